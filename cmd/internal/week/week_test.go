@@ -460,7 +460,7 @@ func TestWeek(t *testing.T) {
 		t.Errorf("spam: %v", w.list("spam"))
 	}
 
-	// A ticket that comes back on Thursday.
+	// A ticket that is put off by four days. It comes back on the first open day from then on.
 	sofia := of("Sofia Lindqvist")
 	w.press(w.page("/tickets/"+sofia), "/tickets/"+sofia+"/postpone", url.Values{"until": {w.desk.Now().AddDate(0, 0, 4).Format(time.DateOnly)}})
 	if !strings.Contains(fmt.Sprint(w.list("postponed")), "Sofia Lindqvist") {
@@ -487,7 +487,7 @@ func TestWeek(t *testing.T) {
 		t.Errorf("%d tickets wait: %v", len(waiting), waiting)
 	}
 	w.everybodyIsCaredFor()
-	w.later(5 * 24 * time.Hour)
+	w.later(8 * 24 * time.Hour)
 	if !strings.Contains(fmt.Sprint(w.list("")), "Sofia Lindqvist") {
 		t.Error("Sofia's ticket isn't back")
 	}
