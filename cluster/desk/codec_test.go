@@ -22,12 +22,12 @@ var update = flag.Bool("update", false, "add the bytes of new records and comman
 func TestGolden(t *testing.T) {
 	var records, commands []string
 	for _, kind := range recordTypes {
-		records = append(records, fmt.Sprintf("%s %x", kind.zero.table(), encodeFirst(nil, fullRecord(kind))))
+		records = append(records, fmt.Sprintf("%s %s", kind.zero.table(), pinned(fullRecord(kind))))
 	}
 	for _, c := range Commands() {
 		if RequiredLevel(c) < Level {
 			fill(c)
-			commands = append(commands, fmt.Sprintf("%s %x", CommandName(c), encodeFirst(nil, &body{c})))
+			commands = append(commands, fmt.Sprintf("%s %s", CommandName(c), pinned(&body{c})))
 		}
 	}
 	for name, lines := range map[string][]string{"records": records, "commands": commands} {
@@ -46,6 +46,16 @@ func TestGolden(t *testing.T) {
 			t.Errorf("%s are written differently:\n%s", name, diff)
 		}
 	}
+}
+
+// pinned returns the bytes of a value without the fields that came later and, if it has such fields, with those that are released.
+func pinned(v any) string {
+	first := encodeFirst(nil, v)
+	dropLater(v, Level-1)
+	if last := encode(nil, v); !bytes.Equal(first, last) {
+		return fmt.Sprintf("%x %x", first, last)
+	}
+	return fmt.Sprintf("%x", first)
 }
 
 func TestEverythingReadsBack(t *testing.T) {

@@ -61,13 +61,15 @@ package desk
 //	   webhooks; files that come with a question; websites with any name before a domain
 //	   libraries that share a desk
 //	   one command for how far many accounts have read
-const Level = level4
+//	5  whoever has the last word waits in one place
+const Level = level5
 
 // Names of the levels, for what Apply does only from a level on. A level can grow until it is released.
 const (
 	level2 = 2
 	level3 = 3
 	level4 = 4
+	level5 = 5
 )
 
 // RaiseLevel raises the desk's feature level once every node knows the new one. A program that doesn't know it must stop.

@@ -16,10 +16,11 @@ import (
 const (
 	FirstRelease  = "f1c5fae09c8320ffabf85e7bb178921fe276469a"
 	SecondRelease = "16f7b8211e611b5f5ed81e2281bb6fc03a19aac5"
+	ThirdRelease  = "509f87d764c1a9033cbc70a6938f4a45b3e2a4bd"
 )
 
 // Releases returns the commits of all releases, the first one first. Desks of each of them live on under this program.
-func Releases() []string { return []string{FirstRelease, SecondRelease} }
+func Releases() []string { return []string{FirstRelease, SecondRelease, ThirdRelease} }
 
 // Known reports whether the history of the repository around a folder reaches back to a commit.
 func Known(repository, commit string) bool {

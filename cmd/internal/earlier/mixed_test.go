@@ -26,7 +26,7 @@ type entry struct{ encoded, said, command string }
 // While a desk is upgraded, nodes of two programs apply the same log: at the older one's feature level they have the same records after
 // every command, and give the same answers.
 func TestMixedNodesAgree(t *testing.T) {
-	for commit, level := range map[string]uint64{FirstRelease: 2, SecondRelease: 3} {
+	for commit, level := range map[string]uint64{FirstRelease: 2, SecondRelease: 3, ThirdRelease: 4} {
 		t.Run(commit[:7], func(t *testing.T) {
 			t.Parallel()
 			if !Known(repository, commit) {
