@@ -28,7 +28,7 @@ func (s *state) receiveOwnCopy(x *IngestMail) Reply {
 	return reply
 }
 
-// receiveReport handles a report about another mail. It never answers, reopens or acknowledges.
+// receiveReport handles a report about another mail. It is never answered or acknowledged.
 func (s *state) receiveReport(x *IngestMail) Reply {
 	m := s.reportedMail(x)
 	if m == nil {
@@ -104,7 +104,30 @@ func (s *state) reportedMail(x *IngestMail) *MailOut {
 			}
 		}
 	}
+	for _, c := range x.Candidates {
+		if !c.Kind.strong() || s.meta.Level < level5 {
+			continue
+		}
+		if m := s.lastMailed(c, x.Reports); m != nil {
+			return m
+		}
+	}
 	return nil
+}
+
+// lastMailed finds the mail that a report is about which names only a ticket, by its reply address or its reference: the newest that has gone
+// to one of the reported addresses, or else the newest of all. An address may forward to another, and the report names that one then.
+func (s *state) lastMailed(c MailCandidate, reports []MailReport) (newest *MailOut) {
+	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(ticketKey(c.Ticket)), Desc: true, Limit: maxNewEntries}) {
+		if m.State == OutQueued || m.State == OutClaimed || (m.Purpose == MailStaff) != c.Staff {
+			continue
+		}
+		if slices.ContainsFunc(reports, func(r MailReport) bool { return contains(m.To, r.Address) }) {
+			return m
+		}
+		newest = cmp.Or(newest, m)
+	}
+	return newest
 }
 
 // mailUndelivered tells staff that a mail did not arrive. If it was an answer, its ticket is open again. An address that can't

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+// deliver sends the mail of an answer, and returns its number.
+func (s *shop) deliver(answer desk.Reply) uint64 {
+	s.t.Helper()
+	s.mail++
+	id := s.do(node, &desk.ComposeMail{
+		Ticket: answer.Ticket, Entry: answer.Entry, MessageID: fmt.Sprintf("<%d@desk.test>", s.mail), From: "help@desk.test", Body: []byte("x"),
+	}).Mail
+	must(s.t, s.Advance(5*time.Minute))
+	s.do(node, &desk.ClaimMail{ID: id, Term: s.Term})
+	s.do(node, &desk.MailSent{ID: id, Term: s.Term})
+	return id
+}
+
+// TestBounceToTheReplyAddress: a bounce that names no mail of ours, only its ticket, has the patron wait again since they asked.
+func TestBounceToTheReplyAddress(t *testing.T) {
+	bea, col := "bea@patron.test", "col@patron.test"
+	for name, tc := range map[string]struct {
+		by      desk.MailCandidate
+		reports []desk.MailReport
+		want    []string
+	}{
+		"it names the address":       {desk.MailCandidate{Kind: desk.ByToken}, []desk.MailReport{{Address: bea, Hard: true}}, []string{"+" + bea + "?", "+" + col}},
+		"it names nobody":            {desk.MailCandidate{Kind: desk.ByToken}, nil, []string{"+" + bea + "?", "+" + col}},
+		"it names where she went":    {desk.MailCandidate{Kind: desk.ByToken}, []desk.MailReport{{Address: "bea@home.test"}}, []string{"+" + bea + "?", "+" + col}},
+		"it quotes the reference":    {desk.MailCandidate{Kind: desk.ByRef}, nil, []string{"+" + bea + "?", "+" + col}},
+		"anybody can write a number": {desk.MailCandidate{Kind: desk.BySubject}, nil, []string{"+" + bea, "+" + col}},
+		"it is about staff's mail":   {desk.MailCandidate{Kind: desk.ByToken, Staff: true}, nil, []string{"+" + bea, "+" + col}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newShop(t)
+			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+			asked := s.Now()
+			n := s.write(bea, desk.AuthPass, []string{col}).Ticket
+			s.deliver(s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes.", State: desk.TicketClosed}))
+			tc.by.Ticket = n
+			s.do(node, &desk.IngestMail{
+				Group: "help", Department: "reference", DedupeKey: "bounce", From: "mailer-daemon@patron.test", Kind: desk.MailBounce, Auth: desk.AuthNone,
+				Candidates: []desk.MailCandidate{tc.by}, Reports: tc.reports,
+			})
+			s.expectPeople(n, tc.want...)
+			s.view(ana, func(r desk.Reader) {
+				k := must1(r.Ticket(n))
+				if waits := tc.want[0] == "+"+bea+"?"; waits != (k.State == desk.TicketOpen && k.WaitingSince == asked) {
+					t.Errorf("the ticket is %s, and has waited since %d", k.State, k.WaitingSince)
+				}
+			})
+		})
+	}
+}
