@@ -24,6 +24,8 @@ type Library struct {
 	Card          string // in Markdown: what whoever answers has to know, such as hours, fees, guests' sign-ins and whom to call
 	CardConfirmed Time   // when somebody last wrote the card, or said that it is right; 0 = there is none
 	CardBy        string // their account; "" = the administrator
+
+	Helpline string `since:"5"` // where its patrons can turn when they are in danger; "" = the desk's, see HelplineSetting
 }
 
 // The limits of a library.
@@ -195,6 +197,8 @@ func (l *Library) check(s *state) error {
 		return refuseField(Invalid, "ring_backup")
 	case l.Card != cleanText(l.Card) || utf8.RuneCountInString(l.Card) > MaxCard:
 		return refuseField(Invalid, "card")
+	case l.Helpline != "" && !plain(l.Helpline, maxHelpline):
+		return refuseField(Invalid, "helpline")
 	}
 	for i, id := range l.Departments {
 		d := get[Department](s, departmentKey(id))

@@ -32,6 +32,7 @@ func librarySet(ctx context.Context, in *invocation, dir *string) error {
 		card        = in.flags.String("card", "", "`FILE` in Markdown with what whoever answers has to know: hours, fees, whom to call (-: standard input)")
 		color       = in.flags.String("color", "", "colour of its pages, such as #7a1f3d (default: the desk's)")
 		website     = in.flags.String("url", "", "address of its website")
+		helpline    = in.flags.String("helpline", "", "one line that tells its patrons where to turn when they are in danger (default: the desk's)")
 		ringBackup  = in.flags.Duration("ring-backup", 0, "how long a chat rings at home before it rings for the backups too, such as 30s (0: same as the whole desk)")
 	)
 	id, err := in.account("set")
@@ -58,6 +59,8 @@ func librarySet(ctx context.Context, in *invocation, dir *string) error {
 			l.Color = *color
 		case "url":
 			l.URL = *website
+		case "helpline":
+			l.Helpline = wording.OneLine(*helpline)
 		case "ring-backup":
 			l.RingBackup = uint64(max(*ringBackup, 0).Seconds())
 		}

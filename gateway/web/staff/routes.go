@@ -110,6 +110,7 @@ func (p *Pages) questionRoutes() []Route {
 		// Urgent chats
 		{get, "/urgent", operator, a.UrgentPage},
 		{post, "/urgent/contacts", admin, form(a.SetUrgentContacts)},
+		{post, "/urgent/helpline", admin, form(a.SetHelpline)},
 		{post, "/urgent/{chat}/settle", operator, chat(a.SettleUrgent)},
 
 		// Tickets, the search, and mail that goes out

@@ -87,6 +87,7 @@ var pageRights = []pageRight{
 	{"POST /missed/{chat}/dismiss", operator, changes},
 	{"GET /urgent", operator, nothing},
 	{"POST /urgent/contacts", admins, nothing},
+	{"POST /urgent/helpline", admins, nothing},
 	{"POST /urgent/{chat}/settle", operator, nothing},
 	{"GET /tickets", operator, reads},
 	{"GET /tickets/new", operator, nothing},

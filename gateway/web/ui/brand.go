@@ -9,11 +9,13 @@ import (
 	"github.com/lucasb-eyer/go-colorful"
 )
 
-// Brand is the library's name and colour on the patrons' pages.
+// Brand is the library's name, colour and helpline on the patrons' pages.
 type Brand struct {
 	Name  string // "" shows nothing
 	Site  string // the library's website, "" if unknown
 	Color string // such as "#7a1f3d", "" = the desk's own
+
+	Helpline string // where patrons in danger can turn, "" shows nothing
 }
 
 // Style returns the path of the style sheet with the library's colour, "" if it has none.

@@ -55,7 +55,7 @@ func parse() (*Pages, error) {
 	if err := p.loadAssets(); err != nil {
 		return nil, err
 	}
-	p.templates, err = template.New("").Funcs(template.FuncMap{"asset": p.asset}).ParseFS(files, "templates/*.html")
+	p.templates, err = template.New("").Funcs(template.FuncMap{"asset": p.asset, "linked": linked}).ParseFS(files, "templates/*.html")
 	if err != nil {
 		return nil, fmt.Errorf("parse page templates: %w", err)
 	}

@@ -17,7 +17,7 @@ import (
 // ColorSetting is the desk's setting with the colour of the patrons' pages.
 const ColorSetting = "pages.color"
 
-// brand returns what the pages of a department show of the library: its name, colour and website. Without a department they are the desk's.
+// brand returns what the pages of a department show of the library: its name, colour, website and helpline. Without a department they are the desk's.
 func (s *Service) brand(ctx context.Context, v departmentView) (b ui.Brand, err error) {
 	for _, site := range s.server.Sites() {
 		if !strings.Contains(site, "*") { // which stands for many
@@ -27,6 +27,9 @@ func (s *Service) brand(ctx context.Context, v departmentView) (b ui.Brand, err 
 	}
 	err = s.store.View(ctx, desk.Actor{}, func(r desk.Reader) error {
 		if b.Name, err = r.Setting("desk.name"); err != nil {
+			return err
+		}
+		if b.Helpline, err = r.Helpline(v.ID); err != nil {
 			return err
 		}
 		b.Color, err = r.Setting(ColorSetting)

@@ -24,7 +24,8 @@ type departmentView struct {
 	// WaitSeconds is how long four of five patrons wait at most, in whole minutes; 0 if there is too little data.
 	WaitSeconds int         `json:"wait_seconds,omitempty"`
 	Fields      []chatField `json:"fields,omitempty"`
-	Notice      string      `json:"notice,omitempty"` // what patrons read before they ask
+	Notice      string      `json:"notice,omitempty"`   // what patrons read before they ask
+	Helpline    string      `json:"helpline,omitempty"` // where patrons in danger can turn
 	// Library is set if several libraries share the desk, and the department belongs to one of them.
 	Library *libraryView `json:"library,omitempty"`
 
@@ -74,8 +75,11 @@ func (s *Service) departmentViews(ctx context.Context) ([]departmentView, error)
 	return views, nil
 }
 
-// completeView adds the waiting time and the department's fields.
-func completeView(rd desk.Reader, v *departmentView, now desk.Time) error {
+// completeView adds the waiting time, the helpline and the department's fields.
+func completeView(rd desk.Reader, v *departmentView, now desk.Time) (err error) {
+	if v.Helpline, err = rd.Helpline(v.ID); err != nil {
+		return err
+	}
 	if v.State != string(desk.StateClosed) {
 		minutes, err := rd.WaitMinutes(v.ID, now)
 		if err != nil {

@@ -56,7 +56,7 @@ func samples(t *testing.T, doc *openAPI) string {
 	}
 	list("departments", "Department", "Department",
 		departmentView{
-			ID: "reference", Name: "Reference", State: "online", Waiting: 2, WaitSeconds: 180, Notice: "Renew in your account.",
+			ID: "reference", Name: "Reference", State: "online", Waiting: 2, WaitSeconds: 180, Notice: "Renew in your account.", Helpline: "In danger? Call 112.",
 			Fields: []chatField{{Name: "faculty", Label: "Faculty", Choices: []string{"Arts", "Law"}, Required: true}, {Name: "card", Label: "Library card"}},
 		},
 		departmentView{ID: "digital", Name: "Digital Learning", State: "closed", NextOpen: &soon})

@@ -13,6 +13,7 @@ import (
 	"refdesk/cluster/desk/faqfile"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // libraryItem is a library in the list.
@@ -138,6 +139,7 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 		l.Name, l.Departments = form.Field(r, "name"), r.PostForm["departments"]
 	}
 	l.Card, l.Color, l.URL = form.Text(r.PostFormValue("card")), strings.ToLower(r.PostFormValue("color")), form.Field(r, "url")
+	l.Helpline = wording.OneLine(r.PostFormValue("helpline"))
 	if r.PostFormValue("own") != "" {
 		l.Color = ""
 	}
@@ -176,5 +178,6 @@ func libraryMistake(e *desk.Error) form.Mistake {
 		"url":         "Please copy the address of the website from your browser, such as https://library.example.",
 		"ring_backup": "Please write a number of seconds from 10 to 3,600, or nothing.",
 		"card":        "The card has at most 10,000 characters.",
+		"helpline":    helplineTooLong,
 	})
 }

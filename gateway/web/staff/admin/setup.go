@@ -43,6 +43,7 @@ type setupState struct {
 	name, department    string // the library's name; the department at which patrons arrive
 	departments, people int
 	faqs                int
+	helpline            string
 	answered            bool
 	mail                task
 }
@@ -77,6 +78,9 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 
 func (p *Pages) readSetupState(rd desk.Reader) (b setupState, err error) {
 	if b.name, err = rd.Setting("desk.name"); err != nil {
+		return b, err
+	}
+	if b.helpline, err = rd.Setting(desk.HelplineSetting); err != nil {
 		return b, err
 	}
 	views, err := rd.DepartmentNames()
@@ -137,6 +141,7 @@ func laterTasks(b setupState, standing ClusterStatus) []task {
 		}
 	}
 	return []task{
+		helplineTask(b.helpline),
 		{
 			Name: "FAQs", Later: true, Path: "/faqs", Page: "FAQs", Done: b.faqs > 0,
 			Text: either(b.faqs > 0, wording.CountPlain(b.faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),

@@ -34,14 +34,19 @@ type urgentData struct {
 	Told     []string      // names of those who are told
 	Contacts []form.Choice // for administrators: the people to choose from
 	More     bool          // the list isn't complete: other names can be typed
+	Helpline string        // the desk's
+	Proposal string        // for a desk that has none
 }
 
 // UrgentPage handles GET /urgent: for those who are told, the chats in which somebody may be in danger, and who is told about
 // them.
 func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	var data urgentData
+	data := urgentData{Proposal: proposedHelpline}
 	return p.Show(w, r, who, "urgent", session.Page{Title: "Urgent chats", Section: "/urgent", Data: &data}, func(rd desk.Reader) (err error) {
 		if data.Settles, err = rd.CanSettle(); err != nil {
+			return err
+		}
+		if data.Helpline, err = rd.Setting(desk.HelplineSetting); err != nil {
 			return err
 		}
 		if err = p.readContacts(rd, who, &data); err != nil {

@@ -6,7 +6,7 @@
 import type { ChatStatus, Department, Event, Events, FAQs, Opened, Problem, QuestionReceipt, ServerFrame } from "./wire";
 
 export const departments: Department[] = [
-  {"id":"reference","name":"Reference","state":"online","waiting":2,"wait_seconds":180,"fields":[{"name":"faculty","label":"Faculty","choices":["Arts","Law"],"required":true},{"name":"card","label":"Library card"}],"notice":"Renew in your account."},
+  {"id":"reference","name":"Reference","state":"online","waiting":2,"wait_seconds":180,"fields":[{"name":"faculty","label":"Faculty","choices":["Arts","Law"],"required":true},{"name":"card","label":"Library card"}],"notice":"Renew in your account.","helpline":"In danger? Call 112."},
   {"id":"digital","name":"Digital Learning","state":"closed","next_open":"2026-09-07T11:00:00Z","waiting":0},
 ];
 

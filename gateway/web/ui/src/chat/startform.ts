@@ -6,6 +6,7 @@
 import { call, newId, newToken, retryable } from "../shared/api";
 import { $, codePoints, holdsFocus, looksCutShort, looksLikeEmail, maxText, setText, showAddress, withLinks } from "../shared/dom";
 import { FAQSuggestions } from "./faqsuggestions";
+import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
 import { day, setup, t } from "./texts";
 import type { Department, Opened, OpenRequest, QuestionReceipt, QuestionRequest } from "./wire";
@@ -148,6 +149,7 @@ export class StartForm {
     const app = $("app");
     if (!$("asked").hidden) return;
     $("start").hidden = false;
+    helpline.because("unanswered", mail);
     $("find-box").hidden = this.state !== "closed";
     $("ask-title").hidden = !mail;
     $("email-optional").hidden = mail;
@@ -251,6 +253,7 @@ export class StartForm {
 
   private showReceipt(number: string, email: string): void {
     setText($("availability"), "");
+    helpline.because("unanswered", true);
     $("asked").hidden = false;
     setText($("asked-text"), t("ask.thanks", { number }));
     showAddress($("asked-address"), email);

@@ -12,6 +12,7 @@ import { Connection } from "./connection";
 import { ContactForm } from "./contactform";
 import { download } from "./download";
 import { FAQSuggestions } from "./faqsuggestions";
+import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
 import { MessageList } from "./messagelist";
 import { ChatModel, type Message, type Note } from "./model";
@@ -425,6 +426,7 @@ export class ChatView {
     showAddress($("after-address"), step === "ticket" || step === "contact.at" || step === "mailed" ? c.given : "");
     const wanted = wantsAddress(m, c, this.contactForm.checking);
     this.contactForm.show(wanted);
+    helpline.because("unanswered", !m.answered && (wanted || c.given !== ""));
     this.ratingForm.show((phase === "closed" || phase === "left") && m.answered, m.rated);
     this.actions.show({
       over,

@@ -14,6 +14,7 @@ export interface Department {
   wait_seconds?: number;
   fields?: Field[];
   notice?: string;
+  helpline?: string;
 }
 
 /** A field that a department asks for before a chat. */

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+// HelplineSetting is the desk's helpline: one line that tells patrons in danger where to turn, such as "In danger? Call 112."
+const HelplineSetting = "pages.helpline"
+
+// maxHelpline is the longest helpline of a library, in bytes: as long as a setting.
+const maxHelpline = 1000
+
+// Helpline returns the helpline for a department's patrons: that of its library, or else the desk's; "" if there is none.
+func (r Reader) Helpline(department string) (string, error) {
+	l, err := libraryOf(r.src, department)
+	if err != nil {
+		return "", err
+	}
+	if l != nil && l.Helpline != "" {
+		return l.Helpline, nil
+	}
+	return r.Setting(HelplineSetting)
+}

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package staff
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+)
+
+// The set-up page proposes a helpline, and shows the one that an administrator has saved.
+func TestHelplineIsProposed(t *testing.T) {
+	l := newLibrary(t)
+	l.as("rosa").get("/setup").says(t, http.StatusOK, "A helpline for patrons in danger open", "Call your emergency number")
+	l.as("rosa").get("/urgent").says(t, http.StatusOK, "This is a proposal")
+	l.as("rosa").follow("/urgent/helpline", "key", "helpline-0123456789", "helpline", strings.Repeat("long ", 300)).says(t, http.StatusOK, "too long")
+	l.as("rosa").follow("/urgent/helpline", "key", "helpline-9876543210", "helpline", "In danger?\r\nCall 112.").says(t, http.StatusOK, "Saved.")
+	l.as("rosa").get("/setup").says(t, http.StatusOK, "A helpline for patrons in danger done In danger? Call 112.")
+}

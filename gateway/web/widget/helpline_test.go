@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package widget
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"refdesk/cluster/desk"
+)
+
+const (
+	deskHelpline  = "In danger? Call 112 <now>, or see https://help.example/now."
+	northHelpline = "In danger? Call campus security."
+)
+
+// setHelplines gives the desk a helpline, and a library North one of its own.
+func (h *testDesk) setHelplines() {
+	h.t.Helper()
+	for _, c := range []desk.Command{
+		&desk.SetSetting{Setting: desk.Setting{Name: desk.HelplineSetting, Value: deskHelpline}},
+		&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "Information"}},
+		&desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North Library", Departments: []string{"north"}, Helpline: northHelpline}},
+	} {
+		if err := h.store.Admin(c); err != nil {
+			h.t.Fatalf("%s: %v", desk.CommandName(c), err)
+		}
+	}
+}
+
+// A library's patrons read its own helpline and all others the desk's: in the API, and without scripts on the form and its confirmation.
+func TestHelpline(t *testing.T) {
+	h := newConsortium(t)
+	h.setHelplines()
+	var all []departmentView
+	h.call("GET", "/api/v1/departments", "", nil).decode(t, &all)
+	for _, v := range all {
+		line, shown := deskHelpline, `Call 112 &lt;now&gt;, or see <a href="https://help.example/now"`
+		if v.ID == "north" {
+			line, shown = northHelpline, northHelpline
+		}
+		if v.Helpline != line {
+			t.Errorf("the API says of %s: %q", v.ID, v.Helpline)
+		}
+		form, _, _ := strings.Cut(string(h.call("GET", "/chat/"+v.ID, "", nil).body), "</noscript>")
+		if _, form, _ = strings.Cut(form, "<noscript>"); !strings.Contains(form, shown) {
+			t.Errorf("the form of %s: %s", v.ID, form)
+		}
+		asked := url.Values{"question": {"i dont want to live"}, "email": {"mia@example.org"}}
+		thanks := h.call("POST", "/form/"+v.ID, "", asked.Encode(), func(r *http.Request) { r.Header.Set("Content-Type", "application/x-www-form-urlencoded") })
+		if page := string(thanks.body); !strings.Contains(page, "Thank you for your question") || !strings.Contains(page, shown) {
+			t.Errorf("the confirmation of %s: %s", v.ID, page)
+		}
+	}
+}
+
+// The helpline stands on the closed form and on its confirmation. In a chat, a button shows it.
+func TestBrowserHelpline(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	h.setHelplines()
+	b := newBrowser(t)
+	b.Do(chromedp.Navigate(h.urls[0] + "/chat/north"))
+	b.until(`$("#availability").textContent.includes("closed") && $("#helpline").innerText === "` + northHelpline + `"`)
+	b.run(`$("#question").value = "Where are the maps?", $("#email").value = "mia@example.org", $("#start").requestSubmit()`)
+	b.until(`!$("#asked").hidden && $("#helpline").innerText === "` + northHelpline + `"`)
+
+	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
+	b.ask("Where are the maps?")
+	b.until(`$("#helpline").innerText === "" && $("#helpline-open").ariaExpanded === "false"`)
+	b.Click("#helpline-open")
+	b.until(`$("#helpline").innerText === "` + deskHelpline + `" && $("#helpline a").href === "https://help.example/now"`)
+	b.Click("#helpline-open")
+	b.until(`$("#helpline").innerText === ""`)
+}
