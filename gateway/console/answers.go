@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/wording"
 )
 
@@ -26,6 +27,7 @@ const (
 	ProposedFAQ    ProposalKind = "faq"
 	ProposedAnswer ProposalKind = "answer" // of a colleague to somebody else
 	ProposedReply  ProposalKind = "reply"  // canned
+	ProposedHelp   ProposalKind = "help"   // no answer: the patron may be in danger. Its text is for staff.
 )
 
 // Proposal is something that a question may be answered with.
@@ -74,6 +76,9 @@ func once(all []Proposal) []Proposal {
 
 func (cc *commandContext) answers(number uint64, question string) (all []Proposal) {
 	inv := cc.about(number)
+	if question == "" && cc.inDanger(inv) {
+		return cc.proposeHelp(inv)
+	}
 	if cc.opts.Answers != nil && cc.err == nil {
 		all, cc.err = cc.opts.Answers.Propose(cc.ctx, cc.in.Actor, number, question)
 	}
@@ -102,6 +107,27 @@ func (cc *commandContext) answers(number uint64, question string) (all []Proposa
 	return once(all)
 }
 
+// inDanger reports whether the patron of a chat or ticket has written that they are in danger.
+func (cc *commandContext) inDanger(inv invocation) bool {
+	if chat, _ := cc.chat(inv.chat); chat != nil {
+		return read(cc, func(r desk.Reader) (bool, error) { return danger.InChat(r, chat) })
+	}
+	t, _ := cc.ticket(inv.ticket)
+	return t != nil && read(cc, func(r desk.Reader) (bool, error) { return danger.InTicket(r, t) })
+}
+
+// proposeHelp returns what is proposed in place of answers to a patron in danger: nothing once help has been called.
+func (cc *commandContext) proposeHelp(inv invocation) []Proposal {
+	text := "The patron may be in danger. Please read what they wrote, and tell your safeguarding contacts."
+	if inv.chat != 0 {
+		if find(cc, func(r desk.Reader) (*desk.UrgentChat, error) { return r.Urgent(inv.chat) }) != nil {
+			return nil
+		}
+		text = "The patron may be in danger. Please stay with them."
+	}
+	return []Proposal{{Kind: ProposedHelp, Title: "Call for help", Text: text}}
+}
+
 // maxShown is how much of an answer is shown when its number is picked.
 const maxShown = 3000
 
@@ -118,6 +144,12 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 	}
 	if len(all) == 0 {
 		return cc.tell("I found no answer to that.").next(cc.ask("Try other words", "answers", inv.number(), "WORDS"))
+	}
+	if help := all[0]; help.Kind == ProposedHelp {
+		if inv.chat == 0 {
+			return cc.tell("%s", help.Text)
+		}
+		return cc.tell("%s", help.Text).next(cc.step(help.Title, "urgent", inv.chat))
 	}
 	l := &numberedList{kind: answerList, chat: inv.number()}
 	for _, p := range all {

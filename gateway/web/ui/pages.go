@@ -149,6 +149,7 @@ type FAQsPage struct {
 	Keep       string // the query of links that keeps these parameters, with its "?", or ""
 	Query      string
 	Searched   bool
+	Danger     bool // the query says that its writer is in danger
 	Found      []FAQLink
 	Groups     []FAQGroup
 	Ask        string // path of the page where a question can be asked

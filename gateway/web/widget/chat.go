@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/web"
 	"refdesk/gateway/wording"
 )
@@ -172,6 +173,7 @@ type chatStatus struct {
 	By         string     `json:"by,omitempty"`
 	Place      int        `json:"place,omitempty"`
 	Wait       int        `json:"wait_seconds,omitempty"`   // waiting: four of five patrons wait no longer
+	Danger     bool       `json:"danger,omitempty"`         // waiting: the patron has written that they are in danger
 	Ticket     uint64     `json:"ticket,omitempty"`         // the chat goes on by mail under this number
 	Contact    *time.Time `json:"contact_until,omitempty"`  // until then staff wait for an e-mail address
 	Promised   *time.Time `json:"promised_until,omitempty"` // by then staff have promised to be with the patron
@@ -230,6 +232,9 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 	switch chat.State {
 	case desk.Waiting:
 		if v.Place, err = rd.QueuePosition(chat.Number); err != nil {
+			return v, err
+		}
+		if v.Danger, err = danger.InChat(rd, chat); err != nil {
 			return v, err
 		}
 		minutes, err := rd.WaitMinutes(chat.Department, desk.At(now))

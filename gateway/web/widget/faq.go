@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/web"
 	"refdesk/gateway/wording"
 )
@@ -82,46 +83,53 @@ func (s *Service) allPublished(ctx context.Context) ([]*desk.FAQ, error) {
 	return list, nil
 }
 
-// answer searches the FAQs. The hits are checked against the records, since the index may lag behind them.
-func (s *Service) answer(ctx context.Context, text, lang, library string, limit int) ([]FAQHit, bool, error) {
+// answer searches the FAQs. The hits are checked against the records, since the index may lag behind them. No FAQ answers somebody who
+// writes that they are in danger.
+func (s *Service) answer(ctx context.Context, text, lang, library string, limit int) (faqResponse, error) {
+	out := faqResponse{Answers: []FAQHit{}}
 	text = cleanLine(text)
 	if utf8.RuneCountInString(text) < minQuery {
-		return []FAQHit{}, false, nil
+		return out, nil
 	}
 	if utf8.RuneCountInString(text) > maxQuery {
 		text = string([]rune(text)[:maxQuery])
 	}
+	if out.Danger = danger.InText(text); out.Danger {
+		return out, nil
+	}
 	list, err := s.published(ctx, library)
 	if err != nil {
-		return nil, false, err
+		return out, err
 	}
 	var hits []FAQHit
 	var good bool
 	if s.cfg.FAQs == nil {
 		hits, good = matchWords(list, s.server.Pages().PlainText, text, lang, limit)
 	} else if hits, good, err = s.cfg.FAQs.Answer(ctx, text, lang, library, limit); err != nil {
-		return nil, false, err
+		return out, err
 	}
 	known := make(map[string]*desk.FAQ, len(list))
 	for _, q := range list {
 		known[q.Slug] = q
 	}
-	out := []FAQHit{}
 	for _, hit := range hits {
-		if q := known[hit.Slug]; good && q != nil && len(out) < limit {
+		if q := known[hit.Slug]; good && q != nil && len(out.Answers) < limit {
 			hit.Question, hit.Lang = q.Question, cmp.Or(q.Language, hit.Lang)
 			hit.Language = otherLanguage(hit.Lang, lang)
 			hit.Snippet = wording.CutAtBlank(cleanLine(hit.Snippet), 2*snippetSize)
-			out = append(out, hit)
+			out.Answers = append(out.Answers, hit)
 		}
 	}
-	return out, good && len(out) > 0, nil
+	out.Good = len(out.Answers) > 0
+	return out, nil
 }
 
 // faqResponse is the response of GET /faqs.
 type faqResponse struct {
-	Answers []FAQHit `json:"answers"`
-	Good    bool     `json:"good"`
+	Answers  []FAQHit `json:"answers"`
+	Good     bool     `json:"good"`
+	Danger   bool     `json:"danger,omitempty"`   // the writer says that they are in danger
+	Helpline string   `json:"helpline,omitempty"` // with Danger: where they can turn
 }
 
 // searchFAQs handles GET /faqs.
@@ -138,14 +146,20 @@ func (s *Service) searchFAQs(w http.ResponseWriter, r *http.Request) error {
 	if !utf8.ValidString(text) || !utf8.ValidString(lang) || len(lang) > 35 {
 		return web.NewProblem(http.StatusBadRequest, web.CodeBadRequest, "A parameter is not valid UTF-8, or too long.")
 	}
-	var f faqResponse
 	v, err := s.named(r.Context(), q.Get("department"))
 	if err != nil {
 		return err
 	}
-	f.Answers, f.Good, err = s.answer(r.Context(), text, cleanLine(lang), v.library(), int(min(max(limit, 1), maxHits)))
+	f, err := s.answer(r.Context(), text, cleanLine(lang), v.library(), int(min(max(limit, 1), maxHits)))
 	if err != nil {
 		return err
+	}
+	if f.Danger {
+		brand, err := s.brand(r.Context(), v)
+		if err != nil {
+			return err
+		}
+		f.Helpline = brand.Helpline
 	}
 	return writeJSON(w, http.StatusOK, f)
 }

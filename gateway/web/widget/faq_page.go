@@ -44,15 +44,15 @@ func (s *Service) faqsPage(w http.ResponseWriter, r *http.Request) error {
 		if err := s.allowSearch(r); err != nil {
 			return err
 		}
-		hits, good, err := s.answer(r.Context(), p.Query, p.Locale, v.library(), maxHits)
+		found, err := s.answer(r.Context(), p.Query, p.Locale, v.library(), maxHits)
 		if err != nil {
 			return err
 		}
-		p.Searched = true
-		for _, h := range hits {
+		p.Searched, p.Danger = true, found.Danger
+		for _, h := range found.Answers {
 			p.Found = append(p.Found, ui.FAQLink{Slug: h.Slug, Question: h.Question, Snippet: h.Snippet, Lang: h.Lang, Language: h.Language})
 		}
-		if !good {
+		if !found.Good && !found.Danger {
 			s.faqCounts.addMiss(p.Query, v.library())
 		}
 	}

@@ -77,3 +77,28 @@ func TestBrowserHelpline(t *testing.T) {
 	b.Click("#helpline-open")
 	b.until(`$("#helpline").innerText === ""`)
 }
+
+// Patrons who write that they are in danger are shown the helpline, and no FAQs: in the search, on the form, and while they wait.
+func TestBrowserNoFAQsInDanger(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	h.setHelplines()
+	h.publish(desk.FAQ{Slug: "live", Question: "I dont want to wait: is there a live chat?", Answer: "Yes."}, desk.FAQ{Slug: "durkheim", Question: "Durkheim's Suicide", Answer: "Shelf 3."})
+	if got := h.find("q=i+dont+want+to+live&department=north"); got.Good || !got.Danger || got.Helpline != northHelpline {
+		t.Errorf("the API: %+v", got)
+	}
+	if page := string(h.call("GET", "/faq?q=i+dont+want+to+live&department=north", "", nil).body); !strings.Contains(page, northHelpline) || strings.Contains(page, "/faq/live") {
+		t.Errorf("the search page: %s", page)
+	}
+	b := newBrowser(t)
+	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
+	b.until(`$("#start") && !$("#start").hidden`)
+	b.write("#question", "i dont want to live")
+	b.until(`$("#helpline").innerText !== "" && !$("#suggested a")`)
+	b.write("#question", "Durkheim's Suicide")
+	b.until(`$("#helpline").innerText === "" && $("#suggested a")`)
+	b.ask("Durkheim's Suicide")
+	b.until(`$("#meanwhile a")`)
+	b.say("actually i want to die")
+	b.until(`$("#helpline").innerText !== "" && !$("#meanwhile a")`)
+}

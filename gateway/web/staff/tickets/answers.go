@@ -55,6 +55,7 @@ func (p *Pages) answer(x console.Proposal) answer {
 		a.At, a.From = at.Format(time.RFC3339), strings.TrimPrefix(x.By+", "+at.Format("January 2006"), ", ")
 	}
 	switch {
+	case x.Kind == console.ProposedHelp: // it has no page
 	case x.Kind == console.ProposedFAQ:
 		a.URL = "/faqs/" + url.PathEscape(x.Slug)
 	case x.Kind == console.ProposedReply:

@@ -2,6 +2,7 @@
 
 // Answers at hand: FAQs, colleagues' earlier answers and canned replies that fit what the patron has asked. The best stand above the
 // field, all of them in a list that typing filters. One click puts an answer into the field; nothing is sent unseen.
+// If the patron writes that they are in danger, the call for help stands above the field instead.
 
 import { AnswerSearch, findAnswers, type Proposal, source } from "../shared/answers";
 import { $, button, make } from "../shared/dom";
@@ -19,7 +20,12 @@ export class Answers {
   private readonly hand = $<HTMLUListElement>("hand-list");
   private from: HTMLElement = $("answers-open"); // where the focus goes when the list is closed
 
-  constructor(box: HTMLTextAreaElement, private readonly put: (text: string) => void, private readonly used: (reply: string) => void) {
+  constructor(
+    box: HTMLTextAreaElement,
+    private readonly put: (text: string) => void,
+    private readonly used: (reply: string) => void,
+    private readonly callForHelp: () => void,
+  ) {
     $("answers-open").addEventListener("click", () => (this.panel.hidden ? this.open($("answers-open")) : this.close()));
     $("answers-shut").addEventListener("click", () => this.close());
     box.addEventListener("keydown", (e) => {
@@ -41,7 +47,7 @@ export class Answers {
     const open = c.head?.writable ?? false;
     $("hand").hidden = !open;
     const line = c.lines.findLast((l) => l.from === "patron");
-    const asked = `${c.number} ${line?.n ?? 0}`;
+    const asked = `${c.number} ${line?.n ?? 0} ${Boolean(c.head?.urgent)}`;
     if (!open || !line || asked === this.asked) return;
     this.asked = asked;
     void findAnswers(c.number).then((found) => {
@@ -75,6 +81,10 @@ export class Answers {
 
   private chip(p: Proposal): HTMLLIElement {
     const li = make("li");
+    if (p.kind === "help") {
+      li.append(button("danger small call", p.title, this.callForHelp, `${p.title}. ${p.text}`));
+      return li;
+    }
     const b = button("quiet small", p.title, () => this.take(p), `${source(p)}: ${p.title}. Puts it into the field.`);
     b.dir = "auto";
     b.title = p.text;

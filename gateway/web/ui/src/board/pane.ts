@@ -59,7 +59,7 @@ export class Pane {
     this.box.addEventListener("input", () => this.wrote());
     $("held-send").addEventListener("click", () => void this.run("send"));
     $("held-edit").addEventListener("click", () => this.edit());
-    this.answers = new Answers(this.box, (text) => this.put(text), (text) => link.tell({ type: "used", text }));
+    this.answers = new Answers(this.box, (text) => this.put(text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
     this.patron = new Patron(link);
     document.addEventListener("visibilitychange", () => this.tellGot());
     const head = $("pane-title").closest<HTMLElement>(".pane-head")!;

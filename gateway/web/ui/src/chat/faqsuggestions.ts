@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // FAQs that may answer the question being typed. The search starts when the writer pauses, and only good answers are shown.
+// Whoever writes that they are in danger is shown the helpline instead.
 
 import { call } from "../shared/api";
 import { button, make } from "../shared/dom";
+import { helpline } from "./helpline";
 import { setup, t } from "./texts";
 import type { FAQHit, FAQs } from "./wire";
 
@@ -62,7 +64,7 @@ export class FAQSuggestions {
       const got = await call<FAQs>(base, "GET", "/faqs?" + query.toString(), { ms: 4000 });
       if (this.query !== text) return; // the text has changed meanwhile
       if (got.ok) {
-        this.show(got.body.good ? got.body.answers : [], true);
+        this.show(got.body.good ? got.body.answers : [], true, got.body.danger);
         return;
       }
       if (got.status !== 0 && got.status < 500) break;
@@ -70,10 +72,11 @@ export class FAQSuggestions {
     this.show([], false); // the form works as well without suggestions
   }
 
-  private show(hits: FAQHit[], answered: boolean): void {
+  private show(hits: FAQHit[], answered: boolean, danger = false): void {
+    helpline.because(this.box.id, danger);
     let said = "";
     if (hits.length) said = this.options.title ?? t("find.found", { n: hits.length });
-    else if (answered) said = this.options.none ?? "";
+    else if (answered && !danger) said = this.options.none ?? "";
     if (this.summary.textContent !== said) this.summary.textContent = said;
     this.list.replaceChildren(...hits.map((h) => this.item(h)));
     this.list.hidden = !hits.length;

@@ -5,11 +5,9 @@
 
 import { $ } from "../shared/dom";
 
-type Reason = "unanswered" | "danger";
-
 class Helpline {
   private readonly button = document.getElementById("helpline-open"); // null if the library has no such line
-  private readonly reasons = new Set<Reason>();
+  private readonly reasons = new Set<string>();
   private shown = false;
 
   constructor() {
@@ -19,7 +17,7 @@ class Helpline {
   }
 
   /** Says whether a reason to show the line holds. The patron's choice by the button stands until a reason comes or goes. */
-  because(reason: Reason, holds: boolean): void {
+  because(reason: string, holds: boolean): void {
     if (holds === this.reasons.has(reason)) return;
     if (holds) this.reasons.add(reason);
     else this.reasons.delete(reason);

@@ -35,6 +35,7 @@ export class ChatModel {
   promisedUntil = ""; // by then staff have promised to be with the patron
   late = false; // the patron has waited longer than promised
   endedSilent = false; // it was closed because nobody wrote
+  danger = false; // the patron has written, while waiting, that they are in danger
   answered = false; // by a member of staff
   rated = 0;
   writableUntil = ""; // until then a message reopens the closed chat
@@ -58,6 +59,7 @@ export class ChatModel {
     if (s.state === "claimed") this.phase = this.phase === "reconnecting" ? "reconnecting" : "talking";
     else if (s.state !== "closed" || this.phase !== "ticketed") this.phase = s.state;
     this.waitMinutes = Math.round((s.wait_seconds ?? 0) / 60);
+    this.danger ||= s.danger ?? false;
     this.ticket = s.ticket ?? this.ticket;
     this.contactWanted = !!s.contact_until;
     this.promisedUntil = s.promised_until ?? "";

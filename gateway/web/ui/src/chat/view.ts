@@ -163,6 +163,7 @@ export class ChatView {
     this.list.remove();
     this.announcer.stop();
     this.suggestions.clear();
+    helpline.because("danger", false);
     this.contactForm.show(false);
     this.ratingForm.show(false, 0);
     this.transcriptForm.clear();
@@ -246,7 +247,7 @@ export class ChatView {
     this.render();
     this.attention.arrived(answers);
     this.reportSeen();
-    if (list.some((e) => e.kind === "claimed")) void this.refreshStatus();
+    if (list.some((e) => e.kind === "claimed" || (e.kind === "message" && this.model.phase === "waiting"))) void this.refreshStatus();
   }
 
   private noteText(n: Note): string {
@@ -311,6 +312,7 @@ export class ChatView {
       this.render();
     }
     if (phaseOf(this.model, this.course) === "waiting") {
+      clearTimeout(this.statusTimer); // another reading may have set it meanwhile
       this.statusTimer = window.setTimeout(() => void this.refreshStatus(), statusMs);
     }
   }
@@ -438,7 +440,8 @@ export class ChatView {
     $("after").classList.toggle("empty", !step && !wanted && !over);
     if (step && step !== this.step) this.list.toEnd(); // where it stands
     this.step = step;
-    if (phase === "waiting" && step !== "late") void this.suggestions.search(this.saved.opening.question);
+    helpline.because("danger", m.danger);
+    if (phase === "waiting" && step !== "late" && !m.danger) void this.suggestions.search(this.saved.opening.question);
     else this.suggestions.clear();
   }
 

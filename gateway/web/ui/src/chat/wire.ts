@@ -65,6 +65,8 @@ export interface FAQHit {
 export interface FAQs {
   answers: FAQHit[];
   good: boolean;
+  danger?: boolean;
+  helpline?: string;
 }
 
 export interface Opened {
@@ -82,6 +84,7 @@ export interface ChatStatus {
   by?: string;
   place?: number;
   wait_seconds?: number;
+  danger?: boolean;
   ticket?: number;
   contact_until?: string;
   promised_until?: string;

@@ -4,7 +4,7 @@ import { setText } from "./dom";
 
 /** Something that may answer a question. */
 export interface Proposal {
-  kind: "faq" | "answer" | "reply";
+  kind: "faq" | "answer" | "reply" | "help"; // help: no answer, but advice for staff, since the patron may be in danger
   title: string;
   text: string;
   from: string;
@@ -12,7 +12,7 @@ export interface Proposal {
   url: string;
 }
 
-const kinds: Record<Proposal["kind"], string> = { faq: "FAQ", answer: "Earlier answer", reply: "Saved reply" };
+const kinds: Record<Proposal["kind"], string> = { faq: "FAQ", answer: "Earlier answer", reply: "Saved reply", help: "" };
 const pauseMs = 250;
 
 /** What an answer is, and from where. */
@@ -55,10 +55,11 @@ export class AnswerSearch {
     const q = this.query.value.trim();
     const found = await findAnswers(this.about(), q, this.most === Infinity);
     if (turn !== this.turn) return;
-    const items = (found ?? []).slice(0, q ? undefined : this.most).map(this.item);
+    const help = found?.find((p) => p.kind === "help");
+    const items = (found ?? []).filter((p) => p !== help).slice(0, q ? undefined : this.most).map(this.item);
     this.list.replaceChildren(...items);
     const none = q ? "Nothing fits. Try other words." : "Nothing fits what was asked. Type to search.";
     const count = items.length === 1 ? "1 answer" : `${items.length} answers`;
-    setText(this.note, !found ? "The answers can’t be looked up at the moment." : items.length ? count : none);
+    setText(this.note, !found ? "The answers can’t be looked up at the moment." : (help?.text ?? (items.length ? count : none)));
   }
 }
