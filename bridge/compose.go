@@ -314,11 +314,16 @@ func (t *thread) references() (inReplyTo string, ids []string) {
 	return inReplyTo, slices.DeleteFunc(ids, func(id string) bool { return id == inReplyTo })
 }
 
-// question quotes the last words of somebody who gets the answer. What others wrote in the ticket isn't for them.
+// question quotes the last words of the answer's first recipient, or of another one who had written them to the first, too. What else was
+// written in the ticket isn't for them.
 func (t *thread) question() string {
+	to := t.entry.Recipients
+	has := func(list []string, addr string) bool {
+		return slices.ContainsFunc(list, func(a string) bool { return strings.EqualFold(a, addr) })
+	}
 	for _, e := range slices.Backward(t.before) {
 		author := cmp.Or(e.Email, t.ticket.Email)
-		gets := slices.ContainsFunc(t.entry.Recipients, func(a string) bool { return strings.EqualFold(a, author) })
+		gets := len(to) > 0 && has(to, author) && (has(to[:1], author) || has(e.Cc, to[0]))
 		if gets && e.From == desk.FromPatron && !e.Auto && e.Held == desk.NotHeld && strings.TrimSpace(e.Text) != "" {
 			return quoted(t.ticket.Locale, e.At.Std(), e.Text)
 		}

@@ -40,11 +40,11 @@ func (b *Bridge) writeStaffNotice(ctx context.Context, n *desk.StaffNotice) erro
 	x := &desk.QueueStaffNotice{Notice: *n, Date: desk.At(b.cfg.Now())}
 	err := b.view(ctx, func(r desk.Reader) error {
 		at, errCursor := r.Cursor()
-		d, err := b.staffDraft(r, n)
+		d, named, err := b.staffDraft(r, n)
 		if err := errors.Join(errCursor, err); err != nil {
 			return err
 		}
-		x.Seen = at.Seq
+		x.Seen, x.Named = at.Seq, named
 		d.Date = x.Date.Std()
 		x.To, x.From, x.MessageID = d.To[0].Addr, d.From.Addr, d.MessageID
 		x.Body, err = mail.Compose(d)
@@ -60,29 +60,38 @@ func (b *Bridge) writeStaffNotice(ctx context.Context, n *desk.StaffNotice) erro
 	return err
 }
 
-// staffDraft makes the draft of a mail to a member of staff. What they answer comes to an address that is theirs for this ticket.
-func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (mail.Draft, error) {
+// staffDraft makes the draft of a mail to a member of staff. What they answer comes to an address that is theirs for this ticket, and
+// goes to those who are named.
+func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, named []string, err error) {
 	if n.Kind == desk.StaffCard {
-		return b.cardDraft(r, n)
+		d, err = b.cardDraft(r, n)
+		return d, nil, err
 	}
 	t, err := r.TicketItself(n.Ticket)
 	if err != nil {
-		return mail.Draft{}, err
+		return d, nil, err
 	}
 	p, err := r.StaffMember(n.Account)
 	if err != nil {
-		return mail.Draft{}, err
+		return d, nil, err
 	}
 	token, errT := r.StaffMail(n.Account)
 	library, errL := b.libraryName(r, t.Department)
 	from, errF := b.writesFrom(r, t.Department)
 	plus, errP := b.plus(r, from)
-	said, errS := b.staffText(r, n, t)
-	if err := errors.Join(errT, errL, errF, errP, errS); err != nil {
-		return mail.Draft{}, err
+	entries, errE := r.Entries(n.Ticket, 0, 0)
+	said, errS := staffText(r, n, t, entries)
+	if err := errors.Join(errT, errL, errF, errP, errE, errS); err != nil {
+		return d, nil, err
 	}
+	if n.Why != desk.NotSentRights && n.Why != desk.NotSentSender && n.Why != desk.NotSentToken { // else they may not be allowed to know
+		to := ""
+		to, named = recipientsText(t, entries)
+		said += "\n\n" + to
+	}
+	said = strings.TrimSpace(said + "\n\n" + b.page(fmt.Sprintf("/tickets/%d", t.Number)))
 	word := strconv.FormatInt(int64(n.At), 36) + string(n.Kind)
-	d := mail.Draft{
+	d = mail.Draft{
 		From: mail.Address{Name: library, Addr: from}, To: []mail.Address{{Name: p.Name, Addr: p.Email}}, Subject: t.Subject, Tag: t.Number,
 		MessageID: fmt.Sprintf("<%d.%s@%s>", t.Number, word, b.cfg.Domain), Ticket: t.Number, Instance: b.instance, Purpose: mail.Notification,
 	}
@@ -94,7 +103,18 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (mail.Draft, err
 		said = mail.StaffHead + "\n\n" + said + "\n\n" + mail.StaffFoot
 	}
 	d.Text = said
-	return d, nil
+	return d, named, nil
+}
+
+// recipientsText says who gets an answer by e-mail, and returns the addresses that it names.
+func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry) (text string, named []string) {
+	switch {
+	case t.Email == "":
+		return "The patron has left no e-mail address, so nobody can answer by e-mail yet.", nil
+	case t.Doubtful(entries):
+		return "Nobody could check that this e-mail is from " + t.Email + ". Please answer in the ticket.", nil
+	}
+	return mail.StaffTo + " " + strings.Join(t.Recipients(), ", "), t.Recipients()
 }
 
 // cardDraft makes the draft of a mail that asks a lead to look through their library's card.
@@ -116,23 +136,18 @@ func (b *Bridge) cardDraft(r desk.Reader, n *desk.StaffNotice) (mail.Draft, erro
 }
 
 // staffText says what has happened in a ticket.
-func (b *Bridge) staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket) (string, error) {
-	page := b.page(fmt.Sprintf("/tickets/%d", t.Number))
+func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*desk.TicketEntry) (string, error) {
 	about := fmt.Sprintf("ticket %d, “%s”", t.Number, t.Subject)
-	entries, err := r.Entries(n.Ticket, 0, 0)
-	if err != nil {
-		return "", err
-	}
 	if n.Kind == desk.StaffNotSent {
-		parts := []string{fmt.Sprintf("Your e-mail about %s was not sent to the patron: %s", about, notSentText(n.Why))}
-		if n.Why == desk.NotSentNewer {
+		head := fmt.Sprintf("Your e-mail about %s was not sent to the patron: %s", about, notSentText(n.Why))
+		switch n.Why {
+		case desk.NotSentNewer:
 			newer, err := newerText(r, n)
-			if err != nil {
-				return "", err
-			}
-			return strings.TrimSpace(strings.Join(append(append(parts, newer...), page), "\n\n")), nil
+			return strings.Join(append([]string{head}, newer...), "\n\n"), err
+		case desk.NotSentRecipients:
+			return head, nil
 		}
-		return strings.TrimSpace(strings.Join(append(parts, "It is in the ticket as a note, which only staff see.", page), "\n\n")), nil
+		return head + "\n\nIt is in the ticket as a note, which only staff see.", nil
 	}
 	patron := cmp.Or(t.Name, t.Email, "The patron")
 	head := patron + " has written in " + about + ":"
@@ -156,15 +171,7 @@ func (b *Bridge) staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket) (
 			parts = append(parts, "Files came with it. You find them in the ticket.")
 		}
 	}
-	switch {
-	case t.Email == "":
-		parts = append(parts, "The patron has left no e-mail address, so nobody can answer by e-mail yet.")
-	case t.Doubtful(entries):
-		parts = append(parts, "Nobody could check that this e-mail is from "+t.Email+". Please answer in the ticket.")
-	default:
-		parts = append(parts, mail.StaffTo+" "+strings.Join(t.Recipients(), ", "))
-	}
-	return strings.TrimSpace(strings.Join(append(parts, page), "\n\n")), nil
+	return strings.Join(parts, "\n\n"), nil
 }
 
 // patronsWords lists what a patron has written from an entry on, or for 0 the last of it.
@@ -222,17 +229,18 @@ func shortened(text string, texts int) string {
 // notSentText says to its writer why an answer by e-mail did not go to the patron.
 func notSentText(why desk.NotSentReason) string {
 	return map[desk.NotSentReason]string{
-		desk.NotSentOff:      "the library has switched off answers by e-mail.",
-		desk.NotSentToken:    "the e-mail that you replied to can’t be answered any more. Please answer in the ticket.",
-		desk.NotSentSender:   "the e-mail that you replied to was for a colleague. Please answer in the ticket.",
-		desk.NotSentRights:   "you can’t answer this ticket any more.",
-		desk.NotSentNewer:    "something has come in since the e-mail that you replied to. Your answer is kept in the ticket, as your draft. If it still fits, press “Send answer” there, or send it again as a reply to this e-mail.",
-		desk.NotSentMerged:   "the ticket has become part of another patron’s. Please answer there.",
-		desk.NotSentAddress:  "the patron has left no e-mail address.",
-		desk.NotSentDoubtful: "nobody could check the patron’s address. Please look at the ticket, and answer there.",
-		desk.NotSentEmpty:    "there was no text in it.",
-		desk.NotSentLong:     "it is too long. Please answer in the ticket.",
-		desk.NotSentFiles:    fmt.Sprintf("it has too many files. Up to %d can go along, %d MB altogether.", desk.MaxAttachedFiles, desk.MaxAttachedBytes>>20),
-		desk.NotSentQuote:    "your words couldn’t be told from the e-mail that you replied to. Please write above it.",
+		desk.NotSentOff:        "the library has switched off answers by e-mail.",
+		desk.NotSentToken:      "the e-mail that you replied to can’t be answered any more. Please answer in the ticket.",
+		desk.NotSentSender:     "the e-mail that you replied to was for a colleague. Please answer in the ticket.",
+		desk.NotSentRights:     "you can’t answer this ticket any more.",
+		desk.NotSentNewer:      "something has come in since the e-mail that you replied to. Your answer is kept in the ticket, as your draft. If it still fits, press “Send answer” there, or send it again as a reply to this e-mail.",
+		desk.NotSentRecipients: "the e-mail that you replied to didn’t name everybody who gets answers now. Your answer is kept in the ticket, as your draft. If it is for the people below, press “Send answer” there, or send it again as a reply to this e-mail.",
+		desk.NotSentMerged:     "the ticket has become part of another patron’s. Please answer there.",
+		desk.NotSentAddress:    "the patron has left no e-mail address.",
+		desk.NotSentDoubtful:   "nobody could check the patron’s address. Please look at the ticket, and answer there.",
+		desk.NotSentEmpty:      "there was no text in it.",
+		desk.NotSentLong:       "it is too long. Please answer in the ticket.",
+		desk.NotSentFiles:      fmt.Sprintf("it has too many files. Up to %d can go along, %d MB altogether.", desk.MaxAttachedFiles, desk.MaxAttachedBytes>>20),
+		desk.NotSentQuote:      "your words couldn’t be told from the e-mail that you replied to. Please write above it.",
 	}[why]
 }

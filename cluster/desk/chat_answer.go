@@ -62,7 +62,14 @@ func answersTo(src Source, chat *Chat) (string, error) {
 	if t == nil || err != nil {
 		return chat.Email, err
 	}
-	return t.Email, nil
+	if level, err := FeatureLevel(src); err != nil || level < level5 {
+		return t.Email, err
+	}
+	own, err := ticketOf(src, chat.Number) // in the one that goes on they may be in copy
+	if err != nil {
+		return "", err
+	}
+	return own.Email, nil
 }
 
 // unread returns the lines that staff wrote to a chat's patron and that neither the page nor a mail has delivered. A client that
@@ -146,8 +153,11 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 	before := t.State
 	t.markAnswered()
 	s.leaveAs(t, TicketPending)
-	e := TicketEntry{
-		Kind: EntryPublic, From: FromStaff, By: by, Recipients: t.Recipients(), Mail: OutWanted, Purpose: MailAnswer, Ref: chat.Number,
+	e, to := TicketEntry{By: by, Ref: chat.Number}, t.Recipients()
+	if s.meta.Level >= level5 { // the chat names its patron, and nobody whom the ticket has in copy
+		patron, err := answersTo(s.tx, chat)
+		s.fail(err)
+		to = []string{patron}
 	}
 	m := &mailedLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
 	for _, l := range lines {
@@ -157,7 +167,8 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 		e.Text = textOf(lines)
 	}
 	put(s, m)
-	reply := s.addEntry(t, e)
+	reply, err := s.sendAnswer(t, e, to)
+	s.fail(err)
 	if before != t.State && s.meta.Level < level4 {
 		reply = reply.and(s.saveTicket(t, "state", string(t.State)))
 	}

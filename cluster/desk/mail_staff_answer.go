@@ -16,6 +16,7 @@ const (
 	NotSentUnverified NotSentReason = "staff-unverified" // nobody vouches for its sender
 	NotSentRights     NotSentReason = "staff-rights"     // its writer can't answer the ticket
 	NotSentNewer      NotSentReason = "staff-newer"      // something has come in that its writer hasn't seen; it is their draft
+	NotSentRecipients NotSentReason = "staff-recipients" // answers go to others than the mail named that it answers; it is their draft
 	NotSentMerged     NotSentReason = "staff-merged"     // the ticket goes on in one of somebody else's
 	NotSentAddress    NotSentReason = "staff-address"    // the patron has no address
 	NotSentDoubtful   NotSentReason = "staff-doubtful"   // the patron's own address is in doubt
@@ -171,16 +172,25 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	node := s.env.Actor
 	defer func() { s.env.Actor = node }()
 	s.env.Actor = StaffActor(p.Account, "")
-	if seen := x.seen(s); s.checkSeen(t, seen) != nil {
-		if d := s.draft(t, p.Account); d.add(x.Mail.Text) {
+	seen, named := x.told(s)
+	to := s.loadTicket(x.Ticket).Recipients() // nobody whose ticket was merged with theirs
+	var why NotSentReason
+	switch {
+	case s.checkSeen(t, seen) != nil:
+		why = NotSentNewer
+	case s.checkNamed(named, to) != nil:
+		why = NotSentRecipients
+	}
+	if why != "" {
+		if d := s.draft(t, p.Account); d.addFor(x.Mail.Text, named) {
 			d.Seen = seen
 			s.storeDraft(t, d)
 		}
-		return x.note(s, t, NotSentNewer)
+		return x.note(s, t, why)
 	}
 	answer := &ReplyTicket{Ticket: t.Number, Text: x.Mail.Text, State: TicketPending}
-	if s.meta.Level >= level4 { // the mail that it answers named these, and nobody whose ticket was merged with theirs
-		answer.To = s.loadTicket(x.Ticket).Recipients()
+	if s.meta.Level >= level4 {
+		answer.To = to
 	}
 	reply, err := answer.apply(s)
 	if err != nil { // the page would refuse it too
@@ -211,7 +221,7 @@ func (s *state) dropRefused(t *Ticket, account string) {
 		return
 	}
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number)), Limit: maxNewEntries, Desc: true}) {
-		if e.What == string(NotSentNewer) && e.By == account && e.Text == d.Text() {
+		if (e.What == string(NotSentNewer) || e.What == string(NotSentRecipients)) && e.By == account && e.Text == d.Text() {
 			d.Lines = nil
 			s.storeDraft(t, d)
 			return
@@ -219,19 +229,31 @@ func (s *state) dropRefused(t *Ticket, account string) {
 	}
 }
 
-// seen returns how far the writer had seen the ticket: as far as the mail told that they answer. If it isn't known, it is the newest.
-func (x *IngestStaffMail) seen(s *state) uint64 {
-	newest := uint64(0)
+// told returns how far the writer had seen the ticket, and whom they had seen named: what the mail told that they answer. If they don't say
+// which that is, they have seen the newest, and people are named only if all agree. A mail without recipients names the requester.
+func (x *IngestStaffMail) told(s *state) (seen uint64, named []string) {
+	requester := []string{s.loadTicket(x.Ticket).Email}
+	named, found := requester, false
 	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(ticketKey(x.Ticket)), Desc: true, Limit: maxNewEntries}) {
-		if m.Purpose != MailStaff || !contains(m.To, x.Mail.From) {
+		if len(m.Named) == 0 {
+			m.Named = requester
+		}
+		switch {
+		case m.Purpose != MailStaff || !contains(m.To, x.Mail.From):
 			continue
+		case slices.Contains(x.Answers, m.MessageID):
+			return m.Seen, m.Named
+		case !found:
+			named = m.Named
+		case !SameAddresses(named, m.Named):
+			named = nil
 		}
-		if slices.Contains(x.Answers, m.MessageID) {
-			return m.Seen
-		}
-		newest = max(newest, m.Seen)
+		seen, found = max(seen, m.Seen), true
 	}
-	return newest
+	if len(x.Answers) > 0 { // the desk keeps it no longer
+		return seen, nil
+	}
+	return seen, named
 }
 
 // note adds a mail as a note for colleagues. One that its writer meant for the patron is unread, and they are told if they are who they
@@ -250,8 +272,11 @@ func (x *IngestStaffMail) note(s *state, t *Ticket, why NotSentReason) Reply {
 	s.rememberMail(&x.Mail, t.Number, reply.Entry)
 	if why != "" && !e.Auto && e.By != "" && s.allowAutomaticMail(x.Mail.From, notSentHour, notSentDay) {
 		n := &StaffNotice{Ticket: t.Number, Account: e.By, Kind: StaffNotSent, Entry: reply.Entry, Why: why, At: s.now}
+		if s.meta.Level >= level5 { // the next try is for the same people, whatever their ticket was merged into
+			n.Ticket = x.Ticket
+		}
 		if why == NotSentNewer {
-			n.Seen = x.seen(s)
+			n.Seen, _ = x.told(s)
 		}
 		put(s, n)
 	}

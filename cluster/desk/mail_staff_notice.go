@@ -93,8 +93,9 @@ type QueueStaffNotice struct {
 	From      string // the envelope's sender
 	MessageID string
 	Date      Time
-	Body      []byte // RFC 5322, whole, with CRLF; empty = it can't be written
-	Seen      uint64 `since:"4"` // seq up to which it tells of the ticket
+	Body      []byte   // RFC 5322, whole, with CRLF; empty = it can't be written
+	Seen      uint64   `since:"4"` // seq up to which it tells of the ticket
+	Named     []string `since:"5"` // MailOut.Named
 }
 
 func (x *QueueStaffNotice) apply(s *state) (Reply, error) {
@@ -123,7 +124,7 @@ func (x *QueueStaffNotice) apply(s *state) (Reply, error) {
 	s.meta.Mail++
 	m := &MailOut{
 		ID: s.meta.Mail, Ticket: n.Ticket, Purpose: MailStaff, From: x.From, To: []string{x.To}, MessageID: x.MessageID,
-		Date: x.Date, Body: x.Body, State: OutQueued, QueuedAt: s.now, Seen: x.Seen,
+		Date: x.Date, Body: x.Body, State: OutQueued, QueuedAt: s.now, Seen: x.Seen, Named: x.Named,
 	}
 	if n.Kind == StaffCard { // it belongs to no ticket
 		m.Purpose = MailNotice

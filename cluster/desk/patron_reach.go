@@ -55,7 +55,7 @@ func (x *ReachPatron) apply(s *state) (Reply, error) {
 	case !s.allowAutomaticMail(x.Email, reachedPerDay, reachedPerDay):
 		return Reply{}, refuseField(Busy, "email")
 	}
-	return x.write(s, chat), nil
+	return x.write(s, chat)
 }
 
 // Unreached reports whether a chat was missed and its patron hasn't been back since.
@@ -64,21 +64,21 @@ func (c *Chat) Unreached() bool {
 }
 
 // write creates the ticket and its mail.
-func (x *ReachPatron) write(s *state, chat *Chat) Reply {
+func (x *ReachPatron) write(s *state, chat *Chat) (Reply, error) {
 	me, text := s.staffActor(), cmp.Or(x.Text, ReachText(chat.Locale))
 	t := s.newTicket(Ticket{
 		Department: chat.Department, Subject: text, Name: x.Name, Email: x.Email, Locale: chat.Locale, By: me, Assignee: me, Acked: true,
 	})
 	s.addSystemEntry(t, "reached", "", chat.Number)
 	s.leaveAs(t, TicketPending)
-	mail := s.addEntry(t, TicketEntry{
-		Kind: EntryPublic, From: FromStaff, By: me, Text: text, Recipients: t.Recipients(),
-		Mail: OutWanted, Purpose: MailAnswer, HoldUntil: s.now.Add(s.clock(ClockMailHold)),
-	})
+	mail, err := s.sendAnswer(t, TicketEntry{By: me, Text: text, HoldUntil: s.now.Add(s.clock(ClockMailHold))}, []string{x.Email})
+	if err != nil {
+		return Reply{}, err
+	}
 	s.endMissed(chat, me)
 	note := fmt.Sprintf("%s was found by name and asked by mail whether this was them: ticket %d.", x.Name, t.Number)
 	reply := mail.and(s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: note}))
 	reply.Line = 0 // the note is not what was asked for
 	put(s, chat)
-	return reply
+	return reply, nil
 }

@@ -168,7 +168,7 @@ func (t *Ticket) addCc(addrs []string) {
 	for _, a := range addrs {
 		if len(t.Cc) < MaxCc && a != "" && !contains(t.Recipients(), a) {
 			t.Cc = append(t.Cc, a)
-			t.Listed = slices.DeleteFunc(slices.Clone(t.Listed), func(o string) bool { return contains([]string{a}, o) })
+			t.Listed = withoutAddress(t.Listed, a)
 		}
 	}
 }

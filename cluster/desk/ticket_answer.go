@@ -9,15 +9,18 @@ import "slices"
 type ReplyTicket struct {
 	Ticket uint64
 	Text   string
-	Cc     []string    // addresses to add for good
+	Cc     []string    // addresses that get it too, and are added to the ticket
 	State  TicketState // of the ticket while nobody waits; front ends always set it, see withState
 	Resend string      // as PostLine.Resend
-	To     []string    `since:"4"` // who gets it, of Reader.Correspondents; none = those who are ticked. The ticks stay so
+	To     []string    `since:"4"` // who gets it, of Reader.Correspondents and Cc; none = those who are ticked, and Cc. See recipients
 	Seen   uint64      `since:"4"` // as SetTicketState.Seen
 	Draft  uint64      `since:"4"` // Draft.Version of the draft that it was; 0 = none
 }
 
-func (x *ReplyTicket) apply(s *state) (Reply, error) {
+func (x *ReplyTicket) apply(s *state) (Reply, error) { return x.send(s, nil) }
+
+// send applies the command. Given addresses, the answer goes to them, whoever is ticked.
+func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 	if err := firstError(checkBody(x.Text, "text", false), checkShort(x.Resend, "resend", 64)); err != nil {
 		return Reply{}, err
 	}
@@ -43,9 +46,7 @@ func (x *ReplyTicket) apply(s *state) (Reply, error) {
 	if err := s.refuseNews(t, x.Seen, true); err != nil {
 		return Reply{}, err
 	}
-	t.addCc(x.Cc)
-	to := t.Recipients()
-	if s.meta.Level >= level4 {
+	if to == nil {
 		if to, err = x.recipients(s, t); err != nil {
 			return Reply{}, err
 		}
@@ -60,74 +61,16 @@ func (x *ReplyTicket) apply(s *state) (Reply, error) {
 	if x.State == TicketClosed && s.meta.Level < level4 {
 		s.releaseAllMail(t)
 	}
-	reply := s.sendAnswer(t, TicketEntry{
-		Kind: EntryPublic, From: FromStaff, By: me, Text: x.Text,
-		Mail: OutWanted, Purpose: MailAnswer, HoldUntil: s.now.Add(s.clock(ClockMailHold)),
-	}, to)
+	reply, err := s.sendAnswer(t, TicketEntry{By: me, Text: x.Text, HoldUntil: s.now.Add(s.clock(ClockMailHold))}, to)
+	if err != nil {
+		return Reply{}, err
+	}
 	if before != t.State && s.meta.Level < level4 {
 		reply = reply.and(s.saveTicket(t, "state", string(t.State)))
 	}
 	s.dropSent(t, x.Draft, func(d *Draft) { d.Lines = nil })
 	s.recordResend(x.Resend, reply)
 	return reply, nil
-}
-
-// recipients returns who gets an answer, and stores which people its writer ticked.
-func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
-	parts := s.withMerged(t)
-	all := correspondents(parts)
-	if len(x.To) == 0 {
-		return append(ticked(all), x.Cc...), nil
-	}
-	for _, a := range x.To {
-		if !slices.ContainsFunc(all, func(c Correspondent) bool { return contains([]string{a}, c.Email) }) {
-			return nil, refuseField(Invalid, "recipients")
-		}
-	}
-	to := slices.Concat(x.To, x.Cc)
-	for _, part := range parts {
-		if slices.ContainsFunc(part.people(), func(a string) bool { return contains(to, a) }) {
-			part.tick(to)
-			put(s, part)
-		}
-	}
-	return to, nil
-}
-
-// sendAnswer adds an answer to the ticket of each patron who gets it, because patrons whose tickets were merged don't learn of each other.
-// The reply is about the first.
-func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) Reply {
-	if s.meta.Level < level4 {
-		answer.Recipients = to
-		return s.addEntry(t, answer)
-	}
-	var first Reply
-	var copies []EntryRef
-	for _, part := range s.withMerged(t) {
-		e := answer
-		e.Recipients = nil
-		for _, a := range part.people() {
-			if contains(to, a) {
-				e.Recipients = append(e.Recipients, a)
-				to = slices.DeleteFunc(slices.Clone(to), func(o string) bool { return contains([]string{a}, o) })
-			}
-		}
-		if len(e.Recipients) == 0 {
-			continue
-		}
-		e.CopyOf = EntryRef{first.Ticket, first.Entry}
-		reply := s.addEntry(part, e)
-		if reply.Ticket = part.Number; first.Entry == 0 {
-			first = reply
-		} else {
-			copies = append(copies, EntryRef{part.Number, reply.Entry})
-		}
-	}
-	if e := get[TicketEntry](s, entryKey(first.Ticket, first.Entry)); e != nil && len(copies) > 0 {
-		e.Copies = copies
-		put(s, e)
-	}
-	return first
 }
 
 // sameAnswer returns an answer and its copies to other patrons, given any of them.
@@ -177,8 +120,10 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 		return Reply{}, &Error{Code: Over, Field: "entry", At: e.HoldUntil}
 	}
 	var reply Reply
+	var to []string
 	if s.meta.Level >= level4 {
 		for _, c := range s.sameAnswer(e) {
+			to = append(to, c.Recipients...)
 			s.withdraw(c)
 			s.revokeAnswer(t, c, nil)
 			reply = s.emitMailState(t, c)
@@ -193,7 +138,7 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 		reply = s.emitMailState(t, e)
 	}
 	if me := s.staffActor(); me != "" {
-		if d := s.draft(t, me); d.add(e.Text) {
+		if d := s.draft(t, me); d.addFor(e.Text, to) {
 			reply = s.saveDraft(t, d)
 		}
 	}
@@ -306,7 +251,10 @@ func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
 }
 
 // ResendEntry sends a mail again that has failed or may not have arrived. It goes to those it was for; see resendTo.
-type ResendEntry struct{ Ticket, Entry uint64 }
+type ResendEntry struct {
+	Ticket, Entry uint64
+	To            []string `since:"5"` // whom the actor has seen named, see checkNamed; none = whoever it goes to
+}
 
 func (x *ResendEntry) apply(s *state) (Reply, error) {
 	t, e, err := s.entry(x.Ticket, x.Entry)
@@ -318,6 +266,9 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Conflict, "entry")
 	case len(s.resendTo(t, e)) == 0:
 		return Reply{}, refuse(NeedsEmail)
+	}
+	if err := s.checkNamed(x.To, s.resendTo(t, e)); err != nil && len(x.To) > 0 {
+		return Reply{}, err
 	}
 	reply := s.sendAgain(t, e)
 	reply.Entry = e.N
@@ -333,35 +284,4 @@ func (s *state) sendAgain(t *Ticket, e *TicketEntry) Reply {
 		s.restoreAnswer(e)
 	}
 	return s.emitMailState(t, e)
-}
-
-// resendTo returns the addresses that an entry's mail is sent to again: those that it was for. If the address of who asked was corrected
-// since, the new one takes its place. The entry of a merged ticket goes by that ticket: the one that goes on may be somebody else's.
-func (s *state) resendTo(t *Ticket, e *TicketEntry) []string {
-	if s.meta.Level < level3 {
-		switch {
-		case t.Email == "":
-			return nil
-		case e.Purpose == MailAck:
-			return []string{t.Email}
-		}
-		return t.Recipients()
-	}
-	email := t.Email
-	if e.Ticket != t.Number {
-		email = ""
-		if own := get[Ticket](s, ticketKey(e.Ticket)); own != nil {
-			email = own.Email
-		}
-	}
-	var out []string
-	if email != "" {
-		out = []string{email}
-	}
-	for i, a := range e.Recipients {
-		if (i > 0 || email == "") && !contains(out, a) {
-			out = append(out, a)
-		}
-	}
-	return out
 }

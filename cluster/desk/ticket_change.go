@@ -253,7 +253,8 @@ func (s *state) setRequester(t *Ticket, name, email string) Reply {
 // MarkTicketRead marks what came in as read by the actor. For colleagues it stays unread.
 type MarkTicketRead struct {
 	Ticket uint64
-	Seen   uint64 `since:"4"` // as SetTicketState.Seen; 0 = all of it
+	Seen   uint64   `since:"4"` // as SetTicketState.Seen; 0 = all of it
+	Named  []string `since:"5"` // whom the actor has seen named as the recipients of their draft; none = no news of that
 }
 
 func (*MarkTicketRead) loggedAs() string { return "SeeTicket" }
@@ -264,6 +265,7 @@ func (x *MarkTicketRead) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if s.meta.Level >= level4 {
+		s.nameRecipients(t, x.Named)
 		return s.markRead(t, cmp.Or(x.Seen, s.meta.Seq)), nil
 	}
 	if t.Unread == 0 || t.Assignee != "" && t.Assignee != s.env.Actor.ID {

@@ -20,6 +20,8 @@ type Draft struct {
 	Seen    uint64   `since:"4"`              // seq up to which its owner has seen the ticket
 	Version uint64   `since:"4"`              // changes with every change of the text
 	Writing Time     `since:"4"`              // colleagues see until then that its owner is writing
+	To      []string `text:"name" since:"5"`  // whom its owner has last seen named as the recipients of the answer
+	Also    string   `text:"name" since:"5"`  // further addresses, as they were typed on a page
 }
 
 const draftTable Table = "draft"
@@ -39,6 +41,15 @@ func (d *Draft) add(text string) bool {
 	}
 	d.Lines = append(d.Lines, text)
 	return true
+}
+
+// addFor appends a text that was written for some people. If what is there was for others, nobody has been named for the whole.
+func (d *Draft) addFor(text string, to []string) bool {
+	if len(d.Lines) > 0 && !SameAddresses(d.To, to) {
+		to = nil
+	}
+	d.To = to
+	return d.add(text)
 }
 
 // draft is an account's draft in a ticket, empty if there is none.
@@ -111,7 +122,8 @@ func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 	return t, s.draft(t, s.env.Actor.ID), nil
 }
 
-// AddDraftLine adds a line to the actor's draft. The reply's Line says how many it has.
+// AddDraftLine adds a line to the actor's draft. The reply's Line says how many it has. The draft is for the default recipients then: the
+// front end names them if Draft.To has changed.
 type AddDraftLine struct {
 	Ticket uint64
 	Text   string
@@ -134,6 +146,9 @@ func (x *AddDraftLine) apply(s *state) (Reply, error) {
 	if !d.add(x.Text) {
 		return Reply{}, refuseField(Busy, "draft")
 	}
+	if s.meta.Level >= level5 {
+		d.To, d.Also = s.defaultRecipients(t), ""
+	}
 	reply := s.saveDraft(t, d)
 	s.recordResend(x.Resend, reply)
 	return reply, nil
@@ -146,27 +161,42 @@ type KeepDraft struct {
 	Ticket  uint64
 	Text    string
 	Note    string
-	Version uint64 // of the draft that the page has; 0 = none
-	Seen    uint64 // seq up to which the actor had seen the ticket when they began; see SetTicketState
+	Version uint64   // of the draft that the page has; 0 = none
+	Seen    uint64   // seq up to which the actor had seen the ticket when they began; see SetTicketState
+	To      []string `since:"5"` // whom the page names as the recipients; none = as before, or else the default ones
+	Also    string   `since:"5"` // Draft.Also
 }
+
+// Limits on the recipients that a draft keeps: addresses, and bytes of those that were typed.
+const (
+	maxNamed = 100
+	maxAlso  = 2000
+)
 
 func (x *KeepDraft) apply(s *state) (Reply, error) {
 	if err := firstError(checkBody(x.Text, "text", true), checkBody(x.Note, "note", true)); err != nil {
 		return Reply{}, err
 	}
+	to := firstN(slices.DeleteFunc(slices.Clone(x.To), func(a string) bool { return address(a) == "" }), maxNamed)
+	also := cut(cleanLine(x.Also), maxAlso)
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
 		return Reply{}, err
+	}
+	if len(to) == 0 && s.meta.Level >= level5 {
+		if to = d.To; len(d.Lines) == 0 {
+			to = s.defaultRecipients(t)
+		}
 	}
 	// A page that is left may send its last words before it knows the version that the ones before have got.
 	goesOn := !d.empty() && strings.Contains(x.Text, d.Text()) && strings.Contains(x.Note, d.Note)
 	switch {
 	case d.Version != x.Version && !goesOn:
 		return Reply{}, refuseField(Conflict, "draft")
-	case d.Text() == x.Text && d.Note == x.Note:
+	case d.Text() == x.Text && d.Note == x.Note && (x.Text == "" || SameAddresses(d.To, to) && d.Also == also):
 		return Reply{Seq: d.Version, Ticket: t.Number}, nil
 	}
-	d.Lines, d.Note = nil, x.Note
+	d.Lines, d.Note, d.To, d.Also = nil, x.Note, to, also
 	if x.Text != "" {
 		d.Lines = strings.Split(x.Text, "\n")
 	}
@@ -189,8 +219,16 @@ func (s *state) dropSent(t *Ticket, version uint64, drop func(*Draft)) {
 	}
 }
 
-// SendDraft sends the actor's draft as an answer. If something has come in that its writer hasn't seen, it is refused as NewerLine; MarkTicketRead
-// says that they have.
+// nameRecipients records whom the actor has seen named as the recipients of their draft.
+func (s *state) nameRecipients(t *Ticket, to []string) {
+	if d := get[Draft](s, draftKey(s.staffActor(), t.Number)); d != nil && len(to) > 0 && takePart(s.withMerged(t), to) {
+		d.To, d.Also = to, ""
+		put(s, d)
+	}
+}
+
+// SendDraft sends the actor's draft as an answer, to the default recipients. It is refused as NewerLine if something has come in that its writer
+// hasn't seen, and by checkNamed if they have seen others named; MarkTicketRead says that they have seen either.
 type SendDraft struct {
 	Ticket uint64
 	State  TicketState // as ReplyTicket.State
@@ -208,6 +246,11 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 	}
 	if err := s.checkSeen(t, d.Seen); err != nil {
 		return Reply{}, err
+	}
+	if s.meta.Level >= level5 && t.Email != "" {
+		if err := s.checkNamed(d.To, s.defaultRecipients(t)); err != nil {
+			return Reply{}, err
+		}
 	}
 	text := d.Text()
 	d.Lines = nil

@@ -88,6 +88,7 @@ type TicketEntry struct {
 	Copies     []EntryRef `since:"4"`           // of an answer: the same one to patrons of tickets that were merged with this one
 	PassedOn   bool       `since:"4"`           // IngestMail.PassedOn
 	CopyOf     EntryRef   `since:"4"`           // of such a copy: the answer that has it among its Copies
+	Aside      bool       `since:"5"`           // of an answer: it isn't for the ticket's requester
 }
 
 // EntryRef names an entry of a ticket.

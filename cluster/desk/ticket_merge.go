@@ -88,7 +88,7 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 func (s *state) moveDrafts(t, into *Ticket) {
 	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(ticketKey(t.Number))}) {
 		to := s.draft(into, d.Account)
-		if d.Text() != "" && !to.add(d.Text()) {
+		if d.Text() != "" && !to.addFor(d.Text(), d.To) {
 			continue
 		}
 		to.Note, to.Seen = strings.TrimSpace(to.Note+"\n"+d.Note), min(to.Seen, d.Seen)

@@ -2,7 +2,10 @@
 
 package desk
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Limits on automatic mail to one address: what forms and chats may cause in a day, and what mail may in an hour and a day.
 const (
@@ -114,14 +117,23 @@ func (x *OpenTicket) begin(s *state, t *Ticket) error {
 		t.Acked = true // the answer says as much
 		put(s, t)
 	}
-	return x.answer(s, t)
+	return x.answer(s, t, t.Number)
 }
 
-func (x *OpenTicket) answer(s *state, t *Ticket) error {
+// answer sends the answer to the address that came with it, or else to the patron of the ticket asked, which goes on in t. Others whom
+// that has in copy weren't named.
+func (x *OpenTicket) answer(s *state, t *Ticket, asked uint64) error {
 	if x.Answer == "" {
 		return nil
 	}
-	_, err := (&ReplyTicket{Ticket: t.Number, Text: x.Answer, State: TicketPending}).apply(s)
+	var to []string
+	if s.meta.Level >= level5 {
+		own := s.loadTicket(asked)
+		to = []string{cmp.Or(x.Email, own.Email)}
+		own.list(to)
+		put(s, own)
+	}
+	_, err := (&ReplyTicket{Ticket: t.Number, Text: x.Answer, State: TicketPending}).send(s, to)
 	return err
 }
 
@@ -155,6 +167,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	case t != nil:
 		reply.Value = "exists"
 		s.endMissed(chat, s.staffActor())
+		asked := t.Number
 		if t = s.resolveTicket(t.Number); t == nil {
 			return Reply{}, refuseField(NotFound, "ticket")
 		}
@@ -172,7 +185,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 			t.Subject = x.Subject
 			s.saveTicket(t, "subject", "")
 		}
-		if err := x.answer(s, t); err != nil {
+		if err := x.answer(s, t, asked); err != nil {
 			return Reply{}, err
 		}
 	case chat.Email == "" && x.Answer != "":

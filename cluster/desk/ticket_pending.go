@@ -84,7 +84,7 @@ func (s *state) correctAddress(own *Ticket, chat *Chat) {
 		return
 	}
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
-		if e.Mail == OutNone || e.Mail == OutUndone || e.Purpose == MailAck && !s.allowAutomaticMail(chat.Email, acksByForm, acksByForm) {
+		if e.Mail == OutNone || e.Mail == OutUndone || e.Aside || e.Purpose == MailAck && !s.allowAutomaticMail(chat.Email, acksByForm, acksByForm) {
 			continue
 		}
 		if m := s.mailOut(e.MailID); m != nil && (m.State == OutQueued || m.State == OutDeferred) {

@@ -21,15 +21,29 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 		return cc.tell("Not added to the draft: %s. Please split it.", size)
 	}
 	inv := invocation{row: cc.grammar.words["reply"], ticket: ticket}
+	_, before := cc.draft(ticket)
 	answer, ok := cc.try(inv, &desk.AddDraftLine{Ticket: ticket, Text: text, Resend: cc.in.Resend}, "Not added to the draft")
 	answer.Command = ""
 	if ok {
 		cc.keepUpload(text)
 		answer.Ticket = answer.Reply.Ticket
-		answer.Text = fmt.Sprintf("Added to your draft (line %d), not sent yet.", answer.Reply.Line)
+		answer.Text = fmt.Sprintf("Added to your draft (line %d), not sent yet.", answer.Reply.Line) + cc.draftGoesTo(ticket, before)
 		return answer.next(cc.step("Send it", "send", ticket))
 	}
 	return answer
+}
+
+// draftGoesTo names who gets the sender's draft, unless it was for the same people before its last line.
+func (cc *commandContext) draftGoesTo(number uint64, before *desk.Draft) string {
+	ticket, d := cc.draft(number)
+	if d == nil || before != nil && len(before.Lines) > 0 && desk.SameAddresses(before.To, d.To) {
+		return ""
+	}
+	to := d.To
+	if len(to) == 0 { // the desk's level doesn't keep them
+		to = cc.answerGoesTo(ticket)
+	}
+	return " It goes to " + recipients(to) + "."
 }
 
 // draftReply adds to the draft of a ticket's answer, or shows it.
@@ -44,8 +58,17 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 	case d == nil:
 		return cc.tell("There is no draft in ticket %d yet. Just start typing there.", ticket.Number)
 	}
-	return cc.tell("Your draft to %s, not sent yet:\n%s", recipients(cc.answerGoesTo(ticket)), wording.Cut(d.Text(), 4000)).next(
+	return cc.tell("Your draft to %s, not sent yet:\n%s", cc.nameRecipients(ticket, d), wording.Cut(d.Text(), 4000)).next(
 		cc.step("Send it", "send", inv.ticket), cc.step("Remove the last line", "undo", inv.ticket))
+}
+
+// nameRecipients says who gets the sender's draft, and tells the desk that they have seen it.
+func (cc *commandContext) nameRecipients(ticket *desk.Ticket, d *desk.Draft) string {
+	to := cc.answerGoesTo(ticket)
+	if !desk.SameAddresses(d.To, to) {
+		cc.propose(&desk.MarkTicketRead{Ticket: ticket.Number, Seen: d.Seen, Named: to}, desk.Key{})
+	}
+	return recipients(to)
 }
 
 // draft reads a ticket with the sender's draft. Both are nil if there is none.
@@ -68,10 +91,14 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	}
 	to := cc.answerGoesTo(ticket)
 	answer, ok := cc.try(inv, &desk.SendDraft{Ticket: inv.ticket}, "Not sent")
-	if !ok && answer.Refused != nil && answer.Refused.Code == desk.NewerLine {
+	switch e := answer.Refused; {
+	case ok:
+	case e != nil && e.Code == desk.NewerLine:
 		return cc.showNewer(inv, answer)
-	}
-	if !ok {
+	case e != nil && e.Code == desk.Conflict && e.Field == "recipients" && d != nil:
+		answer.Text, answer.Next = fmt.Sprintf("Not sent yet: please check who gets it. Your draft goes to %s.", cc.nameRecipients(ticket, d)), nil
+		return answer.next(cc.step("Send it to them", "send", inv.ticket))
+	default:
 		return answer
 	}
 	held, first := " is on its way.", ""
@@ -113,6 +140,9 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 	}
 	cc.propose(&desk.MarkTicketRead{Ticket: inv.ticket, Seen: seen.Seq}, desk.Key{})
 	answer.Text, answer.Next = fmt.Sprintf("Not sent yet, because this has come in since you began:\n%s", strings.Join(newer, "\n")), nil
+	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.answerGoesTo(ticket)) {
+		answer.Text += "\nYour draft now goes to " + cc.nameRecipients(ticket, d) + "."
+	}
 	return answer.next(cc.step("Send your answer as it is", "send", inv.ticket))
 }
 
@@ -208,9 +238,10 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 	case answer.Refused != nil || k == 0:
 		return answer
 	}
+	_, before := cc.draft(k)
 	if _, refused := cc.propose(&desk.AddDraftLine{Ticket: k, Text: text}, cc.keyFor("draft", fmt.Sprint(k))); refused != nil {
 		return cc.refused(refused, attempt{ticket: k, command: inv.row.name, not: "Not drafted"})
 	}
-	answer.Text += " Your text is a draft there, not sent yet."
+	answer.Text += " Your text is a draft there, not sent yet." + cc.draftGoesTo(k, before)
 	return answer.next(cc.step("Send it", "send", k))
 }

@@ -16,6 +16,7 @@ func NotSent(e *desk.TicketEntry, who string) string {
 		desk.NotSentUnverified: "This came from " + who + ", but nobody could check who really sent it",
 		desk.NotSentRights:     "This came from " + who + ", who can’t answer this ticket any more",
 		desk.NotSentNewer:      "This came from " + who + " by e-mail, but something had come in that they hadn’t seen",
+		desk.NotSentRecipients: "This came from " + who + " by e-mail, but they hadn’t seen who gets the answers now",
 		desk.NotSentMerged:     "This answers a ticket that has become part of this one, but was another patron’s",
 		desk.NotSentAddress:    "This came from " + who + " by e-mail, but the patron has left no address",
 		desk.NotSentDoubtful:   "This came from " + who + " by e-mail, but nobody could check the patron’s address",

@@ -36,3 +36,29 @@ func TestAnswersGoToWhoIsTicked(t *testing.T) {
 		t.Error("the other patron is still there")
 	}
 }
+
+// TestAnswerToAColleagueAlone unticks the patron and writes to somebody outside. The form stays so until the answer is sent.
+func TestAnswerToAColleagueAlone(t *testing.T) {
+	l := newLibrary(t)
+	n := l.ticket("May I copy a whole book?", "a@example.org")
+	ana := l.as("ana")
+	forColleague := func(when string, p page) {
+		t.Helper()
+		if strings.Contains(p.body, `value="a@example.org" checked`) || !strings.Contains(p.body, "law@elsewhere.test") {
+			t.Errorf("%s the form is for the patron, or not for the colleague", when)
+		}
+	}
+	ana.post(ticketURL(n)+"/kept", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?")
+	forColleague("as a draft", ana.get(ticketURL(n)))
+	forColleague("after a mistake", ana.post(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test, nobody", "text", "What do you say?"))
+	ana.follow(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?").
+		says(t, http.StatusOK, "To law@elsewhere.test", "a@example.org waits for an answer")
+	all := l.entries(n)
+	answer := all[len(all)-1]
+	if !slices.Equal(answer.Recipients, []string{"law@elsewhere.test"}) {
+		t.Errorf("it goes to %v", answer.Recipients)
+	}
+	p := ana.follow(ticketURL(n) + "/entries/" + decimal(answer.N) + "/undo")
+	p.says(t, http.StatusOK, "Send it again to law@elsewhere.test")
+	forColleague("after an undo", p)
+}

@@ -36,8 +36,8 @@ type ticketData struct {
 	Seen           uint64 // how much of the desk the page shows
 	Draft          string
 	DraftNote      string
-	Version        uint64 // of the draft
-	drafted        uint64 // how much of the desk its writer had seen
+	Version        uint64      // of the draft
+	drafted        *desk.Draft // nil = there is none
 	Writers        writersView
 	News           []entryView // what has come in since the answer was begun
 	Doubtful       bool        // the patron is known by a held mail alone
@@ -58,7 +58,9 @@ type ticketData struct {
 type typedAnswer struct {
 	form.Mistake
 	Typed  string
-	ticked []string // who was ticked; none = those whom the desk ticks
+	Also   string   // further addresses
+	ticks  bool     // its writer has set the ticks; else the desk does
+	ticked []string // whom they have named
 	seen   uint64   // how much of the desk its writer had seen, if something has come in since
 	files  []string // that were chosen for it
 }
@@ -72,22 +74,23 @@ type person struct {
 // entryView is an entry as the thread shows it.
 type entryView struct {
 	*desk.TicketEntry
-	Who     string
-	Time    session.Moment
-	Held    string // why it was held, in words
-	LeftOut bool   // staff have judged it
-	Mail    string // the state of its mail, in words
-	Look    string // good, wait, bad: its colour
-	What    string // what happened, of a system entry
-	Until   session.Moment
-	CanUndo bool
-	Resend  bool
-	Doubt   bool // staff decide whether its mail arrived
-	Staff   bool
-	Note    bool
-	System  bool
-	ByMail  bool   // a member of staff wrote it in their mail program
-	Unsent  string // why that didn't go to the patron, in words
+	Who      string
+	Time     session.Moment
+	Held     string // why it was held, in words
+	LeftOut  bool   // staff have judged it
+	Mail     string // the state of its mail, in words
+	Look     string // good, wait, bad: its colour
+	What     string // what happened, of a system entry
+	Until    session.Moment
+	CanUndo  bool
+	Resend   bool
+	ResendTo []string // who would get it
+	Doubt    bool     // staff decide whether its mail arrived
+	Staff    bool
+	Note     bool
+	System   bool
+	ByMail   bool   // a member of staff wrote it in their mail program
+	Unsent   string // why that didn't go to the patron, in words
 
 	Chat     []saidLine // of the question: what was said in the chat
 	Original string     // address of the mail as it came
@@ -192,6 +195,11 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64) (*ticketDa
 		if err := p.addSaid(rd, &x); err != nil {
 			return nil, err
 		}
+		if x.Resend {
+			if x.ResendTo, err = rd.ResendGoesTo(e); err != nil {
+				return nil, err
+			}
+		}
 		x.Pictures = p.pictures(&x)
 		t.Entries = append(t.Entries, x)
 	}
@@ -227,7 +235,7 @@ func (p *Pages) readAround(rd desk.Reader, t *ticketData) error {
 		t.To = session.PublicName(rd, t.Assignee)
 	}
 	if draft != nil {
-		t.Draft, t.DraftNote, t.Version, t.drafted = draft.Text(), draft.Note, draft.Version, draft.Seen
+		t.Draft, t.DraftNote, t.Version, t.drafted = draft.Text(), draft.Note, draft.Version, draft
 	}
 	for _, member := range staff.People {
 		t.People = append(t.People, person{Account: member.Account, Name: member.Name, Serves: slices.Contains(member.Departments, t.Department)})

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,8 +27,9 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	if !writtenBy(r, who) {
 		return p.NotDone(w, r, backTo(r, n), notTheirs)
 	}
-	typed := typedAnswer{Typed: form.Text(r.PostFormValue("text")), ticked: r.PostForm["to"], files: r.PostForm["file"]}
-	if r.PostFormValue("ticks") != "" && len(typed.ticked) == 0 && r.PostFormValue("cc") == "" {
+	typed := typedAnswer{Typed: form.Text(r.PostFormValue("text")), Also: form.Field(r, "cc"), files: r.PostForm["file"]}
+	typed.ticked, typed.ticks = named(r)
+	if typed.ticks && len(typed.ticked) == 0 {
 		typed.Mistake = form.Wrong("Not sent: tick who gets your answer.", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
@@ -42,7 +44,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		}
 	}
 	answer := desk.ReplyTicket{
-		Ticket: n, Text: typed.Typed, Cc: addresses(r.PostFormValue("cc")),
+		Ticket: n, Text: typed.Typed, Cc: addresses(typed.Also),
 		State: cmp.Or(desk.TicketState(r.PostFormValue("state")), desk.TicketPending), To: typed.ticked, Seen: seen(r), Draft: draftVersion(r),
 	}
 	var c desk.Command = &answer
@@ -59,6 +61,15 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.showTicket(w, r, who, n, typed)
 	}
 	return p.finish(w, r, n, "Your answer is on its way. “Undo send” works for a moment.", err)
+}
+
+// named returns whom the form of an answer names: those who are ticked, and the further addresses. A form without ticks names the default
+// recipients, and ticks is false.
+func named(r *http.Request) (to []string, ticks bool) {
+	if to = r.PostForm["to"]; len(to) == 0 && r.PostFormValue("ticks") == "" {
+		return nil, false
+	}
+	return slices.Concat(to, addresses(form.Field(r, "cc"))), true
 }
 
 // doubtful reports whether the patron is known by a held mail alone.
@@ -186,7 +197,7 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 	case "arrived":
 		c, text = &desk.ConfirmMail{Ticket: n, Entry: e}, "Noted: the mail arrived."
 	case "resend":
-		c, text = &desk.ResendEntry{Ticket: n, Entry: e}, "The mail is sent again."
+		c, text = &desk.ResendEntry{Ticket: n, Entry: e, To: r.PostForm["to"]}, "The mail is sent again."
 	default:
 		return &desk.Error{Code: desk.NotFound}
 	}

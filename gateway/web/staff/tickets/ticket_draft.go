@@ -38,7 +38,9 @@ func (p *Pages) KeepDraft(w http.ResponseWriter, r *http.Request, who *session.I
 	}
 	x := &desk.KeepDraft{
 		Ticket: n, Text: form.Text(r.PostFormValue("text")), Note: form.Text(r.PostFormValue("note")), Version: draftVersion(r), Seen: seen(r),
+		Also: form.Field(r, "cc"),
 	}
+	x.To, _ = named(r)
 	reply, err := p.Do(r.Context(), who.Actor, desk.Key{}, x)
 	if session.Refusal(err, desk.Conflict) == nil {
 		if err != nil {
@@ -74,7 +76,7 @@ const newsRunes = 2000
 func (p *Pages) readNews(rd desk.Reader, t *ticketData) error {
 	since := t.seen
 	if since == 0 && t.Draft != "" {
-		since = t.drafted
+		since = t.drafted.Seen
 	}
 	if since == 0 {
 		return nil

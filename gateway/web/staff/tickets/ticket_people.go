@@ -64,11 +64,19 @@ func (p *Pages) Unmerge(w http.ResponseWriter, r *http.Request, who *session.Ide
 	return p.change(w, r, who, n, &desk.UnmergeTicket{Ticket: n}, "The ticket stands by itself again.")
 }
 
-// keepTicks has the form that comes back show who was ticked.
+// keepTicks has the form show whom its answer was for: one that comes back, or a draft.
 func (t *ticketData) keepTicks() {
+	if d := t.drafted; !t.ticks && t.Draft != "" {
+		t.ticked, t.Also = d.To, d.Also
+		t.ticks = d.Also != "" || slices.ContainsFunc(t.Correspondents, func(c correspondentView) bool { return hasAddress(d.To, c.Email) })
+	}
 	for i := range t.Correspondents {
-		if c := &t.Correspondents[i]; len(t.ticked) > 0 {
-			c.Ticked = slices.Contains(t.ticked, c.Email)
+		if c := &t.Correspondents[i]; t.ticks {
+			c.Ticked = hasAddress(t.ticked, c.Email)
 		}
 	}
+}
+
+func hasAddress(list []string, addr string) bool {
+	return slices.ContainsFunc(list, func(a string) bool { return strings.EqualFold(a, addr) })
 }

@@ -30,11 +30,16 @@ export class KeptDraft {
   private fault = "";
   private passes = false; // a form is sent whose text the desk has
   private kept: { text: string; note: string };
+  private keptFor: string; // the recipients that the desk has with the text
   private thrown = "";
 
   /** text is null in a ticket that nobody can answer yet. */
   constructor(private readonly text: HTMLTextAreaElement | null, private readonly note: HTMLTextAreaElement, private readonly path: string) {
     this.kept = { text: text?.defaultValue ?? "", note: note.defaultValue };
+    this.keptFor = String(this.recipients);
+    text?.form?.addEventListener("change", (e) => {
+      if (["to", "cc"].includes((e.target as HTMLInputElement).name)) void this.keep();
+    });
     for (const field of [text, note]) {
       if (!field) continue;
       field.autocomplete = "off"; // what the desk has is newer than what the browser remembers
@@ -55,9 +60,15 @@ export class KeptDraft {
     return { text: this.text?.value ?? "", note: this.note.value };
   }
 
+  /** Whom the form names. They are kept with the text, so that it never comes back with other people ticked. */
+  private get recipients(): URLSearchParams {
+    const form = new FormData(this.text?.form ?? undefined);
+    return new URLSearchParams(["ticks", "to", "cc"].flatMap((name) => form.getAll(name).map((value) => [name, String(value)])));
+  }
+
   private get changed(): boolean {
     const now = this.now;
-    return now.text !== this.kept.text || now.note !== this.kept.note;
+    return now.text !== this.kept.text || now.note !== this.kept.note || (now.text !== "" && String(this.recipients) !== this.keptFor);
   }
 
   private plan(): void {
@@ -93,7 +104,8 @@ export class KeptDraft {
     const sent = this.now;
     const form = new FormData(this.note.form ?? undefined);
     const fields = Object.fromEntries(["by", "draft", "seen"].map((name) => [name, String(form.get(name))]));
-    const body = new URLSearchParams({ ...fields, ...sent });
+    const sentFor = this.recipients;
+    const body = new URLSearchParams([...Object.entries({ ...fields, ...sent }), ...sentFor]);
     const keepalive = String(body).length < mostLeaving;
     const got = await fetch(this.path, { method: "POST", body, keepalive, headers: { Accept: "application/json" } }).catch(() => null);
     const fault = faults[got?.status ?? 0] ?? "";
@@ -103,6 +115,7 @@ export class KeptDraft {
     for (const field of document.querySelectorAll<HTMLInputElement>("input[name=draft]")) field.value = String(kept.version);
     this.kept = kept.newer ? { text: kept.text, note: kept.note } : sent;
     if (kept.newer) this.join(kept);
+    else this.keptFor = String(sentFor);
     return true;
   }
 

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+// TestAnswerToAColleagueAlone: the patron gets nothing of it, not when it is sent again either, and still waits.
+func TestAnswerToAColleagueAlone(t *testing.T) {
+	s := newShop(t)
+	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+	bea, law := "bea@patron.test", []string{"law@elsewhere.test"}
+	n := s.write(bea, desk.AuthPass, nil).Ticket
+	answer := s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "May we copy this for her?", To: law, Cc: law})
+	goesTo := func(when string) {
+		t.Helper()
+		s.view(ana, func(r desk.Reader) {
+			if to := must1(r.Entry(n, answer.Entry)).Recipients; !slices.Equal(to, law) {
+				t.Errorf("%s it goes to %v", when, to)
+			}
+			if k := must1(r.Ticket(n)); k.State != desk.TicketOpen {
+				t.Errorf("%s the ticket is %s", when, k.State)
+			}
+		})
+		s.expectPeople(n, "+"+bea+"?", law[0])
+	}
+	goesTo("at first")
+	s.do(ana, &desk.UndoReply{Ticket: n, Entry: answer.Entry})
+	s.refused(ana, &desk.SendDraft{Ticket: n}, desk.Conflict) // its text is the draft, and wasn't for the patron
+	s.do(ana, &desk.ResendEntry{Ticket: n, Entry: answer.Entry})
+	goesTo("sent again,")
+}
+
+// office is a desk on which staff see recipients named, and answer some time later through every door, while the people of the tickets change.
+type office struct {
+	*staffShop
+	week    *week
+	r       *rand.Rand
+	tickets []uint64
+	later   []func()            // answers that somebody has begun
+	named   map[string][]string // by the text of an answer: whom its writer saw named
+	checked map[desk.EntryRef]bool
+	doors   map[string]int // how many answers have left through each
+}
+
+func pick[T any](r *rand.Rand, list []T) T { return list[r.IntN(len(list))] }
+
+func (o *office) person() string { return fmt.Sprintf("p%d@patron.test", o.r.IntN(6)) }
+
+// text makes the text of an answer whose writer sees some people named.
+func (o *office) text(door string, named []string) string {
+	text := fmt.Sprint(door, " ", len(o.named))
+	o.named[text] = named
+	return text
+}
+
+func (o *office) defaults(n uint64) (to []string) {
+	o.view(ana, func(r desk.Reader) { to = must1(r.AnswerGoesTo(must1(r.Ticket(n)))) })
+	return to
+}
+
+// change has the people of a ticket change.
+func (o *office) change(n uint64) {
+	switch o.r.IntN(6) {
+	case 0:
+		o.tickets = append(o.tickets, o.write(o.person(), desk.AuthPass, []string{o.person()}[:o.r.IntN(2)]).Ticket)
+	case 1:
+		o.write(o.week.on(n).Email, desk.AuthPass, []string{o.person()}, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	case 2:
+		o.week.try(lena, &desk.SetTicketRequester{Ticket: n, AddCc: []string{o.person()}, RemoveCc: []string{o.person()}})
+	case 3:
+		o.week.try(lena, &desk.SetTicketRequester{Ticket: n, Email: o.person()})
+	case 4:
+		o.week.try(lena, &desk.MergeTickets{Ticket: n, Into: pick(o.r, o.tickets)})
+	case 5:
+		o.week.try(lena, &desk.UnmergeTicket{Ticket: n})
+	}
+}
+
+// page ticks some people and types an address.
+func (o *office) page(n uint64) func() {
+	x := desk.ReplyTicket{Ticket: n, State: desk.TicketPending, Cc: []string{o.person()}[:o.r.IntN(2)]}
+	o.view(ana, func(r desk.Reader) {
+		for _, c := range must1(r.Correspondents(must1(r.Ticket(n)))) {
+			if o.r.IntN(2) == 0 {
+				x.To = append(x.To, c.Email)
+			}
+		}
+	})
+	if x.To = append(x.To, x.Cc...); len(x.To) == 0 {
+		x.To = o.defaults(n)
+	}
+	if o.r.IntN(2) == 0 {
+		x.Text = o.text("files", x.To)
+		return func() { o.week.try(ana, &desk.AnswerWithFiles{Answer: x}) }
+	}
+	x.Text = o.text("page", x.To)
+	return func() { o.week.try(ana, &x) }
+}
+
+// chatProgram drafts an answer. If it is held back, its writer reads whom it goes to, and sends it again.
+func (o *office) chatProgram(n uint64) func() {
+	text := o.text("draft", o.defaults(n))
+	o.week.try(lena, &desk.DiscardDraft{Ticket: n})
+	o.week.try(lena, &desk.AddDraftLine{Ticket: n, Text: text})
+	return func() {
+		o.week.try(lena, &desk.MarkTicketRead{Ticket: n})
+		var d *desk.Draft
+		o.view(lena, func(r desk.Reader) { d, _ = r.Draft(n) })
+		if d == nil || d.Text() != text {
+			return
+		}
+		if _, ok := o.week.try(lena, &desk.SendDraft{Ticket: n}); !ok {
+			o.named[text] = o.defaults(n)
+			o.week.try(lena, &desk.MarkTicketRead{Ticket: n, Named: o.named[text]})
+			o.do(lena, &desk.SendDraft{Ticket: n})
+		}
+	}
+}
+
+// mailProgram answers the e-mail that tells ana of a ticket.
+func (o *office) mailProgram(n uint64) func() {
+	o.notices()
+	o.do(lena, &desk.AssignTicket{Ticket: n})
+	o.do(lena, &desk.AssignTicket{Ticket: n, To: "ana"})
+	t := o.week.on(n)
+	x := o.answerTo(t.Number)
+	x.Mail.Text = o.text("mail", t.Recipients())
+	x.Answers = []string{fmt.Sprintf("<told.%d@library.example>", o.mail)}
+	told := &desk.QueueStaffNotice{To: anasAddress, MessageID: x.Answers[0], Body: []byte("x"), Seen: o.cursor(), Named: t.Recipients()}
+	o.view(node, func(r desk.Reader) { told.Notice = *must1(r.StaffNotices(1))[0] })
+	o.do(node, told)
+	return func() { o.week.try(node, x) }
+}
+
+// resend takes an answer back, and presses the button that sends it again.
+func (o *office) resend(n uint64) func() {
+	answer := o.do(ana, &desk.ReplyTicket{Ticket: n, Text: "stopped", State: desk.TicketPending})
+	o.do(ana, &desk.UndoReply{Ticket: answer.Ticket, Entry: answer.Entry})
+	x := &desk.ResendEntry{Ticket: answer.Ticket, Entry: answer.Entry}
+	o.view(ana, func(r desk.Reader) { x.To = must1(r.ResendGoesTo(must1(r.Entry(x.Ticket, x.Entry)))) })
+	return func() {
+		if _, ok := o.week.try(ana, x); ok {
+			o.compare("resend", x.To, o.week.entry(x.Ticket, x.Entry).Recipients)
+		}
+	}
+}
+
+// chat has a chat get a ticket. Its owner answers later on the form for a ticket, or in the chat once the patron has left.
+func (o *office) chat(uint64) func() {
+	o.mail++
+	id, address := fmt.Sprint("p", o.mail), o.person()
+	patron := desk.PatronActor(id)
+	opened, ok := o.week.try(patron, &desk.OpenChat{ID: id, Department: "reference", Question: "Scans?", Email: address, Node: "n0"})
+	if ok {
+		_, ok = o.week.try(ana, &desk.ClaimChat{Chat: opened.Chat})
+	}
+	if !ok { // everybody is busy
+		return func() {}
+	}
+	number := opened.Chat
+	n := o.do(ana, &desk.OpenTicket{Chat: number}).Ticket
+	o.tickets = append(o.tickets, n)
+	o.change(n)
+	if o.r.IntN(2) == 0 {
+		x := &desk.OpenTicket{Chat: number, Email: address, Answer: o.text("form", []string{address})}
+		return func() {
+			o.week.try(ana, x)
+			o.week.try(ana, &desk.CloseChat{Chat: number, Tags: []string{"renewals"}, Force: true})
+		}
+	}
+	return func() {
+		o.week.try(patron, &desk.LeaveChat{Chat: number})
+		to := ""
+		o.view(ana, func(r desk.Reader) { _, to, _, _ = r.RepliesByMail(number) })
+		o.week.try(ana, &desk.PostLine{Chat: number, Text: o.text("chat", []string{to})})
+		must(o.t, o.Advance(2*time.Minute))
+		o.week.try(ana, &desk.CloseChat{Chat: number, Tags: []string{"renewals"}, Force: true})
+	}
+}
+
+func (o *office) compare(door string, named, got []string) {
+	o.t.Helper()
+	o.doors[door]++
+	if !desk.SameAddresses(named, got) {
+		o.t.Fatalf("%s: %v were named, and %v get it:\n%s", door, named, got, strings.Join(o.week.said, "\n"))
+	}
+}
+
+// check compares the recipients of each new answer, and of its copies, with those who were named for it.
+func (o *office) check() {
+	o.t.Helper()
+	o.view(node, func(r desk.Reader) {
+		for _, wanted := range must1(r.MailsWanted(1000)) {
+			e, ref := must1(r.Entry(wanted.Ticket, wanted.N)), desk.EntryRef{Ticket: wanted.Ticket, Entry: wanted.N}
+			if o.checked[ref] || e.Purpose != desk.MailAnswer || e.CopyOf.Ticket != 0 || e.Text == "stopped" {
+				continue
+			}
+			o.checked[ref] = true
+			got := e.Recipients
+			for _, c := range e.Copies {
+				got = append(got, must1(r.Entry(c.Ticket, c.Entry)).Recipients...)
+			}
+			door, _, _ := strings.Cut(e.Text, " ")
+			o.compare(door, o.named[e.Text], got)
+		}
+	})
+}
+
+// TestAnswersReachThoseWhoWereNamed sends random answers through every door.
+func TestAnswersReachThoseWhoWereNamed(t *testing.T) {
+	doors := map[string]int{}
+	for seed := range uint64(60) {
+		o := &office{
+			staffShop: newStaffShop(t), r: rand.New(rand.NewPCG(seed, 46)), named: map[string][]string{}, checked: map[desk.EntryRef]bool{}, doors: doors,
+		}
+		must(t, o.Connect("ana"))
+		o.week = &week{shop: o.shop}
+		o.tickets = []uint64{o.write(o.person(), desk.AuthPass, nil).Ticket}
+		for range 60 {
+			n := pick(o.r, o.tickets)
+			switch step := o.r.IntN(10); {
+			case step < 4:
+				o.change(n)
+			case step < 7:
+				o.later = append(o.later, pick(o.r, []func(uint64) func(){o.page, o.chatProgram, o.mailProgram, o.resend, o.chat})(n))
+			case len(o.later) > 0:
+				i := o.r.IntN(len(o.later))
+				o.later[i]()
+				o.later = slices.Delete(o.later, i, i+1)
+			}
+			o.check()
+			must(t, o.Advance(time.Second))
+		}
+	}
+	for _, door := range []string{"page", "files", "draft", "mail", "resend", "form", "chat"} {
+		if doors[door] == 0 {
+			t.Errorf("no answer has left by %s", door)
+		}
+	}
+}
