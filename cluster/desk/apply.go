@@ -22,6 +22,9 @@ func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
 	if s.sessionOver() {
 		return Reply{}, nil, refuseField(Over, "session")
 	}
+	if s.linkLost() { // to its front end it is like a node that stops: the writer is told that nothing is confirmed
+		return Reply{}, nil, refuseField(Stopping, "link")
+	}
 	reply, err := env.Command.apply(s)
 	if s.err != nil {
 		return Reply{}, nil, fmt.Errorf("apply %s: %w", CommandName(env.Command), s.err)

@@ -4,8 +4,7 @@ package desk
 
 import "time"
 
-// Times after which a chat counts as quiet, so that nothing can have been lost there when the link to the library's own XMPP server
-// broke.
+// Times after which, below feature level 5, a chat counts as too quiet to be told that the link to the library's own XMPP server broke.
 const (
 	quietAfter    = 2 * time.Minute  // since somebody wrote
 	answeredAfter = 15 * time.Minute // since the patron wrote, if staff haven't answered
@@ -16,6 +15,7 @@ const (
 type libraryLink struct {
 	Node     string // the node that holds it; "" = that node has ended it in good order
 	Restored Time   // when it last replaced one that had broken
+	Term     uint64 `since:"5"` // in which it was opened
 }
 
 const libraryLinkTable Table = "librarylink"
@@ -25,12 +25,13 @@ func (x *libraryLink) key() key         { return "link" }
 func (x *libraryLink) entries() []Entry { return nil }
 
 // OpenLibraryLink records that a node has connected the desk to the library's own XMPP server. If the link before it broke, some of what
-// staff wrote then may be lost without an error. So LinkRestored names, in each chat where something was said or under way, the last
-// line of staff that the patron has.
+// staff wrote then may be lost without an error. So LinkRestored names, in each chat that somebody has, the last line of staff that
+// the patron has; nothing that another node has read can follow it, see linkLost. After the end of its term it is a Conflict.
 type OpenLibraryLink struct {
 	Node  string
-	Lost  Time     // since when there has been no link, as far as the node knows
-	Typed []Typing // what staff were typing shortly before
+	Lost  Time     // below level 5: since when there has been no link, as far as the node knows
+	Typed []Typing // below level 5: what staff were typing shortly before
+	Term  uint64   `since:"5"` // in which the node leads
 }
 
 // Typing says when staff last typed in a chat.
@@ -46,12 +47,16 @@ func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
 	if !plain(x.Node, 64) || x.Node == "" {
 		return Reply{}, refuseField(Invalid, "node")
 	}
+	if x.Term != 0 && x.Term < s.env.Term {
+		return Reply{}, refuseField(Conflict, "term")
+	}
 	was := get[libraryLink](s, (&libraryLink{}).key())
 	if was == nil {
 		was = &libraryLink{}
 	}
-	now := &libraryLink{Node: x.Node, Restored: was.Restored}
-	if was.Node != "" {
+	now := &libraryLink{Node: x.Node, Restored: was.Restored, Term: x.Term}
+	skipped := was.Term != 0 && x.Term > was.Term+1 // a leader in between may have had a link that it never recorded
+	if was.Node != "" || skipped {
 		now.Restored = s.now
 		for _, chat := range find[Chat](s, Range{Index: byState, Prefix: string(key("").word(string(Claimed)))}) {
 			reply = reply.and(s.confirmLines(chat, x, was.Restored))
@@ -61,7 +66,7 @@ func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
 	return reply, nil
 }
 
-// confirmLines emits LinkRestored for a chat unless nothing can have been lost there. restored is when the event was last emitted.
+// confirmLines emits LinkRestored for a chat. restored is when the event was last emitted.
 func (s *state) confirmLines(chat *Chat, x *OpenLibraryLink, restored Time) Reply {
 	newest, answer, err := lastLines(s.tx, chat.Number)
 	if s.fail(err) || newest == nil {
@@ -78,7 +83,7 @@ func (s *state) confirmLines(chat *Chat, x *OpenLibraryLink, restored Time) Repl
 	if s.now.Sub(restored) < sameBreak {
 		underWay = max(typed, newest.At) > restored
 	}
-	if !underWay {
+	if !underWay && s.meta.Level < level5 {
 		return Reply{}
 	}
 	e := Event{Kind: LinkRestored, Chat: chat.Number, Department: chat.Department}
@@ -87,6 +92,30 @@ func (s *state) confirmLines(chat *Chat, x *OpenLibraryLink, restored Time) Repl
 		e.Line = answer.Line
 	}
 	return s.emit(e)
+}
+
+// linkLost reports whether the command comes from somebody on the library's own XMPP server, by way of a node that no longer holds the
+// link. Staff have been told which of their lines arrived, and have sent the others again.
+func (s *state) linkLost() bool {
+	if s.meta.Level < level5 || s.env.Actor.Session == "" {
+		return false
+	}
+	l := get[libraryLink](s, (&libraryLink{}).key())
+	if l == nil {
+		return false
+	}
+	x := get[Session](s, key("").word(s.env.Actor.Session))
+	return x != nil && x.Library && x.Node != l.Node
+}
+
+// BrokeAgain reports whether a LinkRestored has been followed by another one, which says all that there is to say.
+func (r Reader) BrokeAgain(e Event) (bool, error) {
+	level, err := FeatureLevel(r.src)
+	if err != nil || level < level5 {
+		return false, err
+	}
+	l, err := load[libraryLink](r.src, (&libraryLink{}).key())
+	return l != nil && l.Restored > e.At, err
 }
 
 // lastLines returns the newest line of a chat, and the newest one by staff; nil if there is none. Notes, and what the desk itself says,
@@ -117,15 +146,18 @@ func lastLines(src Source, chat uint64) (newest, staff *Line, err error) {
 }
 
 // CloseLibraryLink records that a node has ended the link in good order: everything that staff had written was handled. It does nothing
-// if another node has opened one since.
-type CloseLibraryLink struct{ Node string }
+// if another link has been opened since.
+type CloseLibraryLink struct {
+	Node string
+	Term uint64 `since:"5"` // as in OpenLibraryLink
+}
 
 func (x *CloseLibraryLink) apply(s *state) (Reply, error) {
 	if err := s.authorize(RunNode, Object{}); err != nil {
 		return Reply{}, err
 	}
-	if l := get[libraryLink](s, (&libraryLink{}).key()); l != nil && l.Node == x.Node {
-		put(s, &libraryLink{Restored: l.Restored})
+	if l := get[libraryLink](s, (&libraryLink{}).key()); l != nil && l.Node == x.Node && (l.Term == 0 || l.Term == x.Term) {
+		put(s, &libraryLink{Restored: l.Restored, Term: l.Term})
 	}
 	return Reply{}, nil
 }

@@ -37,6 +37,7 @@ type Session struct {
 	Changed  Time // when Show changed last
 	Ended    Time // 0 = open
 	Lost     bool // its node is down or its connection lost; it may come back
+	Library  bool `since:"5"` // it goes by the link to the library's own XMPP server
 }
 
 // Live reports whether the session is open and its node is up.
@@ -100,6 +101,7 @@ type OpenSession struct {
 	FrontEnd string
 	Node     string
 	Resource string
+	Library  bool `since:"5"` // see Session
 }
 
 func (x *OpenSession) apply(s *state) (Reply, error) {
@@ -129,7 +131,7 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 		}
 	}
 	put(s, &Session{
-		ID: x.ID, Account: x.Account, FrontEnd: x.FrontEnd, Node: x.Node, Resource: resource, Opened: s.now, Changed: s.now,
+		ID: x.ID, Account: x.Account, FrontEnd: x.FrontEnd, Node: x.Node, Resource: resource, Opened: s.now, Changed: s.now, Library: x.Library,
 	})
 	reply := s.emit(Event{
 		Kind: SessionOpened, Staff: x.Account, Session: x.ID, Node: x.Node,

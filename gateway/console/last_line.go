@@ -4,19 +4,32 @@ package console
 
 import (
 	"fmt"
+	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
 )
 
 // LastLine tells staff after a break of their connection which of their lines the patron has last, so that they needn't guess. e is the
-// LinkRestored of the chat. It returns "" if the chat is over.
+// LinkRestored of the chat. It returns "" if the chat is over, or a later event says it.
 func LastLine(r desk.Reader, me string, e desk.Event) (string, error) {
 	chat, err := r.Chat(e.Chat)
 	if err != nil || chat.State != desk.Claimed {
 		return "", err
 	}
+	if again, err := r.BrokeAgain(e); again || err != nil {
+		return "", err
+	}
 	const broke = "The connection was interrupted for a moment. "
+	since, err := r.Lines(e.Chat, e.Line, 0)
+	if err != nil {
+		return "", err
+	}
+	next := slices.IndexFunc(since, func(l *desk.Line) bool { return l.By == me && l.Kind != desk.NoteLine })
+	if e.Line == 0 && next >= 0 {
+		return fmt.Sprintf("%sThe first that %s has from you is: «%s» If you wrote anything before it, please send that again.",
+			broke, patron(chat), lineWords(r, since[next])), nil
+	}
 	if e.Line == 0 {
 		return fmt.Sprintf("%s%s has nothing from you yet. If you have just written something, please send it again.", broke, wording.Capital(patron(chat))), nil
 	}
@@ -24,13 +37,21 @@ func LastLine(r desk.Reader, me string, e desk.Event) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	text := l.Text
-	if l.Kind == desk.FileLine {
-		text = "File: " + FileWords(r, l)
+	if next >= 0 { // it must not be sent twice
+		return fmt.Sprintf("%s%s has «%s» and then «%s» If you wrote anything between them, please send that again.",
+			broke, wording.Capital(patron(chat)), lineWords(r, l), lineWords(r, since[next])), nil
 	}
 	whose := "your line"
 	if l.By != me {
 		whose = inline(Names(r)(l.By), 40) + "'s line"
 	}
-	return fmt.Sprintf("%sThe last that %s has is %s: «%s» If you wrote anything after it, please send that again.", broke, patron(chat), whose, inline(text, 200)), nil
+	return fmt.Sprintf("%sThe last that %s has is %s: «%s» If you wrote anything after it, please send that again.", broke, patron(chat), whose, lineWords(r, l)), nil
+}
+
+// lineWords returns a line's text or file, to be quoted in a sentence.
+func lineWords(r desk.Reader, l *desk.Line) string {
+	if l.Kind == desk.FileLine {
+		return inline("File: "+FileWords(r, l), 200)
+	}
+	return inline(l.Text, 200)
 }

@@ -125,18 +125,15 @@ func (n *Node) receiveHint(from string, h wire.Hint) {
 	})
 }
 
-// passHints passes on to the staff's XMPP service what patrons type, and to the link to the library's own XMPP server what staff type.
+// passHints passes on to the staff's XMPP service what patrons type.
 func (n *Node) passHints(ctx context.Context) error {
 	all, stop := n.hints.Subscribe(0)
 	defer stop()
 	for {
 		select {
 		case t := <-all:
-			switch {
-			case t.FromPatron:
+			if t.FromPatron {
 				n.staff.Typing(t.Chat, t.On)
-			case n.library != nil:
-				n.library.StaffTypes(t.Chat)
 			}
 		case <-ctx.Done():
 			return nil

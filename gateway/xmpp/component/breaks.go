@@ -5,41 +5,29 @@ package component
 import (
 	"context"
 	"errors"
-	"maps"
+	"sync"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/xmpp"
+	"refdesk/gateway/xmpp/element"
 )
 
 // What staff write while the link breaks may vanish without an error: their server has passed it on, and the desk hasn't read it, or not
-// committed it. So the desk records when a link begins and ends. If one has broken, the records say in which chats that matters.
-
-// typedTime is how long the link remembers that staff were typing. Clients say so when they begin, not with each letter.
-const typedTime = 15 * time.Minute
-
-// StaffTypes notes that staff are typing in a chat, or have stopped. Every node needs to know: any of them may lead next.
-func (l *Link) StaffTypes(chat uint64) {
-	now := time.Now()
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	maps.DeleteFunc(l.typed, func(_ uint64, at time.Time) bool { return now.Sub(at) > typedTime })
-	l.typed[chat] = now
-}
+// committed it. So the desk records when a link begins, and when one ends in good order. After any other end, staff are told where they stand.
 
 // noteOpen records that there is a link; lost is when the node noticed that there was none. Staff must learn what is lost before they
-// write on, so it tries until the desk has decided.
-func (t *term) noteOpen(ctx context.Context, lost time.Time) {
-	x := &desk.OpenLibraryLink{Node: t.cfg.Node, Lost: desk.At(lost)}
-	t.Link.mu.Lock()
-	for chat, at := range t.typed {
-		x.Typed = append(x.Typed, desk.Typing{Chat: chat, At: desk.At(at)})
-	}
-	t.Link.mu.Unlock()
+// write on, so it tries until the desk has decided. It returns false if the term is over before that.
+func (t *term) noteOpen(ctx context.Context, lost time.Time) bool {
+	x := &desk.OpenLibraryLink{Node: t.cfg.Node, Lost: desk.At(lost), Term: t.number}
 	for {
 		_, err := t.store.Do(ctx, desk.Request{Actor: t.node, Command: x})
 		var refused *desk.Error
-		if err == nil || errors.As(err, &refused) && refused.Code != desk.NoQuorum && refused.Code != desk.Stopping || !pause(ctx, firstPause) {
-			return
+		if err == nil || errors.As(err, &refused) && refused.Code != desk.NoQuorum && refused.Code != desk.Stopping {
+			return refused == nil || refused.Code != desk.Conflict
+		}
+		if !pause(ctx, firstPause) {
+			return false
 		}
 	}
 }
@@ -48,7 +36,46 @@ func (t *term) noteOpen(ctx context.Context, lost time.Time) {
 func (t *term) noteClosed() {
 	ctx, cancel := context.WithTimeout(context.Background(), drainTime)
 	defer cancel()
-	if _, err := t.store.Do(ctx, desk.Request{Actor: t.node, Command: &desk.CloseLibraryLink{Node: t.cfg.Node}}); err != nil {
+	if _, err := t.store.Do(ctx, desk.Request{Actor: t.node, Command: &desk.CloseLibraryLink{Node: t.cfg.Node, Term: t.number}}); err != nil {
 		t.log.Debug("the end of the link was not noted", "err", err)
 	}
+}
+
+// isWritten reports whether somebody has written a stanza, and so would miss it.
+func isWritten(el *element.Element) bool {
+	body, _ := xmpp.Body(el)
+	return el.Local == "message" && el.Attr("type") != xmpp.TypeError && (body != "" || el.Child(xmpp.NSRetract, "retract") != nil)
+}
+
+// settle waits until everything that people have sent is processed. From drainTime/2 after the end of the term on, that means refused.
+func (t *term) settle() {
+	var handled sync.WaitGroup
+	for _, p := range t.everybody() {
+		handled.Add(1)
+		if !p.post(handled.Done) {
+			handled.Done()
+		}
+	}
+	handled.Wait()
+}
+
+// finish closes the stream at the end of the term, once the server has confirmed the answers to all that people have written. It returns
+// how many messages those were; ok is false if the desk couldn't decide on some, or the server hasn't confirmed them in time.
+func (t *term) finish(c *conn, over <-chan struct{}) (answered uint64, ok bool) {
+	late := time.NewTimer(drainTime)
+	defer late.Stop()
+	for again := true; again; again = ok && t.written.Load() != answered {
+		answered = t.written.Load()
+		t.settle()
+		decided := t.work.Err() == nil
+		batch, err := t.flush(c)
+		ok = err == nil && t.out.await(batch, over, late.C) && decided
+	}
+	_, _ = c.Write([]byte("</stream:stream>")) // if that fails, the server won't end its own
+	select {
+	case <-over:
+	case <-time.After(drainTime / 2):
+	}
+	_ = c.Close() // wakes the reader
+	return answered, ok
 }

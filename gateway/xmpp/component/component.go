@@ -50,10 +50,10 @@ type Link struct {
 	handler c2s.Handler
 	node    desk.Actor
 	log     *slog.Logger
+	worked  bool // the server has let this node in before; only for lead
 
 	mu     sync.Mutex
 	status Status
-	typed  map[uint64]time.Time // by chat: when staff last typed there
 }
 
 // Status is the state of the link.
@@ -72,15 +72,15 @@ func New(cfg Config, store desk.Store, leader Leader, handler c2s.Handler) *Link
 	}
 	cfg.AwakeTime, cfg.SubscriptionPause = cmp.Or(cfg.AwakeTime, awakeTime), cmp.Or(cfg.SubscriptionPause, countedPause)
 	return &Link{
-		typed: map[uint64]time.Time{}, cfg: cfg, domains: xmpp.Domains{Staff: cfg.StaffDomain, Chat: cfg.Domain}, store: store, leader: leader, handler: handler,
+		cfg: cfg, domains: xmpp.Domains{Staff: cfg.StaffDomain, Chat: cfg.Domain}, store: store, leader: leader, handler: handler,
 		node: desk.NodeActor(cfg.Node), log: cfg.Log,
 	}
 }
 
 // Run maintains the link whenever this node leads, until ctx ends.
 func (l *Link) Run(ctx context.Context) error {
-	err := l.leader.Lead(ctx, func(ctx context.Context, _ uint64) error {
-		l.lead(ctx)
+	err := l.leader.Lead(ctx, func(ctx context.Context, term uint64) error {
+		l.lead(ctx, term)
 		return nil
 	})
 	if ctx.Err() != nil || errors.Is(err, &desk.Error{Code: desk.Stopping}) {
@@ -117,41 +117,63 @@ func (l *Link) note(s Status) {
 // Pauses between attempts to connect, and how long people count as online without a link.
 const (
 	firstPause = time.Second
+	shortPause = 3 * time.Second
 	longPause  = time.Minute
 	grace      = 30 * time.Second
 )
 
+// nextPause returns how long to wait after an attempt to connect has failed. A server that is away may be back at any moment, and patrons
+// are turned away until the desk notices. Only one that refuses a node which it has never let in is asked rarely.
+func nextPause(last time.Duration, worked bool, err error) time.Duration {
+	most := shortPause
+	if r := (*Refusal)(nil); !worked && errors.As(err, &r) && r.Condition != "" {
+		most = longPause
+	}
+	return min(max(2*last, firstPause), most)
+}
+
 // lead maintains the link during one term of this node.
-func (l *Link) lead(ctx context.Context) {
-	t := newTerm(ctx, l)
-	defer l.note(Status{})
-	defer t.close()
+func (l *Link) lead(ctx context.Context, number uint64) {
+	ctx, end := context.WithCancel(ctx)
+	t := newTerm(ctx, l, number)
 	l.note(Status{Leads: true})
+	t.readPeople(ctx) // before the first stanza: whoever is unknown is turned away
 	var watching sync.WaitGroup
-	defer watching.Wait()
 	watching.Go(func() { t.watchPeople(ctx) })
+	inOrder := t.connect(ctx, end)
+	watching.Wait()
+	t.close()
+	if inOrder {
+		t.noteClosed()
+	}
+	l.note(Status{})
+}
+
+// connect makes one connection after another until ctx ends, and reports whether the last one has ended in good order. It calls end if the
+// desk knows of a later term.
+func (t *term) connect(ctx context.Context, end func()) (inOrder bool) {
+	defer end()
 	lost := time.Now()
-	for pause := firstPause; ctx.Err() == nil; pause = min(2*pause, longPause) {
-		began := time.Now()
-		conn, err := dial(ctx, l.cfg)
+	for wait := time.Duration(0); pause(ctx, wait); {
+		t.settle() // what the last connection has brought must not arrive after staff were told to send it again
+		conn, err := dial(ctx, t.cfg)
 		if err == nil {
-			l.note(Status{Leads: true, Connected: true, Way: conn.way})
-			t.noteOpen(ctx, lost)
-			err = t.serve(ctx, conn)
-			lost = time.Now()
-			t.inOrder = ctx.Err() != nil && errors.Is(err, errEnded)
+			t.worked, wait = true, 0
+			t.note(Status{Leads: true, Connected: true, Way: conn.way})
+			noted := t.noteOpen(ctx, lost)
+			if !noted { // the server may have passed lines on already: they are refused
+				end()
+				t.stopWork()
+			}
+			inOrder, err = t.serve(ctx, conn)
+			inOrder, lost = inOrder && noted, time.Now()
 		}
 		if ctx.Err() != nil {
-			return
+			break
 		}
-		l.note(Status{Leads: true, Problem: err.Error()})
-		if time.Since(began) > longPause {
-			pause = firstPause
-		}
+		t.note(Status{Leads: true, Problem: err.Error()})
 		t.lost()
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
-		}
+		wait = nextPause(wait, t.worked, err)
 	}
+	return inOrder
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
@@ -37,14 +38,16 @@ type item struct {
 // server answers once it has processed everything before it.
 type outbox struct {
 	wake chan struct{} // holds a token if there is something to write
+	pong chan struct{} // holds a token if a batch was confirmed
 
 	mu    sync.Mutex
 	items []item // in order; written ones come first
 	bytes int
 	batch uint64 // number of the newest
+	done  uint64 // number of the newest that the server has confirmed
 }
 
-func newOutbox() *outbox { return &outbox{wake: make(chan struct{}, 1)} }
+func newOutbox() *outbox { return &outbox{wake: make(chan struct{}, 1), pong: make(chan struct{}, 1)} }
 
 // add queues a stanza.
 func (o *outbox) add(s *session, el *element.Element, token any) error {
@@ -58,11 +61,16 @@ func (o *outbox) add(s *session, el *element.Element, token any) error {
 	o.items = append(o.items, it)
 	o.bytes += len(it.xml)
 	o.mu.Unlock()
+	signal(o.wake)
+	return nil
+}
+
+// signal puts a token into a channel, unless one is there.
+func signal(c chan<- struct{}) {
 	select {
-	case o.wake <- struct{}{}:
+	case c <- struct{}{}:
 	default:
 	}
-	return nil
 }
 
 // take returns the unwritten stanzas as one batch, and its number. It is empty if there are none.
@@ -95,7 +103,30 @@ func (o *outbox) confirmed(id string) map[*session][]any {
 		}
 		return true
 	})
+	o.mu.Lock()
+	o.done = max(o.done, n)
+	o.mu.Unlock()
+	signal(o.pong)
 	return got
+}
+
+// await reports whether the server confirms a batch before the connection is over, and before it is late.
+func (o *outbox) await(batch uint64, over <-chan struct{}, late <-chan time.Time) bool {
+	for {
+		o.mu.Lock()
+		done := o.done >= batch
+		o.mu.Unlock()
+		if done {
+			return true
+		}
+		select {
+		case <-o.pong:
+		case <-over:
+			return false
+		case <-late:
+			return false
+		}
+	}
 }
 
 // bounced drops the token of a message that the server could not deliver, so that the desk delivers it again.
@@ -119,10 +150,7 @@ func (o *outbox) requeue() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if len(o.items) > 0 {
-		select {
-		case o.wake <- struct{}{}:
-		default:
-		}
+		signal(o.wake)
 	}
 }
 

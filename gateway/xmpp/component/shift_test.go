@@ -58,47 +58,61 @@ type linked struct {
 // link starts such a desk. change changes its configuration.
 func link(t testing.TB, lib *xmpptest.Library, change ...func(*component.Config)) *linked {
 	t.Helper()
+	h := newLinked(t, lib)
+	h.link, h.stop = h.startNode("n0", h.Store, lead{}, change...)
+	return h
+}
+
+// newLinked returns such a desk without a node.
+func newLinked(t testing.TB, lib *xmpptest.Library) *linked {
+	t.Helper()
 	h := &linked{Store: desktest.NewStore(), t: t, wire: newWire(t, lib.Component)}
+	t.Cleanup(h.wire.close)
 	if err := errors.Join(h.Library(), h.Admin(&desk.RaiseLevel{Level: desk.Level})); err != nil {
 		t.Fatal(err)
 	}
 	h.connect()
-	events := gateway.New("n0", h.Store, nil)
+	return h
+}
+
+// startNode starts a node, which runs until the test ends. stop ends its link before.
+func (h *linked) startNode(id string, store desk.Store, leader component.Leader, change ...func(*component.Config)) (l *component.Link, stop func()) {
+	h.t.Helper()
+	events := gateway.New(id, store, nil)
 	r, err := router.New(router.Config{
-		Domain: "desk.example", Chat: xmpptest.ComponentDomain, Node: "n0", Version: "1", Now: func() time.Time { return h.Now().Std() },
-	}, h.Store, events, nil)
+		Domain: "desk.example", Chat: xmpptest.ComponentDomain, Node: id, Version: "1", Now: func() time.Time { return h.Now().Std() },
+	}, store, events, nil)
 	if err != nil {
-		t.Fatal(err)
+		h.t.Fatal(err)
 	}
 	cfg := component.Config{
-		Server: h.wire.Addr().String, Domain: xmpptest.ComponentDomain, StaffDomain: xmpptest.LibraryDomain, AccountDomain: "desk.example", Node: "n0",
+		Server: h.wire.Addr().String, Domain: xmpptest.ComponentDomain, StaffDomain: xmpptest.LibraryDomain, AccountDomain: "desk.example", Node: id,
 		Secret: func() (string, error) { return xmpptest.ComponentSecret, nil }, SubscriptionPause: time.Millisecond,
 	}
 	for _, f := range change {
 		f(&cfg)
 	}
-	h.link = component.New(cfg, h.Store, lead{}, r)
-	front, stop := context.WithCancel(context.Background())
+	l = component.New(cfg, store, leader, r)
+	front, cancel := context.WithCancel(context.Background())
 	behind, end := context.WithCancel(context.Background())
 	var first, second sync.WaitGroup
 	second.Go(func() { _ = events.Run(behind) })
 	second.Go(func() { _ = r.Run(behind) })
 	first.Go(func() {
-		if err := h.link.Run(front); err != nil {
-			t.Errorf("the link ended: %v", err)
+		if err := l.Run(front); err != nil {
+			h.t.Errorf("the link ended: %v", err)
 		}
 	})
-	h.stop = func() {
-		stop()
+	stop = func() {
+		cancel()
 		first.Wait()
 	}
-	t.Cleanup(func() {
-		h.stop()
+	h.t.Cleanup(func() {
+		stop()
 		end()
 		second.Wait()
-		h.wire.close()
 	})
-	return h
+	return l, stop
 }
 
 // connect connects all of the staff with their accounts on the library's server.

@@ -18,13 +18,14 @@ import (
 const (
 	pingEvery  = time.Minute      // on an idle link
 	answerTime = 30 * time.Second // for the server to answer a ping
-	drainTime  = 5 * time.Second  // at the end of a term, for processing what people sent before
+	drainTime  = 5 * time.Second  // at the end of a term, for answering what people sent before
 )
 
 // term is the state of one term in which this node leads: the staff as people on the library's server, and what is queued for
 // them. It outlives the connections.
 type term struct {
 	*Link
+	number   uint64
 	out      *outbox
 	work     context.Context // for processing what people sent; it ends a little later than the term
 	stopWork context.CancelFunc
@@ -32,7 +33,7 @@ type term struct {
 	lists atomic.Bool // the desk may edit the staff's contact lists
 
 	subscriptions *subscriptions
-	inOrder       bool // the server has confirmed the end of the link; only for lead
+	written       atomic.Uint64 // messages that people have written, counted once they are queued
 
 	mu        sync.Mutex
 	people    map[string]*person // by bare address
@@ -43,19 +44,19 @@ type term struct {
 	leaving   sync.WaitGroup
 }
 
-func newTerm(ctx context.Context, l *Link) *term {
-	t := &term{Link: l, out: newOutbox(), people: map[string]*person{}}
+func newTerm(ctx context.Context, l *Link, number uint64) *term {
+	t := &term{Link: l, number: number, out: newOutbox(), people: map[string]*person{}}
 	t.told = map[string]time.Time{}
 	t.subscriptions = &subscriptions{pause: l.cfg.SubscriptionPause, send: func(el *element.Element) {
 		_ = t.out.add(nil, el, nil) // of a full queue nobody is told
 	}}
 	t.work, t.stopWork = context.WithCancel(context.WithoutCancel(ctx))
+	context.AfterFunc(ctx, func() { time.AfterFunc(drainTime/2, t.stopWork) })
 	return t
 }
 
 // close ends all sessions after processing what people have sent.
 func (t *term) close() {
-	late := time.AfterFunc(drainTime, t.stopWork)
 	t.mu.Lock()
 	if t.offline != nil {
 		t.offline.Stop()
@@ -66,12 +67,8 @@ func (t *term) close() {
 	clear(t.people)
 	t.mu.Unlock()
 	t.leaving.Wait()
-	late.Stop()
 	t.stopWork()
 	t.subscriptions.close()
-	if t.inOrder {
-		t.noteClosed()
-	}
 }
 
 // everybody returns all people.
@@ -107,8 +104,8 @@ func (t *term) lost() {
 }
 
 // serve exchanges stanzas with the server until the connection ends, and returns the reason. When ctx ends it closes the stream
-// properly, so that the server bounces what arrives later.
-func (t *term) serve(ctx context.Context, c *conn) error {
+// properly, so that the server bounces what arrives later. inOrder reports that all that people have written has arrived, or was answered.
+func (t *term) serve(ctx context.Context, c *conn) (inOrder bool, err error) {
 	t.mu.Lock()
 	t.connected = true
 	t.round++
@@ -135,59 +132,48 @@ func (t *term) serve(ctx context.Context, c *conn) error {
 
 	over := make(chan struct{})
 	var writing sync.WaitGroup
-	writing.Go(func() { t.write(ctx, c, over) })
-	err := t.read(c)
+	var answered uint64
+	writing.Go(func() {
+		if t.write(ctx, c, over); ctx.Err() != nil {
+			answered, inOrder = t.finish(c, over)
+		}
+	})
+	err = t.read(c)
 	close(over)
 	_ = c.Close() // wakes the writer; the connection is dead
 	writing.Wait()
-	return err
+	return inOrder && answered == t.written.Load() && errors.Is(err, errEnded), err
 }
 
-// write writes the queue, with a ping after each batch.
+// write writes the queue until the connection is over, or ctx ends.
 func (t *term) write(ctx context.Context, c *conn, over <-chan struct{}) {
 	idle := time.NewTimer(pingEvery)
 	defer idle.Stop()
-	for ends := false; !ends; {
+	for {
 		select {
 		case <-t.out.wake:
 		case <-idle.C:
 		case <-over:
 			return
 		case <-ctx.Done():
-			t.settle()
-			ends = true
-		}
-		data, batch := t.out.take()
-		data = element.AppendXML(data, t.ping(batch), xmpp.NSClient)
-		if ends {
-			data = append(data, "</stream:stream>"...)
-		}
-		_ = c.SetWriteDeadline(time.Now().Add(writeTime))
-		if _, err := c.Write(data); err != nil {
-			_ = c.Close() // wakes the reader
 			return
 		}
-		answer := answerTime
-		if ends {
-			answer = drainTime / 2
+		if _, err := t.flush(c); err != nil {
+			return
 		}
-		_ = c.SetReadDeadline(time.Now().Add(answer))
 		idle.Reset(pingEvery)
 	}
 }
 
-// settle waits until everything that people have sent is processed. What takes too long is refused, so that its sender knows.
-func (t *term) settle() {
-	late := time.AfterFunc(drainTime/2, t.stopWork)
-	defer late.Stop()
-	var handled sync.WaitGroup
-	for _, p := range t.everybody() {
-		handled.Add(1)
-		if !p.post(handled.Done) {
-			handled.Done()
-		}
+// flush writes what is queued as one batch, with a ping after it. If that fails, it closes the connection.
+func (t *term) flush(c *conn) (batch uint64, err error) {
+	data, batch := t.out.take()
+	_ = c.SetWriteDeadline(time.Now().Add(writeTime))
+	_ = c.SetReadDeadline(time.Now().Add(answerTime))
+	if _, err = c.Write(element.AppendXML(data, t.ping(batch), xmpp.NSClient)); err != nil {
+		_ = c.Close() // wakes the reader
 	}
-	handled.Wait()
+	return batch, err
 }
 
 // ping returns a ping, which the server answers once it has processed everything before it.
@@ -211,7 +197,10 @@ func (t *term) read(c *conn) error {
 			return refusal(t.cfg, el)
 		}
 		_ = c.SetReadDeadline(time.Now().Add(pingEvery + answerTime))
-		t.receive(toClient(el))
+		written := isWritten(toClient(el))
+		if t.receive(el); written {
+			t.written.Add(1)
+		}
 	}
 }
 

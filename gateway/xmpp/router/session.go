@@ -42,9 +42,10 @@ func (r *Router) Bind(ctx context.Context, s c2s.Stream) error {
 	if err != nil {
 		return bindError(err)
 	}
+	_, library := s.(sharedStream)
 	reply, err := r.store.Do(ctx, desk.Request{
 		Actor: r.node, Key: desk.Key{Kind: desk.KeySession, Principal: s.ID(), ID: "open"},
-		Command: &desk.OpenSession{ID: s.ID(), Account: s.Account(), FrontEnd: "xmpp", Node: r.cfg.Node, Resource: s.Resource()},
+		Command: &desk.OpenSession{ID: s.ID(), Account: s.Account(), FrontEnd: "xmpp", Node: r.cfg.Node, Resource: s.Resource(), Library: library},
 	})
 	if err != nil {
 		r.leave(m)
