@@ -96,7 +96,7 @@ func (cc *commandContext) answers(number uint64, question string) (all []Proposa
 			if i := slices.IndexFunc(replies, func(x *desk.Canned) bool { return x.Name == p.Title }); i >= 0 {
 				p.Text = replies[i].Text
 			}
-			p.Text, _ = cc.fillPlaceholders(p.Text, inv)
+			p.Text = cc.fillPlaceholders(p.Text, inv)
 		case ProposedAnswer:
 			p.By = cc.publicName(p.By)
 		}

@@ -4,7 +4,6 @@ package console
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -37,10 +36,10 @@ func useCanned(cc *commandContext, inv invocation) Answer {
 	if canned == nil {
 		return answer
 	}
-	text, lacks := cc.fillPlaceholders(canned.Text, inv)
-	switch {
+	text := cc.fillPlaceholders(canned.Text, inv)
+	switch lacks := gapsLeft(text, canned); {
 	case len(lacks) > 0:
-		return cc.tell("Not sent: the reply %s needs a value for {%s}. Its text: «%s».", canned.Name, strings.Join(lacks, "}, {"), wording.Cut(text, 1000))
+		return cc.tell("Not sent: the reply %s needs a value for %s. Its text: «%s».", canned.Name, strings.Join(lacks, ", "), wording.Cut(text, 1000))
 	case plainWord(more) == "show":
 		return cc.tell("%s: «%s».", canned.Name, text).next(cc.step("Send it", "c", inv.number()).with(canned.Name))
 	case more != "":
@@ -108,30 +107,9 @@ func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name st
 	return all[i], Answer{}
 }
 
-// placeholder is a variable of a canned reply: {name} or {name|fallback}.
-var placeholder = regexp.MustCompile(`\{([a-z][a-z0-9._-]*)(\|[^{}]*)?\}`)
-
-// fillPlaceholders replaces the variables of a canned reply with their values. lacks names those that have neither a value nor a
-// fallback.
-func (cc *commandContext) fillPlaceholders(text string, inv invocation) (out string, lacks []string) {
+// fillPlaceholders replaces the variables of a canned reply with their values.
+func (cc *commandContext) fillPlaceholders(text string, inv invocation) string {
 	return fillWith(text, cc.placeholderValues(inv))
-}
-
-// fillWith replaces variables with these values.
-func fillWith(text string, known map[string]string) (out string, lacks []string) {
-	out = placeholder.ReplaceAllStringFunc(text, func(g string) string {
-		m := placeholder.FindStringSubmatch(g)
-		switch v := known[m[1]]; {
-		case v != "":
-			return v
-		case m[2] != "":
-			return m[2][1:]
-		}
-		lacks = append(lacks, m[1])
-		return g
-	})
-	slices.Sort(lacks)
-	return out, slices.Compact(lacks)
 }
 
 // placeholderValues returns the variables that a canned reply may have, with their values.

@@ -77,8 +77,7 @@ func (cc *commandContext) proposeReplies(inv invocation, words string) (out []Pr
 	known := cc.placeholderValues(inv)
 	for _, canned := range cc.replies(inv) {
 		if len(out) < maxCanned && (words == "" || isNamed(canned, words)) {
-			text, _ := fillWith(canned.Text, known)
-			out = append(out, Proposal{Kind: ProposedReply, Title: canned.Name, Text: text})
+			out = append(out, Proposal{Kind: ProposedReply, Title: canned.Name, Text: fillWith(canned.Text, known)})
 		}
 	}
 	return out

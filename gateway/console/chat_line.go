@@ -4,6 +4,7 @@ package console
 
 import (
 	"fmt"
+	"strings"
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
@@ -32,6 +33,10 @@ func (cc *commandContext) say(text string) Answer {
 	}
 	if other := cc.otherPatron(text); other != nil {
 		return cc.askOtherPatron(text, other)
+	}
+	if lacks := cc.unfilled(text); len(lacks) > 0 {
+		why := fmt.Sprintf("Not sent: please fill in %s first.", strings.Join(lacks, ", "))
+		return cc.notSent(cc.hold(text, whyGap, why), text, "Send it as it is")
 	}
 	return cc.post(text)
 }

@@ -36,6 +36,7 @@ const (
 	whyLong     = "long"    // over desk.MaxText
 	whyRefused  = "refused" // the desk refused the line
 	whyLine     = "line"    // typed at a fixed line before its new chat was known
+	whyGap      = "gap"     // a saved reply in which something is still to be filled in
 	whyPaste    = "paste"   // a line of a pasted text that looks like a command
 )
 
@@ -104,6 +105,9 @@ func (g *grammar) parse(body string, bot, reply bool) parsed {
 func (g *grammar) marked(body, after string, bot bool) parsed {
 	if rest, ok := marked(strings.TrimLeftFunc(after, zeroWidth), '!'); ok && !bot { // !!text sends "!text"
 		p := parsed{kind: isText, text: "!" + rest}
+		if strings.TrimFunc(rest, func(r rune) bool { return folded(r) == '!' || isInvisible(r) }) == "" { // "!!!" escapes nothing
+			p.text = body
+		}
 		if word, ok := g.commandBelow(p.text); ok {
 			p.kind, p.why, p.word = isHeld, whyLater, word
 		}

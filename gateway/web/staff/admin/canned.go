@@ -95,7 +95,7 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 	if err != nil {
 		return err
 	}
-	return p.Done(w, r, "/replies", "“"+canned.Name+"” is kept. In a chat, !c "+canned.Name+" shows it.")
+	return p.Done(w, r, "/replies", "“"+canned.Name+"” is kept. In a chat, !c "+canned.Name+" sends it.")
 }
 
 // DeleteCanned handles POST /replies/delete.
