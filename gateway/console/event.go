@@ -81,7 +81,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	),
 	desk.ChatReleased: first(
 		toldWithHint("$staff has signed out and is handing chat $heading over to you.", " To take it: !claim $chat.", eventView.toMe, eventView.waits),
-		toldWithHint("You were offline, so chat $chat is back in the queue.", " To take it back: !claim $chat.", eventView.own, hasValue("operator-lost"), not(eventView.over)),
+		lostText,
 		told("$staff has gone offline, so chat $chat is back in the queue.", eventView.byOther, hasValue("operator-lost")),
 		told("$staff has returned chat $chat to the queue.", eventView.byOther, eventView.byStaff),
 	),

@@ -3,6 +3,7 @@
 package c2s
 
 import (
+	"bytes"
 	"strconv"
 	"strings"
 	"sync"
@@ -38,7 +39,8 @@ type pinged struct {
 type item struct {
 	token   any
 	size    int
-	counted bool // sent after <enabled/>: acknowledged by <a/>, not by being written
+	at      time.Time // when a message was queued; zero if it has a time of its own, and for other stanzas
+	counted bool      // sent after <enabled/>: acknowledged by <a/>, not by being written
 	message bool
 	nonza   bool // not a stanza, and never counted (XEP-0360)
 }
@@ -93,7 +95,11 @@ func (s *Session) enqueue(el *element.Element, raw []byte, message bool, token a
 		s.abort()
 		return ErrOverflow
 	}
-	o.items = append(o.items, item{token: token, size: size, counted: s.sm.on, message: message})
+	it := item{token: token, size: size, counted: s.sm.on, message: message}
+	if message && s.sm.resumable && el.Child(xmpp.NSDelay, "delay") == nil && !bytes.Contains(raw, []byte(xmpp.NSDelay)) {
+		it.at = time.Now()
+	}
+	o.items = append(o.items, it)
 	o.stanzas++
 	o.bytes += size
 	s.mu.Unlock()
@@ -175,9 +181,12 @@ func (s *Session) take() (st *stream, data []byte, ends bool) {
 	for _, it := range o.writing {
 		stanza := data[at : at+it.size]
 		at += it.size
+		if s.sm.replay != nil { // it has waited for the client to return
+			s.sm.replay = s.appendLate(s.sm.replay, stanza, it.at)
+		}
 		switch {
 		case it.counted:
-			s.sm.write(stanza, it.token)
+			s.sm.write(stanza, it.token, it.at)
 			asks = asks || it.message
 		case it.token != nil:
 			o.unconfirmed = append(o.unconfirmed, pinged{o.pings + 1, it.token})
@@ -185,7 +194,7 @@ func (s *Session) take() (st *stream, data []byte, ends bool) {
 	}
 	asks = asks || len(s.sm.kept) > keepUnasked && s.sm.asked.IsZero()
 	if s.sm.replay != nil {
-		data, s.sm.replay = append(s.sm.replay, data...), nil
+		data, s.sm.replay = s.sm.replay, nil
 	}
 	data = s.sm.appendAcks(data)
 	if s.state == open && len(o.unconfirmed) > 0 && o.answered == o.pings { // one at a time, however much is written
@@ -222,7 +231,7 @@ func (s *Session) appendPing(data []byte) []byte {
 	before := len(data)
 	data = element.AppendXML(data, xmpp.IQ(xmpp.Get, s.Domain(), s.JID(), id, element.New(xmpp.NSPing, name)), xmpp.NSClient)
 	if s.sm.on {
-		s.sm.write(data[before:], nil)
+		s.sm.write(data[before:], nil, time.Time{})
 	}
 	return data
 }

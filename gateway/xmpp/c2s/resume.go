@@ -3,6 +3,7 @@
 package c2s
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"strconv"
@@ -80,7 +81,11 @@ func (s *Session) attach(c comeback) error {
 	tokens := s.sm.ack(n)
 	s.sm.asked, s.sm.ackDue, s.sm.ackRequests = time.Time{}, false, 0
 	resumed := element.New(xmpp.NSSM, "resumed").Set("previd", s.id).Set("h", formatH(s.sm.finished))
-	s.sm.replay = append(element.AppendXML(nil, resumed, xmpp.NSClient), s.sm.kept...)
+	s.sm.replay = element.AppendXML(nil, resumed, xmpp.NSClient)
+	rest := s.sm.kept
+	for _, x := range s.sm.sizes {
+		s.sm.replay, rest = s.appendLate(s.sm.replay, rest[:x.size], x.at), rest[x.size:]
+	}
 	if len(s.sm.kept) > 0 {
 		s.sm.replay = append(s.sm.replay, "<r xmlns='urn:xmpp:sm:3'/>"...)
 		s.sm.asked = time.Now()
@@ -95,6 +100,16 @@ func (s *Session) attach(c comeback) error {
 	s.srv.handler.Back(s)
 	s.signal()
 	return nil
+}
+
+// appendLate appends a stanza that the client gets after its return. A message says when it was sent first (XEP-0198 §5, XEP-0203).
+func (s *Session) appendLate(data, stanza []byte, at time.Time) []byte {
+	const end = "</message>"
+	open, ok := bytes.CutSuffix(stanza, []byte(end))
+	if !ok || at.IsZero() {
+		return append(data, stanza...)
+	}
+	return append(element.AppendXML(append(data, open...), xmpp.Delay(at, s.Domain()), xmpp.NSClient), end...)
 }
 
 // resume answers <resume/>. A session of this node continues with everything that the client has missed. Any other session is

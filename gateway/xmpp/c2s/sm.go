@@ -29,11 +29,17 @@ type management struct {
 	asked  time.Time   // when the client was asked for an <a/> that hasn't arrived
 	pinged time.Time
 
-	resumable bool   // the client may return on another connection
-	parked    bool   // there is no connection at the moment
-	kept      []byte // the unacknowledged stanzas, if resumable
-	sizes     []int  // of these stanzas
-	replay    []byte // to write first
+	resumable bool         // the client may return on another connection
+	parked    bool         // there is no connection at the moment
+	kept      []byte       // the unacknowledged stanzas, if resumable
+	sizes     []keptStanza // of these stanzas
+	replay    []byte       // to write first
+}
+
+// keptStanza is the size of an unacknowledged stanza, and its time as in item.
+type keptStanza struct {
+	size int
+	at   time.Time
 }
 
 // sentToken is the token of a stanza that was written.
@@ -43,10 +49,10 @@ type sentToken struct {
 }
 
 // write records that a stanza is being written.
-func (m *management) write(stanza []byte, token any) {
+func (m *management) write(stanza []byte, token any, at time.Time) {
 	m.sent++
 	if m.resumable {
-		m.kept, m.sizes = append(m.kept, stanza...), append(m.sizes, len(stanza))
+		m.kept, m.sizes = append(m.kept, stanza...), append(m.sizes, keptStanza{len(stanza), at})
 	}
 	if token != nil {
 		m.tokens = append(m.tokens, sentToken{m.sent, token})
@@ -79,7 +85,7 @@ func (m *management) ack(n uint32) (tokens []any) {
 func (m *management) forget(n int) {
 	size := 0
 	for _, x := range m.sizes[:n] {
-		size += x
+		size += x.size
 	}
 	if n == len(m.sizes) {
 		m.kept, m.sizes = nil, nil

@@ -90,6 +90,9 @@ func newStanzaID() string { return strings.ToLower(rand.Text()[:12]) }
 // others.
 func (m *member) announce(ctx context.Context, e desk.Event, to recipients) {
 	text, from := m.eventText(ctx, e)
+	if console.LostOffline(m.account, e) || to.late && takesOver(e, m.account) { // their window still shows it as theirs
+		from = m.chatAddress(ctx, e.Chat, e.Seq)
+	}
 	text = m.r.marked(from, text)
 	switch {
 	case text == "":
@@ -100,6 +103,11 @@ func (m *member) announce(ctx context.Context, e desk.Event, to recipients) {
 	default:
 		m.deliver(to, e, from, eventID(e.Seq), text)
 	}
+}
+
+// takesOver reports whether a colleague gets the account's chat with an event.
+func takesOver(e desk.Event, account string) bool {
+	return e.Kind == desk.ChatClaimed && e.To == account && e.Staff != account
 }
 
 // eventText returns the console's text for an event, or "", and the address that it comes from: that of the chat or the ticket
@@ -128,7 +136,7 @@ func (m *member) eventText(ctx context.Context, e desk.Event) (text, from string
 					from = m.r.addressOn(l, e.Chat, e.Seq)
 				}
 			}
-			called := e.Kind == desk.UrgencyChanged // also who may not read the chat
+			called := e.Kind == desk.UrgencyChanged || console.LostOffline(m.account, e) || takesOver(e, m.account) // also who may not read the chat
 			if err != nil && (e.Ticket == 0 && !called || !isNotFound(err)) {
 				return "", err
 			}

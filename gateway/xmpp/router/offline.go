@@ -7,6 +7,7 @@ import (
 	"errors"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
 )
 
 // greet sends a client what its initial presence entitles it to: who is online, what its account has missed, and the chats that
@@ -29,7 +30,7 @@ func (m *member) greet(ctx context.Context, c *client) {
 }
 
 // deliverMissed sends a client everything that the account's clients haven't acknowledged, with time stamps (XEP-0160). That is
-// the lines of its chats, and colleagues' messages.
+// the lines of its chats, which of them it has lost, and colleagues' messages.
 func (m *member) deliverMissed(ctx context.Context, c *client) {
 	from, ok := read(ctx, m, func(r desk.Reader) (desk.Cursor, error) {
 		position, err := r.Position(m.account)
@@ -75,7 +76,7 @@ func (m *member) handleMissed(ctx context.Context, e desk.Event, to recipients) 
 			m.line(ctx, e, to)
 		}
 	case desk.LineRedacted:
-		if e.Value == desk.Corrected && e.Staff != m.account && m.takesPart(ctx, e.Chat) {
+		if e.Staff != m.account && m.takesPart(ctx, e.Chat) {
 			m.lineChanged(ctx, e, to)
 		}
 	case desk.LinkRestored:
@@ -97,6 +98,17 @@ func (m *member) handleMissed(ctx context.Context, e desk.Event, to recipients) 
 	case desk.ChatClaimed:
 		if e.Staff == m.account && m.takesPart(ctx, e.Chat) {
 			m.introduceChat(ctx, e, to)
+		}
+		if takesOver(e, m.account) && !m.takesPart(ctx, e.Chat) {
+			m.announce(ctx, e, to)
+		}
+	case desk.ChatReleased:
+		if console.LostOffline(m.account, e) && !m.takesPart(ctx, e.Chat) {
+			m.announce(ctx, e, to)
+		}
+	case desk.ChatClosed:
+		if chat, ok := read(ctx, m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(e.Chat) }); ok && chat.ClosedAt == e.At {
+			m.announce(ctx, e, to)
 		}
 	}
 }

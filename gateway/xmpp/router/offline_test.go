@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -102,7 +103,7 @@ func TestALineThatNobodyReadComesAgain(t *testing.T) {
 	}
 }
 
-// A client's connection breaks, and it comes back to the same node: it gets what it missed as it was sent, and is rung again.
+// A client's connection breaks, and it comes back to the same node: it gets what it missed with its time, and is rung again.
 func TestAClientThatComesBackHasMissedNothing(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
@@ -124,8 +125,8 @@ func TestAClientThatComesBackHasMissedNothing(t *testing.T) {
 		t.Fatalf("got %s", el)
 	}
 	back := &staffer{Client: again, t: t, name: "ana"}
-	if el := back.receive(c1, "Are you still there?"); el.Child(xmpp.NSDelay, "delay") != nil {
-		t.Errorf("got %s", el)
+	if el := back.receive(c1, "Are you still there?"); el.Child(xmpp.NSDelay, "delay") == nil {
+		t.Errorf("without its time: %s", el)
 	}
 	lost(false)
 	back.write(c1, "Yes.")
@@ -393,5 +394,53 @@ func TestPositionsOfManyAccounts(t *testing.T) {
 				t.Errorf("ben stands at %d, lena at %d", ben, lena)
 			}
 		})
+	}
+}
+
+// A phone has slept for ten minutes. The window of its chat says what has become of that, in one sentence.
+func TestALostChatSaysSoInItsWindow(t *testing.T) {
+	ben := desk.StaffActor("ben", "")
+	for name, c := range map[string]struct {
+		meanwhile func(h *testDesk, patron desk.Actor)
+		want      string
+	}{
+		"it waits":    {func(*testDesk, desk.Actor) {}, "You were offline, so chat 1 is back in the queue. To take it back: !claim 1."},
+		"it is taken": {func(h *testDesk, _ desk.Actor) { h.do(ben, &desk.ClaimChat{Chat: 1}) }, "You were offline, so chat 1 has gone to Ben."},
+		"it has ended": {func(h *testDesk, _ desk.Actor) {
+			h.do(ben, &desk.ClaimChat{Chat: 1})
+			h.do(ben, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
+		}, "You were offline, so chat 1 went back to the queue, and it has ended since."},
+	} {
+		for _, window := range []string{c1, "line1@chat.desk.example"} {
+			t.Run(name+" at "+window, func(t *testing.T) {
+				h := newTestDesk(t, 1)
+				h.do(desk.StaffActor("ana", ""), &desk.SetLineMode{Fixed: window != c1})
+				ana := h.online("ana", 0)
+				h.online("ben", 0)
+				p := h.patron("p1", "Hello?")
+				ana.receive(bot, "1 Ida")
+				ana.write(bot, "1")
+				h.confirm(ana, ana.receive(window, "Hello?"))
+				h.disconnect(ana)
+				if err := h.Advance(4 * time.Minute); err != nil {
+					t.Fatal(err)
+				}
+				c.meanwhile(h, p)
+				h.do(ben, &desk.SendMessage{To: "ana", Body: "Lunch?"})
+				again := h.reconnect("ana", 0)
+				var got []string
+				for {
+					el := again.Skip(xmpp.NSClient, "message")
+					body, _ := xmpp.Body(el)
+					if body == "Lunch?" {
+						break
+					}
+					got = append(got, el.Attr("from")+": "+body)
+				}
+				if diff := cmp.Diff([]string{window + ": " + console.Mark + c.want}, got); diff != "" {
+					t.Errorf("(-want +got):\n%s", diff)
+				}
+			})
+		}
 	}
 }
