@@ -2,6 +2,12 @@
 
 package desk
 
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"time"
+)
+
 // Corrected is the Value of a LineRedacted event when the line's author corrected it.
 const Corrected = "corrected"
 
@@ -37,4 +43,60 @@ func (x *CorrectLine) apply(s *state) (Reply, error) {
 		reply.Value = "masked"
 	}
 	return reply, nil
+}
+
+// Correction remembers which message a chat program has corrected with another one. When programs correct or retract it once more, some name
+// the first message, and some the correction.
+type Correction struct {
+	Account string
+	Chat    uint64
+	Hash    string // of the correction's id
+	ID      string // the sender's own id of the first message
+	At      Time
+}
+
+const (
+	correctionTable Table = "correction"
+	correctionLife        = 24 * time.Hour
+)
+
+func (c *Correction) table() Table     { return correctionTable }
+func (c *Correction) key() key         { return heldKey(c.Account, c.Chat).word(c.Hash) }
+func (c *Correction) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(c.At)))}} }
+
+// idHash makes a part of a key of an id, which may have any characters.
+func idHash(id string) string {
+	sum := sha256.Sum256([]byte(id))
+	return hex.EncodeToString(sum[:16])
+}
+
+// Correction returns the actor's correction with an id in a chat, or NotFound.
+func (r Reader) Correction(chat uint64, id string) (*Correction, error) {
+	return one[Correction](r, (&Correction{Account: r.who.ID, Chat: chat, Hash: idHash(id)}).key(), "correction")
+}
+
+// ReplaceMessage records that the actor's message Of is corrected or retracted by the one with ID, which may be empty. If its text is held
+// back, it can't be sent any more.
+type ReplaceMessage struct {
+	Chat   uint64
+	ID, Of string
+}
+
+func (x *ReplaceMessage) apply(s *state) (Reply, error) {
+	me := s.env.Actor.ID
+	if s.env.Actor.Kind != StaffKind {
+		return Reply{}, refuse(NotAllowed)
+	}
+	if err := firstError(checkShort(x.ID, "id", 256), checkShort(x.Of, "of", 256)); err != nil {
+		return Reply{}, err
+	}
+	if x.ID != "" {
+		put(s, &Correction{Account: me, Chat: x.Chat, Hash: idHash(x.ID), ID: x.Of, At: s.now})
+	}
+	t := get[HeldText](s, heldKey(me, x.Chat))
+	if t == nil || t.ID != x.Of {
+		return Reply{}, nil
+	}
+	remove(s, t)
+	return s.emit(Event{Kind: TextHeld, Chat: x.Chat, Staff: me, Value: "replaced", Audience: Audience{Staff: []string{me}}}), nil
 }

@@ -11,6 +11,8 @@ type RedactLine struct {
 	Chat uint64
 	Line uint64
 	Word string
+
+	Retracted bool `since:"5"` // by a chat program that has taken it out of its own window; the event names its session
 }
 
 func (x *RedactLine) apply(s *state) (Reply, error) {
@@ -86,5 +88,12 @@ func (s *state) redact(chat *Chat, l *Line, text string) Reply {
 	}
 	l.Text, l.Redacted = text, true
 	put(s, l)
-	return s.emitChat(chat, l.Kind != NoteLine, Event{Kind: LineRedacted, Line: l.Line, Staff: s.env.Actor.ID, Ref: l.Seq})
+	e := Event{Kind: LineRedacted, Line: l.Line, Staff: s.env.Actor.ID, Ref: l.Seq}
+	if x, ok := s.env.Command.(*RedactLine); ok && x.Retracted {
+		e.Session = s.env.Actor.Session
+	}
+	return s.emitChat(chat, l.Kind != NoteLine, e)
 }
+
+// Removed reports whether the whole line was removed.
+func (l *Line) Removed() bool { return l.Redacted && l.Text == redactedMask }

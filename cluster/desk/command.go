@@ -67,6 +67,9 @@ func commandList() []commandsOf {
 			&SetLibrary{}, &ConfirmCard{}, &RemoveLibrary{},
 			&MovePositions{},
 		}},
+		{level5, []Command{
+			&ReplaceMessage{},
+		}},
 	}
 }
 

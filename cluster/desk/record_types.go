@@ -83,6 +83,11 @@ var recordTypes = []recordType{
 		holds:  "texts of staff that were held back", until: "10 minutes have passed", why: "they can still be sent",
 	},
 	{
+		zero: &Correction{}, indexes: []Index{byTime},
+		expire: fromLevel(level5, expireBy(byTime, func(_ *state, c *Correction) Time { return c.At.Add(correctionLife) })),
+		holds:  "ids of corrections from staff's chat programs", until: "a day has passed", why: "a line can be corrected twice",
+	},
+	{
 		zero: &resend{}, indexes: []Index{byTime},
 		expire: expireBy(byTime, func(s *state, r *resend) Time { return r.At.Add(s.clock(ClockHeld)) }),
 		holds:  "hashes of staff's lines", until: "10 minutes have passed", why: "a line that is sent again isn't doubled",

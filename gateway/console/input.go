@@ -35,6 +35,8 @@ type Input struct {
 	// Saw reports whether the sender's client has been told which chat is on the line. nil: it has.
 	Saw     func(desk.LineUse) bool
 	Delayed desk.Time // the message's delay stamp (XEP-0203); 0 = live
+	// Wrote reports whether the sender's client has lately sent a message with this id to a chat; nil: unknown.
+	Wrote func(chat uint64, id string) bool
 	// Typing reports whether the patron of a chat was typing a moment ago; nil: unknown.
 	Typing func(chat uint64) bool
 	// Rooms returns the addresses of the rooms that the sender may enter. It is nil if the front end has no rooms.

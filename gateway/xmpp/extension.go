@@ -63,6 +63,11 @@ func Hint(name string) *element.Element { return element.New(NSHints, name) }
 // Replaces returns the element that marks a message as the correction of an earlier one (XEP-0308).
 func Replaces(id string) *element.Element { return element.New(NSCorrect, "replace").Set("id", id) }
 
+// Retracts returns the elements that make a message the retraction of an earlier one (XEP-0424). Its body is for clients that don't know them.
+func Retracts(id string) []*element.Element {
+	return []*element.Element{element.New(NSRetract, "retract").Set("id", id), element.New(NSFallback, "fallback").Set("for", NSRetract)}
+}
+
 // Origin returns the element that has the sender's own id of a message (XEP-0359).
 func Origin(id string) *element.Element {
 	return element.New(NSStanzaID, "origin-id").Set("id", id)

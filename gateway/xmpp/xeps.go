@@ -93,7 +93,7 @@ func XEPs() []XEP {
 		{280, "Message Carbons", "1.0.1", Complete, "", on(OnServer|OnAccount, NSCarbons)},
 		{286, "Mobile Considerations on LTE Networks", "1.0.0", Partial, "", nil},
 		{297, "Stanza Forwarding", "1.0", Complete, "In carbons and in results from the archive.", nil},
-		{308, "Last Message Correction", "1.2.1", Complete, "Also for messages to patrons: their page shows the new text.", on(OnChat, NSCorrect)},
+		{308, "Last Message Correction", "1.2.1", Complete, "Also for messages to patrons: their page shows the new text. A correction may name an earlier one. That of a text that wasn't sent is new input.", on(OnChat, NSCorrect)},
 		{313, "Message Archive Management", "1.1.2", Complete, "An account's own messages and chats, and what was said in a room, for as long as the desk keeps them. Chats of the last seven days, or a certain chat from its beginning.", on(OnAccount|OnRoom, NSArchive, NSArchiveMore)},
 		{333, "Displayed Markers", "1.0.0", Partial, "Understood, but reading a chat doesn't take it. Passed on between staff.", nil},
 		{334, "Message Processing Hints", "0.4.1", Partial, "Messages that ring are marked no-store, those of chats that patrons don't want kept no-permanent-store.", nil},
@@ -107,7 +107,7 @@ func XEPs() []XEP {
 		{402, "PEP Native Bookmarks", "1.2.0", Complete, "The same bookmarks as in private storage.", on(OnAccount, "urn:xmpp:bookmarks:1#compat")},
 		{410, "MUC Self-Ping", "1.1.0", Complete, "", on(OnRoom, NSMUC+"#self-ping-optimization")},
 		{421, "Anonymous Unique Occupant Identifiers", "1.0.1", Complete, "", on(OnRoom, NSOccupant)},
-		{424, "Message Retraction", "0.4.3", Complete, "Also for messages to patrons: they are deleted from the records.", on(OnChat, NSRetract)},
+		{424, "Message Retraction", "0.4.3", Complete, "Also for messages to patrons: they are deleted from the records. Colleagues in the chat and the sender's other clients get the retraction, which is a correction as well.", on(OnChat, NSRetract)},
 		{428, "Fallback Indication", "0.2.1", Complete, "The fallback text of replies is removed.", nil},
 		{461, "Message Replies", "0.2.1", Partial, "The quotation is removed.", nil},
 	}

@@ -31,6 +31,7 @@ type client struct {
 	writing    map[deviceLine]uint64 // lines on which somebody is typing, with the newest event that they knew when they began
 	writingIn  uint64                // the ticket in which they are typing; 0 = none
 	paste      paste
+	written    []writtenID // the newest messages to chats
 
 	delivered *progress[uint64] // by chat: the newest event that the client has received
 

@@ -4,6 +4,8 @@ package router
 
 import (
 	"context"
+	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -35,6 +37,25 @@ func unsupportedChange(el *element.Element) string {
 	return ""
 }
 
+// writtenID is the id of a message to a chat. The desk keeps no trace of a command that did nothing, but clients let people correct one.
+type writtenID struct {
+	chat uint64
+	id   string
+}
+
+// maxWritten is how many of them a client remembers.
+const maxWritten = 20
+
+func (c *client) noteWritten(chat uint64, id string) {
+	if chat != 0 && id != "" && len(id) <= 256 {
+		c.written = append(c.written[max(0, len(c.written)-maxWritten+1):], writtenID{chat, id})
+	}
+}
+
+func (c *client) wrote(chat uint64, id string) bool {
+	return slices.Contains(c.written, writtenID{chat, id})
+}
+
 // changeLine corrects or retracts a line that the client has sent to a patron.
 func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
 	if !c.r.keepsStanzas(ctx) {
@@ -43,7 +64,7 @@ func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Ta
 	}
 	on := c.readsLine(at.Line)
 	a, _, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
-		in.Line, in.Saw = at.Line, on.saw
+		in.Line, in.Saw, in.Wrote = at.Line, on.saw, c.wrote
 		if kind == xmpp.NSRetract {
 			return c.r.console.Retract(ctx, in, id, privatePrefix+id)
 		}
@@ -53,33 +74,77 @@ func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Ta
 	if !ok {
 		return
 	}
-	if a.Refused != nil {
-		c.fail(el, condition(a.Refused), a.Written())
+	c.answerMessage(el, from, a, on)
+	if a.Posted {
+		c.trackReceipts(el, a)
 	}
-	c.answerOnLine(from, a.Written(), on)
 }
 
-// lineChanged shows the others in a chat the corrected text of a line, in place of the old one if their clients can.
+// lineChanged changes a line that was corrected or removed wherever the account's clients show it, if they can. Erasures are left out: they
+// would open the windows of many chats that are long over.
 func (m *member) lineChanged(ctx context.Context, e desk.Event, to recipients) {
-	if e.Value != desk.Corrected {
-		m.announce(ctx, e, to)
+	if !m.isNamed(e) || e.Staff == "" {
 		return
 	}
-	if !m.isNamed(e) {
-		return
-	}
+	defer m.announce(ctx, e, to)
 	l, ok := read(ctx, m, func(r desk.Reader) (saidLine, error) { return m.lineOf(r, e) })
 	if !ok {
 		return
 	}
-	from := m.chatAddress(ctx, e.Chat, e.Seq)
-	if l.By == m.account {
-		msg := xmpp.Message(xmpp.Chat, m.r.domains.Account(m.account), from, eventID(e.Seq), l.text).Add(xmpp.Replaces(l.ID))
-		m.sendCopies(e.Session, "sent", msg)
-		return
+	to.unkept = l.unkept
+	from, id := m.chatAddress(ctx, e.Chat, l.Seq), eventID(l.Seq)
+	changed := l.Kind != desk.FileLine || l.Removed() // else the file only has another name
+	switch {
+	case l.By != m.account:
+		if l.Kind == desk.FileLine {
+			m.replace(to, e, from, id+"-name", l.text, l.Removed())
+		}
+		if changed {
+			m.replace(to, e, from, id, l.text, l.Removed())
+		}
+	case changed && l.Kind != desk.NoteLine && l.ID != "" && !strings.HasPrefix(l.ID, privatePrefix):
+		msg := xmpp.Message(xmpp.Chat, m.r.domains.Account(m.account), from, eventID(e.Seq), l.Text)
+		m.sendCopies(e.Session, "sent", inPlaceOf(msg, l.ID, l.Removed()))
 	}
+	m.correctIntroductions(ctx, e, to)
+}
+
+// eventsSearched is how many of the account's events after a line are searched for introductions that quote it.
+const eventsSearched = 1000
+
+// correctIntroductions renews the messages that introduced the account to a chat after the line of an event was written, and so quote it.
+func (m *member) correctIntroductions(ctx context.Context, e desk.Event, to recipients) {
+	since, _ := read(ctx, m, func(r desk.Reader) ([]desk.Event, error) {
+		found, _, err := r.Archive(desk.ArchiveFilter{After: e.Ref, Before: e.Seq, Limit: eventsSearched})
+		return found, err
+	})
+	for _, came := range since {
+		if came.Chat != e.Chat || came.Kind == desk.LinePosted {
+			continue
+		}
+		text, ok := read(ctx, m, func(r desk.Reader) (string, error) {
+			_, text, err := m.introduction(r, came, came.At)
+			return text, err
+		})
+		if ok {
+			m.replace(to, e, m.chatAddress(ctx, e.Chat, came.Seq), eventID(came.Seq), console.Mark+text, false)
+		}
+	}
+}
+
+// replace sends a text in place of the message with an id.
+func (m *member) replace(to recipients, e desk.Event, from, id, text string, gone bool) {
 	for _, c := range to.clients {
-		msg := c.eventMessage(to, e, from, eventID(e.Seq), l.text).Add(xmpp.Replaces(eventID(l.Seq)))
-		_ = c.s.Send(msg, delivery{e.Chat, e.Seq, 0})
+		msg := c.eventMessage(to, e, from, eventID(e.Seq)+"-"+id, text)
+		_ = c.s.Send(inPlaceOf(msg, id, gone), delivery{e.Chat, e.Seq, 0})
 	}
+}
+
+// inPlaceOf makes a message the correction of the one with an id. If that is gone, it retracts it as well: many clients only know corrections,
+// and would go on showing the old text.
+func inPlaceOf(msg *element.Element, id string, gone bool) *element.Element {
+	if gone {
+		msg.Add(xmpp.Retracts(id)...)
+	}
+	return msg.Add(xmpp.Replaces(id))
 }

@@ -3,12 +3,14 @@
 package router
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
+	"refdesk/gateway/xmpp/element"
 )
 
 // A librarian corrects what she wrote and takes it back: the patron reads the new text, and colleagues in the chat see it in its place.
@@ -48,4 +50,122 @@ func TestALineIsCorrectedAndTakenBack(t *testing.T) {
 	write("m5", "<body>Too late</body><replace xmlns='urn:xmpp:message-correct:0' id='m1'/>")
 	ana.receive(c1, "Not corrected")
 	check("[redacted]")
+}
+
+// sends sends a message with an id, and waits until it has been handled.
+func (s *staffer) sends(to, id, inside string) {
+	s.t.Helper()
+	s.Send("<message type='chat' id='" + id + "' to='" + to + "'>" + inside + "</message>")
+	s.ask("", "get", "<ping xmlns='urn:xmpp:ping'/>")
+}
+
+func correction(of, text string) string {
+	return "<body>" + text + "</body><replace xmlns='urn:xmpp:message-correct:0' id='" + of + "'/>"
+}
+
+func retraction(of string) string {
+	return "<body>I took back a message</body><retract xmlns='urn:xmpp:message-retract:1' id='" + of + "'/>"
+}
+
+func TestTheCorrectionOfWhatWasNotSentIsNewInput(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana, p := h.claimedChat()
+	ana.sends(c1, "m1", "<body>!clsoe</body>")
+	ana.sends(c1, "m2", correction("m1", "!cloes"))
+	ana.sends(c1, "m3", correction("m2", "Hello Zed, yes you can"))
+	h.reads(p, "Hello?", "Hello Zed, yes you can")
+	ana.sends(c1, "m4", "<body>!send</body>")
+	ana.sends(c1, "m5", correction("m1", "Hello Ida, yes you can"))
+	h.reads(p, "Hello?", "Hello Ida, yes you can")
+
+	// What is taken back before it was sent stays unsent.
+	ana.sends(c1, "m6", "<body>!oops</body>")
+	ana.sends(c1, "m7", retraction("m6"))
+	ana.sends(c1, "m8", "<body>!send</body>")
+	h.reads(p, "Hello?", "Hello Ida, yes you can")
+
+	ana.sends(c1, "m9", "<body>!c renewals</body>")
+	ana.sends(c1, "m10", correction("m9", "!close renewals"))
+	ana.receive(c1, "is closed and tagged renewals")
+}
+
+// On a fixed line, a message that the desk doesn't know may have gone to the patron before.
+func TestACorrectionDoesNotReachTheNextPatronOnALine(t *testing.T) {
+	const line = "line1@chat.desk.example"
+	h := newTestDesk(t, 1)
+	h.do(desk.StaffActor("ana", ""), &desk.SetLineMode{Fixed: true})
+	ana, p := h.online("ana", 0), h.patron("p1", "Hello?")
+	ana.receive(bot, "1 Ida")
+	ana.write(bot, "1")
+	h.confirm(ana, ana.receive(line, "Hello?"))
+	ana.sends(line, "m1", correction("earlier", "Your PIN is 4711"))
+	ana.receive(line, "Nothing was corrected")
+	ana.sends(line, "m2", "<body>!clsoe</body>")
+	ana.sends(line, "m3", correction("m2", "Yes, you can"))
+	h.reads(p, "Hello?", "Yes, you can")
+}
+
+// Profanity names the last correction, not the first message. Any node knows which line that is.
+func TestACorrectionIsCorrected(t *testing.T) {
+	h := newTestDesk(t, 2)
+	ana, p := h.claimedChat()
+	ana.sends(c1, "m1", "<body>We open at 9</body>")
+	ana.sends(c1, "m2", correction("m1", "We open at 10"))
+	h.disconnect(ana)
+	ana = h.online("ana", 1)
+	ana.sends(c1, "m3", correction("m2", "We open at 11"))
+	h.reads(p, "Hello?", "We open at 11")
+	ana.sends(c1, "m4", retraction("m3"))
+	h.reads(p, "Hello?", "[redacted]")
+}
+
+func TestWhatIsTakenBackGoesWhereverItIsShown(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana, _ := h.claimedChat()
+	phone, ben, lena := h.device("ana", "phone", 0), h.online("ben", 0), h.online("lena", 0)
+	phone.ask("", "set", "<enable xmlns='urn:xmpp:carbons:2'/>")
+	ben.write(c1, "!join")
+	ben.receive(c1, "Hello?")
+	ana.sends(c1, "m1", "<body>Card 1234 of another patron</body>")
+	line := ben.receive(c1, "Card 1234").Attr("id")
+	lena.write(c1, "!join")
+	intro := lena.receive(c1, "Card 1234").Attr("id")
+	changes := func(who string, msg *element.Element, id string, gone bool) {
+		t.Helper()
+		body, _ := xmpp.Body(msg)
+		retracted := msg.Child(xmpp.NSRetract, "retract").Attr("id") == id
+		if msg.Child(xmpp.NSCorrect, "replace").Attr("id") != id || retracted != gone || strings.Contains(body, "1234") {
+			t.Errorf("in place of %s, %s gets %s", id, who, msg)
+		}
+	}
+	copied := func() *element.Element {
+		for {
+			msg := phone.Next().Child(xmpp.NSCarbons, "sent").Child(xmpp.NSForward, "forwarded").Child(xmpp.NSClient, "message")
+			if body, _ := xmpp.Body(msg); strings.Contains(body, "[redacted]") {
+				return msg
+			}
+		}
+	}
+
+	ana.sends(c1, "m2", "<body>!redact 1234</body>")
+	changes("the phone", copied(), "m1", false)
+	changes("Ben", ben.receive(c1, "Card [redacted] of"), line, false)
+	changes("Lena", lena.receive(c1, "Hello?"), intro, false)
+
+	ana.sends(c1, "m3", retraction("m1"))
+	changes("the phone", copied(), "m1", true)
+	changes("Ben", ben.receive(c1, "[redacted]"), line, true)
+	if msg := lena.receive(c1, "Hello?"); strings.Contains(msg.String(), "another patron") {
+		t.Errorf("Lena gets %s", msg)
+	}
+}
+
+func TestExclamationMarksGoOutAsTyped(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana, p := h.claimedChat()
+	for _, text := range []string{"!!", "!!!", "！！！", "!!close"} {
+		ana.write(c1, text)
+	}
+	ana.settle()
+	h.reads(p, "Hello?", "!!", "!!!", "！！！", "!close")
 }

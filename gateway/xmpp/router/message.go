@@ -3,6 +3,7 @@
 package router
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -71,9 +72,6 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	a, notified, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
 		in.Line, in.Saw = at.Line, on.saw
 		in.Resend, in.Body, in.Reply, in.Pasted = resendID(el, from, body), body, reply, pasted
-		if at, ok := xmpp.ReadDelay(el); ok {
-			in.Delayed = desk.At(at)
-		}
 		return c.r.console.Handle(ctx, in)
 	})
 	if !ok {
@@ -82,6 +80,13 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	if notified && a.Posted {
 		c.say(from, "Your message has been sent after all, just once.")
 	}
+	c.noteWritten(cmp.Or(at.Chat, on.found.Chat), lineID(el))
+	c.answerMessage(el, from, a, on)
+	c.trackReceipts(el, a)
+}
+
+// answerMessage gives the sender of a message the console's answer.
+func (c *client) answerMessage(el *element.Element, from string, a console.Answer, on *lineReader) {
 	if a.Refused != nil && a.Command == "" {
 		c.fail(el, condition(a.Refused), a.Written())
 	}
@@ -90,7 +95,6 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	} else {
 		c.answerOnLine(from, a.Written(), on)
 	}
-	c.trackReceipts(el, a)
 }
 
 // runConsole calls the console until the desk has decided, and opens the ticket that the answer names, if any. notified and ok
@@ -100,6 +104,9 @@ func (c *client) runConsole(
 ) (a console.Answer, notified, ok bool) {
 	in := console.Input{
 		Actor: c.actor, Key: c.key(num), Place: place, ID: lineID(el), Got: c.delivered.get, Typing: c.r.typing.active, Rooms: c.roomAddresses(ctx),
+	}
+	if at, ok := xmpp.ReadDelay(el); ok {
+		in.Delayed = desk.At(at)
 	}
 	notified, ok = c.retry(ctx, el, func() (err error) {
 		a, err = run(in)
