@@ -72,13 +72,20 @@ func (c *client) handlePresence(ctx context.Context, el *element.Element) {
 func (c *client) setPresence(ctx context.Context, p presence) {
 	c.mu.Lock()
 	initial, deaf := !c.state.available() && p.show != desk.NoShow, !c.state.takesMessages()
-	c.state.presence = p
+	if !initial {
+		c.state.presence = p
+	}
 	hears := deaf && c.state.takesMessages()
 	wait := time.Until(c.committedAt.Add(showEvery))
 	c.mu.Unlock()
 	c.learnNodes(p)
 	if initial {
-		c.m.await(ctx, func(work context.Context) { c.m.greet(work, c) })
+		c.m.await(ctx, func(work context.Context) {
+			c.mu.Lock()
+			c.state.presence = p // in the same job, so that no event overtakes those that the client has missed
+			c.mu.Unlock()
+			c.m.greet(work, c)
+		})
 	} else if hears {
 		c.m.post(func(work context.Context) { c.m.remindOfLines(work, c, "") })
 	}
