@@ -21,6 +21,9 @@ func ticketID(number uint64) string { return fmt.Sprintf("t%016x", number) }
 
 // states returns the values by which is: finds a chat.
 func states(chat *desk.Chat) []string {
+	if chat.State == desk.Missed && chat.FollowUp == desk.InTicket {
+		return []string{"missed", "ticket"}
+	}
 	switch chat.State {
 	case desk.Missed:
 		return []string{"missed"}

@@ -26,6 +26,9 @@ func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
 		return Reply{}, nil, refuseField(Stopping, "link")
 	}
 	reply, err := env.Command.apply(s)
+	if err == nil {
+		s.moveWaits()
+	}
 	if s.err != nil {
 		return Reply{}, nil, fmt.Errorf("apply %s: %w", CommandName(env.Command), s.err)
 	}

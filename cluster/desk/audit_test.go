@@ -95,7 +95,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.SendMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.SayInRoom{},
 	},
 	"it is about who is there, and when": {
-		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.SetShow{}, &desk.SetPresence{},
+		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.SetAbsence{}, &desk.SetShow{}, &desk.SetPresence{},
 		&desk.OpenSession{}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.RingReceived{}, &desk.DeclineRing{}, &desk.ReportHelp{},
 	},
 	"people see on their own page where they are signed in": {

@@ -15,6 +15,15 @@ type Calendar struct {
 	Department string
 	Open       []Interval
 	Shifts     []ShiftInterval // none = everyone is on shift while the department is open
+
+	Days []RotaDay `since:"5"` // the next days on which it is open; none without a rota
+}
+
+// RotaDay says who has no shift on a day. It runs from the previous closing time to the day's own, since whoever writes in between is
+// answered on that day.
+type RotaDay struct {
+	Interval
+	Off []string // accounts that are on the rota on other days
 }
 
 // ShiftInterval is one person's time on the rota.
@@ -43,6 +52,19 @@ func (c *Calendar) On(account string, t Time) bool {
 		return c.OpenAt(t)
 	}
 	return slices.ContainsFunc(c.Shifts, func(shift ShiftInterval) bool { return shift.of(account) && shift.Contains(t) })
+}
+
+// dayAt returns the day of the rota that t belongs to; nil if there is none.
+func (c *Calendar) dayAt(t Time) *RotaDay {
+	if i := slices.IndexFunc(c.Days, func(d RotaDay) bool { return d.Contains(t) }); i >= 0 {
+		return &c.Days[i]
+	}
+	return nil
+}
+
+// hasShift reports whether the rota names an account for some of a span of time.
+func (c *Calendar) hasShift(account string, in Interval) bool {
+	return slices.ContainsFunc(c.Shifts, func(x ShiftInterval) bool { return x.Staff == account && x.From < in.To && in.From < x.To })
 }
 
 // NextOpen returns when the department is next open, from t on; 0 if that isn't known.

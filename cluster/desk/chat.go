@@ -8,7 +8,7 @@ import (
 )
 
 // ChatState is the state of a chat: Waiting → Claimed → Closed, or Waiting → Missed and from there to Waiting (the patron is back),
-// Claimed (followed up), Ticketed or Dismissed.
+// Claimed (followed up), Ticketed or Dismissed. Lists go by Chat.List.
 type ChatState string
 
 // The states of a chat.
@@ -66,7 +66,7 @@ type Chat struct {
 	LostAt     Time     // when the owner's last session ended
 	Told       bool     // the patron was told that the owner has lost their connection
 
-	Since        Time     // when the patron began to wait for an answer, before the last claim if they don't wait
+	Since        Time     // when the patron began to wait for an answer, before the last claim if they don't wait; see Waiter
 	Step         uint64   // escalation steps done so far
 	Rung         []string // accounts it has rung for since it began to wait
 	Heard        []string // those of them whose client confirmed the newest ring
@@ -86,6 +86,10 @@ type Chat struct {
 	Verified bool        `since:"4"` // the patron has proved that they read the mail to Email
 	Code     AddressCode `since:"4"` // the proof that they were asked for
 	Partner  string      `since:"4"` // the other library whose staff took it; "" = its own did, see Library
+
+	FollowUp Place  `since:"5"` // where its patron has waited since it ended, unless its state says so; see List
+	Settled  uint64 `since:"5"` // what the patron wrote up to this seq doesn't wait here: the ticket has it, or it needs no answer
+	Unrated  bool   `since:"5"` // the patron isn't asked for a rating
 }
 
 // Offer is a transfer offered to a colleague. An empty To means none.
@@ -107,7 +111,7 @@ func chatKey(n uint64) key   { return key("").num(n) }
 func (c *Chat) entries() []Entry {
 	out := []Entry{
 		{byToken, string(key("").word(c.Token).num(c.Number))},
-		{byState, string(key("").word(string(c.State)).word(c.Department).num(uint64(c.Queued)))},
+		{byState, string(key("").word(string(c.List())).word(c.Department).num(uint64(c.Queued)))},
 	}
 	if c.State == Claimed {
 		for _, a := range append([]string{c.Owner}, c.Joined...) {
@@ -143,8 +147,8 @@ func (c *Chat) ended() (Time, bool) {
 	return 0, false
 }
 
-// endTime returns when the chat ended.
-func (c *Chat) endTime() Time {
+// EndTime returns when the chat ended; 0 if it is open.
+func (c *Chat) EndTime() Time {
 	at, _ := c.ended()
 	return at
 }
@@ -223,6 +227,13 @@ func (s *state) emitChat(chat *Chat, patron bool, e Event) Reply {
 	switch e.Kind {
 	case ChatClaimed, ChatReleased, ChatTransferred, ChatMissed, ChatClosed, ChatReopened:
 		s.settleLines(chat, reply.Seq)
+		s.moves(chat)
+	case ChatDismissed:
+		s.moves(chat)
+	case ContactChanged:
+		if chat.List() == Missed {
+			s.moves(chat)
+		}
 	}
 	return reply
 }

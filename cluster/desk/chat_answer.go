@@ -11,27 +11,6 @@ import (
 // maxUnread is how many of a chat's newest lines are searched for unread ones.
 const maxUnread = 200
 
-// mailedLines are the lines of a chat that were mailed to its patron as one entry of the chat's ticket. The entry has no text of
-// its own; it stands for these lines.
-type mailedLines struct {
-	Chat   uint64
-	Ticket uint64
-	Entry  uint64
-	Lines  []uint64 // ascending
-}
-
-const mailedTable Table = "mailed-lines"
-
-func mailedKey(chat, ticket, entry uint64) key { return key("").num(chat).num(ticket).num(entry) }
-func (m *mailedLines) table() Table            { return mailedTable }
-func (m *mailedLines) key() key                { return mailedKey(m.Chat, m.Ticket, m.Entry) }
-func (m *mailedLines) entries() []Entry        { return nil }
-
-// mailedOf returns the lines of a chat that were mailed to its patron.
-func mailedOf(src Source, chat uint64) ([]*mailedLines, error) {
-	return scan[mailedLines](src, Range{Prefix: string(chatKey(chat))})
-}
-
 // hasLeft reports whether the patron of a claimed chat has left: they ended it, or were away for ClockGone. A connection that drops
 // for a moment doesn't count.
 func hasLeft(src Source, chat *Chat) (bool, error) {
@@ -75,7 +54,7 @@ func answersTo(src Source, chat *Chat) (string, error) {
 // unread returns the lines that staff wrote to a chat's patron and that neither the page nor a mail has delivered. A client that
 // never confirms lines is assumed to have them once it has polled.
 func (s *state) unread(chat *Chat) []*Line {
-	mailed, err := mailedOf(s.tx, chat.Number)
+	mailed, err := entryLinesOf(s.tx, chat.Number)
 	if s.fail(err) {
 		return nil
 	}
@@ -139,8 +118,8 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 	if s.fail(err) || len(chat.Attached) > 0 || chat.Masked || len(lines) == 0 || t == nil && chat.Email == "" {
 		return Reply{}
 	}
-	by := lines[len(lines)-1].By
-	if t == nil {
+	by, first := lines[len(lines)-1].By, t == nil
+	if first {
 		t = s.newTicketFrom(chat, "", "", by)
 		t.Acked = true // the answer says as much
 		s.endMissed(chat, by)
@@ -159,7 +138,9 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 		s.fail(err)
 		to = []string{patron}
 	}
-	m := &mailedLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
+	// What staff wrote in the chat may only say that an e-mail will follow, so whoever waits for one goes on waiting.
+	e.interim = !first && s.meta.Level >= level5
+	m := &entryLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
 	for _, l := range lines {
 		m.Lines = append(m.Lines, l.Line)
 	}
@@ -199,6 +180,9 @@ func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
 	}
 	if len(own) == len(all) {
 		s.stopTimers(chat.Number, DueAnswer)
+	}
+	if chat.State == Closed && chat.FollowUp == "" { // the patron may have the last word again
+		s.moves(chat)
 	}
 	e := Event{Kind: TextHeld, Chat: chat.Number, Staff: me, Value: undoAnswer}
 	e.Audience.Staff = []string{me}

@@ -18,6 +18,12 @@ func (x *ClaimChat) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	me := s.env.Actor.ID
+	if chat.State == Closed && chat.List() == Missed {
+		chat.State, chat.Owner, chat.ClosedAt, chat.ClosedBy = Missed, "", 0, ""
+		if !chat.Left() {
+			chat.Ending = ""
+		}
+	}
 	switch chat.State {
 	case Claimed:
 		if chat.Owner == me {
@@ -49,6 +55,7 @@ func (s *state) setOwner(chat *Chat, account, value string) Reply {
 	chat.Joined = withoutString(chat.Joined, account)
 	chat.Watching = withoutString(chat.Watching, account)
 	chat.Partner = s.partnerOf(chat, account)
+	s.restartSilence(chat)
 	put(s, chat)
 	e := Event{Kind: ChatClaimed, Staff: account, To: before, Value: value}
 	e.Audience.Staff = s.rungBackups(chat)
@@ -155,6 +162,7 @@ func (x *PartChat) apply(s *state) (Reply, error) {
 	}
 	chat.Joined, chat.Watching = withoutString(chat.Joined, me), withoutString(chat.Watching, me)
 	put(s, chat)
+	s.freeHelpers(chat)
 	e := Event{Kind: StaffLeft, Staff: me}
 	e.Audience.Staff = []string{me}
 	return s.emitChat(chat, true, e), nil

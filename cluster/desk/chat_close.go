@@ -93,11 +93,15 @@ func (x *DismissChat) apply(s *state) (Reply, error) {
 	switch {
 	case !plain(x.Why, 500):
 		return Reply{}, refuseField(Invalid, "why")
-	case chat.State != Missed:
+	case chat.State != Missed && chat.List() != Missed:
 		return Reply{}, &Error{Code: NotAllowed, Field: "missed", Chat: chat.Number}
 	}
-	s.endChat(chat, Dismissed, s.env.Actor.ID)
-	reply := s.addLine(chat, Line{From: FromStaff, By: chat.ClosedBy, Kind: NoteLine, Text: x.Why})
+	me := s.env.Actor.ID
+	if chat.State == Missed {
+		s.endChat(chat, Dismissed, me)
+	}
+	s.settleWait(chat)
+	reply := s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: x.Why})
 	put(s, chat)
-	return reply.and(s.emitChat(chat, false, Event{Kind: ChatDismissed, Staff: chat.ClosedBy})), nil
+	return reply.and(s.emitChat(chat, false, Event{Kind: ChatDismissed, Staff: me})), nil
 }

@@ -233,11 +233,12 @@ func (s *state) helpAnswered(chat *Chat, by string) Reply {
 		return Reply{}
 	}
 	u := s.urgent(chat.Number)
-	if u == nil || u.By == by {
+	if u == nil {
 		return Reply{}
 	}
+	s.involve(u, by)
 	c, told := s.helpCall(u)
-	if !c.Open {
+	if !c.Open || u.By == by {
 		return Reply{}
 	}
 	return s.answerHelp(chat, u, by, told)

@@ -16,6 +16,7 @@ type MissedChat struct {
 	Waited     time.Duration // how long the patron had waited
 	Name       string        // as the patron gave it, unverified
 	Contact    bool          // the patron left an address
+	Answered   bool          // they had an answer, and wrote again
 	First      string        // the question's first line, shortened
 }
 
@@ -47,11 +48,11 @@ func (s *state) markUnanswered(chat *Chat, by string) Reply {
 }
 
 // countMissed counts the missed chats of some departments without reading them: there may be thousands.
-func countMissed(src Source, departments []string) (n uint64, err error) {
+func countMissed(src Source, serves func(department string) bool) (n uint64, err error) {
 	all, err := scan[Department](src, Range{})
 	theirs := map[string]bool{}
 	for _, d := range all {
-		if slices.ContainsFunc(d.AnsweringDepartments(), func(id string) bool { return slices.Contains(departments, id) }) {
+		if slices.ContainsFunc(d.AnsweringDepartments(), serves) {
 			theirs[d.ID] = true
 			for range src.Scan(chatTable, Range{Index: byState, Prefix: string(key("").word(string(Missed)).word(d.ID))}) {
 				n++
@@ -67,11 +68,20 @@ func countMissed(src Source, departments []string) (n uint64, err error) {
 		if err != nil {
 			return 0, err
 		}
-		if chat != nil && chat.State == Missed && theirs[chat.Department] {
+		if chat != nil && chat.List() == Missed && theirs[chat.Department] {
 			n--
 		}
 	}
 	return n, err
+}
+
+// CountMissed counts the missed chats of the actor's departments, or of all for an administrator. Urgent ones are left to their contacts.
+func (r Reader) CountMissed() (int, error) {
+	if err := r.can(ReadMissed, Object{}); err != nil {
+		return 0, err
+	}
+	n, err := countMissed(r.src, func(id string) bool { return Can(*r.who, ReadChat, Object{Departments: []string{id}}) })
+	return int(n), err
 }
 
 // remindOfMissedChats tells somebody who has come on duty how many missed chats there are, and sets the timer for the next
@@ -81,7 +91,7 @@ func (s *state) remindOfMissedChats(p *Staff) Reply {
 		return Reply{}
 	}
 	put(s, &Due{Kind: DueMissedList, Name: p.Account, At: s.now.Add(s.clock(ClockMissedAgain))})
-	missed, err := countMissed(s.tx, p.Departments)
+	missed, err := countMissed(s.tx, func(id string) bool { return slices.Contains(p.Departments, id) })
 	if s.fail(err) || missed == 0 {
 		return Reply{}
 	}
@@ -124,9 +134,10 @@ func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedCha
 	out.Before, out.After = found.Before, found.After
 	for _, chat := range found.Rows {
 		m := MissedChat{
-			Number: chat.Number, Department: chat.Department, At: chat.MissedAt, Waited: chat.MissedAt.Sub(chat.Since), Name: chat.Name, Contact: chat.Email != "",
+			Number: chat.Number, Department: chat.Department, At: chat.EndTime(), Waited: chat.EndTime().Sub(chat.Since), Name: chat.Name,
+			Contact: chat.Email != "", Answered: chat.Answered,
 		}
-		l, err := load[Line](r.src, lineKey(chat.Number, 1))
+		l, err := r.Question(chat)
 		if err != nil {
 			return out, err
 		}
@@ -136,6 +147,17 @@ func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedCha
 		out.Rows = append(out.Rows, m)
 	}
 	return out, err
+}
+
+// Question returns the line with which the patron of a chat began to wait: the first one, or the first after the last answer. It is nil if
+// that line is gone.
+func (r Reader) Question(chat *Chat) (*Line, error) {
+	if chat.List() == Missed && chat.Answered {
+		if x, err := lastExchange(r.src, chat); x.waits || err != nil {
+			return x.firstWord(), err
+		}
+	}
+	return load[Line](r.src, lineKey(chat.Number, 1))
 }
 
 // waited returns the chats in a state that the actor may read, longest waiting first.

@@ -47,6 +47,8 @@ func (s *state) handOverChat(chat *Chat, p Handover) (Reply, error) {
 		return Reply{}, &Error{Code: NotFound, Field: "to", Chat: chat.Number}
 	case !s.connected(p.To):
 		return Reply{}, &Error{Code: Offline, Field: "to", Staff: p.To, Chat: chat.Number}
+	case s.busy(p.To):
+		return Reply{}, &Error{Code: Busy, Field: "to", Staff: p.To, Chat: chat.Number}
 	}
 	return s.requeue(chat, signedOut, p.To), nil
 }
@@ -64,6 +66,8 @@ func (s *state) handOverByMail(chat *Chat) (Reply, error) {
 		return Reply{}, &Error{Code: NeedsEmail, Field: "email", Chat: chat.Number}
 	case t == nil:
 		s.ticketFrom(chat, "", "", chat.Owner)
+	default:
+		s.promiseMail(chat, false)
 	}
 	s.endChat(chat, Closed, chat.Owner)
 	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: chat.Owner})

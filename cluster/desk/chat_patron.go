@@ -96,7 +96,10 @@ func (s *state) detach(chat *Chat, node string) Reply {
 }
 
 // LeaveChat ends the patron's part in a chat. A chat that nobody has claimed is missed then; otherwise its owner is told.
-type LeaveChat struct{ Chat uint64 }
+type LeaveChat struct {
+	Chat   uint64
+	Helped bool `since:"5"` // they have found the answer themselves, so nobody follows a waiting chat up
+}
 
 func (x *LeaveChat) apply(s *state) (Reply, error) {
 	chat, err := s.chat(x.Chat, WriteOwnChat)
@@ -106,6 +109,9 @@ func (x *LeaveChat) apply(s *state) (Reply, error) {
 	if _, over := chat.ended(); s.meta.Level >= level3 && (!over || chat.State == Missed) {
 		chat.Ending = EndedLeft
 		put(s, chat)
+	}
+	if x.Helped && chat.State == Waiting {
+		chat.FollowUp = Nowhere
 	}
 	if len(chat.Attached) > 0 {
 		chat.Attached, chat.Detached = nil, s.now
@@ -138,6 +144,7 @@ func (s *state) patronGone(chat *Chat, why string) Reply {
 		if chat.Silent == notSilent && get[Due](s, dueKey(DueSilent, chat.Number)) == nil {
 			s.startSilenceTimer(chat)
 		}
+		s.freeHelpers(chat)
 		return reply.and(s.holdAnswer(chat))
 	}
 	return Reply{}

@@ -13,19 +13,12 @@ const (
 // requeue takes a chat from its owner and returns it to the queue, where its place depends on its age. If first names a colleague,
 // it rings only for them until the next escalation step. If its patron is gone as well, the chat ends instead.
 func (s *state) requeue(chat *Chat, why, first string) Reply {
-	before, since, queued := chat.Owner, s.now, chat.Opened
+	before := chat.Owner
 	left, err := hasLeft(s.tx, chat)
 	if s.fail(err) {
 		return Reply{}
 	}
-	if s.meta.Level >= level4 {
-		since = s.waitsSince(chat)
-		queued = since
-	}
-	s.stopTimers(chat.Number, DueTransfer, DueGrace, DueRering)
-	s.stopSilenceTimer(chat)
-	s.passPromise(chat, "")
-	chat.State, chat.Owner, chat.Offer, chat.Queued, chat.LostAt, chat.Told, chat.Since = Waiting, "", Offer{}, queued, 0, false, since
+	s.leaveOwner(chat)
 	put(s, chat)
 	e := Event{Kind: ChatReleased, Staff: before, Value: why, To: first}
 	e.Audience.Staff = []string{before}
@@ -46,23 +39,25 @@ func (s *state) requeue(chat *Chat, why, first string) Reply {
 	return reply
 }
 
-// waitsSince returns when the patron of a chat began to wait for an answer.
-func (s *state) waitsSince(chat *Chat) Time {
-	if !chat.Answered {
-		return chat.Since
+// leaveOwner makes a claimed chat a waiting one. The caller puts it.
+func (s *state) leaveOwner(chat *Chat) {
+	s.stopTimers(chat.Number, DueTransfer, DueGrace, DueRering)
+	s.stopSilenceTimer(chat)
+	s.passPromise(chat, "")
+	s.enqueue(chat)
+	chat.Owner, chat.Offer, chat.LostAt, chat.Told = "", Offer{}, 0, false
+	if s.meta.Level < level4 {
+		chat.Queued = chat.Opened
 	}
-	x, err := lastExchange(s.tx, chat.Number)
-	s.fail(err)
-	return max(chat.Since, x.asked)
 }
 
-// answered reports whether staff have written to a chat's patron, or answer the question by mail. Such a chat is never missed.
-func (s *state) answered(chat *Chat) bool {
-	if chat.Answered || s.meta.Level < level4 {
-		return chat.Answered
+// enqueue has a chat wait in the queue again, since its patron's last turn began. The caller puts it.
+func (s *state) enqueue(chat *Chat) {
+	since := s.now
+	if s.meta.Level >= level4 {
+		since = s.exchange(chat).since
 	}
-	t, err := ticketOf(s.tx, chat.Number)
-	return !s.fail(err) && t != nil
+	chat.State, chat.Since, chat.Queued = Waiting, since, since
 }
 
 // EndedWaiting reports whether a chat ended while its patron waited in the queue: it is missed or, if it had been answered before,
@@ -71,13 +66,9 @@ func (c *Chat) EndedWaiting() bool {
 	return c.State == Missed || c.State == Closed && c.ClosedBy == "" && (c.Ending == EndedAway || c.Ending == EndedLeft)
 }
 
-// endAnswered ends a waiting chat whose patron is gone but had been answered before. Whoever answered last gets it to tag. If an
-// address is known, staff can still answer the patron's last question by mail.
+// endAnswered ends a waiting chat whose patron is gone but had been answered before. Whoever answered last gets it to tag.
 func (s *state) endAnswered(chat *Chat) Reply {
-	x, err := lastExchange(s.tx, chat.Number)
-	if s.fail(err) {
-		return Reply{}
-	}
+	x := s.exchange(chat)
 	outsiders := s.rungBackups(chat)
 	chat.Owner = x.writer
 	if !chat.Left() {
@@ -88,13 +79,14 @@ func (s *state) endAnswered(chat *Chat) Reply {
 	e.Audience.Staff = outsiders
 	reply := s.emitChat(chat, true, e)
 	s.holdAnswer(chat)
-	if x.open {
+	if x.open && s.meta.Level < level5 {
 		s.continueByMail(chat)
 	}
 	return reply
 }
 
-// continueByMail puts what a chat's patron still waits for into the chat's ticket, for staff to answer by mail.
+// continueByMail puts what a chat's patron still waits for into the chat's ticket, for staff to answer by mail. From level 5 on
+// moveWaits does that.
 func (s *state) continueByMail(chat *Chat) {
 	t, err := answerTicket(s.tx, chat)
 	if s.fail(err) || t == nil && chat.Email == "" {
@@ -117,14 +109,10 @@ func (s *state) continueByMail(chat *Chat) {
 
 // requeueEnded returns an ended chat to the queue because its patron is back.
 func (s *state) requeueEnded(chat *Chat) Reply {
-	since := s.now
-	if s.meta.Level >= level4 {
-		since = s.waitsSince(chat)
-	}
 	var reply Reply
 	closed := chat.State == Closed
-	chat.State, chat.MissedAt, chat.Queued, chat.Since = Waiting, 0, since, since
-	if closed {
+	s.enqueue(chat)
+	if chat.MissedAt = 0; closed || s.meta.Level >= level5 {
 		chat.Owner, chat.ClosedAt, chat.ClosedBy, chat.ToTag, chat.Ending, chat.Undo = "", 0, "", false, "", Undo{}
 		s.stopTimers(chat.Number, DuePurge)
 		put(s, chat)

@@ -188,7 +188,7 @@ func (s *state) backups(d *Department) []string {
 		}
 		reach, err := availabilityOf(s.tx, b, s.clockTable(), s.now)
 		full, fullErr := isFull(s.tx, p)
-		if !s.fail(firstError(err, fullErr)) && reach == Available && !full {
+		if !s.fail(firstError(err, fullErr)) && reach == Available && !full && !s.busy(b) {
 			out = append(out, b)
 		}
 	}

@@ -17,6 +17,23 @@ func (s *state) startSilenceTimer(chat *Chat) {
 	s.startTimer(DueSilent, chat.Number, s.clock(ClockSilentTold))
 }
 
+// restartSilence gives the patron of a claimed chat the whole time again, unless they wait for what was promised. The caller puts the chat.
+func (s *state) restartSilence(chat *Chat) {
+	if s.meta.Level >= level5 && chat.State == Claimed && chat.Promise.Until == 0 {
+		s.startSilenceTimer(chat)
+	}
+}
+
+// keepsQuiet reports whether the silence in a chat is the patron's. It isn't while they are there and wait for an answer, unless staff have
+// asked whether they still are. In an urgent chat it never counts.
+func (s *state) keepsQuiet(chat *Chat) bool {
+	if s.meta.Level < level5 {
+		return true
+	}
+	left, err := hasLeft(s.tx, chat)
+	return !s.fail(err) && s.urgent(chat.Number) == nil && (left || chat.Silent == silentWarned || !s.exchange(chat).waits)
+}
+
 // stopSilenceTimer stops that timer: the patron has reacted, or it is staff's turn.
 func (s *state) stopSilenceTimer(chat *Chat) {
 	chat.Silent = notSilent
@@ -26,6 +43,11 @@ func (s *state) stopSilenceTimer(chat *Chat) {
 // silenceDue moves on to the next stage of a patron's silence.
 func (s *state) silenceDue(chat *Chat) Reply {
 	if chat.State != Claimed {
+		return Reply{}
+	}
+	if !s.keepsQuiet(chat) {
+		s.stopSilenceTimer(chat)
+		put(s, chat)
 		return Reply{}
 	}
 	switch chat.Silent {
@@ -104,7 +126,7 @@ func (s *state) welcomeBack(chat *Chat) Reply {
 }
 
 // AskStillThere makes the page ask the patron now whether they are still there (!still). Without an answer the chat ends like any silent
-// one.
+// one, so it is refused in an urgent chat.
 type AskStillThere struct{ Chat uint64 }
 
 func (*AskStillThere) loggedAs() string { return "AskStill" }
@@ -113,6 +135,9 @@ func (x *AskStillThere) apply(s *state) (Reply, error) {
 	chat, err := s.ownedChat(x.Chat)
 	if err != nil {
 		return Reply{}, err
+	}
+	if s.meta.Level >= level5 && s.urgent(chat.Number) != nil {
+		return Reply{}, &Error{Code: NotAllowed, Field: "still", Chat: chat.Number}
 	}
 	reply := s.askStillThere(chat)
 	s.ringIfFreed(chat.Owner)

@@ -36,6 +36,8 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "to")
 	case !s.connected(x.To):
 		return Reply{}, &Error{Code: Offline, Field: "to", Staff: x.To, Chat: chat.Number}
+	case s.busy(x.To):
+		return Reply{}, &Error{Code: Busy, Field: "to", Staff: x.To, Chat: chat.Number}
 	}
 	s.noteReason(chat, p.PublicName, x.Why)
 	return s.offer(chat, Offer{To: x.To, By: s.env.Actor.ID, At: s.now, Why: x.Why}), nil
@@ -72,17 +74,9 @@ func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) 
 		return Reply{}, &Error{Code: Offline, Field: "department", Chat: chat.Number}
 	}
 	s.noteReason(chat, d.Name, why)
-	before, since, opened := chat.Owner, s.now, chat.Opened
-	if s.meta.Level >= level4 {
-		since = s.waitsSince(chat)
-		opened = since
-	}
-	s.stopTimers(chat.Number, DueTransfer, DueGrace, DueRering)
-	s.stopSilenceTimer(chat)
-	s.passPromise(chat, "")
-	from := get[Department](s, departmentKey(chat.Department))
-	chat.State, chat.Owner, chat.Offer, chat.Department = Waiting, "", Offer{}, id
-	chat.Queued, chat.LostAt, chat.Told, chat.Since, chat.Undo = s.frontOfQueue(id, opened), 0, false, since, Undo{}
+	before, from := chat.Owner, get[Department](s, departmentKey(chat.Department))
+	s.leaveOwner(chat)
+	chat.Department, chat.Queued, chat.Undo = id, s.frontOfQueue(id, chat.Queued), Undo{}
 	chat.NoStore = chat.NoStore || d.NoStore
 	put(s, chat)
 	e := Event{Kind: ChatTransferred, Staff: before}

@@ -8,8 +8,9 @@ import (
 )
 
 // UrgentChat marks a chat in which somebody may be in danger, until a contact or an administrator settles it. Until then the chat's
-// retention period doesn't run, and only these people can read it: those who take part while it is open, those who have answered
-// the call for help, the contacts and the administrators. Its department can read it only while it waits to be claimed.
+// retention period doesn't run, and only these people can read it: those who have taken part in it, who have called for help or
+// answered the call, the contacts and the administrators. Its department can read it only while it waits to be claimed. Silence doesn't
+// end it, and its patron isn't asked for a rating.
 type UrgentChat struct {
 	Chat uint64
 	Why  string `text:"words"` // as staff described it
@@ -17,6 +18,7 @@ type UrgentChat struct {
 	At   Time
 
 	Answered []string `since:"4"` // accounts, in the order in which they answered
+	Involved []string `since:"5"` // accounts that have called for help, or have had a part in the chat since
 }
 
 const urgentTable Table = "urgent"
@@ -95,7 +97,7 @@ func contactsFor(src Source, department string) ([]string, error) {
 
 // restricted adds to o, which describes a chat to Can, what matters if the chat is urgent, or is a library's and was missed.
 func restricted(src Source, o Object, chat *Chat) (Object, error) {
-	if len(o.Rung) > 0 && chat.State == Missed { // of a library: it follows its missed chats up itself
+	if len(o.Rung) > 0 && (chat.State == Missed || chat.List() == Missed) { // of a library: it follows its missed chats up itself
 		if l, err := libraryOf(src, chat.Department); l != nil || err != nil {
 			o.Rung = nil
 		}
@@ -104,7 +106,7 @@ func restricted(src Source, o Object, chat *Chat) (Object, error) {
 	if u == nil || err != nil {
 		return o, err
 	}
-	if o.Answered = u.Answered; chat.State == Waiting {
+	if o.Answered, o.Involved = u.Answered, u.Involved; chat.State == Waiting {
 		return o, nil
 	}
 	if chat.State != Claimed {
@@ -147,16 +149,30 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 	}
 	u := &UrgentChat{Chat: chat.Number, Why: x.Why, By: s.env.Actor.ID, At: s.now}
 	if was := s.urgent(chat.Number); was != nil {
-		u.Answered = was.Answered
+		u.Answered, u.Involved = was.Answered, was.Involved
 	}
 	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: "marked"}
 	e.Audience.Staff = slices.Concat(contacts, u.Answered)
 	reply := s.emitChat(chat, false, e) // its department learns that it can't read the chat any more
-	put(s, u)
+	s.involve(u, append(chat.parties(), u.By)...)
+	if s.meta.Level >= level5 {
+		s.keepOpen(chat)
+	}
 	if s.meta.Level >= level4 {
 		s.callForHelp(chat, u, slices.Concat(contacts, u.Answered))
 	}
 	return reply, nil
+}
+
+// keepOpen stops a chat that has become urgent from ending by silence, and from asking for a rating.
+func (s *state) keepOpen(chat *Chat) {
+	asked := chat.Silent == silentWarned
+	s.stopSilenceTimer(chat)
+	chat.Unrated = true
+	put(s, chat)
+	if asked {
+		s.emitChat(chat, true, Event{Kind: PatronHere, Value: "withdrawn"})
+	}
 }
 
 // SettleUrgent ends the urgency of a chat, which is then read and kept like any other.
@@ -177,6 +193,9 @@ func (x *SettleUrgent) apply(s *state) (Reply, error) {
 	c, told := s.helpCall(u)
 	s.endCall(chat.Number)
 	remove(s, u)
+	s.restartSilence(chat)
+	put(s, chat)
+	s.ringFreed(u)
 	if _, over := chat.ended(); over && chat.NoStore && !chat.Masked {
 		s.startTimer(DuePurge, chat.Number, s.clock(ClockResumable))
 	}

@@ -68,7 +68,7 @@ func commandList() []commandsOf {
 			&MovePositions{},
 		}},
 		{level5, []Command{
-			&ReplaceMessage{},
+			&SetAbsence{}, &ReplaceMessage{},
 		}},
 	}
 }

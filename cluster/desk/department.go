@@ -185,6 +185,7 @@ type crew struct {
 	free      []string // those of them who are below their limit of chats
 	onShift   []string // connected, on shift, not !off
 	connected []string
+	busy      []string // of the whole desk, see busyStaff; they are connected and no more
 	open      bool
 	backups   DepartmentState // of a library's department: that of its backups, which keep it open; "" = it has none
 }
@@ -222,6 +223,9 @@ func departmentStaffAt(src Source, d *Department, clocks *clockTable, now Time) 
 		return crew{}, err
 	}
 	w := crew{open: own.OpenAt(now)}
+	if w.busy, err = busyStaff(src); err != nil {
+		return w, err
+	}
 	for _, id := range d.AnsweringDepartments() {
 		calendar, err := load[Calendar](src, departmentKey(id))
 		if err != nil {
@@ -260,7 +264,7 @@ func (w *crew) take(src Source, m *Staff, calendar *Calendar, clocks *clockTable
 	}
 	w.connected = append(w.connected, m.Account)
 	duty, err := loadDuty(src, m.Account)
-	if err != nil || !duty.on(calendar, now) {
+	if err != nil || !duty.on(calendar, now) || slices.Contains(w.busy, m.Account) {
 		return err
 	}
 	w.onShift = append(w.onShift, m.Account)

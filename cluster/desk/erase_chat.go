@@ -41,6 +41,7 @@ func (r *eraser) emptyChat(chat *Chat) {
 	r.e.addStaff(chat.ClosedBy, chat.Offer.To, chat.Offer.By)
 	if u := r.urgent(chat.Number); u != nil {
 		r.e.addStaff(u.Answered...)
+		r.e.addStaff(u.Involved...)
 	}
 	r.endErased(chat)
 	r.forgetSender(chat.Email)
@@ -69,6 +70,9 @@ func (r *eraser) emptyChat(chat *Chat) {
 
 // endErased ends a chat that is still open or on the list of missed chats.
 func (r *eraser) endErased(chat *Chat) {
+	if chat.State == Closed {
+		chat.FollowUp = ""
+	}
 	switch owner := chat.Owner; chat.State {
 	case Claimed:
 		r.endChat(chat, Closed, "")

@@ -13,7 +13,7 @@ type EventKind string
 // The kinds of event, with the fields that each sets besides Seq, At, Kind and Audience.
 //
 //   - TicketChanged has as Value "state" (To = state), "subject", "tags", "requester", "seen", "admitted", "linked", "merged"
-//     (Ref = the other ticket), "masked", "erased" or "redacted".
+//     (Ref = the other ticket), "masked", "erased", "redacted" or TicketTookOver.
 //   - EntryAdded has N = 1 if a program wrote the entry, so nobody needs to be notified.
 //   - ChatMasked has as Value "masked" (names and addresses are gone), "purged" (lines too) or "erased" (all that was written).
 const (
@@ -69,7 +69,7 @@ const (
 	TicketLapsed         EventKind = "ticket-lapsed"     // Chat Staff(who wanted it): no address came, so there is no ticket
 	TicketOpened         EventKind = "ticket-opened"     // Ticket Department Staff(by, "" = the patron); Chat if it comes from one; Value = TicketAtOnce
 	TicketChanged        EventKind = "ticket-changed"    // Ticket Department Staff(by); Value = what, see above
-	TicketAssigned       EventKind = "ticket-assigned"   // Ticket Department Staff(by) To(account or ""); Value = department before
+	TicketAssigned       EventKind = "ticket-assigned"   // Ticket Department Staff(by) To(account or ""); Value = department before; N = TicketCovered or TicketReturned
 	EntryAdded           EventKind = "entry-added"       // Ticket Department Entry Staff(by); Value = EntryKind; To = HeldReason; N
 	DraftChanged         EventKind = "draft-changed"     // Ticket Department Staff; N = lines; Session
 	WritingChanged       EventKind = "writing"           // Ticket Department Staff; N = seconds for which they count as writing, 0 = they have stopped
@@ -83,7 +83,7 @@ const (
 	DutyChanged          EventKind = "duty-changed"      // Staff; Value = DutyState; Ref = the Time until which !on or !off holds, or 0
 	PatronSilent         EventKind = "patron-silent"     // Chat Staff(owner); N = seconds: the chat doesn't count against the owner's limit now
 	StillThere           EventKind = "still-there"       // Chat Staff(owner); Ref = the Time at which the chat ends: the page asks the patron whether they are still there
-	PatronHere           EventKind = "patron-here"       // Chat: the patron answered StillThere
+	PatronHere           EventKind = "patron-here"       // Chat: the patron answered StillThere; Value "withdrawn" = the page doesn't ask any more
 	MissedListSent       EventKind = "missed-list"       // Staff; N = number of missed chats: sent when they come on duty, then hourly
 	WaitPromised         EventKind = "wait-promised"     // Chat Staff; N = minutes, Ref = the Time until: !wait
 	WaitDue              EventKind = "wait-due"          // Chat Staff; N = seconds left: a promise is due; sent to the person who has to keep it

@@ -60,7 +60,7 @@ func (x *ReachPatron) apply(s *state) (Reply, error) {
 
 // Unreached reports whether a chat was missed and its patron hasn't been back since.
 func (c *Chat) Unreached() bool {
-	return c.State == Missed || c.State == Claimed && c.MissedAt != 0 && len(c.Attached) == 0
+	return c.List() == Missed || c.State == Claimed && c.MissedAt != 0 && len(c.Attached) == 0
 }
 
 // write creates the ticket and its mail.
@@ -76,6 +76,7 @@ func (x *ReachPatron) write(s *state, chat *Chat) (Reply, error) {
 		return Reply{}, err
 	}
 	s.endMissed(chat, me)
+	s.settleWait(chat)
 	note := fmt.Sprintf("%s was found by name and asked by mail whether this was them: ticket %d.", x.Name, t.Number)
 	reply := mail.and(s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: note}))
 	reply.Line = 0 // the note is not what was asked for

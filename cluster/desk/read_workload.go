@@ -2,11 +2,6 @@
 
 package desk
 
-import (
-	"encoding/binary"
-	"strings"
-)
-
 // Workload counts what is waiting at the desk.
 type Workload struct {
 	Queues []Queue // of all departments, by id
@@ -36,12 +31,14 @@ func (r Reader) Workload() (Workload, error) {
 	}
 	for _, d := range departments {
 		q := Queue{Department: d.ID}
-		prefix := string(key("").word(string(Waiting)).word(d.ID))
-		for at := range r.src.Scan(chatTable, Range{Index: byState, Prefix: prefix}) {
-			if q.Chats == 0 {
-				q.Since = Time(binary.BigEndian.Uint64([]byte(strings.TrimPrefix(at, prefix))))
+		queue, err := r.queue(Waiting, d.ID)
+		if err != nil {
+			return w, err
+		}
+		for _, chat := range queue {
+			if q.Chats++; q.Since == 0 || chat.Since < q.Since {
+				q.Since = chat.Since
 			}
-			q.Chats++
 		}
 		w.Queues = append(w.Queues, q)
 	}

@@ -133,8 +133,8 @@ var recordTypes = []recordType{
 		holds: "that a chat is to become a ticket", until: "30 minutes have passed", why: "it waits for an address", patrons: KeptChats,
 	},
 	{
-		zero:  &mailedLines{},
-		holds: "which lines of a chat went by e-mail", until: untilDesk, why: "its ticket shows these lines; the record is only numbers",
+		zero:  &entryLines{},
+		holds: "which lines of a chat are messages of its ticket", until: untilDesk, why: "its ticket shows these lines; the record is only numbers",
 	},
 	{
 		zero: &Draft{}, indexes: []Index{byChat},
@@ -253,7 +253,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero:  &Duty{},
-		holds: "which staff are on duty", until: untilAccount, why: "chats ring for them",
+		holds: "which staff are on duty or away, and who covers for them", until: untilAccount, why: "chats ring for them",
 	},
 	{
 		zero:  &waitHour{},

@@ -110,7 +110,7 @@ func (s *state) expireConversations() int {
 // maskExpired masks a limited number of chats and tickets. It returns how many records it changed.
 func (s *state) maskExpired() (n int) {
 	for _, d := range find[Department](s, Range{}) {
-		if maskEnded(s, d, &n, (*Chat).endTime, func(chat *Chat) bool { return s.keepsChat(chat, d) }, s.maskChat) ||
+		if maskEnded(s, d, &n, (*Chat).EndTime, func(chat *Chat) bool { return s.keepsChat(chat, d) }, s.maskChat) ||
 			maskEnded(s, d, &n, func(t *Ticket) Time { return t.ClosedAt }, func(t *Ticket) bool { return s.keepsTicket(t, d) }, s.maskTicket) {
 			return s.expireAtOnce()
 		}
@@ -215,7 +215,7 @@ func (s *state) maskChat(chat *Chat) int {
 
 // purge deletes the lines of a chat that mustn't be stored.
 func (s *state) purge(chat *Chat) Reply {
-	if !chat.NoStore || chat.Masked || s.urgent(chat.Number) != nil || chat.State != Closed && chat.State != Dismissed && chat.State != Ticketed {
+	if !chat.NoStore || chat.Masked || s.urgent(chat.Number) != nil || !slices.Contains([]ChatState{Closed, Dismissed, Ticketed}, chat.List()) {
 		return Reply{}
 	}
 	removeAll[Line](s, Range{Prefix: string(chatKey(chat.Number))})

@@ -67,7 +67,7 @@ func (s *state) expireTexts() int {
 	if s.meta.Level < level3 {
 		return 0
 	}
-	lines, more := removeTexts(s, (*Chat).endTime, func(l *Line) uint64 { return l.Seq }, func(chat *Chat) Event {
+	lines, more := removeTexts(s, (*Chat).EndTime, func(l *Line) uint64 { return l.Seq }, func(chat *Chat) Event {
 		chat.Lines, chat.Comment = 0, ""
 		return Event{Chat: chat.Number, Department: chat.Department}
 	})

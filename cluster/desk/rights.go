@@ -56,6 +56,7 @@ type Object struct {
 	Urgent      bool     // an UrgentChat, which its departments can't read
 	Contacts    []string // contacts, if the chat is urgent
 	Answered    []string // accounts that have answered the call for help
+	Involved    []string // accounts that have called, or have had a part in the urgent chat
 	Called      bool     // the call for help is to everybody
 	Role        Role     // of a member of staff
 	Elsewhere   bool     // they work for other departments too, or only an administrator may change them for another reason
@@ -105,7 +106,7 @@ func staffCan(who Subject, action Action, o Object) bool {
 	case ReadCard:
 		return who.Role >= RoleTrainee && (serves || slices.Contains(o.Rung, who.ID))
 	case ReadChat, AnnotateChat:
-		return part || slices.Contains(o.Contacts, who.ID) || slices.Contains(o.Answered, who.ID) || who.Role >= RoleOperator && serves
+		return part || slices.Contains(slices.Concat(o.Contacts, o.Answered, o.Involved), who.ID) || who.Role >= RoleOperator && serves
 	case AnswerHelp:
 		return who.Role >= RoleAdmin || slices.Contains(o.Contacts, who.ID) || who.Role >= RoleTrainee && (o.Called || slices.Contains(o.Answered, who.ID))
 	case HandleChat:

@@ -24,6 +24,8 @@ type Duty struct {
 	State   DutyState // "" = never connected
 	Since   Time      // of State
 	Told    DutyState // the state that they were told last
+
+	Absence Absence `since:"5"`
 }
 
 const dutyTable Table = "duty"

@@ -2,10 +2,13 @@
 
 package desk
 
+import "slices"
+
 // StaffStatus is the status of a member of staff at some moment.
 type StaffStatus struct {
 	Duty  DutyState
 	Reach Availability
+	Busy  bool     // with a patron who may be in danger; Reach is Away then
 	On    []string // departments for which they are on shift; none while they aren't connected
 }
 
@@ -40,5 +43,9 @@ func (r Reader) StaffStatus(account string, now Time) (StaffStatus, error) {
 		}
 	}
 	x.Duty = dutyOf(x.Reach, duty.override(now), len(x.On) > 0)
-	return x, nil
+	busy, err := busyStaff(r.src)
+	if x.Busy = slices.Contains(busy, account); x.Busy {
+		x.Reach = Away
+	}
+	return x, err
 }

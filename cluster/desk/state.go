@@ -18,6 +18,7 @@ type state struct {
 	clocks *clockTable
 
 	tickets map[uint64]*Ticket // see loadTicket
+	moved   []uint64           // chats; see moves
 	events  []Event
 	rewinds []func()
 	err     error // damage; sticky

@@ -61,8 +61,11 @@ type Ticket struct {
 
 	PostponedUntil Time   `since:"4"` // 0 = staff haven't put it off
 	PostponedBy    string `since:"4"` // account
-	Back           bool   `since:"4"` // it was put off until a day that has come, and nobody has dealt with it since
+	Back           bool   `since:"4"` // it was put off and is back, and nobody has dealt with it since
 	Spam           bool   `since:"4"`
+
+	KeptFor  string `since:"5"` // account whose ticket it is while Assignee or the department covers for them
+	StandsIn bool   `since:"5"` // the desk made it for a patron who may still come back to their chat; see promised
 
 	Parts     []uint64   `since:"4"` // the tickets that were merged into this one, or into one of those
 	ReadMarks []ReadMark `since:"4"` // how much of what is unread somebody has seen
@@ -328,7 +331,7 @@ func (s *state) newTicket(t Ticket) *Ticket {
 	if s.meta.Level >= level4 && t.By != "" && t.By == s.staffActor() {
 		e.Value = TicketAtOnce
 	}
-	e.Audience.Patron = t.Chat != 0
+	e.Audience.Patron = t.Chat != 0 && !t.StandsIn
 	s.emitTicket(&t, e)
 	return &t
 }

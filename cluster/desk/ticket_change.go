@@ -36,12 +36,17 @@ func (x *AssignTicket) apply(s *state) (Reply, error) {
 	if x.Why != "" {
 		reply = s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Why})
 	}
-	return reply.and(s.assign(t, x.To, x.Department)), nil
+	return reply.and(s.handOn(t, x.To, x.Department)), nil
 }
 
 // assign assigns a ticket. The event goes to those who had it as well as to those who have it then.
 func (s *state) assign(t *Ticket, to, department string) Reply {
-	e := Event{Kind: TicketAssigned, Staff: s.staffActor(), To: to}
+	return s.reassign(t, to, department, 0)
+}
+
+// reassign is assign with the N of its event.
+func (s *state) reassign(t *Ticket, to, department string, why uint64) Reply {
+	e := Event{Kind: TicketAssigned, Staff: s.staffActor(), To: to, N: why}
 	if t.Assignee != "" {
 		e.Audience.Staff = append(e.Audience.Staff, t.Assignee)
 	}
@@ -55,7 +60,7 @@ func (s *state) assign(t *Ticket, to, department string) Reply {
 	was := t.Assignee
 	t.Assignee, t.Updated = to, s.now
 	put(s, t)
-	if to != was {
+	if to != was && why != TicketReturned {
 		s.noticeStaff(t, StaffAssigned, 0)
 	}
 	return s.emitTicket(t, e)

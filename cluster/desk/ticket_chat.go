@@ -4,15 +4,42 @@ package desk
 
 import "slices"
 
-// linesOfEntry lists the lines of a chat that an entry of the chat's ticket stands for: the question, or what staff wrote after the patron
-// had left. An entry with a text of its own stands for none.
+// entryLines are the lines of a chat that one entry of its ticket stands for, without a text of its own: what was mailed to a patron who
+// had left, or what the patron had no answer to when the chat ended.
+type entryLines struct {
+	Chat   uint64
+	Ticket uint64
+	Entry  uint64
+	Lines  []uint64 // ascending
+}
+
+const entryLinesTable Table = "mailed-lines"
+
+func entryLinesKey(chat, ticket, entry uint64) key { return key("").num(chat).num(ticket).num(entry) }
+func (m *entryLines) table() Table                 { return entryLinesTable }
+func (m *entryLines) key() key                     { return entryLinesKey(m.Chat, m.Ticket, m.Entry) }
+func (m *entryLines) entries() []Entry             { return nil }
+
+// linesInTicket are all entryLines of a chat.
+type linesInTicket []*entryLines
+
+func entryLinesOf(src Source, chat uint64) (linesInTicket, error) {
+	return scan[entryLines](src, Range{Prefix: string(chatKey(chat))})
+}
+
+func (all linesInTicket) has(l *Line) bool {
+	return slices.ContainsFunc(all, func(m *entryLines) bool { return slices.Contains(m.Lines, l.Line) })
+}
+
+// linesOfEntry lists the lines of a chat that an entry of the chat's ticket stands for: the question, or its entryLines. An entry
+// with a text of its own stands for none.
 func linesOfEntry(src Source, e *TicketEntry) ([]*Line, error) {
 	if e.Kind != EntryPublic || e.Ref == 0 || e.Text != "" {
 		return nil, nil
 	}
 	numbers := []uint64{1}
-	if e.From == FromStaff {
-		m, err := load[mailedLines](src, mailedKey(e.Ref, e.Ticket, e.N))
+	if !e.IsQuestionOf(e.Ref) {
+		m, err := load[entryLines](src, entryLinesKey(e.Ref, e.Ticket, e.N))
 		if m == nil || err != nil {
 			return nil, err
 		}
@@ -33,7 +60,7 @@ func linesOfEntry(src Source, e *TicketEntry) ([]*Line, error) {
 
 // IsQuestionOf reports whether an entry is the question that was asked in a chat. Where the chat's lines are shown, they stand for it.
 func (e *TicketEntry) IsQuestionOf(chat uint64) bool {
-	return chat != 0 && e.Ref == chat && e.Kind == EntryPublic && e.From == FromPatron
+	return chat != 0 && e.Ref == chat && e.N == 1 && e.Kind == EntryPublic && e.From == FromPatron
 }
 
 // withText fills in the text of entries that stand for lines of a chat.
@@ -56,8 +83,8 @@ type ChatLine struct {
 	File *File // of a line of the kind FileLine; nil if it is gone
 }
 
-// TicketChatLines lists the lines of the chat that a ticket came from, notes included, at most limit of the newest (0 = all). Those that went out
-// by mail are entries of the ticket and missing here, and what staff took back. Whoever may read the ticket may read them. There are none if the chat's lines
+// TicketChatLines lists the lines of the chat that a ticket came from, notes included, at most limit of the newest (0 = all). Those that later
+// entries stand for are missing here, and what staff took back. Whoever may read the ticket may read them. There are none if the chat's lines
 // aren't kept as long as the ticket; then its first entry has the question.
 func (r Reader) TicketChatLines(ticket uint64, limit int) ([]ChatLine, error) {
 	t, err := r.ownTicket(ticket)
@@ -68,7 +95,7 @@ func (r Reader) TicketChatLines(ticket uint64, limit int) ([]ChatLine, error) {
 	if chat == nil || err != nil || chat.NoStore || chat.Masked {
 		return nil, err
 	}
-	mailed, err := mailedOf(r.src, chat.Number)
+	mailed, err := entryLinesOf(r.src, chat.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +107,7 @@ func (r Reader) TicketChatLines(ticket uint64, limit int) ([]ChatLine, error) {
 	var out []ChatLine
 	for _, l := range lines {
 		undone := l.From == FromStaff && l.Text == redactedMask
-		if undone || slices.ContainsFunc(mailed, func(m *mailedLines) bool { return slices.Contains(m.Lines, l.Line) }) {
+		if undone || mailed.has(l) {
 			continue
 		}
 		x := ChatLine{Line: l}
@@ -92,13 +119,13 @@ func (r Reader) TicketChatLines(ticket uint64, limit int) ([]ChatLine, error) {
 	return out, nil
 }
 
-// MailedLines lists the lines of a chat that an entry of its ticket brings to the patron by mail; none if the entry has a text of its own.
+// MailedLines lists the lines of a chat that an entry of its ticket stands for; none for the question, or if the entry has a text of its own.
 func (r Reader) MailedLines(ticket, entry uint64) ([]ChatLine, error) {
 	if _, err := r.ownTicket(ticket); err != nil {
 		return nil, err
 	}
 	e, err := one[TicketEntry](r, entryKey(ticket, entry), "entry")
-	if err != nil || e.From != FromStaff {
+	if err != nil || e.IsQuestionOf(e.Ref) {
 		return nil, err
 	}
 	lines, err := linesOfEntry(r.src, e)
@@ -163,7 +190,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 		}
 		return text, false
 	}
-	mailed, err := mailedOf(s.tx, chat.Number)
+	mailed, err := entryLinesOf(s.tx, chat.Number)
 	if s.fail(err) {
 		return
 	}
@@ -195,7 +222,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 }
 
 // forgetMail removes the mail that brought lines of a chat, if it is over.
-func (s *state) forgetMail(m *mailedLines) {
+func (s *state) forgetMail(m *entryLines) {
 	e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 	if e == nil {
 		return

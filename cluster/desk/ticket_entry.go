@@ -89,6 +89,8 @@ type TicketEntry struct {
 	PassedOn   bool       `since:"4"`           // IngestMail.PassedOn
 	CopyOf     EntryRef   `since:"4"`           // of such a copy: the answer that has it among its Copies
 	Aside      bool       `since:"5"`           // of an answer: it isn't for the ticket's requester
+
+	interim bool // while it is added: it is an answer that ends no wait
 }
 
 // EntryRef names an entry of a ticket.

@@ -166,6 +166,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	switch {
 	case t != nil:
 		reply.Value = "exists"
+		s.promiseMail(chat, x.Answer != "")
 		s.endMissed(chat, s.staffActor())
 		asked := t.Number
 		if t = s.resolveTicket(t.Number); t == nil {
@@ -276,13 +277,16 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 	s.stopTimers(chat.Number, DueAddress)
 	t := s.newTicket(Ticket{
 		Department: department, Subject: subject, Name: chat.Name, Email: chat.Email, Locale: chat.Locale, Chat: chat.Number, Tags: chat.Tags, By: by,
-		Verified: chat.Verified,
+		Verified: chat.Verified, StandsIn: chat.FollowUp == InTicket,
 	})
 	if question != "" {
 		if s.meta.Level >= level3 && !chat.NoStore { // the lines of a chat that isn't to be kept will be gone
 			question = ""
 		}
 		s.addEntry(t, TicketEntry{Kind: EntryPublic, From: FromPatron, Text: question, Ref: chat.Number})
+	}
+	if s.meta.Level >= level5 {
+		s.beginTicket(chat, t)
 	}
 	return t
 }

@@ -28,6 +28,7 @@ func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
 	put(s, p)
 	s.startTimer(DueAddress, chat.Number, s.clock(ClockAddress))
 	s.askContact(chat)
+	s.moves(chat)
 	s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: p.By})
 }
 
@@ -40,9 +41,13 @@ func (s *state) addressGiven(chat *Chat) Reply {
 	case s.fail(err):
 	case t != nil && s.meta.Level >= level3:
 		s.correctAddress(t, chat)
-		if s.meta.Level >= level4 && chat.EndedWaiting() && s.env.Actor.Kind == PatronKind {
-			if now := s.resolveTicket(t.Number); now != nil && now.HasParticipant(chat.Email) { // they want an answer
+		if s.meta.Level >= level4 && chat.EndedWaiting() && s.env.Actor.Kind == PatronKind { // they want an answer
+			s.promiseMail(chat, false)
+			if now := s.resolveTicket(t.Number); now != nil && now.HasParticipant(chat.Email) {
 				s.acknowledge(now, chat.Email, acksByForm, acksByForm)
+			}
+			if s.meta.Level >= level5 {
+				s.endMissed(chat, "")
 			}
 		}
 	case t != nil:
@@ -110,7 +115,7 @@ func (s *state) addressOverdue(chat *Chat) Reply {
 		e.Audience.Staff = []string{p.By}
 	}
 	reply := s.emitChat(chat, true, e)
-	if chat.State == Closed {
+	if chat.State == Closed && chat.Settled == 0 { // else somebody has said since that no follow-up is needed
 		chat.State, chat.Owner, chat.MissedAt, chat.ClosedAt, chat.ClosedBy = Missed, "", s.now, 0, ""
 		put(s, chat)
 		reply = s.emitChat(chat, true, Event{Kind: ChatMissed})

@@ -51,8 +51,16 @@ func (s *state) endPostponement(t *Ticket) {
 	t.PostponedUntil, t.PostponedBy, t.Back = 0, "", false
 }
 
-// postponedDue brings a ticket back whose day has come. It is the library's turn then, whoever wrote last. If it is nobody's, whoever put it
-// off gets it.
+// bringBack puts a ticket back on the list, marked as such. If it is nobody's, whoever put it off gets it. The caller stores it.
+func (s *state) bringBack(t *Ticket) {
+	if p := get[Staff](s, staffKey(t.PostponedBy)); t.Assignee == "" && p != nil && !p.Disabled && s.mayAnswer(p, t) {
+		t.Assignee = p.Account
+	}
+	s.endPostponement(t)
+	t.Back = true
+}
+
+// postponedDue brings a ticket back whose day has come. It is the library's turn then, whoever wrote last.
 func (s *state) postponedDue(name string) Reply {
 	number, _ := strconv.ParseUint(name, 10, 64)
 	t := s.loadTicket(number)
@@ -60,11 +68,8 @@ func (s *state) postponedDue(name string) Reply {
 		return Reply{}
 	}
 	by := t.PostponedBy
-	s.endPostponement(t)
-	if p := get[Staff](s, staffKey(by)); t.Assignee == "" && p != nil && !p.Disabled && s.mayAnswer(p, t) {
-		t.Assignee = by
-	}
-	t.Back = true
+	s.bringBack(t)
+	s.cover(t)
 	t.Unread++
 	s.leaveAs(t, TicketOpen)
 	s.addEntry(t, TicketEntry{Kind: EntrySystem, From: FromSystem, By: by, What: "back"})

@@ -53,9 +53,10 @@ func TestAgainOnThursday(t *testing.T) {
 	putOff()
 	s.write("bea@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	s.expectOn("", n)
-	must(t, s.Advance(4*day)) // its old day changes nothing
-	if ticket().Back {
-		t.Error("it is marked as back, though the patron wrote earlier")
+	entries := ticket().Entries
+	must(t, s.Advance(4*day))
+	if ticket().Entries != entries {
+		t.Error("it came back once more on its old day")
 	}
 
 	// Also one that only waits for the patron comes back: staff wanted to ask again.

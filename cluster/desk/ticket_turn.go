@@ -25,6 +25,8 @@ type Wait struct {
 	Entry  uint64 // the first of their messages without an answer
 	Last   uint64 // seq of the newest
 	Since  Time
+
+	InChat bool `since:"5"` // all of it was asked in the ticket's chat, and waits there again if that goes on
 }
 
 // waiter returns the name under which a Wait lists an address.
@@ -44,6 +46,27 @@ func (t *Ticket) wait(w Wait) {
 	}
 	o := &t.Waiting[i]
 	o.Entry, o.Since, o.Last = min(o.Entry, w.Entry), min(o.Since, w.Since), max(o.Last, w.Last)
+	o.InChat = false
+}
+
+// requesterWait returns the wait of the person who asked; nil if they don't wait.
+func (t *Ticket) requesterWait() *Wait {
+	if i := slices.IndexFunc(t.Waiting, func(w Wait) bool { return w.Email == "" }); i >= 0 {
+		return &t.Waiting[i]
+	}
+	return nil
+}
+
+// libraryTurn brings a ticket in which a patron has written to somebody who is there: it isn't put off any more, and if its assignee is away,
+// somebody covers for them. The ticket is the one that goes on.
+func (s *state) libraryTurn(t *Ticket) {
+	switch {
+	case s.meta.Level < level5:
+		s.endPostponement(t)
+	case t.PostponedUntil != 0:
+		s.bringBack(t)
+	}
+	s.cover(t)
 }
 
 // leaveAs sets the state that a ticket has while nobody waits for an answer. The caller calls updateState, or adds an entry. Below level 4
@@ -81,25 +104,21 @@ const noAnswerUndone = "no-answer-undone"
 
 // noteWaits updates who waits for an answer when an entry is added. The caller stores the entry and its ticket.
 func (s *state) noteWaits(t *Ticket, e *TicketEntry) {
-	// Tickets that were merged below level 4 aren't listed in the one that continues them.
-	if on := s.resolveTicket(t.Number); on != nil && on.Number != t.Number && !slices.Contains(on.Parts, t.Number) {
-		on.Parts = append(on.Parts, t.Number)
-		put(s, on)
-	}
 	to := e.answered()
 	on := s.resolveTicket(t.Number)
 	if on == nil {
 		return
 	}
-	if e.asks() || e.Held != NotHeld && !e.Auto || len(to) > 0 {
-		s.endPostponement(on)
-	}
-	if len(to) > 0 { // whoever gets an answer is no spammer
-		s.notSpam(on)
-	}
-	if on != t && !slices.Contains(on.Parts, t.Number) { // merged before level 4
+	if on.Number != t.Number && !slices.Contains(on.Parts, t.Number) { // it was merged below level 4
 		on.Parts = append(on.Parts, t.Number)
 		put(s, on)
+	}
+	if e.asks() || e.Held != NotHeld && !e.Auto {
+		s.libraryTurn(on)
+	}
+	if len(to) > 0 && !e.interim {
+		s.endPostponement(on)
+		s.notSpam(on) // whoever gets an answer is no spammer
 	}
 	switch {
 	case e.asks():
@@ -108,7 +127,7 @@ func (s *state) noteWaits(t *Ticket, e *TicketEntry) {
 		s.endWaits(t, e, func(string) bool { return true })
 		t.NoAnswer = e.N
 	case len(to) > 0:
-		s.endWaits(t, e, func(addr string) bool { return contains(to, addr) })
+		s.endWaits(t, e, func(addr string) bool { return contains(to, addr) && !e.interim })
 		t.AnsweredAt = e.At
 	}
 }
@@ -130,6 +149,7 @@ func (s *state) endWaits(t *Ticket, e *TicketEntry, answers func(addr string) bo
 			if part.Number != e.Ticket {
 				w.Ticket = part.Number
 			}
+			w.InChat = false // the chat counts it as dealt with
 			e.Ended = append(e.Ended, w)
 		}
 		if len(left) < len(part.Waiting) && e.What != noAnswer {
@@ -173,7 +193,11 @@ func (s *state) revokeAnswer(t *Ticket, e *TicketEntry, missed []string) {
 		s.resumeWaits(e, missed)
 	}
 	s.leaveAs(t, TicketOpen)
-	s.endPostponement(t)
+	if t.Assignee == s.staffActor() && t.Assignee != "" { // they are at work, whatever the rota says
+		s.endPostponement(t)
+	} else {
+		s.libraryTurn(t)
+	}
 }
 
 // resumeWaits makes those wait again whom an entry did not reach; all of its recipients if none of the addresses is one of theirs: it was
@@ -250,7 +274,9 @@ func (s *state) updateState(t *Ticket) Reply {
 	if t = s.resolveTicket(t.Number); t == nil {
 		return Reply{}
 	}
-	t.WaitingSince = s.waitingSince(t)
+	if t.WaitingSince = s.waitingSince(t); t.WaitingSince == 0 {
+		s.endCover(t)
+	}
 	to := t.LeftAs
 	switch {
 	case t.Spam:
@@ -280,4 +306,9 @@ func (r Reader) Waits(t *Ticket) (out []Wait, err error) {
 		}
 	}
 	return out, err
+}
+
+// NeedsNoAnswer reports whether a ticket is closed because staff have said that its patron's last message needs no answer.
+func (t *Ticket) NeedsNoAnswer() bool {
+	return t.NoAnswer != 0 && t.State == TicketClosed && !t.Spam && !t.Masked()
 }

@@ -14,7 +14,7 @@ import (
 func isWaiting(chat *desk.Chat, _ string) bool { return chat.State == desk.Waiting }
 
 func canClaim(chat *desk.Chat, _ string) bool {
-	return chat.State == desk.Waiting || chat.State == desk.Missed
+	return chat.State == desk.Waiting || chat.List() == desk.Missed
 }
 
 // isOwner reports whether the account answers the chat.

@@ -42,10 +42,17 @@ func closeChat(cc *commandContext, inv invocation, g *taggable) Answer {
 	if err := cc.store.WaitApplied(cc.ctx, answer.Reply.Seq); err != nil {
 		return answer
 	}
-	if chat, _ := cc.chat(inv.chat); chat != nil && chat.State == desk.Missed {
-		answer.Text = fmt.Sprintf("Nobody had answered the patron yet, so chat %d is a missed chat now.", inv.chat)
-	} else if len(found.tags) > 0 {
+	if len(found.tags) > 0 {
 		answer.Text = fmt.Sprintf("Chat %d is closed and tagged %s.", inv.chat, tagWords(found.tags))
+	}
+	switch chat, _ := cc.chat(inv.chat); {
+	case chat == nil:
+	case chat.List() == desk.Missed && chat.State == desk.Missed:
+		answer.Text = fmt.Sprintf("Nobody had answered the patron yet, so chat %d is a missed chat now.", inv.chat)
+	case chat.List() == desk.Missed:
+		answer.Text += " The patron has no answer yet, so it is listed among the missed chats."
+	case chat.FollowUp == desk.InTicket:
+		answer.Text += " The patron wrote last, and waits for an answer in its ticket."
 	}
 	return answer
 }

@@ -82,7 +82,7 @@ var commands = []command{
 	{
 		name: "dismiss", topic: aboutChats, args: "WHY", label: "Dismiss a missed chat", help: "takes a missed chat off the list; WHY becomes a note",
 		role: desk.RoleOperator, about: aboutChat, freeText: true,
-		fits: func(chat *desk.Chat, _ string) bool { return chat.State == desk.Missed }, menu: 14,
+		fits: func(chat *desk.Chat, _ string) bool { return chat.List() == desk.Missed }, menu: 14,
 		fields: only(Field{Var: varWhy, Label: "Why (becomes a note)", Type: TextSingle, Required: true}), read: readWhy, run: dismissChat,
 	},
 	{

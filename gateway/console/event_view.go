@@ -59,6 +59,13 @@ func (v eventView) word(name string) string {
 		return fmt.Sprint(v.e.Ticket)
 	case "about": // the ticket in a few words
 		return fmt.Sprintf("%d %s – %s", v.ticket.Number, ticketCaller(v.ticket), inline(v.ticket.Subject, 60))
+	case "keeper": // whose the ticket is while they are away
+		return Names(v.r)(v.ticket.KeptFor)
+	case "cover": // who covers for them
+		if v.e.To == "" {
+			return "your department"
+		}
+		return Names(v.r)(v.e.To)
 	case "subject":
 		return inline(v.ticket.Subject, 60)
 	case "title": // the subject, longer
@@ -171,7 +178,7 @@ func (v eventView) handedOver() bool { return !v.own() && v.toStaff() }
 func (v eventView) waits() bool      { return v.chat != nil && v.chat.State == desk.Waiting }
 func (v eventView) late() bool       { return v.chat != nil && v.chat.Offer.Late }
 func (v eventView) soon() bool       { return v.chat != nil && v.e.N > 0 }
-func (v eventView) missed() bool     { return v.chat != nil && v.chat.State == desk.Missed }
+func (v eventView) missed() bool     { return v.chat != nil && v.chat.List() == desk.Missed }
 func (v eventView) over() bool {
 	return v.chat != nil && v.chat.State != desk.Waiting && v.chat.State != desk.Claimed
 }
@@ -199,7 +206,7 @@ func (v eventView) redactedByOther() bool {
 	return v.byOther() && v.byStaff() && v.e.Value != desk.Corrected
 }
 
-func (v eventView) ticketByOther() bool    { return !v.own() && v.ticket != nil }
+func (v eventView) assignedByOther() bool  { return !v.own() && v.ticket != nil && v.e.N == 0 }
 func (v eventView) ownTicket() bool        { return v.ticket != nil && v.ticket.Assignee == v.me }
 func (v eventView) ownTicketByOther() bool { return !v.own() && v.ownTicket() }
 func (v eventView) ofOwnChat() bool        { return v.ticket != nil && v.e.Chat != 0 && v.ownOrPart() }
@@ -212,14 +219,39 @@ func (v eventView) unread() bool { return !v.onHold() && v.ticket.UnreadFor(v.me
 // unassigned reports whether nobody has the ticket, and the reader's department has to answer it.
 func (v eventView) unassigned() bool { return v.ticket != nil && v.ticket.Assignee == "" }
 
-// answered reports whether a patron's answer concerns the reader: as the ticket's assignee, or, if it has none, as somebody on
-// duty. The first entry of a ticket is told as its opening.
+// answered reports whether a patron's answer concerns the reader. The first entry of a ticket is told as its opening.
 func (v eventView) answered() bool {
-	return v.e.N != 1 && !v.own() && v.e.Entry > 1 && v.e.Value == string(desk.EntryMailIn) && (v.ownTicket() || v.unassigned() && v.onDuty())
+	return v.e.N != 1 && !v.own() && v.e.Entry > 1 && v.e.Value == string(desk.EntryMailIn) && v.looksAfter()
 }
 
 // onDuty reports whether the reader is on duty, even if away.
 func (v eventView) onDuty() bool {
 	state, _, err := v.r.Duty(v.me, v.e.At)
 	return err == nil && (state == desk.DutyOn || state == desk.DutyAway)
+}
+
+func hasN(n uint64) func(eventView) bool { return func(v eventView) bool { return v.e.N == n } }
+
+// followsUp holds if the patron of a chat that has ended waits in a place.
+func followsUp(place desk.Place) func(eventView) bool {
+	return func(v eventView) bool { return v.chat != nil && v.chat.FollowUp == place }
+}
+
+// looksAfter reports whether the reader has to answer the ticket: as its assignee, or, if it has none, as somebody on duty.
+func (v eventView) looksAfter() bool { return v.ownTicket() || v.unassigned() && v.onDuty() }
+
+// keeps reports whether somebody covers for the reader in the ticket; covers, whether the reader does for somebody else.
+func (v eventView) keeps() bool  { return v.ticket != nil && v.ticket.KeptFor == v.me }
+func (v eventView) covers() bool { return v.looksAfter() && v.ticket.KeptFor != "" && !v.keeps() }
+
+// tookOver reports whether the reader's ticket has taken over from a chat that they haven't ended themselves.
+func (v eventView) tookOver() bool { return !v.own() && !v.e.Audience.Patron && v.looksAfter() }
+
+// followsUrgent reports whether the reader is a contact for a chat that is urgent, and not its owner.
+func (v eventView) followsUrgent() bool {
+	if _, err := v.r.Urgent(v.e.Chat); err != nil || v.chat.Owner == v.me {
+		return false
+	}
+	contacts, _ := v.r.ContactsFor(v.chat.Department)
+	return slices.Contains(contacts, v.me)
 }

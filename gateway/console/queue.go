@@ -50,8 +50,8 @@ func listMissed(cc *commandContext, _ invocation) Answer {
 	}
 	text := cc.withQuestions(found, func(chat *desk.Chat) string {
 		line := s.chatLine(chat)
-		if chat.MissedAt > chat.Since {
-			line += " after " + wording.Duration(chat.MissedAt.Sub(chat.Since))
+		if waited := chat.EndTime().Sub(s.waits[chat.Number]); waited > 0 {
+			line += " after " + wording.Duration(waited)
 		}
 		if chat.Email != "" {
 			return line + " – left an address"
@@ -75,9 +75,9 @@ func (cc *commandContext) withQuestions(chats []*desk.Chat, line func(*desk.Chat
 	cc.view(func(r desk.Reader) error {
 		for _, chat := range chats[:min(len(chats), maxChats)] {
 			b.WriteString("\n" + line(chat))
-			l, err := r.Line(chat.Number, 1)
+			l, err := r.Question(chat)
 			switch {
-			case err == nil && l.Kind == desk.TextLine:
+			case l != nil && l.Kind == desk.TextLine:
 				b.WriteString(" – " + quoted(l.Text, 80))
 			case missing(err) != nil:
 				return err

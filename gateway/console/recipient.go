@@ -205,7 +205,7 @@ func (s *snapshot) recipients(number uint64) []Option {
 // connected lists the colleagues who are connected.
 func (s *snapshot) connected() (out []Option) {
 	for _, p := range s.staff {
-		if p.Account != s.me && s.reach[p.Account] != desk.Unavailable {
+		if p.Account != s.me && s.status[p.Account].Reach != desk.Unavailable {
 			out = append(out, s.option(recipient{staff: p}))
 		}
 	}

@@ -12,18 +12,18 @@ import (
 
 // snapshot is the desk as a member of staff sees it at one moment. It decides which commands are possible, and fills in forms.
 type snapshot struct {
-	me    string
-	place Place
-	now   desk.Time
-	role  desk.Role
-	names map[string]string // public names of colleagues
-	staff []*desk.Staff     // those who may work at the desk
-	reach map[string]desk.Availability
-	depts map[string]*desk.Department
-	views []desk.DepartmentView
+	me     string
+	place  Place
+	now    desk.Time
+	role   desk.Role
+	names  map[string]string // public names of colleagues
+	staff  []*desk.Staff     // those who may work at the desk
+	status map[string]desk.StaffStatus
+	depts  map[string]*desk.Department
+	views  []desk.DepartmentView
 
 	chats   []*desk.Chat         // waiting, claimed and missed ones
-	waits   map[uint64]desk.Time // since when the patrons of the sender's chats have waited for an answer; 0 = they don't
+	waits   map[uint64]desk.Time // since when their patrons have waited for an answer; 0 = they don't
 	lines   *desk.FixedLines
 	tickets []*desk.Ticket // the sender's open ones, the last changed first
 
@@ -96,8 +96,9 @@ func (s *snapshot) read(r desk.Reader) error {
 		return err
 	}
 	s.waits = map[uint64]desk.Time{}
-	for _, chat := range s.chatsThat(isOwner) {
-		if s.waits[chat.Number], err = r.WaitingSince(chat); err != nil {
+	for _, chat := range s.chats {
+		w, err := r.Waiter(chat)
+		if s.waits[chat.Number] = w.Since; err != nil {
 			return err
 		}
 	}
@@ -144,14 +145,14 @@ func (s *snapshot) readPeople(r desk.Reader) error {
 	if err != nil {
 		return err
 	}
-	s.names, s.reach = map[string]string{}, map[string]desk.Availability{}
+	s.names, s.status = map[string]string{}, map[string]desk.StaffStatus{}
 	for _, p := range all {
 		s.names[p.Account] = wording.OneLine(p.PublicName)
 		if p.Disabled || p.Role < desk.RoleTrainee {
 			continue
 		}
 		s.staff = append(s.staff, p)
-		if s.reach[p.Account], err = r.Availability(p.Account, s.now); err != nil {
+		if s.status[p.Account], err = r.StaffStatus(p.Account, s.now); err != nil {
 			return err
 		}
 	}
@@ -214,7 +215,7 @@ func (s *snapshot) ownChats() []*desk.Chat {
 }
 
 func (s *snapshot) inState(state desk.ChatState) []*desk.Chat {
-	return s.chatsThat(func(chat *desk.Chat, _ string) bool { return chat.State == state })
+	return s.chatsThat(func(chat *desk.Chat, _ string) bool { return chat.List() == state })
 }
 
 // chatLine describes a chat in one line: number first, who, where, and its state.
@@ -224,7 +225,7 @@ func (s *snapshot) chatLine(chat *desk.Chat) string {
 
 // standing describes the state of a chat.
 func (s *snapshot) standing(chat *desk.Chat) string {
-	switch chat.State {
+	switch chat.List() {
 	case desk.Waiting:
 		return "waiting " + wording.Duration(s.now.Sub(chat.Since))
 	case desk.Claimed:
@@ -241,12 +242,18 @@ func (s *snapshot) standing(chat *desk.Chat) string {
 			}
 			return yours
 		}
+		if since := s.waits[chat.Number]; since != 0 {
+			return fmt.Sprintf("with %s, waiting %s for an answer", s.public(chat.Owner), wording.Duration(s.now.Sub(since)))
+		}
 		return fmt.Sprintf("with %s for %s", s.public(chat.Owner), wording.Duration(s.now.Sub(chat.ClaimedAt)))
 	case desk.Missed:
-		return "missed " + wording.Ago(s.now, chat.MissedAt)
+		return "missed " + wording.Ago(s.now, chat.EndTime())
 	case desk.Ticketed:
 		return "goes on as a ticket"
 	case desk.Dismissed:
+		if chat.FollowUp == desk.Nowhere {
+			return "the patron found the answer in the FAQs"
+		}
 		return fmt.Sprintf("dismissed %s by %s", wording.Ago(s.now, chat.ClosedAt), s.name(chat.ClosedBy))
 	}
 	if chat.ClosedBy == "" {
@@ -265,6 +272,9 @@ func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
 	default:
 		line += " – " + s.public(ticket.Assignee)
 	}
+	if ticket.KeptFor != "" && ticket.KeptFor != ticket.Assignee {
+		line += " – " + s.public(ticket.KeptFor) + " is away"
+	}
 	line += " – " + inline(ticket.Subject, 60)
 	if n := ticket.UnreadFor(s.me); n > 0 {
 		line += fmt.Sprintf(" – %d unread", n)
@@ -274,7 +284,10 @@ func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
 
 // person describes a colleague in one line.
 func (s *snapshot) person(p *desk.Staff) string {
-	how := map[desk.Availability]string{desk.Unavailable: "not connected", desk.Away: "away", desk.Available: "there"}[s.reach[p.Account]]
+	how := map[desk.Availability]string{desk.Unavailable: "not connected", desk.Away: "away", desk.Available: "there"}[s.status[p.Account].Reach]
+	if s.status[p.Account].Busy {
+		how = "busy"
+	}
 	line := fmt.Sprintf("%s (%s) – %s", wording.OneLine(p.Name), p.Account, how)
 	n := 0
 	for _, chat := range s.chats {

@@ -131,7 +131,7 @@ func (s *snapshot) atDepartment(v desk.DepartmentView) string {
 		if d == nil || !slices.ContainsFunc(d.AnsweringDepartments(), func(id string) bool { return slices.Contains(p.Departments, id) }) {
 			continue
 		}
-		switch s.reach[p.Account] {
+		switch s.status[p.Account].Reach {
 		case desk.Available:
 			there = append(there, s.name(p.Account))
 		case desk.Away:

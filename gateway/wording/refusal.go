@@ -90,6 +90,7 @@ var refusals = []refusal{
 
 	{desk.NotAllowed, "claim", "nobody has chat $chat at the moment"},
 	{desk.NotAllowed, "missed", "chat $chat is not a missed chat"},
+	{desk.NotAllowed, "still", "an urgent chat never ends because its patron is silent; write to them in your own words"},
 	{desk.NotAllowed, "waiting", "chat $chat is not waiting"},
 	{desk.NotAllowed, "closed", "chat $chat is not closed"},
 	{desk.NotAllowed, "practice", "chat $chat is practice, and nobody else is disturbed for it"},
@@ -108,6 +109,8 @@ var refusals = []refusal{
 	{desk.Offline, "to", "that colleague is not online"},
 	{desk.Offline, "", "nobody is on duty there right now"},
 
+	{desk.Busy, "to", "$staff is busy with a patron and can't take another chat"},
+	{desk.Busy, "to", "that colleague is busy with a patron and can't take another chat"},
 	{desk.Busy, "tag", "$number already has $tags tags, which is the limit"},
 	{desk.Busy, "code", "the patron has had several codes already"},
 	{desk.Busy, "email", "they have been asked several times today"},

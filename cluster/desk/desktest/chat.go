@@ -174,9 +174,9 @@ func (c *cast) see(t *testing.T, out *strings.Builder, what string) {
 		case "turns": // whose patrons wait for the owner of their chat, and for how long
 			chats, err := r.Chats(desk.ChatFilter{Owner: name})
 			for _, chat := range chats {
-				since, errSince := r.WaitingSince(chat)
-				if err = errors.Join(err, errSince); since != 0 {
-					say("%d waits %s", chat.Number, c.store.Now().Sub(since))
+				w, errWaiter := r.Waiter(chat)
+				if err = errors.Join(err, errWaiter); w.Since != 0 {
+					say("%d waits %s", chat.Number, c.store.Now().Sub(w.Since))
 				} else {
 					say("%d doesn't wait", chat.Number)
 				}

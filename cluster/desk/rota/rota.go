@@ -48,6 +48,7 @@ func Expand(d desk.Department, special []Special, shifts []desk.Shift, now time.
 			return calendar, err
 		}
 		calendar.Shifts = stretches(turns, outside(shifts, zone, calendar.Open), desk.At(now))
+		calendar.Days = daysOff(d, special, shifts, turns, now.In(zone))
 	}
 	return calendar, nil
 }

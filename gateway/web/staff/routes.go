@@ -115,6 +115,8 @@ func (p *Pages) questionRoutes() []Route {
 
 		// Tickets, the search, and mail that goes out
 		{get, "/tickets", operator, t.ListPage},
+		{get, "/away", operator, t.AwayPage},
+		{post, "/away", operator, form(t.SetAway)},
 		{get, "/tickets/new", operator, t.NewPage},
 		{post, "/tickets/new", operator, form(t.Create)},
 		{post, "/tickets/close", operator, form(t.CloseMany)},

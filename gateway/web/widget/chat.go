@@ -180,6 +180,7 @@ type chatStatus struct {
 	Opened     time.Time  `json:"opened"`
 	Now        time.Time  `json:"now"` // by this node's clock
 	Until      *time.Time `json:"writable_until,omitempty"`
+	NoRating   bool       `json:"no_rating,omitempty"` // it is over for the patron, who isn't asked how it was
 	Seq        uint64     `json:"seq"`
 	Epoch      uint64     `json:"epoch"`
 }
@@ -216,7 +217,7 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 	c, err := rd.Cursor()
 	v := chatStatus{
 		Chat: strconv.FormatUint(chat.Number, 10), Department: chat.Department, State: string(chat.State),
-		Opened: chat.Opened.Std(), Now: now, Seq: c.Seq, Epoch: c.Epoch,
+		Opened: chat.Opened.Std(), Now: now, Seq: c.Seq, Epoch: c.Epoch, NoRating: chat.Unrated && (chat.Left() || chat.EndTime() != 0),
 	}
 	if chat.ContactUntil > desk.At(now) {
 		until := chat.ContactUntil.Std()
@@ -256,12 +257,12 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 	return v, err
 }
 
-// ticketOf returns the number of a chat's ticket, 0 if it has none. It reads as the node, since patrons may not read tickets
+// ticketOf returns the number under which a chat goes on by mail, 0 if it doesn't. It reads as the node, since patrons may not read tickets
 // but may know the number of their own.
 func (s *Service) ticketOf(ctx context.Context, chat uint64) (uint64, error) {
 	var number uint64
 	err := s.store.View(ctx, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) error {
-		t, err := rd.TicketOf(chat)
+		t, err := rd.PromisedTicket(chat)
 		if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 			return nil
 		}

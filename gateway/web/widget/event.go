@@ -122,6 +122,8 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, ok bool, e
 		out.Kind = kindLapsed
 	case desk.TicketOpened:
 		out.Kind, out.Number = kindTicket, e.Ticket
+	case desk.TicketChanged: // the patron only gets desk.TicketTookOver
+		out.Kind, out.Number = kindTicket, e.Ticket
 	case desk.ChatRated:
 		out.Kind, out.Score = kindRated, e.N
 	case desk.LineRedacted:

@@ -113,10 +113,10 @@ func (s *Service) postSeen(w http.ResponseWriter, r *http.Request) error {
 }
 
 // leave commits that the patron has left. It does so even if the client closes the connection meanwhile.
-func (s *Service) leave(ctx context.Context, p patron) error {
+func (s *Service) leave(ctx context.Context, p patron, helped bool) error {
 	ctx = context.WithoutCancel(ctx)
 	return s.presence.leave(ctx, p, func() error {
-		_, err := s.do(ctx, p, desk.Key{}, &desk.LeaveChat{Chat: p.chat})
+		_, err := s.do(ctx, p, desk.Key{}, &desk.LeaveChat{Chat: p.chat, Helped: helped})
 		return err
 	})
 }
@@ -127,10 +127,13 @@ func (s *Service) postLeave(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := readBody(r, &struct{}{}); err != nil {
+	var body struct {
+		Helped bool `json:"helped"`
+	}
+	if err := readBody(r, &body); err != nil {
 		return err
 	}
-	if err := s.leave(r.Context(), p); err != nil {
+	if err := s.leave(r.Context(), p, body.Helped); err != nil {
 		return err
 	}
 	return noContent(w)

@@ -264,7 +264,7 @@ func (c *chatConn) handle(ctx context.Context, f clientFrame) error {
 	case "seen":
 		return c.service.markSeen(ctx, c.patron, seenRequest{Seq: f.Seq, Visible: f.Visible})
 	case "leave":
-		return c.service.leave(ctx, c.patron)
+		return c.service.leave(ctx, c.patron, false)
 	case "here":
 		return c.service.here(ctx, c.patron)
 	case "ping":

@@ -150,7 +150,7 @@ func (m *member) entry(ctx context.Context, e desk.Event, to recipients) {
 func (m *member) ticketAssigned(ctx context.Context, e desk.Event, to recipients) {
 	m.refreshTicket(ctx, e.Ticket)
 	m.announce(ctx, e, to)
-	if e.To == m.account && e.Staff != m.account {
+	if e.To == m.account && e.Staff != m.account && e.N != desk.TicketReturned {
 		m.introduceTicket(ctx, e, to)
 	}
 }

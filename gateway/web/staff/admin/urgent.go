@@ -105,6 +105,9 @@ func (p *Pages) urgentRow(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error)
 		return row, err
 	}
 	row.Who, row.State, row.Where = chat.Name, string(chat.State), chat.Department
+	if left, _, _, err := rd.RepliesByMail(u.Chat); left && err == nil || chat.EndTime() != 0 {
+		row.State = "the patron has gone: follow it up"
+	}
 	if d, err := rd.Department(chat.Department); err == nil {
 		row.Where = d.Name
 	}

@@ -173,12 +173,13 @@ func (b *board) lists() []boardList {
 func newListRow(list string, x *row, now int64) listRow {
 	r := listRow{row: *x, Time: wording.Roughly(time.Duration(now-x.Since) * time.Millisecond)}
 	where := []string{x.Department, "", x.Page, ""}
-	switch list {
-	case "mine":
+	if x.State == string(desk.Claimed) {
 		r.Time = "answered"
 		if x.Waits != 0 {
 			r.Time = "waits " + wording.Roughly(time.Duration(now-x.Waits)*time.Millisecond)
 		}
+	}
+	switch list {
 	case "waiting":
 		r.Do = "claim"
 	case "offered":

@@ -125,14 +125,11 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 	x := &chatState{
 		Chat: chat.Number, Who: chat.Name, Email: chat.Email, Department: chat.Department, State: string(chat.State), Mine: chat.Owner == who.Account,
 		Tags: append([]string{}, chat.Tags...), Joined: []string{}, Page: pagePath(chat.PageURL), PageURL: webURL(chat.PageURL), PageTitle: chat.PageTitle,
-		Opened: int64(chat.Opened), Since: int64(chat.Since), Claimed: int64(chat.ClaimedAt), Ended: int64(max(chat.ClosedAt, chat.MissedAt)),
+		Opened: int64(chat.Opened), Since: int64(chat.Since), Claimed: int64(chat.ClaimedAt), Ended: int64(chat.EndTime()),
 		Promised: int64(chat.Promise.Until), Gone: len(chat.Attached) == 0, Received: chat.Received, Shown: chat.Shown, Lines: chat.Lines,
 	}
 	x.others = chat.ForeignTo(who.Account)
 	x.Writable = chat.State == desk.Claimed && (x.Mine || slices.Contains(chat.Joined, who.Account))
-	if chat.State == desk.Waiting || chat.State == desk.Claimed {
-		x.Ended = 0
-	}
 	if chat.Owner != "" {
 		x.Owner = name(chat.Owner)
 	}
@@ -154,7 +151,7 @@ func (x *chatState) readRest(r desk.Reader, chat *desk.Chat, now desk.Time) erro
 	p, errPending := session.Optional(r.PendingTicket(chat.Number))
 	u, errUrgent := session.Optional(r.Urgent(chat.Number))
 	left, to, leaves, errMail := r.RepliesByMail(chat.Number)
-	waits, errWaits := r.WaitingSince(chat)
+	waiter, errWaits := r.Waiter(chat)
 	held, errHeld := session.Optional(r.HeldText(chat.Number))
 	card, errCard := cardPath(r, chat.Number)
 	most, errClock := r.Clock(desk.ClockHeld)
@@ -162,7 +159,7 @@ func (x *chatState) readRest(r desk.Reader, chat *desk.Chat, now desk.Time) erro
 		return err
 	}
 	x.Card = card
-	x.Pending, x.Left, x.GoesTo, x.MailAt, x.Waits = p != nil, left, to, int64(leaves), int64(waits)
+	x.Pending, x.Left, x.GoesTo, x.MailAt, x.Waits = p != nil, left, to, int64(leaves), int64(waiter.Since)
 	if d != nil {
 		x.Department = d.Name
 	}

@@ -22,6 +22,9 @@ const (
 	maxMissed = 2000 // events that are sent after a broken connection; beyond it the page starts afresh
 )
 
+// othersFresh is how often a board looks whose turn it is in colleagues' chats. Their lines aren't among the person's events.
+const othersFresh = 2 * time.Second
+
 // updates sends one page what happens on the desk. run is a single goroutine, so that events are sent in order.
 type updates struct {
 	client   *client
@@ -42,13 +45,14 @@ type updates struct {
 	work      sync.WaitGroup
 
 	// Only run uses the following fields.
-	dirty   bool
-	heads   map[uint64]bool
-	sent    time.Time       // when the board was last sent
-	board   *board          // as the page has it; nil: it has none yet
-	me      self            // as last read
-	meUntil desk.Time       // when it has to be read again; 0: now
-	ringing map[uint64]bool // chats that the page was told to ring for
+	dirty    bool
+	heads    map[uint64]bool
+	sent     time.Time       // when the board was last sent
+	board    *board          // as the page has it; nil: it has none yet
+	boardSeq uint64          // the last event before it was read
+	me       self            // as last read
+	meUntil  desk.Time       // when it has to be read again; 0: now
+	ringing  map[uint64]bool // chats that the page was told to ring for
 }
 
 var _ gateway.Subscriber = (*updates)(nil)
@@ -167,6 +171,8 @@ func (u *updates) missed(ctx context.Context, after, at desk.Cursor) (out []desk
 func (u *updates) follow(ctx context.Context) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
+	others := time.NewTicker(othersFresh)
+	defer others.Stop()
 	for {
 		events, over := u.takeEvents()
 		if over {
@@ -197,6 +203,8 @@ func (u *updates) follow(ctx context.Context) {
 		select {
 		case <-u.wake:
 		case <-timer.C:
+		case <-others.C:
+			u.dirty = u.dirty || u.board.Total.Others+len(u.board.Offered) > 0 && u.client.board.overview.tracker.seq() > u.boardSeq
 		case <-ctx.Done():
 			u.client.conn.Close(websocket.StatusGoingAway, "")
 			return

@@ -35,6 +35,7 @@ func (u *updates) refresh(ctx context.Context) error {
 // sendBoard sends the board: the whole of it at first, then the differences from what the page has. A slow page catches up with
 // the next one.
 func (u *updates) sendBoard(ctx context.Context) error {
+	u.boardSeq = u.client.board.overview.tracker.seq()
 	b, err := u.readBoard(ctx)
 	if err != nil {
 		return u.readFailed(ctx, err)

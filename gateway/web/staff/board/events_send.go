@@ -196,17 +196,18 @@ func (u *updates) sendEventText(ctx context.Context, e desk.Event) error {
 	if !console.MayTell(u.client.who.Account, e) || e.Kind == desk.DutyChanged { // the dock shows how one stands
 		return nil
 	}
-	text := ""
+	var text, link, label string
 	err := u.view(ctx, func(r desk.Reader) error {
 		if t, ok := console.EventOnPage(r, u.client.who.Account, e); ok {
+			chat, _ := r.Chat(e.Chat)
 			text = t
+			link, label = noticeLink(e, chat)
 		}
 		return nil
 	})
 	if err != nil || text == "" {
 		return session.IgnoreMissing(err)
 	}
-	link, label := noticeLink(e)
 	return u.client.conn.Write(ctx, serverFrame{
 		Type: "told", Seq: e.Seq, Chat: e.Chat, Text: text, Link: link, Label: label, Button: noticeButton(e),
 		Alert: e.Kind == desk.WaitDue || e.Kind == desk.WaitLapsed,

@@ -69,7 +69,7 @@ type row struct {
 	Department string `json:"department"`
 	State      string `json:"state"`
 	Owner      string `json:"owner"` // public name
-	Since      int64  `json:"since"` // when it began to wait, or was claimed
+	Since      int64  `json:"since"` // when it began to wait, was claimed or was offered
 	Text       string `json:"text"`  // the question, or the last line if the chat is the reader's or offered to them
 	Page       string `json:"page"`
 	Rings      uint64 `json:"rings"` // how often it has rung for the reader; 0 = it isn't ringing
@@ -77,7 +77,7 @@ type row struct {
 	Gone       bool   `json:"gone"`  // the patron is not attached
 	By         string `json:"by"`    // offered by; promised by
 	Why        string `json:"why"`
-	Waits      int64  `json:"waits"`    // one's own chats: since when the patron has waited for an answer; 0 = it is their turn
+	Waits      int64  `json:"waits"`    // since when the patron has waited for an answer; 0 = it is their turn
 	Promised   int64  `json:"promised"` // by when staff have promised to be with the patron; 0 = they haven't
 	Late       bool   `json:"late"`     // it is offered because By hasn't kept such a promise
 }
@@ -86,7 +86,7 @@ type row struct {
 type colleague struct {
 	Account string `json:"account"`
 	Name    string `json:"name"`
-	Duty    string `json:"duty"`
+	Duty    string `json:"duty"`  // as desk.DutyState, or "busy"
 	Chats   int    `json:"chats"` // that the reader may read
 }
 
@@ -145,7 +145,10 @@ func (o *overview) boardOf(me self, now desk.Time) (*board, error) {
 			chats[e.chat.Owner]++
 		}
 	}
-	slices.SortStableFunc(b.Mine, func(x, y *row) int { return desk.LongestWait(desk.Time(x.Waits), desk.Time(y.Waits)) })
+	longest := func(x, y *row) int { return desk.LongestWait(desk.Time(x.Waits), desk.Time(y.Waits)) }
+	slices.SortStableFunc(b.Mine, longest)
+	slices.SortStableFunc(b.Others, longest)
+	b.Total.Others, b.Others = len(b.Others), b.Others[:min(len(b.Others), maxRows)]
 	for _, e := range o.toTag[me.Account] {
 		if !desk.CanRead(who, e.chat.State, e.object) {
 			continue
@@ -176,9 +179,7 @@ func (b *board) place(e *entry, me string) {
 	case chat.Offer.To == me:
 		b.Offered = append(b.Offered, e.offered)
 	default:
-		if b.Total.Others++; b.Total.Others <= maxRows {
-			b.Others = append(b.Others, e.asked)
-		}
+		b.Others = append(b.Others, e.asked)
 	}
 }
 
@@ -223,11 +224,15 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	if err != nil {
 		return nil, err
 	}
+	w, err := r.Waiter(chat)
+	if err != nil {
+		return nil, err
+	}
 	e := &entry{chat: chat, object: o}
 	name := console.Names(r)
 	asked := row{
 		Chat: chat.Number, Who: chat.Name, Department: chat.Department, State: string(chat.State), Since: int64(chat.ClosedAt), Page: pagePath(chat.PageURL),
-		Gone: len(chat.Attached) == 0, Promised: int64(chat.Promise.Until),
+		Gone: len(chat.Attached) == 0, Promised: int64(chat.Promise.Until), Waits: int64(w.Since),
 	}
 	if d != nil && d.Name != "" {
 		asked.Department = d.Name
@@ -242,7 +247,7 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	e.asked = &asked
 	switch chat.State {
 	case desk.Waiting:
-		asked.Since, asked.Lines = int64(chat.Since), chat.Lines
+		asked.Since, asked.Lines = asked.Waits, chat.Lines
 		if chat.Promise.By != "" {
 			asked.By = name(chat.Promise.By)
 		}
@@ -257,12 +262,8 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 		if session.IgnoreMissing(err) != nil {
 			return nil, err
 		}
-		waits, err := r.WaitingSince(chat)
-		if err != nil {
-			return nil, err
-		}
 		own := asked
-		own.Text, own.Lines, own.Waits = excerpt(last), chat.Lines, int64(waits)
+		own.Text, own.Lines = excerpt(last), chat.Lines
 		e.own = &own
 		if chat.Offer.To != "" {
 			offered := own

@@ -22,10 +22,10 @@ func noticeButton(e desk.Event) *command {
 	return nil
 }
 
-// noticeLink returns the page that an event's notice links to, and the text of the link.
-func noticeLink(e desk.Event) (path, label string) {
+// noticeLink returns the page that an event's notice links to, and the text of the link. chat is the event's; nil if it has none.
+func noticeLink(e desk.Event, chat *desk.Chat) (path, label string) {
 	switch {
-	case e.Kind == desk.MissedListSent, e.Kind == desk.ChatMissed:
+	case e.Kind == desk.MissedListSent, e.Kind == desk.ChatMissed && chat != nil && chat.List() == desk.Missed:
 		return "/missed", "See missed chats"
 	case e.Kind == desk.ShiftOffered, e.Kind == desk.ShiftAnswered:
 		return "/rota", "Open the rota"

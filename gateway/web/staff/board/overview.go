@@ -113,9 +113,11 @@ func (o *overview) refresh(ctx context.Context) error {
 		if c.all {
 			return v.everything()
 		}
+		c.standing = c.standing || o.anyUrgent(c.chats) // who is busy may have changed
 		if err := v.changedChats(c.chats); err != nil {
 			return err
 		}
+		c.standing = c.standing || o.anyUrgent(c.chats)
 		if err := v.changedTickets(c.tickets); err != nil {
 			return err
 		}
@@ -198,6 +200,16 @@ func (v overviewReader) add(found []*desk.Chat, err error) error {
 	return err
 }
 
+// anyUrgent reports whether one of some chats is urgent, and somebody has it.
+func (o *overview) anyUrgent(numbers map[uint64]bool) bool {
+	for n := range numbers {
+		if e := o.chats[n]; e != nil && e.object.Urgent {
+			return true
+		}
+	}
+	return false
+}
+
 // changedChats reads changed chats again.
 func (v overviewReader) changedChats(numbers map[uint64]bool) error {
 	for n := range numbers {
@@ -217,7 +229,7 @@ func (v overviewReader) changedChats(numbers map[uint64]bool) error {
 func (v overviewReader) put(chat *desk.Chat) error {
 	o := v.o
 	tag := chat.State == desk.Closed && chat.ToTag
-	if chat.State == desk.Missed {
+	if chat.List() == desk.Missed {
 		object, err := v.r.ObjectOf(chat, nil)
 		if err != nil {
 			return err
@@ -293,6 +305,9 @@ func (v overviewReader) standings(c changes) error {
 			return err
 		}
 		p.row = &colleague{Account: p.Account, Name: p.PublicName, Duty: string(p.standing.Duty)}
+		if p.standing.Busy {
+			p.row.Duty = "busy"
+		}
 	}
 	if c.standing || len(c.staff) > 0 {
 		o.countStaff()

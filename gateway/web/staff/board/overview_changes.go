@@ -111,6 +111,13 @@ func (n *changeTracker) take() changes {
 	return c
 }
 
+// seq returns that of the last event.
+func (n *changeTracker) seq() uint64 {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.at
+}
+
 // readAll has everything read again, because reading the changes failed.
 func (n *changeTracker) readAll() {
 	n.mu.Lock()

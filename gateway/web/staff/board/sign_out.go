@@ -168,12 +168,15 @@ func (b *Board) colleagues(rd desk.Reader, who *session.Identity) (out []form.Ch
 		if p.Disabled || p.Role < desk.RoleTrainee {
 			continue
 		}
-		reach, err := rd.Availability(o.Account, b.Now())
+		status, err := rd.StaffStatus(o.Account, b.Now())
 		if err != nil {
 			return nil, err
 		}
+		if status.Busy {
+			continue
+		}
 		name := session.PublicName(rd, o.Account)
-		if reach != desk.Available {
+		if status.Reach != desk.Available {
 			name += " (away)"
 		}
 		out = append(out, form.Choice{Value: toColleague + o.Account, Name: name})

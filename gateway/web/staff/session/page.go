@@ -46,7 +46,8 @@ func (p *Page) explain() error {
 type navLink struct {
 	Path, Name string
 	Current    bool
-	Unread     int // number of unread items there
+	CountID    string // id of the element with Count, which the board's script keeps up to date; "" = nothing is counted
+	Count      int    // what waits there
 }
 
 // section is an entry of the navigation, with the lowest role that sees it.
@@ -107,8 +108,11 @@ func (s *Service) nav(ctx context.Context, who *Identity, current string) []navG
 			continue
 		}
 		link := navLink{Path: sec.path, Name: sec.name, Current: sec.path == current}
-		if sec.path == "/tickets" {
-			link.Unread = s.unreadTickets(ctx, who)
+		switch sec.path {
+		case "/tickets":
+			link.CountID, link.Count = "unread-tickets", s.count(ctx, who, unreadTickets)
+		case "/missed":
+			link.CountID, link.Count = "missed-chats", s.count(ctx, who, desk.Reader.CountMissed)
 		}
 		if n := len(groups); n == 0 || groups[n-1].Name != sec.group {
 			groups = append(groups, navGroup{Name: sec.group})
@@ -176,16 +180,20 @@ func (s *Service) shared(ctx context.Context, who *Identity) (yes bool) {
 // maxUnread limits how many unread tickets the navigation counts.
 const maxUnread = 100
 
-// unreadTickets counts the tickets with something unread for a person. If counting fails the page is shown all the same.
-func (s *Service) unreadTickets(ctx context.Context, who *Identity) int {
-	n := 0
-	err := s.View(ctx, who.Actor, func(rd desk.Reader) error {
-		found, err := rd.UnreadTickets(maxUnread)
-		n = len(found)
+// unreadTickets counts the tickets with something unread for a person.
+func unreadTickets(rd desk.Reader) (int, error) {
+	found, err := rd.UnreadTickets(maxUnread)
+	return len(found), err
+}
+
+// count counts something for the navigation. If that fails the page is shown all the same.
+func (s *Service) count(ctx context.Context, who *Identity, count func(desk.Reader) (int, error)) (n int) {
+	err := s.View(ctx, who.Actor, func(rd desk.Reader) (err error) {
+		n, err = count(rd)
 		return err
 	})
 	if err != nil {
-		s.Log.DebugContext(ctx, "unread tickets not counted", "err", err)
+		s.Log.DebugContext(ctx, "not counted for the navigation", "err", err)
 	}
 	return n
 }

@@ -39,6 +39,9 @@ func (w *Identity) Serves(department string) bool { return slices.Contains(w.Dep
 // what is shared, such as FAQs.
 func (w *Identity) Lead() bool { return w.Role >= desk.RoleLead }
 
+// Operator reports whether the person answers tickets.
+func (w *Identity) Operator() bool { return w.Role >= desk.RoleOperator }
+
 // Admin reports whether the person manages people and departments.
 func (w *Identity) Admin() bool { return w.Role >= desk.RoleAdmin }
 

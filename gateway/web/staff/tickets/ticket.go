@@ -42,6 +42,7 @@ type ticketData struct {
 	News           []entryView // what has come in since the answer was begun
 	Doubtful       bool        // the patron is known by a held mail alone
 	Unchecked      bool        // nobody has checked who sent the patron's last mail
+	Keeper         string      // public name of its owner, if somebody covers for them
 	States         []string
 	Departments    []desk.DepartmentView
 	People         []person
@@ -203,6 +204,7 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64) (*ticketDa
 		x.Pictures = p.pictures(&x)
 		t.Entries = append(t.Entries, x)
 	}
+	t.Entries = placeLaterLines(t.Entries)
 	return t, nil
 }
 
@@ -234,6 +236,7 @@ func (p *Pages) readAround(rd desk.Reader, t *ticketData) error {
 	if t.Assignee != "" {
 		t.To = session.PublicName(rd, t.Assignee)
 	}
+	t.Keeper = keeper(rd, t.Ticket)
 	if draft != nil {
 		t.Draft, t.DraftNote, t.Version, t.drafted = draft.Text(), draft.Note, draft.Version, draft
 	}
@@ -333,6 +336,8 @@ func systemEntryText(e *desk.TicketEntry) string {
 	return cmp.Or(map[string]string{
 		"no-answer":        "No answer needed.",
 		"no-answer-undone": "“No answer needed” was taken back.",
+		"back-in-chat":     fmt.Sprintf("Chat %d goes on, so the patron waits there.", e.Ref),
+		"chat-dismissed":   fmt.Sprintf("Chat %d needs no follow-up.", e.Ref),
 		"merged":           fmt.Sprintf("Merged into ticket %d.", e.Ref),
 		"unmerged":         fmt.Sprintf("This ticket was merged into %d, and stands by itself again.", e.Ref),
 		"unmerged-from":    fmt.Sprintf("Ticket %d stands by itself again.", e.Ref),

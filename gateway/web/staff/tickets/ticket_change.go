@@ -120,6 +120,9 @@ func (p *Pages) Assign(w http.ResponseWriter, r *http.Request, who *session.Iden
 func (p *Pages) SetState(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	state := r.PostFormValue("state")
 	c := &desk.SetTicketState{Ticket: n, State: desk.TicketState(state), NoAnswer: r.PostFormValue("no-answer") != "", Seen: seen(r)}
+	if c.NoAnswer {
+		return p.change(w, r, who, n, c, "The ticket is closed without an answer.")
+	}
 	return p.change(w, r, who, n, c, "The ticket is "+wording.FirstWords(state, 20)+" now.")
 }
 

@@ -3,6 +3,8 @@
 package tickets
 
 import (
+	"slices"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -11,7 +13,7 @@ import (
 // linesOfChat is how many of its chat's lines a ticket shows; the chat's own page has all of them.
 const linesOfChat = 200
 
-// addSaid adds to an entry what it stands for: to the question the lines of the chat, to an answer the files that went with it.
+// addSaid adds to an entry what it stands for: to the question the lines of the chat, to any other the files that went with it.
 func (p *Pages) addSaid(rd desk.Reader, x *entryView) error {
 	if x.Kind != desk.EntryPublic {
 		return nil
@@ -28,7 +30,7 @@ func (p *Pages) addSaid(rd desk.Reader, x *entryView) error {
 	if x.Ref == 0 {
 		return nil
 	}
-	if x.From == desk.FromStaff {
+	if !x.IsQuestionOf(x.Ref) {
 		lines, err := rd.MailedLines(x.Ticket, x.N)
 		for _, l := range lines {
 			if l.File != nil {
@@ -42,6 +44,38 @@ func (p *Pages) addSaid(rd desk.Reader, x *entryView) error {
 		x.Chat = append(x.Chat, p.saidLine(rd, x.Who, l))
 	}
 	return err
+}
+
+// InChat reports whether the patron wrote an entry in the ticket's chat, after the ticket was made.
+func (x entryView) InChat() bool {
+	return x.Kind == desk.EntryPublic && x.From == desk.FromPatron && x.Ref != 0 && x.N > 1
+}
+
+// placeLaterLines moves the lines of a chat that are newer than its ticket from the question to their places in the thread.
+func placeLaterLines(thread []entryView) []entryView {
+	for i := 0; i < len(thread); i++ {
+		x := &thread[i]
+		if i+1 == len(thread) || len(x.Chat) == 0 {
+			continue
+		}
+		// The next entry that people wrote. What the desk notes doesn't interrupt the chat.
+		next := i + 1 + slices.IndexFunc(thread[i+1:], func(o entryView) bool { return !o.System })
+		from := slices.IndexFunc(x.Chat, func(l saidLine) bool { return l.Seq > thread[next].Seq })
+		if next == i || from <= 0 {
+			continue
+		}
+		first := x.Chat[from]
+		later := entryView{
+			TicketEntry: &desk.TicketEntry{Ticket: x.Ticket, Seq: first.Seq, Ref: x.Ref, Text: first.Text},
+			Who:         "Later in the chat", Time: first.Time, Chat: x.Chat[from:],
+		}
+		x.Chat = x.Chat[:from]
+		for next < len(thread) && thread[next].Seq < first.Seq {
+			next++
+		}
+		thread = slices.Insert(thread, next, later)
+	}
+	return thread
 }
 
 // saidLine makes a line of a chat fit for the page. The patron is called as in the ticket.

@@ -124,7 +124,7 @@ func (p *Pages) Postpone(w http.ResponseWriter, r *http.Request, who *session.Id
 		return err
 	}
 	return p.change(w, r, who, n, &desk.PostponeTicket{Ticket: n, Until: morning(day), Seen: seen(r)},
-		"The ticket comes back on "+day.Format("Monday, 2 January")+", or when the patron writes.")
+		"The ticket comes back on "+day.Format(dayInWords)+", or when the patron writes.")
 }
 
 // PostponeMany is POST /tickets/postpone: the same for several tickets.

@@ -61,6 +61,7 @@ type ticketRow struct {
 	*desk.Ticket
 	Where    string         // the department's name
 	To       string         // the assignee's public name
+	Keeper   string         // that of its owner, if somebody covers for them
 	Link     string         // its page, from which one comes back to this list
 	When     session.Moment // since when somebody waits for the library, or the ticket is as it is
 	Late     bool           // they have waited longer than they should
@@ -89,6 +90,7 @@ type ticketsData struct {
 	MorePeople bool     // than are listed: others are typed
 	Tags       []string // of the departments of the tickets
 	Days       []returnDay
+	AwayUntil  string // the day on which the reader is back; "" = they aren't away
 	Self       string // this list
 	Seen       uint64 // how much of the desk the page shows
 	Overlooked []*desk.Ticket
@@ -122,10 +124,11 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, data *ticketsData) 
 	found, errTickets := p.readList(rd, r, data.List, data.reader)
 	at, errCursor := rd.Cursor()
 	overlooked, errOverlooked := rd.Overlooked()
-	if err := errors.Join(errDepartments, errDrafts, errTickets, errCursor, errOverlooked); err != nil {
+	absence, errAbsence := rd.Absence(data.reader, p.Now())
+	if err := errors.Join(errDepartments, errDrafts, errTickets, errCursor, errOverlooked, errAbsence); err != nil {
 		return err
 	}
-	data.Seen, data.Overlooked = at.Seq, overlooked
+	data.Seen, data.Overlooked, data.AwayUntil = at.Seq, overlooked, p.day(absence.Until, dayInWords)
 	data.MoreDrafts = len(drafts) > draftsOnPage
 	for _, x := range drafts[:min(len(drafts), draftsOnPage)] {
 		row := draftRow{Ticket: x.Ticket, Text: x.Text()}
@@ -159,7 +162,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, data *ticketsData) 
 		}
 		x := ticketRow{
 			Ticket: t.Ticket, Link: data.List.rowURL(t.Number, found.first+i), Where: names(t.Department), When: p.Moment(t.Since()), Late: t.Late,
-			New: t.UnreadFor(data.reader), Held: held, HasDraft: draft != nil, Writers: writers,
+			New: t.UnreadFor(data.reader), Held: held, HasDraft: draft != nil, Writers: writers, Keeper: keeper(rd, t.Ticket),
 		}
 		if t.PostponedUntil != 0 {
 			x.When = p.Moment(t.PostponedUntil)

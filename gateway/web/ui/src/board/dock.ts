@@ -342,8 +342,10 @@ export class Dock {
   }
 
   private taken(b: Board): void {
-    const tickets = document.getElementById("unread-tickets"); // trainees have none
-    if (tickets) setText(tickets, b.tickets ? `(${b.tickets})` : "");
+    for (const [id, n] of [["unread-tickets", b.tickets], ["missed-chats", b.missed]] as const) {
+      const count = document.getElementById(id); // trainees have none
+      if (count) setText(count, n ? `(${n})` : "");
+    }
     const first = this.board === null;
     this.board = b;
     this.pane.skew = b.now - Date.now();

@@ -77,7 +77,7 @@ export class Lists {
     const news = [n ? `${n} new` : "", row.rings > 0 ? "rings for you" : "", row.gone && list === "mine" ? "patron away" : ""].filter(Boolean);
     set("news", news.length ? `(${news.join(", ")})` : "");
     const when = open.querySelector<HTMLElement>(".when")!;
-    if (list === "mine") showTurn(when, row);
+    if (row.state === "claimed") showTurn(when, row);
     else when.dataset["since"] = String(row.since);
     item.classList.toggle("rings", row.rings > 0);
     item.classList.toggle("gone", row.gone && list !== "to_tag");

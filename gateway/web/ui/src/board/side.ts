@@ -5,7 +5,7 @@
 import { $, button, make, setText } from "../shared/dom";
 import type { Board } from "./wire";
 
-const duties: Record<string, string> = { on: "on", away: "away", off: "off", "off-shift": "not on the rota", gone: "not here" };
+const duties: Record<string, string> = { on: "on", busy: "busy", away: "away", off: "off", "off-shift": "not on the rota", gone: "not here" };
 
 export class Side {
   private shown = ""; // the data that the list of colleagues was made from
@@ -27,7 +27,7 @@ export class Side {
 
   /** The colleagues, each with a way to write to them. Made anew only when something has changed: a button may have the focus. */
   private colleagues(b: Board): void {
-    const rank = ["on", "away", "off", "off-shift", "gone"];
+    const rank = ["on", "busy", "away", "off", "off-shift", "gone"];
     const sorted = b.colleagues.toSorted((x, y) => rank.indexOf(x.duty) - rank.indexOf(y.duty) || x.name.localeCompare(y.name));
     const away = (b.total?.colleagues ?? 0) - sorted.length;
     $("colleagues-more").hidden = away <= 0;
@@ -40,7 +40,7 @@ export class Side {
     box.replaceChildren(
       ...sorted.map((c) => {
         const li = make("li");
-        const state = c.duty === "on" ? "online" : c.duty === "away" ? "away" : "";
+        const state = c.duty === "on" ? "online" : c.duty === "away" || c.duty === "busy" ? "away" : "";
         const name = button("plain", "", () => this.write(c.account, c.name));
         name.dataset["to"] = c.account;
         name.title = "Write to " + c.name;

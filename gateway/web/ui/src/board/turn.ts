@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Whose turn it is in one's own chats: how long a patron has waited for an answer, and what is left of the time that they were promised.
+// Whose turn it is in a chat that somebody has taken: how long a patron has waited for an answer, and what is left of the time that they were promised.
 
 import { span } from "./time";
 

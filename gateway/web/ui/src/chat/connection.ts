@@ -124,11 +124,11 @@ export class Connection {
    * Ends the connection, then tells the desk that the patron has left, and reports whether it knows. In this order, since a socket that
    * opens later would bring the patron back.
    */
-  async leave(): Promise<boolean> {
+  async leave(helped = false): Promise<boolean> {
     const bases = new Set([this.base, ...this.nodes]);
     this.end();
     for (const base of bases) {
-      const got = await call(base, "POST", `/chats/${this.chat}/leave`, { token: this.token, body: {}, keepalive: true });
+      const got = await call(base, "POST", `/chats/${this.chat}/leave`, { token: this.token, body: helped ? { helped } : {}, keepalive: true });
       if (!retryable(got)) return true;
     }
     return false;

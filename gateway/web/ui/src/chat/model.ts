@@ -123,6 +123,7 @@ export class ChatModel {
         this.phase = "talking";
         this.by = e.by;
         this.late = false;
+        this.stillThereUntil = "";
         this.waitText = this.promisedUntil = ""; // the status says what is left of a promise that passes on with the chat
         if (back) return;
         return this.addNote(e, note({ key: "joined", by: e.by }));

@@ -53,6 +53,7 @@ export class ChatView {
   private readonly uploads: Uploads | null;
   private readonly contactForm: ContactForm;
   private readonly ratingForm: RatingForm;
+  private rateable: boolean | undefined; // undefined until the desk is asked
   private readonly transcriptForm: TranscriptForm;
   private readonly suggestions: FAQSuggestions;
   private readonly actions: Actions;
@@ -371,7 +372,7 @@ export class ChatView {
 
   /** Ends the chat at the desk, and says so in all tabs. */
   private endChat(focus = ""): Promise<boolean> {
-    const said = (this.leaving = this.connection.leave());
+    const said = (this.leaving = this.connection.leave(this.course.answeredByFAQ));
     this.page.tabs.tell({ type: "left", chat: this.chat });
     this.endHere(focus);
     return said;
@@ -429,7 +430,8 @@ export class ChatView {
     const wanted = wantsAddress(m, c, this.contactForm.checking);
     this.contactForm.show(wanted);
     helpline.because("unanswered", !m.answered && (wanted || c.given !== ""));
-    this.ratingForm.show((phase === "closed" || phase === "left") && m.answered, m.rated);
+    if (!over) this.rateable = undefined;
+    this.ratingForm.show((phase === "closed" || phase === "left") && m.answered && this.asksForRating(), m.rated);
     this.actions.show({
       over,
       nextStep: step,
@@ -443,6 +445,18 @@ export class ChatView {
     helpline.because("danger", m.danger);
     if (phase === "waiting" && step !== "late" && !m.danger) void this.suggestions.search(this.saved.opening.question);
     else this.suggestions.clear();
+  }
+
+  /** Reports whether the page asks how the chat was. The desk says so once the chat is over; after some chats stars would be out of place. */
+  private asksForRating(): boolean {
+    if (this.rateable !== undefined) return this.rateable;
+    this.rateable = false;
+    void (async () => {
+      await this.leaving;
+      this.rateable = !(await this.connection.status())?.no_rating;
+      this.render();
+    })();
+    return false;
   }
 
   private async confirmPresence(): Promise<void> {

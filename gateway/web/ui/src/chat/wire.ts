@@ -91,6 +91,7 @@ export interface ChatStatus {
   opened: string;
   now: string;
   writable_until?: string;
+  no_rating?: boolean;
   seq: number;
   epoch: number;
 }

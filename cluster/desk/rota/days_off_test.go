@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rota
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+func TestDaysOff(t *testing.T) {
+	d := desk.Department{ID: "reference", TimeZone: "Europe/Dublin", Hours: office()}
+	shifts := []desk.Shift{
+		{Staff: "ana", Days: 1<<time.Friday | 1<<time.Tuesday, Every: 1, From: 9 * 60, To: 11 * 60},
+		{Staff: "ben", Days: 1 << time.Monday, Every: 1, From: 9 * 60, To: 17 * 60},
+	}
+	zone, _ := time.LoadLocation(d.TimeZone)
+	friday := time.Date(2026, 10, 23, 14, 0, 0, 0, zone) // Ana's shift is over, and the clocks change on Sunday
+	calendar, err := Expand(d, nil, shifts, friday)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, day := range calendar.Days {
+		got = append(got, fmt.Sprint(day.From.Std().In(zone).Format("Mon 15:04 – "), day.To.Std().In(zone).Format("Mon 15:04 "), day.Off))
+	}
+	if want := []string{"Fri 14:00 – Fri 17:00 [ben]", "Fri 17:00 – Mon 17:00 [ana]", "Mon 17:00 – Tue 17:00 [ben]"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+
+	for i := range shifts {
+		shifts[i].First = desk.DayOf(friday) + 30
+	}
+	calendar, err = Expand(d, nil, shifts, friday)
+	if err != nil || slices.ContainsFunc(calendar.Days, func(day desk.RotaDay) bool { return len(day.Off) > 0 }) {
+		t.Errorf("before the rota begins, the days are %v, %v", calendar.Days, err)
+	}
+}

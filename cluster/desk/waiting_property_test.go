@@ -1,0 +1,389 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+// conversation is what a bystander knows of one patron's chat and its ticket. It shares nothing with the desk's own bookkeeping.
+type conversation struct {
+	chat   uint64
+	patron desk.Actor
+	email  string
+
+	said     desk.Time // their first word in the chat that has no answer; 0 = there is none
+	owed     desk.Time // the same for e-mails, and for what staff have promised to answer by e-mail
+	anew     desk.Time // when they last came back to a chat that they had ended, which starts their wait anew
+	answered bool      // staff have written in the chat
+	promised bool      // staff have promised an e-mail, or sent one
+	pending  bool      // staff or the patron have asked for a ticket
+	reminder bool      // staff have put the ticket off at some time, so it may be back on its day
+	putOff   bool      // staff have put the ticket off, and the patron hasn't written since
+}
+
+// evening is a desk on which patrons and staff do things at random.
+type evening struct {
+	*shop
+	r    *rand.Rand
+	all  []*conversation
+	away map[string]desk.Time
+	log  []string
+}
+
+func newEvening(t *testing.T, level, seed uint64) *evening {
+	e := &evening{shop: newShop(t), r: rand.New(rand.NewPCG(seed, 45)), away: map[string]desk.Time{}}
+	must(t, e.Admin(&desk.RaiseLevel{Level: level}))
+	both := []string{"reference", "digital"}
+	must(t, e.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleLead, Departments: both}}))
+	must(t, e.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}}))
+	for _, account := range []string{"ana", "ben", "lena"} {
+		must(t, e.Connect(account))
+	}
+	return e
+}
+
+func (e *evening) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
+	got, err := e.Do(e.t.Context(), desk.Request{Actor: a, Command: c})
+	if _, refused := err.(*desk.Error); err != nil && !refused {
+		e.t.Fatalf("%s: %v", desk.CommandName(c), err)
+	}
+	if err == nil {
+		e.log = append(e.log, fmt.Sprintf("%s %s: %s %+v", e.Now().Std().Format("02 15:04:05"), a.ID, desk.CommandName(c), c))
+	}
+	return got, err == nil
+}
+
+// ok is try for those who only want to know whether it was done.
+func (e *evening) ok(a desk.Actor, c desk.Command) bool {
+	_, ok := e.try(a, c)
+	return ok
+}
+
+// records returns the chat of a conversation and its ticket, nil if it has none.
+func (e *evening) records(c *conversation) (chat *desk.Chat, t *desk.Ticket) {
+	e.view(node, func(r desk.Reader) {
+		chat, _ = r.Chat(c.chat)
+		t, _ = r.TicketOf(c.chat)
+	})
+	return chat, t
+}
+
+func isOpen(chat *desk.Chat) bool { return chat.State == desk.Waiting || chat.State == desk.Claimed }
+
+// earliest returns the earlier of two times, of which 0 is none.
+func earliest(a, b desk.Time) desk.Time {
+	if a == 0 || b != 0 && b < a {
+		return b
+	}
+	return a
+}
+
+func (e *evening) step() {
+	if len(e.all) == 0 || len(e.all) < 3 && e.r.IntN(10) == 0 {
+		e.open()
+		return
+	}
+	c := e.all[e.r.IntN(len(e.all))]
+	chat, t := e.records(c)
+	switch n := e.r.IntN(20); {
+	case n < 6:
+		e.patronActs(c, chat)
+	case n < 13:
+		e.staffAct(c, chat)
+	case n < 16 && t != nil:
+		e.ticketMoves(c, chat, t)
+	case n < 17:
+		e.comeAndGo()
+	default:
+		pause := []time.Duration{20 * time.Second, 100 * time.Second, 4 * time.Minute, 16 * time.Minute, 31 * time.Minute, 26 * time.Hour}[e.r.IntN(6)]
+		e.log = append(e.log, "wait "+pause.String())
+		must(e.t, e.Advance(pause))
+	}
+	must(e.t, e.Advance(time.Second))
+}
+
+func (e *evening) open() {
+	name := fmt.Sprint("p", len(e.all))
+	c := &conversation{patron: desk.PatronActor(name), email: name + "@patron.test", said: e.Now()}
+	x := &desk.OpenChat{ID: name, Department: "reference", Question: "Question", Node: "n0"}
+	if e.r.IntN(2) == 0 {
+		x.Email = c.email
+	}
+	if got, ok := e.try(c.patron, x); ok {
+		c.chat = got.Chat
+		e.all = append(e.all, c)
+	}
+}
+
+func (e *evening) patronActs(c *conversation, chat *desk.Chat) {
+	switch e.r.IntN(9) {
+	case 0, 1, 2:
+		if e.ok(c.patron, &desk.PostLine{Chat: c.chat, Kind: desk.TextLine, Text: "And?"}) {
+			c.said = earliest(c.said, e.Now())
+			if chat.Left() || chat.State == desk.Closed {
+				c.anew = e.Now()
+			}
+		}
+	case 3:
+		helped := e.r.IntN(4) == 0
+		if e.ok(c.patron, &desk.LeaveChat{Chat: c.chat, Helped: helped}) && helped && chat.State == desk.Waiting {
+			c.said = 0
+		}
+	case 4, 5:
+		e.ok(c.patron, &desk.DetachPatron{Chat: c.chat, Node: "n0"})
+	case 6:
+		e.ok(c.patron, &desk.AttachPatron{Chat: c.chat, Node: "n0"})
+	case 7:
+		if e.ok(c.patron, &desk.PatronIsHere{Chat: c.chat}) && chat.Left() {
+			c.anew = e.Now()
+		}
+	case 8:
+		if e.ok(c.patron, &desk.SetContact{Chat: c.chat, Email: c.email}) && chat.EndedWaiting() && !c.promised {
+			c.pending = true
+		}
+	}
+}
+
+func (e *evening) staffAct(c *conversation, chat *desk.Chat) {
+	anybody := desk.StaffActor([]string{"ana", "ben", "lena"}[e.r.IntN(3)], "")
+	owner := desk.StaffActor(chat.Owner, "")
+	if chat.State == desk.Waiting {
+		e.ok(anybody, &desk.ClaimChat{Chat: c.chat})
+		return
+	}
+	switch e.r.IntN(14) {
+	case 0, 1, 2:
+		if e.ok(owner, &desk.PostLine{Chat: c.chat, Kind: desk.TextLine, Text: "So."}) {
+			c.said, c.answered = 0, true
+		}
+	case 3, 4:
+		if e.ok(owner, &desk.CloseChat{Chat: c.chat, Tags: []string{"renewals"}}) && c.answered && !c.promised {
+			c.said = 0
+		}
+	case 5:
+		e.ok(owner, &desk.ReleaseChat{Chat: c.chat})
+	case 6:
+		e.ok(owner, &desk.TransferChat{Chat: c.chat, To: anybody.ID})
+		e.ok(anybody, &desk.AcceptTransfer{Chat: c.chat})
+	case 7:
+		e.ok(owner, &desk.TransferChat{Chat: c.chat, Department: "digital"})
+	case 8, 9:
+		e.makeTicket(c, anybody)
+	case 10:
+		if e.ok(anybody, &desk.DismissChat{Chat: c.chat, Why: "A test"}) {
+			c.said = 0
+		}
+	case 11:
+		e.ok(anybody, []desk.Command{&desk.ClaimChat{Chat: c.chat}, &desk.ReopenChat{Chat: c.chat}, &desk.UndoChat{Chat: c.chat}}[e.r.IntN(3)])
+	case 12:
+		e.ok(owner, []desk.Command{&desk.AskStillThere{Chat: c.chat}, &desk.PromiseWait{Chat: c.chat, Minutes: 2}}[e.r.IntN(2)])
+	case 13:
+		e.ok(lena, []desk.Command{&desk.MarkUrgent{Chat: c.chat}, &desk.SettleUrgent{Chat: c.chat}, &desk.SettleUrgent{Chat: c.chat}}[e.r.IntN(3)])
+	}
+}
+
+// makeTicket has staff continue a chat by e-mail, with an answer or without, and close it or not.
+func (e *evening) makeTicket(c *conversation, by desk.Actor) {
+	x := &desk.OpenTicket{Chat: c.chat, Close: e.r.IntN(3) == 0, Tags: []string{"renewals"}}
+	if e.r.IntN(2) == 0 {
+		x.Answer = "By e-mail."
+	}
+	got, ok := e.try(by, x)
+	if !ok {
+		return
+	}
+	if x.Answer != "" {
+		c.said, c.owed = 0, 0
+	} else if got.Value == "" || got.Value == "exists" && !c.promised {
+		c.said, c.owed = 0, earliest(earliest(c.said, c.owed), e.Now())
+	}
+	c.pending, c.promised = got.Value == "pending", c.promised || got.Value != "pending"
+}
+
+func (e *evening) ticketMoves(c *conversation, chat *desk.Chat, t *desk.Ticket) {
+	// Whoever deals with a ticket deals with all that waits in it, but not with a chat that goes on.
+	dealtWith := func() {
+		if c.owed = 0; !isOpen(chat) {
+			c.said = 0
+		}
+	}
+	switch e.r.IntN(7) {
+	case 0, 1:
+		e.mail++
+		got, _ := e.try(node, &desk.IngestMail{
+			Group: "help", Department: "reference", DedupeKey: fmt.Sprint(e.mail), From: c.email, Text: fmt.Sprint("Mail ", e.mail), BodyHash: fmt.Sprint(e.mail),
+			Kind: desk.MailHuman, Auth: desk.AuthPass, Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: t.Number}},
+		})
+		if got.Ticket != t.Number {
+			return
+		}
+		c.owed, c.putOff = earliest(c.owed, e.Now()), false
+		if _, t := e.records(c); e.away[t.Assignee] > e.Now() {
+			e.log = append(e.log, fmt.Sprintf("BROKEN: ticket %d stays with %s, who is away", t.Number, t.Assignee))
+		}
+	case 2, 3:
+		before := *c
+		got, ok := e.try([]desk.Actor{ana, lena}[e.r.IntN(2)], &desk.ReplyTicket{Ticket: t.Number, Text: "So.", State: desk.TicketPending})
+		if !ok {
+			return
+		}
+		dealtWith()
+		c.promised = true
+		if e.r.IntN(4) == 0 && e.ok(lena, &desk.UndoReply{Ticket: got.Ticket, Entry: got.Entry}) {
+			if c.owed = before.owed; !isOpen(chat) {
+				c.said, c.owed = 0, earliest(before.said, before.owed)
+			}
+		}
+	case 4:
+		if e.ok(lena, &desk.SetTicketState{Ticket: t.Number, State: desk.TicketClosed, NoAnswer: true}) {
+			dealtWith()
+		}
+	case 5:
+		c.putOff = e.ok(lena, &desk.PostponeTicket{Ticket: t.Number, Until: e.Now().Add(24 * time.Hour)})
+		c.reminder = true
+	case 6:
+		e.ok(lena, &desk.AssignTicket{Ticket: t.Number, To: []string{"ana", "ben", ""}[e.r.IntN(3)]})
+	}
+}
+
+// comeAndGo has somebody lose their connection, come back, or say that they are away.
+func (e *evening) comeAndGo() {
+	account := []string{"ana", "ben"}[e.r.IntN(2)]
+	switch e.r.IntN(3) {
+	case 0:
+		e.mail++
+		id := fmt.Sprint(desktest.SessionID(account), e.mail)
+		e.ok(node, &desk.OpenSession{ID: id, Account: account, FrontEnd: "xmpp", Node: "n0", Resource: "desk"})
+		e.ok(node, &desk.SetShow{ID: id, Show: desk.ShowOnline})
+	case 1:
+		var sessions []*desk.Session
+		e.view(node, func(r desk.Reader) { sessions, _ = r.Sessions(account) })
+		for _, o := range sessions {
+			e.ok(node, &desk.CloseSession{ID: o.ID})
+		}
+	case 2:
+		x := &desk.SetAbsence{Absence: desk.Absence{Until: e.Now().Add(30 * time.Hour), Deputy: []string{"ana", "ben", ""}[e.r.IntN(3)]}}
+		if e.ok(desk.StaffActor(account, ""), x) {
+			e.away[account] = x.Absence.Until
+		}
+	}
+}
+
+// sighting is a list on which the lead sees a patron wait.
+type sighting struct {
+	place desk.Place
+	since desk.Time
+}
+
+// sightings goes through the lists as the lead sees them.
+func (e *evening) sightings() map[uint64][]sighting {
+	seen := map[uint64][]sighting{}
+	e.view(lena, func(r desk.Reader) {
+		for _, state := range []desk.ChatState{desk.Waiting, desk.Claimed, desk.Missed} {
+			chats, err := r.Chats(desk.ChatFilter{State: state})
+			must(e.t, err)
+			for _, chat := range chats {
+				w, err := r.Waiter(chat)
+				if must(e.t, err); w.Place != "" {
+					seen[chat.Number] = append(seen[chat.Number], sighting{w.Place, w.Since})
+				}
+			}
+		}
+		for _, f := range []desk.TicketFilter{{Waiting: true}, {State: desk.ListPostponed}} {
+			tickets, err := r.Tickets(f)
+			must(e.t, err)
+			for _, t := range tickets {
+				if t.WaitingSince != 0 {
+					seen[t.Chat] = append(seen[t.Chat], sighting{desk.InTicket, t.WaitingSince})
+				}
+			}
+		}
+	})
+	return seen
+}
+
+// catchUp notes what follows from a step without anybody's asking for it.
+func (c *conversation) catchUp(chat *desk.Chat, t *desk.Ticket) {
+	if t == nil {
+		return
+	}
+	c.promised = c.promised || !t.StandsIn || t.AnsweredAt != 0 // the address came at last, or a line went by e-mail
+	if c.pending && !t.StandsIn || c.owed != 0 && !isOpen(chat) {
+		c.said, c.owed, c.pending = 0, earliest(c.said, c.owed), false
+	}
+}
+
+// broken says how the rule is broken; "" if it holds.
+func (e *evening) broken() string {
+	if i := slices.IndexFunc(e.log, func(l string) bool { return strings.HasPrefix(l, "BROKEN") }); i >= 0 {
+		return e.log[i]
+	}
+	all := e.sightings()
+	for _, c := range e.all {
+		chat, t := e.records(c)
+		seen := all[c.chat]
+		inTicket := slices.ContainsFunc(seen, func(x sighting) bool { return x.place == desk.InTicket })
+		c.catchUp(chat, t)
+		var since desk.Time
+		for _, x := range seen {
+			since = earliest(since, x.since)
+		}
+		// While a chat goes on, its ticket has what is owed by e-mail, and the chat what was said since.
+		both := len(seen) == 2 && inTicket && isOpen(chat) && (c.promised || c.reminder || c.owed != 0)
+		switch word := earliest(c.said, c.owed); {
+		case word != 0 && len(seen) == 0:
+			return fmt.Sprintf("the patron of chat %d (%s) has the last word and waits nowhere", c.chat, chat.State)
+		case len(seen) > 1 && !both:
+			return fmt.Sprintf("the patron of chat %d (%s) waits in several places: %v", c.chat, chat.State, seen)
+		case c.owed != 0 && !inTicket:
+			return fmt.Sprintf("the patron of chat %d waits for an e-mail, and their ticket doesn't", c.chat)
+		case word != 0 && since > max(word, c.anew):
+			return fmt.Sprintf("the patron of chat %d wrote at %s and waits since %s", c.chat, word.Std(), since.Std())
+		case word != 0 && t != nil && t.PostponedUntil != 0 && !c.putOff:
+			return fmt.Sprintf("the patron of chat %d has written, and their ticket is still put off", c.chat)
+		}
+	}
+	return ""
+}
+
+// firstBreak plays a random evening until the rule is broken, and tells how.
+func firstBreak(t *testing.T, level, seed uint64) string {
+	e := newEvening(t, level, seed)
+	for range 80 {
+		e.step()
+		if why := e.broken(); why != "" {
+			return why + " after\n" + strings.Join(e.log, "\n")
+		}
+	}
+	return ""
+}
+
+// After every step of random chats, transfers, tickets, mails, absences and closings, each patron who has the last word is on one list,
+// since that word, and on no second.
+func TestWhoeverHasTheLastWordWaitsInOnePlace(t *testing.T) {
+	for seed := range uint64(200) {
+		if why := firstBreak(t, desk.Level, seed); why != "" {
+			t.Fatalf("seed %d: %s", seed, why)
+		}
+	}
+}
+
+// The same evenings lose patrons on a desk whose feature level doesn't have the rule, so the test above can fail.
+func TestPatronsGetLostBelowLevel5(t *testing.T) {
+	for seed := range uint64(200) {
+		if why := firstBreak(t, 4, seed); strings.Contains(why, "waits nowhere") {
+			t.Logf("seed %d: %s", seed, why)
+			return
+		}
+	}
+	t.Error("nobody got lost")
+}

@@ -1,0 +1,401 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+var (
+	mia = desk.PatronActor("mia")
+	ben = desk.StaffActor("ben", "")
+)
+
+const miaAddress = "mia@patron.test"
+
+// newShift is a desk of the newest level with Ana, Ben and Lena on duty. Lena is the contact for urgent chats.
+func newShift(t *testing.T) *shop {
+	s := newShop(t)
+	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}}))
+	for _, account := range []string{"ana", "ben", "lena"} {
+		must(t, s.Connect(account))
+	}
+	return s
+}
+
+// opens has a patron open a chat, and returns its number.
+func (s *shop) opens(who desk.Actor, email string) uint64 {
+	s.t.Helper()
+	return s.do(who, &desk.OpenChat{ID: who.ID, Department: "reference", Question: "How do I renew?", Email: email, Node: "n0"}).Chat
+}
+
+// says adds a line to a chat, a second after what happened last, and returns when that was.
+func (s *shop) says(who desk.Actor, chat uint64, text string) desk.Time {
+	s.t.Helper()
+	s.pass(time.Second)
+	s.do(who, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: text})
+	return s.Now()
+}
+
+func (s *shop) pass(d time.Duration) { must(s.t, s.Advance(d)) }
+
+func (s *shop) closes(who desk.Actor, chat uint64) {
+	s.t.Helper()
+	s.do(who, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}})
+}
+
+func (s *shop) chatNumber(n uint64) (chat *desk.Chat) {
+	s.view(node, func(r desk.Reader) { chat = must1(r.Chat(n)) })
+	return chat
+}
+
+func (s *shop) ticketNumber(n uint64) (t *desk.Ticket) {
+	s.view(node, func(r desk.Reader) { t = must1(r.Ticket(n)) })
+	return t
+}
+
+func (s *shop) expectWaiter(chat uint64, want desk.Waiter) {
+	s.t.Helper()
+	s.view(node, func(r desk.Reader) {
+		if got := must1(r.Waiter(must1(r.Chat(chat)))); got != want {
+			s.t.Errorf("the patron of chat %d waits as %+v, want %+v", chat, got, want)
+		}
+	})
+}
+
+func (s *shop) expectMissed(want ...uint64) {
+	s.t.Helper()
+	s.view(ana, func(r desk.Reader) {
+		var got []uint64
+		for _, m := range must1(r.MissedChats("")) {
+			got = append(got, m.Number)
+		}
+		if n := must1(r.CountMissed()); !slices.Equal(got, want) || n != len(want) {
+			s.t.Errorf("missed chats are %v, counted as %d; want %v", got, n, want)
+		}
+	})
+}
+
+// told lists what a webhook that takes everything has been told.
+func (s *shop) told() (types []desk.WebhookType) {
+	for {
+		var m *desk.WebhookMessage
+		s.view(node, func(r desk.Reader) {
+			hook := must1(r.Webhook("all"))
+			m, _, _, _ = r.WebhookMessage(&hook.Webhook, s.Now())
+		})
+		if m == nil {
+			return types
+		}
+		types = append(types, m.Type)
+		s.do(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Taken: true})
+	}
+}
+
+func TestWordsAfterTheTicketWaitInIt(t *testing.T) {
+	for _, noStore := range []bool{false, true} {
+		s := newShift(t)
+		chat := s.do(mia, &desk.OpenChat{ID: "1", Department: "reference", Question: "How?", Email: miaAddress, Node: "n0", NoStore: noStore}).Chat
+		s.do(ana, &desk.ClaimChat{Chat: chat})
+		ticket := s.do(ana, &desk.OpenTicket{Chat: chat, Answer: "Like this."}).Ticket
+		s.expectWaiter(chat, desk.Waiter{})
+		since := s.says(mia, chat, "That didn't work.")
+		s.says(mia, chat, "It says blocked.")
+		s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ana"})
+		s.expectOn("")
+
+		s.closes(ana, chat)
+		s.pass(time.Hour)
+		s.expectOn("", ticket)
+		s.expectMissed()
+		s.view(ana, func(r desk.Reader) {
+			k, entries := must1(r.Ticket(ticket)), must1(r.Entries(ticket, 0, 0))
+			if last := entries[len(entries)-1]; k.Since() != since || last.Text != "That didn't work.\nIt says blocked." || k.UnreadFor("ana") == 0 {
+				t.Errorf("the ticket waits since %s with %d unread, and ends with %q", k.Since().Std(), k.UnreadFor("ana"), last.Text)
+			}
+		})
+	}
+}
+
+func TestClosingAnAnsweredChatSaysThatNoAnswerIsNeeded(t *testing.T) {
+	s := newShift(t)
+	chat := s.opens(mia, miaAddress)
+	s.do(ana, &desk.ClaimChat{Chat: chat})
+	s.says(ana, chat, "Online.")
+	since := s.says(mia, chat, "Thanks!")
+	s.closes(ana, chat)
+	s.expectOn("")
+	s.expectMissed()
+	s.do(ana, &desk.UndoChat{Chat: chat})
+	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ana"})
+}
+
+// A line in the chat that goes by e-mail may only say that the answer will follow.
+func TestMailedLineKeepsThePromise(t *testing.T) {
+	s := newShift(t)
+	chat := s.opens(mia, miaAddress)
+	s.do(ana, &desk.ClaimChat{Chat: chat})
+	ticket := s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket
+	s.do(mia, &desk.LeaveChat{Chat: chat})
+	s.says(ana, chat, "I'll write to you tomorrow.")
+	s.pass(5 * time.Minute)
+	if s.ticketNumber(ticket).AnsweredAt == 0 {
+		t.Fatal("the line wasn't mailed")
+	}
+	s.expectOn("", ticket)
+}
+
+func TestSilenceStartsAnewWithANewOwner(t *testing.T) {
+	s := newShift(t)
+	chat := s.opens(mia, "")
+	s.do(ana, &desk.ClaimChat{Chat: chat})
+	s.says(ana, chat, "Which book?")
+	s.pass(14 * time.Minute)
+	s.do(ana, &desk.TransferChat{Chat: chat, To: "ben"})
+	s.do(ben, &desk.AcceptTransfer{Chat: chat})
+	s.pass(14 * time.Minute)
+	s.says(ben, chat, "Are you there?")
+	s.pass(14 * time.Minute)
+	if got := s.chatNumber(chat); got.State != desk.Claimed {
+		t.Fatalf("the chat is %s", got.State)
+	}
+	s.pass(time.Minute)
+	if got := s.chatNumber(chat); got.Ending != desk.EndedSilent {
+		t.Errorf("after 15 minutes the chat is %s", got.State)
+	}
+	s.expectMissed()
+}
+
+func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
+	s := newShift(t)
+	chat := s.opens(mia, "")
+	s.do(ana, &desk.ClaimChat{Chat: chat})
+	s.says(ana, chat, "Which book?")
+	since := s.says(mia, chat, "Dune")
+	s.do(mia, &desk.DetachPatron{Chat: chat, Node: "n0"})
+	s.pass(8 * time.Minute)
+	s.do(mia, &desk.AttachPatron{Chat: chat, Node: "n0"})
+	s.pass(time.Hour)
+	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ana"})
+
+	// Once they have gone the chat ends, and they wait where everybody sees it, until somebody takes the chat or dismisses it.
+	s.do(mia, &desk.LeaveChat{Chat: chat})
+	s.pass(15 * time.Minute)
+	s.expectMissed(chat)
+	s.expectWaiter(chat, desk.Waiter{Place: desk.InMissed, Since: since})
+	s.view(ana, func(r desk.Reader) {
+		f := must1(r.Figures(desk.FiguresFilter{To: s.Now() + 1, Now: s.Now()}))
+		if m := must1(r.MissedChats(""))[0]; m.First != "Dune" || f.All.Missed != 0 {
+			t.Errorf("the list shows %q, and the figures count %d missed", m.First, f.All.Missed)
+		}
+	})
+	s.do(ben, &desk.ClaimChat{Chat: chat})
+	s.expectMissed()
+	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ben"})
+	s.pass(15 * time.Minute)
+	s.expectMissed(chat)
+	s.do(ben, &desk.DismissChat{Chat: chat, Why: "She came to the desk."})
+	s.expectMissed()
+}
+
+func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
+	s := newShift(t)
+	must(t, s.Admin(&desk.AddWebhook{Webhook: desk.Webhook{ID: "all", Kind: desk.WebhookProgram, Host: "x.test", Sealed: []byte("x"), Types: desk.WebhookTypes()[:6]}}))
+	expectTold := func(want ...desk.WebhookType) {
+		t.Helper()
+		if got := s.told(); !slices.Equal(got, want) {
+			t.Errorf("the webhook was told %v, want %v", got, want)
+		}
+	}
+	since, noor := s.Now(), desk.PatronActor("noor")
+	chat, nameless := s.opens(mia, miaAddress), s.opens(noor, "")
+	s.pass(time.Minute)
+	s.told()
+	s.do(mia, &desk.LeaveChat{Chat: chat})
+	s.do(noor, &desk.LeaveChat{Chat: nameless})
+	expectTold(desk.ChatMissedType, desk.TicketOpenedType, desk.ChatMissedType)
+	const ticket = 3
+	s.expectOn("", ticket)
+	s.expectMissed(nameless)
+	s.view(node, func(r desk.Reader) {
+		f := must1(r.Figures(desk.FiguresFilter{To: s.Now() + 1, Now: s.Now()}))
+		if k := must1(r.Ticket(ticket)); k.Since() != since || !k.Acked || f.All.Missed != 2 {
+			t.Errorf("the ticket waits since %s, acknowledged: %v; %d are missed", k.Since().Std(), k.Acked, f.All.Missed)
+		}
+	})
+
+	s.pass(29 * time.Minute)
+	s.do(mia, &desk.PatronIsHere{Chat: chat})
+	s.do(noor, &desk.PatronIsHere{Chat: nameless})
+	expectTold(desk.ChatWaitingType, desk.TicketClosedType, desk.ChatWaitingType)
+	s.expectOn("")
+	s.expectMissed()
+
+	s.do(mia, &desk.LeaveChat{Chat: chat})
+	s.expectOn("", ticket)
+	s.do(ana, &desk.ClaimChat{Chat: chat})
+	s.expectOn("")
+	s.closes(ana, chat) // without a word
+	s.expectOn("", ticket)
+	if k := s.ticketNumber(ticket); k.State != desk.TicketNew {
+		t.Errorf("the ticket is %s", k.State)
+	}
+}
+
+func TestPatronWhoFoundTheAnswerDoesNotWait(t *testing.T) {
+	s := newShift(t)
+	chat := s.opens(mia, miaAddress)
+	s.do(mia, &desk.LeaveChat{Chat: chat, Helped: true})
+	s.expectOn("")
+	s.expectMissed()
+	s.do(mia, &desk.PatronIsHere{Chat: chat})
+	s.expectWaiter(chat, desk.Waiter{Place: desk.InQueue, Since: s.Now()})
+}
+
+func TestEarlyMailBringsATicketBackToWhoPutItOff(t *testing.T) {
+	s := newShift(t)
+	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	s.do(ana, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(4 * day)})
+	for range 2 {
+		s.write(miaAddress, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+		if k := s.ticketNumber(n); !k.Back || k.Assignee != "ana" {
+			t.Errorf("it came back to %q, marked: %v", k.Assignee, k.Back)
+		}
+	}
+	s.expectOn("", n)
+}
+
+func TestSomebodyCoversForWhoIsAway(t *testing.T) {
+	dayOff := func(s *shop) {
+		s.do(ana, &desk.SetDuty{})
+		today := desk.Interval{From: s.Now(), To: s.Now().Add(8 * time.Hour)}
+		must(t, s.Admin(&desk.SetCalendar{Calendar: desk.Calendar{
+			Department: "reference", Open: []desk.Interval{today}, Shifts: []desk.ShiftInterval{{Staff: "ben", Interval: today}},
+			Days: []desk.RotaDay{{Interval: today, Off: []string{"ana"}}},
+		}}))
+	}
+	away := func(who desk.Actor, d time.Duration, deputy string) func(*shop) {
+		return func(s *shop) {
+			x := &desk.SetAbsence{Absence: desk.Absence{Deputy: deputy}}
+			if d != 0 {
+				x.Absence.Until = s.Now().Add(d)
+			}
+			s.do(who, x)
+		}
+	}
+	for name, tc := range map[string]struct {
+		before []func(*shop)
+		with   string
+	}{
+		"at work":                    {[]func(*shop){away(ana, 0, "ben")}, "ana"},
+		"until a date":               {[]func(*shop){away(ana, day, "ben")}, "ben"},
+		"back since":                 {[]func(*shop){away(ana, day, "ben"), func(s *shop) { s.pass(day) }}, "ana"},
+		"without a deputy":           {[]func(*shop){away(ana, day, "")}, ""},
+		"the deputy is away too":     {[]func(*shop){away(ana, day, "ben"), away(ben, day, "lena")}, ""},
+		"the deputy works elsewhere": {[]func(*shop){away(ana, day, "dora")}, ""},
+		"a day off by the rota":      {[]func(*shop){away(ana, 0, "ben"), dayOff}, "ben"},
+		"on duty on a day off":       {[]func(*shop){dayOff, func(s *shop) { s.do(ana, &desk.SetDuty{On: true}) }}, "ana"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newShift(t)
+			n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+			s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "So.", State: desk.TicketPending})
+			expect := func(when, want string) {
+				t.Helper()
+				if k := s.ticketNumber(n); k.Assignee != want || (k.KeptFor == "ana") != (want != "ana") {
+					t.Errorf("%s the ticket is with %q, kept for %q; want %q", when, k.Assignee, k.KeptFor, want)
+				}
+			}
+			for _, do := range tc.before {
+				do(s)
+			}
+			expect("while nobody waits", "ana")
+			s.write(miaAddress, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+			expect("after the patron's mail", tc.with)
+			answer := s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "We will.", State: desk.TicketPending})
+			expect("after the answer", "ana")
+			s.do(lena, &desk.UndoReply{Ticket: n, Entry: answer.Entry})
+			expect("after it was taken back", tc.with)
+		})
+	}
+}
+
+func TestWaitingTicketsMoveWhenTheirOwnerLeaves(t *testing.T) {
+	s := newShift(t)
+	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	s.do(ana, &desk.AssignTicket{Ticket: n, To: "ana"})
+	s.refused(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now()}}, desk.Invalid)
+	s.refused(ana, &desk.SetAbsence{Absence: desk.Absence{Deputy: "ana"}}, desk.NotFound)
+	s.do(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day), Deputy: "ben"}})
+	if k := s.ticketNumber(n); k.Assignee != "ben" {
+		t.Errorf("the ticket is with %q", k.Assignee)
+	}
+	s.do(ben, &desk.AssignTicket{Ticket: n, To: "lena"}) // for good
+	s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "So.", State: desk.TicketPending})
+	if k := s.ticketNumber(n); k.Assignee != "lena" {
+		t.Errorf("the ticket that was handed on is with %q", k.Assignee)
+	}
+}
+
+func TestUrgentChatOutlastsSilence(t *testing.T) {
+	s := newShift(t)
+	chat := s.opens(mia, "")
+	s.do(ana, &desk.ClaimChat{Chat: chat})
+	s.says(ana, chat, "I'm here.")
+	s.pass(14 * time.Minute)
+	s.do(ana, &desk.MarkUrgent{Chat: chat})
+	s.do(lena, &desk.AnswerUrgent{Chat: chat})
+	s.says(ana, chat, "Take your time.")
+	s.refused(ana, &desk.AskStillThere{Chat: chat}, desk.NotAllowed)
+	s.pass(time.Hour)
+	s.do(mia, &desk.LeaveChat{Chat: chat})
+	s.pass(time.Hour)
+	if got := s.chatNumber(chat); got.State != desk.Claimed || !got.Unrated {
+		t.Errorf("the chat is %s, without a rating: %v", got.State, got.Unrated)
+	}
+	s.closes(ana, chat)
+	for who, want := range map[desk.Actor]bool{ana: true, lena: true, ben: false} {
+		s.view(who, func(r desk.Reader) {
+			if _, err := r.Lines(chat, 0, 0); (err == nil) != want {
+				t.Errorf("%s reads it: %v", who.ID, err)
+			}
+		})
+	}
+}
+
+func TestWhoHasAnUrgentChatIsBusy(t *testing.T) {
+	s := newShift(t)
+	urgent := s.opens(mia, "")
+	s.do(ana, &desk.ClaimChat{Chat: urgent})
+	s.do(ana, &desk.MarkUrgent{Chat: urgent})
+	s.do(lena, &desk.JoinChat{Chat: urgent})
+	expectBusy := func(want bool) {
+		t.Helper()
+		s.view(ben, func(r desk.Reader) {
+			if got := must1(r.StaffStatus("ana", s.Now())); got.Busy != want {
+				t.Errorf("Ana is busy: %v", got.Busy)
+			}
+		})
+	}
+	expectBusy(true)
+
+	angry, next := s.opens(desk.PatronActor("angry"), ""), s.opens(desk.PatronActor("next"), "")
+	s.do(ben, &desk.ClaimChat{Chat: angry})
+	s.refused(ben, &desk.TransferChat{Chat: angry, To: "ana"}, desk.Busy)
+	s.do(ben, &desk.PromiseWait{Chat: angry, Minutes: 1})
+	s.pass(90 * time.Second)
+	if offer, rung := s.chatNumber(angry).Offer, s.chatNumber(next).Rung; offer.To != "" || !slices.Equal(rung, []string{"ben"}) {
+		t.Errorf("a chat is offered to %q, and another has rung for %v", offer.To, rung)
+	}
+
+	s.do(mia, &desk.LeaveChat{Chat: urgent})
+	expectBusy(false)
+	if rung := s.chatNumber(next).Rung; !slices.Equal(rung, []string{"ana", "ben", "lena"}) {
+		t.Errorf("after the patron has gone, the waiting chat has rung for %v", rung)
+	}
+}
