@@ -3,9 +3,12 @@
 package e2e
 
 import (
+	"errors"
 	"syscall"
 	"testing"
 
+	"refdesk/cmd/internal/ctl"
+	"refdesk/gateway/xmpp/component"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -14,28 +17,8 @@ import (
 func TestLineLostWithTheLeader(t *testing.T) {
 	for name, server := range map[string]func(testing.TB) *xmpptest.Library{"Prosody": prosody, "ejabberd": ejabberd} {
 		t.Run(name, func(t *testing.T) {
-			lib := server(t)
-			r := start(t, 3, "--set", "xmpp.component.server="+lib.Component, "--set", "xmpp.component.domain="+xmpptest.ComponentDomain,
-				"--set", "xmpp.component.secret="+xmpptest.ComponentSecret, "--set", "xmpp.component.staff_domain="+xmpptest.LibraryDomain)
-			for i := range r.Nodes {
-				r.ready(i)
-			}
-			r.words("staff", "address", "--everybody", "--dir", r.data(0))
-			const bot, chat = "desk@" + xmpptest.ComponentDomain, "line1@" + xmpptest.ComponentDomain
-			ana := xmpptest.StartSlixmpp(t, lib.Login("ana"))
-			ana.WaitMessage(bot, "Please accept their requests")
-			leader := r.leader()
-			r.HTTP = r.Nodes[(leader+1)%3].HTTP // one that stays
-			p := newPatron([]string{r.HTTP}, 0)
-			if err := p.open(t.Context(), "reference", "How do I renew?"); err != nil {
-				t.Fatal(err)
-			}
-			ana.WaitMessage(bot, "How do I renew?")
-			ana.Say(bot, p.chat)
-			ana.WaitMessage(chat, "How do I renew?")
-			s := &shift{running: r, staff: ana, chat: chat, patron: p}
-			s.answers("Which book?")
-
+			s, ana, leader := chatOnLibraryServer(t, server(t))
+			r, bot, chat, p := s.running, s.bot, s.chat, s.patron
 			if err := syscall.Kill(r.Nodes[leader].PID, syscall.SIGSTOP); err != nil {
 				t.Fatal(err)
 			}
@@ -51,4 +34,57 @@ func TestLineLostWithTheLeader(t *testing.T) {
 			}
 		})
 	}
+}
+
+// chatOnLibraryServer starts three nodes that are linked to a server, where Ana has asked a patron "Which book?".
+func chatOnLibraryServer(t *testing.T, lib *xmpptest.Library) (_ *shift, _ *xmpptest.Slixmpp, leader int) {
+	t.Helper()
+	r := start(t, 3, "--set", "xmpp.component.server="+lib.Component, "--set", "xmpp.component.domain="+xmpptest.ComponentDomain,
+		"--set", "xmpp.component.secret="+xmpptest.ComponentSecret, "--set", "xmpp.component.staff_domain="+xmpptest.LibraryDomain)
+	for i := range r.Nodes {
+		r.ready(i)
+	}
+	r.words("staff", "address", "--everybody", "--dir", r.data(0))
+	const bot, chat = "desk@" + xmpptest.ComponentDomain, "line1@" + xmpptest.ComponentDomain
+	ana := xmpptest.StartSlixmpp(t, lib.Login("ana"))
+	ana.WaitMessage(bot, "Please accept their requests")
+	leader = r.leader()
+	r.HTTP = r.Nodes[(leader+1)%3].HTTP // one that stays
+	p := newPatron([]string{r.HTTP}, 0)
+	if err := p.open(t.Context(), "reference", "How do I renew?"); err != nil {
+		t.Fatal(err)
+	}
+	ana.WaitMessage(bot, "How do I renew?")
+	ana.Say(bot, p.chat)
+	ana.WaitMessage(chat, "How do I renew?")
+	s := &shift{running: r, staff: ana, bot: bot, chat: chat, patron: p}
+	s.answers("Which book?")
+	return s, ana, leader
+}
+
+// A leader that was only paused finds the line when it goes on. By then its writer has sent it again.
+func TestLineLateWithAPausedLeader(t *testing.T) {
+	s, ana, leader := chatOnLibraryServer(t, prosody(t))
+	signal := func(sig syscall.Signal) {
+		t.Helper()
+		if err := syscall.Kill(s.Nodes[leader].PID, sig); err != nil {
+			t.Fatal(err)
+		}
+	}
+	signal(syscall.SIGSTOP)
+	ana.Say(s.chat, "It is due on Friday.")
+	ana.WaitMessage(s.chat, "«Which book?» If you wrote anything after it")
+	ana.WaitMessage(s.chat, "Line 1 is chat "+s.patron.chat)
+	ana.Ask(s.bot, "<ping xmlns='urn:xmpp:ping'/>")
+	s.answers("It is due on Friday.")
+	signal(syscall.SIGCONT)
+	s.until("the old leader has given up its link", func() error {
+		var link component.Status
+		if err := ctl.Call(t.Context(), s.data(leader), "library link", nil, &link); err != nil || !link.Leads {
+			return err
+		}
+		return errors.New("it leads")
+	})
+	s.answers("Shall I renew it?")
+	s.answered("It is due on Friday.")
 }
