@@ -4,6 +4,7 @@ package router
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -31,9 +32,16 @@ func (m *member) sendCarbons(e desk.Event, to, id, text string) {
 // sendCopies sends a copy of a message that one session of the account has sent or received to the other sessions that want
 // carbons.
 func (m *member) sendCopies(session, direction string, msg *element.Element) {
-	for _, c := range m.clientsThat(func(s clientState) bool { return s.carbons }) {
-		if c.s.ID() != session {
-			c.send(xmpp.Carbon(direction, msg, c.s.Bare(), c.s.JID()))
-		}
+	for _, c := range m.wantCopies(session) {
+		c.sendCopy(direction, msg)
 	}
+}
+
+// wantCopies returns the clients that want carbons, except that of one session.
+func (m *member) wantCopies(except string) []*client {
+	return slices.DeleteFunc(m.clientsThat(func(s clientState) bool { return s.carbons }), func(c *client) bool { return c.s.ID() == except })
+}
+
+func (c *client) sendCopy(direction string, msg *element.Element) {
+	c.send(xmpp.Carbon(direction, msg, c.s.Bare(), c.s.JID()))
 }

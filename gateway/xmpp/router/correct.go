@@ -103,8 +103,10 @@ func (m *member) lineChanged(ctx context.Context, e desk.Event, to recipients) {
 			m.replace(to, e, from, id, l.text, l.Removed())
 		}
 	case changed && l.Kind != desk.NoteLine && l.ID != "" && !strings.HasPrefix(l.ID, privatePrefix):
-		msg := xmpp.Message(xmpp.Chat, m.r.domains.Account(m.account), from, eventID(e.Seq), l.Text)
-		m.sendCopies(e.Session, "sent", inPlaceOf(msg, l.ID, l.Removed()))
+		for _, c := range m.wantCopies(e.Session) {
+			msg := xmpp.Message(xmpp.Chat, m.r.domains.Account(m.account), from, c.correctionID(e, l.ID), l.Text)
+			c.sendCopy("sent", inPlaceOf(msg, l.ID, l.Removed()))
+		}
 	}
 	m.correctIntroductions(ctx, e, to)
 }
@@ -135,9 +137,22 @@ func (m *member) correctIntroductions(ctx context.Context, e desk.Event, to reci
 // replace sends a text in place of the message with an id.
 func (m *member) replace(to recipients, e desk.Event, from, id, text string, gone bool) {
 	for _, c := range to.clients {
-		msg := c.eventMessage(to, e, from, eventID(e.Seq)+"-"+id, text)
+		msg := c.eventMessage(to, e, from, c.correctionID(e, id), text)
 		_ = c.s.Send(inPlaceOf(msg, id, gone), delivery{e.Chat, e.Seq, 0})
 	}
+}
+
+// correctionID returns the id for the correction of a message. Profanity files a message under the id of its last correction, and drops a
+// second one that names the first message. So for it the id stays the same.
+func (c *client) correctionID(e desk.Event, of string) string {
+	devices := []string{c.s.JID()}
+	if s, shared := c.s.(sharedStream); shared {
+		devices = s.Devices()
+	}
+	if slices.ContainsFunc(devices, func(address string) bool { return strings.Contains(address, "/profanity") }) {
+		return of
+	}
+	return eventID(e.Seq) + "-" + of
 }
 
 // inPlaceOf makes a message the correction of the one with an id. If that is gone, it retracts it as well: many clients only know corrections,

@@ -11,6 +11,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // A librarian corrects what she wrote and takes it back: the patron reads the new text, and colleagues in the chat see it in its place.
@@ -168,4 +169,26 @@ func TestExclamationMarksGoOutAsTyped(t *testing.T) {
 	}
 	ana.settle()
 	h.reads(p, "Hello?", "!!", "!!!", "！！！", "!close")
+}
+
+// Profanity writes second corrections in its own way, and reads them so.
+func TestCorrectionsBetweenProfanities(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana, ben := xmpptest.StartProfanity(t, h.login("ana")), xmpptest.StartProfanity(t, h.login("ben"))
+	p := h.patron("p1", "Hello?")
+	ana.Say(bot, "1")
+	ana.WaitMessage(c1, "Hello?")
+	ben.Say(c1, "!join")
+	ben.WaitMessage(c1, "Hello?")
+	ana.Say(c1, "We open at 9")
+	for _, text := range []string{"We open at 10", "We open at 11"} {
+		ana.Type("/correct " + text)
+		ben.WaitScreen("Ana: " + text)
+	}
+	h.reads(p, "Hello?", "We open at 11")
+	ana.Type("!redact last")
+	ben.WaitScreen("Ana: [redacted]")
+	if screen := ben.Screen(); strings.Contains(screen, "We open") {
+		t.Errorf("Ben reads:\n%s", screen)
+	}
 }
