@@ -73,7 +73,7 @@ func (s *state) countWait(chat *Chat) {
 		return
 	}
 	if s.meta.Level >= level3 {
-		put(s, &firstWait{Chat: chat.Number, Wait: uint64(max(0, s.now.Sub(chat.Since)) / time.Millisecond)})
+		put(s, &firstWait{Chat: chat.Number, Wait: uint64(s.waited(chat) / time.Millisecond)})
 	}
 	k := departmentKey(chat.Department).num(hourOf(s.now))
 	w := get[waitHour](s, k)
@@ -81,7 +81,7 @@ func (s *state) countWait(chat *Chat) {
 		w = &waitHour{Department: chat.Department, Hour: hourOf(s.now)}
 		s.forgetWaits(chat.Department)
 	}
-	w.Counts.add(s.now.Sub(chat.Since))
+	w.Counts.add(s.waited(chat))
 	put(s, w)
 }
 

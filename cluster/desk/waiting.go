@@ -2,7 +2,10 @@
 
 package desk
 
-import "cmp"
+import (
+	"cmp"
+	"time"
+)
 
 // A patron who has the last word waits in exactly one place that people on duty see, since that word, until an answer reaches them or
 // somebody says that none is needed. This file says who waits, where, since when and for whom; waiting_move.go takes a wait from one place
@@ -52,6 +55,15 @@ func waiterOf(src Source, chat *Chat) (Waiter, error) {
 
 // Waiter returns where the patron of a chat waits for an answer.
 func (r Reader) Waiter(chat *Chat) (Waiter, error) { return waiterOf(r.src, chat) }
+
+// waited returns how long the patron of a chat has waited for an answer by now.
+func (s *state) waited(chat *Chat) time.Duration {
+	w, err := waiterOf(s.tx, chat)
+	if s.fail(err) || w.Since == 0 {
+		return 0
+	}
+	return max(0, s.now.Sub(w.Since))
+}
 
 // LongestWait compares two values of Waiter.Since, to sort chats: the longest waiting first, and last those whose patrons don't wait.
 func LongestWait(a, b Time) int {

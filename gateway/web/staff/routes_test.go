@@ -90,6 +90,8 @@ var pageRights = []pageRight{
 	{"POST /urgent/helpline", admins, nothing},
 	{"POST /urgent/{chat}/settle", operator, nothing},
 	{"GET /tickets", operator, reads},
+	{"GET /away", operator, nothing},
+	{"POST /away", operator, nothing},
 	{"GET /tickets/new", operator, nothing},
 	{"POST /tickets/new", operator, nothing},
 	{"POST /tickets/close", operator, changes},

@@ -25,10 +25,11 @@ func TestNoAnswerNeeded(t *testing.T) {
 	}
 	p = excuse(p.value("seen"))
 	p.says(t, http.StatusOK, "something has come in that you haven't seen yet", "One more thing.")
-	excuse(p.value("seen")).says(t, http.StatusOK, "The ticket is closed now.", "No answer needed.")
+	excuse(p.value("seen")).says(t, http.StatusOK, "The ticket is closed without an answer.", "This is marked “No answer needed”", "Undo")
 	if got := l.ticketNow(n); got.State != desk.TicketClosed {
 		t.Errorf("the ticket is %s", got.State)
 	}
+	ana.get("/tickets?state=closed").says(t, http.StatusOK, "no answer needed")
 }
 
 // TestNewIsNewForEachOfThem: who looks at a ticket ends it for nobody else that something is new.

@@ -70,7 +70,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	}
 	c.Opened, c.Ended = b.Moment(desk.Time(c.Head.Opened)), b.Moment(desk.Time(c.Head.Ended))
 	if c.Head.State == string(desk.Waiting) {
-		c.Waited = wording.Roughly(b.Now().Sub(desk.Time(c.Head.Since)))
+		c.Waited = wording.Roughly(b.Now().Sub(desk.Time(c.Head.Waits)))
 	}
 	name := c.Head.Who
 	if name == "" {

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package staff
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/session"
+)
+
+// patronDoes does a command as a patron.
+func (l *library) patronDoes(patron string, c desk.Command) {
+	l.t.Helper()
+	if _, err := l.store.Do(l.t.Context(), desk.Request{Actor: patronHash(patron), Command: c}); err != nil {
+		l.t.Fatal(err)
+	}
+}
+
+func lastingSessions(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute }
+
+// inOrder fails the test unless a page has some words, one after the other.
+func (p page) inOrder(t *testing.T, words ...string) {
+	t.Helper()
+	rest := p.text()
+	for _, w := range words {
+		var found bool
+		if _, rest, found = strings.Cut(rest, w); !found {
+			t.Fatalf("%q isn't where it belongs among %q:\n%s", w, words, p.text())
+		}
+	}
+}
+
+func TestTicketShowsNewerLinesBelowTheAnswer(t *testing.T) {
+	l := newLibrary(t)
+	chat := l.ask("p1", "Mia", "How do I renew?")
+	l.do("ana", &desk.ClaimChat{Chat: chat})
+	n := l.do("ana", &desk.OpenTicket{Chat: chat, Email: "mia@patron.example", Subject: "Renewals", Answer: "In your account."}).Ticket
+	l.patron("p1", chat, "l2", "It says blocked.")
+	l.patron("p1", chat, "l3", "What now?")
+	ana := l.as("ana")
+	ana.get(ticketURL(n)).inOrder(t, "How do I renew?", "In your account.", "Later in the chat", "It says blocked.", "What now?")
+	ana.get("/tickets").says(t, http.StatusOK, "Nobody is waiting for you")
+
+	l.do("ana", &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}})
+	ana.get("/tickets").says(t, http.StatusOK, "Renewals", "1 new")
+	p := ana.get(ticketURL(n))
+	p.inOrder(t, "How do I renew?", "In your account.", "in the chat", "It says blocked.", "What now?")
+	if strings.Count(p.text(), "It says blocked.") != 1 {
+		t.Errorf("a line stands twice:\n%s", p.text())
+	}
+}
+
+// A lead sees at whose desk a patron waits, and for how long, as lines come and go; and who is busy with somebody in danger.
+func TestBrowserWaitsWithColleagues(t *testing.T) {
+	v := newLive(t, lastingSessions)
+	mia, jo := v.ask("p1", "Mia", "Where are the maps?"), v.ask("p2", "Jo", "Do you have a scanner?")
+	v.later(2 * time.Minute)
+	v.do("ben", &desk.ClaimChat{Chat: mia})
+	v.do("ana", &desk.ClaimChat{Chat: jo})
+	s := newScreen(t, v)
+	s.signIn("lena")
+	const turns = `all("#list-others .chat-row").map((a) => a.querySelector(".where").textContent.split(" · ")[1] + ": " + a.querySelector(".when").textContent).join(", ")`
+	s.until(turns + ` === "with Ben: waits 2 min, with Ana: waits 2 min"`)
+	v.do("ben", &desk.PostLine{Chat: mia, Kind: desk.TextLine, Text: "On the third floor."})
+	s.until(turns + ` === "with Ana: waits 2 min, with Ben: answered"`)
+	s.look("with-colleagues")
+
+	const ben = `$("#colleagues [data-to=ben]").parentElement.textContent`
+	v.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}})
+	v.do("ben", &desk.MarkUrgent{Chat: mia})
+	s.until(ben + `.includes("busy")`)
+	v.patronDoes("p1", &desk.LeaveChat{Chat: mia})
+	s.until(`!` + ben + `.includes("busy") && d.body.textContent.includes("The patron has gone from urgent chat 1")`)
+	s.open("/urgent")
+	s.until(`$("main").textContent.includes("the patron has gone")`)
+	s.look("urgent-gone")
+}
+
+func TestBrowserMissedChatsCountInTheMenu(t *testing.T) {
+	v := newLive(t, lastingSessions)
+	mia, jo := v.ask("p1", "Mia", "My exam is tomorrow."), v.ask("p2", "Jo", "So is mine.")
+	v.patronDoes("p1", &desk.SetContact{Chat: mia, Email: "mia@patron.example"})
+	s := newScreen(t, v)
+	s.signIn("ana")
+	s.until(`all("#list-waiting .chat-row").length === 2`)
+	v.patronDoes("p1", &desk.LeaveChat{Chat: mia})
+	v.patronDoes("p2", &desk.LeaveChat{Chat: jo})
+	s.until(`$("#missed-chats").textContent === "(1)" && $("#unread-tickets").textContent === "(1)"`)
+	s.open("/missed")
+	s.until(`all(".missed h2 a").map((a) => a.textContent).join() === "2 Jo"`)
+	s.look("missed")
+	v.as("ana").get("/faqs").says(t, http.StatusOK, "Missed chats (1)", "Tickets (1)") // without scripts
+}
+
+func TestBrowserNoAnswerNeededIsUndone(t *testing.T) {
+	v := newLive(t)
+	n := v.patronMails("1", "Is the reading room open?")
+	s := newScreen(t, v)
+	s.signIn("ana")
+	s.open(ticketURL(n))
+	s.key("o", "o", chromedp.ModifierAlt)
+	s.until(`$("#no-answer")`)
+	s.look("no-answer")
+	s.key("z", "z", chromedp.ModifierAlt)
+	s.until(`$("[name=no-answer]") && !$("#no-answer")`)
+	if got := v.ticketNow(n); got.State != desk.TicketNew || len(got.Waiting) != 1 {
+		t.Errorf("the ticket is %s, and %d wait in it", got.State, len(got.Waiting))
+	}
+}
+
+func TestAway(t *testing.T) {
+	l := newLibrary(t)
+	n := l.patronMails("1", "Can you order it?")
+	l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes.", State: desk.TicketPending})
+	ana, ben := l.as("ana"), l.as("ben")
+	ana.post("/away", "key", "away-0001", "date", "2020-01-01", "deputy", "ben").says(t, http.StatusUnprocessableEntity, "Choose a day from tomorrow on")
+	ana.follow("/away", "key", "away-0002", "date", "2026-09-21", "deputy", "ben").says(t, http.StatusOK, "You are back on Monday, 21 September.")
+	ana.get("/tickets").says(t, http.StatusOK, "You are away until Monday, 21 September")
+
+	l.patronMails("2", "Please call me today.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	ben.get("/tickets").says(t, http.StatusOK, "Tickets (1)", "Ana is away")
+	ben.get(ticketURL(n)).says(t, http.StatusOK, "with Ben while Ana is away")
+	l.do("ben", &desk.ReplyTicket{Ticket: n, Text: "I'll call at two.", State: desk.TicketPending})
+	ben.get(ticketURL(n)).says(t, http.StatusOK, "with Ana ·")
+
+	ana.follow("/away", "key", "away-0003", "date", "2026-09-21", "deputy", "ben", "back-now", "1").says(t, http.StatusOK, "Welcome back!")
+	l.patronMails("3", "Has it come?", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	if got := l.ticketNow(n); got.Assignee != "ana" {
+		t.Errorf("the ticket is with %q", got.Assignee)
+	}
+}
