@@ -81,7 +81,7 @@ func (s *state) alarmIfAlone(chat *Chat) {
 }
 
 func (s *state) raiseAlarm(chat *Chat) Reply {
-	return s.emitChat(chat, true, Event{Kind: AlarmRaised, N: uint64(max(0, s.now.Sub(chat.Since)/time.Second))})
+	return s.emitChat(chat, true, Event{Kind: AlarmRaised, N: uint64(s.waited(chat) / time.Second)})
 }
 
 // ringableDepartment returns the department of a chat if the chat may ring now, otherwise nil.

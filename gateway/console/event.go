@@ -184,7 +184,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		toldWithHint("Ticket $about is now with your department.", " To open it, reply with its number.", eventView.assignedByOther, not(eventView.toStaff), not(hasValue(""))),
 	),
 	desk.TicketChanged: first(
-		toldWithHint("Chat $chat has ended, and its patron waits for an answer in ticket $about.", " To open it, reply with its number.",
+		toldWithHint("Chat $chat has ended, and its patron waits for an answer in ticket $ticket.", " To open it, reply with its number.",
 			hasValue(desk.TicketTookOver), eventView.tookOver),
 		told("Ticket $about is back on your list. It was put off until today.", eventView.ownTicketByOther, hasValue("back")),
 		told("Ticket $ticket has been merged into $ref.", eventView.ownTicketByOther, hasValue("merged")),

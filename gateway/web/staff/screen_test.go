@@ -451,6 +451,7 @@ func shift(v *live) []struct{ name, path, ready string } {
 		{"missed", "/missed", `$(".missed")`},
 		{"lookup", fmt.Sprintf("/missed/%d/lookup", missed), `$(".cards")`},
 		{"tickets", "/tickets", `$("table")`},
+		{"away", "/away", `$("form.fields")`},
 		{"new-ticket", "/tickets/new", `$("form.fields")`},
 		{"ticket", ticketURL(k), `$(".thread")`},
 		{"search-empty", "/search", `$(".examples")`},

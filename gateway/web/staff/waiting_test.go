@@ -8,19 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
 )
-
-// patronDoes does a command as a patron.
-func (l *library) patronDoes(patron string, c desk.Command) {
-	l.t.Helper()
-	if _, err := l.store.Do(l.t.Context(), desk.Request{Actor: patronHash(patron), Command: c}); err != nil {
-		l.t.Fatal(err)
-	}
-}
 
 func lastingSessions(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute }
 
@@ -76,7 +66,7 @@ func TestBrowserWaitsWithColleagues(t *testing.T) {
 	v.do("ben", &desk.MarkUrgent{Chat: mia})
 	s.until(ben + `.includes("busy")`)
 	v.patronDoes("p1", &desk.LeaveChat{Chat: mia})
-	s.until(`!` + ben + `.includes("busy") && d.body.textContent.includes("The patron has gone from urgent chat 1")`)
+	s.until(`!` + ben + `.includes("busy") && document.body.textContent.includes("The patron has gone from urgent chat 1")`)
 	s.open("/urgent")
 	s.until(`$("main").textContent.includes("the patron has gone")`)
 	s.look("urgent-gone")
@@ -104,10 +94,10 @@ func TestBrowserNoAnswerNeededIsUndone(t *testing.T) {
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open(ticketURL(n))
-	s.key("o", "o", chromedp.ModifierAlt)
+	s.run(`$("[accesskey=o]").click()`)
 	s.until(`$("#no-answer")`)
 	s.look("no-answer")
-	s.key("z", "z", chromedp.ModifierAlt)
+	s.run(`$("[accesskey=z]").click()`)
 	s.until(`$("[name=no-answer]") && !$("#no-answer")`)
 	if got := v.ticketNow(n); got.State != desk.TicketNew || len(got.Waiting) != 1 {
 		t.Errorf("the ticket is %s, and %d wait in it", got.State, len(got.Waiting))

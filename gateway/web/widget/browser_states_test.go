@@ -151,7 +151,7 @@ func walkMail(h *testDesk, b *browser, at func(state string)) {
 	b.run(`$("#meanwhile button").click()`)
 	b.until(`$("#status").textContent.includes("Great!")`)
 	at("helped")
-	h.until("left", func(c *desk.Chat) bool { return c.State == desk.Missed }, n)
+	h.until("left, and on no list", func(c *desk.Chat) bool { return c.State == desk.Missed && c.List() == desk.Dismissed }, n)
 	b.run(`$("#again").click()`)
 }
 

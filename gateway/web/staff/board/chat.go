@@ -28,7 +28,6 @@ type chatState struct {
 	PageURL    string    `json:"page_url"` // "" unless it is a web address
 	PageTitle  string    `json:"page_title"`
 	Opened     int64     `json:"opened"`
-	Since      int64     `json:"since"`    // when it began to wait
 	Claimed    int64     `json:"claimed"`  // when it was last claimed, 0 = never
 	Waits      int64     `json:"waits"`    // since when the patron has waited for an answer; 0 = it is their turn
 	Promised   int64     `json:"promised"` // by when staff have promised to be with the patron; 0 = they haven't
@@ -125,7 +124,7 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 	x := &chatState{
 		Chat: chat.Number, Who: chat.Name, Email: chat.Email, Department: chat.Department, State: string(chat.State), Mine: chat.Owner == who.Account,
 		Tags: append([]string{}, chat.Tags...), Joined: []string{}, Page: pagePath(chat.PageURL), PageURL: webURL(chat.PageURL), PageTitle: chat.PageTitle,
-		Opened: int64(chat.Opened), Since: int64(chat.Since), Claimed: int64(chat.ClaimedAt), Ended: int64(chat.EndTime()),
+		Opened: int64(chat.Opened), Claimed: int64(chat.ClaimedAt), Ended: int64(chat.EndTime()),
 		Promised: int64(chat.Promise.Until), Gone: len(chat.Attached) == 0, Received: chat.Received, Shown: chat.Shown, Lines: chat.Lines,
 	}
 	x.others = chat.ForeignTo(who.Account)

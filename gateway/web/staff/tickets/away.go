@@ -49,7 +49,7 @@ func (p *Pages) AwayPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Identity, formErr error) error {
 	data := awayData{Tomorrow: p.Now().Std().In(p.Config.Zone).AddDate(0, 0, 1).Format(time.DateOnly)}
-	return p.Show(w, r, who, "away", session.Page{Title: "When you are away", Section: "/tickets", Data: &data, Err: formErr}, func(rd desk.Reader) error {
+	return p.Show(w, r, who, "away", session.Page{Title: "Days off", Section: "/tickets", Data: &data, Err: formErr}, func(rd desk.Reader) error {
 		absence, errAbsence := rd.Absence(who.Account, p.Now())
 		known, errKnown := rd.KnowsAbsences()
 		data.Known, data.Away, data.Back = known, p.day(absence.Until, dayInWords), p.day(absence.Until, time.DateOnly)

@@ -292,7 +292,7 @@ export class Pane {
     if (h.urgent) parts.push(make("strong", "state bad", "Urgent"), " " + h.urgent);
     add(h.department);
     const now = Date.now() + this.skew;
-    if (h.state === "waiting") add("waiting " + span(now - h.since));
+    if (h.state === "waiting") add("waiting " + span(now - h.waits));
     else if (h.state === "claimed") {
       const turn = make("span", "turn");
       showTurn(turn, h);

@@ -21,7 +21,7 @@ export interface Row {
   gone: boolean;
   by: string;
   why: string;
-  waits: number; // one's own chats: since when the patron has waited for an answer; 0 = it is their turn
+  waits: number; // since when the patron has waited for an answer; 0 = it is their turn
   promised: number; // by when staff have promised to be with the patron; 0 = they haven't
   late: boolean; // it is offered because such a promise wasn't kept
 }
@@ -120,7 +120,6 @@ export interface Head {
   page_url: string;
   page_title: string;
   opened: number;
-  since: number;
   claimed: number;
   waits: number;
   promised: number;

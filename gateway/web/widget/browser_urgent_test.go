@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package widget
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"refdesk/cluster/desk"
+)
+
+// Nobody is asked for stars after an urgent chat, whoever ends it.
+func TestBrowserUrgentChatAsksForNoRating(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	b := newBrowser(t)
+	b.Inject(`const real = fetch;
+		window.fetch = async (...args) => {
+			const got = await real(...args);
+			if ((await got.clone().text()).includes('"no_rating":true')) setTimeout(() => (window.told = true), 50);
+			return got;
+		}`)
+	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
+	b.ask("Hello")
+	n := h.lastChat(desk.Waiting)
+	h.as("ana", &desk.ClaimChat{Chat: n})
+	h.as("ana", &desk.MarkUrgent{Chat: n})
+	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "I'm here."})
+	b.until(`d.querySelectorAll(".line.staff").length === 1 && !window.told`)
+	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
+	b.until(`window.told && $("#rate").hidden`)
+
+	b.run(`window.told = false`)
+	b.say("Are you still there?")
+	b.until(`$("#status").textContent === "You’re chatting with Ana"`)
+	b.run(`$("#end").click(), $("#end-yes").click()`)
+	b.until(`window.told && $("#rate").hidden`)
+}
