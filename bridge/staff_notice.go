@@ -114,7 +114,17 @@ func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry) (text string, n
 	case t.Doubtful(entries):
 		return "Nobody could check that this e-mail is from " + t.Email + ". Please answer in the ticket.", nil
 	}
-	return mail.StaffTo + " " + strings.Join(t.Recipients(), ", "), t.Recipients()
+	named = t.Recipients()
+	text = mail.StaffTo + " " + strings.Join(named, ", ")
+	switch id := t.Identity(); {
+	case slices.ContainsFunc(named, desk.NobodyReads):
+		text += " (probably nobody reads that)"
+	case id == "":
+		text += " (a form or a whole group)"
+	case !t.HasParticipant(id):
+		text += " (the ticket also offers " + id + ")"
+	}
+	return text, named
 }
 
 // cardDraft makes the draft of a mail that asks a lead to look through their library's card.
@@ -166,6 +176,9 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 		parts[0] += " The last message of " + patron + ":"
 	}
 	for _, e := range said {
+		if e.NewSubject && e.N > 1 {
+			parts = append(parts, "It has a new subject, “"+mail.Topic(e.Subject)+"”.")
+		}
 		parts = append(parts, shortened(e.Text, len(said)))
 		if len(e.Files) > 0 {
 			parts = append(parts, "Files came with it. You find them in the ticket.")

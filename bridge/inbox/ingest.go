@@ -7,7 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -71,7 +71,10 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 		}
 		x.Tidy()
 	}()
-	from, form := d.writer(m, own)
+	v := mail.Classify(m, own)
+	w := d.writer(m, v, own)
+	from := w.Address
+	x.Others = w.others
 	x.From, x.FromName, x.Subject, x.MessageID = from.Addr, from.Name, m.Subject, m.MessageID
 	x.ReturnPath = returnPath(m, from)
 	x.Text = m.Body()
@@ -84,14 +87,15 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	}
 	x.Cc = d.others(m, own)
 	x.Auth = desk.AuthState(mail.Authenticate(m, d.trust()))
-	v := mail.Classify(m, own)
 	x.Kind = desk.MailKind(v.Kind)
-	x.PassedOn = m.PassesOn() || d.ours(from.Addr, own) || passesOn(m, from, d.cfg.Domain)
+	x.PassedOn = m.PassesOn() || d.ours(from.Addr, own) || w.shared
 	x.Silent = d.silent(e, m, own) || x.Auth != desk.AuthPass && x.ReturnPath != "" && !from.Same(plainSender(x.ReturnPath))
 	switch {
-	case form && (v.Kind == mail.KindHuman || v.Kind == mail.KindAuto || v.Kind == mail.KindList):
-		// The site wrote it for a person, and knows no more of them than they typed.
-		x.Kind, x.Silent = desk.MailHuman, true
+	case w.through:
+		// A program sent it for a person, and knows no more of them than they typed.
+		if x.Silent = true; w.form {
+			x.Kind = desk.MailHuman
+		}
 		if x.Auth == desk.AuthPass {
 			x.Auth = desk.AuthNone
 		}
@@ -107,14 +111,20 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	for _, c := range mail.Candidates(m, v, own) {
 		x.Candidates = append(x.Candidates, candidate(c))
 	}
-	if t := d.thread(ctx, x); len(t.texts) > 0 && v.Kind == mail.KindHuman {
+	t := d.thread(ctx, x)
+	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameTopic(m.Subject, earlier) })
+	if len(t.texts) > 0 && v.Kind == mail.KindHuman {
 		// Only what the ticket has already is folded away; of a first mail everything is shown.
-		if reply := m.Reply(mail.TrimOptions{Known: t.texts, Own: append(t.names, own.Addresses...)}).Text; strings.TrimSpace(reply) != "" {
-			x.Text = reply
+		reply := m.Reply(mail.TrimOptions{Known: t.texts, Own: append(t.names, own.Addresses...)})
+		if strings.TrimSpace(reply.Text) != "" || reply.Shown == mail.ShownNone {
+			x.Text, x.Inline = reply.Text, reply.Shown == mail.ShownInline
 		}
 	}
 	if more := m.ForwardedText(); more != "" && x.Kind == desk.MailHuman {
 		x.Text = strings.TrimSpace(x.Text + "\n\n" + more)
+	}
+	if x.Subject == "" && x.Text == "" && len(x.Files) > 0 {
+		x.Subject = x.Files[0].Name
 	}
 	if x.staff = d.staffMail(m, v, own); x.staff != nil {
 		x.Text = x.staff.reply.Text
@@ -147,9 +157,6 @@ func (d *Inbox) others(m *mail.Message, own mail.Own) []string {
 	return out
 }
 
-// noReply are addresses that nobody reads.
-var noReply = regexp.MustCompile(`(?i)^(no[-_.]?reply|do[-_.]?not[-_.]?reply|mailer-daemon|postmaster|bounces?)([-+_.].*)?@`)
-
 // silent reports whether there is a reason not to acknowledge a mail.
 func (d *Inbox) silent(e Envelope, m *mail.Message, own mail.Own) bool {
 	now := d.cfg.Now()
@@ -157,7 +164,7 @@ func (d *Inbox) silent(e Envelope, m *mail.Message, own mail.Own) bool {
 	switch {
 	case !e.Received.IsZero() && now.Sub(e.Received) > oldMail, !m.Date.IsZero() && now.Sub(m.Date) > oldMail:
 		return true
-	case noReply.MatchString(from) || d.ours(from, own):
+	case desk.NobodyReads(from) || d.ours(from, own):
 		return true
 	case d.cfg.Instance != "" && m.Header.Raw("X-Refdesk-Instance") == d.cfg.Instance:
 		return true

@@ -41,8 +41,7 @@ func (d *Inbox) staffMail(m *mail.Message, v mail.Verdict, own mail.Own) *staffM
 		}
 	}
 	// A web form's mail is taken for that of the person in Reply-To, whom nobody has vouched for.
-	who, form := d.writer(m, own)
-	x.Proven = !form && who.Same(m.FromAddress().Addr) && mail.DMARCPassed(m, d.trust())
+	x.Proven = !d.writer(m, v, own).through && mail.DMARCPassed(m, d.trust())
 	if x.reply.Mixed {
 		x.Wrong = desk.NotSentQuote
 	}

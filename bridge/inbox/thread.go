@@ -19,8 +19,9 @@ const (
 
 // thread is what the tickets that a mail may belong to have already: what its writer quotes.
 type thread struct {
-	texts []string // the last ones
-	names []string // in From of the desk's mails
+	texts    []string // the last ones
+	subjects []string
+	names    []string // in From of the desk's mails
 }
 
 // thread reads the tickets that a mail may belong to. The mail is taken for a first one if they can't be read.
@@ -45,7 +46,10 @@ func (d *Inbox) thread(ctx context.Context, x *ingest) (t thread) {
 				continue // it is gone
 			}
 			for _, e := range entries[max(0, len(entries)-mostKnown):] {
-				t.texts = append(t.texts, e.Text)
+				t.texts, t.subjects = append(t.texts, e.Text), append(t.subjects, e.Subject)
+			}
+			if ticket, err := r.TicketItself(n); err == nil {
+				t.subjects = append(t.subjects, ticket.Subject)
 			}
 			mails, err := r.TicketMails(n)
 			if err != nil {
@@ -54,7 +58,7 @@ func (d *Inbox) thread(ctx context.Context, x *ingest) (t thread) {
 			for _, o := range mails[max(0, len(mails)-mostKnown):] {
 				if len(o.Body) > 0 {
 					sent := mail.Parse(ctx, bytes.NewReader(o.Body), mail.Options{})
-					t.texts = append(t.texts, sent.Text)
+					t.texts, t.subjects = append(t.texts, sent.Text), append(t.subjects, sent.Subject)
 					for name := range strings.FieldsFuncSeq(sent.FromAddress().Name, func(r rune) bool { return r == '(' || r == ')' }) { // Lena (Main Library)
 						t.names = append(t.names, strings.TrimSpace(name))
 					}

@@ -3,10 +3,13 @@
 package inbox
 
 import (
+	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 
 	"refdesk/bridge/mail"
+	"refdesk/cluster/desk"
 )
 
 // robots are addresses that programs of a web site write from.
@@ -16,30 +19,92 @@ var robots = regexp.MustCompile(`(?i)^(no[-_.]?reply|do[-_.]?not[-_.]?reply|web(
 // scripts are fields that programs of a web site write.
 var scripts = regexp.MustCompile(`(?i)phpmailer|wordpress|drupal|joomla|typo3|contact form|wpforms|gravity|swift|symfony|laravel|formmail`)
 
-// writer is who a mail is from. Web forms write in their own name and put the person who filled them in into Reply-To: form says
-// that this is so. Only programs of the library's own site are believed.
-func (d *Inbox) writer(m *mail.Message, own mail.Own) (who mail.Address, form bool) {
-	from := m.FromAddress()
-	if len(m.ReplyTo) != 1 || len(m.From) > 1 || from.Same(m.ReplyTo[0].Addr) {
-		return from, false
-	}
-	to := m.ReplyTo[0]
-	if !strings.Contains(to.Addr, "@") || d.ours(to.Addr, own) || noReply.MatchString(to.Addr) || !from.SameSite(d.cfg.Domain) {
-		return from, false
-	}
-	program := robots.MatchString(from.Addr) || d.ours(from.Addr, own) && len(d.others(m, own)) == 0 ||
-		m.Header.Has("X-PHP-Originating-Script") || m.Header.Has("X-PHP-Script") || scripts.MatchString(m.Header.Raw("X-Mailer"))
-	if !program {
-		return from, false
-	}
-	return to, true
+// forms are the names and addresses from which services for web forms write.
+var forms = regexp.MustCompile(`(?i)(^|[^a-z])((web|contact|kontakt|jot|type|cognito|wp)?forms?|submissions?)([^a-z]|$)|` +
+	`formul(ar|aire)|form(spree|submit|stack|assembly|responses?)|wufoo`)
+
+// writer is who a mail is from.
+type writer struct {
+	mail.Address
+	through bool // a program or a group has sent it for them, under its own address
+	form    bool // … and that was a web form
+	shared  bool // nobody knows who it is: the address is one that many write through
+	others  []desk.OtherAddress
 }
 
-// passesOn reports whether an address is that of a list or of one of the site's programs: others write through it.
-func passesOn(m *mail.Message, from mail.Address, domain string) bool {
-	list := strings.ToLower(m.Header.Raw("List-Post"))
-	return from.SameSite(domain) && robots.MatchString(from.Addr) || from.Addr != "" && strings.Contains(list, strings.ToLower(from.Addr))
+// writer finds who a mail is from. Forms and groups write in their own name, and name the person in Reply-To or in the text: it is that person
+// then. Whatever else a mail says about where answers should go is left to staff.
+func (d *Inbox) writer(m *mail.Message, v mail.Verdict, own mail.Own) writer {
+	from := m.FromAddress()
+	w := writer{Address: from}
+	if v.Kind != mail.KindHuman && v.Kind != mail.KindAuto && v.Kind != mail.KindList || len(m.From) > 1 {
+		return w
+	}
+	person := func(a mail.Address) bool {
+		return strings.Contains(a.Addr, "@") && !from.Same(a.Addr) && !d.ours(a.Addr, own) && !desk.NobodyReads(a.Addr) && !isList(m, a)
+	}
+	add := func(kind desk.AddressKind, a mail.Address) {
+		w.others = append(w.others, desk.OtherAddress{Kind: kind, Email: a.Addr, Name: a.Name})
+	}
+	all := mail.Candidates(m, v, own)
+	answers := slices.ContainsFunc(all, func(c mail.Candidate) bool { return c.Ticket != 0 })
+	typed, fields := m.Form()
+	fields = fields && len(all) == 0 && !m.PassesOn() // else they may be quoted
+	group, program, home := isList(m, from), d.isProgram(m, own), from.SameSite(d.cfg.Domain)
+	replyTo := m.ReplyTo
+	if group {
+		replyTo = slices.Concat(replyTo, m.OriginalFrom())
+	}
+	named, kind := mail.Address{}, desk.AddressReplyTo
+	if i := slices.IndexFunc(replyTo, person); i >= 0 {
+		named = replyTo[i]
+	} else if fields && person(typed) {
+		named, kind = typed, desk.AddressInText
+	}
+	if fields && named.Same(typed.Addr) {
+		named.Name = cmp.Or(named.Name, typed.Name)
+	}
+	form := !group && (program && (home || fields) || forms.MatchString(from.String()) && (fields || named.Addr != "" || program) ||
+		fields && kind == desk.AddressReplyTo && named.Same(typed.Addr))
+	switch {
+	case group:
+		add(desk.AddressGroup, mail.Address{Addr: from.Addr})
+	case form:
+		add(desk.AddressForm, mail.Address{Addr: from.Addr})
+	}
+	// Into a ticket that is there, only the library's own site writes for somebody else: any other could pose as its patron.
+	switch original := m.ForwardedFrom(); {
+	case named.Addr != "" && len(m.ReplyTo) <= 1 && (home || !answers) && (group || form || program && !named.SameSite(domainOf(from))):
+		if !group && !form {
+			add(desk.AddressForm, mail.Address{Addr: from.Addr})
+		}
+		w.Address, w.through, w.form = named, true, form
+	case named.Addr != "":
+		add(kind, named)
+	case !answers && person(original):
+		add(desk.AddressForwarded, original)
+	}
+	w.shared = named.Addr == "" && (group || form)
+	return w
 }
+
+// isProgram reports whether a mail's sender is a program of a web site.
+func (d *Inbox) isProgram(m *mail.Message, own mail.Own) bool {
+	from := m.FromAddress().Addr
+	return robots.MatchString(from) || desk.NobodyReads(from) || d.ours(from, own) && len(d.others(m, own)) == 0 ||
+		m.Header.Has("X-PHP-Originating-Script") || m.Header.Has("X-PHP-Script") || scripts.MatchString(m.Header.Raw("X-Mailer"))
+}
+
+// isList reports whether an address is that of the list over which a mail came.
+func isList(m *mail.Message, a mail.Address) bool {
+	addr := strings.ToLower(a.Addr)
+	if addr != "" && strings.Contains(strings.ToLower(m.Header.Raw("List-Post")), "mailto:"+addr) {
+		return true
+	}
+	return m.FromAddress().Same(addr) && strings.Contains(a.Name, " via ") && (m.Header.Has("List-Id") || m.Header.Has("X-Original-From"))
+}
+
+func domainOf(a mail.Address) string { return a.Addr[strings.LastIndex(a.Addr, "@")+1:] }
 
 // forwardedSender is a sender's address as servers write it that forward mail (SRS): SRS0=hash=time=patron.example=mara@forwarder.
 var forwardedSender = regexp.MustCompile(`(?i)^(?:[^@=]*\+)?SRS[01]?[=+-].*=([^=@]+)=([^=@]+)@`)

@@ -151,7 +151,7 @@ func TestWebForm(t *testing.T) {
 		"the desk's own address":           {[]string{"From: Website <help@desk.test>"}, "alice@patron.test"},
 		"a program that names itself":      {[]string{"From: ana@desk.test", "X-Mailer: PHPMailer 6.9"}, "alice@patron.test"},
 		"a person of the library":          {[]string{"From: ben@desk.test"}, "ben@desk.test"},
-		"somebody else's robot":            {[]string{"From: noreply@shop.example"}, "noreply@shop.example"},
+		"somebody else's robot":            {[]string{"From: noreply@shop.example"}, "alice@patron.test"},
 		"a robot that wants no answer":     {[]string{"From: noreply@desk.test", "Reply-To: no-reply@desk.test"}, "noreply@desk.test"},
 		"a robot that names the desk":      {[]string{"From: web@desk.test", "Reply-To: help@desk.test"}, "web@desk.test"},
 		"a patron's own address elsewhere": {[]string{"From: bob@patron.test"}, "bob@patron.test"},
@@ -226,5 +226,81 @@ func TestPassedOn(t *testing.T) {
 		if e := r.entry(got); e.PassedOn != tc.want {
 			t.Errorf("%s: %v", name, e.PassedOn)
 		}
+	}
+}
+
+// TestWriter: forms and groups write for somebody. Other addresses that a mail names are only offered.
+func TestWriter(t *testing.T) {
+	const (
+		mara   = "Reply-To: Mara <mara@patron.test>"
+		fields = "Name: Mara Lind\nE-mail: mara@patron.test\nMessage: My thesis is due tomorrow."
+		group  = "From: Mara via Readers <readers@groups.test>\nList-Id: <readers.groups.test>\nList-Post: <mailto:readers@groups.test>"
+		office = "From: Office <office@college.test>\nSubject: Fwd: Loans"
+	)
+	for name, tc := range map[string]struct{ head, text, patron, others string }{
+		"a hosted form":            {"From: Forms <noreply@hosted.test>\n" + mara, "Hello", "mara@patron.test", "form noreply@hosted.test"},
+		"one that sends in bulk":   {"From: submissions@hosted.test\nPrecedence: bulk\n" + mara, "Hello", "mara@patron.test", "form submissions@hosted.test"},
+		"one known by its fields":  {"From: hello@hosted.test\n" + mara, fields, "mara@patron.test", "form hello@hosted.test"},
+		"one without Reply-To":     {"From: noreply@hosted.test", fields, "mara@patron.test", "form noreply@hosted.test"},
+		"values below the labels":  {"From: noreply@hosted.test", "Your name\nMara\n\nEmail address\nmara@patron.test", "mara@patron.test", "form noreply@hosted.test"},
+		"one without an address":   {"From: noreply@hosted.test", "Name: Mara\nMessage: Hello", "noreply@hosted.test", "form noreply@hosted.test"},
+		"fields that a person has": {"From: sam@college.test", fields, "sam@college.test", "in-text mara@patron.test"},
+		"a person's Reply-To":      {"From: sam@college.test\n" + mara, "Hello", "sam@college.test", "reply-to mara@patron.test"},
+		"a shop's own service":     {"From: noreply@shop.test\nReply-To: care@shop.test", "Hello", "noreply@shop.test", "reply-to care@shop.test"},
+		"a group":                  {group + "\n" + mara, "Hello", "mara@patron.test", "group readers@groups.test"},
+		"one that wants answers":   {group + "\nReply-To: readers@groups.test\nX-Original-From: mara@patron.test", "Hello", "mara@patron.test", "group readers@groups.test"},
+		"one that names nobody":    {group, "Hello", "readers@groups.test", "group readers@groups.test"},
+		"forwarded by Gmail": {
+			office, "For you.\n\n---------- Forwarded message ---------\nFrom: Mara <mara@patron.test>\nDate: Mon, 5 Oct 2026 at 09:10\nSubject: Loans\n\nHow long?",
+			"office@college.test", "forwarded mara@patron.test",
+		},
+		"forwarded twice, by Outlook": {
+			office, "From: Porter <porter@college.test>\nSent: 5 October 2026 10:00\nTo: Office\nSubject: FW: Loans\n\n" +
+				"From: Lind, Mara [mailto:mara@patron.test]\nSent: 5 October 2026 09:10\nTo: Porter\nSubject: Loans\n\nHow long?",
+			"office@college.test", "forwarded mara@patron.test",
+		},
+		"forwarded as a file": {
+			office + "\nContent-Type: message/rfc822", "From: mara@patron.test\nSubject: Loans\n\nHow long?", "office@college.test", "forwarded mara@patron.test",
+		},
+		"a quote is no forward": {"From: sam@college.test", "Yes.\n\nOn 5 Oct 2026, at 09:10, Mara <mara@patron.test> wrote:\n> How long?", "sam@college.test", ""},
+	} {
+		r := newRig(t)
+		reply := r.take(letter("1", tc.text, strings.Split(tc.head, "\n")...))
+		ticket, mails := r.ticket(reply.Ticket)
+		var others []string
+		for _, o := range ticket.Others {
+			others = append(others, string(o.Kind), o.Email)
+		}
+		if got := strings.Join(others, " "); ticket.Email != tc.patron || got != tc.others {
+			t.Errorf("%s: the patron is %s, with %q; want %s, with %q", name, ticket.Email, got, tc.patron, tc.others)
+		}
+		if tc.patron == "mara@patron.test" && (mails > 0 || ticket.Verified || strings.HasPrefix(tc.others, "form") && r.entry(reply).Auto) {
+			t.Errorf("%s: %d mails go out, verified %v, by a program %v", name, mails, ticket.Verified, r.entry(reply).Auto)
+		}
+	}
+}
+
+// TestSpamThroughAForm: the next person who uses the form gets a ticket of their own.
+func TestSpamThroughAForm(t *testing.T) {
+	for _, address := range []string{"\nEmail: %s@patron.test", ""} {
+		r := newRig(t)
+		send := func(who string) uint64 {
+			return r.take(letter(who, "Name: "+who+strings.ReplaceAll(address, "%s", who)+"\nMessage: from "+who, "From: noreply@hosted.test")).Ticket
+		}
+		spam := send("seller")
+		r.staff(&desk.MarkSpam{Ticket: spam})
+		if ticket, _ := r.ticket(send("mara")); ticket.Number == spam || ticket.State != desk.TicketNew {
+			t.Errorf("with %q she is in ticket %d, which is %s", address, ticket.Number, ticket.State)
+		}
+	}
+}
+
+// TestNobodyPosesThroughAForm: another site's Reply-To doesn't make its mail the patron's in a ticket that is there.
+func TestNobodyPosesThroughAForm(t *testing.T) {
+	r := newRig(t)
+	n := r.take(letter("1", "Hello")).Ticket
+	to := "To: help+" + r.keys.ReplyTag(n) + "@desk.test"
+	if reply := r.take(letter("2", "Send it elsewhere.", to, "From: noreply@hosted.test", "Reply-To: alice@patron.test")); reply.Value != "held" {
+		t.Errorf("it became %q", reply.Value)
 	}
 }

@@ -59,3 +59,53 @@ func withoutTag(addr string) string {
 	local, _, _ = strings.Cut(local, "+")
 	return local + "@" + domain
 }
+
+// ForwardedFrom returns who wrote the mail that a message forwards, as far as the message says; of several forwards in a row, the first mail's.
+func (m *Message) ForwardedFrom() (who Address) {
+	if len(m.Forwarded) > 0 {
+		if first := m.Forwarded[0].ForwardedFrom(); first.Addr != "" {
+			return first
+		}
+		return m.Forwarded[0].FromAddress()
+	}
+	if len(m.Text) > mostTrimmed {
+		return who
+	}
+	lines := textLines(m.Text)
+	bare, forwards := withoutMarks(lines), forwardSubject().MatchString(m.Subject)
+	for _, q := range quotedMails(lines, 0) {
+		head := bare[q.from:q.body]
+		if len(head) == 0 {
+			continue
+		}
+		if !forwards && !forwardLine().MatchString(head[0].plain) {
+			break
+		}
+		who, forwards = addressIn(joined(head)), false
+		who.Name = "" // without a field, nobody knows where it begins
+		for i, l := range head {
+			switch label, value := labelOf(l.plain); label {
+			case labelFrom:
+				if i+1 < len(head) && !strings.Contains(value, "@") {
+					if next, _ := labelOf(head[i+1].plain); next == labelNone { // it was wrapped
+						value += " " + head[i+1].plain
+					}
+				}
+				who = addressIn(value)
+			case labelSubject:
+				forwards = forwardSubject().MatchString(value)
+			}
+		}
+	}
+	return who
+}
+
+// addressIn finds the first address in a text as mail programs show it to people, and takes what stands before it for the name.
+func addressIn(text string) Address {
+	at := hasAddress().FindStringIndex(text)
+	if at == nil {
+		return Address{}
+	}
+	name := strings.TrimSuffix(strings.TrimSpace(text[:at[0]]), "mailto:")
+	return Address{Name: strings.Trim(name, "\"'*<[( "), Addr: strings.Trim(text[at[0]:at[1]], "'*.")}
+}

@@ -3,6 +3,7 @@
 package mail
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -69,6 +70,16 @@ func (k known) all(lines []line) bool {
 		}
 	}
 	return !k.none()
+}
+
+// untouched reports whether nobody has written into the newest mail of a quote: it is marked line by line, or all of it was in the thread.
+func (k known) untouched(quote []line) bool {
+	m := quotedMails(quote, 0)[0]
+	body := quote[m.body:m.to]
+	if !slices.ContainsFunc(body, func(l line) bool { _, said := k.has(l); return said && l.depth == 0 }) {
+		return true
+	}
+	return k.all(body[withoutBanner(body):withoutSignature(body, 0, len(body))])
 }
 
 // most reports whether most of what some lines say was in the thread before.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 )
 
@@ -83,4 +84,9 @@ func (m *Message) FromAddress() Address {
 		return m.From[0]
 	}
 	return m.Sender
+}
+
+// OriginalFrom is the writer of a mail whose From a mailing list has replaced with its own address, if the list says.
+func (m *Message) OriginalFrom() []Address {
+	return addresses(slices.Concat(m.Header.All("X-Original-From"), m.Header.All("X-Original-Sender"), m.Header.All("X-MailFrom")))
 }

@@ -125,8 +125,11 @@ func (w *parser) attachment(p place, h Header, ct, disposition media, name strin
 		w.m.keepReturned(head.b)
 	case ct.is("text/") && w.spare == "":
 		text, _ := decodeCharset(head.b, ct.params["charset"])
-		if ct.value == "text/html" {
+		switch ct.value {
+		case "text/html":
 			text = htmlText(text)
+		case "text/calendar":
+			text = calendarText(text)
 		}
 		w.spare = text
 	}

@@ -18,6 +18,7 @@ const (
 	ShownBottom Shown = "bottom" // what stands below it
 	ShownInline Shown = "inline" // everything: answers stand among the quotes, or may
 	ShownNew    Shown = "new"    // all that the thread doesn't have yet, such as a forwarded mail
+	ShownNone   Shown = "none"   // nothing: it only quotes the thread, or its files are all that it has to say
 )
 
 // Reply is what the writer wrote, as far as it can be told without hiding any of it.
@@ -49,19 +50,42 @@ func (m *Message) Reply(o TrimOptions) Reply {
 	}
 	r := Trim(m.Text, html, o)
 	r.Text = m.namePictures(r.Text)
+	if text, ok := m.onlyFiles(r.Text); ok && text == "" {
+		return Reply{Shown: ShownNone}
+	} else if ok {
+		r.Text = text
+	}
 	return r
 }
 
-// Body is the text without the warning that a mail server may have put above it.
+// placeOfPicture is where a text shows a picture.
+var placeOfPicture = pattern(`\[picture(: [^\]\n]*)?\]|\x{fffc}`)
+
+// onlyFiles reports whether a message has files, and its text no more than their places and the line that a phone adds. It returns the places.
+func (m *Message) onlyFiles(text string) (string, bool) {
+	if len(m.Attachments) == 0 || len(text) > 4096 {
+		return "", false
+	}
+	lines := textLines(placeOfPicture().ReplaceAllString(text, ""))
+	if !slices.ContainsFunc(lines, func(l line) bool { return phoneSignature(l.plain) }) || withoutOrnaments(lines, 0, len(lines)) > 0 {
+		return "", false
+	}
+	return strings.Trim(strings.Join(placeOfPicture().FindAllString(text, -1), "\n"), "\n\ufffc"), true
+}
+
+// Body is the text without the warning that a mail server may have put above it. Of a mail that only brings files it is empty.
 func (m *Message) Body() string {
 	if len(m.Text) > mostTrimmed {
 		return m.Text
 	}
-	lines := textLines(m.Text)
+	body, lines := m.Text, textLines(m.Text)
 	if from := withoutBanner(lines); from > 0 {
-		return joinLines(lines[from:])
+		body = joinLines(lines[from:])
 	}
-	return m.Text
+	if places, ok := m.onlyFiles(body); ok {
+		return places
+	}
+	return body
 }
 
 // mostTrimmed is the longest text that is looked through. Nobody writes as much; it is shown whole.
@@ -98,7 +122,10 @@ var otherMark = pattern(`^(\||\p{L}{1,12}>)`)
 // textLines splits plain text; > at the start of a line quotes it.
 func textLines(text string) []line {
 	text = strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
-	split := strings.Split(text, "\n")
+	var split []string
+	for t := range strings.SplitSeq(text, "\n") {
+		split = append(split, breakAfterIntro(t)...)
+	}
 	lines := make([]line, len(split))
 	afterIntro := false
 	for i, t := range split {
@@ -116,6 +143,19 @@ func textLines(text string) []line {
 		}
 	}
 	return lines
+}
+
+// runOnIntro is a client's line with the quoted mail right behind it, as Yahoo's apps write it in plain text.
+var runOnIntro = pattern(`^[ \x{a0}]+(\S.{10,250}?<[^<>\s]+@[^<>\s]+>[^:<>]{0,30}:)[ \x{a0}]+(\S.*)$`)
+
+// breakAfterIntro puts such a quote on a line of its own.
+func breakAfterIntro(t string) []string {
+	if strings.Contains(t, "@") {
+		if m := runOnIntro().FindStringSubmatch(t); m != nil && wrote(m[1]) && hasTime().MatchString(m[1]) {
+			return []string{m[1], m[2]}
+		}
+	}
+	return []string{t}
 }
 
 // brokenIntro knows the end of an address that was broken so that its bracket starts a line: "> wrote:".
@@ -140,9 +180,9 @@ const (
 )
 
 // trimLines decides. The rules are those of the design: text between or after quotes means that everything is shown,
-// except that a lone quote above the answer is folded; and so does a reply without text.
+// except that a lone quote above the answer is folded; and so does a reply without text, unless the thread has all of it.
 func trimLines(lines []line, o TrimOptions) Reply {
-	if r := decide(lines, o); r.Text != "" {
+	if r := decide(lines, o); r.Text != "" || r.Shown == ShownNone {
 		return r
 	}
 	return Reply{text(lines), ShownWhole}
@@ -187,8 +227,12 @@ func decide(lines []line, o TrimOptions) Reply {
 		case end > quote && after == 0:
 			above := text(lines[top.from:withoutSignature(lines, top.from, top.to)])
 			return Reply{strings.TrimSpace(above + "\n\n" + text(lines[quote:end])), ShownNew}
+		case end > quote && later > 0:
+			return whole(ShownInline)
 		case end > quote:
 			return whole(ShownNew)
+		case after == 0 && withoutOrnaments(lines, top.from, top.to) == top.from && k.untouched(lines[quote:]):
+			return Reply{Shown: ShownNone}
 		}
 	}
 	switch {

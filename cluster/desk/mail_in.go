@@ -101,6 +101,10 @@ type IngestMail struct {
 	Problems    []string     // what could not be read
 	Silent      bool         // the front end knows why it must not be acknowledged: old, no-reply, one of ours, …
 	PassedOn    bool         `since:"4"` // From isn't its author: somebody forwarded it, or it came over one of the library's addresses, forms or lists
+
+	Others     []OtherAddress `since:"5"`
+	NewSubject bool           `since:"5"` // no mail of its thread has this subject
+	Inline     bool           `since:"5"` // Text has answers between quoted lines
 }
 
 // The bounds of an IngestMail; together they keep it within MaxCommand.
@@ -123,6 +127,7 @@ func (x *IngestMail) Tidy() {
 	x.Locale = cut(cleanLine(x.Locale), 35)
 	x.From, x.ReturnPath = address(x.From), address(x.ReturnPath)
 	x.Cc = firstN(slices.DeleteFunc(slices.Clone(x.Cc), func(a string) bool { return address(a) == "" }), MaxCc)
+	x.Others = tidyOthers(x.Others)
 	if !plain(x.MessageID, maxMessageID) {
 		x.MessageID = ""
 	}
@@ -183,6 +188,8 @@ func (x *IngestMail) check() error {
 		return refuseField(Invalid, "dedupe_key")
 	case !plain(string(x.Kind), 16) || !plain(string(x.Auth), 16):
 		return refuseField(Invalid, "verdict")
+	case !slices.Equal(x.Others, tidyOthers(x.Others)):
+		return refuseField(Invalid, "others")
 	case len(x.Cc) > MaxCc || len(x.Candidates) > maxCandidates || len(x.Files) > maxFiles || len(x.Reports) > maxReports:
 		return refuseField(Invalid, "size")
 	}

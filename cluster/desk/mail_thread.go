@@ -90,6 +90,7 @@ func (s *state) receiveAnswer(x *IngestMail, m match, e TicketEntry, flood, calm
 	}
 	if s.meta.Level >= level4 {
 		s.nameOthers(own, x)
+		own.noteReplyTo(x)
 	}
 	before := t.State
 	if s.meta.Level < level4 && (before == TicketClosed || before == TicketPending) {
@@ -116,6 +117,7 @@ func (x *IngestMail) entry() TicketEntry {
 		Kind: EntryMailIn, From: FromPatron, Name: x.FromName, Email: x.From, Text: x.Text, Truncated: x.Truncated,
 		Blob: x.Blob, BlobSize: x.BlobSize, Files: x.Files, Auto: x.Kind != MailHuman && x.Kind != MailColleague, Auth: x.Auth,
 		Problems: x.Problems, MessageID: x.MessageID, References: x.references(), Cc: x.Cc, PassedOn: x.PassedOn,
+		Others: x.Others, Subject: x.Subject, NewSubject: x.NewSubject, Inline: x.Inline,
 	}
 }
 
@@ -167,7 +169,7 @@ func (s *state) newFromMail(x *IngestMail, m match, flood, calm bool) Reply {
 	}
 	t := s.newTicket(Ticket{
 		Department: x.Department, Subject: x.subject(), Name: x.FromName, Email: x.From, Locale: x.Locale,
-		Verified: x.Auth == AuthPass && x.From != "",
+		Verified: x.Auth == AuthPass && x.From != "", Others: x.Others,
 	})
 	if flood {
 		s.setFloodTicket(x.From, t.Number)

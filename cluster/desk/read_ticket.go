@@ -123,7 +123,7 @@ const mostOfPatron = 100
 // AlsoOpen lists the other open tickets of a ticket's address that the actor may read, the newest first. They need not be of the same person:
 // several may share an address, and anybody can have typed that of a ticket that isn't Verified.
 func (r Reader) AlsoOpen(t *Ticket) ([]*Ticket, error) {
-	if t.Email == "" {
+	if t.Identity() == "" {
 		return nil, nil
 	}
 	found, err := r.Tickets(TicketFilter{Email: t.Email, Limit: mostOfPatron})
@@ -132,11 +132,11 @@ func (r Reader) AlsoOpen(t *Ticket) ([]*Ticket, error) {
 
 // AnsweredElsewhere reports whether the library has answered the address of a ticket in another one that the actor may read.
 func (r Reader) AnsweredElsewhere(t *Ticket) (bool, error) {
-	if t.Email == "" {
+	if t.Identity() == "" {
 		return false, nil
 	}
 	found, err := r.Tickets(TicketFilter{Email: t.Email, Limit: mostOfPatron})
-	return slices.ContainsFunc(found, func(o *Ticket) bool { return o.Number != t.Number && o.AnsweredAt != 0 }), err
+	return slices.ContainsFunc(found, func(o *Ticket) bool { return o.Number != t.Number && o.AnsweredAt != 0 && o.Identity() == t.Identity() }), err
 }
 
 // Tickets lists tickets, the one whose state changed last first; with Waiting, last.

@@ -30,12 +30,13 @@ type Ticket struct {
 	Number     uint64
 	Department string
 	State      TicketState
-	Subject    string   `text:"words"`
-	Name       string   `text:"name"`    // of who asked, as given
-	Email      string   `text:"address"` // of who asked; "" = nobody can be answered yet
-	Verified   bool     // mail from that address was authenticated, or answered one of ours
-	Cc         []string `text:"address"`           // further addresses that answers go to, and that may write
-	Listed     []string `text:"address" since:"4"` // addresses that may write, and get answers only if staff tick them
+	Subject    string         `text:"words"`
+	Name       string         `text:"name"`    // of who asked, as given
+	Email      string         `text:"address"` // of who asked; "" = nobody can be answered yet
+	Verified   bool           // mail from that address was authenticated, or answered one of ours
+	Cc         []string       `text:"address"`           // further addresses that answers go to, and that may write
+	Listed     []string       `text:"address" since:"4"` // addresses that may write, and get answers only if staff tick them
+	Others     []OtherAddress `since:"5"`                // that the requester's mail names; staff can tick them
 	Locale     string
 	Assignee   string   // account
 	Chat       uint64   // the chat it came from

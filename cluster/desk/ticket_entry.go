@@ -79,16 +79,20 @@ type TicketEntry struct {
 	Recipients []string `text:"address"` // of a mail out: fixed when the entry was made
 	Mail       MailState
 	Purpose    MailPurpose
-	MailID     uint64     // the MailOut, once composed
-	HoldUntil  Time       // until then the mail can be withdrawn
-	What       string     // of a system entry: "bounced", "delayed", "mail-failed", "merged", …
-	Ref        uint64     // of a system entry: the MailOut or the other ticket. Of what was said in a chat: the chat, see Reader.TicketChatLines
-	References []string   `text:"id" since:"4"` // of a mail: the Message-IDs of others' mails before it in its thread
-	Ended      []Wait     `since:"4"`           // of an answer: who waited for it. They wait again if it is taken back or doesn't arrive
-	Copies     []EntryRef `since:"4"`           // of an answer: the same one to patrons of tickets that were merged with this one
-	PassedOn   bool       `since:"4"`           // IngestMail.PassedOn
-	CopyOf     EntryRef   `since:"4"`           // of such a copy: the answer that has it among its Copies
-	Aside      bool       `since:"5"`           // of an answer: it isn't for the ticket's requester
+	MailID     uint64         // the MailOut, once composed
+	HoldUntil  Time           // until then the mail can be withdrawn
+	What       string         // of a system entry: "bounced", "delayed", "mail-failed", "merged", …
+	Ref        uint64         // of a system entry: the MailOut or the other ticket. Of what was said in a chat: the chat, see Reader.TicketChatLines
+	References []string       `text:"id" since:"4"`    // of a mail: the Message-IDs of others' mails before it in its thread
+	Ended      []Wait         `since:"4"`              // of an answer: who waited for it. They wait again if it is taken back or doesn't arrive
+	Copies     []EntryRef     `since:"4"`              // of an answer: the same one to patrons of tickets that were merged with this one
+	PassedOn   bool           `since:"4"`              // IngestMail.PassedOn
+	CopyOf     EntryRef       `since:"4"`              // of such a copy: the answer that has it among its Copies
+	Aside      bool           `since:"5"`              // of an answer: it isn't for the ticket's requester
+	Others     []OtherAddress `since:"5"`              // of a mail
+	Subject    string         `text:"words" since:"5"` // of a mail
+	NewSubject bool           `since:"5"`              // IngestMail.NewSubject
+	Inline     bool           `since:"5"`              // IngestMail.Inline
 
 	interim bool // while it is added: it is an answer that ends no wait
 }
@@ -132,12 +136,13 @@ func (e *TicketEntry) files() []string {
 	return append([]string{e.Blob}, e.Variants...)
 }
 
-// addEntry appends an entry to a ticket, emits it, and stores both. Card numbers are taken out; the mail as it came, in its
-// blob, still has them.
+// addEntry appends an entry to a ticket, emits it, and stores both. One that comes from another ticket keeps its time. Card
+// numbers are taken out; the mail as it came, in its blob, still has them.
 func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
 	t.Entries++
-	e.Ticket, e.N, e.At = t.Number, t.Entries, s.now
+	e.Ticket, e.N, e.At = t.Number, t.Entries, cmp.Or(e.At, s.now)
 	e.Text, _ = maskCards(e.Text)
+	e.Subject, _ = maskCards(e.Subject)
 	t.Updated = s.now
 	told := Event{Kind: EntryAdded, Entry: e.N, Staff: e.By, Value: string(e.Kind), To: string(e.Held)}
 	if e.Auto || t.Spam || e.CopyOf != (EntryRef{}) {

@@ -7,13 +7,15 @@ import (
 	"slices"
 )
 
-// Correspondent is somebody who takes part in a ticket, or in one that was merged into it: who asked, and people whom an e-mail named.
+// Correspondent is somebody who takes part in a ticket, or in one that was merged into it: who asked, people whom an e-mail named, and the
+// ticket's other addresses.
 type Correspondent struct {
 	Ticket uint64 // in which they write and are answered
 	Email  string
-	Name   string // of a requester
-	Ticked bool   // they get the next answer unless its writer decides otherwise
-	Since  Time   // since when they wait for an answer; 0 = they don't
+	Name   string      // of a requester, and of an other address
+	Kind   AddressKind // what a mail says of the address; "" = nothing
+	Ticked bool        // they get the next answer unless its writer decides otherwise
+	Since  Time        // since when they wait for an answer; 0 = they don't
 }
 
 // people lists the addresses of everybody who takes part in a ticket. Those who get answers come first.
@@ -24,14 +26,30 @@ func (t *Ticket) people() []string {
 	return append(t.Recipients(), t.Listed...)
 }
 
+// offered lists the addresses that staff can tick: a ticket's people, then its other addresses. Nobody reads what goes to a form.
+func (t *Ticket) offered() []string {
+	all := slices.Clone(t.people())
+	for _, o := range t.Others {
+		if o.Kind != AddressForm && address(o.Email) != "" && !contains(all, o.Email) {
+			all = append(all, o.Email)
+		}
+	}
+	return all
+}
+
 // correspondents lists who takes part in a ticket and in those that were merged into it.
 func correspondents(parts []*Ticket) (out []Correspondent) {
 	next := answeredNext(parts)
 	for _, t := range parts {
-		for i, addr := range t.people() {
+		for i, addr := range t.offered() {
 			c := Correspondent{Ticket: t.Number, Email: addr, Ticked: i < len(t.Recipients()) && slices.Contains(next, t)}
 			if i == 0 {
 				c.Name = t.Name
+			}
+			for _, o := range t.Others {
+				if contains([]string{addr}, o.Email) {
+					c.Kind, c.Name = o.Kind, cmp.Or(c.Name, o.Name)
+				}
 			}
 			for _, w := range t.Waiting {
 				if contains([]string{addr}, cmp.Or(w.Email, t.Email)) {

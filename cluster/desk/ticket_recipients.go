@@ -94,6 +94,12 @@ func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 		to = s.defaultRecipients(t)
 	}
 	parts := s.withMerged(t)
+	ticks := slices.DeleteFunc(slices.Clone(x.To), func(a string) bool { return contains(x.Cc, a) })
+	for _, part := range parts {
+		if part.takeOffered(ticks) {
+			s.saveTicket(part, "requester", "")
+		}
+	}
 	home := parts[max(0, slices.IndexFunc(parts, func(part *Ticket) bool { return contains(to, part.Email) }))]
 	for _, a := range x.Cc {
 		if !takePart(parts, []string{a}) {

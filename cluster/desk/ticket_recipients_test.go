@@ -69,7 +69,10 @@ func (o *office) defaults(n uint64) (to []string) {
 
 // change has the people of a ticket change.
 func (o *office) change(n uint64) {
-	switch o.r.IntN(6) {
+	switch o.r.IntN(7) {
+	case 6:
+		kind := pick(o.r, []desk.AddressKind{desk.AddressReplyTo, desk.AddressForwarded, desk.AddressGroup})
+		o.tickets = append(o.tickets, o.writeWith(o.person(), desk.OtherAddress{Kind: kind, Email: o.person()}).Ticket)
 	case 0:
 		o.tickets = append(o.tickets, o.write(o.person(), desk.AuthPass, []string{o.person()}[:o.r.IntN(2)]).Ticket)
 	case 1:

@@ -63,26 +63,31 @@ func (s *state) notSpam(t *Ticket) {
 	}
 }
 
-// spamSender returns whom to remember if a ticket is spam: the sender of the mail that opened it, unless they passed on somebody else's, or are
+// spamSender returns whom to remember if a ticket is spam: the writer of the mail that opened it, unless they passed on somebody else's, or are
 // one of the library's staff.
 func (s *state) spamSender(t *Ticket) *spammer {
 	e := get[TicketEntry](s, entryKey(t.Number, 1))
-	if e == nil || e.Kind != EntryMailIn || e.From != FromPatron || e.Email == "" || e.PassedOn || s.staffWithAddress(e.Email) != "" {
+	if e == nil || e.Kind != EntryMailIn || e.From != FromPatron || e.PassedOn {
 		return nil
 	}
-	return &spammer{Email: lower(e.Email), Checked: e.Auth == AuthPass, Ticket: t.Number, Last: s.now}
+	id := identity(e.Email, e.Others)
+	if id == "" || s.staffWithAddress(e.Email) != "" {
+		return nil
+	}
+	return &spammer{Email: id, Checked: e.Auth == AuthPass && id == lower(e.Email), Ticket: t.Number, Last: s.now}
 }
 
-// spamTicket returns the ticket that a mail goes to because its sender's were marked as spam; nil if it is no spam.
+// spamTicket returns the ticket that a mail goes to because its writer's were marked as spam; nil if it is no spam.
 func (s *state) spamTicket(x *IngestMail) *Ticket {
-	m := get[spammer](s, key("").word(lower(x.From)))
-	if m == nil || s.meta.Level < level4 || x.PassedOn || !m.Checked && x.Auth == AuthPass || s.staffWithAddress(x.From) != "" {
+	id := identity(x.From, x.Others)
+	m := get[spammer](s, key("").word(id))
+	if m == nil || s.meta.Level < level4 || x.PassedOn || !m.Checked && x.Auth == AuthPass && id == lower(x.From) || s.staffWithAddress(x.From) != "" {
 		return nil
 	}
 	t := s.resolveTicket(m.Ticket)
 	switch {
 	case t == nil || t.Masked():
-		t = s.newTicket(Ticket{Department: x.Department, Subject: x.Subject, Name: x.FromName, Email: x.From, Spam: true})
+		t = s.newTicket(Ticket{Department: x.Department, Subject: x.Subject, Name: x.FromName, Email: x.From, Others: x.Others, Spam: true})
 		m.Ticket = t.Number
 	case !t.Spam: // it was merged into one that isn't
 		return nil
@@ -99,7 +104,7 @@ func (r Reader) SpamSender(t *Ticket) (string, error) {
 	if e == nil || err != nil || !t.Spam {
 		return "", err
 	}
-	m, err := load[spammer](r.src, key("").word(lower(e.Email)))
+	m, err := load[spammer](r.src, key("").word(identity(e.Email, e.Others)))
 	if m == nil || err != nil || m.Ticket != t.Number {
 		return "", err
 	}

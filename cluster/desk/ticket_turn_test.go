@@ -159,6 +159,7 @@ func (w *week) step() {
 		w.try(lena, &desk.TagTicket{Ticket: w.number(), Tags: []string{"renewals"}})
 	case 13:
 		w.try(lena, &desk.NoteTicket{Ticket: w.number(), Text: "hm"})
+		w.split()
 	case 14:
 		if got, ok := w.try(lena, &desk.PostponeTicket{Ticket: w.number(), Until: w.Now().Add(time.Duration(1+w.r.IntN(90)) * time.Hour)}); ok {
 			w.putOff[got.Ticket] = len(w.messages)
@@ -170,6 +171,21 @@ func (w *week) step() {
 		w.try(lena, &desk.MarkSpam{Ticket: w.number(), Not: true})
 	}
 	_ = w.Advance(time.Second)
+}
+
+// split makes a message a ticket of its own. What was answered in the old one is no answer there.
+func (w *week) split() {
+	if len(w.messages) == 0 {
+		return
+	}
+	m := w.messages[w.r.IntN(len(w.messages))]
+	if got, ok := w.try(lena, &desk.SplitTicket{Ticket: m.ticket, Entry: m.entry}); ok {
+		w.messages = slices.DeleteFunc(slices.Clone(w.messages), func(o *message) bool { return o.ticket == m.ticket && o.entry == m.entry })
+		w.messages = append(w.messages, &message{got.Ticket, got.Entry, m.from, w.entry(got.Ticket, got.Entry).Held != desk.NotHeld})
+		for n, count := range w.putOff { // those behind it have moved up
+			w.putOff[n] = min(count, len(w.messages)-1)
+		}
+	}
 }
 
 // changeReply takes a reply back or sends it again.

@@ -43,7 +43,7 @@ func (cc *commandContext) draftGoesTo(number uint64, before *desk.Draft) string 
 	if len(to) == 0 { // the desk's level doesn't keep them
 		to = cc.answerGoesTo(ticket)
 	}
-	return " It goes to " + recipients(to) + "."
+	return " It goes to " + recipients(to) + "." + otherAddresses(ticket)
 }
 
 // draftReply adds to the draft of a ticket's answer, or shows it.

@@ -16,15 +16,34 @@ func recipients(all []string) string {
 	if len(all) == 0 {
 		return "nobody (there is no address)"
 	}
-	s := inline(all[0], 254)
+	name := func(addr string) string {
+		if why := wording.AddressWarning(addr, ""); why != "" {
+			return inline(addr, 254) + " (" + why + ")"
+		}
+		return inline(addr, 254)
+	}
+	s := name(all[0])
 	if len(all) > 1 {
 		cc := make([]string, len(all)-1)
 		for i, c := range all[1:] {
-			cc[i] = inline(c, 254)
+			cc[i] = name(c)
 		}
 		s += ", copies to " + wording.List(cc)
 	}
 	return s
+}
+
+// otherAddresses warns if a ticket's address is a form's or a group's, and offers one that may be the patron's own.
+func otherAddresses(ticket *desk.Ticket) (text string) {
+	for _, o := range ticket.Others {
+		switch addr := inline(o.Email, 254); {
+		case o.Kind.Shared() && strings.EqualFold(o.Email, ticket.Email) && !desk.NobodyReads(o.Email):
+			text += " That is " + wording.AddressWarning(o.Email, o.Kind) + "."
+		case !o.Kind.Shared() && !ticket.HasParticipant(o.Email):
+			text += fmt.Sprintf(" There is also %s (%s); «!email %s» makes that the patron's address.", addr, wording.AddressOffer(o.Kind), addr)
+		}
+	}
+	return text
 }
 
 func ticketCaller(ticket *desk.Ticket) string {
@@ -58,7 +77,7 @@ type TicketView struct {
 func TicketIntro(v TicketView, name func(account string) string) string {
 	ticket, entries, chat := v.Ticket, v.Entries, v.Chat
 	out := []string{fmt.Sprintf("%s – %s – %s", TicketName(ticket), inline(departmentName(v.In, ticket.Department), 40), ticket.State)}
-	out = append(out, "Answers go to "+recipients(v.To)+".")
+	out = append(out, "Answers go to "+recipients(v.To)+"."+otherAddresses(ticket))
 	if len(ticket.Tags) > 0 {
 		out = append(out, "Tagged "+tagWords(ticket.Tags)+".")
 	}
@@ -136,6 +155,15 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	who, text := sender(e), Unmarked(text)
 	if e.Auto {
 		who += " (a program)"
+	}
+	if e.NewSubject && e.N > 1 {
+		who += fmt.Sprintf(", under the new subject «%s»", inline(Unmarked(e.Subject), 100))
+	}
+	if e.Inline {
+		who += ", between the quoted lines"
+	}
+	if text == "" {
+		text = "(an e-mail without any text of its own)"
 	}
 	return who + ": " + text
 }

@@ -159,6 +159,7 @@ var refusals = []refusal{
 	{desk.Invalid, "email", "that is not an e-mail address"},
 	{desk.Invalid, "until", "choose a day after today, within a year"},
 	{desk.Conflict, "recipients", "it would go to other people than before; please check who gets it"},
+	{desk.Conflict, "split", "this message can't become a ticket of its own"},
 	{desk.Busy, "cc", "a ticket can't have that many recipients"},
 	{desk.Invalid, "recipients", "somebody who was ticked is no longer on the ticket; please check the ticks"},
 	{desk.Invalid, "cc", "one of the further addresses is not an e-mail address"},

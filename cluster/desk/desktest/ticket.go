@@ -101,6 +101,8 @@ func deskCommand(verb, first, text string, n, other uint64) desk.Command {
 		return &desk.MarkTicketRead{Ticket: n}
 	case "merge":
 		return &desk.MergeTickets{Ticket: n, Into: other}
+	case "split": // TICKET ENTRY
+		return &desk.SplitTicket{Ticket: n, Entry: other}
 	case "link":
 		return &desk.LinkTickets{Ticket: n, Other: other}
 	case "admit":

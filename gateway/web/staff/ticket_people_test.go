@@ -62,3 +62,32 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 	p.says(t, http.StatusOK, "Send it again to law@elsewhere.test")
 	forColleague("after an undo", p)
 }
+
+// TestOtherAddressesAndNewSubjects: the page names every address of an e-mail, warns of those that miss the patron, and splits a question off.
+func TestOtherAddressesAndNewSubjects(t *testing.T) {
+	l := newLibrary(t)
+	ana := l.as("ana")
+	take := func(x desk.IngestMail) desk.Reply {
+		t.Helper()
+		x.Group, x.Department, x.DedupeKey, x.Kind, x.Auth = "help", "reference", strings.ReplaceAll(x.Subject, " ", ""), desk.MailHuman, desk.AuthPass
+		return l.do("", &x)
+	}
+	of := func(addr string) []desk.OtherAddress {
+		return []desk.OtherAddress{{Kind: desk.AddressReplyTo, Email: addr}}
+	}
+	n := take(desk.IngestMail{From: "noreply@service.test", Subject: "E-book", Text: "It won’t open.", Others: of("mara@patron.test")}).Ticket
+	other := take(desk.IngestMail{From: "noreply@service.test", Subject: "Thesis", Text: "It is due.", Others: of("tom@patron.test")}).Ticket
+	p := ana.get(ticketURL(n))
+	p.says(t, http.StatusOK, "Reply to mara@patron.test", "probably nobody reads this address", "mara@patron.test the e-mail asks for answers here")
+	if strings.Contains(p.body, `name="ticket" value="`+decimal(other)+`" checked`) {
+		t.Error("“Never mind” would close somebody else's ticket")
+	}
+	ana.follow(ticketURL(n)+"/reply", "ticks", "1", "to", "mara@patron.test", "text", "Try again.").says(t, http.StatusOK, "To mara@patron.test", "pending")
+	e := take(desk.IngestMail{
+		From: "mara@patron.test", Subject: "Lost card", NewSubject: true, Text: "> Try again.\nPlease block it!", Inline: true,
+		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
+	}).Entry
+	ana.get(ticketURL(n)).says(t, http.StatusOK, "new subject Lost card", "answers between the quoted lines", "Make this a ticket of its own")
+	ana.follow(ticketURL(n)+"/entries/"+decimal(e)+"/split").says(t, http.StatusOK, "The message is ticket 3 now.", "3 Lost card", "Please block it!")
+	ana.get(ticketURL(n)).says(t, http.StatusOK, "has become a ticket of its own. Open ticket 3")
+}

@@ -30,6 +30,7 @@ type ticketData struct {
 	Recipients     []string
 	Correspondents []correspondentView
 	Apart          bool          // some of them asked in tickets that were merged into this one, and get an e-mail of their own
+	Offers         bool          // one of them may be the patron's own address, and isn't the ticket's
 	AlsoOpen       []otherTicket // of the same address
 	OffList        offListView
 	Unanswered     bool   // somebody waits for an answer
@@ -90,8 +91,11 @@ type entryView struct {
 	Staff    bool
 	Note     bool
 	System   bool
-	ByMail   bool   // a member of staff wrote it in their mail program
-	Unsent   string // why that didn't go to the patron, in words
+	CanSplit bool
+	Opens    uint64      // the ticket that a system entry leads to
+	Names    []otherView // the other addresses of its mail
+	ByMail   bool        // a member of staff wrote it in their mail program
+	Unsent   string      // why that didn't go to the patron, in words
 
 	Chat     []saidLine // of the question: what was said in the chat
 	Original string     // address of the mail as it came
@@ -101,6 +105,31 @@ type entryView struct {
 
 	Folded  bool   // a line shows it; a press opens it
 	Summary string // its first words
+}
+
+// otherView is an other address of a mail, with what it has to do with it.
+type otherView struct {
+	desk.OtherAddress
+	Role string
+}
+
+// stretch is some lines of a text that are quoted, or aren't.
+type stretch struct {
+	Text   string
+	Quoted bool
+}
+
+// Stretches takes the text of an entry apart that has answers between quoted lines.
+func (x entryView) Stretches() (all []stretch) {
+	for l := range strings.Lines(x.Text) {
+		quoted := strings.HasPrefix(strings.TrimLeft(l, " \t"), ">")
+		if n := len(all); n > 0 && (all[n-1].Quoted == quoted || strings.TrimSpace(l) == "") {
+			all[n-1].Text += l
+		} else {
+			all = append(all, stretch{l, quoted})
+		}
+	}
+	return all
 }
 
 // saidLine is a line of the chat that a ticket came from.
@@ -201,6 +230,9 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64) (*ticketDa
 				return nil, err
 			}
 		}
+		if x.CanSplit, err = rd.CanSplit(ticket, e); err != nil {
+			return nil, err
+		}
 		x.Pictures = p.pictures(&x)
 		t.Entries = append(t.Entries, x)
 	}
@@ -295,6 +327,14 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	if e.Blob != "" && p.deps.Originals != nil {
 		x.Original = fmt.Sprintf("/tickets/%d/entries/%d/original", e.Ticket, e.N)
 	}
+	if e.What == "split" || e.What == "split-from" {
+		x.Opens = e.Ref
+	}
+	for _, o := range e.Others {
+		if o.Email != e.Email {
+			x.Names = append(x.Names, otherView{o, wording.OtherAddress(o.Kind)})
+		}
+	}
 	x.ByMail = x.Staff && !x.System && e.Email != ""
 	x.Unsent = wording.NotSent(e, x.Who)
 	x.Attached, x.Missing = p.attachments(e), missing(e)
@@ -341,6 +381,8 @@ func systemEntryText(e *desk.TicketEntry) string {
 		"merged":           fmt.Sprintf("Merged into ticket %d.", e.Ref),
 		"unmerged":         fmt.Sprintf("This ticket was merged into %d, and stands by itself again.", e.Ref),
 		"unmerged-from":    fmt.Sprintf("Ticket %d stands by itself again.", e.Ref),
+		"split":            "A message that came here has become a ticket of its own.",
+		"split-from":       "This message first came in another ticket.",
 		"back":             "It was put off until today, and is back.",
 		"merged-from":      fmt.Sprintf("Ticket %d was merged into this one.", e.Ref),
 		"reached":          fmt.Sprintf("Chat %d was missed, and this is somebody of that name. Whether it was them is not known: tell nothing of the chat before they do.", e.Ref),

@@ -181,8 +181,8 @@ func (p *Pages) DropDraft(w http.ResponseWriter, r *http.Request, who *session.I
 	return p.finish(w, r, n, gone, err)
 }
 
-// ChangeEntry is POST /tickets/{ticket}/entries/{entry}/{what}: admit, undo, resend or confirm one entry. The ticket is the one
-// that the entry was made in.
+// ChangeEntry is POST /tickets/{ticket}/entries/{entry}/{what}: admit, undo, resend, confirm or split off one entry. The ticket is
+// the one that the entry was made in.
 func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	e, err := form.PathNumber(r, "entry")
 	if err != nil {
@@ -201,6 +201,9 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 		c, text = &desk.ConfirmMail{Ticket: n, Entry: e}, "Noted: the mail arrived."
 	case "resend":
 		c, text = &desk.ResendEntry{Ticket: n, Entry: e, To: r.PostForm["to"]}, "The mail is sent again."
+	case "split":
+		reply, err := p.Submit(r, who, &desk.SplitTicket{Ticket: n, Entry: e})
+		return p.finish(w, r, cmp.Or(reply.Ticket, n), fmt.Sprintf("The message is ticket %d now.", reply.Ticket), err)
 	default:
 		return &desk.Error{Code: desk.NotFound}
 	}

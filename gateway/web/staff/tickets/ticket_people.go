@@ -11,13 +11,15 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // correspondentView is somebody who can get an answer, as the form shows them.
 type correspondentView struct {
 	desk.Correspondent
-	Why   string // they are here, in words; "" for the requester
-	Waits bool   // for an answer, which others may not
+	Why     string // they are here, in words; "" for the requester
+	Warning string // an answer there may miss the patron, in words
+	Waits   bool   // for an answer, which others may not
 }
 
 // readPeople reads who can get the answer, who is writing one, and what else the requester has asked.
@@ -33,11 +35,13 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData) error {
 		t.AlsoOpen = append(t.AlsoOpen, otherTicket{o, samePerson(t.Ticket, o)})
 	}
 	for _, c := range all {
-		x := correspondentView{Correspondent: c}
-		switch {
+		x := correspondentView{Correspondent: c, Warning: wording.AddressWarning(c.Email, c.Kind)}
+		switch offer := wording.AddressOffer(c.Kind); {
+		case offer != "" && c.Email != t.Email && !c.Ticked:
+			x.Why, t.Offers = offer, true
 		case c.Ticket != t.Number:
 			x.Why, t.Apart = fmt.Sprintf("of ticket %d", c.Ticket), true
-		case c.Email != t.Email:
+		case c.Email != t.Email && c.Kind != desk.AddressGroup:
 			x.Why = "in copy"
 		}
 		x.Waits = c.Since != 0 && len(all) > 1
@@ -56,7 +60,7 @@ type otherTicket struct {
 // in a chat.
 func samePerson(a, b *desk.Ticket) bool {
 	typed := func(t *desk.Ticket) bool { return t.Chat != 0 && !t.Verified }
-	return !typed(a) && !typed(b) && (a.Name == "" || b.Name == "" || strings.EqualFold(a.Name, b.Name))
+	return a.Identity() == b.Identity() && !typed(a) && !typed(b) && (a.Name == "" || b.Name == "" || strings.EqualFold(a.Name, b.Name))
 }
 
 // Unmerge is POST /tickets/{ticket}/unmerge: a ticket that was merged goes on by itself again.

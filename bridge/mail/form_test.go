@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package mail
+
+import (
+	"strings"
+	"testing"
+)
+
+// FuzzWriter: whom a text names as the writer of a form or of a forwarded mail has an address, or none.
+func FuzzWriter(f *testing.F) {
+	f.Add("Name: Mara\nE-mail:\nmara@patron.test\nMessage: Hello", "Contact")
+	f.Add("Begin forwarded message:\n\n> From: Mara\n> <mara@patron.test>\n> Subject: Loans\n\nHello", "Fwd: Loans")
+	f.Fuzz(func(t *testing.T, text, subject string) {
+		m := &Message{Text: text, Subject: subject}
+		typed, _ := m.Form()
+		for _, who := range []Address{typed, m.ForwardedFrom()} {
+			if who.Addr != "" && !strings.Contains(who.Addr, "@") {
+				t.Errorf("%q names %q", text, who.Addr)
+			}
+		}
+		if !SameTopic(subject, subject) {
+			t.Errorf("%q is new beside itself", subject)
+		}
+	})
+}
