@@ -90,6 +90,8 @@ type Chat struct {
 	FollowUp Place  `since:"5"` // where its patron has waited since it ended, unless its state says so; see List
 	Settled  uint64 `since:"5"` // what the patron wrote up to this seq doesn't wait here: the ticket has it, or it needs no answer
 	Unrated  bool   `since:"5"` // the patron isn't asked for a rating
+
+	Unattended bool `since:"5"` // while it waits: its patron has been told that nobody is on duty
 }
 
 // Offer is a transfer offered to a colleague. An empty To means none.

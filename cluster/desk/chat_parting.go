@@ -17,6 +17,7 @@ func (s *state) handOver(chats []Handover) (reply Reply, err error) {
 			reply = reply.and(s.endSession(o, "closed"))
 		}
 	}
+	s.signedOff(me)
 	for _, p := range chats {
 		chat := get[Chat](s, chatKey(p.Chat))
 		if chat == nil || chat.State != Claimed || chat.Owner != me {

@@ -49,6 +49,10 @@ func (s *state) ring(chat *Chat) Reply { return s.ringFirst(chat, "") }
 // ringFirst is ring, except that only one account is rung until the next step, if one is given.
 func (s *state) ringFirst(chat *Chat, account string) Reply {
 	chat.Rings, chat.Step, chat.Rung, chat.Heard, chat.Declined = 0, 0, nil, nil, nil
+	chat.Unattended = false
+	if account == "" {
+		defer s.updateUnattendedChat(chat, map[string]bool{})
+	}
 	s.stopTimers(chat.Number, DueRing, DueRingAck)
 	put(s, chat)
 	if chat.Practice() {
@@ -128,6 +132,7 @@ func (s *state) escalate(chat *Chat) (reply Reply) {
 		reply = s.raiseAlarm(chat)
 	}
 	s.scheduleEscalation(chat, d)
+	s.updateUnattendedChat(chat, map[string]bool{})
 	return reply
 }
 

@@ -80,6 +80,8 @@ const (
 	WebSessionEnded      EventKind = "web-session-ended" // Staff: pages have to check again whether they are signed in
 	RingDeclined         EventKind = "ring-declined"     // Chat Staff: the chat doesn't ring for them again
 	AlarmRaised          EventKind = "alarm-raised"      // Chat Department; N = seconds waited: nobody has claimed it by the deadline
+	ChatUnattended       EventKind = "unattended"        // Chat Department: it waits, and nobody is on duty who could take it
+	ChatAttended         EventKind = "attended"          // Chat Department: somebody is on duty again
 	DutyChanged          EventKind = "duty-changed"      // Staff; Value = DutyState; Ref = the Time until which !on or !off holds, or 0
 	PatronSilent         EventKind = "patron-silent"     // Chat Staff(owner); N = seconds: the chat doesn't count against the owner's limit now
 	StillThere           EventKind = "still-there"       // Chat Staff(owner); Ref = the Time at which the chat ends: the page asks the patron whether they are still there

@@ -192,6 +192,7 @@ func (s *state) updateDuty(account string) DutyState {
 		}
 		return now
 	}
+	defer s.dutyChanged(account, was, now)
 	back := was == DutyGone && !duty.absent(s.clockTable(), s.now) // a broken connection is no absence
 	told := duty.Told
 	duty.State, duty.Since = now, s.now

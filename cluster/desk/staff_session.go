@@ -163,6 +163,7 @@ func (x *CloseSession) apply(s *state) (Reply, error) {
 	reply := s.endSession(o, "closed")
 	if x.SignedOff {
 		reply = reply.and(s.operatorLeaves(o.Account))
+		s.signedOff(o.Account)
 	}
 	return reply, nil
 }
@@ -188,6 +189,9 @@ func (x *SetShow) apply(s *state) (Reply, error) {
 	}
 	if o.Show != x.Show {
 		o.Changed = s.now
+		if x.Show == NoShow {
+			defer s.signedOff(o.Account)
+		}
 	}
 	o.Show, o.Status, o.Priority, o.Lost = x.Show, x.Status, x.Priority, false
 	put(s, o)

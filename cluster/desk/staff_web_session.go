@@ -96,6 +96,7 @@ type CloseWebSession struct {
 	// changes and the actor stays signed in.
 	Chats   []Handover       `since:"4"`
 	Tickets []TicketHandover `since:"4"`
+	Leaves  bool             `since:"5"` // the actor's pages are off duty at once, even without chats to hand over
 }
 
 func (x *CloseWebSession) apply(s *state) (Reply, error) {
@@ -112,7 +113,7 @@ func (x *CloseWebSession) apply(s *state) (Reply, error) {
 		return reply, nil
 	}
 	more, err := s.handOverTickets(x.Tickets)
-	if reply = reply.and(more); err != nil || len(x.Chats) == 0 {
+	if reply = reply.and(more); err != nil || len(x.Chats) == 0 && !x.Leaves {
 		return reply, err
 	}
 	more, err = s.handOver(x.Chats)

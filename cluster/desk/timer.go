@@ -22,6 +22,7 @@ const (
 	DuePromise    DueKind = "promise"     // a promised wait is over
 	DuePurge      DueKind = "purge"       // delete the lines of a chat that mustn't be stored
 	DueDuty       DueKind = "duty"        // somebody's duty may change; Name = account
+	DueAbsent     DueKind = "absent"      // somebody who lost their connection on duty hasn't come back; Name = account
 	DueMissedList DueKind = "missed-list" // remind somebody of missed chats again; Name = account
 	DueRota       DueKind = "rota"        // the first shift of a department's rota begins; Name = department
 
@@ -87,7 +88,11 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 	remove(s, d)
 	switch d.Kind {
 	case DueDuty:
+		defer s.updateUnattended() // one of their departments may have closed, and not the other
 		return s.dutyDue(d.Name, d.At), nil
+	case DueAbsent:
+		s.updateUnattended()
+		return Reply{}, nil
 	case DueMissedList:
 		return s.missedListDue(d.Name), nil
 	case DueRota:

@@ -22,6 +22,7 @@ type Event struct {
 	Place      int        `json:"place,omitempty"`      // waiting: 1 = next
 	Minutes    uint64     `json:"minutes,omitempty"`    // wait: promised, counted from At
 	Late       bool       `json:"late,omitempty"`       // wait: it takes longer than promised
+	Unattended bool       `json:"unattended,omitempty"` // wait: nobody is on duty
 	Of         uint64     `json:"of,omitempty"`         // edited, retracted: seq of the message
 	Department string     `json:"department,omitempty"` // transferred: its name
 	Until      *time.Time `json:"writable_until,omitempty"`
@@ -62,7 +63,7 @@ const (
 func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, ok bool, err error) {
 	out = Event{Seq: e.Seq, At: e.At.Std()}
 	switch e.Kind {
-	case desk.ChatOpened, desk.ChatReleased:
+	case desk.ChatOpened, desk.ChatAttended, desk.ChatReleased:
 		out.Kind = kindWaiting
 		// This is the current place in the queue, 0 if the chat has left it.
 		out.Place, err = rd.QueuePosition(e.Chat)
@@ -107,7 +108,7 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, ok bool, e
 	case desk.ChatReopened:
 		out.Kind = kindReopened
 		out.By, err = publicName(rd, e.Staff, nil)
-	case desk.WaitPromised, desk.WaitLapsed, desk.AlarmRaised:
+	case desk.WaitPromised, desk.WaitLapsed, desk.AlarmRaised, desk.ChatUnattended:
 		out.Kind = kindWait
 		err = setWaitText(rd, s.server.Pages(), e, &out)
 	case desk.StillThere:
@@ -134,7 +135,7 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, ok bool, e
 	return out, err == nil, err
 }
 
-// setWaitText sets the sentence about the wait, in the chat's language: what was promised, or that it takes longer.
+// setWaitText sets the sentence about the wait, in the chat's language: what was promised, that it takes longer, or that nobody is on duty.
 func setWaitText(rd desk.Reader, pages *ui.Pages, e desk.Event, out *Event) error {
 	chat, err := rd.Chat(e.Chat)
 	if err != nil {
@@ -145,6 +146,8 @@ func setWaitText(rd desk.Reader, pages *ui.Pages, e desk.Event, out *Event) erro
 	switch {
 	case e.Kind == desk.WaitPromised:
 		out.Minutes, text = e.N, say.Count("wait.promised", "minutes", int(e.N))
+	case e.Kind == desk.ChatUnattended:
+		out.Late, out.Unattended, text = true, true, say["wait.closed"]
 	case e.Kind == desk.WaitLapsed:
 		out.Late, text = true, say["wait.lapsed"]
 	default:

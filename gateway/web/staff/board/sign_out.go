@@ -63,13 +63,12 @@ func (b *Board) SignOut(w http.ResponseWriter, r *http.Request, who *session.Ide
 	if err != nil {
 		return err
 	}
-	if len(chats) == 0 {
-		return b.Service.SignOut(w, r, who)
-	}
 	stays, err := b.staysConnected(r.Context(), who)
 	switch {
 	case err != nil:
 		return err
+	case len(chats) == 0:
+		return b.EndSession(w, r, who, &desk.CloseWebSession{Hash: who.Session, Leaves: !stays}, session.SignedOut)
 	case !stays:
 		session.Redirect(w, r, signOutChatsPath)
 		return nil
@@ -238,7 +237,7 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 	if err != nil {
 		return err
 	}
-	x := &desk.CloseWebSession{Hash: who.Session}
+	x := &desk.CloseWebSession{Hash: who.Session, Leaves: true}
 	for _, chat := range chats {
 		p := desk.Handover{Chat: chat.Number}
 		way := r.PostFormValue(signOutField(chat.Number))

@@ -34,6 +34,7 @@ export class ChatModel {
   waitText = "";
   promisedUntil = ""; // by then staff have promised to be with the patron
   late = false; // the patron has waited longer than promised
+  unattended = false; // nobody is on duty
   endedSilent = false; // it was closed because nobody wrote
   danger = false; // the patron has written, while waiting, that they are in danger
   answered = false; // by a member of staff
@@ -104,6 +105,7 @@ export class ChatModel {
 
   /** Applies an event. note writes the sentences that stand between the messages. */
   apply(e: Event, note: (n: Note) => string): Message | undefined {
+    if (["waiting", "claimed", "transferred", "missed", "closed"].includes(e.kind)) this.unattended = false;
     switch (e.kind) {
       case "waiting":
         this.phase = "waiting";
@@ -114,6 +116,8 @@ export class ChatModel {
         if (!e.by) return;
         return this.addNote(e, note({ key: "left.waiting", by: e.by }));
       case "wait":
+        this.unattended = e.unattended ?? (this.unattended && !e.minutes);
+        if (e.unattended) return;
         this.waitText = e.text;
         this.late = e.late ?? false;
         this.promisedUntil = e.minutes ? new Date(Date.parse(e.at) + e.minutes * 60_000).toISOString() : "";

@@ -40,11 +40,17 @@ export function promiseLeft(m: ChatModel, c: Course): number | null {
   return counts ? m.msUntil(m.promisedUntil) : null;
 }
 
+/** Reports whether the chat waits although nobody is on duty. */
+export function unattended(m: ChatModel): boolean {
+  return m.phase === "waiting" && m.unattended;
+}
+
 export function statusText(m: ChatModel, c: Course): string {
   const by = m.by || t("staff");
   if (c.lost) return t("lost");
   if (c.answeredByFAQ) return t("helped");
   if (c.left) return c.given ? "" : t("ended");
+  if (unattended(m)) return t("wait.closed");
   const left = promiseLeft(m, c);
   if (left !== null) {
     const minutes = Math.ceil(left / 60_000);
@@ -81,6 +87,7 @@ export function nextStep(m: ChatModel, c: Course, writable: boolean): Key | "" {
   if (phase === "closed" && writable) return "closed.writable";
   if (given) return "contact.at";
   if (phase === "missed") return "missed.do";
+  if (unattended(m)) return "unattended";
   return phase === "waiting" && m.late && !c.keepsWaiting ? "late" : "";
 }
 
@@ -89,5 +96,5 @@ export function wantsAddress(m: ChatModel, c: Course, checking: boolean): boolea
   if (c.lost || c.answeredByFAQ || c.confirmingEnd || c.given) return false;
   if (c.left) return c.leftUnanswered;
   if (checking && m.ticket) return true; // the address made the ticket; it can still be corrected
-  return m.phase === "missed" || m.contactWanted || (m.phase === "waiting" && m.late && !c.keepsWaiting);
+  return m.phase === "missed" || m.contactWanted || unattended(m) || (m.phase === "waiting" && m.late && !c.keepsWaiting);
 }

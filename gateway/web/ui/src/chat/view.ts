@@ -18,7 +18,7 @@ import { MessageList } from "./messagelist";
 import { ChatModel, type Message, type Note } from "./model";
 import { RatingForm } from "./ratingform";
 import type { ChatStorage, SavedChat } from "./savedchat";
-import { newCourse, nextStep, phaseOf, promiseLeft, statusText, wantsAddress } from "./sentences";
+import { newCourse, nextStep, phaseOf, promiseLeft, statusText, unattended, wantsAddress } from "./sentences";
 import type { OtherTabs } from "./tabs";
 import { clockInSentence, type Key, setup, t } from "./texts";
 import { TranscriptForm } from "./transcriptform";
@@ -411,6 +411,7 @@ export class ChatView {
     }
     if (!over || c.lost) this.transcriptForm.clear();
     $("app").dataset["phase"] = phase;
+    $("app").classList.toggle("idle", unattended(m));
     setText($("status"), statusText(m, c));
     this.list.show(m.messages);
 
@@ -443,7 +444,7 @@ export class ChatView {
     if (step && step !== this.step) this.list.toEnd(); // where it stands
     this.step = step;
     helpline.because("danger", m.danger);
-    if (phase === "waiting" && step !== "late" && !m.danger) void this.suggestions.search(this.saved.opening.question);
+    if (phase === "waiting" && step !== "late" && !unattended(m) && !m.danger) void this.suggestions.search(this.saved.opening.question);
     else this.suggestions.clear();
   }
 

@@ -105,7 +105,7 @@ interface Base {
 export type Event = Base &
   (
     | { kind: "waiting"; place?: number; by?: string }
-    | { kind: "wait"; text: string; minutes?: number; late?: boolean }
+    | { kind: "wait"; text: string; minutes?: number; late?: boolean; unattended?: boolean }
     | { kind: "claimed"; by: string }
     | { kind: "joined"; by: string }
     | { kind: "left"; by: string }

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+	"strings"
+)
+
+// A waiting chat is unattended while nobody is on duty who could take it. Its patron is told when that begins and when it ends; the chat stays in
+// the queue. Whoever loses their connection on duty counts as there for ClockOperatorGrace, as long as their DueAbsent is set.
+
+// dutyChanged looks after the waiting chats when somebody's duty state has changed.
+func (s *state) dutyChanged(account string, was, now DutyState) {
+	if s.meta.Level < level5 {
+		return
+	}
+	absent := &Due{Kind: DueAbsent, Name: account, At: s.now.Add(s.clock(ClockOperatorGrace))}
+	if now == DutyGone && onDuty(was) {
+		put(s, absent)
+		return
+	}
+	remove(s, absent)
+	s.updateUnattended()
+}
+
+// signedOff says that somebody is gone on purpose, so that no patron is kept waiting for their return.
+func (s *state) signedOff(account string) {
+	if s.mayReturn(account) {
+		remove(s, &Due{Kind: DueAbsent, Name: account})
+		s.updateUnattended()
+	}
+}
+
+// mayReturn reports whether somebody has just lost their connection on duty.
+func (s *state) mayReturn(account string) bool {
+	return get[Due](s, (&Due{Kind: DueAbsent, Name: account}).key()) != nil
+}
+
+// updateUnattended tells the patrons of waiting chats that nobody is on duty any more, or that somebody is again.
+func (s *state) updateUnattended() {
+	if s.meta.Level < level5 {
+		return
+	}
+	staffed := map[string]bool{}
+	for _, chat := range find[Chat](s, Range{Index: byState, Prefix: string(key("").word(string(Waiting)))}) {
+		s.updateUnattendedChat(chat, staffed)
+	}
+}
+
+// updateUnattendedChat is updateUnattended for one chat. staffed remembers the departments that were looked at.
+func (s *state) updateUnattendedChat(chat *Chat, staffed map[string]bool) {
+	if s.meta.Level < level5 || chat.State != Waiting || chat.Practice() {
+		return
+	}
+	d := get[Department](s, departmentKey(chat.Department))
+	if d == nil {
+		return
+	}
+	if _, known := staffed[d.ID]; !known {
+		staffed[d.ID] = s.staffed(d)
+	}
+	unattended := !staffed[d.ID] && !s.keepsPromise(chat.Promise.By)
+	if unattended == chat.Unattended {
+		return
+	}
+	chat.Unattended = unattended
+	kind := ChatUnattended
+	if !unattended {
+		kind = ChatAttended
+		if chat.Step >= uint64(len(s.escalation(d))) && s.ringableDepartment(chat) != nil { // those who have come get their own deadline
+			chat.Step = 0
+			s.scheduleEscalation(chat, d)
+		}
+	}
+	put(s, chat)
+	s.emitChat(chat, true, Event{Kind: kind})
+}
+
+// keepsPromise reports whether somebody who has promised to take a chat is still there, on duty or not.
+func (s *state) keepsPromise(account string) bool {
+	if account == "" {
+		return false
+	}
+	duty, err := loadDuty(s.tx, account)
+	return !s.fail(err) && duty.State != DutyGone || s.mayReturn(account)
+}
+
+// staffed reports whether anybody is on duty for whom a department's chats ring sooner or later.
+func (s *state) staffed(d *Department) bool {
+	if len(s.staffOf(d).onShift) > 0 || len(s.backups(d)) > 0 {
+		return true
+	}
+	departments := d.AnsweringDepartments()
+	for _, b := range d.Backups {
+		if id, ok := strings.CutPrefix(b, "#"); ok {
+			departments = append(departments, id)
+			if other := get[Department](s, departmentKey(id)); other != nil && len(s.staffOf(other.alone()).onShift) > 0 {
+				return true
+			}
+		}
+	}
+	return slices.ContainsFunc(find[Due](s, Range{Prefix: string(dueKey(DueAbsent, 0))}), func(absent *Due) bool {
+		p := get[Staff](s, staffKey(absent.Name))
+		answers := func(id string) bool { return slices.Contains(p.Departments, id) }
+		return p != nil && !p.Disabled && (slices.ContainsFunc(departments, answers) || slices.Contains(d.Backups, p.Account))
+	})
+}
