@@ -37,20 +37,31 @@ func backupProblemText(v eventView) string {
 	return "The desk's nightly backup has a problem: " + b.Problem + ". The page Nodes says more."
 }
 
-// LeftText says at a chat's address that the patron has left, and what happens to an answer. It is "" if they haven't left.
-func LeftText(r desk.Reader, chat *desk.Chat) string { return leftWords(r, chat, ": !email ADDRESS") }
+// LeftText says at a chat's address that the patron has left or is offline, and what happens to an answer. It is "" if they are there.
+func LeftText(r desk.Reader, chat *desk.Chat) string {
+	return leftWords(r, chat, fmt.Sprint("chat ", chat.Number), ": !email ADDRESS")
+}
 
-// leftWords is LeftText; how says how to add an address.
-func leftWords(r desk.Reader, chat *desk.Chat, how string) string {
+// LeftOnPage is LeftText for the page of the chat.
+func LeftOnPage(r desk.Reader, chat *desk.Chat) string { return leftWords(r, chat, "the chat", ".") }
+
+// leftWords is LeftText; where is what the chat is called, and how says how to add an address.
+func leftWords(r desk.Reader, chat *desk.Chat, where, how string) string {
 	left, to, _, err := r.RepliesByMail(chat.Number)
 	if err != nil || !left {
 		return ""
 	}
-	s := fmt.Sprintf("%s has left chat %d", wording.Capital(patron(chat)), chat.Number)
-	if to == "" {
-		return s + " and gave no e-mail address, so an answer can't reach them. If you know the address, add it" + how
+	who := wording.Capital(patron(chat))
+	offline := fmt.Sprintf("%s has lost the connection to %s or closed its page, and may come back.", who, where)
+	switch {
+	case chat.Left() && to == "":
+		return fmt.Sprintf("%s has left %s and gave no e-mail address, so an answer reaches them only if they come back. If you know the address, add it%s", who, where, how)
+	case chat.Left():
+		return fmt.Sprintf("%s has left %s. Your answer goes by e-mail to %s.", who, where, inline(to, 254))
+	case to == "":
+		return offline + " They will read your answer then. If you know their e-mail address, add it" + how
 	}
-	return fmt.Sprintf("%s. Your answer goes by e-mail to %s.", s, inline(to, 254))
+	return fmt.Sprintf("%s Until then, your answer goes by e-mail to %s.", offline, inline(to, 254))
 }
 
 func leftText(v eventView) string {
@@ -58,7 +69,7 @@ func leftText(v eventView) string {
 		return ""
 	}
 	if v.buttons {
-		return leftWords(v.r, v.chat, " under “Patron”.")
+		return leftWords(v.r, v.chat, fmt.Sprint("chat ", v.chat.Number), " under “Patron”.")
 	}
 	return LeftText(v.r, v.chat)
 }

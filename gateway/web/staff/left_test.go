@@ -39,9 +39,9 @@ func TestTicketShowsItsChat(t *testing.T) {
 	ana.get(session.ChatURL(n)).says(t, http.StatusOK, "It goes to the patron.")
 
 	l.leave("p1", n, "")
-	ana.get(session.ChatURL(n)).says(t, http.StatusOK, "Gita has left and gave no e-mail address")
+	ana.get(session.ChatURL(n)).says(t, http.StatusOK, "Gita has left the chat and gave no e-mail address")
 	l.leave("p1", n, "gita@example.org")
-	ana.get(session.ChatURL(n)).says(t, http.StatusOK, "Gita has left. Your answer goes by e-mail to gita@example.org.")
+	ana.get(session.ChatURL(n)).says(t, http.StatusOK, "Gita has left the chat. Your answer goes by e-mail to gita@example.org.")
 	l.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "It is on shelf 12."})
 	ana.upload(fmt.Sprintf("/chats/%d/files", n), "key-00001", "map.pdf", "%PDF-1.7")
 	if err := l.store.Advance(time.Minute); err != nil {
@@ -76,7 +76,7 @@ func TestBrowserAnswerToAPatronWhoHasLeft(t *testing.T) {
 	s.click("#ring .main")
 	s.until(`document.activeElement === $("#pane-text")`)
 	v.leave("p1", n, "gita@example.org")
-	s.until(`$("#pane-form").textContent.includes("Gita has left. Your answer goes by e-mail to gita@example.org.")`)
+	s.until(`$("#pane-form").textContent.includes("Gita has left the chat. Your answer goes by e-mail to gita@example.org.")`)
 	s.say("It is on shelf 21.")
 	s.until(`$("#pane-lines .told-do") && $("#pane-lines .told-do").textContent === "Take it back"`)
 	s.look("left")

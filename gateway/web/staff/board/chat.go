@@ -28,21 +28,20 @@ type chatState struct {
 	PageURL    string    `json:"page_url"` // "" unless it is a web address
 	PageTitle  string    `json:"page_title"`
 	Opened     int64     `json:"opened"`
-	Claimed    int64     `json:"claimed"`  // when it was last claimed, 0 = never
-	Waits      int64     `json:"waits"`    // since when the patron has waited for an answer; 0 = it is their turn
-	Promised   int64     `json:"promised"` // by when staff have promised to be with the patron; 0 = they haven't
-	Ended      int64     `json:"ended"`    // 0 = it is still open
-	Gone       bool      `json:"gone"`     // the patron is not attached
-	Left       bool      `json:"left"`     // the patron has left: answers go by mail
-	GoesTo     string    `json:"goes_to"`  // the address for these answers; "" = unknown
-	MailAt     int64     `json:"mail_at"`  // when the last answer is mailed and can't be undone any more; 0 = none is waiting
-	Received   uint64    `json:"received"` // highest seq that the patron's page has
-	Shown      uint64    `json:"shown"`    // highest seq that it has shown
-	OfferTo    string    `json:"offer_to"` // public name of who is asked to take it over
-	Ticket     uint64    `json:"ticket"`   // 0 = it has none
-	Pending    bool      `json:"pending"`  // a ticket waits for the patron's address
-	Urgent     string    `json:"urgent"`   // who called the safeguarding contacts, and why; "" = nobody did
-	Held       string    `json:"held"`     // the person's own text that was held back
+	Claimed    int64     `json:"claimed"`   // when it was last claimed, 0 = never
+	Waits      int64     `json:"waits"`     // since when the patron has waited for an answer; 0 = it is their turn
+	Promised   int64     `json:"promised"`  // by when staff have promised to be with the patron; 0 = they haven't
+	Ended      int64     `json:"ended"`     // 0 = it is still open
+	Gone       bool      `json:"gone"`      // the patron is not attached
+	Left       string    `json:"left_text"` // says that the patron has left or is offline, and what happens to an answer; "" = they are there
+	MailAt     int64     `json:"mail_at"`   // when the last answer is mailed and can't be undone any more; 0 = none is waiting
+	Received   uint64    `json:"received"`  // highest seq that the patron's page has
+	Shown      uint64    `json:"shown"`     // highest seq that it has shown
+	OfferTo    string    `json:"offer_to"`  // public name of who is asked to take it over
+	Ticket     uint64    `json:"ticket"`    // 0 = it has none
+	Pending    bool      `json:"pending"`   // a ticket waits for the patron's address
+	Urgent     string    `json:"urgent"`    // who called the safeguarding contacts, and why; "" = nobody did
+	Held       string    `json:"held"`      // the person's own text that was held back
 	Lines      uint64    `json:"lines"`
 	Card       string    `json:"card"` // path of the card of the patron's library; "" = there is none
 	Commands   []command `json:"commands"`
@@ -149,7 +148,7 @@ func (x *chatState) readRest(r desk.Reader, chat *desk.Chat, now desk.Time) erro
 	t, errTicket := session.Optional(r.TicketOf(chat.Number))
 	p, errPending := session.Optional(r.PendingTicket(chat.Number))
 	u, errUrgent := session.Optional(r.Urgent(chat.Number))
-	left, to, leaves, errMail := r.RepliesByMail(chat.Number)
+	_, _, leaves, errMail := r.RepliesByMail(chat.Number)
 	waiter, errWaits := r.Waiter(chat)
 	held, errHeld := session.Optional(r.HeldText(chat.Number))
 	card, errCard := cardPath(r, chat.Number)
@@ -158,7 +157,7 @@ func (x *chatState) readRest(r desk.Reader, chat *desk.Chat, now desk.Time) erro
 		return err
 	}
 	x.Card = card
-	x.Pending, x.Left, x.GoesTo, x.MailAt, x.Waits = p != nil, left, to, int64(leaves), int64(waiter.Since)
+	x.Pending, x.Left, x.MailAt, x.Waits = p != nil, console.LeftOnPage(r, chat), int64(leaves), int64(waiter.Since)
 	if d != nil {
 		x.Department = d.Name
 	}

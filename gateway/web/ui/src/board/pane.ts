@@ -25,11 +25,8 @@ const undoable = ["tag", "close", "release"]; // the desk can take them back for
 
 /** Says below the field where its text goes. */
 function goesTo(h: Head): string {
-  const who = h.who || "The patron";
   if (!h.writable) return "You don’t have this chat: nothing goes to the patron.";
-  if (h.left && h.goes_to) return `${who} has left. Your answer goes by e-mail to ${h.goes_to}.`;
-  if (h.left) return `${who} has left and gave no e-mail address, so your answer can’t reach them. If you know the address, add it under “Patron”.`;
-  return `Goes to ${h.who || "the patron"}.`;
+  return h.left_text || `Goes to ${h.who || "the patron"}.`;
 }
 
 export class Pane {

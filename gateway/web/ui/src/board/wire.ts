@@ -125,8 +125,7 @@ export interface Head {
   promised: number;
   ended: number;
   gone: boolean;
-  left: boolean; // the patron has left: an answer goes by e-mail
-  goes_to: string; // to this address; "" = none is known
+  left_text: string; // says that the patron has left or is offline, and what happens to an answer; "" = they are there
   mail_at: number; // when what was written last leaves by e-mail; 0 = nothing waits
   received: number;
   shown: number;

@@ -284,7 +284,10 @@ export class ChatView {
   private setConnected(up: boolean): void {
     this.connected = up;
     this.showBanner();
-    if (!up) return;
+    if (!up) {
+      this.showTyping(false);
+      return this.render();
+    }
     this.list.node = this.connection.base;
     this.render();
     this.reportSeen();
@@ -298,7 +301,7 @@ export class ChatView {
   }
 
   private showBanner(): void {
-    const trouble = this.held ? t("held") : this.connected ? "" : t("offline");
+    const trouble = this.held ? t("held") : this.connected ? "" : t("offline") + " " + t("offline.back");
     setText($("banner"), this.course.left ? "" : trouble);
   }
 
@@ -411,8 +414,8 @@ export class ChatView {
     }
     if (!over || c.lost) this.transcriptForm.clear();
     $("app").dataset["phase"] = phase;
-    $("app").classList.toggle("idle", unattended(m));
-    setText($("status"), statusText(m, c));
+    $("app").classList.toggle("idle", !this.connected || unattended(m));
+    setText($("status"), this.connected || over ? statusText(m, c) : t("offline.status"));
     this.list.show(m.messages);
 
     const until = phase === "closed" ? m.msUntil(m.writableUntil) : 0;

@@ -31,3 +31,16 @@ func TestBrowserUnattended(t *testing.T) {
 	b.run(`$("#contact-email").value = "mia@example.org", $("#contact").requestSubmit(), $("#contact-yes").click()`)
 	b.until(`$("#after-text").textContent.startsWith("We’ll reply by e-mail. Your question is number")`)
 }
+
+// A page without a connection doesn't say that the patron is chatting with somebody.
+func TestBrowserNotConnected(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	b := newBrowser(t)
+	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
+	b.ask("Where are the maps?")
+	h.as("ana", &desk.ClaimChat{Chat: h.lastChat(desk.Waiting)})
+	b.until(`$("#status").textContent === "You’re chatting with Ana" && !$(".idle")`)
+	h.kill(0)
+	b.until(`$("#status").textContent === "Not connected" && $(".idle") && $("#banner").textContent.includes("you can go on here")`)
+}
