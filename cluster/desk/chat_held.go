@@ -64,3 +64,21 @@ func (x *SendHeld) apply(s *state) (Reply, error) {
 	remove(s, t)
 	return reply, nil
 }
+
+// heldDropped is the Value of a TextHeld event that says that the text is held no longer.
+const heldDropped = "dropped"
+
+// DropHeld ends the text that was held back for a chat, because its author changes it or doesn't want it. If there is none, it does nothing.
+type DropHeld struct{ Chat uint64 }
+
+func (x *DropHeld) apply(s *state) (Reply, error) {
+	if s.env.Actor.Kind != StaffKind {
+		return Reply{}, refuse(NotAllowed)
+	}
+	t := get[HeldText](s, heldKey(s.env.Actor.ID, x.Chat))
+	if t == nil {
+		return Reply{}, nil
+	}
+	remove(s, t)
+	return s.emit(Event{Kind: TextHeld, Chat: x.Chat, Staff: t.Account, Value: heldDropped, Audience: Audience{Staff: []string{t.Account}}}), nil
+}

@@ -46,7 +46,7 @@ const (
 	SessionClosed      EventKind = "session-closed"     // Staff Session Node; Value "closed", "lost", "disabled"
 	ShowChanged        EventKind = "show-changed"       // Staff Session; Value = Show
 	MessageSent        EventKind = "message-sent"       // Staff(from) To Ref = number of the message; Session
-	TextHeld           EventKind = "text-held"          // Staff Chat; Value = why
+	TextHeld           EventKind = "text-held"          // Staff Chat; Value = why, or "dropped": it is held no longer
 	AccountDataChanged EventKind = "account-data"       // Staff; Value = namespace
 	StaffChanged       EventKind = "staff-changed"      // Staff: added, renamed, other role or departments
 	StaffDisabled      EventKind = "staff-disabled"     // Staff: sessions end now

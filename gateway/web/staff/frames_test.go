@@ -23,6 +23,7 @@ type frameRight struct {
 // for anybody but an admin.
 var frameRights = []frameRight{
 	{"decline", obj{}, nothing}, // it rings on for the others
+	{"drop", obj{}, nothing},
 	{"duty", obj{"on": true}, nothing},
 	{"form", obj{"command": "claim"}, nothing},
 	{"got", obj{"seq": 1 << 40}, nothing},

@@ -92,6 +92,7 @@ func (p *Pages) questionRoutes() []Route {
 		{get, "/chats/{chat}", trainee, chat(b.ChatPage)},
 		{get, "/chats/{chat}/patron", trainee, chat(t.Patron)},
 		{post, "/chats/{chat}/say", trainee, chat(b.Type)},
+		{post, "/chats/{chat}/drop", trainee, chat(b.DropHeld)},
 		{post, board.FilesPath, trainee, chat(b.SendFile)},
 		{get, "/chats/{chat}/do/{command}", trainee, chat(b.CommandForm)},
 		{post, "/chats/{chat}/do/{command}", trainee, chat(b.RunCommand)},

@@ -73,6 +73,7 @@ var pageRights = []pageRight{
 	{"GET /chats/{chat}", trainee, reads},
 	{"GET /chats/{chat}/patron", trainee, reads},
 	{"POST /chats/{chat}/say", trainee, nothing},
+	{"POST /chats/{chat}/drop", trainee, nothing},
 	{"POST /chats/{chat}/files", trainee, nothing},
 	{"GET /chats/{chat}/do/{command}", trainee, nothing},
 	{"POST /chats/{chat}/do/{command}", trainee, changes},

@@ -110,6 +110,11 @@ func (b *Board) Type(w http.ResponseWriter, r *http.Request, who *session.Identi
 	return b.showAnswer(w, r, a, n)
 }
 
+// DropHeld handles POST /chats/{chat}/drop: the text that was held back is not to be sent.
+func (b *Board) DropHeld(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+	return b.Perform(w, r, who, &desk.DropHeld{Chat: n}, session.ChatURL(n), "The text was dropped.")
+}
+
 // CommandForm handles GET /chats/{chat}/do/{command}: the form of a command.
 func (b *Board) CommandForm(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	f, err := b.Console.Form(r.Context(), who.Actor, place(n), r.PathValue("command"))

@@ -33,6 +33,7 @@ var frameTypes = map[string]frameType{
 	"run":     {true, (*client).request},
 	"duty":    {true, (*client).request},
 	"decline": {true, (*client).request},
+	"drop":    {true, (*client).request},
 	"tell":    {true, (*client).request},
 }
 

@@ -232,6 +232,8 @@ func (c *client) do(ctx context.Context, f clientFrame) (*answer, error) {
 		return c.doOne(ctx, key, &desk.SetDuty{On: f.On, For: time.Duration(min(f.Seconds, maxSeconds)) * time.Second})
 	case "decline":
 		return c.doOne(ctx, key, &desk.DeclineRing{Chat: f.Chat})
+	case "drop":
+		return c.doOne(ctx, key, &desk.DropHeld{Chat: f.Chat})
 	case "tell":
 		return c.doOne(ctx, key, &desk.SendMessage{To: f.To, ID: f.ID, Body: form.Text(f.Text)})
 	}

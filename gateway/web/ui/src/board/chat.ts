@@ -31,6 +31,7 @@ export class Chat {
   told: Told[] = [];
   drafts: Draft[] = [];
   text = ""; // what was typed and not sent
+  dropped = ""; // the held text that was changed or dropped, until the desk holds it no longer
   files: ChosenFile[] = [];
   typing = false;
   got = 0;

@@ -56,6 +56,7 @@ export class Pane {
     this.box.addEventListener("input", () => this.wrote());
     $("held-send").addEventListener("click", () => void this.run("send"));
     $("held-edit").addEventListener("click", () => this.edit());
+    $("held-drop").addEventListener("click", () => this.drop());
     this.answers = new Answers(this.box, (text) => this.put(text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
     this.patron = new Patron(link);
     document.addEventListener("visibilitychange", () => this.tellGot());
@@ -128,14 +129,15 @@ export class Pane {
     const h = c?.head;
     if (!c) return;
     setText($("pane-title"), `${c.number} ${h ? h.who || "Guest" : ""}`);
-    if (!h) return;
+    this.answers.show(c);
+    this.patron.show(c);
+    if (!h) return this.blank();
     this.facts(h);
     this.actions.show(h.commands);
     this.lines.draw(c, h);
-    this.answers.show(c);
-    this.patron.show(c);
     setText($("pane-typing"), c.typing ? `${h.who || "The patron"} is writing…` : "");
-    $("held").hidden = h.held === "";
+    if (h.held !== c.dropped) c.dropped = "";
+    $("held").hidden = h.held === c.dropped;
     setText($("held-text"), h.held);
     $("pane-form").hidden = !(h.writable || h.state === "claimed" || h.state === "waiting" || h.mine);
     setText($("pane-hint"), goesTo(h));
@@ -143,6 +145,13 @@ export class Pane {
     this.files?.show(c);
     this.grow();
     this.tellGot();
+  }
+
+  /** Removes what stands there of the chat before, while the desk hasn't said anything of this one. */
+  private blank(): void {
+    for (const id of ["pane-facts", "pane-tags", "pane-typing", "pane-hint"]) $(id).replaceChildren();
+    $("held").hidden = true;
+    this.actions.show([]);
   }
 
   typing(on: boolean): void {
@@ -187,6 +196,7 @@ export class Pane {
   private answered(c: Chat, a: Answer, still: () => boolean): void {
     const ran = a.command === "claim" || a.command === "accept";
     const steps = a.steps ?? [];
+    if (a.held) c.dropped = "";
     if (!a.refused && !steps.length && undoable.includes(a.command ?? "")) steps.push({ label: "Undo", text: "!undo" });
     if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.held), steps);
     if (ran && !a.refused) this.claimed(a.chat ?? c.number, still);
@@ -247,8 +257,17 @@ export class Pane {
     const held = this.chat?.head?.held ?? "";
     this.box.value = this.box.value ? held + "\n" + this.box.value : held;
     this.grow();
-    $("held").hidden = true;
-    this.box.focus();
+    this.drop();
+  }
+
+  /** Ends the held text, here at once and by way of the desk everywhere else. */
+  private drop(): void {
+    const c = this.chat;
+    if (!c?.head) return;
+    c.dropped = c.head.held;
+    void this.link.ask({ type: "drop", chat: c.number });
+    this.focus();
+    this.draw();
   }
 
   private wrote(): void {

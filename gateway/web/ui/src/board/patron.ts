@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // The patron beside the chat: name, address and library card in one form, whom the patron directory has, and what they asked before.
-// Where the board is wide it stands in the board's last column, else over the chat's lines.
+// Where the board is wide it stands in the board's last column, else over the chat's lines. It shows nothing until the desk has said who
+// the patron of this chat is, and what is typed there stays with its chat until it is saved.
 
 import type { Chat } from "./chat";
 import type { BoardConnection } from "./connection";
+import { kept } from "./kept";
 import { LibraryCard } from "./librarycard";
 import type { Values } from "./wire";
 import { $, button, make, setText } from "../shared/dom";
@@ -30,7 +32,17 @@ interface Known {
   trouble: string;
 }
 
+const fields = ["name", "email", "card"] as const;
+type Field = (typeof fields)[number];
+type Typed = Partial<Record<Field, string>>;
+
+/** Returns what was typed into the form and not saved, by chat. */
+function unsaved(): Record<number, Typed | undefined> {
+  return JSON.parse(kept.read("cards") || "{}") as Record<number, Typed>;
+}
+
 export class Patron {
+  private typed: Record<number, Typed | undefined> | null = null; // unsaved, once it was read
   private chat: Chat | null = null;
   private known: Known | null = null;
   private seen = ""; // the contact that the form was filled with
@@ -48,6 +60,7 @@ export class Patron {
     place();
     this.button.addEventListener("click", () => this.toggle(this.box.hidden));
     $("patron-form").addEventListener("submit", (e) => (e.preventDefault(), void this.save()));
+    for (const f of fields) this[f].addEventListener("input", () => this.type(f, this[f].value));
     $("patron-find").addEventListener("click", () => void this.find());
     $("patron-verify").addEventListener("click", () => void this.verify());
     this.box.addEventListener("keydown", (e) => {
@@ -62,15 +75,49 @@ export class Patron {
   show(c: Chat | null): void {
     const other = c !== this.chat;
     this.chat = c;
-    if (!c) this.box.hidden = true;
+    if (other) {
+      this.clear();
+      return this.toggle(this.beside && c !== null);
+    }
     if (!c?.head) return;
-    if (other) this.toggle(this.beside);
     setText(this.button, c.head.card ? "Patron, library" : "Patron");
     if (!this.box.hidden) this.home.show(c.head.card);
     const now = `${c.number} ${c.head.who} ${c.head.email} ${c.head.verified} ${c.head.ticket}`;
     if (now === this.seen || this.box.hidden) return;
     this.seen = now;
     void this.read("");
+  }
+
+  private clear(): void {
+    this.known = null;
+    for (const f of fields) Object.assign(this[f], { value: "", readOnly: true });
+    for (const id of ["patron-state", "patron-said", "patron-people", "patron-past"]) $(id).replaceChildren();
+    for (const id of ["patron-save", "patron-verify", "patron-past-head"]) $(id).hidden = true;
+    this.home.show("");
+  }
+
+  /** Returns what was typed for a chat and not saved. */
+  private typedIn(c: Chat): Typed {
+    return (this.typed ??= unsaved())[c.number] ?? {};
+  }
+
+  private keep(c: Chat, typed: Typed): void {
+    const some = fields.some((f) => typed[f] !== undefined);
+    this.typed = { ...(this.typed ?? unsaved()), [c.number]: some ? typed : undefined };
+    kept.write("cards", JSON.stringify(this.typed));
+  }
+
+  /** Puts a value into a field, where it isn't saved yet. */
+  private type(f: Field, value: string): void {
+    if (!this.chat || !this.known) return;
+    if (this[f].value !== value) this[f].value = value;
+    const { [f]: _, ...rest } = this.typedIn(this.chat);
+    this.keep(this.chat, value === this.known[f] ? rest : { ...rest, [f]: value });
+  }
+
+  /** Says how something went, unless another chat is open by now. */
+  private say(c: Chat, text: string): void {
+    if (c === this.chat) setText($("patron-said"), text);
   }
 
   /** Whether it stands beside the chat and not over it. */
@@ -105,18 +152,23 @@ export class Patron {
       // The desk doesn't answer.
     }
     if (c !== this.chat) return;
-    if (!known) return setText($("patron-said"), "The desk doesn’t answer. Please try again.");
+    if (!known) {
+      this.seen = ""; // the next look at the chat tries again
+      return this.say(c, this.known ? "The desk doesn’t answer. Please try again." : "The desk doesn’t answer. “Look up” tries again.");
+    }
+    if (!this.known) this.say(c, Object.keys(this.typedIn(c)).length ? "Not saved yet." : "");
     this.known = known;
-    if (!q) return this.fill(known);
+    if (!q) return this.fill(known, this.typedIn(c));
     const some = known.total > known.people.length ? `${known.total} people fit, here are ${known.people.length}. More of the name tells them apart.` : "";
     setText($("patron-said"), known.trouble || (q && !known.people.length ? `Nobody in the directory fits “${q}”.` : some));
     $("patron-people").replaceChildren(...known.people.map((p) => this.person(p)));
   }
 
-  private fill(known: Known): void {
+  private fill(known: Known, typed: Typed): void {
     const mine = this.chat?.head?.commands.some((x) => x.name === "email") ?? false;
-    for (const [input, value] of [[this.name, known.name], [this.email, known.email], [this.card, known.card]] as const) {
-      if (input !== document.activeElement || input.value === "") input.value = value;
+    for (const f of fields) {
+      const [input, value] = [this[f], typed[f] ?? known[f]];
+      if (input.value !== value) input.value = value;
       input.readOnly = !mine && input !== this.card;
     }
     $("patron-save").hidden = !mine;
@@ -146,9 +198,7 @@ export class Patron {
     const said = make("span", "", [p.name, p.group, p.email, p.phone, p.card].filter(Boolean).join(" · "));
     said.dir = "auto";
     const fill = () => {
-      this.name.value = p.name;
-      if (p.email) this.email.value = p.email;
-      if (p.card) this.card.value = p.card;
+      for (const f of fields) if (p[f]) this.type(f, p[f]);
       setText($("patron-said"), "Ask whether it is them, then save.");
       (this.email.value ? $("patron-save") : this.email).focus();
     };
@@ -158,14 +208,15 @@ export class Patron {
 
   /** Sends a code to the patron's address. They write it in the chat. */
   private async verify(): Promise<void> {
-    if (!this.chat) return;
-    const a = await this.link.ask({ type: "run", chat: this.chat.number, command: "verify", values: {} });
-    setText($("patron-said"), a.text ?? "");
+    const c = this.chat;
+    if (!c) return;
+    const a = await this.link.ask({ type: "run", chat: c.number, command: "verify", values: {} });
+    this.say(c, a.text ?? "");
   }
 
   private find(): Promise<void> {
     const q = this.card.value.trim() || this.email.value.trim() || this.name.value.trim();
-    if (q) return this.read(q);
+    if (q || !this.known) return this.read(q);
     setText($("patron-said"), "Write a name, an address or a card number first.");
     this.name.focus();
     return Promise.resolve();
@@ -177,15 +228,18 @@ export class Patron {
     const known = this.known;
     if (!c || !known) return;
     const [name, email, card] = [this.name, this.email, this.card].map((i) => i.value.trim()) as [string, string, string];
+    const saving = this.typedIn(c);
     const changes: [string, Values][] = [];
     if (name && name !== known.name) changes.push(["name", { text: [name] }]);
     if (email && email !== known.email) changes.push(["email", { text: [email] }]);
     if (card !== known.card) changes.push(known.card_field ? ["set", { name: [known.card_field], text: [card] }] : ["note", { text: ["Library card: " + card] }]);
     for (const [command, values] of changes) {
       const a = await this.link.ask({ type: "run", chat: c.number, command, values });
-      if (a.refused) return setText($("patron-said"), a.text ?? "That could not be saved.");
+      if (a.refused) return this.say(c, a.text ?? "That could not be saved.");
     }
     Object.assign(known, { name: name || known.name, email: email || known.email, card });
-    setText($("patron-said"), changes.length ? "Saved." : "Nothing has changed.");
+    const since = Object.entries(this.typedIn(c)).filter(([f, value]) => value !== saving[f as Field]);
+    this.keep(c, Object.fromEntries(since));
+    this.say(c, changes.length ? "Saved." : "Nothing has changed.");
   }
 }

@@ -196,7 +196,7 @@ export type Wish =
   | { type: "say"; id: string; chat: number; text: string }
   | { type: "run"; id: string; chat: number; command: string; values: Values }
   | { type: "duty"; id: string; on: boolean; seconds: number }
-  | { type: "decline"; id: string; chat: number }
+  | { type: "decline" | "drop"; id: string; chat: number }
   | { type: "tell"; id: string; to: string; text: string };
 
 export type Up =
