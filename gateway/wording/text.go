@@ -81,3 +81,11 @@ func first(s string, n int) (string, bool) {
 	}
 	return s, false
 }
+
+// Action returns a message of somebody's as XEP-0245 shows it: "/me waves" by Ana is "* Ana waves". Other texts stay as they are.
+func Action(text, by string) string {
+	if does, ok := strings.CutPrefix(text, "/me "); ok {
+		return strings.TrimSpace("* "+by) + " " + does
+	}
+	return text
+}

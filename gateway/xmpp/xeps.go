@@ -88,7 +88,7 @@ func XEPs() []XEP {
 		{203, "Delayed Delivery", "2.0", Complete, "", nil},
 		{223, "Persistent Storage of Private Data via PubSub", "1.1.1", Complete, "", nil},
 		{237, "Roster Versioning", "1.3", Planned, "", nil},
-		{245, "The /me Command", "1.0", Complete, "Treated as plain text.", nil},
+		{245, "The /me Command", "1.0", Complete, "Patrons and the staff pages read * Ana waves.", nil},
 		{249, "Direct MUC Invitations", "1.2", Complete, "", on(OnAccount, NSConference)},
 		{280, "Message Carbons", "1.0.1", Complete, "", on(OnServer|OnAccount, NSCarbons)},
 		{286, "Mobile Considerations on LTE Networks", "1.0.0", Partial, "", nil},

@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/ui"
+	"refdesk/gateway/wording"
 )
 
 // Event is an event of a chat as API v1 shows it to the patron. Kind decides which of the other fields are set.
@@ -169,6 +170,11 @@ func translateRedacted(rd desk.Reader, e desk.Event) (Event, bool, error) {
 	}
 	if err == nil && l.Text != redactedLine {
 		out.Kind, out.Text = kindEdited, &l.Text
+		if l.From == desk.FromStaff {
+			var by string
+			by, err = publicName(rd, l.By, nil)
+			out.Text = new(wording.Action(l.Text, by))
+		}
 	}
 	return out, err == nil, err
 }
@@ -199,6 +205,9 @@ func (s *Service) lineEvent(rd desk.Reader, l *desk.Line) (Event, error) {
 		return out, nil
 	}
 	out.By, err = publicName(rd, l.By, nil)
+	if out.Text != nil {
+		out.Text = new(wording.Action(l.Text, out.By))
+	}
 	return out, err
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 // transcript handles GET /chats/{chat}/transcript: the chat as plain text, in the patron's language and the department's time
@@ -59,7 +60,7 @@ func (s *Service) transcriptText(rd desk.Reader, number uint64) (string, error) 
 	opened := chat.Opened.Std().In(zone)
 	fmt.Fprintf(&out, "%s – %s, %s %s\n\n", say.Isolate(department.Name), language.Date(tag, opened), language.Time(tag, opened), opened.Format("MST"))
 	for _, l := range lines {
-		by := ""
+		by, text := "", l.Text
 		switch l.From {
 		case desk.FromPatron:
 			by = say["you"]
@@ -70,11 +71,13 @@ func (s *Service) transcriptText(rd desk.Reader, number uint64) (string, error) 
 			if by == "" {
 				by = say["staff"]
 			}
+			if action := wording.Action(text, say.Isolate(by)); action != text && l.Kind == desk.TextLine {
+				by, text = "", action
+			}
 		}
 		if by != "" {
 			by = say.Isolate(by) + ": "
 		}
-		text := l.Text
 		if l.Kind == desk.FileLine {
 			text = say.Fill("file.named", "name", text)
 		}

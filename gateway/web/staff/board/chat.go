@@ -9,6 +9,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // chatState is the state of a chat, without its lines.
@@ -77,6 +78,7 @@ func lineOf(l *desk.Line, me string, name func(string) string) line {
 	}
 	if l.By != "" {
 		x.By = name(l.By)
+		x.Text = wording.Action(l.Text, x.By)
 	}
 	if x.Mine {
 		x.ID = l.ID

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package staff
+
+import (
+	"net/http"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/session"
+)
+
+// Staff read "/me waves" as their patron does.
+func TestActions(t *testing.T) {
+	l := newLibrary(t)
+	n := l.ask("p1", "Mia", "Hello?")
+	l.do("ana", &desk.ClaimChat{Chat: n})
+	l.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "/me waves"})
+	l.as("ana").get(session.ChatURL(n)).says(t, http.StatusOK, "* Ana waves")
+}
