@@ -80,7 +80,7 @@ export class Patron {
       return this.toggle(this.beside && c !== null);
     }
     if (!c?.head) return;
-    setText(this.button, c.head.card ? "Patron, library" : "Patron");
+    this.button.textContent = c.head.card ? "Patron, library" : "Patron";
     if (!this.box.hidden) this.home.show(c.head.card);
     const now = `${c.number} ${c.head.who} ${c.head.email} ${c.head.verified} ${c.head.ticket}`;
     if (now === this.seen || this.box.hidden) return;
