@@ -264,6 +264,9 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 		}
 		own := asked
 		own.Text, own.Lines = excerpt(last), chat.Lines
+		if last != nil && last.From == desk.FromStaff {
+			own.Text = wording.Action(own.Text, name(last.By))
+		}
 		e.own = &own
 		if chat.Offer.To != "" {
 			offered := own
