@@ -93,7 +93,8 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	switch {
 	case w.through:
 		// A program sent it for a person, and knows no more of them than they typed.
-		if x.Silent = true; w.form {
+		x.Silent = true
+		if w.human {
 			x.Kind = desk.MailHuman
 		}
 		if x.Auth == desk.AuthPass {

@@ -27,7 +27,7 @@ var forms = regexp.MustCompile(`(?i)(^|[^a-z])((web|contact|kontakt|jot|type|cog
 type writer struct {
 	mail.Address
 	through bool // a program or a group has sent it for them, under its own address
-	form    bool // … and that was a web form
+	human   bool // … and they wrote it themselves, however automatic its header looks
 	shared  bool // nobody knows who it is: the address is one that many write through
 	others  []desk.OtherAddress
 }
@@ -78,7 +78,7 @@ func (d *Inbox) writer(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 		if !group && !form {
 			add(desk.AddressForm, mail.Address{Addr: from.Addr})
 		}
-		w.Address, w.through, w.form = named, true, form
+		w.Address, w.through, w.human = named, true, form || group && v.Kind == mail.KindList
 	case named.Addr != "":
 		add(kind, named)
 	case !answers && person(original):

@@ -274,7 +274,7 @@ func TestWriter(t *testing.T) {
 		if got := strings.Join(others, " "); ticket.Email != tc.patron || got != tc.others {
 			t.Errorf("%s: the patron is %s, with %q; want %s, with %q", name, ticket.Email, got, tc.patron, tc.others)
 		}
-		if tc.patron == "mara@patron.test" && (mails > 0 || ticket.Verified || strings.HasPrefix(tc.others, "form") && r.entry(reply).Auto) {
+		if tc.patron == "mara@patron.test" && (mails > 0 || ticket.Verified || r.entry(reply).Auto) {
 			t.Errorf("%s: %d mails go out, verified %v, by a program %v", name, mails, ticket.Verified, r.entry(reply).Auto)
 		}
 	}

@@ -41,7 +41,7 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData) error {
 			x.Why, t.Offers = offer, true
 		case c.Ticket != t.Number:
 			x.Why, t.Apart = fmt.Sprintf("of ticket %d", c.Ticket), true
-		case c.Email != t.Email && c.Kind != desk.AddressGroup:
+		case c.Email != t.Email && c.Ticked:
 			x.Why = "in copy"
 		}
 		x.Waits = c.Since != 0 && len(all) > 1
