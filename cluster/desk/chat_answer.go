@@ -148,8 +148,7 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 		e.Text = textOf(lines)
 	}
 	put(s, m)
-	reply, err := s.sendAnswer(t, e, to)
-	s.fail(err)
+	reply, _ := s.sendAnswer(t, e, to) // answerTicket has made sure that the patron takes part
 	if before != t.State && s.meta.Level < level4 {
 		reply = reply.and(s.saveTicket(t, "state", string(t.State)))
 	}

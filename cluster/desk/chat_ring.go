@@ -11,7 +11,7 @@ import (
 
 // ringStep is an escalation step of a waiting chat. A chat first rings for those who are on duty and free, then again, then for the
 // backups too. At the deadline it rings for everyone on shift, even if they are away, busy or at their limit, and raises an alarm.
-// It never rings for those who are !off or have declined. The escalation pauses while the patron is disconnected, and while a
+// It never rings for those who are !off, have declined, or are with somebody in danger. The escalation pauses while the patron is disconnected, and while a
 // colleague has promised to take the chat.
 type ringStep uint8
 
@@ -128,7 +128,7 @@ func (s *state) escalate(chat *Chat) (reply Reply) {
 	case stepBackup:
 		reply = s.ringAccounts(chat, slices.Concat(w.free, s.backups(d)))
 	case stepDeadline:
-		s.ringAccounts(chat, slices.Concat(w.onShift, s.backups(d)))
+		s.ringAccounts(chat, slices.Concat(slices.DeleteFunc(w.onShift, s.busy), s.backups(d)))
 		reply = s.raiseAlarm(chat)
 	}
 	s.scheduleEscalation(chat, d)

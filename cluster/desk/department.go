@@ -185,7 +185,7 @@ type crew struct {
 	free      []string // those of them who are below their limit of chats
 	onShift   []string // connected, on shift, not !off
 	connected []string
-	busy      []string // of the whole desk, see busyStaff; they are connected and no more
+	busy      []string // of the whole desk, see busyStaff; they aren't available
 	open      bool
 	backups   DepartmentState // of a library's department: that of its backups, which keep it open; "" = it has none
 }
@@ -264,11 +264,11 @@ func (w *crew) take(src Source, m *Staff, calendar *Calendar, clocks *clockTable
 	}
 	w.connected = append(w.connected, m.Account)
 	duty, err := loadDuty(src, m.Account)
-	if err != nil || !duty.on(calendar, now) || slices.Contains(w.busy, m.Account) {
+	if err != nil || !duty.on(calendar, now) {
 		return err
 	}
 	w.onShift = append(w.onShift, m.Account)
-	if reach != Available {
+	if reach != Available || slices.Contains(w.busy, m.Account) {
 		return nil
 	}
 	w.available = append(w.available, m.Account)

@@ -393,6 +393,11 @@ func TestWhoHasAnUrgentChatIsBusy(t *testing.T) {
 		t.Errorf("a chat is offered to %q, and another has rung for %v", offer.To, rung)
 	}
 
+	s.do(ben, &desk.SetDuty{})
+	if s.chatNumber(next).Unattended {
+		t.Error("the next patron is told that the chat has closed, though those who are busy are on duty")
+	}
+
 	s.do(mia, &desk.LeaveChat{Chat: urgent})
 	expectBusy(false)
 	if rung := s.chatNumber(next).Rung; !slices.Equal(rung, []string{"ana", "ben", "lena"}) {
