@@ -52,7 +52,7 @@ func leftWords(r desk.Reader, chat *desk.Chat, where, how string) string {
 		return ""
 	}
 	who := wording.Capital(patron(chat))
-	offline := fmt.Sprintf("%s has lost the connection to %s or closed its page, and may come back.", who, where)
+	offline := fmt.Sprintf("%s is offline in %s and may come back.", who, where)
 	switch {
 	case chat.Left() && to == "":
 		return fmt.Sprintf("%s has left %s and gave no e-mail address, so an answer reaches them only if they come back. If you know the address, add it%s", who, where, how)
