@@ -43,3 +43,20 @@ func TestADepartmentMayLeaveTheQuestionOut(t *testing.T) {
 		}
 	}
 }
+
+// TestAdviceIsNotQuoted: what a colleague wrote to the library alone isn't quoted to the patron, although both get the answer.
+func TestAdviceIsNotQuoted(t *testing.T) {
+	bea, law := "bea@patron.test", "law@elsewhere.test"
+	advice := &desk.TicketEntry{From: desk.FromPatron, Email: law, Text: "Say no."}
+	x := &thread{
+		ticket: &desk.Ticket{Email: bea}, entry: &desk.TicketEntry{Recipients: []string{bea, law}},
+		before: []*desk.TicketEntry{{From: desk.FromPatron, Email: bea, Text: "May I?"}, advice},
+	}
+	if got := x.question(); !strings.Contains(got, "May I?") {
+		t.Errorf("it quotes %q", got)
+	}
+	advice.Cc = []string{bea}
+	if got := x.question(); !strings.Contains(got, "Say no.") {
+		t.Errorf("although she has read it, it quotes %q", got)
+	}
+}
