@@ -61,7 +61,16 @@ package desk
 //	   webhooks; files that come with a question; websites with any name before a domain
 //	   libraries that share a desk
 //	   one command for how far many accounts have read
-//	5  whoever has the last word waits in one place
+//	5  whoever has the last word waits in one place; silence starts anew with each owner; a missed chat that returns is announced
+//	   deputies for those who are away; tickets that were put off are marked as back when their patrons write
+//	   urgent chats don't end by silence, keep their staff busy, and stay readable for those who took part
+//	   patrons in the queue are told when nobody is on duty
+//	   answers go to those whom their writer has seen named; drafts and e-mails to staff keep who that is
+//	   a report that names only a ticket is about its newest mail
+//	   other addresses of a mail are offered; spam goes by the writer, not by a form's address
+//	   subjects of mails; messages that become tickets of their own
+//	   ids of corrections; a held text ends when it is corrected or retracted
+//	   every break of the link to the library's own XMPP server is told; only the node that holds it posts for its staff
 const Level = level5
 
 // Names of the levels, for what Apply does only from a level on. A level can grow until it is released.
