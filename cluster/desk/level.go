@@ -64,12 +64,12 @@ package desk
 //	5  whoever has the last word waits in one place; silence starts anew with each owner; a missed chat that returns is announced
 //	   deputies for those who are away; tickets that were put off are marked as back when their patrons write
 //	   urgent chats don't end by silence, keep their staff busy, and stay readable for those who took part
-//	   patrons in the queue are told when nobody is on duty
+//	   patrons in the queue are told when nobody is on duty; whoever signs out is off duty at once; libraries' helplines
 //	   answers go to those whom their writer has seen named; drafts and e-mails to staff keep who that is
 //	   a report that names only a ticket is about its newest mail
 //	   other addresses of a mail are offered; spam goes by the writer, not by a form's address
 //	   subjects of mails; messages that become tickets of their own
-//	   ids of corrections; a held text ends when it is corrected or retracted
+//	   ids of corrections; a held text ends when it is corrected, retracted or dropped
 //	   every break of the link to the library's own XMPP server is told; only the node that holds it posts for its staff
 const Level = level5
 
