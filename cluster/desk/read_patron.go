@@ -31,7 +31,7 @@ func (r Reader) numberedFrom(email string, limit int) ([]*Chat, error) {
 			if err != nil {
 				return nil, err
 			}
-			if !ok || chat.List() == Ticketed {
+			if !ok || chat.State == Ticketed {
 				continue
 			}
 			if t, err := ticketOf(r.src, chat.Number); t != nil || err != nil {

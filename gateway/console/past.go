@@ -59,8 +59,8 @@ func ReadPast(r desk.Reader, chat *desk.Chat) (p Past, err error) {
 		return p, nil
 	}
 	for _, t := range tickets {
-		if t.Verified {
-			p.List = append(p.List, Earlier{Ticket: t.Number, Chat: t.Chat, Subject: t.Subject, State: string(t.State), At: t.Opened})
+		if t.Verified || t.StandsIn { // then it stands for its chat
+			p.List = append(p.List, Earlier{Ticket: t.Number, Chat: t.Chat, Subject: t.Subject, State: string(t.State), At: t.Opened, Typed: !t.Verified})
 		}
 	}
 	for _, o := range chats {
