@@ -3,6 +3,7 @@
 package consensus
 
 import (
+	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -15,7 +16,34 @@ import (
 // leader, and the leader can't be shut down.
 type transport struct {
 	*raft.NetworkTransport
-	news *news
+	news       *news
+	heartbeats sync.RWMutex // read-locked while one is handled
+}
+
+// SetHeartbeatHandler implements raft.Transport.
+func (t *transport) SetHeartbeatHandler(handle func(raft.RPC)) {
+	t.NetworkTransport.SetHeartbeatHandler(func(rpc raft.RPC) {
+		t.heartbeats.RLock()
+		defer t.heartbeats.RUnlock()
+		handle(rpc)
+	})
+}
+
+// Close also waits for heartbeats that are being handled, unless a disk hangs. Raft's shutdown doesn't, and one that brings a new term
+// panics if the log has been closed meanwhile.
+func (t *transport) Close() error {
+	err := t.NetworkTransport.Close()
+	handled := make(chan struct{})
+	go func() {
+		t.heartbeats.Lock()
+		defer t.heartbeats.Unlock()
+		close(handled)
+	}()
+	select {
+	case <-handled:
+	case <-time.After(transportTimeout):
+	}
+	return err
 }
 
 // AppendEntriesPipeline implements raft.Transport.
