@@ -101,6 +101,9 @@ func (t *Ticket) entries() []Entry {
 	if t.Merged == 0 && t.Assignee != "" {
 		out = append(out, Entry{byAssignee, at(key("").word(t.Assignee).word(string(t.List())))})
 	}
+	if t.Merged == 0 && t.KeptFor != "" {
+		out = append(out, Entry{byAssignee, at(keptKey(t.KeptFor))})
+	}
 	if t.Merged == 0 && t.Unread > 0 && t.List() == t.State {
 		out = append(out, Entry{byUnread, string(t.unreadEntry())})
 	}

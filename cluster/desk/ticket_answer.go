@@ -57,7 +57,11 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 		s.emitTicket(t, Event{Kind: TicketAssigned, Staff: me, To: me})
 	}
 	t.markAnswered()
-	s.leaveAs(t, x.State)
+	// Asking somebody else doesn't make it the patron's turn.
+	forPatron := slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool { return contains(to, part.Email) })
+	if forPatron || x.State != TicketPending || s.meta.Level < level5 {
+		s.leaveAs(t, x.State)
+	}
 	if x.State == TicketClosed && s.meta.Level < level4 {
 		s.releaseAllMail(t)
 	}

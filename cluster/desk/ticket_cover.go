@@ -16,6 +16,9 @@ const (
 	TicketReturned = 2 // it is its owner's again
 )
 
+// keptKey is where the index by assignee lists the tickets in which somebody covers for an account.
+func keptKey(account string) key { return key("").word(account).word("kept") }
+
 // MaxAbsence is how long somebody can say that they are away.
 const MaxAbsence = 366 * 24 * time.Hour
 
@@ -25,7 +28,8 @@ type Absence struct {
 	Deputy string // account that covers for them, also on their days off by the rota; "" = their department
 }
 
-// SetAbsence says until when the actor is away, and who covers for them. Tickets in which somebody waits move at once.
+// SetAbsence says until when the actor is away, and who covers for them. Tickets in which somebody waits move at once,
+// and return at once if the actor says that they are back.
 type SetAbsence struct{ Absence Absence }
 
 func (x *SetAbsence) apply(s *state) (Reply, error) {
@@ -43,10 +47,16 @@ func (x *SetAbsence) apply(s *state) (Reply, error) {
 	if s.fail(err) {
 		return Reply{}, nil
 	}
+	back := duty.Absence.Until > s.now && a.Until == 0
 	duty.Absence = a
 	put(s, duty)
+	if back {
+		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(keptKey(me))}) {
+			s.endCover(s.loadTicket(t.Number))
+		}
+	}
 	if a.Until == 0 {
-		return Reply{Staff: me}, nil
+		return Reply{Seq: s.meta.Seq, Staff: me}, nil
 	}
 	for _, list := range []TicketState{TicketNew, TicketOpen} {
 		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(key("").word(me).word(string(list)))}) {
@@ -107,13 +117,18 @@ func (s *state) absentee(account string) (Absence, bool) {
 	return duty.Absence, s.away(p, duty)
 }
 
-// cover moves a ticket whose assignee is away to their deputy or, if that person can't answer it or is away too, to its department.
+// cover moves a ticket whose assignee is away to their deputy or, if that person can't answer it or is away too, to its department. If the
+// assignee only covered for somebody who is back, it returns.
 func (s *state) cover(t *Ticket) {
 	if s.meta.Level < level5 || t.Assignee == "" || t.Spam {
 		return
 	}
 	absence, away := s.absentee(t.Assignee)
 	if !away {
+		return
+	}
+	if _, away := s.absentee(t.KeptFor); !away && t.KeptFor != "" && s.mayKeep(t.KeptFor, t) {
+		s.endCover(t)
 		return
 	}
 	to := absence.Deputy
@@ -131,6 +146,8 @@ func (s *state) endCover(t *Ticket) {
 	owner := t.KeptFor
 	if t.KeptFor = ""; owner != "" && owner != t.Assignee && s.mayKeep(owner, t) {
 		s.reassign(t, owner, "", TicketReturned)
+	} else if owner != "" {
+		put(s, t)
 	}
 }
 

@@ -404,3 +404,26 @@ func TestWhoHasAnUrgentChatIsBusy(t *testing.T) {
 		t.Errorf("after the patron has gone, the waiting chat has rung for %v", rung)
 	}
 }
+
+func TestTicketReturnsToAnOwnerWhoIsBackWhenTheDeputyLeaves(t *testing.T) {
+	s := newShift(t)
+	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	s.do(ana, &desk.AssignTicket{Ticket: n, To: "ana"})
+	s.do(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day), Deputy: "ben"}})
+	s.pass(2 * day)
+	s.do(ben, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day)}})
+	if k := s.ticketNumber(n); k.Assignee != "ana" || k.KeptFor != "" {
+		t.Errorf("the ticket is with %q, kept for %q", k.Assignee, k.KeptFor)
+	}
+}
+
+func TestAskingOutsideLeavesATicketOurs(t *testing.T) {
+	s := newShift(t)
+	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "I'll ask Graz.", State: desk.TicketOpen})
+	const graz = "loans@graz.test"
+	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Have you got it?", To: []string{graz}, Cc: []string{graz}, State: desk.TicketPending})
+	s.expectOn("", n)
+	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "They have.", State: desk.TicketPending})
+	s.expectOn("")
+}

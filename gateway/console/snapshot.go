@@ -273,7 +273,7 @@ func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
 		line += " – " + s.public(ticket.Assignee)
 	}
 	if ticket.KeptFor != "" && ticket.KeptFor != ticket.Assignee {
-		line += " – " + s.public(ticket.KeptFor) + " is away"
+		line += " – covering for " + s.public(ticket.KeptFor)
 	}
 	line += " – " + inline(ticket.Subject, 60)
 	if n := ticket.UnreadFor(s.me); n > 0 {

@@ -114,13 +114,13 @@ func TestAway(t *testing.T) {
 	ana.get("/tickets").says(t, http.StatusOK, "You are away until Monday, 21 September")
 
 	l.patronMails("2", "Please call me today.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-	ben.get("/tickets").says(t, http.StatusOK, "Tickets (1)", "Ana is away")
-	ben.get(ticketURL(n)).says(t, http.StatusOK, "with Ben while Ana is away")
+	ben.get("/tickets").says(t, http.StatusOK, "Tickets (1)", "Ben for")
+	ben.get(ticketURL(n)).says(t, http.StatusOK, "with Ben, covering for Ana")
 	l.do("ben", &desk.ReplyTicket{Ticket: n, Text: "I'll call at two.", State: desk.TicketPending})
 	ben.get(ticketURL(n)).says(t, http.StatusOK, "with Ana ·")
 
-	ana.follow("/away", "key", "away-0003", "date", "2026-09-21", "deputy", "ben", "back-now", "1").says(t, http.StatusOK, "Welcome back!")
 	l.patronMails("3", "Has it come?", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	ana.follow("/away", "key", "away-0003", "date", "2026-09-21", "deputy", "ben", "back-now", "1").says(t, http.StatusOK, "Welcome back!")
 	if got := l.ticketNow(n); got.Assignee != "ana" {
 		t.Errorf("the ticket is with %q", got.Assignee)
 	}
