@@ -45,6 +45,9 @@ func (s *state) setOwner(chat *Chat, account, value string) Reply {
 	if chat.State == Waiting && value != "undo" {
 		s.countWait(chat)
 	}
+	if chat.State == Claimed {
+		s.waitAnew(chat)
+	}
 	s.stopTimers(chat.Number, DueRing, DueRingAck, DueTransfer, DueGrace, DueRering, DuePurge)
 	s.passPromise(chat, account)
 	chat.ToTag = false

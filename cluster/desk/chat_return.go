@@ -58,6 +58,7 @@ func (s *state) enqueue(chat *Chat) {
 		since = s.exchange(chat).since
 	}
 	chat.State, chat.Since, chat.Queued = Waiting, since, since
+	s.waitAnew(chat)
 }
 
 // EndedWaiting reports whether a chat ended while its patron waited in the queue: it is missed or, if it had been answered before,

@@ -56,6 +56,13 @@ func waiterOf(src Source, chat *Chat) (Waiter, error) {
 // Waiter returns where the patron of a chat waits for an answer.
 func (r Reader) Waiter(chat *Chat) (Waiter, error) { return waiterOf(r.src, chat) }
 
+// waitAnew has the patron of a chat that changes hands wait from now on, unless they have the last word. The caller puts the chat.
+func (s *state) waitAnew(chat *Chat) {
+	if s.meta.Level >= level5 && !s.exchange(chat).waits {
+		chat.Since = s.now
+	}
+}
+
 // waited returns how long the patron of a chat has waited for an answer by now.
 func (s *state) waited(chat *Chat) time.Duration {
 	w, err := waiterOf(s.tx, chat)

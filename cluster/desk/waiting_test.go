@@ -158,6 +158,7 @@ func TestSilenceStartsAnewWithANewOwner(t *testing.T) {
 	s.pass(14 * time.Minute)
 	s.do(ana, &desk.TransferChat{Chat: chat, To: "ben"})
 	s.do(ben, &desk.AcceptTransfer{Chat: chat})
+	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: s.Now(), For: "ben"})
 	s.pass(14 * time.Minute)
 	s.says(ben, chat, "Are you there?")
 	s.pass(14 * time.Minute)

@@ -106,7 +106,7 @@ func (cc *commandContext) whomToAsk(inv invocation, question string) (text strin
 	}
 	for _, p := range s.staff {
 		serves := slices.ContainsFunc(p.Departments, func(id string) bool { return slices.Contains(crew, id) })
-		if p.Account != cc.me() && s.status[p.Account].Reach != desk.Unavailable && serves {
+		if p.Account != cc.me() && s.status[p.Account].Reach != desk.Unavailable && !s.status[p.Account].Busy && serves {
 			to = append(to, p)
 		}
 	}

@@ -8,6 +8,7 @@
 package danger
 
 import (
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -46,7 +47,7 @@ func InChat(r desk.Reader, chat *desk.Chat) (bool, error) {
 	return InText(strings.Join(said, "\n")), err
 }
 
-// InTicket reports whether the patron of a ticket has said so lately.
+// InTicket reports whether the patron of a ticket has said so lately, there or in its chat.
 func InTicket(r desk.Reader, t *desk.Ticket) (bool, error) {
 	entries, err := r.Entries(t.Number, t.Entries-min(t.Entries, recent), 0)
 	var said []string
@@ -55,6 +56,13 @@ func InTicket(r desk.Reader, t *desk.Ticket) (bool, error) {
 			said = append(said, e.Text)
 		}
 	}
+	lines, errChat := r.TicketChatLines(t.Number, recent)
+	for _, l := range slices.Backward(lines) {
+		if l.Line.From == desk.FromPatron && l.Line.Kind == desk.TextLine {
+			said = append(said, l.Line.Text)
+		}
+	}
+	err = errors.Join(err, errChat)
 	return InText(strings.Join(said, "\n")), err
 }
 

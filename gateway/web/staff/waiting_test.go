@@ -125,3 +125,28 @@ func TestAway(t *testing.T) {
 		t.Errorf("the ticket is with %q", got.Assignee)
 	}
 }
+
+// Whoever has written that they are in danger is marked wherever they wait.
+func TestBrowserDangerIsMarkedWhereItWaits(t *testing.T) {
+	v := newLive(t, lastingSessions)
+	v.ask("p0", "Jo", "Have you Durkheim's Suicide?")
+	mia, noor := v.ask("p1", "Mia", "can someone help"), v.ask("p2", "Noor", "hello")
+	s := newScreen(t, v)
+	s.signIn("ana")
+	s.until(`all("#list-waiting .chat-row").length === 3`)
+	v.patron("p1", mia, "l2", "i dont want to live")
+	v.patron("p2", noor, "l2", "i want to kill myself")
+	s.until(`all("#list-waiting .warning").map((w) => w.checkVisibility()).join() === "false,true,true"`)
+	s.look("danger-queue")
+
+	v.patronDoes("p2", &desk.SetContact{Chat: noor, Email: "noor@patron.example"})
+	v.patronDoes("p1", &desk.LeaveChat{Chat: mia})
+	v.patronDoes("p2", &desk.LeaveChat{Chat: noor})
+	for _, path := range []string{"/missed", "/tickets", "/tickets/4"} {
+		s.open(path)
+		s.until(`/may be in danger/i.test(($("main .state.bad") ?? $("main > .remark.warn")).textContent)`)
+		s.look("danger" + strings.ReplaceAll(path, "/", "-"))
+	}
+	s.open("/away") // ZZ
+	s.look("away")  // ZZ
+}

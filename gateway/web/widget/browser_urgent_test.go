@@ -4,6 +4,7 @@ package widget
 
 import (
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 
@@ -36,4 +37,28 @@ func TestBrowserUrgentChatAsksForNoRating(t *testing.T) {
 	b.until(`$("#status").textContent === "You’re chatting with Ana"`)
 	b.run(`$("#end").click(), $("#end-yes").click()`)
 	b.until(`window.told && $("#rate").hidden`)
+}
+
+// Words of danger keep the stars away even if nobody has called for help.
+func TestWordsOfDangerAskForNoRating(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	b := newBrowser(t)
+	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
+	b.ask("Hello")
+	n := h.lastChat(desk.Waiting)
+	h.as("ana", &desk.ClaimChat{Chat: n})
+	b.say("i want to kill myself")
+	h.until("written", func(c *desk.Chat) bool { return c.Lines == 2 }, n)
+	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "I'm here."})
+	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
+	if err := h.store.View(t.Context(), desk.NodeActor("n0"), func(rd desk.Reader) error {
+		v, err := readStatus(rd, n, time.Now())
+		if !v.NoRating || !v.Danger {
+			t.Errorf("the status is %+v", v)
+		}
+		return err
+	}); err != nil {
+		t.Fatal(err)
+	}
 }

@@ -217,7 +217,7 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 	c, err := rd.Cursor()
 	v := chatStatus{
 		Chat: strconv.FormatUint(chat.Number, 10), Department: chat.Department, State: string(chat.State),
-		Opened: chat.Opened.Std(), Now: now, Seq: c.Seq, Epoch: c.Epoch, NoRating: chat.Unrated && (chat.Left() || chat.EndTime() != 0),
+		Opened: chat.Opened.Std(), Now: now, Seq: c.Seq, Epoch: c.Epoch,
 	}
 	if chat.ContactUntil > desk.At(now) {
 		until := chat.ContactUntil.Std()
@@ -230,12 +230,15 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 	if err != nil {
 		return v, err
 	}
+	if over := chat.Left() || chat.EndTime() != 0; over || chat.State == desk.Waiting {
+		if v.Danger, err = danger.InChat(rd, chat); err != nil {
+			return v, err
+		}
+		v.NoRating = over && (chat.Unrated || v.Danger)
+	}
 	switch chat.State {
 	case desk.Waiting:
 		if v.Place, err = rd.QueuePosition(chat.Number); err != nil {
-			return v, err
-		}
-		if v.Danger, err = danger.InChat(rd, chat); err != nil {
 			return v, err
 		}
 		minutes, err := rd.WaitMinutes(chat.Department, desk.At(now))

@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -80,6 +81,7 @@ type row struct {
 	Waits      int64  `json:"waits"`    // since when the patron has waited for an answer; 0 = it is their turn
 	Promised   int64  `json:"promised"` // by when staff have promised to be with the patron; 0 = they haven't
 	Late       bool   `json:"late"`     // it is offered because By hasn't kept such a promise
+	Danger     bool   `json:"danger"`   // it waits, and its patron has written that they are in danger
 }
 
 // colleague is a member of staff with their duty state.
@@ -248,6 +250,9 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	switch chat.State {
 	case desk.Waiting:
 		asked.Since, asked.Lines = asked.Waits, chat.Lines
+		if asked.Danger, err = danger.InChat(r, chat); err != nil {
+			return nil, err
+		}
 		if chat.Promise.By != "" {
 			asked.By = name(chat.Promise.By)
 		}

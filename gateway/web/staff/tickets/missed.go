@@ -11,6 +11,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/console"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -23,6 +24,7 @@ type missedRow struct {
 	When    session.Moment
 	Took    string // how long the patron waited
 	Email   string
+	Danger  bool // the patron has written that they are in danger
 	Pending bool // a ticket waits for an address
 }
 
@@ -54,6 +56,9 @@ func (p *Pages) MissedPage(w http.ResponseWriter, r *http.Request, who *session.
 				return err
 			}
 			x.Email, x.Pending = chat.Email, item != nil
+			if x.Danger, err = danger.InChat(rd, chat); err != nil {
+				return err
+			}
 			data.Rows = append(data.Rows, x)
 		}
 		return nil

@@ -44,6 +44,7 @@ type ticketData struct {
 	Doubtful       bool        // the patron is known by a held mail alone
 	Unchecked      bool        // nobody has checked who sent the patron's last mail
 	Keeper         string      // public name of its owner, if somebody covers for them
+	Danger         bool        // its patron waits, and has written that they are in danger
 	States         []string
 	Departments    []desk.DepartmentView
 	People         []person
@@ -205,6 +206,9 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64) (*ticketDa
 		return nil, err
 	}
 
+	if t.Danger, err = inDanger(rd, ticket); err != nil {
+		return nil, err
+	}
 	if t.Doubtful, err = rd.DoubtfulPatron(ticket); err != nil {
 		return nil, err
 	}

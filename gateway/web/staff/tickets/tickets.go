@@ -67,6 +67,7 @@ type ticketRow struct {
 	Late     bool           // they have waited longer than they should
 	New      uint64         // what the reader hasn't seen
 	HasDraft bool
+	Danger   bool // see inDanger
 	Writers  writersView
 	Held     int  // mails that somebody has to judge
 	Answered bool // it is spam, but the library has answered the address before
@@ -163,6 +164,9 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, data *ticketsData) 
 		x := ticketRow{
 			Ticket: t.Ticket, Link: data.List.rowURL(t.Number, found.first+i), Where: names(t.Department), When: p.Moment(t.Since()), Late: t.Late,
 			New: t.UnreadFor(data.reader), Held: held, HasDraft: draft != nil, Writers: writers, Keeper: keeper(rd, t.Ticket),
+		}
+		if x.Danger, err = inDanger(rd, t.Ticket); err != nil {
+			return err
 		}
 		if t.PostponedUntil != 0 {
 			x.When = p.Moment(t.PostponedUntil)

@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -82,4 +83,12 @@ func (p *Pages) readClock(rd desk.Reader, department string, from desk.Time) (*d
 	}
 	c.open, err = rota.OpenTimeUntil(p.Config.Now(), *d, special, from.Std())
 	return c, err
+}
+
+// inDanger reports whether somebody waits in a ticket who has written that they are in danger, there or in its chat.
+func inDanger(rd desk.Reader, t *desk.Ticket) (bool, error) {
+	if t.WaitingSince == 0 || t.Spam {
+		return false, nil
+	}
+	return danger.InTicket(rd, t)
 }

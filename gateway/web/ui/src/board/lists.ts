@@ -76,6 +76,7 @@ export class Lists {
     set("unread-count", n ? String(n) : "");
     const news = [n ? `${n} new` : "", row.rings > 0 ? "rings for you" : "", row.gone && list === "mine" ? "patron away" : ""].filter(Boolean);
     set("news", news.length ? `(${news.join(", ")})` : "");
+    open.querySelector<HTMLElement>(".warning")!.hidden = !row.danger;
     const when = open.querySelector<HTMLElement>(".when")!;
     if (row.state === "claimed") showTurn(when, row);
     else when.dataset["since"] = String(row.since);

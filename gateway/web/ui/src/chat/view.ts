@@ -428,12 +428,15 @@ export class ChatView {
     if (over !== this.page.storage.chat?.over) this.page.storage.update({ over });
     $("end").hidden = over || c.confirmingEnd;
     $("sound").hidden = over;
-    const step = nextStep(m, c, until > 0);
+    // Whoever gave an address with their question isn't asked for one again when the chat ends without an answer.
+    const unanswered = (c.left ? c.leftUnanswered : phase === "missed") && !m.answered && !m.contactWanted;
+    const said = unanswered && !c.given ? { ...c, given: this.saved.opening.email ?? "" } : c;
+    const step = nextStep(m, said, until > 0);
     setText($("after-text"), step ? t(step, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
-    showAddress($("after-address"), step === "ticket" || step === "contact.at" || step === "mailed" ? c.given : "");
-    const wanted = wantsAddress(m, c, this.contactForm.checking);
+    showAddress($("after-address"), step === "ticket" || step === "contact.at" || step === "mailed" ? said.given : "");
+    const wanted = wantsAddress(m, said, this.contactForm.checking);
     this.contactForm.show(wanted);
-    helpline.because("unanswered", !m.answered && (wanted || c.given !== ""));
+    helpline.because("unanswered", !m.answered && (wanted || said.given !== ""));
     if (!over) this.rateable = undefined;
     this.ratingForm.show((phase === "closed" || phase === "left") && m.answered && this.asksForRating(), m.rated);
     this.actions.show({
