@@ -147,6 +147,4 @@ func TestBrowserDangerIsMarkedWhereItWaits(t *testing.T) {
 		s.until(`/may be in danger/i.test(($("main .state.bad") ?? $("main > .remark.warn")).textContent)`)
 		s.look("danger" + strings.ReplaceAll(path, "/", "-"))
 	}
-	s.open("/away") // ZZ
-	s.look("away")  // ZZ
 }

@@ -136,6 +136,21 @@ func TestBrowserKeyboardMail(t *testing.T) {
 	b.until(`$("#rate") && !$("#rate").hidden && $("#rate-more").hidden && !$("#contact").hidden && d.querySelectorAll(".star.on").length === 5`)
 }
 
+// Whoever gave an address with their question reads where the answer goes, isn't asked again, and can still come back.
+func TestBrowserKnowsTheAddressOfWhoLeaves(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	b := newBrowser(t)
+	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
+	b.until(`$("#start") && !$("#start").hidden`)
+	b.run(`$("#email").value = "noor@example.org"`)
+	b.ask("Hello")
+	n := h.lastChat(desk.Waiting)
+	b.run(`$("#end").click(), $("#end-yes")?.click()`)
+	h.until("in its ticket", func(c *desk.Chat) bool { return c.FollowUp == desk.InTicket }, n)
+	b.until(`$("#after-address").textContent === "noor@example.org" && $("#contact").hidden && $("#back")`)
+}
+
 // TestBrowserClosesWhileWriting keeps what was written when the desk closes, and sends it by mail.
 func TestBrowserClosesWhileWriting(t *testing.T) {
 	t.Parallel()
