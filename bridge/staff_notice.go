@@ -113,14 +113,16 @@ func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry) (text string, n
 		return "The patron has left no e-mail address, so nobody can answer by e-mail yet.", nil
 	case t.Doubtful(entries):
 		return "Nobody could check that this e-mail is from " + t.Email + ". Please answer in the ticket.", nil
+	case len(t.Ticked()) == 0:
+		return "This came through the group " + t.Email + ". Please answer in the ticket, and choose there who gets it.", nil
 	}
-	named = t.Recipients()
+	named = t.Ticked()
 	text = mail.StaffTo + " " + strings.Join(named, ", ")
 	switch id := t.Identity(); {
 	case slices.ContainsFunc(named, desk.NobodyReads):
 		text += " (probably nobody reads that)"
 	case id == "":
-		text += " (a form or a whole group)"
+		text += " (a web form)"
 	case !t.HasParticipant(id):
 		text += " (the ticket also offers " + id + ")"
 	}

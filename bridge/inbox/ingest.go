@@ -90,13 +90,13 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	x.Kind = desk.MailKind(v.Kind)
 	x.PassedOn = m.PassesOn() || d.ours(from.Addr, own) || w.shared
 	x.Silent = d.silent(e, m, own) || x.Auth != desk.AuthPass && x.ReturnPath != "" && !from.Same(plainSender(x.ReturnPath))
+	if w.human {
+		x.Kind, x.Silent = desk.MailHuman, true // nothing automatic answers a form or a list
+	}
 	switch {
 	case w.through:
 		// A program sent it for a person, and knows no more of them than they typed.
 		x.Silent = true
-		if w.human {
-			x.Kind = desk.MailHuman
-		}
 		if x.Auth == desk.AuthPass {
 			x.Auth = desk.AuthNone
 		}
@@ -114,7 +114,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	}
 	t := d.thread(ctx, x)
 	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameTopic(m.Subject, earlier) })
-	if len(t.texts) > 0 && v.Kind == mail.KindHuman {
+	if len(t.texts) > 0 && (v.Kind == mail.KindHuman || w.human) {
 		// Only what the ticket has already is folded away; of a first mail everything is shown.
 		reply := m.Reply(mail.TrimOptions{Known: t.texts, Own: append(t.names, own.Addresses...)})
 		if strings.TrimSpace(reply.Text) != "" || reply.Shown == mail.ShownNone {
@@ -145,12 +145,13 @@ func (d *Inbox) trust() mail.AuthTrust {
 	return t
 }
 
-// others are the mail's further recipients.
+// others are the mail's further recipients. The list that it came over isn't one: it gets no copies of answers.
 func (d *Inbox) others(m *mail.Message, own mail.Own) []string {
 	var out []string
+	group := groupOf(m)
 	for _, list := range [][]mail.Address{m.To, m.Cc} {
 		for _, a := range list {
-			if a.Addr != "" && !d.ours(a.Addr, own) && len(out) < 100 {
+			if a.Addr != "" && !d.ours(a.Addr, own) && !a.Same(group.Addr) && len(out) < 100 {
 				out = append(out, a.Addr)
 			}
 		}

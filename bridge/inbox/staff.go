@@ -40,8 +40,9 @@ func (d *Inbox) staffMail(m *mail.Message, v mail.Verdict, own mail.Own) *staffM
 			x.Answers = append(x.Answers, id)
 		}
 	}
-	// A web form's mail is taken for that of the person in Reply-To, whom nobody has vouched for.
-	x.Proven = !d.writer(m, v, own).through && mail.DMARCPassed(m, d.trust())
+	// A web form's mail is taken for that of the person in Reply-To, whom nobody has vouched for. What came over a list is no answer to a patron.
+	w := d.writer(m, v, own)
+	x.Proven = !w.through && !w.human && mail.DMARCPassed(m, d.trust())
 	if x.reply.Mixed {
 		x.Wrong = desk.NotSentQuote
 	}

@@ -27,7 +27,7 @@ var forms = regexp.MustCompile(`(?i)(^|[^a-z])((web|contact|kontakt|jot|type|cog
 type writer struct {
 	mail.Address
 	through bool // a program or a group has sent it for them, under its own address
-	human   bool // … and they wrote it themselves, however automatic its header looks
+	human   bool // they wrote it themselves, however automatic its header looks
 	shared  bool // nobody knows who it is: the address is one that many write through
 	others  []desk.OtherAddress
 }
@@ -53,7 +53,7 @@ func (d *Inbox) writer(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 	group, program, home := isList(m, from), d.isProgram(m, own), from.SameSite(d.cfg.Domain)
 	replyTo := m.ReplyTo
 	if group {
-		replyTo = slices.Concat(replyTo, m.OriginalFrom())
+		replyTo = posters(m)
 	}
 	named, kind := mail.Address{}, desk.AddressReplyTo
 	if i := slices.IndexFunc(replyTo, person); i >= 0 {
@@ -66,19 +66,22 @@ func (d *Inbox) writer(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 	}
 	form := !group && (program && (home || fields) || forms.MatchString(from.String()) && (fields || named.Addr != "" || program) ||
 		fields && kind == desk.AddressReplyTo && named.Same(typed.Addr))
-	switch {
+	switch list := groupOf(m); {
 	case group:
 		add(desk.AddressGroup, mail.Address{Addr: from.Addr})
 	case form:
 		add(desk.AddressForm, mail.Address{Addr: from.Addr})
+	case list.Addr != "" && !d.ours(list.Addr, own):
+		add(desk.AddressGroup, list)
 	}
+	w.human = v.Kind == mail.KindList && d.postedByPerson(m, own)
 	// Into a ticket that is there, only the library's own site writes for somebody else: any other could pose as its patron.
 	switch original := m.ForwardedFrom(); {
-	case named.Addr != "" && len(m.ReplyTo) <= 1 && (home || !answers) && (group || form || program && !named.SameSite(domainOf(from))):
+	case named.Addr != "" && (group || len(m.ReplyTo) <= 1) && (home || !answers) && (group || form || program && !named.SameSite(domainOf(from))):
 		if !group && !form {
 			add(desk.AddressForm, mail.Address{Addr: from.Addr})
 		}
-		w.Address, w.through, w.human = named, true, form || group && v.Kind == mail.KindList
+		w.Address, w.through, w.human = named, true, form || w.human
 	case named.Addr != "":
 		add(kind, named)
 	case !answers && person(original):
@@ -95,13 +98,22 @@ func (d *Inbox) isProgram(m *mail.Message, own mail.Own) bool {
 		m.Header.Has("X-PHP-Originating-Script") || m.Header.Has("X-PHP-Script") || scripts.MatchString(m.Header.Raw("X-Mailer"))
 }
 
-// isList reports whether an address is that of the list over which a mail came.
-func isList(m *mail.Message, a mail.Address) bool {
-	addr := strings.ToLower(a.Addr)
-	if addr != "" && strings.Contains(strings.ToLower(m.Header.Raw("List-Post")), "mailto:"+addr) {
-		return true
+// postedByPerson reports whether a person wrote a mail that came over a discussion list. A list's own notices, programs that write to it, and
+// the desk's mails that come back from it are no persons.
+func (d *Inbox) postedByPerson(m *mail.Message, own mail.Own) bool {
+	author := m.FromAddress()
+	if _, ours := own.Keys.ParseMessageID(m.MessageID); ours || groupOf(m).Addr == "" {
+		return false
 	}
-	return m.FromAddress().Same(addr) && strings.Contains(a.Name, " via ") && (m.Header.Has("List-Id") || m.Header.Has("X-Original-From"))
+	if isList(m, author) {
+		all := posters(m)
+		if len(all) == 0 {
+			_, via := nameVia(author)
+			return via
+		}
+		author = all[0]
+	}
+	return !robots.MatchString(author.Addr) && !desk.NobodyReads(author.Addr) && !d.ours(author.Addr, own)
 }
 
 func domainOf(a mail.Address) string { return a.Addr[strings.LastIndex(a.Addr, "@")+1:] }

@@ -44,6 +44,11 @@ func tidyOthers(all []OtherAddress) (out []OtherAddress) {
 	return firstN(out, maxOthers)
 }
 
+// isGroup reports whether an address is that of a mailing list, by what a mail says.
+func isGroup(addr string, others []OtherAddress) bool {
+	return slices.ContainsFunc(others, func(o OtherAddress) bool { return o.Kind == AddressGroup && contains([]string{o.Email}, addr) })
+}
+
 // identity returns the address that tells the writer of a mail from other people; "" if there is none. A form's or a group's is nobody's.
 func identity(from string, others []OtherAddress) string {
 	if i := slices.IndexFunc(others, func(o OtherAddress) bool { return !o.Kind.Shared() }); i >= 0 {

@@ -42,7 +42,7 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 // copies reports whether a mail is another copy of one with the same Message-ID. Some programs give all their mails the same one, so the
 // words count too. A list may have put its own address in the place of the sender's.
 func (x *IngestMail) copies(m *mailID, e *TicketEntry) bool {
-	if m.From != lower(x.From) && (x.Kind != MailList || e.Auto) {
+	if m.From != lower(x.From) && (x.Kind != MailList && !isGroup(x.From, x.Others) || e.Auto) {
 		return false
 	}
 	one, other := strings.Join(strings.Fields(e.Text), " "), strings.Join(strings.Fields(x.Text), " ")

@@ -173,12 +173,13 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	defer func() { s.env.Actor = node }()
 	s.env.Actor = StaffActor(p.Account, "")
 	seen, named := x.told(s)
-	to := s.loadTicket(x.Ticket).Recipients() // nobody whose ticket was merged with theirs
+	own := s.loadTicket(x.Ticket)
+	to := own.Ticked() // nobody whose ticket was merged with theirs
 	var why NotSentReason
 	switch {
 	case s.checkSeen(t, seen) != nil:
 		why = NotSentNewer
-	case s.checkNamed(named, to) != nil:
+	case s.checkNamed(named, to) != nil || isGroup(own.Email, own.Others):
 		why = NotSentRecipients
 	}
 	if why != "" {

@@ -26,6 +26,15 @@ func (t *Ticket) people() []string {
 	return append(t.Recipients(), t.Listed...)
 }
 
+// Ticked lists those of a ticket's own people who get an answer unless its writer decides otherwise. A group never does: the writer has to
+// choose it each time. If the patron is known only by a group's address, nobody does.
+func (t *Ticket) Ticked() []string {
+	if isGroup(t.Email, t.Others) {
+		return nil
+	}
+	return slices.DeleteFunc(t.Recipients(), func(a string) bool { return isGroup(a, t.Others) })
+}
+
 // offered lists the addresses that staff can tick: a ticket's people, then its other addresses. Nobody reads what goes to a form.
 func (t *Ticket) offered() []string {
 	all := slices.Clone(t.people())
@@ -42,7 +51,7 @@ func correspondents(parts []*Ticket) (out []Correspondent) {
 	next := answeredNext(parts)
 	for _, t := range parts {
 		for i, addr := range t.offered() {
-			c := Correspondent{Ticket: t.Number, Email: addr, Ticked: i < len(t.Recipients()) && slices.Contains(next, t)}
+			c := Correspondent{Ticket: t.Number, Email: addr, Ticked: contains(t.Ticked(), addr) && slices.Contains(next, t)}
 			if i == 0 {
 				c.Name = t.Name
 			}

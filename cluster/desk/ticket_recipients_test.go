@@ -136,9 +136,9 @@ func (o *office) mailProgram(n uint64) func() {
 	o.do(lena, &desk.AssignTicket{Ticket: n, To: "ana"})
 	t := o.week.on(n)
 	x := o.answerTo(t.Number)
-	x.Mail.Text = o.text("mail", t.Recipients())
+	x.Mail.Text = o.text("mail", t.Ticked())
 	x.Answers = []string{fmt.Sprintf("<told.%d@library.example>", o.mail)}
-	told := &desk.QueueStaffNotice{To: anasAddress, MessageID: x.Answers[0], Body: []byte("x"), Seen: o.cursor(), Named: t.Recipients()}
+	told := &desk.QueueStaffNotice{To: anasAddress, MessageID: x.Answers[0], Body: []byte("x"), Seen: o.cursor(), Named: t.Ticked()}
 	o.view(node, func(r desk.Reader) { told.Notice = *must1(r.StaffNotices(1))[0] })
 	o.do(node, told)
 	return func() { o.week.try(node, x) }

@@ -37,6 +37,8 @@ func recipients(all []string) string {
 func otherAddresses(ticket *desk.Ticket) (text string) {
 	for _, o := range ticket.Others {
 		switch addr := inline(o.Email, 254); {
+		case o.Kind == desk.AddressGroup && strings.EqualFold(o.Email, ticket.Email):
+			text += " It came through the group " + addr + ". Please choose on the staff pages who gets your answer."
 		case o.Kind.Shared() && strings.EqualFold(o.Email, ticket.Email) && !desk.NobodyReads(o.Email):
 			text += " That is " + wording.AddressWarning(o.Email, o.Kind) + "."
 		case !o.Kind.Shared() && !ticket.HasParticipant(o.Email):

@@ -161,7 +161,7 @@ var refusals = []refusal{
 	{desk.Conflict, "recipients", "it would go to other people than before; please check who gets it"},
 	{desk.Conflict, "split", "this message can't become a ticket of its own"},
 	{desk.Busy, "cc", "a ticket can't have that many recipients"},
-	{desk.Invalid, "recipients", "somebody who was ticked is no longer on the ticket; please check the ticks"},
+	{desk.Invalid, "recipients", "nobody is ticked, or somebody who was ticked is no longer on the ticket; please check the ticks on its page"},
 	{desk.Invalid, "cc", "one of the further addresses is not an e-mail address"},
 	{desk.Invalid, "name", "that name is missing, too long, or contains characters that can't be used"},
 	{desk.Invalid, "subject", "the subject is missing, or too long"},

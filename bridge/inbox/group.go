@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package inbox
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"refdesk/bridge/mail"
+)
+
+// listPost finds the address in a List-Post field (RFC 2369).
+var listPost = regexp.MustCompile(`(?i)mailto:([^\s<>?,]+@[^\s<>?,]+)`)
+
+// groupOf returns the address of the discussion list over which a mail came: one that its members can write to. It is empty for other mail,
+// such as a newsletter.
+func groupOf(m *mail.Message) mail.Address {
+	from, post, id := m.FromAddress(), m.Header.Raw("List-Post"), strings.ToLower(m.Header.Raw("List-Id"))
+	if _, via := nameVia(from); via && (id != "" || m.Header.Has("X-Original-From")) {
+		return mail.Address{Addr: from.Addr}
+	}
+	if found := listPost.FindStringSubmatch(post); found != nil {
+		return mail.Address{Addr: strings.ToLower(found[1])}
+	}
+	if post != "" || id == "" || !strings.EqualFold(strings.TrimSpace(m.Header.Raw("Precedence")), "list") {
+		return mail.Address{}
+	}
+	for _, a := range slices.Concat(m.ReplyTo, m.To, m.Cc) {
+		named := strings.Contains(id, "<"+strings.ToLower(strings.Replace(a.Addr, "@", ".", 1))+">")
+		if !from.Same(a.Addr) && (named || hasAddress(m.ReplyTo, a) && hasAddress(m.To, a)) {
+			return mail.Address{Addr: a.Addr}
+		}
+	}
+	return mail.Address{}
+}
+
+// isList reports whether an address is that of the list over which a mail came.
+func isList(m *mail.Message, a mail.Address) bool {
+	posted := listPost.FindStringSubmatch(m.Header.Raw("List-Post"))
+	return a.Addr != "" && (a.Same(groupOf(m).Addr) || posted != nil && a.Same(posted[1]))
+}
+
+func hasAddress(list []mail.Address, a mail.Address) bool {
+	return slices.ContainsFunc(list, func(o mail.Address) bool { return a.Same(o.Addr) })
+}
+
+// nameVia returns the writer's name in a From such as "Max via Historians".
+func nameVia(from mail.Address) (name string, via bool) {
+	name, _, via = strings.Cut(from.Name, " via ")
+	return strings.Trim(name, `'"- `), via
+}
+
+// posters lists who may have written a mail that a group has sent under its own address, the surest first. Mailman moves the writer to
+// Reply-To or to Cc. Others can be there too, so the name has to fit, unless Reply-To has nobody else.
+func posters(m *mail.Message) (all []mail.Address) {
+	name, via := nameVia(m.FromAddress())
+	for _, a := range slices.Concat(m.ReplyTo, m.Cc) {
+		local, _, _ := strings.Cut(a.Addr, "@")
+		if via && name != "" && (strings.EqualFold(a.Name, name) || a.Name == "" && strings.EqualFold(local, name) || a.Same(name)) {
+			all = append(all, a)
+		}
+	}
+	if replyTo := slices.DeleteFunc(slices.Clone(m.ReplyTo), func(a mail.Address) bool { return isList(m, a) }); len(replyTo) == 1 {
+		all = append(all, replyTo...)
+	}
+	return slices.DeleteFunc(append(all, m.OriginalFrom()...), func(a mail.Address) bool { return isList(m, a) })
+}
