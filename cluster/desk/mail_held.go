@@ -2,6 +2,8 @@
 
 package desk
 
+import "slices"
+
 // heldMail marks a mail that staff still have to accept or dismiss. Its ticket may be closed.
 type heldMail struct {
 	Ticket uint64
@@ -21,6 +23,24 @@ func (s *state) holdMail(e *TicketEntry) {
 		put(s, &heldMail{Ticket: e.Ticket, Entry: e.N, At: s.now})
 	}
 }
+
+// repliesAside reports whether a mail replies to one that wasn't for a ticket's requester. If it doesn't say which one it replies to, any
+// such mail counts: a missing tick does less harm than one too many.
+func (s *state) repliesAside(x *IngestMail, t *Ticket) bool {
+	for _, c := range x.Candidates {
+		if c.Kind != ByOwnID || c.Ticket != t.Number {
+			continue
+		}
+		if e := get[TicketEntry](s, entryKey(c.Ticket, c.Entry)); e != nil {
+			return e.Aside
+		}
+	}
+	newest := find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number)), Limit: maxNewEntries, Desc: true})
+	return slices.ContainsFunc(newest, func(e *TicketEntry) bool { return e.Aside && e.Purpose == MailAnswer && e.Mail != OutUndone })
+}
+
+// JoinsUnticked reports whether the sender of a held mail, once it is accepted, gets answers only if staff tick them.
+func (e *TicketEntry) JoinsUnticked() bool { return e.Aside || isGroup(e.Email, e.Others) }
 
 // releaseMail removes the mark from a mail.
 func (s *state) releaseMail(ticket, entry uint64) {

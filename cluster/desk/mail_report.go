@@ -159,6 +159,27 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard 
 	return reply
 }
 
+// NotDelivered reports whether a ticket is open because an answer did not arrive: it wasn't sent again, and the patron has got no other since.
+func (r Reader) NotDelivered(t *Ticket) (bool, error) {
+	if t.LeftAs != TicketOpen || t.Spam {
+		return false, nil
+	}
+	newest, err := r.Thread(t, PageRequest{Limit: maxNewEntries})
+	var failed []uint64 // mails
+	answered := false
+	for _, e := range newest.Rows {
+		switch {
+		case !answered && (e.What == bounced || e.What == mailFailed) && e.Ref != 0:
+			failed = append(failed, e.Ref)
+		case e.Purpose == MailAnswer && slices.Contains(failed, e.MailID):
+			return true, err
+		case e.What == noAnswer, len(e.answered()) > 0 && !e.Aside && e.Mail != OutUndone:
+			answered = true
+		}
+	}
+	return false, err
+}
+
 // noteFailedAddresses records addresses that mail can't be delivered to.
 func (s *state) noteFailedAddresses(t *Ticket, addrs []string) {
 	for _, a := range addrs {

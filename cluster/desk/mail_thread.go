@@ -66,6 +66,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 	}
 	s.linkAll(t, m.links)
 	if e.Held != NotHeld {
+		e.Aside = s.meta.Level >= level5 && !contains(own.Recipients(), x.From) && s.repliesAside(x, own)
 		return s.addMailEntry(x, own, e, "held")
 	}
 	return s.receiveAnswer(x, m, e, flood, calm)

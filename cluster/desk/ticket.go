@@ -68,6 +68,8 @@ type Ticket struct {
 	KeptFor  string `since:"5"` // account whose ticket it is while Assignee or the department covers for them
 	StandsIn bool   `since:"5"` // the desk made it for a patron who may still come back to their chat; see promised
 
+	SplitFrom uint64 `since:"5"` // the ticket in which its first message came, see SplitTicket
+
 	Parts     []uint64   `since:"4"` // the tickets that were merged into this one, or into one of those
 	ReadMarks []ReadMark `since:"4"` // how much of what is unread somebody has seen
 }

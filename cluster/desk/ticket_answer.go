@@ -238,6 +238,13 @@ func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
 	case e.From != FromPatron: // a colleague's answer
 	case own.Email == "":
 		own.Email = e.Email
+	case e.JoinsUnticked():
+		if own.list([]string{e.Email}); !own.HasParticipant(e.Email) {
+			return Reply{}, refuseField(Busy, "cc")
+		}
+		if isGroup(e.Email, e.Others) && !isGroup(e.Email, own.Others) {
+			own.Others = append(slices.Clone(own.Others), OtherAddress{Kind: AddressGroup, Email: e.Email})
+		}
 	case !contains(own.Recipients(), e.Email) && len(own.Cc) >= MaxCc:
 		return Reply{}, refuseField(Busy, "cc")
 	default:

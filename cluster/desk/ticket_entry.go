@@ -2,7 +2,10 @@
 
 package desk
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // EntryKind says what an entry of a ticket is.
 type EntryKind string
@@ -88,7 +91,7 @@ type TicketEntry struct {
 	Copies     []EntryRef     `since:"4"`              // of an answer: the same one to patrons of tickets that were merged with this one
 	PassedOn   bool           `since:"4"`              // IngestMail.PassedOn
 	CopyOf     EntryRef       `since:"4"`              // of such a copy: the answer that has it among its Copies
-	Aside      bool           `since:"5"`              // of an answer: it isn't for the ticket's requester
+	Aside      bool           `since:"5"`              // of an answer: it isn't for the ticket's requester. Of a held mail: it replies to such a one
 	Others     []OtherAddress `since:"5"`              // of a mail
 	Subject    string         `text:"words" since:"5"` // of a mail
 	NewSubject bool           `since:"5"`              // IngestMail.NewSubject
@@ -99,6 +102,11 @@ type TicketEntry struct {
 
 // EntryRef names an entry of a ticket.
 type EntryRef struct{ Ticket, Entry uint64 }
+
+// Repeats reports whether an entry is the copy of an answer that is among those shown with it. After tickets are parted it isn't.
+func (e *TicketEntry) Repeats(shown []*TicketEntry) bool {
+	return e.CopyOf.Ticket != 0 && slices.ContainsFunc(shown, func(o *TicketEntry) bool { return e.CopyOf == EntryRef{o.Ticket, o.N} })
+}
 
 // MailFile is an attachment of a mail that is kept as a blob.
 type MailFile struct {

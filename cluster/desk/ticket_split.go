@@ -29,7 +29,7 @@ func (x *SplitTicket) apply(s *state) (Reply, error) {
 	}
 	t := s.ticketFor(e, own, on)
 	moved := *e
-	moved.References, moved.NewSubject = nil, false
+	moved.References, moved.NewSubject, moved.Aside = nil, false, false
 	if moved.Held == HeldUnknownSender { // in their own ticket they are no stranger
 		moved.Held = NotHeld
 	}
@@ -59,7 +59,7 @@ func (x *SplitTicket) apply(s *state) (Reply, error) {
 func (s *state) ticketFor(e *TicketEntry, own, on *Ticket) *Ticket {
 	t := Ticket{
 		Department: on.Department, Assignee: on.Assignee, Subject: firstWords(e.Text), Name: e.Name, Email: e.Email, Others: e.Others,
-		Locale: own.Locale, By: s.staffActor(), Verified: e.Auth == AuthPass, Acked: true,
+		Locale: own.Locale, By: s.staffActor(), Verified: e.Auth == AuthPass, Acked: true, SplitFrom: on.Number,
 	}
 	if e.NewSubject || t.Subject == "" {
 		t.Subject = cmp.Or(e.Subject, own.Subject)
@@ -130,4 +130,10 @@ func (r Reader) CanSplit(t *Ticket, e *TicketEntry) (bool, error) {
 		return false, err
 	}
 	return canSplit(r.src, t, e)
+}
+
+// SplitApart reports whether staff have said that two tickets are different questions: one was split from the other, or both from a third.
+func SplitApart(a, b *Ticket) bool {
+	from := func(t, o *Ticket) bool { return t.SplitFrom == o.Number || slices.Contains(o.Parts, t.SplitFrom) }
+	return from(a, b) || from(b, a) || a.SplitFrom != 0 && a.SplitFrom == b.SplitFrom
 }

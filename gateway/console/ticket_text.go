@@ -87,7 +87,11 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 		if len(chat) > 0 && entries[i].IsQuestionOf(ticket.Chat) {
 			return indented(chatText(ticket, chat, name))
 		}
-		return indented(entryText(entries[i], "", name))
+		e := *entries[i]
+		if !e.Repeats(entries) {
+			e.CopyOf = desk.EntryRef{}
+		}
+		return indented(entryText(&e, "", name))
 	})
 	if left > 0 {
 		out = append(out, "… the staff pages have what came before")
@@ -149,6 +153,8 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		return heldMail(e)
 	case e.From == desk.FromStaff && e.Mail == desk.OutUndone:
 		return fmt.Sprintf("%s (stopped, not sent): %s", inline(name(e.By), 40), text)
+	case e.From == desk.FromStaff && e.Aside:
+		return fmt.Sprintf("%s (by e-mail, not to the patron): %s", inline(name(e.By), 40), text)
 	case e.From == desk.FromStaff && e.By == "": // from the shared mailbox
 		return fmt.Sprintf("%s (by e-mail): %s", sender(e), text)
 	case e.From == desk.FromStaff:

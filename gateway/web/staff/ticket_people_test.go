@@ -31,7 +31,7 @@ func TestAnswersGoToWhoIsTicked(t *testing.T) {
 		}
 	}
 	p := ana.follow(ticketURL(one) + "/unmerge")
-	p.says(t, http.StatusOK, "The ticket stands by itself again.", "May I renew?")
+	p.says(t, http.StatusOK, "The ticket stands by itself again.", "May I renew?", "From anywhere.")
 	if strings.Contains(p.text(), "b@example.org") {
 		t.Error("the other patron is still there")
 	}
@@ -52,7 +52,7 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 	forColleague("as a draft", ana.get(ticketURL(n)))
 	forColleague("after a mistake", ana.post(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test, nobody", "text", "What do you say?"))
 	ana.follow(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?").
-		says(t, http.StatusOK, "To law@elsewhere.test", "a@example.org waits for an answer")
+		says(t, http.StatusOK, "To law@elsewhere.test", "a@example.org waits for an answer", "not to the patron", "The address a@example.org is not verified.")
 	all := l.entries(n)
 	answer := all[len(all)-1]
 	if !slices.Equal(answer.Recipients, []string{"law@elsewhere.test"}) {
@@ -90,4 +90,79 @@ func TestOtherAddressesAndNewSubjects(t *testing.T) {
 	ana.get(ticketURL(n)).says(t, http.StatusOK, "new subject Lost card", "answers between the quoted lines", "Make this a ticket of its own")
 	ana.follow(ticketURL(n)+"/entries/"+decimal(e)+"/split").says(t, http.StatusOK, "The message is ticket 3 now.", "3 Lost card", "Please block it!")
 	ana.get(ticketURL(n)).says(t, http.StatusOK, "has become a ticket of its own. Open ticket 3")
+	for here, there := range map[uint64]uint64{n: 3, 3: n} {
+		l.do("ana", &desk.SetTicketState{Ticket: there, State: desk.TicketOpen})
+		p = ana.get(ticketURL(here))
+		p.says(t, http.StatusOK, "a separate question")
+		if strings.Contains(p.body, `name="ticket" value="`+decimal(there)+`" checked`) {
+			t.Errorf("“Never mind” in ticket %d would close ticket %d", here, there)
+		}
+	}
+}
+
+// TestReplyFromANewAddress: whoever replies to an e-mail that wasn't for the patron doesn't get the answers to the patron, nor does a group.
+func TestReplyFromANewAddress(t *testing.T) {
+	const from, ticked, unticked = "new@elsewhere.test", "gets the answers from then on", "gets an answer only if you tick that address"
+	for name, tc := range map[string]struct {
+		to     string // who got the e-mail that it names
+		others []desk.OtherAddress
+		dialog string
+	}{
+		"to a question for advice": {"law@elsewhere.test", nil, unticked},
+		"to an unknown e-mail":     {"", nil, unticked},
+		"to an answer":             {"a@example.org", nil, ticked},
+		"through a group":          {"a@example.org", []desk.OtherAddress{{Kind: desk.AddressGroup, Email: from}}, unticked},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := newLibrary(t)
+			n := l.ticket("May I copy a whole book?", "a@example.org")
+			sent := map[string]uint64{
+				"law@elsewhere.test": l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "May she?", To: []string{"law@elsewhere.test"}, Cc: []string{"law@elsewhere.test"}}).Entry,
+				"a@example.org":      l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "I have asked."}).Entry,
+			}
+			x := &desk.IngestMail{
+				Group: "help", Department: "reference", DedupeKey: "reply", From: from, Text: "No.", Kind: desk.MailHuman, Auth: desk.AuthPass, Others: tc.others,
+				Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
+			}
+			if tc.to != "" {
+				x.Candidates = append(x.Candidates, desk.MailCandidate{Kind: desk.ByOwnID, Ticket: n, Entry: sent[tc.to]})
+			}
+			held := l.do("", x).Entry
+			ana := l.as("ana")
+			p := ana.get(ticketURL(n))
+			if !strings.Contains(p.body, tc.dialog) || strings.Contains(p.text(), "wasn’t for the patron") != (tc.to != "a@example.org") {
+				t.Errorf("the page doesn't say what taking it in does: %s", p.text())
+			}
+			p = ana.follow(ticketURL(n) + "/entries/" + decimal(held) + "/admit")
+			if got := strings.Contains(p.body, `value="`+from+`" checked`); got != (tc.dialog == ticked) || !l.ticketNow(n).HasParticipant(from) {
+				t.Errorf("ticked %v in %+v", got, l.ticketNow(n))
+			}
+		})
+	}
+}
+
+// TestBounceIsMarked: the list marks a ticket until its answer is sent again, or another one is.
+func TestBounceIsMarked(t *testing.T) {
+	for _, again := range []bool{true, false} {
+		l := newLibrary(t)
+		n := l.ticket("May I renew?", "fred@example.org")
+		e := l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes."}).Entry
+		l.do("", &desk.ComposeMail{Ticket: n, Entry: e, MessageID: "<1@desk.test>", From: "help@desk.test", Body: []byte("Yes.")})
+		l.do("", &desk.IngestMail{
+			Group: "help", Department: "reference", DedupeKey: "bounce", Kind: desk.MailBounce, Auth: desk.AuthUnknown,
+			Candidates: []desk.MailCandidate{{Kind: desk.ByReport, Ticket: n, Entry: e}}, Reports: []desk.MailReport{{Address: "fred@example.org", Status: "5.1.1", Hard: true}},
+		})
+		ana := l.as("ana")
+		ana.get("/tickets").says(t, http.StatusOK, "not delivered")
+		ana.get(ticketURL(n)).says(t, http.StatusOK, "could not be delivered. fred@example.org: there is no such address (5.1.1)", "Then press “Send it again”")
+		if again {
+			l.do("ana", &desk.ResendEntry{Ticket: n, Entry: e})
+		} else {
+			l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes, you may."})
+		}
+		l.do("ana", &desk.SetTicketState{Ticket: n, State: desk.TicketOpen})
+		if p := ana.get("/tickets").text(); strings.Contains(p, "not delivered") || !strings.Contains(p, "May I renew?") {
+			t.Errorf("sent again %v: %s", again, p)
+		}
+	}
 }

@@ -93,6 +93,7 @@ type entryView struct {
 	Note     bool
 	System   bool
 	CanSplit bool
+	Repeated bool        // the page shows the same answer to another patron
 	Opens    uint64      // the ticket that a system entry leads to
 	Names    []otherView // the other addresses of its mail
 	ByMail   bool        // a member of staff wrote it in their mail program
@@ -237,7 +238,7 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64) (*ticketDa
 		if x.CanSplit, err = rd.CanSplit(ticket, e); err != nil {
 			return nil, err
 		}
-		x.Pictures = p.pictures(&x)
+		x.Pictures, x.Repeated = p.pictures(&x), e.Repeats(found.Rows)
 		t.Entries = append(t.Entries, x)
 	}
 	t.Entries = placeLaterLines(t.Entries)
@@ -303,10 +304,13 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		x.What = "The desk confirmed by mail that the question has arrived."
 	case x.System:
 		x.What = systemEntryText(e)
-		if e.What == "copy" {
-			shown := *e
+		shown := *e
+		x.TicketEntry = &shown
+		switch e.What {
+		case "copy":
 			x.What, shown.Text = "The same question also went to "+session.DepartmentNames(t.Departments)(e.Text)+".", ""
-			x.TicketEntry = &shown
+		case "bounced", "delayed":
+			shown.Text = wording.DeliveryReport(e.Text)
 		}
 		if e.By != "" {
 			x.Who = session.PublicName(rd, e.By)
@@ -325,6 +329,9 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		x.Held = "Sender not verified: somebody else may have written this in their name. No answer went out. If you are sure of the sender, take the mail in; if not, leave it out."
 	case desk.HeldUnknownSender:
 		x.Held = "This address is new to the ticket. If it belongs to the patron or to somebody they asked to join, take the mail in; if not, leave it out."
+		if e.Aside {
+			x.Held = "This address is new to the ticket, and seems to reply to an e-mail that wasn’t for the patron. If it belongs to somebody you asked, take the mail in; if not, leave it out. They won’t get your answers to the patron."
+		}
 	case desk.HeldDismissed:
 		x.Held, x.LeftOut = "Staff have left this mail out.", true
 	}

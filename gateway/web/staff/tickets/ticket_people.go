@@ -32,7 +32,8 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData) error {
 	}
 	t.Writers = writers
 	for _, o := range others {
-		t.AlsoOpen = append(t.AlsoOpen, otherTicket{o, samePerson(t.Ticket, o)})
+		split := desk.SplitApart(t.Ticket, o)
+		t.AlsoOpen = append(t.AlsoOpen, otherTicket{Ticket: o, Ticked: !split && samePerson(t.Ticket, o), Split: split})
 	}
 	for _, c := range all {
 		x := correspondentView{Correspondent: c, Warning: wording.AddressWarning(c.Email, c.Kind)}
@@ -56,6 +57,7 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData) error {
 type otherTicket struct {
 	*desk.Ticket
 	Ticked bool // closed together with this one, unless somebody unticks it
+	Split  bool // staff have made them separate tickets
 }
 
 // samePerson reports whether two tickets of one address are surely of one person. Several may share an address, and anybody can have typed it

@@ -70,6 +70,7 @@ type ticketRow struct {
 	Danger   bool // see inDanger
 	Writers  writersView
 	Held     int  // mails that somebody has to judge
+	Bounced  bool // an answer did not arrive
 	Answered bool // it is spam, but the library has answered the address before
 }
 
@@ -158,11 +159,12 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, data *ticketsData) 
 		held, errHeld := rd.HeldIn(t.Ticket)
 		draft, errDraft := session.Optional(rd.Draft(t.Number))
 		writers, errWriters := p.readWriters(rd, t.Ticket)
-		if err := errors.Join(errHeld, errDraft, errWriters); err != nil {
+		bounced, errBounced := rd.NotDelivered(t.Ticket)
+		if err := errors.Join(errHeld, errDraft, errWriters, errBounced); err != nil {
 			return err
 		}
 		x := ticketRow{
-			Ticket: t.Ticket, Link: data.List.rowURL(t.Number, found.first+i), Where: names(t.Department), When: p.Moment(t.Since()), Late: t.Late,
+			Ticket: t.Ticket, Link: data.List.rowURL(t.Number, found.first+i), Where: names(t.Department), When: p.Moment(t.Since()), Late: t.Late, Bounced: bounced,
 			New: t.UnreadFor(data.reader), Held: held, HasDraft: draft != nil, Writers: writers, Keeper: keeper(rd, t.Ticket),
 		}
 		if x.Danger, err = inDanger(rd, t.Ticket); err != nil {

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package wording
+
+import (
+	"slices"
+	"strings"
+)
+
+// DeliveryReport puts the text of an entry about a bounce or a delay into words. It has a line for each address, with its status, and may
+// begin with a list of the addresses. Each is named once.
+func DeliveryReport(text string) string {
+	var out []string
+	for line := range strings.Lines(text) {
+		for item := range strings.SplitSeq(strings.TrimSpace(line), ", ") {
+			addr, status, _ := strings.Cut(item, " ")
+			if !strings.Contains(addr, "@") { // the report names none
+				addr, status = "", item
+			}
+			if why := deliveryStatus(status); why != "" {
+				item = strings.TrimPrefix(addr+": ", ": ") + why + " (" + status + ")"
+			}
+			if i := slices.Index(out, addr); i >= 0 {
+				out[i] = item
+			} else if item != "" {
+				out = append(out, item)
+			}
+		}
+	}
+	return strings.Join(out, "; ")
+}
+
+// deliveryStatus says what a common status of RFC 3463 means; "" for any other.
+func deliveryStatus(status string) string {
+	_, detail, _ := strings.Cut(status, ".")
+	switch detail {
+	case "1.1", "1.3":
+		return "there is no such address"
+	case "1.2", "4.4":
+		return "no mail server was found for the part after the @"
+	case "1.6", "2.1":
+		return "the mailbox is no longer in use"
+	case "2.2":
+		return "the mailbox is full"
+	case "2.3", "3.4":
+		return "the e-mail is too large"
+	case "4.1", "4.2", "4.7":
+		return "their mail server could not be reached"
+	case "7.1":
+		return "their mail server refused the e-mail"
+	}
+	return ""
+}
