@@ -121,7 +121,7 @@ func (o *office) chatProgram(n uint64) func() {
 		if d == nil || d.Text() != text {
 			return
 		}
-		if _, ok := o.week.try(lena, &desk.SendDraft{Ticket: n}); !ok {
+		if _, ok := o.week.try(lena, &desk.SendDraft{Ticket: n}); !ok && len(o.defaults(n)) > 0 { // a group is chosen on the page
 			o.named[text] = o.defaults(n)
 			o.week.try(lena, &desk.MarkTicketRead{Ticket: n, Named: o.named[text]})
 			o.do(lena, &desk.SendDraft{Ticket: n})
@@ -146,6 +146,9 @@ func (o *office) mailProgram(n uint64) func() {
 
 // resend takes an answer back, and presses the button that sends it again.
 func (o *office) resend(n uint64) func() {
+	if len(o.defaults(n)) == 0 { // it came through a group
+		return func() {}
+	}
 	answer := o.do(ana, &desk.ReplyTicket{Ticket: n, Text: "stopped", State: desk.TicketPending})
 	o.do(ana, &desk.UndoReply{Ticket: answer.Ticket, Entry: answer.Entry})
 	x := &desk.ResendEntry{Ticket: answer.Ticket, Entry: answer.Entry}

@@ -40,8 +40,6 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData) error {
 		switch offer := wording.AddressOffer(c.Kind); {
 		case offer != "" && c.Email != t.Email && !c.Ticked:
 			x.Why, t.Offers = offer, true
-		case c.Kind == desk.AddressGroup && c.Email == t.Email:
-			x.Why = "the e-mail doesn’t give its writer’s own address"
 		case c.Ticket != t.Number:
 			x.Why, t.Apart = fmt.Sprintf("of ticket %d", c.Ticket), true
 		case c.Email != t.Email && c.Ticked:
