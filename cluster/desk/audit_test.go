@@ -76,7 +76,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.PartChat{}, &desk.TagChat{}, &desk.UntagChat{}, &desk.TransferChat{}, &desk.AcceptTransfer{}, &desk.DeclineTransfer{}, &desk.CloseChat{},
 		&desk.DismissChat{}, &desk.ReopenChat{}, &desk.UndoChat{}, &desk.SetContact{}, &desk.RequestContact{}, &desk.PromiseWait{}, &desk.AskStillThere{},
 		&desk.MarkUrgent{}, &desk.SettleUrgent{}, &desk.BanPatron{}, &desk.BanNetwork{}, &desk.LiftBan{}, &desk.SendAddressCode{}, &desk.ReachPatron{},
-		&desk.HoldText{}, &desk.SendHeld{}, &desk.DropHeld{}, &desk.ReplaceMessage{}, &desk.StartPractice{},
+		&desk.ChangeDraftLine{}, &desk.HoldText{}, &desk.SendHeld{}, &desk.DropHeld{}, &desk.ReplaceMessage{}, &desk.StartPractice{},
 	},
 	"the ticket itself says who did it, to everybody who can read it": {
 		&desk.OpenTicket{}, &desk.AskQuestion{}, &desk.ReplyTicket{}, &desk.AnswerWithFiles{}, &desk.UndoReply{}, &desk.NoteTicket{}, &desk.AdmitEntry{},

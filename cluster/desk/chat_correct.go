@@ -49,7 +49,7 @@ func (x *CorrectLine) apply(s *state) (Reply, error) {
 // the first message, and some the correction.
 type Correction struct {
 	Account string
-	Chat    uint64
+	Chat    uint64 // or the ticket
 	Hash    string // of the correction's id
 	ID      string // the sender's own id of the first message
 	At      Time

@@ -68,7 +68,7 @@ func commandList() []commandsOf {
 			&MovePositions{},
 		}},
 		{level5, []Command{
-			&SetAbsence{}, &ReplaceMessage{}, &DropHeld{}, &SplitTicket{},
+			&SetAbsence{}, &ReplaceMessage{}, &DropHeld{}, &SplitTicket{}, &ChangeDraftLine{},
 		}},
 	}
 }

@@ -22,6 +22,7 @@ type Draft struct {
 	Writing Time     `since:"4"`              // colleagues see until then that its owner is writing
 	To      []string `text:"name" since:"5"`  // whom its owner has last seen named as the recipients of the answer
 	Also    string   `text:"name" since:"5"`  // further addresses, as they were typed on a page
+	IDs     []string `since:"5"`              // of the messages that the first of its lines were typed as in a chat program; "" = none
 }
 
 const draftTable Table = "draft"
@@ -39,8 +40,22 @@ func (d *Draft) add(text string) bool {
 	if len(d.Text())+1+len(text) > MaxBody {
 		return false
 	}
+	d.dropIDs()
 	d.Lines = append(d.Lines, text)
 	return true
+}
+
+// dropIDs drops the ids of lines that are gone from the end.
+func (d *Draft) dropIDs() { d.IDs = firstN(d.IDs, len(d.Lines)) }
+
+// LineOf returns the index of the newest line that was typed as the message with an id, or -1.
+func (d *Draft) LineOf(id string) int {
+	for i := min(len(d.IDs), len(d.Lines)) - 1; i >= 0 && id != ""; i-- {
+		if d.IDs[i] == id {
+			return i
+		}
+	}
+	return -1
 }
 
 // addFor appends a text that was written for some people. If what is there was for others, nobody has been named for the whole.
@@ -128,12 +143,13 @@ type AddDraftLine struct {
 	Ticket uint64
 	Text   string
 	Resend string // as PostLine.Resend
+	ID     string `since:"5"` // the message's own id, for ChangeDraftLine
 }
 
 func (*AddDraftLine) loggedAs() string { return "DraftLine" }
 
 func (x *AddDraftLine) apply(s *state) (Reply, error) {
-	if err := firstError(checkText(x.Text, "text"), checkShort(x.Resend, "resend", 64)); err != nil {
+	if err := firstError(checkText(x.Text, "text"), checkShort(x.Resend, "resend", 64), checkShort(x.ID, "id", 256)); err != nil {
 		return Reply{}, err
 	}
 	t, d, err := s.actorDraft(x.Ticket)
@@ -148,10 +164,42 @@ func (x *AddDraftLine) apply(s *state) (Reply, error) {
 	}
 	if s.meta.Level >= level5 {
 		d.To, d.Also = s.defaultRecipients(t), ""
+		if x.ID != "" {
+			d.IDs = slices.Concat(d.IDs, make([]string, len(d.Lines)-1-len(d.IDs)), []string{x.ID})
+		}
 	}
 	reply := s.saveDraft(t, d)
 	s.recordResend(x.Resend, reply)
 	return reply, nil
+}
+
+// ChangeDraftLine replaces the line of the actor's draft that was added with an ID; an empty Text removes it. Once the text was edited on a
+// page, its lines have no ids: that is NotFound (Field "line").
+type ChangeDraftLine struct {
+	Ticket uint64
+	ID     string
+	Text   string
+}
+
+func (x *ChangeDraftLine) apply(s *state) (Reply, error) {
+	if err := checkText(x.Text, "text"); err != nil && x.Text != "" {
+		return Reply{}, err
+	}
+	t, d, err := s.actorDraft(x.Ticket)
+	if err != nil {
+		return Reply{}, err
+	}
+	switch i := d.LineOf(x.ID); {
+	case i < 0:
+		return Reply{}, refuseField(NotFound, "line")
+	case x.Text == "":
+		d.Lines, d.IDs = slices.Delete(slices.Clone(d.Lines), i, i+1), slices.Delete(slices.Clone(d.IDs), i, i+1)
+	case len(d.Text())-len(d.Lines[i])+len(x.Text) > MaxBody:
+		return Reply{}, refuseField(Busy, "draft")
+	default:
+		d.Lines = slices.Replace(slices.Clone(d.Lines), i, i+1, x.Text)
+	}
+	return s.saveDraft(t, d), nil
 }
 
 // KeepDraft keeps what the actor has typed on a page, so that it is there on every page and device until it is sent or thrown away. Both
@@ -196,7 +244,7 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 	case d.Text() == x.Text && d.Note == x.Note && (x.Text == "" || SameAddresses(d.To, to) && d.Also == also):
 		return Reply{Seq: d.Version, Ticket: t.Number}, nil
 	}
-	d.Lines, d.Note, d.To, d.Also = nil, x.Note, to, also
+	d.Lines, d.IDs, d.Note, d.To, d.Also = nil, nil, x.Note, to, also
 	if x.Text != "" {
 		d.Lines = strings.Split(x.Text, "\n")
 	}
