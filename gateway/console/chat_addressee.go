@@ -53,12 +53,13 @@ func (cc *commandContext) otherPatron(text string) *desk.Chat {
 	return nil
 }
 
-// askOtherPatron asks before a line goes out that is meant for another patron, probably.
-func (cc *commandContext) askOtherPatron(text string, other *desk.Chat) Answer {
+// askOtherPatron asks about a line that is meant for another patron, probably.
+func (cc *commandContext) askOtherPatron(other *desk.Chat) string {
 	here, _ := cc.chat(cc.in.Place.Chat)
-	a := cc.hold(text, whyName, fmt.Sprintf("Not sent: is this for %s in chat %d? This is chat %d, with %s.",
-		inline(other.Name, 40), other.Number, here.Number, patron(here)))
-	return cc.notSent(a, text, "Send it here anyway")
+	if here == nil {
+		return ""
+	}
+	return fmt.Sprintf("is this for %s in chat %d? This is chat %d, with %s.", inline(other.Name, 40), other.Number, here.Number, patron(here))
 }
 
 // nameWords returns the words of a name by which people are addressed, folded: no initials and titles.

@@ -18,15 +18,20 @@ type original struct {
 	here bool       // it is known to have been typed in this chat
 }
 
+// firstIDs returns the id of the first message if one of these ids is that of a correction at this place, and else the ids themselves.
+func (cc *commandContext) firstIDs(ids []string) (_ []string, corrected bool) {
+	for _, id := range ids {
+		if c := find(cc, func(r desk.Reader) (*desk.Correction, error) { return r.Correction(cc.in.Place.number(), id) }); c != nil {
+			return []string{c.ID}, true
+		}
+	}
+	return ids, false
+}
+
 // original finds the message that has one of these ids, or was corrected by one that has.
 func (cc *commandContext) original(ids []string) (o original) {
 	chat := cc.in.Place.Chat
-	for _, id := range ids {
-		if c := find(cc, func(r desk.Reader) (*desk.Correction, error) { return r.Correction(chat, id) }); c != nil {
-			ids, o.here = []string{c.ID}, true
-			break
-		}
-	}
+	ids, o.here = cc.firstIDs(ids)
 	named := func(id string) bool { return id != "" && slices.Contains(ids, id) }
 	for _, l := range find(cc, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(chat, 0, 0) }) {
 		if l.From == desk.FromStaff && named(l.ID) && (l.By == cc.me() || o.line == nil) {
@@ -51,16 +56,19 @@ func (cc *commandContext) mayChange(l *desk.Line) bool {
 
 // replace records that the input takes the place of a message, and drops its text if that is held back.
 func (cc *commandContext) replace(o original) (refused *desk.Error) {
-	_, refused = cc.propose(&desk.ReplaceMessage{Chat: cc.in.Place.Chat, ID: cc.lineID(), Of: o.id}, cc.keyFor("replace", ""))
+	_, refused = cc.propose(&desk.ReplaceMessage{Chat: cc.in.Place.number(), ID: cc.lineID(), Of: o.id}, cc.keyFor("replace", ""))
 	return refused
 }
 
 // Correct replaces the text of a line that the sender wrote to the patron with the body of in. sent lists the ids that the message
-// may have, see Input.ID. Only text can replace text: what reads like a command changes nothing. If the first text wasn't sent, the
-// correction is new input in its place, as for Handle. The error is that of Handle.
+// may have, see Input.ID. Only what would be sent as a new line can replace one. If the first text wasn't sent, the correction is new
+// input in its place, as for Handle. In a ticket it changes the sender's draft. The error is that of Handle.
 func (c *Console) Correct(ctx context.Context, in Input, sent ...string) (Answer, error) {
 	in.Body = cleaned(in.Body)
 	cc := c.context(ctx, in)
+	if in.Place.Ticket != 0 {
+		return cc.finish(cc.correctDraft(sent))
+	}
 	if why := cc.enterLine(); why != "" {
 		return cc.finish(cc.unchanged(desk.Conflict, fmt.Sprintf("Nothing was corrected: %s.", why), in.Body))
 	}
@@ -75,15 +83,59 @@ func (c *Console) Correct(ctx context.Context, in Input, sent ...string) (Answer
 		return cc.finish(cc.unchanged(desk.NotFound, "Nothing was corrected: only what you have sent to the patron can be.", ""))
 	}
 	_ = cc.replace(o) // as above
-	if p.kind != isText {
-		return cc.finish(cc.unchanged(desk.Invalid, "Nothing was corrected: your new text reads like a command, and would go to the patron.", ""))
+	if why := cc.mayNotReplace(o.line, p); why != "" {
+		return cc.finish(cc.notCorrected(o.line, why))
 	}
 	return cc.finish(cc.change(&desk.CorrectLine{Chat: o.line.Chat, Line: o.line.Line, Text: p.text}, "Not corrected"))
 }
 
-// Retract takes back a line that the sender wrote to the patron, or drops a text that is held back. The error is that of Handle.
+// notText says why a correction is no text for the patron, as the end of a sentence, or returns "".
+func notText(p parsed) string {
+	switch {
+	case p.kind == isText:
+		return ""
+	case p.kind == isEmpty:
+		return "your new text is empty."
+	case p.why == whyNote:
+		return quotedNote
+	}
+	return "your new text reads like a command, and would go to the patron."
+}
+
+// mayNotReplace says why a text doesn't take the place of a line, or returns "": it has to pass what a new line has to.
+func (cc *commandContext) mayNotReplace(l *desk.Line, p parsed) string {
+	if p.kind != isText || p.text == l.Text { // the same text may be a correction that came twice
+		return notText(p)
+	}
+	if d, _ := cc.doubtAbout(p.text); d != nil {
+		return d.reason
+	}
+	return ""
+}
+
+// notCorrected says why a line stays as it is, and how to go on.
+func (cc *commandContext) notCorrected(l *desk.Line, why string) Answer {
+	a := cc.unchanged(desk.Invalid, "Nothing was corrected: "+why, "")
+	if removed(l) {
+		return a
+	}
+	if to := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(l.Chat) })[l.Line]; len(to) > 0 {
+		a.Text += " " + goneByMail(to)
+		return a
+	}
+	a.Text += fmt.Sprintf(" The patron still sees %s. If you mean the new text, please send it as a message of its own.", quoted(l.Text, 60))
+	if _, recent := cc.recentLines(l.Chat, 200); lastOf(recent, cc.me()).isOwn(l) {
+		return a.next(cc.step("Remove the old one", "redact", l.Chat).with("last"))
+	}
+	return a.next(cc.ask("Remove a word of the old one", "redact", l.Chat, "WORD"))
+}
+
+// Retract takes back a line that the sender wrote to the patron or into a draft, or drops a text that is held back. The error is that of Handle.
 func (c *Console) Retract(ctx context.Context, in Input, sent ...string) (Answer, error) {
 	cc := c.context(ctx, in)
+	if in.Place.Ticket != 0 {
+		return cc.finish(cc.retractDraft(sent))
+	}
 	if why := cc.enterLine(); why != "" {
 		return cc.finish(cc.unchanged(desk.Conflict, "Nothing was taken back: "+why+".", ""))
 	}
@@ -98,10 +150,13 @@ func (c *Console) Retract(ctx context.Context, in Input, sent ...string) (Answer
 
 // change proposes a command that changes a line. not says what didn't happen if the desk refuses.
 func (cc *commandContext) change(x desk.Command, not string) Answer {
-	if _, refused := cc.propose(x, cc.in.Key); refused != nil {
-		return cc.refused(refused, attempt{chat: cc.in.Place.Chat, not: not})
-	}
-	return Answer{Chat: cc.in.Place.Chat}
+	chat := cc.in.Place.Chat
+	return cc.mindingMail(chat, func() Answer {
+		if _, refused := cc.propose(x, cc.in.Key); refused != nil {
+			return cc.refused(refused, attempt{chat: chat, not: not})
+		}
+		return Answer{Chat: chat}
+	})
 }
 
 func (cc *commandContext) unchanged(code desk.Code, why, unsent string) Answer {

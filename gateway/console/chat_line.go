@@ -14,31 +14,54 @@ import (
 // maxHeld is the largest text that the desk holds back, in bytes.
 const maxHeld = 32 << 10
 
-// say posts a line to the patron. If it can't be sent it is held, so that nothing typed is lost.
-func (cc *commandContext) say(text string) Answer {
-	chat := cc.in.Place.Chat
-	if why := tooLong(text); why != "" {
-		return cc.hold(text, whyLong, why).next(cc.uploadSteps(chat)...)
+// A doubt is a reason not to show a text to the patron as it is.
+type doubt struct {
+	why    string // as desk.HoldText.Why; "" if the text isn't worth holding
+	reason string // the end of a sentence
+	anyway string // the label of the step that sends it all the same; "" if it can't be sent
+}
+
+// doubtAbout checks a text that the patron of this chat is about to see, as a new line or in place of one. It returns nil if nothing speaks
+// against that. posted reports that the text came late, and is in the chat already.
+func (cc *commandContext) doubtAbout(text string) (d *doubt, posted bool) {
+	if size := overlong(text); size != "" {
+		return &doubt{why: whyLong, reason: size + ". Please split it."}, false
 	}
 	if cc.twoFiles(text) {
-		return cc.tell("Not sent: please send one file at a time.")
+		return &doubt{reason: "please send one file at a time."}, false
 	}
 	if cc.in.Delayed != 0 {
-		switch why, posted := cc.tooLate(chat, text); {
+		switch why, posted := cc.tooLate(cc.in.Place.Chat, text); {
 		case posted:
-			return Answer{Posted: true, Chat: chat}
+			return nil, true
 		case why != "":
-			return cc.notSent(cc.hold(text, whyLate, fmt.Sprintf("Not sent: %s.", why)), text, "Send it anyway")
+			return &doubt{whyLate, why + ".", "Send it anyway"}, false
 		}
 	}
 	if other := cc.otherPatron(text); other != nil {
-		return cc.askOtherPatron(text, other)
+		return &doubt{whyName, cc.askOtherPatron(other), "Send it here anyway"}, false
 	}
 	if lacks := cc.unfilled(text); len(lacks) > 0 {
-		why := fmt.Sprintf("Not sent: please fill in %s first.", strings.Join(lacks, ", "))
-		return cc.notSent(cc.hold(text, whyGap, why), text, "Send it as it is")
+		return &doubt{whyGap, fmt.Sprintf("please fill in %s first.", strings.Join(lacks, ", ")), "Send it as it is"}, false
 	}
-	return cc.post(text)
+	return nil, false
+}
+
+// say posts a line to the patron. If it can't be sent it is held, so that nothing typed is lost.
+func (cc *commandContext) say(text string) Answer {
+	chat := cc.in.Place.Chat
+	switch d, posted := cc.doubtAbout(text); {
+	case posted:
+		return Answer{Posted: true, Chat: chat}
+	case d == nil:
+		return cc.post(text)
+	case d.why == "":
+		return cc.tell("Not sent: %s", d.reason)
+	case d.anyway == "":
+		return cc.hold(text, d.why, "Not sent: "+d.reason).next(cc.uploadSteps(chat)...)
+	default:
+		return cc.notSent(cc.hold(text, d.why, "Not sent: "+d.reason), text, d.anyway)
+	}
 }
 
 // post proposes a line. If the desk refuses it, it is held, without a key: the stanza's is used up.

@@ -27,6 +27,8 @@ func lastOf(lines []*desk.Line, me string) (last lastLines) {
 	return last
 }
 
+func (last lastLines) isOwn(l *desk.Line) bool { return last.own != nil && last.own.Line == l.Line }
+
 // removed reports whether nothing is left of a line.
 func removed(l *desk.Line) bool { return l.Redacted && desk.RemovePersonalData(l.Text) == "" }
 
@@ -67,7 +69,34 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 	case strings.EqualFold(what, "last"):
 		return cc.redactLast(inv)
 	}
-	return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: what}, "Nothing was removed", "Removed from chat %d for good, everywhere it appeared.", inv.chat)
+	return cc.mindingMail(inv.chat, func() Answer {
+		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: what}, "Nothing was removed", "Removed from chat %d for good, everywhere it appeared.", inv.chat)
+	})
+}
+
+// mindingMail changes lines of a chat, and adds to the answer if one of them had gone by mail before.
+func (cc *commandContext) mindingMail(chat uint64, change func() Answer) Answer {
+	to := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(chat) })
+	if len(to) == 0 {
+		return change()
+	}
+	all := func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(chat, 0, 0) }
+	before := map[uint64]string{}
+	for _, l := range find(cc, all) {
+		before[l.Line] = l.Text
+	}
+	a := change()
+	for _, l := range find(cc, all) {
+		if len(to[l.Line]) > 0 && l.Text != before[l.Line] {
+			a.Text = strings.TrimSpace(a.Text + " " + goneByMail(to[l.Line]))
+			break
+		}
+	}
+	return a
+}
+
+func goneByMail(to []string) string {
+	return "This has gone to " + recipients(to) + " by e-mail already, and can't be called back."
 }
 
 // redactLast removes the sender's last line, or asks which one is meant if somebody has written after it.
@@ -94,7 +123,9 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 }
 
 func (cc *commandContext) redactLine(inv invocation, line uint64, which string) Answer {
-	return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Nothing was removed", "%s is removed from chat %d for good.", which, inv.chat)
+	return cc.mindingMail(inv.chat, func() Answer {
+		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Nothing was removed", "%s is removed from chat %d for good.", which, inv.chat)
+	})
 }
 
 const varLine = "line"

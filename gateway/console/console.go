@@ -48,7 +48,7 @@ func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
 		return cc.finish(cc.heldBack(why))
 	}
 	p := cc.disambiguate(cc.grammar.parse(in.Body, cc.atBot(), in.Reply))
-	if in.Pasted && !cc.atBot() && p.kind != isText && p.kind != isEmpty {
+	if in.Pasted && !cc.atBot() && p.kind != isText && p.kind != isEmpty && p.why != whyNote {
 		return cc.finish(cc.pasted())
 	}
 	return cc.finish(cc.answer(p))
@@ -125,7 +125,8 @@ func (c *Console) CheckRoomText(ctx context.Context, actor desk.Actor, body stri
 		return "", cc.err
 	case p.kind == isHeld && (p.why == whyUnmarked || p.why == whyNumber):
 		return fmt.Sprintf("Not posted: it looks like a command for the desk. %s To post it here, put another word first.", instead), nil
-	case p.kind == isHeld && p.why != whyQuote && p.why != whyList, p.kind == isCommand, p.kind == isNote, p.kind == isPick, p.kind == isMenu:
+	case p.kind == isHeld && p.why != whyQuote && p.why != whyList && p.why != whyNote,
+		p.kind == isCommand, p.kind == isNote, p.kind == isPick, p.kind == isMenu:
 		return fmt.Sprintf("Not posted: commands don't work in rooms. %s", instead), nil
 	}
 	return "", nil

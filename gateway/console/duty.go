@@ -4,6 +4,7 @@ package console
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -97,11 +98,24 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 	case desk.DutyAway:
 		return "Your app says that you are away or busy, so chats ring for you only if nobody else takes them."
 	case desk.DutyOff:
-		return "You are off" + span + ": no chats ring for you."
+		return "You are off" + span + ": no chats ring for you." + leftWaiting(r)
 	case desk.DutyOffShift:
-		return "You aren't on the rota now: no chats ring for you."
+		return "You aren't on the rota now: no chats ring for you." + leftWaiting(r)
 	}
 	return "You are offline: no app or staff page of yours is connected."
+}
+
+// leftWaiting says how many patrons are in the queue with nobody on duty, as a further sentence, or returns "".
+func leftWaiting(r desk.Reader) string {
+	waiting, _ := chatsIn(r, desk.Waiting)
+	switch n := len(slices.DeleteFunc(waiting, func(c *desk.Chat) bool { return !c.Unattended })); n {
+	case 0:
+		return ""
+	case 1:
+		return " 1 patron is still waiting, and has been told that the chat has closed."
+	default:
+		return fmt.Sprintf(" %d patrons are still waiting, and have been told that the chat has closed.", n)
+	}
 }
 
 func showStatus(cc *commandContext, _ invocation) Answer {

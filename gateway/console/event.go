@@ -18,9 +18,9 @@ func LineText(r desk.Reader, me string, l *desk.Line) string {
 	}
 	switch {
 	case l.Kind == desk.NoteLine && l.By == me:
-		return Mark + "Note, only staff see it: " + text
+		return Mark + "Note, " + noteMarker + text
 	case l.Kind == desk.NoteLine:
-		return fmt.Sprintf("%sNote by %s, only staff see it: %s", Mark, Names(r)(l.By), text)
+		return fmt.Sprintf("%sNote by %s, %s%s", Mark, Names(r)(l.By), noteMarker, text)
 	case l.From == desk.FromStaff && l.By != me:
 		return Mark + Names(r)(l.By) + ": " + text
 	case l.From == desk.FromSystem:

@@ -4,12 +4,28 @@ package console
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
 )
+
+// noteMarker stands before the text of a note wherever chat programs show one.
+const noteMarker = "only staff see it: "
+
+// quotedNote is why a text with the marker doesn't go to a patron.
+const quotedNote = "your text quotes a note that only staff see."
+
+// quotedPastNote is a quoted note of the lines that introduce a chat, see speaker.
+var quotedPastNote = regexp.MustCompile(`(?m)^\s*>[>\s]*Note \(.+\): `)
+
+// quotesNote reports whether a text has the marker of notes, also where a quotation has wrapped it.
+func quotesNote(text string) bool {
+	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r == '>' || isInvisible(r) })
+	return strings.Contains(strings.Join(words, " ")+" ", noteMarker) || quotedPastNote.MatchString(text)
+}
 
 // writeNote writes a note. If the desk refuses it, it isn't held: held texts are lines for the patron.
 func writeNote(cc *commandContext, inv invocation) Answer {
@@ -31,7 +47,7 @@ func writeNote(cc *commandContext, inv invocation) Answer {
 	if inv.number() != cc.in.Place.number() {
 		on = fmt.Sprintf(" in %s", inv.chatOrTicket())
 	}
-	answer.Note, answer.Text = true, fmt.Sprintf("Note%s, only staff see it: %s", on, text)
+	answer.Note, answer.Text = true, fmt.Sprintf("Note%s, %s%s", on, noteMarker, text)
 	return answer
 }
 

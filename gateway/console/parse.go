@@ -37,6 +37,7 @@ const (
 	whyRefused  = "refused" // the desk refused the line
 	whyLine     = "line"    // typed at a fixed line before its new chat was known
 	whyGap      = "gap"     // a saved reply in which something is still to be filled in
+	whyNote     = "note"    // it quotes a note
 	whyPaste    = "paste"   // a line of a pasted text that looks like a command
 )
 
@@ -84,6 +85,15 @@ func (g *grammar) known(word string) bool { return g.words[word] != nil || g.res
 
 // parse parses a body. It reads no state: what depends on it comes back as isAmbiguous.
 func (g *grammar) parse(body string, bot, reply bool) parsed {
+	p := g.form(body, bot, reply)
+	if !bot && p.kind != isPick && quotesNote(p.text) {
+		return parsed{kind: isHeld, text: p.text, why: whyNote}
+	}
+	return p
+}
+
+// form parses a body by how its lines begin.
+func (g *grammar) form(body string, bot, reply bool) parsed {
 	seen := strings.TrimLeftFunc(body, isInvisible)
 	if seen == "" {
 		return parsed{kind: isEmpty}

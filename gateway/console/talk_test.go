@@ -25,6 +25,7 @@ import (
 //	sally@1: Good morning!              at chat 1's address; sally@t3 at ticket 3's
 //	sally@1 (late 5m): Good morning!    with a delay stamp; also (key K), (got N), (got all), (reply), (pasted), (id X), (typing),
 //	                                    (buttons) on a page, (line 2) at a fixed line's address, (line 2, unseen) before its chat was known
+//	sally@1 (corrects X): Good day!     in place of the message with (id X); also (retracts X)
 //	Mia asks reference: How …?          a patron; "Mia is on URL" and "Mia has ADDRESS" before it say more
 //	Mia says 1: Thanks!   Mia leaves 1   Mia goes   Mia is back   Mia is here in 1
 //	Mia leaves her address in 1: ADDRESS   Mia rates 1 with 4
@@ -326,7 +327,7 @@ func (w *talk) input(account string, at Place, options string) Input {
 			in.Reply = true
 		case "pasted":
 			in.Pasted = true
-		case "buttons": // see typed
+		case "buttons", "corrects", "retracts": // see typed
 		case "line":
 			in.Line, _ = strconv.ParseUint(value, 10, 64)
 		case "unseen":
@@ -358,7 +359,16 @@ func (w *talk) typed(account string, at Place, options, body string) {
 	in := w.input(account, at, options)
 	in.Body = body
 	done := len(w.s.done)
-	answer, err := w.c.Handle(context.Background(), in)
+	handle := w.c.Handle
+	for o := range strings.SplitSeq(options, ", ") {
+		switch name, id, _ := strings.Cut(o, " "); name {
+		case "corrects":
+			handle = func(ctx context.Context, in Input) (Answer, error) { return w.c.Correct(ctx, in, id) }
+		case "retracts":
+			handle = func(ctx context.Context, in Input) (Answer, error) { return w.c.Retract(ctx, in, id) }
+		}
+	}
+	answer, err := handle(context.Background(), in)
 	if options == "buttons" {
 		answer = onPage(answer)
 	}

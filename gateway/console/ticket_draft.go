@@ -22,7 +22,7 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 	}
 	inv := invocation{row: cc.grammar.words["reply"], ticket: ticket}
 	_, before := cc.draft(ticket)
-	answer, ok := cc.try(inv, &desk.AddDraftLine{Ticket: ticket, Text: text, Resend: cc.in.Resend}, "Not added to the draft")
+	answer, ok := cc.try(inv, &desk.AddDraftLine{Ticket: ticket, Text: text, Resend: cc.in.Resend, ID: cc.lineID()}, "Not added to the draft")
 	answer.Command = ""
 	if ok {
 		cc.keepUpload(text)
@@ -169,24 +169,30 @@ func firstLine(text string, n int) string {
 // tooLateFor is how long after a mail was sent an undo may still be meant for it.
 const tooLateFor = time.Minute
 
-// undoMail takes back the sender's newest mail while it is delayed, or else removes the last line of the draft.
-func undoMail(cc *commandContext, inv invocation) Answer {
-	var held uint64
-	var gone bool // the mail may have left while undo was typed
-	if ticket, _ := cc.ticket(inv.ticket); ticket != nil {
-		recent := read(cc, func(r desk.Reader) ([]*desk.TicketEntry, error) {
-			return r.Entries(inv.ticket, ticket.Entries-min(ticket.Entries, 50), 0)
-		})
-		for _, e := range recent {
-			switch {
-			case e.Purpose != desk.MailAnswer || e.By != cc.me():
-			case e.HoldUntil > cc.now && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued):
-				held = e.N
-			case e.HoldUntil <= cc.now && cc.now.Sub(e.HoldUntil) < tooLateFor:
-				gone = true
-			}
+// ownMail returns the entry of the sender's newest answer in a ticket that is still delayed, 0 = none. gone reports that one has just left.
+func (cc *commandContext) ownMail(number uint64) (held uint64, gone bool) {
+	ticket, _ := cc.ticket(number)
+	if ticket == nil {
+		return 0, false
+	}
+	recent := read(cc, func(r desk.Reader) ([]*desk.TicketEntry, error) {
+		return r.Entries(number, ticket.Entries-min(ticket.Entries, 50), 0)
+	})
+	for _, e := range recent {
+		switch {
+		case e.Purpose != desk.MailAnswer || e.By != cc.me():
+		case e.HoldUntil > cc.now && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued):
+			held = e.N
+		case e.HoldUntil <= cc.now && cc.now.Sub(e.HoldUntil) < tooLateFor:
+			gone = true
 		}
 	}
+	return held, gone
+}
+
+// undoMail takes back the sender's newest mail while it is delayed, or else removes the last line of the draft.
+func undoMail(cc *commandContext, inv invocation) Answer {
+	held, gone := cc.ownMail(inv.ticket) // the mail may have left while undo was typed
 	switch _, d := cc.draft(inv.ticket); {
 	case held != 0:
 	case !gone || len(inv.items) > 0:

@@ -140,15 +140,15 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	case e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut || e.CopyOf.Ticket != 0:
 		return ""
 	case e.Kind == desk.EntryNote && e.By == me:
-		return "Note, only staff see it: " + text
+		return "Note, " + noteMarker + text
 	case e.Kind == desk.EntryNote && e.What != "":
 		who := sender(e)
 		if e.By != "" {
 			who = inline(name(e.By), 40)
 		}
-		return wording.NotSent(e, who) + " Only staff see it: " + text
+		return wording.NotSent(e, who) + " " + wording.Capital(noteMarker) + text
 	case e.Kind == desk.EntryNote:
-		return fmt.Sprintf("Note by %s, only staff see it: %s", inline(name(e.By), 40), text)
+		return fmt.Sprintf("Note by %s, %s%s", inline(name(e.By), 40), noteMarker, text)
 	case e.Held != desk.NotHeld:
 		return heldMail(e)
 	case e.From == desk.FromStaff && e.Mail == desk.OutUndone:

@@ -91,6 +91,8 @@ func (cc *commandContext) holdTypo(p parsed) Answer {
 	case whyQuote:
 		s = "Not sent: is this a quotation or a note?"
 		next = append(next, cc.ask("Write a note", "note", 0, "TEXT"))
+	case whyNote:
+		s = "Not sent: " + quotedNote + " Please write your answer without it."
 	case whySlash:
 		s = "Not sent: the desk's commands start with !, not with /."
 		if cc.grammar.words[p.word] != nil {
@@ -120,6 +122,8 @@ func (cc *commandContext) refuseTypo(p parsed) Answer {
 		return cc.tell("Not added to the draft: did you mean the list above?").next(Step{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, as)
 	case whyQuote:
 		return cc.tell("Not added to the draft: is this a quotation or a note?").next(as, cc.ask("Write a note", "note", 0, "TEXT"))
+	case whyNote:
+		return cc.tell("Not added to the draft: %s", quotedNote).next(as)
 	case whyLater:
 		return cc.tell("Not added to the draft: one of the lines starts with %s. Please send a command as a message of its own.", markedWord(p.word)).next(as)
 	}

@@ -25,7 +25,7 @@ func changedMessage(el *element.Element) (id, kind string) {
 	return "", ""
 }
 
-// unsupportedChange says why a message can't change anything outside of a chat, or react to anything (XEP-0444), if that is its
+// unsupportedChange says why a message can't change anything outside of a chat or a ticket, or react to anything (XEP-0444), if that is its
 // purpose.
 func unsupportedChange(el *element.Element) string {
 	if _, kind := changedMessage(el); kind != "" {
@@ -56,10 +56,12 @@ func (c *client) wrote(chat uint64, id string) bool {
 	return slices.Contains(c.written, writtenID{chat, id})
 }
 
-// changeLine corrects or retracts a line that the client has sent to a patron.
+// changeLine corrects or retracts a line that the client has sent to a patron, or added to a draft.
 func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
 	if !c.r.keepsStanzas(ctx) {
-		c.fail(el, xmpp.NotImplemented, "lines can be corrected when all nodes of the desk are upgraded")
+		const why = "lines can be corrected when all nodes of the desk are upgraded"
+		c.fail(el, xmpp.NotImplemented, why)
+		c.say(from, "The old text stays: "+why+".")
 		return
 	}
 	on := c.readsLine(at.Line)

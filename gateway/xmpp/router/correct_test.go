@@ -192,3 +192,16 @@ func TestCorrectionsBetweenProfanities(t *testing.T) {
 		t.Errorf("Ben reads:\n%s", screen)
 	}
 }
+
+func TestADraftIsCorrected(t *testing.T) {
+	h := newTestDesk(t, 1)
+	h.ticket()
+	ana := h.online("ana", 0)
+	ana.sends(t1, "m1", "<body>Fine is 400</body>")
+	ana.sends(t1, "m2", "<body>Rude line</body>")
+	ana.sends(t1, "m3", "<body>Kind regards</body>")
+	ana.sends(t1, "m4", correction("m1", "Fine is 4"))
+	ana.sends(t1, "m5", retraction("m2"))
+	ana.write(t1, "!reply")
+	ana.receive(t1, "not sent yet:\nFine is 4\nKind regards\n")
+}
