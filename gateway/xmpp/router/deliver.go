@@ -89,6 +89,9 @@ func newStanzaID() string { return strings.ToLower(rand.Text()[:12]) }
 // announce describes an event in a sentence: at the chat's address for everybody with a part in the chat, from the bot for all
 // others.
 func (m *member) announce(ctx context.Context, e desk.Event, to recipients) {
+	if console.LostOffline(m.account, e) { // before the text is made, so that it is corrected if it advises anything
+		m.noteLost(ctx, e)
+	}
 	text, from := m.eventText(ctx, e)
 	if console.LostOffline(m.account, e) || to.late && takesOver(e, m.account) { // their window still shows it as theirs
 		from = m.chatAddress(ctx, e.Chat, e.Seq)

@@ -59,6 +59,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 		m.ringFor(ctx, e, m.reachable())
 	case desk.ChatClaimed:
 		m.chatClaimed(ctx, e, m.live())
+		m.correctLost(ctx, e)
 	case desk.ChatReopened:
 		m.chatReopened(ctx, e, m.live())
 	case desk.UrgencyChanged:
@@ -67,6 +68,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 		m.lineModeChanged(ctx, e)
 	case desk.ChatMissed, desk.ChatClosed: // one that was answered before isn't missed
 		m.correctRing(e.Chat, console.GaveUp(e.Chat))
+		m.correctLost(ctx, e)
 		m.announce(ctx, e, m.live())
 	case desk.StaffJoined:
 		if e.Staff == m.account {

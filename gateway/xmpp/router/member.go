@@ -46,6 +46,8 @@ type member struct {
 	busy        map[uint64]bool      // lines on the list with a chat
 	recentRings []desk.Time          // of the last minute
 	bundledAt   desk.Time            // when rings were last combined
+
+	lost map[uint64]desk.Event // by chat, see noteLost
 }
 
 var _ gateway.Subscriber = (*member)(nil)

@@ -444,3 +444,26 @@ func TestALostChatSaysSoInItsWindow(t *testing.T) {
 		}
 	}
 }
+
+// The advice to take a chat back has waited in the stream of a phone that slept. It is corrected when a colleague takes the chat.
+func TestTheAdviceAboutALostChatIsCorrected(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana, _ := h.claimedChat()
+	h.online("ben", 0)
+	ana.Send("<enable xmlns='urn:xmpp:sm:3' resume='true'/>")
+	id := ana.Skip(xmpp.NSSM, "enabled").Attr("id")
+	ana.Conn.Close()
+	h.until(func(r desk.Reader) bool {
+		all, err := r.Sessions("ana")
+		return err == nil && len(all) == 1 && all[0].Lost
+	})
+	if err := h.Advance(4 * time.Minute); err != nil {
+		t.Fatal(err)
+	}
+	back := &staffer{Client: h.resume(0, id), t: t, name: "ana"}
+	advice := back.receive(c1, "To take it back: !claim 1")
+	h.do(desk.StaffActor("ben", ""), &desk.ClaimChat{Chat: 1})
+	if el := back.receive(c1, "chat 1 has gone to Ben"); el.Child(xmpp.NSCorrect, "replace").Attr("id") != advice.Attr("id") {
+		t.Errorf("in place of %s comes %s", advice, el)
+	}
+}
