@@ -6,37 +6,26 @@ import "slices"
 
 // Whoever writes in an urgent chat is busy for as long as its patron is there: no chat rings for them, and none is offered to them.
 
-// busyStaff returns the accounts that are busy.
-func busyStaff(src Source) (busy []string, err error) {
-	urgent, err := scan[UrgentChat](src, Range{})
-	if len(urgent) == 0 || err != nil {
-		return nil, err
-	}
+// isBusy reports whether somebody is busy.
+func isBusy(src Source, account string) (bool, error) {
 	if level, err := FeatureLevel(src); level < level5 || err != nil {
-		return nil, err
+		return false, err
 	}
-	for _, u := range urgent {
-		chat, err := load[Chat](src, chatKey(u.Chat))
-		if err != nil {
-			return nil, err
-		}
-		if chat == nil || chat.State != Claimed {
+	theirs, err := scan[Chat](src, Range{Index: byOwner, Prefix: string(key("").word(account))})
+	for _, chat := range theirs {
+		if _, urgent := src.Get(urgentTable, string(chatKey(chat.Number))); !urgent {
 			continue
 		}
-		left, err := hasLeft(src, chat)
-		if err != nil {
-			return nil, err
-		}
-		if !left {
-			busy = append(append(busy, chat.Owner), chat.Joined...)
+		if left, err := hasLeft(src, chat); !left || err != nil {
+			return err == nil, err
 		}
 	}
-	return busy, nil
+	return false, err
 }
 
 func (s *state) busy(account string) bool {
-	busy, err := busyStaff(s.tx)
-	return !s.fail(err) && slices.Contains(busy, account)
+	busy, err := isBusy(s.tx, account)
+	return !s.fail(err) && busy
 }
 
 // involve lets somebody read an urgent chat for as long as it is urgent, whatever becomes of their part in it.

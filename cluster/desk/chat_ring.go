@@ -11,8 +11,8 @@ import (
 
 // ringStep is an escalation step of a waiting chat. A chat first rings for those who are on duty and free, then again, then for the
 // backups too. At the deadline it rings for everyone on shift, even if they are away, busy or at their limit, and raises an alarm.
-// It never rings for those who are !off, have declined, or are with somebody in danger. The escalation pauses while the patron is disconnected, and while a
-// colleague has promised to take the chat.
+// It never rings for those who are !off, have declined, or are with somebody in danger. The escalation pauses while the patron is
+// disconnected, and while a colleague has promised to take the chat.
 type ringStep uint8
 
 // The steps that follow the first ring.

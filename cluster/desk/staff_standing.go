@@ -2,8 +2,6 @@
 
 package desk
 
-import "slices"
-
 // StaffStatus is the status of a member of staff at some moment.
 type StaffStatus struct {
 	Duty  DutyState
@@ -43,8 +41,7 @@ func (r Reader) StaffStatus(account string, now Time) (StaffStatus, error) {
 		}
 	}
 	x.Duty = dutyOf(x.Reach, duty.override(now), len(x.On) > 0)
-	busy, err := busyStaff(r.src)
-	if x.Busy = slices.Contains(busy, account); x.Busy {
+	if x.Busy, err = isBusy(r.src, account); x.Busy {
 		x.Reach = Away
 	}
 	return x, err
