@@ -47,7 +47,7 @@ func TestStoredRecords(t *testing.T) {
 			}
 			defer s.Close()
 			if err := s.View(t.Context(), func(src desk.Source) error {
-				compareRecords(t, src, records)
+				compareRecords(t, src, records, renamedSince(commit))
 				compareIndexes(t, src)
 				return compareDigest(src)
 			}); err != nil {
@@ -129,7 +129,7 @@ func read(t *testing.T, file string) string {
 }
 
 // compareRecords compares each record field by field, by their names.
-func compareRecords(t *testing.T, src desk.Source, records []stored) {
+func compareRecords(t *testing.T, src desk.Source, records []stored, renamed fieldNames) {
 	all := cmp.Exporter(func(reflect.Type) bool { return true })
 	last := map[string]stored{}
 	for _, r := range records {
@@ -149,7 +149,7 @@ func compareRecords(t *testing.T, src desk.Source, records []stored) {
 			continue
 		}
 		tables[table]++
-		want, err := decodeFields(r.Fields, reflect.TypeOf(got).Elem())
+		want, err := decodeFields(r.Fields, reflect.TypeOf(got).Elem(), renamed)
 		if err != nil {
 			t.Errorf("%s has fields of other types: %v", r.Table, err)
 		}
@@ -169,19 +169,27 @@ func compareRecords(t *testing.T, src desk.Source, records []stored) {
 	t.Logf("%d records of %d tables", len(last), len(tables))
 }
 
-// renamed has the names that fields of records have in the releases.
-var renamed = map[reflect.Type]map[string]string{
-	reflect.TypeFor[desk.Session]():           {"FrontEnd": "Door"},
-	reflect.TypeFor[desk.MailAccount]():       {"Version": "Edition"},
-	reflect.TypeFor[desk.MailSecret]():        {"Version": "Edition"},
-	reflect.TypeFor[desk.Rota]():              {"Version": "Edition"},
-	reflect.TypeFor[desk.MailAccountStatus](): {"Problem": "Trouble"},
-	reflect.TypeFor[desk.BackupStatus]():      {"Problem": "Trouble"},
-	reflect.TypeFor[desk.MailFindings]():      {"Sent": "Out", "Arrived": "Back", "AuthServID": "Verdicts"},
+// fieldNames has the names that fields of records have in a release.
+type fieldNames map[reflect.Type]map[string]string
+
+// renamedSince returns the fields that a release knows by other names.
+func renamedSince(commit string) fieldNames {
+	if commit != FirstRelease && commit != SecondRelease {
+		return nil
+	}
+	return fieldNames{
+		reflect.TypeFor[desk.Session]():           {"FrontEnd": "Door"},
+		reflect.TypeFor[desk.MailAccount]():       {"Version": "Edition"},
+		reflect.TypeFor[desk.MailSecret]():        {"Version": "Edition"},
+		reflect.TypeFor[desk.Rota]():              {"Version": "Edition"},
+		reflect.TypeFor[desk.MailAccountStatus](): {"Problem": "Trouble"},
+		reflect.TypeFor[desk.BackupStatus]():      {"Problem": "Trouble"},
+		reflect.TypeFor[desk.MailFindings]():      {"Sent": "Out", "Arrived": "Back", "AuthServID": "Verdicts"},
+	}
 }
 
 // decodeFields returns a record of a type from the fields that a release has written.
-func decodeFields(data []byte, record reflect.Type) (any, error) {
+func decodeFields(data []byte, record reflect.Type, renamed fieldNames) (any, error) {
 	x := reflect.New(record)
 	names, ok := renamed[record]
 	if !ok {

@@ -72,10 +72,12 @@ func TestBrowserUrgentChat(t *testing.T) {
 	v.do("ana", &desk.TagChat{Chat: n, Tags: []string{"renewals"}})
 	v.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Lena will call you."})
 	v.do("ana", &desk.CloseChat{Chat: n})
-	v.as("ana").get(session.ChatURL(n)).says(t, http.StatusNotFound)
-	v.as("lena").get(session.ChatURL(n)).says(t, http.StatusOK, "Urgent.", "Lena will call you.")
-	if p := v.as("ana").get("/urgent"); strings.Contains(p.body, "harming") {
-		t.Error("ana reads of it on the page")
+	for _, tookPart := range []string{"ana", "lena"} {
+		v.as(tookPart).get(session.ChatURL(n)).says(t, http.StatusOK, "Urgent.", "Lena will call you.")
+	}
+	v.as("ben").get(session.ChatURL(n)).says(t, http.StatusNotFound)
+	if p := v.as("ben").get("/urgent"); strings.Contains(p.body, "harming") {
+		t.Error("ben reads of it on the page")
 	}
 	v.as("rosa").get("/urgent").says(t, http.StatusOK, "Gita", "talks of harming herself", "called by Ana", "answered by Lena")
 	v.as("rosa").get("/audit?what=answered").says(t, http.StatusOK, "lena answered the call for help in chat 1")
