@@ -47,22 +47,25 @@ func (s *state) markUnanswered(chat *Chat, by string) Reply {
 	return reply
 }
 
-// countMissed counts the missed chats of some departments without reading them: there may be thousands.
-func countMissed(src Source, serves func(department string) bool) (n uint64, err error) {
+// countMissed counts the missed chats of some departments without reading them: there may be thousands. It stops at a limit,
+// unless that is 0.
+func countMissed(src Source, serves func(department string) bool, limit int) (n int, err error) {
 	all, err := scan[Department](src, Range{})
 	theirs := map[string]bool{}
 	for _, d := range all {
 		if slices.ContainsFunc(d.AnsweringDepartments(), serves) {
 			theirs[d.ID] = true
 			for range src.Scan(chatTable, Range{Index: byState, Prefix: string(key("").word(string(Missed)).word(d.ID))}) {
-				n++
+				if n++; n == limit {
+					return n, nil
+				}
 			}
 		}
 	}
 	if err != nil || n == 0 {
 		return n, err
 	}
-	urgent, err := scan[UrgentChat](src, Range{}) // their contacts follow them up
+	urgent, err := scan[UrgentChat](src, Range{Desc: true, Limit: limit}) // their contacts follow them up
 	for _, u := range urgent {
 		chat, err := load[Chat](src, chatKey(u.Chat))
 		if err != nil {
@@ -75,29 +78,49 @@ func countMissed(src Source, serves func(department string) bool) (n uint64, err
 	return n, err
 }
 
-// CountMissed counts the missed chats of the actor's departments, or of all for an administrator. Urgent ones are left to their contacts.
-func (r Reader) CountMissed() (int, error) {
+// CountMissed counts the missed chats of the actor's departments, or of all for an administrator, up to a limit. Urgent ones are left to
+// their contacts.
+func (r Reader) CountMissed(limit int) (int, error) {
 	if err := r.can(ReadMissed, Object{}); err != nil {
 		return 0, err
 	}
-	n, err := countMissed(r.src, func(id string) bool { return Can(*r.who, ReadChat, Object{Departments: []string{id}}) })
-	return int(n), err
+	return countMissed(r.src, func(id string) bool { return Can(*r.who, ReadChat, Object{Departments: []string{id}}) }, limit)
 }
 
-// remindOfMissedChats tells somebody who has come on duty how many missed chats there are, and sets the timer for the next
-// reminder.
+// remindOfMissedChats tells somebody who has come on duty how many missed chats there are, on their list and in tickets that nobody
+// has, and sets the timer for the next reminder.
 func (s *state) remindOfMissedChats(p *Staff) Reply {
 	if p.Role < RoleOperator {
 		return Reply{}
 	}
 	put(s, &Due{Kind: DueMissedList, Name: p.Account, At: s.now.Add(s.clock(ClockMissedAgain))})
-	missed, err := countMissed(s.tx, func(id string) bool { return slices.Contains(p.Departments, id) })
-	if s.fail(err) || missed == 0 {
+	serves := func(id string) bool { return slices.Contains(p.Departments, id) }
+	missed, err := countMissed(s.tx, serves, 0)
+	tickets := s.countMissedTickets(serves)
+	if s.fail(err) || missed == 0 && tickets == 0 {
 		return Reply{}
 	}
-	e := Event{Kind: MissedListSent, Staff: p.Account, N: missed}
+	e := Event{Kind: MissedListSent, Staff: p.Account, N: uint64(missed), Ref: tickets}
 	e.Audience.Staff = []string{p.Account}
 	return s.emit(e)
+}
+
+// countMissedTickets counts the tickets that nobody has and that stand in for missed chats, among the newest of some departments.
+func (s *state) countMissedTickets(serves func(department string) bool) (n uint64) {
+	if s.meta.Level < level5 {
+		return 0
+	}
+	for _, d := range find[Department](s, Range{}) {
+		if !slices.ContainsFunc(d.AnsweringDepartments(), serves) {
+			continue
+		}
+		for _, t := range find[Ticket](s, Range{Index: byTurn, Prefix: string(key("").word(string(TicketNew)).word(d.ID)), Desc: true, Limit: maxTickets}) {
+			if !t.promised() && t.Assignee == "" {
+				n++
+			}
+		}
+	}
+	return n
 }
 
 // missedListDue repeats the reminder for somebody who is still on duty or away. Others get one when they next come on duty.

@@ -86,7 +86,7 @@ const (
 	PatronSilent         EventKind = "patron-silent"     // Chat Staff(owner); N = seconds: the chat doesn't count against the owner's limit now
 	StillThere           EventKind = "still-there"       // Chat Staff(owner); Ref = the Time at which the chat ends: the page asks the patron whether they are still there
 	PatronHere           EventKind = "patron-here"       // Chat: the patron answered StillThere; Value "withdrawn" = the page doesn't ask any more
-	MissedListSent       EventKind = "missed-list"       // Staff; N = number of missed chats: sent when they come on duty, then hourly
+	MissedListSent       EventKind = "missed-list"       // Staff; N = missed chats, Ref = tickets for them that nobody has: sent when they come on duty, then hourly
 	WaitPromised         EventKind = "wait-promised"     // Chat Staff; N = minutes, Ref = the Time until: !wait
 	WaitDue              EventKind = "wait-due"          // Chat Staff; N = seconds left: a promise is due; sent to the person who has to keep it
 	WaitLapsed           EventKind = "wait-lapsed"       // Chat Staff: a promise wasn't kept; Staff "" = its owner had gone

@@ -71,6 +71,10 @@ package desk
 //	   subjects of mails; messages that become tickets of their own
 //	   ids of corrections; a held text ends when it is corrected, retracted or dropped
 //	   every break of the link to the library's own XMPP server is told; only the node that holds it posts for its staff
+//	   a group is never among an answer's default recipients; mail to somebody outside leaves a ticket's state alone
+//	   whoever replies to a mail that wasn't for the patron is known, but not ticked; tickets know which one they were split from
+//	   drafts keep the ids of their lines, which can be corrected and retracted
+//	   the reminder of missed chats counts those that have become tickets
 const Level = level5
 
 // Names of the levels, for what Apply does only from a level on. A level can grow until it is released.

@@ -75,7 +75,7 @@ func (s *shop) expectMissed(want ...uint64) {
 		for _, m := range must1(r.MissedChats("")) {
 			got = append(got, m.Number)
 		}
-		if n := must1(r.CountMissed()); !slices.Equal(got, want) || n != len(want) {
+		if n := must1(r.CountMissed(100)); !slices.Equal(got, want) || n != len(want) {
 			s.t.Errorf("missed chats are %v, counted as %d; want %v", got, n, want)
 		}
 	})
@@ -245,6 +245,33 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	s.expectOn("", ticket)
 	if k := s.ticketNumber(ticket); k.State != desk.TicketNew {
 		t.Errorf("the ticket is %s", k.State)
+	}
+}
+
+func TestStaffAreRemindedOfMissedChatsInTickets(t *testing.T) {
+	s := newShift(t)
+	reminded := func() (tickets []uint64) {
+		s.pass(time.Hour)
+		for b, err := range s.Follow(t.Context(), node, desk.TopicAccount("ben"), desk.Cursor{}) {
+			must(t, err)
+			for _, e := range b.Events {
+				if e.Kind == desk.MissedListSent {
+					tickets = append(tickets, e.Ref)
+				}
+			}
+			break
+		}
+		return tickets
+	}
+	chat := s.opens(mia, miaAddress)
+	s.pass(time.Minute)
+	s.do(mia, &desk.LeaveChat{Chat: chat})
+	if got := reminded(); !slices.Equal(got, []uint64{1}) {
+		t.Errorf("reminded of %v tickets, want once of one", got)
+	}
+	s.do(ana, &desk.AssignTicket{Ticket: chat + 1, To: "ana"})
+	if got := reminded(); len(got) != 1 {
+		t.Errorf("reminded of %v tickets, although Ana has taken it", got)
 	}
 }
 

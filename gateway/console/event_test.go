@@ -88,6 +88,7 @@ var shiftEvents = []struct {
 	{desk.Event{Kind: desk.AlarmRaised, Chat: 2, N: 60}, "ben", "Nobody has taken chat 2 Noor – Reference for 1 min."},
 	{desk.Event{Kind: desk.AlarmRaised, Chat: 1, N: 60}, "ben", ""},
 	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", N: 3}, "ben", "3 missed chats need following up. To see them: missed."},
+	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", Ref: 2}, "ben", "2 missed chats need an answer by e-mail. To see their tickets: tickets."},
 	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", N: 3}, "sally", ""},
 	{desk.Event{Kind: desk.PatronSilent, Chat: 1, Staff: "sally", N: 300}, "sally", "Mia has said nothing for 5 min. To ask whether they're still there: !still 1. Otherwise the chat ends by itself."},
 	{desk.Event{Kind: desk.PatronSilent, Chat: 1, Staff: "sally", N: 300}, "ben", ""},

@@ -4,6 +4,7 @@ package console
 
 import (
 	"fmt"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -75,13 +76,23 @@ func leftText(v eventView) string {
 }
 
 func missedListText(v eventView) string {
-	switch {
-	case !v.own() || v.e.N == 0:
+	if !v.own() {
 		return ""
-	case v.e.N == 1:
-		return "1 missed chat needs following up." + v.hint(" To see it: missed.")
 	}
-	return wording.Count(int(v.e.N), "missed chat") + " need following up." + v.hint(" To see them: missed.")
+	var parts []string
+	switch {
+	case v.e.N == 1:
+		parts = append(parts, "1 missed chat needs following up."+v.hint(" To see it: missed."))
+	case v.e.N > 1:
+		parts = append(parts, wording.Count(int(v.e.N), "missed chat")+" need following up."+v.hint(" To see them: missed."))
+	}
+	switch {
+	case v.e.Ref == 1:
+		parts = append(parts, "1 missed chat needs an answer by e-mail."+v.hint(" To see its ticket: tickets."))
+	case v.e.Ref > 1:
+		parts = append(parts, wording.Count(int(v.e.Ref), "missed chat")+" need an answer by e-mail."+v.hint(" To see their tickets: tickets."))
+	}
+	return strings.Join(parts, " ")
 }
 
 func dutyChangedText(v eventView) string {

@@ -157,7 +157,7 @@ func TestChatBecomesTicket(t *testing.T) {
 	}
 }
 
-// A patron leaves before anybody comes: the next person on shift is told, and makes a ticket of it.
+// A patron leaves before anybody comes: their question becomes a ticket, and the next person on shift is told.
 func TestMissedChat(t *testing.T) {
 	t.Parallel()
 	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_polled=2s", "--set", "clocks.patron_gone=2s")
@@ -174,11 +174,9 @@ func TestMissedChat(t *testing.T) {
 	listener.WaitMessage("was missed")
 
 	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))} // her shift begins
-	ana.waitMessage(bot, "1 missed chat needs")
-	ana.Say(bot, "missed")
-	number := lastMatch(t, regexp.MustCompile(`(\d+) Alice Wren`), ana.waitMessage(bot, "quiet room"))
-	ana.Say(bot, "ticket "+number+" A room for a viva")
-	ticket := lastMatch(t, ticketNumber, ana.waitMessage(bot, " is now ticket "))
+	ana.waitMessage(bot, "1 missed chat needs an answer by e-mail")
+	ana.Say(bot, "tickets")
+	ticket := lastMatch(t, regexp.MustCompile(`(\d+) Alice Wren`), ana.waitMessage(bot, "unassigned"))
 	if got := m.got("alice", 1); !strings.Contains(got.Subject, "#"+ticket) {
 		t.Errorf("the mail is %q", got.Subject)
 	}
@@ -204,7 +202,7 @@ func TestAnswerAfterThePatronLeft(t *testing.T) {
 	page.phase("talking")
 	page.Do(chromedp.Navigate("about:blank"))
 	chat := "c" + number + "@" + r.ChatDomain
-	ana.waitMessage(chat, "Alice Wren has left chat "+number+". Your answer goes by e-mail to alice@patron.test.")
+	ana.waitMessage(chat, "Alice Wren is offline in chat "+number+" and may come back. Until then, your answer goes by e-mail to alice@patron.test.")
 	ana.Say(chat, "The map is on shelf 12.")
 	ana.Say(chat, "It may be copied.")
 	answer := m.got("alice", 1)

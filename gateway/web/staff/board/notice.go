@@ -25,6 +25,8 @@ func noticeButton(e desk.Event) *command {
 // noticeLink returns the page that an event's notice links to, and the text of the link. chat is the event's; nil if it has none.
 func noticeLink(e desk.Event, chat *desk.Chat) (path, label string) {
 	switch {
+	case e.Kind == desk.MissedListSent && e.N == 0:
+		return "/tickets", "See tickets"
 	case e.Kind == desk.MissedListSent, e.Kind == desk.ChatMissed && chat != nil && chat.List() == desk.Missed:
 		return "/missed", "See missed chats"
 	case e.Kind == desk.ShiftOffered, e.Kind == desk.ShiftAnswered:

@@ -112,7 +112,7 @@ func (s *Service) nav(ctx context.Context, who *Identity, current string) []navG
 		case "/tickets":
 			link.CountID, link.Count = "unread-tickets", s.count(ctx, who, unreadTickets)
 		case "/missed":
-			link.CountID, link.Count = "missed-chats", s.count(ctx, who, desk.Reader.CountMissed)
+			link.CountID, link.Count = "missed-chats", s.count(ctx, who, missedChats)
 		}
 		if n := len(groups); n == 0 || groups[n-1].Name != sec.group {
 			groups = append(groups, navGroup{Name: sec.group})
@@ -177,14 +177,16 @@ func (s *Service) shared(ctx context.Context, who *Identity) (yes bool) {
 	return err == nil && yes
 }
 
-// maxUnread limits how many unread tickets the navigation counts.
-const maxUnread = 100
+// maxCounted limits how many unread tickets and missed chats the navigation counts.
+const maxCounted = 100
 
 // unreadTickets counts the tickets with something unread for a person.
 func unreadTickets(rd desk.Reader) (int, error) {
-	found, err := rd.UnreadTickets(maxUnread)
+	found, err := rd.UnreadTickets(maxCounted)
 	return len(found), err
 }
+
+func missedChats(rd desk.Reader) (int, error) { return rd.CountMissed(maxCounted) }
 
 // count counts something for the navigation. If that fails the page is shown all the same.
 func (s *Service) count(ctx context.Context, who *Identity, count func(desk.Reader) (int, error)) (n int) {
