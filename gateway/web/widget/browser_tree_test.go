@@ -94,7 +94,7 @@ func TestBrowserTree(t *testing.T) {
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 2`)
 	step("talking")
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
-	b.until(`$("#app").dataset.phase === "closed"`)
+	b.until(`$("#app").dataset.phase === "closed" && !$("#rate").hidden`)
 	step("closed")
 	for !b.is(`d.activeElement.matches(".star:last-child")`) {
 		b.Do(chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift)))
