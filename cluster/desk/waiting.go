@@ -12,7 +12,8 @@ import (
 // to the next, and ticket_turn.go keeps track of the people in a ticket.
 //
 //   - While a chat is open, its patron waits in the queue or with its owner.
-//   - When it ends, they wait in its ticket if their address is known, and otherwise on the list of missed chats.
+//   - When it ends, they wait in its ticket if their address is known, and otherwise on the list of missed chats. A chat that isn't to
+//     be kept gets no ticket unless somebody asks for one.
 //   - Closing a chat that staff have written in says that no answer is needed, unless an e-mail was promised.
 //   - A ticket that staff make from a chat takes over what the patron has asked so far.
 

@@ -46,14 +46,15 @@ func (s *state) moveWait(chat *Chat) {
 	put(s, chat)
 }
 
-// followUp has the patron of a chat that has ended wait in its ticket or, without an address, among the missed chats.
+// followUp has the patron of a chat that has ended wait in its ticket or, without an address, among the missed chats. The desk makes no
+// ticket from a chat that isn't to be kept: the ticket would keep it.
 func (s *state) followUp(chat *Chat) {
 	x := s.exchange(chat)
 	if !s.leftWaiting(chat, x) {
 		return
 	}
 	t := s.ownTicket(chat)
-	if chat.Masked || t == nil && chat.Email == "" {
+	if chat.Masked || t == nil && (chat.Email == "" || chat.NoStore) {
 		if chat.State == Closed {
 			chat.FollowUp, chat.Since, chat.Queued = InMissed, x.since, x.since
 		}

@@ -248,6 +248,20 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	}
 }
 
+func TestUnkeptChatGetsNoTicketByItself(t *testing.T) {
+	s := newShift(t)
+	open := func(who desk.Actor) uint64 {
+		return s.do(who, &desk.OpenChat{ID: "id", Department: "reference", Question: "In private?", Email: miaAddress, Node: "n0", NoStore: true}).Chat
+	}
+	missed, closed := open(mia), open(desk.PatronActor("noor"))
+	s.pass(time.Minute)
+	s.do(mia, &desk.LeaveChat{Chat: missed})
+	s.do(ana, &desk.ClaimChat{Chat: closed})
+	s.closes(ana, closed) // without a word
+	s.expectOn("")
+	s.expectMissed(missed, closed)
+}
+
 func TestStaffAreRemindedOfMissedChatsInTickets(t *testing.T) {
 	s := newShift(t)
 	reminded := func() (tickets []uint64) {
