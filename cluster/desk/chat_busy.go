@@ -13,7 +13,11 @@ func isBusy(src Source, account string) (bool, error) {
 	}
 	theirs, err := scan[Chat](src, Range{Index: byOwner, Prefix: string(key("").word(account))})
 	for _, chat := range theirs {
-		if _, urgent := src.Get(urgentTable, string(chatKey(chat.Number))); !urgent {
+		u, err := load[UrgentChat](src, chatKey(chat.Number))
+		if err != nil {
+			return false, err
+		}
+		if u == nil || !slices.Contains(u.Involved, account) { // a call from before level 5 has involved nobody, and goes on as it began
 			continue
 		}
 		if left, err := hasLeft(src, chat); !left || err != nil {

@@ -66,6 +66,7 @@ package desk
 //	   urgent chats don't end by silence, keep their staff busy, and stay readable for those who took part
 //	   patrons in the queue are told when nobody is on duty; whoever signs out is off duty at once; libraries' helplines
 //	   answers go to those whom their writer has seen named; drafts and e-mails to staff keep who that is
+//	   drafts that are there when the level rises are for the default recipients
 //	   a report that names only a ticket is about its newest mail
 //	   other addresses of a mail are offered; spam goes by the writer, not by a form's address
 //	   subjects of mails; messages that become tickets of their own
@@ -107,6 +108,9 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	s.meta.Level = x.Level
 	if before < level4 && x.Level >= level4 {
 		s.visitTickets()
+	}
+	if before < level5 && x.Level >= level5 {
+		s.addressDrafts()
 	}
 	return s.emit(Event{Kind: LevelRaised, N: x.Level}), nil
 }

@@ -275,6 +275,16 @@ func (s *state) nameRecipients(t *Ticket, to []string) {
 	}
 }
 
+// addressDrafts records that the drafts from before level 5 are for the default recipients, so that they can be sent as they are.
+func (s *state) addressDrafts() {
+	for _, d := range find[Draft](s, Range{}) {
+		if t := get[Ticket](s, ticketKey(d.Ticket)); t != nil && len(d.Lines) > 0 {
+			d.To = s.defaultRecipients(t)
+			put(s, d)
+		}
+	}
+}
+
 // SendDraft sends the actor's draft as an answer, to the default recipients. It is refused as NewerLine if something has come in that its writer
 // hasn't seen, and by checkNamed if they have seen others named; MarkTicketRead says that they have seen either.
 type SendDraft struct {

@@ -248,6 +248,22 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	}
 }
 
+func TestWhatIsUnderWayGoesOnAtLevel5(t *testing.T) {
+	s := newShop(t)
+	must(t, s.Admin(&desk.RaiseLevel{Level: 4}))
+	must(t, s.Connect("ana"))
+	urgent := s.opens(mia, "")
+	s.do(ana, &desk.ClaimChat{Chat: urgent})
+	s.do(ana, &desk.MarkUrgent{Chat: urgent})
+	ticket := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	s.do(ana, &desk.AddDraftLine{Ticket: ticket, Text: "Dear Mia"})
+	must(t, s.Admin(&desk.RaiseLevel{Level: 5}))
+	s.do(ana, &desk.SendDraft{Ticket: ticket})
+	if rung := s.chatNumber(s.opens(desk.PatronActor("next"), "")).Rung; !slices.Contains(rung, "ana") {
+		t.Errorf("the next chat has rung for %v", rung)
+	}
+}
+
 func TestUnkeptChatGetsNoTicketByItself(t *testing.T) {
 	s := newShift(t)
 	open := func(who desk.Actor) uint64 {
