@@ -106,19 +106,34 @@ func start(t testing.TB, m manners) *StandIn {
 	return s
 }
 
-// serve has a server listen on a free port.
+// serve has a server listen on a free port. It returns once the server knows the listener: closing it earlier would leave that open.
 func (s *StandIn) serve(f func(net.Listener) error) (port int) {
 	s.t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		s.t.Fatal(err)
 	}
+	accepting := make(chan struct{})
+	begin := sync.OnceFunc(func() { close(accepting) })
 	s.serving.Go(func() {
-		if err := f(l); err != nil && !errors.Is(err, smtp.ErrServerClosed) {
+		defer begin()
+		if err := f(watchedListener{l, begin}); err != nil && !errors.Is(err, smtp.ErrServerClosed) {
 			s.t.Errorf("%s: %v", s.manners.name, err)
 		}
 	})
+	<-accepting
 	return l.Addr().(*net.TCPAddr).Port
+}
+
+// watchedListener says when it is asked for a connection.
+type watchedListener struct {
+	net.Listener
+	asked func()
+}
+
+func (l watchedListener) Accept() (net.Conn, error) {
+	l.asked()
+	return l.Listener.Accept()
 }
 
 func (s *StandIn) stop() {

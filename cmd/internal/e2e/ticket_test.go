@@ -96,6 +96,12 @@ func TestChatBecomesTicket(t *testing.T) {
 	chat := "c" + number + "@" + r.ChatDomain
 	ana.waitMessage(chat, "1921 survey map")
 
+	r.until("the FAQs can be searched", func() error {
+		if !strings.Contains(get(t, r.HTTP+"/faq?q=books+borrow"), "How many books can I borrow?") {
+			return errors.New("not found")
+		}
+		return nil
+	})
 	ana.Say(chat, "!faq how many books can I borrow")
 	ana.waitMessage(chat, "How many books can I borrow?")
 	ana.Say(chat, "!faq 1")
