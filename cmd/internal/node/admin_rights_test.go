@@ -51,7 +51,7 @@ func TestEachAdminCommand(t *testing.T) {
 		if !slices.Equal(all, known) {
 			t.Errorf("the socket has\n%q\nthe table\n%q", all, known)
 		}
-		if err := n.people.Replace(ctx, adminActor(), directory.Encode([]desk.Patron{{Last: "Quill", First: "Ada", Email: "ada@patron.example"}})); err != nil {
+		if err := n.directory.Replace(ctx, adminActor(), directory.Encode([]desk.Patron{{Last: "Quill", First: "Ada", Email: "ada@patron.example"}})); err != nil {
 			t.Fatal(err)
 		}
 		noted := func(what, of string) (found int) {

@@ -40,7 +40,7 @@ func (n *Node) exportPerson(_ context.Context, a PersonArgs) (JobState, error) {
 			return nil, nil, err
 		}
 		drop := func() { _ = os.Remove(f.Name()) }
-		x := admin.PersonExport{Store: n.store, Files: n.store.Files, Patrons: n.people}
+		x := admin.PersonExport{Store: n.store, Files: n.store.Files, Patrons: n.directory}
 		t, err := x.Write(ctx, adminActor(), a.Email, f)
 		if err = errors.Join(err, f.Close()); err == nil {
 			err = n.doAsAdmin(ctx, &desk.NoteAccess{What: desk.AuditExported, Of: "person"})

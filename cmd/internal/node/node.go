@@ -46,25 +46,25 @@ type Node struct {
 	signer   string             // the directory of who signs the desk's certificate, if the configuration names nobody; "" = nobody does
 	log      *slog.Logger
 
-	sockets sockets
-	store   *cluster.Cluster
-	admin   *ctl.Server
-	frame   *web.Server
-	files   *files.Service
-	patrons *widget.Service
-	staff   *router.Router
-	streams *c2s.Server
-	library *component.Link // to the library's own XMPP server; nil without one
-	events  *gateway.Dispatcher
-	hints   *hints
-	search  *nodeSearch
-	mail    *bridge.Bridge
-	people  *directory.Directory
-	upload  adminUpload
-	pages   *staff.Pages
-	push    *push.Sender
-	jobs    jobs
-	reach   reach // where the desk's address leads
+	sockets   sockets
+	store     *cluster.Cluster
+	admin     *ctl.Server
+	frame     *web.Server
+	files     *files.Service
+	patrons   *widget.Service
+	staff     *router.Router
+	streams   *c2s.Server
+	library   *component.Link // to the library's own XMPP server; nil without one
+	events    *gateway.Dispatcher
+	hints     *hints
+	search    *nodeSearch
+	mail      *bridge.Bridge
+	directory *directory.Directory
+	upload    adminUpload
+	pages     *staff.Pages
+	push      *push.Sender
+	jobs      jobs
+	reach     reach // where the desk's address leads
 
 	certificate *certificate                // of web and XMPP; nil: none
 	provider    atomic.Pointer[signon.OIDC] // where staff sign in with accounts from elsewhere; nil: nowhere
@@ -231,10 +231,10 @@ func (n *Node) build() (err error) {
 		return err
 	}
 	n.events = gateway.New(n.cfg.Cluster.ID, n.store, n.log)
-	n.people = directory.New(n.cfg.Cluster.ID, n.store, n.store.Files)
+	n.directory = directory.New(n.cfg.Cluster.ID, n.store, n.store.Files)
 	n.staff, err = router.New(router.Config{
 		Domain: n.cfg.Desk.Domain, Chat: n.cfg.ChatDomain(), Node: n.cfg.Cluster.ID, Version: Version, Rings: n.cfg.Limits.RingsPerMinute, Log: n.log,
-		FAQs: n.search, Find: n.search, Answers: n.search, FAQLink: n.faqLink, Nodes: relay{n.store}, Files: uploads, Directory: n.people, Codes: n.patrons, IDs: ids,
+		FAQs: n.search, Find: n.search, Answers: n.search, FAQLink: n.faqLink, Nodes: relay{n.store}, Files: uploads, Directory: n.directory, Codes: n.patrons, IDs: ids,
 	}, n.store, n.events, func(chat uint64, on bool) { n.hints.Publish(widget.Typing{Chat: chat, On: on}) })
 	if err != nil {
 		return err
@@ -387,7 +387,7 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 	behind.run("hints", n.passHints)
 	behind.run("mail", n.mail.Run)
 	behind.run("rings in closed browsers", n.push.Run)
-	behind.run("patron directory", n.people.Run)
+	behind.run("patron directory", n.directory.Run)
 	behind.run("questions for FAQs", n.learn)
 	behind.run("imports", n.importChats)
 	behind.run("practice chats", n.practise)

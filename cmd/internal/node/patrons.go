@@ -28,7 +28,7 @@ type PatronsResult struct {
 const shareTime = 10 * time.Minute
 
 func (n *Node) clearPatrons(ctx context.Context, _ struct{}) (any, error) {
-	return nil, n.people.Clear(ctx, adminActor())
+	return nil, n.directory.Clear(ctx, adminActor())
 }
 
 // removePatron removes a person until the next import.
@@ -37,7 +37,7 @@ func (n *Node) removePatron(_ context.Context, a PatronsArgs) (JobState, error) 
 		ctx, cancel := context.WithTimeout(ctx, shareTime)
 		defer cancel()
 		report("the nodes share what is left", 0, 0)
-		gone, err := n.people.Remove(ctx, adminActor(), a.Name)
+		gone, err := n.directory.Remove(ctx, adminActor(), a.Name)
 		if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "directory"}) {
 			err = errors.New("an import came between; try again")
 		}
@@ -46,7 +46,7 @@ func (n *Node) removePatron(_ context.Context, a PatronsArgs) (JobState, error) 
 }
 
 func (n *Node) listPatrons(ctx context.Context, a PatronsArgs) (PatronsResult, error) {
-	list, err := n.people.List(ctx, adminActor())
+	list, err := n.directory.List(ctx, adminActor())
 	if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "directory"}) {
 		return PatronsResult{}, nil
 	}
@@ -55,7 +55,7 @@ func (n *Node) listPatrons(ctx context.Context, a PatronsArgs) (PatronsResult, e
 	}
 	r := PatronsResult{Count: list.Count, Size: list.Size, At: list.At, By: list.By}
 	if a.Name != "" {
-		if r.Found, r.Total, err = n.people.LookUp(ctx, adminActor(), a.Name); err == nil && r.Total > 0 {
+		if r.Found, r.Total, err = n.directory.LookUp(ctx, adminActor(), a.Name); err == nil && r.Total > 0 {
 			err = n.doAsAdmin(ctx, &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditDirectory})
 		}
 	}
