@@ -26,7 +26,7 @@ func (n *Node) newLink() (*component.Link, error) {
 	if _, err := componentSecret(n.cfg.XMPP.Component); err != nil {
 		return nil, err
 	}
-	return component.New(linkConfig(n.cfg, n.componentNow, n.log), n.store, n.store, n.staff), nil
+	return component.New(linkConfig(n.cfg, n.componentNow, n.log), n.store, n.store, n.router), nil
 }
 
 // componentNow returns how the configuration file describes the library's server at the moment. One that it names no more is kept until the

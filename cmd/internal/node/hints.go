@@ -133,7 +133,7 @@ func (n *Node) passHints(ctx context.Context) error {
 		select {
 		case t := <-all:
 			if t.FromPatron {
-				n.staff.Typing(t.Chat, t.On)
+				n.router.Typing(t.Chat, t.On)
 			}
 		case <-ctx.Done():
 			return nil

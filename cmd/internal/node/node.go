@@ -52,7 +52,7 @@ type Node struct {
 	frame     *web.Server
 	files     *files.Service
 	patrons   *widget.Service
-	staff     *router.Router
+	router    *router.Router
 	streams   *c2s.Server
 	library   *component.Link // to the library's own XMPP server; nil without one
 	events    *gateway.Dispatcher
@@ -197,7 +197,7 @@ func (n *Node) live() (sessions []string, chats []uint64) {
 	if !n.isBuilt() {
 		return nil, nil
 	}
-	return append(n.staff.Live(), n.pages.Live()...), n.patrons.Attached()
+	return append(n.router.Live(), n.pages.Live()...), n.patrons.Attached()
 }
 
 // build creates the services. Nothing of them runs yet.
@@ -232,7 +232,7 @@ func (n *Node) build() (err error) {
 	}
 	n.events = gateway.New(n.cfg.Cluster.ID, n.store, n.log)
 	n.directory = directory.New(n.cfg.Cluster.ID, n.store, n.store.Files)
-	n.staff, err = router.New(router.Config{
+	n.router, err = router.New(router.Config{
 		Domain: n.cfg.Desk.Domain, Chat: n.cfg.ChatDomain(), Node: n.cfg.Cluster.ID, Version: Version, Rings: n.cfg.Limits.RingsPerMinute, Log: n.log,
 		FAQs: n.search, Find: n.search, Answers: n.search, FAQLink: n.faqLink, Nodes: relay{n.store}, Files: uploads, Directory: n.directory, Codes: n.patrons, IDs: ids,
 	}, n.store, n.events, func(chat uint64, on bool) { n.hints.Publish(widget.Typing{Chat: chat, On: on}) })
@@ -252,7 +252,7 @@ func (n *Node) build() (err error) {
 	if n.pages, err = n.newPages(accounts); err != nil || n.sockets.xmpp == nil && n.sockets.xmpps == nil {
 		return err
 	}
-	if n.streams, err = c2s.NewServer(n.streamConfig(), accounts, n.staff); err == nil {
+	if n.streams, err = c2s.NewServer(n.streamConfig(), accounts, n.router); err == nil {
 		n.serveWebSockets()
 	}
 	return err
@@ -381,7 +381,7 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 	defer endBehind()
 	behind := newGroup(behindCtx, stop)
 	behind.run("events", n.events.Run)
-	behind.run("staff", n.staff.Run)
+	behind.run("staff", n.router.Run)
 	behind.run("patrons", n.patrons.Run)
 	behind.run("staff pages", n.pages.Run)
 	behind.run("hints", n.passHints)

@@ -43,13 +43,13 @@ func (n *Node) answerStanza(ctx context.Context, from string, s wire.Stanza) fun
 	if !n.isBuilt() {
 		return func() []byte { return nil }
 	}
-	return n.staff.AnswerIQ(ctx, from, router.RelayedIQ{Seq: s.Seq, Stanza: s.XML})
+	return n.router.AnswerIQ(ctx, from, router.RelayedIQ{Seq: s.Seq, Stanza: s.XML})
 }
 
 // relayStanza passes a stanza that another node has broadcast to the staff's XMPP service.
 func (n *Node) relayStanza(from string, stanza []byte) {
 	if n.isBuilt() {
-		n.staff.Relayed(from, stanza)
+		n.router.Relayed(from, stanza)
 	}
 }
 

@@ -115,7 +115,7 @@ func widgetLimits(cfg config.Config) widget.Limits {
 
 func (n *Node) streamConfig() c2s.Config {
 	return c2s.Config{
-		Domain: n.cfg.Desk.Domain, TLS: n.certificate.config(), PlainSASL: n.cfg.PlainLogin(), Features: n.staff.Features(),
+		Domain: n.cfg.Desk.Domain, TLS: n.certificate.config(), PlainSASL: n.cfg.PlainLogin(), Features: n.router.Features(),
 		After: element.Limits{Bytes: n.cfg.Limits.StanzaBytes}, Log: n.log,
 	}
 }
