@@ -40,10 +40,10 @@ func (n *Node) updateNodeURLs() {
 	if shared.Patrons != "" {
 		urls = append([]string{shared.Patrons}, slices.DeleteFunc(urls, func(u string) bool { return u == shared.Patrons })...)
 	}
-	if err != nil || slices.Equal(urls, n.frame.Nodes()) && shared == n.frame.Shared() {
+	if err != nil || slices.Equal(urls, n.web.Nodes()) && shared == n.web.Shared() {
 		return
 	}
-	if err := n.frame.SetNodes(urls, shared); err != nil {
+	if err := n.web.SetNodes(urls, shared); err != nil {
 		n.log.Warn("a node's URL can't be used", "err", err)
 	}
 }

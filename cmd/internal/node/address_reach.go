@@ -62,7 +62,7 @@ func (n *Node) watchAddress(ctx context.Context) error {
 	for sleep(ctx, time.Second) == nil {
 		n.updateNodeURLs()
 		now := time.Now()
-		if is := n.frame.Shared().Patrons; is != address {
+		if is := n.web.Shared().Patrons; is != address {
 			address, next = is, now.Add(reachAfter)
 		}
 		if address == "" || now.Before(next) {

@@ -304,8 +304,8 @@ func (n *Node) orderCertificates(ctx context.Context) error {
 func (n *Node) certificateNames() []string {
 	out := n.cfg.Hosts()
 	if n.cfg.HTTP.TLSListen != "" {
-		shared := n.frame.Shared()
-		for _, s := range append(slices.Clone(n.frame.Nodes()), shared.Staff, shared.Files) {
+		shared := n.web.Shared()
+		for _, s := range append(slices.Clone(n.web.Nodes()), shared.Staff, shared.Files) {
 			if u, err := url.Parse(s); err == nil && u.Host != "" && net.ParseIP(u.Hostname()) == nil {
 				out = append(out, u.Hostname())
 			}

@@ -128,7 +128,7 @@ func TestSettingsLiveInTheDesk(t *testing.T) {
 		reread <- cfg
 		reread <- cfg // when it takes the second one it is done with the first
 		holds(ctx, n, "changed while it runs", "Willowmere", 45*time.Second, 40*time.Second)
-		if got := n.frame.Sites(); !slices.Equal(got, []string{"https://www.library.example"}) {
+		if got := n.web.Sites(); !slices.Equal(got, []string{"https://www.library.example"}) {
 			t.Errorf("the sites are %q", got)
 		}
 		if n.provider.Load().Name() != "town account" || n.signOnRules().Default != desk.RoleTrainee {

@@ -27,5 +27,5 @@ func (n *Node) newFiles() *files.Service {
 			}
 			return ready.Load()
 		},
-	}, n.frame, n.store, n.store.Files)
+	}, n.web, n.store, n.store.Files)
 }

@@ -49,7 +49,7 @@ type Node struct {
 	sockets   sockets
 	store     *cluster.Cluster
 	admin     *ctl.Server
-	frame     *web.Server
+	web       *web.Server
 	files     *files.Service
 	patrons   *widget.Service
 	router    *router.Router
@@ -206,7 +206,7 @@ func (n *Node) build() (err error) {
 	if err != nil {
 		return err
 	}
-	if n.frame, err = web.New(n.webConfig(registry)); err != nil {
+	if n.web, err = web.New(n.webConfig(registry)); err != nil {
 		return err
 	}
 	forms, err := derive(n.keys.key, "refdesk patrons' forms")
@@ -225,7 +225,7 @@ func (n *Node) build() (err error) {
 	n.patrons = widget.New(widget.Config{
 		Node: n.cfg.Cluster.ID, Demo: n.cfg.HTTP.DemoPage, Titles: n.cfg.HTTP.PageTitles, Limits: widgetLimits(n.cfg), Files: n.files,
 		FAQs: patronFAQs{n.search}, Forms: forms, Links: links[0], OldLinks: links[1:], URL: n.cfg.HTTP.PublicURL, Mailer: transcriptMailer{n.mail}, Keeper: fileKeeper{n.mail},
-	}, n.frame, n.store, n.hints)
+	}, n.web, n.store, n.hints)
 	uploads, err := n.newUploads(n.keys.key)
 	if err != nil {
 		return err
@@ -324,7 +324,7 @@ func (n *Node) run(ctx context.Context, failed chan<- error) error {
 	if n.certificate != nil {
 		front.run("certificate", n.certificate.follow)
 	}
-	front.run("http", func(ctx context.Context) error { return n.frame.Run(ctx, n.sockets.web(n.certificate)...) })
+	front.run("http", func(ctx context.Context) error { return n.web.Run(ctx, n.sockets.web(n.certificate)...) })
 	select {
 	case <-n.store.Ready():
 		n.open(ctx, stop, front)

@@ -92,7 +92,7 @@ func (n *Node) reload(ctx context.Context, cfg config.Config) (Reloaded, error) 
 	})
 	n.newest.Store(&cfg)
 	alarms, errAlarms := cfg.AlarmTargets()
-	err := errors.Join(errChanged, errWaiting, errAlarms, n.frame.Change(n.surroundings(cfg.HTTP, n.frame.Sites())), n.changeSignOn(cfg), n.changeMail(ctx, cfg))
+	err := errors.Join(errChanged, errWaiting, errAlarms, n.web.Change(n.surroundings(cfg.HTTP, n.web.Sites())), n.changeSignOn(cfg), n.changeMail(ctx, cfg))
 	if n.certificate != nil && cfg.TLS.Cert != "" {
 		err = errors.Join(err, n.certificate.orders.change(cfg.TLS.ACME), n.certificate.change(cfg.TLS))
 	}

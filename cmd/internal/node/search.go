@@ -183,7 +183,7 @@ func (s *nodeSearch) Propose(ctx context.Context, actor desk.Actor, number uint6
 
 // faqLink returns the address of an FAQ's page.
 func (n *Node) faqLink(slug string) string {
-	return strings.TrimSuffix(n.frame.PatronURL(n.cfg.HTTP.PublicURL), "/") + "/faq/" + url.PathEscape(slug)
+	return strings.TrimSuffix(n.web.PatronURL(n.cfg.HTTP.PublicURL), "/") + "/faq/" + url.PathEscape(slug)
 }
 
 // patronFAQs implements widget.FAQs. FAQs themselves are read by the widget's service, from the records.

@@ -82,10 +82,10 @@ func (n *Node) updateSites() {
 		return // it is asked again within a second
 	}
 	sites, err := n.sites()
-	if err != nil || slices.Equal(sites, n.frame.Sites()) {
+	if err != nil || slices.Equal(sites, n.web.Sites()) {
 		return
 	}
-	if err := n.frame.Change(n.surroundings(n.file().HTTP, sites)); err != nil {
+	if err := n.web.Change(n.surroundings(n.file().HTTP, sites)); err != nil {
 		n.log.Warn("the websites that may show the chat button can't be used", "err", err)
 	}
 }

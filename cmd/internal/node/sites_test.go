@@ -25,9 +25,9 @@ func TestWebsitesOfTheFile(t *testing.T) {
 	var log lockedText
 	shows := func(ctx context.Context, n *Node, when string, want ...string) {
 		t.Helper()
-		for !slices.Equal(n.frame.Sites(), want) {
+		for !slices.Equal(n.web.Sites(), want) {
 			if err := sleep(ctx, 20*time.Millisecond); err != nil {
-				t.Fatalf("%s, the button may stand on %q, want %q", when, n.frame.Sites(), want)
+				t.Fatalf("%s, the button may stand on %q, want %q", when, n.web.Sites(), want)
 			}
 		}
 	}
@@ -52,7 +52,7 @@ func TestWebsitesOfTheFile(t *testing.T) {
 		shows(ctx, n, "after a change of the file", "https://new.library.example", "https://shop.example")
 	})
 	running(t, cfg, &log, func(ctx context.Context, n *Node, _ chan<- config.Config) {
-		if got := n.frame.Sites(); !slices.Equal(got, []string{"https://new.library.example", "https://shop.example"}) {
+		if got := n.web.Sites(); !slices.Equal(got, []string{"https://new.library.example", "https://shop.example"}) {
 			t.Errorf("after another start, they are %q", got)
 		}
 	})

@@ -75,7 +75,7 @@ func (n *Node) status(ctx context.Context, _ struct{}) (StatusResult, error) {
 		r.Nodes = append(r.Nodes, x)
 	}
 	if n.isBuilt() {
-		r.Address = n.reach.status(n.frame.Shared().Patrons)
+		r.Address = n.reach.status(n.web.Shared().Patrons)
 	}
 	now := time.Now()
 	r.Quorum, r.Summary = describe(s, members, now)

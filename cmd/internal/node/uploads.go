@@ -14,7 +14,7 @@ func (n *Node) newUploads(key []byte) (*upload.Service, error) {
 	if err != nil {
 		return nil, err
 	}
-	return upload.New(upload.Config{Key: own, URL: n.uploadURL(), Staff: n.staffURL()}, n.frame, n.files, n.store, n.store.Files)
+	return upload.New(upload.Config{Key: own, URL: n.uploadURL(), Staff: n.staffURL()}, n.web, n.files, n.store, n.store.Files)
 }
 
 // uploadURL returns the URL at which XMPP clients upload files. Some refuse plain HTTP, which the demo has for browsers: there HTTPS takes

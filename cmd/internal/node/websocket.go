@@ -24,7 +24,7 @@ const (
 
 // serveWebSockets lets XMPP clients in browsers connect (RFC 7395), and tells them where (XEP-0156).
 func (n *Node) serveWebSockets() {
-	mux := n.frame.Patron()
+	mux := n.web.Patron()
 	mux.HandleFunc("GET "+socketPath, n.xmppSocket)
 	type link struct {
 		XMLName xml.Name `json:"-" xml:"Link"`
@@ -37,7 +37,7 @@ func (n *Node) serveWebSockets() {
 	}
 	meta := func(kind, head string, marshal func(any) ([]byte, error)) http.HandlerFunc {
 		return func(w http.ResponseWriter, _ *http.Request) {
-			address := "ws" + strings.TrimPrefix(strings.TrimSuffix(n.frame.PatronURL(n.cfg.HTTP.PublicURL), "/"), "http") + socketPath
+			address := "ws" + strings.TrimPrefix(strings.TrimSuffix(n.web.PatronURL(n.cfg.HTTP.PublicURL), "/"), "http") + socketPath
 			body, _ := marshal(xrd{Links: []link{{Rel: socketRel, Href: address}}}) // of strings
 			w.Header().Set("Access-Control-Allow-Origin", "*")                      // XEP-0156 §3: clients are on other sites
 			w.Header().Set("Content-Type", kind)
@@ -50,18 +50,18 @@ func (n *Node) serveWebSockets() {
 
 // xmppSocket serves one client. Passwords pass here: off this machine only encrypted, and from pages of the listed sites alone.
 func (n *Node) xmppSocket(w http.ResponseWriter, r *http.Request) {
-	if o := r.Header.Get("Origin"); o != "" && !n.frame.OriginAllowed(r, o) {
-		n.frame.WriteProblem(w, r, web.NewProblem(http.StatusForbidden, web.CodeOrigin, "Pages of this origin are not listed as sites of the desk."))
+	if o := r.Header.Get("Origin"); o != "" && !n.web.OriginAllowed(r, o) {
+		n.web.WriteProblem(w, r, web.NewProblem(http.StatusForbidden, web.CodeOrigin, "Pages of this origin are not listed as sites of the desk."))
 		return
 	}
-	remote := n.frame.Address(r)
-	if !n.frame.Encrypted(r) && !remote.IsLoopback() {
-		n.frame.WriteProblem(w, r, web.NewProblem(http.StatusForbidden, web.CodeBadRequest, fmt.Sprintf("Staff sign in here: use wss://%s%s.", r.Host, socketPath)))
+	remote := n.web.Address(r)
+	if !n.web.Encrypted(r) && !remote.IsLoopback() {
+		n.web.WriteProblem(w, r, web.NewProblem(http.StatusForbidden, web.CodeBadRequest, fmt.Sprintf("Staff sign in here: use wss://%s%s.", r.Host, socketPath)))
 		return
 	}
-	ctx, done, ok := n.frame.Hold(w, r)
+	ctx, done, ok := n.web.Hold(w, r)
 	if !ok {
-		n.frame.WriteProblem(w, r, web.Unavailable(0, "This node is stopping."))
+		n.web.WriteProblem(w, r, web.Unavailable(0, "This node is stopping."))
 		return
 	}
 	defer done()
