@@ -229,10 +229,10 @@ func (n *Node) addStaff(ctx context.Context, a StaffArgs) (DeviceResult, error) 
 		return DeviceResult{}, err
 	}
 	var d DeviceResult
-	if n.library == nil || n.streams != nil {
+	if n.component == nil || n.streams != nil {
 		d, err = n.device(ctx, DeviceArgs{Account: a.Account})
 	}
-	if n.library != nil && err == nil {
+	if n.component != nil && err == nil {
 		d.Bot = "desk@" + n.cfg.ChatDomain()
 		err = n.store.View(ctx, adminActor(), func(r desk.Reader) (err error) {
 			var state desk.AddressState

@@ -65,7 +65,7 @@ func componentSecret(x config.Component) (string, error) {
 
 // libraryAddress returns somebody's address on the library's own XMPP server, or "", and whether they are connected with it.
 func (n *Node) libraryAddress(r desk.Reader, account string) (string, desk.AddressState, error) {
-	if n.library == nil {
+	if n.component == nil {
 		return "", "", nil
 	}
 	domain := n.cfg.XMPP.Component.StaffDomain
@@ -92,7 +92,7 @@ type AddressResult struct {
 
 // staffAddress sets somebody's address on the library's own XMPP server, and tells that server.
 func (n *Node) staffAddress(ctx context.Context, a AddressArgs) (AddressResult, error) {
-	if n.library == nil {
+	if n.component == nil {
 		return AddressResult{}, errors.New("the configuration links the desk to no XMPP server of the library's own (xmpp.component)")
 	}
 	domain := n.cfg.XMPP.Component.StaffDomain
@@ -133,10 +133,10 @@ func (n *Node) staffAddress(ctx context.Context, a AddressArgs) (AddressResult, 
 
 // linkStatus returns the state of the link to the library's own XMPP server.
 func (n *Node) linkStatus(context.Context, struct{}) (component.Status, error) {
-	if n.library == nil {
+	if n.component == nil {
 		return component.Status{}, nil
 	}
-	return n.library.Status(), nil
+	return n.component.Status(), nil
 }
 
 // CheckLibrary checks whether the library's own XMPP server lets the desk in as the configuration describes it, and says in sentences what
@@ -169,10 +169,10 @@ const linkGrace = 15 * time.Second
 
 // linkProblem says why the desk has no link to the library's own XMPP server, or returns "". Only the node that holds the link knows.
 func (n *Node) linkProblem(now time.Time) string {
-	if n.library == nil {
+	if n.component == nil {
 		return ""
 	}
-	return describeLink(n.library.Status(), n.componentNow().Server, n.started, now)
+	return describeLink(n.component.Status(), n.componentNow().Server, n.started, now)
 }
 
 func describeLink(s component.Status, server string, started, now time.Time) string {

@@ -54,7 +54,7 @@ type Node struct {
 	patrons   *widget.Service
 	router    *router.Router
 	streams   *c2s.Server
-	library   *component.Link // to the library's own XMPP server; nil without one
+	component *component.Link // to the library's own XMPP server; nil without one
 	events    *gateway.Dispatcher
 	hints     *hints
 	search    *nodeSearch
@@ -239,7 +239,7 @@ func (n *Node) build() (err error) {
 	if err != nil {
 		return err
 	}
-	if n.library, err = n.newLink(); err != nil {
+	if n.component, err = n.newLink(); err != nil {
 		return err
 	}
 	accounts, err := n.newAccounts(n.keys)
@@ -406,8 +406,8 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 	if n.streams != nil {
 		services.run("xmpp", func(ctx context.Context) error { return n.streams.Run(ctx, n.sockets.streams()...) })
 	}
-	if n.library != nil {
-		services.run("the library's xmpp server", n.library.Run)
+	if n.component != nil {
+		services.run("the library's xmpp server", n.component.Run)
 	}
 	n.log.Info("the node serves", "node", n.cfg.Cluster.ID)
 	<-ctx.Done()

@@ -85,7 +85,7 @@ func (n *Node) reload(ctx context.Context, cfg config.Config) (Reloaded, error) 
 		switch { // the front ends start with a certificate or without one, and with a directory or without
 		case section == "tls" && (n.certificate == nil || cfg.TLS.Cert == ""),
 			section == "ldap" && (n.ldap.Load() == nil || cfg.LDAP.URL == ""), key == "ldap.xmpp",
-			section == "xmpp" && (n.library == nil || cfg.XMPP.Component.Server == ""):
+			section == "xmpp" && (n.component == nil || cfg.XMPP.Component.Server == ""):
 			return false
 		}
 		return slices.Contains(reloadableKeys(), key) || slices.Contains(reloadableKeys(), section)
