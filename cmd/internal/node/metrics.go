@@ -85,7 +85,7 @@ func (m *deskMetrics) Collect(to chan<- prometheus.Metric) {
 	set(m.build, 1, Version)
 	m.collectStatus(ctx, set)
 	m.collectWork(ctx, set)
-	xmpp, web, patrons := len(m.n.router.Live()), len(m.n.pages.Live()), len(m.n.patrons.Attached())
+	xmpp, web, patrons := len(m.n.router.Live()), len(m.n.pages.Live()), len(m.n.widget.Attached())
 	set(m.session, float64(xmpp), "xmpp")
 	set(m.session, float64(web), "web")
 	set(m.session, float64(patrons), "patron")

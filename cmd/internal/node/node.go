@@ -51,7 +51,7 @@ type Node struct {
 	admin     *ctl.Server
 	web       *web.Server
 	files     *files.Service
-	patrons   *widget.Service
+	widget    *widget.Service
 	router    *router.Router
 	streams   *c2s.Server
 	component *component.Link // to the library's own XMPP server; nil without one
@@ -197,7 +197,7 @@ func (n *Node) live() (sessions []string, chats []uint64) {
 	if !n.isBuilt() {
 		return nil, nil
 	}
-	return append(n.router.Live(), n.pages.Live()...), n.patrons.Attached()
+	return append(n.router.Live(), n.pages.Live()...), n.widget.Attached()
 }
 
 // build creates the services. Nothing of them runs yet.
@@ -222,7 +222,7 @@ func (n *Node) build() (err error) {
 		return err
 	}
 	n.files = n.newFiles()
-	n.patrons = widget.New(widget.Config{
+	n.widget = widget.New(widget.Config{
 		Node: n.cfg.Cluster.ID, Demo: n.cfg.HTTP.DemoPage, Titles: n.cfg.HTTP.PageTitles, Limits: widgetLimits(n.cfg), Files: n.files,
 		FAQs: patronFAQs{n.search}, Forms: forms, Links: links[0], OldLinks: links[1:], URL: n.cfg.HTTP.PublicURL, Mailer: transcriptMailer{n.mail}, Keeper: fileKeeper{n.mail},
 	}, n.web, n.store, n.hints)
@@ -234,7 +234,7 @@ func (n *Node) build() (err error) {
 	n.directory = directory.New(n.cfg.Cluster.ID, n.store, n.store.Files)
 	n.router, err = router.New(router.Config{
 		Domain: n.cfg.Desk.Domain, Chat: n.cfg.ChatDomain(), Node: n.cfg.Cluster.ID, Version: Version, Rings: n.cfg.Limits.RingsPerMinute, Log: n.log,
-		FAQs: n.search, Find: n.search, Answers: n.search, FAQLink: n.faqLink, Nodes: relay{n.store}, Files: uploads, Directory: n.directory, Codes: n.patrons, IDs: ids,
+		FAQs: n.search, Find: n.search, Answers: n.search, FAQLink: n.faqLink, Nodes: relay{n.store}, Files: uploads, Directory: n.directory, Codes: n.widget, IDs: ids,
 	}, n.store, n.events, func(chat uint64, on bool) { n.hints.Publish(widget.Typing{Chat: chat, On: on}) })
 	if err != nil {
 		return err
@@ -382,7 +382,7 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 	behind := newGroup(behindCtx, stop)
 	behind.run("events", n.events.Run)
 	behind.run("staff", n.router.Run)
-	behind.run("patrons", n.patrons.Run)
+	behind.run("patrons", n.widget.Run)
 	behind.run("staff pages", n.pages.Run)
 	behind.run("hints", n.passHints)
 	behind.run("mail", n.mail.Run)

@@ -97,7 +97,7 @@ func (n *Node) reload(ctx context.Context, cfg config.Config) (Reloaded, error) 
 		err = errors.Join(err, n.certificate.orders.change(cfg.TLS.ACME), n.certificate.change(cfg.TLS))
 	}
 	n.mail.SetAlarms(alarms)
-	n.patrons.Change(cfg.HTTP.PageTitles, widgetLimits(cfg))
+	n.widget.Change(cfg.HTTP.PageTitles, widgetLimits(cfg))
 	if err != nil {
 		n.log.Error("not all of the configuration could be taken over", "err", err)
 	}
