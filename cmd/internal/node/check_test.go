@@ -53,7 +53,7 @@ func TestCheckAndOpenAgree(t *testing.T) {
 				if err := n.store.Close(); err != nil {
 					t.Error(err)
 				}
-				if err := n.admin.Close(); err != nil {
+				if err := n.ctl.Close(); err != nil {
 					t.Error(err)
 				}
 			}

@@ -48,7 +48,7 @@ type Node struct {
 
 	sockets   sockets
 	store     *cluster.Cluster
-	admin     *ctl.Server
+	ctl       *ctl.Server
 	web       *web.Server
 	files     *files.Service
 	widget    *widget.Service
@@ -137,7 +137,7 @@ func open(cfg config.Config, around Options, log *slog.Logger) (_ *Node, err err
 		return nil, err
 	}
 	close(n.built)
-	n.admin, err = ctl.Listen(cfg.Desk.Dir, n.handlers(), log)
+	n.ctl, err = ctl.Listen(cfg.Desk.Dir, n.handlers(), log)
 	return n, err
 }
 
@@ -318,7 +318,7 @@ func (n *Node) run(ctx context.Context, failed chan<- error) error {
 	index := newGroup(context.WithoutCancel(ctx), stop) // before the services open: what was erased has to leave it first
 	index.run("search", n.search.follower.Run)
 	front := newGroup(ctx, stop)
-	front.run("admin socket", n.admin.Run)
+	front.run("admin socket", n.ctl.Run)
 	front.run("nodes", n.watchNodes)
 	front.run("start", n.announceStart)
 	if n.certificate != nil {
