@@ -3,14 +3,11 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"os"
-	"slices"
-	"strings"
 
 	"refdesk/cluster/desk/sheet"
 	"refdesk/cmd/internal/setup"
@@ -99,42 +96,6 @@ func (in *invocation) mapFlag() func(sheet.Names) (sheet.Given, error) {
 		}
 		return given, nil
 	}
-}
-
-// subcommand is what a command does for one first argument, such as "add" of "staff add". It reaches the node on this machine by
-// the data directory dir, which is set once the flags are parsed.
-type subcommand struct {
-	name string
-	run  func(ctx context.Context, in *invocation, dir *string) error
-}
-
-// dispatch runs the subcommand that the first argument names.
-func (in *invocation) dispatch(ctx context.Context, subcommands ...subcommand) error {
-	var names []string
-	for _, s := range subcommands {
-		names = append(names, s.name)
-	}
-	in.below = names
-	last := len(names) - 1
-	if len(in.args) == 0 {
-		return usagef("choose what to do: %s or %s", strings.Join(names[:last], ", "), names[last])
-	}
-	if i := slices.IndexFunc(in.args, func(a string) bool { return slices.Contains(names, a) }); i > 0 && strings.HasPrefix(in.args[0], "-") {
-		in.args = slices.Concat(in.args[i:i+1], in.args[:i], in.args[i+1:]) // flags may stand before it, too
-	}
-	name := in.args[0]
-	in.args = in.args[1:]
-	dir := in.dataDir()
-	if name == "-h" || name == "--help" {
-		in.args = []string{"-h"}
-		return in.parse()
-	}
-	for _, s := range subcommands {
-		if s.name == name {
-			return s.run(ctx, in, dir)
-		}
-	}
-	return usagef("%q isn't one of %s", name, strings.Join(names, ", "))
 }
 
 // openInput opens a file for reading; "-" is standard input.

@@ -14,10 +14,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// runCanned imports everybody's canned replies into the desk on this machine, or exports them.
-func runCanned(ctx context.Context, in *invocation) error {
-	c := importCommand{kind: desk.ImportedReplies, file: "a table (.csv, .xlsx) with a name and a text in each row"}
-	return in.dispatch(ctx, subcommand{"import", c.run}, subcommand{"export", cannedExport}, subcommand{"undo", c.undo})
+func cannedImport() importCommand {
+	return importCommand{kind: desk.ImportedReplies, file: "a table (.csv, .xlsx) with a name and a text in each row"}
 }
 
 // cannedExport writes the shared replies as a table that can be imported.

@@ -3,16 +3,12 @@
 package main
 
 import (
-	"context"
-
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/node"
 )
 
-// runChats imports chats and tickets of another system into the desk on this machine.
-func runChats(ctx context.Context, in *invocation) error {
-	c := importCommand{kind: desk.ImportedChats, file: "a table (.csv, .xlsx) with a chat or a ticket in each row", flags: chatsFlags}
-	return in.dispatch(ctx, subcommand{"import", c.run}, subcommand{"undo", c.undo})
+func chatsImport() importCommand {
+	return importCommand{kind: desk.ImportedChats, file: "a table (.csv, .xlsx) with a chat or a ticket in each row", flags: chatsFlags}
 }
 
 func chatsFlags(in *invocation, a *node.ImportArgs) (check func() error) {

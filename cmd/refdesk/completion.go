@@ -10,7 +10,7 @@ import (
 )
 
 func runCompletion(_ context.Context, in *invocation) error {
-	shells := map[string]func(io.Writer, []entry){"bash": completeBash, "zsh": completeZsh, "fish": completeFish}
+	shells := map[string]func(io.Writer, []command){"bash": completeBash, "zsh": completeZsh, "fish": completeFish}
 	names, err := in.arguments(1, tooMuch)
 	if err != nil {
 		return err
@@ -18,7 +18,7 @@ func runCompletion(_ context.Context, in *invocation) error {
 	if len(names) == 0 || shells[names[0]] == nil {
 		return usagef("name the shell: bash, zsh or fish")
 	}
-	shells[names[0]](in.stdout, reference())
+	shells[names[0]](in.stdout, commandsBelow(""))
 	return nil
 }
 
@@ -26,34 +26,29 @@ const completionLicence = "# SPDX-License-Identifier: Apache-2.0\n# Made by refd
 
 // completeBash writes a function that chooses the words by those that were typed before. Where it offers none, bash completes the names of
 // files.
-func completeBash(w io.Writer, all []entry) {
+func completeBash(w io.Writer, all []command) {
 	fmt.Fprint(w, completionLicence+"_refdesk() {\n\tlocal typed=${COMP_WORDS[COMP_CWORD]} offered=\n\tcase \"$COMP_CWORD ${COMP_WORDS[1]} ${COMP_WORDS[2]}\" in\n")
 	fmt.Fprintf(w, "\t\"1 \"*) offered=%q ;;\n", names(all))
-	for _, e := range all {
-		if len(e.below) > 0 {
-			fmt.Fprintf(w, "\t\"2 %s \"*) offered=%q ;;\n", e.name, names(e.below))
+	for _, c := range all {
+		below := commandsBelow(c.name)
+		if len(below) > 0 {
+			fmt.Fprintf(w, "\t\"2 %s \"*) offered=%q ;;\n", c.name, names(below))
 		}
-		for _, sub := range e.below {
+		for _, sub := range below {
 			fmt.Fprintf(w, "\t*\" %s\") offered=%q ;;\n", sub.name, flagNames(sub))
 		}
-		if len(e.below) == 0 {
-			fmt.Fprintf(w, "\t*\" %s \"*) offered=%q ;;\n", e.name, flagNames(e))
+		if len(below) == 0 {
+			fmt.Fprintf(w, "\t*\" %s \"*) offered=%q ;;\n", c.name, flagNames(c))
 		}
 	}
 	fmt.Fprint(w, "\tesac\n\t[[ $typed == -* || $offered != -* ]] || offered=\n\tCOMPREPLY=($(compgen -W \"$offered\" -- \"$typed\"))\n}\ncomplete -o bashdefault -o default -F _refdesk refdesk\n")
 }
 
-func names(all []entry) string {
-	var out []string
-	for _, e := range all {
-		out = append(out, e.last())
-	}
-	return strings.Join(out, " ")
-}
+func names(all []command) string { return strings.Join(lastWords(all), " ") }
 
-func flagNames(e entry) string {
+func flagNames(c command) string {
 	var out []string
-	for _, o := range e.flags {
+	for _, o := range c.options() {
 		out = append(out, o.name)
 	}
 	return strings.Join(out, " ")
@@ -63,31 +58,34 @@ func flagNames(e entry) string {
 func quoted(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }
 
 // completeZsh writes a function for zsh, which shows what each word does.
-func completeZsh(w io.Writer, all []entry) {
+func completeZsh(w io.Writer, all []command) {
 	fmt.Fprint(w, "#compdef refdesk\n"+completionLicence+"compdef _refdesk refdesk\n_refdesk() {\n\tlocal -a offered\n\tcase \"$CURRENT $words[2] $words[3]\" in\n")
 	offer := func(pattern string, words ...string) {
 		fmt.Fprintf(w, "\t%s) offered=(%s) ;;\n", pattern, strings.Join(words, " "))
 	}
-	flags := func(e entry) (out []string) {
-		for _, o := range e.flags {
+	flags := func(c command) (out []string) {
+		for _, o := range c.options() {
 			out = append(out, quoted(o.name+":"+o.usage))
 		}
 		return out
 	}
-	var commands []string
-	for _, e := range all {
-		commands = append(commands, quoted(e.name+":"+e.summary))
-	}
-	offer(`("2 "*`, commands...)
-	for _, e := range all {
-		if len(e.below) > 0 {
-			offer(`("3 `+e.name+` "*`, strings.Fields(names(e.below))...)
+	described := func(commands []command) (out []string) {
+		for _, c := range commands {
+			out = append(out, quoted(c.word()+":"+c.summary))
 		}
-		for _, sub := range e.below {
+		return out
+	}
+	offer(`("2 "*`, described(all)...)
+	for _, c := range all {
+		below := commandsBelow(c.name)
+		if len(below) > 0 {
+			offer(`("3 `+c.name+` "*`, described(below)...)
+		}
+		for _, sub := range below {
 			offer(`(*" `+sub.name+`"`, flags(sub)...)
 		}
-		if len(e.below) == 0 {
-			offer(`(*" `+e.name+` "*`, flags(e)...)
+		if len(below) == 0 {
+			offer(`(*" `+c.name+` "*`, flags(c)...)
 		}
 	}
 	fmt.Fprint(w, "\tesac\n\tif [[ $words[CURRENT] == -* || $offered[1] != -* ]] && (( $#offered )); then\n\t\t_describe refdesk offered\n\telse\n\t\t_files\n\tfi\n}\n"+
@@ -95,13 +93,13 @@ func completeZsh(w io.Writer, all []entry) {
 }
 
 // completeFish writes one line for each word.
-func completeFish(w io.Writer, all []entry) {
+func completeFish(w io.Writer, all []command) {
 	fmt.Fprint(w, completionLicence)
-	for _, e := range all {
-		fmt.Fprintf(w, "complete -c refdesk -f -n __fish_use_subcommand -a %s -d %s\n", e.name, quoted(e.summary))
+	for _, c := range all {
+		fmt.Fprintf(w, "complete -c refdesk -f -n __fish_use_subcommand -a %s -d %s\n", c.name, quoted(c.summary))
 	}
-	flags := func(e entry, when string) {
-		for _, o := range e.flags {
+	flags := func(c command, when string) {
+		for _, o := range c.options() {
 			kind := "-l " + strings.TrimLeft(o.name, "-")
 			if !strings.HasPrefix(o.name, "--") {
 				kind = "-s " + o.name[1:]
@@ -112,15 +110,13 @@ func completeFish(w io.Writer, all []entry) {
 			fmt.Fprintf(w, "complete -c refdesk -n %s %s -d %s\n", quoted(when), kind, quoted(o.usage))
 		}
 	}
-	for _, e := range all {
-		when := "__fish_seen_subcommand_from " + e.name
-		if len(e.below) == 0 {
-			flags(e, when)
-			continue
-		}
-		fmt.Fprintf(w, "complete -c refdesk -f -n %s -a %s\n", quoted(when+"; and not __fish_seen_subcommand_from "+names(e.below)), quoted(names(e.below)))
-		for _, sub := range e.below {
-			flags(sub, when+"; and __fish_seen_subcommand_from "+sub.last())
+	for _, c := range all {
+		below := commandsBelow(c.name)
+		when := "__fish_seen_subcommand_from " + c.name
+		flags(c, when)
+		for _, sub := range below {
+			fmt.Fprintf(w, "complete -c refdesk -f -n %s -a %s -d %s\n", quoted(when+"; and not __fish_seen_subcommand_from "+names(below)), sub.word(), quoted(sub.summary))
+			flags(sub, when+"; and __fish_seen_subcommand_from "+sub.word())
 		}
 	}
 }

@@ -15,12 +15,9 @@ import (
 	"refdesk/cmd/internal/node"
 )
 
-// runDept manages the departments of the desk on this machine.
-func runDept(ctx context.Context, in *invocation) error {
-	set := func(verb string) subcommand {
-		return subcommand{verb, func(ctx context.Context, in *invocation, dir *string) error { return deptSet(ctx, in, dir, verb) }}
-	}
-	return in.dispatch(ctx, set("add"), set("set"), subcommand{"list", deptList})
+// deptChange returns the subcommand "add" or "set".
+func deptChange(verb string) func(context.Context, *invocation, *string) error {
+	return func(ctx context.Context, in *invocation, dir *string) error { return deptSet(ctx, in, dir, verb) }
 }
 
 // deptSet creates a department, or changes what the flags name.

@@ -16,13 +16,11 @@ import (
 	"refdesk/cmd/internal/node"
 )
 
-// runFAQ imports FAQs into the desk on this machine, or exports them.
-func runFAQ(ctx context.Context, in *invocation) error {
-	c := importCommand{kind: desk.ImportedFAQs, file: "a table (.csv, .xlsx), a text file", flags: func(in *invocation, a *node.ImportArgs) func() error {
+func faqImport() importCommand {
+	return importCommand{kind: desk.ImportedFAQs, file: "a table (.csv, .xlsx), a text file", flags: func(in *invocation, a *node.ImportArgs) func() error {
 		in.flags.BoolVar(&a.Table, "csv", false, "read the file as a table, whatever it looks like")
 		return func() error { return nil }
 	}}
-	return in.dispatch(ctx, subcommand{"import", c.run}, subcommand{"export", faqExport}, subcommand{"undo", c.undo})
 }
 
 // faqExport writes all FAQs as text, or as a table if the file name ends in .csv. The import reads both.

@@ -19,11 +19,6 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// runLibrary manages the libraries that share the desk on this machine.
-func runLibrary(ctx context.Context, in *invocation) error {
-	return in.dispatch(ctx, subcommand{"set", librarySet}, subcommand{"list", libraryList}, subcommand{"remove", libraryRemove})
-}
-
 // librarySet creates a library, or changes what the flags name.
 func librarySet(ctx context.Context, in *invocation, dir *string) error {
 	var (

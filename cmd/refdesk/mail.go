@@ -20,12 +20,6 @@ import (
 	"refdesk/cmd/internal/node"
 )
 
-// runMail manages the mail accounts of the desk on this machine; "parse" shows how refdesk reads a message.
-func runMail(ctx context.Context, in *invocation) error {
-	return in.dispatch(ctx, subcommand{"list", mailList}, subcommand{"add", mailAdd}, subcommand{"sign-in", mailSignIn},
-		subcommand{"confirm", mailConfirm}, subcommand{"test", mailTest}, subcommand{"remove", mailRemove}, subcommand{"parse", mailParse})
-}
-
 func mailParse(_ context.Context, in *invocation, _ *string) error {
 	if err := in.parse(); err != nil {
 		return err

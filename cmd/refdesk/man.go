@@ -16,7 +16,7 @@ func runMan(_ context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	writeMan(in.stdout, reference())
+	writeMan(in.stdout)
 	return nil
 }
 
@@ -30,7 +30,7 @@ func roff(s string) string {
 }
 
 // writeMan writes the manual page refdesk(1).
-func writeMan(w io.Writer, all []entry) {
+func writeMan(w io.Writer) {
 	fmt.Fprintf(w, `.\" SPDX-License-Identifier: Apache-2.0
 .TH REFDESK 1 "" %q "refdesk"
 .SH NAME
@@ -51,15 +51,12 @@ refdesk init
 systemctl enable \-\-now refdesk
 refdesk status
 .fi
-.SH COMMANDS
 `, "refdesk "+node.Version)
-	for _, e := range all {
-		fmt.Fprintf(w, ".SS %q\n%s.\n", roff(strings.TrimSpace(e.name+" "+e.usage)), roff(sentenceCase(e.summary)))
-		writeFlags(w, e)
-		for _, sub := range e.below {
-			if len(sub.flags) > 1 { // more than --dir
-				fmt.Fprintf(w, ".PP\n.B %s\n", roff(sub.name))
-				writeFlags(w, sub)
+	for _, g := range groups() {
+		fmt.Fprintf(w, ".SH %q\n", strings.ToUpper(g.title))
+		for _, c := range g.commands {
+			if c.run != nil {
+				writeCommand(w, c)
 			}
 		}
 	}
@@ -78,11 +75,9 @@ The desk's key. Keep a copy elsewhere: backups can't be opened without it.
 `, setup.ServiceDir)
 }
 
-func writeFlags(w io.Writer, e entry) {
-	if len(e.below) > 0 {
-		return // they stand at the subcommands
-	}
-	for _, o := range e.flags {
+func writeCommand(w io.Writer, c command) {
+	fmt.Fprintf(w, ".SS \"%s\"\n%s\n.IP\n.nf\n%s\n.fi\n", roff(c.synopsis()), roff(c.sentence()), roff(c.exampleLine()))
+	for _, o := range c.options() {
 		fmt.Fprintf(w, ".TP\n.BR %s", roff(o.name))
 		if o.value != "" {
 			fmt.Fprintf(w, ` " "\fI%s\fR`, roff(o.value))
@@ -90,5 +85,3 @@ func writeFlags(w io.Writer, e entry) {
 		fmt.Fprintf(w, "\n%s\n", roff(o.usage))
 	}
 }
-
-func sentenceCase(s string) string { return strings.ToUpper(s[:1]) + s[1:] }

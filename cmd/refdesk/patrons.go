@@ -13,13 +13,11 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// runPatrons manages the patron directory of the desk on this machine.
-func runPatrons(ctx context.Context, in *invocation) error {
-	c := importCommand{
+func patronsImport() importCommand {
+	return importCommand{
 		kind: desk.ImportedPatrons, file: "a table (.csv, .xlsx) whose first row names its columns",
 		then: " Whoever was in it before and isn't in this file is gone. To go back, import the earlier file again.",
 	}
-	return in.dispatch(ctx, subcommand{"import", c.run}, subcommand{"list", patronsList}, subcommand{"remove", patronsRemove}, subcommand{"clear", patronsClear})
 }
 
 // personLine formats everything that is known about a person.

@@ -17,24 +17,18 @@ import (
 	"refdesk/cmd/internal/node"
 )
 
-// runRota manages the rotas of the desk on this machine.
-func runRota(ctx context.Context, in *invocation) error {
-	department := in.flags.String("department", "", "whose rota (default: the desk's default department)")
-	whole := func(run func(context.Context, *invocation, string, string) error) func(context.Context, *invocation, *string) error {
-		return func(ctx context.Context, in *invocation, dir *string) error {
-			if err := in.parse(); err != nil {
-				return err
-			}
-			if len(in.args) > 0 {
-				return usagef("unexpected argument %q; name the department with --department", in.args[0])
-			}
-			return run(ctx, in, *dir, *department)
-		}
+// rotaFlag defines the flag that says whose rota is meant.
+func (in *invocation) rotaFlag() *string {
+	return in.flags.String("department", "", "whose rota (default: the desk's default department)")
+}
+
+// namedRota parses a command line that only names a department, and returns that department's rota.
+func (in *invocation) namedRota(ctx context.Context, dir *string) (node.RotaResult, error) {
+	department := in.rotaFlag()
+	if _, err := in.arguments(0, "unexpected argument %q; name the department with --department"); err != nil {
+		return node.RotaResult{}, err
 	}
-	read := func(ctx context.Context, in *invocation, dir *string) error {
-		return rotaImport(ctx, in, dir, department)
-	}
-	return in.dispatch(ctx, subcommand{"import", read}, subcommand{"list", whole(rotaList)}, subcommand{"clear", whole(rotaClear)})
+	return rotaOf(ctx, *dir, *department)
 }
 
 func rotaOf(ctx context.Context, dir, department string) (r node.RotaResult, err error) {
@@ -71,8 +65,8 @@ func printOutlook(ctx context.Context, w io.Writer, dir string, was desk.Rota, s
 }
 
 // rotaImport replaces the shifts of a department with those of a file.
-func rotaImport(ctx context.Context, in *invocation, dir, department *string) error {
-	dates := in.datesFlag()
+func rotaImport(ctx context.Context, in *invocation, dir *string) error {
+	department, dates := in.rotaFlag(), in.datesFlag()
 	f, err := in.importFlags(rota.Names(), "a calendar (.ics), a table (.csv, .xlsx)")
 	if err != nil {
 		return err
@@ -125,8 +119,8 @@ func rotaImport(ctx context.Context, in *invocation, dir, department *string) er
 	return nil
 }
 
-func rotaList(ctx context.Context, in *invocation, dir, department string) error {
-	r, err := rotaOf(ctx, dir, department)
+func rotaList(ctx context.Context, in *invocation, dir *string) error {
+	r, err := in.namedRota(ctx, dir)
 	if err != nil {
 		return err
 	}
@@ -143,12 +137,12 @@ func rotaList(ctx context.Context, in *invocation, dir, department string) error
 	return w.Flush()
 }
 
-func rotaClear(ctx context.Context, in *invocation, dir, department string) error {
-	r, err := rotaOf(ctx, dir, department)
+func rotaClear(ctx context.Context, in *invocation, dir *string) error {
+	r, err := in.namedRota(ctx, dir)
 	if err != nil {
 		return err
 	}
-	if err := setRota(ctx, dir, r.Rota, nil); err != nil {
+	if err := setRota(ctx, *dir, r.Rota, nil); err != nil {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "%s has no rota any more: everybody is on while it is open.\n", r.Department.Name)

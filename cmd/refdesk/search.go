@@ -10,18 +10,6 @@ import (
 	"refdesk/cmd/internal/node"
 )
 
-func runSearch(ctx context.Context, in *invocation) error {
-	if len(in.args) > 0 && in.args[0] == "eval" {
-		in.args = in.args[1:]
-		return runSearchEval(ctx, in)
-	}
-	in.below = []string{"eval"}
-	if err := in.parse(); err != nil {
-		return err
-	}
-	return usagef("say what to do: refdesk search eval DIR")
-}
-
 func runSearchEval(ctx context.Context, in *invocation) error {
 	asJSON := in.flags.Bool("json", false, "print one JSON object")
 	names, err := in.arguments(1, "one folder at a time; what is %q?")

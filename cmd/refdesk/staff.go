@@ -15,14 +15,11 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// runStaff manages the staff of the desk on this machine, over its admin socket.
-func runStaff(ctx context.Context, in *invocation) error {
-	c := importCommand{
+func staffImport() importCommand {
+	return importCommand{
 		kind: desk.ImportedStaff, file: "a table (.csv, .xlsx) with a name or an e-mail address in each row",
 		then: " Nobody was invited yet: refdesk staff invite ACCOUNT does it.",
 	}
-	return in.dispatch(ctx, subcommand{"add", staffAdd}, subcommand{"set", staffSet}, subcommand{"import", c.run}, subcommand{"undo", c.undo}, subcommand{"invite", staffInvite}, subcommand{"list", staffList}, subcommand{"disable", staffDisable},
-		subcommand{"device", staffDevice}, subcommand{"address", staffAddress})
 }
 
 // account parses the flags around the one argument that names somebody.

@@ -14,11 +14,6 @@ import (
 	"refdesk/cmd/internal/node"
 )
 
-// runWebhook manages the addresses outside the desk that are told what happens here.
-func runWebhook(ctx context.Context, in *invocation) error {
-	return in.dispatch(ctx, subcommand{"add", webhookAdd}, subcommand{"list", webhookList}, subcommand{"test", webhookTest}, subcommand{"remove", webhookRemove})
-}
-
 func webhookAdd(ctx context.Context, in *invocation, dir *string) error {
 	var known []string
 	for _, t := range desk.WebhookTypes() {
