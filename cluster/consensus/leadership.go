@@ -16,12 +16,9 @@ import (
 
 // Leadership is a term in which this node leads and accepts commands.
 type Leadership struct {
-	term uint64
-	ctx  context.Context // ends with the leadership
-
-	mu        sync.Mutex // held from stamping a command until raft has it, so that time never goes back in the log
-	clock     clock
-	proposals proposalBatcher
+	term  uint64
+	ctx   context.Context // ends with the leadership
+	clock clock
 }
 
 // Context ends when this node no longer leads.
@@ -34,14 +31,8 @@ type clock struct {
 	since time.Time
 }
 
-func (c clock) now() desk.Time { return c.base.Add(time.Since(c.since)) }
-
 // Now returns the desk's time.
-func (l *Leadership) Now() desk.Time {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.clock.now()
-}
+func (l *Leadership) Now() desk.Time { return l.clock.base.Add(time.Since(l.clock.since)) }
 
 // watchLeadership follows this node's elections and does the leader's work while it leads.
 func (n *Node) watchLeadership() {
@@ -59,6 +50,7 @@ func (n *Node) watchLeadership() {
 		}
 		end()
 		end = func() {}
+		n.proposals.abandon()
 		if !leads {
 			continue
 		}
@@ -88,7 +80,7 @@ func (n *Node) becomeLeader() (*Leadership, context.CancelFunc, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	l := &Leadership{term: term, proposals: proposalBatcher{added: lifetime.NewFlag()}}
+	l := &Leadership{term: term}
 	now := desk.At(n.cfg.Now()).Add(n.host.ClockOffset())
 	if last > now.Add(time.Second) {
 		n.log.Warn("the desk's clock is ahead of this node's; it goes on from there", "ahead", last.Sub(now).String())
@@ -101,17 +93,15 @@ func (n *Node) becomeLeader() (*Leadership, context.CancelFunc, error) {
 
 // barrier appends an empty entry to the log and waits until it is applied here. It returns the entry's term.
 func (n *Node) barrier() (uint64, error) {
-	done := make(chan result, 1)
-	mark, number := n.pending.expect(done)
-	defer n.pending.forget(number)
+	p := newProposal(desk.Request{})
 	term := n.raft.CurrentTerm()
-	n.raft.ApplyLog(raft.Log{Extensions: mark}, 0)
+	n.raft.ApplyLog(raft.Log{Extensions: n.proposals.mark(p)}, 0)
 	tick := time.NewTicker(pauseMost)
 	defer tick.Stop()
 	for {
 		select {
-		case r := <-done:
-			return r.term, r.err
+		case <-p.applied:
+			return p.result.term, nil
 		case <-tick.C:
 			if n.raft.State() != raft.Leader || n.raft.CurrentTerm() != term {
 				return 0, raft.ErrLeadershipLost
@@ -119,7 +109,7 @@ func (n *Node) barrier() (uint64, error) {
 		case <-n.ctx.Done():
 			return 0, n.ctx.Err()
 		case <-n.life.Failed():
-			return 0, errFailed
+			return 0, n.life.Err()
 		}
 	}
 }

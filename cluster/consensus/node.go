@@ -4,7 +4,7 @@
 //
 // Commands are appended to a raft log; every node applies them with desk.Apply to its SQLite file (cluster/store); and they are
 // answered when the leader has applied them. Other nodes forward commands to the leader (cluster/peer). Only the leader stamps
-// commands with the time and fires timers.
+// commands with the time and fires timers. To follow a command, read do.go, propose.go and state_machine.go.
 //
 // The packages above, for the desk's files and the membership of its nodes, are reached through Host.
 package consensus
@@ -67,7 +67,7 @@ type Node struct {
 	leadership    atomic.Pointer[Leadership] // nil when this node doesn't lead
 	leaderChanges *lifetime.Changes
 	lead          leaderWatch
-	pending       *pending
+	proposals     *proposals
 	topics        *topicHub
 	room          room
 	purging       sync.Mutex // held by a purge
@@ -85,7 +85,7 @@ type Node struct {
 func New(cfg Config, life *lifetime.Lifetime, records *store.Store, log *raftlog.Log, host Host) *Node {
 	return &Node{
 		cfg: cfg, log: cfg.Log, host: host, life: life, ctx: life.Context(), store: records, wal: log,
-		leaderChanges: lifetime.NewChanges(), pending: newPending(), topics: newTopicHub(), checkNow: lifetime.NewFlag(),
+		leaderChanges: lifetime.NewChanges(), proposals: newProposals(), topics: newTopicHub(), checkNow: lifetime.NewFlag(),
 	}
 }
 

@@ -4,134 +4,51 @@ package consensus
 
 import (
 	"context"
-	"errors"
+	"crypto/rand"
+	"encoding/binary"
+	"slices"
+	"sync"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"refdesk/cluster/desk"
-	"refdesk/cluster/peer"
+	"refdesk/cluster/lifetime"
 	"refdesk/cluster/wire"
 )
 
-// Patience is how long Do keeps trying if its context has no deadline.
-const Patience = 10 * time.Second
+// This file follows a command through the leader, from top to bottom. Three goroutines take turns: the caller's queues it and waits
+// (propose), the leader's appends it to the log (appendBatches), and raft's applies it and wakes the caller (answer).
 
-// How long Do waits before it tries again, unless the leader changes earlier.
-const (
-	pauseFirst = 5 * time.Millisecond
-	pauseMost  = 100 * time.Millisecond
-)
-
-// Do proposes a command and returns after it was committed by a majority and applied on the leader. What certainly did not
-// reach the log is tried again, on whichever node leads then, within the Patience of ctx; what may have reached it only
-// with a key, which makes the repeat harmless. NoQuorum means that ctx's deadline came first, or that a command without
-// a key has an unknown outcome. A command that refers to a file which no node has is NotFound (Field "file").
-func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
-	if r.Command == nil || len(desk.EncodeCommand(nil, r.Command)) > desk.MaxCommand {
-		return desk.Reply{}, &desk.Error{Code: desk.Invalid, Field: "command"}
-	}
-	if files := desk.CommandFiles(r.Command); len(files) > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, Patience)
-		defer cancel()
-		if err := n.host.Secure(ctx, files); err != nil {
-			return desk.Reply{}, err
-		}
-	}
-	if _, ok := ctx.Deadline(); !ok {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, Patience)
-		defer cancel()
-	}
-	for pause := pauseFirst; ; pause = min(2*pause, pauseMost) {
-		changed := n.leaderChanges.Next()
-		res, outcome := n.attempt(ctx, r)
-		switch {
-		case outcome == wire.Done && res.refusal != nil:
-			return res.reply, res.refusal
-		case outcome == wire.Done:
-			return res.reply, nil
-		case outcome == wire.Unreadable:
-			return desk.Reply{}, olderNodes() // one of them leads: it can't read this
-		case outcome == wire.Unknown && r.Key == (desk.Key{}) && ctx.Err() == nil && n.ctx.Err() == nil:
-			return desk.Reply{}, NoQuorum()
-		}
-		if err := n.wait(ctx, changed, pause); err != nil {
-			return desk.Reply{}, err
-		}
-	}
+// proposal is a command on its way through the log.
+type proposal struct {
+	request desk.Request
+	applied chan struct{} // closed when result is set
+	result  result
 }
 
-// wait waits a moment for another leader. It returns an error if there is no time left or the node is stopping.
-func (n *Node) wait(ctx context.Context, changed <-chan struct{}, pause time.Duration) error {
-	timer := time.NewTimer(pause)
-	defer timer.Stop()
-	select {
-	case <-changed:
-	case <-timer.C:
-	case <-ctx.Done():
-	case <-n.ctx.Done():
-	}
-	switch {
-	case n.ctx.Err() != nil || n.life.HasFailed():
-		return Stopping()
-	case errors.Is(ctx.Err(), context.DeadlineExceeded):
-		return NoQuorum()
-	}
-	return ctx.Err()
+func newProposal(r desk.Request) *proposal {
+	return &proposal{request: r, applied: make(chan struct{})}
 }
 
-// olderNodes returns the refusal of a command that some node's program doesn't know yet. It isn't recorded with a key.
-func olderNodes() *desk.Error { return &desk.Error{Code: desk.NoQuorum, Field: "version"} }
+// proposals holds the commands that are on their way. Each is first queued, and then appended.
+type proposals struct {
+	nonce   [8]byte       // tells this process's log entries from those of others
+	arrived lifetime.Flag // something was queued
 
-// NoQuorum returns the refusal of a command that no majority has committed in time.
-func NoQuorum() error { return &desk.Error{Code: desk.NoQuorum} }
-
-// Stopping returns the refusal of a node that is shutting down.
-func Stopping() error { return &desk.Error{Code: desk.Stopping} }
-
-// HasCode reports whether err is a refusal with a code.
-func HasCode(err error, code desk.Code) bool {
-	var e *desk.Error
-	return errors.As(err, &e) && e.Code == code
+	mu       sync.Mutex
+	queued   []*proposal
+	appended map[string]*proposal // by the mark on their log entries
+	marks    uint64               // how many have been given out
 }
 
-// attempt tries once, here or on the leader.
-func (n *Node) attempt(ctx context.Context, r desk.Request) (result, wire.Outcome) {
-	if ctx.Err() != nil || n.ctx.Err() != nil {
-		return result{}, wire.NotInLog
-	}
-	desk.DropLaterFields(r.Command, n.level.Load())
-	if l := n.leadership.Load(); l != nil {
-		return n.propose(ctx, l, r)
-	}
-	to, leads := n.Leader()
-	if to == "" || to == n.cfg.ID || n.port == nil {
-		return result{}, wire.NotInLog
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	defer context.AfterFunc(leads, cancel)() // a leader who is gone won't answer
-	reply, err := n.port.Forward(ctx, to, r)
-	switch {
-	case err == nil:
-		return result{reply: reply.Reply, refusal: reply.Refusal}, reply.Outcome
-	case errors.Is(err, peer.ErrUnsent):
-		return result{}, wire.NotInLog
-	}
-	return result{}, wire.Unknown
+func newProposals() *proposals {
+	ps := &proposals{arrived: lifetime.NewFlag(), appended: map[string]*proposal{}}
+	_, _ = rand.Read(ps.nonce[:]) // never fails
+	return ps
 }
 
-// Forwarded handles a command that another node forwards, if this one leads.
-func (n *Node) Forwarded(ctx context.Context, _ string, r wire.Request) wire.Reply {
-	l := n.leadership.Load()
-	if l == nil {
-		return wire.Reply{Outcome: wire.NotInLog}
-	}
-	res, outcome := n.propose(ctx, l, r.Request)
-	return wire.Reply{Outcome: outcome, Reply: res.reply, Refusal: res.refusal}
-}
-
-// propose stamps a command, appends it to the log and waits until it is applied here.
+// propose queues a command and waits until it is applied here.
 func (n *Node) propose(ctx context.Context, l *Leadership, r desk.Request) (result, wire.Outcome) {
 	if refuse, wait := n.checkRoom(r.Command); wait {
 		return result{}, wire.NotInLog
@@ -141,20 +58,112 @@ func (n *Node) propose(ctx context.Context, l *Leadership, r desk.Request) (resu
 	if desk.RequiredLevel(r.Command) > n.level.Load() {
 		return result{refusal: olderNodes()}, wire.Done
 	}
-	p := l.proposals.add(r)
+	p := n.proposals.queue(r)
 	select {
-	case res := <-p.done:
-		if res.err != nil {
-			return result{}, wire.Unknown
-		}
-		return res, wire.Done
+	case <-p.applied:
+		return p.result, wire.Done
 	case <-l.ctx.Done():
 	case <-ctx.Done():
 	case <-n.life.Failed():
 	}
-	if l.proposals.withdraw(p) {
+	if n.proposals.withdraw(p) {
 		return result{}, wire.NotInLog
 	}
-	n.pending.forget(p.number)
 	return result{}, wire.Unknown
+}
+
+// queue adds a command to the next batch.
+func (ps *proposals) queue(r desk.Request) *proposal {
+	p := newProposal(r)
+	ps.mu.Lock()
+	ps.queued = append(ps.queued, p)
+	ps.mu.Unlock()
+	ps.arrived.Set()
+	return p
+}
+
+// withdraw removes a command that is still queued, and reports whether it was. If not, the command may be in the log.
+func (ps *proposals) withdraw(p *proposal) bool {
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	i := slices.Index(ps.queued, p)
+	if i >= 0 {
+		ps.queued = slices.Delete(ps.queued, i, i+1)
+	}
+	return i >= 0
+}
+
+// Each append costs a sync, a round of messages and a transaction on every node, whether it holds one entry or a hundred. So
+// commands enter the log in batches: those that arrive while a batch is on its way wait until it has been applied here. On a quiet
+// desk nobody waits; on a busy one the batches grow until the nodes keep up.
+const (
+	batchEvery = 8 * time.Millisecond  // between two batches, if there is more than one command
+	batchWait  = 25 * time.Millisecond // how long a batch waits at most for the one before it
+)
+
+// appendBatches stamps the queued commands and appends them to the log, batch by batch, as long as this node leads. No other
+// goroutine stamps commands, so time never goes back in the log.
+func (n *Node) appendBatches(l *Leadership) {
+	for l.ctx.Err() == nil {
+		batch := n.proposals.nextBatch(l.ctx)
+		if len(batch) == 0 {
+			continue
+		}
+		began := time.Now()
+		for _, p := range batch {
+			frame := wire.AppendEnvelope(nil, desk.Envelope{Request: p.request, Stamp: l.Now()})
+			n.raft.ApplyLog(raft.Log{Data: frame, Extensions: n.proposals.mark(p)}, 0)
+		}
+		select {
+		case <-batch[len(batch)-1].applied:
+		case <-time.After(batchWait):
+		case <-l.ctx.Done():
+		}
+		if len(batch) > 1 {
+			lifetime.Sleep(l.ctx, batchEvery-time.Since(began))
+		}
+	}
+}
+
+// nextBatch waits until something is queued, and takes all of it. The batch is empty if that was withdrawn, or if ctx ends.
+func (ps *proposals) nextBatch(ctx context.Context) (batch []*proposal) {
+	select {
+	case <-ps.arrived:
+	case <-ctx.Done():
+		return nil
+	}
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	batch, ps.queued = ps.queued, nil
+	return batch
+}
+
+// mark returns the mark for a proposal's log entry, by which answer finds it again. Raft's own futures wouldn't do, because those
+// that are queued when raft shuts down are never answered.
+func (ps *proposals) mark(p *proposal) []byte {
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	ps.marks++
+	mark := binary.BigEndian.AppendUint64(ps.nonce[:], ps.marks)
+	ps.appended[string(mark)] = p
+	return mark
+}
+
+// answer wakes those who wait for the entry with a mark, if it was proposed here. Raft has copied the entry to a majority by now,
+// and stateMachine.ApplyBatch has applied it.
+func (ps *proposals) answer(mark []byte, r result) {
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	if p := ps.appended[string(mark)]; p != nil {
+		delete(ps.appended, string(mark))
+		p.result = r
+		close(p.applied)
+	}
+}
+
+// abandon forgets what was appended and not answered, when a leadership is over. The next leader may drop those entries.
+func (ps *proposals) abandon() {
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	clear(ps.appended)
 }

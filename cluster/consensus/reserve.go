@@ -105,6 +105,3 @@ func (n *Node) checkRoom(command desk.Command) (refuse, wait bool) {
 	}
 	return true, n.port != nil && time.Since(n.room.trying()) < HandingTime
 }
-
-// noRoom returns the refusal of a command because the disk is full.
-func noRoom() *desk.Error { return &desk.Error{Code: desk.NoQuorum, Field: "disk"} }

@@ -26,10 +26,7 @@ type result struct {
 	reply   desk.Reply
 	refusal *desk.Error
 	term    uint64
-	err     error // the node has failed; the command counts as not applied here
 }
-
-var errFailed = errors.New("cluster: this node has failed")
 
 // Apply implements raft.FSM. Raft calls ApplyBatch instead.
 func (m *stateMachine) Apply(l *raft.Log) any { return m.ApplyBatch([]*raft.Log{l})[0] }
@@ -54,7 +51,7 @@ func (m *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 		m.n.host.Refused()
 	}
 	for i, l := range logs {
-		m.n.pending.deliver(l.Extensions, results[i])
+		m.n.proposals.answer(l.Extensions, results[i])
 	}
 	return out
 }
