@@ -48,7 +48,7 @@ func (c *Cluster) Save(ctx context.Context, note func(what string, done, total i
 	if err := c.nameDesk(ctx); err != nil {
 		return nil, err
 	}
-	c.Log.CatchUp(ctx)
+	c.Consensus.CatchUp(ctx)
 	size, err := c.store.Size()
 	if err != nil {
 		return nil, err
@@ -84,7 +84,7 @@ func (c *Cluster) Save(ctx context.Context, note func(what string, done, total i
 // nameDesk gives the desk an id if it has none yet. Without a majority, it does nothing.
 func (c *Cluster) nameDesk(ctx context.Context) error {
 	var id string
-	err := c.Log.Read(ctx, func(src desk.Source) (err error) {
+	err := c.Consensus.Read(ctx, func(src desk.Source) (err error) {
 		id, err = desk.ID(src)
 		return err
 	})

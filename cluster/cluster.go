@@ -41,10 +41,10 @@ type Cluster struct {
 	blobs *blob.Store
 	wal   *raftlog.Log
 
-	Log     *consensus.Node     // of commands, and the records that they have made
-	Files   *files.Files        // of the desk; a desk.Blobs
-	Members *membership.Members // the nodes
-	port    *peer.Port          // nil on a desk of one that can't grow
+	Consensus *consensus.Node     // the order of commands, and the records that they have made
+	Files     *files.Files        // of the desk; a desk.Blobs
+	Members   *membership.Members // the nodes
+	port      *peer.Port          // nil on a desk of one that can't grow
 
 	erased   lifetime.Flag // something was erased from the records
 	leftOver lifetime.Flag // the log may contain what the records don't: something expired, or a command was refused
@@ -79,19 +79,19 @@ func Open(cfg Config) (_ *Cluster, err error) {
 	if err != nil {
 		return nil, err
 	}
-	c.Log = consensus.New(cfg.consensus(), c.life, c.store, c.wal, host{c})
-	c.Files = files.New(cfg.ID, cfg.Log, c.life, c.Log, c.blobs)
-	c.Members = membership.New(cfg.membership(level, c.finishErasures), c.life, c.Log, c.Files)
-	if err := c.Log.Prepare(); err != nil {
+	c.Consensus = consensus.New(cfg.consensus(), c.life, c.store, c.wal, host{c})
+	c.Files = files.New(cfg.ID, cfg.Log, c.life, c.Consensus, c.blobs)
+	c.Members = membership.New(cfg.membership(level, c.finishErasures), c.life, c.Consensus, c.Files)
+	if err := c.Consensus.Prepare(); err != nil {
 		return nil, err
 	}
 	if err := c.connect(); err != nil {
 		return nil, err
 	}
-	if err := c.Log.Start(); err != nil {
+	if err := c.Consensus.Start(); err != nil {
 		return nil, err
 	}
-	c.Log.Run()
+	c.Consensus.Run()
 	c.Members.Run(cfg.Learning)
 	c.Files.Run(c.Members.Ready())
 	c.life.Go(c.purgeErased)
@@ -155,16 +155,16 @@ func (c *Cluster) connect() error {
 	}
 	c.port = peer.Open(peer.Config{
 		ID: c.cfg.ID, Listener: c.cfg.Listener, Peers: peers, Identity: c.cfg.Identity, Log: c.log,
-		Forwarded: c.Log.Forwarded, Hinted: c.hinted, Asked: c.cfg.Asked, Blobs: c.blobs, Removed: c.Members.Removed, Joining: c.cfg.Joining, Key: c.cfg.DeskKey,
+		Forwarded: c.Consensus.Forwarded, Hinted: c.hinted, Asked: c.cfg.Asked, Blobs: c.blobs, Removed: c.Members.Removed, Joining: c.cfg.Joining, Key: c.cfg.DeskKey,
 	})
-	c.Log.Connect(c.port)
+	c.Consensus.Connect(c.port)
 	c.Files.Connect(c.port)
 	return c.Members.Connect(c.port, peers)
 }
 
 // hinted handles a hint from another node.
 func (c *Cluster) hinted(from string, h wire.Hint) {
-	if !c.Members.HandleHint(from, h) && !c.Log.HandleHint(from, h) {
+	if !c.Members.HandleHint(from, h) && !c.Consensus.HandleHint(from, h) {
 		c.cfg.Hinted(from, h)
 	}
 }
@@ -219,7 +219,7 @@ func (c *Cluster) Run(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 		if !c.life.HasFailed() {
-			c.Log.HandOver()
+			c.Consensus.HandOver()
 			return c.Close()
 		}
 	case <-c.life.Failed():
@@ -247,7 +247,7 @@ func (c *Cluster) silence() {
 	if c.port == nil {
 		return
 	}
-	c.Log.Silence()
+	c.Consensus.Silence()
 	if err := c.port.Close(); err != nil {
 		c.log.Debug("end the traffic with the other nodes", "err", err)
 	}
@@ -270,19 +270,19 @@ func (c *Cluster) release() error {
 		c.Files.Stop()
 	}
 	var errs []error
-	if c.Log != nil {
-		errs = append(errs, c.Log.Shutdown())
+	if c.Consensus != nil {
+		errs = append(errs, c.Consensus.Shutdown())
 	}
 	if c.port != nil {
 		errs = append(errs, c.port.Close())
 	} else if c.cfg.Listener != nil {
 		_ = c.cfg.Listener.Close()
 	}
-	if c.Log != nil {
-		errs = append(errs, c.Log.Disconnect())
+	if c.Consensus != nil {
+		errs = append(errs, c.Consensus.Disconnect())
 	}
 	c.life.Wait()
-	ran := c.Log != nil && c.Log.Close()
+	ran := c.Consensus != nil && c.Consensus.Close()
 	if c.wal != nil {
 		errs = append(errs, c.wal.Close(ran && !c.life.HasFailed()))
 	}
@@ -297,37 +297,37 @@ func (c *Cluster) release() error {
 // if they have a key, which makes repeating them harmless. NoQuorum means that ctx's deadline came first, or that the outcome of a
 // command without a key is unknown. If a command refers to a file that no node has, the refusal is NotFound (Field "file").
 func (c *Cluster) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
-	return c.Log.Do(ctx, r)
+	return c.Consensus.Do(ctx, r)
 }
 
 // View calls f with one consistent state of this node. f must not call View.
 func (c *Cluster) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
-	return c.Log.View(ctx, actor, f)
+	return c.Consensus.View(ctx, actor, f)
 }
 
 // Follow yields the events of a topic after the cursor as they are applied here. The first batch comes at once, even if it is
 // empty. The last element has the error: that of ctx, TooOld, or that the node is stopping.
 func (c *Cluster) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
-	return c.Log.Follow(ctx, actor, topic, after)
+	return c.Consensus.Follow(ctx, actor, topic, after)
 }
 
 // WaitApplied returns when this node has applied the event with the given seq, or ctx has ended.
 func (c *Cluster) WaitApplied(ctx context.Context, seq uint64) error {
-	return c.Log.WaitApplied(ctx, seq)
+	return c.Consensus.WaitApplied(ctx, seq)
 }
 
 // Lead calls f whenever this node becomes the leader, until ctx ends. f's context ends with the term; f should return then, and
 // isn't called again before it has. If f returns early, it isn't called again in that term. Lead returns the error of ctx, or the
 // first error of f that isn't caused by the end of its term.
 func (c *Cluster) Lead(ctx context.Context, f func(ctx context.Context, term uint64) error) error {
-	return c.Log.Lead(ctx, f)
+	return c.Consensus.Lead(ctx, f)
 }
 
 // ReleaseMemory gives back what the database has cached.
 func (c *Cluster) ReleaseMemory() error { return c.store.ReleaseMemory() }
 
 // Hint sends a message to all other nodes, which may not arrive. It never blocks.
-func (c *Cluster) Hint(h wire.Hint) error { return c.Log.Hint(h) }
+func (c *Cluster) Hint(h wire.Hint) error { return c.Consensus.Hint(h) }
 
 // Ask sends a query from a session on this node to a session on another node. It returns at once; the returned function waits for
 // the answer. Queries don't enter the log and aren't retried.

@@ -275,11 +275,11 @@ func TestLaggingNodeGetsACopy(t *testing.T) {
 	}
 	d.until("a copy was made in vain, and kept", func() bool {
 		c := d.nodes[d.leader()]
-		return c.Log.Snapshots().HasCopy()
+		return c.Consensus.Snapshots().HasCopy()
 	})
 	c := d.open(lagging)
 	d.ready()
-	d.until("it has a copy", func() bool { return c.Log.Copies() > 0 })
+	d.until("it has a copy", func() bool { return c.Consensus.Copies() > 0 })
 	close(stop)
 	wg.Wait()
 	d.agree()
@@ -316,7 +316,7 @@ func TestFollowGoesOnElsewhere(t *testing.T) {
 	for hop := 0; len(seen) < total; hop++ {
 		ctx, cancel := context.WithTimeout(context.Background(), patient)
 		c := d.nodes[d.ids[hop%3]]
-		for b, err := range c.Follow(ctx, c.Log.Self(), desk.TopicAll(), at) {
+		for b, err := range c.Follow(ctx, c.Consensus.Self(), desk.TopicAll(), at) {
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -356,7 +356,7 @@ func TestFollowGoesOnElsewhere(t *testing.T) {
 func first(c *Cluster, at desk.Cursor) (desk.Batch, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), patient)
 	defer cancel()
-	for b, err := range c.Follow(ctx, c.Log.Self(), desk.TopicAll(), at) {
+	for b, err := range c.Follow(ctx, c.Consensus.Self(), desk.TopicAll(), at) {
 		return b, err
 	}
 	return desk.Batch{}, errors.New("nothing")

@@ -24,14 +24,14 @@ func (c *Cluster) continueErasures(l *consensus.Leadership) {
 	defer long.Set(false)
 	for {
 		under, err := false, error(nil)
-		if err = c.Log.Read(l.Context(), func(src desk.Source) (err error) {
+		if err = c.Consensus.Read(l.Context(), func(src desk.Source) (err error) {
 			under, err = desk.Erasing(src)
 			return err
 		}); err != nil && l.Context().Err() == nil {
 			c.log.Warn("look for erasures", "err", err)
 		}
 		for ; under && lifetime.Sleep(l.Context(), erasePause); long.Set(under) {
-			reply, ok := c.Log.DoOwn(l.Context(), &desk.ContinueErasure{})
+			reply, ok := c.Consensus.DoOwn(l.Context(), &desk.ContinueErasure{})
 			if under = !ok || reply.Value == "more"; !ok {
 				lifetime.Sleep(l.Context(), forgetAgain)
 			}
@@ -54,7 +54,7 @@ func (c *Cluster) forget(ctx context.Context, more lifetime.Flag) error {
 	if err := c.cfg.Forget(ctx); err != nil {
 		return err
 	}
-	if err := c.Log.Purge(ctx); err != nil || owed == 0 {
+	if err := c.Consensus.Purge(ctx); err != nil || owed == 0 {
 		return err
 	}
 	if err := c.Files.WaitRemoved(ctx); err != nil {
@@ -63,13 +63,13 @@ func (c *Cluster) forget(ctx context.Context, more lifetime.Flag) error {
 	if carried, err := waitCarried(ctx, c.cfg.Dir, more); !carried {
 		return err
 	}
-	_, err = c.Do(ctx, desk.Request{Actor: c.Log.Self(), Command: &desk.ConfirmErasure{Node: c.cfg.ID, Erasure: owed}})
+	_, err = c.Do(ctx, desk.Request{Actor: c.Consensus.Self(), Command: &desk.ConfirmErasure{Node: c.cfg.ID, Erasure: owed}})
 	return err
 }
 
 // owed returns the newest erasure that this node hasn't confirmed.
 func (c *Cluster) owed(ctx context.Context) (id uint64, err error) {
-	err = c.Log.Read(ctx, func(src desk.Source) (err error) {
+	err = c.Consensus.Read(ctx, func(src desk.Source) (err error) {
 		id, err = desk.PendingErasure(src, c.cfg.ID)
 		return err
 	})

@@ -22,7 +22,7 @@ import (
 
 // Verify checks all records of this node; see desk.Verify.
 func (c *Cluster) Verify(ctx context.Context) (p *desk.VerifyReport, err error) {
-	err = c.Log.Read(ctx, func(src desk.Source) (err error) {
+	err = c.Consensus.Read(ctx, func(src desk.Source) (err error) {
 		p, err = desk.Verify(src)
 		return err
 	})
@@ -34,7 +34,7 @@ func (c *Cluster) Verify(ctx context.Context) (p *desk.VerifyReport, err error) 
 func (c *Cluster) ReadFiles(ctx context.Context, note func(done, total int)) (n int, objections []string, err error) {
 	seen := map[blob.Hash]bool{}
 	var all []blob.Hash
-	err = c.Log.Read(ctx, func(src desk.Source) error {
+	err = c.Consensus.Read(ctx, func(src desk.Source) error {
 		return desk.EachFile(src, func(hash string) error {
 			h, err := blob.ParseHash(hash)
 			if err != nil {
@@ -73,7 +73,7 @@ func (c *Cluster) Holds(ctx context.Context, word string) (places []string, err 
 			places = append(places, place)
 		}
 	}
-	err = c.Log.Read(ctx, func(src desk.Source) error {
+	err = c.Consensus.Read(ctx, func(src desk.Source) error {
 		return desk.RecordsContaining(src, word, func(t desk.Table) { add("records of the table " + string(t)) })
 	})
 	if err == nil {

@@ -217,7 +217,7 @@ func TestInterruptedInstallIsFinished(t *testing.T) {
 	}
 	marker, err := json.Marshal(&snapshot.Marker{
 		Version: snapshot.Version, ID: "x", Index: a.Index, Term: a.Term, Applied: a.Index,
-		Config: c.Log.Raft().GetConfiguration().Configuration(), ConfigIndex: 1, Copy: "received-x.db",
+		Config: c.Consensus.Raft().GetConfiguration().Configuration(), ConfigIndex: 1, Copy: "received-x.db",
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -231,7 +231,7 @@ func TestInterruptedInstallIsFinished(t *testing.T) {
 	}
 	again := d.open("n0")
 	d.ready()
-	if again.Log.Copies() != 1 {
+	if again.Consensus.Copies() != 1 {
 		t.Error("the copy was not installed")
 	}
 	if got := d.changes("n0"); got["s29"] != 1 || len(got) != 31 {
@@ -258,7 +258,7 @@ func TestUnknownCommandStopsTheNode(t *testing.T) {
 	frame = append(frame, payload...)
 	frame = binary.BigEndian.AppendUint32(frame, crc32.Checksum(frame, crc32.MakeTable(crc32.Castagnoli)))
 	before := c.store.Applied().Index
-	if err := c.Log.Raft().ApplyLog(raft.Log{Data: frame}, 0).Error(); err != nil {
+	if err := c.Consensus.Raft().ApplyLog(raft.Log{Data: frame}, 0).Error(); err != nil {
 		t.Fatal(err)
 	}
 	err := c.Run(context.Background())
@@ -306,14 +306,14 @@ func TestDivergedNodeStops(t *testing.T) {
 	}
 	for range 2 { // each node notes its digest at the first check, and the second carries the leader's
 		var check *desk.CheckDigest
-		err := d.nodes[leader].Log.Read(context.Background(), func(src desk.Source) (err error) {
+		err := d.nodes[leader].Consensus.Read(context.Background(), func(src desk.Source) (err error) {
 			check, err = desk.NextDigestCheck(src)
 			return err
 		})
 		if err != nil {
 			t.Fatal(err)
 		}
-		d.do(leader, desk.Request{Actor: d.nodes[leader].Log.Self(), Command: check})
+		d.do(leader, desk.Request{Actor: d.nodes[leader].Consensus.Self(), Command: check})
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), patient)
 	defer cancel()

@@ -33,7 +33,7 @@ func talking(t *testing.T, n int) *talk {
 	open := []desk.Interval{{From: desk.At(time.Now().Add(-time.Hour)), To: desk.At(time.Now().Add(time.Hour))}}
 	k.do(on, desk.Request{Actor: admin(), Command: &desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open}}})
 	session := "session-of-ana-0123456789"
-	k.do(on, desk.Request{Actor: k.nodes[on].Log.Self(), Command: &desk.OpenSession{ID: session, Account: "ana", FrontEnd: "xmpp", Node: on, Resource: "r"}})
+	k.do(on, desk.Request{Actor: k.nodes[on].Consensus.Self(), Command: &desk.OpenSession{ID: session, Account: "ana", FrontEnd: "xmpp", Node: on, Resource: "r"}})
 	k.ana = desk.StaffActor("ana", session)
 	k.do(on, desk.Request{Actor: k.ana, Command: &desk.SetShow{ID: session, Show: desk.ShowOnline}})
 	k.chat = k.do(on, desk.Request{Actor: k.patron, Command: &desk.OpenChat{ID: "1", Department: "reference", Question: "Where?", Node: on}}).Chat
@@ -170,7 +170,7 @@ func TestFilesAfterAStart(t *testing.T) {
 	}
 	for id, c := range k.nodes { // no log tells of it any more
 		k.until(id+" purges its log", func() bool {
-			err := c.Log.Purge(t.Context())
+			err := c.Consensus.Purge(t.Context())
 			if err != nil && !consensus.HasCode(err, desk.NoQuorum) { // a busy machine may have no majority for a while
 				t.Fatalf("%s: %v", id, err)
 			}
@@ -179,7 +179,7 @@ func TestFilesAfterAStart(t *testing.T) {
 	}
 	k.open(away)
 	k.ready()
-	if k.nodes[away].Log.Copies() == 0 {
+	if k.nodes[away].Consensus.Copies() == 0 {
 		t.Error("it got no copy")
 	}
 	k.everywhere("it has it no more", gone.Hash, 0)

@@ -103,7 +103,7 @@ func started(t testing.TB, n int, tune func(*Config)) *testDesk {
 // level is the feature level that a node has read.
 func (d *testDesk) level(id string) (level uint64) {
 	d.t.Helper()
-	err := d.nodes[id].Log.Read(context.Background(), func(src desk.Source) (err error) {
+	err := d.nodes[id].Consensus.Read(context.Background(), func(src desk.Source) (err error) {
 		level, err = desk.FeatureLevel(src)
 		return err
 	})
@@ -187,7 +187,7 @@ func (d *testDesk) leader() string {
 	found := ""
 	d.until("a node leads", func() bool {
 		for id, c := range d.nodes {
-			if c.Log.Leads() {
+			if c.Consensus.Leads() {
 				found = id
 				return true
 			}
@@ -272,7 +272,7 @@ func (d *testDesk) changes(id string) map[string]int {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	end := d.status(id).Seq
-	for b, err := range d.nodes[id].Follow(ctx, d.nodes[id].Log.Self(), desk.TopicAll(), desk.Cursor{}) {
+	for b, err := range d.nodes[id].Follow(ctx, d.nodes[id].Consensus.Self(), desk.TopicAll(), desk.Cursor{}) {
 		if err != nil {
 			d.t.Fatal(err)
 		}

@@ -143,7 +143,7 @@ func install(t *testing.T) (*testDesk, *installing) {
 	x.must(err)
 	x.mark = snapshot.Marker{
 		Version: snapshot.Version, ID: "x", Index: a.Index, Term: a.Term, Applied: a.Index,
-		Config: c.Log.Raft().GetConfiguration().Configuration(), ConfigIndex: 1, Copy: "received-x.db",
+		Config: c.Consensus.Raft().GetConfiguration().Configuration(), ConfigIndex: 1, Copy: "received-x.db",
 	}
 	d.kill("n0")
 	x.must(os.RemoveAll(x.dir), os.CopyFS(x.dir, os.DirFS(old)), os.MkdirAll(filepath.Join(x.dir, "snapshot"), 0o700))

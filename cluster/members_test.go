@@ -45,7 +45,7 @@ func (d *testDesk) admit(id string) error {
 	by := d.leader()
 	token := hash(fmt.Sprintf("%x", time.Now().UnixNano()))
 	d.do(by, desk.Request{Actor: admin(), Command: &desk.MakeJoinToken{Hash: token, Expires: desk.At(time.Now().Add(time.Hour))}})
-	_, err := d.nodes[by].Do(context.Background(), desk.Request{Actor: d.nodes[by].Log.Self(), Command: &desk.AdmitNode{
+	_, err := d.nodes[by].Do(context.Background(), desk.Request{Actor: d.nodes[by].Consensus.Self(), Command: &desk.AdmitNode{
 		Token: token, Node: id, Address: d.addrs[id], Key: hash("aa"), Level: desk.Level,
 	}})
 	return err
@@ -60,7 +60,7 @@ func (d *testDesk) grow(ids ...string) {
 		}
 		d.open(id)
 		d.ready()
-		d.until(id+" votes", func() bool { return d.nodes[d.leader()].Log.Servers()[id] })
+		d.until(id+" votes", func() bool { return d.nodes[d.leader()].Consensus.Servers()[id] })
 	}
 }
 
@@ -100,7 +100,7 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 			t.Errorf("%s has a vote, and not the file", id)
 		}
 	}
-	if rc := d.nodes["n0"].Log.Raft().ReloadableConfig(); rc.HeartbeatTimeout != 500*time.Millisecond {
+	if rc := d.nodes["n0"].Consensus.Raft().ReloadableConfig(); rc.HeartbeatTimeout != 500*time.Millisecond {
 		t.Errorf("the timings are those of a desk of one: %+v", rc)
 	}
 	m := d.member("n2", "n0")
@@ -124,7 +124,7 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 		d.leader()
 	}
 	last := d.leader()
-	d.until("one node is left", func() bool { return len(d.nodes[last].Log.Servers()) == 1 })
+	d.until("one node is left", func() bool { return len(d.nodes[last].Consensus.Servers()) == 1 })
 	d.do(last, setting("alone again", "x"))
 	f, _, err := d.nodes[last].Files.Open(context.Background(), ref.Hash.String())
 	if err != nil {
@@ -217,7 +217,7 @@ func TestJoinTokens(t *testing.T) {
 	d := growing(t, 2, nil)
 	c := d.nodes["n0"]
 	admit := func(token, node, key string, level uint64) error {
-		_, err := c.Do(context.Background(), desk.Request{Actor: c.Log.Self(), Command: &desk.AdmitNode{
+		_, err := c.Do(context.Background(), desk.Request{Actor: c.Consensus.Self(), Command: &desk.AdmitNode{
 			Token: hash(token), Node: node, Address: "127.0.0.1:1", Key: hash(key), Level: level,
 		}})
 		return err
@@ -304,7 +304,7 @@ func TestAnOlderProgramStopsWhenTheLevelRises(t *testing.T) {
 	}
 	d.ready()
 	d.until("another node than n1 leads, which would not raise what it doesn't know", func() bool {
-		return d.leader() != "n1" || d.nodes["n1"].Log.Raft().LeadershipTransfer().Error() == nil && d.leader() != "n1"
+		return d.leader() != "n1" || d.nodes["n1"].Consensus.Raft().LeadershipTransfer().Error() == nil && d.leader() != "n1"
 	})
 	// It lies, as one that was exchanged for an older one without a start would.
 	n1 := d.nodes["n1"]
@@ -314,7 +314,7 @@ func TestAnOlderProgramStopsWhenTheLevelRises(t *testing.T) {
 			incarnation = n.Incarnation
 		}
 	}
-	d.do("n0", desk.Request{Actor: n1.Log.Self(), Command: &desk.NodeUp{Node: "n1", Incarnation: incarnation, Address: d.addrs["n1"], Level: desk.Level}})
+	d.do("n0", desk.Request{Actor: n1.Consensus.Self(), Command: &desk.NodeUp{Node: "n1", Incarnation: incarnation, Address: d.addrs["n1"], Level: desk.Level}})
 	delete(d.nodes, "n1")
 	if err := n1.Run(limited(t)); err == nil || !strings.Contains(err.Error(), "start a later refdesk") {
 		t.Errorf("it ended with %v", err)
@@ -330,7 +330,7 @@ func limited(t *testing.T) context.Context {
 
 func nodesOf(t *testing.T, c *Cluster) (nodes []*desk.Node) {
 	t.Helper()
-	err := c.View(context.Background(), c.Log.Self(), func(r desk.Reader) (err error) {
+	err := c.View(context.Background(), c.Consensus.Self(), func(r desk.Reader) (err error) {
 		nodes, err = r.Nodes()
 		return err
 	})

@@ -102,13 +102,13 @@ func TestTimersAndCalendars(t *testing.T) {
 		d.do("n0", r)
 	}
 	d.do("n0", desk.Request{Actor: admin(), Command: &desk.SetSetting{Setting: desk.Setting{Name: "clock.ring_repeat", Value: "50ms"}}})
-	d.do("n0", desk.Request{Actor: c.Log.Self(), Command: &desk.OpenSession{ID: desktest.SessionID("ana"), Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "r"}})
+	d.do("n0", desk.Request{Actor: c.Consensus.Self(), Command: &desk.OpenSession{ID: desktest.SessionID("ana"), Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "r"}})
 	d.do("n0", desk.Request{Actor: desk.StaffActor("ana", desktest.SessionID("ana")), Command: &desk.SetShow{ID: desktest.SessionID("ana"), Show: desk.ShowOnline}})
 	d.do("n0", desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "q", Department: "reference", Question: "?", Node: "n0"}})
 	rings := 0
 	ctx, cancel := context.WithTimeout(context.Background(), patient)
 	defer cancel()
-	for b, err := range c.Follow(ctx, c.Log.Self(), desk.TopicAll(), desk.Cursor{}) {
+	for b, err := range c.Follow(ctx, c.Consensus.Self(), desk.TopicAll(), desk.Cursor{}) {
 		if err != nil {
 			t.Fatalf("after %d rings: %v", rings, err)
 		}

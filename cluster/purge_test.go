@@ -25,7 +25,7 @@ func TestErasedWordIsGone(t *testing.T) {
 	open := []desk.Interval{{From: desk.At(time.Now().Add(-time.Hour)), To: desk.At(time.Now().Add(time.Hour))}}
 	d.do(leader, desk.Request{Actor: admin(), Command: &desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open}}})
 	session := "session-of-ana-0123456789"
-	d.do(leader, desk.Request{Actor: d.nodes[leader].Log.Self(), Command: &desk.OpenSession{ID: session, Account: "ana", FrontEnd: "xmpp", Node: leader, Resource: "r"}})
+	d.do(leader, desk.Request{Actor: d.nodes[leader].Consensus.Self(), Command: &desk.OpenSession{ID: session, Account: "ana", FrontEnd: "xmpp", Node: leader, Resource: "r"}})
 	ana := desk.StaffActor("ana", session)
 	d.do(leader, desk.Request{Actor: ana, Command: &desk.SetShow{ID: session, Show: desk.ShowOnline}})
 	patron := desk.PatronActor(strings.Repeat("ab", 32))
@@ -71,7 +71,7 @@ func TestWhatIsRefusedLeavesTheLog(t *testing.T) {
 		first, err := d.nodes[id].wal.FirstIndex()
 		return err == nil && first != 1
 	})
-	_, err := d.nodes[id].Do(t.Context(), desk.Request{Actor: d.nodes[id].Log.Self(), Command: &desk.AskQuestion{
+	_, err := d.nodes[id].Do(t.Context(), desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.AskQuestion{
 		ID: "1", Department: "nowhere", Question: "Is the hall warm?", Name: "Ada", Email: address,
 	}})
 	if !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
@@ -94,7 +94,7 @@ func TestWhatIsOverLeavesTheLog(t *testing.T) {
 	id := d.leader()
 	d.do(id, reference())
 	const word = "xylophonist"
-	ticket := d.do(id, desk.Request{Actor: d.nodes[id].Log.Self(), Command: &desk.AskQuestion{
+	ticket := d.do(id, desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.AskQuestion{
 		ID: "1", Department: "reference", Question: "Is the hall warm?", Name: "Ada", Email: word + "@patron.test",
 	}}).Ticket
 	d.do(id, desk.Request{Actor: admin(), Command: &desk.SetTicketState{Ticket: ticket, State: desk.TicketClosed, NoAnswer: true}})
@@ -112,6 +112,6 @@ func TestWhatIsOverLeavesTheLog(t *testing.T) {
 	ahead.Store(int64(100 * 24 * time.Hour))
 	d.open(id)
 	d.ready()
-	d.do(d.leader(), desk.Request{Actor: d.nodes[id].Log.Self(), Command: &desk.Expire{}})
+	d.do(d.leader(), desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.Expire{}})
 	d.until("the log has forgotten it", func() bool { return len(holds()) == 0 })
 }

@@ -80,7 +80,7 @@ func TestReserveOnOneNode(t *testing.T) {
 		t.Error("the log doesn't tell")
 	}
 	x["n0"].Store(DefaultReserve + 1) // not enough to change its mind
-	c.Log.CheckReserve()
+	c.Consensus.CheckReserve()
 	if !d.status("n0").Full {
 		t.Error("it changes its mind with the first byte")
 	}
@@ -114,7 +114,7 @@ func TestReserveHandsOver(t *testing.T) {
 	d.until("the follower has room", func() bool { return !d.status(follower).Full })
 	began := time.Now()
 	x[was].Store(1)
-	for n := 0; d.nodes[was].Log.Leads(); n++ {
+	for n := 0; d.nodes[was].Consensus.Leads(); n++ {
 		_, err := d.nodes[follower].Do(limited(t), setting(fmt.Sprint("while it hands over ", n), "x"))
 		if err != nil && time.Since(began) < consensus.HandingTime { // on a busy machine it may take longer
 			t.Fatal(err)

@@ -32,7 +32,7 @@ func (d *testDesk) mailed(id string, seed int64) blob.Ref {
 	d.t.Helper()
 	ref := d.put(id, seed, 5000)
 	sum := sha256.Sum256([]byte(ref.Hash.String()))
-	d.do(id, desk.Request{Actor: d.nodes[id].Log.Self(), Command: &desk.IngestMail{
+	d.do(id, desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.IngestMail{
 		Group: "help", Mailbox: "INBOX", Department: "reference", Text: "Where is it?", Kind: desk.MailHuman, Auth: desk.AuthPass,
 		From: "kim@patron.example", Subject: "A book", Blob: ref.Hash.String(), BlobSize: uint64(ref.Size),
 		BodyHash: hex.EncodeToString(sum[:]), DedupeKey: hex.EncodeToString(sum[:]),
@@ -76,7 +76,7 @@ func opened(t testing.TB, dir string) *backup.Backup {
 func (d *testDesk) has(id, name string) bool {
 	d.t.Helper()
 	found := false
-	err := d.nodes[id].View(context.Background(), d.nodes[id].Log.Self(), func(r desk.Reader) error {
+	err := d.nodes[id].View(context.Background(), d.nodes[id].Consensus.Self(), func(r desk.Reader) error {
 		v, err := r.Setting(name)
 		found = v != ""
 		return err
@@ -170,7 +170,7 @@ func TestBackupWhileWritingIsRestored(t *testing.T) {
 // proved looks through a node's records.
 func (d *testDesk) proved(id string) {
 	d.t.Helper()
-	err := d.nodes[id].Log.Read(context.Background(), func(src desk.Source) error {
+	err := d.nodes[id].Consensus.Read(context.Background(), func(src desk.Source) error {
 		p, err := desk.Verify(src)
 		if err == nil && len(p.Problems) > 0 {
 			err = errors.New(strings.Join(p.Problems, "; "))
@@ -246,7 +246,7 @@ func TestInterruptedFirstStart(t *testing.T) {
 	for name, until := range map[string]func(c *Cluster) error{
 		"before the term":   func(*Cluster) error { return nil },
 		"before the marker": func(c *Cluster) error { return c.wal.SetUint64([]byte("CurrentTerm"), 1) },
-		"before raft":       func(c *Cluster) error { return c.Log.Prepare() },
+		"before raft":       func(c *Cluster) error { return c.Consensus.Prepare() },
 	} {
 		t.Run(name, func(t *testing.T) {
 			one := newDesk(t, 1, nil)
@@ -275,7 +275,7 @@ func halfOpen(t *testing.T, cfg Config, until func(*Cluster) error) {
 	c := &Cluster{cfg: cfg, log: cfg.Log, life: lifetime.New(cfg.Log)}
 	err := c.openDisk()
 	if err == nil {
-		c.Log = consensus.New(cfg.consensus(), c.life, c.store, c.wal, host{c})
+		c.Consensus = consensus.New(cfg.consensus(), c.life, c.store, c.wal, host{c})
 		err = until(c)
 	}
 	if err := errors.Join(err, c.release()); err != nil {
@@ -373,7 +373,7 @@ func TestCompareDigests(t *testing.T) {
 	d := started(t, 3, nil)
 	leader := d.leader()
 	for _, id := range []string{leader, d.other(leader)} {
-		all, err := d.nodes[id].Log.CompareDigests(t.Context())
+		all, err := d.nodes[id].Consensus.CompareDigests(t.Context())
 		if err != nil || len(all) != 3 || len(consensus.Differing(all)) > 0 {
 			t.Fatalf("on %s: %v, %v", id, all, err)
 		}
@@ -390,7 +390,7 @@ func TestCompareDigests(t *testing.T) {
 	d.kill(gone)
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
 	defer cancel()
-	all, err := d.nodes[leader].Log.CompareDigests(ctx)
+	all, err := d.nodes[leader].Consensus.CompareDigests(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}

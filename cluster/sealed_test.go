@@ -217,10 +217,10 @@ func TestKeysGoWithTheLog(t *testing.T) {
 	d := started(t, 1, nil)
 	c := d.nodes["n0"]
 	d.do("n0", setting("old", "needle"))
-	old := c.Log.Raft().LastIndex()
+	old := c.Consensus.Raft().LastIndex()
 	ctx, cancel := context.WithTimeout(context.Background(), patient)
 	defer cancel()
-	if err := c.Log.Purge(ctx); err != nil {
+	if err := c.Consensus.Purge(ctx); err != nil {
 		t.Fatal(err)
 	}
 	if n := c.wal.Keys(); n > 1 { // one, if something was written since
@@ -256,7 +256,7 @@ func TestPurgeWhileANodeIsAway(t *testing.T) {
 	for _, id := range d.ids {
 		if c := d.nodes[id]; c != nil {
 			d.until("the log of "+id+" is purged", func() bool { // a busy machine has no leader now and then
-				err := c.Log.Purge(t.Context())
+				err := c.Consensus.Purge(t.Context())
 				if err != nil && !consensus.HasCode(err, desk.NoQuorum) {
 					t.Fatalf("%s: %v", id, err)
 				}
@@ -267,7 +267,7 @@ func TestPurgeWhileANodeIsAway(t *testing.T) {
 	c := d.open(away)
 	d.ready()
 	d.agree()
-	if c.Log.Copies() == 0 {
+	if c.Consensus.Copies() == 0 {
 		t.Error("the node that was away was not sent a copy")
 	}
 	d.do(away, setting("after", "x"))

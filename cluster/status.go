@@ -30,18 +30,18 @@ type Status struct {
 
 // Status returns the state of this node.
 func (c *Cluster) Status(ctx context.Context) (Status, error) {
-	raft := c.Log.Raft()
-	s := Status{ID: c.cfg.ID, Members: c.Log.Members(), Last: raft.LastIndex(), Term: raft.CurrentTerm(), Full: c.Log.Full()}
-	s.Leader, _ = c.Log.Leader()
+	raft := c.Consensus.Raft()
+	s := Status{ID: c.cfg.ID, Members: c.Consensus.Members(), Last: raft.LastIndex(), Term: raft.CurrentTerm(), Full: c.Consensus.Full()}
+	s.Leader, _ = c.Consensus.Leader()
 	select {
 	case <-c.Ready():
-		s.Ready = s.Leader != "" && (s.Leader != c.cfg.ID || c.Log.Leads())
+		s.Ready = s.Leader != "" && (s.Leader != c.cfg.ID || c.Consensus.Leads())
 	default:
 	}
 	if s.Leader != c.cfg.ID {
 		s.Contacted = raft.LastContact()
 	}
-	err := c.Log.Read(ctx, func(src desk.Source) error {
+	err := c.Consensus.Read(ctx, func(src desk.Source) error {
 		at, err := desk.CurrentCursor(src)
 		s.Seq, s.Epoch = at.Seq, at.Epoch
 		digest, errDigest := desk.Digest(src)

@@ -24,7 +24,7 @@ func TestExportOfAPerson(t *testing.T) {
 	}
 	var log lockedText
 	running(t, cfg, &log, func(ctx context.Context, n *Node, _ chan<- config.Config) {
-		for n.store.Log.Level() < desk.Level { // it is rising
+		for n.store.Consensus.Level() < desk.Level { // it is rising
 			if err := sleep(ctx, 20*time.Millisecond); err != nil {
 				t.Fatal(err)
 			}

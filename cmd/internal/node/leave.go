@@ -66,7 +66,7 @@ func (n *Node) leave(ctx context.Context, a LeaveArgs) (LeaveResult, error) {
 	if err != nil {
 		return r, err
 	}
-	for _, id := range n.store.Log.Voters() {
+	for _, id := range n.store.Consensus.Voters() {
 		if id != r.Node {
 			r.Voters++
 		}

@@ -26,7 +26,7 @@ func (n *Node) shareSites(ctx context.Context, last string, read, joined bool) (
 	now = strings.Join(sites, " ")
 	change := &desk.ChangeSites{Add: without(sites, before), Remove: without(before, sites)}
 	switch {
-	case n.store.Log.Level() < desk.RequiredLevel(change):
+	case n.store.Consensus.Level() < desk.RequiredLevel(change):
 		return last, len(sites) == 0, nil
 	case !read && joined: // its file was made from the desk's list
 	case len(change.Add)+len(change.Remove) > 0:

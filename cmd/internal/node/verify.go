@@ -87,7 +87,7 @@ func (n *Node) startVerify(_ context.Context, a VerifyArgs) (JobState, error) {
 
 func (n *Node) verify(ctx context.Context, r *VerifyResult, report progress) error {
 	report("ask the nodes for their digests", 0, 0)
-	said, err := n.store.Log.CompareDigests(ctx)
+	said, err := n.store.Consensus.CompareDigests(ctx)
 	if err != nil {
 		return err
 	}
