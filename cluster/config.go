@@ -100,9 +100,9 @@ type Config struct {
 	files       types.VFS                       // where the log's files are stored; nil = the file system. Tests
 }
 
-// Faulty is for tests in other packages: files is a disk that fails, tune changes raft's settings, and segment is the size of the
+// InjectFaults is for tests in other packages: files is a disk that fails, tune changes raft's settings, and segment is the size of the
 // log's files in bytes. nil and 0 change nothing.
-func (c *Config) Faulty(files types.VFS, tune func(*raft.Config), segment int) {
+func (c *Config) InjectFaults(files types.VFS, tune func(*raft.Config), segment int) {
 	c.files, c.tune, c.segment = files, tune, segment
 }
 

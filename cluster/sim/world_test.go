@@ -169,7 +169,7 @@ func (w *world) up(i int) {
 	if w.tune != nil {
 		segment = 16 << 10
 	}
-	cfg.Faulty(x.disk, w.tune, segment)
+	cfg.InjectFaults(x.disk, w.tune, segment)
 	c, err := cluster.Open(cfg)
 	if err != nil {
 		w.t.Fatalf("seed %d: %s does not start: %v", w.seed, x.id, err)
