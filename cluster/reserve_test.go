@@ -116,7 +116,7 @@ func TestReserveHandsOver(t *testing.T) {
 	x[was].Store(1)
 	for n := 0; d.nodes[was].Consensus.Leads(); n++ {
 		_, err := d.nodes[follower].Do(limited(t), setting(fmt.Sprint("while it hands over ", n), "x"))
-		if err != nil && time.Since(began) < consensus.HandingTime { // on a busy machine it may take longer
+		if err != nil && time.Since(began) < consensus.HandOverTime { // on a busy machine it may take longer
 			t.Fatal(err)
 		}
 	}

@@ -69,7 +69,7 @@ type Node struct {
 	lead          leaderWatch
 	proposals     *proposals
 	topics        *topicHub
-	room          room
+	reserve       diskReserve
 	purging       sync.Mutex // held by a purge
 	digests       digestReports
 	checkNow      lifetime.Flag // a digest check was requested

@@ -50,10 +50,10 @@ func newProposals() *proposals {
 
 // propose queues a command and waits until it is applied here.
 func (n *Node) propose(ctx context.Context, l *Leadership, r desk.Request) (result, wire.Outcome) {
-	if refuse, wait := n.checkRoom(r.Command); wait {
+	if refuse, wait := n.blockedByReserve(r.Command); wait {
 		return result{}, wire.NotInLog
 	} else if refuse {
-		return result{refusal: noRoom()}, wire.Done
+		return result{refusal: diskFull()}, wire.Done
 	}
 	if desk.RequiredLevel(r.Command) > n.level.Load() {
 		return result{refusal: olderNodes()}, wire.Done

@@ -8,8 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// noRoom returns the refusal of a command because the disk is full.
-func noRoom() *desk.Error { return &desk.Error{Code: desk.NoQuorum, Field: "disk"} }
+// diskFull returns the refusal of a command because the disk is full.
+func diskFull() *desk.Error { return &desk.Error{Code: desk.NoQuorum, Field: "disk"} }
 
 // olderNodes returns the refusal of a command that some node's program doesn't know yet. It isn't recorded with a key.
 func olderNodes() *desk.Error { return &desk.Error{Code: desk.NoQuorum, Field: "version"} }
