@@ -34,8 +34,8 @@ type clock struct {
 // Now returns the desk's time.
 func (l *Leadership) Now() desk.Time { return l.clock.base.Add(time.Since(l.clock.since)) }
 
-// watchLeadership follows this node's elections and does the leader's work while it leads.
-func (n *Node) watchLeadership() {
+// leadWhenElected follows this node's elections and does the leader's work while it leads.
+func (n *Node) leadWhenElected() {
 	end := func() {}
 	defer func() { end() }()
 	retry := lifetime.NewFlag()
@@ -183,16 +183,16 @@ func (n *Node) during(ctx context.Context, l *Leadership, f func(ctx context.Con
 	return err
 }
 
-// leaderWatch is the leader that this node knows.
-type leaderWatch struct {
+// knownLeader is the leader that this node knows.
+type knownLeader struct {
 	mu     sync.Mutex
 	id     string
 	ctx    context.Context // ends when another node leads
 	cancel context.CancelFunc
 }
 
-// watchLeader follows changes of the leader.
-func (n *Node) watchLeader(changes <-chan raft.Observation) {
+// trackLeader follows changes of the leader.
+func (n *Node) trackLeader(changes <-chan raft.Observation) {
 	for {
 		n.noteLeader()
 		select {
@@ -206,7 +206,7 @@ func (n *Node) watchLeader(changes <-chan raft.Observation) {
 // noteLeader records who leads, and wakes goroutines that wait for a change.
 func (n *Node) noteLeader() {
 	_, now := n.raft.LeaderWithID()
-	l := &n.lead
+	l := &n.leader
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.ctx != nil && l.id == string(now) {
@@ -222,7 +222,7 @@ func (n *Node) noteLeader() {
 
 // Leader returns the id of the leader, "" if none is known, and a context that ends when that changes.
 func (n *Node) Leader() (string, context.Context) {
-	l := &n.lead
+	l := &n.leader
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.ctx == nil {

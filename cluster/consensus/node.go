@@ -66,7 +66,7 @@ type Node struct {
 
 	leadership    atomic.Pointer[Leadership] // nil when this node doesn't lead
 	leaderChanges *lifetime.Changes
-	lead          leaderWatch
+	leader        knownLeader
 	proposals     *proposals
 	topics        *topicHub
 	reserve       diskReserve
@@ -139,8 +139,8 @@ func (n *Node) Run() {
 		return ok
 	})
 	n.raft.RegisterObserver(observer)
-	n.life.Go(func() { n.watchLeader(observations) })
-	n.life.Go(n.watchLeadership)
+	n.life.Go(func() { n.trackLeader(observations) })
+	n.life.Go(n.leadWhenElected)
 	n.life.Go(func() { n.wal.Watch(n.ctx) })
 	n.life.Go(n.watchReserve)
 }
