@@ -170,7 +170,7 @@ func (n *Node) CompareDigests(ctx context.Context) ([]NodeDigest, error) {
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			return n.unanswered(nodes), nil
+			return n.lastAnswers(nodes), nil
 		}
 	}
 }
@@ -197,8 +197,8 @@ func (n *Node) CatchUp(ctx context.Context) {
 	}
 }
 
-// unanswered returns the last answer of each node if some haven't answered.
-func (n *Node) unanswered(nodes []string) []NodeDigest {
+// lastAnswers returns the last answer of each node if some haven't answered.
+func (n *Node) lastAnswers(nodes []string) []NodeDigest {
 	n.digests.mu.Lock()
 	defer n.digests.mu.Unlock()
 	var out []NodeDigest
