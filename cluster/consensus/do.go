@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/wire"
 )
 
-// Patience is how long Do keeps trying if its context has no deadline.
-const Patience = 10 * time.Second
+// DoTimeout is how long Do keeps trying if its context has no deadline.
+const DoTimeout = 10 * time.Second
 
 // How long Do waits before it tries again, unless the leader changes earlier.
 const (
@@ -31,7 +31,7 @@ func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	}
 	if files := desk.CommandFiles(r.Command); len(files) > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, Patience)
+		ctx, cancel = context.WithTimeout(ctx, DoTimeout)
 		defer cancel()
 		if err := n.host.Secure(ctx, files); err != nil {
 			return desk.Reply{}, err
@@ -39,7 +39,7 @@ func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	}
 	if _, ok := ctx.Deadline(); !ok {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, Patience)
+		ctx, cancel = context.WithTimeout(ctx, DoTimeout)
 		defer cancel()
 	}
 	for pause := pauseFirst; ; pause = min(2*pause, pauseMost) {

@@ -132,7 +132,7 @@ func (fs *Files) replicate(ctx context.Context, ref blob.Ref) error {
 	}
 	if _, ok := ctx.Deadline(); !ok {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, consensus.Patience)
+		ctx, cancel = context.WithTimeout(ctx, consensus.DoTimeout)
 		defer cancel()
 	}
 	stored := make(chan struct{}, len(voters))

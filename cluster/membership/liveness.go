@@ -215,7 +215,7 @@ func (m *Members) announceUp() {
 func (m *Members) proposeUp(incarnation string) bool {
 	for m.ctx.Err() == nil && !m.life.HasFailed() {
 		sessions, chats := m.cfg.Live()
-		ctx, cancel := context.WithTimeout(m.ctx, consensus.Patience)
+		ctx, cancel := context.WithTimeout(m.ctx, consensus.DoTimeout)
 		reply, ok := m.node.DoOwn(ctx, &desk.NodeUp{
 			Node: m.cfg.ID, Incarnation: incarnation, Sessions: sessions, Chats: chats,
 			Address: m.cfg.Address, URL: m.cfg.URL, Level: m.cfg.Level,
