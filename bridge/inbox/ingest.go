@@ -127,7 +127,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	if x.Subject == "" && x.Text == "" && len(x.Files) > 0 {
 		x.Subject = x.Files[0].Name
 	}
-	if x.staff = d.staffMail(m, v, own); x.staff != nil {
+	if x.staff = d.readStaffMail(m, v, own); x.staff != nil {
 		x.Text = x.staff.reply.Text
 	}
 	x.BodyHash = bodyHash(x.Text, s)

@@ -23,8 +23,8 @@ type staffMail struct {
 	all   []mail.Attachment
 }
 
-// staffMail reads such a mail; nil if it is another. Reports on mails of ours are.
-func (d *Inbox) staffMail(m *mail.Message, v mail.Verdict, own mail.Own) *staffMail {
+// readStaffMail reads a mail as a member of staff's. It returns nil for any other mail, and for reports on mails of ours.
+func (d *Inbox) readStaffMail(m *mail.Message, v mail.Verdict, own mail.Own) *staffMail {
 	if v.Kind != mail.KindHuman && v.Kind != mail.KindAuto && v.Kind != mail.KindList {
 		return nil
 	}
