@@ -72,7 +72,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 		x.Tidy()
 	}()
 	v := mail.Classify(m, own)
-	w := d.writer(m, v, own)
+	w := d.writerOf(m, v, own)
 	from := w.Address
 	x.Others = w.others
 	x.From, x.FromName, x.Subject, x.MessageID = from.Addr, from.Name, m.Subject, m.MessageID

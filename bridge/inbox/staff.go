@@ -41,7 +41,7 @@ func (d *Inbox) readStaffMail(m *mail.Message, v mail.Verdict, own mail.Own) *st
 		}
 	}
 	// A web form's mail is taken for that of the person in Reply-To, whom nobody has vouched for. What came over a list is no answer to a patron.
-	w := d.writer(m, v, own)
+	w := d.writerOf(m, v, own)
 	x.Proven = !w.through && !w.human && mail.DMARCPassed(m, d.trust())
 	if x.reply.Mixed {
 		x.Wrong = desk.NotSentQuote

@@ -32,9 +32,9 @@ type writer struct {
 	others  []desk.OtherAddress
 }
 
-// writer finds who a mail is from. Forms and groups write in their own name, and name the person in Reply-To or in the text: it is that person
+// writerOf finds who a mail is from. Forms and groups write in their own name, and name the person in Reply-To or in the text: it is that person
 // then. Whatever else a mail says about where answers should go is left to staff.
-func (d *Inbox) writer(m *mail.Message, v mail.Verdict, own mail.Own) writer {
+func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 	from := m.FromAddress()
 	w := writer{Address: from}
 	if v.Kind != mail.KindHuman && v.Kind != mail.KindAuto && v.Kind != mail.KindList || len(m.From) > 1 {
