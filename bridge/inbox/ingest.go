@@ -112,7 +112,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	for _, c := range mail.Candidates(m, v, own) {
 		x.Candidates = append(x.Candidates, candidate(c))
 	}
-	t := d.thread(ctx, x)
+	t := d.readThread(ctx, x)
 	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameTopic(m.Subject, earlier) })
 	if len(t.texts) > 0 && (v.Kind == mail.KindHuman || w.human) {
 		// Only what the ticket has already is folded away; of a first mail everything is shown.

@@ -24,8 +24,8 @@ type thread struct {
 	names    []string // in From of the desk's mails
 }
 
-// thread reads the tickets that a mail may belong to. The mail is taken for a first one if they can't be read.
-func (d *Inbox) thread(ctx context.Context, x *ingest) (t thread) {
+// readThread reads the tickets that a mail may belong to. The mail is taken for a first one if they can't be read.
+func (d *Inbox) readThread(ctx context.Context, x *ingest) (t thread) {
 	err := d.store.View(ctx, desk.NodeActor(d.cfg.Node), func(r desk.Reader) error {
 		var tickets []uint64
 		for _, c := range x.Candidates {
