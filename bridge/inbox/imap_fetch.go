@@ -189,7 +189,7 @@ func (b *Mailbox) fetchHeader(l *imapConn, uid imap.UID) (*incoming, error) {
 		return nil, err
 	}
 	in = &incoming{unreadable: true}
-	in.spool, err = b.inbox.spool("", io.MultiReader(bytes.NewReader(header), strings.NewReader("\r\n")))
+	in.spool, err = b.inbox.newSpool("", io.MultiReader(bytes.NewReader(header), strings.NewReader("\r\n")))
 	return in, err
 }
 
@@ -234,7 +234,7 @@ func (b *Mailbox) fetchAll(l *imapConn, uid imap.UID) (*incoming, error) {
 				return nil
 			}
 			var err error
-			in.spool, err = b.inbox.spool("", &watchedReader{body.Literal, alive})
+			in.spool, err = b.inbox.newSpool("", &watchedReader{body.Literal, alive})
 			return err
 		})
 		return err

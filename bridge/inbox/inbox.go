@@ -84,7 +84,7 @@ var ErrLoop = errors.New("the mail has been sent round too often")
 // Take receives one mail and returns when its entry is committed. The same mail again makes no second entry; the reply says Again
 // then. After an error nothing is known to be committed, and the mail must be offered again, except after ErrLoop.
 func (d *Inbox) Take(ctx context.Context, e Envelope, r io.Reader) (desk.Reply, error) {
-	s, err := d.spool(trace(e, d.cfg.Domain, d.cfg.Now()), r)
+	s, err := d.newSpool(trace(e, d.cfg.Domain, d.cfg.Now()), r)
 	if err != nil {
 		return desk.Reply{}, err
 	}

@@ -172,7 +172,7 @@ func (s *session) mails(r io.Reader) (*mails, error) {
 	if _, chunks := r.(*io.PipeReader); chunks { // what go-smtp passes on for BDAT
 		in = newCRLFReader(r)
 	}
-	sp, err := d.spool(trace(Envelope{Mailbox: s.l.protocol(), From: &s.from, To: all}, d.cfg.Domain, d.cfg.Now()), in)
+	sp, err := d.newSpool(trace(Envelope{Mailbox: s.l.protocol(), From: &s.from, To: all}, d.cfg.Domain, d.cfg.Now()), in)
 	switch {
 	case lines.bare:
 		if sp != nil {

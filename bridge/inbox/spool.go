@@ -26,8 +26,8 @@ type spool struct {
 	body  [sha256.Size]byte // of what follows the header
 }
 
-// spool reads a mail to its end, our trace lines in front.
-func (d *Inbox) spool(head string, r io.Reader) (*spool, error) {
+// newSpool reads a mail to its end, our trace lines in front.
+func (d *Inbox) newSpool(head string, r io.Reader) (*spool, error) {
 	f, err := os.CreateTemp(d.cfg.Dir, "refdesk-mail-*")
 	if err != nil {
 		return nil, fmt.Errorf("make room for a mail: %w", err)
