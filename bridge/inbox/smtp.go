@@ -117,14 +117,14 @@ func (s *session) Rcpt(to string, _ *smtp.RcptOptions) error {
 // Data is SMTP: one answer for all recipients, so only when all are done. What was done already when one fails is known
 // the next time.
 func (s *session) Data(r io.Reader) error {
-	mails, err := s.mails(r)
+	m, err := s.readData(r)
 	if err != nil {
 		return err
 	}
-	defer mails.spool.close()
+	defer m.spool.close()
 	var failed error
-	for _, department := range mails.departments {
-		if err := s.take(mails, department); err != nil && failed == nil {
+	for _, department := range m.departments {
+		if err := s.take(m, department); err != nil && failed == nil {
 			failed = err
 		}
 	}
@@ -133,14 +133,14 @@ func (s *session) Data(r io.Reader) error {
 
 // LMTPData answers for each recipient by itself (RFC 2033 §4.2).
 func (s *session) LMTPData(r io.Reader, status smtp.StatusCollector) error {
-	mails, err := s.mails(r)
+	m, err := s.readData(r)
 	if err != nil {
 		return err
 	}
-	defer mails.spool.close()
+	defer m.spool.close()
 	done := map[string]error{}
-	for _, department := range mails.departments {
-		done[department] = s.take(mails, department)
+	for _, department := range m.departments {
+		done[department] = s.take(m, department)
 	}
 	for _, to := range s.to {
 		status.SetStatus(to.addr, done[to.department])
@@ -148,16 +148,16 @@ func (s *session) LMTPData(r io.Reader, status smtp.StatusCollector) error {
 	return nil
 }
 
-// mails is one mail with the departments it is for.
-type mails struct {
+// delivery is one mail with the departments it is for.
+type delivery struct {
 	spool       *spool
 	departments []string
 	to          map[string][]string
 }
 
-// mails reads a mail to disk. Its trace lines name the recipients of all departments: the tokens are the desk's own.
-func (s *session) mails(r io.Reader) (*mails, error) {
-	m := &mails{to: map[string][]string{}}
+// readData reads a mail to disk. Its trace lines name the recipients of all departments: the tokens are the desk's own.
+func (s *session) readData(r io.Reader) (*delivery, error) {
+	m := &delivery{to: map[string][]string{}}
 	var all []string
 	for _, to := range s.to {
 		if m.to[to.department] == nil {
@@ -201,7 +201,7 @@ func (l *Listener) protocol() string {
 }
 
 // take commits the mail for one department.
-func (s *session) take(m *mails, department string) error {
+func (s *session) take(m *delivery, department string) error {
 	ctx, cancel := context.WithTimeout(s.ctx, commitTime)
 	defer cancel()
 	d := s.l.inbox
