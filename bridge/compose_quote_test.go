@@ -31,7 +31,7 @@ func TestADepartmentMayLeaveTheQuestionOut(t *testing.T) {
 	r.b.composeWanted(t.Context())
 	ack, _ := r.parsed(ticket, 2)
 	in := letter("1", "The red one.", "To: help@desk.test", "Subject: Books", "In-Reply-To: "+ack.MessageID)
-	if _, err := r.b.inbox.Take(t.Context(), envelope(), strings.NewReader(in)); err != nil {
+	if _, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(in)); err != nil {
 		t.Fatal(err)
 	}
 	for _, without := range []bool{false, true} {

@@ -66,7 +66,7 @@ func TestAnswerInTheThread(t *testing.T) {
 		head := strings.Join(append([]string{
 			"From: Alice <alice@patron.test>", "Subject: Renewals", "Date: " + r.desk.Now().Format("Mon, 02 Jan 2006 15:04:05 -0700"), "Message-ID: " + id,
 		}, more...), "\r\n")
-		reply, err := r.b.inbox.Take(t.Context(), envelope(), strings.NewReader(head+"\r\n\r\n"+text+"\r\n"))
+		reply, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(head+"\r\n\r\n"+text+"\r\n"))
 		if err != nil {
 			t.Fatal(err)
 		}

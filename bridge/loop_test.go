@@ -49,7 +49,7 @@ func TestTwoDesks(t *testing.T) {
 	}
 	// A person of the first desk writes; the other acknowledges it, and that is a program's mail again.
 	from := "help@desk.test"
-	_, err := b.b.inbox.Take(t.Context(), inbox.Envelope{Mailbox: "smtp", From: &from}, strings.NewReader(
+	_, err := b.b.inbox.Receive(t.Context(), inbox.Envelope{Mailbox: "smtp", From: &from}, strings.NewReader(
 		"From: help@desk.test\r\nDate: "+time.Now().Format(time.RFC1123Z)+"\r\nMessage-ID: <1@desk.test>\r\nSubject: Hello\r\n\r\nAre you there?\r\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -82,7 +82,7 @@ func TestVacationProgram(t *testing.T) {
 	r.run()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	for n := range 6 {
-		_, err := r.b.inbox.Take(t.Context(), envelope(), strings.NewReader("From: alice@patron.test\r\nDate: "+r.desk.Now().Format(time.RFC1123Z)+
+		_, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader("From: alice@patron.test\r\nDate: "+r.desk.Now().Format(time.RFC1123Z)+
 			fmt.Sprintf("\r\nSubject: I have got your mail\r\nMessage-ID: <%d@patron.test>\r\n\r\nI read my mail on Monday.\r\n", n)))
 		if err != nil {
 			t.Fatal(err)

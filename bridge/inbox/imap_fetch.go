@@ -47,8 +47,8 @@ func (l *imapConn) uids(from imap.UID) ([]imap.UID, error) {
 	return slices.DeleteFunc(all, func(u imap.UID) bool { return u < from }), nil
 }
 
-// takeAll takes in every mail that is new.
-func (b *Mailbox) takeAll(ctx context.Context, l *imapConn, m *mark) error {
+// receiveAll takes in every mail that is new.
+func (b *Mailbox) receiveAll(ctx context.Context, l *imapConn, m *mark) error {
 	// Some servers look for new mail at NOOP only (RFC 9051 §6.1.2).
 	if err := l.guard(func() error { return l.c.Noop().Wait() }); err != nil {
 		return fmt.Errorf("look for mail: %w", err)
@@ -64,7 +64,7 @@ func (b *Mailbox) takeAll(ctx context.Context, l *imapConn, m *mark) error {
 		if t := b.tries[uid]; t != nil && b.inbox.cfg.Now().Before(t.next) {
 			continue
 		}
-		if err = b.takeOne(ctx, l, m, uid); err != nil {
+		if err = b.receiveOne(ctx, l, m, uid); err != nil {
 			break
 		}
 	}
@@ -74,8 +74,8 @@ func (b *Mailbox) takeAll(ctx context.Context, l *imapConn, m *mark) error {
 	return err
 }
 
-// takeOne takes one mail in and files it. An error is one of the connection, or of the desk as a whole: the mail stays.
-func (b *Mailbox) takeOne(ctx context.Context, l *imapConn, m *mark, uid imap.UID) error {
+// receiveOne takes one mail in and files it. An error is one of the connection, or of the desk as a whole: the mail stays.
+func (b *Mailbox) receiveOne(ctx context.Context, l *imapConn, m *mark, uid imap.UID) error {
 	in, err := b.fetch(l, uid)
 	if errors.Is(err, errUnreadable) {
 		if t := b.tries[uid]; t == nil || t.n < mostTries {
@@ -94,7 +94,7 @@ func (b *Mailbox) takeOne(ctx context.Context, l *imapConn, m *mark, uid imap.UI
 	}
 	ctx, cancel := context.WithTimeout(ctx, commitTime)
 	defer cancel()
-	_, err = b.inbox.take(ctx, Envelope{
+	_, err = b.inbox.receiveSpooled(ctx, Envelope{
 		Mailbox: b.cfg.User, UIDValidity: uint64(m.Validity), UID: uint64(uid), Received: in.date, Cut: in.cut, Unreadable: in.unreadable, Size: in.size,
 		Department: b.inbox.cfg.Department,
 	}, in.spool)

@@ -2,7 +2,7 @@
 
 // Package inbox receives mail: over SMTP or LMTP on every node, from an IMAP mailbox on the node that leads.
 //
-// Both ways end in one function, Inbox.Take. It keeps the bytes, reads and judges them (bridge/mail), and proposes one
+// Both ways end in one function, receiveSpooled. It keeps the bytes, reads and judges them (bridge/mail), and proposes one
 // IngestMail. Only when that is committed is the mail acknowledged: with an SMTP 250, or by moving the IMAP message to another
 // folder. After a failure before that, the mail is offered again, and its content shows that it is the same one. A mail that can't
 // be parsed becomes an entry all the same.
@@ -81,19 +81,19 @@ type Envelope struct {
 // ErrLoop is a mail in a loop between programs.
 var ErrLoop = errors.New("the mail has been sent round too often")
 
-// Take receives one mail and returns when its entry is committed. The same mail again makes no second entry; the reply says Again
+// Receive takes one mail in and returns when its entry is committed. The same mail again makes no second entry; the reply says Again
 // then. After an error nothing is known to be committed, and the mail must be offered again, except after ErrLoop.
-func (d *Inbox) Take(ctx context.Context, e Envelope, r io.Reader) (desk.Reply, error) {
+func (d *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Reply, error) {
 	s, err := d.newSpool(trace(e, d.cfg.Domain, d.cfg.Now()), r)
 	if err != nil {
 		return desk.Reply{}, err
 	}
 	defer s.close()
-	return d.take(ctx, e, s)
+	return d.receiveSpooled(ctx, e, s)
 }
 
-// take is Take for a mail that is on disk.
-func (d *Inbox) take(ctx context.Context, e Envelope, s *spool) (desk.Reply, error) {
+// receiveSpooled is Receive for a mail that is on disk.
+func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.Reply, error) {
 	own, departments, err := d.own(ctx)
 	if err != nil {
 		return desk.Reply{}, err

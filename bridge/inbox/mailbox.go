@@ -207,7 +207,7 @@ func (b *Mailbox) serve(ctx context.Context) error {
 		return err
 	}
 	for {
-		if err := b.takeAll(ctx, l, m); err != nil {
+		if err := b.receiveAll(ctx, l, m); err != nil {
 			return err
 		}
 		if err := b.await(ctx, l); err != nil {

@@ -213,7 +213,7 @@ func (b *Mailbox) isKnown(ctx context.Context, l *imapConn, uid imap.UID) (bool,
 	}
 	m := in.spool.parse(ctx)
 	x := &ingest{}
-	x.Group = cmp.Or(b.inbox.cfg.Department, departments.of(m, b.inbox.cfg.Domain)) // as in take
+	x.Group = cmp.Or(b.inbox.cfg.Department, departments.of(m, b.inbox.cfg.Domain)) // as in receiveSpooled
 	x.DedupeKey = dedupe(x.Group, m, in.spool)
 	_, known := b.inbox.known(ctx, x)
 	return known, nil

@@ -198,7 +198,7 @@ func TestUnreadableMail(t *testing.T) {
 				defer l.close()
 				at, err := m.enter(t.Context(), l)
 				if err == nil {
-					err = m.takeAll(t.Context(), l, at)
+					err = m.receiveAll(t.Context(), l, at)
 				}
 				if err != nil {
 					t.Fatal(err)

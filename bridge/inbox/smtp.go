@@ -124,7 +124,7 @@ func (s *session) Data(r io.Reader) error {
 	defer m.spool.close()
 	var failed error
 	for _, department := range m.departments {
-		if err := s.take(m, department); err != nil && failed == nil {
+		if err := s.deliver(m, department); err != nil && failed == nil {
 			failed = err
 		}
 	}
@@ -140,7 +140,7 @@ func (s *session) LMTPData(r io.Reader, status smtp.StatusCollector) error {
 	defer m.spool.close()
 	done := map[string]error{}
 	for _, department := range m.departments {
-		done[department] = s.take(m, department)
+		done[department] = s.deliver(m, department)
 	}
 	for _, to := range s.to {
 		status.SetStatus(to.addr, done[to.department])
@@ -200,12 +200,12 @@ func (l *Listener) protocol() string {
 	return "smtp"
 }
 
-// take commits the mail for one department.
-func (s *session) take(m *delivery, department string) error {
+// deliver commits the mail for one department.
+func (s *session) deliver(m *delivery, department string) error {
 	ctx, cancel := context.WithTimeout(s.ctx, commitTime)
 	defer cancel()
 	d := s.l.inbox
-	_, err := d.take(ctx, Envelope{
+	_, err := d.receiveSpooled(ctx, Envelope{
 		Mailbox: s.l.protocol(), Department: department, To: m.to[department], From: &s.from, Received: d.cfg.Now(),
 	}, m.spool)
 	switch {

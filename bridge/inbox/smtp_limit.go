@@ -48,15 +48,15 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 			<-l.slots
 			return nil, err
 		}
-		s, err := l.take(c)
+		s, err := l.admit(c)
 		if s != nil || err != nil {
 			return s, err
 		}
 	}
 }
 
-// take gives a connection the place that was kept for it; nil if its network has its share.
-func (l *limitedListener) take(c net.Conn) (*slotConn, error) {
+// admit gives a connection the place that was kept for it; nil if its network has its share.
+func (l *limitedListener) admit(c net.Conn) (*slotConn, error) {
 	s := &slotConn{Conn: c, l: l, network: networkOf(c), silentUntil: time.Now().Add(silence)}
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -16,7 +16,7 @@ import (
 
 func (r *rig) take(m string) desk.Reply {
 	r.t.Helper()
-	reply, err := r.inbox.Take(r.t.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(m))
+	reply, err := r.inbox.Receive(r.t.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(m))
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -139,7 +139,7 @@ func TestMailThatGoesRound(t *testing.T) {
 		"by too many servers": strings.Repeat("Received: by a.example; now\r\n", mostServers+1) + letter("1", "x"),
 		"by too many desks":   letter("2", "x", "X-Refdesk-Hop: 6"),
 	} {
-		if _, err := r.inbox.Take(t.Context(), Envelope{}, strings.NewReader(m)); !errors.Is(err, ErrLoop) {
+		if _, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m)); !errors.Is(err, ErrLoop) {
 			t.Errorf("%s: got %v, want ErrLoop", name, err)
 		}
 	}
@@ -241,19 +241,19 @@ func TestNothingIsKnownWithoutCommit(t *testing.T) {
 	r := newRig(t)
 	m := letter("1", "x")
 	r.blobs.Refuse(errors.New("the disk is full"))
-	if _, err := r.inbox.Take(t.Context(), Envelope{}, strings.NewReader(m)); err == nil {
+	if _, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m)); err == nil {
 		t.Error("taken without its original")
 	}
 	r.blobs.Refuse(nil)
 	r.desk.Before(func(desk.Command) error { return &desk.Error{Code: desk.NoQuorum} })
-	_, err := r.inbox.Take(t.Context(), Envelope{}, strings.NewReader(m))
+	_, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m))
 	if !outOfReach(err) {
 		t.Errorf("got %v, want a fault of the desk", err)
 	}
 	r.desk.Before(nil)
 	committed := errors.New("the node died")
 	r.desk.After(func(desk.Command) error { return committed })
-	if _, err := r.inbox.Take(t.Context(), Envelope{}, strings.NewReader(m)); !errors.Is(err, committed) {
+	if _, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m)); !errors.Is(err, committed) {
 		t.Errorf("got %v", err)
 	}
 	r.desk.After(nil)
@@ -285,7 +285,7 @@ func TestPieceOfAFile(t *testing.T) {
 	r := newRig(t)
 	m := letter("1", "--a\n\nTwo scans.\n--a\nContent-Disposition: attachment; filename=one.pdf\n\nwhole\n--a\nContent-Disposition: attachment; filename=two.pdf\n\na piece",
 		"Content-Type: multipart/mixed; boundary=a")
-	reply, err := r.inbox.Take(t.Context(), Envelope{Mailbox: "desk", Cut: true, Size: 61_000_000}, strings.NewReader(m))
+	reply, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "desk", Cut: true, Size: 61_000_000}, strings.NewReader(m))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -309,7 +309,7 @@ func TestEnvelopeIsTraced(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I?")
 	from := "alice@patron.test"
-	reply, err := r.inbox.Take(t.Context(), Envelope{
+	reply, err := r.inbox.Receive(t.Context(), Envelope{
 		Mailbox: "lmtp", From: &from, To: []string{"help+" + r.keys.ReplyTag(ticket) + "@desk.test"},
 	}, strings.NewReader(letter("1", "Yes", "To: undisclosed-recipients:;")))
 	if err != nil || reply.Ticket != ticket {
