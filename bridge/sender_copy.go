@@ -69,7 +69,7 @@ func (b *Bridge) keepCopy(ctx context.Context, m *desk.MailOut, at time.Time, ag
 	if err != nil {
 		return err
 	}
-	return box.Keep(ctx, body, at)
+	return box.SaveSent(ctx, body, at)
 }
 
 // learn keeps what the mails from an address have taught, if that is new.

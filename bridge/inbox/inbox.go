@@ -112,7 +112,7 @@ func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.
 	if reply, ok := d.known(ctx, x); ok {
 		return reply, nil
 	}
-	if err := d.keep(ctx, x, s); err != nil {
+	if err := d.storeOriginal(ctx, x, s); err != nil {
 		return desk.Reply{}, err
 	}
 	reply, err := d.order(ctx, x)
@@ -127,8 +127,8 @@ func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.
 	return reply, nil
 }
 
-// keep stores the original on a majority of the nodes.
-func (d *Inbox) keep(ctx context.Context, x *ingest, s *spool) error {
+// storeOriginal puts the original on a majority of the nodes.
+func (d *Inbox) storeOriginal(ctx context.Context, x *ingest, s *spool) error {
 	if d.blobs == nil {
 		x.Problems = append(x.Problems, problemOriginal)
 		x.Tidy()
@@ -144,7 +144,7 @@ func (d *Inbox) keep(ctx context.Context, x *ingest, s *spool) error {
 	}
 	x.Blob, x.BlobSize = hash, uint64(max(size, 0))
 	if x.staff != nil {
-		return d.keepFiles(ctx, x.staff, s)
+		return d.storeFiles(ctx, x.staff, s)
 	}
 	return nil
 }

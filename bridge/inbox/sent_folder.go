@@ -11,8 +11,8 @@ import (
 	"github.com/emersion/go-imap/v2"
 )
 
-// Keep puts a copy of a mail that the desk sent into the folder for sent mail, as one that was read.
-func (b *Mailbox) Keep(ctx context.Context, mail []byte, sent time.Time) error {
+// SaveSent puts a copy of a mail that the desk sent into the folder for sent mail, as one that was read.
+func (b *Mailbox) SaveSent(ctx context.Context, mail []byte, sent time.Time) error {
 	_, err := b.ask(ctx, search{mail: mail, sent: sent})
 	return err
 }
@@ -44,7 +44,7 @@ func (b *Mailbox) do(l *imapConn, q *search) (found, error) {
 		yes, err := b.sent(l, q.id)
 		return found{yes, err}, err
 	}
-	err := b.keep(l, q.mail, q.sent)
+	err := b.appendSent(l, q.mail, q.sent)
 	var said *imap.Error
 	if errors.As(err, &said) { // such as a full mailbox
 		return found{err: err}, nil
@@ -55,7 +55,7 @@ func (b *Mailbox) do(l *imapConn, q *search) (found, error) {
 // blockSize is how much of a mail is written before the watchdog is told that it still goes on.
 const blockSize = 64 << 10
 
-func (b *Mailbox) keep(l *imapConn, mail []byte, sent time.Time) error {
+func (b *Mailbox) appendSent(l *imapConn, mail []byte, sent time.Time) error {
 	_, err := l.guarded(func(alive func()) error {
 		folder := l.sentFolder()
 		if folder == "" {

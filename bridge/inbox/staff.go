@@ -80,8 +80,8 @@ func (x *staffMail) chooseFiles() {
 	}
 }
 
-// keepFiles stores the files that go to the patron on a majority of the nodes.
-func (d *Inbox) keepFiles(ctx context.Context, x *staffMail, s *spool) error {
+// storeFiles puts the files that go to the patron on a majority of the nodes.
+func (d *Inbox) storeFiles(ctx context.Context, x *staffMail, s *spool) error {
 	x.Files = nil
 	for _, i := range x.files {
 		var data bytes.Buffer
