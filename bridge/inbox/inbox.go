@@ -109,7 +109,7 @@ func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.
 		e.Department = departments.of(m, d.cfg.Domain)
 	}
 	x := d.newIngest(ctx, e, m, s, own)
-	if reply, ok := d.known(ctx, x); ok {
+	if reply, ok := d.receivedBefore(ctx, x.Group, x.DedupeKey); ok {
 		return reply, nil
 	}
 	if err := d.storeOriginal(ctx, x, s); err != nil {
@@ -149,11 +149,11 @@ func (d *Inbox) storeOriginal(ctx context.Context, x *ingest, s *spool) error {
 	return nil
 }
 
-// known looks whether the mail was taken in before; this saves keeping its original once more.
-func (d *Inbox) known(ctx context.Context, x *ingest) (desk.Reply, bool) {
+// receivedBefore returns the reply that a mail got the first time; this saves storing its original once more.
+func (d *Inbox) receivedBefore(ctx context.Context, group, key string) (desk.Reply, bool) {
 	var in *desk.MailIn
 	err := d.store.View(ctx, desk.NodeActor(d.cfg.Node), func(r desk.Reader) (err error) {
-		in, err = r.MailIn(x.Group, x.DedupeKey)
+		in, err = r.MailIn(group, key)
 		return err
 	})
 	if err != nil {

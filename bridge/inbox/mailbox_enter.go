@@ -212,9 +212,7 @@ func (b *Mailbox) isKnown(ctx context.Context, l *imapConn, uid imap.UID) (bool,
 		return false, err
 	}
 	m := in.spool.parse(ctx)
-	x := &ingest{}
-	x.Group = cmp.Or(b.inbox.cfg.Department, departments.of(m, b.inbox.cfg.Domain)) // as in receiveSpooled
-	x.DedupeKey = dedupe(x.Group, m, in.spool)
-	_, known := b.inbox.known(ctx, x)
+	group := cmp.Or(b.inbox.cfg.Department, departments.of(m, b.inbox.cfg.Domain)) // as in receiveSpooled
+	_, known := b.inbox.receivedBefore(ctx, group, dedupe(group, m, in.spool))
 	return known, nil
 }
