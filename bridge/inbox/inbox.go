@@ -115,11 +115,11 @@ func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.
 	if err := d.storeOriginal(ctx, x, s); err != nil {
 		return desk.Reply{}, err
 	}
-	reply, err := d.order(ctx, x)
+	reply, err := d.propose(ctx, x)
 	if refused(err) {
 		// What a stranger wrote must not stop the mailbox: the least that there can be, with the original.
 		d.cfg.Log.Warn("a mail was refused by the desk; its original is kept", "err", err)
-		reply, err = d.order(ctx, x.least())
+		reply, err = d.propose(ctx, x.least())
 	}
 	if err != nil {
 		return desk.Reply{}, fmt.Errorf("take a mail in: %w", err)
@@ -162,7 +162,7 @@ func (d *Inbox) receivedBefore(ctx context.Context, group, key string) (desk.Rep
 	return desk.Reply{Ticket: in.Ticket, Entry: in.Entry, Value: in.Outcome, Again: true}, true
 }
 
-func (d *Inbox) order(ctx context.Context, x *ingest) (desk.Reply, error) {
+func (d *Inbox) propose(ctx context.Context, x *ingest) (desk.Reply, error) {
 	return d.store.Do(ctx, desk.Request{Actor: desk.NodeActor(d.cfg.Node), Command: x.command()})
 }
 
