@@ -243,7 +243,7 @@ func (s *sender) searchSent(ctx context.Context, m *desk.MailOut) {
 // withoutOwn takes out the desk's own addresses: what goes there comes back in, and round.
 func (b *Bridge) withoutOwn(ctx context.Context, all []string) (to []string, own []outbox.Refusal) {
 	for _, a := range all {
-		if b.inbox.Ours(ctx, a) {
+		if b.inbox.IsOwn(ctx, a) {
 			own = append(own, outbox.Refusal{Address: a, Why: "this is an address of the desk's own", Hard: true})
 			continue
 		}

@@ -86,28 +86,28 @@ func (l *imapConn) remove(set imap.UIDSet) error {
 
 // into does something with one of our folders, which is made when it isn't there.
 func (l *imapConn) into(folder string, f func(name string) error) error {
-	err := f(l.own(folder))
+	err := f(l.ownFolder(folder))
 	if !isNo(err) {
 		return err
 	}
-	if there, e := l.has(l.own(folder)); there || e != nil {
+	if there, e := l.has(l.ownFolder(folder)); there || e != nil {
 		return errors.Join(err, e)
 	}
-	if made := l.c.Create(l.own(folder), nil).Wait(); made != nil && !exists(made) {
+	if made := l.c.Create(l.ownFolder(folder), nil).Wait(); made != nil && !exists(made) {
 		if !isNo(made) || l.prefix != "" {
 			return errors.Join(err, made)
 		}
 		l.prefix = "INBOX" + l.delim // some servers keep all folders below INBOX
-		if again := l.c.Create(l.own(folder), nil).Wait(); again != nil && !exists(again) {
+		if again := l.c.Create(l.ownFolder(folder), nil).Wait(); again != nil && !exists(again) {
 			l.prefix = ""
 			return errors.Join(err, made)
 		}
 	}
-	return f(l.own(folder))
+	return f(l.ownFolder(folder))
 }
 
-// own is the name of one of our folders.
-func (l *imapConn) own(folder string) string { return l.prefix + above + l.delim + folder }
+// ownFolder is the name of one of our folders.
+func (l *imapConn) ownFolder(folder string) string { return l.prefix + above + l.delim + folder }
 
 // has reports whether there is a folder.
 func (l *imapConn) has(name string) (bool, error) {

@@ -94,7 +94,7 @@ func (d *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Repl
 
 // receiveSpooled is Receive for a mail that is on disk.
 func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.Reply, error) {
-	own, departments, err := d.own(ctx)
+	own, departments, err := d.readOwn(ctx)
 	if err != nil {
 		return desk.Reply{}, err
 	}

@@ -88,7 +88,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	x.Cc = d.others(m, own)
 	x.Auth = desk.AuthState(mail.Authenticate(m, d.trust()))
 	x.Kind = desk.MailKind(v.Kind)
-	x.PassedOn = m.PassesOn() || d.ours(from.Addr, own) || w.shared
+	x.PassedOn = m.PassesOn() || d.isOwn(from.Addr, own) || w.shared
 	x.Silent = d.silent(e, m, own) || x.Auth != desk.AuthPass && x.ReturnPath != "" && !from.Same(plainSender(x.ReturnPath))
 	if w.human {
 		x.Kind, x.Silent = desk.MailHuman, true // nothing automatic answers a form or a list
@@ -100,7 +100,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 		if x.Auth == desk.AuthPass {
 			x.Auth = desk.AuthNone
 		}
-	case v.Kind == mail.KindHuman && len(x.Cc) > 0 && d.ours(from.Addr, own):
+	case v.Kind == mail.KindHuman && len(x.Cc) > 0 && d.isOwn(from.Addr, own):
 		x.Kind = desk.MailColleague
 		if x.Auth != desk.AuthPass && x.ReturnPath != "" && !(mail.Address{Addr: x.ReturnPath}).SameSite(d.cfg.Domain) {
 			x.Auth = desk.AuthFail // it says that it is from here, and was sent from elsewhere
@@ -151,7 +151,7 @@ func (d *Inbox) others(m *mail.Message, own mail.Own) []string {
 	group := groupOf(m)
 	for _, list := range [][]mail.Address{m.To, m.Cc} {
 		for _, a := range list {
-			if a.Addr != "" && !d.ours(a.Addr, own) && !a.Same(group.Addr) && len(out) < 100 {
+			if a.Addr != "" && !d.isOwn(a.Addr, own) && !a.Same(group.Addr) && len(out) < 100 {
 				out = append(out, a.Addr)
 			}
 		}
@@ -166,7 +166,7 @@ func (d *Inbox) silent(e Envelope, m *mail.Message, own mail.Own) bool {
 	switch {
 	case !e.Received.IsZero() && now.Sub(e.Received) > oldMail, !m.Date.IsZero() && now.Sub(m.Date) > oldMail:
 		return true
-	case desk.NobodyReads(from) || d.ours(from, own):
+	case desk.NobodyReads(from) || d.isOwn(from, own):
 		return true
 	case d.cfg.Instance != "" && m.Header.Raw("X-Refdesk-Instance") == d.cfg.Instance:
 		return true

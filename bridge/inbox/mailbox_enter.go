@@ -207,7 +207,7 @@ func (b *Mailbox) isKnown(ctx context.Context, l *imapConn, uid imap.UID) (bool,
 		return false, err
 	}
 	defer in.spool.close()
-	_, departments, err := b.inbox.own(ctx)
+	_, departments, err := b.inbox.readOwn(ctx)
 	if err != nil {
 		return false, err
 	}

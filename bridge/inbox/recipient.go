@@ -76,8 +76,8 @@ func (ds departments) of(m *mail.Message, domain string) string {
 	return ds[0]
 }
 
-// own reads what the desk calls its own: its departments, and with them its addresses.
-func (d *Inbox) own(ctx context.Context) (mail.Own, departments, error) {
+// readOwn reads what the desk calls its own: its departments, and with them its addresses.
+func (d *Inbox) readOwn(ctx context.Context) (mail.Own, departments, error) {
 	var ds departments
 	var accounts []*desk.MailAccount
 	err := d.store.View(ctx, desk.NodeActor(d.cfg.Node), func(r desk.Reader) (err error) {
@@ -107,8 +107,8 @@ func (d *Inbox) own(ctx context.Context) (mail.Own, departments, error) {
 	return own, ds, nil
 }
 
-// ours says whether an address is one of the desk's, whatever its tag.
-func (d *Inbox) ours(addr string, own mail.Own) bool {
+// isOwn says whether an address is one of the desk's, whatever its tag.
+func (d *Inbox) isOwn(addr string, own mail.Own) bool {
 	a, ok := parseAddress(addr, d.cfg.Domain)
 	return ok && a.local == bounce || slices.ContainsFunc(own.Addresses, func(o string) bool {
 		_, domain, _ := strings.Cut(o, "@")
@@ -117,9 +117,9 @@ func (d *Inbox) ours(addr string, own mail.Own) bool {
 	})
 }
 
-// Ours says whether an address is one of the desk's own: nothing is sent there. When that can't be read it says no; mails
+// IsOwn says whether an address is one of the desk's own: nothing is sent there. When that can't be read it says no; mails
 // that come back have other brakes.
-func (d *Inbox) Ours(ctx context.Context, addr string) bool {
-	own, _, err := d.own(ctx)
-	return err == nil && d.ours(addr, own)
+func (d *Inbox) IsOwn(ctx context.Context, addr string) bool {
+	own, _, err := d.readOwn(ctx)
+	return err == nil && d.isOwn(addr, own)
 }

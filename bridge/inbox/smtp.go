@@ -102,7 +102,7 @@ func (s *session) Rcpt(to string, _ *smtp.RcptOptions) error {
 	if !ok {
 		return reply(550, 5, 7, 1, "this server takes mail for "+d.cfg.Domain+" only")
 	}
-	own, departments, err := d.own(s.ctx)
+	own, departments, err := d.readOwn(s.ctx)
 	if err != nil {
 		return later()
 	}

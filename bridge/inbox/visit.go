@@ -156,7 +156,7 @@ func (v *Visit) each(ids []string, f func(folder string, sent bool, found map[st
 		sent = v.l.sentFolder()
 		return nil
 	})
-	for _, folder := range slices.Compact([]string{v.b.cfg.Folder, v.l.own(done), "INBOX" + v.l.delim + above + v.l.delim + done, sent}) {
+	for _, folder := range slices.Compact([]string{v.b.cfg.Folder, v.l.ownFolder(done), "INBOX" + v.l.delim + above + v.l.delim + done, sent}) {
 		if folder == "" || err != nil {
 			continue
 		}

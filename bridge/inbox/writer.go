@@ -41,7 +41,7 @@ func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 		return w
 	}
 	person := func(a mail.Address) bool {
-		return strings.Contains(a.Addr, "@") && !from.Same(a.Addr) && !d.ours(a.Addr, own) && !desk.NobodyReads(a.Addr) && !isList(m, a)
+		return strings.Contains(a.Addr, "@") && !from.Same(a.Addr) && !d.isOwn(a.Addr, own) && !desk.NobodyReads(a.Addr) && !isList(m, a)
 	}
 	add := func(kind desk.AddressKind, a mail.Address) {
 		w.others = append(w.others, desk.OtherAddress{Kind: kind, Email: a.Addr, Name: a.Name})
@@ -71,7 +71,7 @@ func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 		add(desk.AddressGroup, mail.Address{Addr: from.Addr})
 	case form:
 		add(desk.AddressForm, mail.Address{Addr: from.Addr})
-	case list.Addr != "" && !d.ours(list.Addr, own):
+	case list.Addr != "" && !d.isOwn(list.Addr, own):
 		add(desk.AddressGroup, list)
 	}
 	w.human = v.Kind == mail.KindList && d.postedByPerson(m, own)
@@ -94,7 +94,7 @@ func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 // isProgram reports whether a mail's sender is a program of a web site.
 func (d *Inbox) isProgram(m *mail.Message, own mail.Own) bool {
 	from := m.FromAddress().Addr
-	return robots.MatchString(from) || desk.NobodyReads(from) || d.ours(from, own) && len(d.others(m, own)) == 0 ||
+	return robots.MatchString(from) || desk.NobodyReads(from) || d.isOwn(from, own) && len(d.others(m, own)) == 0 ||
 		m.Header.Has("X-PHP-Originating-Script") || m.Header.Has("X-PHP-Script") || scripts.MatchString(m.Header.Raw("X-Mailer"))
 }
 
@@ -113,7 +113,7 @@ func (d *Inbox) postedByPerson(m *mail.Message, own mail.Own) bool {
 		}
 		author = all[0]
 	}
-	return !robots.MatchString(author.Addr) && !desk.NobodyReads(author.Addr) && !d.ours(author.Addr, own)
+	return !robots.MatchString(author.Addr) && !desk.NobodyReads(author.Addr) && !d.isOwn(author.Addr, own)
 }
 
 func domainOf(a mail.Address) string { return a.Addr[strings.LastIndex(a.Addr, "@")+1:] }
