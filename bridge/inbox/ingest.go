@@ -85,7 +85,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 		}
 		x.Files = append(x.Files, f)
 	}
-	x.Cc = d.others(m, own)
+	x.Cc = d.furtherRecipients(m, own)
 	x.Auth = desk.AuthState(mail.Authenticate(m, d.trust()))
 	x.Kind = desk.MailKind(v.Kind)
 	x.PassedOn = m.PassesOn() || d.isOwn(from.Addr, own) || w.shared
@@ -145,8 +145,8 @@ func (d *Inbox) trust() mail.AuthTrust {
 	return t
 }
 
-// others are the mail's further recipients. The list that it came over isn't one: it gets no copies of answers.
-func (d *Inbox) others(m *mail.Message, own mail.Own) []string {
+// furtherRecipients lists whom else a mail went to. The list that it came over isn't one: it gets no copies of answers.
+func (d *Inbox) furtherRecipients(m *mail.Message, own mail.Own) []string {
 	var out []string
 	group := groupOf(m)
 	for _, list := range [][]mail.Address{m.To, m.Cc} {

@@ -94,7 +94,7 @@ func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 // isProgram reports whether a mail's sender is a program of a web site.
 func (d *Inbox) isProgram(m *mail.Message, own mail.Own) bool {
 	from := m.FromAddress().Addr
-	return robots.MatchString(from) || desk.NobodyReads(from) || d.isOwn(from, own) && len(d.others(m, own)) == 0 ||
+	return robots.MatchString(from) || desk.NobodyReads(from) || d.isOwn(from, own) && len(d.furtherRecipients(m, own)) == 0 ||
 		m.Header.Has("X-PHP-Originating-Script") || m.Header.Has("X-PHP-Script") || scripts.MatchString(m.Header.Raw("X-Mailer"))
 }
 
