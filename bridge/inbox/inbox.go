@@ -117,9 +117,9 @@ func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.
 	}
 	reply, err := d.propose(ctx, x)
 	if refused(err) {
-		// What a stranger wrote must not stop the mailbox: the least that there can be, with the original.
+		// What a stranger wrote must not stop the mailbox: the mail comes in without it, with the original.
 		d.cfg.Log.Warn("a mail was refused by the desk; its original is kept", "err", err)
-		reply, err = d.propose(ctx, x.least())
+		reply, err = d.propose(ctx, x.stripped())
 	}
 	if err != nil {
 		return desk.Reply{}, fmt.Errorf("take a mail in: %w", err)

@@ -37,8 +37,8 @@ func (x *ingest) command() desk.Command {
 	return &x.staff.IngestStaffMail
 }
 
-// least is the same mail with nothing in it that its sender chose.
-func (x *ingest) least() *ingest {
+// stripped is the same mail with nothing in it that its sender chose.
+func (x *ingest) stripped() *ingest {
 	return &ingest{IngestMail: desk.IngestMail{
 		Group: x.Group, Mailbox: "mail", DedupeKey: x.DedupeKey, Department: x.Department, Blob: x.Blob, BlobSize: x.BlobSize,
 		Kind: desk.MailAuto, Auth: desk.AuthUnknown, Problems: []string{"refused"}, Silent: true,
