@@ -57,9 +57,9 @@ type Health struct {
 
 // Mailbox reads one IMAP mailbox. One goroutine, one connection.
 type Mailbox struct {
-	cfg   IMAPConfig
-	inbox *Inbox
-	find  chan search // questions for the connection
+	cfg      IMAPConfig
+	inbox    *Inbox
+	requests chan request // for the connection
 
 	mu     sync.Mutex
 	health Health
@@ -76,15 +76,15 @@ type try struct {
 	next time.Time
 }
 
-// search asks whether the mailbox has a mail that the desk sent, or that it keeps a copy of one.
-type search struct {
+// request asks whether the mailbox has a mail that the desk sent, or that it keeps a copy of one.
+type request struct {
 	id     string
 	mail   []byte // keep this one
 	sent   time.Time
-	answer chan<- found
+	answer chan<- response
 }
 
-type found struct {
+type response struct {
 	yes bool
 	err error
 }
@@ -100,7 +100,7 @@ func NewMailbox(cfg IMAPConfig, d *Inbox) *Mailbox {
 	if cfg.Watchdog <= 0 {
 		cfg.Watchdog = 30 * time.Second
 	}
-	return &Mailbox{cfg: cfg, inbox: d, find: make(chan search), tries: map[imap.UID]*try{}}
+	return &Mailbox{cfg: cfg, inbox: d, requests: make(chan request), tries: map[imap.UID]*try{}}
 }
 
 // Health reports how the reading is.
@@ -157,7 +157,7 @@ func (b *Mailbox) connectionFailed(err error) {
 	})
 }
 
-// rest waits before the next connection. Meanwhile searches fail; a new password ends the wait.
+// rest waits before the next connection. Meanwhile requests fail; a new password ends the wait.
 func (b *Mailbox) rest(ctx context.Context, d time.Duration) {
 	end := time.NewTimer(d)
 	defer end.Stop()
@@ -171,8 +171,8 @@ func (b *Mailbox) rest(ctx context.Context, d time.Duration) {
 			if b.cfg.changed().After(b.secret) {
 				return
 			}
-		case q := <-b.find:
-			q.answer <- found{err: errNotReading}
+		case q := <-b.requests:
+			q.answer <- response{err: errNotReading}
 		case <-ctx.Done():
 			return
 		}
@@ -189,7 +189,7 @@ func pauseAfter(n int, err error) time.Duration {
 
 // Sent says whether a mail of ours is in the mailbox: in its folder for sent mail, or as a copy to ourselves.
 func (b *Mailbox) Sent(ctx context.Context, messageID string) (bool, error) {
-	return b.ask(ctx, search{id: messageID})
+	return b.ask(ctx, request{id: messageID})
 }
 
 // serve is one connection.
@@ -216,7 +216,7 @@ func (b *Mailbox) serve(ctx context.Context) error {
 	}
 }
 
-// await waits for IDLE to report a change, for the next poll, or for a search. Some servers report nothing during IDLE, hence the
+// await waits for IDLE to report a change, for the next poll, or for a request. Some servers report nothing during IDLE, hence the
 // poll.
 func (b *Mailbox) await(ctx context.Context, l *imapConn) error {
 	stop := func() error { return nil }
@@ -228,20 +228,20 @@ func (b *Mailbox) await(ctx context.Context, l *imapConn) error {
 	}
 	timer := time.NewTimer(b.cfg.Poll)
 	defer timer.Stop()
-	var q *search
+	var q *request
 	select {
 	case <-l.wake:
 	case <-timer.C:
 	case <-l.c.Closed():
-	case ask := <-b.find:
+	case ask := <-b.requests:
 		q = &ask
 	case <-ctx.Done():
 	}
 	err := stop()
 	if q != nil {
-		f := found{err: err}
+		f := response{err: err}
 		if err == nil {
-			f, err = b.do(l, q)
+			f, err = b.respond(l, q)
 		}
 		q.answer <- f
 	}

@@ -13,18 +13,18 @@ import (
 
 // SaveSent puts a copy of a mail that the desk sent into the folder for sent mail, as one that was read.
 func (b *Mailbox) SaveSent(ctx context.Context, mail []byte, sent time.Time) error {
-	_, err := b.ask(ctx, search{mail: mail, sent: sent})
+	_, err := b.ask(ctx, request{mail: mail, sent: sent})
 	return err
 }
 
 // ask has the connection do something between two looks at the mailbox.
-func (b *Mailbox) ask(ctx context.Context, q search) (bool, error) {
-	answer := make(chan found, 1)
+func (b *Mailbox) ask(ctx context.Context, q request) (bool, error) {
+	answer := make(chan response, 1)
 	q.answer = answer
 	busy := time.NewTimer(b.cfg.Watchdog)
 	defer busy.Stop()
 	select {
-	case b.find <- q:
+	case b.requests <- q:
 	case <-ctx.Done():
 		return false, ctx.Err()
 	case <-busy.C:
@@ -38,18 +38,18 @@ func (b *Mailbox) ask(ctx context.Context, q search) (bool, error) {
 	}
 }
 
-// do does what was asked. The second error is one that ends the connection.
-func (b *Mailbox) do(l *imapConn, q *search) (found, error) {
+// respond does what was asked. The second error is one that ends the connection.
+func (b *Mailbox) respond(l *imapConn, q *request) (response, error) {
 	if q.mail == nil {
 		yes, err := b.sent(l, q.id)
-		return found{yes, err}, err
+		return response{yes, err}, err
 	}
 	err := b.appendSent(l, q.mail, q.sent)
 	var said *imap.Error
 	if errors.As(err, &said) { // such as a full mailbox
-		return found{err: err}, nil
+		return response{err: err}, nil
 	}
-	return found{err == nil, err}, err
+	return response{err == nil, err}, err
 }
 
 // blockSize is how much of a mail is written before the watchdog is told that it still goes on.
