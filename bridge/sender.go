@@ -130,6 +130,7 @@ func (s *sender) pass(ctx context.Context) {
 	s.retryReports(ctx)
 	s.b.composeWanted(ctx)
 	s.b.writeStaffNotices(ctx)
+	s.b.writeChangeNotices(ctx)
 	s.takeOver(ctx)
 	var due []*desk.MailOut
 	most := sendAtOnce

@@ -69,6 +69,7 @@ func commandList() []commandsOf {
 		}},
 		{level5, []Command{
 			&SetAbsence{}, &ReplaceMessage{}, &DropHeld{}, &SplitTicket{}, &ChangeDraftLine{},
+			&QueueChangeNotice{}, &DisownChanges{},
 		}},
 	}
 }

@@ -74,6 +74,7 @@ package desk
 //	   every break of the link to the library's own XMPP server is told; only the node that holds it posts for its staff
 //	   a group is never among an answer's default recipients; mail to somebody outside leaves a ticket's state alone
 //	   whoever replies to a mail that wasn't for the patron is known, but not ticked; tickets know which one they were split from
+//	   owners are told of changes to their accounts, and can disown them; a new password by link ends devices, a second step other browsers
 //	   drafts keep the ids of their lines, which can be corrected and retracted
 //	   the reminder of missed chats counts those that have become tickets
 const Level = level5

@@ -209,6 +209,11 @@ var recordTypes = []recordType{
 		holds:  "one-time links for staff, as hashes", until: "a day after they expired", why: "staff sign in for the first time",
 	},
 	{
+		zero: &ChangeNotice{}, indexes: []Index{byExpiry, byTime, byToken},
+		expire: expireBy(byExpiry, func(_ *state, n *ChangeNotice) Time { return n.Expires() }),
+		holds:  "what staff were told about changes to their accounts", until: "7 days have passed", why: "they can say that it wasn't them",
+	},
+	{
 		zero:  &WebPassword{},
 		holds: "passwords of staff, as hashes", until: "they are changed", why: "staff sign in with them",
 	},

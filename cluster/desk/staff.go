@@ -2,7 +2,10 @@
 
 package desk
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Role says what a member of staff may do. Each role includes the rights of those below it.
 type Role uint8
@@ -101,11 +104,22 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 	s.leaveForeignRooms(&p)
 	s.auditChange("staff " + p.Account)
 	reply := s.emit(Event{Kind: StaffChanged, Staff: p.Account, Audience: Audience{Staff: []string{p.Account}, Departments: p.Departments}})
-	if s.meta.Level >= level3 && old != nil && (p.Disabled || old.Email != p.Email) { // the old address has the mail with the link
+	if old != nil && old.Email != p.Email {
+		if !strings.EqualFold(old.Email, p.Email) {
+			s.tellOwner(old, EmailSet, p.Email)
+		}
+		s.accountChanged(p.Account, EmailSet, p.Email, "")
+	}
+	newRole := old != nil && old.Role != p.Role
+	if newRole {
+		reply = reply.and(s.accountChanged(p.Account, RoleSet, p.Role.String(), ""))
+	} else if p.Disabled {
+		reply = reply.and(s.endSessions(p.Account, "disabled"))
+	}
+	if s.meta.Level >= level3 && old != nil && p.Disabled {
 		s.dropLinks(p.Account, "")
 	}
-	if p.Disabled || old != nil && old.Role != p.Role {
-		reply = reply.and(s.endSessions(p.Account, "disabled"))
+	if p.Disabled || newRole {
 		switch {
 		case s.meta.Level < level4:
 		case p.Disabled || p.Role < RoleTrainee:
@@ -196,6 +210,7 @@ func (x *AddDevice) apply(s *state) (Reply, error) {
 	case s.meta.Level >= level3 && len(find[Device](s, Range{Prefix: string(staffKey(d.Account)), Limit: MaxDevices})) == MaxDevices:
 		return Reply{}, refuseField(Busy, "device")
 	}
+	s.accountChanged(d.Account, DeviceAdded, d.Name, "")
 	d.Created = s.now
 	put(s, &d)
 	s.auditChange("device of " + d.Account)
@@ -213,7 +228,12 @@ func (x *RevokeDevice) apply(s *state) (Reply, error) {
 	if d == nil {
 		return Reply{}, refuseField(NotFound, "device")
 	}
+	s.accountChanged(d.Account, DeviceRevoked, d.Name, "")
+	return s.revokeDevice(d), nil
+}
+
+func (s *state) revokeDevice(d *Device) Reply {
 	remove(s, d)
-	s.auditChange("device of " + x.Account)
-	return s.emit(Event{Kind: DeviceChanged, Staff: x.Account, Value: x.Device, Audience: Audience{Staff: []string{x.Account}}}), nil
+	s.auditChange("device of " + d.Account)
+	return s.emit(Event{Kind: DeviceChanged, Staff: d.Account, Value: d.Name, Audience: Audience{Staff: []string{d.Account}}})
 }

@@ -2,7 +2,10 @@
 
 package desk
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 // Subscription says whether the desk can see that somebody is online on the library's own XMPP server.
 type Subscription string
@@ -85,6 +88,9 @@ func (x *SetStaffAddress) apply(s *state) (Reply, error) {
 		} else if x.Address != "" && other.Address == x.Address {
 			return Reply{}, refuseField(Exists, "address")
 		}
+	}
+	if was := cmp.Or(get[StaffAddress](s, staffKey(x.Account)), &StaffAddress{}); was.Address != x.Address {
+		s.accountChanged(x.Account, XMPPAddressSet, x.Address, "")
 	}
 	put(s, &StaffAddress{Account: x.Account, Address: x.Address, State: state})
 	s.auditNew("XMPP address of " + x.Account)

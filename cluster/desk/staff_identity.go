@@ -94,6 +94,7 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 	id.Login = cmp.Or(x.Login, id.Login)
 	if old != nil && s.meta.Level >= level4 && get[Identity](s, id.key()) == nil {
 		s.auditIdentity(id, x.Join)
+		s.accountChanged(id.Account, IdentityJoined, id.Issuer, "")
 	}
 	put(s, id)
 	reply := Reply{Seq: s.meta.Seq}
@@ -250,9 +251,10 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 	if id == nil {
 		return Reply{}, refuseField(NotFound, "identity")
 	}
+	reply := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")
 	remove(s, id)
 	s.auditIdentity(id, false)
-	return s.endWebSessions(id.Account), nil
+	return reply, nil
 }
 
 // Identities lists the identities of an issuer. Only for those who manage staff.

@@ -117,8 +117,9 @@ func (x *UseLink) apply(s *state) (Reply, error) {
 	}
 	var reply Reply
 	if x.Password != "" {
-		var err error
-		if reply, err = s.setPassword(l.Account, x.Password); err != nil {
+		kind, err := l.change(s.tx)
+		s.fail(err)
+		if reply, err = s.setPassword(l.Account, x.Password, kind, ""); err != nil {
 			return Reply{}, err
 		}
 	}
@@ -129,6 +130,24 @@ func (x *UseLink) apply(s *state) (Reply, error) {
 	}
 	reply.Staff, reply.Value = l.Account, string(l.Kind)
 	return reply, nil
+}
+
+// change returns what it means to choose a password with the link: a reset, unless it is the first password of an invitation.
+func (l *Link) change(src Source) (ChangeKind, error) {
+	level, errLevel := FeatureLevel(src)
+	old, err := load[WebPassword](src, staffKey(l.Account))
+	if err = firstError(errLevel, err); level >= level5 && (old != nil || l.Kind == LinkReset) {
+		return PasswordReset, err
+	}
+	return PasswordSet, err
+}
+
+// DevicesEndedBy lists the devices that end when a password is chosen with a link.
+func (r Reader) DevicesEndedBy(l *Link) ([]*Device, error) {
+	if kind, err := l.change(r.src); err != nil || kind != PasswordReset {
+		return nil, err
+	}
+	return r.Devices(l.Account)
 }
 
 // hexHash reports whether s is a SHA-256 in lower-case hex.

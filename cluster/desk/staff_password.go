@@ -31,28 +31,15 @@ func (x *SetWebPassword) apply(s *state) (Reply, error) {
 	if get[Staff](s, staffKey(x.Account)) == nil {
 		return Reply{}, refuseField(NotFound, "account")
 	}
-	keep := get[WebSession](s, webKey(x.Keep))
-	if keep != nil && keep.Account != x.Account {
-		keep = nil
-	}
-	if keep != nil {
-		remove(s, keep)
-	}
-	reply, err := s.setPassword(x.Account, x.PHC)
-	if err != nil {
-		return Reply{}, err
-	}
-	if keep != nil {
-		put(s, keep)
-	}
-	return reply, nil
+	return s.setPassword(x.Account, x.PHC, PasswordSet, x.Keep)
 }
 
-// setPassword stores a password, and ends the account's web sessions and links.
-func (s *state) setPassword(account, phc string) (Reply, error) {
+// setPassword stores a password. kind and keep are those of accountChanged.
+func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (Reply, error) {
 	if !plain(phc, 255) || !strings.HasPrefix(phc, "$argon2id$v=") {
 		return Reply{}, refuseField(Invalid, "password")
 	}
+	reply := s.accountChanged(account, kind, "", keep)
 	put(s, &WebPassword{Account: account, PHC: phc, Changed: s.now})
 	if s.meta.Level >= level4 {
 		by := s.staffActor()
@@ -61,7 +48,5 @@ func (s *state) setPassword(account, phc string) (Reply, error) {
 		}
 		s.audit(AuditEntry{By: by, What: AuditChanged, Of: "password of " + account})
 	}
-	reply := s.endWebSessions(account)
-	s.dropLinks(account, LinkReset)
 	return reply, nil
 }

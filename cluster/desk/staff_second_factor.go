@@ -52,8 +52,12 @@ func (x *SetSecondFactor) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "recovery")
 	}
 	s.auditChange("second step of " + x.Account)
+	kind := SecondStepOn
+	if get[SecondFactor](s, staffKey(x.Account)) != nil {
+		kind = SecondStepNew
+	}
 	put(s, &SecondFactor{Account: x.Account, Secret: x.Secret, Recovery: x.Recovery, Step: x.Step, Since: s.now})
-	return Reply{}, nil
+	return s.accountChanged(x.Account, kind, "", s.env.Actor.Session), nil
 }
 
 // RemoveSecondFactor turns off an account's second factor. It does nothing if there is none.
@@ -66,6 +70,7 @@ func (x *RemoveSecondFactor) apply(s *state) (Reply, error) {
 	if f := get[SecondFactor](s, staffKey(x.Account)); f != nil {
 		remove(s, f)
 		s.auditChange("second step of " + x.Account)
+		return s.accountChanged(x.Account, SecondStepOff, "", s.env.Actor.Session), nil
 	}
 	return Reply{}, nil
 }
@@ -149,6 +154,9 @@ func (x *UseSecondFactor) apply(s *state) (Reply, error) {
 		return x.countWrong(s, f), nil
 	case x.Known:
 		f.WrongKnown = nil
+	}
+	if x.Step == 0 {
+		s.accountChanged(x.Account, RecoveryUsed, "", "")
 	}
 	put(s, f)
 	return Reply{}, nil

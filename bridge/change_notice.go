@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package bridge
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// writeChangeNotices writes the mails that tell members of staff what has changed about their accounts.
+func (b *Bridge) writeChangeNotices(ctx context.Context) {
+	var due []*desk.ChangeNotice
+	err := b.view(ctx, func(r desk.Reader) (err error) {
+		due, err = r.ChangeNoticesDue(desk.At(b.cfg.Now()), composeAtOnce)
+		return err
+	})
+	for _, n := range due {
+		if e := b.writeChangeNotice(ctx, n); !errors.Is(e, &desk.Error{Code: desk.Over}) { // the next pass writes what has grown
+			err = cmp.Or(err, e)
+		}
+	}
+	if err != nil {
+		b.warn(ctx, "tell staff what has changed about their accounts", err)
+	}
+}
+
+func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) error {
+	raw := make([]byte, 32)
+	rand.Read(raw) // never fails
+	token := base64.RawURLEncoding.EncodeToString(raw)
+	hash := sha256.Sum256([]byte(token))
+	x := &desk.QueueChangeNotice{Account: n.Account, Changes: uint64(len(n.Changes)), Hash: hex.EncodeToString(hash[:]), Mail: desk.QueueNotice{To: n.To}}
+	var l Letter
+	err := b.view(ctx, func(r desk.Reader) (err error) {
+		l, err = changeLetter(r, n, b.page("/link/not-me/"+token))
+		return err
+	})
+	var m *desk.QueueNotice
+	if err == nil && !b.Captured() {
+		m, err = b.letter(ctx, l)
+	}
+	switch {
+	case m != nil:
+		x.Mail = *m
+	case errors.Is(err, &desk.Error{Code: desk.Invalid}), errors.Is(err, &desk.Error{Code: desk.NotFound}):
+		b.warn(ctx, "a mail to staff can't be written", err, "account", n.Account)
+	case err != nil:
+		return err
+	}
+	_, err = b.order(ctx, x)
+	return err
+}
+
+// changeLetter writes the mail of a notice. link is that of "That wasn't me".
+func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (Letter, error) {
+	p, errStaff := r.StaffMember(n.Account)
+	library, errName := r.Setting("desk.name")
+	if err := errors.Join(errStaff, errName); err != nil {
+		return Letter{}, err
+	}
+	library = cmp.Or(library, "the library")
+	var text strings.Builder
+	fmt.Fprintf(&text, "Hello %s,\n\nsomething has changed about your account %s at the desk of %s:\n\n", p.Name, p.Account, library)
+	for _, c := range n.Changes {
+		when := c.At.Std().Local().Format("2 January, 15:04 MST")
+		if by, err := r.StaffMember(c.By); err == nil && c.By != p.Account {
+			when += ", by " + by.Name
+		}
+		fmt.Fprintf(&text, "- %s (%s)\n", changeInWords(c), when)
+	}
+	fmt.Fprintf(&text, "\nIf you did this yourself, or know why it was done, there is nothing to do.\n\n"+
+		"If not, somebody else may be using your account. Open this page and press \"That wasn't me\". That signs everybody out of it, "+
+		"and the page tells you how to get back in. The link works for %d days:\n\n%s\n", int(desk.DisownLife.Hours())/24, link)
+	return Letter{To: n.To, Name: p.Name, Subject: "A change to your account at the desk of " + library, Text: text.String()}, nil
+}
+
+func changeInWords(c desk.AccountChange) string {
+	if c.Kind == desk.EmailSet && c.Value == "" {
+		return "Its e-mail address was removed"
+	}
+	return map[desk.ChangeKind]string{
+		desk.PasswordSet:       "A new password was set",
+		desk.PasswordReset:     "A new password was set with a link, and all earlier passwords stopped working, those of chat programs too",
+		desk.DeviceAdded:       "A password was made for the chat program “" + c.Value + "”",
+		desk.DeviceRevoked:     "The password of the chat program “" + c.Value + "” was removed",
+		desk.SecondStepOn:      "The second step was turned on",
+		desk.SecondStepNew:     "The second step was set up anew, with new recovery codes",
+		desk.SecondStepOff:     "The second step was turned off",
+		desk.RecoveryUsed:      "A recovery code was used",
+		desk.EmailSet:          "Its e-mail address was changed to " + c.Value,
+		desk.XMPPAddressSet:    "Its address on the library's XMPP server was changed to " + cmp.Or(c.Value, "the usual one"),
+		desk.RoleSet:           "Your role was changed to " + c.Value,
+		desk.IdentityJoined:    "It was joined with an account at " + c.Value,
+		desk.IdentitySeparated: "It was separated from an account at " + c.Value,
+	}[c.Kind]
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package bridge
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"mime/quotedprintable"
+	"regexp"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+// TestChangeNotices: a change is mailed once, to the old address and the new one, with a link that works. A desk without mail forgets it.
+func TestChangeNotices(t *testing.T) {
+	r := newRig(t)
+	r.cfg.Board = func() string { return "https://staff.desk.test/board" }
+	r.make()
+	for range 2 {
+		r.desk.Admin(&desk.SetWebPassword{Account: "ana", PHC: "$argon2id$v=19$x"})
+	}
+	r.b.writeChangeNotices(t.Context())
+	r.serves(&scripted{})
+	r.desk.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Email: "lima@staff.example", Role: desk.RoleOperator}})
+	for range 2 {
+		r.b.writeChangeNotices(t.Context())
+	}
+	if got := r.letters(); len(got) != 2 || got["ana@staff.example"] != 1 || got["lima@staff.example"] != 1 {
+		t.Fatalf("mails: %v", got)
+	}
+	err := r.b.view(t.Context(), func(rd desk.Reader) error {
+		now := desk.At(r.desk.Now())
+		due, err := rd.MailsDue(now, 1)
+		if err != nil {
+			return err
+		}
+		_, body, _ := strings.Cut(string(due[0].Body), "\r\n\r\n")
+		raw, err := io.ReadAll(quotedprintable.NewReader(strings.NewReader(body)))
+		text := strings.ReplaceAll(string(raw), "\r\n", "")
+		link := regexp.MustCompile(`https://staff\.desk\.test/link/not-me/([\w-]{43})`).FindStringSubmatch(text)
+		if err != nil || link == nil || !strings.Contains(text, "changed to lima@staff.example") || strings.Contains(text, "password was set") {
+			t.Fatalf("%v: %s", err, text)
+		}
+		_, _, err = rd.ChangeNotice(fmt.Sprintf("%x", sha256.Sum256([]byte(link[1]))), now)
+		return err
+	})
+	if err != nil {
+		t.Error(err)
+	}
+}

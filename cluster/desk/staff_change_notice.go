@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
+// ChangeNotice tells the owner of an account what has changed about it. It waits until the leader's bridge has written its mail, and then
+// stands for the link "That wasn't me" in that mail.
+type ChangeNotice struct {
+	Account string
+	To      string // e-mail address
+	Hash    string // hex SHA-256 of the link's token; "" = the mail is still to be written
+	Changes []AccountChange
+	Due     Time // when the mail is to be written, or was
+}
+
+// DisownLife is how long the link in a ChangeNotice works.
+const DisownLife = 7 * 24 * time.Hour
+
+// Nobody is flooded: changes wait and share a mail while an account is being set up, and once an address has had several mails.
+const (
+	settingUp        = 15 * time.Minute // after an invitation was accepted
+	noticesAnHour    = 5
+	maxNoticeChanges = 20 // beyond these a mail names only the first change of each kind
+)
+
+const changeNoticeTable Table = "change-notice"
+
+func (n *ChangeNotice) table() Table { return changeNoticeTable }
+func (n *ChangeNotice) key() key     { return staffKey(n.Account).word(n.To).word(n.Hash) }
+
+// Expires returns when the notice ends.
+func (n *ChangeNotice) Expires() Time { return n.Due.Add(DisownLife) }
+
+func (n *ChangeNotice) entries() []Entry {
+	if n.Hash == "" {
+		return append(expiry(n.Expires()), Entry{byTime, string(key("").num(uint64(n.Due)))})
+	}
+	return append(expiry(n.Expires()), Entry{byToken, string(key("").word(n.Hash))})
+}
+
+func (s *state) noticesTo(account, address string) []*ChangeNotice {
+	return find[ChangeNotice](s, Range{Prefix: string(staffKey(account).word(address))})
+}
+
+// tellOwner requests a mail about a change of an account that is in use. So people who are added, imported or invited hear nothing.
+func (s *state) tellOwner(p *Staff, kind ChangeKind, value string) {
+	if s.meta.Level < level5 || p == nil || p.Disabled || p.Email == "" || kind == AccountDisowned || !s.hasUsedAccount(p.Account) {
+		return
+	}
+	n := &ChangeNotice{Account: p.Account, To: p.Email, Due: s.noticeDue(p, kind)}
+	if waiting := get[ChangeNotice](s, n.key()); waiting != nil {
+		n.Changes, n.Due = waiting.Changes, min(n.Due, waiting.Due)
+	}
+	if len(n.Changes) < maxNoticeChanges || !slices.ContainsFunc(n.Changes, func(c AccountChange) bool { return c.Kind == kind }) {
+		n.Changes = append(n.Changes, AccountChange{Kind: kind, Value: value, By: s.staffActor(), At: s.now})
+	}
+	put(s, n)
+}
+
+// noticeDue returns when somebody is to be told of a change.
+func (s *state) noticeDue(p *Staff, kind ChangeKind) Time {
+	due := s.now
+	lately := slices.DeleteFunc(s.noticesTo(p.Account, p.Email), func(n *ChangeNotice) bool { return n.Hash == "" || s.now.Sub(n.Due) >= time.Hour })
+	if len(lately) >= noticesAnHour {
+		due = slices.MinFunc(lately, func(a, b *ChangeNotice) int { return int(a.Due - b.Due) }).Due.Add(time.Hour)
+	}
+	if kind == DeviceAdded || kind == SecondStepOn {
+		for _, l := range find[Link](s, Range{Index: byAccount, Prefix: string(staffKey(p.Account))}) {
+			if l.Kind == LinkInvite && l.Used != 0 {
+				due = max(due, l.Used.Add(settingUp))
+			}
+		}
+	}
+	return due
+}
+
+// QueueChangeNotice puts the mail of a ChangeNotice into the outbox. If the notice has been written already, or has grown since it was
+// read, the refusal is Over.
+type QueueChangeNotice struct {
+	Account string
+	Changes uint64 // how many the mail names
+	Hash    string
+	Mail    QueueNotice // without a Body the notice is forgotten: no mail can carry it
+}
+
+func (x *QueueChangeNotice) apply(s *state) (Reply, error) {
+	if err := s.authorize(RunNode, Object{}); err != nil {
+		return Reply{}, err
+	}
+	n := get[ChangeNotice](s, (&ChangeNotice{Account: x.Account, To: x.Mail.To}).key())
+	switch {
+	case n == nil || uint64(len(n.Changes)) != x.Changes:
+		return Reply{}, refuseField(Over, "notice")
+	case !hexHash(x.Hash):
+		return Reply{}, refuseField(Invalid, "hash")
+	}
+	remove(s, n)
+	if len(x.Mail.Body) == 0 {
+		return Reply{}, nil
+	}
+	n.Hash, n.Due = x.Hash, s.now
+	put(s, n)
+	return x.Mail.apply(s)
+}
+
+// lockedPassword takes the place of a password that must no longer open its account. Nothing matches it, and the account still counts as
+// somebody's.
+const lockedPassword = "locked"
+
+// DisownChanges is "That wasn't me": it ends every sign-in of the account that a ChangeNotice is about, and its password, devices and
+// links. It only ever takes away, since the mail may have reached the wrong person. Identities that were joined within DisownLife are
+// separated. If the account has another e-mail address by now, it loses that, so that no link to a new password goes there.
+type DisownChanges struct{ Hash string }
+
+func (x *DisownChanges) apply(s *state) (Reply, error) {
+	if err := s.authorize(RunNode, Object{}); err != nil {
+		return Reply{}, err
+	}
+	n, p, err := changeNotice(s.tx, x.Hash, s.now)
+	if s.fail(err) || n == nil {
+		return Reply{}, refuseField(NotFound, "link")
+	}
+	var lately []AccountChange
+	for _, n := range find[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account))}) {
+		lately = append(lately, n.Changes...)
+	}
+	identities := Range{Index: byAccount, Prefix: string(staffKey(p.Account))}
+	for _, id := range find[Identity](s, identities) {
+		if slices.ContainsFunc(lately, func(c AccountChange) bool { return c.Kind == IdentityJoined && c.Value == id.Issuer }) {
+			remove(s, id)
+		}
+	}
+	removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(n.To))})
+	if !strings.EqualFold(p.Email, n.To) {
+		removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(p.Email))})
+		p.Email = ""
+		put(s, p)
+	}
+	if get[WebPassword](s, staffKey(p.Account)) != nil || len(find[Identity](s, identities)) == 0 {
+		put(s, &WebPassword{Account: p.Account, PHC: lockedPassword, Changed: s.now})
+	}
+	s.audit(AuditEntry{By: p.Account, What: AuditChanged, Of: "sign-ins of " + p.Account + ": all ended by “That wasn’t me”"})
+	return s.accountChanged(p.Account, AccountDisowned, "", ""), nil
+}
+
+// changeNotice returns the notice whose link has a hash, and its account; nil if the link doesn't work at now.
+func changeNotice(src Source, hash string, now Time) (*ChangeNotice, *Staff, error) {
+	found, err := scan[ChangeNotice](src, Range{Index: byToken, Prefix: string(key("").word(hash)), Limit: 1})
+	if err != nil || len(found) == 0 || now >= found[0].Expires() {
+		return nil, nil, err
+	}
+	p, err := load[Staff](src, staffKey(found[0].Account))
+	if err != nil || p == nil {
+		return nil, nil, err
+	}
+	return found[0], p, nil
+}
+
+// ChangeNotice returns the notice whose link has a hash, and its account, or NotFound if the link doesn't work at now. Nodes only.
+func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, error) {
+	if err := r.can(RunNode, Object{}); err != nil {
+		return nil, nil, err
+	}
+	n, p, err := changeNotice(r.src, hash, now)
+	if err == nil && n == nil {
+		err = refuseField(NotFound, "link")
+	}
+	return n, p, err
+}
+
+// ChangeNoticesDue lists the notices whose mails are to be written at now. Nodes only.
+func (r Reader) ChangeNoticesDue(now Time, limit int) ([]*ChangeNotice, error) {
+	if err := r.can(RunNode, Object{}); err != nil {
+		return nil, err
+	}
+	found, err := scan[ChangeNotice](r.src, Range{Index: byTime, Limit: limit})
+	return slices.DeleteFunc(found, func(n *ChangeNotice) bool { return n.Due > now }), err
+}

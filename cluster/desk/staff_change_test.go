@@ -1,0 +1,348 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+// owner is a desk with ana's account, and her mailboxes.
+type owner struct {
+	t    rapid.TB
+	s    *desktest.Store
+	n    int
+	here string // hash of the web session in which she acts
+}
+
+const anaMail = "ana@library.example"
+
+func newOwner(t rapid.TB, level uint64) *owner {
+	o := &owner{t: t, s: desktest.NewStore()}
+	o.must(o.s.Library())
+	o.must(o.s.Admin(&desk.RaiseLevel{Level: level}))
+	o.must(o.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}))
+	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = anaMail })))
+	return o
+}
+
+func (o *owner) must(err error) {
+	o.t.Helper()
+	if err != nil {
+		o.t.Fatal(err)
+	}
+}
+
+func (o *owner) do(by desk.Actor, c desk.Command) error {
+	_, err := o.s.Do(context.Background(), desk.Request{Actor: by, Command: c})
+	return err
+}
+
+func (o *owner) node(c desk.Command) error { return o.do(desk.NodeActor("n0"), c) }
+
+func (o *owner) read(f func(desk.Reader) error) {
+	o.t.Helper()
+	o.must(o.s.View(context.Background(), desk.NodeActor("n0"), f))
+}
+
+func (o *owner) hash() string {
+	o.n++
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, o.n)))
+}
+
+func (o *owner) phc() string { return "$argon2id$v=19$" + o.hash() }
+
+func (o *owner) edit(f func(*desk.Staff)) *desk.SetStaff {
+	x := new(desk.SetStaff)
+	o.read(func(r desk.Reader) error {
+		p, err := r.StaffMember("ana")
+		x.Staff = *p
+		return err
+	})
+	f(&x.Staff)
+	return x
+}
+
+func (o *owner) device(name string) *desk.AddDevice {
+	short, long := make([]byte, 20), make([]byte, 32)
+	return &desk.AddDevice{Device: desk.Device{Account: "ana", Name: name, Salt: short, Iterations: 4096, Stored1: short, Server1: short, Stored256: long, Server256: long}}
+}
+
+func (o *owner) byLink(kind desk.LinkKind) error {
+	hash := o.hash()
+	o.must(o.s.Admin(&desk.MakeLink{Hash: hash, Kind: kind, Account: "ana"}))
+	return o.node(&desk.UseLink{Hash: hash, Kind: kind, Password: o.phc()})
+}
+
+// mails writes the mails that are due, as the leader's bridge does.
+func (o *owner) mails() (due []*desk.ChangeNotice) {
+	o.read(func(r desk.Reader) (err error) {
+		due, err = r.ChangeNoticesDue(o.s.Now(), 100)
+		return err
+	})
+	for _, n := range due {
+		n.Hash = o.hash()
+		x := &desk.QueueChangeNotice{Account: n.Account, Changes: uint64(len(n.Changes)), Hash: n.Hash, Mail: desk.QueueNotice{To: n.To, MessageID: "<" + n.Hash + "@x>", Body: []byte("x")}}
+		o.must(o.node(x))
+		if err := o.node(x); !errors.Is(err, &desk.Error{Code: desk.Over}) {
+			o.t.Fatalf("another leader writes the same mail: %v", err)
+		}
+	}
+	return due
+}
+
+// settle gives ana a password, a device, a second step, two browsers, a chat program and a link that is under way.
+func (o *owner) settle() {
+	o.must(o.s.Admin(&desk.SetWebPassword{Account: "ana", PHC: o.phc()}))
+	o.must(o.s.Admin(o.device("phone")))
+	o.must(o.s.Admin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("a"), Recovery: []string{strings.Repeat("a", 64)}}))
+	o.must(o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "1", Account: "ana", Join: true}))
+	for range 2 {
+		o.here = o.hash()
+		o.must(o.node(&desk.OpenWebSession{Hash: o.here, Account: "ana"}))
+	}
+	o.must(o.s.Connect("ana"))
+	o.must(o.s.Admin(&desk.MakeLink{Hash: o.hash(), Kind: desk.LinkReset, Account: "ana"}))
+	o.mails()
+}
+
+// left lists what is left of that.
+func (o *owner) left() string {
+	var out []string
+	o.read(func(r desk.Reader) error {
+		browsers, e1 := r.WebSessions("ana")
+		devices, e2 := r.Devices("ana")
+		links, e3 := r.Links("ana")
+		status, e4 := r.StaffStatus("ana", o.s.Now())
+		for what, is := range map[string]bool{
+			"here":   slices.ContainsFunc(browsers, func(w *desk.WebSession) bool { return w.Hash == o.here }),
+			"other":  slices.ContainsFunc(browsers, func(w *desk.WebSession) bool { return w.Hash != o.here }),
+			"device": slices.ContainsFunc(devices, func(d *desk.Device) bool { return d.Name == "phone" }),
+			"link":   slices.ContainsFunc(links, func(l *desk.Link) bool { return l.Used == 0 }),
+			"stream": status.Reach != desk.Unavailable,
+		} {
+			if is {
+				out = append(out, what)
+			}
+		}
+		return errors.Join(e1, e2, e3, e4)
+	})
+	slices.Sort(out)
+	return strings.Join(out, " ")
+}
+
+// ways returns everything that opens ana's account, and her role.
+func (o *owner) ways() (text, address string) {
+	o.read(func(r desk.Reader) error {
+		p, e1 := r.StaffMember("ana")
+		devices, e2 := r.Devices("ana")
+		identities, e3 := r.IdentitiesOf("ana")
+		xmpp, e4 := r.StaffAddress("ana", "")
+		text, address = fmt.Sprint(p.Role, p.Email, xmpp.Address), p.Email
+		if w, err := r.WebPassword("ana"); err == nil {
+			text += w.PHC
+		}
+		f, e5 := r.SecondFactor("ana")
+		if f != nil {
+			text += fmt.Sprint(f.Secret, f.Recovery)
+		}
+		for _, d := range devices {
+			text += d.Name
+		}
+		for _, id := range identities {
+			text += id.Issuer
+		}
+		return errors.Join(e1, e2, e3, e4, e5)
+	})
+	return text, address
+}
+
+// accountChange is a change of an account, made in one of the ways in which it can come.
+type accountChange struct {
+	do   func(o *owner) error
+	kind desk.ChangeKind
+	left string
+}
+
+func accountChanges() map[string]accountChange {
+	const all = "device here link other stream"
+	changes := map[string]accountChange{
+		"password by link":       {func(o *owner) error { return o.byLink(desk.LinkReset) }, desk.PasswordReset, ""},
+		"password by invitation": {func(o *owner) error { return o.byLink(desk.LinkInvite) }, desk.PasswordReset, ""},
+		"recovery code": {func(o *owner) error {
+			return o.node(&desk.UseSecondFactor{Account: "ana", Recovery: strings.Repeat("a", 64)})
+		}, desk.RecoveryUsed, all},
+		"provider joined": {func(o *owner) error {
+			return o.node(&desk.AdmitIdentity{Issuer: "https://p", Subject: "1", Account: "ana", Join: true, SignIn: true})
+		}, desk.IdentityJoined, all},
+	}
+	for way, signIn := range map[string]bool{"comparison": false, "sign-in": true} {
+		changes["address at a "+way] = accountChange{func(o *owner) error {
+			return o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "1", Account: "ana", Email: o.hash() + "@x.example", SignIn: signIn})
+		}, desk.EmailSet, "device here other stream"}
+		changes["role at a "+way] = accountChange{func(o *owner) error {
+			return o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "1", Account: "ana", Managed: true, Role: desk.RoleLead, OwnDepartments: true, SignIn: signIn})
+		}, desk.RoleSet, "device link"}
+	}
+	for _, way := range []string{"her page", "an admin's page", "the command line"} {
+		add := func(name string, kind desk.ChangeKind, left string, c func(o *owner) desk.Command) {
+			changes[name+" on "+way] = accountChange{func(o *owner) error {
+				return o.do(map[string]desk.Actor{
+					"her page": desk.StaffActor("ana", o.here), "an admin's page": desk.StaffActor("rosa", "s"), "the command line": {Kind: desk.AdminKind, ID: "root"},
+				}[way], c(o))
+			}, kind, left}
+		}
+		step := "device link stream"
+		if way == "her page" {
+			step = "device here link stream"
+		}
+		add("password", desk.PasswordSet, "device here stream", func(o *owner) desk.Command { return &desk.SetWebPassword{Account: "ana", PHC: o.phc(), Keep: o.here} })
+		add("device", desk.DeviceAdded, all, func(o *owner) desk.Command { return o.device(o.hash()) })
+		add("device revoked", desk.DeviceRevoked, "here link other stream", func(*owner) desk.Command { return &desk.RevokeDevice{Account: "ana", Device: "phone"} })
+		add("second step", desk.SecondStepNew, step, func(o *owner) desk.Command { return &desk.SetSecondFactor{Account: "ana", Secret: []byte(o.hash())} })
+		add("second step off", desk.SecondStepOff, step, func(*owner) desk.Command { return &desk.RemoveSecondFactor{Account: "ana"} })
+		if way == "her page" {
+			continue
+		}
+		add("address", desk.EmailSet, "device here other stream", func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Email = o.hash() + "@x.example" }) })
+		add("role", desk.RoleSet, "device link", func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Role = p.Role%4 + 1 }) })
+		add("XMPP address", desk.XMPPAddressSet, all, func(o *owner) desk.Command {
+			return &desk.SetStaffAddress{Account: "ana", Address: o.hash() + "@x.example"}
+		})
+		add("separated", desk.IdentitySeparated, "device link stream", func(*owner) desk.Command { return &desk.RemoveIdentity{Issuer: "ldap://d", Subject: "1"} })
+		add("name", "", all, func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Name = o.hash() }) })
+	}
+	return changes
+}
+
+// TestWhatFollowsFromAChange: what ends and who is told depends on the change, not on the way in which it came.
+func TestWhatFollowsFromAChange(t *testing.T) {
+	for name, c := range accountChanges() {
+		t.Run(name, func(t *testing.T) {
+			o := newOwner(t, desk.Level)
+			o.settle()
+			o.must(c.do(o))
+			if left := o.left(); left != c.left {
+				t.Errorf("left: %q, want %q", left, c.left)
+			}
+			var got, want []string
+			for _, n := range o.mails() {
+				got = append(got, fmt.Sprint(n.To, len(n.Changes), n.Changes[0].Kind))
+			}
+			if _, now := o.ways(); c.kind != "" {
+				want = slices.Compact([]string{fmt.Sprint(anaMail, 1, c.kind), fmt.Sprint(now, 1, c.kind)})
+			}
+			if !slices.Equal(slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(want))) {
+				t.Errorf("told %q, want %q", got, want)
+			}
+		})
+	}
+}
+
+// TestOwnersAreTold: after any changes, each address that the account had before or after one hears of it within an hour, nobody hears of
+// what changed nothing, and no address gets many mails in an hour.
+func TestOwnersAreTold(t *testing.T) {
+	changes := accountChanges()
+	names := slices.Sorted(maps.Keys(changes))
+	rapid.Check(t, func(t *rapid.T) {
+		o := newOwner(t, desk.Level)
+		o.settle()
+		want, got, sent := map[string]int{}, map[string]int{}, map[string][]desk.Time{}
+		read := func() {
+			for _, n := range o.mails() {
+				got[n.To] += len(n.Changes)
+				sent[n.To] = append(sent[n.To], o.s.Now())
+				if at := sent[n.To]; len(at) > 5 && o.s.Now().Sub(at[len(at)-6]) < time.Hour {
+					t.Fatalf("six mails within an hour to %s", n.To)
+				}
+			}
+		}
+		for _, name := range rapid.SliceOfN(rapid.SampledFrom(names), 1, 15).Draw(t, "changes") {
+			before, old := o.ways()
+			_ = changes[name].do(o) // not each is possible after each
+			if after, now := o.ways(); after != before {
+				for _, to := range slices.Compact([]string{old, now}) {
+					want[to]++
+				}
+			}
+			o.must(o.s.Advance(time.Duration(rapid.IntRange(0, 10).Draw(t, "minutes")) * time.Minute))
+			read()
+		}
+		o.must(o.s.Advance(time.Hour))
+		read()
+		if !maps.Equal(got, want) {
+			t.Fatalf("told of %v changes, want %v", got, want)
+		}
+	})
+}
+
+// TestSettingUpIsQuiet: people who are added and invited hear nothing, and get one mail about what they set up then.
+func TestSettingUpIsQuiet(t *testing.T) {
+	o := newOwner(t, desk.Level)
+	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Role = desk.RoleLead })))
+	o.must(o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "2", Account: "nia", Email: "nia@library.example", Role: desk.RoleOperator}))
+	o.must(o.byLink(desk.LinkInvite))
+	for _, c := range []desk.Command{o.device("phone"), o.device("laptop"), &desk.SetSecondFactor{Account: "ana", Secret: []byte("a")}} {
+		o.must(o.do(desk.StaffActor("ana", "s"), c))
+		if early := o.mails(); len(early) > 0 {
+			t.Fatalf("told of %+v", early[0])
+		}
+	}
+	o.must(o.s.Advance(15 * time.Minute))
+	if mails := o.mails(); len(mails) != 1 || len(mails[0].Changes) != 3 {
+		t.Errorf("afterwards: %+v", mails)
+	}
+}
+
+// TestChangesBelowLevel5: while older programs take part, a link ends browsers only, and nobody is told.
+func TestChangesBelowLevel5(t *testing.T) {
+	o := newOwner(t, 4)
+	o.settle()
+	o.must(o.byLink(desk.LinkReset))
+	if left, mails := o.left(), o.mails(); left != "device stream" || len(mails) > 0 {
+		t.Errorf("left %q, told %+v", left, mails)
+	}
+}
+
+// TestDisown: whatever somebody did to keep an account, the link in the owner's mail leaves them nothing, even if they used theirs first.
+func TestDisown(t *testing.T) {
+	o := newOwner(t, desk.Level)
+	o.settle()
+	disown := func(hash string) error { return o.node(&desk.DisownChanges{Hash: hash}) }
+	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = "thief@x.example" })))
+	first := o.mails()
+	o.must(disown(first[1].Hash))
+	o.must(o.byLink(desk.LinkReset))
+	o.must(o.s.Admin(o.device("phone")))
+	o.must(o.node(&desk.AdmitIdentity{Issuer: "https://p", Subject: "1", Account: "ana", Join: true}))
+	o.must(o.node(&desk.OpenWebSession{Hash: o.hash(), Account: "ana"}))
+	later := o.mails()
+	o.must(disown(first[0].Hash))
+	ways, address := o.ways()
+	if left := o.left(); first[0].To != anaMail || left != "" || address != "" || strings.Contains(ways, "argon2id") || strings.Contains(ways, "https://p") {
+		t.Errorf("left %q of %q", left, ways)
+	}
+	for name, hash := range map[string]string{"a used link": first[0].Hash, "the thief's link": later[0].Hash, "no link": ""} {
+		if err := disown(hash); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = anaMail })))
+	old := o.mails()
+	o.must(o.s.Advance(desk.DisownLife))
+	if err := disown(old[0].Hash); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+		t.Errorf("an old link: %v", err)
+	}
+}
