@@ -270,17 +270,6 @@ func (s *Service) sealer() (cipher.AEAD, error) {
 	return cipher.NewGCM(block)
 }
 
-// Seal encrypts what a form carries from one page to the next. Only the same account can open it.
-func (s *Service) Seal(account, text string) (string, error) {
-	sealed, err := s.sealSecret("form of "+account, text)
-	return string(sealed), err
-}
-
-// Open returns what Seal has encrypted.
-func (s *Service) Open(account, sealed string) (string, error) {
-	return s.openSecret("form of "+account, []byte(sealed))
-}
-
 func (s *Service) sealSecret(account, secret string) ([]byte, error) {
 	box, err := s.sealer()
 	if err != nil {

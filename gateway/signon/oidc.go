@@ -79,6 +79,31 @@ func (o *OIDC) Begin(ctx context.Context, choose bool) (url string, a Attempt, e
 	return c.AuthCodeURL(a.State, options...), a, nil
 }
 
+// Anew is added to the URL of Begin to have the provider ask for the password even if somebody is signed in there (OpenID Connect Core
+// §3.1.2.1). Whether it did is in Person.Asked.
+const Anew = "&prompt=login&max_age=0"
+
+// Asked says when a provider last made somebody prove who they are.
+type Asked uint8
+
+// The answers.
+const (
+	AskedUnknown Asked = iota // it sends no auth_time
+	AskedNow                  // for this sign-in
+	AskedEarlier              // they were still signed in there
+)
+
+// askedIn reads that from an ID token. Both of its times are by the provider's clock, and a second step may lie between them.
+func askedIn(id *oidc.IDToken, claims map[string]any) Asked {
+	switch at, _ := claims["auth_time"].(float64); {
+	case at <= 0:
+		return AskedUnknown
+	case id.IssuedAt.Sub(time.Unix(int64(at), 0)) > 3*time.Minute:
+		return AskedEarlier
+	}
+	return AskedNow
+}
+
 // choosingPrompt returns the prompt that lets people choose an account. Microsoft and Google have a list of accounts, and don't say which
 // prompts they know. Keycloak says so; it has no such list, and asks for the password again instead.
 func choosingPrompt(provider *oidc.Provider) string {
@@ -137,6 +162,7 @@ func (o *OIDC) Finish(ctx context.Context, a Attempt, code string) (Person, erro
 		return Person{}, ErrOtherDomain
 	}
 	p := o.person(id.Subject, claims)
+	p.Asked = askedIn(id, claims)
 	if p.Answer == desk.GroupsAbsent && failed != nil {
 		p.Answer, p.Withheld = desk.GroupsWithheld, failed
 	}

@@ -22,6 +22,7 @@ type Person struct {
 	Groups      []string
 	Answer      desk.GroupsClaim // whether Groups is complete
 	Withheld    error            // why it isn't, with desk.GroupsWithheld
+	Asked       Asked
 }
 
 // Rules map groups to roles and departments. Without any Roles, the desk's own pages decide who may do what.

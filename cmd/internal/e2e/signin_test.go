@@ -82,6 +82,7 @@ func TestBrowserSignsIn(t *testing.T) {
 		return c
 	}
 	b.typeInto("code", code(time.Now()))
+	b.typeInto("confirm", ana.WebPassword)
 	b.click(`$("code").form.querySelector("button[type=submit]")`)
 	b.wait("recovery codes", `$("recovery")`)
 	b = page()

@@ -244,7 +244,7 @@ func TestPassword(t *testing.T) {
 	v, other := l.as("ana"), l.as("ana")
 	v.get("/devices").says(t, http.StatusOK, "This browser", "Sign out everywhere else")
 	const next = "eight loud reading rooms"
-	v.post("/password", "old", "wrong", "password", next, "again", next).says(t, http.StatusUnprocessableEntity, "The old password is another")
+	v.post("/password", "old", "wrong", "password", next, "again", next).says(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	v.post("/password", "old", password, "password", "short", "again", "short").says(t, http.StatusUnprocessableEntity, "at least 10")
 	v.follow("/password", "old", password, "password", next, "again", next).says(t, http.StatusOK, "Your new password is set", "nowhere else")
 	if p := other.get("/devices"); p.status != http.StatusSeeOther {
@@ -276,9 +276,8 @@ func TestBrowserLeftOpen(t *testing.T) {
 	if err := l.store.Advance(16 * time.Minute); err != nil {
 		t.Fatal(err)
 	}
-	v.get("/devices").says(t, http.StatusOK, "Your password for these pages")
-	v.post("/devices", "client", "dino").says(t, http.StatusUnprocessableEntity, "No device was added")
-	v.post("/devices", "client", "dino", "confirm", "wrong").says(t, http.StatusUnprocessableEntity, "No device was added")
+	v.post("/devices", "client", "dino").says(t, http.StatusForbidden, "Your password for these pages")
+	v.post("/devices", "client", "dino", "confirm", "wrong").says(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	p := v.post("/devices", "client", "dino", "confirm", password)
 	p.says(t, http.StatusOK, "shown once")
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(p.text())

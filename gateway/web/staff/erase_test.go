@@ -48,7 +48,7 @@ func TestErase(t *testing.T) {
 	p.says(t, http.StatusOK, "1 ticket")
 	records := strings.TrimSpace(strings.SplitAfter(strings.Split(p.body, "</label>")[0], "number of records: ")[1])
 	v.post("/erase/now", "email", "ada@patron.example", "records", "1000", "password", password).says(t, http.StatusUnprocessableEntity, "Please type that number")
-	v.post("/erase/now", "email", "ada@patron.example", "records", records, "password", "another").says(t, http.StatusUnprocessableEntity, "Your password is another")
+	v.post("/erase/now", "email", "ada@patron.example", "records", records, "password", "another").says(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	p = v.follow("/erase/now", "email", "ada@patron.example", "records", records, "password", password)
 	p.says(t, http.StatusOK, "being emptied")
 	l.do("", &desk.ContinueErasure{})

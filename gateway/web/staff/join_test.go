@@ -68,8 +68,8 @@ func TestJoiningAccounts(t *testing.T) {
 	form = u.arrives(ana, ana.get(session.JoinPath))
 	form.says(t, http.StatusOK, "Code from your app")
 	offer = form.value("offer")
-	ana.post(session.JoinPath+"/now", "offer", offer, "confirm", password, "code", "000000").says(t, http.StatusUnprocessableEntity, "That code isn’t right")
-	ana.follow(session.JoinPath+"/now", "offer", offer, "confirm", password, "code", u.codeAt(secret, 30*time.Second)).
+	ana.post(session.JoinPath+"/now", "offer", offer, "confirm", password, "present", "000000").says(t, http.StatusUnprocessableEntity, "That code isn’t right")
+	ana.follow(session.JoinPath+"/now", "offer", offer, "confirm", password, "present", u.codeAt(secret, 30*time.Second)).
 		says(t, http.StatusOK, "Joined.", "maya.ito@university.example signs you in here")
 
 	v := u.visit()

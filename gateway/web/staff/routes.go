@@ -52,11 +52,14 @@ func (p *Pages) accountRoutes() []Route {
 		{post, "/forgot", anybody, form(a.AskForReset)},
 		{get, "/link/{token}", anybody, a.LinkPage},
 		{post, "/link/{token}", anybody, form(a.UseLink)},
+		{get, "/link/not-me/{token}", anybody, a.Disown},
+		{post, "/link/not-me/{token}", anybody, a.Disown},
+		{get, session.ProofPath, viewer, s.StartProof},
 
 		// One's own account
 		{get, "/welcome", viewer, a.WelcomePage},
 		{get, "/devices", viewer, a.DevicesPage},
-		{post, "/devices", viewer, form(a.AddDevice)},
+		{post, "/devices", viewer, s.Proved(a.AddDevice)},
 		{post, "/devices/revoke", viewer, form(a.RevokeDevice)},
 		{post, "/devices/mail", operator, form(a.SetOwnMail)},
 		{get, session.JoinPath, viewer, s.StartJoin},
@@ -197,7 +200,7 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/departments/{id}", lead, form(a.SetDepartment)},
 		{post, "/departments/{id}/tickets", lead, form(a.SetTicketPolicy)},
 		{get, "/libraries/{id}/people", lead, a.ColleaguesPage},
-		{post, "/libraries/{id}/people", lead, form(a.AddColleague)},
+		{post, "/libraries/{id}/people", lead, p.service.Proved(a.AddColleague)},
 		{get, "/calendar/{account}/{token}/shifts.ics", anybody, a.Feed},
 		{post, "/calendar", trainee, form(a.SetFeed)},
 		{get, "/rota", viewer, a.RotaPage},
@@ -207,25 +210,25 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/rota/{id}/import", lead, form(a.ImportRota)},
 		{post, "/rota/{id}/preview", lead, form(a.PreviewRota)},
 		{get, "/people", admin, a.PeoplePage},
-		{post, "/people", admin, form(a.AddPerson)},
-		{post, session.SecondStepPath + "/rule", admin, form(a.SetSecondStepRule)},
+		{post, "/people", admin, p.service.Proved(a.AddPerson)},
+		{post, session.SecondStepPath + "/rule", admin, p.service.Proved(a.SetSecondStepRule)},
 		{post, "/default-department/people", admin, form(a.JoinDefault)},
 		{get, "/people/{account}", admin, a.PersonPage},
-		{post, "/people/{account}", admin, form(a.SetPerson)},
-		{post, "/people/{account}/address", admin, form(a.SetAddress)},
-		{post, "/staff-xmpp", admin, form(a.SetStaffDomain)},
-		{post, "/people/{account}/invite", admin, form(a.InvitePerson)},
-		{post, "/people/{account}/second-step", admin, a.EndSecondStepOf},
+		{post, "/people/{account}", admin, p.service.Proved(a.SetPerson)},
+		{post, "/people/{account}/address", admin, p.service.Proved(a.SetAddress)},
+		{post, "/staff-xmpp", admin, p.service.Proved(a.SetStaffDomain)},
+		{post, "/people/{account}/invite", admin, p.service.Proved(a.InvitePerson)},
+		{post, "/people/{account}/second-step", admin, p.service.Proved(a.EndSecondStepOf)},
 		{post, "/people/{account}/disable", admin, a.DisablePerson},
-		{post, "/people/{account}/separate", admin, a.SeparateIdentity},
+		{post, "/people/{account}/separate", admin, p.service.Proved(a.SeparateIdentity)},
 		{get, "/sign-ins", admin, a.SignInsPage},
 		{get, "/mail-accounts", admin, a.MailAccountsPage},
 		{post, "/staff-mail", admin, form(a.SetStaffMail)},
 		{get, "/mail-accounts/new", admin, a.NewMailAccountPage},
-		{post, "/mail-accounts/new", admin, form(a.AddMailAccount)},
+		{post, "/mail-accounts/new", admin, p.service.Proved(a.AddMailAccount)},
 		{get, "/mail-accounts/signed-in", admin, a.MailSignedIn},
 		{get, "/mail-accounts/{id}", admin, a.MailAccountPage},
-		{post, "/mail-accounts/{id}", admin, form(a.SetMailAccount)},
+		{post, "/mail-accounts/{id}", admin, p.service.Proved(a.SetMailAccount)},
 		{post, "/mail-accounts/{id}/sign-in", admin, form(a.SignMailAccountIn)},
 		{post, "/mail-accounts/{id}/mailbox", admin, form(a.ConfirmMailbox)},
 		{post, "/mail-accounts/{id}/test", admin, a.TestMailAccount},
@@ -255,11 +258,15 @@ func (p *Pages) importRoutes() []Route {
 	form, a := session.ParsedForm, p.admin
 	out := []Route{{post, admin.PicturesPath, lead, a.AddPicture}}
 	for _, k := range admin.ImportKinds() {
+		change := form
+		if k.Path == "/import/people" {
+			change = p.service.Proved
+		}
 		out = append(out,
 			Route{get, k.Path, k.Least, a.ImportPage(k)},
 			Route{post, k.Path, k.Least, form(a.ReadImport(k))},
 			Route{get, k.Path + "/{id}", k.Least, a.ImportPage(k)},
-			Route{post, k.Path + "/{id}", k.Least, form(a.ChangeImport(k))},
+			Route{post, k.Path + "/{id}", k.Least, change(a.ChangeImport(k))},
 			Route{post, k.Path + "/{id}/undo", k.Least, form(a.UndoImport(k))})
 	}
 	return out

@@ -38,7 +38,7 @@ func (v *visitor) enrol() (secret string, recovery []string) {
 	}
 	sealed := p.value("secret")
 	v.post("/second-step", "secret", sealed, "code", "000000").says(v.l.t, http.StatusUnprocessableEntity, "doesn’t fit")
-	p = v.post("/second-step", "secret", sealed, "code", v.l.codeAt(secret, 0))
+	p = v.post("/second-step", "secret", sealed, "code", v.l.codeAt(secret, 0), "confirm", password)
 	p.says(v.l.t, http.StatusOK, "shown once")
 	return secret, strings.Fields(regexp.MustCompile(`<code id="recovery"[^>]*>([a-z2-9 -]+)</code>`).FindStringSubmatch(p.body)[1])
 }
@@ -99,10 +99,11 @@ func TestSecondStepForAdmins(t *testing.T) {
 		t.Errorf("an admin without one: %d %s", p.status, p.location())
 	}
 	ana.get("/devices").says(t, http.StatusOK, "Set it up")
-	rosa.enrol()
+	secret, _ := rosa.enrol()
 	rosa.get("/people").says(t, http.StatusOK, "Second step at sign-in")
-	rosa.post("/second-step/off", "confirm", "wrong").says(t, http.StatusUnprocessableEntity, "isn’t your password")
-	rosa.follow("/second-step/off", "confirm", password).says(t, http.StatusOK, "is off", "Turn it on")
+	code := l.codeAt(secret, 30*time.Second)
+	rosa.post("/second-step/off", "confirm", "wrong", "present", code).says(t, http.StatusUnprocessableEntity, "isn’t your password")
+	rosa.follow("/second-step/off", "confirm", password, "present", code).says(t, http.StatusOK, "is off", "Turn it on")
 }
 
 // TestGuessedCodes: whoever has the password and tries codes gets a few tries a day, whatever browsers and networks they take. The account's

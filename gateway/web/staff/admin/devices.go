@@ -18,23 +18,22 @@ import (
 // devicesData is the data of the page of a person's own account.
 type devicesData struct {
 	form.Mistake
-	Form       string // which form the mistake is in: "device", "password"
-	Device     string // as typed
-	Devices    []*desk.Device
-	Clients    []xmppClient
-	Client     string
-	Provider   string // name of the provider where they can also sign in, "" = none
-	Joined     string // what they are called there, if that account opens this one
-	Confirm    bool   // adding a device requires the password
-	SecondStep bool   // signing in requires a code as well
-	Browsers   []browserRow
-	Address    string
-	Mail       *ownMail // tickets by e-mail; nil = the desk has none
-	Library    libraryAccount
-	Chats      bool // they take chats
-	Lines      bool // their chats appear on fixed lines
-	Push       bool // chats can ring in closed browsers
-	PushKey    string
+	Form     string // which form the mistake is in: "device", "password"
+	Device   string // as typed
+	Devices  []*desk.Device
+	Clients  []xmppClient
+	Client   string
+	Provider string            // name of the provider where they can also sign in, "" = none
+	Joined   string            // what they are called there, if that account opens this one
+	Proof    session.ProofForm // for a new password
+	Browsers []browserRow
+	Address  string
+	Mail     *ownMail // tickets by e-mail; nil = the desk has none
+	Library  libraryAccount
+	Chats    bool // they take chats
+	Lines    bool // their chats appear on fixed lines
+	Push     bool // chats can ring in closed browsers
+	PushKey  string
 }
 
 // browserRow is a browser in which the person is signed in.
@@ -59,12 +58,15 @@ func (p *Pages) DevicesPage(w http.ResponseWriter, r *http.Request, who *session
 
 func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session.Identity, data devicesData, formErr error) error {
 	data.Clients, data.Address = xmppClients(), who.Account+"@"+p.deps.Connect.Domain
-	data.Confirm, data.Chats = !p.JustSignedIn(who), who.Role >= desk.RoleTrainee
+	data.Chats = who.Role >= desk.RoleTrainee
 	if provider := p.Provider(); provider != nil {
 		data.Provider = provider.Name()
 	}
 	var err error
 	if data.PushKey, err = p.pushKey(r.Context()); err != nil {
+		return err
+	}
+	if data.Proof, err = p.ProofForm(r, who, account.OwnSignIn, "old"); err != nil {
 		return err
 	}
 	data.Push = p.deps.Push != nil
@@ -73,7 +75,7 @@ func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session
 		page.Scripts = []string{"alertsettings.js"}
 	}
 	return p.Show(w, r, who, "devices", page, func(rd desk.Reader) error {
-		at, errProvider := p.identityAtProvider(rd, who.Account)
+		at, errProvider := p.IdentityAtProvider(rd, who.Account)
 		if at != nil {
 			data.Joined = cmp.Or(at.Login, who.Account)
 		}
@@ -82,10 +84,9 @@ func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session
 		library, errLibrary := p.libraryAccount(rd, who.Account)
 		browsers, errBrowsers := p.browsers(rd, who)
 		lines, errLines := rd.FixedLines()
-		factor, errFactor := rd.SecondFactor(who.Account)
 		data.Devices, data.Mail, data.Library, data.Browsers = devices, mail, library, browsers
-		data.Lines, data.SecondStep = lines != nil && lines.On, factor != nil
-		return errors.Join(errProvider, errDevices, errMail, errLibrary, errBrowsers, errLines, errFactor)
+		data.Lines = lines != nil && lines.On
+		return errors.Join(errProvider, errDevices, errMail, errLibrary, errBrowsers, errLines)
 	})
 }
 
@@ -129,12 +130,6 @@ func (p *Pages) AddDevice(w http.ResponseWriter, r *http.Request, who *session.I
 }
 
 func (p *Pages) makeDevice(r *http.Request, who *session.Identity, name string) (*desk.Device, string, error) {
-	if !p.JustSignedIn(who) {
-		err := p.ConfirmPassword(r, who, form.Wrong("That isn’t the password of these pages. No device was added. If you sign in with another account, sign out and in again first.", "confirm"))
-		if err != nil {
-			return nil, "", err
-		}
-	}
 	existing, err := session.Read(p.Service, r, who, desk.Reader.Devices, who.Account)
 	if err != nil {
 		return nil, "", err
@@ -165,12 +160,18 @@ func (p *Pages) RevokeDevice(w http.ResponseWriter, r *http.Request, who *sessio
 	return p.Done(w, r, "/devices", "“"+name+"” is signed out, and its password opens nothing any more.")
 }
 
-// ChangePassword handles POST /password. It requires the old password: an open browser is not enough.
+// ChangePassword handles POST /password.
 func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	err := p.ConfirmPassword(r, who, form.Wrong("The old password is another. Nothing was changed.", "old"))
-	phc := ""
+	proof, err := p.ProofForm(r, who, account.OwnSignIn, "old")
+	if err != nil {
+		return err
+	}
+	if !proof.Own { // a password of the desk would let them in after they have left
+		return p.NotDone(w, r, "/devices", "This desk keeps no password of yours, so it can’t change it.")
+	}
+	phc, err := session.NewPassword(r)
 	if err == nil {
-		phc, err = session.NewPassword(r)
+		err = p.Prove(w, r, who, account.OwnSignIn, "old")
 	}
 	if err != nil {
 		return p.showDevices(w, r, who, devicesData{Form: "password"}, err)

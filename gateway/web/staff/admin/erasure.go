@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -36,6 +37,7 @@ type confirmEraseData struct {
 	Counts  []string
 	Records uint64 // 0: only the log still has something
 	Server  string // domain of the library's own XMPP server; "" = there is none
+	Proof   session.ProofForm
 }
 
 // eraseRequest is what somebody asked to erase, and what the desk has of it.
@@ -171,6 +173,10 @@ func (p *Pages) showConfirmErase(w http.ResponseWriter, r *http.Request, who *se
 		known := slices.DeleteFunc([]string{e.Form.Email, e.Form.Name, e.Form.Card}, func(s string) bool { return s == "" })
 		data.What = strings.Join(known, ", ")
 	}
+	var err error
+	if data.Proof, err = p.ProofForm(r, who, account.OwnSignIn, "password"); err != nil {
+		return err
+	}
 	return p.Render(w, r, who, "erasesure", session.Page{Title: "Erase for good?", Section: "/erase", Data: &data, Err: formErr})
 }
 
@@ -183,7 +189,7 @@ func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Ident
 	if n, ok := form.Number(r.PostFormValue("records"), math.MaxInt64); !ok || n != e.Tally.Records() {
 		err = form.Wrong(fmt.Sprintf("There are %d records now. Please type that number.", e.Tally.Records()), "records").Err()
 	} else {
-		err = p.ConfirmPassword(r, who, form.Wrong("Your password is another. Nothing was erased.", "password"))
+		err = p.Prove(w, r, who, account.OwnSignIn, "password")
 	}
 	if err != nil {
 		return p.showConfirmErase(w, r, who, e, err)

@@ -10,20 +10,6 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// identityAtProvider returns the identity at the provider that opens an account, or nil.
-func (p *Pages) identityAtProvider(rd desk.Reader, account string) (*desk.Identity, error) {
-	provider := p.Provider()
-	if provider == nil {
-		return nil, nil
-	}
-	known, err := rd.IdentitiesOf(account)
-	i := slices.IndexFunc(known, func(i *desk.Identity) bool { return i.Issuer == provider.Issuer() })
-	if i < 0 {
-		return nil, err
-	}
-	return known[i], err
-}
-
 // readIdentities reads for somebody's page how the provider and the directory know them.
 func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personData) error {
 	known, err := rd.IdentitiesOf(member.Account)
@@ -31,7 +17,7 @@ func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personD
 		return err
 	}
 	data.Returns = member.Disabled && slices.ContainsFunc(known, func(i *desk.Identity) bool { return i.Missing })
-	if data.Identity, err = p.identityAtProvider(rd, member.Account); data.Identity != nil {
+	if data.Identity, err = p.IdentityAtProvider(rd, member.Account); data.Identity != nil {
 		data.Provider, data.Since = p.Provider().Name(), p.Moment(data.Identity.Came)
 	}
 	return err
@@ -43,7 +29,7 @@ func (p *Pages) SeparateIdentity(w http.ResponseWriter, r *http.Request, who *se
 	if err != nil {
 		return err
 	}
-	at, err := session.Read(p.Service, r, who, p.identityAtProvider, member.Account)
+	at, err := session.Read(p.Service, r, who, p.IdentityAtProvider, member.Account)
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // linkData is the data of the page that a one-time link opens.
@@ -18,6 +19,7 @@ type linkData struct {
 	Kind          desk.LinkKind
 	Account, Name string
 	Expires       session.Moment
+	Devices       string // those that end with the new password, in words
 	Insecure      *session.Insecure
 }
 
@@ -49,10 +51,14 @@ func (p *Pages) link(r *http.Request) (*linkData, error) {
 	}
 	var l *desk.Link
 	var member *desk.Staff
+	var devices []*desk.Device
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
 		var err error
 		if l, err = rd.Link(hash); err == nil {
 			member, err = rd.StaffMember(l.Account)
+		}
+		if err == nil {
+			devices, err = rd.DevicesEndedBy(l)
 		}
 		return err
 	})
@@ -68,7 +74,11 @@ func (p *Pages) link(r *http.Request) (*linkData, error) {
 	case p.Now() >= l.Expires:
 		return nil, gone("This link held until " + p.Moment(l.Expires).Text + ". Ask an admin of the desk for a new one.")
 	}
-	return &linkData{Kind: l.Kind, Account: l.Account, Name: member.Name, Expires: p.Moment(l.Expires)}, nil
+	var names []string
+	for _, d := range devices {
+		names = append(names, "“"+d.Name+"”")
+	}
+	return &linkData{Kind: l.Kind, Account: l.Account, Name: member.Name, Expires: p.Moment(l.Expires), Devices: wording.List(names)}, nil
 }
 
 // UseLink handles POST /link/{token}: it uses up the link and sets the password in one step, then signs the browser in.
@@ -91,10 +101,13 @@ func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, _ *session.Ident
 		return err
 	}
 	to := "/"
-	switch data.Kind {
-	case desk.LinkReset:
+	switch {
+	case data.Devices != "" && data.Kind != desk.LinkBoard:
+		to = "/devices"
+		p.Say(w, r, "Your new password is set. These chat programs were signed out, and need new passwords: "+data.Devices+".")
+	case data.Kind == desk.LinkReset:
 		p.Say(w, r, "Your new password is set.")
-	case desk.LinkInvite:
+	case data.Kind == desk.LinkInvite:
 		if to, err = p.firstPage(r.Context(), reply.Staff); err != nil {
 			return err
 		}

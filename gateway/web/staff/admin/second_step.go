@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"html/template"
 	"net/http"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
@@ -21,9 +22,14 @@ type secondStepData struct {
 	Left     int      // recovery codes
 	Recovery []string // shown once
 	New      account.Enrolment
+	Form     string // New, sealed for the form; "" = none is shown
+	Proof    session.ProofForm
 	QR       template.URL // of New; it is safe, since this program has made it
 	Needed   bool         // the desk requires a second step of them
 }
+
+// enrolLife is how long the form with a new key is valid: long enough to install an app.
+const enrolLife = 20 * time.Minute
 
 // SecondStepPage handles GET /second-step.
 func (p *Pages) SecondStepPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
@@ -31,6 +37,10 @@ func (p *Pages) SecondStepPage(w http.ResponseWriter, r *http.Request, who *sess
 }
 
 func (p *Pages) showSecondStep(w http.ResponseWriter, r *http.Request, who *session.Identity, data secondStepData, formErr error) error {
+	var err error
+	if data.Proof, err = p.ProofForm(r, who, account.OwnSignIn, "confirm"); err != nil {
+		return err
+	}
 	page := session.Page{Title: "Second step", Section: "/devices", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "second_step", page, func(rd desk.Reader) error {
 		f, err := rd.SecondFactor(who.Account)
@@ -42,12 +52,16 @@ func (p *Pages) showSecondStep(w http.ResponseWriter, r *http.Request, who *sess
 		}
 		if f != nil {
 			data.On, data.Since, data.Left = true, p.Moment(f.Since), len(f.Recovery)
-		} else if data.New.Sealed == "" {
+		}
+		if data.Form == "" && (f == nil || r.URL.Query().Has("anew")) {
 			library, err := rd.Setting("desk.name")
 			if err != nil {
 				return err
 			}
 			if data.New, err = p.Accounts.Enrol(who.Account, cmp.Or(library, "refdesk")); err != nil {
+				return err
+			}
+			if data.Form, err = p.Seal(who, session.SecondStepPath, data.New.Sealed, enrolLife); err != nil {
 				return err
 			}
 		}
@@ -56,27 +70,31 @@ func (p *Pages) showSecondStep(w http.ResponseWriter, r *http.Request, who *sess
 	})
 }
 
-// SetSecondStep handles POST /second-step: the first code of an app turns the second step on.
+// SetSecondStep handles POST /second-step: the first code of an app turns the second step on, or replaces it.
 func (p *Pages) SetSecondStep(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	sealed := r.PostFormValue("secret")
+	data := secondStepData{Form: r.PostFormValue("secret")}
+	sealed := p.Open(who, session.SecondStepPath, data.Form)
 	x, recovery, ok, err := p.Accounts.FirstCode(who.Account, sealed, r.PostFormValue("code"), p.Config.Now())
-	if err != nil { // the form is from before, or not ours
-		return p.showSecondStep(w, r, who, secondStepData{}, form.Wrong("That took a while. Please scan the code below once more.", "code").Err())
+	switch {
+	case err != nil: // the form has expired, or is not ours
+		return p.showSecondStep(w, r, who, secondStepData{}, form.Wrong("That took a while, so nothing was changed. Please begin once more.", "code").Err())
+	case !ok:
+		err = form.Wrong("That code doesn’t fit. Please take the next one that the app shows; the clock of your phone has to be right.", "code").Err()
+	default:
+		err = p.Prove(w, r, who, account.OwnSignIn, "confirm")
 	}
-	if !ok {
-		again, err := p.Accounts.EnrolAgain(who.Account, "refdesk", sealed)
-		if err == nil {
-			err = form.Wrong("That code doesn’t fit. Please take the next one that the app shows; the clock of your phone has to be right.", "code").Err()
-		}
-		return p.showSecondStep(w, r, who, secondStepData{New: again}, err)
+	if err != nil {
+		var errAgain error
+		data.New, errAgain = p.Accounts.EnrolAgain(who.Account, "refdesk", sealed)
+		return p.showSecondStep(w, r, who, data, cmp.Or(errAgain, err))
 	}
 	_, err = p.Do(r.Context(), who.Actor, desk.Key{}, x)
 	return p.showSecondStep(w, r, who, secondStepData{Recovery: recovery}, err)
 }
 
-// EndSecondStep handles POST /second-step/off. It requires the password.
+// EndSecondStep handles POST /second-step/off.
 func (p *Pages) EndSecondStep(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	err := p.ConfirmPassword(r, who, form.Wrong("That isn’t your password. Nothing was changed.", "confirm"))
+	err := p.Prove(w, r, who, account.OwnSignIn, "confirm")
 	if err == nil {
 		_, err = p.Do(r.Context(), who.Actor, desk.Key{}, &desk.RemoveSecondFactor{Account: who.Account})
 	}
@@ -91,6 +109,9 @@ func (p *Pages) EndSecondStepOf(w http.ResponseWriter, r *http.Request, who *ses
 	member, err := p.person(r, who, r.PathValue("account"))
 	if err != nil {
 		return err
+	}
+	if member.Account == who.Account {
+		return p.NotDone(w, r, session.SecondStepPath, "You turn your own second step off on this page.")
 	}
 	return p.Perform(w, r, who, &desk.RemoveSecondFactor{Account: member.Account}, "/people/"+member.Account, member.Name+" signs in with the password alone until they set up a new second step.")
 }

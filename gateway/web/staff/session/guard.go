@@ -60,7 +60,7 @@ func (s *Service) guard(least desk.Role, handle Handler) http.HandlerFunc {
 		h.Set("Cache-Control", "no-store")
 		h.Set("Referrer-Policy", "same-origin")
 		who, err := s.signedIn(r)
-		enrolFirst := least != Anybody && who != nil && who.MustEnrol && r.URL.Path != SecondStepPath
+		enrolFirst := least != Anybody && who != nil && who.MustEnrol && r.URL.Path != SecondStepPath && r.URL.Path != ProofPath
 		switch {
 		case err != nil:
 		case enrolFirst && r.Method == http.MethodGet && WantsPage(r):

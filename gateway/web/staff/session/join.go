@@ -23,7 +23,6 @@ const joinLife = 10 * time.Minute
 // joinOffer is what the form carries: an account at the provider whose owner has just signed in there. It is sealed, so that nobody can
 // change it.
 type joinOffer struct {
-	Until   desk.Time
 	Login   string // what people are called there
 	Name    string
 	Command *desk.AdmitIdentity
@@ -36,7 +35,7 @@ type joinData struct {
 	Offer       string // sealed
 	Login, Name string
 	Role        string // the role that the groups there give, if it is another one
-	Code, Two   bool   // a code is wanted, or two
+	Proof       ProofForm
 }
 
 // StartJoin handles GET /devices/provider: it sends people to the provider to choose the account that they want to join. It is a link because
@@ -53,7 +52,7 @@ func (s *Service) offerToJoin(w http.ResponseWriter, r *http.Request, who *Ident
 	}
 	x := s.Rules().SignIn(s.Provider().Issuer(), person)
 	x.Account, x.Owner, x.Join = who.Account, true, true
-	return s.showJoin(w, r, who, joinOffer{Until: s.Now().Add(joinLife), Login: x.Login, Name: x.Name, Command: x}, nil)
+	return s.showJoin(w, r, who, joinOffer{Login: x.Login, Name: x.Name, Command: x}, nil)
 }
 
 func (s *Service) showJoin(w http.ResponseWriter, r *http.Request, who *Identity, offer joinOffer, formErr error) error {
@@ -62,17 +61,15 @@ func (s *Service) showJoin(w http.ResponseWriter, r *http.Request, who *Identity
 		return err
 	}
 	data := joinData{Provider: s.Provider().Name(), Login: offer.Login, Name: offer.Name}
-	if data.Offer, err = s.Accounts.Seal(who.Account, string(raw)); err != nil {
+	if data.Offer, err = s.Seal(who, "join", string(raw), joinLife); err != nil {
 		return err
 	}
 	if x := offer.Command; x.Managed && x.Role != 0 && x.Role != who.Role {
 		data.Role = x.Role.String()
 	}
-	f, wanted, err := s.Accounts.CodesWanted(r.Context(), secondFactors{s}, who.Account, s.browser(r))
-	if err != nil {
+	if data.Proof, err = s.ProofForm(r, who, account.OwnSignIn, "confirm"); err != nil {
 		return err
 	}
-	data.Code, data.Two = f != nil, wanted == desk.TwoCodes
 	return s.Render(w, r, who, "join", Page{Title: "Join two accounts", Section: "/devices", Data: &data, Err: formErr})
 }
 
@@ -84,11 +81,10 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 		return PageNotFound()
 	}
 	var offer joinOffer
-	raw, err := s.Accounts.Open(who.Account, r.PostFormValue("offer"))
-	if err != nil || json.Unmarshal([]byte(raw), &offer) != nil || offer.Command == nil || s.Now() > offer.Until {
+	if json.Unmarshal([]byte(s.Open(who, "join", r.PostFormValue("offer"))), &offer) != nil || offer.Command == nil {
 		return s.NotDone(w, r, "/devices", "That took a while. Nothing was joined; please begin once more.")
 	}
-	if err := s.signInAgain(w, r, who); err != nil {
+	if err := s.Prove(w, r, who, account.OwnSignIn, "confirm"); err != nil {
 		return s.showJoin(w, r, who, offer, err)
 	}
 	reply, err := s.Do(r.Context(), s.Node(), desk.Key{}, offer.Command)
@@ -112,21 +108,4 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 		return s.NotDone(w, r, "/devices", taken)
 	}
 	return s.Done(w, r, "/devices", "Joined. From now on your "+provider.Name()+" "+offer.Login+" signs you in here, too.")
-}
-
-// signInAgain checks the password and the second step of somebody who is signed in, as if they signed in now. Its errors are for their form.
-func (s *Service) signInAgain(w http.ResponseWriter, r *http.Request, who *Identity) error {
-	if err := s.ConfirmPassword(r, who, form.Wrong("That isn’t your password for this desk. Nothing was joined.", "confirm")); err != nil {
-		return err
-	}
-	f, _, err := s.Accounts.CodesWanted(r.Context(), secondFactors{s}, who.Account, s.browser(r))
-	if err != nil || f == nil {
-		return err
-	}
-	codes := account.Codes{Code: r.PostFormValue("code"), Next: r.PostFormValue("code2")}
-	try := account.WebAttempt{From: s.Frame.Address(r), Browser: s.browser(r)}
-	if err := s.Accounts.SecondStep(r.Context(), secondFactors{s}, who.Account, codes, try, s.Config.Now()); err != nil {
-		return s.refused(w, r, err, form.Wrong("That code isn’t right, or it was used before. Please take the next one that your app shows.", "code"))
-	}
-	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 	"refdesk/gateway/signon"
 	"refdesk/gateway/web/staff/form"
 )
@@ -35,6 +36,9 @@ type providerSignIn struct {
 	Next   string
 	Join   string // the account that wants to be joined with the one at the provider; "" = this is a sign-in
 	Choose bool   // the provider was asked to let people choose an account
+
+	Anew    bool   // somebody who is signed in confirms that it is them
+	Waiting string // the sealed form that waits for that
 }
 
 // StartProviderSignIn handles GET /sign-in/provider and redirects to the provider's page.
@@ -49,6 +53,9 @@ func (s *Service) goToProvider(w http.ResponseWriter, r *http.Request, a provide
 		return PageNotFound()
 	}
 	to, attempt, err := provider.Begin(r.Context(), a.Choose)
+	if a.Anew {
+		to += signon.Anew
+	}
 	if err != nil {
 		return s.providerFailed(w, r, provider, a, err)
 	}
@@ -85,6 +92,9 @@ func (s *Service) FinishProviderSignIn(w http.ResponseWriter, r *http.Request, w
 	}
 	if err != nil {
 		return s.providerFailed(w, r, provider, a, err)
+	}
+	if a.Anew {
+		return s.finishProof(w, r, who, a, person)
 	}
 	if a.Join != "" {
 		return s.offerToJoin(w, r, who, a, person)
@@ -124,7 +134,11 @@ func (s *Service) admitPerson(w http.ResponseWriter, r *http.Request, who *Ident
 	if s.cookie(r, chooseCookie) != "" {
 		s.setCookie(w, r, chooseCookie, "", -1)
 	}
-	if err := s.startSession(w, r, &desk.OpenWebSession{Account: reply.Staff, Provider: true}); err != nil {
+	x := &desk.OpenWebSession{Account: reply.Staff, Provider: true}
+	if err = s.startSession(w, r, x); err == nil && person.Asked == signon.AskedNow {
+		err = s.noteShown(w, r, &Identity{Session: x.Hash}, account.ShownSignIn)
+	}
+	if err != nil {
 		return err
 	}
 	if errors.Is(person.Withheld, signon.ErrTooManyGroups) && len(s.Rules().Roles) > 0 {
@@ -187,10 +201,10 @@ func (s *Service) notLetIn(w http.ResponseWriter, r *http.Request, a providerSig
 	return s.notSignedIn(w, r, a, text)
 }
 
-// notSignedIn says on the sign-in page why nobody was signed in. People who wanted to join two accounts read it where they began.
+// notSignedIn says on the sign-in page why nobody was signed in. People who are signed in already read it where they began.
 func (s *Service) notSignedIn(w http.ResponseWriter, r *http.Request, a providerSignIn, text string) error {
-	if a.Join != "" {
-		return s.NotDone(w, r, "/devices", text)
+	if a.Join != "" || a.Anew {
+		return s.NotDone(w, r, a.Next, text)
 	}
 	return s.showSignIn(w, r, signInData{Next: a.Next}, form.Wrong(text, "").Err())
 }

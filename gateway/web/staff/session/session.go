@@ -28,6 +28,7 @@ type Identity struct {
 	Departments []string
 	Session     string     // hash that identifies the web session on the desk, also the principal of its keys
 	Since       desk.Time  // of the sign-in
+	Provider    bool       // it was at the provider
 	Actor       desk.Actor // for reading and changing the desk
 	MustEnrol   bool       // must set up the second step of signing in before anything else
 }
@@ -44,13 +45,6 @@ func (w *Identity) Operator() bool { return w.Role >= desk.RoleOperator }
 
 // Admin reports whether the person manages people and departments.
 func (w *Identity) Admin() bool { return w.Role >= desk.RoleAdmin }
-
-// justSignedIn is how long after a sign-in people can set up permanent access without typing the password again: later,
-// somebody else may be sitting there.
-const justSignedIn = 15 * time.Minute
-
-// JustSignedIn reports whether the sign-in is so recent that the same person must still be at the browser.
-func (s *Service) JustSignedIn(who *Identity) bool { return s.Now().Sub(who.Since) <= justSignedIn }
 
 // maxKey is the greatest length of an id in a key (desk.Key).
 const maxKey = 64
@@ -164,7 +158,8 @@ func (s *Service) signedIn(r *http.Request) (*Identity, error) {
 	}
 	return &Identity{
 		Account: person.Account, Name: person.Name, PublicName: person.PublicName, Role: person.Role,
-		Departments: person.Departments, Session: hash, Since: session.Opened, Actor: desk.StaffActor(person.Account, hash), MustEnrol: enrol,
+		Departments: person.Departments, Session: hash, Since: session.Opened, Provider: session.Provider,
+		Actor: desk.StaffActor(person.Account, hash), MustEnrol: enrol,
 	}, nil
 }
 

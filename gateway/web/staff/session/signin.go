@@ -110,22 +110,6 @@ func (s *Service) checkPassword(r *http.Request, name, password string) (string,
 	})
 }
 
-// ConfirmPassword asks a signed-in person for their password again: an open browser is not enough. wrong is the mistake for a
-// wrong password, and names its field.
-func (s *Service) ConfirmPassword(r *http.Request, who *Identity, wrong form.Mistake) error {
-	name, err := s.checkPassword(r, who.Account, r.PostFormValue(wrong.Field))
-	var f *account.Failure
-	switch {
-	case err == nil && name != who.Account: // somebody else has this name in the directory
-		return wrong.Err()
-	case errors.As(err, &f) && f.Condition == account.NotAuthorized:
-		return wrong.Err()
-	case err != nil:
-		return TryLater("There were many tries just now. Please wait a minute, then try once more.")
-	}
-	return nil
-}
-
 // passwords implements account.WebStore.
 type passwords struct{ s *Service }
 

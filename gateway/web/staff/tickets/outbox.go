@@ -5,6 +5,7 @@ package tickets
 import (
 	"context"
 	"net/http"
+	"regexp"
 	"strconv"
 	"time"
 
@@ -130,10 +131,16 @@ func (p *Pages) MailPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	return p.showMail(w, r, who, m, mailData{}, nil)
 }
 
+// personalLink finds the links in mails to staff that open or end their sign-ins. They are for the mail's reader alone.
+var personalLink = regexp.MustCompile(`(/link/)\S+`)
+
 func (p *Pages) showMail(w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut, data mailData, formErr error) error {
 	data.mailRow = p.mailRow(m)
 	data.Apart = len(m.Body) == 0
 	data.From, data.Text, data.Attached = mailText(m.Body)
+	if m.Purpose == desk.MailNotice {
+		data.Text = personalLink.ReplaceAllString(data.Text, "$1…")
+	}
 	data.MayReply = p.mayReply(m) && m.State == desk.OutSent
 	data.Soon = p.mayReply(m) && m.State != desk.OutSent
 	return p.Render(w, r, who, "mail", session.Page{Title: data.Subject, Section: "/outbox", Data: &data, Err: formErr})

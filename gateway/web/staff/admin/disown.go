@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin
+
+import (
+	"net/http"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web"
+	"refdesk/gateway/web/staff/session"
+)
+
+// disownData is the data of the page "That wasn't me".
+type disownData struct {
+	Account    string
+	Done       bool
+	Moved      bool // the account has another e-mail address than the mail went to
+	Elsewhere  bool // a provider or a directory opens it
+	SecondStep bool
+}
+
+// Disown handles /link/not-me/{token}, the link in a mail about a change of an account. GET only says what the button does, since mail
+// programs open links, too. POST ends all sign-ins, and says how to get back in.
+func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+	hash, data := session.HashToken(r.PathValue("token")), disownData{Done: r.Method == http.MethodPost}
+	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
+		n, member, err := rd.ChangeNotice(hash, p.Now())
+		if err == nil {
+			data.Account, data.Moved = member.Account, !strings.EqualFold(n.To, member.Email)
+		}
+		return err
+	})
+	if err == nil && data.Done {
+		_, err = p.Do(r.Context(), p.Node(), desk.Key{}, &desk.DisownChanges{Hash: hash})
+	}
+	if session.Refusal(err, desk.NotFound) != nil {
+		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "This link was used already, has expired, or is incomplete. "+
+			"If somebody else may be using your account, choose a new password with “Forgot your password?” on the sign-in page, and tell an admin of the desk.")
+	}
+	if err == nil {
+		err = p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
+			factor, err := rd.SecondFactor(data.Account)
+			if data.SecondStep = factor != nil; err == nil {
+				data.Elsewhere, err = p.signsInElsewhere(rd, data.Account)
+			}
+			return err
+		})
+	}
+	if err != nil {
+		return err
+	}
+	return p.Render(w, r, nil, "disown", session.Page{Title: "That wasn’t me", Data: data})
+}
