@@ -63,32 +63,45 @@ func (s *state) cannedChanged(canned *Canned) Reply {
 // personal reports whether a reply belongs to one account.
 func (c *Canned) personal() bool { return c.Owner != "" && !strings.HasPrefix(c.Owner, "#") }
 
-// keeperOf returns the owner under which a reply is kept: what somebody shares on a desk with libraries is shared within their own one. Only
-// administrators share with everybody there.
+// keeperOf returns the owner under which a reply is kept: what somebody shares on a desk with libraries is shared within their own one. For
+// everybody's replies, see sharedObject.
+func keeperOf(src Source, account, owner string) (string, error) {
+	home, err := homeOf(src, account)
+	if owner != "" || home == "" {
+		return owner, err
+	}
+	return "#" + home, err
+}
+
 func (s *state) keeperOf(owner string) string {
-	me := get[Staff](s, staffKey(s.staffActor()))
-	if owner != "" || me == nil || me.Role >= RoleAdmin {
-		return owner
-	}
-	for _, l := range find[Library](s, Range{}) {
-		if l.employs(me) {
-			return "#" + l.ID
-		}
-	}
+	owner, err := keeperOf(s.tx, s.staffActor(), owner)
+	s.fail(err)
 	return owner
+}
+
+// SharesCanned reports whether the actor may share replies and, given a name, whether the shared reply of that name is theirs to delete.
+func (r Reader) SharesCanned(name string) (bool, error) {
+	owner, err := keeperOf(r.src, r.who.ID, "")
+	canned, errCanned := load[Canned](r.src, (&Canned{Owner: owner, Name: name}).key())
+	return (name == "" || canned != nil) && Can(*r.who, WriteCanned, cannedObject(r.src, owner)), firstError(err, errCanned)
 }
 
 // cannedObject describes the replies of an owner to Can.
 func cannedObject(src Source, owner string) Object {
 	id, ok := strings.CutPrefix(owner, "#")
-	if !ok {
+	switch {
+	case ok:
+		if l, err := load[Library](src, libraryKey(id)); err == nil && l != nil {
+			return l.object()
+		}
+	case owner != "":
 		return Object{Owner: owner}
+	default:
+		if o, err := sharedObject(src); err == nil {
+			return o
+		}
 	}
-	l, err := load[Library](src, libraryKey(id))
-	if err != nil || l == nil {
-		return Object{Departments: []string{}}
-	}
-	return l.object()
+	return Object{Departments: []string{}}
 }
 
 // shareCanned gives the replies of a library that is removed to everybody, except those whose names are taken.

@@ -105,3 +105,6 @@ func Commands() (all []Command) {
 	}
 	return all
 }
+
+// Updating reports whether the tests are to rewrite the files that they compare with.
+func Updating() bool { return *update }

@@ -110,7 +110,7 @@ func (s *state) faqChanged(slug string) Reply {
 type DeleteFAQ struct{ Slug string }
 
 func (x *DeleteFAQ) apply(s *state) (Reply, error) {
-	if err := s.authorize(WriteFAQ, Object{}); err != nil {
+	if err := s.authorizeFAQs(); err != nil {
 		return Reply{}, err
 	}
 	faq := get[FAQ](s, faqKey(x.Slug))

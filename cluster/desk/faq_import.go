@@ -64,7 +64,7 @@ func (x *ImportFAQ) apply(s *state) (Reply, error) {
 type UndoFAQImport struct{ Import string }
 
 func (x *UndoFAQImport) apply(s *state) (Reply, error) {
-	if err := s.authorize(WriteFAQ, Object{}); err != nil {
+	if err := s.authorizeFAQs(); err != nil {
 		return Reply{}, err
 	}
 	all := find[faqBefore](s, Range{Prefix: string(key("").word(x.Import)), Limit: undoAtOnce})
@@ -73,11 +73,16 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 	}
 	var reply Reply
 	for _, b := range all {
+		if s.meta.Level >= level5 && !s.actor().owns(b.By) {
+			return Reply{}, refuseField(NotFound, "import")
+		}
 		remove(s, b)
 		faq := get[FAQ](s, faqKey(b.Slug))
 		switch {
 		case faq == nil || faq.Updated != b.Left:
 			continue
+		case s.meta.Level >= level5 && s.authorizeFAQs(faq.Library) != nil: // they have left that library since
+			return Reply{}, refuseField(NotAllowed, "library")
 		case b.Was.Slug == "":
 			remove(s, faq)
 			s.keepPictures(faq.Answer, "")

@@ -12,38 +12,30 @@ func (f *FAQ) For(libraries []string) bool {
 	return f.Library == "" || slices.Contains(libraries, f.Library)
 }
 
-// faqRight returns the right that is needed to write the FAQs of a library. The shared ones answer everybody's patrons: if the desk has libraries,
-// they are up to the administrators and to the leads of departments that belong to none.
-func faqRight(src Source, library string) (Action, Object, error) {
+// faqObject describes the FAQs of a library to Can. The shared ones answer everybody's patrons: if the desk has libraries, they are up to the
+// administrators and to the leads of departments that belong to none.
+func faqObject(src Source, library string) (o Object, err error) {
 	all, err := scan[Library](src, Range{})
-	if len(all) == 0 || err != nil {
-		return WriteFAQ, Object{}, err
+	switch i := slices.IndexFunc(all, func(l *Library) bool { return l.ID == library }); {
+	case len(all) == 0 || err != nil:
+	case library == "":
+		o.Departments, err = outside(src, all)
+	case i < 0: // it was removed
+		o.Departments = []string{}
+	default:
+		o = all[i].object()
 	}
-	if library != "" {
-		l, err := load[Library](src, libraryKey(library))
-		if l == nil { // it was removed
-			l = &Library{}
-		}
-		return RunDepartment, l.object(), err
-	}
-	departments, err := scan[Department](src, Range{})
-	var free Object
-	for _, d := range departments {
-		if !slices.ContainsFunc(all, func(l *Library) bool { return slices.Contains(l.Departments, d.ID) }) {
-			free.Departments = append(free.Departments, d.ID)
-		}
-	}
-	return RunDepartment, free, err
+	return o, err
 }
 
-// authorizeFAQs returns a refusal if the actor may not write the FAQs of all these libraries; "" stands for the shared ones.
+// authorizeFAQs returns a refusal if the actor may not write the FAQs of all these libraries, or any FAQs at all; "" stands for the shared ones.
 func (s *state) authorizeFAQs(libraries ...string) error {
 	if err := s.authorize(WriteFAQ, Object{}); err != nil {
 		return err
 	}
 	for _, library := range libraries {
-		action, object, err := faqRight(s.tx, library)
-		if s.fail(err) || s.authorize(action, object) != nil {
+		o, err := faqObject(s.tx, library)
+		if s.fail(err) || s.authorize(WriteFAQ, o) != nil {
 			return refuseField(NotAllowed, "library")
 		}
 	}
@@ -52,8 +44,8 @@ func (s *state) authorizeFAQs(libraries ...string) error {
 
 // WritesFAQs reports whether the actor may write the FAQs of a library, or the shared ones for "".
 func (r Reader) WritesFAQs(library string) (bool, error) {
-	action, object, err := faqRight(r.src, library)
-	return err == nil && Can(*r.who, WriteFAQ, Object{}) && Can(*r.who, action, object), err
+	o, err := faqObject(r.src, library)
+	return err == nil && Can(*r.who, WriteFAQ, o), err
 }
 
 // writesFAQ reports whether the actor may write one FAQ.

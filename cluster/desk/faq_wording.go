@@ -31,6 +31,8 @@ type Wording struct {
 	By      string // who added or dismissed it
 	At      Time   // when it was proposed
 	Settled Time   // when it was added or dismissed
+
+	Libraries []string `since:"5"` // from whose lists the search was taken, as in FAQMiss
 }
 
 const wordingTable Table = "faq-wording"
@@ -99,7 +101,7 @@ func (x WordingSource) key() key { return key("").word(x.Slug).num(x.Number).wor
 
 // settle loads the wording of a source, or creates it for a search, to be added or dismissed.
 func (s *state) settle(x WordingSource) (*Wording, error) {
-	if err := s.authorize(WriteFAQ, Object{}); err != nil {
+	if err := s.authorizeFAQs(); err != nil {
 		return nil, err
 	}
 	if (x.Number == 0) == (x.Query == "") {
@@ -114,12 +116,12 @@ func (s *state) settle(x WordingSource) (*Wording, error) {
 			return nil, err
 		}
 	}
-	w := get[Wording](s, x.key())
+	w, m := get[Wording](s, x.key()), get[FAQMiss](s, missKey(x.Query))
 	switch {
 	case w != nil && w.State == WordingProposed:
 	case x.Number != 0:
 		return nil, refuseField(NotFound, "number")
-	case get[FAQMiss](s, missKey(x.Query)) == nil:
+	case m == nil || !s.seesSearch(m.Libraries):
 		return nil, refuseField(NotFound, "query")
 	default:
 		w = &Wording{Slug: x.Slug, Query: x.Query, At: s.now}
@@ -128,12 +130,46 @@ func (s *state) settle(x WordingSource) (*Wording, error) {
 	return w, nil
 }
 
-// takeMiss removes a wording's search from the list of searches without results.
+// ownOf returns those of some libraries whose FAQs the actor writes.
+func (s *state) ownOf(libraries []string) []string {
+	return slices.DeleteFunc(slices.Clone(libraries), func(l string) bool { return s.meta.Level >= level5 && s.authorizeFAQs(l) != nil })
+}
+
+// seesSearch reports whether a search on the pages of some libraries is the actor's business. One on the whole desk's is every lead's.
+func (s *state) seesSearch(libraries []string) bool {
+	return len(libraries) == 0 || len(s.ownOf(libraries)) > 0
+}
+
+// takeMiss removes a wording's search from the list of searches without results. It stays on the lists of other libraries.
 func (s *state) takeMiss(w *Wording) {
-	if m := get[FAQMiss](s, missKey(w.Query)); w.Query != "" && m != nil {
-		w.Count, w.Last = m.Count, m.Last
-		remove(s, m)
+	m := get[FAQMiss](s, missKey(w.Query))
+	if w.Query == "" || m == nil {
+		return
 	}
+	own := s.ownOf(m.Libraries)
+	if w.Count, w.Last = m.Count, m.Last; s.meta.Level >= level5 {
+		w.Libraries = own
+	}
+	if len(own) == len(m.Libraries) {
+		remove(s, m)
+		return
+	}
+	m.Libraries = slices.DeleteFunc(m.Libraries, func(l string) bool { return slices.Contains(own, l) })
+	w.Count, m.Count = 1, max(m.Count, 2)-1 // it isn't known how often it was searched for where
+	put(s, m)
+}
+
+// returnMiss undoes takeMiss.
+func (s *state) returnMiss(w *Wording) {
+	m := get[FAQMiss](s, missKey(w.Query)) // somebody may have searched for it since
+	switch {
+	case m == nil:
+		m = &FAQMiss{Query: w.Query, Libraries: w.Libraries}
+	case len(m.Libraries) > 0:
+		m.Libraries = unique(append(m.Libraries, w.Libraries...))
+	}
+	m.Count, m.Last = m.Count+w.Count, max(m.Last, w.Last)
+	put(s, m)
 }
 
 // AddWording adds a wording to an FAQ, in the text that the actor gives. If the FAQ has MaxWordings already, the refusal is Busy
@@ -191,15 +227,15 @@ func (x *DismissWording) apply(s *state) (Reply, error) {
 type RestoreWording struct{ Source WordingSource }
 
 func (x *RestoreWording) apply(s *state) (Reply, error) {
-	if err := s.authorize(WriteFAQ, Object{}); err != nil {
+	if err := s.authorizeFAQs(); err != nil {
 		return Reply{}, err
 	}
-	w := get[Wording](s, x.Source.key())
-	if w == nil || w.State == WordingProposed {
+	w, faq := get[Wording](s, x.Source.key()), get[FAQ](s, faqKey(x.Source.Slug))
+	if w == nil || w.State == WordingProposed || !s.seesSearch(w.Libraries) || s.meta.Level >= level5 && faq != nil && s.authorizeFAQs(faq.Library) != nil {
 		return Reply{}, refuseField(NotFound, "undo")
 	}
 	reply := Reply{}
-	if faq := get[FAQ](s, faqKey(w.Slug)); faq != nil && w.Text != "" && slices.Contains(faq.Also, w.Text) {
+	if faq != nil && w.Text != "" && slices.Contains(faq.Also, w.Text) {
 		faq.Also = withoutString(faq.Also, w.Text)
 		faq.By, faq.Updated = s.staffActor(), s.now
 		put(s, faq)
@@ -207,12 +243,7 @@ func (x *RestoreWording) apply(s *state) (Reply, error) {
 	}
 	if w.Query != "" {
 		if w.Count > 0 {
-			m := &FAQMiss{Query: w.Query}
-			if again := get[FAQMiss](s, missKey(w.Query)); again != nil { // somebody has searched for it since
-				m = again
-			}
-			m.Count, m.Last = m.Count+w.Count, max(m.Last, w.Last)
-			put(s, m)
+			s.returnMiss(w)
 		}
 		remove(s, w)
 		return reply, nil

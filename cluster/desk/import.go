@@ -36,7 +36,7 @@ const (
 const (
 	MaxImported    = 100_000 // conversations in one import
 	importLife     = 24 * time.Hour
-	importsAtOnce  = 20 // imports that are ready or running
+	importsAtOnce  = 20 // imports of one library that are ready or running
 	importSettings = 500
 )
 
@@ -166,9 +166,16 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
+// unfinishedImports counts the imports of the actor's library that still have their files. Those of people who work for none count together.
 func (s *state) unfinishedImports() (n int) {
+	home := func(account string) string {
+		id, err := homeOf(s.tx, account)
+		s.fail(err)
+		return id
+	}
+	own := home(s.staffActor())
 	for _, i := range find[Import](s, Range{}) {
-		if i.File != "" {
+		if i.File != "" && (s.meta.Level < level5 || home(i.By) == own) {
 			n++
 		}
 	}

@@ -77,6 +77,7 @@ package desk
 //	   owners are told of changes to their accounts, and can disown them; a new password by link ends devices, a second step other browsers
 //	   drafts keep the ids of their lines, which can be corrected and retracted
 //	   the reminder of missed chats counts those that have become tickets
+//	   synonyms, websites, searches without a result and undoing end at a library's border; waiting imports are counted for each library
 const Level = level5
 
 // Names of the levels, for what Apply does only from a level on. A level can grow until it is released.

@@ -174,10 +174,6 @@ func TestLeadsWriteForTheirOwnLibrary(t *testing.T) {
 		})
 	}
 
-	site := []string{"https://north.example"}
-	s.do(staffOf("nora"), &desk.ChangeSites{Add: site})
-	s.refused(staffOf("sue"), &desk.ChangeSites{Remove: site}, desk.NotAllowed)
-
 	file := hash("a")
 	s.do(staffOf("nora"), &desk.SetPatrons{Hash: file, Count: 1, Size: 1})
 	s.refused(staffOf("sue"), &desk.SetPatrons{Hash: hash("b"), Count: 1, Size: 1}, desk.NotAllowed)

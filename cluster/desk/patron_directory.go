@@ -102,6 +102,13 @@ func (r Reader) PatronList() (*PatronList, error) {
 	return l, nil
 }
 
+// WritesPatrons reports whether the actor may replace the patron directory.
+func (r Reader) WritesPatrons() (bool, error) {
+	l, err := load[PatronList](r.src, (*PatronList)(nil).key())
+	o, errObject := l.object(r.src)
+	return Can(*r.who, WritePatrons, o), firstError(err, errObject)
+}
+
 // object describes the directory to Can. On a desk with libraries it belongs to those for which its importer works, or to the administrators.
 func (l *PatronList) object(src Source) (o Object, err error) {
 	if l == nil {

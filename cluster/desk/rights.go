@@ -22,10 +22,10 @@ const (
 	ReadTicket                        // entries, notes and mails
 	HandleTicket                      // answer, assign, tag, merge
 	OpenTickets                       // for a patron, from a chat or by hand
-	WriteFAQ                          // create, change, publish
+	WriteFAQ                          // create, change, publish; Departments: whose leads may, nil = every lead
 	WriteRota                         // change the shifts of a department
 	RunDepartment                     // change its hours, tags and texts, and how it answers tickets
-	WriteSites                        // say which websites may show the chat button
+	WriteSites                        // say which websites may show the chat button; see sharedObject
 	WriteCanned                       // a canned reply; Owner "" = shared, by the library with these Departments if there are any
 	MessageStaff                      // write to a colleague
 	UseRoom                           // enter a department's room, read and write there
@@ -125,9 +125,11 @@ func staffCan(who Subject, action Action, o Object) bool {
 		return who.Role >= RoleOperator && (o.Departments == nil || serves)
 	case WriteRota, RunDepartment, ImportInto:
 		return who.Role >= RoleLead && serves
-	case WritePatrons:
+	case WritePatrons, WriteFAQ:
 		return who.Role >= RoleLead && (o.Departments == nil || serves)
-	case WriteFAQ, WriteSites, ImportRecords:
+	case WriteSites:
+		return who.Role >= RoleAdmin || who.Role >= RoleLead && o.Departments == nil
+	case ImportRecords:
 		return who.Role >= RoleLead
 	case WriteCanned:
 		return who.Role >= RoleAdmin || who.Role >= RoleLead && o.Owner == "" && (o.Departments == nil || serves) || who.Role >= RoleTrainee && owns

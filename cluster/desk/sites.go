@@ -23,10 +23,10 @@ type ChangeSites struct{ Add, Remove []string }
 
 func (x *ChangeSites) apply(s *state) (Reply, error) {
 	action := WriteSites
-	if len(x.Remove) > 0 && len(find[Library](s, Range{Limit: 1})) > 0 { // it may be a neighbour's
+	if s.meta.Level < level5 && len(x.Remove) > 0 && len(find[Library](s, Range{Limit: 1})) > 0 { // it may be a neighbour's
 		action = ManageDesk
 	}
-	if err := s.authorize(action, Object{}); err != nil {
+	if err := s.authorizeShared(action); err != nil {
 		return Reply{}, err
 	}
 	if slices.ContainsFunc(x.Add, func(site string) bool { return site == "" || CleanSite(site) != site }) {

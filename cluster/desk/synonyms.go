@@ -13,7 +13,7 @@ const SynonymsSetting = "search.synonyms"
 type SetSynonyms struct{ Text string }
 
 func (x *SetSynonyms) apply(s *state) (Reply, error) {
-	if err := s.authorize(WriteFAQ, Object{}); err != nil {
+	if err := s.authorizeShared(WriteFAQ); err != nil {
 		return Reply{}, err
 	}
 	if len(x.Text) > MaxSynonyms || cleanText(x.Text) != x.Text {

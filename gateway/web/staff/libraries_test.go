@@ -200,3 +200,24 @@ func TestOneLibraryNoticesNothing(t *testing.T) {
 	}
 	rosa.get("/libraries/north/card").says(t, http.StatusNotFound)
 }
+
+// Pages offer a library's lead nothing that counts for all libraries, and nothing that is a neighbour's.
+func TestPagesEndAtTheBorder(t *testing.T) {
+	l := newLibrary(t)
+	l.share()
+	l.admin(&desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Welcome!"}})
+	l.do("nora", &desk.SetPatrons{Hash: strings.Repeat("a", 64), Count: 1, Size: 1})
+	for path, offer := range map[string]string{
+		"/synonyms": `action="/synonyms"`, "/widget": `action="/widget/sites"`, "/replies": `action="/replies/delete"`, "/import/patrons": `type="file"`,
+	} {
+		if p := l.as("sue").get(path); p.status != http.StatusOK || strings.Contains(p.body, offer) {
+			t.Errorf("%s answers a lead with %d, or offers %s", path, p.status, offer)
+		}
+	}
+	l.as("sue").get("/synonyms").says(t, http.StatusOK, "ask an administrator")
+	l.as("sue").get("/import/patrons").says(t, http.StatusOK, "isn’t your library’s")
+	l.do("sue", &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: "None."}})
+	if p := l.as("sue").get("/replies"); strings.Count(p.body, `action="/replies/delete"`) != 1 {
+		t.Error("a lead isn't offered to delete her library's reply, and that alone")
+	}
+}

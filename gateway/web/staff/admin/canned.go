@@ -18,6 +18,7 @@ type cannedRow struct {
 	Name, Text string
 	Shared     bool
 	MayChange  bool
+	MayDelete  bool // a library's lead changes everybody's reply for that library alone
 }
 
 // cannedData is the data of the page of canned replies.
@@ -27,7 +28,7 @@ type cannedData struct {
 	Paging  session.Paging
 	Form    cannedRow
 	Edit    bool // the form changes an existing reply
-	Lead    bool
+	Shares  bool // the reader may share replies
 
 	Languages []form.Choice // that a version of a reply can be in
 }
@@ -38,16 +39,23 @@ func (p *Pages) CannedPage(w http.ResponseWriter, r *http.Request, who *session.
 }
 
 func (p *Pages) showCanned(w http.ResponseWriter, r *http.Request, who *session.Identity, data cannedData) error {
-	data.Lead = who.Lead()
 	for _, l := range locale.All() {
 		if l.Tag != locale.Base { // the usual one of replies
 			data.Languages = append(data.Languages, form.Choice{Value: strings.ToLower(l.Tag), Name: l.English})
 		}
 	}
-	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
+	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) (err error) {
+		if data.Shares, err = rd.SharesCanned(""); err != nil {
+			return err
+		}
 		all, err := rd.Canned(who.Account)
 		for _, canned := range all {
-			row := cannedRow{canned.Name, canned.Text, canned.Owner == "", canned.Owner != "" || data.Lead}
+			own := canned.Owner != ""
+			theirs, err := rd.SharesCanned(canned.Name)
+			if err != nil {
+				return err
+			}
+			row := cannedRow{canned.Name, canned.Text, !own, own || data.Shares, own || theirs}
 			data.Replies = append(data.Replies, row)
 			if data.Error == "" && row.Name == data.Form.Name && row.MayChange {
 				data.Form, data.Edit = row, true

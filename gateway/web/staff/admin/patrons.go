@@ -21,6 +21,7 @@ type Patrons interface {
 
 // patronsData describes the patron directory.
 type patronsData struct {
+	Other bool   // it is another library's
 	Count uint64 // people in it
 	At    session.Moment
 	By    string // who imported them; "" = an administrator on the command line
@@ -30,7 +31,12 @@ type patronsData struct {
 func (p *Pages) patrons(r *http.Request, who *session.Identity) (*patronsData, error) {
 	list, err := p.deps.Patrons.List(r.Context(), who.Actor)
 	if session.Refusal(err, desk.NotFound) != nil {
-		return &patronsData{}, nil
+		data := &patronsData{}
+		return data, p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
+			may, err := rd.WritesPatrons()
+			data.Other = !may
+			return err
+		})
 	}
 	if err != nil {
 		return nil, err

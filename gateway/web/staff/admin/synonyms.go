@@ -32,6 +32,7 @@ type synonymsData struct {
 	form.Mistake
 	Text string
 	Own  bool   // the library keeps its own list
+	May  bool   // the reader may change it
 	Was  string // version that the form started from, so that later changes aren't overwritten
 }
 
@@ -55,7 +56,10 @@ func (p *Pages) starterSynonyms() string {
 
 func (p *Pages) showSynonyms(w http.ResponseWriter, r *http.Request, who *session.Identity, kept, text string, formErr error) error {
 	data := synonymsData{Text: text, Own: kept != "", Was: fingerprint(kept)}
-	return p.Render(w, r, who, "synonyms", session.Page{Title: "Synonyms", Section: "/faqs", Data: &data, Err: formErr})
+	return p.Show(w, r, who, "synonyms", session.Page{Title: "Synonyms", Section: "/faqs", Data: &data, Err: formErr}, func(rd desk.Reader) (err error) {
+		data.May, err = rd.CanShared(desk.WriteFAQ)
+		return err
+	})
 }
 
 func fingerprint(text string) string {

@@ -42,7 +42,7 @@ type widgetData struct {
 	Languages   []languageChoice
 	Code        string
 	Sites       []string
-	Removes     bool   // who looks may remove one
+	Changes     bool   // who looks may add and remove websites
 	Typed       string // a website to add
 	Refused     []refusedSite
 	Admin       bool
@@ -91,11 +91,9 @@ func (p *Pages) showWidget(w http.ResponseWriter, r *http.Request, who *session.
 		if data.Sites, err = rd.Sites(); err != nil {
 			return err
 		}
-		libraries, err := rd.Libraries()
-		if err != nil {
+		if data.Changes, err = rd.CanShared(desk.WriteSites); err != nil {
 			return err
 		}
-		data.Removes = who.Admin() || len(libraries) == 0
 		if data.PagesColor, err = rd.Setting(widget.ColorSetting); err != nil {
 			return err
 		}
@@ -121,7 +119,7 @@ func (p *Pages) showWidget(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 	for _, s := range p.Frame.RefusedSites() {
-		if !slices.Contains(data.Sites, s.Origin) {
+		if data.Changes && !slices.Contains(data.Sites, s.Origin) {
 			data.Refused = append(data.Refused, refusedSite{s.Origin, wording.Ago(p.Now(), desk.At(s.At))})
 		}
 	}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// outside returns the departments that belong to none of some libraries. The list is never nil.
+func outside(src Source, libraries []*Library) ([]string, error) {
+	departments, err := scan[Department](src, Range{})
+	out := []string{}
+	for _, d := range departments {
+		if !slices.ContainsFunc(libraries, func(l *Library) bool { return slices.Contains(l.Departments, d.ID) }) {
+			out = append(out, d.ID)
+		}
+	}
+	return out, err
+}
+
+// sharedObject describes to Can what counts for the whole desk: synonyms, websites, everybody's replies. Where a border runs through the desk,
+// they belong to the departments outside all libraries. A desk without libraries, or with one that has every department, has no border.
+func sharedObject(src Source) (Object, error) {
+	level, errLevel := FeatureLevel(src)
+	all, err := scan[Library](src, Range{})
+	if err := firstError(errLevel, err); err != nil || level < level5 || len(all) == 0 {
+		return Object{}, err
+	}
+	free, err := outside(src, all)
+	if len(all) == 1 && len(free) == 0 {
+		return Object{}, err
+	}
+	return Object{Departments: free}, err
+}
+
+// authorizeShared returns a refusal if the actor may not do an action to what counts for the whole desk.
+func (s *state) authorizeShared(action Action) error {
+	o, err := sharedObject(s.tx)
+	if s.fail(err) || s.authorize(action, o) == nil {
+		return nil
+	}
+	if o.Departments == nil {
+		return refuse(NotAllowed)
+	}
+	return refuseField(NotAllowed, "shared")
+}
+
+// CanShared reports whether the actor may do an action to what counts for the whole desk: WriteFAQ to the synonyms, WriteSites to the websites.
+func (r Reader) CanShared(action Action) (bool, error) {
+	o, err := sharedObject(r.src)
+	return err == nil && Can(*r.who, action, o), err
+}
+
+// homeOf returns the id of the first library for which somebody works; "" if there is none, and for administrators, who work for all.
+func homeOf(src Source, account string) (string, error) {
+	p, err := load[Staff](src, staffKey(account))
+	if err != nil || p == nil || p.Role >= RoleAdmin {
+		return "", err
+	}
+	all, err := scan[Library](src, Range{})
+	if i := slices.IndexFunc(all, func(l *Library) bool { return l.employs(p) }); i >= 0 {
+		return all[i].ID, err
+	}
+	return "", err
+}

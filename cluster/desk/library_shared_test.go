@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+// searches returns the searches without a result that somebody reads.
+func (s *shop) searches(account string) (out []string) {
+	s.view(staffOf(account), func(r desk.Reader) {
+		for _, m := range must1(r.FAQMisses(0)) {
+			out = append(out, m.Query)
+		}
+	})
+	return out
+}
+
+// A library's searches stay its own when a lead dismisses them and undoes that, and a neighbour's list stays as it is.
+func TestSearchesStayWithTheirLibrary(t *testing.T) {
+	s := newConsortium(t)
+	for _, library := range []string{"north", "south"} {
+		s.do(node, &desk.CountFAQMiss{Query: "fines", Library: library})
+	}
+	seen := func(when string, want ...string) {
+		t.Helper()
+		for _, account := range []string{"nora", "sue", "emil"} {
+			if got := s.searches(account); len(got) > 0 != slices.Contains(want, account) {
+				t.Errorf("%s, %s reads %q", when, account, got)
+			}
+		}
+	}
+	fines := desk.WordingSource{Query: "fines"}
+	s.do(staffOf("nora"), &desk.DismissWording{Source: fines})
+	seen("dismissed in the north", "sue")
+	s.do(staffOf("nora"), &desk.RestoreWording{Source: fines})
+	seen("restored there", "nora", "sue")
+	s.do(byAdmin, &desk.DismissWording{Source: fines})
+	seen("dismissed for all")
+	s.do(byAdmin, &desk.RestoreWording{Source: fines})
+	seen("restored for all", "nora", "sue")
+}
+
+// An import of FAQs is undone neither by a neighbour who uses its id, nor by a lead who has left the library.
+func TestUndoingEndsAtTheBorder(t *testing.T) {
+	s := newConsortium(t)
+	first := feesFAQ("south")
+	first.Slug = "a"
+	s.do(staffOf("nora"), &desk.ImportFAQ{Import: "1", FAQ: feesFAQ("north")})
+	s.do(staffOf("nora"), &desk.ImportFAQ{Import: "2", FAQ: feesFAQ("north")})
+	s.do(staffOf("sue"), &desk.ImportFAQ{Import: "1", FAQ: first})
+	s.refused(staffOf("sue"), &desk.UndoFAQImport{Import: "1"}, desk.NotFound)
+	s.do(byAdmin, &desk.SetStaff{Staff: employee("nora", desk.RoleLead, "east")})
+	s.refused(staffOf("nora"), &desk.UndoFAQImport{Import: "2"}, desk.NotAllowed)
+}
+
+// The leads of a library that has the desk to itself keep the synonyms and the websites, until a department outside it is added.
+func TestASoleLibrarySharesWithNobody(t *testing.T) {
+	s := newShop(t)
+	s.do(byAdmin, &desk.RaiseLevel{Level: 4})
+	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})
+	shared := []desk.Command{&desk.SetSynonyms{Text: "fee = fine"}, &desk.ChangeSites{Add: []string{"https://library.example"}}}
+	for _, c := range shared {
+		s.do(lena, c) // old logs replay as they did
+	}
+	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
+	for _, c := range shared {
+		s.refused(lena, c, desk.NotAllowed)
+	}
+	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference", "digital"}}})
+	for _, c := range shared {
+		s.do(lena, c)
+	}
+}
+
+func TestWaitingImportsAreCountedForEachLibrary(t *testing.T) {
+	s := newConsortium(t)
+	s.do(byAdmin, &desk.SetStaff{New: true, Staff: employee("nick", desk.RoleLead, "north")})
+	upload := func(id string) *desk.SetImport {
+		return &desk.SetImport{ID: id, Kind: desk.ImportedChats, Name: "chats.csv", File: desktest.FileHash(id)}
+	}
+	for i := range 20 {
+		s.do(staffOf("nora"), upload(fmt.Sprint(i)))
+	}
+	s.refused(staffOf("nora"), upload("more"), desk.Busy)
+	s.refused(staffOf("nick"), upload("more"), desk.Busy)
+	s.do(staffOf("sue"), upload("south"))
+	s.do(byAdmin, upload("all"))
+}

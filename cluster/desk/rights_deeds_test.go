@@ -1,0 +1,358 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"slices"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+// deed is a row of docs/rights.md.
+type deed struct {
+	words     string
+	do        desk.Command
+	before    []prior
+	libraries bool // it makes sense only where the desk has libraries
+}
+
+func can(words string, do desk.Command, before ...prior) deed {
+	return deed{words: words, do: do, before: before}
+}
+
+func (d deed) withLibraries() deed {
+	d.libraries = true
+	return d
+}
+
+// later is a step in which two minutes pass.
+var later prior
+
+// deedGroup is a table of docs/rights.md.
+type deedGroup struct {
+	title      string
+	department bool // its deeds end at the border of the department, not only at that of the library
+	open       bool // they touch nothing of another library, or nothing that it minds
+	deeds      []deed
+}
+
+// deeds lists what members of staff can try, as the account me does it on the stage of newStage.
+func deeds(me, library string) []deedGroup {
+	return []deedGroup{
+		{title: "Chats", department: true, deeds: chatDeeds(me)},
+		{title: "Tickets", department: true, deeds: ticketDeeds(me)},
+		{title: "The department", department: true, deeds: departmentDeeds(me)},
+		{title: "The library", deeds: libraryDeeds(me, library)},
+		{title: "Colleagues' accounts", deeds: accountDeeds("a colleague's", "olga", staffOf("olga"))},
+		{title: "The whole desk", deeds: deskDeeds()},
+		{title: "Their own affairs", open: true, deeds: append(ownDeeds(me), accountDeeds("their own", me, staffOf(me))...)},
+		{title: "Across all borders", open: true, deeds: openDeeds()},
+	}
+}
+
+func chatDeeds(account string) []deed {
+	me, olga := staffOf(account), staffOf("olga")
+	const mine = waitingChat
+	take, closed := prior{me, &desk.ClaimChat{Chat: mine}}, prior{olga, &desk.CloseChat{Chat: olgasChat}}
+	urgent := prior{olga, &desk.MarkUrgent{Chat: olgasChat}}
+	tagged := prior{olga, &desk.TagChat{Chat: olgasChat, Tags: []string{"fees"}}}
+	say := &desk.PostLine{Chat: mine, Kind: desk.TextLine, Text: "Hello"}
+	return []deed{
+		can("take a waiting chat", take.do),
+		can("decline a waiting chat", &desk.DeclineRing{Chat: waitingChat}),
+		can("tell a waiting patron how long it will be", &desk.PromiseWait{Chat: waitingChat, Minutes: 3}),
+		can("answer in a chat that they have taken", say, take),
+		can("send a file there", &desk.PostFile{Chat: mine, File: desktest.FileID(account, "sent"), Upload: desktest.FileID(account, "map")}, take, prior{me, upload(account)}),
+		can("correct their own line there", &desk.CorrectLine{Chat: mine, Line: 2, Text: "Hi"}, take, prior{me, say}),
+		can("send a line that the desk held back", &desk.SendHeld{Chat: mine}, take, prior{me, &desk.HoldText{Chat: mine, Text: "Hello", Why: "slip"}}),
+		can("ask whether the patron is still there", &desk.AskStillThere{Chat: mine}, take),
+		can("transfer their chat", &desk.TransferChat{Chat: mine, To: "nina"}, take),
+		can("return their chat to the queue", &desk.ReleaseChat{Chat: mine}, take),
+		can("close their chat", &desk.CloseChat{Chat: mine}, take),
+		can("undo closing it", &desk.UndoChat{Chat: mine}, take, prior{me, &desk.CloseChat{Chat: mine}}),
+		can("end their chat and ban its patron", &desk.BanPatron{Chat: mine}, take),
+		can("join or watch a colleague's chat", &desk.JoinChat{Chat: olgasChat}),
+		can("leave it again", &desk.PartChat{Chat: olgasChat}, prior{me, &desk.JoinChat{Chat: olgasChat}}),
+		can("write to a colleague's patron without joining", &desk.PostLine{Chat: olgasChat, Kind: desk.TextLine, Text: "Hello"}),
+		can("close a colleague's chat", closed.do),
+		can("add a note to a colleague's chat", &desk.PostLine{Chat: olgasChat, Kind: desk.NoteLine, Text: "See the card."}),
+		can("tag it", tagged.do),
+		can("remove a tag from it", &desk.UntagChat{Chat: olgasChat, Tag: "fees"}, tagged),
+		can("change its patron's name and address", &desk.SetContact{Chat: olgasChat, Name: "Ida"}),
+		can("ask its patron for an address", &desk.RequestContact{Chat: olgasChat}),
+		can("have its patron prove the address", &desk.SendAddressCode{Chat: olgasChat, Email: "ida@patron.example", Hash: desktest.FileHash("1"), Text: "See your mail."},
+			prior{olga, &desk.SetContact{Chat: olgasChat, Email: "ida@patron.example"}}),
+		can("remove text from it for good", &desk.RedactLine{Chat: olgasChat, Line: 1}),
+		can("make a ticket of it", &desk.OpenTicket{Chat: olgasChat}),
+		can("reopen it", &desk.ReopenChat{Chat: olgasChat}, prior{olga, &desk.PostLine{Chat: olgasChat, Kind: desk.TextLine, Text: "Bye"}}, closed),
+		can("call for help in a colleague's chat", urgent.do),
+		can("answer a call for help before everybody is called", &desk.AnswerUrgent{Chat: olgasChat}, urgent),
+		can("settle an urgent chat, without being a safeguarding contact", &desk.SettleUrgent{Chat: olgasChat}, urgent),
+		can("write to the patron of a missed chat", &desk.ReachPatron{Chat: missedChat, Name: "Ida", Email: "ida@patron.example"}),
+		can("dismiss a missed chat", &desk.DismissChat{Chat: missedChat, Why: "A test."}),
+	}
+}
+
+func upload(account string) *desk.AddFile {
+	return &desk.AddFile{File: desktest.FileID(account, "map"), Hash: desktest.FileHash("map"), Name: "map.png", Type: "image/png", Size: 3}
+}
+
+func ticketDeeds(account string) []deed {
+	me, olga := staffOf(account), staffOf("olga")
+	answer := &desk.ReplyTicket{Ticket: aTicket, Text: "Yes."}
+	answered, drafted := prior{olga, answer}, prior{me, &desk.AddDraftLine{Ticket: aTicket, Text: "Yes.", ID: "1"}}
+	mail := func(from string) prior {
+		return prior{node, &desk.IngestMail{
+			Group: "north", Department: "north", DedupeKey: "again", From: from, Text: "And?", BodyHash: "again", Kind: desk.MailHuman, Auth: desk.AuthPass,
+			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: aTicket}},
+		}}
+	}
+	held := mail("who@elsewhere.example")
+	doubtful := []prior{answered, {node, &desk.ComposeMail{Ticket: aTicket, Entry: 3, MessageID: "<1@x>", From: "desk@library.example", Body: []byte("Yes.")}}, later}
+	for try := range 3 {
+		doubtful = append(doubtful, prior{node, &desk.ClaimMail{ID: 1, Again: try > 0}}, prior{node, &desk.MailDot{ID: 1}}, prior{node, &desk.MailUnsure{ID: 1}})
+	}
+	doubtful = append(doubtful, prior{node, &desk.ClaimMail{ID: 1, Again: true}})
+	merge := &desk.MergeTickets{Ticket: otherTicket, Into: aTicket}
+	return []deed{
+		can("read a ticket", &desk.MarkTicketRead{Ticket: aTicket}),
+		can("answer it", answer),
+		can("answer it with files", &desk.AnswerWithFiles{Answer: *answer, Files: []string{upload(account).File}}, prior{me, upload(account)}),
+		can("take an answer back before it leaves", &desk.UndoReply{Ticket: aTicket, Entry: 3}, answered),
+		can("send an answer again", &desk.ResendEntry{Ticket: aTicket, Entry: 3}, doubtful...),
+		can("say that an answer has arrived", &desk.ConfirmMail{Ticket: aTicket, Entry: 3}, doubtful...),
+		can("write a draft on the ticket's page", &desk.KeepDraft{Ticket: aTicket, Text: "Yes."}),
+		can("write a draft in a chat program", drafted.do),
+		can("correct a line of their draft", &desk.ChangeDraftLine{Ticket: aTicket, ID: "1", Text: "No."}, drafted),
+		can("send their draft", &desk.SendDraft{Ticket: aTicket}, drafted),
+		can("discard their draft", &desk.DiscardDraft{Ticket: aTicket}, drafted),
+		can("show colleagues that they are writing", &desk.SetWriting{Ticket: aTicket, On: true}),
+		can("add a note to a ticket", &desk.NoteTicket{Ticket: aTicket, Text: "See the card."}),
+		can("give it to a colleague or a department", &desk.AssignTicket{Ticket: aTicket, To: "olga"}),
+		can("close or reopen it", &desk.SetTicketState{Ticket: aTicket, State: desk.TicketClosed, NoAnswer: true}),
+		can("put it off", &desk.PostponeTicket{Ticket: aTicket, Until: desktest.Start.Add(24 * time.Hour)}),
+		can("change its tags", &desk.TagTicket{Ticket: aTicket, Tags: []string{"fees"}}),
+		can("change its subject", &desk.SetTicketSubject{Ticket: aTicket, Subject: "Fees"}),
+		can("change who gets its answers", &desk.SetTicketRequester{Ticket: aTicket, Email: "eva@patron.example"}),
+		can("mark it as spam", &desk.MarkSpam{Ticket: aTicket}),
+		can("let in an e-mail that is on hold", &desk.AdmitEntry{Ticket: aTicket, Entry: 3}, held),
+		can("leave such an e-mail out", &desk.DismissEntry{Ticket: aTicket, Entry: 3}, held),
+		can("make a message a ticket of its own", &desk.SplitTicket{Ticket: aTicket, Entry: 3}, mail("ida@patron.example")),
+		can("link two tickets", &desk.LinkTickets{Ticket: aTicket, Other: otherTicket}),
+		can("merge two tickets", merge),
+		can("part them again", &desk.UnmergeTicket{Ticket: otherTicket}, prior{olga, merge}),
+	}
+}
+
+func departmentDeeds(account string) []deed {
+	me := staffOf(account)
+	north := desk.Department{ID: "north", Name: "North desk", Untagged: true, Default: true, Backups: []string{"#south"}}
+	renamed, kept := north, north
+	renamed.Name, kept.Retention = "Help desk", 30
+	enter := &desk.JoinRoom{Department: "north", Secret: make([]byte, 32)}
+	into := &desk.SetImport{ID: "1", Kind: desk.ImportedChats, Name: "chats.csv", File: desktest.FileHash("chats"), Departments: []desk.Field{{Value: "north"}}}
+
+	tomorrow := desktest.Start.Add(24 * time.Hour)
+	shift := desk.DatedShift{Staff: "olga", Day: desk.DayOf(tomorrow.Std()), From: 600, Interval: desk.Interval{From: tomorrow, To: tomorrow.Add(time.Hour)}}
+	rota := &desk.SetRota{Department: "north", Shifts: []desk.Shift{{Staff: "olga", Every: 1, First: shift.Day, Last: shift.Day, From: 600, To: 660}}}
+	planned := []prior{
+		{byAdmin, rota},
+		{node, &desk.SetCalendar{Calendar: desk.Calendar{Department: "north", Shifts: []desk.ShiftInterval{{Staff: "olga", Interval: shift.Interval}}}}},
+	}
+	offer := func(to string) *desk.OfferShift {
+		return &desk.OfferShift{Offer: desk.ShiftOffer{Department: "north", Give: shift, To: to}}
+	}
+	return []deed{
+		can("change the department's name, hours, tags and texts", &desk.SetDepartment{Department: renamed}),
+		can("change who else answers it, and how long it keeps names", &desk.SetDepartment{Department: kept}),
+		can("set its special days", &desk.SetSpecialHours{Department: "north", Text: "2026-12-24 closed"}),
+		can("say how soon its tickets should be answered", &desk.SetTicketPolicy{Department: "north", AnswerWithin: 4}),
+		can("change its rota", rota),
+		can("give a colleague's shift away", offer("nina"), planned...),
+		can("take a shift that a colleague offers them", &desk.AnswerShift{Department: "north", Give: shift, Take: true},
+			append(slices.Clone(planned), prior{staffOf("olga"), offer(account)})...),
+		can("enter its room in a chat program", enter),
+		can("write in that room", &desk.SayInRoom{Department: "north", Body: "Hello", XML: "<message/>"}, prior{me, enter}),
+		can("change the room's subject", &desk.SetRoomSubject{Department: "north", Subject: "Today"}, prior{me, enter}),
+		can("upload earlier chats and tickets for it", into),
+		can("import them", &desk.BeginImport{ID: "1"}, prior{me, into}),
+		can("discard or undo their own import", &desk.UndoImport{ID: "1"}, prior{me, into}),
+		can("discard or undo another lead's import", &desk.UndoImport{ID: "1"},
+			prior{byAdmin, &desk.SetStaff{Staff: employee("olga", desk.RoleLead, "north")}}, prior{staffOf("olga"), into}),
+	}
+}
+
+func libraryDeeds(account, library string) []deed {
+	me, nora := staffOf(account), staffOf("nora")
+	card, renamed := northLibrary(), northLibrary()
+	card.Card, renamed.Name = "Fees: 20 cents a day.", "Far North"
+	search := desk.WordingSource{Slug: "fees", Query: "fines"}
+	word, faqs := &desk.AddWording{Source: search, Text: "Are there fines?"}, &desk.ImportFAQ{Import: "1", FAQ: feesFAQ(library)}
+	dismiss := &desk.DismissWording{Source: desk.WordingSource{Query: "fines"}}
+	reply := desk.Canned{Name: "fees", Text: "None."}
+	if library != "" {
+		reply.Owner = "#" + library
+	}
+	replies, patrons := &desk.ImportCanned{Import: "1", Canned: reply}, &desk.SetPatrons{Hash: desktest.FileHash("patrons"), Count: 1, Size: 1}
+	return []deed{
+		can("change the library's card, colour and helpline", &desk.SetLibrary{Library: card}).withLibraries(),
+		can("confirm that its card is right", &desk.ConfirmCard{Library: "north"}).withLibraries(),
+		can("change its name and its departments", &desk.SetLibrary{Library: renamed}).withLibraries(),
+		can("add a colleague to it", &desk.SetStaff{Staff: employee("gil", desk.RoleOperator, "north"), New: true}),
+		can("add a colleague from a file", &desk.ImportStaff{Import: "1", Staff: employee("gil", desk.RoleOperator, "north")}),
+		can("invite a colleague who has never signed in", &desk.MakeLink{Hash: desktest.FileHash("link"), Kind: desk.LinkInvite, Account: "gil"},
+			prior{byAdmin, &desk.SetStaff{Staff: employee("gil", desk.RoleOperator, "north"), New: true}}),
+		can("change a colleague's role, up to lead", &desk.SetStaff{Staff: employee("olga", desk.RoleLead, "north")}),
+		can("lift a ban of one of the department's patrons", &desk.LiftBan{Chat: olgasChat}, prior{staffOf("olga"), &desk.BanPatron{Chat: olgasChat}}),
+		can("write one of its FAQs", &desk.SetFAQ{FAQ: feesFAQ(library)}),
+		can("delete one of its FAQs", &desk.DeleteFAQ{Slug: "fees"}),
+		can("import FAQs for it", faqs),
+		can("undo their own import of FAQs", &desk.UndoFAQImport{Import: "1"}, prior{me, faqs}),
+		can("add a patron's wording to one of its FAQs", word),
+		can("take that wording out again", &desk.RestoreWording{Source: search}, prior{nora, word}),
+		can("dismiss a search of its patrons that found nothing", dismiss),
+		can("bring that search back", &desk.RestoreWording{Source: dismiss.Source}, prior{nora, dismiss}),
+		can("write a reply that its staff share", &desk.SetCanned{Canned: reply}),
+		can("delete such a reply", &desk.DeleteCanned{Owner: reply.Owner, Name: "fees"}, prior{nora, &desk.SetCanned{Canned: reply}}),
+		can("import such replies", replies),
+		can("undo their own import of replies", &desk.UndoImportItems{Import: "1"}, prior{me, replies}),
+		can("replace its patron directory", &desk.SetPatrons{Hash: desktest.FileHash("others"), Count: 1, Size: 1}, prior{nora, patrons}),
+	}
+}
+
+// accountDeeds are done to the account of owner.
+func accountDeeds(whose, owner string, by desk.Actor) []deed {
+	const phc = "$argon2id$v=19$m=1,t=1,p=1$c2FsdA$aGFzaA"
+	device := &desk.AddDevice{Device: desk.Device{
+		Account: owner, Name: "pc", Salt: make([]byte, 16), Iterations: 4096, Stored1: make([]byte, 20), Server1: make([]byte, 20),
+		Stored256: make([]byte, 32), Server256: make([]byte, 32),
+	}}
+	factor := &desk.SetSecondFactor{Account: owner, Secret: []byte("sealed")}
+	session := desktest.SessionID(owner)
+	return []deed{
+		can("change "+whose+" password", &desk.SetWebPassword{Account: owner, PHC: phc}),
+		can("set up "+whose+" second step", factor),
+		can("turn "+whose+" second step off", &desk.RemoveSecondFactor{Account: owner}, prior{by, factor}),
+		can("make a password for "+whose+" chat program", device),
+		can("revoke "+whose+" password for a chat program", &desk.RevokeDevice{Account: owner, Device: "pc"}, prior{by, device}),
+		can("sign "+whose+" browser out", &desk.CloseWebSession{Hash: desktest.FileHash("browser")}, prior{node, &desk.OpenWebSession{Hash: desktest.FileHash("browser"), Account: owner}}),
+		can("choose whether "+whose+" tickets come by e-mail", &desk.SetStaffMail{Account: owner}),
+		can("set "+whose+" state to away", &desk.SetShow{ID: session, Show: desk.ShowAway}),
+		can("change "+whose+" status text", &desk.SetPresence{ID: session, Show: desk.ShowAway, Status: true}),
+		can("confirm that "+whose+" device has rung", &desk.RingReceived{Chat: waitingChat, Session: session}),
+		can("change "+whose+" saved replies", &desk.SetCanned{Canned: desk.Canned{Owner: owner, Name: "hi", Text: "Hello"}}),
+	}
+}
+
+func deskDeeds() []deed {
+	const issuer = "https://login.example"
+	mail := &desk.SetMailAccount{Secret: []byte("sealed"), Account: desk.MailAccount{
+		ID: "help", Address: "help@library.example", Provider: desk.ProviderMicrosoft, Server: "smtp.office365.com:587", IMAP: "outlook.office365.com:993",
+		User: "ana@library.example", SignIn: desk.MailOAuth, Client: "1",
+	}}
+	hook := &desk.AddWebhook{Webhook: desk.Webhook{ID: "counter", Kind: desk.WebhookProgram, Host: "library.example", Sealed: []byte("sealed"), Types: desk.WebhookTypes()}}
+	site, shared := []string{"https://north.example"}, feesFAQ("")
+	shared.Slug = "shared"
+	return []deed{
+		can("write an FAQ for all libraries", &desk.SetFAQ{FAQ: shared}),
+		can("delete a reply that everybody shares", &desk.DeleteCanned{Name: "hi"}, prior{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
+		can("change the synonyms", &desk.SetSynonyms{Text: "fee = fine"}),
+		can("let a website show the chat", &desk.ChangeSites{Add: site}),
+		can("remove such a website", &desk.ChangeSites{Remove: site}),
+		can("change a setting", &desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Ours"}}),
+		can("add a department", &desk.SetDepartment{Department: desk.Department{ID: "law", Name: "Law"}}),
+		can("remove a library", &desk.RemoveLibrary{ID: "north"}).withLibraries(),
+		can("make somebody an admin", &desk.SetStaff{Staff: employee("olga", desk.RoleAdmin, "north")}),
+		can("disable a colleague", &desk.DisableStaff{Account: "olga"}),
+		can("make a link for a colleague's new password", &desk.MakeLink{Hash: desktest.FileHash("link"), Kind: desk.LinkReset, Account: "olga"}),
+		can("set a colleague's address on the library's XMPP server", &desk.SetStaffAddress{Account: "olga"}),
+		can("part an account from a university account", &desk.RemoveIdentity{Issuer: issuer, Subject: "1"},
+			prior{node, &desk.AdmitIdentity{Issuer: issuer, Subject: "1", Account: "noa", Role: desk.RoleOperator, Managed: true}}),
+		can("add or change a mail account", mail),
+		can("change a mail account's password", &desk.SetMailSecret{Account: "help", Secret: []byte("other")}, prior{byAdmin, mail}),
+		can("confirm that a mailbox is the library's", &desk.ConfirmMailbox{Account: "help", Version: 1}, prior{byAdmin, mail}),
+		can("remove a mail account", &desk.RemoveMailAccount{ID: "help"}, prior{byAdmin, mail}),
+		can("add a webhook", hook),
+		can("test a webhook", &desk.TryWebhook{ID: "counter"}, prior{byAdmin, hook}),
+		can("remove a webhook", &desk.RemoveWebhook{ID: "counter"}, prior{byAdmin, hook}),
+		can("erase a chat, a ticket or a person", &desk.Erase{Chat: missedChat}),
+		can("invite a new node", &desk.MakeJoinToken{Hash: desktest.FileHash("token"), Expires: desktest.Start.Add(time.Hour)}),
+		can("remove a node", &desk.RemoveNode{Node: "n2"}, prior{node, &desk.NodeUp{Node: "n0", Incarnation: "1"}}),
+		can("set the certificate by which nodes know each other", &desk.SetAuthority{Cert: []byte("cert"), Key: []byte("key")}),
+		can("change the desk's key", &desk.ReplaceDeskKey{Hash: desktest.FileHash("new"), Older: []byte("older")}),
+	}
+}
+
+func ownDeeds(account string) []deed {
+	me := staffOf(account)
+	hold := &desk.HoldText{Chat: olgasChat, ID: "1", Text: "Hello", Why: "slip"}
+	offered := prior{staffOf("olga"), &desk.TransferChat{Chat: olgasChat, To: account}}
+	return []deed{
+		can("go on and off duty", &desk.SetDuty{On: true}),
+		can("say that they are away, and name a deputy", &desk.SetAbsence{Absence: desk.Absence{Until: desktest.Start.Add(time.Hour)}}),
+		can("accept a chat that a colleague offers them", &desk.AcceptTransfer{Chat: olgasChat}, offered),
+		can("decline it", &desk.DeclineTransfer{Chat: olgasChat}, offered),
+		can("practise with a pretend patron", &desk.StartPractice{Name: "Robin", Question: "When do you open?"}),
+		can("have a doubtful line of theirs held back", hold),
+		can("drop that line", &desk.DropHeld{Chat: olgasChat}, prior{me, hold}),
+		can("replace that line", &desk.ReplaceMessage{Chat: olgasChat, ID: "2", Of: "1"}, prior{me, hold}),
+		can("upload a file", upload(account)),
+		can("keep that file for a colleague to fetch", &desk.ShareFile{File: upload(account).File}, prior{me, upload(account)}),
+		can("have a saved reply counted as used", &desk.UseCanned{Name: "hi"}, prior{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
+		can("clear the notice about overlooked tickets that they can read", &desk.DismissOverlooked{}),
+		can("choose how chats appear in their chat program", &desk.SetLineMode{Fixed: true}),
+		can("store their chat program's settings", &desk.SetAccountData{Namespace: "urn:example", Item: "1", Data: []byte("<x/>")}),
+		can("leave a room", &desk.LeaveRoom{Department: "north"}),
+		can("have what they read or export noted in the audit log", &desk.NoteAccess{What: desk.AuditExported, Of: "figures"}),
+	}
+}
+
+func openDeeds() []deed {
+	return []deed{
+		can("write to a colleague", &desk.SendMessage{To: "olga", Body: "Hello"}),
+		can("write to a colleague from a chat program", &desk.SendStanza{To: "olga", Body: "Hello", XML: "<message/>"}),
+		can("refer a question to the department, as a new ticket", &desk.OpenTicket{Department: "north", Email: "ida@patron.example", Text: "How?"}),
+		can("ask a question, as any patron can", &desk.AskQuestion{ID: "1", Department: "north", Email: "ida@patron.example", Question: "How?"}),
+		can("say whether an FAQ has helped, as any patron can", &desk.VoteFAQ{Slug: "fees", Up: true}),
+	}
+}
+
+// reserved are commands that are refused to all staff, administrators too.
+type reserved struct {
+	words    string
+	commands []desk.Command
+}
+
+func notForStaff() []reserved {
+	return []reserved{
+		{"Only patrons open a chat, come and go in it, say what they have seen, and rate it.", []desk.Command{
+			&desk.OpenChat{}, &desk.AttachPatron{Chat: olgasChat}, &desk.DetachPatron{Chat: olgasChat}, &desk.LeaveChat{Chat: olgasChat},
+			&desk.MarkSeen{Chat: olgasChat}, &desk.PatronIsHere{Chat: olgasChat}, &desk.RateChat{Chat: olgasChat},
+		}},
+		{"Only the desk itself signs people in and out, and keeps track of their browsers and chat programs.", []desk.Command{
+			&desk.OpenSession{ID: desktest.SessionID("other"), Account: "olga", Resource: "desk"}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.OpenWebSession{},
+			&desk.TouchWebSession{}, &desk.NameBrowser{}, &desk.UseLink{}, &desk.UseSecondFactor{}, &desk.AdmitIdentity{}, &desk.DisableIdentity{},
+			&desk.DisableIdle{}, &desk.ReportSignIn{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.SetPushKey{}, &desk.SetPushBrowser{},
+			&desk.RemovePushBrowser{}, &desk.AwaitAddress{}, &desk.NoteSubscription{}, &desk.BeginLines{}, &desk.NoteLineRequest{}, &desk.OpenLibraryLink{},
+			&desk.CloseLibraryLink{},
+		}},
+		{"Only the desk takes in and sends e-mail, and calls webhooks.", []desk.Command{
+			&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.QueueNotice{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDot{},
+			&desk.MailSent{}, &desk.MailDeferred{}, &desk.MailFailed{}, &desk.MailUnsure{}, &desk.ReportMailAccount{}, &desk.SetMailFindings{},
+			&desk.SetMailObservations{}, &desk.ConfigureWebhooks{}, &desk.ReportWebhook{}, &desk.ReportHelp{},
+		}},
+		{"Only the desk counts searches, proposes wordings, and works out opening hours.", []desk.Command{
+			&desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.SetCalendar{},
+		}},
+		{"Only the desk carries out the imports, erasures and bans that staff have begun, and deletes what is past its term.", []desk.Command{
+			&desk.ReserveImport{}, &desk.ImportConversation{}, &desk.EndImport{}, &desk.ContinueUndo{}, &desk.ContinueErasure{}, &desk.ConfirmErasure{},
+			&desk.BanNetwork{}, &desk.Expire{}, &desk.ForgetFiles{},
+		}},
+		{"Only the desk looks after its timers, nodes, certificates, keys and backups.", []desk.Command{
+			&desk.FireTimer{}, &desk.NodeUp{}, &desk.NodeDown{}, &desk.AdmitNode{}, &desk.RecoverDesk{}, &desk.RaiseLevel{}, &desk.CheckDigest{},
+			&desk.ConfirmDeskKey{}, &desk.BeginBackup{}, &desk.ReportBackup{}, &desk.SetCertificateItem{}, &desk.LockCertificate{}, &desk.UnlockCertificate{},
+		}},
+	}
+}

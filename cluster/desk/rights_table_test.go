@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"errors"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+const rightsPage = "../../docs/rights.md"
+
+// askers are the columns of the table. Everything that they try belongs to the department north, of the library north.
+var askers = []struct{ account, heading string }{
+	{"tom", "trainee"}, {"nils", "operator"}, {"nora", "lead"}, {"mia", "lead of another department"}, {"sue", "lead of another library"}, {"ada", "admin"},
+}
+
+// The columns that tests look at by themselves.
+const otherDepartment, otherLibrary = 3, 4
+
+// What the stage has. Olga is an operator of the department north.
+const waitingChat, olgasChat, missedChat, aTicket, otherTicket = 1, 2, 3, 4, 5
+
+// stage is a desk on which somebody tries a deed.
+type stage struct {
+	t     *testing.T
+	state *desktest.Memory
+	now   desk.Time
+}
+
+func (s *stage) try(by desk.Actor, c desk.Command) error {
+	_, _, err := desk.Apply(s.state, desk.Envelope{Request: desk.Request{Actor: by, Command: c}, Stamp: s.now})
+	if refusal := new(desk.Error); err != nil && !errors.As(err, &refusal) {
+		s.t.Fatalf("%s: %v", desk.CommandName(c), err)
+	}
+	return err
+}
+
+// prior is a command that prepares a deed.
+type prior struct {
+	by desk.Actor
+	do desk.Command
+}
+
+// newStage sets up three libraries, or for library "" the same departments without any.
+func newStage(t *testing.T, library string) *stage {
+	t.Helper()
+	s := newConsortium(t)
+	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
+	s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})
+	for _, p := range []desk.Staff{
+		employee("olga", desk.RoleOperator, "north"), employee("nina", desk.RoleOperator, "north"), employee("tom", desk.RoleTrainee, "north"),
+		employee("mia", desk.RoleLead, "maps"), employee("ada", desk.RoleAdmin),
+	} {
+		s.do(byAdmin, &desk.SetStaff{Staff: p, New: true})
+	}
+	if library == "" {
+		for _, id := range []string{"north", "south", "east"} {
+			s.do(byAdmin, &desk.RemoveLibrary{ID: id})
+		}
+	}
+	connect(t, s, "olga", "nina")
+	for _, patron := range []string{"p1", "p2", "p3"} {
+		s.asks(patron)
+	}
+	s.do(staffOf("olga"), &desk.ClaimChat{Chat: olgasChat})
+	s.do(desk.PatronActor("p3"), &desk.LeaveChat{Chat: missedChat})
+	for _, a := range askers { // later, so that no chat has rung for them
+		connect(t, s, a.account)
+	}
+	s.ingest("ida@patron.example", "north")
+	s.ingest("joe@patron.example", "north")
+	s.do(byAdmin, &desk.SetFAQ{FAQ: feesFAQ(library)})
+	s.do(node, &desk.CountFAQMiss{Query: "fines", Library: library})
+	out := &stage{t: t, now: s.Now()}
+	must(t, s.Read(func(src desk.Source) error { out.state = src.(*desktest.Memory); return nil }))
+	return out
+}
+
+func employee(account string, role desk.Role, departments ...string) desk.Staff {
+	return desk.Staff{Account: account, Name: account, PublicName: account, Role: role, Departments: departments, Email: account + "@library.example"}
+}
+
+func northLibrary() desk.Library {
+	return desk.Library{ID: "north", Name: "North Library", Departments: []string{"north", "maps"}, Card: "No fees."}
+}
+
+func feesFAQ(library string) desk.FAQ {
+	return desk.FAQ{Slug: "fees", Question: "What does it cost?", Answer: "Nothing.", State: desk.FAQPublished, Library: library}
+}
+
+// answer tries a deed on a copy of the stage. It is sent even if a preparation is refused.
+func (s stage) answer(me desk.Actor, d deed) error {
+	s.state = s.state.Clone()
+	var refused error
+	for _, x := range d.before {
+		if x.do == nil {
+			s.now = s.now.Add(2 * time.Minute)
+		} else if err := s.try(x.by, x.do); err != nil && refused == nil {
+			refused = fmt.Errorf("%s, which prepares it: %w", desk.CommandName(x.do), err)
+		}
+	}
+	err := s.try(me, d.do)
+	if err != nil && refused != nil {
+		return refused
+	}
+	return err
+}
+
+// tryAll returns who may do each deed, by its words. A deed that nobody may do, or that is refused for another reason than rights, proves nothing.
+func tryAll(t *testing.T, library string) map[string][]bool {
+	t.Helper()
+	s, may := newStage(t, library), map[string][]bool{}
+	for _, a := range askers {
+		for _, group := range deeds(a.account, library) {
+			for _, d := range group.deeds {
+				if library == "" && d.libraries {
+					continue
+				}
+				err := s.answer(staffOf(a.account), d)
+				if err != nil && !slices.ContainsFunc([]desk.Code{desk.NotAllowed, desk.NotFound, desk.Conflict}, func(c desk.Code) bool { return errors.Is(err, &desk.Error{Code: c}) }) {
+					t.Errorf("%q as %s: %v. Give it values that the desk accepts.", d.words, a.heading, err)
+				}
+				may[d.words] = append(may[d.words], err == nil)
+				if len(may[d.words]) == len(askers) && !slices.Contains(may[d.words], true) && s.answer(staffOf("olga"), d) != nil {
+					t.Errorf("%q: nobody can do it, not even Olga (%v). Give it values that the desk accepts.", d.words, s.answer(staffOf("olga"), d))
+				}
+			}
+		}
+	}
+	return may
+}
+
+// TestRightsTable sends every deed as each kind of colleague, and compares the answers with docs/rights.md.
+func TestRightsTable(t *testing.T) {
+	shared, single := tryAll(t, "north"), tryAll(t, "")
+	var out strings.Builder
+	row := func(cells ...string) { fmt.Fprintf(&out, "| %s |\n", strings.Join(cells, " | ")) }
+	for _, group := range deeds("", "") {
+		fmt.Fprintf(&out, "\n## %s\n\n", group.title)
+		headings := []string{""}
+		for _, a := range askers {
+			headings = append(headings, a.heading)
+		}
+		row(headings...)
+		row(append([]string{"---"}, slices.Repeat([]string{":-:"}, len(askers))...)...)
+		for _, d := range group.deeds {
+			cells := []string{d.words}
+			for i, may := range shared[d.words] {
+				cell := map[bool]string{true: "yes", false: "no"}[may]
+				if alone := single[d.words]; alone != nil && i != otherLibrary && alone[i] != may {
+					cell += "\\*"
+				}
+				cells = append(cells, cell)
+			}
+			row(cells...)
+			if len(cells) != 1+len(askers) {
+				t.Fatalf("two deeds are called %q", d.words)
+			}
+			if shared[d.words][otherLibrary] && !group.open {
+				t.Errorf("a lead of another library can %s. Have the command name its department or library to authorize.", d.words)
+			}
+			if shared[d.words][otherDepartment] && group.department {
+				t.Errorf("a lead of another department can %s. Have the command name its department to authorize.", d.words)
+			}
+		}
+	}
+	out.WriteString("\n## What no member of staff can do\n\n")
+	for _, group := range notForStaff() {
+		fmt.Fprintf(&out, "- %s\n", group.words)
+	}
+
+	const mark = "<!-- made by cluster/desk: go test ./cluster/desk -run RightsTable -update -->\n"
+	page := string(must1(os.ReadFile(rightsPage)))
+	head, table, _ := strings.Cut(page, mark)
+	if desk.Updating() {
+		must(t, os.WriteFile(rightsPage, []byte(head+mark+out.String()), 0o644))
+	} else if table != out.String() {
+		for line := range strings.Lines(out.String()) {
+			if !strings.Contains(table, line) {
+				t.Errorf("docs/rights.md lacks %s", line)
+			}
+		}
+		t.Error("docs/rights.md isn't what the desk does. If the desk is right: go test ./cluster/desk -run RightsTable -update")
+	}
+}
+
+// TestRightsTableHasEveryCommand also sends what only patrons and nodes do, as each kind of colleague.
+func TestRightsTableHasEveryCommand(t *testing.T) {
+	s, known := newStage(t, "north"), map[string]bool{}
+	for _, group := range deeds("", "") {
+		for _, d := range group.deeds {
+			known[desk.CommandName(d.do)] = true
+		}
+	}
+	for _, group := range notForStaff() {
+		for _, c := range group.commands {
+			known[desk.CommandName(c)] = true
+			for _, a := range askers {
+				err := s.answer(staffOf(a.account), deed{do: c})
+				if !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) && !errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "chat"}) {
+					t.Errorf("%s as %s: %v, want a refusal of the right", desk.CommandName(c), a.heading, err)
+				}
+			}
+		}
+	}
+	for _, c := range desk.Commands() {
+		if name := desk.CommandName(c); !known[name] {
+			t.Errorf("%s has no row in rights_deeds_test.go. If only nodes or patrons send it, add &desk.%[1]s{} to notForStaff. Otherwise add "+
+				"can(\"what it does, in a librarian's words\", &desk.%[1]s{…}) to deeds, and run: go test ./cluster/desk -run RightsTable -update", name)
+		}
+	}
+}
+
+// objectless lists the functions that ask for a right of leads or their staff without saying to what, by the reason.
+var objectless = map[string][]string{
+	"all colleagues can write to each other and upload files": {"SendMessage.apply", "SendStanza.apply", "AddFile.apply", "state.upload"},
+	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseCanned.apply", "StartPractice.apply", "NoteAccess.apply", "SetAbsence.apply"},
+	"anybody may refer a question to any department":          {"OpenTicket.apply"},
+	"it asks for the role first, and then names the object": {
+		"state.authorizeFAQs", "ReachPatron.apply", "SetImport.apply", "BeginImport.apply", "UndoImport.apply", "state.handOverByMail",
+	},
+}
+
+// TestCommandsNameWhatTheyTouch: an empty object is for the rights of nodes and administrators, which know no borders.
+func TestCommandsNameWhatTheyTouch(t *testing.T) {
+	borderless := []string{"RunNode", "ManageDesk", "ManageStaff", "EraseRecords"}
+	listed := map[string]bool{}
+	for _, names := range objectless {
+		for _, name := range names {
+			listed[name] = false
+		}
+	}
+	for _, path := range must1(filepath.Glob("*.go")) {
+		if strings.HasSuffix(path, "_test.go") {
+			continue
+		}
+		for _, decl := range must1(parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)).Decls {
+			f, ok := decl.(*ast.FuncDecl)
+			if !ok {
+				continue
+			}
+			name := f.Name.Name
+			if f.Recv != nil {
+				name = strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*") + "." + name
+			}
+			for n := range ast.Preorder(f) {
+				call, ok := n.(*ast.CallExpr)
+				if !ok || !strings.HasSuffix(types.ExprString(call.Fun), ".authorize") || slices.Contains(borderless, types.ExprString(call.Args[0])) {
+					continue
+				}
+				if object, ok := call.Args[len(call.Args)-1].(*ast.CompositeLit); !ok || len(object.Elts) > 0 {
+					continue
+				}
+				if _, ok := listed[name]; !ok {
+					t.Errorf("%s: %s authorizes with an empty object. Name the department, library or account that it touches, or list it in objectless.", path, name)
+				}
+				listed[name] = true
+			}
+		}
+	}
+	for name, found := range listed {
+		if !found {
+			t.Errorf("%s can leave the list objectless", name)
+		}
+	}
+}
