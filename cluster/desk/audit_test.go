@@ -100,7 +100,7 @@ var unaudited = map[string][]desk.Command{
 	},
 	"people see on their own page where they are signed in": {
 		&desk.OpenWebSession{}, &desk.TouchWebSession{}, &desk.CloseWebSession{}, &desk.NameBrowser{}, &desk.UseSecondFactor{}, &desk.NoteSubscription{},
-		&desk.AwaitAddress{}, &desk.ReportSignIn{}, &desk.SetPushBrowser{}, &desk.RemovePushBrowser{},
+		&desk.AwaitAddress{}, &desk.ReportSignIn{}, &desk.NoteNamesake{}, &desk.SetPushBrowser{}, &desk.RemovePushBrowser{},
 	},
 	"it changes what everybody may read anyway": {
 		&desk.SetFAQ{}, &desk.DeleteFAQ{}, &desk.VoteFAQ{}, &desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.AddWording{},
@@ -167,6 +167,8 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "1"}}, changed("setting sign-in.idle-days")},
 		{byNode, &desk.DisableIdle{Issuer: issuer}, changed("staff eli")},
 		{byAdmin, &desk.RemoveIdentity{Issuer: issuer, Subject: "2"}, changed("sign-in of eli")},
+		{byNode, &desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Subject: "3", Issuer: campusDirectory}}, ""},
+		{byAdmin, &desk.DecideNamesake{Account: "ana", Subject: "3", Same: true}, changed("sign-in of ana")},
 		{byAdmin, &desk.DisableStaff{Account: "dora"}, changed("staff dora")},
 
 		{byAdmin, &desk.SetMailAccount{Account: account, Secret: []byte("sealed")}, changed("mail account help")},

@@ -70,6 +70,7 @@ func commandList() []commandsOf {
 		{level5, []Command{
 			&SetAbsence{}, &ReplaceMessage{}, &DropHeld{}, &SplitTicket{}, &ChangeDraftLine{},
 			&QueueChangeNotice{}, &DisownChanges{},
+			&NoteNamesake{}, &DecideNamesake{},
 		}},
 	}
 }

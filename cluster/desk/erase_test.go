@@ -105,7 +105,7 @@ var notTexts = strings.Fields(`
 	.PostponedBy .Node .MadeBy .Attached .Session .Token .Hash .File .Blob .Variants .Slug .Import .Locale .Language .Type
 
 	session due duty shiftoffer calendar rota rotastay node join authority deskkey certificate certificatelock identity staffaddress
-	sign-in-report change-notice
+	sign-in-report change-notice namesake
 	device second-factor web-session web-password web-browser pushkey pushbrowser link ban resend key audit erasure erasing sweep attachment occupant backup
 
 	webhook webhook-message webhook-status

@@ -4,6 +4,7 @@ package desk
 
 import (
 	"crypto/sha256"
+	"errors"
 	"slices"
 )
 
@@ -172,9 +173,23 @@ func (s *state) removeImportedStaff(i *importItem, named []string) Reply {
 
 // hasUsedAccount reports whether an account has, or had, a way to sign in, or owns anything.
 func (s *state) hasUsedAccount(account string) bool {
-	own, one := staffKey(account), Range{Prefix: string(staffKey(account)), Limit: 1}
-	return get[WebPassword](s, own) != nil || get[Duty](s, own) != nil || get[StaffAddress](s, own) != nil || len(find[Device](s, one)) > 0 ||
-		len(find[Canned](s, one)) > 0 || len(find[Identity](s, Range{Index: byAccount, Prefix: one.Prefix, Limit: 1})) > 0 || len(s.sessions(account)) > 0
+	used, err := hasUsedAccount(s.tx, account)
+	s.fail(err)
+	return used
+}
+
+func hasUsedAccount(src Source, account string) (bool, error) {
+	own := staffKey(account)
+	one, indexed := Range{Prefix: string(own), Limit: 1}, Range{Index: byAccount, Prefix: string(own), Limit: 1}
+	password, errPassword := load[WebPassword](src, own)
+	duty, errDuty := load[Duty](src, own)
+	address, errAddress := load[StaffAddress](src, own)
+	devices, errDevices := scan[Device](src, one)
+	canned, errCanned := scan[Canned](src, one)
+	joined, errJoined := scan[Identity](src, indexed)
+	sessions, errSessions := sessionsOf(src, account)
+	return password != nil || duty != nil || address != nil || len(devices)+len(canned)+len(joined)+len(sessions) > 0,
+		errors.Join(errPassword, errDuty, errAddress, errDevices, errCanned, errJoined, errSessions)
 }
 
 // namedStaff returns the accounts that have shifts, are a department's backups, or are contacts for urgent chats.

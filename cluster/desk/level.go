@@ -62,6 +62,7 @@ package desk
 //	   libraries that share a desk
 //	   one command for how far many accounts have read
 //	5  whoever has the last word waits in one place; silence starts anew with each owner; a missed chat that returns is announced
+//	   a directory gets by name only accounts that nobody has used; namesakes; admins who can't sign in don't stand in for the last one
 //	   deputies for those who are away; tickets that were put off are marked as back when their patrons write
 //	   urgent chats don't end by silence, keep their staff busy, and stay readable for those who took part
 //	   patrons in the queue are told when nobody is on duty; whoever signs out is off duty at once; libraries' helplines
@@ -113,6 +114,7 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	}
 	if before < level5 && x.Level >= level5 {
 		s.addressDrafts()
+		s.listJoinedNamesakes()
 	}
 	return s.emit(Event{Kind: LevelRaised, N: x.Level}), nil
 }

@@ -251,6 +251,11 @@ var recordTypes = []recordType{
 		why: "staff sign in there",
 	},
 	{
+		zero:  &Namesake{},
+		holds: "name and e-mail address of people in the directory who have the name of an account, for admins only",
+		until: "they are joined with it, or leave the directory before an admin has decided", why: "nobody gets somebody else's account",
+	},
+	{
 		zero: &SignInReport{}, indexes: []Index{byTime},
 		expire: expireBy(byTime, func(_ *state, a *SignInReport) Time { return a.At.Add(signInReportLife) }),
 		holds:  "which groups a provider or directory named at the last sign-ins, for admins only; whoever wasn't let in isn't named",

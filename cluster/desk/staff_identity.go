@@ -36,7 +36,7 @@ func (i *Identity) entries() []Entry {
 const maxIdentity = 500
 
 // AdmitIdentity updates an account with what an issuer says about its owner, and creates the account if there is none. An account
-// that exists already is linked to the identity only with Owner, and only if no other identity of the issuer has it; afterwards
+// that exists already is joined with the identity only as mayJoin says, and only if no other identity of the issuer has it; afterwards
 // only the subject matters. The reply's Staff is the account.
 type AdmitIdentity struct {
 	Issuer, Subject string
@@ -44,7 +44,7 @@ type AdmitIdentity struct {
 	Name, Email     string // "" = don't change
 	Role            Role   // 0 = don't change; for a new account, the refusal is NotAllowed
 	Departments     []string
-	Owner           bool // an existing account of that name is certainly theirs. At many providers people can choose their names
+	Owner           bool // below level 5, in place of mayJoin: they may have an existing account of that name
 	Managed         bool // the issuer decides about role and departments: without a role nobody is let in
 
 	SignIn bool        `since:"4"` // they are signing in now; see signIn
@@ -97,6 +97,9 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 		s.accountChanged(id.Account, IdentityJoined, id.Issuer, "")
 	}
 	put(s, id)
+	if n := get[Namesake](s, namesakeKey(id.Account, id.Subject)); n != nil && n.Joined == 0 && IsDirectory(id.Issuer) {
+		remove(s, n)
+	}
 	reply := Reply{Seq: s.meta.Seq}
 	if old == nil || !sameStaff(&p, old) {
 		reply = s.saveStaff(p, old)
@@ -132,12 +135,27 @@ func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 		}
 		return id, get[Staff](s, staffKey(id.Account)), nil
 	}
-	taken := find[Identity](s, Range{Index: byAccount, Prefix: string(key("").word(x.Account).word(x.Issuer)), Limit: 1})
 	p := get[Staff](s, staffKey(x.Account))
-	if len(taken) > 0 || p != nil && !x.Owner && !x.Join {
+	id := &Identity{Issuer: x.Issuer, Subject: x.Subject, Account: x.Account, ByHand: p != nil}
+	may := p == nil || x.Owner || x.Join
+	if p != nil && s.meta.Level >= level5 {
+		var err error
+		may, err = x.mayJoin(s.tx, p)
+		before, errBefore := directoryIdentities(s.tx, p.Account, x.Subject)
+		s.fail(cmp.Or(err, errBefore))
+		if len(before) > 0 && IsDirectory(x.Issuer) { // the directory has another address
+			id.ByHand, id.Missing = before[0].ByHand, slices.ContainsFunc(before, func(i *Identity) bool { return i.Missing })
+		}
+	}
+	if !may || s.hasIdentityAt(x.Account, x.Issuer) {
 		return nil, nil, refuseField(Exists, "account")
 	}
-	return &Identity{Issuer: x.Issuer, Subject: x.Subject, Account: x.Account, ByHand: p != nil}, p, nil
+	return id, p, nil
+}
+
+// hasIdentityAt reports whether an identity of an issuer opens an account.
+func (s *state) hasIdentityAt(account, issuer string) bool {
+	return len(find[Identity](s, Range{Index: byAccount, Prefix: string(staffKey(account).word(issuer)), Limit: 1})) > 0
 }
 
 // fill applies what the issuer says to an account.
@@ -180,7 +198,8 @@ func (s *state) mustGetIn(p *Staff) bool {
 	return s.meta.Level >= level4 && p != nil && !p.Disabled && s.lastAdmin(p)
 }
 
-// lastAdmin reports whether somebody is the only admin who can sign in.
+// lastAdmin reports whether somebody is the only admin who can sign in to the staff pages. Admins who were only invited, or have
+// nothing but a device password, can't.
 func (s *state) lastAdmin(p *Staff) bool {
 	last, err := lastAdmin(s.tx, p)
 	s.fail(err)
@@ -191,8 +210,19 @@ func lastAdmin(src Source, p *Staff) (bool, error) {
 	if p.Role < RoleAdmin {
 		return false, nil
 	}
+	level, errLevel := FeatureLevel(src)
 	all, err := scan[Staff](src, Range{})
-	return !slices.ContainsFunc(all, func(o *Staff) bool { return o.Account != p.Account && o.Role >= RoleAdmin && !o.Disabled }), err
+	err = cmp.Or(errLevel, err)
+	last := !slices.ContainsFunc(all, func(o *Staff) bool {
+		if o.Account == p.Account || o.Role < RoleAdmin || o.Disabled {
+			return false
+		}
+		password, errPassword := load[WebPassword](src, staffKey(o.Account))
+		joined, errJoined := scan[Identity](src, Range{Index: byAccount, Prefix: string(staffKey(o.Account)), Limit: 1})
+		err = cmp.Or(err, errPassword, errJoined)
+		return level < level5 || password != nil || len(joined) > 0
+	})
+	return last, err
 }
 
 func sameStaff(a, b *Staff) bool {
@@ -240,7 +270,8 @@ func (s *state) auditIdentity(id *Identity, own bool) {
 	s.audit(AuditEntry{By: by, What: AuditChanged, Of: "sign-in of " + id.Account})
 }
 
-// RemoveIdentity separates an account from its owner's identity at an issuer, which then no longer opens it.
+// RemoveIdentity separates an account from its owner's identity at an issuer, which then no longer opens it. For a directory, see
+// separate.
 type RemoveIdentity struct{ Issuer, Subject string }
 
 func (x *RemoveIdentity) apply(s *state) (Reply, error) {
@@ -251,9 +282,12 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 	if id == nil {
 		return Reply{}, refuseField(NotFound, "identity")
 	}
+	s.auditIdentity(id, false)
+	if p := get[Staff](s, staffKey(id.Account)); s.meta.Level >= level5 && p != nil && IsDirectory(id.Issuer) {
+		return s.separate(s.namesakeOf(id, p), p), nil
+	}
 	reply := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")
 	remove(s, id)
-	s.auditIdentity(id, false)
 	return reply, nil
 }
 

@@ -26,6 +26,7 @@ func newProvider(t *testing.T, admins ...string) *provider {
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	for _, a := range admins {
 		must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: a, Name: a, PublicName: a, Role: desk.RoleAdmin}}))
+		must(t, s.Admin(&desk.SetWebPassword{Account: a, PHC: anyPassword}))
 	}
 	return &provider{t: t, s: s}
 }
@@ -116,7 +117,7 @@ func TestLeavingTheGroups(t *testing.T) {
 			}
 			p.wants("maya is back", "maya operator, ", "maya")
 
-			owner := func(x *desk.AdmitIdentity) { x.Owner = true }
+			owner := func(x *desk.AdmitIdentity) { x.Join = true }
 			if in, err := p.comes("rosa", desk.RoleAdmin, desk.GroupsListed, owner); !in || err != nil {
 				t.Fatal(in, err)
 			}
@@ -213,7 +214,7 @@ func TestGroupsWithOtherNames(t *testing.T) {
 // TestAdmittedByHand: whom an admin let in, and no group ever did, stays although no group does. So does whom an admin lets in again.
 func TestAdmittedByHand(t *testing.T) {
 	p := newProvider(t, "rosa", "nia")
-	joins := func(x *desk.AdmitIdentity) { x.Owner, x.Managed = true, false }
+	joins := func(x *desk.AdmitIdentity) { x.Join, x.Managed = true, false }
 	if in, err := p.comes("ana", 0, desk.GroupsListed, joins); !in || err != nil {
 		t.Fatal(in, err)
 	}
@@ -257,10 +258,10 @@ func TestIdleAccounts(t *testing.T) {
 		must(t, p.s.Admin(x))
 	}
 	days := func(n int) { must(t, p.s.Advance(time.Duration(n)*24*time.Hour)) }
-	owner := func(x *desk.AdmitIdentity) { x.Owner = true }
+	owner := func(x *desk.AdmitIdentity) { x.Join = true }
 	must(t, p.s.Admin(&desk.AdmitIdentity{Issuer: university, Subject: "old", Account: "old", Name: "Old", Role: operator})) // nobody knows since when
 	for who, edit := range map[string]func(*desk.AdmitIdentity){
-		"maya": owner, "nia": owner, "rosa": owner, "ana": func(x *desk.AdmitIdentity) { x.Owner, x.Managed = true, false }, "dora": owner,
+		"maya": owner, "nia": owner, "rosa": owner, "ana": func(x *desk.AdmitIdentity) { x.Join, x.Managed = true, false }, "dora": owner,
 	} {
 		role := operator
 		if who == "rosa" {
@@ -270,7 +271,7 @@ func TestIdleAccounts(t *testing.T) {
 			t.Fatal(who, in, err)
 		}
 	}
-	must(t, p.s.Admin(&desk.AdmitIdentity{Issuer: x.Directory, Subject: "dora", Account: "dora", Owner: true})) // the directory has her
+	must(t, p.s.Admin(&desk.AdmitIdentity{Issuer: x.Directory, Subject: "dora", Account: "dora", Join: true})) // the directory has her
 	days(400)
 	look(false)
 	p.wants("off", "maya operator, ", "maya")

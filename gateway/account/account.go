@@ -36,11 +36,9 @@ type Config struct {
 	Secret []byte
 	// Passes signs the tokens of NewPass; it must be the same on all nodes. nil: it is derived from Secret.
 	Passes []byte
-	// PlainOnly turns SCRAM off, and lets the passwords of Elsewhere sign XMPP clients in.
+	// PlainOnly turns SCRAM off, and lets the passwords of the Directory sign XMPP clients in.
 	PlainOnly bool
-	// Elsewhere checks the passwords of accounts that have none of their own, for example against an LDAP directory. It returns
-	// the desk's account, and false for a wrong name or password. nil: there is no such place.
-	Elsewhere func(ctx context.Context, username, password string) (account string, ok bool, err error)
+	Directory Directory    // nil: there is none
 	Log       *slog.Logger // nil: discard
 }
 

@@ -48,12 +48,12 @@ func (p *plain) Next(ctx context.Context, response []byte) (data []byte, done bo
 		return nil, false, fail(InvalidAuthzid)
 	}
 	device, known, err := p.s.checkPlain(ctx, account, parts[2])
-	if err != nil && p.s.cfg.PlainOnly && p.s.cfg.Elsewhere != nil {
-		account, ok, errElsewhere := p.s.cfg.Elsewhere(ctx, account, parts[2])
-		if errElsewhere != nil {
-			return nil, false, &Failure{Condition: TemporaryFailure, Err: errElsewhere}
+	if err != nil && p.s.cfg.PlainOnly {
+		account, err := p.s.askDirectory(ctx, account, parts[2], false)
+		if err != nil {
+			return nil, false, err
 		}
-		if ok {
+		if account != "" {
 			p.login = Login{Account: account}
 			return nil, true, nil
 		}

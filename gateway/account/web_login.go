@@ -46,7 +46,7 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 		name = ""
 	}
 	typed := name
-	if address := strings.ToLower(strings.TrimSpace(t.Username)); !ok && s.cfg.Elsewhere != nil && len(address) <= maxName {
+	if address := strings.ToLower(strings.TrimSpace(t.Username)); !ok && s.cfg.Directory != nil && len(address) <= maxName {
 		typed = address // a directory knows people by their e-mail addresses, too
 	}
 	network := limit.Network(t.From)
@@ -68,15 +68,7 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 		}
 	}
 	match := false
-	if hash == "" && typed != "" && s.cfg.Elsewhere != nil {
-		account, ok, err := s.cfg.Elsewhere(ctx, typed, t.Password)
-		if err != nil {
-			return "", &Failure{Condition: TemporaryFailure, Err: err}
-		}
-		if ok {
-			name, match = account, true
-		}
-	} else {
+	if hash != "" || typed == "" || s.cfg.Directory == nil {
 		release, err := s.hashing.take(ctx, network, browser != "")
 		if err != nil {
 			return "", tryLater(err)
@@ -84,16 +76,25 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 		match = matches(t.Password, hash)
 		release()
 	}
-	if match {
+	if account = name; !match {
+		account, err = s.askDirectory(ctx, typed, t.Password, hash != "")
+	}
+	switch {
+	case account != "":
 		try.succeeded()
-		return name, nil
+		return account, nil
+	case err != nil && hash == "": // no password was found wrong
+		if browser == "" && errors.Is(err, ErrNoAnswer) {
+			s.tries.GiveBack(network.String(), max(1, t.Share))
+		}
+		return "", err
 	}
 	try.failed()
 	s.logFailure(name, hash != "", network)
 	if hash != "" && browser == "" {
 		s.guesses.count(name)
 	}
-	return "", fail(NotAuthorized)
+	return "", cmp.Or(err, error(fail(NotAuthorized)))
 }
 
 // webSource returns what an attempt's failures are counted by: the browser, if the account has signed in there before, or else

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"log/slog"
 	"net/netip"
-	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -238,28 +237,4 @@ func TestHashingIsShared(t *testing.T) {
 			t.Errorf("at the end: %d free, %d networks, %d waiting", h.free, len(h.running), len(h.queue))
 		}
 	})
-}
-
-// TestWebLoginElsewhere: a directory is asked about people without a password of the desk, also by the names that only it knows.
-func TestWebLoginElsewhere(t *testing.T) {
-	var asked []string
-	s, err := New(Config{Domain: "desk.example", Secret: make([]byte, 16), Elsewhere: func(_ context.Context, name, password string) (string, bool, error) {
-		asked = append(asked, name)
-		return "maya", password == right, nil
-	}}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	store := webHashes{"ana": hashOf(t, right)}
-	for _, typed := range []string{"Maya", "maya@desk.example", " Maya@University.example", `UNIVERSITY\maya`} {
-		if account, err := s.WebLogin(t.Context(), store, WebAttempt{Username: typed, Password: right, From: office}); err != nil || account != "maya" {
-			t.Errorf("%q: %q, %v", typed, account, err)
-		}
-	}
-	if _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: right, From: office}); err != nil {
-		t.Error(err)
-	}
-	if want := []string{"maya", "maya", "maya@university.example", `university\maya`}; !slices.Equal(asked, want) {
-		t.Errorf("asked about %q, want %q", asked, want)
-	}
 }

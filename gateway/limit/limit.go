@@ -79,6 +79,9 @@ func (b *Buckets) TakeMany(key string, share, n int) (ok bool, wait time.Duratio
 	return true, 0
 }
 
+// GiveBack returns a token that TakeShare has given.
+func (b *Buckets) GiveBack(key string, share int) { b.TakeMany(key, share, -1) }
+
 // sweep drops full buckets, at most once in the time that an empty bucket takes to fill. The caller holds mu.
 func (b *Buckets) sweep(now time.Time) {
 	if now.Sub(b.swept) < b.every*time.Duration(b.burst) {

@@ -13,6 +13,7 @@ import (
 	"github.com/go-ldap/ldap/v3"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 	"refdesk/gateway/signon/signontest"
 )
 
@@ -116,7 +117,7 @@ func TestActiveDirectory(t *testing.T) {
 	}
 	all := at("(objectClass=user)")
 	for _, wrong := range [][2]string{{"otto", "password of otto"}, {"ines", "password of ines"}, {"maya@u.example", "password of ben"}, {"*@u.example", "password of maya"}, {`U\`, "x"}} {
-		if _, err := all.Check(t.Context(), wrong[0], wrong[1]); !errors.Is(err, ErrCredentials) {
+		if _, err := all.Check(t.Context(), wrong[0], wrong[1]); !errors.Is(err, account.ErrCredentials) {
 			t.Errorf("%q: %v", wrong, err)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"math"
 	"net"
@@ -18,6 +17,7 @@ import (
 	"github.com/go-ldap/ldap/v3"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 )
 
 // LDAPConfig describes an LDAP directory (RFC 4511), Active Directory included.
@@ -50,7 +50,10 @@ const (
 )
 
 // LDAP is a client of a directory.
-type LDAP struct{ cfg LDAPConfig }
+type LDAP struct {
+	cfg   LDAPConfig
+	probe probe
+}
 
 // NewLDAP returns a client of a directory. It opens a connection for each query.
 func NewLDAP(cfg LDAPConfig) *LDAP {
@@ -58,7 +61,7 @@ func NewLDAP(cfg LDAPConfig) *LDAP {
 	cfg.Account, cfg.Name = cmp.Or(cfg.Account, "uid"), cmp.Or(cfg.Name, "cn")
 	cfg.Email, cfg.Groups = cmp.Or(cfg.Email, "mail"), cmp.Or(cfg.Groups, "memberOf")
 	cfg.Subject = cmp.Or(cfg.Subject, "entryUUID")
-	return &LDAP{cfg}
+	return &LDAP{cfg: cfg}
 }
 
 // Issuer returns the directory's URL.
@@ -66,7 +69,9 @@ func (l *LDAP) Issuer() string { return l.cfg.URL }
 
 // connect opens a connection and binds as the searching user.
 func (l *LDAP) connect(ctx context.Context) (c *ldap.Conn, end func(), err error) {
+	defer func() { l.probe.note(err) }()
 	dialer := &net.Dialer{Timeout: ldapTime}
+	dialer.Deadline, _ = ctx.Deadline()
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if l.cfg.TLS != nil {
 		config = l.cfg.TLS.Clone()
@@ -199,29 +204,27 @@ func (l *LDAP) People(ctx context.Context) ([]Person, error) {
 	return people, nil
 }
 
-// ErrCredentials means that nobody who works at the desk has that name and password.
-var ErrCredentials = errors.New("the directory knows no such name and password")
-
-// Check authenticates somebody with their password of the directory.
-func (l *LDAP) Check(ctx context.Context, account, password string) (Person, error) {
-	if password == "" || account == "" { // a server takes no password for an anonymous sign-in, and says yes (RFC 4513 §5.1.2)
-		return Person{}, ErrCredentials
+// Check authenticates somebody with their password of the directory. If nobody who works at the desk has that name and password, the
+// error is account.ErrCredentials.
+func (l *LDAP) Check(ctx context.Context, username, password string) (Person, error) {
+	if password == "" || username == "" { // a server takes no password for an anonymous sign-in, and says yes (RFC 4513 §5.1.2)
+		return Person{}, account.ErrCredentials
 	}
 	c, end, err := l.connect(ctx)
 	if err != nil {
 		return Person{}, err
 	}
 	defer end()
-	found, err := l.search(c, "(&"+l.cfg.Filter+l.called(account)+")", 2)
-	if err != nil {
+	found, err := l.search(c, "(&"+l.cfg.Filter+l.called(username)+")", 2)
+	if err != nil && !ldap.IsErrorWithCode(err, ldap.LDAPResultSizeLimitExceeded) { // that is an address which several people share
 		return Person{}, fmt.Errorf("search the directory %s: %w", l.cfg.URL, err)
 	}
 	if len(found) != 1 || isOver(found[0], time.Now()) {
-		return Person{}, ErrCredentials
+		return Person{}, account.ErrCredentials
 	}
 	switch err := c.Bind(found[0].DN, password); {
 	case ldap.IsErrorWithCode(err, ldap.LDAPResultInvalidCredentials):
-		return Person{}, ErrCredentials
+		return Person{}, account.ErrCredentials
 	case err != nil:
 		return Person{}, fmt.Errorf("check a password at the directory %s: %w", l.cfg.URL, err)
 	}

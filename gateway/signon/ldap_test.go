@@ -15,6 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/account"
 	"refdesk/gateway/signon/signontest"
 )
 
@@ -51,12 +52,12 @@ func TestDirectory(t *testing.T) {
 			t.Errorf("maya: %+v, %v", p, err)
 		}
 		for _, wrong := range [][2]string{{"maya", "password of ben"}, {"maya", ""}, {"", ""}, {"sam", "password of sam"}, {"*", "password of maya"}, {"maya)(uid=*", "x"}} {
-			if _, err := l.Check(t.Context(), wrong[0], wrong[1]); !errors.Is(err, ErrCredentials) {
+			if _, err := l.Check(t.Context(), wrong[0], wrong[1]); !errors.Is(err, account.ErrCredentials) {
 				t.Errorf("%q: %v", wrong, err)
 			}
 		}
 		stranger := client(d, func(c *LDAPConfig) { c.TLS = &tls.Config{ServerName: "localhost"} })
-		if _, err := stranger.Check(t.Context(), "maya", "password of maya"); err == nil || errors.Is(err, ErrCredentials) {
+		if _, err := stranger.Check(t.Context(), "maya", "password of maya"); err == nil || errors.Is(err, account.ErrCredentials) {
 			t.Errorf("a certificate that nobody vouches for: %v", err)
 		}
 	})
@@ -67,7 +68,7 @@ func TestDirectory(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	s := &Sync{Directory: func() *LDAP { return l }, Rules: func() Rules { return Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator}} }, Store: store, Node: "n0", Log: slog.New(slog.DiscardHandler)}
+	s := &Sync{Gate: &Gate{Directory: func() *LDAP { return l }, Rules: func() Rules { return Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator}} }, Store: store, Node: "n0", Log: slog.New(slog.DiscardHandler)}}
 	people := func() string {
 		t.Helper()
 		var out []string
@@ -160,7 +161,7 @@ func TestDirectory(t *testing.T) {
 	s.Directory = func() *LDAP { return l }
 	d.Stop()
 	once("the directory is down", "maya true, ben true, sam false, lena true", true)
-	if _, err := l.Check(t.Context(), "maya", "password of maya"); err == nil || errors.Is(err, ErrCredentials) {
+	if _, err := l.Check(t.Context(), "maya", "password of maya"); err == nil || errors.Is(err, account.ErrCredentials) {
 		t.Errorf("a password while the directory is down: %v", err)
 	}
 }

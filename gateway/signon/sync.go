@@ -6,22 +6,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 )
 
 // Sync brings the desk's staff in line with a directory.
 type Sync struct {
-	Directory func() *LDAP // the one configured at the moment
-	Rules     func() Rules
-	Store     desk.Store
-	Node      string
-	Every     func() time.Duration
-	Trigger   <-chan struct{} // triggers a run at once; may be nil
-	Log       *slog.Logger
+	*Gate
+	Every   func() time.Duration
+	Trigger <-chan struct{} // triggers a run at once; may be nil
 }
 
 // Run compares regularly until ctx ends. Only one node of the desk may run it at a time. If the directory doesn't answer,
@@ -42,7 +38,7 @@ func (s *Sync) Run(ctx context.Context) error {
 
 // RunOnce adds and updates people as the directory says. It disables those whom a complete list lacks, or lists without a group
 // that may work at the desk. An empty list is taken for a mistake, and so are groups that give nobody a role: those change
-// nobody's rights.
+// nobody's rights. People who may not have the account of their name are listed as namesakes.
 func (s *Sync) RunOnce(ctx context.Context) error {
 	directory, rules := s.Directory(), s.Rules()
 	people, err := directory.People(ctx)
@@ -63,29 +59,73 @@ func (s *Sync) RunOnce(ctx context.Context) error {
 		}
 	}
 	vouched := make(map[string]bool, len(people))
+	var admins, others []*desk.AdmitIdentity
 	for _, p := range people {
-		x := rules.Admit(directory.Issuer(), p)
-		x.Owner = true // the directory gives each name to one person
-		i := known[p.Subject]
+		x, i := rules.Admit(directory.Issuer(), p), known[p.Subject]
+		outside := x.Managed && x.Role == 0
+		vouched[p.Subject] = !outside || i != nil && i.ByHand
 		switch {
-		case i != nil && p.Answer == desk.GroupsWithheld, i != nil && i.ByHand && x.Managed && x.Role == 0:
-			vouched[p.Subject] = true
-			continue
-		case x.Managed && x.Role == 0:
-			continue
-		}
-		vouched[p.Subject] = true
-		same, err := s.same(ctx, x)
-		if err != nil {
-			return err
-		}
-		if same {
-			continue
-		}
-		if err := s.do(ctx, x); err != nil {
-			return fmt.Errorf("take over %s: %w", p.Account, err)
+		case outside || i != nil && p.Answer == desk.GroupsWithheld:
+		case x.Role == desk.RoleAdmin:
+			admins = append(admins, x)
+		default:
+			others = append(others, x)
 		}
 	}
+	// In this order, nobody gives up the admin's role to somebody who has left.
+	if err := s.admit(ctx, admins); err != nil {
+		return err
+	}
+	if err := s.disableMissing(ctx, known, vouched); err != nil {
+		return err
+	}
+	if err := s.admit(ctx, others); err != nil {
+		return err
+	}
+	return s.dropNamesakes(ctx, slices.Concat(admins, others))
+}
+
+// admit commits what has changed about people. A refusal concerns one person, whom the log names.
+func (s *Sync) admit(ctx context.Context, people []*desk.AdmitIdentity) error {
+	for _, x := range people {
+		same, err := s.same(ctx, x)
+		if err == nil && !same {
+			_, err = s.identities().Admit(ctx, x)
+		}
+		switch {
+		case errors.Is(err, account.ErrTaken):
+			s.Log.Info("somebody of the directory has the name of an account, and isn't joined with it", "staff", x.Account)
+		case account.Refused(err) != nil:
+			s.Log.Warn("somebody of the directory isn't let in", "staff", x.Account, "err", err)
+		case err != nil:
+			return fmt.Errorf("take over %s: %w", x.Account, err)
+		}
+	}
+	return nil
+}
+
+// dropNamesakes takes those off the list of namesakes who have left the directory, or have another name or an account by now.
+func (s *Sync) dropNamesakes(ctx context.Context, people []*desk.AdmitIdentity) error {
+	known, err := s.known(ctx, s.Directory().Issuer())
+	if err != nil {
+		return err
+	}
+	var listed []*desk.Namesake
+	err = s.Store.View(ctx, desk.NodeActor(s.Node), func(r desk.Reader) (err error) {
+		listed, err = r.Namesakes("")
+		return err
+	})
+	for _, n := range listed {
+		there := slices.ContainsFunc(people, func(x *desk.AdmitIdentity) bool { return x.Subject == n.Subject && x.Account == n.Account })
+		if err == nil && n.Waits() && (!there || known[n.Subject] != nil) {
+			err = s.do(ctx, &desk.NoteNamesake{Namesake: *n, Gone: true})
+		}
+	}
+	return err
+}
+
+// disableMissing disables the people for whom the directory doesn't vouch.
+func (s *Sync) disableMissing(ctx context.Context, known map[string]*desk.Identity, vouched map[string]bool) error {
 	for _, i := range known {
 		if vouched[i.Subject] || i.Missing {
 			continue
@@ -97,7 +137,10 @@ func (s *Sync) RunOnce(ctx context.Context) error {
 			continue
 		}
 		s.Log.Info("somebody is not in the directory any more, or in none of its groups that may work here, and can't sign in", "staff", i.Account)
-		if err := s.do(ctx, &desk.DisableIdentity{Issuer: i.Issuer, Subject: i.Subject}); err != nil {
+		err := s.do(ctx, &desk.DisableIdentity{Issuer: i.Issuer, Subject: i.Subject})
+		if errors.Is(err, &desk.Error{Code: desk.Conflict}) {
+			s.Log.Warn("somebody who is not in the directory keeps the account: there is no other admin", "staff", i.Account)
+		} else if err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) { // an admin has just separated them
 			return fmt.Errorf("disable %s: %w", i.Account, err)
 		}
 	}
@@ -118,9 +161,9 @@ func (s *Sync) known(ctx context.Context, issuer string) (map[string]*desk.Ident
 }
 
 // disabled reports whether an account is disabled.
-func (s *Sync) disabled(ctx context.Context, account string) (disabled bool, err error) {
+func (s *Sync) disabled(ctx context.Context, name string) (disabled bool, err error) {
 	err = s.Store.View(ctx, desk.NodeActor(s.Node), func(r desk.Reader) error {
-		p, err := r.StaffMember(account)
+		p, err := r.StaffMember(name)
 		disabled = err == nil && p.Disabled
 		return err
 	})
@@ -137,17 +180,7 @@ func (s *Sync) same(ctx context.Context, x *desk.AdmitIdentity) (same bool, err 
 	return same, err
 }
 
-// do commits a command. If the desk refuses it, that concerns one person, whom the log names.
 func (s *Sync) do(ctx context.Context, c desk.Command) error {
 	_, err := s.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(s.Node), Command: c})
-	var refused *desk.Error
-	if !errors.As(err, &refused) || refused.Code == desk.NoQuorum || refused.Code == desk.Stopping {
-		return err
-	}
-	if x, ok := c.(*desk.AdmitIdentity); ok {
-		s.Log.Warn("somebody of the directory isn't let in", "staff", x.Account, "err", refused)
-	} else {
-		s.Log.Warn("somebody who is not in the directory keeps the account: there is no other admin", "err", refused)
-	}
-	return nil
+	return err
 }

@@ -40,7 +40,7 @@ func (n *Node) newAccounts(keys keyring) (*account.Service, error) {
 	}
 	if directory != nil {
 		n.ldap.Store(directory)
-		c.Elsewhere = n.checkElsewhere
+		c.Directory = n.directoryGate()
 	}
 	return account.New(c, devices{n})
 }

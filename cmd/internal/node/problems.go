@@ -33,7 +33,7 @@ func (n *Node) problems(ctx context.Context, s cluster.Status, members []members
 	if p := n.linkProblem(now); p != "" {
 		out = append(out, p)
 	}
-	return slices.Concat(out, n.mailProblems(ctx), n.webhookProblems(ctx, now), n.signOnProblems(ctx, now))
+	return slices.Concat(out, n.mailProblems(ctx), n.webhookProblems(ctx, now), n.signOnProblems(ctx, now), n.directoryProblems(ctx))
 }
 
 // nodeProblems lists the problems of the nodes. Reserve is how many bytes of a disk have to stay free. A desk that has just lost its leader

@@ -16,6 +16,7 @@ import (
 	"refdesk/cmd/internal/config"
 	"refdesk/gateway/signon"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // signOnRules returns what the groups of the provider and of the directory allow.
@@ -75,32 +76,9 @@ func secretIn(file string) func() (string, error) {
 	}
 }
 
-// checkElsewhere signs somebody in with their password in the directory, and updates what the desk knows about them.
-func (n *Node) checkElsewhere(ctx context.Context, username, password string) (account string, ok bool, err error) {
-	d := n.ldap.Load()
-	p, err := d.Check(ctx, username, password)
-	if errors.Is(err, signon.ErrCredentials) {
-		return "", false, nil
-	}
-	if err != nil {
-		return "", false, err
-	}
-	x := n.signOnRules().SignIn(d.Issuer(), p)
-	x.Owner = true // the directory gives each name to one person
-	reply, err := n.store.Do(ctx, desk.Request{Actor: n.actor(), Command: x})
-	in := reply.Staff
-	if err != nil || reply.Value == desk.NotVouched {
-		in = ""
-	}
-	if err := signon.Report(ctx, n.store, n.cfg.Cluster.ID, d.Issuer(), in, p); err != nil {
-		n.log.Debug("groups of a sign-in not recorded", "err", err)
-	}
-	var refused *desk.Error
-	if errors.As(err, &refused) && refused.Code != desk.NoQuorum && refused.Code != desk.Stopping {
-		n.log.Info("somebody of the directory isn't let in", "err", refused)
-		return "", false, nil
-	}
-	return reply.Staff, err == nil && reply.Value != desk.NotVouched, err
+// directoryGate returns what lets the people of the directory in.
+func (n *Node) directoryGate() *signon.Gate {
+	return &signon.Gate{Directory: n.ldap.Load, Rules: n.signOnRules, Store: n.store, Node: n.cfg.Cluster.ID, Log: n.log}
 }
 
 // changeSignOn applies another provider, and another directory if there was one before.
@@ -128,8 +106,7 @@ func (n *Node) syncPeople(ctx context.Context) error {
 		return nil
 	}
 	s := &signon.Sync{
-		Directory: n.ldap.Load, Rules: n.signOnRules, Store: n.store, Node: n.cfg.Cluster.ID, Log: n.log,
-		Every: func() time.Duration { return time.Duration(n.file().LDAP.Every) * time.Minute }, Trigger: n.compare,
+		Gate: n.directoryGate(), Every: func() time.Duration { return time.Duration(n.file().LDAP.Every) * time.Minute }, Trigger: n.compare,
 	}
 	return n.whileLeading(ctx, s.Run)
 }
@@ -174,6 +151,46 @@ func (n *Node) signOnProblems(ctx context.Context, now time.Time) (out []string)
 	})
 	if err != nil {
 		n.log.Debug("sign-ins at the provider not looked at", "err", err)
+	}
+	return out
+}
+
+// directoryProblems lists why the directory can't be asked, and its namesakes about whom an admin has to decide.
+func (n *Node) directoryProblems(ctx context.Context) (out []string) {
+	directory := n.ldap.Load()
+	if directory == nil {
+		return nil
+	}
+	if p := directory.Problem(ctx); p != "" {
+		out = append(out, p)
+	}
+	err := n.store.View(ctx, n.actor(), func(r desk.Reader) error {
+		all, err := r.Namesakes("")
+		out = append(out, namesakeProblems(all)...)
+		return err
+	})
+	if err != nil {
+		n.log.Debug("namesakes not looked at", "err", err)
+	}
+	return out
+}
+
+// namesakeProblems says which accounts wait for an admin's word.
+func namesakeProblems(all []*desk.Namesake) (out []string) {
+	const decide = " Say on the page People whether they are the same person, or see refdesk staff namesakes."
+	var joined, waiting []string
+	for _, n := range all {
+		if n.Joined != 0 {
+			joined = append(joined, n.Account)
+		} else if n.Waits() {
+			waiting = append(waiting, n.Account)
+		}
+	}
+	if len(joined) > 0 {
+		out = append(out, "Somebody in the directory can sign in as "+wording.Either(joined)+" just because the name is the same."+decide)
+	}
+	if len(waiting) > 0 {
+		out = append(out, "Somebody in the directory is kept out because the desk has an account of their name already: "+wording.List(waiting)+"."+decide)
 	}
 	return out
 }

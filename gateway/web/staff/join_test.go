@@ -190,7 +190,7 @@ func TestSecondStepOfTheDirectory(t *testing.T) {
 	v := u.visit()
 	u.arrives(v, v.get("/sign-in/provider?next=%2Fdevices"))
 	v.get("/devices").says(t, http.StatusOK, "test-user2")
-	u.do("", &desk.AdmitIdentity{Issuer: directory, Subject: "1", Account: "test-user2", Owner: true})
+	u.do("", &desk.AdmitIdentity{Issuer: directory, Subject: "1", Account: "test-user2", Join: true})
 	v.get("/devices").says(t, http.StatusOK, "test-user2")
 	if p := u.as("test-user2").get("/devices"); p.location() != "/second-step" {
 		t.Errorf("with the directory's password: %d %s", p.status, p.location())
@@ -200,7 +200,7 @@ func TestSecondStepOfTheDirectory(t *testing.T) {
 // TestKeepingSomebodyOut: an admin sees that somebody is disabled only for as long as the university says so, and can make it last.
 func TestKeepingSomebodyOut(t *testing.T) {
 	u := newUniversity(t, signon.Rules{})
-	listed := &desk.AdmitIdentity{Issuer: "ldaps://ldap.university.example", Subject: "1", Account: "ana", Owner: true}
+	listed := &desk.AdmitIdentity{Issuer: "ldaps://ldap.university.example", Subject: "1", Account: "ana", Join: true}
 	u.do("", listed)
 	u.admin(&desk.DisableIdentity{Issuer: listed.Issuer, Subject: "1"})
 	rosa := u.as("rosa")

@@ -28,6 +28,11 @@ func TooOften(text string) Mistake {
 	return Mistake{Error: text, status: http.StatusTooManyRequests}
 }
 
+// Unavailable returns the mistake that something which the form needs doesn't answer.
+func Unavailable(text string) Mistake {
+	return Mistake{Error: text, status: http.StatusServiceUnavailable}
+}
+
 // Status returns the HTTP status of the page that shows the form again, or 0 without a mistake.
 func (m Mistake) Status() int { return m.status }
 

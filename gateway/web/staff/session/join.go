@@ -3,7 +3,9 @@
 package session
 
 import (
+	"context"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"time"
 
@@ -51,7 +53,6 @@ func (s *Service) offerToJoin(w http.ResponseWriter, r *http.Request, who *Ident
 		return s.notSignedIn(w, r, providerSignIn{Next: a.Next}, "You were signed out of this desk meanwhile. Please sign in with its password, and join the two accounts then.")
 	}
 	x := s.Rules().SignIn(s.Provider().Issuer(), person)
-	x.Account, x.Owner, x.Join = who.Account, true, true
 	return s.showJoin(w, r, who, joinOffer{Login: x.Login, Name: x.Name, Command: x}, nil)
 }
 
@@ -87,25 +88,25 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 	if err := s.Prove(w, r, who, account.OwnSignIn, "confirm"); err != nil {
 		return s.showJoin(w, r, who, offer, err)
 	}
-	reply, err := s.Do(r.Context(), s.Node(), desk.Key{}, offer.Command)
-	taken := "Nothing was joined: this " + provider.Name() + " opens another account of this desk. If both are yours, ask an admin to separate that one first."
-	if e := Refusal(err, desk.NotAllowed, desk.Exists, desk.Invalid); e != nil {
-		text := taken
-		switch {
-		case e.Code == desk.Exists && e.Field == "account":
-			text = "Nothing was joined: another " + provider.Name() + " opens your account already. An admin can separate them."
-		case e.Code != desk.Exists:
-			text = "Nothing was joined. " + strangerText(e, provider.Name(), signon.Person{})
-		}
-		return s.NotDone(w, r, "/devices", text)
+	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitWithin)
+	defer cancel()
+	err := s.identities().Join(ctx, offer.Command, who.Account)
+	if e := account.Refused(err); e != nil {
+		return s.NotDone(w, r, "/devices", notJoinedText(e, provider.Name()))
 	}
-	switch {
-	case err != nil:
-		return err
-	case reply.Value == desk.NotVouched:
-		return s.NotDone(w, r, "/devices", "Nothing was joined: your "+provider.Name()+" is in no group that may work at this desk.")
-	case reply.Staff != who.Account:
-		return s.NotDone(w, r, "/devices", taken)
+	if err != nil {
+		return OrNoQuorum(err)
 	}
 	return s.Done(w, r, "/devices", "Joined. From now on your "+provider.Name()+" "+offer.Login+" signs you in here, too.")
+}
+
+// notJoinedText says why the desk doesn't join an account with one of the provider or the directory.
+func notJoinedText(e *desk.Error, theirs string) string {
+	switch {
+	case errors.Is(e, account.ErrTaken):
+		return "Nothing was joined: another " + theirs + " opens your account already. An admin can separate them."
+	case e.Code == desk.Exists:
+		return "Nothing was joined: this " + theirs + " opens another account of this desk. If both are yours, ask an admin to separate that one first."
+	}
+	return "Nothing was joined. " + strangerText(e, theirs, signon.Person{})
 }

@@ -3,6 +3,7 @@
 package session
 
 import (
+	"context"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -108,33 +109,27 @@ func (s *Service) admitPerson(w http.ResponseWriter, r *http.Request, who *Ident
 	if person.Withheld != nil {
 		s.Log.WarnContext(r.Context(), "somebody signs in whose groups the provider didn't give; their rights stay as they are", "err", person.Withheld)
 	}
-	reply, err := s.Do(r.Context(), s.Node(), desk.Key{}, s.Rules().SignIn(provider.Issuer(), person))
-	in := reply.Staff
-	if err != nil || reply.Value == desk.NotVouched {
-		in = ""
-	}
-	s.reportSignIn(r, provider.Issuer(), in, person)
-	if err == nil && reply.Value == desk.NotVouched {
-		s.Log.InfoContext(r.Context(), "somebody of the provider is in no group that may work here, and isn't let in")
-		return s.notLetIn(w, r, a, "Your "+provider.Name()+" works, but it is in no group that may work at this desk. Please ask an admin of the desk.")
-	}
-	if e := Refusal(err, desk.NotAllowed, desk.Exists, desk.Invalid); e != nil {
+	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitWithin)
+	defer cancel()
+	name, err := s.identities().Admit(ctx, s.Rules().SignIn(provider.Issuer(), person))
+	s.reportSignIn(r, provider.Issuer(), name, person)
+	if e := account.Refused(err); e != nil {
 		s.Log.InfoContext(r.Context(), "somebody of the provider isn't let in", "err", e)
 		return s.notLetIn(w, r, a, strangerText(e, provider.Name(), person))
 	}
 	if err != nil {
-		return err
+		return OrNoQuorum(err)
 	}
 	if who != nil { // the browser's earlier sign-in ends with this one
 		if _, err := s.Do(r.Context(), s.Node(), desk.Key{}, &desk.CloseWebSession{Hash: who.Session}); err != nil {
 			return err
 		}
 	}
-	s.keepBrowser(w, r, s.Accounts.RememberBrowser(s.browser(r), reply.Staff))
+	s.keepBrowser(w, r, s.Accounts.RememberBrowser(s.browser(r), name))
 	if s.cookie(r, chooseCookie) != "" {
 		s.setCookie(w, r, chooseCookie, "", -1)
 	}
-	x := &desk.OpenWebSession{Account: reply.Staff, Provider: true}
+	x := &desk.OpenWebSession{Account: name, Provider: true}
 	if err = s.startSession(w, r, x); err == nil && person.Asked == signon.AskedNow {
 		err = s.noteShown(w, r, &Identity{Session: x.Hash}, account.ShownSignIn)
 	}
@@ -148,9 +143,13 @@ func (s *Service) admitPerson(w http.ResponseWriter, r *http.Request, who *Ident
 	return nil
 }
 
+func (s *Service) identities() account.Identities {
+	return account.Identities{Store: s.Store, Node: s.Config.Node}
+}
+
 // reportSignIn records which groups came. If that fails only a list for admins is poorer.
-func (s *Service) reportSignIn(r *http.Request, issuer, account string, person signon.Person) {
-	if err := signon.Report(r.Context(), s.Store, s.Config.Node, issuer, account, person); err != nil {
+func (s *Service) reportSignIn(r *http.Request, issuer, name string, person signon.Person) {
+	if err := signon.Report(r.Context(), s.Store, s.Config.Node, issuer, name, person); err != nil {
 		s.Log.DebugContext(r.Context(), "groups of a sign-in not recorded", "err", err)
 	}
 }
@@ -170,9 +169,11 @@ func (s *Service) takeProviderSignIn(w http.ResponseWriter, r *http.Request) (a 
 	return a
 }
 
-// strangerText tells somebody whom the provider knows why the desk doesn't let them in.
+// strangerText tells somebody whom the provider or the directory knows why the desk doesn't let them in.
 func strangerText(e *desk.Error, provider string, person signon.Person) string {
 	switch {
+	case errors.Is(e, account.ErrLeftGroups):
+		return "Your " + provider + " works, but it is in no group that may work at this desk. Please ask an admin of the desk."
 	case e.Code == desk.NotAllowed && e.Field == "role" && errors.Is(person.Withheld, signon.ErrTooManyGroups):
 		return "Your " + provider + " is in so many groups that it sends none, so the desk can’t see whether you work here. Please tell an admin of the desk: " + signon.ManyGroupsRemedy
 	case e.Code == desk.NotAllowed && e.Field == "role":
@@ -180,7 +181,7 @@ func strangerText(e *desk.Error, provider string, person signon.Person) string {
 	case e.Code == desk.NotAllowed:
 		return "Your account at this desk is disabled. Please ask an admin of the desk."
 	case e.Code == desk.Exists:
-		return "There is an account with your name here already. If it is yours, sign in with its password, and join the two under Your account."
+		return "There is an account with your name here already. If it is yours, sign in with its password, and join the two under Your account. If not, please ask an admin of the desk."
 	}
 	return "The desk can’t make an account of what your " + provider + " says. Please ask an admin of the desk."
 }

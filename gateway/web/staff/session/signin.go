@@ -13,6 +13,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
+	"refdesk/gateway/signon"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/wording"
@@ -80,18 +81,22 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 	return s.Admit(w, r, name, data.Next)
 }
 
-// refused says why a sign-in failed: wrong input, or too many attempts.
+// refused says why a sign-in failed: wrong input, the desk's refusal, a silent directory, or too many attempts.
 func (s *Service) refused(w http.ResponseWriter, r *http.Request, err error, wrong form.Mistake) error {
 	var f *account.Failure
 	switch {
 	case !errors.As(err, &f):
 		return err
+	case account.Refused(f.Err) != nil && f.Condition == account.NotAuthorized:
+		return form.Wrong(strangerText(account.Refused(f.Err), DirectoryAccount, signon.Person{}), "").Err()
 	case f.Condition == account.NotAuthorized:
 		return wrong.Err()
 	case Refusal(f.Err, desk.NoQuorum, desk.Stopping) != nil:
 		return f.Err
 	case r.Context().Err() != nil:
 		return r.Context().Err()
+	case errors.Is(err, account.ErrNoAnswer):
+		return s.noAnswer(r, err)
 	}
 	s.Log.InfoContext(r.Context(), "web sign-in put off", "err", f)
 	wait := max(f.Wait, time.Second)

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+const (
+	campusDirectory = "ldaps://ldap.u.example"
+	anyPassword     = "$argon2id$v=19$x"
+)
+
+// listedAs is what the directory says about somebody, as programs of level 4 pass it on.
+func listedAs(account string) *desk.AdmitIdentity {
+	return &desk.AdmitIdentity{
+		Issuer: campusDirectory, Subject: "id of " + account, Account: account, Name: "Other " + account, Email: account + "@u.example", Role: operator,
+		Managed: true, Owner: true, OwnDepartments: true,
+	}
+}
+
+func deviceFor(account string) *desk.AddDevice {
+	return &desk.AddDevice{Device: desk.Device{
+		Account: account, Name: "phone", Salt: make([]byte, 16), Iterations: 4096,
+		Stored1: make([]byte, 20), Server1: make([]byte, 20), Stored256: make([]byte, 32), Server256: make([]byte, 32),
+	}}
+}
+
+func wantsNamesakes(t *testing.T, s *desktest.Store, want string) {
+	t.Helper()
+	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
+		all, err := r.Namesakes("")
+		var got []string
+		for _, n := range all {
+			got = append(got, n.Account+map[[2]bool]string{{true, false}: " joined", {false, true}: " separated", {}: " waits"}[[2]bool{n.Joined != 0, n.Separated}])
+		}
+		if strings.Join(got, ", ") != want {
+			t.Errorf("namesakes: %q, want %s", got, want)
+		}
+		return err
+	}))
+}
+
+// TestAccountsThatADirectoryTookOver are found when the level rises, go on working, and are confirmed or separated.
+func TestAccountsThatADirectoryTookOver(t *testing.T) {
+	s := desktest.NewStore()
+	must(t, s.Library())
+	run := func(commands ...desk.Command) {
+		t.Helper()
+		for _, c := range commands {
+			must(t, errors.Join(s.Advance(time.Minute), s.Admin(c)))
+		}
+	}
+	moved := listedAs("maya")
+	moved.Issuer = "ldaps://dc2.u.example"
+	run(&desk.RaiseLevel{Level: 4},
+		&desk.SetWebPassword{Account: "ana", PHC: anyPassword}, listedAs("ana"), deviceFor("ana"),
+		deviceFor("ben"), listedAs("ben"), &desk.SetWebPassword{Account: "ben", PHC: anyPassword},
+		&desk.AdmitIdentity{Issuer: university, Subject: "1", Account: "nia", Role: operator}, listedAs("nia"),
+		listedAs("dora"), deviceFor("dora"), // imported, and never used before
+		listedAs("maya"), deviceFor("maya"), moved, // made by the directory
+		&desk.RaiseLevel{Level: desk.Level})
+	wantsNamesakes(t, s, "ana joined, ben joined, nia joined")
+	run(listedAs("ana"), &desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Subject: "id of ana", Issuer: campusDirectory}, Gone: true})
+	wantsNamesakes(t, s, "ana joined, ben joined, nia joined")
+
+	if _, err := do(t, s, desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.DecideNamesake{Account: "ana", Subject: "id of ana", Same: true}}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
+		t.Errorf("a lead decides: %v", err)
+	}
+	run(&desk.OpenWebSession{Account: "ana", Hash: strings.Repeat("a", 64)},
+		&desk.DecideNamesake{Account: "ana", Subject: "id of ana"}, &desk.DecideNamesake{Account: "ben", Subject: "id of ben"},
+		&desk.DecideNamesake{Account: "nia", Subject: "id of nia", Same: true}, listedAs("nia"),
+		&desk.RemoveIdentity{Issuer: campusDirectory, Subject: "id of maya"})
+	wantsNamesakes(t, s, "ana separated, ben separated, maya separated")
+	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
+		for account, want := range map[string]string{"ana": `true 0 0 0 ""`, "ben": `false 0 0 0 ""`, "maya": `false 0 0 0 ""`, "nia": `false 0 0 2 "nia@u.example"`} {
+			_, noPassword := r.WebPassword(account)
+			devices, errDevices := r.Devices(account)
+			sessions, errSessions := r.WebSessions(account)
+			joined, errJoined := r.IdentitiesOf(account)
+			p, err := r.StaffMember(account)
+			must(t, errors.Join(errDevices, errSessions, errJoined, err))
+			if got := fmt.Sprintf("%v %d %d %d %q", noPassword == nil, len(devices), len(sessions), len(joined), p.Email); got != want {
+				t.Errorf("%s: password, devices, sessions, identities and address are %s, want %s", account, got, want)
+			}
+		}
+		return nil
+	}))
+	if err := s.Admin(listedAs("ben")); !errors.Is(err, &desk.Error{Code: desk.Exists}) {
+		t.Errorf("nothing shows that the account was used, and the directory lists the name again: %v", err)
+	}
+	run(&desk.DecideNamesake{Account: "ben", Subject: "id of ben", Same: true}, listedAs("ben")) // it was a mistake
+	wantsNamesakes(t, s, "ana separated, maya separated")
+}
+
+// TestADirectoryWithAnotherAddress: its people keep their accounts, and those who were missing come back.
+func TestADirectoryWithAnotherAddress(t *testing.T) {
+	p := newProvider(t)
+	x := listedAs("maya")
+	must(t, errors.Join(p.s.Admin(x), p.s.Admin(&desk.DisableIdentity{Issuer: x.Issuer, Subject: x.Subject})))
+	x.Issuer = "ldaps://dc2.u.example"
+	successor := *x
+	successor.Subject = "another"
+	if err := p.s.Admin(&successor); !errors.Is(err, &desk.Error{Code: desk.Exists}) {
+		t.Errorf("somebody else of her name: %v", err)
+	}
+	must(t, p.s.Admin(x))
+	p.wants("she is back", "maya operator, ", "maya")
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package signon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
+)
+
+// Gate lets the people of a directory into the desk. It implements account.Directory.
+type Gate struct {
+	Directory func() *LDAP // the one configured at the moment
+	Rules     func() Rules
+	Store     desk.Store
+	Node      string
+	Log       *slog.Logger
+}
+
+func (g *Gate) identities() account.Identities {
+	return account.Identities{Store: g.Store, Node: g.Node}
+}
+
+// SignIn checks a password of the directory, and updates what the desk knows about its owner.
+func (g *Gate) SignIn(ctx context.Context, username, password, owner string) (name string, err error) {
+	directory := g.Directory()
+	p, err := directory.Check(ctx, username, password)
+	if errors.Is(err, account.ErrCredentials) {
+		return "", err
+	}
+	if err != nil {
+		return "", fmt.Errorf("%w: %w", account.ErrNoAnswer, err)
+	}
+	x := g.Rules().SignIn(directory.Issuer(), p)
+	if owner == "" {
+		name, err = g.identities().Admit(ctx, x)
+	} else if err = g.identities().Join(ctx, x, owner); err == nil {
+		name = owner
+	}
+	if e := account.Refused(err); e != nil {
+		g.Log.Info("somebody of the directory isn't let in", "err", e)
+	}
+	if err := Report(ctx, g.Store, g.Node, directory.Issuer(), name, p); err != nil {
+		g.Log.Debug("groups of a sign-in not recorded", "err", err)
+	}
+	return name, err
+}
+
+// Opens reports whether the directory opens an account, and nobody doubts that it should.
+func (g *Gate) Opens(ctx context.Context, name string) (bool, error) {
+	return g.identities().Joined(ctx, g.Directory().Issuer(), name)
+}
