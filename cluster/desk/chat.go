@@ -353,13 +353,15 @@ func firstError(errs ...error) error {
 	return nil
 }
 
-// checkEmail refuses a malformed e-mail address. Only sending mail shows whether the address exists.
-func checkEmail(a string) error {
-	if a == "" {
-		return nil
-	}
+// ValidEmail reports whether a has the form of an e-mail address. Only sending mail shows whether the address exists.
+func ValidEmail(a string) bool {
 	local, domain, ok := strings.Cut(a, "@")
-	if !ok || local == "" || domain == "" || !plain(a, 254) || strings.ContainsAny(a, " <>,;\"()") || strings.Contains(domain, "@") {
+	return ok && local != "" && domain != "" && plain(a, 254) && !strings.ContainsAny(a, " <>,;\"()") && !strings.Contains(domain, "@")
+}
+
+// checkEmail refuses a malformed e-mail address; it may be empty.
+func checkEmail(a string) error {
+	if a != "" && !ValidEmail(a) {
 		return refuseField(Invalid, "email")
 	}
 	return nil

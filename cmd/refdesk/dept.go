@@ -38,7 +38,7 @@ func deptSet(ctx context.Context, in *invocation, dir *string, verb string) erro
 	}
 	d := desk.Department{ID: id, Name: id, TimeZone: *zone}
 	if verb == "set" {
-		if d, err = deptNamed(ctx, *dir, id); err != nil {
+		if err := ctl.Call(ctx, *dir, "department get", id, &d); err != nil {
 			return err
 		}
 	}
@@ -65,7 +65,7 @@ func deptSet(ctx context.Context, in *invocation, dir *string, verb string) erro
 	if err != nil {
 		return usageError{err}
 	}
-	if err := ctl.Call(ctx, *dir, "department "+verb, d, nil); err != nil {
+	if err := ctl.Call(ctx, *dir, "department "+verb, d, &d); err != nil {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "%s (%s) is open: %s, %s.\n", d.Name, d.ID, rota.FormatHours(d.Hours), d.TimeZone)
@@ -80,18 +80,6 @@ func commas(s string) (out []string) {
 		}
 	}
 	return out
-}
-
-func deptNamed(ctx context.Context, dir, name string) (desk.Department, error) {
-	var all []node.DepartmentResult
-	if err := ctl.Call(ctx, dir, "department list", nil, &all); err != nil {
-		return desk.Department{}, err
-	}
-	d, err := node.FindDepartment(all, name)
-	if err != nil {
-		return desk.Department{}, err
-	}
-	return *d, nil
 }
 
 func deptList(ctx context.Context, in *invocation, dir *string) error {

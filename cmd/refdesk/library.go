@@ -39,7 +39,7 @@ func librarySet(ctx context.Context, in *invocation, dir *string) error {
 		return err
 	}
 	l := desk.Library{ID: id, Name: id, Departments: []string{id}}
-	if i := slices.IndexFunc(all, func(l desk.Library) bool { return l.ID == id }); i >= 0 {
+	if i := slices.IndexFunc(all, func(l desk.Library) bool { return strings.EqualFold(l.ID, id) }); i >= 0 {
 		l = all[i]
 	}
 	in.flags.Visit(func(f *flag.Flag) {
@@ -55,7 +55,7 @@ func librarySet(ctx context.Context, in *invocation, dir *string) error {
 		case "url":
 			l.URL = *website
 		case "helpline":
-			l.Helpline = wording.OneLine(*helpline)
+			l.Helpline = *helpline
 		case "ring-backup":
 			l.RingBackup = uint64(max(*ringBackup, 0).Seconds())
 		}
@@ -63,7 +63,7 @@ func librarySet(ctx context.Context, in *invocation, dir *string) error {
 	if err != nil {
 		return err
 	}
-	if err := ctl.Call(ctx, *dir, "library set", l, nil); err != nil {
+	if err := ctl.Call(ctx, *dir, "library set", l, &l); err != nil {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "%s (%s) has %s: %s.\n", l.Name, l.ID, wording.CountPlain(len(l.Departments), "department"), wording.List(l.Departments))

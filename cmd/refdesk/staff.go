@@ -41,6 +41,7 @@ func staffSet(ctx context.Context, in *invocation, dir *string) error {
 	in.flags.StringVar(&a.PublicName, "public-name", "", "name that patrons read")
 	in.flags.StringVar(&a.Role, "role", "", "viewer, trainee, operator, lead or admin")
 	in.flags.StringVar(&a.Email, "email", "", "address, for invitations")
+	in.flags.BoolVar(&a.Enable, "enable", false, "let somebody who is disabled in again")
 	in.flags.Func("departments", "`DEPARTMENTS` whose chats ring for them, separated by commas (\"\": none)", func(s string) error {
 		a.Departments = append([]string{}, commas(s)...)
 		return nil
@@ -73,14 +74,13 @@ func staffAdd(ctx context.Context, in *invocation, dir *string) error {
 		return err
 	}
 	if *departments != "" {
-		a.Departments = strings.Split(*departments, ",")
+		a.Departments = commas(*departments)
 	}
-	a.New = true
 	var d node.DeviceResult
 	if err := ctl.Call(ctx, *dir, "staff add", a, &d); err != nil {
 		return err
 	}
-	if d.Unconnected {
+	if a.Account = d.Account; d.Unconnected {
 		defer fmt.Fprintf(in.stdout, "If %s is their account on the library's XMPP server, chats can ring there: refdesk staff address %s --usual\n", d.Address, a.Account)
 	}
 	if d.Password == "" && d.Unconnected {

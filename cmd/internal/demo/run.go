@@ -187,7 +187,7 @@ func (p *plan) seed(ctx context.Context) error {
 // seedPerson creates one person with their passwords.
 func (p *plan) seedPerson(ctx context.Context, who node.StaffArgs, as Operator) error {
 	dir := p.members[0].data()
-	who.New, who.NoDevice = true, true
+	who.NoDevice = true
 	for _, c := range []struct {
 		name string
 		args any

@@ -34,7 +34,7 @@ func layers() []layer {
 			"cluster/store", "cluster/peer", "cluster/blob", "cluster/backup", "cluster/seal", "cluster/sim", "gateway/xmpp", "search/analysis", "search/faq", "search/intent/**", "search/extract", "bridge/mailserver",
 		}},
 		{"the front ends", []string{
-			"gateway", "gateway/limit", "gateway/account", "gateway/directory", "gateway/importer", "gateway/push", "gateway/signon/**", "gateway/web/**", "gateway/xmpp/c2s", "gateway/xmpp/room", "gateway/xmpp/router",
+			"gateway", "gateway/limit", "gateway/account", "gateway/directory", "gateway/importer", "gateway/manage", "gateway/push", "gateway/signon/**", "gateway/web/**", "gateway/xmpp/c2s", "gateway/xmpp/room", "gateway/xmpp/router",
 			"gateway/xmpp/component", "gateway/xmpp/xmpptest", "bridge", "bridge/inbox", "bridge/outbox", "bridge/oauth", "bridge/selftest", "bridge/webhook",
 			"bridge/mailtest", "search",
 		}},

@@ -119,7 +119,7 @@ func TestStaffAddressCommand(t *testing.T) {
 		}
 		for _, account := range []string{"ana", "ben", "mia"} {
 			var added DeviceResult
-			if call("staff add", StaffArgs{Account: account, New: true}, &added); !added.Unconnected || added.Address != account+"@library.example" {
+			if call("staff add", StaffArgs{Account: account}, &added); !added.Unconnected || added.Address != account+"@library.example" {
 				t.Errorf("%s was added: %+v", account, added)
 			}
 		}

@@ -14,7 +14,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/component"
 )
 
@@ -99,32 +98,21 @@ func (n *Node) staffAddress(ctx context.Context, a AddressArgs) (AddressResult, 
 	if a.Everybody {
 		return AddressResult{Address: domain}, n.doAsAdmin(ctx, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffDomainSetting, Value: domain}})
 	}
-	if a.Address != "" || a.Usual || a.Refuse {
-		address := ""
-		if a.Address != "" {
-			j, err := xmpp.ParseJID(a.Address)
-			if err != nil || j.Localpart() == "" || j.Resourcepart() != "" {
-				return AddressResult{}, fmt.Errorf("%q is no XMPP address; write one such as ana@%s", a.Address, domain)
-			}
-			address = j.String()
-		}
-		if address == a.Account+"@"+domain {
-			address = ""
-		}
-		err := n.doAsAdmin(ctx, &desk.SetStaffAddress{Account: a.Account, Address: address, Refuse: a.Refuse})
-		if errors.Is(err, &desk.Error{Code: desk.Exists}) {
-			return AddressResult{}, fmt.Errorf("somebody else of the staff has the address %s", address)
-		}
-		if err != nil {
-			return AddressResult{}, err
-		}
+	m := n.manager()
+	p, err := m.Staff(ctx, a.Account)
+	switch {
+	case err != nil:
+	case a.Refuse:
+		err = m.DisconnectStaff(ctx, p)
+	case a.Address != "" || a.Usual:
+		_, err = m.ConnectStaff(ctx, p, domain, a.Address)
+	}
+	if err != nil {
+		return AddressResult{}, err
 	}
 	r := AddressResult{Bot: "desk@" + n.cfg.ChatDomain()}
-	err := n.store.View(ctx, adminActor(), func(rd desk.Reader) error {
-		if _, err := rd.StaffMember(a.Account); err != nil {
-			return err
-		}
-		x, err := rd.StaffAddress(a.Account, domain)
+	err = n.store.View(ctx, adminActor(), func(rd desk.Reader) error {
+		x, err := rd.StaffAddress(p.Account, domain)
 		r.Address, r.Subscription, r.State = component.Address(x, domain), string(x.Subscription), x.State
 		return err
 	})

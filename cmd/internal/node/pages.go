@@ -12,6 +12,7 @@ import (
 	"refdesk/bridge"
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/push"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/admin"
@@ -81,11 +82,11 @@ func portOf(addr string) int {
 	return p
 }
 
-// mailer implements admin.Mailer.
+// mailer implements manage.Mailer.
 type mailer struct{ b *bridge.Bridge }
 
-// Notify implements admin.Mailer.
-func (m mailer) Notify(ctx context.Context, x admin.Notice) error {
+// Notify implements manage.Mailer.
+func (m mailer) Notify(ctx context.Context, x manage.Notice) error {
 	l := bridge.Letter{To: x.To, Name: x.Name, Subject: x.Subject, Text: x.Text, ID: x.Once}
 	if x.Once != "" {
 		return m.b.QueueOnce(ctx, l)
@@ -94,9 +95,9 @@ func (m mailer) Notify(ctx context.Context, x admin.Notice) error {
 }
 
 // post returns whether mail leaves the desk.
-func (m mailer) post(ctx context.Context) (admin.MailStatus, error) {
+func (m mailer) post(ctx context.Context) (manage.MailStatus, error) {
 	why, captured, err := m.b.MailProblem(ctx)
-	return admin.MailStatus{None: captured, Problem: why}, err
+	return manage.MailStatus{None: captured, Problem: why}, err
 }
 
 // typing passes hints between the board and the patrons' pages.

@@ -3,7 +3,9 @@
 package node
 
 import (
+	"cmp"
 	"context"
+	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -23,21 +25,15 @@ type RotaResult struct {
 
 // getRota returns the rota of a department.
 func (n *Node) getRota(ctx context.Context, a RotaArgs) (out RotaResult, err error) {
-	all, err := n.listDepartments(ctx, struct{}{})
+	ids, err := n.defaultDepartment(ctx)
 	if err != nil {
 		return out, err
 	}
-	id := ""
-	for _, d := range all {
-		if d.Default {
-			id = d.ID
-		}
+	named, err := n.manager().Department(ctx, cmp.Or(a.Department, strings.Join(ids, "")))
+	if err != nil {
+		return out, err
 	}
-	if a.Department != "" {
-		if id, err = departmentID(all, a.Department); err != nil {
-			return out, err
-		}
-	}
+	id := named.ID
 	err = n.store.View(ctx, adminActor(), func(r desk.Reader) error {
 		d, err := r.Department(id)
 		if err != nil {

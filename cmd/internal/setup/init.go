@@ -193,7 +193,7 @@ func (o InitOptions) addAdmin(ctx context.Context, dir string, authority node.Pa
 			return "", fmt.Errorf("canned reply %s: %w", canned.Name, err)
 		}
 	}
-	who := node.StaffArgs{Account: o.Admin, Role: "admin", Email: o.Email, Departments: []string{}, New: true, NoDevice: true}
+	who := node.StaffArgs{Account: o.Admin, Role: "admin", Email: o.Email, Departments: []string{}, NoDevice: true}
 	if err := ctl.Call(ctx, dir, "staff add", who, nil); err != nil {
 		return "", fmt.Errorf("the account %q: %w", o.Admin, err)
 	}

@@ -118,7 +118,7 @@ func (w *week) openPages() {
 // signIn gives Ana a new session.
 func (w *week) signIn() {
 	w.t.Helper()
-	token, hash := session.NewToken()
+	token, hash := account.NewToken()
 	if _, err := w.desk.Do(w.t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.OpenWebSession{Hash: hash, Account: "ana"}}); err != nil {
 		w.t.Fatal(err)
 	}

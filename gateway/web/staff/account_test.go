@@ -15,7 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -71,11 +71,11 @@ func TestInvitation(t *testing.T) {
 
 func TestLinksThatOpenNothing(t *testing.T) {
 	l := newLibrary(t)
-	first, _, err := l.pages.admin.SendLink(t.Context(), l.pages.service.Node(), "ana", desk.LinkInvite)
+	first, err := l.invite(l.pages.service.Node(), "ana", desk.LinkInvite)
 	if err != nil {
 		t.Fatal(err)
 	}
-	second, _, err := l.pages.admin.SendLink(t.Context(), l.pages.service.Node(), "ana", desk.LinkInvite)
+	second, err := l.invite(l.pages.service.Node(), "ana", desk.LinkInvite)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func TestLinksThatOpenNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	l.visit().get(path(second)).says(t, http.StatusNotFound, "This link held until")
-	third, _, err := l.pages.admin.SendLink(t.Context(), l.pages.service.Node(), "ana", desk.LinkInvite)
+	third, err := l.invite(l.pages.service.Node(), "ana", desk.LinkInvite)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,14 +98,14 @@ func TestLinksThatOpenNothing(t *testing.T) {
 	if strings.Contains(p.text(), "Ana") {
 		t.Error("it says whose it was")
 	}
-	if _, _, err := l.pages.admin.SendLink(t.Context(), desk.StaffActor("lena", "s"), "ben", desk.LinkInvite); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
+	if _, err := l.invite(desk.StaffActor("lena", "s"), "ben", desk.LinkInvite); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("an invitation by a lead: %v", err)
 	}
 }
 
 func TestBoardLink(t *testing.T) {
 	l := newLibrary(t)
-	token, hash := session.NewToken()
+	token, hash := account.NewToken()
 	l.do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkBoard, Account: "ana"})
 	v := l.visit()
 	v.get("/link/"+token).says(t, http.StatusOK, "sign in as Ana Lima", "Open the board")
@@ -131,9 +131,9 @@ func TestInvitationWithoutMail(t *testing.T) {
 // TestMailThatDoesNotLeave: whoever invites reads what becomes of the mail, and gets the link wherever the mail may not carry it. Whoever
 // has forgotten their password reads what to do, whether they have an account or not.
 func TestMailThatDoesNotLeave(t *testing.T) {
-	var post admin.MailStatus
+	var post manage.MailStatus
 	l := newLibrary(t, func(_ *session.Config, d *Deps) {
-		d.Admin.MailStatus = func(context.Context) (admin.MailStatus, error) { return post, nil }
+		d.Admin.MailStatus = func(context.Context) (manage.MailStatus, error) { return post, nil }
 	})
 	v := l.as("rosa")
 	v.get("/people/rosa").says(t, http.StatusOK, "A link goes to their e-mail address", "Show the link here instead")
@@ -159,7 +159,7 @@ func TestMailThatDoesNotLeave(t *testing.T) {
 		t.Errorf("mails: %+v", l.mails)
 	}
 
-	post = admin.MailStatus{Problem: "the mail server refuses the password"}
+	post = manage.MailStatus{Problem: "the mail server refuses the password"}
 	p = v.post("/people/rosa/invite", "kind", "reset")
 	p.says(t, http.StatusOK, "waits to be mailed to rosa@library.example", "the mail server refuses the password")
 	if len(l.mails) != 1 || linkIn(t, l.mails[0].Text) != linkIn(t, p.text()) {

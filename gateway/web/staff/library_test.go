@@ -22,6 +22,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/account"
 	"refdesk/gateway/directory"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/admin"
@@ -42,7 +43,7 @@ type library struct {
 	store  *desktest.Store
 	pages  *Pages
 	frame  *web.Server
-	mails  []admin.Notice
+	mails  []manage.Notice
 	jammed error    // what mailing fails with
 	answer []string // what was answered as a patron: "ID text"
 }
@@ -127,7 +128,7 @@ func (d devices) Devices(ctx context.Context, account string) (found []*desk.Dev
 // postbox keeps what the staff pages mail.
 type postbox library
 
-func (p *postbox) Notify(_ context.Context, n admin.Notice) error {
+func (p *postbox) Notify(_ context.Context, n manage.Notice) error {
 	if p.jammed == nil {
 		p.mails = append(p.mails, n)
 	}
@@ -189,11 +190,11 @@ func (l *library) visit() *visitor {
 }
 
 // as is a browser in which somebody is signed in, without the page for it.
-func (l *library) as(account string) *visitor {
+func (l *library) as(name string) *visitor {
 	l.t.Helper()
 	v := l.visit()
-	token, hash := session.NewToken()
-	l.do("", &desk.OpenWebSession{Hash: hash, Account: account})
+	token, hash := account.NewToken()
+	l.do("", &desk.OpenWebSession{Hash: hash, Account: name})
 	v.cookies["__Host-refdesk"] = &http.Cookie{Name: "__Host-refdesk", Value: token}
 	return v
 }
@@ -314,4 +315,10 @@ func (p page) value(name string) string {
 			}
 		}
 	}
+}
+
+// invite has a one-time link mailed, and returns it.
+func (l *library) invite(by desk.Actor, account string, kind desk.LinkKind) (string, error) {
+	x, err := l.pages.admin.Manager(by).Invite(l.t.Context(), account, kind, true)
+	return x.Link, err
 }

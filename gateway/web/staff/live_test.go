@@ -21,6 +21,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway"
+	"refdesk/gateway/account"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/session"
@@ -89,10 +90,10 @@ func newLiveOn(t testing.TB, srv *httptest.Server, dial func(context.Context) (n
 }
 
 // session signs somebody in and returns the cookie's value.
-func (v *live) session(account string) string {
+func (v *live) session(name string) string {
 	v.t.Helper()
-	token, hash := session.NewToken()
-	v.do("", &desk.OpenWebSession{Hash: hash, Account: account})
+	token, hash := account.NewToken()
+	v.do("", &desk.OpenWebSession{Hash: hash, Account: name})
 	return token
 }
 

@@ -116,7 +116,7 @@ func furnished(t *testing.T) (l *library, invitation string) {
 	l.erased()
 	l.former()
 	l.share()
-	link, _, err := l.pages.admin.SendLink(t.Context(), l.pages.service.Node(), "ben", desk.LinkInvite)
+	link, err := l.invite(l.pages.service.Node(), "ben", desk.LinkInvite)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -27,7 +27,7 @@ func TestAddPerson(t *testing.T) {
 		"no account":               {[]string{"account", ""}, "An account has"},
 		"no name":                  {[]string{"name", " "}, "Please give a name"},
 		"no role":                  {[]string{"role", "king"}, "Please choose a role"},
-		"no such department":       {[]string{"departments", "cellar"}, "not there any more"},
+		"no such department":       {[]string{"departments", "cellar"}, "There is no department"},
 		"no address":               {[]string{"email", "nia"}, "has an @"},
 		"a limit in words":         {[]string{"limit", "two"}, "is a number"},
 	} {
@@ -159,10 +159,10 @@ func TestDepartments(t *testing.T) {
 		"are a number":                {"retention", "long"},
 		"at most ten years":           {"retention", "900000"},
 		"from 10 to 3,600":            {"deadline", "5"},
-		"not there any more":          {"answered_by", "cellar"},
+		"There is no department":      {"answered_by", "cellar"},
 		"Please give a name":          {"name", ""},
 		"A tag has at most 64":        {"tags", "01234567890123456789012345678901234567890123456789012345678901234"},
-		"is not there any more":       {"backups", "nobody"},
+		"has no account":              {"backups", "nobody"},
 		"Wednesday: hours are typed ": {"from3", "9:60", "to3", "12:00"},
 	} {
 		pairs := append([]string{}, c...)

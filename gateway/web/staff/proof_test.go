@@ -183,7 +183,7 @@ func TestNewPasswordByLink(t *testing.T) {
 	ana := l.as("ana")
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(ana.post("/devices", "client", "gajim").text())
 	ana.post("/devices", "client", "dino")
-	token, hash := session.NewToken()
+	token, hash := account.NewToken()
 	l.do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkReset, Account: "ana"})
 	v := l.visit()
 	v.get("/link/"+token).says(t, http.StatusOK, "ends the passwords of your chat programs: “Dino” and “Gajim”")
@@ -198,7 +198,7 @@ func TestThatWasNotMe(t *testing.T) {
 	l := newLibrary(t)
 	thief := l.as("rosa")
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(thief.post("/devices", "client", "gajim").text())
-	token, hash := session.NewToken()
+	token, hash := account.NewToken()
 	link := "/link/not-me/" + token
 	mail := l.do("", &desk.QueueChangeNotice{Account: "rosa", Changes: 1, Hash: hash, Mail: desk.QueueNotice{
 		To: "rosa@library.example", MessageID: "<1@x>", Body: []byte("Subject: A change\r\n\r\nhttps://staff.desk.example" + link + "\r\n"),

@@ -14,7 +14,7 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -71,7 +71,7 @@ func TestSecondStep(t *testing.T) {
 	signIn(recovery[3]).says(t, http.StatusUnprocessableEntity, "isn’t right")
 
 	// A link from the mailbox isn't enough either.
-	link, _, err := l.pages.admin.SendLink(t.Context(), l.pages.service.Node(), "ana", desk.LinkReset)
+	link, err := l.invite(l.pages.service.Node(), "ana", desk.LinkReset)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -188,9 +188,9 @@ func TestGuessedCodes(t *testing.T) {
 }
 
 // notices takes what the staff pages mail.
-type notices chan admin.Notice
+type notices chan manage.Notice
 
-func (c notices) Notify(_ context.Context, n admin.Notice) error {
+func (c notices) Notify(_ context.Context, n manage.Notice) error {
 	c <- n
 	return nil
 }

@@ -13,7 +13,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
-	"refdesk/gateway/web/staff/session"
 )
 
 func TestSignIn(t *testing.T) {
@@ -41,7 +40,7 @@ func TestSignIn(t *testing.T) {
 	}
 	l.read(func(rd desk.Reader) error {
 		s, err := rd.WebSessions("ana")
-		if len(s) != 1 || s[0].Hash == c.Value || s[0].Hash != session.HashToken(c.Value) {
+		if len(s) != 1 || s[0].Hash == c.Value || s[0].Hash != account.HashToken(c.Value) {
 			t.Errorf("sessions %+v", s)
 		}
 		return err

@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -406,7 +407,7 @@ func TestSigningOutEndsTheBoard(t *testing.T) {
 		token := v.session("ana")
 		b := v.board(token, obj{"show": "online"})
 		b.until("ready")
-		end(session.HashToken(token))
+		end(account.HashToken(token))
 		if got := b.closed(); got != 4401 {
 			t.Errorf("%s: %v", name, got)
 		}

@@ -110,17 +110,6 @@ func (p *Pages) Live() []string { return p.board.Live() }
 // Read records how far a member of staff has read a chat on another node.
 func (p *Pages) Read(account string, chat, seq uint64) { p.board.Read(account, chat, seq) }
 
-// Link creates a one-time link for setting somebody's first password, or a new one. It is sent by mail, unless the desk sends
-// no mail or the person has no address: then sent is false, and somebody has to pass the link on. Earlier links stop working.
-func (p *Pages) Link(ctx context.Context, by desk.Actor, account string, kind desk.LinkKind) (link string, sent bool, err error) {
-	return p.admin.SendLink(ctx, by, account, kind)
-}
-
-// LinkWithoutMail is Link without the mail.
-func (p *Pages) LinkWithoutMail(ctx context.Context, by desk.Actor, account string, kind desk.LinkKind) (link string, err error) {
-	return p.admin.MakeLink(ctx, by, account, kind)
-}
-
 // WarnOfIdle warns somebody, once, that their account will soon be disabled because they don't sign in at the provider.
 func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
 	return p.admin.WarnOfIdle(ctx, who)

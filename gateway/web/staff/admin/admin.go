@@ -7,10 +7,13 @@ package admin
 import (
 	"cmp"
 	"context"
+	"math"
+	"net/http"
 	"strconv"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/limit"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -19,13 +22,13 @@ import (
 
 // Deps are the services that the administration pages get from the node.
 type Deps struct {
-	Connect  Connect     // how XMPP clients connect
-	ChatURL  string      // base URL for patrons, without a final slash: "https://chat.desk.example"
-	Mailer   Mailer      // sends invitations; nil: the page shows the link instead
-	Captured func() bool // whether mails stay on the desk instead of being sent, as in the demo; nil: they are sent
-	Cluster  Cluster     // may be nil
+	Connect  Connect       // how XMPP clients connect
+	ChatURL  string        // base URL for patrons, without a final slash: "https://chat.desk.example"
+	Mailer   manage.Mailer // sends invitations; nil: the page shows the link instead
+	Captured func() bool   // whether mails stay on the desk instead of being sent, as in the demo; nil: they are sent
+	Cluster  Cluster       // may be nil
 
-	MailStatus func(context.Context) (MailStatus, error) // whether mails to staff get out; nil: they do
+	MailStatus func(context.Context) (manage.MailStatus, error) // whether mails to staff get out; nil: they do
 
 	FAQSearch FAQSearch    // may be nil
 	Accounts  MailAccounts // may be nil
@@ -51,8 +54,31 @@ func New(s *session.Service, deps Deps) *Pages {
 	return &Pages{s, deps, limit.NewBuckets(forgotEvery, forgotBurst), make(chan struct{}, 1), make(chan struct{}, 1)}
 }
 
-// badShortName is the mistake in the id of a department or an FAQ.
-const badShortName = "A short name has 1 to 64 of the letters a to z, digits, dots, dashes and underscores."
+// Manager returns what does deeds for an actor. Every call of it counts.
+func (p *Pages) Manager(actor desk.Actor) manage.Manager {
+	m := p.Service.Manager(actor, desk.Key{})
+	m.URL, m.Mailer, m.MailStatus = p.URL(), p.deps.Mailer, p.deps.MailStatus
+	return m
+}
+
+// manage returns what does the deed of a form.
+func (p *Pages) manage(r *http.Request, who *session.Identity) manage.Manager {
+	m := p.Manager(who.Actor)
+	m.Key = cmp.Or(who.Key(r.PostFormValue("key")), m.Key)
+	return m
+}
+
+// outcome redirects to a page, with the sentence for a deed that was done, or with the mistake that kept it from being done.
+func (p *Pages) outcome(w http.ResponseWriter, r *http.Request, page, done string, err error) error {
+	if err != nil {
+		return p.NothingChanged(w, r, page, err)
+	}
+	return p.Done(w, r, page, done)
+}
+
+func (p *Pages) mailStatus(ctx context.Context) (manage.MailStatus, error) {
+	return p.Manager(p.Node()).Post(ctx)
+}
 
 // mistakeOf explains a refusal with the form's words for its fields, or, for other fields, with those that all pages use.
 func mistakeOf(e *desk.Error, words map[string]string) form.Mistake {
@@ -65,4 +91,12 @@ func decimal(n uint64) string {
 		return ""
 	}
 	return strconv.FormatUint(n, 10)
+}
+
+// typedNumber is the reverse of decimal. What is no number becomes one beyond every limit, so that the deed refuses it with its own sentence.
+func typedNumber(typed string) uint64 {
+	if n, ok := form.Number(typed, math.MaxInt32); ok {
+		return n
+	}
+	return math.MaxInt32
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -30,7 +31,7 @@ func leadsLibrary(who *session.Identity, l *desk.Library) bool {
 
 // ColleaguesPage handles GET /libraries/{id}/people.
 func (p *Pages) ColleaguesPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showColleagues(w, r, who, colleaguesData{Form: personForm{Role: desk.RoleOperator.String()}}, nil)
+	return p.showColleagues(w, r, who, colleaguesData{Form: personForm{Person: manage.Person{Role: desk.RoleOperator.String()}}}, nil)
 }
 
 func (p *Pages) showColleagues(w http.ResponseWriter, r *http.Request, who *session.Identity, data colleaguesData, formErr error) error {
@@ -67,27 +68,16 @@ func (p *Pages) showColleagues(w http.ResponseWriter, r *http.Request, who *sess
 // AddColleague handles POST /libraries/{id}/people: a lead adds somebody to their own library, and invites them.
 func (p *Pages) AddColleague(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f := readPerson(r)
-	member := desk.Staff{Account: f.Account}
-	err := f.fill(&member)
-	if name, ok := p.Accounts.Normalise(f.Account); err == nil && (!ok || name != f.Account) {
-		err = personMistake(&desk.Error{Code: desk.Invalid, Field: "account"}).Err()
-	}
-	if err == nil && len(f.Departments) == 0 {
-		err = form.Wrong("Please choose a department.", "departments").Err()
-	}
-	if err == nil {
-		_, err = p.Submit(r, who, &desk.SetStaff{Staff: member, New: true})
-		err = session.Explain(err, personMistake, desk.Exists, desk.Invalid, desk.NotFound)
-	}
+	member, err := p.manage(r, who).AddStaff(r.Context(), f.Person)
 	if err != nil {
 		return p.showColleagues(w, r, who, colleaguesData{Form: f}, err)
 	}
-	link, sent, err := p.SendLink(r.Context(), who.Actor, member.Account, desk.LinkInvite)
-	if err != nil {
+	x, err := p.manage(r, who).Invite(r.Context(), member.Account, desk.LinkInvite, true)
+	switch {
+	case x.Link == "":
 		return err
+	case !x.OnItsWay():
+		return p.showColleagues(w, r, who, colleaguesData{Link: x.Link, Form: personForm{Person: manage.Person{Role: f.Role}}}, nil)
 	}
-	if !sent {
-		return p.showColleagues(w, r, who, colleaguesData{Link: link, Form: personForm{Role: f.Role}}, nil)
-	}
-	return p.Done(w, r, "/libraries/"+r.PathValue("id")+"/people", member.Name+" was added. An invitation is on its way to "+member.Email+".")
+	return p.Done(w, r, "/libraries/"+r.PathValue("id")+"/people", member.Name+" was added. An invitation is on its way to "+x.Sent+".")
 }

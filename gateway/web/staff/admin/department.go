@@ -135,56 +135,7 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	if formErr != nil {
 		return formErr
 	}
-	var ok bool
-	if x.Retention, ok = form.Number(data.Retention, 1<<20); !ok {
-		return departmentMistake(&desk.Error{Code: desk.Invalid, Field: "retention"}).Err()
-	}
-	if x.Deadline, ok = form.Number(data.Deadline, 1<<20); !ok {
-		return departmentMistake(&desk.Error{Code: desk.Invalid, Field: "deadline"}).Err()
-	}
-	if _, err := rota.ParseSpecial(data.Special); err != nil {
-		return form.Wrong("Holidays and special days, "+err.Error()+".", "special").Err()
-	}
-	err := p.setSpecialHours(r, who, x.ID, data.Special)
-	if err == nil {
-		err = p.putDepartment(r, who, *x)
-	}
-	return session.Explain(err, departmentMistake, desk.Invalid, desk.NotFound)
-}
-
-// setSpecialHours stores a department's special days if they have changed. The calendar is updated together with the department.
-func (p *Pages) setSpecialHours(r *http.Request, who *session.Identity, department, text string) error {
-	before, err := session.Read(p.Service, r, who, desk.Reader.SpecialHours, department)
-	if err != nil || before == text {
-		return err
-	}
-	key := r.PostFormValue("key")
-	if key != "" {
-		key += "-special"
-	}
-	_, err = p.Do(r.Context(), who.Actor, who.Key(key), &desk.SetSpecialHours{Department: department, Text: text})
+	x.Retention, x.Deadline = typedNumber(data.Retention), typedNumber(data.Deadline)
+	_, err := p.manage(r, who).SetDepartment(r.Context(), *x, &data.Special)
 	return err
-}
-
-// tooLongNotice explains why a notice for patrons was refused.
-const tooLongNotice = "A text for patrons has at most 1,000 characters."
-
-// departmentMistake explains in the form's words why the desk refused a department.
-func departmentMistake(e *desk.Error) form.Mistake {
-	if e.Field == "time_zone" {
-		return form.Wrong("There is no time zone of that name. They are called like Europe/Dublin or America/Toronto.", "zone")
-	}
-	return mistakeOf(e, map[string]string{
-		"id":            badShortName,
-		"name":          "Please give a name, of at most 200 characters.",
-		"tags":          "A tag has at most 64 characters.",
-		"hours":         "The opening hours overlap, or close before they open.",
-		"special":       "There are too many special days; please remove those that are over.",
-		"retention":     "The days that names and addresses are kept are a number, at most ten years of them.",
-		"notice":        tooLongNotice,
-		"closed_notice": tooLongNotice,
-		"deadline":      "The seconds to claim a chat in are a number from 10 to 3,600.",
-		"answered_by":   "Somebody or something that was chosen is not there any more.",
-		"backups":       "Somebody or something that was chosen is not there any more.",
-	})
 }

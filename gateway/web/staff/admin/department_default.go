@@ -3,7 +3,6 @@
 package admin
 
 import (
-	"fmt"
 	"net/http"
 
 	"refdesk/cluster/desk"
@@ -24,33 +23,23 @@ func defaultOf(all []desk.DepartmentView) *desk.DepartmentView {
 
 // SetDefaultDepartment handles POST /default-department.
 func (p *Pages) SetDefaultDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	x, err := p.department(r, who, form.Field(r, "id"))
-	if session.Refusal(err, desk.NotFound) != nil {
-		return p.NotDone(w, r, "/departments", "Nothing was changed. Please choose a department.")
-	}
+	m := p.manage(r, who)
+	d, err := m.Department(r.Context(), form.Field(r, "id"))
 	if err != nil {
-		return err
+		return p.NothingChanged(w, r, "/departments", session.Explain(err, func(*desk.Error) form.Mistake { return form.Wrong("Please choose a department.", "id") }, desk.NotFound))
 	}
-	changed := *x
+	changed := *d
 	changed.Default = true
-	return p.Perform(w, r, who, &desk.SetDepartment{Department: changed}, "/departments", x.Name+" is the default department.")
-}
-
-// lacksDepartment reports whether somebody could answer chats but belongs to no department. Administrators don't count: they can add themselves.
-func lacksDepartment(p *desk.Staff) bool {
-	return !p.Disabled && p.Role >= desk.RoleTrainee && p.Role < desk.RoleAdmin && len(p.Departments) == 0
+	_, err = m.SetDepartment(r.Context(), changed, nil)
+	return p.outcome(w, r, "/departments", d.Name+" is the default department.", err)
 }
 
 // JoinDefault handles POST /default-department/people: it adds everybody without a department to the default one.
 func (p *Pages) JoinDefault(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	var to *desk.DepartmentView
-	var people []*desk.Staff
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		all, err := rd.DepartmentNames()
-		if to = defaultOf(all); err != nil || to == nil {
-			return err
-		}
-		people, err = rd.StaffList()
+		to = defaultOf(all)
 		return err
 	})
 	if err != nil {
@@ -59,19 +48,8 @@ func (p *Pages) JoinDefault(w http.ResponseWriter, r *http.Request, who *session
 	if to == nil {
 		return p.NotDone(w, r, "/departments", "Please choose the default department first.")
 	}
-	added := 0
-	for _, member := range people {
-		if !lacksDepartment(member) {
-			continue
-		}
-		changed := *member
-		changed.Departments = []string{to.ID}
-		if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, &desk.SetStaff{Staff: changed}); err != nil {
-			return err
-		}
-		added++
-	}
-	return p.Done(w, r, "/people", fmt.Sprintf("%s added to %s.", peopleWere(added), to.Name))
+	added, err := p.manage(r, who).PlaceStaff(r.Context(), to.ID)
+	return p.outcome(w, r, "/people", peopleWere(added)+" added to "+to.Name+".", err)
 }
 
 // peopleWere returns "1 person was" or "3 people were".

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -79,37 +78,15 @@ func (p *Pages) showDepartments(w http.ResponseWriter, r *http.Request, who *ses
 // AddDepartment handles POST /departments.
 func (p *Pages) AddDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := departmentsData{ID: form.Field(r, "id"), Name: form.Field(r, "name")}
-	if data.ID == "" {
-		data.ID = faqfile.Slug(data.Name)
-	}
 	zone := p.Config.Zone.String()
 	if zone == "Local" {
 		zone = "UTC"
 	}
-	_, err := p.department(r, who, data.ID)
-	switch {
-	case err == nil:
-		err = form.Wrong("There is a department with that short name already.", "id").Err()
-	case session.Refusal(err, desk.NotFound) != nil:
-		err = p.putDepartment(r, who, desk.Department{ID: data.ID, Name: data.Name, TimeZone: zone})
-		err = session.Explain(err, departmentMistake, desk.Invalid, desk.NotFound, desk.Busy)
-	}
+	d, err := p.manage(r, who).AddDepartment(r.Context(), desk.Department{ID: data.ID, Name: data.Name, TimeZone: zone})
 	if err != nil {
 		return p.showDepartments(w, r, who, data, err)
 	}
-	return p.Done(w, r, "/departments/"+data.ID, data.Name+" was made. It is closed until it has opening hours.")
-}
-
-// putDepartment commits a department, and the calendar made from its opening hours.
-func (p *Pages) putDepartment(r *http.Request, who *session.Identity, x desk.Department) error {
-	if _, err := rota.Expand(x, nil, nil, p.Config.Now()); err != nil {
-		return &desk.Error{Code: desk.Invalid, Field: "time_zone"}
-	}
-	reply, err := p.Submit(r, who, &desk.SetDepartment{Department: x})
-	if err != nil {
-		return err
-	}
-	return p.refreshCalendar(r.Context(), x.ID, reply.Seq)
+	return p.Done(w, r, "/departments/"+d.ID, d.Name+" was made. It is closed until it has opening hours.")
 }
 
 // refreshCalendar commits a new calendar of a department, after the event seq has changed what it is made from.

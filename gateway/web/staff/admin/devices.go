@@ -5,12 +5,12 @@ package admin
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"net/http"
 	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -119,41 +119,20 @@ func (p *Pages) browsers(rd desk.Reader, who *session.Identity) (out []browserRo
 func (p *Pages) AddDevice(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	c := clientNamed(r.PostFormValue("client"))
 	name := cmp.Or(form.Field(r, "name"), c.Name)
-	device, password, err := p.makeDevice(r, who, name)
+	device, err := p.manage(r, who).AddDevice(r.Context(), who.Account, manage.Device{Name: name})
 	if err != nil {
 		return p.showDevices(w, r, who, devicesData{Form: "device", Device: name, Client: c.ID}, err)
 	}
 	s := p.settings(who.Account)
 	return p.Render(w, r, who, "device", session.Page{Title: "Password for " + device.Name, Section: "/devices", Data: deviceData{
-		Name: device.Name, Password: password, Client: c, Settings: s, Steps: c.Steps(s),
+		Name: device.Name, Password: device.Password, Client: c, Settings: s, Steps: c.Steps(s),
 	}})
-}
-
-func (p *Pages) makeDevice(r *http.Request, who *session.Identity, name string) (*desk.Device, string, error) {
-	existing, err := session.Read(p.Service, r, who, desk.Reader.Devices, who.Account)
-	if err != nil {
-		return nil, "", err
-	}
-	device, password, err := account.NewDevice(who.Account, name, existing)
-	if err == nil {
-		// No key: a second press makes another password, and its name is taken by then.
-		_, err = p.Do(r.Context(), who.Actor, desk.Key{}, &desk.AddDevice{Device: *device})
-	}
-	return device, password, session.Explain(err, func(e *desk.Error) form.Mistake {
-		switch e.Code {
-		case desk.Busy:
-			return form.Wrong(fmt.Sprintf("You have %d devices, which is as many as an account can have. Remove one that you don’t use any more.", desk.MaxDevices), "name")
-		case desk.Invalid:
-			return form.Wrong("The name of a device has at most 64 characters.", "name")
-		}
-		return form.Wrong("You have a device called “"+name+"” already. Give this one another name.", "name")
-	}, desk.Exists, desk.Invalid, desk.Busy)
 }
 
 // RevokeDevice handles POST /devices/revoke.
 func (p *Pages) RevokeDevice(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	name := r.PostFormValue("name")
-	_, err := p.Submit(r, who, &desk.RevokeDevice{Account: who.Account, Device: name})
+	err := p.manage(r, who).RevokeDevice(r.Context(), who.Account, name)
 	if err != nil && session.Refusal(err, desk.NotFound) == nil {
 		return err
 	}
@@ -197,7 +176,7 @@ func (p *Pages) revokeAll(r *http.Request, who *session.Identity) error {
 		return err
 	}
 	for _, d := range devices {
-		_, err := p.Do(r.Context(), who.Actor, desk.Key{}, &desk.RevokeDevice{Account: who.Account, Device: d.Name})
+		err := p.Manager(who.Actor).RevokeDevice(r.Context(), who.Account, d.Name)
 		if err != nil && session.Refusal(err, desk.NotFound) == nil {
 			return err
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
 )
@@ -23,7 +24,7 @@ type disownData struct {
 // Disown handles /link/not-me/{token}, the link in a mail about a change of an account. GET only says what the button does, since mail
 // programs open links, too. POST ends all sign-ins, and says how to get back in.
 func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	hash, data := session.HashToken(r.PathValue("token")), disownData{Done: r.Method == http.MethodPost}
+	hash, data := account.HashToken(r.PathValue("token")), disownData{Done: r.Method == http.MethodPost}
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
 		n, member, err := rd.ChangeNotice(hash, p.Now())
 		if err == nil {

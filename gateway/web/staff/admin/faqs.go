@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -282,7 +283,7 @@ func faqMistake(e *desk.Error) form.Mistake {
 		return form.Wrong("There is an FAQ with that short name already. Please choose another.", "slug")
 	}
 	return mistakeOf(e, map[string]string{
-		"slug":     badShortName,
+		"slug":     manage.BadShortName,
 		"question": "Please write the question, of at most 500 characters.",
 		"answer":   "Please write an answer, of at most 32,000 characters.",
 		"also":     "Another wording has at most 500 characters.",

@@ -5,6 +5,8 @@ package admin
 import (
 	"context"
 	"fmt"
+
+	"refdesk/gateway/manage"
 )
 
 // WarnOfGuesses warns people that somebody is guessing their password or codes (account.Service.Guessed and CodesGuessed),
@@ -35,11 +37,11 @@ func (p *Pages) WarnOfGuesses(ctx context.Context) {
 
 func (p *Pages) warnOfGuesses(ctx context.Context, account, logged, subject, text string) error {
 	p.Log.WarnContext(ctx, logged, "staff", account)
-	member, library, err := p.addressee(ctx, account)
+	member, library, err := p.Manager(p.Node()).Addressee(ctx, account)
 	if err != nil || p.deps.Mailer == nil || member.Email == "" {
 		return err
 	}
-	return p.deps.Mailer.Notify(ctx, Notice{
+	return p.deps.Mailer.Notify(ctx, manage.Notice{
 		Account: account, Name: member.Name, To: member.Email, Subject: subject,
 		Text: "Hello " + member.Name + ",\n\n" + fmt.Sprintf(text, account, library) + p.URL() + "/devices\n",
 	})

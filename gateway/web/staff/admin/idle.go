@@ -10,6 +10,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -56,13 +57,13 @@ func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
 	if err != nil || post.None || who.Email == "" || provider == nil {
 		return err
 	}
-	_, library, err := p.addressee(ctx, who.Account)
+	_, library, err := p.Manager(p.Node()).Addressee(ctx, who.Account)
 	if err != nil {
 		return err
 	}
 	day := who.At.Std().In(p.Config.Zone).Format("2 January 2006")
 	once := sha256.Sum256([]byte("idle " + who.Account + " " + day))
-	return p.deps.Mailer.Notify(ctx, Notice{
+	return p.deps.Mailer.Notify(ctx, manage.Notice{
 		Account: who.Account, Name: who.Name, To: who.Email, Once: hex.EncodeToString(once[:16]),
 		Subject: "Please sign in at the desk of " + library,
 		Text: "Hello " + who.Name + ",\n\n" +

@@ -95,7 +95,7 @@ func (p *Pages) keepLonger(r *http.Request, who *session.Identity) error {
 			continue
 		}
 		d.Retention = term
-		if err := p.putDepartment(r, who, *d); err != nil {
+		if _, err := p.Manager(who.Actor).SetDepartment(r.Context(), *d, nil); err != nil {
 			return err
 		}
 	}

@@ -10,10 +10,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/wording"
 )
 
 // libraryItem is a library in the list.
@@ -78,17 +76,9 @@ func (p *Pages) showLibraries(w http.ResponseWriter, r *http.Request, who *sessi
 
 // AddLibrary handles POST /libraries.
 func (p *Pages) AddLibrary(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	l := desk.Library{Name: form.Field(r, "name"), Departments: r.PostForm["departments"]}
-	l.ID = faqfile.Slug(l.Name)
-	_, err := session.Read(p.Service, r, who, desk.Reader.Library, l.ID)
-	if err == nil {
-		err = form.Wrong("There is a library with that name already.", "name").Err()
-	} else if session.Refusal(err, desk.NotFound) != nil {
-		_, err = p.Submit(r, who, &desk.SetLibrary{Library: l})
-		err = session.Explain(err, libraryMistake, desk.Invalid, desk.Exists, desk.NotFound, desk.Busy)
-	}
+	l, err := p.manage(r, who).AddLibrary(r.Context(), form.Field(r, "name"), r.PostForm["departments"])
 	if err != nil {
-		return p.showLibraries(w, r, who, librariesData{Name: l.Name}, err)
+		return p.showLibraries(w, r, who, librariesData{Name: form.Field(r, "name")}, err)
 	}
 	return p.Done(w, r, "/libraries/"+l.ID, "Its patrons see "+l.Name+" from now on. Next, write the card for whoever answers them.")
 }
@@ -138,22 +128,12 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 	if who.Admin() {
 		l.Name, l.Departments = form.Field(r, "name"), r.PostForm["departments"]
 	}
-	l.Card, l.Color, l.URL = form.Text(r.PostFormValue("card")), strings.ToLower(r.PostFormValue("color")), form.Field(r, "url")
-	l.Helpline = wording.OneLine(r.PostFormValue("helpline"))
+	l.Card, l.Color, l.URL = form.Text(r.PostFormValue("card")), r.PostFormValue("color"), form.Field(r, "url")
+	l.Helpline, l.RingBackup = form.Field(r, "helpline"), typedNumber(data.Ring)
 	if r.PostFormValue("own") != "" {
 		l.Color = ""
 	}
-	if clean := desk.CleanWebAddress(l.URL); clean != "" {
-		l.URL = clean
-	}
-	seconds, ok := form.Number(data.Ring, 3600)
-	if l.RingBackup = uint64(seconds); !ok {
-		err = libraryMistake(&desk.Error{Code: desk.Invalid, Field: "ring_backup"}).Err()
-	} else {
-		_, err = p.Submit(r, who, &desk.SetLibrary{Library: *l})
-		err = session.Explain(err, libraryMistake, desk.Invalid, desk.Exists, desk.NotFound)
-	}
-	if err != nil {
+	if _, err := p.manage(r, who).SetLibrary(r.Context(), *l); err != nil {
 		return p.showLibrary(w, r, who, data, err)
 	}
 	return p.Done(w, r, "/libraries/"+url.PathEscape(l.ID), l.Name+" is saved.")
@@ -161,23 +141,8 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 
 // RemoveLibrary handles POST /libraries/{id}/remove.
 func (p *Pages) RemoveLibrary(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	if _, err := p.Submit(r, who, &desk.RemoveLibrary{ID: r.PathValue("id")}); err != nil && session.Refusal(err, desk.NotFound) == nil {
+	if err := p.manage(r, who).RemoveLibrary(r.Context(), r.PathValue("id")); err != nil && session.Refusal(err, desk.NotFound) == nil {
 		return err
 	}
 	return p.Done(w, r, "/libraries", "The library was removed. Its departments are still there.")
-}
-
-// libraryMistake explains in the form's words why the desk refused a library.
-func libraryMistake(e *desk.Error) form.Mistake {
-	return mistakeOf(e, map[string]string{
-		"id":          "Please write a name with letters or digits, of at most 200 characters.",
-		"name":        "Please write a name, of at most 200 characters.",
-		"departments": "Please choose at least one department, and none that belongs to another library.",
-		"border":      "One of these departments is answered by another library’s all the time, so that its staff could read everything. On the department’s page, make them backups instead.",
-		"color":       "Please choose the colour again.",
-		"url":         "Please copy the address of the website from your browser, such as https://library.example.",
-		"ring_backup": "Please write a number of seconds from 10 to 3,600, or nothing.",
-		"card":        "The card has at most 10,000 characters.",
-		"helpline":    helplineTooLong,
-	})
 }

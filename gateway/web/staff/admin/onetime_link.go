@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -45,7 +46,7 @@ func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, data *linkData,
 // link returns the link of a request. If it doesn't work, the error is a problem that says why.
 func (p *Pages) link(r *http.Request) (*linkData, error) {
 	gone := func(detail string) error { return web.NewProblem(http.StatusNotFound, web.CodeNotFound, detail) }
-	hash := session.HashToken(r.PathValue("token"))
+	hash := account.HashToken(r.PathValue("token"))
 	if hash == "" {
 		return nil, gone("This link is incomplete. Please copy it from the e-mail again, from https to the last letter.")
 	}
@@ -87,7 +88,7 @@ func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, _ *session.Ident
 	if err != nil {
 		return err
 	}
-	c := &desk.UseLink{Hash: session.HashToken(r.PathValue("token")), Kind: data.Kind}
+	c := &desk.UseLink{Hash: account.HashToken(r.PathValue("token")), Kind: data.Kind}
 	if data.Kind != desk.LinkBoard {
 		if c.Password, err = session.NewPassword(r); err != nil {
 			return p.showLink(w, r, data, err)

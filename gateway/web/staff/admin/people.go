@@ -6,18 +6,17 @@ import (
 	"errors"
 	"net/http"
 	"slices"
-	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
 
 // personForm is the form of a person, as typed.
 type personForm struct {
-	Account, Name, PublicName, Email, Role, Limit string
-	Departments                                   []string
-	Invite                                        bool
+	manage.Person
+	Invite bool
 }
 
 // personRow is an entry in the list of people.
@@ -71,7 +70,7 @@ func choicesOf(departments []desk.DepartmentView, on ...string) (out []form.Choi
 
 // PeoplePage handles GET /people.
 func (p *Pages) PeoplePage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showPeople(w, r, who, personForm{Role: desk.RoleOperator.String(), Invite: true}, nil)
+	return p.showPeople(w, r, who, personForm{manage.Person{Role: desk.RoleOperator.String()}, true}, nil)
 }
 
 func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.Identity, f personForm, formErr error) error {
@@ -97,7 +96,7 @@ func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.
 			data.Default = to.Name
 		}
 		data.Library = library
-		data.Nowhere = slices.ContainsFunc(people.Rows, lacksDepartment)
+		data.Nowhere = slices.ContainsFunc(people.Rows, manage.LacksDepartment)
 		data.Paging = session.NewPaging(r, "/people", people, "Previous", "Next")
 		for _, member := range people.Rows {
 			row := personRow{Staff: member}
@@ -134,68 +133,20 @@ func (p *Pages) accountState(rd desk.Reader, member *desk.Staff) (string, error)
 
 // readPerson reads the form of a person.
 func readPerson(r *http.Request) personForm {
-	f := personForm{
-		Account: strings.ToLower(form.Field(r, "account")), Name: form.Field(r, "name"), PublicName: form.Field(r, "public_name"),
-		Email: form.Field(r, "email"), Role: r.PostFormValue("role"), Limit: r.PostFormValue("limit"), Invite: r.PostFormValue("invite") != "",
-	}
-	for _, id := range r.PostForm["departments"] {
-		if !slices.Contains(f.Departments, id) {
-			f.Departments = append(f.Departments, id)
-		}
-	}
-	if f.PublicName == "" {
-		f.PublicName, _, _ = strings.Cut(f.Name, " ")
-	}
-	return f
-}
-
-// fill copies a form's values into a record and reports what can't be right. The desk checks the rest.
-func (f *personForm) fill(p *desk.Staff) error {
-	limit, ok := form.Number(f.Limit, 50)
-	switch {
-	case !ok:
-		return form.Wrong("The number of chats at once is a number up to 50, or nothing for no limit.", "limit").Err()
-	case f.Email != "" && !strings.Contains(f.Email, "@"):
-		return form.Wrong("An e-mail address has an @ in it.", "email").Err()
-	case desk.ParseRole(f.Role) == 0:
-		return form.Wrong("Please choose a role.", "role").Err()
-	}
-	p.Name, p.PublicName, p.Email, p.Role, p.Departments, p.Limit = f.Name, f.PublicName, f.Email, desk.ParseRole(f.Role), f.Departments, limit
-	return nil
-}
-
-// personMistake explains in the form's words why the desk refused a person.
-func personMistake(e *desk.Error) form.Mistake {
-	switch {
-	case e.Code == desk.Exists:
-		return form.Wrong("There is somebody with that account already.", "account")
-	case e.Field == "department":
-		return form.Wrong("One of the departments is not there any more.", "departments")
-	}
-	return mistakeOf(e, map[string]string{
-		"account":     "An account has 1 to 64 of the letters a to z, digits, dots, dashes and underscores.",
-		"name":        "Please give a name, of at most 100 characters.",
-		"public_name": "Please give the name that patrons read, of at most 100 characters.",
-		"email":       "That e-mail address is too long.",
-	})
+	return personForm{Invite: r.PostFormValue("invite") != "", Person: manage.Person{
+		Account: form.Field(r, "account"), Name: form.Field(r, "name"), PublicName: form.Field(r, "public_name"), Email: form.Field(r, "email"),
+		Role: r.PostFormValue("role"), Limit: r.PostFormValue("limit"), Departments: r.PostForm["departments"],
+	}}
 }
 
 // AddPerson handles POST /people.
 func (p *Pages) AddPerson(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f := readPerson(r)
-	member := desk.Staff{Account: f.Account}
-	err := f.fill(&member)
-	if name, ok := p.Accounts.Normalise(f.Account); err == nil && (!ok || name != f.Account) {
-		err = personMistake(&desk.Error{Code: desk.Invalid, Field: "account"}).Err()
-	}
-	if err == nil {
-		_, err = p.Submit(r, who, &desk.SetStaff{Staff: member, New: true})
-		err = session.Explain(err, personMistake, desk.Exists, desk.Invalid, desk.NotFound)
-	}
-	if err != nil {
+	member, err := p.manage(r, who).AddStaff(r.Context(), f.Person)
+	switch {
+	case err != nil:
 		return p.showPeople(w, r, who, f, err)
-	}
-	if !f.Invite {
+	case !f.Invite:
 		return p.Done(w, r, "/people/"+member.Account, member.Name+" was added. Invite them when it is time.")
 	}
 	return p.sendInvitation(w, r, who, member.Account)

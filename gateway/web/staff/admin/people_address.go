@@ -3,13 +3,11 @@
 package admin
 
 import (
-	"cmp"
 	"net/http"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/xmpp"
 )
 
 // libraryAccount is somebody's account on the library's own XMPP server. The zero value means that there is no such server.
@@ -96,41 +94,13 @@ func (p *Pages) SetAddress(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil {
 		return err
 	}
+	m, page, typed := p.manage(r, who), "/people/"+member.Account, form.Field(r, "address")
 	if r.PostFormValue("refuse") != "" {
-		refusal := &desk.SetStaffAddress{Account: member.Account, Refuse: true}
-		return p.Perform(w, r, who, refusal, "/people/"+member.Account, "No chats of "+member.Name+" go to the library’s XMPP server.")
+		return p.outcome(w, r, page, "No chats of "+member.Name+" go to the library’s XMPP server.", m.DisconnectStaff(r.Context(), member))
 	}
-	typed, usual := form.Field(r, "address"), member.Account+"@"+p.deps.Connect.Library
-	address, err := readAddress(typed)
-	if err == nil {
-		x := &desk.SetStaffAddress{Account: member.Account}
-		if address != usual {
-			x.Address = address
-		}
-		_, err = p.Submit(r, who, x)
-		err = session.Explain(err, addressMistake, desk.Exists, desk.Invalid)
-	}
+	address, err := m.ConnectStaff(r.Context(), member, p.deps.Connect.Library, typed)
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Typed: typed}, err)
 	}
-	return p.Done(w, r, "/people/"+member.Account, "Chats ring for "+member.Name+" at "+cmp.Or(address, usual)+".")
-}
-
-// readAddress normalises an XMPP address for comparison. An empty one means the default.
-func readAddress(typed string) (string, error) {
-	if typed == "" {
-		return "", nil
-	}
-	j, err := xmpp.ParseJID(typed)
-	if err != nil || j.Localpart() == "" || j.Resourcepart() != "" {
-		return "", addressMistake(&desk.Error{Code: desk.Invalid}).Err()
-	}
-	return j.String(), nil
-}
-
-func addressMistake(e *desk.Error) form.Mistake {
-	if e.Code == desk.Exists {
-		return form.Wrong("Somebody else has that address.", "address")
-	}
-	return form.Wrong("An XMPP address looks like ana@library.example.", "address")
+	return p.Done(w, r, page, "Chats ring for "+member.Name+" at "+address+".")
 }

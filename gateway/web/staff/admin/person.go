@@ -5,8 +5,10 @@ package admin
 import (
 	"errors"
 	"net/http"
+	"net/url"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -49,10 +51,7 @@ func (p *Pages) showPerson(w http.ResponseWriter, r *http.Request, who *session.
 	}
 	data.Account, data.Disabled, data.Self, data.Mails = member.Account, member.Disabled, member.Account == who.Account, !post.None
 	if data.Form == nil {
-		data.Form = &personForm{
-			Name: member.Name, PublicName: member.PublicName, Email: member.Email, Role: member.Role.String(), Departments: member.Departments,
-			Limit: decimal(member.Limit),
-		}
+		data.Form = &personForm{Person: manage.PersonOf(member)}
 	}
 	data.Roles = roles(data.Form.Role)
 	return p.Show(w, r, who, "person", session.Page{Title: member.Name, Section: "/people", Data: &data, Err: formErr}, func(rd desk.Reader) error {
@@ -76,16 +75,7 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 		return err
 	}
 	f := readPerson(r)
-	changed := *member
-	changed.Disabled = false
-	err = f.fill(&changed)
-	if err == nil && member.Account == who.Account && changed.Role != member.Role {
-		err = form.Wrong("You can't take your own role away. Another admin can.", "role").Err()
-	}
-	if err == nil {
-		_, err = p.Submit(r, who, &desk.SetStaff{Staff: changed})
-		err = session.Explain(err, personMistake, desk.Invalid, desk.NotFound)
-	}
+	changed, err := p.manage(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f.Person })
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Form: &f}, err)
 	}
@@ -98,18 +88,15 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 
 // DisablePerson handles POST /people/{account}/disable.
 func (p *Pages) DisablePerson(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	member, err := p.person(r, who, r.PathValue("account"))
-	if err != nil {
-		return err
+	was, err := p.manage(r, who).DisableStaff(r.Context(), r.PathValue("account"))
+	page := "/people/" + url.PathEscape(r.PathValue("account"))
+	switch {
+	case err != nil:
+		return p.NothingChanged(w, r, page, err)
+	case was.Disabled:
+		return p.Done(w, r, page, was.Name+" stays out until an admin lets them in again.")
 	}
-	if member.Account == who.Account {
-		return p.NotDone(w, r, "/people/"+member.Account, "You can't shut yourself out. Another admin can.")
-	}
-	text := member.Name + " is signed out everywhere and can't sign in. Their chats wait for somebody else."
-	if member.Disabled {
-		text = member.Name + " stays out until an admin lets them in again."
-	}
-	return p.Perform(w, r, who, &desk.DisableStaff{Account: member.Account}, "/people/"+member.Account, text)
+	return p.Done(w, r, page, was.Name+" is signed out everywhere and can't sign in. Their chats wait for somebody else.")
 }
 
 // InvitePerson handles POST /people/{account}/invite: a link for the first sign-in, or, with kind=reset, for a new password.
@@ -119,44 +106,27 @@ func (p *Pages) InvitePerson(w http.ResponseWriter, r *http.Request, who *sessio
 }
 
 func (p *Pages) sendInvitation(w http.ResponseWriter, r *http.Request, who *session.Identity, account string) error {
-	member, err := p.person(r, who, account)
-	if err != nil {
-		return err
-	}
 	kind, what := desk.LinkInvite, "An invitation"
 	if r.PostFormValue("kind") == "reset" {
 		kind, what = desk.LinkReset, "A link to a new password"
 	}
-	if member.Disabled {
-		return p.NotDone(w, r, "/people/"+account, member.Name+" may not sign in. Let them in again first.")
-	}
-	if r.PostFormValue("show") != "" {
-		link, err := p.MakeLink(r.Context(), who.Actor, account, kind)
-		if err != nil {
-			return err
-		}
-		return p.showPerson(w, r, who, account, personData{Link: link, Why: "Here is the link. Nothing was mailed."}, nil)
-	}
-	link, sent, err := p.SendLink(r.Context(), who.Actor, account, kind)
+	mail, page := r.PostFormValue("show") == "", "/people/"+url.PathEscape(account)
+	x, err := p.manage(r, who).Invite(r.Context(), account, kind, mail)
+	why := "Here is the link, since no mail can carry it: there is no e-mail address."
 	switch {
-	case err != nil && session.Refusal(err, desk.NoQuorum, desk.Stopping, desk.NotAllowed, desk.NotFound) == nil:
+	case err != nil && x.Link != "":
 		p.Log.ErrorContext(r.Context(), "link not mailed", "staff", account, "err", err)
-		return p.NotDone(w, r, "/people/"+account, what+" could not be put into the outbox. Nothing was sent to "+member.Email+"; please try again, or have the link shown here.")
+		why = what + " could not be put into the outbox, so nothing was sent. Here is the link."
 	case err != nil:
-		return err
+		return p.NothingChanged(w, r, page, err)
+	case x.OnItsWay():
+		return p.Done(w, r, page, what+" is on its way to "+x.Sent+".")
+	case x.Sent != "":
+		why = what + " waits to be mailed to " + x.Sent + ", but the desk’s mail is at a standstill: " + x.Problem + ". So here is the link, too."
+	case !mail:
+		why = "Here is the link. Nothing was mailed."
+	case x.Unsent != "":
+		why = "Here is the link, since no mail can carry it."
 	}
-	post, err := p.mailStatus(r.Context())
-	if err != nil {
-		return err
-	}
-	why := "Here is the link, since no mail can carry it."
-	switch {
-	case sent && post.Problem == "":
-		return p.Done(w, r, "/people/"+account, what+" is on its way to "+member.Email+".")
-	case sent:
-		why = what + " waits to be mailed to " + member.Email + ", but the desk’s mail is at a standstill: " + post.Problem + ". So here is the link, too."
-	case !post.None:
-		why = "Here is the link, since no mail can carry it: there is no e-mail address."
-	}
-	return p.showPerson(w, r, who, account, personData{Link: link, Why: why}, nil)
+	return p.showPerson(w, r, who, account, personData{Link: x.Link, Why: why}, nil)
 }

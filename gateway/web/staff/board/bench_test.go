@@ -304,7 +304,7 @@ func (nobody) Devices(context.Context, string) ([]*desk.Device, bool, error) { r
 // page opens somebody's board and waits until it has come.
 func (d *durable) page(address, account string) *websocket.Conn {
 	d.Helper()
-	token, hash := session.NewToken()
+	token, hash := account.NewToken()
 	d.do(desk.NodeActor("n0"), &desk.OpenWebSession{Hash: hash, Account: account})
 	client := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, network, _ string) (net.Conn, error) {
 		return (&net.Dialer{}).DialContext(ctx, network, address)

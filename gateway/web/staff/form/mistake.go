@@ -5,6 +5,8 @@ package form
 import (
 	"errors"
 	"net/http"
+
+	"refdesk/gateway/manage"
 )
 
 // Mistake says what is wrong with a form, and with which of its fields. The data of a page with a form embeds it.
@@ -47,11 +49,16 @@ func (m Mistake) Err() error {
 // Take stores an error that is a mistake, and returns any other error.
 func (m *Mistake) Take(err error) error {
 	var x mistaken
-	if errors.As(err, &x) {
+	var ofDeed *manage.Mistake
+	switch {
+	case errors.As(err, &x):
 		*m = x.mistake
-		return nil
+	case errors.As(err, &ofDeed):
+		*m = Wrong(ofDeed.Text, ofDeed.Field)
+	default:
+		return err
 	}
-	return err
+	return nil
 }
 
 // mistaken is a Mistake as an error.

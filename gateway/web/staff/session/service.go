@@ -10,9 +10,8 @@
 package session
 
 import (
+	"cmp"
 	"context"
-	"crypto/rand"
-	"fmt"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -21,6 +20,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
 	"refdesk/gateway/console"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/signon"
 	"refdesk/gateway/web"
 )
@@ -102,35 +102,20 @@ func Read[K, T any](s *Service, r *http.Request, who *Identity, read func(desk.R
 	return x, err
 }
 
-// Do commits a command as an actor. If there is no quorum it fails after CommitWithin. A command without a key gets one, so
-// that it takes effect once even if the leader changes in the meantime.
-func (s *Service) Do(ctx context.Context, actor desk.Actor, key desk.Key, c desk.Command) (desk.Reply, error) {
-	if key == (desk.Key{}) {
-		key = desk.Key{Kind: desk.KeyWeb, Principal: "page", ID: rand.Text()}
-	}
-	ctx, cancel := context.WithTimeout(ctx, s.Config.CommitWithin)
-	defer cancel()
-	reply, err := s.Store.Do(ctx, desk.Request{Actor: actor, Key: key, Command: c})
-	err = OrNoQuorum(err)
-	if err == nil {
-		// The next page reads it here, and another node may have been first. It is done, whatever comes of the wait.
-		_ = s.Store.WaitApplied(ctx, reply.Seq)
-	}
-	return reply, err
+// Manager returns what commits commands as an actor. The key may be the zero value.
+func (s *Service) Manager(actor desk.Actor, key desk.Key) manage.Manager {
+	key = cmp.Or(key, desk.Key{Kind: desk.KeyWeb, Principal: "page"})
+	return manage.Manager{Store: s.Store, Actor: actor, Node: s.Node(), Key: key, Within: s.Config.CommitWithin, Now: s.Config.Now}
 }
 
-// maxEarly is how often a form may be sent before the record that it is about exists.
-const maxEarly = 5
+// Do commits a command as an actor.
+func (s *Service) Do(ctx context.Context, actor desk.Actor, key desk.Key, c desk.Command) (desk.Reply, error) {
+	return s.Manager(actor, key).Do(ctx, c)
+}
 
-// Submit commits the command of a form. The desk always gives the same answer to the same key. If a form was refused because
-// its record didn't exist yet, Submit therefore tries again with the next key: the record may exist by now.
+// Submit commits the command of a form.
 func (s *Service) Submit(r *http.Request, who *Identity, c desk.Command) (desk.Reply, error) {
-	id := r.PostFormValue("key")
-	reply, err := s.Do(r.Context(), who.Actor, who.Key(id), c)
-	for n := 2; n <= maxEarly && id != "" && reply.Again && Refusal(err, desk.NotFound) != nil; n++ {
-		reply, err = s.Do(r.Context(), who.Actor, who.Key(fmt.Sprintf("%s.%d", id, n)), c)
-	}
-	return reply, err
+	return s.Manager(who.Actor, who.Key(r.PostFormValue("key"))).Submit(r.Context(), c)
 }
 
 // Perform commits the command of a form, and redirects to the page that shows the change, with a sentence that says what was

@@ -4,10 +4,6 @@ package session
 
 import (
 	"context"
-	"crypto/rand"
-	"crypto/sha256"
-	"encoding/base64"
-	"encoding/hex"
 	"errors"
 	"net"
 	"net/http"
@@ -17,6 +13,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 )
 
 // Identity is the member of staff who is signed in.
@@ -60,26 +57,8 @@ func (w *Identity) Key(id string) desk.Key {
 
 const (
 	sessionCookie = "refdesk"
-	tokenBytes    = 32
 	sessionLife   = 12 * time.Hour // without use; the domain's, here to know when half of it is over
 )
-
-// NewToken returns a random value for a cookie or a link, and its hash. The desk stores only the hash.
-func NewToken() (token, hash string) {
-	raw := make([]byte, tokenBytes)
-	rand.Read(raw) // never fails (crypto/rand)
-	token = base64.RawURLEncoding.EncodeToString(raw)
-	return token, HashToken(token)
-}
-
-// HashToken returns the hash by which the desk knows a token, or "" if it is malformed.
-func HashToken(token string) string {
-	if raw, err := base64.RawURLEncoding.DecodeString(token); err != nil || len(raw) != tokenBytes {
-		return ""
-	}
-	sum := sha256.Sum256([]byte(token))
-	return hex.EncodeToString(sum[:])
-}
 
 // cookieName returns the name of a cookie on a connection. Its prefix binds it to this host and to TLS. Only an unencrypted
 // connection within one machine, as in the demo, has no prefix, since browsers would not store the cookie.
@@ -127,7 +106,7 @@ func (s *Service) plainLoopback(r *http.Request) bool {
 
 // signedIn returns who sent a request, or nil if nobody is signed in.
 func (s *Service) signedIn(r *http.Request) (*Identity, error) {
-	hash := HashToken(s.cookie(r, sessionCookie))
+	hash := account.HashToken(s.cookie(r, sessionCookie))
 	if hash == "" {
 		return nil, nil
 	}
@@ -170,8 +149,8 @@ func (s *Service) StartSession(w http.ResponseWriter, r *http.Request, account s
 
 // startSession opens a web session, whose hash it fills in, and gives the browser its cookie.
 func (s *Service) startSession(w http.ResponseWriter, r *http.Request, x *desk.OpenWebSession) error {
-	ctx, account := r.Context(), x.Account
-	token, hash := NewToken()
+	ctx := r.Context()
+	token, hash := account.NewToken()
 	x.Hash = hash
 	if _, err := s.Do(ctx, s.Node(), desk.Key{}, x); err != nil {
 		return err
@@ -179,7 +158,7 @@ func (s *Service) startSession(w http.ResponseWriter, r *http.Request, x *desk.O
 	s.awaitSession(ctx, hash)
 	if name := browserName(r.UserAgent()); name != "" {
 		if _, err := s.Do(ctx, s.Node(), desk.Key{}, &desk.NameBrowser{Hash: hash, Name: name}); err != nil { // only the list of browsers is poorer
-			s.Log.DebugContext(ctx, "browser not named", "staff", account, "err", err)
+			s.Log.DebugContext(ctx, "browser not named", "staff", x.Account, "err", err)
 		}
 	}
 	s.setCookie(w, r, sessionCookie, token, 0)

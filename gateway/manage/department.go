@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package manage
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/faqfile"
+	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/wording"
+)
+
+// BadShortName is the mistake in the short name of a department, a library or an FAQ.
+const BadShortName = "A short name has 1 to 64 of the letters a to z, digits, dots, dashes and underscores."
+
+const tooLongNotice = "A text for patrons has at most 1,000 characters."
+
+var departmentWords = words{
+	"id":            BadShortName,
+	"name":          "Please give a name, of at most 200 characters.",
+	"time_zone":     "There is no time zone of that name. They are called like Europe/Dublin or America/Toronto.",
+	"tags":          "A tag has at most 64 characters.",
+	"hours":         "The opening hours overlap, or close before they open.",
+	"special":       "There are too many special days; please remove those that are over.",
+	"retention":     "The days that names and addresses are kept are a number, at most ten years of them.",
+	"notice":        tooLongNotice,
+	"closed_notice": tooLongNotice,
+	"deadline":      "The seconds to claim a chat in are a number from 10 to 3,600.",
+	"answered_by":   "Only other departments can answer for this one.",
+	"backups":       "One of the backups has no account at this desk.",
+}
+
+// Department finds a department by its short name or its name, with or without a # before it, in any letter case.
+func (m Manager) Department(ctx context.Context, typed string) (*desk.Department, error) {
+	ids, err := m.departmentIDs(ctx, "department", []string{typed})
+	if err != nil {
+		return nil, err
+	}
+	return read(ctx, m, desk.Reader.Department, ids[0])
+}
+
+func (m Manager) departments(ctx context.Context) (all []desk.DepartmentView, err error) {
+	err = m.Store.View(ctx, m.Actor, func(r desk.Reader) (err error) {
+		all, err = r.DepartmentNames()
+		return err
+	})
+	return all, err
+}
+
+// departmentIDs finds the departments in a field as Department does, each once.
+func (m Manager) departmentIDs(ctx context.Context, field string, typed []string) (ids []string, err error) {
+	all, err := m.departments(ctx)
+	if err != nil {
+		return nil, err
+	}
+	folded := func(s string) string { return strings.ToLower(wording.OneLine(s)) }
+	for _, name := range typed {
+		want := folded(strings.TrimPrefix(strings.TrimSpace(name), "#"))
+		found := slices.DeleteFunc(slices.Clone(all), func(d desk.DepartmentView) bool { return d.ID != want })
+		if len(found) == 0 {
+			found = slices.DeleteFunc(slices.Clone(all), func(d desk.DepartmentView) bool { return folded(d.Name) != want })
+		}
+		switch {
+		case len(found) == 0:
+			return nil, &Mistake{desk.NotFound, field, fmt.Sprintf("There is no department %.200s.", strings.TrimSpace(name))}
+		case len(found) > 1:
+			return nil, invalid(field, fmt.Sprintf("%s may be %s or %s. Please write the short name.", name, found[0].ID, found[1].ID))
+		case !slices.Contains(ids, found[0].ID):
+			ids = append(ids, found[0].ID)
+		}
+	}
+	return ids, nil
+}
+
+// AddDepartment adds a department; without a short name it gets one from its name. The first one is where patrons arrive.
+func (m Manager) AddDepartment(ctx context.Context, d desk.Department) (*desk.Department, error) {
+	d.ID = cmp.Or(shortName(d.ID), faqfile.Slug(d.Name))
+	all, err := m.departments(ctx)
+	switch {
+	case err != nil:
+		return nil, err
+	case slices.ContainsFunc(all, func(x desk.DepartmentView) bool { return x.ID == d.ID }):
+		return nil, &Mistake{desk.Exists, "id", "There is a department with that short name already."}
+	}
+	d.Default = d.Default || len(all) == 0
+	return m.SetDepartment(ctx, d, nil)
+}
+
+// SetDepartment stores a department, with its holidays and special days unless these are nil, and works out when it is open.
+func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *string) (_ *desk.Department, err error) {
+	d.Name, d.TimeZone = wording.OneLine(d.Name), strings.TrimSpace(d.TimeZone)
+	if _, err := rota.Expand(d, nil, nil, m.Now()); err != nil {
+		return nil, departmentWords.invalid("time_zone")
+	}
+	if d.AnsweredBy, err = m.departmentIDs(ctx, "answered_by", d.AnsweredBy); err != nil {
+		return nil, err
+	}
+	d.Backups = slices.Clone(d.Backups)
+	for i, b := range d.Backups {
+		if d.Backups[i] = shortName(b); strings.HasPrefix(d.Backups[i], "#") {
+			ids, err := m.departmentIDs(ctx, "backups", []string{b})
+			if err != nil {
+				return nil, err
+			}
+			d.Backups[i] = "#" + ids[0]
+		}
+	}
+	if special != nil {
+		if err := m.setSpecialHours(ctx, d.ID, *special); err != nil {
+			return nil, err
+		}
+	}
+	reply, err := m.Submit(ctx, &desk.SetDepartment{Department: d})
+	if err != nil {
+		return nil, departmentWords.explain(err)
+	}
+	return &d, m.refreshCalendar(ctx, d.ID, reply.Seq)
+}
+
+// setSpecialHours stores a department's special days if they have changed.
+func (m Manager) setSpecialHours(ctx context.Context, department, text string) error {
+	if _, err := rota.ParseSpecial(text); err != nil {
+		return invalid("special", "Holidays and special days, "+err.Error()+".")
+	}
+	before, err := read(ctx, m, desk.Reader.SpecialHours, department)
+	if err != nil || before == text {
+		return err
+	}
+	return m.step("special").commit(ctx, &desk.SetSpecialHours{Department: department, Text: text}, departmentWords)
+}
+
+// refreshCalendar commits a new calendar of a department, after the event seq has changed what it is made from.
+func (m Manager) refreshCalendar(ctx context.Context, department string, seq uint64) error {
+	ctx, cancel := context.WithTimeout(ctx, m.Within)
+	defer cancel()
+	if err := rota.Refresh(ctx, m.Store, m.Node, department, seq, m.Now()); err != nil {
+		return fmt.Errorf("set the calendar of %s: %w", department, err)
+	}
+	return nil
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package manage
+
+import (
+	"cmp"
+	"context"
+
+	"refdesk/cluster/desk"
+)
+
+// Notice is a mail to a member of staff that isn't about a ticket.
+type Notice struct {
+	Account string
+	Name    string // of the reader
+	To      string // address
+	Subject string
+	Text    string
+	Once    string // letters and digits; a notice with the same value is sent only once; "" = always
+}
+
+// Mailer queues notices. It returns once the desk has committed the mail, which is then certain to be sent.
+type Mailer interface {
+	Notify(ctx context.Context, n Notice) error
+}
+
+// MailStatus says whether mails to staff get out.
+type MailStatus struct {
+	None    bool   // the desk sends no mail
+	Problem string // what prevents it, in one line; "" = nothing known
+}
+
+// Post returns whether mails to staff get out.
+func (m Manager) Post(ctx context.Context) (MailStatus, error) {
+	if m.Mailer == nil || m.MailStatus == nil {
+		return MailStatus{None: m.Mailer == nil}, nil
+	}
+	return m.MailStatus(ctx)
+}
+
+// Addressee reads who gets a notice, and the name of the library.
+func (m Manager) Addressee(ctx context.Context, account string) (p *desk.Staff, library string, err error) {
+	err = m.Store.View(ctx, m.Node, func(r desk.Reader) (err error) {
+		if p, err = r.StaffMember(account); err == nil {
+			library, err = r.Setting("desk.name")
+		}
+		return err
+	})
+	return p, cmp.Or(library, "the library"), err
+}
