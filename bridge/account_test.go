@@ -16,6 +16,7 @@ import (
 	"refdesk/bridge/outbox"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 var boss = desk.Actor{Kind: desk.AdminKind, ID: "local"}
@@ -93,7 +94,7 @@ func TestMailboxThatTakesTokensAlone(t *testing.T) {
 	m := r.got("alice", 1)
 	r.until(ticket, 2, desk.OutSent)
 	r.desk.Until("all is well", func() bool { return r.standing("help").Problem == "" })
-	mailtest.Eventually(t, "the mailbox is read", func() bool { return reads(r.b, "help") })
+	testenv.Eventually(t, "the mailbox is read", func() bool { return reads(r.b, "help") })
 	r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, letter("1", "The red one.", "To: "+m.ReplyTo[0].Addr, "Subject: Re: "+m.Subject))
 	if e := r.entries(ticket, 3); e.Text != "The red one." {
 		t.Errorf("the answer is %+v", e)
@@ -129,12 +130,12 @@ func TestMailboxThatTakesTokensAlone(t *testing.T) {
 
 	// What a test has found out is used: the provider keeps no copies, and mail for an address with a plus is lost.
 	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: "help", Sent: true, Arrived: true, Copies: desk.MailFactNo, Plus: desk.MailFactNo}})
-	mailtest.Eventually(t, "the findings are read, and the mailbox again", func() bool { return r.b.savesSent("help@desk.test") && reads(r.b, "help") })
+	testenv.Eventually(t, "the findings are read, and the mailbox again", func() bool { return r.b.savesSent("help@desk.test") && reads(r.b, "help") })
 	r.answer(ticket, "Until nine.")
 	if m := r.got("alice", 4); len(m.ReplyTo) != 0 {
 		t.Errorf("answers go to %v, which is lost", m.ReplyTo)
 	}
-	mailtest.Eventually(t, "a copy is kept", func() bool { return len(r.box.Mails("desk", "Sent")) == 1 })
+	testenv.Eventually(t, "a copy is kept", func() bool { return len(r.box.Mails("desk", "Sent")) == 1 })
 }
 
 // A desk that is only tried has the accounts of the one that it was made of, and leaves them alone.

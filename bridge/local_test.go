@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailtest"
 	"refdesk/bridge/outbox"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // A desk that keeps its mails gets a mail server and a mailbox while it runs, and loses them again.
@@ -49,7 +49,7 @@ func TestTheConfiguredAccountChanges(t *testing.T) {
 	if got := b.desk.Tickets()[0]; !strings.Contains(got.Name, "Town Library") {
 		t.Errorf("the answer comes from %q", got.Name)
 	}
-	mailtest.Eventually(t, "the mailbox is tried", func() bool {
+	testenv.Eventually(t, "the mailbox is tried", func() bool {
 		a.b.accounts.mu.Lock()
 		defer a.b.accounts.mu.Unlock()
 		box := a.b.accounts.mailboxes[desk.ConfiguredMail]

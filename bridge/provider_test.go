@@ -10,6 +10,7 @@ import (
 	"refdesk/bridge/mailtest"
 	"refdesk/bridge/outbox"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // office is a desk whose mailbox is one that people share at a stand-in for Microsoft 365. Ana has signed in for it, with a code.
@@ -117,7 +118,7 @@ func TestRefusedSignInDoesNotLoop(t *testing.T) {
 	})
 	o.run()
 	o.desk.Ask("Alice", "alice@patron.test", "?")
-	mailtest.Eventually(t, "the new token is tried", func() bool { return tries.Load() == 2 })
+	testenv.Eventually(t, "the new token is tried", func() bool { return tries.Load() == 2 })
 	o.desk.Until("the trouble is told", func() bool { return strings.Contains(o.trouble(), "doesn't accept the sign-in") })
 	a := o.b.accounts.named("help")
 	x, _, err := a.secret(t.Context())

@@ -9,6 +9,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // TestStrictPostfix: who signs in may write from their own address only, and Postfix says so at RCPT.
@@ -64,7 +65,7 @@ func TestCopiesInSent(t *testing.T) {
 	r.got("bob", 1)
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.until(ticket, 2, desk.OutSent)
-	mailtest.Eventually(t, "a copy is kept", func() bool { return len(r.box.Mails("desk", "Sent")) > 0 })
+	testenv.Eventually(t, "a copy is kept", func() bool { return len(r.box.Mails("desk", "Sent")) > 0 })
 	_, body := r.parsed(ticket, 2)
 	if got := r.box.Mails("desk", "Sent"); len(got) != 1 || strings.ReplaceAll(got[0], "\r\n", "\n") != strings.ReplaceAll(string(body), "\r\n", "\n") {
 		t.Errorf("the copies are %q", got)

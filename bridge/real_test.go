@@ -15,6 +15,7 @@ import (
 	"refdesk/bridge/mailtest"
 	"refdesk/bridge/outbox"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // real is a desk between a real Postfix and a real Dovecot: mails leave by submission with STARTTLS and a password, and
@@ -43,14 +44,14 @@ func newReal(t *testing.T, settings ...string) *real {
 func (r *real) runs() (end func()) {
 	r.t.Helper()
 	end = r.run()
-	mailtest.Eventually(r.t, "the mailbox is read", func() bool { return r.b.accounts.reads(desk.ConfiguredMail) })
+	testenv.Eventually(r.t, "the mailbox is read", func() bool { return r.b.accounts.reads(desk.ConfiguredMail) })
 	return end
 }
 
 // got waits until a patron has so many mails, and gives the newest.
 func (r *real) got(name string, n int) *mail.Message {
 	r.t.Helper()
-	mailtest.Eventually(r.t, fmt.Sprintf("%s has %d mails", name, n), func() bool { return len(r.box.Mails(name, "")) == n })
+	testenv.Eventually(r.t, fmt.Sprintf("%s has %d mails", name, n), func() bool { return len(r.box.Mails(name, "")) == n })
 	all := r.box.Mails(name, "")
 	return mail.Parse(r.t.Context(), strings.NewReader(all[len(all)-1]), mail.Options{})
 }
@@ -95,7 +96,7 @@ func TestThroughPostfixAndDovecot(t *testing.T) {
 	}
 	// By the reference to the patron's own mail, from somebody who has no part in the ticket: staff decide about him.
 	r.post.Inject("bob@patron.test", "help@desk.test", strings.Replace(letter("3", "Me too.", "To: help@desk.test", "Subject: x", "In-Reply-To: <1@patron.test>"), "Alice <alice@", "Bob <bob@", 1))
-	mailtest.Eventually(t, "all are filed", func() bool { return len(r.box.Mails("desk", "Refdesk/Done")) == 3 })
+	testenv.Eventually(t, "all are filed", func() bool { return len(r.box.Mails("desk", "Refdesk/Done")) == 3 })
 	if e := r.entries(ticket, 5); e.Text != "Me too." || e.Held != desk.HeldUnknownSender || len(r.desk.Tickets()) != 1 {
 		t.Errorf("somebody else in the thread: %+v, %d tickets", e, len(r.desk.Tickets()))
 	}
@@ -155,7 +156,7 @@ func TestBounce(t *testing.T) {
 	if tk := r.desk.Tickets(); len(tk) != 1 || !slices.Contains(tk[0].Failed, "gone@patron.test") {
 		t.Errorf("%d tickets, failed %q", len(tk), tk[0].Failed)
 	}
-	mailtest.Eventually(t, "the bounce is filed", func() bool { return len(r.box.Mails("desk", "Refdesk/Done")) == 1 })
+	testenv.Eventually(t, "the bounce is filed", func() bool { return len(r.box.Mails("desk", "Refdesk/Done")) == 1 })
 	if n := len(r.desk.Mails(ticket)); n != 1 {
 		t.Errorf("%d mails; a bounce is not answered", n)
 	}
@@ -195,7 +196,7 @@ func TestListenerBehindPostfix(t *testing.T) {
 			})
 			r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, letter("1", "Yes.", "To: x@y.example", "Subject: x"))
 			tries := 0
-			mailtest.Eventually(t, "Postfix tries again", func() bool {
+			testenv.Eventually(t, "Postfix tries again", func() bool {
 				if tries++; tries%50 == 0 { // a second
 					r.post.Flush()
 				}

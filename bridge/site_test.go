@@ -15,6 +15,7 @@ import (
 	"refdesk/bridge/mailtest"
 	"refdesk/bridge/outbox"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 const deskAddress = "desk@desk.test"
@@ -79,7 +80,7 @@ func newDovecotSite(t *testing.T) *site {
 		occupy: func() func() {
 			restart()
 			var all []*imapclient.Client
-			mailtest.Eventually(t, "all connections are taken", func() bool {
+			testenv.Eventually(t, "all connections are taken", func() bool {
 				c, err := imapclient.DialStartTLS(mailtest.Loopback(box.IMAP), &imapclient.Options{TLSConfig: box.Trust})
 				if err != nil {
 					t.Fatal(err)
@@ -194,13 +195,13 @@ func newWay(t *testing.T, s *site) *way {
 
 func (w *way) untilRead() {
 	w.t.Helper()
-	mailtest.Eventually(w.t, "the mailbox is read", func() bool { return reads(w.b, "help") })
+	testenv.Eventually(w.t, "the mailbox is read", func() bool { return reads(w.b, "help") })
 }
 
 // got waits until somebody has so many mails, and returns the newest.
 func (w *way) got(address string, n int) *mail.Message {
 	w.t.Helper()
-	mailtest.Eventually(w.t, fmt.Sprintf("%s has %d mails", address, n), func() bool { return len(w.mails(address, "")) == n })
+	testenv.Eventually(w.t, fmt.Sprintf("%s has %d mails", address, n), func() bool { return len(w.mails(address, "")) == n })
 	return mail.Parse(w.t.Context(), strings.NewReader(w.mails(address, "")[n-1]), mail.Options{})
 }
 
@@ -233,7 +234,7 @@ func (w *way) lockOut() (free func()) {
 	for range 20 {
 		free = w.occupy()
 		refused := false
-		mailtest.Eventually(w.t, "the desk has tried to connect", func() bool {
+		testenv.Eventually(w.t, "the desk has tried to connect", func() bool {
 			w.b.accounts.mu.Lock()
 			h := w.b.accounts.mailboxes["help"].Health()
 			w.b.accounts.mu.Unlock()

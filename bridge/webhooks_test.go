@@ -19,6 +19,7 @@ import (
 
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // listener is a program that listens to a webhook. It checks each signature with the library that the convention's authors publish.
@@ -70,7 +71,7 @@ func (l *listener) next(t *testing.T) heard {
 	select {
 	case h := <-l.got:
 		return h
-	case <-time.After(20 * time.Second):
+	case <-time.After(testenv.Patience):
 		t.Fatal("the webhook is told nothing")
 		return heard{}
 	}

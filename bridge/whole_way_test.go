@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // TestWholeWay: the account's test, then a question, its answer, a reply, a file, an absence note and a bounce. All that came lies in the
@@ -34,7 +34,7 @@ func TestWholeWay(t *testing.T) {
 			if !found.Sent || !found.Arrived || found.Why != "" || found.Plus != desk.MailFactYes || found.Copies != w.copies {
 				t.Errorf("the test has found %+v", found)
 			}
-			mailtest.Eventually(t, "the findings are used, and the mailbox is read", func() bool {
+			testenv.Eventually(t, "the findings are used, and the mailbox is read", func() bool {
 				return w.b.savesSent(deskAddress) == (w.copies == desk.MailFactNo) && reads(w.b, "help")
 			})
 			for _, folder := range []string{"", "Refdesk/Done", w.sent} {
@@ -76,14 +76,14 @@ func TestWholeWay(t *testing.T) {
 			w.until(gone, 2, desk.OutFailed)
 			told(t, w.rig, gone, "bounced", "gone@patron.test")
 
-			mailtest.Eventually(t, "all that came lies in Done", func() bool {
+			testenv.Eventually(t, "all that came lies in Done", func() bool {
 				return len(w.mails(deskAddress, "")) == 0 && len(w.mails(deskAddress, "Refdesk/Done")) == 5
 			})
 			left := 0
 			for _, ticket := range w.desk.Tickets() {
 				left += len(w.desk.Mails(ticket.Number))
 			}
-			mailtest.Eventually(t, "a copy of all that left is kept", func() bool { return len(w.mails(deskAddress, w.sent)) == left })
+			testenv.Eventually(t, "a copy of all that left is kept", func() bool { return len(w.mails(deskAddress, w.sent)) == left })
 			if n := len(w.desk.Tickets()); n != 2 || left != 3 {
 				t.Errorf("%d tickets and %d mails, want 2 and 3", n, left)
 			}
@@ -106,7 +106,7 @@ func TestTroubleOnTheWay(t *testing.T) {
 					t.Errorf("after %s, the ticket is %+v", after, e)
 				}
 				w.until(uint64(n), w.answer(uint64(n), "Yes."), desk.OutSent)
-				mailtest.Eventually(t, "the inbox is empty after "+after, func() bool { return len(w.mails(deskAddress, "")) == 0 })
+				testenv.Eventually(t, "the inbox is empty after "+after, func() bool { return len(w.mails(deskAddress, "")) == 0 })
 			}
 			goesOn("nothing")
 			if w.revoke != nil {

@@ -211,7 +211,7 @@ func TestPutBlobWithTwoNodesDead(t *testing.T) {
 	d.kill("n1")
 	d.kill("n2")
 	c := d.nodes["n0"]
-	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
+	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond) // it can only run out
 	defer cancel()
 	if ref, err := put(ctx, c, random(1, 1000), 1000); !consensus.HasCode(err, desk.NoQuorum) || ref != (blob.Ref{}) {
 		t.Errorf("got %v, %v", ref, err)

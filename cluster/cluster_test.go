@@ -369,7 +369,7 @@ func TestNoQuorum(t *testing.T) {
 	d.agree()
 	d.kill("n1")
 	d.kill("n2")
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second) // it can only run out
 	defer cancel()
 	if _, err := d.nodes["n0"].Do(ctx, setting("b", "x")); !consensus.HasCode(err, desk.NoQuorum) {
 		t.Errorf("alone of three: %v", err)

@@ -20,6 +20,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/peer"
+	"refdesk/cluster/testenv"
 )
 
 func TestMain(m *testing.M) {
@@ -36,7 +37,7 @@ func TestMain(m *testing.M) {
 }
 
 // patient is how long a test waits for one step of a cluster before it has failed.
-const patient = 2 * time.Minute
+var patient = testenv.Patience
 
 // testDesk is the nodes of one desk, each of which can be killed and started again.
 type testDesk struct {
@@ -172,13 +173,7 @@ func (d *testDesk) kill(id string) {
 // until waits for a condition on a running cluster.
 func (d *testDesk) until(what string, f func() bool) {
 	d.t.Helper()
-	limit := time.Now().Add(patient)
-	for !f() {
-		if time.Now().After(limit) {
-			d.t.Fatalf("%s: not within %s", what, patient)
-		}
-		time.Sleep(5 * time.Millisecond) // real nodes: there is nothing to synchronise with
-	}
+	testenv.Eventually(d.t, what, f)
 }
 
 // leader waits until a node leads and returns its id.

@@ -90,7 +90,7 @@ func TestTimersAndCalendars(t *testing.T) {
 			return []desk.Command{&desk.SetSetting{Setting: desk.Setting{Name: "not", Value: "allowed"}}}, nil
 		}
 	})
-	if now := <-asked; time.Since(now).Abs() > time.Minute {
+	if now := <-asked; time.Since(now).Abs() > patient {
 		t.Errorf("calendars were asked for at %s", now)
 	}
 	c := d.nodes["n0"]

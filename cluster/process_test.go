@@ -7,12 +7,13 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"sync"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // processEnv makes this test's program a desk of one node that writes and says what was acknowledged, until it is killed.
@@ -47,7 +48,7 @@ func TestKilledProcess(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "n0")
 	acked := map[string]bool{}
 	for round := range 4 {
-		cmd := exec.Command(os.Args[0])
+		cmd := testenv.Command(os.Args[0])
 		cmd.Env = append(os.Environ(), processEnv+"="+dir)
 		var complaints strings.Builder
 		cmd.Stderr = &complaints

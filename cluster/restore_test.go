@@ -388,15 +388,10 @@ func TestCompareDigests(t *testing.T) {
 	}
 	gone := d.other(leader)
 	d.kill(gone)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
-	defer cancel()
-	all, err := d.nodes[leader].Consensus.CompareDigests(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, w := range all {
-		if (len(w.Digest) > 0) != (w.ID != gone) {
-			t.Errorf("with %s gone: %+v", gone, w)
-		}
-	}
+	d.until("the others' digests are told without that of "+gone, func() bool {
+		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second) // it runs out for the one that is gone
+		defer cancel()
+		all, err := d.nodes[leader].Consensus.CompareDigests(ctx)
+		return err == nil && len(all) == 3 && !slices.ContainsFunc(all, func(w consensus.NodeDigest) bool { return (len(w.Digest) > 0) == (w.ID == gone) })
+	})
 }

@@ -11,13 +11,13 @@ import (
 	"io/fs"
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
 	"refdesk/search/query"
 )
 
@@ -61,7 +61,7 @@ func TestKill9(t *testing.T) {
 	dir := t.TempDir()
 	last := uint64(0)
 	for round := range 5 {
-		cmd := exec.Command(os.Args[0], "-test.run=^TestKilledWriter$", "-test.v")
+		cmd := testenv.Command(os.Args[0], "-test.run=^TestKilledWriter$", "-test.v")
 		cmd.Env = append(os.Environ(), childDir+"="+dir)
 		out, err := cmd.StdoutPipe()
 		if err != nil {
@@ -285,7 +285,7 @@ func TestEraseWaitsForReaders(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 200*time.Millisecond)
+	ctx, cancel := context.WithTimeout(context.Background(), 200*time.Millisecond) // either outcome is right
 	defer cancel()
 	_ = d.Erase(ctx, []string{"l1"}) // may or may not be done: the reader still maps the old file
 	if err := r.close(); err != nil {

@@ -16,6 +16,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/search/extract"
 )
 
@@ -73,7 +74,7 @@ func (f *followed) file(name string) {
 func (f *followed) filesRead() {
 	f.t.Helper()
 	f.caughtUp()
-	limit := time.After(20 * time.Second)
+	limit := time.After(testenv.Patience)
 	for {
 		f.follower.mu.Lock()
 		moved := f.follower.moved

@@ -16,6 +16,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 // followed is a desk with an index behind it.
@@ -87,7 +88,7 @@ func (f *followed) do(who desk.Actor, c desk.Command) desk.Reply {
 // caughtUp waits until the index has everything.
 func (f *followed) caughtUp() {
 	f.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
 	defer cancel()
 	var at desk.Cursor
 	if err := f.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) (err error) {
@@ -96,12 +97,7 @@ func (f *followed) caughtUp() {
 	}); err != nil {
 		f.t.Fatal(err)
 	}
-	for f.index.Applied() < at.Seq {
-		if ctx.Err() != nil {
-			f.t.Fatalf("the index is at %d, the desk at %d", f.index.Applied(), at.Seq)
-		}
-		time.Sleep(time.Millisecond) // the index tells nobody
-	}
+	testenv.Eventually(f.t, "the index has caught up", func() bool { return f.index.Applied() >= at.Seq })
 }
 
 // find lists the numbers of the chats and tickets that an account finds.

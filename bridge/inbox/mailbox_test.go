@@ -18,6 +18,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // box is a mailbox in a real Dovecot.
@@ -57,7 +58,7 @@ func (b *box) password(p string) {
 func (b *box) reading() (m *Mailbox, end func()) {
 	b.t.Helper()
 	m, end = b.started()
-	mailtest.Eventually(b.t, "the mailbox is open", func() bool { return m.Health().Reading })
+	testenv.Eventually(b.t, "the mailbox is open", func() bool { return m.Health().Reading })
 	return m, end
 }
 
@@ -74,7 +75,7 @@ func (b *box) started() (m *Mailbox, end func()) {
 // filed waits until so many mails lie in one of our folders, and none in INBOX.
 func (b *box) filed(folder string, n int) {
 	b.t.Helper()
-	mailtest.Eventually(b.t, fmt.Sprintf("%d mails in %s", n, folder), func() bool {
+	testenv.Eventually(b.t, fmt.Sprintf("%d mails in %s", n, folder), func() bool {
 		return len(b.server.Mails("desk", "Refdesk/"+folder)) == n && len(b.server.Mails("desk", "")) == 0
 	})
 }
@@ -101,11 +102,11 @@ func TestMailFromBeforeTheDeskIsNotTouched(t *testing.T) {
 	b.server.Drop("desk", old...)
 	_, end := b.reading()
 	b.server.Drop("desk", letter("new", "new"))
-	mailtest.Eventually(t, "the new mail is filed", func() bool { return len(b.server.Mails("desk", "Refdesk/Done")) == 1 })
+	testenv.Eventually(t, "the new mail is filed", func() bool { return len(b.server.Mails("desk", "Refdesk/Done")) == 1 })
 	end()
 	_, end = b.reading() // a new leader knows where the mailbox stood
 	b.server.Drop("desk", letter("new2", "newer"))
-	mailtest.Eventually(t, "the next mail is filed, and the old ones alone are left", func() bool { // a mail that moves is in both for a moment
+	testenv.Eventually(t, "the next mail is filed, and the old ones alone are left", func() bool { // a mail that moves is in both for a moment
 		return len(b.server.Mails("desk", "Refdesk/Done")) == 2 && len(b.server.Mails("desk", "")) == len(old)
 	})
 	end()
@@ -130,7 +131,7 @@ func TestWithoutMove(t *testing.T) {
 			b.desk.Until("it is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
 			b.server.Drop("desk", letter("2", "two")) // the first is done with when the second is a ticket
 			b.desk.Until("the second is a ticket", func() bool { return len(b.desk.Tickets()) == 2 })
-			mailtest.Eventually(t, "both are where they belong", func() bool {
+			testenv.Eventually(t, "both are where they belong", func() bool {
 				return len(b.server.Mails("desk", "Refdesk/Done")) == 2*tc.moved && len(b.server.Mails("desk", "")) == 2-2*tc.moved
 			})
 			end()
@@ -224,7 +225,7 @@ func TestNewNumbers(t *testing.T) {
 			b.server.Forget("desk")
 			b.server.Start()
 			m, _ := b.reading()
-			mailtest.Eventually(t, "the mailbox is looked through", func() bool {
+			testenv.Eventually(t, "the mailbox is looked through", func() bool {
 				return len(b.server.Mails("desk", "Refdesk/Done")) == 2+tc.unknown-tc.left && len(b.server.Mails("desk", "")) == tc.left
 			})
 			if n := len(b.desk.Tickets()); n != tc.tickets {
@@ -241,7 +242,7 @@ func TestServerDownAndUp(t *testing.T) {
 	b := newBox(t)
 	m, _ := b.reading()
 	b.server.Stop()
-	mailtest.Eventually(t, "the failure is noticed", func() bool { return !m.Health().Reading && m.Health().Why != "" })
+	testenv.Eventually(t, "the failure is noticed", func() bool { return !m.Health().Reading && m.Health().Why != "" })
 	b.server.Start()
 	b.server.Drop("desk", letter("1", "one"))
 	b.filed("Done", 1)
@@ -251,16 +252,16 @@ func TestPasswordChanged(t *testing.T) {
 	b := newBox(t)
 	b.password("wrong")
 	m, _ := b.started()
-	mailtest.Eventually(t, "the refusal is noticed", func() bool { return strings.Contains(m.Health().Why, "sign-in") })
+	testenv.Eventually(t, "the refusal is noticed", func() bool { return strings.Contains(m.Health().Why, "sign-in") })
 	b.secret.Store(&secret{"deskpw", time.Now().Add(time.Minute)})
-	mailtest.Eventually(t, "a new password heals it", func() bool { return m.Health().Reading })
+	testenv.Eventually(t, "a new password heals it", func() bool { return m.Health().Reading })
 }
 
 func TestUntrustedCertificate(t *testing.T) {
 	b := newBox(t)
 	b.cfg.Trust = nil
 	m, _ := b.started()
-	mailtest.Eventually(t, "it is refused", func() bool { return strings.Contains(m.Health().Why, "certificate") })
+	testenv.Eventually(t, "it is refused", func() bool { return strings.Contains(m.Health().Why, "certificate") })
 	if m.Health().Reading {
 		t.Error("it is read all the same")
 	}
@@ -308,13 +309,13 @@ func TestCommitFails(t *testing.T) {
 	})
 	b.server.Drop("desk", letter("bad", "x", "Subject: bad"), letter("good", "y"))
 	b.desk.Until("the good one is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
-	mailtest.Eventually(t, "the bad one stays", func() bool {
+	testenv.Eventually(t, "the bad one stays", func() bool {
 		return len(b.server.Mails("desk", "")) == 1 && len(b.server.Mails("desk", "Refdesk/Done")) == 1
 	})
 	for range mostTries {
 		b.desk.Advance(31 * time.Minute)
 		b.server.Drop("desk", letter(time.Now().String(), "wakes it", "Date: "+b.desk.Now().Format(time.RFC1123Z)))
-		mailtest.Eventually(t, "a round is over", func() bool { return len(b.server.Mails("desk", "")) <= 1 })
+		testenv.Eventually(t, "a round is over", func() bool { return len(b.server.Mails("desk", "")) <= 1 })
 	}
-	mailtest.Eventually(t, "the bad one is put aside", func() bool { return len(b.server.Mails("desk", "Refdesk/Failed")) == 1 })
+	testenv.Eventually(t, "the bad one is put aside", func() bool { return len(b.server.Mails("desk", "Refdesk/Failed")) == 1 })
 }

@@ -14,6 +14,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 const hostedAddress = "desk@desk.test"
@@ -36,7 +37,7 @@ func newHosted(t *testing.T, start func(testing.TB) *mailtest.StandIn) *hosted {
 
 func (h *hosted) filed(folder string, n int) {
 	h.t.Helper()
-	mailtest.Eventually(h.t, fmt.Sprintf("%d mails in %s", n, folder), func() bool {
+	testenv.Eventually(h.t, fmt.Sprintf("%d mails in %s", n, folder), func() bool {
 		return len(h.site.Mails(hostedAddress, "Refdesk/"+folder)) == n && len(h.site.Mails(hostedAddress, "")) == 0
 	})
 }
@@ -93,7 +94,7 @@ func TestReadingMeansThatNewMailIsFound(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
 	h.site.Refuse("SEARCH", &imap.Error{Type: imap.StatusResponseTypeBad, Text: "Command Argument Error. 11"})
 	m, _ := h.started()
-	mailtest.Eventually(t, "it is tried again", func() bool {
+	testenv.Eventually(t, "it is tried again", func() bool {
 		if m.Health().Reading {
 			t.Fatal("it counts as read")
 		}
@@ -103,7 +104,7 @@ func TestReadingMeansThatNewMailIsFound(t *testing.T) {
 		t.Errorf("the trouble is %q", why)
 	}
 	h.site.Refuse("SEARCH", nil)
-	mailtest.Eventually(t, "it is read", func() bool { return m.Health().Reading })
+	testenv.Eventually(t, "it is read", func() bool { return m.Health().Reading })
 }
 
 // TestProvidersTrouble: what providers say is told in words that say what to do, and the desk waits as long as they ask.
@@ -126,7 +127,7 @@ func TestProvidersTrouble(t *testing.T) {
 			h := newHosted(t, tc.start)
 			tc.trouble(h.site)
 			m, end := h.started()
-			mailtest.Eventually(t, "the trouble is noticed", func() bool { return m.Health().Why != "" })
+			testenv.Eventually(t, "the trouble is noticed", func() bool { return m.Health().Why != "" })
 			if now := m.Health(); now.Reading || now.Lasting != tc.lasting || !strings.Contains(now.Why, tc.says) {
 				t.Errorf("it says %+v, want %q", now, tc.says)
 			}
@@ -158,7 +159,7 @@ func TestMovedFolder(t *testing.T) {
 	end()
 	h.site.RenameFolder(hostedAddress, "Library", "Reference")
 	m, _ = h.started()
-	mailtest.Eventually(t, "it is told", func() bool { return m.Health().Lasting })
+	testenv.Eventually(t, "it is told", func() bool { return m.Health().Lasting })
 	if why := m.Health().Why; !strings.Contains(why, "no folder called Library") {
 		t.Errorf("the trouble is %q", why)
 	}
@@ -258,7 +259,7 @@ func TestMailThatCantBeMoved(t *testing.T) {
 	h.desk.Until("both are tickets", func() bool { return len(h.desk.Tickets()) == 2 })
 	h.site.Drop(hostedAddress, "", letter("3", "three"))
 	h.desk.Until("the third is a ticket", func() bool { return len(h.desk.Tickets()) == 3 })
-	mailtest.Eventually(t, "the desk knows them", func() bool {
+	testenv.Eventually(t, "the desk knows them", func() bool {
 		m, err := NewMailbox(h.cfg, h.inbox).readMark(t.Context())
 		return err == nil && (m.From > 3 || m.Stay.Contains(3))
 	})

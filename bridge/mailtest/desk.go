@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 // Desk is a desk.Store in memory that knows terms: the claims of the sender are fenced by them. It is a leader too: each
@@ -170,7 +171,7 @@ func (d *Desk) Mails(ticket uint64) []*desk.MailOut {
 // Until waits until something is so on the desk; it looks after every change.
 func (d *Desk) Until(what string, is func() bool) {
 	d.t.Helper()
-	end := time.NewTimer(patience)
+	end := time.NewTimer(testenv.Patience)
 	defer end.Stop()
 	for {
 		changed := d.Changed()
@@ -180,7 +181,7 @@ func (d *Desk) Until(what string, is func() bool) {
 		select {
 		case <-changed:
 		case <-end.C:
-			d.t.Fatalf("not within %s: %s", patience, what)
+			d.t.Fatalf("not within %s: %s", testenv.Patience, what)
 		}
 	}
 }

@@ -16,6 +16,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // Dovecot is a running Dovecot: the mailboxes desk, alice and bob, each with its name and "pw" as the password.
@@ -37,22 +39,23 @@ func StartDovecot(t testing.TB, settings ...string) *Dovecot {
 	NeedRoot(t)
 	Need(t, "dovecot")
 	if _, err := os.Stat("/usr/lib/dovecot/lmtp"); err != nil {
-		lack(t, "dovecot-lmtpd is not installed")
+		testenv.Missing(t, "dovecot-lmtpd is not installed")
 	}
 	if _, err := os.Stat("/usr/lib/dovecot/imap"); err != nil {
-		lack(t, "dovecot-imapd is not installed")
+		testenv.Missing(t, "dovecot-imapd is not installed")
 	}
 	d := &Dovecot{t: t, Dir: folder(t), IMAP: FreePort(t), LMTP: FreePort(t)}
 	d.AuthSocket, d.conf = filepath.Join(d.Dir, "run", "auth-postfix"), filepath.Join(d.Dir, "dovecot.conf")
 	d.certificate()
 	owner, err := user.Lookup("mail") // an account that every Debian has
 	if err != nil {
-		lack(t, "there is no user called mail")
+		testenv.Missing(t, "there is no user called mail")
 	}
 	d.uid, d.gid = number(t, owner.Uid), number(t, owner.Gid)
 	d.ours(os.Mkdir(filepath.Join(d.Dir, "mail"), 0o755), filepath.Join(d.Dir, "mail"))
 	d.SetPassword("desk", "deskpw")
 	write(t, d.conf, d.text(settings))
+	testenv.Finally(t, "sh", "-c", `read -r group <"$0" && kill -s KILL -- "-$group"`, filepath.Join(d.Dir, "run", "master.pid"))
 	run(t, "dovecot", "-c", d.conf)
 	t.Cleanup(d.Stop)
 	greets(t, d.IMAP)
@@ -114,7 +117,7 @@ func (d *Dovecot) Stop() {
 	}
 	group := number(d.t, strings.TrimSpace(string(data)))
 	_ = syscall.Kill(group, syscall.SIGTERM) // the master tidies up
-	Eventually(d.t, "dovecot ends", func() bool {
+	testenv.Eventually(d.t, "dovecot ends", func() bool {
 		_, err := os.Stat(file)
 		return err != nil
 	})

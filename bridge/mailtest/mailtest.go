@@ -19,14 +19,16 @@ import (
 	"time"
 
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 // Need skips the test unless all programs are there; with CI=true it fails.
 func Need(t testing.TB, programs ...string) {
 	t.Helper()
+	testenv.NeedRealClock(t)
 	for _, p := range programs {
 		if find(p) == "" {
-			lack(t, p+" is not installed")
+			testenv.Missing(t, p+" is not installed")
 		}
 	}
 }
@@ -34,17 +36,10 @@ func Need(t testing.TB, programs ...string) {
 // NeedRoot skips the test unless it runs as root: Postfix and Dovecot drop to other users.
 func NeedRoot(t testing.TB) {
 	t.Helper()
+	testenv.NeedRealClock(t)
 	if os.Getuid() != 0 {
-		lack(t, "the mail servers can be started by root only")
+		testenv.Missing(t, "the mail servers can be started by root only")
 	}
-}
-
-func lack(t testing.TB, why string) {
-	t.Helper()
-	if os.Getenv("CI") == "true" {
-		t.Fatal(why)
-	}
-	t.Skip(why)
 }
 
 // find looks for a program, also where only root's path leads.
@@ -53,7 +48,7 @@ func find(name string) string {
 		return p
 	}
 	for _, dir := range []string{"/usr/sbin", "/sbin"} {
-		if p := filepath.Join(dir, name); exec.Command("test", "-x", p).Run() == nil {
+		if p := filepath.Join(dir, name); testenv.Command("test", "-x", p).Run() == nil {
 			return p
 		}
 	}
@@ -121,7 +116,7 @@ func run(t testing.TB, name string, args ...string) {
 		t.Fatal(err)
 	}
 	defer func() { _ = errors.Join(out.Close(), os.Remove(out.Name())) }()
-	cmd := exec.Command(find(name), args...)
+	cmd := testenv.Command(find(name), args...)
 	cmd.Stdout, cmd.Stderr = out, out
 	if err := cmd.Run(); err != nil {
 		said, _ := os.ReadFile(out.Name())
@@ -132,13 +127,13 @@ func run(t testing.TB, name string, args ...string) {
 // greets waits until a server on a port says its first word.
 func greets(t testing.TB, port int) {
 	t.Helper()
-	Eventually(t, fmt.Sprintf("port %d greets", port), func() bool {
-		c, err := net.DialTimeout("tcp", Loopback(port), 10*time.Second)
+	testenv.Eventually(t, fmt.Sprintf("port %d greets", port), func() bool {
+		c, err := net.DialTimeout("tcp", Loopback(port), testenv.Patience)
 		if err != nil {
 			return false
 		}
 		defer func() { _ = c.Close() }()
-		_ = c.SetReadDeadline(time.Now().Add(10 * time.Second))
+		_ = c.SetReadDeadline(time.Now().Add(testenv.Patience))
 		n, _ := c.Read(make([]byte, 3))
 		return n > 0
 	})
@@ -146,24 +141,3 @@ func greets(t testing.TB, port int) {
 
 // Loopback is the address of a port on this machine.
 func Loopback(port int) string { return fmt.Sprintf("127.0.0.1:%d", port) }
-
-// patience ends the wait for something that never happens. It promises no speed: a loaded machine may need many times what a
-// calm one does.
-const patience = 5 * time.Minute
-
-// Eventually looks again and again until something outside the process has happened. There is nothing to wait for by a channel
-// where another program does the work.
-func Eventually(t testing.TB, what string, is func() bool) {
-	t.Helper()
-	end := time.NewTimer(patience)
-	defer end.Stop()
-	look := time.NewTicker(20 * time.Millisecond)
-	defer look.Stop()
-	for !is() {
-		select {
-		case <-look.C:
-		case <-end.C:
-			t.Fatalf("not within %s: %s", patience, what)
-		}
-	}
-}

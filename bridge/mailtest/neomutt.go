@@ -5,10 +5,10 @@ package mailtest
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"syscall"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // Neomutt opens somebody's mailbox at Dovecot with the mail program of that name, answers the newest mail with a line above
@@ -47,15 +47,12 @@ push "<last-entry><reply><send-message><quit>y"
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command("script", "-qec", fmt.Sprintf("neomutt -n -F %s -f imap://%s@127.0.0.1:%d/INBOX", rc, name, box.IMAP), "/dev/null")
+	cmd := testenv.Command("script", "-qec", fmt.Sprintf("neomutt -n -F %s -f imap://%s@127.0.0.1:%d/INBOX", rc, name, box.IMAP), "/dev/null")
 	cmd.Env = append(os.Environ(), "TERM=xterm", "HOME="+dir)
 	cmd.Stdout, cmd.Stderr = screen, screen
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	testenv.StartGroup(t, cmd)
 	t.Cleanup(func() {
-		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
+		_ = cmd.Process.Kill()
 		_ = cmd.Wait() // it was killed
 		_ = screen.Close()
 		if t.Failed() {

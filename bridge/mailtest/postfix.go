@@ -5,10 +5,11 @@ package mailtest
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // Postfix is a running Postfix between desk.test, where the desk is, and patron.test, where alice and bob have mailboxes.
@@ -44,6 +45,7 @@ func StartPostfix(t testing.TB, d *Dovecot, desk string, settings ...string) *Po
 		aliases += local + "@desk.test desk@desk.test\n"
 	}
 	write(t, filepath.Join(p.conf, "aliases"), aliases)
+	testenv.Finally(t, find("postfix"), "-c", p.conf, "abort")
 	p.Start()
 	t.Cleanup(p.Stop)
 	return p
@@ -153,8 +155,8 @@ func (p *Postfix) Flush() {
 // Settle waits until it has delivered everything. A server that is stopped before it has answered gets its last mail once more.
 func (p *Postfix) Settle() {
 	p.t.Helper()
-	Eventually(p.t, "Postfix has delivered everything", func() bool {
-		out, err := exec.Command(find("postqueue"), "-c", p.conf, "-j").Output()
+	testenv.Eventually(p.t, "Postfix has delivered everything", func() bool {
+		out, err := testenv.Command(find("postqueue"), "-c", p.conf, "-j").Output()
 		return err == nil && len(out) == 0
 	})
 }
@@ -163,7 +165,7 @@ func (p *Postfix) Settle() {
 func (p *Postfix) Inject(from, to, mail string) {
 	p.t.Helper()
 	Need(p.t, "swaks")
-	cmd := exec.Command("swaks", "--server", "127.0.0.1", "--port", fmt.Sprint(p.MX), "--helo", "mx.patron.test", "--from", from, "--to", to, "--data", "-", "--hide-all")
+	cmd := testenv.Command("swaks", "--server", "127.0.0.1", "--port", fmt.Sprint(p.MX), "--helo", "mx.patron.test", "--from", from, "--to", to, "--data", "-", "--hide-all")
 	cmd.Stdin = strings.NewReader(mail)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		p.t.Fatalf("swaks: %v\n%s", err, out)

@@ -298,7 +298,7 @@ func TestTheEndOfATermEndsTheConversation(t *testing.T) {
 	s.set("RCPT", "250-wait\r\n")
 	w := NewWay(s.config()).Connection()
 	ctx, cancel := context.WithCancel(t.Context())
-	time.AfterFunc(50*time.Millisecond, cancel)
+	time.AfterFunc(50*time.Millisecond, cancel) // at any step: the last one never ends
 	if _, err := w.Send(ctx, letter, Hooks{}); err == nil {
 		t.Fatal("sent by nobody")
 	}

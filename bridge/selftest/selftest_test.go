@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/emersion/go-sasl"
 	"github.com/google/go-cmp/cmp"
@@ -32,7 +31,7 @@ func TestRun(t *testing.T) {
 	post.Set("header_checks = regexp:{{/^Subject:/ PREPEND Authentication-Results: mx.desk.test; dkim=none; spf=pass smtp.mailfrom=desk.test}}")
 	auth := func(context.Context) (sasl.Client, error) { return sasl.NewPlainClient("", "desk", "deskpw"), nil }
 	a := Account{
-		ID: "help", Address: "desk@desk.test", Bounce: "bounce+selftest@desk.test", Other: "digital@desk.test", Instance: "x", Patience: 20 * time.Second,
+		ID: "help", Address: "desk@desk.test", Bounce: "bounce+selftest@desk.test", Other: "digital@desk.test", Instance: "x",
 		SMTP: outbox.Config{Server: mailtest.Loopback(post.Submission), TLS: outbox.StartTLS, User: "desk", Auth: auth, Trust: box.Trust},
 		IMAP: inbox.IMAPConfig{Addr: mailtest.Loopback(box.IMAP), TLS: "starttls", User: "desk", Auth: auth, Trust: box.Trust},
 		DNS:  mailtest.Resolver(t, map[string]string{"desk.test": "v=spf1 mx -all", "_dmarc.desk.test": "v=DMARC1; p=none"}),

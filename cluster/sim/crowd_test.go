@@ -72,13 +72,13 @@ func (c *crowd) object(format string, args ...any) {
 // insist does a keyed command on one node after the other until its outcome is known.
 func (c *crowd) insist(r *rand.Rand, q desk.Request) (desk.Reply, error) {
 	var last error
-	for end := time.Now().Add(patient + 20*time.Second); time.Now().Before(end); {
+	for end := time.Now().Add(patient); time.Now().Before(end); {
 		x := c.w.nodes[r.IntN(len(c.w.nodes))].get()
 		if x == nil {
 			time.Sleep(time.Millisecond) // it is down
 			continue
 		}
-		ctx, cancel := context.WithTimeout(context.Background(), time.Duration(200+r.IntN(1300))*time.Millisecond)
+		ctx, cancel := context.WithTimeout(context.Background(), time.Duration(200+r.IntN(1300))*time.Millisecond) // callers give up, and ask again
 		reply, err := x.Do(ctx, q)
 		cancel()
 		var refusal *desk.Error
@@ -210,7 +210,7 @@ func (c *crowd) follow(ctx context.Context, r *rand.Rand) {
 			time.Sleep(time.Millisecond) // it is down
 			continue
 		}
-		short, cancel := context.WithTimeout(ctx, time.Duration(20+r.IntN(400))*time.Millisecond)
+		short, cancel := context.WithTimeout(ctx, time.Duration(20+r.IntN(400))*time.Millisecond) // followers break off, and go on
 		for b, err := range x.Follow(short, desk.NodeActor("follower"), desk.TopicAll(), at) {
 			if err != nil {
 				var refusal *desk.Error
@@ -260,7 +260,7 @@ func (c *crowd) judge() {
 	go func() { c.wg.Wait(); close(ended) }()
 	select {
 	case <-ended:
-	case <-time.After(patient + 30*time.Second):
+	case <-time.After(2 * patient):
 		w.t.Fatalf("seed %d: somebody is stuck", w.seed)
 	}
 	w.recover()

@@ -121,7 +121,7 @@ func (c *crowd) put(ctx context.Context, r *rand.Rand, text string) (hash string
 			time.Sleep(time.Millisecond) // it is down
 			continue
 		}
-		short, cancel := context.WithTimeout(ctx, time.Second)
+		short, cancel := context.WithTimeout(ctx, time.Second) // callers give up, and ask again
 		hash, _, err := x.Files.Put(short, strings.NewReader(text), 0)
 		cancel()
 		if err == nil {

@@ -236,7 +236,7 @@ func (w *world) loseLeadership(q desk.Request) (known bool) {
 	for i := range w.nodes {
 		w.net.cut(i, leader)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Second) // it can only run out
 	defer cancel()
 	if _, err := w.nodes[leader].get().Do(ctx, q); err == nil {
 		w.t.Fatal("a leader that hears nobody has acknowledged")

@@ -24,10 +24,11 @@ import (
 	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/store"
+	"refdesk/cluster/testenv"
 )
 
 // patient is how long anything may take once all faults are over.
-const patient = 30 * time.Second
+var patient = testenv.Patience
 
 // world is a desk of several nodes in this process, with a network, disks and clocks that the test may spoil.
 type world struct {
@@ -221,16 +222,8 @@ func (w *world) blackout(i int, r *rand.Rand) {
 // until waits for a condition when all faults are over.
 func (w *world) until(what string, f func() error) {
 	w.t.Helper()
-	limit := time.Now().Add(patient)
-	for {
-		err := f()
-		if err == nil {
-			return
-		}
-		if time.Now().After(limit) {
-			w.t.Fatalf("seed %d: %s: not within %s: %v", w.seed, what, patient, err)
-		}
-		time.Sleep(10 * time.Millisecond) // real nodes: there is nothing to synchronise with
+	if err := testenv.Poll(f); err != nil {
+		w.t.Fatalf("seed %d: %s: not within %s: %v", w.seed, what, patient, err)
 	}
 }
 

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"refdesk/cluster/testenv"
 )
 
 func everyCommand() (all []command) {
@@ -133,7 +135,7 @@ func TestCompletionOfBash(t *testing.T) {
 	script := completion(t, "bash")
 	for line, want := range typed {
 		words := strings.Split(line, " ")
-		cmd := exec.Command("bash", "-c", script+`
+		cmd := testenv.Command("bash", "-c", script+`
 			COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
 			_refdesk
 			echo "${COMPREPLY[*]}"`, "bash")
@@ -152,7 +154,7 @@ func TestCompletionOfFish(t *testing.T) {
 		if want == "" {
 			continue // the names of files
 		}
-		cmd := exec.Command("fish", "--no-config", "-c", script+"\ncomplete -C '"+line+"'")
+		cmd := testenv.Command("fish", "--no-config", "-c", script+"\ncomplete -C '"+line+"'")
 		cmd.Env = append(cmd.Environ(), "HOME="+t.TempDir())
 		out, err := cmd.CombinedOutput()
 		var got []string
@@ -169,7 +171,7 @@ func TestCompletionOfZsh(t *testing.T) {
 	script := completion(t, "zsh")
 	for line, want := range typed {
 		// _describe is zsh's own and shows what fits; here it prints what it gets.
-		cmd := exec.Command("zsh", "-f", "-c", `compdef() { }; _files() { }; _describe() { print -l -- ${(P)2%%:*} }
+		cmd := testenv.Command("zsh", "-f", "-c", `compdef() { }; _files() { }; _describe() { print -l -- ${(P)2%%:*} }
 			`+script+`
 			words=("$@") CURRENT=$#
 			_refdesk`, "zsh")
@@ -195,7 +197,7 @@ func TestManualPage(t *testing.T) {
 	if code := run(t.Context(), []string{"man"}, &page, &errs); code != 0 {
 		t.Fatalf("exit %d, %s", code, errs.String())
 	}
-	cmd := exec.Command("groff", "-ww", "-man", "-Tascii", "-P-cbou")
+	cmd := testenv.Command("groff", "-ww", "-man", "-Tascii", "-P-cbou")
 	cmd.Stdin, cmd.Stderr = &page, &errs
 	out, err := cmd.Output()
 	if err != nil || errs.Len() > 0 {

@@ -8,12 +8,13 @@ import (
 	"log/slog"
 	"net"
 	"os"
-	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"strconv"
 	"syscall"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/ctl"
 )
 
@@ -57,7 +58,13 @@ func TestReloadOfAnEarlierProgram(t *testing.T) {
 		stop()
 		<-over
 	}()
-	node := exec.Command("cat") // it ends at a signal
+	// A child ignores what its parent does, as under nohup, but not a signal that its parent catches.
+	caught := make(chan os.Signal, 1)
+	signal.Notify(caught, syscall.SIGHUP)
+	defer signal.Stop(caught)
+	limited, cancel := context.WithTimeout(ctx, testenv.Patience)
+	defer cancel()
+	node := testenv.CommandContext(limited, "cat") // it ends at a signal
 	if _, err := node.StdinPipe(); err != nil {
 		t.Fatal(err)
 	}

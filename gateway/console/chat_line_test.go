@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 func handle(t *testing.T, c *Console, in Input) Answer {
@@ -154,7 +155,7 @@ func TestLongBodiesAreReadInTime(t *testing.T) {
 			t.Errorf("%.20q: %d bytes of answer", body, len(a.Text))
 		}
 	}
-	if took := time.Since(began); took > 2*time.Minute {
+	if took := time.Since(began); took > testenv.Patience {
 		t.Errorf("that took %s", took)
 	}
 }

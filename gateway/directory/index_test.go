@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 func library(t testing.TB, people []desk.Patron) *index {
@@ -142,7 +143,7 @@ func TestLargeDirectory(t *testing.T) {
 	}
 	t.Logf("a file of %d MB, read in %v, %d MB beside it; a search takes %v",
 		len(file)>>20, read, (after.HeapAlloc-before.HeapAlloc)>>20, time.Since(start)/7)
-	if read > 5*time.Minute || time.Since(start) > time.Minute {
+	if max(read, time.Since(start)) > testenv.Patience {
 		t.Error("that is too slow")
 	}
 	runtime.KeepAlive(x)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // staff are those of the tests: Ana, two Bens and Zoë Ní Bhriain for the reference desk, Dora elsewhere, Otto gone.
@@ -251,7 +252,7 @@ func TestReadIsBounded(t *testing.T) {
 		if got := said(Import([]byte(tc.file), reference(""), staff(), thursday, Unsure, nil)); !strings.Contains(got, tc.want) {
 			t.Errorf("%s: got %.200s", name, got)
 		}
-		if took := time.Since(begun); took > 10*time.Second {
+		if took := time.Since(begun); took > testenv.Patience {
 			t.Errorf("%s took %s", name, took)
 		}
 	}

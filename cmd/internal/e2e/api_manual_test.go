@@ -12,16 +12,14 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
-	"syscall"
 	"testing"
-	"time"
 
 	domain "refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -82,19 +80,16 @@ func TestExamplesOfTheAPI(t *testing.T) {
 	})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*patience)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "bash", "-c", own.Replace(script))
+	cmd := testenv.CommandContext(ctx, "bash", "-c", own.Replace(script))
 	cmd.Dir, cmd.Env = home, append(os.Environ(), "PATH="+filepath.Join(home, "bin")+":"+os.Getenv("PATH"), "CURL_HOME="+home)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // the listener goes on after the last example
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
-	cmd.WaitDelay = time.Second
 	printed, err := os.Create(filepath.Join(home, "printed"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = printed.Close() }()
 	cmd.Stdout, cmd.Stderr = printed, printed
-	err = cmd.Run()
-	_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
+	testenv.StartGroup(t, cmd) // the listener goes on after the last example
+	err = cmd.Wait()
 	out, errRead := os.ReadFile(printed.Name())
 	if err := errors.Join(err, errRead); err != nil {
 		t.Fatalf("%v\n%s", err, out)

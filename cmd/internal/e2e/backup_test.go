@@ -8,13 +8,14 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // A desk is saved while its patrons write, restored on another machine as a new one, and goes on there: nothing that was
@@ -161,7 +162,7 @@ func restored(t *testing.T, r *running, saved, key string) (url, home string) {
 	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command(binary(t), "serve", "-c", config)
+	cmd := testenv.Command(binary(t), "serve", "-c", config)
 	log := &lockedFile{}
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {

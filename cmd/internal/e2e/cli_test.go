@@ -16,13 +16,14 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // refdesk runs a command to its end.
 func refdesk(t testing.TB, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
-	cmd := exec.Command(binary(t), args...)
+	cmd := testenv.Command(binary(t), args...)
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs
 	if err := cmd.Start(); err != nil {

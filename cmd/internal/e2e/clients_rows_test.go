@@ -5,13 +5,13 @@ package e2e
 import (
 	"encoding/json"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -97,7 +97,7 @@ var upstream = regexp.MustCompile(`^(?:\d+:)?([0-9.]*[0-9])`)
 // debian returns a function that returns the version of an installed package, without Debian's additions.
 func debian(name string) func() string {
 	return func() string {
-		out, err := exec.Command("dpkg-query", "-W", "-f", "${Version}", name).Output()
+		out, err := testenv.Command("dpkg-query", "-W", "-f", "${Version}", name).Output()
 		if m := upstream.FindSubmatch(out); err == nil && m != nil {
 			return string(m[1])
 		}

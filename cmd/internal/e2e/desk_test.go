@@ -8,7 +8,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -23,6 +22,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // desk is what `refdesk demo --json` prints, by the contract of the command line.
@@ -103,7 +104,7 @@ var program = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	bin := filepath.Join(dir, "refdesk")
-	if out, err := exec.Command("go", "build", "-o", bin, "refdesk/cmd/refdesk").CombinedOutput(); err != nil {
+	if out, err := testenv.Command("go", "build", "-o", bin, "refdesk/cmd/refdesk").CombinedOutput(); err != nil {
 		return "", errors.Join(fmt.Errorf("build refdesk: %w\n%s", err, out), os.RemoveAll(dir))
 	}
 	built = dir
@@ -113,10 +114,6 @@ var program = sync.OnceValues(func() (string, error) {
 var built string // folder of the binary, removed by TestMain
 
 func TestMain(m *testing.M) {
-	flag.Parse()
-	if limit := flag.Lookup("test.timeout").Value.(flag.Getter).Get().(time.Duration); limit > 0 {
-		lastMoment = time.Now().Add(limit - reportTime)
-	}
 	code := m.Run()
 	if built != "" {
 		os.RemoveAll(built)
@@ -177,7 +174,7 @@ func startProgram(t testing.TB, program string, n int, flags ...string) *running
 // launch starts the demo with the same flags as before.
 func (r *running) launch() {
 	r.t.Helper()
-	r.cmd = exec.Command(r.program, r.flags...)
+	r.cmd = testenv.Command(r.program, r.flags...)
 	r.cmd.Stderr = r.log
 	out, err := r.cmd.StdoutPipe()
 	if err != nil {
@@ -265,7 +262,7 @@ func (r *running) restart(i int) {
 		r.launch()
 	} else {
 		n := r.Nodes[i]
-		cmd := exec.Command(n.Start[0], n.Start[1:]...)
+		cmd := testenv.Command(n.Start[0], n.Start[1:]...)
 		cmd.Stdout, cmd.Stderr = r.log, r.log
 		if err := cmd.Start(); err != nil {
 			r.t.Fatal(err)

@@ -6,16 +6,18 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
+	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // edit replaces a part of a source file for one build; the file itself stays as it is.
 type edit struct {
-	file     string // from the module's root, or in GOROOT when it begins with "src/"
+	file     string // from the module's root
 	old, new string
 }
 
@@ -29,16 +31,14 @@ type variants struct {
 // build returns the path of a variant. It fails if the source no longer has the words to replace.
 func (v *variants) build(t testing.TB, name string, edits ...edit) string {
 	t.Helper()
-	plain := binary(t)
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	if path := v.built[name]; path != "" {
-		return path
-	}
-	dir := filepath.Dir(plain)
+	return v.overlaid(t, name, func(dir string) { writeOverlay(t, dir, name, edits) })
+}
+
+func writeOverlay(t testing.TB, dir, name string, edits []edit) {
+	t.Helper()
 	replace := map[string]string{}
 	for i, e := range edits {
-		path, err := e.path()
+		path, err := filepath.Abs(filepath.Join(moduleRoot, e.file))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -63,13 +63,26 @@ func (v *variants) build(t testing.TB, name string, edits ...edit) string {
 	}
 	overlay, err := json.Marshal(map[string]any{"Replace": replace})
 	if err == nil {
-		err = os.WriteFile(filepath.Join(dir, name+".json"), overlay, 0o600)
+		err = os.WriteFile(filepath.Join(dir, "overlay.json"), overlay, 0o600)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	out := filepath.Join(dir, "refdesk-"+name)
-	cmd := exec.Command("go", "build", "-overlay", filepath.Join(dir, name+".json"), "-o", out, "refdesk/cmd/refdesk")
+}
+
+// overlaid builds a variant with the overlay.json that write puts into a folder.
+func (v *variants) overlaid(t testing.TB, name string, write func(dir string)) string {
+	t.Helper()
+	testenv.NeedRealClock(t) // a build takes one overlay
+	out := binary(t) + "-" + name
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if path := v.built[name]; path != "" {
+		return path
+	}
+	dir := t.TempDir()
+	write(dir)
+	cmd := testenv.Command("go", "build", "-overlay", filepath.Join(dir, "overlay.json"), "-o", out, "refdesk/cmd/refdesk")
 	if said, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build variant %s: %v\n%s", name, err, said)
 	}
@@ -80,31 +93,13 @@ func (v *variants) build(t testing.TB, name string, edits ...edit) string {
 	return out
 }
 
-func (e edit) path() (string, error) {
-	if !strings.HasPrefix(e.file, "src/") {
-		return filepath.Abs(filepath.Join(moduleRoot, e.file))
-	}
-	root, err := exec.Command("go", "env", "GOROOT").Output()
-	return filepath.Join(strings.TrimSpace(string(root)), e.file), err
-}
-
-// clockEnv shifts the wall clock of the variant "shifted" by so many seconds.
-const clockEnv = "REFDESK_TEST_CLOCK"
-
-// shifted returns the program with another wall clock, in all that it does.
+// shifted returns the program whose wall clock testenv.ClockEnv shifts, in all that it does.
 func (v *variants) shifted(t testing.TB) string {
-	return v.build(t, "shifted",
-		edit{"src/time/time.go", "func Now() Time {\n\tsec, nsec, mono := runtimeNow()\n", "func Now() Time {\n\tsec, nsec, mono := runtimeNow()\n\tsec += shift\n"},
-		edit{"src/time/time.go", "// UTC returns t with the location set to UTC.\n", `var shift = func() int64 {
-	s, _ := syscall.Getenv("` + clockEnv + `")
-	n, _ := atoi(s)
-	return int64(n)
-}()
-
-// UTC returns t with the location set to UTC.
-`},
-		edit{"src/time/time.go", "import (\n", "import (\n\t\"syscall\"\n"},
-	)
+	return v.overlaid(t, "shifted", func(dir string) {
+		if said, err := testenv.Command(filepath.Join(moduleRoot, ".ci", "shifted-clock"), dir).CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, said)
+		}
+	})
 }
 
 // eagerSnapshots returns the program with a log that is cut after some hundred entries, in small files.

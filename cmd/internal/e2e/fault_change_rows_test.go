@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	domain "refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // changeFaults returns what an administrator does to a desk while it works.
@@ -44,7 +45,7 @@ func changeFaults() []fault {
 
 // growth returns what is missing for a desk to grow, or "".
 func growth(t testing.TB) string {
-	said, _ := exec.Command(binary(t), "-h").CombinedOutput()
+	said, _ := testenv.Command(binary(t), "-h").CombinedOutput()
 	if !regexp.MustCompile(`(?m)^\s*(refdesk )?join\b`).Match(said) {
 		return "refdesk join"
 	}
@@ -146,7 +147,7 @@ func (x *trial) votes(id string, want bool) {
 // words runs the program and returns what it prints; it has to succeed.
 func (g *rig) words(args ...string) string {
 	g.t.Helper()
-	out, err := exec.Command(g.program, args...).Output()
+	out, err := testenv.Command(g.program, args...).Output()
 	if err != nil {
 		var exit *exec.ExitError
 		if errors.As(err, &exit) {

@@ -221,7 +221,7 @@ func TestFaultyDisk(t *testing.T) {
 	select {
 	case <-done:
 		t.Error("a write went through while the disk hung")
-	case <-time.After(300 * time.Millisecond):
+	case <-time.After(300 * time.Millisecond): // the pace of the fault
 	}
 	v.thaw()
 	<-done

@@ -6,11 +6,12 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // joinMoments returns what refdesk join says on its way; it is killed after each, and at once.
@@ -41,7 +42,7 @@ func (x *trial) newcomer(id string) newcomer {
 // killed starts to join, and is killed soon after it has printed something.
 func (n newcomer) killed(after string) {
 	n.x.t.Helper()
-	cmd := exec.Command(n.x.program, n.words...)
+	cmd := testenv.Command(n.x.program, n.words...)
 	said := &watched{want: after, seen: make(chan struct{})}
 	cmd.Stdout, cmd.Stderr = said, said
 	if err := cmd.Start(); err != nil {

@@ -9,7 +9,6 @@ import (
 	"math/rand/v2"
 	"net"
 	"os"
-	"os/exec"
 	"runtime"
 	"strings"
 	"sync"
@@ -18,6 +17,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"refdesk/cluster/testenv"
 )
 
 // network connects one host for each node, each in its own network namespace. Only this test joins them: every host's packets come out of a
@@ -117,7 +118,7 @@ func newHost(ns, dev, addr string, n int) (_ *host, err error) {
 }
 
 func sh(name string, args ...string) error {
-	out, err := exec.Command(name, args...).CombinedOutput()
+	out, err := testenv.Command(name, args...).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("%s %s: %w: %s", name, strings.Join(args, " "), err, out)
 	}

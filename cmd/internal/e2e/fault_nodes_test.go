@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/ctl"
 )
 
@@ -139,7 +140,7 @@ func (g *rig) start(i int) {
 	g.t.Helper()
 	p := g.nodes[i]
 	argv := append(slices.Clone(p.wrapped), cmp.Or(p.program, g.program), "serve", "-c", p.file)
-	cmd := exec.Command(argv[0], argv[1:]...)
+	cmd := testenv.Command(argv[0], argv[1:]...)
 	cmd.Stdout, cmd.Stderr, cmd.Env = p.log, p.log, append(os.Environ(), p.env...)
 	run := cmd.Start
 	if g.net != nil {

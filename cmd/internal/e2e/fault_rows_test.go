@@ -7,6 +7,8 @@ import (
 	"slices"
 	"syscall"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // failoverMost limits the time from a fault of the leader to the next acknowledged line, on a machine that does nothing else.
@@ -147,7 +149,7 @@ func timeFaults() []fault {
 			const wrong = 0
 			if x.n == 0 {
 				x.end(wrong)
-				x.nodes[wrong].env = []string{clockEnv + "=" + shift}
+				x.nodes[wrong].env = []string{testenv.ClockEnv + "=" + shift}
 				x.again(wrong)
 			}
 			for range 20 { // until the lot falls on it

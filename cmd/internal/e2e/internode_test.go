@@ -143,7 +143,7 @@ func TestTypingPassesBetweenNodes(t *testing.T) {
 			}
 			select {
 			case <-ctx.Done():
-			case <-time.After(2 * time.Second):
+			case <-time.After(2 * time.Second): // the pace of typing
 			}
 		}
 	})

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -36,7 +36,7 @@ func TestLibrariesManual(t *testing.T) {
 		if strings.HasPrefix(line, "make run") {
 			continue // TestPartnersAnswerInTheEvening runs that demo
 		}
-		cmd := exec.CommandContext(t.Context(), "sh", "-c", line)
+		cmd := testenv.CommandContext(t.Context(), "sh", "-c", line)
 		cmd.Dir, cmd.Env = home, append(os.Environ(), "PATH="+home+":"+os.Getenv("PATH"))
 		out, err := cmd.CombinedOutput()
 		if err != nil {

@@ -105,7 +105,7 @@ func (m *mailed) answerAll(ctx context.Context, client *http.Client) {
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(100 * time.Millisecond):
+		case <-time.After(100 * time.Millisecond): // before the next try
 		}
 	}
 }
@@ -166,7 +166,7 @@ func (m *mailed) settled(questions int) {
 		if time.Since(moved) > patience {
 			m.t.Fatalf("%d of %d questions have no answer, and nothing has moved for %s", missing, questions, patience)
 		}
-		time.Sleep(time.Second)
+		time.Sleep(time.Second) // between two looks
 	}
 	staff := newWebClient(m.t.(*testing.T))
 	staff.signIn(m.Nodes[0], m.operator(m.t, "ana"))
@@ -216,7 +216,7 @@ func (s *filterSession) Data(r io.Reader) error {
 		return err
 	}
 	if strings.HasPrefix(s.to, "slow@") {
-		time.Sleep(90 * time.Second)
+		time.Sleep(90 * time.Second) // the server is this slow
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

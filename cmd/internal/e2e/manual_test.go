@@ -19,6 +19,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // manualFile is the first page of the documentation for administrators.
@@ -56,7 +58,7 @@ func openManual(t *testing.T) *manual {
 		}
 	}
 	m.program, m.download = filepath.Join(m.dir, "installed"), filepath.Join(m.dir, "downloaded")
-	if out, err := exec.Command("sh", "-c", `cp "$0" "$1" && cp "$0" "$2"`, binary(t), m.program, m.download).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("sh", "-c", `cp "$0" "$1" && cp "$0" "$2"`, binary(t), m.program, m.download).CombinedOutput(); err != nil {
 		t.Fatalf("copy the program: %v, %s", err, out)
 	}
 	unit, err := os.ReadFile(filepath.Join(packaging, "refdesk.service"))
@@ -152,7 +154,7 @@ func (x *machine) shell(command string, words ...string) *exec.Cmd {
 	if strings.HasPrefix(command, "refdesk init") || strings.HasPrefix(command, "refdesk join") {
 		command += " --http " + x.http + " --xmpp " + x.xmpp // on machines of their own nobody is in the way
 	}
-	cmd := exec.Command("sh", "-c", strings.NewReplacer(append(words, x.words...)...).Replace(command))
+	cmd := testenv.Command("sh", "-c", strings.NewReplacer(append(words, x.words...)...).Replace(command))
 	cmd.Dir = filepath.Join(x.root, "home")
 	if readsConfiguration.MatchString(command) {
 		cmd.Dir = x.desk("")
@@ -173,10 +175,8 @@ func (x *machine) ends(code int, want, command string, words ...string) string {
 	cmd := x.shell(command, words...)
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs
-	err := cmd.Start()
-	if err != nil {
-		x.m.t.Fatal(err)
-	}
+	cmd.WaitDelay = patience // the program holds the pipes when its shell is killed
+	testenv.StartGroup(x.m.t, cmd)
 	late := time.AfterFunc(patience, func() { _ = cmd.Process.Kill() })
 	_ = cmd.Wait()
 	late.Stop()

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -15,6 +14,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // data returns the data directory of node i.
@@ -100,7 +101,7 @@ func (r *running) join(id string) {
 func (r *running) serve(i int) {
 	r.t.Helper()
 	n := r.Nodes[i]
-	cmd := exec.Command(n.Start[0], n.Start[1:]...)
+	cmd := testenv.Command(n.Start[0], n.Start[1:]...)
 	cmd.Stdout, cmd.Stderr = r.log, r.log
 	if err := cmd.Start(); err != nil {
 		r.t.Fatal(err)

@@ -17,6 +17,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // monitoringDir contains the rules and the dashboard for an administrator's Prometheus and Grafana.
@@ -185,11 +187,8 @@ func expressions(t *testing.T) (out []string) {
 func TestPrometheusTakesTheFiles(t *testing.T) {
 	t.Parallel()
 	promtool, err := exec.LookPath("promtool")
-	switch {
-	case err != nil && os.Getenv("CI") == "true":
-		t.Fatal("promtool is missing: .ci/clients gets it")
-	case err != nil:
-		t.Skip("promtool is missing: .ci/clients gets it")
+	if err != nil {
+		testenv.Missing(t, "promtool is missing: .ci/clients gets it")
 	}
 	dir := t.TempDir()
 	var queries strings.Builder
@@ -215,7 +214,7 @@ func TestPrometheusTakesTheFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, args := range [][]string{{"check", "config", "prometheus.yml"}, {"check", "rules", "queries.yml"}, {"test", "rules", "cases.yml"}} {
-		cmd := exec.Command(promtool, args...)
+		cmd := testenv.Command(promtool, args...)
 		cmd.Dir = dir
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Errorf("promtool %s: %v\n%s", strings.Join(args, " "), err, out)

@@ -4,12 +4,13 @@ package e2e
 
 import (
 	"errors"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"syscall"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // firstSteps are the addresses and the account in the steps that the demo prints, in their order.
@@ -20,7 +21,7 @@ var firstSteps = regexp.MustCompile(`(?s)1\. .*?(http://\S+)\s+Sign in as (\S+) 
 func TestNewcomer(t *testing.T) {
 	t.Parallel()
 	base := freePorts(t, 1)
-	cmd := exec.Command(binary(t), "demo", "--dir", filepath.Join(t.TempDir(), "desk"), "--http", addressAt(base), "--https", addressAt(base+1),
+	cmd := testenv.Command(binary(t), "demo", "--dir", filepath.Join(t.TempDir(), "desk"), "--http", addressAt(base), "--https", addressAt(base+1),
 		"--xmpp", addressAt(base+2), "--xmpps", addressAt(base+3), "--smtp", addressAt(base+4))
 	var said lockedFile
 	cmd.Stdout, cmd.Stderr = &said, &said

@@ -14,6 +14,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // serviceUser is nobody's number on the machines that run this.
@@ -32,15 +34,15 @@ func TestServiceDirectory(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(lib) })
 	program := filepath.Join(lib, "refdesk")
-	if out, err := exec.Command("sh", "-c", `chmod 755 "$0" && install -m 755 "$1" "$2"`, lib, binary(t), program).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("sh", "-c", `chmod 755 "$0" && install -m 755 "$1" "$2"`, lib, binary(t), program).CombinedOutput(); err != nil {
 		t.Fatalf("%v, %s", err, out)
 	}
 	base := freePorts(t, 1)
 	port := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	as := func(user uint32, in string, args ...string) *exec.Cmd {
-		cmd := exec.Command(program, args...)
+		cmd := testenv.Command(program, args...)
 		cmd.Dir = in
-		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: user, Gid: user}}
+		cmd.SysProcAttr.Credential = &syscall.Credential{Uid: user, Gid: user}
 		return cmd
 	}
 	owned := func(maker, dir string) {

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // newDebian makes a new Debian with some packages more than it needs.
@@ -24,7 +26,7 @@ func newDebian(t *testing.T, packages ...string) (root string) {
 	for _, p := range packages {
 		words = append(words, "--include="+p)
 	}
-	if out, err := exec.Command("mmdebstrap", append(words, "stable", root)...).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("mmdebstrap", append(words, "stable", root)...).CombinedOutput(); err != nil {
 		t.Fatalf("make a new Debian: %v, %s", err, out)
 	}
 	return root
@@ -37,10 +39,10 @@ func boot(t *testing.T, debian string) system {
 		t.Skip("it takes systemd-nspawn to boot a Debian")
 	}
 	s := system{t: t, root: filepath.Join(t.TempDir(), "machine")}
-	if out, err := exec.Command("cp", "--archive", debian, s.root).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("cp", "--archive", debian, s.root).CombinedOutput(); err != nil {
 		t.Fatalf("copy the Debian: %v, %s", err, out)
 	}
-	container := exec.Command("systemd-nspawn", "--quiet", "--register=no", "--keep-unit", "--private-network", "--boot", "--directory", s.root)
+	container := testenv.Command("systemd-nspawn", "--quiet", "--register=no", "--keep-unit", "--private-network", "--boot", "--directory", s.root)
 	container.Env = append(os.Environ(), "SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1") // the machine around it may still have the older kind of groups
 	var console lockedFile
 	container.Stdout, container.Stderr = &console, &console
@@ -99,7 +101,7 @@ func (s system) until(want, line string) {
 // install has apt install a package from this machine, and returns what it prints.
 func (s system) install(file string, flags ...string) string {
 	s.t.Helper()
-	if out, err := exec.Command("cp", file, filepath.Join(s.root, "refdesk.deb")).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("cp", file, filepath.Join(s.root, "refdesk.deb")).CombinedOutput(); err != nil {
 		s.t.Fatalf("%v, %s", err, out)
 	}
 	return s.says("Setting up refdesk", append([]string{"apt-get", "install", "--yes", "--no-install-recommends", "/refdesk.deb"}, flags...)...)

@@ -5,13 +5,13 @@ package e2e
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	domain "refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/earlier"
 )
 
@@ -34,7 +34,7 @@ func TestPackageTakesOver(t *testing.T) {
 	base := newDebian(t, "systemd-sysv")
 	programs := new(variants)
 	first := programs.earlier(t, earlier.FirstRelease)
-	manual, err := exec.Command("git", "-C", moduleRoot, "show", earlier.FirstRelease+":"+manualFile).Output()
+	manual, err := testenv.Command("git", "-C", moduleRoot, "show", earlier.FirstRelease+":"+manualFile).Output()
 	unit := unitOfTheManual.FindSubmatch(manual)
 	if err != nil || unit == nil {
 		t.Fatalf("the first manual has no service: %v", err)
@@ -48,7 +48,7 @@ func TestPackageTakesOver(t *testing.T) {
 	source := filepath.Join(filepath.Dir(second), earlier.SecondRelease)
 	t.Run("from the second release without its package", func(t *testing.T) {
 		s := boot(t, base)
-		if out, err := exec.Command(filepath.Join(source, "cmd/internal/packaging/install.sh"), second, "/usr/local", s.root).CombinedOutput(); err != nil {
+		if out, err := testenv.Command(filepath.Join(source, "cmd/internal/packaging/install.sh"), second, "/usr/local", s.root).CombinedOutput(); err != nil {
 			t.Fatalf("%v, %s", err, out)
 		}
 		s.types("", "systemd-sysusers && refdesk init /var/lib/refdesk && systemctl daemon-reload && systemctl enable --now refdesk")
@@ -61,7 +61,7 @@ func TestPackageTakesOver(t *testing.T) {
 		s.types("feature level 3", "/usr/lib/refdesk/move back")
 	})
 	t.Run("from the second release", func(t *testing.T) {
-		if out, err := exec.Command("make", "-C", source, "package").CombinedOutput(); err != nil {
+		if out, err := testenv.Command("make", "-C", source, "package").CombinedOutput(); err != nil {
 			t.Fatalf("make the package of the second release: %v, %s", err, out)
 		}
 		before, err := filepath.Glob(filepath.Join(source, "dist/*.deb"))
@@ -85,7 +85,7 @@ func (s system) serves(program, unit, name string, words ...string) {
 			s.t.Fatal(err)
 		}
 	}
-	if out, err := exec.Command("cp", program, place("/usr/local/bin/refdesk")).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("cp", program, place("/usr/local/bin/refdesk")).CombinedOutput(); err != nil {
 		s.t.Fatalf("%v, %s", err, out)
 	}
 	if err := os.WriteFile(filepath.Join(s.root, "etc/systemd/system", name+".service"), []byte(in.Replace(unit)), 0o644); err != nil {

@@ -4,11 +4,12 @@ package e2e
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // typedSlowly runs a command at a terminal, where somebody answers its questions one after the other.
@@ -60,7 +61,7 @@ func TestPackageService(t *testing.T) {
 func (s system) opens(link, host string) {
 	s.t.Helper()
 	inside := []string{"--net", "--target", s.enter[len(s.enter)-1], "curl", "--silent", "--show-error", "--insecure", "--resolve", host + ":443:127.0.0.1", link}
-	if page, err := exec.Command("nsenter", inside...).CombinedOutput(); err != nil || !strings.Contains(string(page), "Welcome") {
+	if page, err := testenv.Command("nsenter", inside...).CombinedOutput(); err != nil || !strings.Contains(string(page), "Welcome") {
 		s.t.Errorf("the first link doesn't open: %v, %s", err, page)
 	}
 }
@@ -125,10 +126,10 @@ func (s system) waitsForMajority() {
 // installedElsewhere installs the program as `make install PREFIX=/opt/desk` does. The service that it names has to be that one.
 func (s system) installedElsewhere() {
 	s.t.Helper()
-	if out, err := exec.Command(filepath.Join(packaging, "install.sh"), filepath.Join(s.root, "usr/bin/refdesk"), "/opt/desk", s.root).CombinedOutput(); err != nil {
+	if out, err := testenv.Command(filepath.Join(packaging, "install.sh"), filepath.Join(s.root, "usr/bin/refdesk"), "/opt/desk", s.root).CombinedOutput(); err != nil {
 		s.t.Fatalf("%v, %s", err, out)
 	}
-	if out, err := exec.Command("cp", filepath.Join(packaging, "installed.sh"), filepath.Join(s.root, "installed.sh")).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("cp", filepath.Join(packaging, "installed.sh"), filepath.Join(s.root, "installed.sh")).CombinedOutput(); err != nil {
 		s.t.Fatalf("%v, %s", err, out)
 	}
 	s.types("systemctl restart refdesk", "INSTALLED=/opt/desk sh /installed.sh")

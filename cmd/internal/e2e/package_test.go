@@ -16,6 +16,7 @@ import (
 	"syscall"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 
 	"refdesk/cmd/internal/earlier"
@@ -42,7 +43,7 @@ func TestInstalled(t *testing.T) {
 	if err := earlier.Compile(moduleRoot, "./cmd/refdesk", program); err != nil { // as `make build` does it: without a C library
 		t.Fatal(err)
 	}
-	if out, err := exec.Command(filepath.Join(packaging, "install.sh"), program, "/opt/desk", root).CombinedOutput(); err != nil {
+	if out, err := testenv.Command(filepath.Join(packaging, "install.sh"), program, "/opt/desk", root).CombinedOutput(); err != nil {
 		t.Fatalf("%v, %s", err, out)
 	}
 	for file, part := range map[string]string{
@@ -84,7 +85,7 @@ func (s system) command(words ...string) *exec.Cmd {
 	if enter == nil {
 		enter = []string{"chroot", s.root}
 	}
-	cmd := exec.Command(enter[0], slices.Concat(enter[1:], words)...)
+	cmd := testenv.Command(enter[0], slices.Concat(enter[1:], words)...)
 	cmd.Env = []string{"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND=noninteractive"}
 	return cmd
 }
@@ -133,7 +134,7 @@ func TestServiceIsConfined(t *testing.T) {
 		if err := os.WriteFile(file, bytes.ReplaceAll(unit, []byte("@BIN@"), []byte("/usr/bin")), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		out, err := exec.Command("systemd-analyze", "security", "--offline=true", "--threshold=20", "--no-pager", file).CombinedOutput()
+		out, err := testenv.Command("systemd-analyze", "security", "--offline=true", "--threshold=20", "--no-pager", file).CombinedOutput()
 		if err != nil {
 			t.Errorf("%s is exposed beyond 2.0: %v, %s", name, err, out)
 		}
@@ -148,7 +149,7 @@ func TestPackage(t *testing.T) {
 		t.Skip("make package-test names the package")
 	}
 	s := system{t: t, root: newDebian(t), program: "refdesk"}
-	if out, err := exec.Command("cp", file, filepath.Join(s.root, "refdesk.deb")).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("cp", file, filepath.Join(s.root, "refdesk.deb")).CombinedOutput(); err != nil {
 		t.Fatalf("%v, %s", err, out)
 	}
 	install := []string{"apt-get", "install", "--yes", "--reinstall", "--no-install-recommends", "/refdesk.deb"}

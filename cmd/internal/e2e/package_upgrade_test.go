@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
 
 	domain "refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/earlier"
 )
 
@@ -39,10 +39,10 @@ func TestPackageUpgrades(t *testing.T) {
 	l := startLoad(t, r)
 	l.more(r, chats)
 	saved := filepath.Join(t.TempDir(), "saved")
-	if out, err := exec.Command(program, "backup", saved, "--dir", r.data(0)).CombinedOutput(); err != nil {
+	if out, err := testenv.Command(program, "backup", saved, "--dir", r.data(0)).CombinedOutput(); err != nil {
 		t.Fatalf("backup: %v, %s", err, out)
 	}
-	if out, err := exec.Command("dpkg-deb", "--extract", file, root).CombinedOutput(); err != nil {
+	if out, err := testenv.Command("dpkg-deb", "--extract", file, root).CombinedOutput(); err != nil {
 		t.Fatalf("unpack the package: %v, %s", err, out)
 	}
 	l.more(r, chats)
@@ -68,7 +68,7 @@ func TestPackageUpgrades(t *testing.T) {
 		return nil
 	})
 	l.verify(r)
-	if out, err := exec.Command(program, "verify", saved, "--key", filepath.Join(r.data(0), "desk.key")).CombinedOutput(); err != nil || !strings.Contains(string(out), "no objections") {
+	if out, err := testenv.Command(program, "verify", saved, "--key", filepath.Join(r.data(0), "desk.key")).CombinedOutput(); err != nil || !strings.Contains(string(out), "no objections") {
 		t.Errorf("the backup from before: %v, %s", err, out)
 	}
 }

@@ -115,7 +115,7 @@ func (p *patron) insist(ctx context.Context, path string, body, result any) erro
 		select {
 		case <-ctx.Done():
 			return errors.Join(fmt.Errorf("no acknowledgement in %s; last %d %s", p.patient, status, answer), err)
-		case <-time.After(50 * time.Millisecond):
+		case <-time.After(50 * time.Millisecond): // before the next try
 		}
 	}
 }

@@ -15,7 +15,6 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -25,6 +24,7 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/bridge/mailtest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -100,7 +100,7 @@ func (p proxy) start(t *testing.T, to proxied, ca string) *webClient {
 // runServer runs a server of Debian until the test ends. What it keeps for itself goes into the folder.
 func runServer(t *testing.T, folder, program string, args ...string) {
 	t.Helper()
-	cmd := exec.Command(program, args...)
+	cmd := testenv.Command(program, args...)
 	cmd.Env = append(os.Environ(), "HOME="+folder, "XDG_DATA_HOME="+folder, "XDG_CONFIG_HOME="+folder)
 	var log lockedFile
 	cmd.Stdout, cmd.Stderr = &log, &log
@@ -132,7 +132,7 @@ func TestBehindAProxy(t *testing.T) {
 		return out
 	}
 	call("init", dir, "--http", addressAt(base), "--xmpp", addressAt(base+1), "--url", "https://desk.example", "--set", "http.trusted_proxies=[]")
-	node := exec.Command(binary(t), "serve", "-c", file)
+	node := testenv.Command(binary(t), "serve", "-c", file)
 	var log lockedFile
 	node.Stdout, node.Stderr = &log, &log
 	if err := node.Start(); err != nil {

@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"net/http"
 	"net/smtp"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	domain "refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/earlier"
 	"refdesk/gateway/web/webtest"
 )
@@ -63,7 +63,7 @@ func TestDeskOfARelease(t *testing.T) {
 			}
 			r.until("the mail is a ticket", hasTicket)
 			saved := filepath.Join(t.TempDir(), "saved")
-			if out, err := exec.Command(r.program, "backup", saved, "--dir", r.data(0)).CombinedOutput(); err != nil {
+			if out, err := testenv.Command(r.program, "backup", saved, "--dir", r.data(0)).CombinedOutput(); err != nil {
 				t.Fatalf("backup: %v, %s", err, out)
 			}
 

@@ -55,7 +55,7 @@ func (r *running) renew(i int) *x509.Certificate {
 
 // shown returns the certificate that an address shows; it has to be of the desk's authority.
 func (r *running) shown(w *writer, addr string) (*x509.Certificate, error) {
-	conn, err := tls.DialWithDialer(&net.Dialer{Timeout: attempt}, "tcp", addr, &tls.Config{ServerName: r.Domain, RootCAs: w.roots})
+	conn, err := tls.DialWithDialer(&net.Dialer{Timeout: patience}, "tcp", addr, &tls.Config{ServerName: r.Domain, RootCAs: w.roots})
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func TestNothingStopsForAChange(t *testing.T) {
 	w := newWriter(t, r.desk, "ana", "0", 0)
 	w.signIn(t)
 	session := w.conn
-	client := &http.Client{Timeout: attempt, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: w.roots}}}
+	client := &http.Client{Timeout: patience, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: w.roots}}}
 	defer client.CloseIdleConnections()
 	const site = "https://www.library.example"
 	get := func() (status int, same bool) { // as a page of the site does

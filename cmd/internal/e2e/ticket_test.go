@@ -18,6 +18,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/webtest"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -59,7 +60,7 @@ func startMailedOn(t *testing.T, nodes int, flags ...string) *mailed {
 // got waits until a mailbox holds n mails and returns the newest.
 func (m *mailed) got(name string, n int) *mail.Message {
 	m.t.Helper()
-	mailtest.Eventually(m.t, fmt.Sprintf("%s has %d mails", name, n), func() bool { return len(m.box.Mails(name, "")) >= n })
+	testenv.Eventually(m.t, fmt.Sprintf("%s has %d mails", name, n), func() bool { return len(m.box.Mails(name, "")) >= n })
 	mails := m.box.Mails(name, "")
 	if len(mails) != n {
 		m.t.Fatalf("%s has %d mails, want %d", name, len(mails), n)

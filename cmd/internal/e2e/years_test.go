@@ -9,13 +9,14 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // filledDesk is a desk of one node that has taken in what a library of some size kept, and a patron who chats there.
@@ -73,7 +74,7 @@ func (d *filledDesk) page(path string) []byte {
 // command runs refdesk to its end, however long it takes.
 func (d *filledDesk) command(args ...string) {
 	d.b.Helper()
-	cmd := exec.CommandContext(d.b.Context(), binary(d.b), args...)
+	cmd := testenv.CommandContext(d.b.Context(), binary(d.b), args...)
 	cmd.Stdin = strings.NewReader("yes\n") // an erasure asks
 	if out, err := cmd.CombinedOutput(); err != nil {
 		d.b.Fatalf("refdesk %s: %v\n%s", strings.Join(args, " "), err, out)
@@ -186,7 +187,7 @@ func BenchmarkYears(b *testing.B) {
 	tenfold.kill(0) // who begins to lead looks soon for what is over, and then every hour
 	tenfold.restart(0)
 	for tenfold.names(oldest) {
-		time.Sleep(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond) // between two looks
 	}
 	waits("retention", func() {
 		for tenfold.names(newest) {

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"reflect"
 	"regexp"
@@ -20,6 +19,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/store"
+	"refdesk/cluster/testenv"
 )
 
 const repository = "../../.."
@@ -101,7 +101,7 @@ func storeEverything(t *testing.T, commit, dir string) []stored {
 		t.Fatal(err)
 	}
 	var said bytes.Buffer
-	cmd := exec.Command(program, dir)
+	cmd := testenv.Command(program, dir)
 	cmd.Stderr = &said
 	out, err := cmd.Output()
 	if err != nil {

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -18,6 +17,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 // entry is a command in a log, and what this program made of it.
@@ -153,7 +153,7 @@ func applied(t *testing.T, commit, logs string) string {
 		t.Fatal(err)
 	}
 	var said bytes.Buffer
-	cmd := exec.Command(program)
+	cmd := testenv.Command(program)
 	cmd.Stdin, cmd.Stderr = strings.NewReader(logs), &said
 	out, err := cmd.Output()
 	if err != nil {

@@ -6,12 +6,13 @@ import (
 	"bytes"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"refdesk/cluster/testenv"
 )
 
 // What generators write is committed, so that building needs no generator. Here each runs again, in a copy of its
@@ -32,7 +33,7 @@ func TestGeneratedFilesAreFresh(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			cmd := exec.Command("go", "generate", "./"+dir)
+			cmd := testenv.Command("go", "generate", "./"+dir)
 			cmd.Dir = tmp
 			if out, err := cmd.CombinedOutput(); err != nil {
 				t.Fatalf("go generate: %v\n%s", err, out)

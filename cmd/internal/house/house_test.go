@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // module is the prefix of the project's own import paths.
@@ -40,7 +42,7 @@ func (p pkg) path() string { return strings.TrimPrefix(p.ImportPath, module) }
 
 func packages(t *testing.T) []pkg {
 	t.Helper()
-	cmd := exec.Command("go", "list", "-e", "-json=ImportPath,Name,Doc,Dir,Imports,TestImports,XTestImports,GoFiles,TestGoFiles,XTestGoFiles", "./...")
+	cmd := testenv.Command("go", "list", "-e", "-json=ImportPath,Name,Doc,Dir,Imports,TestImports,XTestImports,GoFiles,TestGoFiles,XTestGoFiles", "./...")
 	cmd.Dir = root(t)
 	out, err := cmd.Output()
 	if err != nil {
@@ -70,7 +72,7 @@ func git(t *testing.T, words ...string) string {
 	dir := t.TempDir()
 	var out []byte
 	for _, words := range [][]string{{"init", "--quiet"}, words} {
-		cmd := exec.Command("git", words...)
+		cmd := testenv.Command("git", words...)
 		cmd.Dir = root(t)
 		cmd.Env = append(os.Environ(), "GIT_DIR="+dir, "GIT_WORK_TREE="+cmd.Dir, "GIT_INDEX_FILE="+filepath.Join(dir, "index"))
 		var err error

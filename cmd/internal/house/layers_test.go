@@ -27,7 +27,7 @@ func layers() []layer {
 		{"disks, processors, child processes and requests that leave the machine; standard library only", []string{"cluster/disk", "cluster/processors", "cluster/confined", "cluster/egress"}},
 		{"opening hours and shifts in time zones; the formats of files to import; patrons' languages; photos", []string{"cluster/desk/locale", "cluster/desk/photo", "cluster/desk/rota", "cluster/desk/sheet", "cluster/desk/faqfile", "cluster/desk/cannedfile", "cluster/desk/stafffile", "cluster/desk/transcript", "cluster/desk/codepage"}},
 		{"pure helpers for the domain and the front ends", []string{
-			"cluster/desk/desktest", "cluster/wire", "gateway/wording", "gateway/console", "gateway/practice", "gateway/danger", "gateway/xmpp/element", "bridge/mail", "bridge/webhook/target", "search/query",
+			"cluster/desk/desktest", "cluster/testenv", "cluster/wire", "gateway/wording", "gateway/console", "gateway/practice", "gateway/danger", "gateway/xmpp/element", "bridge/mail", "bridge/webhook/target", "search/query",
 		}},
 		{"the replicated desk; what several front ends share", []string{
 			"cluster", "cluster/membership", "cluster/files", "cluster/consensus", "cluster/raftlog", "cluster/snapshot", "cluster/lifetime",
@@ -50,7 +50,7 @@ const (
 
 // testOnly names the packages that only tests import.
 func testOnly() []string {
-	return []string{"cluster/desk/desktest", "cluster/sim", "gateway/signon/signontest", "gateway/web/webtest", "gateway/xmpp/xmpptest", "bridge/mailtest"}
+	return []string{"cluster/desk/desktest", "cluster/testenv", "cluster/sim", "gateway/signon/signontest", "gateway/web/webtest", "gateway/xmpp/xmpptest", "bridge/mailtest"}
 }
 
 func layerOf(path string) int {

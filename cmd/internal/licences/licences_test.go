@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -17,6 +16,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"refdesk/cluster/testenv"
 )
 
 var update = flag.Bool("update", false, "write licences.txt")
@@ -30,7 +31,7 @@ type module struct {
 // modules lists what the program is built from, on every system that it is released for.
 func modules(t *testing.T) (found []module) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), "go", "list", "-deps", "-json=Module", "../../refdesk")
+	cmd := testenv.CommandContext(t.Context(), "go", "list", "-deps", "-json=Module", "../../refdesk")
 	cmd.Env = append(os.Environ(), "GOOS=linux", "CGO_ENABLED=0")
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
@@ -95,7 +96,7 @@ func TestTextIsComplete(t *testing.T) {
 			use(m.Path, text)
 		}
 	}
-	root, err := exec.CommandContext(t.Context(), "go", "env", "GOROOT").Output()
+	root, err := testenv.CommandContext(t.Context(), "go", "env", "GOROOT").Output()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 )
@@ -41,7 +42,7 @@ func (l *lockedText) String() string {
 // running opens a node on a directory, has f look at it, and stops it. Configurations sent to reread are taken over.
 func running(t *testing.T, cfg config.Config, log *lockedText, f func(ctx context.Context, n *Node, reread chan<- config.Config)) {
 	t.Helper()
-	ctx, stop := context.WithTimeout(t.Context(), time.Minute)
+	ctx, stop := context.WithTimeout(t.Context(), testenv.Patience)
 	defer stop()
 	n, err := Open(cfg, slog.New(slog.NewTextHandler(log, nil)))
 	if err != nil {
@@ -164,7 +165,7 @@ func listener(t *testing.T) net.Listener {
 	t.Helper()
 	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
 	if err == nil {
-		err = l.SetDeadline(time.Now().Add(time.Minute))
+		err = l.SetDeadline(time.Now().Add(testenv.Patience))
 	}
 	if err != nil {
 		t.Fatal(err)

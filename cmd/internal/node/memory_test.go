@@ -8,6 +8,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // TestReturnsMemory has a crowd come and go: what it needed was in use at the last collection, and nothing calls for another one.
@@ -25,7 +27,7 @@ func TestReturnsMemory(t *testing.T) {
 	runtime.GC()
 	runtime.KeepAlive(crowd)
 	busy := held()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Patience)
 	var running sync.WaitGroup
 	defer running.Wait()
 	defer cancel()

@@ -12,7 +12,6 @@ import (
 	"io"
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -22,6 +21,7 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node"
@@ -47,7 +47,7 @@ func serveNames(t *testing.T) string {
 			}
 			all.Go(func() {
 				defer c.Close()
-				_ = c.SetDeadline(time.Now().Add(10 * time.Second))
+				_ = c.SetDeadline(time.Now().Add(testenv.Patience))
 				for answerName(c) == nil {
 				}
 			})
@@ -92,7 +92,7 @@ func answerName(c net.Conn) error {
 func startAuthority(t *testing.T, http, https string) (directory, ca string) {
 	t.Helper()
 	dir, addr := t.TempDir(), desktest.FreeAddr(t)
-	out, err := exec.CommandContext(t.Context(), "go", "tool", "-modfile=../../../.tools/go.mod", "-n", "pebble").Output()
+	out, err := testenv.CommandContext(t.Context(), "go", "tool", "-modfile=../../../.tools/go.mod", "-n", "pebble").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,7 +123,7 @@ func startAuthority(t *testing.T, http, https string) (directory, ca string) {
 		}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	c := exec.CommandContext(ctx, strings.TrimSpace(string(out)), "-config", filepath.Join(dir, "pebble.json"), "-dnsserver", serveNames(t))
+	c := testenv.CommandContext(ctx, strings.TrimSpace(string(out)), "-config", filepath.Join(dir, "pebble.json"), "-dnsserver", serveNames(t))
 	c.Env = append(os.Environ(), "PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0")
 	log := &strings.Builder{}
 	c.Stdout, c.Stderr = log, log
@@ -150,19 +150,8 @@ func startAuthority(t *testing.T, http, https string) (directory, ca string) {
 // until waits for f to have no objection.
 func until(t *testing.T, what string, f func() error) {
 	t.Helper()
-	end := time.After(30 * time.Second)
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
-	for {
-		err := f()
-		if err == nil {
-			return
-		}
-		select {
-		case <-tick.C:
-		case <-end:
-			t.Fatalf("%s: %v", what, err)
-		}
+	if err := testenv.Poll(f); err != nil {
+		t.Fatalf("%s: %v", what, err)
 	}
 }
 

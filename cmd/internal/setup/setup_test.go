@@ -12,9 +12,9 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node"
@@ -111,7 +111,7 @@ func serve(t *testing.T, file string) (cfg config.Config, stop func()) {
 		}
 	})
 	t.Cleanup(stop)
-	ready, done := context.WithTimeout(ctx, time.Minute)
+	ready, done := context.WithTimeout(ctx, testenv.Patience)
 	defer done()
 	if err := node.WaitReady(ready, cfg.Desk.Dir); err != nil {
 		t.Fatal(err)
@@ -142,15 +142,10 @@ func TestOwnCertificateIsKept(t *testing.T) {
 		t.Fatalf("before the node runs: %v", err)
 	}
 	serve(t, file)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	for _, err = node.CheckCertificate(cfg); err != nil; _, err = node.CheckCertificate(cfg) {
-		select {
-		case <-time.After(20 * time.Millisecond):
-		case <-ctx.Done():
-			t.Fatal(err)
-		}
-	}
+	until(t, "the node has a certificate", func() error {
+		_, err := node.CheckCertificate(cfg)
+		return err
+	})
 }
 
 func TestJoin(t *testing.T) {

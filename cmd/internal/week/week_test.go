@@ -22,6 +22,7 @@ import (
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/account"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff"
@@ -185,7 +186,7 @@ func (w *week) mailbox(address string) (out []*mail.Message) {
 func (w *week) newest(address string) *mail.Message {
 	w.t.Helper()
 	var all []string
-	mailtest.Eventually(w.t, address+" has a mail", func() bool {
+	testenv.Eventually(w.t, address+" has a mail", func() bool {
 		all = slices.DeleteFunc(w.gmail.Mails(address, ""), func(raw string) bool { return !strings.Contains(raw, "@desk.test") })
 		return len(all) > 0
 	})
@@ -195,7 +196,7 @@ func (w *week) newest(address string) *mail.Message {
 // arrives waits until the desk has taken all mail in.
 func (w *week) arrives() {
 	w.t.Helper()
-	mailtest.Eventually(w.t, "the desk has read its mail", func() bool {
+	testenv.Eventually(w.t, "the desk has read its mail", func() bool {
 		return len(w.gmail.Mails(mainAddress, "")) == 0 && len(w.gmail.Mails(digitalAddress, "")) == 0
 	})
 }
@@ -482,7 +483,7 @@ func TestWeek(t *testing.T) {
 	w.says(w.bulk("", "/tickets/close", url.Values{"no-answer": {"1"}}, dana, emil), "2 tickets closed")
 
 	// Hank's answer has come back, Priya's was taken back, and nobody has looked at the last mails yet.
-	mailtest.Eventually(t, "Hank is on the list again", func() bool { return strings.Contains(fmt.Sprint(w.list("")), "Hank Morris") })
+	testenv.Eventually(t, "Hank is on the list again", func() bool { return strings.Contains(fmt.Sprint(w.list("")), "Hank Morris") })
 	if waiting := w.list(""); len(waiting) != 2+len(mails[36:]) || !strings.Contains(fmt.Sprint(waiting), "Priya Nair") {
 		t.Errorf("%d tickets wait: %v", len(waiting), waiting)
 	}
@@ -519,7 +520,7 @@ func (w *week) later(by time.Duration) {
 // newestAnswer waits until somebody has an answer with some words.
 func (w *week) newestAnswer(address, words string) (found *mail.Message) {
 	w.t.Helper()
-	mailtest.Eventually(w.t, address+" has the answer “"+words+"”", func() bool {
+	testenv.Eventually(w.t, address+" has the answer “"+words+"”", func() bool {
 		for _, m := range w.mailbox(address) {
 			if strings.Contains(m.Text, words) {
 				found = m
@@ -550,7 +551,7 @@ func (w *week) everybodyIsCaredFor() {
 			w.t.Errorf("nobody looks after %s", who)
 		}
 	}()
-	mailtest.Eventually(w.t, "all answers have arrived", func() bool { // or their patrons are on the list
+	testenv.Eventually(w.t, "all answers have arrived", func() bool { // or their patrons are on the list
 		lost = waiting()
 		return len(lost) == 0
 	})

@@ -14,11 +14,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/go-ldap/ldap/v3"
 
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -52,13 +52,11 @@ func StartDirectory(t testing.TB) *Directory {
 // startDirectory starts a server with further lines in its configuration: a schema, and settings of the database.
 func startDirectory(t testing.TB, schema []string, database ...string) *Directory {
 	t.Helper()
+	testenv.NeedRealClock(t)
 	path, err := exec.LookPath("slapd")
 	if err != nil {
 		if path = "/usr/sbin/slapd"; !exists(path) {
-			if os.Getenv("CI") == "true" {
-				t.Fatal("slapd is not installed")
-			}
-			t.Skip("slapd is not installed")
+			testenv.Missing(t, "slapd is not installed")
 		}
 	}
 	dir := t.TempDir()
@@ -88,7 +86,7 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 		"database mdb", "maxsize 104857600", `suffix "` + Suffix + `"`, `rootdn "` + Admin + `"`, "rootpw " + AdminPassword, "directory " + filepath.Join(dir, "db"),
 	}, database, []string{""}), "\n"))
 	plain, secure := desktest.FreeAddr(t), desktest.FreeAddr(t)
-	cmd := exec.CommandContext(t.Context(), path, "-h", "ldap://"+plain+" ldaps://"+secure, "-f", conf, "-d", "stats")
+	cmd := testenv.CommandContext(t.Context(), path, "-h", "ldap://"+plain+" ldaps://"+secure, "-f", conf, "-d", "stats")
 	said, err := cmd.StderrPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -109,19 +107,15 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 		_ = cmd.Wait()
 	}
 	t.Cleanup(d.Stop)
-	for tries := 0; ; tries++ { // it says nothing when it listens
-		if d.Conn, err = ldap.DialURL("ldap://" + plain); err == nil {
-			break
-		}
+	testenv.Eventually(t, "slapd listens", func() bool { // it says nothing when it does
 		select {
 		case <-read:
 			t.Fatalf("slapd has ended: %s", log.String())
-		case <-time.After(20 * time.Millisecond):
+		default:
 		}
-		if tries == 1000 {
-			t.Fatal(err)
-		}
-	}
+		d.Conn, err = ldap.DialURL("ldap://" + plain)
+		return err == nil
+	})
 	t.Cleanup(func() { _ = d.Conn.Close() })
 	if err := d.Conn.Bind(Admin, AdminPassword); err != nil {
 		t.Fatal(err)

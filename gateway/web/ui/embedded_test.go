@@ -5,14 +5,15 @@
 package ui
 
 import (
-	"os/exec"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // TestSourceTree runs the test of what `make dev` serves, which needs a build of its own.
 func TestSourceTree(t *testing.T) {
 	reads(t, "development.go", "development_test.go", "src", "templates", "../../../cluster/desk/locale")
-	out, err := exec.CommandContext(t.Context(), "go", "test", "-tags", "dev", "-run", "^TestDevelopment$", ".").CombinedOutput()
+	out, err := testenv.CommandContext(t.Context(), "go", "test", "-tags", "dev", "-run", "^TestDevelopment$", ".").CombinedOutput()
 	if err != nil {
 		t.Errorf("%v\n%s", err, out)
 	}

@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // reads notes that the test's result depends on these files and folders. Without it, what another program reads for a test counts for
@@ -36,12 +38,9 @@ func TestTypes(t *testing.T) {
 		_, err = os.Stat(compiler)
 	}
 	if err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatalf("the types in gateway/web/ui/src can't be checked: %v", err)
-		}
-		t.Skip("the types in gateway/web/ui/src are not checked: install Node.js, then run npm ci in gateway/web/ui")
+		testenv.Missing(t, "the types in gateway/web/ui/src are not checked: install Node.js, then run npm ci in gateway/web/ui")
 	}
-	if out, err := exec.CommandContext(t.Context(), node, compiler, "--noEmit", "-p", ".").CombinedOutput(); err != nil {
+	if out, err := testenv.CommandContext(t.Context(), node, compiler, "--noEmit", "-p", ".").CombinedOutput(); err != nil {
 		t.Errorf("tsc: %v\n%s", err, out)
 	}
 }

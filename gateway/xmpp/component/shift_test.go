@@ -18,6 +18,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/component"
@@ -184,17 +185,11 @@ func (h *linked) lose(text string, write func()) {
 	w.deaf = true
 	w.mu.Unlock()
 	write()
-	for end := time.Now().Add(xmpptest.Timeout); ; time.Sleep(time.Millisecond) {
+	testenv.Eventually(h.t, "the server sends "+text, func() bool {
 		w.mu.Lock()
-		lost := strings.Contains(w.missed.String(), text)
-		w.mu.Unlock()
-		if lost {
-			return
-		}
-		if time.Now().After(end) {
-			h.t.Fatalf("the server never sent %q", text)
-		}
-	}
+		defer w.mu.Unlock()
+		return strings.Contains(w.missed.String(), text)
+	})
 }
 
 func newWire(t testing.TB, to string) *wire {

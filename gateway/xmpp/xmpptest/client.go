@@ -13,12 +13,13 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
 
 // Timeout is how long a Client waits for anything. It is so long that it only ends what hangs, even on a slow machine.
-const Timeout = 2 * time.Minute
+var Timeout = testenv.Patience
 
 // Client is a scripted client. Its methods fail the test if anything other than expected happens. Only the test's goroutine may
 // call them.

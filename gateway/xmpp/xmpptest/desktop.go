@@ -17,6 +17,8 @@ import (
 	"testing"
 
 	_ "modernc.org/sqlite" // several clients keep their messages in it
+
+	"refdesk/cluster/testenv"
 )
 
 // Desktop is a virtual screen with everything that a graphical program expects. It has a window manager, a session bus, a home,
@@ -99,14 +101,11 @@ func shortDir(tb testing.TB) string {
 	return dir
 }
 
-// desktopTimeout is how long a program with windows may take for one step.
-const desktopTimeout = 4 * programTimeout
-
 // until waits until cond is true. Graphical programs are slow on a busy machine, above all when they start.
 func (d *Desktop) until(cond func() bool, describe func() string) {
 	d.tb.Helper()
-	if !poll(desktopTimeout, cond) {
-		d.tb.Fatalf("after %s: %s", desktopTimeout, describe())
+	if !poll(Timeout, cond) {
+		d.tb.Fatalf("after %s: %s", Timeout, describe())
 	}
 }
 
@@ -171,7 +170,7 @@ func give(tb testing.TB, files ...string) {
 // run starts a client, which sees the desktop's certificates instead of the machine's.
 func (d *Desktop) run(argv ...string) {
 	d.tb.Helper()
-	d.start(exec.Command("unshare", trusting(filepath.Join(d.home, "certs"), slices.Concat(asNobody(), argv))...))
+	d.start(testenv.Command("unshare", trusting(filepath.Join(d.home, "certs"), slices.Concat(asNobody(), argv))...))
 	d.tb.Cleanup(func() {
 		if d.tb.Failed() {
 			d.tb.Logf("the screen of %s is in %s", filepath.Base(argv[0]), d.Picture(filepath.Join(os.TempDir(), "refdesk-"+filepath.Base(argv[0])+".png")))
@@ -202,7 +201,7 @@ func trusting(certs string, argv []string) []string {
 // command returns a command that runs as the desktop's user.
 func (d *Desktop) command(name string, args ...string) *exec.Cmd {
 	argv := slices.Concat(asNobody(), []string{name}, args)
-	return exec.Command(argv[0], argv[1:]...)
+	return testenv.Command(argv[0], argv[1:]...)
 }
 
 // start starts a program that belongs to the desktop.

@@ -6,12 +6,13 @@ import (
 	"io"
 	"net"
 	"os"
-	"os/exec"
 	"runtime"
 	"sync"
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"refdesk/cluster/testenv"
 )
 
 // alone starts a program in a network that has only its own loopback interface, with ports that lead to addresses outside. It
@@ -34,7 +35,7 @@ func (d *Desktop) alone(ports map[string]string, start func()) {
 		}
 	}()
 	// Programs take a machine without a default route for one without a network.
-	if out, err := exec.Command("sh", "-c", "ip link set lo up && ip route add default dev lo").CombinedOutput(); err != nil {
+	if out, err := testenv.Command("sh", "-c", "ip link set lo up && ip route add default dev lo").CombinedOutput(); err != nil {
 		d.tb.Fatalf("a network of its own: %v: %s", err, out)
 	}
 	for port, to := range ports {

@@ -5,9 +5,10 @@ package xmpptest
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // FindFinch says where finch is, if there is what drives it.
@@ -54,7 +55,7 @@ func StartFinch(tb testing.TB, login Login) *Finch {
 
 	bus := filepath.Join(home, "bus")
 	conf := filepath.Join(write("conf", map[string]string{"bus.conf": fmt.Sprintf(sessionBus, bus)}), "bus.conf")
-	daemon := exec.Command("dbus-daemon", "--nofork", "--config-file", conf)
+	daemon := testenv.Command("dbus-daemon", "--nofork", "--config-file", conf)
 	if err := daemon.Start(); err != nil {
 		tb.Fatal(err)
 	}
@@ -66,7 +67,7 @@ func StartFinch(tb testing.TB, login Login) *Finch {
 	env := []string{"HOME=" + home, "DBUS_SESSION_BUS_ADDRESS=unix:path=" + bus}
 	f.Terminal = openTerminal(tb, env, append([]string{"unshare"}, trusting(certs, []string{path, "-c", f.dir})...))
 	startPurple(&f.purple, func(program string, args ...string) (string, error) {
-		cmd := exec.Command(program, args...)
+		cmd := testenv.Command(program, args...)
 		cmd.Env = append(env, "PATH=/usr/bin:/bin", "LC_ALL=C.UTF-8")
 		out, err := cmd.CombinedOutput()
 		if err != nil {

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -91,7 +92,7 @@ authentication = "internal_plain"
 ssl = { certificate = "%[1]s/server.pem", key = "%[1]s/server.pem" }
 VirtualHost "%[4]s"
 %[5]s`, l.dir, portOf(l.Clients), portOf(l.Component), LibraryDomain, component, module, privileges, portOf(l.Web)))
-	l.run(exec.Command(path, "--config", conf, "-F"))
+	l.run(testenv.Command(path, "--config", conf, "-F"))
 	return l
 }
 
@@ -126,7 +127,7 @@ modules:
 	for _, a := range accounts {
 		fmt.Fprintf(&register, "ok = ejabberd_auth:try_register(<<%q>>, <<%q>>, <<%q>>), ", a, LibraryDomain, libraryPassword)
 	}
-	cmd := exec.Command(erl, "+S", "1", "+P", "50000", "+Q", "4096", "-noinput", "-mnesia", "dir", `"`+filepath.Join(l.dir, "db")+`"`, "-s", "ejabberd",
+	cmd := testenv.Command(erl, "+S", "1", "+P", "50000", "+Q", "4096", "-noinput", "-mnesia", "dir", `"`+filepath.Join(l.dir, "db")+`"`, "-s", "ejabberd",
 		"-eval", register.String()+`ok = file:write_file("`+filepath.Join(l.dir, "ready")+`", "")`)
 	libs, _ := filepath.Glob("/usr/lib/*/ejabberd-*")
 	cmd.Env = append(os.Environ(), "ERL_LIBS="+filepath.Dir(libs[0]), "EJABBERD_CONFIG_PATH="+conf, "EJABBERD_LOG_PATH="+filepath.Join(l.dir, "server.log"),

@@ -4,11 +4,12 @@ package xmpptest
 
 import (
 	"net"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // Login is what a real client needs to sign in to an account.
@@ -42,9 +43,6 @@ func (l Login) hostPort(tb testing.TB) (host, port string) {
 	return host, port
 }
 
-// programTimeout is how long a real program may take for one step, on a slow machine under load.
-const programTimeout = 2 * time.Minute
-
 // program finds an executable in PATH.
 func program(name string) (path string, ok bool) {
 	path, err := exec.LookPath(name)
@@ -54,22 +52,19 @@ func program(name string) (path string, ok bool) {
 // need returns the result of find. If it finds nothing the test is skipped, or fails if CI=true.
 func need(tb testing.TB, name string, find func() (string, bool)) string {
 	tb.Helper()
+	testenv.NeedRealClock(tb)
 	path, ok := find()
-	if ok {
-		return path
+	if !ok {
+		testenv.Missing(tb, name+" is not installed")
 	}
-	if os.Getenv("CI") == "true" {
-		tb.Fatalf("%s is not installed", name)
-	}
-	tb.Skipf("%s is not installed", name)
-	return ""
+	return path
 }
 
 // until waits until cond is true. If that takes longer than a program may, the test fails with the text of describe.
 func until(tb testing.TB, cond func() bool, describe func() string) {
 	tb.Helper()
-	if !poll(programTimeout, cond) {
-		tb.Fatalf("after %s: %s", programTimeout, describe())
+	if !poll(Timeout, cond) {
+		tb.Fatalf("after %s: %s", Timeout, describe())
 	}
 }
 

@@ -4,8 +4,9 @@ package xmpptest
 
 import (
 	_ "embed"
-	"os/exec"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 //go:embed testdata/nbxmpp_client.py
@@ -13,7 +14,7 @@ var nbxmppClient string
 
 // FindNbxmpp says where the Python is that has nbxmpp, Gajim's library.
 func FindNbxmpp() (path string, ok bool) {
-	return distributionPython, exec.Command(distributionPython, "-c", "import gi; gi.require_version('Soup', '3.0'); import nbxmpp.client").Run() == nil
+	return distributionPython, testenv.Command(distributionPython, "-c", "import gi; gi.require_version('Soup', '3.0'); import nbxmpp.client").Run() == nil
 }
 
 // StartNbxmpp signs in over STARTTLS, checking the server's certificate, and waits until it is online. It ends with the test.

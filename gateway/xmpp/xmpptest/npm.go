@@ -5,10 +5,10 @@ package xmpptest
 import (
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -70,7 +70,7 @@ func startNode(tb testing.TB, script string, login Login, address string) *Scrip
 		_, err := os.Stat(filepath.Join(dir, "node_modules"))
 		return "", err == nil
 	})
-	cmd := exec.Command(node, filepath.Join(dir, script), login.JID, login.Password, address)
+	cmd := testenv.Command(node, filepath.Join(dir, script), login.JID, login.Password, address)
 	cmd.Env = []string{"HOME=" + tb.TempDir(), "PATH=/usr/bin:/bin", "NODE_EXTRA_CA_CERTS=" + login.CA}
 	s := startScripted(tb, script, login, cmd)
 	s.online()

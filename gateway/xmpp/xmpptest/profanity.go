@@ -5,10 +5,11 @@ package xmpptest
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // FindProfanity returns the path of Profanity.
@@ -33,7 +34,7 @@ func StartProfanity(tb testing.TB, login Login) *Profanity {
 	}
 	p.write(tb, "certs/desk.pem", string(authority))
 	openssl := need(tb, "openssl", func() (string, bool) { return program("openssl") })
-	if out, err := exec.Command(openssl, "rehash", filepath.Join(p.home, "certs")).CombinedOutput(); err != nil { // 0.13 finds authorities by their hashes only
+	if out, err := testenv.Command(openssl, "rehash", filepath.Join(p.home, "certs")).CombinedOutput(); err != nil { // 0.13 finds authorities by their hashes only
 		tb.Fatalf("openssl: %v: %s", err, out)
 	}
 	p.write(tb, "data/profanity/accounts", fmt.Sprintf("[desk]\nenabled=true\njid=%s\nserver=%s\nport=%s\nresource=profanity\npassword=%s\n",

@@ -60,7 +60,7 @@ func startPurple(p *purple, run func(name string, args ...string) (string, error
 // until waits until cond holds, as long as a program with windows may take.
 func (p *purple) until(cond func() bool, otherwise string) {
 	p.tb.Helper()
-	if !poll(desktopTimeout, cond) {
+	if !poll(Timeout, cond) {
 		p.tb.Fatalf("%s %s", p.name, otherwise)
 	}
 }

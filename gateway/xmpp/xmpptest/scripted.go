@@ -112,7 +112,7 @@ func (s *Scripted) Events() []Event {
 // Wait returns the first event, past ones included, for which match returns true. what describes it in the failure message.
 func (s *Scripted) Wait(what string, match func(Event) bool) Event {
 	s.tb.Helper()
-	end := time.NewTimer(programTimeout)
+	end := time.NewTimer(Timeout)
 	defer end.Stop()
 	for {
 		s.mu.Lock()
@@ -127,7 +127,7 @@ func (s *Scripted) Wait(what string, match func(Event) bool) Event {
 		select {
 		case <-more:
 		case <-end.C:
-			s.tb.Fatalf("no %s after %s; so far:\n%s", what, programTimeout, s.transcript())
+			s.tb.Fatalf("no %s after %s; so far:\n%s", what, Timeout, s.transcript())
 		}
 	}
 }

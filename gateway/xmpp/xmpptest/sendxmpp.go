@@ -11,6 +11,8 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // FindSendxmpp returns the path of go-sendxmpp.
@@ -112,7 +114,7 @@ func (l *Listener) WaitMessage(part string) string {
 func sendxmpp(ctx context.Context, tb testing.TB, login Login, args ...string) *exec.Cmd {
 	tb.Helper()
 	path := need(tb, "go-sendxmpp", FindSendxmpp)
-	cmd := exec.CommandContext(ctx, path, append([]string{"-u", login.JID, "-p", login.Password, "-j", login.Addr}, args...)...)
+	cmd := testenv.CommandContext(ctx, path, append([]string{"-u", login.JID, "-p", login.Password, "-j", login.Addr}, args...)...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = endGrace
 	cmd.Env = []string{"HOME=" + tb.TempDir(), "SSL_CERT_FILE=" + login.CA, "PATH=/usr/bin:/bin"}

@@ -5,11 +5,12 @@ package xmpptest
 import (
 	_ "embed"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 //go:embed testdata/slixmpp_client.py
@@ -20,7 +21,7 @@ const distributionPython = "/usr/bin/python3"
 
 // FindSlixmpp returns the Python that has slixmpp.
 func FindSlixmpp() (path string, ok bool) {
-	return distributionPython, exec.Command(distributionPython, "-c", "import slixmpp").Run() == nil
+	return distributionPython, testenv.Command(distributionPython, "-c", "import slixmpp").Run() == nil
 }
 
 // Slixmpp is a client on that library, signed in.
@@ -44,7 +45,7 @@ func startPython(tb testing.TB, name string, login Login, python, program string
 	if err := os.WriteFile(script, []byte(program), 0o600); err != nil {
 		tb.Fatal(err)
 	}
-	return startScripted(tb, name, login, exec.Command(python, script, login.JID, login.Password, host, port, login.CA))
+	return startScripted(tb, name, login, testenv.Command(python, script, login.JID, login.Password, host, port, login.CA))
 }
 
 // Enter enters a room and waits until the client has received everything that a room sends first: the occupants, the history

@@ -5,13 +5,14 @@ package xmpptest
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // FindTmux returns the path of tmux.
@@ -35,6 +36,7 @@ func openTerminal(tb testing.TB, env, argv []string) *Terminal {
 		t.name = "refdesk-" + fmt.Sprintf("%x", hash(t.name))
 	}
 	args := []string{"-f", "/dev/null", "-u", "new-session", "-d", "-x", "200", "-y", strconv.Itoa(screenLines), "env", "-i", "PATH=/usr/bin:/bin", "TERM=screen", "LC_ALL=C.UTF-8"}
+	testenv.Finally(tb, t.tmux, "-L", t.name, "kill-server")
 	t.run("", append(append(args, env...), argv...)...)
 	pid, err := strconv.Atoi(strings.TrimSpace(t.run("", "display-message", "-p", "#{pane_pid}")))
 	if err != nil {
@@ -74,7 +76,7 @@ func endProcess(p *os.Process, grace time.Duration) bool {
 		}
 		_ = p.Signal(signal) // an error means that it has just ended
 	}
-	return poll(programTimeout, gone)
+	return poll(Timeout, gone)
 }
 
 // Type types one line of text and then Enter.
@@ -121,7 +123,7 @@ func (t *Terminal) run(input string, args ...string) string {
 }
 
 func (t *Terminal) try(input string, args ...string) (string, error) {
-	cmd := exec.Command(t.tmux, append([]string{"-L", t.name}, args...)...)
+	cmd := testenv.Command(t.tmux, append([]string{"-L", t.name}, args...)...)
 	cmd.Stdin = strings.NewReader(input)
 	out, err := cmd.CombinedOutput()
 	return string(out), err

@@ -4,11 +4,12 @@ package xmpptest
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // Everything that staff type has to reach the program as it is, or the tests that drive real clients test nothing.
@@ -32,7 +33,7 @@ func TestTerminalTypesEveryByte(t *testing.T) {
 func TestAProgramThatDoesNotEndIsEnded(t *testing.T) {
 	for name, ignored := range map[string]string{"hears SIGTERM": "HUP", "hears SIGKILL alone": "HUP TERM"} {
 		t.Run(name, func(t *testing.T) {
-			cmd := exec.Command("/bin/sh", "-c", "trap '' "+ignored+"; echo ready; while :; do read line; done")
+			cmd := testenv.Command("/bin/sh", "-c", "trap '' "+ignored+"; echo ready; while :; do read line; done")
 			input, err := cmd.StdinPipe() // stays open, so that read waits
 			if err != nil {
 				t.Fatal(err)
