@@ -12,6 +12,7 @@
 #   make lint           look for mistakes, and for Go files that aren't formatted
 #   make generate       write the files that are made from others, such as the pages' scripts
 #   make test           run all tests; as root on Debian, install the programs that some of them drive
+#   make other-day      run them with the clock on another day, except those with browsers, or with clients and servers from elsewhere
 #   make check          run everything that has to pass before a change goes in
 #   make test-race      run tests under the race detector
 #   make fuzz           run each fuzz target for FUZZTIME
@@ -30,6 +31,8 @@
 #   FAULTS    which faults `make faults` causes, separated by commas: parts of their names, or "all", with a number of rounds or a time after a
 #             colon, such as FAULTS="power:10,partition:2m"
 #   CLIENTS   which clients `make e2e-clients` runs, separated by commas: parts of their names, such as CLIENTS=mcabber
+#   DAY       the moment at which `make other-day` begins, such as DAY="2028-02-29 23:58"; by default any within a year
+#   PACKAGES  the packages for `make other-day`
 #   RACE      the packages for `make test-race`; ./... takes half an hour
 #   VULNDB    the vulnerability database for `make vulns`
 #   CI        true: tests fail instead of being skipped if a program that they need is missing
@@ -40,6 +43,8 @@ FUZZTIME ?= 10s
 VULNDB   ?= https://vuln.go.dev
 FAULTS   ?= all:2
 CLIENTS  ?= all
+DAY      ?=
+PACKAGES ?= $(LONGEST) ./...
 ARGS     ?=
 BENCH    ?=
 PREFIX   ?= /usr/local
@@ -55,10 +60,13 @@ RELEASE := CGO_ENABLED=0 $(GO) build -trimpath -buildvcs=auto
 # Tests spend more time waiting for servers, browsers and timers than computing, so this many packages, and tests in each, run at once.
 ATONCE := $(shell n=$$(nproc 2>/dev/null || echo 4); echo $$((n > 4 ? n : 4)))
 
+# For the tests of one package. It only ends what hangs: a busy machine needs ten times what a calm one does.
+TIMEOUT := 2h
+
 # These start first, because they take longest.
 LONGEST := ./cmd/internal/e2e ./gateway/web/staff ./gateway/web/widget ./cluster
 
-.PHONY: build run dev quick test test-race lint fuzz e2e e2e-clients e2e-desktop proof faults bench bench-years microbench pictures check generate fresh go clients vulns install package package-test
+.PHONY: build run dev quick test other-day test-race lint fuzz e2e e2e-clients e2e-desktop proof faults bench bench-years microbench pictures check generate fresh go clients vulns install package package-test
 
 run: build
 	@exec bin/refdesk demo $(ARGS)
@@ -96,7 +104,15 @@ package-test: package
 
 # `make lint` runs `go vet`; here it would take a tenth of the time.
 test: go clients
-	@$(GO) test -vet=off -p $(ATONCE) -parallel $(ATONCE) -shuffle=on -timeout 20m -json $(LONGEST) ./... | $(GO) run ./cmd/internal/house/tally
+	@$(GO) test -vet=off -p $(ATONCE) -parallel $(ATONCE) -shuffle=on -timeout $(TIMEOUT) -json $(LONGEST) ./... | $(GO) run ./cmd/internal/house/tally
+
+# The overlay is in GOFLAGS for the programs that tests build. Everything is compiled anew with it, once: the day is read when they run.
+other-day: go
+	@PATH="$$($(GO) env GOROOT)/bin:$$PATH" .ci/shifted-clock bin/shifted-clock
+	@set -e; now=$$(date +%s); then=$(if $(DAY),$$(date -d "$(DAY)" +%s),$$((now + 86400 + $$(od -An -N4 -tu4 /dev/urandom) % 31536000))); \
+	echo "make other-day DAY=\"$$(date -d @$$then '+%F %T %z' 2>/dev/null || date -r $$then '+%F %T %z')\""; \
+	REFDESK_TEST_CLOCK=$$((then - now)) GOFLAGS="$$($(GO) env GOFLAGS) '-overlay=$(abspath bin/shifted-clock/overlay.json)'" \
+		$(GO) test -vet=off -count=1 -p $(ATONCE) -parallel $(ATONCE) -shuffle=on -timeout $(TIMEOUT) -json $(PACKAGES) | $(GO) run ./cmd/internal/house/tally
 
 # The imports of a package's tests show what they start: `cluster` and `node` several nodes, the others browsers and servers.
 STARTERS := chromedp|refdesk/(cluster|cmd/internal/node|bridge/mailtest|gateway/xmpp/xmpptest|gateway/signon/signontest)[] ]
@@ -182,7 +198,7 @@ fresh: go
 	after=$$(git ls-files -co --exclude-standard -z | xargs -0 sha256sum 2>/dev/null); \
 	if [ "$$before" != "$$after" ]; then echo "generated files were not up to date; commit what make generate wrote" >&2; exit 1; fi
 
-check: lint fresh vulns test
+check: lint fresh vulns test other-day
 
 go:
 	@v=$$(cd / && GOTOOLCHAIN=local $(GO) version 2>/dev/null | sed -n 's/^go version go1\.\([0-9]*\).*/\1/p'); \
