@@ -28,6 +28,7 @@ func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
 	reply, err := env.Command.apply(s)
 	if err == nil {
 		s.moveWaits()
+		s.auditChanges()
 	}
 	if s.err != nil {
 		return Reply{}, nil, fmt.Errorf("apply %s: %w", CommandName(env.Command), s.err)

@@ -4,24 +4,29 @@ package desk
 
 import (
 	"crypto/sha256"
+	"slices"
 	"strings"
 	"time"
 )
 
-// AuditEntry is an entry of the audit log, which records who did something irreversible, changed rights, read other people's chats and
-// tickets or exported data. It names no patron and quotes nobody, so erasures needn't look into it. Each entry holds the hash of the
+// AuditEntry is an entry of the audit log, which records who signed in, did something irreversible, changed rights, read other people's chats
+// and tickets or exported data. It names no patron and quotes nobody, so erasures needn't look into it. Each entry holds the hash of the
 // previous one, so none can be changed or removed without a trace. The oldest are removed after auditLife.
 type AuditEntry struct {
 	N      uint64 // 1, 2, …
 	At     Time
 	By     string // account; "" = the administrator of a node's machine
-	What   string // "erasure-begun", "erasure-done", "changed", "read", "exported", "answered"
-	Of     string // what it was done to: a kind, followed by a name for people and settings: "staff ana"
+	What   string // "erasure-begun", "erasure-done", or one of the constants such as AuditChanged
+	Of     string // what it was done to: a kind, followed by a name for people and settings: "staff ana"; the way of a sign-in
 	Ref    uint64 // its number
-	Count  uint64 // records removed; for the term of a department, its days
+	Count  uint64 // records removed; for the term of a department, its days; how often it happened, see AuditCount
 	Before []byte // SHA-256 of the previous entry; empty for the first
 
 	Owner string `since:"4"` // whose chat or ticket was read: an account, "" = nobody's
+
+	How     string        `since:"5"` // of a change: AuditAdded, AuditRemoved; "" = neither
+	Changes []AuditChange `since:"5"`
+	Since   Time          `since:"5"` // when the hour or day of a count began
 }
 
 // auditLife is how long entries are kept. Somebody who complains about what was read or changed has to do so within that time.
@@ -40,16 +45,26 @@ func (a *AuditEntry) entries() []Entry {
 	return out
 }
 
-func (a *AuditEntry) hash() []byte {
+// Hash returns the SHA-256 of the entry's encoding, which the next entry holds.
+func (a *AuditEntry) Hash() []byte {
 	sum := sha256.Sum256(encode(nil, a))
 	return sum[:]
 }
 
-// audit appends an entry to the audit log.
+// audit adds an entry to the audit log. That of a change waits for the end of the command, when all its records are written.
 func (s *state) audit(a AuditEntry) {
+	switch {
+	case a.What != AuditChanged || s.meta.Level < level5:
+		s.appendAudit(a)
+	case !slices.ContainsFunc(s.changed, func(b AuditEntry) bool { return b.Of == a.Of }):
+		s.changed = append(s.changed, a)
+	}
+}
+
+func (s *state) appendAudit(a AuditEntry) {
 	a.N, a.At = s.meta.AuditGone+1, s.now
 	if last := find[AuditEntry](s, Range{Limit: 1, Desc: true}); len(last) > 0 {
-		a.N, a.Before = last[0].N+1, last[0].hash()
+		a.N, a.Before = last[0].N+1, last[0].Hash()
 	}
 	put(s, &a)
 }
@@ -66,7 +81,31 @@ const (
 	AuditRead     = "read"
 	AuditExported = "exported"
 	AuditAnswered = "answered" // a call for help
+	AuditSignIn   = "sign-in"
+
+	AuditRefused  = "sign-in-refused"  // a wrong password or code for the account
+	AuditSearched = "searched"         // chats and tickets, and found some
+	AuditFetched  = "exported-figures" // by their secret address
 )
+
+// Ways to sign in, for AuditEntry.Of.
+const (
+	ByPassword  = "password"
+	ByLink      = "link"
+	ByDirectory = "directory"
+	ByProvider  = "provider"
+	ByProgram   = "chat program"
+	ByLibrary   = "library's XMPP server"
+)
+
+// auditSignIn records a sign-in. Chat programs connect again whenever the network changes, so they get one entry an hour.
+func (s *state) auditSignIn(account, way string) {
+	a := AuditEntry{By: account, What: AuditSignIn, Of: way}
+	again := way == ByProgram || way == ByLibrary
+	if s.meta.Level >= level5 && (!again || !s.notedLately(&a, byAccount, key("").word(account), time.Hour)) {
+		s.audit(a)
+	}
+}
 
 // auditChange records a change of rights or settings. Desks below level 3 don't record these.
 func (s *state) auditChange(of string) {
@@ -119,7 +158,7 @@ func (x *NoteAccess) apply(s *state) (Reply, error) {
 func (s *state) auditRead(kind string, number uint64) {
 	owner, usual := s.readOf(kind, number)
 	a := AuditEntry{By: s.staffActor(), What: AuditRead, Of: kind, Ref: number, Owner: owner}
-	if !usual && !s.readLately(&a) {
+	if !usual && !s.notedLately(&a, byChat, key("").num(number), ReadAgain) {
 		s.audit(a)
 	}
 }
@@ -141,10 +180,10 @@ func (s *state) readOf(kind string, number uint64) (owner string, usual bool) {
 	return "", false
 }
 
-// readLately reports whether the log has the same entry from a short time ago.
-func (s *state) readLately(a *AuditEntry) bool {
-	for _, last := range find[AuditEntry](s, Range{Index: byChat, Prefix: string(key("").num(a.Ref)), Limit: pieceRecords, Desc: true}) {
-		if s.now.Sub(last.At) >= ReadAgain {
+// notedLately reports whether a part of an index has the same entry from a short time ago.
+func (s *state) notedLately(a *AuditEntry, index Index, prefix key, within time.Duration) bool {
+	for _, last := range find[AuditEntry](s, Range{Index: index, Prefix: string(prefix), Limit: pieceRecords, Desc: true}) {
+		if s.now.Sub(last.At) >= within {
 			return false
 		}
 		if last.By == a.By && last.What == a.What && last.Of == a.Of {
@@ -156,7 +195,8 @@ func (s *state) readLately(a *AuditEntry) bool {
 
 // AuditFilter selects entries of the audit log. Zero fields match everything.
 type AuditFilter struct {
-	By, What string
+	By, What string // What is how that of an entry starts
+	Except   string // the same for entries that are left out
 	Owner    string // whose chat or ticket was read
 	Ref      uint64 // the number of a chat or ticket that was read
 	From, To Time
@@ -164,7 +204,7 @@ type AuditFilter struct {
 
 func (f *AuditFilter) fits(a *AuditEntry) bool {
 	return (f.By == "" || a.By == f.By) && (f.What == "" || strings.HasPrefix(a.What, f.What)) && (f.Owner == "" || a.Owner == f.Owner) &&
-		a.At >= f.From && (f.To == 0 || a.At < f.To)
+		(f.Except == "" || !strings.HasPrefix(a.What, f.Except)) && a.At >= f.From && (f.To == 0 || a.At < f.To)
 }
 
 // AuditLog returns a page of the audit log, newest first. Admins only.
@@ -183,6 +223,20 @@ func (r Reader) AuditLog(f AuditFilter, p PageRequest) (Page[*AuditEntry], error
 	return list.part(r.src, p)
 }
 
+// AuditEntries returns entries in the order in which they were written, starting with a number or the next one that is still kept. newest is
+// the number of the log's last entry. Admins only.
+func (r Reader) AuditEntries(from uint64, limit int) (found []*AuditEntry, newest uint64, err error) {
+	if err := r.can(EraseRecords, Object{}); err != nil {
+		return nil, 0, err
+	}
+	last, err := scan[AuditEntry](r.src, Range{Limit: 1, Desc: true})
+	if err != nil || len(last) == 0 {
+		return nil, 0, err
+	}
+	found, err = scan[AuditEntry](r.src, Range{After: string(key("").num(max(from, 1) - 1)), Limit: limit})
+	return found, last[0].N, err
+}
+
 // audits verifies the hash chain of the audit log.
 func (p *VerifyReport) audits(src Source, m *meta) error {
 	var last *AuditEntry
@@ -190,7 +244,7 @@ func (p *VerifyReport) audits(src Source, m *meta) error {
 		switch {
 		case last == nil && (a.N != m.AuditGone+1 || a.N == 1 && len(a.Before) > 0), last != nil && a.N != last.N+1:
 			p.problem("audit: line %d stands where another should", a.N)
-		case last != nil && string(a.Before) != string(last.hash()):
+		case last != nil && string(a.Before) != string(last.Hash()):
 			p.problem("audit: line %d was changed, or another stands in its place", last.N)
 		}
 		last = a

@@ -96,15 +96,15 @@ var unaudited = map[string][]desk.Command{
 	},
 	"it is about who is there, and when": {
 		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.SetAbsence{}, &desk.SetShow{}, &desk.SetPresence{},
-		&desk.OpenSession{}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.RingReceived{}, &desk.DeclineRing{}, &desk.ReportHelp{},
+		&desk.CloseSession{}, &desk.LoseSession{}, &desk.RingReceived{}, &desk.DeclineRing{}, &desk.ReportHelp{},
 	},
 	"people see on their own page where they are signed in": {
-		&desk.OpenWebSession{}, &desk.TouchWebSession{}, &desk.CloseWebSession{}, &desk.NameBrowser{}, &desk.UseSecondFactor{}, &desk.NoteSubscription{},
+		&desk.TouchWebSession{}, &desk.CloseWebSession{}, &desk.NameBrowser{}, &desk.UseSecondFactor{}, &desk.NoteSubscription{},
 		&desk.AwaitAddress{}, &desk.ReportSignIn{}, &desk.NoteNamesake{}, &desk.SetPushBrowser{}, &desk.RemovePushBrowser{},
 	},
 	"it changes what everybody may read anyway": {
-		&desk.SetFAQ{}, &desk.DeleteFAQ{}, &desk.VoteFAQ{}, &desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.AddWording{},
-		&desk.DismissWording{}, &desk.RestoreWording{}, &desk.ImportFAQ{}, &desk.UndoFAQImport{}, &desk.SetSynonyms{}, &desk.SetCanned{}, &desk.DeleteCanned{},
+		&desk.SetFAQ{}, &desk.VoteFAQ{}, &desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.AddWording{},
+		&desk.DismissWording{}, &desk.RestoreWording{}, &desk.ImportFAQ{}, &desk.SetSynonyms{}, &desk.SetCanned{}, &desk.DeleteCanned{},
 		&desk.UseCanned{}, &desk.SetTicketPolicy{},
 	},
 	"the desk sends what staff have written": {
@@ -135,6 +135,7 @@ func TestEachCommandIsAudited(t *testing.T) {
 	issuer := "https://login.example"
 	webhook := desk.Webhook{ID: "counter", Kind: desk.WebhookProgram, Host: "library.example", Sealed: []byte("sealed"), Types: desk.WebhookTypes()}
 	ana := desk.Staff{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: desk.RoleOperator, Departments: []string{"reference"}, Email: "ana@library.example"}
+	faq := desk.FAQ{Slug: "fees", Question: "Are there fees?", Answer: "No.", State: desk.FAQPublished}
 	changed := func(of string) string { return "changed " + of }
 	steps := []struct {
 		by   desk.Actor
@@ -179,6 +180,14 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byAdmin, &desk.AddWebhook{Webhook: webhook}, changed("webhook counter")},
 		{byAdmin, &desk.RemoveWebhook{ID: "counter"}, changed("webhook counter")},
 		{byNode, &desk.ConfigureWebhooks{Webhooks: []desk.Webhook{webhook}}, changed("webhook counter")},
+
+		{byNode, &desk.OpenWebSession{Account: "ana", Hash: hash("cookie"), Way: desk.ByLink}, "ana sign-in link"},
+		{byNode, &desk.OpenSession{ID: desktest.SessionID("noon"), Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "pc"}, "ana sign-in chat program"},
+		{byNode, &desk.AddAuditCounts{Counts: []desk.AuditCount{{What: desk.AuditSearched, Account: "ana", Count: 1}}}, "ana searched"},
+		{byAdmin, &desk.SetFAQ{FAQ: faq}, ""},
+		{byAdmin, &desk.DeleteFAQ{Slug: faq.Slug}, changed("FAQ fees")},
+		{byAdmin, &desk.ImportFAQ{Import: "0", FAQ: faq}, ""},
+		{byAdmin, &desk.UndoFAQImport{Import: "0"}, changed("FAQ fees")},
 
 		{byAdmin, &desk.SetPatrons{Hash: hash("patrons"), Count: 1, Size: 1}, changed("patron directory")},
 		{byAdmin, &desk.ImportStaff{Import: "1", Staff: desk.Staff{Account: "gil", Name: "Gil", PublicName: "Gil", Role: desk.RoleOperator}}, changed("staff gil")},

@@ -68,6 +68,7 @@ func commandList() []commandsOf {
 			&MovePositions{},
 		}},
 		{level5, []Command{
+			&AddAuditCounts{},
 			&SetAbsence{}, &ReplaceMessage{}, &DropHeld{}, &SplitTicket{}, &ChangeDraftLine{},
 			&QueueChangeNotice{}, &DisownChanges{},
 			&NoteNamesake{}, &DecideNamesake{},

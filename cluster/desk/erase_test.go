@@ -106,7 +106,7 @@ var notTexts = strings.Fields(`
 
 	session due duty shiftoffer calendar rota rotastay node join authority deskkey certificate certificatelock identity staffaddress
 	sign-in-report change-notice namesake
-	device second-factor web-session web-password web-browser pushkey pushbrowser link ban resend key audit erasure erasing sweep attachment occupant backup
+	device second-factor web-session web-password web-browser pushkey pushbrowser link ban resend key audit audit-count erasure erasing sweep attachment occupant backup
 
 	webhook webhook-message webhook-status
 	department library staff setting canned import-item mailaccount mailsecret mailstanding mailfindings mail-learnt

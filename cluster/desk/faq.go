@@ -120,10 +120,25 @@ func (x *DeleteFAQ) apply(s *state) (Reply, error) {
 	if err := s.authorizeFAQs(faq.Library); err != nil {
 		return Reply{}, err
 	}
-	remove(s, faq)
-	s.keepPictures(faq.Answer, "")
+	s.removeFAQ(faq)
 	removeAll[Wording](s, Range{Prefix: string(faqKey(faq.Slug))})
 	return s.faqChanged(faq.Slug), nil
+}
+
+func (s *state) removeFAQ(faq *FAQ) {
+	remove(s, faq)
+	s.keepPictures(faq.Answer, "")
+	if s.meta.Level >= level5 {
+		s.auditChange(faq.auditName())
+	}
+}
+
+// auditName returns what the audit log calls an FAQ: its public address. That of a draft may still be made of a patron's words.
+func (f *FAQ) auditName() string {
+	if f.State != FAQPublished {
+		return "unpublished FAQ"
+	}
+	return "FAQ " + f.Slug
 }
 
 // VoteFAQ records whether an FAQ helped somebody. Anybody can vote; the front end sets a key so that each visitor counts once.

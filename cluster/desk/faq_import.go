@@ -84,8 +84,7 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 		case s.meta.Level >= level5 && s.authorizeFAQs(faq.Library) != nil: // they have left that library since
 			return Reply{}, refuseField(NotAllowed, "library")
 		case b.Was.Slug == "":
-			remove(s, faq)
-			s.keepPictures(faq.Answer, "")
+			s.removeFAQ(faq)
 		default:
 			was := b.Was
 			was.Up, was.Down, was.Views = faq.Up, faq.Down, faq.Views

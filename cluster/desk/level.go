@@ -70,6 +70,7 @@ package desk
 //	   drafts that are there when the level rises are for the default recipients
 //	   a report that names only a ticket is about its newest mail
 //	   other addresses of a mail are offered; spam goes by the writer, not by a form's address
+//	   the audit log says what has changed, and has sign-ins, searches, removed FAQs and uses of the figures' address
 //	   subjects of mails; messages that become tickets of their own
 //	   ids of corrections; a held text ends when it is corrected, retracted or dropped
 //	   every break of the link to the library's own XMPP server is told; only the node that holds it posts for its staff

@@ -304,8 +304,13 @@ var recordTypes = []recordType{
 	{
 		zero: &AuditEntry{}, indexes: []Index{byAccount, byChat},
 		expire: fromLevel(level4, expireWith(ByKey, func(_ *state, a *AuditEntry) Time { return a.At.Add(auditLife) }, (*state).expireAudit)),
-		holds:  "which account changed rights, read others' chats and tickets, answered a call for help or took data out", until: "two years have passed",
-		why: "nobody can do so unnoticed; it names no patron, and quotes nobody",
+		holds:  "which account signed in, changed rights, searched, read others' chats and tickets, answered a call for help or took data out",
+		until:  "two years have passed", why: "nobody can do so unnoticed; it names no patron, and quotes nobody",
+	},
+	{
+		zero: &AuditCount{}, expire: (*state).closeCounts,
+		holds: "how often an account has searched or was refused, and how often the figures were fetched", until: "the hour or day is over",
+		why: "the audit log gets one entry for all of them",
 	},
 	{
 		zero:  &Erasure{},

@@ -150,6 +150,8 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 	} else {
 		put(s, &v)
 	}
-	s.auditChange("setting " + v.Name)
+	if s.meta.Level < level5 || !strings.HasPrefix(v.Name, "mail.box.") || s.env.Actor.Kind != NodeKind { // nodes note how far they have read
+		s.auditChange("setting " + v.Name)
+	}
 	return s.emit(Event{Kind: SettingChanged, Value: v.Name}), nil
 }

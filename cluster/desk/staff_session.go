@@ -133,6 +133,12 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 	put(s, &Session{
 		ID: x.ID, Account: x.Account, FrontEnd: x.FrontEnd, Node: x.Node, Resource: resource, Opened: s.now, Changed: s.now, Library: x.Library,
 	})
+	switch {
+	case x.Library:
+		s.auditSignIn(x.Account, ByLibrary)
+	case x.FrontEnd != WebFrontEnd: // a page is opened by somebody who has signed in
+		s.auditSignIn(x.Account, ByProgram)
+	}
 	reply := s.emit(Event{
 		Kind: SessionOpened, Staff: x.Account, Session: x.ID, Node: x.Node,
 		Audience: Audience{Staff: []string{x.Account}, Departments: p.Departments},

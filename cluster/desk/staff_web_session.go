@@ -37,7 +37,8 @@ func (w *WebSession) entries() []Entry {
 // OpenWebSession signs in somebody whom a front end has authenticated.
 type OpenWebSession struct {
 	Hash, Account string
-	Provider      bool `since:"4"` // as WebSession.Provider
+	Provider      bool   `since:"4"` // as WebSession.Provider
+	Way           string `since:"5"` // without Provider: ByPassword, ByLink or ByDirectory
 }
 
 func (x *OpenWebSession) apply(s *state) (Reply, error) {
@@ -54,6 +55,11 @@ func (x *OpenWebSession) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Exists, "hash")
 	}
 	put(s, &WebSession{Hash: x.Hash, Account: x.Account, Opened: s.now, Expires: s.now.Add(webIdle), Provider: x.Provider})
+	if x.Provider {
+		s.auditSignIn(x.Account, ByProvider)
+	} else {
+		s.auditSignIn(x.Account, x.Way)
+	}
 	if s.meta.Level >= level3 {
 		return s.endOldSessions(x.Account), nil
 	}

@@ -17,8 +17,10 @@ type state struct {
 	meta   *meta
 	clocks *clockTable
 
-	tickets map[uint64]*Ticket // see loadTicket
-	moved   []uint64           // chats; see moves
+	tickets map[uint64]*Ticket       // see loadTicket
+	moved   []uint64                 // chats; see moves
+	changed []AuditEntry             // see auditChanges
+	changes map[string][]AuditChange // by AuditEntry.Of; see noteFacts
 	events  []Event
 	rewinds []func()
 	err     error // damage; sticky
@@ -132,6 +134,8 @@ func put[T any, P pointer[T]](s *state, r P) {
 	if s.fail(decode(old, was)) {
 		return
 	}
+	s.noteFacts(was, false)
+	s.noteFacts(r, true)
 	before, now := was.entries(), r.entries()
 	drop, fresh := without(before, now), without(now, before)
 	old = slices.Clone(old)
@@ -149,6 +153,7 @@ func put[T any, P pointer[T]](s *state, r P) {
 func add[T any, P pointer[T]](s *state, r P) {
 	dropLater(r, s.meta.Level)
 	t, k := r.table(), string(r.key())
+	s.noteFacts(r, true)
 	data, entries := encode(nil, r), r.entries()
 	s.meta.Sum.add(rowHash(t, k, data))
 	s.tx.Put(t, k, data, nil, entries)
@@ -169,6 +174,7 @@ func remove[T any, P pointer[T]](s *state, r P) {
 	if s.fail(decode(old, was)) {
 		return
 	}
+	s.noteFacts(was, false)
 	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))
 	s.tx.Delete(t, k, was.entries())

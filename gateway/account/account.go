@@ -40,6 +40,8 @@ type Config struct {
 	PlainOnly bool
 	Directory Directory    // nil: there is none
 	Log       *slog.Logger // nil: discard
+	// Refused is told the name of every refused sign-in, be it an account's or not. It must not wait. nil: nobody is told.
+	Refused func(name string)
 }
 
 // Login says who has signed in, and with which device.
@@ -168,10 +170,18 @@ func (s *Service) deviceFailed(ctx context.Context, account string, known bool, 
 
 // logFailure logs a refused sign-in. What isn't the name of an account may be a password that was typed into the wrong field.
 func (s *Service) logFailure(account string, known bool, network netip.Prefix) {
+	s.CountRefusal(account)
 	if !known {
 		account = "(nobody)"
 	}
 	s.log.Info("sign-in failed", "staff", account, "network", network.String())
+}
+
+// CountRefusal has a refused sign-in counted for the audit log.
+func (s *Service) CountRefusal(name string) {
+	if s.cfg.Refused != nil {
+		s.cfg.Refused(name)
+	}
 }
 
 // decoyBytes derives bytes that look random but are always the same for an account.

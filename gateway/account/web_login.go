@@ -90,7 +90,7 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 		return "", err
 	}
 	try.failed()
-	s.logFailure(name, hash != "", network)
+	s.logFailure(typed, hash != "", network)
 	if hash != "" && browser == "" {
 		s.guesses.count(name)
 	}

@@ -34,6 +34,7 @@ func (n *Node) newAccounts(keys keyring) (*account.Service, error) {
 		return nil, err
 	}
 	c := account.Config{Domain: n.cfg.Desk.Domain, Secret: secret, Passes: passes, PlainOnly: n.cfg.LDAP.XMPP, Log: n.log}
+	c.Refused = func(name string) { n.counts.add(desk.AuditRefused, name) }
 	directory, err := newDirectory(n.cfg.LDAP, n.cfg.Groups)
 	if err != nil {
 		return nil, err

@@ -58,6 +58,7 @@ type Node struct {
 	events    *gateway.Dispatcher
 	hints     *hints
 	search    *nodeSearch
+	counts    *auditCounts
 	mail      *bridge.Bridge
 	directory *directory.Directory
 	upload    adminUpload
@@ -127,6 +128,7 @@ func open(cfg config.Config, around Options, log *slog.Logger) (_ *Node, err err
 	if err := n.openOrders(); err != nil {
 		return nil, err
 	}
+	n.counts = newAuditCounts(n.store, n.cfg.Cluster.ID, n.log)
 	if err := n.openSearch(); err != nil {
 		return nil, err
 	}
@@ -393,6 +395,7 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 	behind.run("practice chats", n.practise)
 	behind.run("people of the directory", n.syncPeople)
 	behind.run("people who don't sign in any more", n.disableIdle)
+	behind.run("counts for the audit log", n.counts.run)
 	behind.run("new key", n.followKeys)
 	behind.run("configuration", n.followConfiguration)
 	behind.run("own certificate", n.keepOwnCertificate)

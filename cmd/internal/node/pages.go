@@ -32,6 +32,7 @@ func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
 		Tickets: tickets.Deps{Originals: originals{n.store.Files}, Finder: pageFinder{n.search}, Signer: n.mail},
 		Admin:   admin.Deps{Connect: n.connect(), ChatURL: n.cfg.HTTP.PublicURL, Mailer: mailer{n.mail}, Captured: n.mail.Captured, MailStatus: mailer{n.mail}.post, Cluster: members{n}, FAQSearch: faqPages{n.search.faqs}, Accounts: mailAccounts{n.mail}, Patrons: n.directory, Files: n.store.Files, Push: n.push, Webhooks: webhooks{n.mail}},
 	}
+	deps.Admin.FiguresFetched = func() { n.counts.add(desk.AuditFetched, "") }
 	if n.mail.Captured() {
 		deps.Tickets.Replier = n.mail
 	}
@@ -184,7 +185,7 @@ func (f pageFinder) Find(ctx context.Context, actor desk.Actor, query string, o 
 	if o.Facets {
 		opts.Facets = []string{"dept", "tag", "staff", "is", "has"}
 	}
-	page, err := f.s.finder.Find(ctx, actor, query, opts)
+	page, err := f.s.find(ctx, actor, query, opts)
 	if err != nil {
 		return tickets.Findings{}, err
 	}

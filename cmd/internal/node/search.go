@@ -29,6 +29,7 @@ type nodeSearch struct {
 	follower *search.Follower
 	finder   *search.Finder
 	answers  *search.Answers
+	counts   *auditCounts
 }
 
 // openSearch opens the index, and creates what fills and queries it. It is derived: one that is lost or damaged is filled from the records.
@@ -44,7 +45,7 @@ func (n *Node) openSearch() error {
 	faqs := search.NewFAQs(pages.PlainText)
 	f := search.NewFollower(x, faqs, n.store, n.cfg.Cluster.ID, n.log)
 	finder := search.NewFinder(x, n.store).WaitFor(f)
-	n.search = &nodeSearch{index: x, faqs: faqs, follower: f, finder: finder, answers: search.NewAnswers(finder, faqs)}
+	n.search = &nodeSearch{index: x, faqs: faqs, follower: f, finder: finder, answers: search.NewAnswers(finder, faqs), counts: n.counts}
 	return nil
 }
 
@@ -112,9 +113,18 @@ func (s *nodeSearch) close() error {
 	return s.index.Close()
 }
 
+// find searches chats and tickets. The audit log counts the searches that show any.
+func (s *nodeSearch) find(ctx context.Context, actor desk.Actor, query string, o search.Options) (search.Page, error) {
+	page, err := s.finder.Find(ctx, actor, query, o)
+	if len(page.Found) > 0 {
+		s.counts.add(desk.AuditSearched, actor.ID)
+	}
+	return page, err
+}
+
 // Find implements console.Finder.
 func (s *nodeSearch) Find(ctx context.Context, actor desk.Actor, query string, limit int) ([]console.FindHit, error) {
-	page, err := s.finder.Find(ctx, actor, query, search.Options{Limit: limit})
+	page, err := s.find(ctx, actor, query, search.Options{Limit: limit})
 	if err != nil {
 		return nil, err
 	}

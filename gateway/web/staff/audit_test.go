@@ -26,7 +26,12 @@ func TestAuditLog(t *testing.T) {
 	if n := strings.Count(p.text(), "read chat 1"); n != 1 {
 		t.Errorf("%d entries, want 1: %s", n, p.text())
 	}
-	rosa.get("/audit?by=rosa").says(t, http.StatusOK, "changed the account of ben", "downloaded the figures")
+	rosa.get("/audit?by=rosa").says(t, http.StatusOK, "changed the account of ben", "role: from operator to lead", "downloaded the figures")
+	for path, want := range map[string]bool{"/audit": false, "/audit?what=all": true, "/audit?what=sign-in": true} {
+		if strings.Contains(rosa.get(path).text(), "rosa signed in") != want {
+			t.Errorf("%s shows sign-ins: %t", path, !want)
+		}
+	}
 	for _, of := range []string{"1", "%231", "ana"} {
 		rosa.get("/audit?of="+of).says(t, http.StatusOK, "ben read chat 1 of ana")
 	}

@@ -30,6 +30,8 @@ type Deps struct {
 
 	MailStatus func(context.Context) (manage.MailStatus, error) // whether mails to staff get out; nil: they do
 
+	FiguresFetched func() // is told whenever a program fetches the figures; may be nil
+
 	FAQSearch FAQSearch    // may be nil
 	Accounts  MailAccounts // may be nil
 	Patrons   Patrons

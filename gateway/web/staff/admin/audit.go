@@ -30,6 +30,7 @@ type auditData struct {
 type auditRow struct {
 	At             session.Moment
 	By, What, Link string
+	Changes        []string
 }
 
 // auditFilter returns the filter of a URL. Invalid dates are ignored.
@@ -52,8 +53,15 @@ func (p *Pages) auditFilter(r *http.Request) (f desk.AuditFilter, data auditData
 		f.Owner = data.Of
 	}
 	data.By, data.Filtered = f.By, f != desk.AuditFilter{}
-	data.What = form.Choices(f.What, "", "Everything", desk.AuditChanged, "Changes of rights and settings", desk.AuditRead, "Chats and tickets read by others",
-		desk.AuditExported, "Exports", desk.AuditAnswered, "Calls for help", "erasure", "Erasures")
+	data.What = form.Choices(f.What, "", "Everything but sign-ins", "all", "Everything", desk.AuditChanged, "Changes of rights and settings",
+		desk.AuditRead, "Chats and tickets read by others", desk.AuditSearched, "Searches", desk.AuditExported, "Exports", desk.AuditAnswered, "Calls for help",
+		"erasure", "Erasures", desk.AuditSignIn, "Sign-ins", desk.AuditRefused, "Refused sign-ins")
+	switch f.What {
+	case "":
+		f.Except = desk.AuditSignIn
+	case "all":
+		f.What = ""
+	}
 	return f, data
 }
 
@@ -72,7 +80,7 @@ func (p *Pages) AuditPage(w http.ResponseWriter, r *http.Request, who *session.I
 }
 
 func (p *Pages) auditRow(a *desk.AuditEntry) auditRow {
-	row := auditRow{At: p.Moment(a.At), By: cmp.Or(a.By, "The desk"), What: auditText(a)}
+	row := auditRow{At: p.Moment(a.At), By: cmp.Or(a.By, "The desk"), What: p.auditText(a), Changes: differences(a)}
 	_, account, ofSomebody := strings.Cut(a.Of, " of ")
 	kind, name, _ := strings.Cut(a.Of, " ")
 	switch {
@@ -82,6 +90,8 @@ func (p *Pages) auditRow(a *desk.AuditEntry) auditRow {
 		row.Link = "/tickets/" + decimal(a.Ref)
 	case strings.HasPrefix(a.What, "erasure"):
 		row.Link = "/erase/" + decimal(a.Ref)
+	case a.What == desk.AuditFetched:
+		row.By = "A program"
 	case a.What != desk.AuditChanged:
 	case kind == "term":
 		row.Link = "/departments/" + account
@@ -96,8 +106,21 @@ func (p *Pages) auditRow(a *desk.AuditEntry) auditRow {
 }
 
 // auditText describes an entry.
-func auditText(a *desk.AuditEntry) string {
+func (p *Pages) auditText(a *desk.AuditEntry) string {
+	since, times := a.Since.Std().In(p.Config.Zone), wording.Count(int(a.Count), "time")
+	if a.Count == 1 {
+		times = "once"
+	}
+	hour := " between " + since.Format("15:04") + " and " + since.Add(time.Hour).Format("15:04") + since.Format(" on 2 January")
 	switch a.What {
+	case desk.AuditSignIn:
+		return "signed in " + cmp.Or(signInWays[a.Of], "to these pages")
+	case desk.AuditRefused:
+		return "had " + wording.Count(int(a.Count), "sign-in") + " refused" + hour
+	case desk.AuditSearched:
+		return "searched chats and tickets " + times + hour
+	case desk.AuditFetched:
+		return "fetched the figures from their address " + times + since.Format(" on 2 January")
 	case desk.AuditRead:
 		return "read " + readText(a)
 	case desk.AuditAnswered:
@@ -114,6 +137,26 @@ func auditText(a *desk.AuditEntry) string {
 	return a.What + " " + a.Of
 }
 
+var signInWays = map[string]string{
+	desk.ByPassword: "with their password", desk.ByLink: "by a one-time link", desk.ByDirectory: "with their password in the directory",
+	desk.ByProvider: "at the provider", desk.ByProgram: "with a chat program", desk.ByLibrary: "from the library’s XMPP server",
+}
+
+// differences says what an entry's change has made of each field.
+func differences(a *desk.AuditEntry) (out []string) {
+	for _, c := range a.Changes {
+		switch {
+		case c.Hidden:
+			out = append(out, c.Field+" changed")
+		case a.How != "":
+			out = append(out, c.Field+": "+c.From+c.To)
+		default:
+			out = append(out, c.Field+": from "+cmp.Or(c.From, "not set")+" to "+cmp.Or(c.To, "not set"))
+		}
+	}
+	return out
+}
+
 // readText names what was read, and whose it was.
 func readText(a *desk.AuditEntry) string {
 	switch {
@@ -128,11 +171,14 @@ func readText(a *desk.AuditEntry) string {
 // changeText says what was changed.
 func changeText(a *desk.AuditEntry) string {
 	kind, name, _ := strings.Cut(a.Of, " ")
+	verb := cmp.Or(a.How, "changed")
 	switch kind {
 	case "staff":
-		return "changed the account of " + name
+		return verb + " the account of " + name
 	case "device":
-		return "changed the chat programs " + name // "of ana"
+		return verb + " a chat program " + name // "of ana"
+	case "unpublished":
+		return verb + " an " + a.Of
 	case "earlier":
 		return "imported earlier " + name + ", or undid that"
 	case "link":
@@ -140,14 +186,14 @@ func changeText(a *desk.AuditEntry) string {
 	case "token":
 		return "made a " + a.Of
 	case "node":
-		return "added or removed the " + a.Of
+		return cmp.Or(a.How, "added or removed") + " the " + a.Of
 	case "term":
 		if a.Count == 0 {
 			return "had the chats " + name + " deleted when they are over" // "of reference"
 		}
 		return "had the names in the chats and tickets " + name + " kept for " + wording.Count(int(a.Count), "day")
 	}
-	return "changed the " + a.Of
+	return verb + " the " + a.Of
 }
 
 // maxAuditRows limits the entries of a file; a filter selects the others.
@@ -157,7 +203,7 @@ const maxAuditRows = 50_000
 func (p *Pages) AuditFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f, _ := p.auditFilter(r)
 	p.NoteExport(r.Context(), who, "audit log")
-	rows := [][]string{{"\ufeffEntry", "Time", "Account", "What", "Of", "Number", "Records", "Whose"}}
+	rows := [][]string{{"\ufeffEntry", "Time", "Account", "What", "Of", "Number", "Records", "Whose", "How", "Changes", "Since"}}
 	part := desk.PageRequest{Limit: 1000}
 	for len(rows) <= maxAuditRows {
 		var found desk.Page[*desk.AuditEntry]
@@ -169,9 +215,14 @@ func (p *Pages) AuditFile(w http.ResponseWriter, r *http.Request, who *session.I
 			return err
 		}
 		for _, a := range found.Rows {
+			since := ""
+			if a.Since != 0 {
+				since = a.Since.Std().Format(time.RFC3339)
+			}
 			rows = append(rows, []string{
 				strconv.FormatUint(a.N, 10), a.At.Std().UTC().Format(time.RFC3339), sheet.Plain(a.By), sheet.Plain(a.What), sheet.Plain(a.Of),
 				strconv.FormatUint(a.Ref, 10), strconv.FormatUint(a.Count, 10), sheet.Plain(a.Owner),
+				a.How, sheet.Plain(strings.Join(differences(a), "; ")), since,
 			})
 		}
 		if found.After == "" {

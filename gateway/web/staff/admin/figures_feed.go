@@ -170,6 +170,9 @@ func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.I
 	if err != nil {
 		return err
 	}
+	if p.deps.FiguresFetched != nil {
+		p.deps.FiguresFetched()
+	}
 	w.Header().Set("Cache-Control", "no-store")
 	if kind == "json" {
 		return writeFigures(w, file.columns, rows)

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "time"
+
+// AuditCount says how often something has happened in an hour or a day. What strangers can cause, or what happens all day, gets one entry in
+// the audit log for each period, when that is over.
+type AuditCount struct {
+	Since, Until Time
+	What         string // AuditRefused, AuditSearched or AuditFetched
+	Account      string // "" = nobody's
+	Count        uint64
+}
+
+const auditCountTable Table = "audit-count"
+
+func (c *AuditCount) table() Table     { return auditCountTable }
+func (c *AuditCount) key() key         { return key("").num(uint64(c.Until)).word(c.What).word(c.Account) }
+func (c *AuditCount) entries() []Entry { return nil }
+
+// AuditCountEvery is how often nodes report what they have counted.
+const AuditCountEvery = time.Minute
+
+// due returns when the last node has reported.
+func (c *AuditCount) due() Time { return c.Until.Add(2 * AuditCountEvery) }
+
+// AddAuditCounts adds what a node has counted, and writes the entries of periods that are over. Names that are no account are dropped.
+type AddAuditCounts struct{ Counts []AuditCount }
+
+func (x *AddAuditCounts) apply(s *state) (Reply, error) {
+	if err := s.authorize(RunNode, Object{}); err != nil {
+		return Reply{}, err
+	}
+	for _, c := range x.Counts {
+		if c.What != AuditRefused && c.What != AuditSearched && c.What != AuditFetched || c.Count == 0 {
+			return Reply{}, refuseField(Invalid, "counts")
+		}
+		if c.Account != "" && get[Staff](s, staffKey(c.Account)) == nil {
+			continue
+		}
+		if was := get[AuditCount](s, c.key()); was != nil {
+			c.Count += was.Count
+		}
+		put(s, &c)
+	}
+	s.closeCounts()
+	return Reply{}, nil
+}
+
+// closeCounts turns the counts of periods that are over into entries, and returns how many.
+func (s *state) closeCounts() int {
+	return expireWith(ByKey, func(_ *state, c *AuditCount) Time { return c.due() }, func(s *state, c *AuditCount) {
+		remove(s, c)
+		s.audit(AuditEntry{By: c.Account, What: c.What, Count: c.Count, Since: c.Since})
+	})(s)
+}
+
+// AuditCountsDue reports whether a period is over and has no entry yet.
+func (r Reader) AuditCountsDue(now Time) (bool, error) {
+	if err := r.can(RunNode, Object{}); err != nil {
+		return false, err
+	}
+	first, err := scan[AuditCount](r.src, Range{Limit: 1})
+	return len(first) > 0 && first[0].due() <= now, err
+}
