@@ -108,7 +108,9 @@ func (o *owner) settle() {
 	o.must(o.s.Admin(&desk.SetWebPassword{Account: "ana", PHC: o.phc()}))
 	o.must(o.s.Admin(o.device("phone")))
 	o.must(o.s.Admin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("a"), Recovery: []string{strings.Repeat("a", 64)}}))
-	o.must(o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "1", Account: "ana", Join: true}))
+	for _, issuer := range []string{"ldap://d", "https://u"} {
+		o.must(o.node(&desk.AdmitIdentity{Issuer: issuer, Subject: "1", Account: "ana", Join: true}))
+	}
 	for range 2 {
 		o.here = o.hash()
 		o.must(o.node(&desk.OpenWebSession{Hash: o.here, Account: "ana"}))
@@ -162,7 +164,9 @@ func (o *owner) ways() (text, address string) {
 			text += d.Name
 		}
 		for _, id := range identities {
-			text += id.Issuer
+			if id.Issuer != "ldaps://d" { // the same directory
+				text += id.Issuer
+			}
 		}
 		return errors.Join(e1, e2, e3, e4, e5)
 	})
@@ -184,6 +188,9 @@ func accountChanges() map[string]accountChange {
 		"recovery code": {func(o *owner) error {
 			return o.node(&desk.UseSecondFactor{Account: "ana", Recovery: strings.Repeat("a", 64)})
 		}, desk.RecoveryUsed, all},
+		"the directory moves": {func(o *owner) error {
+			return o.node(&desk.AdmitIdentity{Issuer: "ldaps://d", Subject: "1", Account: "ana"})
+		}, "", all},
 		"provider joined": {func(o *owner) error {
 			return o.node(&desk.AdmitIdentity{Issuer: "https://p", Subject: "1", Account: "ana", Join: true, SignIn: true})
 		}, desk.IdentityJoined, all},
@@ -221,7 +228,7 @@ func accountChanges() map[string]accountChange {
 		add("XMPP address", desk.XMPPAddressSet, all, func(o *owner) desk.Command {
 			return &desk.SetStaffAddress{Account: "ana", Address: o.hash() + "@x.example"}
 		})
-		add("separated", desk.IdentitySeparated, "device link stream", func(*owner) desk.Command { return &desk.RemoveIdentity{Issuer: "ldap://d", Subject: "1"} })
+		add("separated", desk.IdentitySeparated, "device link stream", func(*owner) desk.Command { return &desk.RemoveIdentity{Issuer: "https://u", Subject: "1"} })
 		add("name", "", all, func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Name = o.hash() }) })
 	}
 	return changes

@@ -94,7 +94,10 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 	id.Login = cmp.Or(x.Login, id.Login)
 	if old != nil && s.meta.Level >= level4 && get[Identity](s, id.key()) == nil {
 		s.auditIdentity(id, x.Join)
-		s.accountChanged(id.Account, IdentityJoined, id.Issuer, "")
+		moved, err := directoryIdentities(s.tx, id.Account, id.Subject)
+		if !s.fail(err) && (len(moved) == 0 || !IsDirectory(id.Issuer)) { // a directory's new address is no news for its people
+			s.accountChanged(id.Account, IdentityJoined, id.Issuer, "")
+		}
 	}
 	put(s, id)
 	if n := get[Namesake](s, namesakeKey(id.Account, id.Subject)); n != nil && n.Joined == 0 && IsDirectory(id.Issuer) {
