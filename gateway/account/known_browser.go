@@ -9,6 +9,7 @@ import (
 	"encoding/base64"
 	"slices"
 	"strings"
+	"time"
 )
 
 // A browser that has signed in before carries a cookie that names its accounts. Its failures are counted separately, so that
@@ -49,10 +50,29 @@ func (s *Service) rememberBrowser(cookie, account, with string) string {
 	return id + "." + strings.Join(marks[:min(len(marks), browserAccounts)], ".")
 }
 
-// knownBrowser returns the id of a browser that the account has signed in from, or "".
-func (s *Service) knownBrowser(cookie, account string) string {
-	return cmp.Or(s.codeBrowser(cookie, account), s.browserWith(cookie, account, withPassword))
+// knownBrowser returns the id of a browser that the account has signed in from, or "". Browsers that come by a link from NewWaitLink
+// count as one more.
+func (s *Service) knownBrowser(t WebAttempt, account string) string {
+	id := cmp.Or(s.codeBrowser(t.Browser, account), s.browserWith(t.Browser, account, withPassword))
+	if id == "" && account != "" && s.WaitLinkOf(t.Link, t.Now) == account {
+		return waitLink
+	}
+	return id
 }
+
+// The link that takes the owner of an account past the wait that somebody else's guesses have caused. It signs nobody in.
+const (
+	waitLink     = "link past the wait"
+	WaitLinkLife = 24 * time.Hour
+)
+
+// NewWaitLink returns the token of such a link, for a mail to the account's owner.
+func (s *Service) NewWaitLink(account string, now time.Time) (string, error) {
+	return s.Seal(waitLink, account, now.Add(WaitLinkLife))
+}
+
+// WaitLinkOf returns the account of such a token, or "" if it is invalid or has expired.
+func (s *Service) WaitLinkOf(token string, now time.Time) string { return s.Open(waitLink, token, now) }
 
 // codeBrowser returns the id of a browser in which the account's owner has typed a right code, or "".
 func (s *Service) codeBrowser(cookie, account string) string {

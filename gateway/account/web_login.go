@@ -24,8 +24,10 @@ type WebStore interface {
 type WebAttempt struct {
 	Username, Password string
 	From               netip.Addr
-	Share              int    // how many times the usual limits its network has; 0 means 1
-	Browser            string // the cookie that RememberBrowser made, "" if there is none
+	Share              int       // how many times the usual limits its network has; 0 means 1
+	Browser            string    // the cookie that RememberBrowser made, "" if there is none
+	Link               string    // the token of NewWaitLink, if the browser came by one
+	Now                time.Time // for that link
 }
 
 // The rate at which unknown browsers of one network may try, whatever names they give.
@@ -50,7 +52,7 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 		typed = address // a directory knows people by their e-mail addresses, too
 	}
 	network := limit.Network(t.From)
-	browser := s.knownBrowser(t.Browser, name)
+	browser := s.knownBrowser(t, name)
 	if browser == "" {
 		if ok, wait := s.tries.TakeShare(network.String(), max(1, t.Share)); !ok {
 			return "", tryLater(&throttledError{wait})
@@ -100,7 +102,7 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 // webSource returns what an attempt's failures are counted by: the browser, if the account has signed in there before, or else
 // the network.
 func (s *Service) webSource(what, account string, t WebAttempt) source {
-	if browser := s.knownBrowser(t.Browser, account); browser != "" {
+	if browser := s.knownBrowser(t, account); browser != "" {
 		return source{what, "browser " + browser}
 	}
 	return source{what, limit.Network(t.From).String()}

@@ -154,6 +154,7 @@ func TestMailThatDoesNotLeave(t *testing.T) {
 	for _, name := range []string{"rosa", "nobody"} {
 		l.visit().follow("/forgot", "username", name).says(t, http.StatusOK, "This desk doesn’t send e-mail", "refdesk staff invite ACCOUNT --reset")
 	}
+	l.pages.admin.MailLinks(t.Context())
 	l.visit().get(handed).says(t, http.StatusOK, "A new password") // nobody ends it by asking for another
 	if len(l.mails) > 0 {
 		t.Errorf("mails: %+v", l.mails)
@@ -174,6 +175,7 @@ func TestForgotten(t *testing.T) {
 	ask := func(name string) {
 		t.Helper()
 		l.visit().follow("/forgot", "username", name).says(t, http.StatusOK, "If there is such an account")
+		l.pages.admin.MailLinks(t.Context())
 	}
 	ask("nobody")
 	ask("ana") // has no address
@@ -296,7 +298,7 @@ func TestGuessedPasswords(t *testing.T) {
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
-			l.pages.admin.WarnOfGuesses(ctx)
+			l.pages.admin.MailOwners(ctx)
 		}()
 		for range 12 {
 			p := l.visit().post("/sign-in", "username", "rosa", "password", "is it this one?")

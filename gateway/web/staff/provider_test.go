@@ -88,6 +88,7 @@ func TestLeavingAtTheProvider(t *testing.T) {
 		t.Helper()
 		l.mails = nil
 		l.visit().follow("/forgot", "username", who).says(t, http.StatusOK, "If there is such an account", "Its password is changed there")
+		l.pages.admin.MailLinks(t.Context())
 		if len(l.mails) != mails {
 			t.Errorf("%s gets %d mails, want %d", who, len(l.mails), mails)
 		}

@@ -47,6 +47,7 @@ var pageRights = []pageRight{
 	{"POST /forgot", anybody, nothing},
 	{"GET /link/{token}", anybody, nothing},
 	{"POST /link/{token}", anybody, nothing},
+	{"GET /link/sign-in/{token}", anybody, nothing},
 	{"GET /link/not-me/{token}", anybody, nothing},
 	{"POST /link/not-me/{token}", anybody, nothing},
 	{"GET /confirm/provider", viewer, nothing},

@@ -178,7 +178,7 @@ func TestGuessedCodes(t *testing.T) {
 	over := make(chan struct{})
 	go func() {
 		defer close(over)
-		l.pages.admin.WarnOfGuesses(ctx)
+		l.pages.admin.MailOwners(ctx)
 	}()
 	if n := <-told; n.To != "ana@library.example" || !strings.Contains(n.Text, "your password is known") {
 		t.Errorf("ana was told %+v", n)

@@ -93,12 +93,12 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 	return p, nil
 }
 
-// Run maintains the boards' desk sessions and sends warnings about guessed passwords until ctx ends. It returns when all its
+// Run maintains the boards' desk sessions and mails links and warnings until ctx ends. It returns when all its
 // goroutines have ended.
 func (p *Pages) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	var warnings sync.WaitGroup
-	warnings.Go(func() { p.admin.WarnOfGuesses(ctx) })
+	warnings.Go(func() { p.admin.MailOwners(ctx) })
 	defer warnings.Wait()
 	defer cancel()
 	return p.board.Run(ctx)

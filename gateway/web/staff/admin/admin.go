@@ -46,6 +46,7 @@ type Pages struct {
 	*session.Service
 	deps   Deps
 	forgot *limit.Buckets // mails requested by people without a password, by network
+	asked  chan linkRequest
 
 	counting  chan struct{} // full while statistics are being read
 	importing chan struct{} // full while a file with patrons is being read
@@ -53,7 +54,7 @@ type Pages struct {
 
 // New creates the administration pages.
 func New(s *session.Service, deps Deps) *Pages {
-	return &Pages{s, deps, limit.NewBuckets(forgotEvery, forgotBurst), make(chan struct{}, 1), make(chan struct{}, 1)}
+	return &Pages{s, deps, limit.NewBuckets(forgotEvery, forgotBurst), make(chan linkRequest, linkQueue), make(chan struct{}, 1), make(chan struct{}, 1)}
 }
 
 // Manager returns what does deeds for an actor. Every call of it counts.

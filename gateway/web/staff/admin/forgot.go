@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -22,11 +23,25 @@ const (
 	forgotBurst = 5
 )
 
+// Requests for links wait in a queue, which is emptied by the clock. So neither the answer to a request nor the work after it shows by
+// its time whether there is such an account.
+const (
+	linkQueue = 256
+	linkEvery = time.Second
+)
+
+// linkRequest is somebody's request for a link by e-mail.
+type linkRequest struct {
+	name string // normalised; perhaps nobody's
+	wait bool   // they want to get past the wait, and keep their password
+}
+
 // forgotData is the data of the page where people ask for a new password.
 type forgotData struct {
 	form.Mistake
 	manage.MailStatus
 	Asked     bool
+	Wait      bool // as linkRequest.wait
 	Holds     string
 	Elsewhere bool // some people's passwords are at a provider or in a directory
 }
@@ -37,35 +52,56 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 	if err != nil {
 		return err
 	}
-	return p.Render(w, r, nil, "forgot", session.Page{Title: "A new password", Data: forgotData{
-		MailStatus: post, Asked: r.URL.Query().Has("asked"), Holds: wording.InWords(manage.ResetLife), Elsewhere: len(p.issuers()) > 0,
+	q, title, holds := r.URL.Query(), "A new password", manage.ResetLife
+	if q.Has("wait") {
+		title, holds = "Sign in without waiting", account.WaitLinkLife
+	}
+	return p.Render(w, r, nil, "forgot", session.Page{Title: title, Data: forgotData{
+		MailStatus: post, Asked: q.Has("asked"), Wait: q.Has("wait"), Holds: wording.InWords(holds), Elsewhere: len(p.issuers()) > 0,
 	}})
 }
 
-// AskForReset handles POST /forgot. The response doesn't reveal whether there is such an account.
-func (p *Pages) AskForReset(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+// AskForLink handles POST /forgot, and /forgot?wait. It reads nothing of the desk, so its answer can't tell who has an account.
+func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	if ok, _ := p.forgot.Take(p.Frame.NetworkOf(r).Key); !ok {
 		return session.TryLater("There were many requests from here just now. Please wait a minute, then ask again.")
 	}
-	post, err := p.mailStatus(r.Context())
-	if err != nil {
+	name, _ := p.Accounts.Normalise(form.Line(r.PostFormValue("username")))
+	x, to := linkRequest{name, r.URL.Query().Has("wait")}, "/forgot?asked"
+	if x.wait {
+		to += "&wait"
+	}
+	select {
+	case p.asked <- x:
+		session.Redirect(w, r, to)
+		return nil
+	default:
+		return session.TryLater("There were many requests just now. Please wait a minute, then ask again.")
+	}
+}
+
+// MailLinks mails the links that were asked for. Nobody is told of a failure: the page says what to do when no mail comes.
+func (p *Pages) MailLinks(ctx context.Context) {
+	for range len(p.asked) {
+		x := <-p.asked
+		if err := session.IgnoreMissing(p.mailLink(ctx, x)); err != nil && ctx.Err() == nil {
+			p.Log.ErrorContext(ctx, "link not mailed", "err", err) // the name may be a password in the wrong field
+		}
+	}
+}
+
+func (p *Pages) mailLink(ctx context.Context, x linkRequest) error {
+	if post, err := p.mailStatus(ctx); err != nil || post.None { // a link would only end the one that an admin has handed over
 		return err
 	}
-	name, ok := p.Accounts.Normalise(form.Line(r.PostFormValue("username")))
-	if ok && !post.None { // else a link would only end the one that an admin has handed over
-		kind, err := p.linkDue(r.Context(), name)
-		if err != nil {
-			return err
-		}
-		if kind != "" {
-			// The answer doesn't tell of a failure either; the page says what to do when no mail comes.
-			if _, err := p.Manager(p.Node()).Invite(r.Context(), name, kind, true); err != nil {
-				p.Log.ErrorContext(r.Context(), "link not mailed", "staff", name, "err", err)
-			}
-		}
+	if x.wait {
+		return p.mailWaitLink(ctx, x.name)
 	}
-	session.Redirect(w, r, "/forgot?asked")
-	return nil
+	kind, err := p.linkDue(ctx, x.name)
+	if err == nil && kind != "" {
+		_, err = p.Manager(p.Node()).Invite(ctx, x.name, kind, true)
+	}
+	return err
 }
 
 // linkDue returns the kind of link that an account may be sent now. It is "" if there is no such account, if it can't get mail,

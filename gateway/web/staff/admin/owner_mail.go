@@ -4,45 +4,84 @@ package admin
 
 import (
 	"context"
+	"crypto/sha256"
 	"fmt"
+	"strings"
+	"time"
 
+	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 	"refdesk/gateway/manage"
+	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
-// WarnOfGuesses warns people that somebody is guessing their password or codes (account.Service.Guessed and CodesGuessed),
-// until ctx ends.
-func (p *Pages) WarnOfGuesses(ctx context.Context) {
+// MailOwners sends what people who aren't signed in cause, until ctx ends: the links that they ask for, and warnings that somebody is
+// guessing a password or codes (account.Service.Guessed and CodesGuessed).
+func (p *Pages) MailOwners(ctx context.Context) {
+	tick := time.NewTicker(linkEvery)
+	defer tick.Stop()
 	for {
-		var account string
+		var owner string
 		var err error
 		select {
 		case <-ctx.Done():
 			return
-		case account = <-p.Accounts.Guessed():
-			err = p.warnOfGuesses(ctx, account, "somebody tries passwords", "Somebody is trying to sign in as you",
-				"today wrong passwords were typed several times for your account %s at the desk of %s, in a browser that you haven't used before.\n\n"+
-					"If that was you, there is nothing to do. If it wasn't: nobody got in, and each further try has to wait longer. "+
-					"You can still sign in where you usually do. If you use this password anywhere else, please choose a new one here:\n\n")
-		case account = <-p.Accounts.CodesGuessed():
-			err = p.warnOfGuesses(ctx, account, "somebody who has the password tries codes", "Somebody knows your password",
-				"today somebody typed your right password for your account %s at the desk of %s, and then several wrong codes.\n\n"+
-					"If that was you, there is nothing to do. If it wasn't: nobody got in, but your password is known. Please choose a new one here. "+
-					"When you sign in, type two codes that your app shows one after the other:\n\n")
+		case <-tick.C:
+			p.MailLinks(ctx)
+		case owner = <-p.Accounts.Guessed():
+			p.Log.WarnContext(ctx, "somebody tries passwords", "staff", owner)
+			err = p.mailOwner(ctx, manage.Notice{
+				Account: owner, Subject: "Somebody is trying to sign in as you",
+				Text: "today wrong passwords were typed several times for {account}, in a browser that you haven't used before.\n\n" +
+					"If that was you, there is nothing to do. If it wasn't: nobody got in, and each further try has to wait longer. " +
+					"If you use this password anywhere else, please choose a new one here:\n\n{page}\n\n" +
+					"You can still sign in where you usually do. In another browser, this link spares you the wait. It works for {life}:\n\n{link}\n",
+			})
+		case owner = <-p.Accounts.CodesGuessed():
+			p.Log.WarnContext(ctx, "somebody who has the password tries codes", "staff", owner)
+			err = p.mailOwner(ctx, manage.Notice{
+				Account: owner, Subject: "Somebody knows your password",
+				Text: "today somebody typed your right password for {account}, and then several wrong codes.\n\n" +
+					"If that was you, there is nothing to do. If it wasn't: nobody got in, but your password is known. Please choose a new one here. " +
+					"When you sign in, type two codes that your app shows one after the other:\n\n{page}\n",
+			})
 		}
 		if err != nil && ctx.Err() == nil {
-			p.Log.WarnContext(ctx, "warning of guesses not mailed", "staff", account, "err", err)
+			p.Log.WarnContext(ctx, "warning of guesses not mailed", "staff", owner, "err", err)
 		}
 	}
 }
 
-func (p *Pages) warnOfGuesses(ctx context.Context, account, logged, subject, text string) error {
-	p.Log.WarnContext(ctx, logged, "staff", account)
-	member, library, err := p.Manager(p.Node()).Addressee(ctx, account)
-	if err != nil || p.deps.Mailer == nil || member.Email == "" {
+// mailWaitLink mails the link past the wait, at most once an hour. If the mailbox has had its share for the day, an earlier link still works.
+func (p *Pages) mailWaitLink(ctx context.Context, owner string) error {
+	once := sha256.Sum256(fmt.Append(nil, "wait ", owner, " ", p.Config.Now().Truncate(time.Hour).Unix()))
+	err := p.mailOwner(ctx, manage.Notice{
+		Account: owner, Subject: "Sign in without waiting", Once: fmt.Sprintf("%x", once[:16]),
+		Text: "somebody, we hope you, had to wait when signing in to {account}, because many wrong passwords came from the same network.\n\n" +
+			"On this page you can sign in at once, with your usual password. The link works for {life}:\n\n{link}\n\n" +
+			"If it was not you, there is nothing to do: the link opens nothing without your password.\n",
+	})
+	if session.Refusal(err, desk.Busy) != nil {
+		return nil
+	}
+	return err
+}
+
+// mailOwner addresses a notice to the owner of its account, fills in the words in braces, and sends it.
+func (p *Pages) mailOwner(ctx context.Context, n manage.Notice) error {
+	member, library, err := p.Manager(p.Node()).Addressee(ctx, n.Account)
+	if err != nil || p.deps.Mailer == nil || member.Email == "" || member.Disabled {
 		return err
 	}
-	return p.deps.Mailer.Notify(ctx, manage.Notice{
-		Account: account, Name: member.Name, To: member.Email, Subject: subject,
-		Text: "Hello " + member.Name + ",\n\n" + fmt.Sprintf(text, account, library) + p.URL() + "/devices\n",
-	})
+	token, err := p.Accounts.NewWaitLink(n.Account, p.Config.Now())
+	if err != nil {
+		return err
+	}
+	n.Name, n.To = member.Name, member.Email
+	n.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
+		"{account}", "your account "+n.Account+" at the desk of "+library, "{page}", p.URL()+"/devices",
+		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(account.WaitLinkLife),
+	).Replace(n.Text)
+	return p.deps.Mailer.Notify(ctx, n)
 }

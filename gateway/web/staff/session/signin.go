@@ -24,6 +24,7 @@ type signInData struct {
 	form.Mistake
 	Next     string
 	Username string
+	Link     string // token of the link that has led here, past the wait
 	Provider string // name of the provider where people can sign in as well
 	Insecure *Insecure
 }
@@ -57,6 +58,18 @@ func (s *Service) SignInPage(w http.ResponseWriter, r *http.Request, who *Identi
 	return s.showSignIn(w, r, signInData{Next: next}, nil)
 }
 
+// WaitLinkPath begins the links that lead to the sign-in page, past the wait (account.NewWaitLink).
+const WaitLinkPath = "/link/sign-in/"
+
+// SignInByLink handles GET of such a link.
+func (s *Service) SignInByLink(w http.ResponseWriter, r *http.Request, _ *Identity) error {
+	data := signInData{Link: r.PathValue("token")}
+	if data.Username = s.Accounts.WaitLinkOf(data.Link, s.Config.Now()); data.Username == "" {
+		return s.showSignIn(w, r, signInData{}, form.Wrong("This link has expired, or is incomplete. You can sign in here all the same.", "").Err())
+	}
+	return s.showSignIn(w, r, data, nil)
+}
+
 func (s *Service) showSignIn(w http.ResponseWriter, r *http.Request, data signInData, err error) error {
 	data.Insecure = s.Insecure(r)
 	if provider := s.Provider(); provider != nil {
@@ -67,7 +80,7 @@ func (s *Service) showSignIn(w http.ResponseWriter, r *http.Request, data signIn
 
 // SignIn handles POST /sign-in. A wrong name and a wrong password get the same answer.
 func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) error {
-	data := signInData{Next: OwnPath(r.PostFormValue("next")), Username: form.Field(r, "username")}
+	data := signInData{Next: OwnPath(r.PostFormValue("next")), Username: form.Field(r, "username"), Link: r.PostFormValue("link")}
 	name, err := s.checkPassword(r, data.Username, r.PostFormValue("password"))
 	if err != nil {
 		wrong := form.Wrong("That name or password isn't right. Please try again, or ask for a new password below.", "password")
@@ -112,6 +125,7 @@ func (s *Service) refused(w http.ResponseWriter, r *http.Request, err error, wro
 func (s *Service) checkPassword(r *http.Request, name, password string) (string, error) {
 	return s.Accounts.WebLogin(r.Context(), passwords{s}, account.WebAttempt{
 		Username: name, Password: password, From: s.Frame.Address(r), Share: s.Frame.NetworkOf(r).Share, Browser: s.browser(r),
+		Link: r.PostFormValue("link"), Now: s.Config.Now(),
 	})
 }
 
