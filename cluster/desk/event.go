@@ -24,6 +24,7 @@ const (
 	ChatTransferred    EventKind = "chat-transferred"   // Chat Department(new) Staff(by): to another department; it waits there
 	ChatMissed         EventKind = "chat-missed"        // Chat Department
 	ChatClosed         EventKind = "chat-closed"        // Chat Department Staff(by, "" = nobody); Value = Ending if it ended so
+	BanSettled         EventKind = "ban-settled"        // Chat Department Staff(by); Value = how far the ban reaches, see BanNetwork
 	ChatDismissed      EventKind = "chat-dismissed"     // Chat Department Staff: a missed chat needs no follow-up
 	ChatReopened       EventKind = "chat-reopened"      // Chat Department Staff(owner)
 	UrgencyChanged     EventKind = "urgency-changed"    // Chat Department Staff(by); Value "marked", "settled" or a state of the call, see HelpCalled; Audience.Staff = whom it calls

@@ -80,6 +80,7 @@ package desk
 //	   drafts keep the ids of their lines, which can be corrected and retracted
 //	   the reminder of missed chats counts those that have become tickets
 //	   synonyms, websites, searches without a result and undoing end at a library's border; waiting imports are counted for each library
+//	   a ban counts for one library, and for a browser and an address; trainees don't ban, and the library's leads lift bans
 const Level = level5
 
 // Names of the levels, for what Apply does only from a level on. A level can grow until it is released.

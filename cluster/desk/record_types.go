@@ -243,7 +243,7 @@ var recordTypes = []recordType{
 	{
 		zero: &Ban{}, indexes: []Index{byExpiry},
 		expire: expireBy(byExpiry, func(_ *state, b *Ban) Time { return b.Until }),
-		holds:  "who was banned, as a hash", until: "24 hours have passed", why: "staff are protected from abuse", patrons: KeptBans,
+		holds:  "a code for the browser of whoever was banned, and a keyed hash of their address", until: "24 hours have passed", why: "staff are protected from abuse", patrons: KeptBans,
 	},
 	{
 		zero: &Identity{}, indexes: []Index{byAccount},

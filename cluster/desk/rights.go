@@ -43,6 +43,7 @@ const (
 	RunNode                           // what only nodes do
 	ReadAll                           // everything: nodes and the administrator
 	AnswerHelp                        // answer the call for help in an urgent chat
+	BanPatrons                        // ban the patron of a chat, or lift that ban
 )
 
 // Object describes what an action is done to. Only the fields that matter for the action need to be set.
@@ -107,6 +108,8 @@ func staffCan(who Subject, action Action, o Object) bool {
 		return who.Role >= RoleTrainee && (serves || slices.Contains(o.Rung, who.ID))
 	case ReadChat, AnnotateChat:
 		return part || slices.Contains(slices.Concat(o.Contacts, o.Answered, o.Involved), who.ID) || who.Role >= RoleOperator && serves
+	case BanPatrons:
+		return who.Role >= RoleOperator && staffCan(who, AnnotateChat, o)
 	case AnswerHelp:
 		return who.Role >= RoleAdmin || slices.Contains(o.Contacts, who.ID) || who.Role >= RoleTrainee && (o.Called || slices.Contains(o.Answered, who.ID))
 	case HandleChat:

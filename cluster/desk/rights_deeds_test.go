@@ -270,6 +270,8 @@ func deskDeeds() []deed {
 		can("set a colleague's address on the library's XMPP server", &desk.SetStaffAddress{Account: "olga"}),
 		can("part an account from a university account", &desk.RemoveIdentity{Issuer: issuer, Subject: "1"},
 			prior{node, &desk.AdmitIdentity{Issuer: issuer, Subject: "1", Account: "noa", Role: desk.RoleOperator, Managed: true}}),
+		can("say whether somebody in the university's directory is the colleague of the same name", &desk.DecideNamesake{Account: "olga", Subject: "1", Same: true},
+			prior{node, &desk.NoteNamesake{Namesake: desk.Namesake{Account: "olga", Subject: "1", Issuer: "ldaps://directory.example", Login: "olga"}}}),
 		can("add or change a mail account", mail),
 		can("change a mail account's password", &desk.SetMailSecret{Account: "help", Secret: []byte("other")}, prior{byAdmin, mail}),
 		can("confirm that a mailbox is the library's", &desk.ConfirmMailbox{Account: "help", Version: 1}, prior{byAdmin, mail}),
@@ -336,15 +338,15 @@ func notForStaff() []reserved {
 			&desk.TouchWebSession{}, &desk.NameBrowser{}, &desk.UseLink{}, &desk.UseSecondFactor{}, &desk.AdmitIdentity{}, &desk.DisableIdentity{},
 			&desk.DisableIdle{}, &desk.ReportSignIn{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.SetPushKey{}, &desk.SetPushBrowser{},
 			&desk.RemovePushBrowser{}, &desk.AwaitAddress{}, &desk.NoteSubscription{}, &desk.BeginLines{}, &desk.NoteLineRequest{}, &desk.OpenLibraryLink{},
-			&desk.CloseLibraryLink{},
+			&desk.CloseLibraryLink{}, &desk.QueueChangeNotice{}, &desk.DisownChanges{}, &desk.NoteNamesake{},
 		}},
 		{"Only the desk takes in and sends e-mail, and calls webhooks.", []desk.Command{
 			&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.QueueNotice{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDot{},
 			&desk.MailSent{}, &desk.MailDeferred{}, &desk.MailFailed{}, &desk.MailUnsure{}, &desk.ReportMailAccount{}, &desk.SetMailFindings{},
 			&desk.SetMailObservations{}, &desk.ConfigureWebhooks{}, &desk.ReportWebhook{}, &desk.ReportHelp{},
 		}},
-		{"Only the desk counts searches, proposes wordings, and works out opening hours.", []desk.Command{
-			&desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.SetCalendar{},
+		{"Only the desk counts searches and refused sign-ins, proposes wordings, and works out opening hours.", []desk.Command{
+			&desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.SetCalendar{}, &desk.AddAuditCounts{},
 		}},
 		{"Only the desk carries out the imports, erasures and bans that staff have begun, and deletes what is past its term.", []desk.Command{
 			&desk.ReserveImport{}, &desk.ImportConversation{}, &desk.EndImport{}, &desk.ContinueUndo{}, &desk.ContinueErasure{}, &desk.ConfirmErasure{},

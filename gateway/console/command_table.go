@@ -206,10 +206,11 @@ var commands = []command{
 	},
 	{
 		name: "ban", topic: aboutChats, args: "[WHY]", label: "End and ban", help: "ends your chat and takes no other from its patron for 24 hours",
-		more: "For somebody who abuses the chat. They see the desk as closed and can still leave a question by e-mail. WHY becomes a note. To lift it: !unban.",
+		more: "For somebody who abuses the chat. The ban counts for this library, for their browser and, unless many people share it, for their internet address. " +
+			"They see the desk as closed and can still leave a question by e-mail. WHY becomes a note. To lift it: !unban.",
 		role: desk.RoleOperator, about: aboutChat, fits: isOwner, menu: 60, freeText: true,
 		fields: only(Field{Var: varWhy, Label: "Why (becomes a note)", Type: TextSingle}), read: readWhy,
-		run: then("Lift the ban", "unban", does("Not banned", "Chat $number is closed, and its patron can't open another for 24 hours.", func(inv invocation) desk.Command {
+		run: then("Lift the ban", "unban", does("Not banned", "Chat $number is closed, and its patron is banned for 24 hours.", func(inv invocation) desk.Command {
 			return &desk.BanPatron{Chat: inv.chat, Why: wording.OneLine(inv.rest)}
 		})),
 	},

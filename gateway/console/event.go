@@ -104,6 +104,11 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		told("$staff has closed chat $chat.", eventView.byOther, eventView.byStaff),
 		told("Chat $chat is closed.", eventView.byOther),
 	),
+	desk.BanSettled: first(
+		told("The ban of chat $chat counts at $library, for the patron's browser and their internet address. Whoever shares that address can't chat either.",
+			hasValue(desk.BanReachesAddress)),
+		told("The ban of chat $chat counts at $library, for the patron's browser only, because many people share their network."),
+	),
 	desk.ChatReopened: first(
 		told("Chat $chat is open again, and yours: $patron has written again.", eventView.wroteAgain, eventView.own),
 		told("Chat $chat is open again: $patron has written again.", eventView.wroteAgain),

@@ -264,3 +264,19 @@ func TestNoSentenceSpeaksOfPatronsByNoName(t *testing.T) {
 		})
 	}
 }
+
+func TestWhoeverBansIsToldHowFarItReaches(t *testing.T) {
+	for mark, want := range map[string]string{"": "browser only, because many people share their network", "home": "browser and their internet address"} {
+		s, _ := claimed(t)
+		s.must(desk.NodeActor("n0"), &desk.RaiseLevel{Level: desk.Level})
+		s.must(staff("sally"), &desk.BanPatron{Chat: 1})
+		s.must(desk.NodeActor("n0"), &desk.BanNetwork{Chat: 1, Mark: mark})
+		all := s.events(0)
+		s.read(staff("sally"), func(r desk.Reader) error {
+			if got, _ := EventLine(r, "sally", all[len(all)-1]); !MayTell("sally", all[len(all)-1]) || !strings.Contains(got, want) {
+				t.Errorf("she reads %q, want %q", got, want)
+			}
+			return nil
+		})
+	}
+}

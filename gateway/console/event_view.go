@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"slices"
@@ -87,6 +88,9 @@ func (v eventView) word(name string) string {
 	case "department":
 		d, _ := v.r.Department(v.e.Department)
 		return departmentName(d, v.e.Department)
+	case "library":
+		name, _ := v.r.LibraryName(v.e.Department)
+		return cmp.Or(name, "this desk")
 	case "moment": // ref by the clocks of the department
 		d, _ := v.r.Department(v.e.Department)
 		return clockAt(d, desk.Time(v.e.Ref), v.e.At)

@@ -38,6 +38,23 @@ func (s *Server) NetworkOf(r *http.Request) Network {
 // must not be stored.
 func (s *Server) Address(r *http.Request) netip.Addr { return s.clientAddr(r) }
 
+// nat64 and teredo are networks of IPv6 in which the end of an address stands for an address of IPv4.
+var nat64, teredo = netip.MustParsePrefix("64:ff9b::/32"), netip.MustParsePrefix("2001::/32")
+
+// OwnAddress returns what only the sender of a request and their household use: an IPv4 address, or the /64 within which a device of IPv6 changes
+// its address. ok is false if many people share it: on a campus, or behind a proxy that doesn't say for whom it asks, or isn't believed.
+func (s *Server) OwnAddress(r *http.Request) (own netip.Prefix, ok bool) {
+	addr, cfg := s.clientAddr(r), &s.env.Load().cfg
+	unknownProxy := addr == peerAddr(r) && (addr.IsLoopback() || addr.IsPrivate()) && r.Header.Get("X-Forwarded-For") != ""
+	if !addr.IsValid() || unknownProxy || contains(cfg.TrustedProxies, addr) || contains(cfg.CampusNetworks, addr) {
+		return own, false
+	}
+	if addr.Is4() || nat64.Contains(addr) || teredo.Contains(addr) {
+		return netip.PrefixFrom(addr, addr.BitLen()), true
+	}
+	return netip.PrefixFrom(addr, 64).Masked(), true
+}
+
 // Encrypted reports whether the browser's connection is encrypted: by this node, or by a trusted proxy that says so.
 func (s *Server) Encrypted(r *http.Request) bool {
 	if r.TLS != nil {

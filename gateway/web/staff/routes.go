@@ -118,6 +118,10 @@ func (p *Pages) questionRoutes() []Route {
 		{post, "/urgent/helpline", admin, form(a.SetHelpline)},
 		{post, "/urgent/{chat}/settle", operator, chat(a.SettleUrgent)},
 
+		// Bans
+		{get, "/bans", lead, a.BansPage},
+		{post, "/bans/{chat}/lift", lead, chat(a.LiftBan)},
+
 		// Tickets, the search, and mail that goes out
 		{get, "/tickets", operator, t.ListPage},
 		{get, "/away", operator, t.AwayPage},

@@ -209,6 +209,8 @@ var pageRights = []pageRight{
 	{"GET /nodes", admins, nothing},
 	{"POST /nodes/address", admins, nothing},
 	{"GET /setup", admins, nothing},
+	{"GET /bans", lead, nothing},
+	{"POST /bans/{chat}/lift", lead, nothing},
 	{"GET /widget", lead, nothing},
 	{"POST /widget/color", admins, nothing},
 	{"POST /widget/parameters", admins, nothing},

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/hex"
 	"net/http"
+	"slices"
 
 	lru "github.com/hashicorp/golang-lru/v2"
 
@@ -13,70 +14,102 @@ import (
 	"refdesk/gateway/web"
 )
 
-// A page creates a new token for each chat, so a ban needs the network as well. This node remembers for a while which network a
-// chat came from, only in memory and as a keyed hash, and adds it when staff ban the patron. Networks that many people share, such
-// as a campus, are never banned.
+// A ban knows a patron by two marks. Their page gets one when they are banned, and sends it with each new chat. The other is a keyed hash of
+// their address: this node remembers it for a while, only in memory, and adds it when staff ban the patron.
 const (
 	originsKept = 20_000
 	bansWaiting = 64
+	maxMarks    = 20 // that a browser may send
 )
+
+// origin holds the marks of where a request comes from; "" where many people share that.
+type origin struct {
+	address string
+	network string // for the bans of a desk below level 5
+}
 
 type bans struct {
 	key     web.SigningKey
-	origins *lru.Cache[uint64, string] // marks of networks by chat
+	origins *lru.Cache[uint64, origin] // by chat
 	banned  chan uint64                // chats whose patrons were banned
 }
 
 func newBans(key web.SigningKey) bans {
-	origins, err := lru.New[uint64, string](originsKept)
+	origins, err := lru.New[uint64, origin](originsKept)
 	if err != nil {
 		panic(err) // the size isn't positive
 	}
 	return bans{key: key, origins: origins, banned: make(chan uint64, bansWaiting)}
 }
 
-// mark returns the keyed hash of a request's network, or "" for one that many people share.
-func (b *bans) mark(net web.Network) string {
-	if net.Share > 1 {
-		return ""
+func (s *Service) originOf(r *http.Request) (o origin) {
+	if own, ok := s.server.OwnAddress(r); ok {
+		o.address = hex.EncodeToString(s.bans.key.MAC("ban address", own.String()))
 	}
-	return hex.EncodeToString(b.key.MAC("ban", net.Key))
+	if net := s.server.NetworkOf(r); !net.Campus {
+		o.network = hex.EncodeToString(s.bans.key.MAC("ban", net.Key))
+	}
+	return o
 }
 
-// remember records which network a chat comes from.
-func (s *Service) remember(r *http.Request, chat uint64) {
-	if m := s.bans.mark(s.server.NetworkOf(r)); m != "" {
-		s.bans.origins.Add(chat, m)
-	}
-}
+// remember records where a chat's patron is.
+func (s *Service) remember(r *http.Request, chat uint64) { s.bans.origins.Add(chat, s.originOf(r)) }
 
-// shutOut reports whether the network of a request is banned from opening chats.
-func (s *Service) shutOut(r *http.Request) (out bool, err error) {
-	m := s.bans.mark(s.server.NetworkOf(r))
-	if m == "" {
-		return false, nil
+// shutOut reports whether a ban keeps the sender of a request, whose browser has some marks, from opening a chat in a department.
+func (s *Service) shutOut(r *http.Request, department string, marks []string) (out bool, err error) {
+	if len(marks) > maxMarks || slices.ContainsFunc(marks, func(m string) bool { return len(m) > 64 || cleanLine(m) != m }) {
+		return false, web.Invalid("ban_marks", "Send at most 20 marks, as the events of earlier chats gave them.")
 	}
+	o := s.originOf(r)
 	err = s.store.View(r.Context(), desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (err error) {
-		out, err = rd.Banned(m, desk.At(s.cfg.Now()))
+		out, err = rd.Banned(append(marks, o.address, o.network), department, desk.At(s.cfg.Now()))
 		return err
 	})
 	return out, err
 }
 
-// runBans extends bans to the networks that this node has seen, until ctx ends.
+// addBan gives the event that ends a chat the mark that its patron's browser is to keep, while their ban holds.
+func (s *Service) addBan(rd desk.Reader, chat uint64, out *Event) error {
+	b, err := rd.BrowserBan(chat)
+	if b != nil && desk.At(s.cfg.Now()) < b.Until {
+		until := b.Until.Std()
+		out.Mark, out.Ends = b.Mark, &until
+	}
+	return err
+}
+
+// runBans extends bans to the addresses that this node has seen, until ctx ends.
 func (s *Service) runBans(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case chat := <-s.bans.banned:
-			m, ok := s.bans.origins.Get(chat)
-			if !ok {
-				continue // another node has seen them
-			}
-			if _, err := s.commit(ctx, desk.NodeActor(s.cfg.Node), desk.Key{}, &desk.BanNetwork{Chat: chat, Mark: m}); err != nil && ctx.Err() == nil {
-				s.log.Warn("a ban doesn't cover the patron's network", "chat", chat, "err", err)
+			if err := s.extendBan(ctx, chat); err != nil && ctx.Err() == nil {
+				s.log.Warn("a ban doesn't cover the patron's address", "chat", chat, "err", err)
 			}
 		}
 	}
+}
+
+func (s *Service) extendBan(ctx context.Context, chat uint64) error {
+	o, ok := s.bans.origins.Get(chat)
+	if !ok {
+		return nil // another node has seen them
+	}
+	node := desk.NodeActor(s.cfg.Node)
+	var b *desk.Ban
+	err := s.store.View(ctx, node, func(rd desk.Reader) (err error) {
+		b, err = rd.BrowserBan(chat)
+		return err
+	})
+	if err != nil || b == nil && o.network == "" {
+		return err
+	}
+	extend := &desk.BanNetwork{Chat: chat, Mark: o.address}
+	if b == nil {
+		extend.Mark = o.network
+	}
+	_, err = s.commit(ctx, node, desk.Key{}, extend)
+	return err
 }

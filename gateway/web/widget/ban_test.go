@@ -3,45 +3,109 @@
 package widget
 
 import (
+	"net/http"
 	"net/netip"
+	"strings"
 	"testing"
 	"time"
+
+	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
 )
 
-// TestBan: whoever was banned can't go on, nor begin again from the same network; a campus is never banned as a whole.
+// A ban reaches the patron's browser wherever it is, and their address unless many people share it. Below level 5 it reaches their network.
 func TestBan(t *testing.T) {
-	campus := func(c *web.Config) { c.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} }
 	for name, c := range map[string]struct {
-		frame func(*web.Config)
-		again int // status of the next chat from the network
+		level      uint64
+		from       string
+		out, spare []string
 	}{
-		"a network of their own": {nil, 409},
-		"a campus":               {campus, 201},
+		"IPv4":                              {5, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
+		"IPv6":                              {5, "2001:db8:1:2::7", []string{"2001:db8:1:2:a:b:c:d"}, []string{"2001:db8:1:3::7"}},
+		"NAT64":                             {5, "64:ff9b::198.51.100.7", []string{"64:ff9b::198.51.100.7"}, []string{"64:ff9b::198.51.100.8"}},
+		"a campus":                          {5, "192.0.2.7", nil, []string{"192.0.2.7"}},
+		"a proxy that doesn't say for whom": {5, "", nil, []string{""}},
+		"level 4":                           {4, "198.51.100.7", []string{"198.51.100.8"}, []string{"198.51.101.7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			h := newTestDesk(t, options{frame: c.frame, limits: Limits{Chats: 1000, ChatEvery: time.Millisecond}})
-			chat, token, _ := h.open("You are all useless")
+			h := newTestDesk(t, options{level: c.level, limits: Limits{Chats: 1000, ChatEvery: time.Millisecond}, frame: func(c *web.Config) {
+				c.TrustedProxies, c.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24")}
+			}})
+			open := func(from, token string, marks ...string) answer {
+				body := obj{"id": "q", "token": token, "department": "reference", "question": "x"}
+				if marks != nil {
+					body["ban_marks"] = marks
+				}
+				return h.call("POST", "/api/v1/chats", "", body, func(r *http.Request) { r.Header.Set("X-Forwarded-For", from) })
+			}
+			token := newToken()
+			open(c.from, token)
 			h.as("ana", &desk.ClaimChat{Chat: 1})
 			h.as("ana", &desk.BanPatron{Chat: 1, Why: "insults"})
-			if a := h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m1", "text": "and more"}); a.status != 409 || a.code() != web.CodeChatClosed {
+			if a := h.call("POST", "/api/v1/chats/1/messages", token, obj{"id": "m1", "text": "and more"}); a.status != 409 || a.code() != web.CodeChatClosed {
 				t.Errorf("they go on: %d %s", a.status, a.body)
 			}
-			next := func(id string) answer {
-				return h.call("POST", "/api/v1/chats", "", obj{"id": id, "token": newToken(), "department": "reference", "question": "x"})
+			if err := h.services[0].extendBan(t.Context(), 1); err != nil { // as the service does by itself, a little later
+				t.Fatal(err)
 			}
-			if c.again == 409 {
-				h.until("the network is banned", func(*desk.Chat) bool { return next("n"+newToken()[:8]).status == 409 }, 1)
+			for _, from := range c.out {
+				if a := open(from, newToken()); a.status != 409 {
+					t.Errorf("from %s: %d %s", from, a.status, a.body)
+				}
 			}
-			if a := next("next"); a.status != c.again {
-				t.Errorf("they begin again: %d %s", a.status, a.body)
+			for _, from := range c.spare {
+				if a := open(from, newToken()); a.status != 201 {
+					t.Errorf("from %s: %d %s", from, a.status, a.body)
+				}
+			}
+			mark, _ := hashToken(token)
+			events := string(h.call("GET", "/api/v1/chats/1/events", token, nil).body)
+			if strings.Contains(events, `"ban_mark":"`+mark) != (c.level == 5) || strings.Contains(events, "writable_until") {
+				t.Errorf("their page reads %s", events)
+			}
+			if a := open("203.0.113.1", newToken(), mark); a.status != 409 {
+				t.Errorf("their browser, elsewhere: %d %s", a.status, a.body)
 			}
 			h.as("ana", &desk.LiftBan{Chat: 1})
-			if a := next("later"); a.status != 201 {
+			if a := open(c.from, newToken(), mark); a.status != 201 {
 				t.Errorf("after the ban was lifted: %d %s", a.status, a.body)
 			}
 		})
 	}
+}
+
+// Of two browsers on a campus, only the banned one stores anything. It finds the chat closed, and can leave its question.
+func TestBrowserBan(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{frame: func(c *web.Config) { c.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} }})
+	page := newLibrary(t, h)
+	visit := func(b *browser) *browser {
+		b.Do(chromedp.Navigate(page))
+		b.until(`button`)
+		b.run(`button.click()`)
+		return b
+	}
+	const stored = `frame.contentWindow.localStorage.length`
+	b := visit(newBrowser(t))
+	b.ask("You are all useless")
+	n := h.lastChat(desk.Waiting)
+	h.as("ana", &desk.ClaimChat{Chat: n})
+	b.until(`$("#app").dataset.phase === "talking" && ` + stored + ` === 0`)
+	h.as("ana", &desk.BanPatron{Chat: n})
+	b.until(stored + ` === 1`)
+
+	again := visit(b.tab())
+	again.until(`!$("#start").hidden`)
+	again.write("#question", "And slow")
+	again.run(`$("#start-button").click()`)
+	again.until(`$("#app").dataset.way === "mail" && $("#question").value === "And slow"`)
+
+	other := visit(newBrowser(t))
+	other.ask("Do you have maps?")
+	other.until(`$("#app").dataset.phase === "waiting" && ` + stored + ` === 0`)
+
+	again.run(`frame.contentWindow.localStorage.setItem("refdesk:bans", JSON.stringify({over: Date.now() - 1}))`)
+	visit(b.tab()).until(`!$("#start").hidden && ` + stored + ` === 0`)
 }

@@ -29,6 +29,7 @@ type openRequest struct {
 
 	Fields         map[string]string `json:"fields"`
 	KeepTranscript *bool             `json:"keep_transcript"` // false: nothing is kept after the end
+	BanMarks       []string          `json:"ban_marks"`
 }
 
 // openResponse is the answer of POST /chats.
@@ -101,7 +102,7 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 		p.Form = chatPath(body.Department)
 		return p
 	}
-	out, err := s.shutOut(r)
+	out, err := s.shutOut(r, body.Department, body.BanMarks)
 	if err == nil && out { // they see a closed desk, where questions can be left
 		err = s.explainRefusal(r.Context(), body.Department, &desk.Error{Code: desk.Offline, Field: "department"})
 	}

@@ -27,13 +27,14 @@ type Event struct {
 	Of         uint64     `json:"of,omitempty"`         // edited, retracted: seq of the message
 	Department string     `json:"department,omitempty"` // transferred: its name
 	Until      *time.Time `json:"writable_until,omitempty"`
-	Ends       *time.Time `json:"until,omitempty"`  // still: when the chat ends
-	Number     uint64     `json:"number,omitempty"` // ticket
-	Score      uint64     `json:"score,omitempty"`  // rated: 1–5
-	File       string     `json:"file,omitempty"`   // its URL on the files host
-	Name       string     `json:"name,omitempty"`   // file
-	Type       string     `json:"type,omitempty"`   // file: its media type
-	Size       uint64     `json:"size,omitempty"`   // file: in bytes
+	Ends       *time.Time `json:"until,omitempty"`    // still: when the chat ends; closed: when the ban does
+	Mark       string     `json:"ban_mark,omitempty"` // closed: see ban.go
+	Number     uint64     `json:"number,omitempty"`   // ticket
+	Score      uint64     `json:"score,omitempty"`    // rated: 1–5
+	File       string     `json:"file,omitempty"`     // its URL on the files host
+	Name       string     `json:"name,omitempty"`     // file
+	Type       string     `json:"type,omitempty"`     // file: its media type
+	Size       uint64     `json:"size,omitempty"`     // file: in bytes
 }
 
 // The kinds of event.
@@ -97,6 +98,10 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, ok bool, e
 		case desk.EndedAway, desk.EndedLeft: // for whoever waited it is the same whether there had been an answer before
 			out.Kind = kindMissed
 			return out, true, nil
+		case desk.EndedBanned:
+			out.Kind = kindClosed
+			out.By, err = publicName(rd, e.Staff, s.addBan(rd, e.Chat, &out))
+			return out, err == nil, err
 		case desk.EndedSilent:
 			clock = desk.ClockResumable
 		}

@@ -4,6 +4,7 @@ package widget
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/base64"
@@ -54,6 +55,7 @@ type options struct {
 	titles bool
 	faqs   FAQs
 	keeper FileKeeper
+	level  uint64
 }
 
 func newTestDesk(t testing.TB, o options) *testDesk {
@@ -65,7 +67,7 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 	if err := h.store.Connect("ana"); err != nil {
 		t.Fatal(err)
 	}
-	if err := h.store.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
+	if err := h.store.Admin(&desk.RaiseLevel{Level: cmp.Or(o.level, desk.Level)}); err != nil {
 		t.Fatal(err)
 	}
 	servers := make([]*httptest.Server, max(o.nodes, 1))

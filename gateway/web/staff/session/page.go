@@ -91,6 +91,7 @@ func sections() []section {
 		{library, "/departments", "Departments", desk.RoleLead},
 		{library, librariesPath, "Libraries", desk.RoleLead},
 		{library, "/widget", "Chat button", desk.RoleLead},
+		{library, "/bans", "Bans", desk.RoleLead},
 		{library, "/people", "People", desk.RoleAdmin},
 		{library, "/mail-accounts", "Mail accounts", desk.RoleAdmin},
 		{library, "/webhooks", "Webhooks", desk.RoleAdmin},

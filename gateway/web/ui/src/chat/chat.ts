@@ -2,6 +2,7 @@
 
 // The chat page: starts a chat, or resumes the one of this tab or of another tab of the same site.
 
+import { banMarks } from "./banmarks";
 import { ChatView } from "./view";
 import { $, holdsFocus } from "../shared/dom";
 import { HostPage } from "./hostpage";
@@ -109,6 +110,7 @@ addEventListener("pageshow", (e) => {
 });
 
 carryForm();
+banMarks(); // removes those that are over
 const previous = storage.load();
 if (previous?.chat && returnTo(previous.opening.locale)) {
   // The page in that language takes this one's place.

@@ -3,6 +3,7 @@
 // The form before a chat: whether staff are there, and the question. When they are not, it leaves the question to be answered
 // by mail.
 
+import { banMarks } from "./banmarks";
 import { call, newId, newToken, retryable } from "../shared/api";
 import { $, codePoints, holdsFocus, looksCutShort, looksLikeEmail, maxText, setText, showAddress, withLinks } from "../shared/dom";
 import { FAQSuggestions } from "./faqsuggestions";
@@ -12,6 +13,9 @@ import { day, setup, t } from "./texts";
 import type { Department, Opened, OpenRequest, QuestionReceipt, QuestionRequest } from "./wire";
 
 const refreshMs = 3000; // with the second for which a node keeps its answer, a change shows within five
+
+// The desk has refused a chat as closed. While it calls itself open all the same, a ban is the reason, and the form takes questions by e-mail.
+let refused = false;
 
 export class StartForm {
   private timer = 0;
@@ -127,6 +131,8 @@ export class StartForm {
 
   private showState(state: Department["state"], nextOpen: string, wait: number): void {
     if (!$("asked").hidden) return;
+    if (state === "closed") refused = false;
+    else if (refused) state = "closed";
     this.state = state;
     const status = $("availability");
     status.className = "availability " + state;
@@ -222,6 +228,8 @@ export class StartForm {
     if ($<HTMLInputElement>("keep-not").checked) opening.keep_transcript = false;
     if (this.host.pageURL) opening.page_url = this.host.pageURL;
     if (setup.titles && this.host.pageTitle) opening.page_title = this.host.pageTitle;
+    const marks = banMarks();
+    if (marks.length) opening.ban_marks = marks;
     return this.onStart(opening);
   }
 
@@ -295,6 +303,7 @@ export async function openChat(nodes: string[], opening: OpenRequest): Promise<O
       if (retryable(got)) continue;
       switch (got.problem.code) {
         case "department-closed":
+          refused = true;
           return got.problem.next_open ? t("availability.next", { when: day(got.problem.next_open) }) : t("availability.closed");
         case "throttled":
           return t("start.throttled");

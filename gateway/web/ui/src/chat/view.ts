@@ -2,6 +2,7 @@
 
 // The chat itself: connects the messages, the field to write in, and what can be done when the chat is over.
 
+import { banMarks } from "./banmarks";
 import { newId } from "../shared/api";
 import { $, setText, showAddress } from "../shared/dom";
 import { Actions } from "./actions";
@@ -243,6 +244,7 @@ export class ChatView {
       // The status says who answers.
       if (news && news.from !== "patron" && e.kind !== "claimed" && this.attention.isNews(e.seq)) this.announcer.say(spoken(news));
       if (e.kind === "contact_wanted") this.contactForm.reset();
+      if (e.kind === "closed" && e.ban_mark) banMarks({ [e.ban_mark]: Date.now() + this.model.msUntil(e.until ?? "") });
       if (e.kind === "wait" && e.late) this.course.keepsWaiting = false;
     }
     this.render();

@@ -37,6 +37,7 @@ export interface OpenRequest {
   page_title?: string;
   fields?: Record<string, string>;
   keep_transcript?: boolean;
+  ban_marks?: string[];
 }
 
 export interface QuestionRequest {
@@ -121,7 +122,7 @@ export type Event = Base &
     | { kind: "contact_lapsed" }
     | { kind: "ticket"; number: number }
     | { kind: "missed" }
-    | { kind: "closed"; by?: string; writable_until?: string }
+    | { kind: "closed"; by?: string; writable_until?: string; ban_mark?: string; until?: string }
     | { kind: "reopened"; by?: string }
     | { kind: "rated"; score: number }
   );

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+// ban has somebody take a new chat of a department and ban its patron, who came from an address with a mark.
+func (s *shop) ban(by desk.Actor, department, patron, mark string) uint64 {
+	s.t.Helper()
+	chat := s.do(desk.PatronActor(patron), &desk.OpenChat{ID: "1", Department: department, Question: "?", Node: "n0"}).Chat
+	s.do(by, &desk.ClaimChat{Chat: chat})
+	s.do(by, &desk.BanPatron{Chat: chat})
+	s.do(node, &desk.BanNetwork{Chat: chat, Mark: mark})
+	if again := s.do(node, &desk.BanNetwork{Chat: chat, Mark: mark}); again.Seq != 0 {
+		s.t.Error("a second node has them told again")
+	}
+	return chat
+}
+
+// bannedAt fails unless a mark is shut out of exactly these departments.
+func (s *shop) bannedAt(mark string, want ...string) {
+	s.t.Helper()
+	var got []string
+	s.view(node, func(r desk.Reader) {
+		for _, d := range must1(r.DepartmentNames()) {
+			if must1(r.Banned([]string{"other", mark}, d.ID, s.Now())) {
+				got = append(got, d.ID)
+			}
+		}
+	})
+	if slices.Sort(got); !slices.Equal(got, want) {
+		s.t.Errorf("%s is banned at %v, want %v", mark, got, want)
+	}
+}
+
+func (s *shop) bans(who desk.Actor) (out []desk.BanView) {
+	s.view(who, func(r desk.Reader) { out = must1(r.Bans(s.Now())) })
+	return out
+}
+
+func TestABanCountsForItsLibrary(t *testing.T) {
+	s := newConsortium(t)
+	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
+	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "free", Name: "Of no library"}})
+	s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})
+	connect(t, s, "nils", "eve")
+	north := s.ban(staffOf("nils"), "north", "p1", "home")
+	s.bannedAt("p1", "maps", "north")
+	s.bannedAt("home", "maps", "north")
+
+	east := s.ban(staffOf("eve"), "east", "p2", "home")
+	campus := s.ban(staffOf("eve"), "east", "p3", "")
+	s.bannedAt("home", "east", "maps", "north")
+	s.bannedAt("")
+	for account, want := range map[string]map[uint64]bool{"nora": {north: true}, "emil": {east: true, campus: false}, "sue": {}, "nils": {}} {
+		got := s.bans(staffOf(account))
+		if len(got) != len(want) || slices.ContainsFunc(got, func(b desk.BanView) bool { address, ok := want[b.Chat]; return !ok || address != b.Address }) {
+			t.Errorf("%s sees %+v", account, got)
+		}
+	}
+
+	s.do(staffOf("nora"), &desk.LiftBan{Chat: north})
+	s.bannedAt("p1")
+	s.bannedAt("home", "east")
+	must(t, s.Advance(24*time.Hour))
+	s.bannedAt("home")
+	if got := s.bans(staffOf("emil")); len(got) > 0 {
+		t.Errorf("a day later: %+v", got)
+	}
+}
+
+// A ban from before level 5 counts everywhere until its day is over, and its library's leads see it.
+func TestAnEarlierBanRunsOut(t *testing.T) {
+	s := newShop(t)
+	s.do(byAdmin, &desk.RaiseLevel{Level: 4})
+	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})
+	connect(t, s, "ana")
+	lifted := s.ban(ana, "reference", "p1", "first network")
+	s.ban(ana, "reference", "p2", "network")
+	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
+	s.do(lena, &desk.LiftBan{Chat: lifted})
+	s.bannedAt("first network")
+	must(t, s.Advance(23*time.Hour))
+	s.bannedAt("network", "digital", "reference")
+	if got := s.bans(lena); len(got) != 1 || got[0].Department != "" || !got[0].Address {
+		t.Errorf("the lead sees %+v", got)
+	}
+	must(t, s.Advance(time.Hour))
+	s.bannedAt("network")
+}

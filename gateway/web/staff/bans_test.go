@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package staff
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+func TestLeadsSeeAndLiftTheirLibrarysBans(t *testing.T) {
+	l := newLibrary(t)
+	l.share()
+	if err := l.store.Connect("nils"); err != nil {
+		t.Fatal(err)
+	}
+	chat := l.askNorth()
+	l.do("nils", &desk.ClaimChat{Chat: chat})
+	l.do("nils", &desk.BanPatron{Chat: chat})
+	nora, sue, lift := l.as("nora"), l.as("sue"), fmt.Sprintf("/bans/%d/lift", chat)
+	nora.get("/bans").says(t, http.StatusOK, "browser only", "North Library", "Nils", "Lift the ban")
+	l.admin(&desk.BanNetwork{Chat: chat, Mark: "home"})
+	sue.follow(lift).says(t, http.StatusOK, "no such ban", "Nobody is banned.")
+	nora.get("/bans").says(t, http.StatusOK, "browser and address")
+	nora.follow(lift).says(t, http.StatusOK, "can chat again", "Nobody is banned.")
+}
