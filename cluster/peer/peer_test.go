@@ -221,6 +221,25 @@ func TestHintsNeverBlock(t *testing.T) {
 	}
 }
 
+func TestRaftReachesItself(t *testing.T) {
+	n := start(t, handshakeTime)
+	trans := raft.NewNetworkTransport(n.ports["n0"].Raft(), 1, patience, io.Discard)
+	defer trans.Close()
+	answered := make(chan error, 1)
+	go func() {
+		answered <- trans.TimeoutNow("n0", "n0", &raft.TimeoutNowRequest{}, &raft.TimeoutNowResponse{})
+	}()
+	select {
+	case rpc := <-trans.Consumer():
+		rpc.Respond(&raft.TimeoutNowResponse{}, nil)
+	case err := <-answered:
+		t.Fatalf("the request didn't arrive: %v", err)
+	}
+	if err := <-answered; err != nil {
+		t.Error(err)
+	}
+}
+
 func TestRaftRunsOverThePort(t *testing.T) {
 	n := start(t, handshakeTime)
 	a, b := n.ports["n0"].Raft(), n.ports["n1"].Raft()

@@ -41,15 +41,33 @@ func (l *layer) Accept() (net.Conn, error) {
 func (l *layer) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(l.p.ctx, timeout)
 	defer cancel()
+	if string(to) == l.p.cfg.ID {
+		return l.dialSelf(ctx)
+	}
 	conn, err := l.p.dial(ctx, string(to), raftByte)
 	if err != nil {
 		return nil, err
 	}
-	raw := conn.NetConn()
+	return l.tracked(conn, conn.NetConn())
+}
+
+// tracked returns conn, and has the port close raw, on which it runs, at its end.
+func (l *layer) tracked(conn, raw net.Conn) (net.Conn, error) {
 	if !l.p.track(raw) {
 		return nil, errors.Join(net.ErrClosed, raw.Close())
 	}
 	return &closeNotifier{Conn: conn, done: func() { l.p.untrack(raw) }}, nil
+}
+
+// dialSelf connects this node's raft to itself, without the network.
+func (l *layer) dialSelf(ctx context.Context) (net.Conn, error) {
+	here, there := net.Pipe()
+	select {
+	case l.p.raft <- there:
+		return l.tracked(here, here)
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
 }
 
 // Close is the port's business.
