@@ -26,12 +26,15 @@ type Status struct {
 	Members   []string
 	Full      bool      // the disk has less free space than the reserve, so this node accepts no commands
 	Contacted time.Time // when this node last heard from the leader; zero if it leads
+	// TimeoutFactor is how many times as long as usual the nodes wait for a silent leader: more than 1 while they are slow.
+	TimeoutFactor int
 }
 
 // Status returns the state of this node.
 func (c *Cluster) Status(ctx context.Context) (Status, error) {
 	raft := c.Consensus.Raft()
 	s := Status{ID: c.cfg.ID, Members: c.Consensus.Members(), Last: raft.LastIndex(), Term: raft.CurrentTerm(), Full: c.Consensus.Full()}
+	s.TimeoutFactor = c.Consensus.TimeoutFactor()
 	s.Leader, _ = c.Consensus.Leader()
 	select {
 	case <-c.Ready():

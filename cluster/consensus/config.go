@@ -25,7 +25,7 @@ type Config struct {
 	Log     *slog.Logger
 	Now     func() time.Time
 
-	// Election is how long a follower doesn't hear from its leader before it starts an election, once the desk has several nodes.
+	// Election is how long a follower doesn't hear from its leader before it starts an election, on a calm desk.
 	Election time.Duration
 	// Calendars returns the commands that update the calendars. It is called daily on the leader. nil = none.
 	Calendars func(ctx context.Context, now time.Time) ([]desk.Command, error)
@@ -37,10 +37,6 @@ type Config struct {
 // commitTimeout is how long the leader waits for further entries before it sends the commit index to the followers. DESIGN.md
 // says how it was chosen.
 const commitTimeout = time.Millisecond
-
-// aloneTimeout is how long a node that is always alone waits at its start, up to twice, until it leads. Raft wakes as often to check on its
-// lease: with 25 ms, that is most of what an idle desk does.
-const aloneTimeout = 150 * time.Millisecond
 
 // servers returns the voters with which a new desk starts. Within raft, a node's address is its id.
 func (c *Config) servers() raft.Configuration {
@@ -56,12 +52,10 @@ func (c *Config) raft(alone bool) *raft.Config {
 	r := raft.DefaultConfig()
 	r.LocalID = raft.ServerID(c.ID)
 	r.Logger = raftlog.NewLogger(c.Log)
-	r.HeartbeatTimeout, r.ElectionTimeout, r.LeaderLeaseTimeout = c.Election, c.Election, c.Election/2
-	switch {
-	case alone && !c.CanGrow: // nobody to wait for
-		r.HeartbeatTimeout, r.ElectionTimeout, r.LeaderLeaseTimeout = aloneTimeout, aloneTimeout, aloneTimeout
-	case alone: // until others come (AdaptTimings); raft can't change the lease while it runs
-		r.HeartbeatTimeout, r.ElectionTimeout = r.LeaderLeaseTimeout, r.LeaderLeaseTimeout
+	r.HeartbeatTimeout, r.ElectionTimeout, r.LeaderLeaseTimeout = c.Election, c.Election, c.Election // raft allows no longer lease
+	if alone {
+		// There is nobody to wait for. When elections.run shortens these, raft looks for a leader at once, and elects this node.
+		r.HeartbeatTimeout, r.ElectionTimeout = 2*c.Election, 2*c.Election
 	}
 	r.CommitTimeout = commitTimeout
 	r.MaxAppendEntries = 128 // raft makes room for so many with every append, also an empty one

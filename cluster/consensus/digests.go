@@ -38,19 +38,6 @@ type NodeDigest struct {
 
 const digestAnswerSize = 8 + 8 + 32
 
-// HandleHint handles a hint from another node if it is about digests, and reports whether it was.
-func (n *Node) HandleHint(from string, h wire.Hint) bool {
-	switch h.Kind {
-	case digestQuestion:
-		n.reportDigest(h.Data)
-	case digestAnswer:
-		n.digests.receive(from, h.Data)
-	default:
-		return false
-	}
-	return true
-}
-
 // reportDigest sends this node's digest at the last check to the others. Only the leader proposes new checks: a check carries the
 // leader's digest, and a node with another one stops.
 func (n *Node) reportDigest(wanted []byte) {

@@ -143,10 +143,19 @@ func (n *Node) HandOver() {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
-	if err := Await(ctx, n.raft.LeadershipTransfer()); err != nil {
+	if err := n.Resign(ctx); err != nil {
 		n.log.Debug("hand the leadership over", "err", err)
 	}
 }
+
+// Resign transfers the leadership to another node. The election that follows doesn't count as a false alarm.
+func (n *Node) Resign(ctx context.Context) error {
+	n.elections.resigned.Store(n.raft.CurrentTerm())
+	return Await(ctx, n.raft.LeadershipTransfer())
+}
+
+// TimeoutFactor returns how many times as long as usual the nodes wait for a silent leader. It is 1 on a calm desk.
+func (n *Node) TimeoutFactor() int { return int(n.elections.factor.Load()) }
 
 // Lead calls f whenever this node becomes the leader, until ctx ends. f's context ends with the term; f should return then, and
 // isn't called again before it has. If f returns early, it isn't called again in that term. Lead returns the error of ctx, or the
@@ -191,8 +200,19 @@ type knownLeader struct {
 	cancel context.CancelFunc
 }
 
+// observeLeader returns a channel with a raft.LeaderObservation for each change of the leader from now on.
+func observeLeader(r *raft.Raft) <-chan raft.Observation {
+	changes := make(chan raft.Observation, 64)
+	r.RegisterObserver(raft.NewObserver(changes, false, func(o *raft.Observation) bool {
+		_, ok := o.Data.(raft.LeaderObservation)
+		return ok
+	}))
+	return changes
+}
+
 // trackLeader follows changes of the leader.
-func (n *Node) trackLeader(changes <-chan raft.Observation) {
+func (n *Node) trackLeader() {
+	changes := observeLeader(n.raft)
 	for {
 		n.noteLeader()
 		select {

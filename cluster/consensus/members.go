@@ -103,21 +103,6 @@ func tooOld(has, knows uint64) error {
 	return fmt.Errorf("the desk is at feature level %d, and this program knows up to %d; start a later refdesk", has, knows)
 }
 
-// AdaptTimings switches raft to the timings for several nodes once there are several.
-func (n *Node) AdaptTimings() {
-	if len(n.Servers()) < 2 {
-		return
-	}
-	want, is := n.cfg.raft(false), n.raft.ReloadableConfig()
-	if is.HeartbeatTimeout == want.HeartbeatTimeout && is.ElectionTimeout == want.ElectionTimeout {
-		return
-	}
-	is.HeartbeatTimeout, is.ElectionTimeout = want.HeartbeatTimeout, want.ElectionTimeout
-	if err := n.raft.ReloadConfig(is); err != nil {
-		n.log.Error("set the timings for several nodes", "err", err)
-	}
-}
-
 // Voters returns the nodes that vote.
 func (n *Node) Voters() []string {
 	var out []string

@@ -67,6 +67,8 @@ type Node struct {
 	leadership    atomic.Pointer[Leadership] // nil when this node doesn't lead
 	leaderChanges *lifetime.Changes
 	leader        knownLeader
+	elections     *elections
+	reloading     sync.Mutex // held while raft's configuration is changed
 	proposals     *proposals
 	topics        *topicHub
 	reserve       diskReserve
@@ -84,7 +86,7 @@ type Node struct {
 // Shutdown, Disconnect and Close at the end.
 func New(cfg Config, life *lifetime.Lifetime, records *store.Store, log *raftlog.Log, host Host) *Node {
 	return &Node{
-		cfg: cfg, log: cfg.Log, host: host, life: life, ctx: life.Context(), store: records, wal: log,
+		cfg: cfg, log: cfg.Log, host: host, life: life, ctx: life.Context(), store: records, wal: log, elections: newElections(cfg),
 		leaderChanges: lifetime.NewChanges(), proposals: newProposals(), topics: newTopicHub(), checkNow: lifetime.NewFlag(),
 	}
 }
@@ -128,18 +130,23 @@ func (n *Node) Start() error {
 		return fmt.Errorf("start from the log in %s: %w", n.cfg.Dir, err)
 	}
 	n.end = sync.OnceValue(n.raft.Shutdown) // raft's own second call waits for nothing
+	n.elections.raft, n.elections.trans, n.elections.send, n.elections.reload = n.raft, trans, n.Hint, n.reload
 	return nil
+}
+
+// reload changes some of raft's settings. Raft replaces all of them at once, so two changes must not overlap.
+func (n *Node) reload(change func(*raft.ReloadableConfig)) error {
+	n.reloading.Lock()
+	defer n.reloading.Unlock()
+	c := n.raft.ReloadableConfig()
+	change(&c)
+	return n.raft.ReloadConfig(c)
 }
 
 // Run starts the goroutines that run beside raft.
 func (n *Node) Run() {
-	observations := make(chan raft.Observation, 64)
-	observer := raft.NewObserver(observations, false, func(o *raft.Observation) bool {
-		_, ok := o.Data.(raft.LeaderObservation)
-		return ok
-	})
-	n.raft.RegisterObserver(observer)
-	n.life.Go(func() { n.trackLeader(observations) })
+	n.life.Go(n.trackLeader)
+	n.life.Go(func() { n.elections.run(n.ctx) })
 	n.life.Go(n.leadWhenElected)
 	n.life.Go(func() { n.wal.Watch(n.ctx) })
 	n.life.Go(n.watchReserve)
@@ -230,4 +237,19 @@ func (n *Node) Hint(h wire.Hint) error {
 		return wire.CheckHint(h)
 	}
 	return n.port.Hint(h)
+}
+
+// HandleHint handles a hint from another node if it is about digests or elections, and reports whether it was.
+func (n *Node) HandleHint(from string, h wire.Hint) bool {
+	switch h.Kind {
+	case digestQuestion:
+		n.reportDigest(h.Data)
+	case digestAnswer:
+		n.digests.receive(from, h.Data)
+	case deposedHint, falseAlarmHint:
+		n.elections.receive(from, h)
+	default:
+		return false
+	}
+	return true
 }

@@ -32,14 +32,12 @@ func (n *Node) Purge(ctx context.Context) error {
 	if _, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: &desk.Expire{}}); err != nil { // there has to be something new for a snapshot
 		return fmt.Errorf("purge the log: %w", err)
 	}
-	trailing := n.raft.ReloadableConfig()
-	cut := trailing
-	cut.TrailingLogs = 0
-	if err := n.raft.ReloadConfig(cut); err != nil {
+	trailing := n.raft.ReloadableConfig().TrailingLogs
+	if err := n.reload(func(c *raft.ReloadableConfig) { c.TrailingLogs = 0 }); err != nil {
 		return fmt.Errorf("purge the log: %w", err)
 	}
 	defer func() {
-		if err := n.raft.ReloadConfig(trailing); err != nil {
+		if err := n.reload(func(c *raft.ReloadableConfig) { c.TrailingLogs = trailing }); err != nil {
 			n.log.Error("the log is kept too short", "err", err)
 		}
 	}()

@@ -82,7 +82,7 @@ func (n *Node) offerLeadership() {
 	}
 	n.reserve.offered.Store(time.Now().UnixNano())
 	n.life.Go(func() {
-		if err := Await(n.ctx, n.raft.LeadershipTransfer()); err != nil && n.ctx.Err() == nil {
+		if err := n.Resign(n.ctx); err != nil && n.ctx.Err() == nil {
 			n.log.Warn("no other node takes the leadership", "err", err)
 		}
 	})

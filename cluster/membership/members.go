@@ -201,7 +201,6 @@ func (m *Members) watchMembers() {
 			m.port.SetPeers(b.peers, b.removed)
 			m.port.AcceptUnknown(b.learning)
 			m.files.SetNodes(maps.Keys(b.peers))
-			m.node.AdaptTimings()
 			if m.cfg.Changed != nil {
 				m.cfg.Changed()
 			}

@@ -58,7 +58,7 @@ func (m *Members) changeStep(l *consensus.Leadership, nodes, gone []*desk.Node) 
 			continue
 		}
 		if id == m.cfg.ID {
-			return consensus.Await(l.Context(), m.node.Raft().LeadershipTransfer()) // the next leader removes this node
+			return m.node.Resign(l.Context()) // the next leader removes this node
 		}
 		m.log.Info("a node is taken out", "node", id)
 		return nameNode("take out", id, consensus.Await(l.Context(), m.node.Raft().RemoveServer(raft.ServerID(id), 0, changeTime)))

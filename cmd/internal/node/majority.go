@@ -42,6 +42,10 @@ func describe(s cluster.Status, members []membership.Member, now time.Time) (quo
 			words += fmt.Sprintf(" An even number of voters survives no more failures than %d would; add one or take one out.", voters-1)
 		}
 	}
+	if s.TimeoutFactor > 1 && up >= need {
+		words += fmt.Sprintf(" The nodes have been slow to answer, so they wait %d times as long as usual before they replace the leader. "+
+			"See whether their machines are overloaded.", s.TimeoutFactor)
+	}
 	return quorum, words
 }
 

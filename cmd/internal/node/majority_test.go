@@ -60,6 +60,19 @@ func TestStandingInWords(t *testing.T) {
 	}
 }
 
+// Slow nodes are mentioned, but the desk works, so nobody is alarmed.
+func TestSlowNodesInWords(t *testing.T) {
+	for factor, want := range map[int]bool{1: false, 4: true} {
+		s, members := cluster.Status{Leader: "a", TimeoutFactor: factor}, voters(true, true, true)
+		if _, words := describe(s, members, noon()); strings.Contains(words, "times as long as usual") != want {
+			t.Errorf("factor %d: %q", factor, words)
+		}
+		if problems := nodeProblems(s, members, 0, noon()); len(problems) > 0 {
+			t.Errorf("factor %d: %q", factor, problems)
+		}
+	}
+}
+
 // What needs a person is named with what to do; what mends itself is not.
 func TestProblemsOfNodes(t *testing.T) {
 	restarting := voters(true, false, true)
