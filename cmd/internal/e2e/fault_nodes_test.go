@@ -257,6 +257,7 @@ func lastLine(s string) string {
 // state is the status that a node reports at its admin socket.
 type state struct {
 	ID, Leader, Digest string
+	Words              string
 	Ready              bool
 	Seq, Term, Level   uint64
 }

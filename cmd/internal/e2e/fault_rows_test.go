@@ -5,6 +5,8 @@ package e2e
 import (
 	"math/rand/v2"
 	"slices"
+	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -41,6 +43,7 @@ func faults() []fault {
 		{name: "stop 0.3 s", nodes: 3, round: func(x *trial) { x.pause(300 * time.Millisecond) }},
 		{name: "stop 3 s", nodes: 3, everyday: true, most: failoverMost, round: func(x *trial) { x.pause(3 * time.Second) }},
 		{name: "stop 30 s", nodes: 3, most: failoverMost, round: func(x *trial) { x.pause(30 * time.Second) }},
+		{name: "starved nodes", nodes: 3, round: func(x *trial) { x.starve(40 * time.Second) }},
 	}
 	return slices.Concat(rows, networkFaults(), diskFaults(), logFaults(), timeFaults(), powerFaults(), changeFaults())
 }
@@ -66,6 +69,43 @@ func (x *trial) pause(d time.Duration) {
 	time.Sleep(d) // this is the fault
 	x.signal(i, syscall.SIGCONT)
 	x.ready(i)
+}
+
+// starve does to the nodes what an overloaded machine does, without taking the processors from anybody: each runs for a moment and
+// is stopped for another, again and again. Every run has the same moments.
+func (x *trial) starve(d time.Duration) {
+	const runs, waits, waitsMost = 150 * time.Millisecond, 200 * time.Millisecond, 1500 * time.Millisecond // the first two on average
+	before, err := x.state(x.leader())
+	if err != nil {
+		x.t.Fatal(err)
+	}
+	x.begin()
+	var nodes sync.WaitGroup
+	for i, p := range x.nodes {
+		nodes.Go(func() {
+			r := rand.New(rand.NewPCG(uint64(x.n), uint64(i)))
+			for time.Since(x.hit) < d {
+				time.Sleep(time.Duration(r.ExpFloat64() * float64(runs)))
+				_ = p.cmd.Process.Signal(syscall.SIGSTOP) // a node that has ended is noticed below
+				time.Sleep(min(time.Duration(r.ExpFloat64()*float64(waits)), waitsMost))
+				_ = p.cmd.Process.Signal(syscall.SIGCONT)
+			}
+		})
+	}
+	nodes.Wait()
+	for i := range x.nodes {
+		x.ready(i)
+	}
+	after, err := x.state(x.leader())
+	if err != nil {
+		x.t.Fatal(err)
+	}
+	x.traffic.more(trafficPatrons)
+	terms := after.Term - before.Term
+	x.remark("%d terms, nothing acknowledged for %s at most", terms, x.traffic.standstill(x.hit).Round(100*time.Millisecond))
+	if terms >= 5 && !strings.Contains(after.Words, "times as long as usual") {
+		x.t.Errorf("after %d terms, the status is: %s", terms, after.Words)
+	}
 }
 
 // networkFaults returns the faults of connections between the nodes.

@@ -190,6 +190,18 @@ func (c *traffic) gap(moment time.Time) (gap, slowest time.Duration) {
 	return gap, slowest
 }
 
+// standstill returns the longest time since the moment in which no line was acknowledged.
+func (c *traffic) standstill(moment time.Time) (longest time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, a := range c.acks {
+		if a.got.After(moment) {
+			longest, moment = max(longest, a.got.Sub(moment)), a.got
+		}
+	}
+	return longest
+}
+
 // page is a patron's page that follows its chat, and asks another node each time.
 type page struct {
 	of     *patron
