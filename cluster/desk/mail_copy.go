@@ -75,7 +75,7 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 // believeCopy has an entry count as much as the best copy of its mail.
 func (s *state) believeCopy(x *IngestMail, own *Ticket, e *TicketEntry) {
 	on := s.resolveTicket(own.Number)
-	human := x.Kind == MailHuman && x.Auth != AuthFail && x.Auth != AuthTemp
+	human := x.Kind == MailHuman && !x.Auth.suspect()
 	switch {
 	case on == nil || !human || e.From != FromPatron:
 	case e.Held == HeldUnverified && x.Auth == AuthPass:
@@ -96,7 +96,7 @@ func (s *state) believeCopy(x *IngestMail, own *Ticket, e *TicketEntry) {
 // askedAlready finds the question that a mail repeats word for word, because its sender wrote to several addresses or pressed “Send” twice.
 // Once the question is answered or closed, somebody who repeats it wants to know more.
 func (s *state) askedAlready(x *IngestMail) *TicketEntry {
-	if s.meta.Level < level4 || x.Kind != MailHuman || x.From == "" || x.PassedOn || x.Auth == AuthFail || x.Auth == AuthTemp {
+	if s.meta.Level < level4 || x.Kind != MailHuman || x.From == "" || x.PassedOn || x.Auth.suspect() {
 		return nil
 	}
 	for _, m := range s.sender(x.From).Mails {

@@ -36,6 +36,9 @@ const (
 	AuthUnknown AuthState = "unknown" // nobody whom we trust has checked
 )
 
+// suspect reports whether the sender may be forged: a check has failed, or couldn't be finished.
+func (a AuthState) suspect() bool { return a == AuthFail || a == AuthTemp }
+
 // CandidateKind says why a mail may belong to a ticket.
 type CandidateKind string
 

@@ -62,7 +62,7 @@ func sharedThread(src Source, x *IngestMail) (t *Ticket, believed bool, err erro
 // its writer gets the ticket's answers, and until then they get nothing of it.
 func (s *state) joinsThread(x *IngestMail, m match) bool {
 	return s.meta.Level >= level4 && m.kind == ByForeignID && m.ticket.State != TicketClosed &&
-		x.Kind == MailHuman && x.From != "" && x.Auth != AuthFail && x.Auth != AuthTemp
+		x.Kind == MailHuman && x.From != "" && !x.Auth.suspect()
 }
 
 // TicketOfThread returns the ticket with other mails of the same thread, or 0. Nodes only.

@@ -48,8 +48,8 @@ func (s *state) sender(email string) *sender {
 	return f
 }
 
-// mailFrom counts a mail from its sender. It returns flood if there are too many, and calm unless it looks like a loop.
-func (s *state) mailFrom(x *IngestMail) (flood, calm bool) {
+// countMail counts a mail from its sender. It returns flood if there are too many, and calm unless it looks like a loop.
+func (s *state) countMail(x *IngestMail) (flood, calm bool) {
 	f := s.sender(x.From)
 	f.Mails = append(f.Mails, sentMail{At: s.now, Body: x.BodyHash})
 	if n := len(f.Mails); n > senderMails {

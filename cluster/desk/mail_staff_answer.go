@@ -123,7 +123,7 @@ func (s *state) duplicateMail(x *IngestMail) (Reply, bool) {
 
 // judge says why a mail can't be from the member of staff whom its reply address belongs to; "" = it can.
 func (x *IngestStaffMail) judge(s *state, t *Ticket, p *Staff) NotSentReason {
-	flood, _ := s.mailFrom(&x.Mail)
+	flood, _ := s.countMail(&x.Mail)
 	switch {
 	case x.Mail.Kind != MailHuman || flood:
 		return NotSentAuto
