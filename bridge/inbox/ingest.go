@@ -72,7 +72,8 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 		x.Tidy()
 	}()
 	v := mail.Classify(m, own)
-	w := d.writerOf(m, v, own)
+	x.Candidates = mail.Candidates(m, v, own)
+	w := d.writerOf(m, v, x.Candidates, own)
 	from := w.Address
 	x.Others = w.others
 	x.From, x.FromName, x.Subject, x.MessageID = from.Addr, from.Name, m.Subject, m.MessageID
@@ -86,8 +87,8 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 		x.Files = append(x.Files, f)
 	}
 	x.Cc = d.furtherRecipients(m, own)
-	x.Auth = desk.AuthState(mail.Authenticate(m, d.trust()))
-	x.Kind = desk.MailKind(v.Kind)
+	x.Auth = mail.Authenticate(m, d.trust())
+	x.Kind = v.Kind
 	x.PassedOn = m.PassesOn() || d.isOwn(from.Addr, own) || w.shared
 	x.Silent = d.silent(e, m, own) || x.Auth != desk.AuthPass && x.ReturnPath != "" && !from.Same(plainSender(x.ReturnPath))
 	if w.human {
@@ -100,7 +101,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 		if x.Auth == desk.AuthPass {
 			x.Auth = desk.AuthNone
 		}
-	case v.Kind == mail.KindHuman && len(x.Cc) > 0 && d.isOwn(from.Addr, own):
+	case v.Kind == desk.MailHuman && len(x.Cc) > 0 && d.isOwn(from.Addr, own):
 		x.Kind = desk.MailColleague
 		if x.Auth != desk.AuthPass && x.ReturnPath != "" && !(mail.Address{Addr: x.ReturnPath}).SameSite(d.cfg.Domain) {
 			x.Auth = desk.AuthFail // it says that it is from here, and was sent from elsewhere
@@ -109,12 +110,9 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	for _, r := range v.Recipients {
 		x.Reports = append(x.Reports, desk.MailReport{Address: r.Address, Status: r.Status, Hard: r.Hard()})
 	}
-	for _, c := range mail.Candidates(m, v, own) {
-		x.Candidates = append(x.Candidates, candidate(c))
-	}
 	t := d.readThread(ctx, x)
 	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameTopic(m.Subject, earlier) })
-	if len(t.texts) > 0 && (v.Kind == mail.KindHuman || w.human) {
+	if len(t.texts) > 0 && (v.Kind == desk.MailHuman || w.human) {
 		// Only what the ticket has already is folded away; of a first mail everything is shown.
 		reply := m.Reply(mail.TrimOptions{Known: t.texts, Own: append(t.names, own.Addresses...)})
 		if strings.TrimSpace(reply.Text) != "" || reply.Shown == mail.ShownNone {
@@ -127,7 +125,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	if x.Subject == "" && x.Text == "" && len(x.Files) > 0 {
 		x.Subject = x.Files[0].Name
 	}
-	if x.staff = d.readStaffMail(m, v, own); x.staff != nil {
+	if x.staff = d.readStaffMail(m, v, w, own); x.staff != nil {
 		x.Text = x.staff.reply.Text
 	}
 	x.BodyHash = bodyHash(x.Text, s)
@@ -173,26 +171,6 @@ func (d *Inbox) silent(e Envelope, m *mail.Message, own mail.Own) bool {
 	}
 	_, desks := m.Hops()
 	return desks > 1
-}
-
-// candidate converts a candidate to the domain's type; the domain doesn't import bridge/mail.
-func candidate(c mail.Candidate) desk.MailCandidate {
-	k := desk.MailCandidate{Ticket: c.Ticket, Entry: c.Entry, Mail: c.Out, MessageID: c.MessageID, Staff: c.Staff != 0}
-	switch c.Rule {
-	case mail.RuleBounce:
-		k.Kind = desk.ByReport
-	case mail.RuleToken:
-		k.Kind = desk.ByToken
-	case mail.RuleOwnID:
-		k.Kind = desk.ByOwnID
-	case mail.RuleForeign:
-		k.Kind = desk.ByForeignID
-	case mail.RuleRef:
-		k.Kind = desk.ByRef
-	default:
-		k.Kind = desk.BySubject
-	}
-	return k
 }
 
 // dedupe is a hash of what doesn't change in transit. The same mail has the same key on any node and in any mailbox, whatever

@@ -24,29 +24,25 @@ type staffMail struct {
 }
 
 // readStaffMail reads a mail as a member of staff's. It returns nil for any other mail, and for reports on mails of ours.
-func (d *Inbox) readStaffMail(m *mail.Message, v mail.Verdict, own mail.Own) *staffMail {
-	if v.Kind != mail.KindHuman && v.Kind != mail.KindAuto && v.Kind != mail.KindList {
+func (d *Inbox) readStaffMail(m *mail.Message, v mail.Verdict, w writer, own mail.Own) *staffMail {
+	tokens := mail.Tokens(m, own.Keys)
+	i := slices.IndexFunc(tokens, func(t mail.Token) bool { return t.Staff != 0 })
+	if i < 0 || !v.Ordinary() {
 		return nil
 	}
-	all := mail.Candidates(m, v, own)
-	i := slices.IndexFunc(all, func(c mail.Candidate) bool { return c.Staff != 0 })
-	if i < 0 {
-		return nil
-	}
-	x := &staffMail{reply: m.StaffReply(all[i].Ticket, own), all: m.Attachments}
-	x.Ticket, x.Number, x.Note = all[i].Ticket, all[i].Staff, x.reply.Note
+	x := &staffMail{reply: m.StaffReply(tokens[i].Ticket, own), all: m.Attachments}
+	x.Ticket, x.Number, x.Note = tokens[i].Ticket, tokens[i].Staff, x.reply.Note
 	for _, id := range m.InReplyTo {
 		if _, ours := own.Keys.ParseStaffMessageID(id); ours && len(x.Answers) < mostAnswered {
 			x.Answers = append(x.Answers, id)
 		}
 	}
 	// A web form's mail is taken for that of the person in Reply-To, whom nobody has vouched for. What came over a list is no answer to a patron.
-	w := d.writerOf(m, v, own)
 	x.Proven = !w.through && !w.human && mail.DMARCPassed(m, d.trust())
 	if x.reply.Mixed {
 		x.Wrong = desk.NotSentQuote
 	}
-	if x.Wrong == "" && x.Proven && !x.Note && v.Kind == mail.KindHuman {
+	if x.Wrong == "" && x.Proven && !x.Note && v.Kind == desk.MailHuman {
 		x.chooseFiles()
 	}
 	return x

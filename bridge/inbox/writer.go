@@ -34,10 +34,10 @@ type writer struct {
 
 // writerOf finds who a mail is from. Forms and groups write in their own name, and name the person in Reply-To or in the text: it is that person
 // then. Whatever else a mail says about where answers should go is left to staff.
-func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, own mail.Own) writer {
+func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, candidates []desk.MailCandidate, own mail.Own) writer {
 	from := m.FromAddress()
 	w := writer{Address: from}
-	if v.Kind != mail.KindHuman && v.Kind != mail.KindAuto && v.Kind != mail.KindList || len(m.From) > 1 {
+	if !v.Ordinary() || len(m.From) > 1 {
 		return w
 	}
 	person := func(a mail.Address) bool {
@@ -46,10 +46,9 @@ func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 	add := func(kind desk.AddressKind, a mail.Address) {
 		w.others = append(w.others, desk.OtherAddress{Kind: kind, Email: a.Addr, Name: a.Name})
 	}
-	all := mail.Candidates(m, v, own)
-	answers := slices.ContainsFunc(all, func(c mail.Candidate) bool { return c.Ticket != 0 })
+	answers := slices.ContainsFunc(candidates, func(c desk.MailCandidate) bool { return c.Ticket != 0 })
 	typed, fields := m.Form()
-	fields = fields && len(all) == 0 && !m.PassesOn() // else they may be quoted
+	fields = fields && len(candidates) == 0 && !m.PassesOn() // else they may be quoted
 	group, program, home := isList(m, from), d.isProgram(m, own), from.SameSite(d.cfg.Domain)
 	replyTo := m.ReplyTo
 	if group {
@@ -74,7 +73,7 @@ func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, own mail.Own) writer {
 	case list.Addr != "" && !d.isOwn(list.Addr, own):
 		add(desk.AddressGroup, list)
 	}
-	w.human = v.Kind == mail.KindList && d.postedByPerson(m, own)
+	w.human = v.Kind == desk.MailList && d.postedByPerson(m, own)
 	// Into a ticket that is there, only the library's own site writes for somebody else: any other could pose as its patron.
 	switch original := m.ForwardedFrom(); {
 	case named.Addr != "" && (group || len(m.ReplyTo) <= 1) && (home || !answers) && (group || form || program && !named.SameSite(domainOf(from))):

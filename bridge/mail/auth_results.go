@@ -6,6 +6,8 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk"
 )
 
 // AuthResult is one method of an Authentication-Results field (RFC 8601 §2.2).
@@ -134,18 +136,6 @@ func resultPieces(s string) [][]resultWord {
 	return pieces
 }
 
-// AuthState is what is known about the sender.
-type AuthState string
-
-// The states. Without any trusted field it is unknown, which is not the same as failed.
-const (
-	AuthPass    AuthState = "pass"    // DMARC passed, or DKIM of the sender's own domain
-	AuthFail    AuthState = "fail"    // DMARC failed
-	AuthTemp    AuthState = "temp"    // could not be checked just now
-	AuthNone    AuthState = "none"    // checked, and there is nothing to go by
-	AuthUnknown AuthState = "unknown" // nobody whom we trust has checked
-)
-
 // AuthTrust says whose word counts; it is learnt at set-up from a mail to ourselves.
 type AuthTrust struct {
 	ServIDs   []string // authserv-ids of our provider
@@ -162,26 +152,26 @@ var (
 
 // Authenticate judges the sender by the fields that our own provider wrote. If it has written none, or isn't known, a failure that
 // anybody names counts all the same: no forger writes one, and who believes it too often only looks twice.
-func Authenticate(m *Message, trust AuthTrust) AuthState {
+func Authenticate(m *Message, trust AuthTrust) desk.AuthState {
 	state := m.trusted(trust, AuthResults.judge)
-	if state != AuthUnknown {
+	if state != desk.AuthUnknown {
 		return state
 	}
 	_, domain := m.FromAddress().split()
 	for _, v := range m.Header.All("Authentication-Results") {
-		if ParseAuthResults(v).judge(domain) == AuthFail {
-			return AuthFail
+		if ParseAuthResults(v).judge(domain) == desk.AuthFail {
+			return desk.AuthFail
 		}
 	}
-	return AuthUnknown
+	return desk.AuthUnknown
 }
 
 // DMARCPassed reports whether our own provider says that DMARC passed for the sender. A signature alone is not enough.
 func DMARCPassed(m *Message, trust AuthTrust) bool {
-	return m.trusted(trust, func(a AuthResults, from string) AuthState {
+	return m.trusted(trust, func(a AuthResults, from string) desk.AuthState {
 		a.Results = slices.DeleteFunc(slices.Clone(a.Results), func(r AuthResult) bool { return r.Method != "dmarc" })
 		return a.judge(from)
-	}) == AuthPass
+	}) == desk.AuthPass
 }
 
 // trusted is what our provider's fields say, each judged for the domain in From.
@@ -189,22 +179,22 @@ func DMARCPassed(m *Message, trust AuthTrust) bool {
 // Fields are put on top of a mail. So only those count that stand above the line by which one of the provider's servers took the mail, and the
 // first of them settle it: whatever stands below may have been written by the sender (RFC 8601 §5), Received lines in the provider's name
 // included. Google writes its own field below that line, and the same results above it, as ARC-Authentication-Results.
-func (m *Message) trusted(trust AuthTrust, judge func(a AuthResults, from string) AuthState) AuthState {
+func (m *Message) trusted(trust AuthTrust, judge func(a AuthResults, from string) desk.AuthState) desk.AuthState {
 	if len(addresses(m.Header.All("From"))) != 1 {
-		return AuthFail // DMARC has no answer for several senders; forgers do (RFC 7489 §6.6.1)
+		return desk.AuthFail // DMARC has no answer for several senders; forgers do (RFC 7489 §6.6.1)
 	}
 	_, domain := m.FromAddress().split()
 	if domain == "" {
-		return AuthNone
+		return desk.AuthNone
 	}
-	state := AuthUnknown
+	state := desk.AuthUnknown
 	for _, f := range m.Header {
 		switch name := strings.ToLower(f.Name); name {
 		case "received":
 			switch by := receivedBy().FindStringSubmatch(f.Value); {
 			case by == nil || !within(by[1], trust.Hosts):
-				return AuthUnknown
-			case state != AuthUnknown || !trust.sentWithin(f.Value):
+				return desk.AuthUnknown
+			case state != desk.AuthUnknown || !trust.sentWithin(f.Value):
 				return state
 			}
 		case "authentication-results", "arc-authentication-results":
@@ -215,7 +205,7 @@ func (m *Message) trusted(trust AuthTrust, judge func(a AuthResults, from string
 			}
 		}
 	}
-	return AuthUnknown
+	return desk.AuthUnknown
 }
 
 // sentWithin reports whether a Received line tells of a mail that went from one of the provider's servers to another.
@@ -248,8 +238,8 @@ func within(host string, domains []string) bool {
 }
 
 // worse joins the words of several trusted servers: a failure is never outvoted.
-func worse(a, b AuthState) AuthState {
-	rank := map[AuthState]int{AuthUnknown: 0, AuthNone: 1, AuthPass: 2, AuthTemp: 3, AuthFail: 4}
+func worse(a, b desk.AuthState) desk.AuthState {
+	rank := map[desk.AuthState]int{desk.AuthUnknown: 0, desk.AuthNone: 1, desk.AuthPass: 2, desk.AuthTemp: 3, desk.AuthFail: 4}
 	if rank[b] > rank[a] {
 		return b
 	}
@@ -257,9 +247,9 @@ func worse(a, b AuthState) AuthState {
 }
 
 // judge weighs the results for the domain in From.
-func (a AuthResults) judge(from string) AuthState {
+func (a AuthResults) judge(from string) desk.AuthState {
 	aligned, none := false, false
-	state := AuthNone
+	state := desk.AuthNone
 	for _, r := range a.Results {
 		switch r.Method {
 		case "dmarc":
@@ -268,11 +258,11 @@ func (a AuthResults) judge(from string) AuthState {
 			}
 			switch r.Result {
 			case "pass":
-				state = worse(state, AuthPass)
+				state = worse(state, desk.AuthPass)
 			case "fail", "permerror":
-				state = worse(state, AuthFail)
+				state = worse(state, desk.AuthFail)
 			case "temperror":
-				state = worse(state, AuthTemp)
+				state = worse(state, desk.AuthTemp)
 			default:
 				none = true
 			}
@@ -285,10 +275,10 @@ func (a AuthResults) judge(from string) AuthState {
 		}
 	}
 	switch {
-	case state == AuthPass && none:
-		return AuthNone // a server says one thing about a mail; the other was smuggled in
-	case state == AuthNone && aligned:
-		return AuthPass
+	case state == desk.AuthPass && none:
+		return desk.AuthNone // a server says one thing about a mail; the other was smuggled in
+	case state == desk.AuthNone && aligned:
+		return desk.AuthPass
 	}
 	return state
 }

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"refdesk/cluster/desk"
 )
 
 func TestParseAuthResults(t *testing.T) {
@@ -55,36 +57,36 @@ func TestAuthenticate(t *testing.T) {
 	for _, tc := range []struct {
 		name, in string
 		trust    AuthTrust
-		want     AuthState
+		want     desk.AuthState
 	}{
-		{"DMARC passed", "Authentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + taken + from, ours, AuthPass},
-		{"below our own Received, where the sender writes", taken + "Authentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + from, ours, AuthUnknown},
-		{"DKIM of the sender's domain", "Authentication-Results: mx.library.example; dkim=pass header.d=reader.example\n" + taken + from, ours, AuthPass},
-		{"DKIM of the domain above", "Authentication-Results: mx.library.example; dkim=pass header.i=@reader.example\n" + taken + "From: ann@mail.reader.example\n", ours, AuthPass},
-		{"DKIM of a stranger", "Authentication-Results: mx.library.example; dkim=pass header.d=evil.example\n" + taken + from, ours, AuthNone},
-		{"DKIM of a whole country", "Authentication-Results: mx.library.example; dkim=pass header.d=co.uk\n" + taken + "From: ann@reader.co.uk\n", ours, AuthNone},
-		{"SPF alone proves nothing", "Authentication-Results: mx.library.example; spf=pass smtp.mailfrom=reader.example\n" + taken + from, ours, AuthNone},
-		{"DMARC failed, DKIM passed", "Authentication-Results: mx.library.example; dkim=pass header.d=reader.example; dmarc=fail header.from=reader.example\n" + taken + from, ours, AuthFail},
-		{"DMARC about another domain", "Authentication-Results: mx.library.example; dmarc=pass header.from=evil.example\n" + taken + from, ours, AuthNone},
-		{"DMARC could not be checked", "Authentication-Results: mx.library.example; dmarc=temperror header.from=reader.example\n" + taken + from, ours, AuthTemp},
-		{"a failure is not outvoted", "Authentication-Results: mx.library.example; dmarc=fail\nAuthentication-Results: mx.library.example; dmarc=pass\n" + taken + from, ours, AuthFail},
-		{"handed on by another server of ours", "Received: from mx.library.example (mx.library.example [192.0.2.1]) by box.library.example; today\nAuthentication-Results: mx.library.example; dmarc=pass\n" + taken + from, ours, AuthPass},
-		{"… and over a private address", "Received: from mx (unknown [10.0.0.5]) by box.library.example; today\nAuthentication-Results: mx.library.example; dmarc=pass\n" + taken + from, ours, AuthPass},
-		{"the sender also wrote a Received in our name", taken + "Authentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + taken + from, ours, AuthUnknown},
-		{"… and calls itself one of our servers", "Received: from mx.library.example (unknown [192.0.2.9]) by mx.library.example; today\nAuthentication-Results: mx.library.example; dmarc=pass\n" + taken + from, ours, AuthUnknown},
-		{"… below our verdict", "Authentication-Results: mx.library.example; dmarc=none header.from=reader.example\n" + taken + "Authentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + taken + from, ours, AuthNone},
-		{"two results of one kind: one was smuggled in", "Authentication-Results: mx.library.example; spf=pass smtp.mailfrom=x; dmarc=pass header.from=reader.example; dmarc=none header.from=reader.example\n" + taken + from, ours, AuthNone},
+		{"DMARC passed", "Authentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + taken + from, ours, desk.AuthPass},
+		{"below our own Received, where the sender writes", taken + "Authentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + from, ours, desk.AuthUnknown},
+		{"DKIM of the sender's domain", "Authentication-Results: mx.library.example; dkim=pass header.d=reader.example\n" + taken + from, ours, desk.AuthPass},
+		{"DKIM of the domain above", "Authentication-Results: mx.library.example; dkim=pass header.i=@reader.example\n" + taken + "From: ann@mail.reader.example\n", ours, desk.AuthPass},
+		{"DKIM of a stranger", "Authentication-Results: mx.library.example; dkim=pass header.d=evil.example\n" + taken + from, ours, desk.AuthNone},
+		{"DKIM of a whole country", "Authentication-Results: mx.library.example; dkim=pass header.d=co.uk\n" + taken + "From: ann@reader.co.uk\n", ours, desk.AuthNone},
+		{"SPF alone proves nothing", "Authentication-Results: mx.library.example; spf=pass smtp.mailfrom=reader.example\n" + taken + from, ours, desk.AuthNone},
+		{"DMARC failed, DKIM passed", "Authentication-Results: mx.library.example; dkim=pass header.d=reader.example; dmarc=fail header.from=reader.example\n" + taken + from, ours, desk.AuthFail},
+		{"DMARC about another domain", "Authentication-Results: mx.library.example; dmarc=pass header.from=evil.example\n" + taken + from, ours, desk.AuthNone},
+		{"DMARC could not be checked", "Authentication-Results: mx.library.example; dmarc=temperror header.from=reader.example\n" + taken + from, ours, desk.AuthTemp},
+		{"a failure is not outvoted", "Authentication-Results: mx.library.example; dmarc=fail\nAuthentication-Results: mx.library.example; dmarc=pass\n" + taken + from, ours, desk.AuthFail},
+		{"handed on by another server of ours", "Received: from mx.library.example (mx.library.example [192.0.2.1]) by box.library.example; today\nAuthentication-Results: mx.library.example; dmarc=pass\n" + taken + from, ours, desk.AuthPass},
+		{"… and over a private address", "Received: from mx (unknown [10.0.0.5]) by box.library.example; today\nAuthentication-Results: mx.library.example; dmarc=pass\n" + taken + from, ours, desk.AuthPass},
+		{"the sender also wrote a Received in our name", taken + "Authentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + taken + from, ours, desk.AuthUnknown},
+		{"… and calls itself one of our servers", "Received: from mx.library.example (unknown [192.0.2.9]) by mx.library.example; today\nAuthentication-Results: mx.library.example; dmarc=pass\n" + taken + from, ours, desk.AuthUnknown},
+		{"… below our verdict", "Authentication-Results: mx.library.example; dmarc=none header.from=reader.example\n" + taken + "Authentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + taken + from, ours, desk.AuthNone},
+		{"two results of one kind: one was smuggled in", "Authentication-Results: mx.library.example; spf=pass smtp.mailfrom=x; dmarc=pass header.from=reader.example; dmarc=none header.from=reader.example\n" + taken + from, ours, desk.AuthNone},
 		{"Google: its own field is below, the same results above", "Received: by 2002:a05:6402:1 with SMTP id x; today\nARC-Authentication-Results: i=1; mx.google.com; dkim=pass header.i=@reader.example; dmarc=pass (p=NONE) header.from=reader.example\n" +
-			"Received: from mail.reader.example (mail.reader.example. [192.0.2.1]) by mx.google.com with ESMTPS id y; today\nAuthentication-Results: mx.google.com; dmarc=pass header.from=reader.example\n" + from, google, AuthPass},
-		{"Google, put in by the sender", "Received: by 2002:a05:6402:1 with SMTP id x; today\nReceived: from evil.example (evil.example. [192.0.2.9]) by mx.google.com with ESMTPS id y; today\nARC-Authentication-Results: i=1; mx.google.com; dmarc=pass header.from=reader.example\nAuthentication-Results: mx.google.com; dmarc=pass header.from=reader.example\n" + from, google, AuthUnknown},
-		{"somebody else's word", "Authentication-Results: mx.evil.example; dmarc=pass header.from=reader.example\n" + from, ours, AuthUnknown},
-		{"our name, below a foreign server", "Received: from x by relay.evil.example; today\nAuthentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + taken + from, ours, AuthUnknown},
-		{"no word at all", taken + from, ours, AuthUnknown},
-		{"two senders", "Authentication-Results: mx.library.example; dmarc=pass\nFrom: ann@reader.example, eve@evil.example\n", ours, AuthFail},
-		{"two From fields", "Authentication-Results: mx.library.example; dmarc=pass\nFrom: ann@reader.example\nFrom: eve@evil.example\n", ours, AuthFail},
-		{"Microsoft 365, above the line that took it", "Authentication-Results: spf=pass smtp.mailfrom=reader.example; dmarc=pass header.from=reader.example\nReceived: from reader.example by DB1.mail.protection.outlook.com; today\n" + from, microsoft, AuthPass},
-		{"Microsoft 365, put in by the sender", "Received: from evil by DB1.mail.protection.outlook.com; today\nAuthentication-Results: spf=pass; dmarc=pass header.from=reader.example\n" + from, microsoft, AuthUnknown},
-		{"Microsoft 365's form at another provider", "Authentication-Results: dmarc=pass header.from=reader.example\n" + taken + from, ours, AuthUnknown},
+			"Received: from mail.reader.example (mail.reader.example. [192.0.2.1]) by mx.google.com with ESMTPS id y; today\nAuthentication-Results: mx.google.com; dmarc=pass header.from=reader.example\n" + from, google, desk.AuthPass},
+		{"Google, put in by the sender", "Received: by 2002:a05:6402:1 with SMTP id x; today\nReceived: from evil.example (evil.example. [192.0.2.9]) by mx.google.com with ESMTPS id y; today\nARC-Authentication-Results: i=1; mx.google.com; dmarc=pass header.from=reader.example\nAuthentication-Results: mx.google.com; dmarc=pass header.from=reader.example\n" + from, google, desk.AuthUnknown},
+		{"somebody else's word", "Authentication-Results: mx.evil.example; dmarc=pass header.from=reader.example\n" + from, ours, desk.AuthUnknown},
+		{"our name, below a foreign server", "Received: from x by relay.evil.example; today\nAuthentication-Results: mx.library.example; dmarc=pass header.from=reader.example\n" + taken + from, ours, desk.AuthUnknown},
+		{"no word at all", taken + from, ours, desk.AuthUnknown},
+		{"two senders", "Authentication-Results: mx.library.example; dmarc=pass\nFrom: ann@reader.example, eve@evil.example\n", ours, desk.AuthFail},
+		{"two From fields", "Authentication-Results: mx.library.example; dmarc=pass\nFrom: ann@reader.example\nFrom: eve@evil.example\n", ours, desk.AuthFail},
+		{"Microsoft 365, above the line that took it", "Authentication-Results: spf=pass smtp.mailfrom=reader.example; dmarc=pass header.from=reader.example\nReceived: from reader.example by DB1.mail.protection.outlook.com; today\n" + from, microsoft, desk.AuthPass},
+		{"Microsoft 365, put in by the sender", "Received: from evil by DB1.mail.protection.outlook.com; today\nAuthentication-Results: spf=pass; dmarc=pass header.from=reader.example\n" + from, microsoft, desk.AuthUnknown},
+		{"Microsoft 365's form at another provider", "Authentication-Results: dmarc=pass header.from=reader.example\n" + taken + from, ours, desk.AuthUnknown},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			if got := Authenticate(parse(t, tc.in+"\nx\n"), tc.trust); got != tc.want {

@@ -4,6 +4,8 @@ package mail
 
 import (
 	"strings"
+
+	"refdesk/cluster/desk"
 )
 
 // mtaWords are sentences of particular mail servers. They are so much their own that they count whoever the sender is,
@@ -46,7 +48,7 @@ var (
 // is enough alone: a postmaster is a person too, and people forward bounces.
 func undeliverable(m *Message, own Own) (Verdict, bool) {
 	text := bounceText(m)
-	v := Verdict{Kind: KindBounce, Out: bouncedOut(m, own), ReturnedID: returnedID(m)}
+	v := Verdict{Kind: desk.MailBounce, Out: bouncedOut(m, own), ReturnedID: returnedID(m)}
 	if cloud, ok := cloudReport(text); ok && !human(m) {
 		return cloud, true
 	}
@@ -72,7 +74,7 @@ func undeliverable(m *Message, own Own) (Verdict, bool) {
 		return Verdict{}, false
 	}
 	if contains(lower, delayWords) && !replyCode().MatchString(text) || contains(strings.ToLower(m.Subject), delayWords) {
-		v.Kind = KindDelayed
+		v.Kind = desk.MailDelayed
 	}
 	if to := addresses(m.Header.All("X-Failed-Recipients")); len(to) > 0 {
 		for _, a := range to {

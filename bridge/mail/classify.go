@@ -6,27 +6,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-)
 
-// Kind is what wrote a mail.
-type Kind string
-
-// The kinds, in the order in which they are looked for.
-const (
-	KindOwn       Kind = "own"       // we did: a copy of a mail of ours
-	KindBounce    Kind = "bounce"    // a mail of ours, or one in our name, could not be delivered
-	KindDelayed   Kind = "delayed"   // it could not be delivered yet
-	KindDelivered Kind = "delivered" // it was delivered or relayed
-	KindOpened    Kind = "opened"    // a disposition notification (RFC 8098)
-	KindComplaint Kind = "complaint" // a feedback report (RFC 5965): write to that address no more
-	KindAuto      Kind = "auto"      // a program answered or notifies
-	KindList      Kind = "list"      // came over a list or in bulk
-	KindHuman     Kind = "human"
+	"refdesk/cluster/desk"
 )
 
 // Verdict is what Classify found.
 type Verdict struct {
-	Kind       Kind
+	Kind       desk.MailKind
 	Why        string // the rule that decided
 	Out        uint64 // the outgoing mail that a bounce is about, if its token says so
 	Recipients []Recipient
@@ -36,14 +22,17 @@ type Verdict struct {
 // AutoReply reports whether a program wrote the mail, other than to say that one could not be delivered.
 func (v Verdict) AutoReply() bool {
 	switch v.Kind {
-	case KindAuto, KindDelivered, KindOpened, KindComplaint:
+	case desk.MailAuto, desk.MailDelivered, desk.MailOpened, desk.MailComplaint:
 		return true
 	}
 	return false
 }
 
+// Ordinary reports whether the mail is neither a copy of one of ours nor a report on another.
+func (v Verdict) Ordinary() bool { return v.Kind != desk.MailOwn && !v.Kind.IsReport() }
+
 // Undelivered reports whether the mail says that another one did not arrive, for good or so far.
-func (v Verdict) Undelivered() bool { return v.Kind == KindBounce || v.Kind == KindDelayed }
+func (v Verdict) Undelivered() bool { return v.Kind == desk.MailBounce || v.Kind == desk.MailDelayed }
 
 // Own is what Classify and Candidates have to know about the desk.
 type Own struct {
@@ -61,7 +50,7 @@ func Classify(m *Message, own Own) Verdict {
 			return v
 		}
 	}
-	return Verdict{Kind: KindHuman, Why: "none"}
+	return Verdict{Kind: desk.MailHuman, Why: "none"}
 }
 
 // ownCopy finds mails of ours that came back by a list, a forwarding or a self-copy.
@@ -74,14 +63,14 @@ func ownCopy(m *Message, own Own) (Verdict, bool) {
 	if !ok || !slices.ContainsFunc(own.Addresses, from.Same) {
 		return Verdict{}, false
 	}
-	return Verdict{Kind: KindOwn, Why: "message-id", ReturnedID: id.String()}, true
+	return Verdict{Kind: desk.MailOwn, Why: "message-id", ReturnedID: id.String()}, true
 }
 
 // automatic finds mail of programs (RFC 3834 §5 and what came before it). X-Auto-Response-Suppress proves nothing by
 // itself: Outlook puts it on mail of people.
 func automatic(m *Message, _ Own) (Verdict, bool) {
 	h := m.Header
-	auto := func(why string) (Verdict, bool) { return Verdict{Kind: KindAuto, Why: why}, true }
+	auto := func(why string) (Verdict, bool) { return Verdict{Kind: desk.MailAuto, Why: why}, true }
 	if v := firstWord(h.Raw("Auto-Submitted")); v != "" && v != "no" {
 		return auto("auto-submitted")
 	}
@@ -117,7 +106,7 @@ func byList(m *Message, own Own) (Verdict, bool) {
 	if ours {
 		return Verdict{}, false
 	}
-	list := func(why string) (Verdict, bool) { return Verdict{Kind: KindList, Why: why}, true }
+	list := func(why string) (Verdict, bool) { return Verdict{Kind: desk.MailList, Why: why}, true }
 	switch firstWord(h.Raw("Precedence")) {
 	case "bulk", "junk", "list":
 		return list("precedence")

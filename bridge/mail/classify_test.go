@@ -6,6 +6,8 @@ import (
 	"context"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/desk"
 )
 
 func testKeys(t testing.TB) Keyring {
@@ -35,41 +37,41 @@ func TestClassify(t *testing.T) {
 	daemon := "From: MAILER-DAEMON@mx.example\nTo: help@library.example\nReturn-Path: <>\n"
 	for _, tc := range []struct {
 		name, in string
-		want     Kind
+		want     desk.MailKind
 	}{
-		{"a person", human + "Subject: Renewal\n\nPlease renew my book.\n", KindHuman},
-		{"a person who writes about a bounce", human + "Subject: Undeliverable: my question\n\nI got: 550 5.1.1 user unknown. Message could not be delivered.\n", KindHuman},
-		{"a person with Outlook's suppression", human + "Subject: Renewal\nX-Auto-Response-Suppress: All\n\nPlease.\n", KindHuman},
-		{"a person who asks about office hours", human + "Subject: Out of office hours: where do I return books?\n\nHello\n", KindHuman},
-		{"a person who says that it isn't automatic", human + "Subject: x\nAuto-Submitted: no\n\nHello\n", KindHuman},
-		{"a postmaster who is a person", "From: postmaster@reader.example\nReturn-Path: <postmaster@reader.example>\nSubject: Your mail server\n\nCould you look at your SPF record?\n", KindHuman},
-		{"a postmaster who is a person and had a bounce", "From: postmaster@reader.example\nReturn-Path: <postmaster@reader.example>\nSubject: Trouble\n\nMy last message could not be delivered to you. Is your mailbox full?\n", KindHuman},
-		{"a copy of our own mail", "From: help@library.example\nMessage-ID: " + own.Keys.MessageID(57, 7, "library.example") + "\nList-Id: <x.lists.example>\n\nx\n", KindOwn},
-		{"our Message-ID in a stranger's mail", human + "Message-ID: " + own.Keys.MessageID(57, 7, "library.example") + "\n\nx\n", KindHuman},
-		{"a report of failure", dsn("Final-Recipient: rfc822; ann@reader.example\nAction: failed\nStatus: 5.1.1\n"), KindBounce},
-		{"a report of failure for one of two", dsn("Final-Recipient: rfc822; ann@reader.example\nAction: delivered\n\nFinal-Recipient: rfc822; bob@reader.example\nAction: FAILED\n"), KindBounce},
-		{"a report of failure without an action", dsn("Final-Recipient: rfc822; ann@reader.example\nStatus: 5.0.0\n"), KindBounce},
-		{"a report of delay", dsn("Final-Recipient: rfc822; ann@reader.example\nAction: delayed\nStatus: 4.4.1\n"), KindDelayed},
-		{"a report of delivery", dsn("Final-Recipient: rfc822; ann@reader.example\nAction: relayed\nStatus: 2.0.0\n"), KindDelivered},
-		{"a disposition", human + "Content-Type: multipart/report; report-type=disposition-notification; boundary=b\n\n--b\n\nread\n--b\nContent-Type: message/disposition-notification\n\nDisposition: manual-action/MDN-sent-manually; displayed\n--b--\n", KindOpened},
-		{"a complaint", human + "Content-Type: multipart/report; report-type=feedback-report; boundary=b\n\n--b\n\nspam\n--b\nContent-Type: message/feedback-report\n\nFeedback-Type: abuse\n--b--\n", KindComplaint},
-		{"qmail's words", daemon + "Subject: failure notice\n\nHi. This is the qmail-send program at mx.example.\n<ann@reader.example>:\nno mailbox here\n", KindBounce},
-		{"Exim's words, null sender", "From: Mail System <root@mx.example>\nReturn-Path: <>\nSubject: x\n\nThis message was created automatically by mail delivery software.\n", KindBounce},
-		{"Exim's words, quoted by a person", human + "Subject: what is this?\n\n> This message was created automatically by mail delivery software.\n", KindHuman},
-		{"Exim's words about a delay", daemon + "Subject: Warning: message delayed 24 hours\n\nThis message was created automatically by mail delivery software.\nA message that you sent has not yet been delivered to one or more of its recipients.\nNo action is required on your part.\n", KindDelayed},
-		{"German words", daemon + "Subject: Fehler\n\nIhre Nachricht konnte nicht zugestellt werden.\n", KindBounce},
-		{"a header of Exim's", daemon + "X-Failed-Recipients: ann@reader.example\nSubject: x\n\n...\n", KindBounce},
-		{"a null sender, and our token", "From: x@mx.example\nReturn-Path: <>\nDelivered-To: " + own.Keys.BounceAddress(9, "library.example") + "\nSubject: x\n\nsorry\n", KindBounce},
-		{"a notification of Amazon's", "From: no-reply@sns.example\nSubject: AWS\n\n{\"notificationType\":\"Bounce\",\"bounce\":{\"bouncedRecipients\":[{\"emailAddress\":\"ann@reader.example\",\"status\":\"5.1.1\"}]}}\n", KindBounce},
-		{"away, with a null sender", "From: Ann <ann@reader.example>\nReturn-Path: <>\nSubject: On holiday\n\nBack on Monday. Mails that were not delivered yet wait.\n", KindAuto},
-		{"RFC 3834", human + "Auto-Submitted: auto-replied; owner=ann\n\nx\n", KindAuto},
-		{"X-Autoreply", human + "X-Autoreply: yes\n\nx\n", KindAuto},
-		{"Precedence auto_reply", human + "Precedence: auto_reply\n\nx\n", KindAuto},
-		{"suppression and a subject", human + "Subject: OOO until Monday\nX-Auto-Response-Suppress: All\n\nx\n", KindAuto},
-		{"bulk", human + "Precedence: bulk\n\nx\n", KindList},
-		{"a list", human + "List-Id: Books <books.lists.example>\n\nx\n", KindList},
-		{"our own list", human + "List-Id: Help <help.library.example>\nList-Unsubscribe: <mailto:x@library.example>\nPrecedence: list\n\nx\n", KindHuman},
-		{"nothing", "", KindHuman},
+		{"a person", human + "Subject: Renewal\n\nPlease renew my book.\n", desk.MailHuman},
+		{"a person who writes about a bounce", human + "Subject: Undeliverable: my question\n\nI got: 550 5.1.1 user unknown. Message could not be delivered.\n", desk.MailHuman},
+		{"a person with Outlook's suppression", human + "Subject: Renewal\nX-Auto-Response-Suppress: All\n\nPlease.\n", desk.MailHuman},
+		{"a person who asks about office hours", human + "Subject: Out of office hours: where do I return books?\n\nHello\n", desk.MailHuman},
+		{"a person who says that it isn't automatic", human + "Subject: x\nAuto-Submitted: no\n\nHello\n", desk.MailHuman},
+		{"a postmaster who is a person", "From: postmaster@reader.example\nReturn-Path: <postmaster@reader.example>\nSubject: Your mail server\n\nCould you look at your SPF record?\n", desk.MailHuman},
+		{"a postmaster who is a person and had a bounce", "From: postmaster@reader.example\nReturn-Path: <postmaster@reader.example>\nSubject: Trouble\n\nMy last message could not be delivered to you. Is your mailbox full?\n", desk.MailHuman},
+		{"a copy of our own mail", "From: help@library.example\nMessage-ID: " + own.Keys.MessageID(57, 7, "library.example") + "\nList-Id: <x.lists.example>\n\nx\n", desk.MailOwn},
+		{"our Message-ID in a stranger's mail", human + "Message-ID: " + own.Keys.MessageID(57, 7, "library.example") + "\n\nx\n", desk.MailHuman},
+		{"a report of failure", dsn("Final-Recipient: rfc822; ann@reader.example\nAction: failed\nStatus: 5.1.1\n"), desk.MailBounce},
+		{"a report of failure for one of two", dsn("Final-Recipient: rfc822; ann@reader.example\nAction: delivered\n\nFinal-Recipient: rfc822; bob@reader.example\nAction: FAILED\n"), desk.MailBounce},
+		{"a report of failure without an action", dsn("Final-Recipient: rfc822; ann@reader.example\nStatus: 5.0.0\n"), desk.MailBounce},
+		{"a report of delay", dsn("Final-Recipient: rfc822; ann@reader.example\nAction: delayed\nStatus: 4.4.1\n"), desk.MailDelayed},
+		{"a report of delivery", dsn("Final-Recipient: rfc822; ann@reader.example\nAction: relayed\nStatus: 2.0.0\n"), desk.MailDelivered},
+		{"a disposition", human + "Content-Type: multipart/report; report-type=disposition-notification; boundary=b\n\n--b\n\nread\n--b\nContent-Type: message/disposition-notification\n\nDisposition: manual-action/MDN-sent-manually; displayed\n--b--\n", desk.MailOpened},
+		{"a complaint", human + "Content-Type: multipart/report; report-type=feedback-report; boundary=b\n\n--b\n\nspam\n--b\nContent-Type: message/feedback-report\n\nFeedback-Type: abuse\n--b--\n", desk.MailComplaint},
+		{"qmail's words", daemon + "Subject: failure notice\n\nHi. This is the qmail-send program at mx.example.\n<ann@reader.example>:\nno mailbox here\n", desk.MailBounce},
+		{"Exim's words, null sender", "From: Mail System <root@mx.example>\nReturn-Path: <>\nSubject: x\n\nThis message was created automatically by mail delivery software.\n", desk.MailBounce},
+		{"Exim's words, quoted by a person", human + "Subject: what is this?\n\n> This message was created automatically by mail delivery software.\n", desk.MailHuman},
+		{"Exim's words about a delay", daemon + "Subject: Warning: message delayed 24 hours\n\nThis message was created automatically by mail delivery software.\nA message that you sent has not yet been delivered to one or more of its recipients.\nNo action is required on your part.\n", desk.MailDelayed},
+		{"German words", daemon + "Subject: Fehler\n\nIhre Nachricht konnte nicht zugestellt werden.\n", desk.MailBounce},
+		{"a header of Exim's", daemon + "X-Failed-Recipients: ann@reader.example\nSubject: x\n\n...\n", desk.MailBounce},
+		{"a null sender, and our token", "From: x@mx.example\nReturn-Path: <>\nDelivered-To: " + own.Keys.BounceAddress(9, "library.example") + "\nSubject: x\n\nsorry\n", desk.MailBounce},
+		{"a notification of Amazon's", "From: no-reply@sns.example\nSubject: AWS\n\n{\"notificationType\":\"Bounce\",\"bounce\":{\"bouncedRecipients\":[{\"emailAddress\":\"ann@reader.example\",\"status\":\"5.1.1\"}]}}\n", desk.MailBounce},
+		{"away, with a null sender", "From: Ann <ann@reader.example>\nReturn-Path: <>\nSubject: On holiday\n\nBack on Monday. Mails that were not delivered yet wait.\n", desk.MailAuto},
+		{"RFC 3834", human + "Auto-Submitted: auto-replied; owner=ann\n\nx\n", desk.MailAuto},
+		{"X-Autoreply", human + "X-Autoreply: yes\n\nx\n", desk.MailAuto},
+		{"Precedence auto_reply", human + "Precedence: auto_reply\n\nx\n", desk.MailAuto},
+		{"suppression and a subject", human + "Subject: OOO until Monday\nX-Auto-Response-Suppress: All\n\nx\n", desk.MailAuto},
+		{"bulk", human + "Precedence: bulk\n\nx\n", desk.MailList},
+		{"a list", human + "List-Id: Books <books.lists.example>\n\nx\n", desk.MailList},
+		{"our own list", human + "List-Id: Help <help.library.example>\nList-Unsubscribe: <mailto:x@library.example>\nPrecedence: list\n\nx\n", desk.MailHuman},
+		{"nothing", "", desk.MailHuman},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			if got := Classify(parse(t, tc.in), own); got.Kind != tc.want {
@@ -127,7 +129,7 @@ func FuzzClassify(f *testing.F) {
 		if v.Kind == "" || v.Why == "" {
 			t.Errorf("no verdict: %+v", v)
 		}
-		if !m.Header.Has("Return-Path") && strings.HasPrefix(s, "From: ann@") && v.Kind == KindBounce && m.root.value == "text/plain" {
+		if !m.Header.Has("Return-Path") && strings.HasPrefix(s, "From: ann@") && v.Kind == desk.MailBounce && m.root.value == "text/plain" {
 			t.Errorf("a person's mail became a bounce: %+v", v)
 		}
 		Candidates(m, v, own)

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk"
 )
 
 // Recipient is what a delivery report says about one of the addresses.
@@ -37,19 +39,19 @@ func report(m *Message, own Own) (Verdict, bool) {
 	}
 	switch strings.ToLower(m.root.params["report-type"]) {
 	case "feedback-report":
-		v.Kind, v.Why = KindComplaint, "feedback-report"
+		v.Kind, v.Why = desk.MailComplaint, "feedback-report"
 		return v, true
 	case "disposition-notification":
-		v.Kind, v.Why = KindOpened, "disposition-notification"
+		v.Kind, v.Why = desk.MailOpened, "disposition-notification"
 		return v, true
 	}
 	lower := strings.ToLower(m.report)
 	switch {
 	case strings.Contains(lower, "feedback-type:"):
-		v.Kind, v.Why = KindComplaint, "feedback-report"
+		v.Kind, v.Why = desk.MailComplaint, "feedback-report"
 		return v, true
 	case strings.Contains(lower, "\ndisposition:") || strings.HasPrefix(lower, "disposition:"):
-		v.Kind, v.Why = KindOpened, "disposition-notification"
+		v.Kind, v.Why = desk.MailOpened, "disposition-notification"
 		return v, true
 	}
 	v.Recipients = deliveryStatus(m.report)
@@ -60,16 +62,16 @@ func report(m *Message, own Own) (Verdict, bool) {
 // weigh makes one kind of what is said about the recipients; one failure is a failure.
 func (v *Verdict) weigh() bool {
 	for _, r := range v.Recipients {
-		kind := Kind("")
+		kind := desk.MailKind("")
 		switch {
 		case r.Action == "failed", r.Action == "failure", r.Action == "" && strings.HasPrefix(r.Status, "5"):
-			kind = KindBounce
+			kind = desk.MailBounce
 		case r.Action == "delayed", r.Action == "" && strings.HasPrefix(r.Status, "4"):
-			kind = KindDelayed
+			kind = desk.MailDelayed
 		case r.Action == "delivered", r.Action == "relayed", r.Action == "expanded", r.Action == "deliverable":
-			kind = KindDelivered
+			kind = desk.MailDelivered
 		}
-		if kind == KindBounce || v.Kind == "" || v.Kind == KindDelivered && kind != "" {
+		if kind == desk.MailBounce || v.Kind == "" || v.Kind == desk.MailDelivered && kind != "" {
 			v.Kind = kind
 		}
 	}
@@ -161,13 +163,13 @@ func cloudReport(text string) (Verdict, bool) {
 	switch strings.ToLower(n.NotificationType + n.EventType) {
 	case "bounce":
 	case "complaint":
-		return Verdict{Kind: KindComplaint, Why: "notification"}, true
+		return Verdict{Kind: desk.MailComplaint, Why: "notification"}, true
 	case "delivery":
-		return Verdict{Kind: KindDelivered, Why: "notification"}, true
+		return Verdict{Kind: desk.MailDelivered, Why: "notification"}, true
 	default:
 		return Verdict{}, false
 	}
-	v := Verdict{Kind: KindBounce, Why: "notification"}
+	v := Verdict{Kind: desk.MailBounce, Why: "notification"}
 	for _, r := range n.Bounce.BouncedRecipients {
 		v.Recipients = append(v.Recipients, Recipient{r.EmailAddress, strings.ToLower(r.Action), r.Status, clip(oneLine(r.DiagnosticCode), 500)})
 	}

@@ -5,30 +5,9 @@ package mail
 import (
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk"
 )
-
-// Rule says why a mail may belong to a ticket; the lower one is the better reason.
-type Rule uint8
-
-// The rules, in the order of the design.
-const (
-	RuleBounce  Rule = iota // an address or a returned Message-ID of ours, in a report
-	RuleToken               // the address that the mail was sent to
-	RuleOwnID               // it answers a mail of ours
-	RuleForeign             // it answers a mail that we may have stored
-	RuleRef                 // a token in the quoted text
-	RuleTag                 // [#57] in the subject: proves nothing, anybody can write it
-)
-
-// Candidate is a ticket that a mail may belong to. The domain looks it up, follows merges, and decides.
-type Candidate struct {
-	Rule      Rule
-	Ticket    uint64 // 0 for RuleForeign, and for RuleBounce when only Out is known
-	Entry     uint64 // the entry it answers, if known
-	Out       uint64 // the outgoing mail, of a bounce
-	Staff     uint64 // the member of staff whose own token it is
-	MessageID string // RuleForeign: look for it among the stored ones
-}
 
 // mostCandidates bounds what a command has to carry; the best come first.
 const mostCandidates = 64
@@ -43,53 +22,62 @@ func (m *Message) Recipients() []Address {
 	return append(append(all, m.To...), m.Cc...)
 }
 
-// Candidates lists the tickets that a mail may belong to, the surest first.
-func Candidates(m *Message, v Verdict, own Own) []Candidate {
-	var all []Candidate
-	add := func(c Candidate) {
-		if len(all) < mostCandidates && !slices.Contains(all, c) {
+// Candidates lists the tickets that a mail may belong to, the surest first. The domain looks them up, follows merges, and decides.
+func Candidates(m *Message, v Verdict, own Own) []desk.MailCandidate {
+	var all []desk.MailCandidate
+	add := func(c desk.MailCandidate) {
+		if !slices.Contains(all, c) {
 			all = append(all, c)
 		}
 	}
 	keys := own.Keys
-	if v.Kind == KindBounce || v.Kind == KindDelayed || v.Kind == KindDelivered || v.Kind == KindOpened || v.Kind == KindComplaint {
+	if v.Kind.IsReport() {
 		if v.Out != 0 {
-			add(Candidate{Rule: RuleBounce, Out: v.Out})
+			add(desk.MailCandidate{Kind: desk.ByReport, Mail: v.Out})
 		}
 		if e, ok := keys.ParseMessageID(v.ReturnedID); ok {
-			add(Candidate{Rule: RuleBounce, Ticket: e.Ticket, Entry: e.Entry})
+			add(desk.MailCandidate{Kind: desk.ByReport, Ticket: e.Ticket, Entry: e.Entry})
 		}
 	}
-	for _, a := range m.Recipients() {
-		if t, ok := keys.ParseReplyAddress(a.Addr); ok {
-			add(Candidate{Rule: RuleToken, Ticket: t.Ticket, Staff: t.Staff})
-		}
+	for _, t := range Tokens(m, keys) {
+		all = append(all, desk.MailCandidate{Kind: desk.ByToken, Ticket: t.Ticket, Staff: t.Staff != 0})
 	}
 	ids := answered(m)
 	for _, id := range ids {
-		if t, ok := keys.ParseStaffMessageID(id); ok {
-			add(Candidate{Rule: RuleToken, Ticket: t.Ticket, Staff: t.Staff})
-		}
-	}
-	for _, id := range ids {
 		if e, ok := keys.ParseMessageID(id); ok {
-			add(Candidate{Rule: RuleOwnID, Ticket: e.Ticket, Entry: e.Entry})
+			add(desk.MailCandidate{Kind: desk.ByOwnID, Ticket: e.Ticket, Entry: e.Entry})
 		}
 	}
 	for _, id := range ids {
 		if _, ok := keys.ParseMessageID(id); !ok && len(all) < mostCandidates/2 {
-			add(Candidate{Rule: RuleForeign, MessageID: id})
+			add(desk.MailCandidate{Kind: desk.ByForeignID, MessageID: id})
 		}
 	}
 	for _, match := range refTag().FindAllStringSubmatch(refText(m), 20) {
 		if n := toNumber(match[1]); n != 0 && keys.verify(match[2], forReply, "", n) {
-			add(Candidate{Rule: RuleRef, Ticket: n})
+			add(desk.MailCandidate{Kind: desk.ByRef, Ticket: n})
 		}
 	}
 	for _, match := range subjectTag().FindAllStringSubmatch(m.Subject, 5) {
 		if n := toNumber(match[1]); n != 0 {
-			add(Candidate{Rule: RuleTag, Ticket: n})
+			add(desk.MailCandidate{Kind: desk.BySubject, Ticket: n})
 		}
+	}
+	return all[:min(len(all), mostCandidates)]
+}
+
+// Tokens lists the desk's tokens in the addresses that a mail went to, then those in the Message-IDs of the mails to staff that it answers.
+func Tokens(m *Message, keys Keyring) (all []Token) {
+	add := func(t Token, ours bool) {
+		if ours && len(all) < mostCandidates && !slices.Contains(all, t) {
+			all = append(all, t)
+		}
+	}
+	for _, a := range m.Recipients() {
+		add(keys.ParseReplyAddress(a.Addr))
+	}
+	for _, id := range answered(m) {
+		add(keys.ParseStaffMessageID(id))
 	}
 	return all
 }
@@ -102,10 +90,7 @@ func answered(m *Message) []string {
 			ids = append(ids, id)
 		}
 	}
-	if len(ids) > mostCandidates {
-		ids = ids[:mostCandidates]
-	}
-	return ids
+	return ids[:min(len(ids), mostCandidates)]
 }
 
 // refText is where a token may stand: clients wrap it, so blanks within are dropped by the pattern and quotes here.
@@ -114,8 +99,5 @@ func refText(m *Message) string {
 	if strings.TrimSpace(text) == "" {
 		text = m.HTML
 	}
-	if len(text) > 256<<10 {
-		text = text[:256<<10]
-	}
-	return text
+	return text[:min(len(text), 256<<10)]
 }

@@ -8,6 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"refdesk/cluster/desk"
 )
 
 func TestTokensComeBack(t *testing.T) {
@@ -92,13 +94,13 @@ func TestCandidates(t *testing.T) {
 	in := "From: ann@reader.example\nDelivered-To: " + WithTag("help@library.example", k.ReplyTag(58)) + "\nTo: help@library.example\n" +
 		"In-Reply-To: <x@reader.example>\nReferences: <y@reader.example> " + id + "\nSubject: Re: x [#60]\n\nok\n> " + k.RefTag(59) + "\n"
 	m := parse(t, in)
-	want := []Candidate{
-		{Rule: RuleToken, Ticket: 58},
-		{Rule: RuleOwnID, Ticket: 57, Entry: 7},
-		{Rule: RuleForeign, MessageID: "<x@reader.example>"},
-		{Rule: RuleForeign, MessageID: "<y@reader.example>"},
-		{Rule: RuleRef, Ticket: 59},
-		{Rule: RuleTag, Ticket: 60},
+	want := []desk.MailCandidate{
+		{Kind: desk.ByToken, Ticket: 58},
+		{Kind: desk.ByOwnID, Ticket: 57, Entry: 7},
+		{Kind: desk.ByForeignID, MessageID: "<x@reader.example>"},
+		{Kind: desk.ByForeignID, MessageID: "<y@reader.example>"},
+		{Kind: desk.ByRef, Ticket: 59},
+		{Kind: desk.BySubject, Ticket: 60},
 	}
 	if diff := cmp.Diff(want, Candidates(m, Classify(m, own), own)); diff != "" {
 		t.Error(diff)
@@ -111,7 +113,7 @@ func TestCandidatesOfABounce(t *testing.T) {
 	in = "Delivered-To: " + own.Keys.BounceAddress(9, "library.example") + "\n" + in
 	m := parse(t, in)
 	got := Candidates(m, Classify(m, own), own)
-	if diff := cmp.Diff([]Candidate{{Rule: RuleBounce, Out: 9}, {Rule: RuleBounce, Ticket: 57, Entry: 7}}, got); diff != "" {
+	if diff := cmp.Diff([]desk.MailCandidate{{Kind: desk.ByReport, Mail: 9}, {Kind: desk.ByReport, Ticket: 57, Entry: 7}}, got); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -16,21 +16,26 @@ const (
 	MailBounce    MailKind = "bounce"    // a mail could not be delivered
 	MailDelayed   MailKind = "delayed"   // … not yet
 	MailDelivered MailKind = "delivered" // … was
-	MailOpened    MailKind = "opened"    // … was displayed
-	MailComplaint MailKind = "complaint" // the recipient wants no more mail
+	MailOpened    MailKind = "opened"    // … was displayed (RFC 8098)
+	MailComplaint MailKind = "complaint" // the recipient wants no more mail (RFC 5965)
 	MailAuto      MailKind = "auto"      // a program answered or notifies
 	MailList      MailKind = "list"      // over a list or in bulk
 	MailHuman     MailKind = "human"
 	MailColleague MailKind = "colleague" // a person wrote it from one of the desk's own mailboxes, to somebody outside
 )
 
+// IsReport reports whether a mail of this kind tells what became of another one.
+func (k MailKind) IsReport() bool {
+	return k == MailBounce || k == MailDelayed || k == MailDelivered || k == MailOpened || k == MailComplaint
+}
+
 // AuthState is the result of authenticating the sender of a mail.
 type AuthState string
 
 // The results, as the mail front end found them.
 const (
-	AuthPass    AuthState = "pass"
-	AuthFail    AuthState = "fail"
+	AuthPass    AuthState = "pass"    // DMARC passed, or DKIM of the sender's own domain
+	AuthFail    AuthState = "fail"    // DMARC failed
 	AuthTemp    AuthState = "temp"    // could not be checked just now
 	AuthNone    AuthState = "none"    // checked, nothing to go by
 	AuthUnknown AuthState = "unknown" // nobody whom we trust has checked
@@ -58,8 +63,8 @@ func (k CandidateKind) strong() bool { return k == ByToken || k == ByOwnID || k 
 // MailCandidate is a ticket that a mail may belong to.
 type MailCandidate struct {
 	Kind      CandidateKind
-	Ticket    uint64
-	Entry     uint64 // if known
+	Ticket    uint64 // 0 for ByForeignID, and for ByReport if only Mail is known
+	Entry     uint64 // that it answers, if known
 	Mail      uint64 // ByReport: the MailOut, if known
 	MessageID string // ByForeignID: what to look for
 	Staff     bool   // ByToken: of a member of staff, not of the patron
@@ -208,10 +213,10 @@ func (x *IngestMail) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	return x.receiveOnce(s, func() Reply {
-		switch x.Kind {
-		case MailOwn:
+		switch {
+		case x.Kind == MailOwn:
 			return s.receiveOwnCopy(x)
-		case MailBounce, MailDelayed, MailDelivered, MailOpened, MailComplaint:
+		case x.Kind.IsReport():
 			return s.receiveReport(x)
 		}
 		return s.receiveMail(x)
