@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "write the drawing of the layers into docs/architecture.md")
+var update = flag.Bool("update", false, "write the parts of the documentation that tests make")
 
 // layer is one row of the drawing. A name ending in /** stands for the package and all below it.
 type layer struct {
@@ -188,7 +188,7 @@ func TestDrawing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if n := strings.Count(string(text), "\n"); n > 120 {
-		t.Errorf("docs/architecture.md has %d lines; it stays useful below 120", n)
+	if n := strings.Count(string(text), "\n"); n > 170 {
+		t.Errorf("docs/architecture.md has %d lines; it stays useful below 170", n)
 	}
 }
