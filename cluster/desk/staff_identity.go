@@ -100,7 +100,8 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 		}
 	}
 	put(s, id)
-	if n := get[Namesake](s, namesakeKey(id.Account, id.Subject)); n != nil && n.Joined == 0 && IsDirectory(id.Issuer) {
+	if n := get[Namesake](s, namesakeKey(id.Account, id.Subject)); n != nil && IsDirectory(id.Issuer) &&
+		(n.Joined == 0 || x.Join && old.Role >= RoleAdmin) { // an admin's word on their own account
 		remove(s, n)
 	}
 	reply := Reply{Seq: s.meta.Seq}

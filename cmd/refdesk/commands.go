@@ -43,6 +43,9 @@ func groups() []group {
 			{"staff disable", "ACCOUNT", "sign a person out and keep them out; their chats wait again", "eli", withDir(staffDisable)},
 			{"staff device", "ACCOUNT", "make or revoke the password of a chat program", "eli --name phone", withDir(staffDevice)},
 			{"staff address", "[ACCOUNT]", "show or set a person's address on your own XMPP server", "eli --usual", withDir(staffAddress)},
+			{"staff namesakes", "", "list the people in the directory who have the name of an account", "", withDir(staffNamesakes)},
+			{"staff confirm", "ACCOUNT...", "say that a namesake is the account's owner, and let them in", "eli", withDir(staffDecide(true))},
+			{"staff separate", "ACCOUNT...", "say that a namesake is somebody else, and keep them out", "eli", withDir(staffDecide(false))},
 
 			{name: "dept", summary: "manage departments"},
 			{"dept add", "ID", "add a department", `maps --name "Map Room" --hours "mon-fri 9:00-17:00"`, withDir(deptChange("add"))},

@@ -165,3 +165,29 @@ func TestDirectory(t *testing.T) {
 		t.Errorf("a password while the directory is down: %v", err)
 	}
 }
+
+// TestAnAdminStays: when one admin leaves the directory and the other their group at the same time, the one who can sign in keeps the role.
+func TestAnAdminStays(t *testing.T) {
+	d, store := signontest.StartDirectory(t), desktest.NewStore()
+	it, maya, nia := "cn=it,"+signontest.Suffix, d.Person("maya", "Maya"), d.Person("nia", "Nia")
+	for group, name := range map[string]string{signontest.DeskGroup: "library-desk", it: "it"} {
+		d.Add(group, "objectClass", "groupOfNames", "cn", name, "member", maya)
+		d.AddMember(group, nia)
+	}
+	l, rules := client(d), Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator, "it": desk.RoleAdmin}}
+	s := &Sync{Gate: &Gate{Directory: func() *LDAP { return l }, Rules: func() Rules { return rules }, Store: store, Node: "n0", Log: slog.New(slog.DiscardHandler)}}
+	err := errors.Join(store.Library(), store.Admin(&desk.RaiseLevel{Level: desk.Level}),
+		store.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Only invited", PublicName: "Rosa", Role: desk.RoleAdmin}}),
+		s.RunOnce(t.Context()), d.Conn.Del(ldap.NewDelRequest(nia, nil)), d.Conn.Del(ldap.NewDelRequest(it, nil)), s.RunOnce(t.Context()),
+		store.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
+			stays, errStays := r.StaffMember("maya")
+			left, errLeft := r.StaffMember("nia")
+			if errStays != nil || errLeft != nil || stays.Role != desk.RoleAdmin || !left.Disabled {
+				t.Errorf("%+v, %v; %+v, %v", stays, errStays, left, errLeft)
+			}
+			return nil
+		}))
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -29,12 +29,12 @@ var adminCommands = map[string][]string{
 	"the desk's commands that it runs write the entries": {
 		"patrons clear", "import", "import undo", "join token", "leave", "authority set", "key change", "department add", "department set", "setting set",
 		"canned set", "mail add", "mail remove", "mail signed in", "mail pasted", "mail confirm", "staff add", "staff set", "staff invite", "staff disable",
-		"staff device", "staff address", "staff password", "library set", "library remove",
+		"staff device", "staff address", "staff decide", "staff password", "library set", "library remove",
 		"webhook add", "webhook remove",
 	},
 	"it has nothing to do with patrons' data": {
 		"status", "erase list", "job", "key change state", "department list", "rota get", "rota set", "rota try", "setting get", "faq add", "faq list",
-		"faq picture", "upload", "canned list", "mail list", "mail test", "mail code", "staff list", "library link", "library list",
+		"faq picture", "upload", "canned list", "mail list", "mail test", "mail code", "staff list", "staff namesakes", "library link", "library list",
 		"reload", "webhook list", "webhook test",
 	},
 }

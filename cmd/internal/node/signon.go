@@ -164,15 +164,11 @@ func (n *Node) directoryProblems(ctx context.Context) (out []string) {
 	if p := directory.Problem(ctx); p != "" {
 		out = append(out, p)
 	}
-	err := n.store.View(ctx, n.actor(), func(r desk.Reader) error {
-		all, err := r.Namesakes("")
-		out = append(out, namesakeProblems(all)...)
-		return err
-	})
+	all, err := n.listNamesakes(ctx, struct{}{})
 	if err != nil {
 		n.log.Debug("namesakes not looked at", "err", err)
 	}
-	return out
+	return append(out, namesakeProblems(all)...)
 }
 
 // namesakeProblems says which accounts wait for an admin's word.

@@ -157,3 +157,13 @@ func (d *Directory) Person(uid, name string) string {
 	d.Add(dn, "objectClass", "inetOrgPerson", "uid", uid, "cn", name, "sn", name, "mail", uid+"@u.example", "userPassword", "password of "+uid)
 	return dn
 }
+
+// AddMember adds somebody to a group.
+func (d *Directory) AddMember(group, dn string) {
+	d.t.Helper()
+	r := ldap.NewModifyRequest(group, nil)
+	r.Add("member", []string{dn})
+	if err := d.Conn.Modify(r); err != nil {
+		d.t.Fatalf("add %s to %s: %v", dn, group, err)
+	}
+}

@@ -34,6 +34,9 @@ type devicesData struct {
 	Lines    bool // their chats appear on fixed lines
 	Push     bool // chats can ring in closed browsers
 	PushKey  string
+
+	Directory bool           // the desk has one
+	Listed    *desk.Identity // its entry that opens this account
 }
 
 // browserRow is a browser in which the person is signed in.
@@ -79,6 +82,8 @@ func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session
 		if at != nil {
 			data.Joined = cmp.Or(at.Login, who.Account)
 		}
+		listed, errListed := p.IdentityInDirectory(rd, who.Account)
+		data.Directory, data.Listed = p.Directory() != "", listed
 		devices, errDevices := rd.Devices(who.Account)
 		mail, errMail := readOwnMail(rd, who)
 		library, errLibrary := p.libraryAccount(rd, who.Account)
@@ -86,7 +91,7 @@ func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session
 		lines, errLines := rd.FixedLines()
 		data.Devices, data.Mail, data.Library, data.Browsers = devices, mail, library, browsers
 		data.Lines = lines != nil && lines.On
-		return errors.Join(errProvider, errDevices, errMail, errLibrary, errBrowsers, errLines)
+		return errors.Join(errProvider, errListed, errDevices, errMail, errLibrary, errBrowsers, errLines)
 	})
 }
 

@@ -42,6 +42,9 @@ type peopleData struct {
 	Nowhere     bool          // some of them belong to no department
 	Default     string        // name of the department that they can be added to
 	Library     librarySection
+
+	Namesakes     []namesakeRow // the first ones about whom an admin has to decide
+	MoreNamesakes int
 }
 
 // roles lists the roles with what they allow.
@@ -85,7 +88,7 @@ func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.
 		rules, errRules := secondStepRules(rd)
 		library, errLibrary := p.librarySection(rd)
 		data.Provider, err = p.provider(rd)
-		if err := errors.Join(errPeople, errDepartments, errRules, errLibrary, err); err != nil {
+		if err := errors.Join(errPeople, errDepartments, errRules, errLibrary, err, p.readOpenNamesakes(rd, &data)); err != nil {
 			return err
 		}
 		if f.Departments == nil && formErr == nil {

@@ -29,10 +29,9 @@ type personData struct {
 	Why         string // why the link is shown, instead of only mailed
 	Library     libraryAccount
 	Typed       string // of that account's address
-	Provider    string // name of the provider
-	Identity    *desk.Identity
-	Since       session.Moment // when they last signed in there
-	Returns     bool           // they are disabled only until the provider or the directory vouches for them again
+	Joined      []joinedRow
+	Namesakes   []namesakeRow
+	Returns     bool // they are disabled only until the provider or the directory vouches for them again
 }
 
 // PersonPage handles GET /people/{account}.

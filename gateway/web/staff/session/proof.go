@@ -8,7 +8,6 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
-	"slices"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -47,9 +46,9 @@ func (s *Service) ProofForm(r *http.Request, who *Identity, c account.Change, fi
 	f.Link = ProofPath + "?next=" + url.QueryEscape(pageOf(r))
 	err = s.View(r.Context(), s.Node(), func(rd desk.Reader) error {
 		password, errPassword := Optional(rd.WebPassword(who.Account))
-		listed, errDirectory := s.inDirectory(rd, who.Account)
+		listed, errDirectory := s.IdentityInDirectory(rd, who.Account)
 		at, errProvider := s.IdentityAtProvider(rd, who.Account)
-		if f.Own = password != nil; f.Own || listed {
+		if f.Own = password != nil; f.Own || listed != nil {
 			f.Field = field
 		}
 		if at != nil {
@@ -215,10 +214,5 @@ func (s *Service) IdentityAtProvider(rd desk.Reader, account string) (*desk.Iden
 	if provider == nil {
 		return nil, nil
 	}
-	known, err := rd.IdentitiesOf(account)
-	i := slices.IndexFunc(known, func(i *desk.Identity) bool { return i.Issuer == provider.Issuer() })
-	if i < 0 {
-		return nil, err
-	}
-	return known[i], err
+	return identityAt(rd, provider.Issuer(), account)
 }

@@ -5,7 +5,6 @@ package session
 import (
 	"context"
 	"net/http"
-	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
@@ -102,20 +101,10 @@ func (s *Service) mustEnrol(rd desk.Reader, session *desk.WebSession, p *desk.St
 		return false, err
 	}
 	if _, err := rd.WebPassword(p.Account); Refusal(err, desk.NotFound) != nil {
-		if byDirectory, err := s.inDirectory(rd, p.Account); err != nil || session.Provider || !byDirectory {
+		if listed, err := s.IdentityInDirectory(rd, p.Account); err != nil || session.Provider || listed == nil {
 			return false, err
 		}
 	}
 	f, err := rd.SecondFactor(p.Account)
 	return f == nil, err
-}
-
-// inDirectory reports whether a password of the directory opens an account.
-func (s *Service) inDirectory(rd desk.Reader, account string) (bool, error) {
-	directory := s.Directory()
-	if directory == "" {
-		return false, nil
-	}
-	known, err := rd.IdentitiesOf(account)
-	return slices.ContainsFunc(known, func(i *desk.Identity) bool { return i.Issuer == directory }), err
 }

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package node
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/ctl"
+	"refdesk/gateway/account"
+	"refdesk/gateway/signon"
+	"refdesk/gateway/signon/signontest"
+)
+
+// TestTheDirectoryOfTheManual runs a node with the example in docs/sign-in.md. Only the university's name and address are the test's.
+func TestTheDirectoryOfTheManual(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/sign-in.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	d, secret := signontest.StartDirectory(t), filepath.Join(t.TempDir(), "ldap.secret")
+	example := regexp.MustCompile("(?s)```toml\n(\\[ldap].*?)```").FindSubmatch(page)[1]
+	cfg, err := config.Parse("example", []byte(strings.ReplaceAll(string(example), "dc=university,dc=example", signontest.Suffix)), "ldap.url="+d.URL, "ldap.ca="+d.CA)
+	if err != nil || cfg.LDAP.PasswordFile != filepath.Base(secret) {
+		t.Fatal(cfg.LDAP.PasswordFile, err)
+	}
+	cfg.LDAP.PasswordFile = secret
+	put(t, secret, []byte("the desk's\n"))
+	for _, unit := range []string{"people", "groups", "services"} {
+		d.Add("ou="+unit+","+signontest.Suffix, "objectClass", "organizationalUnit", "ou", unit)
+	}
+	d.Add("cn=refdesk,ou=services,"+signontest.Suffix, "objectClass", "person", "cn", "refdesk", "sn", "desk", "userPassword", "the desk's")
+	person := func(uid string) string {
+		dn := "uid=" + uid + ",ou=people," + signontest.Suffix
+		d.Add(dn, "objectClass", "inetOrgPerson", "uid", uid, "cn", uid, "sn", uid, "mail", uid+"@u.example", "userPassword", "theirs")
+		return dn
+	}
+	d.Add("cn=library-desk,ou=groups,"+signontest.Suffix, "objectClass", "groupOfNames", "cn", "library-desk", "member", person("maya"))
+	rosa := person("rosa")
+
+	newest(t, cfg, func(ctx context.Context, n *Node, cfg config.Config) {
+		status := func(want string) {
+			t.Helper()
+			s, err := n.status(ctx, struct{}{})
+			got := strings.Join(s.Problems, "\n")
+			if err != nil || !strings.Contains(got, want) || want == "" && strings.Contains(got, "directory") {
+				t.Errorf("the status says %q, want %q; %v", got, want, err)
+			}
+		}
+		signIn := func(name string, want error) {
+			t.Helper()
+			if got, err := n.directoryGate().SignIn(ctx, name+"@u.example", "theirs", ""); !errors.Is(err, want) || (got == name) != (want == nil) {
+				t.Errorf("%s signs in: %q, %v, want %v", name, got, err, want)
+			}
+		}
+		signIn("maya", nil)
+		status("")
+
+		if _, err := n.store.Do(ctx, desk.Request{Actor: n.actor(), Command: &desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}}); err != nil {
+			t.Fatal(err)
+		}
+		d.AddMember("cn=library-desk,ou=groups,"+signontest.Suffix, rosa)
+		if err := (&signon.Sync{Gate: n.directoryGate()}).RunOnce(ctx); err != nil {
+			t.Fatal(err)
+		}
+		status("has an account of their name already: rosa.")
+		signIn("rosa", account.ErrTaken)
+		var outcome string
+		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", NamesakeArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "opens the account rosa") {
+			t.Errorf("confirmed: %q, %v", outcome, err)
+		}
+		signIn("rosa", nil)
+		status("")
+
+		if err := os.Remove(secret); err != nil {
+			t.Fatal(err)
+		}
+		status("ldap.password_file can’t be read")
+		signIn("maya", account.ErrNoAnswer)
+		put(t, secret, []byte("an old one"))
+		status("refuses the desk’s own password")
+		signIn("maya", account.ErrNoAnswer)
+		put(t, secret, []byte("the desk's"))
+		status("")
+		d.Stop()
+		signIn("maya", account.ErrNoAnswer)
+		status("it doesn’t answer (connect to the directory")
+	})
+}
