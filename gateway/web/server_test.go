@@ -14,6 +14,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // running is a server that listens on a loopback port.
@@ -46,7 +48,7 @@ func (s *running) ended(t *testing.T) {
 		if err != nil {
 			t.Errorf("Run: %v", err)
 		}
-	case <-time.After(20 * time.Second):
+	case <-time.After(testenv.Patience):
 		t.Fatal("Run does not return")
 	}
 }

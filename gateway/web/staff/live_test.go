@@ -20,6 +20,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway"
 	"refdesk/gateway/account"
 	"refdesk/gateway/web"
@@ -182,7 +183,7 @@ func (v *live) dial(token string, edit ...func(*websocket.DialOptions)) (*websoc
 	for _, f := range edit {
 		f(o)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
 	defer cancel()
 	return websocket.Dial(ctx, "ws://staff.localhost/board/socket", o)
 }
@@ -219,7 +220,7 @@ func (b *boardClient) send(f obj) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
 	defer cancel()
 	if err := b.conn.Write(ctx, websocket.MessageText, data); err != nil {
 		b.t.Fatal(err)
@@ -228,7 +229,7 @@ func (b *boardClient) send(f obj) {
 
 // frame reads the next frame.
 func (b *boardClient) frame() (obj, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
 	defer cancel()
 	_, data, err := b.conn.Read(ctx)
 	if err != nil {
@@ -374,12 +375,7 @@ func (w *whispers) patron(chat uint64, on bool) {
 // eventually waits until something holds.
 func (v *live) eventually(what string, f func() bool) {
 	v.t.Helper()
-	for deadline := time.Now().Add(10 * time.Second); time.Now().Before(deadline); <-time.After(5 * time.Millisecond) {
-		if f() {
-			return
-		}
-	}
-	v.t.Fatalf("never: %s", what)
+	testenv.Eventually(v.t, what, f)
 }
 
 // guarded holds commands up, to see what comes before their commit.

@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/account"
 	"refdesk/gateway/web/staff/session"
 )
@@ -432,7 +433,7 @@ func TestBadFrames(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), testenv.Patience)
 		if err := conn.Write(ctx, websocket.MessageText, []byte(first)); err != nil {
 			t.Fatal(err)
 		}

@@ -20,10 +20,9 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	cdpage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
-)
 
-// limit is the time limit for one step in a browser.
-const limit = time.Minute
+	"refdesk/cluster/testenv"
+)
 
 // Browser is a tab of 1280 × 800 pixels in a headless Chromium, with its own cookies and storage. It is closed when the test ends.
 type Browser struct {
@@ -62,7 +61,7 @@ func launch(path, dir string) (ctx context.Context, end func()) {
 	allocator, stop := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.UserDataDir(dir),
 		chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-quic", true), chromedp.Flag("no-pings", true),
-		chromedp.WSURLReadTimeout(limit))...)
+		chromedp.WSURLReadTimeout(testenv.Patience))...)
 	ctx, cancel := chromedp.NewContext(allocator)
 	return ctx, func() {
 		closeTab(ctx, cancel)
@@ -90,7 +89,7 @@ func (c *chromium) close() {
 
 // closeTab closes a tab. Closing the first tab ends the browser.
 func closeTab(ctx context.Context, cancel func()) {
-	shut, late := context.WithTimeout(ctx, 10*time.Second)
+	shut, late := context.WithTimeout(ctx, testenv.Patience)
 	_ = chromedp.Cancel(shut) // in order, or else:
 	late()
 	cancel()
@@ -99,6 +98,7 @@ func closeTab(ctx context.Context, cancel func()) {
 // Start opens a tab: in the package's shared Chromium (see Main), or else in the test's own.
 func Start(t testing.TB) *Browser {
 	t.Helper()
+	testenv.NeedRealClock(t)
 	path := ""
 	for _, name := range []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome"} {
 		if p, err := exec.LookPath(name); err == nil {
@@ -107,7 +107,7 @@ func Start(t testing.TB) *Browser {
 		}
 	}
 	if path == "" {
-		missing(t, "chromium is not installed")
+		testenv.Missing(t, "chromium is not installed")
 	}
 	b := &Browser{t: t}
 	if shared == nil {
@@ -139,16 +139,7 @@ func (b *Browser) Tab() *Browser {
 // Close closes a tab that Tab has opened.
 func (b *Browser) Close() { b.close() }
 
-// missing skips a test because a program isn't installed, or fails it if CI=true.
-func missing(t testing.TB, what string) {
-	t.Helper()
-	if os.Getenv("CI") == "true" {
-		t.Fatal(what)
-	}
-	t.Skip(what)
-}
-
-// Do runs steps in the browser, for at most a minute.
+// Do runs steps in the browser, within testenv.Patience.
 func (b *Browser) Do(steps ...chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
 	if err := b.run(steps...); err != nil {
@@ -160,13 +151,13 @@ func (b *Browser) Do(steps ...chromedp.Action[chromedp.Void]) {
 func (b *Browser) run(steps ...chromedp.Action[chromedp.Void]) error {
 	done := make(chan error, 1)
 	go func() { done <- chromedp.Do(b.Ctx, steps...) }()
-	late := time.NewTimer(limit)
+	late := time.NewTimer(testenv.Patience)
 	defer late.Stop()
 	select {
 	case err := <-done:
 		return err
 	case <-late.C:
-		return fmt.Errorf("not done in %s", limit)
+		return fmt.Errorf("not done in %s", testenv.Patience)
 	}
 }
 
@@ -197,19 +188,15 @@ func (b *Browser) Until(expr string) error {
 		};
 		look();
 	}))()`
-	var err error
-	for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); <-time.After(20 * time.Millisecond) {
+	return testenv.Poll(func() error {
 		ctx, cancel := context.WithTimeout(b.Ctx, 5*time.Second) // a page that is left may never answer
-		why, runErr := chromedp.Run(ctx, chromedp.Evaluate[string](fmt.Sprintf(look, expr), chromedp.EvalAwaitPromise))
-		cancel()
-		if err = runErr; err == nil && why == "" {
-			return nil
-		}
-		if err == nil { // else the page has gone to another one meanwhile
+		defer cancel()
+		why, err := chromedp.Run(ctx, chromedp.Evaluate[string](fmt.Sprintf(look, expr), chromedp.EvalAwaitPromise))
+		if err == nil && why != "" {
 			err = errors.New(why)
 		}
-	}
-	return err
+		return err
+	})
 }
 
 // Prefers sets a preference of the user's system, such as prefers-color-scheme: dark.
@@ -317,7 +304,7 @@ func Axe(t testing.TB) string {
 	t.Helper()
 	axe, err := os.ReadFile(filepath.Join(Root(t), "gateway/web/ui/node_modules/axe-core/axe.min.js"))
 	if err != nil {
-		missing(t, "axe-core is not installed: npm ci in gateway/web/ui")
+		testenv.Missing(t, "axe-core is not installed: npm ci in gateway/web/ui")
 	}
 	return string(axe)
 }

@@ -4,6 +4,7 @@ package widget
 
 import (
 	"errors"
+	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web"
 )
 
@@ -251,18 +253,19 @@ func TestSmallCalls(t *testing.T) {
 func (h *testDesk) until(what string, ok func(*desk.Chat) bool, chat uint64) {
 	h.t.Helper()
 	var last *desk.Chat
-	deadline := time.Now().Add(10 * time.Second)
-	for time.Now().Before(deadline) {
+	err := testenv.Poll(func() error {
 		err := h.store.View(h.t.Context(), desk.NodeActor("test"), func(rd desk.Reader) (err error) {
 			last, err = rd.Chat(chat)
 			return err
 		})
-		if err == nil && ok(last) {
-			return
+		if err == nil && !ok(last) {
+			err = fmt.Errorf("the chat is %+v", last)
 		}
-		<-time.After(5 * time.Millisecond)
+		return err
+	})
+	if err != nil {
+		h.t.Fatalf("never: %s (%v)", what, err)
 	}
-	h.t.Fatalf("never: %s (%+v)", what, last)
 }
 
 func TestFloods(t *testing.T) {

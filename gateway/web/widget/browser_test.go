@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -162,9 +163,7 @@ func TestBrowserTicks(t *testing.T) {
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 1`)
 	open := g.close("PostLine")
 	b.say("Held up")
-	for g.count("PostLine") == 0 {
-		<-time.After(5 * time.Millisecond)
-	}
+	testenv.Eventually(t, "PostLine is held up", func() bool { return g.count("PostLine") != 0 })
 	b.until(`$(".line.patron:last-child .meta").textContent === "sending…" && !$(".line.patron:last-child .tick")`)
 	b.Do(chromedp.Reload())
 	b.until(`$("#talk") && !$("#talk").hidden && d.querySelectorAll(".line.patron").length === 2`)

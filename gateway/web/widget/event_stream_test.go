@@ -18,6 +18,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web"
 )
 
@@ -86,7 +87,7 @@ func (w *testSocket) next() (f serverFrame, ok bool) {
 	select {
 	case f, ok = <-w.down:
 		return f, ok
-	case <-time.After(10 * time.Second):
+	case <-time.After(testenv.Patience):
 		w.t.Fatal("no frame came")
 		return f, false
 	}

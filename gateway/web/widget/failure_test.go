@@ -17,6 +17,7 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web"
 )
 
@@ -130,9 +131,7 @@ func TestGoodbyeIsFinal(t *testing.T) {
 	open := g.close("AttachPatron")
 	chat, token, _ := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
-	for g.count("AttachPatron") == 0 {
-		<-time.After(time.Millisecond)
-	}
+	testenv.Eventually(t, "AttachPatron is held up", func() bool { return g.count("AttachPatron") != 0 })
 	left := make(chan int, 1)
 	go func() { left <- h.call("POST", "/api/v1/chats/"+chat+"/leave", token, nil).status }()
 	s := h.services[0].presence
@@ -141,10 +140,10 @@ func TestGoodbyeIsFinal(t *testing.T) {
 		defer s.mu.Unlock()
 		f(s.patrons[n])
 	}
-	for gone := false; !gone; {
-		<-time.After(time.Millisecond)
+	testenv.Eventually(t, "the patron has left", func() (gone bool) {
 		look(func(x *patronPresence) { gone = x.left })
-	}
+		return gone
+	})
 	if got := g.count("LeaveChat"); got != 0 {
 		t.Error("the goodbye overtook the attachment")
 	}
@@ -205,9 +204,7 @@ func TestOnlyThePatronBringsAnEndedChatBack(t *testing.T) {
 		}
 		s := h.dial(1, chat, token, desk.Cursor{})
 		s.expect("ready")
-		for g.count("AttachPatron") == asked {
-			<-time.After(time.Millisecond)
-		}
+		testenv.Eventually(t, "AttachPatron is held up", func() bool { return g.count("AttachPatron") != asked })
 		h.until("still missed", func(c *desk.Chat) bool { return c.State == desk.Missed && len(c.Attached) == 0 }, n)
 		if a := back(); a.status/100 != 2 {
 			t.Errorf("back: %d %s", a.status, a.body)

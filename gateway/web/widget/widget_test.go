@@ -22,6 +22,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/webtest"
@@ -181,7 +182,7 @@ func (h *testDesk) call(method, path, token string, body any, edit ...func(*http
 		}
 		rd = bytes.NewReader(data)
 	}
-	ctx, cancel := context.WithTimeout(h.t.Context(), 40*time.Second)
+	ctx, cancel := context.WithTimeout(h.t.Context(), testenv.Patience)
 	defer cancel()
 	r, err := http.NewRequestWithContext(ctx, method, h.urls[0]+path, rd)
 	if err != nil {
