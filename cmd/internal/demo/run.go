@@ -22,7 +22,7 @@ import (
 // ParentEnv is the environment variable that gives a node the descriptor of a pipe; the pipe closes when the parent ends.
 const ParentEnv = "REFDESK_PARENT_FD"
 
-// startTime limits how long all nodes may take to start.
+// startTime limits how long all nodes may take to start, and how long the desk may be without a leader while it is filled.
 const startTime = 60 * time.Second
 
 // Options are the options of `refdesk demo`.
@@ -121,7 +121,7 @@ func (p *plan) open(ctx context.Context, ready func(Desk) error) error {
 			return fmt.Errorf("node %s did not get ready: %w", m.id, err)
 		}
 	}
-	if err := p.seed(limit); err != nil {
+	if err := p.seed(ctx); err != nil {
 		return err
 	}
 	return ready(p.desk())
@@ -205,6 +205,8 @@ func (p *plan) seedPerson(ctx context.Context, who node.StaffArgs, as Operator) 
 
 // call runs an admin command, and repeats it while the desk has no leader: on a loaded machine the first one may not last.
 func call(ctx context.Context, dir, cmd string, args, result any) error {
+	ctx, cancel := context.WithTimeout(ctx, startTime)
+	defer cancel()
 	for {
 		err := ctl.Call(ctx, dir, cmd, args, result)
 		if !refused(err, desk.NoQuorum) {
