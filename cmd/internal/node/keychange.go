@@ -266,7 +266,7 @@ func (n *Node) keyChangeState(ctx context.Context, a KeyChangeArgs) (KeyChangeSt
 		return KeyChangeState{}, err
 	}
 	if c == nil || c.Hash != a.Hash {
-		return KeyChangeState{Hash: a.Hash, Over: true}, nil
+		return KeyChangeState{Hash: a.Hash, Over: n.keys.hasUsed(a.Hash)}, nil // a follower may not have applied its beginning yet
 	}
 	return stateOf(c), nil
 }
@@ -305,7 +305,7 @@ func ChangeKey(ctx context.Context, dir string, report Progress) (old string, er
 		heard, s = time.Now(), next
 		if len(s.Have) < len(s.Nodes) {
 			report("bring the new key to the nodes", int64(len(s.Have)), int64(len(s.Nodes)))
-		} else if !s.Over {
+		} else if len(s.Nodes) > 0 {
 			report("start the nodes again with it, one after the other", int64(len(s.Using)), int64(len(s.Nodes)))
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/google/renameio/v2"
@@ -230,4 +231,9 @@ func readKey(file string) ([]byte, error) {
 		return nil, fmt.Errorf("%s holds %d bytes, not %d; copy it from another node of this desk", file, len(key), keySize)
 	}
 	return key, nil
+}
+
+// hasUsed reports whether this node works with a key, or did earlier.
+func (k keyring) hasUsed(hash string) bool {
+	return keyHash(k.key) == hash || slices.ContainsFunc(k.older, func(key []byte) bool { return keyHash(key) == hash })
 }

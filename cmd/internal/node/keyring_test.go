@@ -84,3 +84,13 @@ func TestAnswersToOldMailsAreKnown(t *testing.T) {
 		}
 	}
 }
+
+// A change that a node knows nothing of is over only if the node has come to use its key.
+func TestKeyIsNotUsedBeforeItsTurn(t *testing.T) {
+	k := keyring{key: []byte("b"), older: [][]byte{[]byte("a")}, next: &newKey{Key: []byte("c")}}
+	for key, want := range map[string]bool{"a": true, "b": true, "c": false, "d": false} {
+		if got := k.hasUsed(keyHash([]byte(key))); got != want {
+			t.Errorf("key %s: got %v", key, got)
+		}
+	}
+}
