@@ -4,8 +4,8 @@ package store
 
 import "errors"
 
-// ReleaseMemory gives back the pages that SQLite has cached: up to 8 MB for the writer and one for each reader. They are read again as they are
-// needed.
+// ReleaseMemory gives back what is cached: the records, the writer's pages (up to 8 MB), and the idle readers with their pages and prepared
+// statements. All of it comes back as it is needed.
 func (s *Store) ReleaseMemory() error {
 	s.swap.RLock()
 	defer s.swap.RUnlock()
@@ -14,13 +14,7 @@ func (s *Store) ReleaseMemory() error {
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	err := s.write.releaseMemory()
-	s.readers.mu.Lock()
-	defer s.readers.mu.Unlock()
-	for _, c := range s.readers.idle {
-		err = errors.Join(err, c.releaseMemory())
-	}
-	return s.explain(err)
+	s.cache = newCache()
+	s.shared.forget()
+	return s.explain(errors.Join(s.write.run("PRAGMA shrink_memory"), s.readers.closeIdle()))
 }
-
-func (c *conn) releaseMemory() error { return c.run("PRAGMA shrink_memory") }

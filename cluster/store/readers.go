@@ -67,6 +67,13 @@ func (p *pool) close() error {
 	for range readers {
 		p.slots <- struct{}{}
 	}
+	return p.closeIdle()
+}
+
+// closeIdle closes the connections that nobody uses.
+func (p *pool) closeIdle() error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	var err error
 	for _, c := range p.idle {
 		err = errors.Join(err, c.close())

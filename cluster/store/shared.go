@@ -85,6 +85,13 @@ func (h *shared) put(at row, v version) {
 	h.size += len(at.key) + len(v.data) + rowOverhead
 }
 
+// forget empties the cache.
+func (h *shared) forget() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.rows, h.size = map[row]version{}, 0
+}
+
 // prepare has to be called before a commit. If the index isn't higher than the last one, snapshots can't be told apart, and nothing is
 // cached.
 func (h *shared) prepare(index uint64) {

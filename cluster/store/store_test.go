@@ -276,6 +276,9 @@ func TestReleaseMemory(t *testing.T) {
 	if after := cached(); after > before/10 {
 		t.Errorf("of %d bytes %d are still cached", before, after)
 	}
+	if records := len(s.cache.rows) + len(s.shared.rows); records > 0 || len(s.readers.idle) > 0 {
+		t.Errorf("%d records and %d readers are still there", records, len(s.readers.idle))
+	}
 	read()
 }
 

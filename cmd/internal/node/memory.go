@@ -4,6 +4,7 @@ package node
 
 import (
 	"context"
+	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"time"
@@ -17,15 +18,16 @@ const (
 	worthBytes  = 8 << 20 // a collection isn't worth it when less was allocated since the last one
 )
 
-// returnMemory returns unused memory to the system whenever the desk becomes calm, until ctx ends. release lets go of memory outside Go's heap.
+// returnMemory returns unused memory to the system whenever the desk becomes calm, until ctx ends. release lets go of caches.
 func returnMemory(ctx context.Context, release func() error) error {
 	var before, returned uint64
 	for sleep(ctx, memoryEvery) == nil {
 		allocated, live := heap()
-		if allocated-before <= calmBytes && allocated-returned >= max(worthBytes, live/4) {
+		if allocated-before <= calmBytes && allocated-returned >= max(worthBytes, live/4) && !working() {
 			if err := release(); err != nil {
 				return err
 			}
+			runtime.GC() // what is in a sync.Pool lasts until the second collection
 			debug.FreeOSMemory()
 			_ = releaseProgram() // a system that doesn't tell has the pages stay
 			returned = allocated
@@ -40,4 +42,19 @@ func heap() (allocated, live uint64) {
 	s := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"}}
 	metrics.Read(s)
 	return s[0].Value.Uint64(), s[1].Value.Uint64()
+}
+
+// working reports whether a goroutine waits for a processor. On a busy machine, one that hashes a password can go a second without
+// allocating, and the next one needs the same memory again.
+func working() bool {
+	runtime.Gosched() // for those that a timer has woken at the same moment
+	s := []metrics.Sample{{Name: "/sched/goroutines/runnable:goroutines"}}
+	metrics.Read(s)
+	return s[0].Value.Uint64() > 0
+}
+
+// releaseCaches lets go of what the node can read again.
+func (n *Node) releaseCaches() error {
+	n.pages.ReleaseMemory()
+	return n.store.ReleaseMemory()
 }

@@ -38,3 +38,23 @@ func TestReturnsMemory(t *testing.T) {
 		}
 	}
 }
+
+func TestWorkWithoutAllocatingIsNoCalm(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // as on a desk that gets little of the machine
+	done := make(chan struct{})
+	var hashing sync.WaitGroup
+	hashing.Go(func() {
+		for {
+			select {
+			case <-done:
+				return
+			default:
+			}
+		}
+	})
+	if !working() {
+		t.Error("the desk counts as calm")
+	}
+	close(done)
+	hashing.Wait()
+}

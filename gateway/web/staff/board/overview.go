@@ -25,8 +25,13 @@ type overview struct {
 	now     func() desk.Time
 	tracker *changeTracker
 
-	mu          sync.Mutex // guards the following fields
-	queue       []*entry   // waiting and claimed chats, the longest waiting first
+	mu sync.Mutex
+	contents
+}
+
+// contents is what an overview has read.
+type contents struct {
+	queue       []*entry // waiting and claimed chats, the longest waiting first
 	toTag       map[string][]*entry
 	chats       map[uint64]*entry // those of both lists
 	missed      missed
@@ -97,6 +102,14 @@ func (o *overview) ring(ctx context.Context, chat uint64, account string) (text 
 		return "", false, nil
 	}
 	return console.Ring(e.chat, o.departments[e.chat.Department], e.first, o.now()), len(e.chat.Heard) > 0, nil
+}
+
+// forget drops what was read. The next board reads everything again.
+func (o *overview) forget() {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.contents = contents{}
+	o.tracker.readAll()
 }
 
 // refresh reads what has changed. The caller holds mu.

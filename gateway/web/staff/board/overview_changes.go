@@ -118,7 +118,7 @@ func (n *changeTracker) seq() uint64 {
 	return n.at
 }
 
-// readAll has everything read again, because reading the changes failed.
+// readAll has everything read again.
 func (n *changeTracker) readAll() {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -53,6 +53,21 @@ func (s *presence) idle() bool {
 	return true
 }
 
+// anySocket reports whether a page is connected.
+func (s *presence) anySocket() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, p := range s.rows {
+		p.mu.Lock()
+		open := p.sockets > 0
+		p.mu.Unlock()
+		if open {
+			return true
+		}
+	}
+	return false
+}
+
 func (s *presence) sweep(ctx context.Context, grace time.Duration) {
 	s.mu.Lock()
 	rows := slices.Collect(maps.Values(s.rows))
