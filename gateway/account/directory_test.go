@@ -40,7 +40,8 @@ func withCampus(t *testing.T) (*campus, *Service, func(name, password string) (s
 		t.Fatal(err)
 	}
 	return c, s, func(name, password string) (string, error) {
-		return s.WebLogin(t.Context(), webHashes{"ana": hash, "ben": hash}, WebAttempt{Username: name, Password: password, From: office})
+		account, _, err := s.WebLogin(t.Context(), webHashes{"ana": hash, "ben": hash}, WebAttempt{Username: name, Password: password, From: office})
+		return account, err
 	}
 }
 

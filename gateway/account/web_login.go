@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/limit"
 )
 
@@ -39,10 +40,10 @@ const (
 // maxName is the longest name that attempts are counted by. No account has a longer one.
 const maxName = 256
 
-// WebLogin checks a sign-in to the staff pages and returns the account. A wrong name and a wrong password are the same
-// *Failure. A source has one attempt at a time, and those who fail wait longer with each; too many are refused before anything
-// is hashed.
-func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (account string, err error) {
+// WebLogin checks a sign-in to the staff pages and returns the account, and whose password it was: desk.ByPassword or desk.ByDirectory. A
+// wrong name and a wrong password are the same *Failure. A source has one attempt at a time, and those who fail wait longer with each; too
+// many are refused before anything is hashed.
+func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (account, way string, err error) {
 	name, ok := s.Normalise(strings.TrimSpace(t.Username))
 	if !ok || len(name) > maxName {
 		name = ""
@@ -55,48 +56,49 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 	browser := s.knownBrowser(t, name)
 	if browser == "" {
 		if ok, wait := s.tries.TakeShare(network.String(), max(1, t.Share)); !ok {
-			return "", tryLater(&throttledError{wait})
+			return "", "", tryLater(&throttledError{wait})
 		}
 	}
 	try, err := s.web.begin(ctx, s.webSource(typed, name, t))
 	if err != nil {
-		return "", tryLater(err)
+		return "", "", tryLater(err)
 	}
 	defer try.end()
 	hash := ""
 	if name != "" {
 		if hash, err = store.WebPassword(ctx, name); err != nil {
-			return "", &Failure{Condition: TemporaryFailure, Err: err}
+			return "", "", &Failure{Condition: TemporaryFailure, Err: err}
 		}
 	}
 	match := false
 	if hash != "" || typed == "" || s.cfg.Directory == nil {
 		release, err := s.hashing.take(ctx, network, browser != "")
 		if err != nil {
-			return "", tryLater(err)
+			return "", "", tryLater(err)
 		}
 		match = matches(t.Password, hash)
 		release()
 	}
-	if account = name; !match {
+	if account, way = name, desk.ByPassword; !match {
+		way = desk.ByDirectory
 		account, err = s.askDirectory(ctx, typed, t.Password, hash != "")
 	}
 	switch {
 	case account != "":
 		try.succeeded()
-		return account, nil
+		return account, way, nil
 	case err != nil && hash == "": // no password was found wrong
 		if browser == "" && errors.Is(err, ErrNoAnswer) {
 			s.tries.GiveBack(network.String(), max(1, t.Share))
 		}
-		return "", err
+		return "", "", err
 	}
 	try.failed()
 	s.logFailure(typed, hash != "", network)
 	if hash != "" && browser == "" {
 		s.guesses.count(name)
 	}
-	return "", cmp.Or(err, error(fail(NotAuthorized)))
+	return "", "", cmp.Or(err, error(fail(NotAuthorized)))
 }
 
 // webSource returns what an attempt's failures are counted by: the browser, if the account has signed in there before, or else

@@ -63,7 +63,7 @@ func TestWebLogin(t *testing.T) {
 		"a desk without a quorum": {"down", right, TemporaryFailure},
 	} {
 		t.Run(name, func(t *testing.T) {
-			account, err := s.WebLogin(t.Context(), store, WebAttempt{Username: tc.user, Password: tc.password, From: office})
+			account, _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: tc.user, Password: tc.password, From: office})
 			var f *Failure
 			switch {
 			case tc.want == "" && (err != nil || account != "ana"):
@@ -84,7 +84,7 @@ func TestGuessesFromTheSameNetwork(t *testing.T) {
 		cookie := s.RememberBrowser("", "ana")
 		refused := 0
 		for i := range 30 {
-			_, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: fmt.Sprint("guess ", i), From: office})
+			_, _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: fmt.Sprint("guess ", i), From: office})
 			var f *Failure
 			if !errors.As(err, &f) {
 				t.Fatalf("guess %d: %v", i, err)
@@ -98,10 +98,10 @@ func TestGuessesFromTheSameNetwork(t *testing.T) {
 		if refused < 15 {
 			t.Errorf("%d of 30 guesses were refused", refused)
 		}
-		if _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: right, From: office}); condition(err) != TemporaryFailure {
+		if _, _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: right, From: office}); condition(err) != TemporaryFailure {
 			t.Errorf("a browser that nobody knows: %v", err)
 		}
-		if who, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: right, From: office, Browser: cookie}); err != nil || who != "ana" {
+		if who, _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: right, From: office, Browser: cookie}); err != nil || who != "ana" {
 			t.Errorf("ana's own browser: %q, %v", who, err)
 		}
 		select {
@@ -127,14 +127,14 @@ func TestFloodOfMadeUpNames(t *testing.T) {
 		store := webHashes{"ana": hashOf(t, right)}
 		put := 0
 		for i := range 2 * tryBurst {
-			if _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: fmt.Sprint("nobody", i), Password: "x", From: office}); condition(err) == TemporaryFailure {
+			if _, _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: fmt.Sprint("nobody", i), Password: "x", From: office}); condition(err) == TemporaryFailure {
 				put++
 			}
 		}
 		if put != tryBurst {
 			t.Errorf("%d of %d were put off", put, 2*tryBurst)
 		}
-		if _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: right, From: netip.MustParseAddr("198.51.100.1")}); err != nil {
+		if _, _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: "ana", Password: right, From: netip.MustParseAddr("198.51.100.1")}); err != nil {
 			t.Errorf("from another network: %v", err)
 		}
 	})
@@ -149,7 +149,7 @@ func TestLogNamesNobodyUnknown(t *testing.T) {
 	}
 	store := webHashes{"ana": hashOf(t, right)}
 	for _, name := range []string{"ana", "hunter2hunter2"} {
-		if _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: name, Password: "wrong", From: office}); condition(err) != NotAuthorized {
+		if _, _, err := s.WebLogin(t.Context(), store, WebAttempt{Username: name, Password: "wrong", From: office}); condition(err) != NotAuthorized {
 			t.Errorf("%s: %v", name, err)
 		}
 		if _, err := plainLogin(t.Context(), s, office, "", name, "wrong"); condition(err) != NotAuthorized {

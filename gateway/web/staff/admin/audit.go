@@ -98,6 +98,7 @@ func (p *Pages) auditRow(a *desk.AuditEntry) auditRow {
 	case kind == "staff":
 		row.Link = "/people/" + name
 	case ofSomebody:
+		account, _, _ = strings.Cut(account, ":")
 		row.Link = "/people/" + account
 	case kind == "department":
 		row.Link = "/departments/" + name
@@ -177,6 +178,8 @@ func changeText(a *desk.AuditEntry) string {
 		return verb + " the account of " + name
 	case "device":
 		return verb + " a chat program " + name // "of ana"
+	case "sign-ins":
+		return "ended all their sign-ins with “That wasn’t me”"
 	case "unpublished":
 		return verb + " an " + a.Of
 	case "earlier":

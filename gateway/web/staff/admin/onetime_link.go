@@ -113,7 +113,7 @@ func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, _ *session.Ident
 			return err
 		}
 	}
-	return p.Admit(w, r, reply.Staff, to)
+	return p.Admit(w, r, reply.Staff, desk.ByLink, to)
 }
 
 // firstPage returns the page on which somebody starts after using a link.

@@ -84,7 +84,7 @@ func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c
 	}
 	if f.SignIn {
 		wrong := form.Wrong("That isn’t your password. Nothing was changed.", field)
-		if name, err := s.checkPassword(r, who.Account, password); err != nil {
+		if name, _, err := s.checkPassword(r, who.Account, password); err != nil {
 			return s.refused(w, r, err, wrong)
 		} else if name != who.Account { // somebody else has this name in the directory
 			return wrong.Err()

@@ -115,6 +115,7 @@ func (s *Service) admitPerson(w http.ResponseWriter, r *http.Request, who *Ident
 	s.reportSignIn(r, provider.Issuer(), name, person)
 	if e := account.Refused(err); e != nil {
 		s.Log.InfoContext(r.Context(), "somebody of the provider isn't let in", "err", e)
+		s.Accounts.CountRefusal(s.Rules().SignIn(provider.Issuer(), person).Account)
 		return s.notLetIn(w, r, a, strangerText(e, provider.Name(), person))
 	}
 	if err != nil {

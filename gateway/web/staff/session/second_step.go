@@ -5,6 +5,7 @@ package session
 import (
 	"context"
 	"net/http"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
@@ -22,23 +23,23 @@ type codeData struct {
 	Two  bool // two codes are wanted
 }
 
-// Admit signs in somebody who has proved who they are with a password or a link. If they have a second step, the page asks for
+// Admit signs in somebody who has proved who they are in a way such as desk.ByLink. If they have a second step, the page asks for
 // the code first.
-func (s *Service) Admit(w http.ResponseWriter, r *http.Request, name, next string) error {
+func (s *Service) Admit(w http.ResponseWriter, r *http.Request, name, way, next string) error {
 	f, _, err := s.Accounts.CodesWanted(r.Context(), secondFactors{s}, name, s.browser(r))
 	if err != nil {
 		return err
 	}
 	if f != nil {
-		return s.showCode(w, r, name, codeData{Pass: s.Accounts.NewPass(name, s.Config.Now()), Next: next}, nil)
+		return s.showCode(w, r, name, codeData{Pass: s.Accounts.NewPass(name+"/"+way, s.Config.Now()), Next: next}, nil)
 	}
 	s.keepBrowser(w, r, s.Accounts.RememberBrowser(s.browser(r), name))
-	return s.signInAndRedirect(w, r, name, next)
+	return s.signInAndRedirect(w, r, name, way, next)
 }
 
 // signInAndRedirect signs somebody in and redirects to the page that they wanted.
-func (s *Service) signInAndRedirect(w http.ResponseWriter, r *http.Request, name, next string) error {
-	if err := s.StartSession(w, r, name); err != nil {
+func (s *Service) signInAndRedirect(w http.ResponseWriter, r *http.Request, name, way, next string) error {
+	if err := s.startSession(w, r, &desk.OpenWebSession{Account: name, Way: way}); err != nil {
 		return err
 	}
 	Redirect(w, r, next)
@@ -57,7 +58,7 @@ func (s *Service) showCode(w http.ResponseWriter, r *http.Request, name string, 
 // SignInCode handles POST /sign-in/code.
 func (s *Service) SignInCode(w http.ResponseWriter, r *http.Request, _ *Identity) error {
 	data := codeData{Pass: r.PostFormValue("pass"), Next: OwnPath(r.PostFormValue("next"))}
-	name := s.Accounts.CheckPass(data.Pass, s.Config.Now())
+	name, way, _ := strings.Cut(s.Accounts.CheckPass(data.Pass, s.Config.Now()), "/")
 	if name == "" {
 		return s.showSignIn(w, r, signInData{Next: data.Next}, form.Wrong("That took a while. Please sign in once more.", "").Err())
 	}
@@ -71,7 +72,7 @@ func (s *Service) SignInCode(w http.ResponseWriter, r *http.Request, _ *Identity
 		return s.showCode(w, r, name, data, s.refused(w, r, err, wrong))
 	}
 	s.keepBrowser(w, r, s.Accounts.RememberCode(s.browser(r), name))
-	return s.signInAndRedirect(w, r, name, data.Next)
+	return s.signInAndRedirect(w, r, name, way, data.Next)
 }
 
 // secondFactors implements account.SecondFactors with the rights of this node.

@@ -142,11 +142,6 @@ func (s *Service) signedIn(r *http.Request) (*Identity, error) {
 	}, nil
 }
 
-// StartSession signs an account in to this browser.
-func (s *Service) StartSession(w http.ResponseWriter, r *http.Request, account string) error {
-	return s.startSession(w, r, &desk.OpenWebSession{Account: account})
-}
-
 // startSession opens a web session, whose hash it fills in, and gives the browser its cookie.
 func (s *Service) startSession(w http.ResponseWriter, r *http.Request, x *desk.OpenWebSession) error {
 	ctx := r.Context()

@@ -81,7 +81,7 @@ func (s *Service) showSignIn(w http.ResponseWriter, r *http.Request, data signIn
 // SignIn handles POST /sign-in. A wrong name and a wrong password get the same answer.
 func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) error {
 	data := signInData{Next: OwnPath(r.PostFormValue("next")), Username: form.Field(r, "username"), Link: r.PostFormValue("link")}
-	name, err := s.checkPassword(r, data.Username, r.PostFormValue("password"))
+	name, way, err := s.checkPassword(r, data.Username, r.PostFormValue("password"))
 	if err != nil {
 		wrong := form.Wrong("That name or password isn't right. Please try again, or ask for a new password below.", "password")
 		return s.showSignIn(w, r, data, s.refused(w, r, err, wrong))
@@ -91,7 +91,7 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 			return err
 		}
 	}
-	return s.Admit(w, r, name, data.Next)
+	return s.Admit(w, r, name, way, data.Next)
 }
 
 // refused says why a sign-in failed: wrong input, the desk's refusal, a silent directory, or too many attempts.
@@ -122,7 +122,7 @@ func (s *Service) refused(w http.ResponseWriter, r *http.Request, err error, wro
 }
 
 // checkPassword checks a web password and returns the account. Failures are counted by account and address.
-func (s *Service) checkPassword(r *http.Request, name, password string) (string, error) {
+func (s *Service) checkPassword(r *http.Request, name, password string) (opened, way string, err error) {
 	return s.Accounts.WebLogin(r.Context(), passwords{s}, account.WebAttempt{
 		Username: name, Password: password, From: s.Frame.Address(r), Share: s.Frame.NetworkOf(r).Share, Browser: s.browser(r),
 		Link: r.PostFormValue("link"), Now: s.Config.Now(),
