@@ -223,9 +223,8 @@ func (r Reader) AuditLog(f AuditFilter, p PageRequest) (Page[*AuditEntry], error
 	return list.part(r.src, p)
 }
 
-// AuditEntries returns entries in the order in which they were written, starting with a number or the next one that is still kept. newest is
-// the number of the log's last entry. Admins only.
-func (r Reader) AuditEntries(from uint64, limit int) (found []*AuditEntry, newest uint64, err error) {
+// AuditEntries returns the entries after a number, in the order in which they were written, and the number of the log's last one. Admins only.
+func (r Reader) AuditEntries(after uint64, limit int) (found []*AuditEntry, newest uint64, err error) {
 	if err := r.can(EraseRecords, Object{}); err != nil {
 		return nil, 0, err
 	}
@@ -233,7 +232,7 @@ func (r Reader) AuditEntries(from uint64, limit int) (found []*AuditEntry, newes
 	if err != nil || len(last) == 0 {
 		return nil, 0, err
 	}
-	found, err = scan[AuditEntry](r.src, Range{After: string(key("").num(max(from, 1) - 1)), Limit: limit})
+	found, err = scan[AuditEntry](r.src, Range{After: string(key("").num(after)), Limit: limit})
 	return found, last[0].N, err
 }
 

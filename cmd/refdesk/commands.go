@@ -111,6 +111,7 @@ func groups() []group {
 			{"verify", "[BACKUP]", "check that nothing in a running desk or a backup is damaged or missing", "/backups/2026-11-25 --key desk.key", runVerify},
 			{"export", "--person ADDRESS FILE", "export everything the desk has about a person", "--person ada@example.org ada.zip", runExport},
 			{"erase", "--chat NUMBER|--ticket NUMBER|--person ADDRESS|--list", "erase a chat, a ticket or a person for good", "--person ada@example.org", runErase},
+			{"audit", "", "print the audit log as JSON lines, follow it, or check a copy", "--follow --after 1200", runAudit},
 			{"rekey", "", "replace the desk's key, in case somebody has got hold of it", "", runRekey},
 		}},
 		{"Several nodes", []command{

@@ -26,6 +26,7 @@ func (n *Node) handlers() map[string]ctl.Handler {
 		"reload":           handle(n.reloadFile),
 		"backup":           handle(n.startBackup),
 		"backup made":      handle(n.recordBackup),
+		"audit":            handle(n.readAudit),
 		"verify":           handle(n.startVerify),
 		"erase":            handle(n.startErasure),
 		"erase count":      handle(n.startCount),

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"refdesk/cluster/lifetime"
+	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node"
+)
+
+// auditPause is how long "audit --follow" waits before it asks the node again.
+const auditPause = time.Second
+
+// runAudit prints the audit log, or checks a copy of it.
+func runAudit(ctx context.Context, in *invocation) error {
+	dir := in.dataDir()
+	after := in.flags.Uint64("after", 0, "begin with the entry after this `NUMBER`")
+	follow := in.flags.Bool("follow", false, "keep printing new entries, also after the node has restarted")
+	check := in.flags.String("check", "", "check instead the hashes of the lines in `FILE`; this needs no desk")
+	if _, err := in.arguments(0, whatIs); err != nil {
+		return err
+	}
+	if *check == "" {
+		return printAudit(ctx, in, *dir, *after, *follow)
+	}
+	if *follow || *after != 0 {
+		return usagef("--check reads a whole file, so it takes neither --follow nor --after")
+	}
+	file, err := os.Open(*check)
+	if err != nil {
+		return err
+	}
+	return errors.Join(checkAudit(file, in.stdout), file.Close())
+}
+
+// printAudit prints the entries after a number. It stops at one that doesn't continue the chain.
+func printAudit(ctx context.Context, in *invocation, dir string, after uint64, follow bool) error {
+	last, reached, waits := node.AuditLine{N: after}, false, false
+	out := json.NewEncoder(in.stdout)
+	for {
+		var lines []node.AuditLine
+		err := ctl.Call(ctx, dir, "audit", node.AuditArgs{After: last.N}, &lines)
+		var refusal *ctl.Error
+		switch {
+		case err == nil:
+			reached = true
+		case follow && ctx.Err() != nil:
+			return nil
+		case !follow, errors.As(err, &refusal) && refusal.Code == node.AuditEnds, !reached && !errors.Is(err, ctl.ErrNotRunning):
+			return err
+		case !waits:
+			fmt.Fprintf(in.stderr, "Waiting for the node in %s to answer.\n", dir)
+		}
+		waits = err != nil
+		for _, l := range lines {
+			if last.Hash != "" {
+				err = l.CheckAfter(last)
+			} else if after != 0 && l.N != after+1 {
+				fmt.Fprintf(in.stderr, "The entries before %d aren't kept any more.\n", l.N)
+			}
+			if err != nil {
+				return err
+			}
+			if err := out.Encode(l); err != nil {
+				return err
+			}
+			last = l
+		}
+		if len(lines) == 0 && (!follow || !lifetime.Sleep(ctx, auditPause)) {
+			return nil
+		}
+	}
+}
+
+// checkAudit checks that each line fits its hash, and continues the one before.
+func checkAudit(r io.Reader, w io.Writer) error {
+	var first, last node.AuditLine
+	for lines := json.NewDecoder(r); ; {
+		var l node.AuditLine
+		err := lines.Decode(&l)
+		switch {
+		case errors.Is(err, io.EOF) && last.N == 0:
+			return errors.New("the file has no entries")
+		case errors.Is(err, io.EOF):
+			_, err = fmt.Fprintf(w, "Entries %d to %d are one unbroken chain. The last one has the hash %s.\n", first.N, last.N, last.Hash)
+			return err
+		case err != nil:
+			return fmt.Errorf("what follows entry %d is no line of refdesk audit: %w", last.N, err)
+		}
+		if err = l.CheckHash(); last.N == 0 {
+			first = l
+		} else if err == nil {
+			err = l.CheckAfter(last)
+		}
+		if err != nil {
+			return err
+		}
+		last = l
+	}
+}
