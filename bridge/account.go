@@ -208,7 +208,7 @@ func (a *mailAccount) changedAt() time.Time { return desk.Time(a.changed.Load())
 func (a *mailAccount) smtp() outbox.Config {
 	b := a.of.b
 	c := outbox.Config{
-		Server: a.Server, TLS: a.TLS, Hello: b.cfg.Domain, Trust: b.cfg.TLS,
+		Server: a.Server, TLS: a.TLS, Hello: b.cfg.Domain, Trust: b.cfg.TLS, Dial: b.guard(&a.MailAccount, a.Server),
 		EnvelopeFrom: cmp.Or(a.found.Envelope, a.Address), From: cmp.Or(a.Address, a.found.From),
 	}
 	if a.Address == "" {
@@ -233,6 +233,7 @@ func (a *mailAccount) mailbox() inbox.IMAPConfig {
 	b, user := a.of.b, a.MailboxUser()
 	return inbox.IMAPConfig{
 		Addr: a.IMAP, TLS: a.IMAPTLS, User: user, Folder: a.Folder, Trust: b.cfg.TLS, Poll: b.cfg.Poll, MostPause: b.cfg.MostPause, Auth: a.credentials(toRead, user), Changed: a.changedAt,
+		Dial: b.guard(&a.MailAccount, a.IMAP),
 	}
 }
 
@@ -297,12 +298,12 @@ func (a *mailAccount) credentials(server, user string) func(context.Context) (sa
 }
 
 // client is the desk as the account's provider knows it.
-func (a *mailAccount) client(x mailSecret) oauth.Client { return clientOf(a.MailAccount, x) }
+func (a *mailAccount) client(x mailSecret) oauth.Client { return a.of.b.clientOf(a.MailAccount, x) }
 
-func clientOf(a desk.MailAccount, x mailSecret) oauth.Client {
+func (b *Bridge) clientOf(a desk.MailAccount, x mailSecret) oauth.Client {
 	return oauth.Client{
 		Provider: a.Provider, Tenant: a.Tenant, ID: a.Client, Secret: x.Client, App: a.SignIn == desk.MailApp, Mailbox: cmp.Or(a.User, a.Address),
-		AuthURL: a.AuthURL, TokenURL: a.TokenURL, DeviceURL: a.DeviceURL,
+		AuthURL: a.AuthURL, TokenURL: a.TokenURL, DeviceURL: a.DeviceURL, Dial: b.guard(&a, a.TokenURL, a.DeviceURL),
 	}
 }
 

@@ -39,7 +39,7 @@ func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccou
 		return err
 	}
 	if a.SignIn != desk.MailPassword {
-		if err := clientOf(a, x).Check(); err != nil {
+		if err := b.clientOf(a, x).Check(); err != nil {
 			return err
 		}
 	}
@@ -116,9 +116,8 @@ type toSignIn struct {
 	*desk.MailAccount
 	has     mailSecret
 	version uint64 // of that
+	client  oauth.Client
 }
-
-func (a toSignIn) client() oauth.Client { return clientOf(*a.MailAccount, a.has) }
 
 // providerOf reads an account as somebody who may manage it.
 func (b *Bridge) providerOf(ctx context.Context, by desk.Actor, id string) (a toSignIn, err error) {
@@ -131,6 +130,9 @@ func (b *Bridge) providerOf(ctx context.Context, by desk.Actor, id string) (a to
 	}
 	if err == nil && a.SignIn != desk.MailOAuth {
 		err = &oauth.Error{Why: "nobody has to sign in to this account; test it instead", Final: true}
+	}
+	if err == nil {
+		a.client = b.clientOf(*a.MailAccount, a.has)
 	}
 	return a, err
 }
@@ -146,7 +148,7 @@ func (b *Bridge) SignInURL(ctx context.Context, by desk.Actor, id, redirect stri
 	if err != nil {
 		return "", err
 	}
-	return a.client().SignInURL(redirect, state, verifier, (&mailAccount{MailAccount: *a.MailAccount}).user())
+	return a.client.SignInURL(redirect, state, verifier, (&mailAccount{MailAccount: *a.MailAccount}).user())
 }
 
 // PastedRedirect is where a provider's page leads if it can't lead back to the desk. Nobody listens there: people copy the address from their
@@ -190,7 +192,7 @@ func (b *Bridge) BeginDevice(ctx context.Context, by desk.Actor, id string) (Dev
 	if err != nil {
 		return DeviceSignIn{}, err
 	}
-	d, err := a.client().Device(ctx)
+	d, err := a.client.Device(ctx)
 	if err != nil {
 		return DeviceSignIn{}, err
 	}
@@ -222,7 +224,7 @@ func (b *Bridge) signedIn(ctx context.Context, by desk.Actor, begun signIn, get 
 			return errSignInOver
 		}
 		if got == (oauth.Tokens{}) {
-			if got, err = get(a.client()); err != nil {
+			if got, err = get(a.client); err != nil {
 				return err
 			}
 		}

@@ -17,7 +17,6 @@ import (
 	"log/slog"
 	"net"
 	"net/netip"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -44,7 +43,7 @@ type Config struct {
 	// Alarms are who is told that a chat waits and nobody claims it, and Board returns the URL that they are told to look at; nil = none.
 	Alarms []target.Target
 	Board  func() string
-	// InnerNetworks returns the networks without public addresses into which webhooks may lead that admins add; nil = none.
+	// InnerNetworks returns the networks without public addresses into which the webhooks and mail accounts of the pages may lead; nil = none.
 	InnerNetworks func() []netip.Prefix
 	// FileURL is where a patron reads a file that staff sent in a chat; nil = nowhere.
 	FileURL func(*desk.File) string
@@ -113,9 +112,7 @@ func New(cfg Config, store desk.Store, leader Leader, blobs desk.Blobs) (*Bridge
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	client := webhook.NewClient(func(a netip.Addr) bool {
-		return cfg.InnerNetworks != nil && slices.ContainsFunc(cfg.InnerNetworks(), func(p netip.Prefix) bool { return p.Contains(a) })
-	})
+	client := webhook.NewClient(cfg.inner)
 	b := &Bridge{cfg: cfg, store: store, leader: leader, blobs: blobs, notifier: webhook.NewNotifier(client, cfg.Alarms, cfg.Log)}
 	b.webhooks = newWebhooks(b, client)
 	var err error

@@ -8,6 +8,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"math/rand/v2"
+	"net"
 	"sync"
 	"time"
 
@@ -29,6 +30,8 @@ type IMAPConfig struct {
 	MostPause time.Duration // for tests: the longest pause after trouble; 0 = as long as it needs
 	// Auth returns what signs in, see mailserver.Server.
 	Auth func(ctx context.Context) (sasl.Client, error)
+	// Dial connects, see mailserver.Server.
+	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 	// Changed returns when what signs in last changed, which ends the wait after a refusal; nil = never.
 	Changed func() time.Time
 }
@@ -42,7 +45,7 @@ func (c IMAPConfig) changed() time.Time {
 }
 
 func (c IMAPConfig) server() mailserver.Server {
-	return mailserver.Server{Address: c.Addr, TLS: mailserver.Mode(c.TLS, c.Addr), Auth: c.Auth, Trust: c.Trust}
+	return mailserver.Server{Address: c.Addr, TLS: mailserver.Mode(c.TLS, c.Addr), Auth: c.Auth, Trust: c.Trust, Dial: c.Dial}
 }
 
 // Health is the state of the mailbox's reader.

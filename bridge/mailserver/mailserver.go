@@ -32,8 +32,8 @@ func Mode(mode, address string) string {
 	return mode
 }
 
-// connectTime is how long a server may take to accept a connection.
-const connectTime = 20 * time.Second
+// ConnectTime is how long a server may take to accept a connection.
+const ConnectTime = 20 * time.Second
 
 // Server is a mail server, and how the desk signs in there.
 type Server struct {
@@ -42,7 +42,7 @@ type Server struct {
 	// Auth returns what signs in; nil = nobody does. A Chooser picks a mechanism that the server offers, and a Settler hears of the outcome.
 	Auth  func(ctx context.Context) (sasl.Client, error)
 	Trust *tls.Config // for tests: which certificates are trusted
-	// Dial connects, in tests; nil = over the network.
+	// Dial connects; nil = to whatever address the name leads.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
@@ -59,7 +59,7 @@ type Settler interface{ Settle(accepted bool) }
 func (s Server) Connect(ctx context.Context) (net.Conn, error) {
 	dial := s.Dial
 	if dial == nil {
-		dial = (&net.Dialer{Timeout: connectTime}).DialContext
+		dial = (&net.Dialer{Timeout: ConnectTime}).DialContext
 	}
 	return dial(ctx, "tcp", s.Address)
 }
@@ -119,7 +119,7 @@ func (s Server) SignIn(ctx context.Context, encrypted bool, offers func(mechanis
 	return err
 }
 
-// NotTriedError is a sign-in for which there was nothing to show to the server.
+// NotTriedError is a sign-in for which there was nothing to show to the server, or a connection that isn't allowed.
 type NotTriedError struct{ Err error }
 
 // Error returns the reason.

@@ -10,8 +10,10 @@
 package oauth
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"net"
 	"net/netip"
 	"net/url"
 	"time"
@@ -35,6 +37,8 @@ type Client struct {
 	Mailbox  string // with App at Google: whose mailbox it is
 	// The provider's addresses, "" = those that are known.
 	AuthURL, TokenURL, DeviceURL string
+	// Dial connects, without a proxy; nil = as the environment says.
+	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
 // Tokens are what a provider has issued. The zero value has none.

@@ -22,13 +22,15 @@ import (
 const requestTime = 20 * time.Second
 
 // withHTTPClient returns a context for one request. Redirects are not followed, because the secrets are for one address.
-func withHTTPClient(ctx context.Context) (context.Context, context.CancelFunc) {
+func (c Client) withHTTPClient(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
+	transport := &http.Transport{DisableKeepAlives: true, TLSHandshakeTimeout: requestTime, DialContext: c.Dial}
+	if c.Dial == nil {
+		transport.Proxy, transport.DialContext = http.ProxyFromEnvironment, (&net.Dialer{Timeout: requestTime}).DialContext
+	}
 	client := &http.Client{
-		Timeout: requestTime,
-		Transport: &http.Transport{
-			Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true, TLSHandshakeTimeout: requestTime, DialContext: (&net.Dialer{Timeout: requestTime}).DialContext,
-		},
+		Timeout:       requestTime,
+		Transport:     transport,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	return context.WithValue(ctx, oauth2.HTTPClient, client), cancel
@@ -54,7 +56,7 @@ func (c Client) request(ctx context.Context, f func(context.Context, Client) (*o
 	if err := c.Check(); err != nil {
 		return Tokens{}, err
 	}
-	ctx, cancel := withHTTPClient(ctx)
+	ctx, cancel := c.withHTTPClient(ctx)
 	defer cancel()
 	now := time.Now()
 	t, err := f(ctx, c)

@@ -54,7 +54,7 @@ func (c Client) Device(ctx context.Context) (Device, error) {
 	if !c.HasDevice() {
 		return Device{}, ErrNoDevice
 	}
-	ctx, cancel := withHTTPClient(ctx)
+	ctx, cancel := c.withHTTPClient(ctx)
 	defer cancel()
 	d, err := c.config("").DeviceAuth(ctx)
 	if err != nil {

@@ -38,7 +38,7 @@ type Config struct {
 	// DKIM are the keys that sign mails for Domain; none = the server does it.
 	DKIM   []DKIMKey
 	Domain string
-	// Dial connects, in tests; nil = over the network.
+	// Dial connects, see mailserver.Server.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
@@ -53,7 +53,7 @@ func dial(ctx context.Context, cfg Config) (*smtp.Client, net.Conn, error) {
 	}
 	raw, err := cfg.server().Connect(ctx)
 	if err != nil {
-		return nil, nil, account("the mail server can't be reached: "+err.Error(), false, err)
+		return nil, nil, account("the mail server can't be reached: "+err.Error(), mailserver.Lasting(err), err)
 	}
 	defer context.AfterFunc(ctx, func() { _ = raw.Close() })()
 	c, err := hello(ctx, cfg, blockConn{raw})

@@ -46,6 +46,8 @@ type MailAccount struct {
 	Version     uint64 // rises with every change
 	Confirmed   bool   `since:"4"` // somebody has recognised the mailbox as the library's, see Unconfirmed
 	Source      string `since:"4"` // ConfiguredMail: a digest of the configuration that it was made from
+
+	Typed []string `since:"5" json:",omitempty"` // those of its servers and URLs that only a page has named; see typedServers
 }
 
 // MailboxUser returns the name that the account signs in to its mailbox with. Microsoft opens the mailbox that is named there, whoever
@@ -209,6 +211,7 @@ func (x *SetMailAccount) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Busy, "account")
 	}
 	a.Version++
+	a.Typed = s.typedServers(&a)
 	a.Confirmed = was != nil && was.Confirmed && a.sameMailbox(was)
 	put(s, &a)
 	s.auditNew("mail account " + a.ID)

@@ -15,6 +15,8 @@ func TestIsPublic(t *testing.T) {
 	for address, want := range map[string]bool{
 		"127.0.0.1": false, "::ffff:127.0.0.1": false, "10.1.2.3": false, "192.168.1.1": false, "172.16.0.1": false, "100.64.1.1": false, "0.0.0.0": false, "fe80::1%eth0": false, "fd00::1": false,
 		"::": false, "224.0.0.1": false, "255.255.255.255": false, "64:ff9b::a00:1": false, "203.0.113.7": true, "2001:db8::7": true,
+		"::127.0.0.1": false, "::ffff:0:127.0.0.1": false, "fec0::1": false, "2001:0:cb00:7107::80ff:fffe": false, "2002:7f00:1::": false, "100::1": false,
+		"64:ff9b:1::1": false, "192.88.99.1": false, "64:ff9b::203.0.113.7": true, "::ffff:203.0.113.7": true,
 	} {
 		if got := IsPublic(netip.MustParseAddr(address)); got != want {
 			t.Errorf("%s is public: %t", address, got)

@@ -11,7 +11,7 @@ import (
 // Alarm says who is alerted when a chat waits and nobody claims it.
 type Alarm struct {
 	Targets  []string `toml:"targets"`  // as target.Parse reads them
-	Networks []string `toml:"networks"` // addresses or CIDR networks into which webhooks of the staff pages may lead, though they aren't public
+	Networks []string `toml:"networks"` // addresses or CIDR networks into which webhooks and mail accounts of the staff pages may lead, though they aren't public
 }
 
 // maxTargets limits the number of alarm targets.
