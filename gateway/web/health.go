@@ -58,11 +58,15 @@ const NodeHeader = "Refdesk-Node"
 
 // health answers probes before the Host header is checked, since probes use the address of the node. /healthz says that the
 // process answers, and under the patrons' host name which node it is; /readyz that this node answers requests and can commit:
-// else it is 503 and says why. /metrics is for the listed networks only, and is refused through a proxy that isn't configured as
-// trusted.
+// else it is 503 and says why. The listener for metrics answers nothing but /metrics.
 func (s *Server) health(next http.Handler) http.Handler {
 	show := promhttp.HandlerFor(s.cfg.Registry, promhttp.HandlerOpts{})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		own := r.Context().Value(onMetricsListener{}) == true
+		if own && (r.URL.Path != "/metrics" || r.Method != http.MethodGet && r.Method != http.MethodHead) {
+			probe(w, http.StatusNotFound, "only /metrics is here")
+			return
+		}
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			next.ServeHTTP(w, r)
 			return
@@ -86,9 +90,11 @@ func (s *Server) health(next http.Handler) http.Handler {
 			}
 			probe(w, http.StatusOK, "ready")
 		case "/metrics":
-			addr := s.clientAddr(r)
-			hidden := r.Header.Get("X-Forwarded-For") != "" && !contains(s.env.Load().cfg.TrustedProxies, peerAddr(r))
-			if !addr.IsValid() || hidden || !contains(s.env.Load().cfg.MetricsFrom, addr) {
+			if s.cfg.MetricsOn != nil && !own {
+				s.WriteProblem(w, r, NewProblem(http.StatusForbidden, CodeForbidden, "Metrics have an address of their own (http.metrics_listen)."))
+				return
+			}
+			if !s.mayReadMetrics(r) {
 				s.WriteProblem(w, r, NewProblem(http.StatusForbidden, CodeForbidden, "Metrics are not for this network."))
 				return
 			}
@@ -99,6 +105,23 @@ func (s *Server) health(next http.Handler) http.Handler {
 			}
 		}
 	})
+}
+
+// onMetricsListener is the key under which a request's context says whether it came by Config.MetricsOn.
+type onMetricsListener struct{}
+
+// mayReadMetrics reports whether a request comes from one of the listed networks. A proxy has to be trusted, and say for whom it asks; one
+// that adds no header at all can't be told from a program on its machine.
+func (s *Server) mayReadMetrics(r *http.Request) bool {
+	cfg := s.env.Load().cfg
+	if r.Header.Get("X-Forwarded-For") == "" || !contains(cfg.TrustedProxies, peerAddr(r)) {
+		for _, sign := range []string{"X-Forwarded-For", "X-Forwarded-Proto", "X-Forwarded-Host", "X-Real-IP", "Forwarded", "Via"} {
+			if r.Header.Get(sign) != "" {
+				return false
+			}
+		}
+	}
+	return contains(cfg.MetricsFrom, s.clientAddr(r))
 }
 
 func (s *Server) ready(ctx context.Context) error {

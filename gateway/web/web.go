@@ -17,6 +17,7 @@ import (
 	"context"
 	"log/slog"
 	"maps"
+	"net"
 	"net/http"
 	"net/netip"
 	"slices"
@@ -53,6 +54,7 @@ type Config struct {
 	CampusNetworks []netip.Prefix // many people behind one address, who may do CampusLimits times as much
 	CampusLimits   int            // 0 means CampusLimits
 	MetricsFrom    []netip.Prefix // who may read /metrics; empty means loopback
+	MetricsOn      net.Listener   // if there is one, /metrics is served there and nowhere else; Run has to be given it, too
 
 	shared Shared // see SetNodes
 

@@ -66,6 +66,7 @@ func (c *Config) checkHTTP(v *checker) {
 	v.want(h.Listen != "" || h.TLSListen != "", "http.listen", "give listen or tls_listen an address: no patron could come in")
 	listen(v, "http.listen", h.Listen, true)
 	listen(v, "http.tls_listen", h.TLSListen, true)
+	listen(v, "http.metrics_listen", h.MetricsListen, true)
 	v.want(h.PlainOK || loopback(h.Listen), "http.listen",
 		"plain HTTP off loopback lets others read along; use tls_listen, or write allow_plain_text_off_loopback = true if a proxy adds TLS")
 	v.want(h.TLSListen == "" || c.TLS.Cert != "", "http.tls_listen", "needs tls.cert and tls.key")

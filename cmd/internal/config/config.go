@@ -56,6 +56,7 @@ type HTTP struct {
 	CampusNetworks []string `toml:"campus_networks"`  // addresses or CIDR networks that many people share
 	CampusLimits   int      `toml:"campus_limits"`    // how many times the ordinary limits of a network these have
 	MetricsFrom    []string `toml:"metrics_networks"` // addresses or CIDR networks that may read /metrics, beside loopback
+	MetricsListen  string   `toml:"metrics_listen"`   // host:port, plain; "" = /metrics is where the pages are
 	PageTitles     bool     `toml:"keep_page_titles"` // of the pages that patrons ask on
 	DemoPage       bool     `toml:"demo_page"`        // a made-up library's page with the widget at /
 	PlainOK        bool     `toml:"allow_plain_text_off_loopback"`

@@ -14,6 +14,7 @@ func (c *Config) checkPorts(v *checker) {
 	for _, s := range []service{
 		{"http.listen", c.HTTP.Listen},
 		{"http.tls_listen", c.HTTP.TLSListen},
+		{"http.metrics_listen", c.HTTP.MetricsListen},
 		{"xmpp.listen", c.XMPP.Listen},
 		{"xmpp.tls_listen", c.XMPP.TLSListen},
 		{"mail.listen", c.Mail.Listen},

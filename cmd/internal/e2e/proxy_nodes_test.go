@@ -103,4 +103,13 @@ func (b balancer) leadsToWhoIsReady(t *testing.T) {
 			t.Fatalf("%s: %v", tc.what, err)
 		}
 	}
+	for _, path := range []string{"/metrics", "/%6detrics"} {
+		res, err := http.Get("http://" + at + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if res.Body.Close(); res.StatusCode != http.StatusNotFound {
+			t.Errorf("%s is passed on: %s", path, res.Status)
+		}
+	}
 }

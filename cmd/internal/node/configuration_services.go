@@ -33,6 +33,7 @@ func (n *Node) webConfig(registry *prometheus.Registry) web.Config {
 	if n.certificate != nil {
 		c.AnswerChallenge = n.certificate.orders.prove
 	}
+	c.MetricsOn = n.sockets.metrics
 	c.ID, c.MaxBody, c.Open, c.Ready, c.Registry, c.Log = n.cfg.Cluster.ID, int64(n.cfg.Limits.BodyBytes), n.opened, n.ready, registry, n.log
 	return c
 }

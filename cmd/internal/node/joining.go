@@ -115,7 +115,7 @@ func sharedConfig(cfg config.Config) (string, error) {
 	c.Desk.Dir, c.Cluster, c.TLS, c.XMPP = own.Desk.Dir, own.Cluster, config.TLS{ACME: cfg.TLS.ACME}, own.XMPP
 	c.XMPP.Component = cfg.XMPP.Component
 	c.HTTP.Listen, c.HTTP.TLSListen, c.HTTP.PlainOK = own.HTTP.Listen, own.HTTP.TLSListen, own.HTTP.PlainOK
-	c.Mail.Listen = ""
+	c.Mail.Listen, c.HTTP.MetricsListen = "", ""
 	if c.Mail.User == "" { // else the file that it is to have under the same name; its content stays here
 		c.Mail.PasswordFile = ""
 	}
@@ -139,7 +139,7 @@ func standaloneConfig(cfg config.Config) (string, error) {
 	}
 	l := cfg.Cluster
 	c.HTTP.Listen, c.HTTP.TLSListen, c.HTTP.PlainOK, c.XMPP = cfg.HTTP.Listen, cfg.HTTP.TLSListen, cfg.HTTP.PlainOK, cfg.XMPP
-	c.Mail.Listen = cfg.Mail.Listen
+	c.Mail.Listen, c.HTTP.MetricsListen = cfg.Mail.Listen, cfg.HTTP.MetricsListen
 	c.Cluster = config.Cluster{ID: l.ID, Listen: l.Listen, Profile: l.Profile, Reserve: l.Reserve, Peers: map[string]config.Peer{}}
 	if at := l.PeerAddress(); at != l.Listen {
 		c.Cluster.Address = at

@@ -15,7 +15,7 @@ import (
 
 // sockets are the sockets on which a node listens; nil where the configuration names no address.
 type sockets struct {
-	http, https, xmpp, xmpps, mail net.Listener
+	http, https, metrics, xmpp, xmpps, mail net.Listener
 }
 
 // listen opens every address before anything else starts, so that a port in use is reported at once.
@@ -32,6 +32,7 @@ func listen(cfg config.Config) (_ sockets, err error) {
 	}{
 		{"http.listen", cfg.HTTP.Listen, &s.http},
 		{"http.tls_listen", cfg.HTTP.TLSListen, &s.https},
+		{"http.metrics_listen", cfg.HTTP.MetricsListen, &s.metrics},
 		{"xmpp.listen", cfg.XMPP.Listen, &s.xmpp},
 		{"xmpp.tls_listen", cfg.XMPP.TLSListen, &s.xmpps},
 		{"mail.listen", cfg.Mail.Listen, &s.mail},
@@ -68,7 +69,7 @@ func listenError(key, addr string, err error) error {
 
 func (s *sockets) all() []net.Listener {
 	var out []net.Listener
-	for _, l := range []net.Listener{s.http, s.https, s.xmpp, s.xmpps, s.mail} {
+	for _, l := range []net.Listener{s.http, s.https, s.metrics, s.xmpp, s.xmpps, s.mail} {
 		if l != nil {
 			out = append(out, l)
 		}
@@ -87,6 +88,9 @@ func (s *sockets) web(cert *certificate) []net.Listener {
 	var out []net.Listener
 	if s.http != nil {
 		out = append(out, s.http)
+	}
+	if s.metrics != nil {
+		out = append(out, s.metrics)
 	}
 	if s.https != nil {
 		c := cert.config()

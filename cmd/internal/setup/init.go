@@ -153,7 +153,7 @@ func (o InitOptions) write(dir string, cfg config.Config, text []byte) (node.Pai
 func (o InitOptions) seed(ctx context.Context, dir string, cfg config.Config, authority node.Pair) (link string, err error) {
 	cfg = cfg.Clone()
 	cfg.Desk.Dir = filepath.Join(dir, dataDir)
-	cfg.HTTP.Listen, cfg.HTTP.TLSListen, cfg.XMPP.Listen, cfg.XMPP.TLSListen = "127.0.0.1:0", "", "", ""
+	cfg.HTTP.Listen, cfg.HTTP.TLSListen, cfg.HTTP.MetricsListen, cfg.XMPP.Listen, cfg.XMPP.TLSListen = "127.0.0.1:0", "", "", "", ""
 	cfg.Mail = config.Default().Mail // nothing is sent now; the link is shown instead
 	cfg.Cluster.Listen, cfg.TLS = "", config.TLS{}
 	ctx, cancel := context.WithTimeout(ctx, initTime)
