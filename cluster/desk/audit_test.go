@@ -69,6 +69,19 @@ func (l *auditLog) entries() []*desk.AuditEntry {
 	return out
 }
 
+// mailChanges sends the first mail about changes to an account, with a link of that hash.
+func (l *auditLog) mailChanges(hash string) {
+	l.Helper()
+	var due []*desk.ChangeNotice
+	must(l.T, l.s.View(l.Context(), byNode, func(r desk.Reader) (err error) {
+		due, err = r.ChangeNoticesDue(l.s.Now().Add(time.Hour), 1)
+		return err
+	}))
+	n := due[0]
+	mail := desk.QueueNotice{To: n.To, MessageID: "<1@desk.test>", Body: []byte("x")}
+	l.do(byNode, &desk.QueueChangeNotice{Account: n.Account, Changes: uint64(len(n.Changes)), Hash: hash, Mail: mail})
+}
+
 // unaudited lists the commands that write no entry, by the reason.
 var unaudited = map[string][]desk.Command{
 	"the chat itself says who did it, to everybody who can read it": {
@@ -108,6 +121,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.UseCanned{}, &desk.SetTicketPolicy{},
 	},
 	"the desk sends what staff have written": {
+		&desk.QueueChangeNotice{},
 		&desk.QueueNotice{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDot{}, &desk.MailSent{}, &desk.MailDeferred{},
 		&desk.MailFailed{}, &desk.MailUnsure{}, &desk.ReportMailAccount{}, &desk.SetMailFindings{}, &desk.SetMailObservations{},
 	},
@@ -162,6 +176,7 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byAna, &desk.SetSecondFactor{Account: "ana", Secret: []byte("sealed")}, "ana changed second step of ana"},
 		{byAdmin, &desk.RemoveSecondFactor{Account: "ana"}, changed("second step of ana")},
 		{byAdmin, &desk.SetStaffAddress{Account: "ana"}, changed("XMPP address of ana")},
+		{byNode, &desk.DisownChanges{Hash: hash("notice")}, "ana changed sign-ins of ana: all ended by “That wasn’t me”"},
 		{byNode, &desk.AdmitIdentity{Issuer: issuer, Subject: "1", Account: "noa", Role: desk.RoleOperator, Managed: true}, changed("staff noa")},
 		{byNode, &desk.DisableIdentity{Issuer: issuer, Subject: "1"}, changed("staff noa")},
 		{byNode, &desk.AdmitIdentity{Issuer: issuer, Subject: "2", Account: "eli", Role: desk.RoleOperator, Managed: true, SignIn: true}, changed("staff eli")},
@@ -219,6 +234,9 @@ func TestEachCommandIsAudited(t *testing.T) {
 	for _, x := range steps {
 		if _, ok := x.do.(*desk.DisableIdle); ok {
 			must(t, l.s.Advance(48*time.Hour))
+		}
+		if disown, ok := x.do.(*desk.DisownChanges); ok {
+			l.mailChanges(disown.Hash)
 		}
 		got := l.do(x.by, x.do)
 		if x.want == "" {
