@@ -38,6 +38,9 @@ func (s *Server) NetworkOf(r *http.Request) Network {
 // must not be stored.
 func (s *Server) Address(r *http.Request) netip.Addr { return s.clientAddr(r) }
 
+// CampusNetworks returns the networks that many people share.
+func (s *Server) CampusNetworks() []netip.Prefix { return s.env.Load().cfg.CampusNetworks }
+
 // nat64 and teredo are networks of IPv6 in which the end of an address stands for an address of IPv4.
 var nat64, teredo = netip.MustParsePrefix("64:ff9b::/32"), netip.MustParsePrefix("2001::/32")
 

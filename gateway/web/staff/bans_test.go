@@ -26,3 +26,9 @@ func TestLeadsSeeAndLiftTheirLibrarysBans(t *testing.T) {
 	nora.get("/bans").says(t, http.StatusOK, "browser and address")
 	nora.follow(lift).says(t, http.StatusOK, "can chat again", "Nobody is banned.")
 }
+
+func TestTheCampusIsAskedFor(t *testing.T) {
+	l := newLibrary(t)
+	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleAdmin}})
+	l.as("lena").get("/setup").says(t, http.StatusOK, "Your campus’s networks")
+}

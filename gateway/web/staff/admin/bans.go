@@ -5,6 +5,7 @@ package admin
 import (
 	"fmt"
 	"net/http"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
@@ -22,11 +23,12 @@ type banRow struct {
 type bansData struct {
 	Rows   []banRow
 	Paging session.Paging
+	Campus string // the networks that bans leave alone
 }
 
 // BansPage handles GET /bans: the bans of the libraries that the reader leads.
 func (p *Pages) BansPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	var data bansData
+	data := bansData{Campus: p.campus()}
 	return p.Show(w, r, who, "bans", session.Page{Title: "Bans", Section: "/bans", Data: &data}, func(rd desk.Reader) error {
 		bans, err := rd.Bans(p.Now())
 		if err != nil {
@@ -53,4 +55,24 @@ func (p *Pages) LiftBan(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.NotDone(w, r, "/bans", "Your library has no such ban. Perhaps a colleague has lifted it already.")
 	}
 	return err
+}
+
+// campus lists the networks that many people share.
+func (p *Pages) campus() string {
+	var all []string
+	for _, network := range p.Frame.CampusNetworks() {
+		all = append(all, network.String())
+	}
+	return strings.Join(all, ", ")
+}
+
+// campusTask is done if the desk knows which addresses many people share.
+func (p *Pages) campusTask() task {
+	campus := p.campus()
+	return task{
+		Name: "Your campus’s networks", Later: true, Path: "/bans#campus", Page: "Bans", Done: campus != "",
+		Lines: "[http]\ncampus_networks = [\"192.0.2.0/24\", \"2001:db8::/32\"]",
+		Text: either(campus != "", "Bans leave these alone: "+campus+".",
+			"Which addresses do your campus and your public computers share? Name them, or a ban of one patron there shuts out the others too."),
+	}
 }

@@ -65,7 +65,7 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 		}
 	}
 	data := setupData{
-		Needed: p.neededTasks(b, standing), Later: laterTasks(b, standing), Ready: b.departments > 0 && b.people > 0, Answered: b.answered,
+		Needed: p.neededTasks(b, standing), Later: p.laterTasks(b, standing), Ready: b.departments > 0 && b.people > 0, Answered: b.answered,
 		Serves: len(who.Departments) > 0, Chat: strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + "/chat/" + b.department,
 	}
 	for _, t := range data.Needed {
@@ -133,7 +133,7 @@ func (p *Pages) neededTasks(b setupState, standing ClusterStatus) []task {
 }
 
 // laterTasks lists what improves a desk but can wait.
-func laterTasks(b setupState, standing ClusterStatus) []task {
+func (p *Pages) laterTasks(b setupState, standing ClusterStatus) []task {
 	voters := 0
 	for _, n := range standing.Nodes {
 		if n.Voter {
@@ -142,6 +142,7 @@ func laterTasks(b setupState, standing ClusterStatus) []task {
 	}
 	return []task{
 		helplineTask(b.helpline),
+		p.campusTask(),
 		{
 			Name: "FAQs", Later: true, Path: "/faqs", Page: "FAQs", Done: b.faqs > 0,
 			Text: either(b.faqs > 0, wording.CountPlain(b.faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
