@@ -133,6 +133,7 @@ func (x *DisownChanges) apply(s *state) (Reply, error) {
 	for _, id := range find[Identity](s, identities) {
 		if slices.ContainsFunc(lately, func(c AccountChange) bool { return c.Kind == IdentityJoined && c.Value == id.Issuer }) {
 			remove(s, id)
+			s.auditIdentity(id, true)
 		}
 	}
 	removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(n.To))})
@@ -140,6 +141,7 @@ func (x *DisownChanges) apply(s *state) (Reply, error) {
 		removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(p.Email))})
 		p.Email = ""
 		put(s, p)
+		s.audit(AuditEntry{By: p.Account, What: AuditChanged, Of: "staff " + p.Account})
 	}
 	if get[WebPassword](s, staffKey(p.Account)) != nil || len(find[Identity](s, identities)) == 0 {
 		put(s, &WebPassword{Account: p.Account, PHC: lockedPassword, Changed: s.now})

@@ -3,6 +3,9 @@
 // Package account signs staff in: with device passwords over XMPP, with web passwords on the staff pages. A device password is
 // random, belongs to one device, and can be revoked by itself; the desk keeps only its SCRAM keys. A Service checks PLAIN and
 // SCRAM logins against these keys, and slows down whoever guesses.
+//
+// ProofFor says what people have to show before they change who gets in. What ends with such a change, and who is told of it, follows
+// from the change itself: see cluster/desk/staff_change.go.
 package account
 
 import (
