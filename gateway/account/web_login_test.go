@@ -169,7 +169,7 @@ func TestKnownBrowsers(t *testing.T) {
 	}
 	cookie = s.RememberBrowser(cookie, fmt.Sprint("staff", browserAccounts+2)) // once more
 	for i := range browserAccounts + 3 {
-		if known := s.knownBrowser(cookie, fmt.Sprint("staff", i)) != ""; known != (i >= 3) {
+		if known := s.knownBrowser(WebAttempt{Browser: cookie}, fmt.Sprint("staff", i)) != ""; known != (i >= 3) {
 			t.Errorf("staff%d: known %v", i, known)
 		}
 	}
@@ -178,10 +178,10 @@ func TestKnownBrowsers(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, bad := range []string{"", "x", "..", strings.Repeat("A", 22), strings.Repeat("x.", 1000), other.RememberBrowser("", "ana")} {
-		if s.knownBrowser(bad, "ana") != "" {
+		if s.knownBrowser(WebAttempt{Browser: bad}, "ana") != "" {
 			t.Errorf("%.40q is known", bad)
 		}
-		if s.knownBrowser(s.RememberBrowser(bad, "ana"), "ana") == "" {
+		if s.knownBrowser(WebAttempt{Browser: s.RememberBrowser(bad, "ana")}, "ana") == "" {
 			t.Errorf("after %.40q nothing is remembered", bad)
 		}
 	}
