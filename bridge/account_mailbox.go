@@ -16,18 +16,11 @@ const newestShown = 5
 // unconfirmed is the trouble of an account whose mailbox nobody has recognised yet.
 const unconfirmed = "no e-mail is read until somebody has confirmed that the mailbox is the library's, on the account's page or with refdesk mail confirm"
 
-// MailboxView is what somebody sees of an account's mailbox before the desk may read it.
-type MailboxView struct {
-	Address string
-	Version uint64 // of the account, for desk.ConfirmMailbox
-	Newest  []inbox.Headline
-}
-
 // ViewMailbox opens an account's mailbox and returns its newest subjects, by which somebody who manages the desk recognises whose it is. The
 // mailbox stays as it is.
-func (b *Bridge) ViewMailbox(ctx context.Context, by desk.Actor, id string) (MailboxView, error) {
+func (b *Bridge) ViewMailbox(ctx context.Context, by desk.Actor, id string) (desk.MailboxView, error) {
 	if b.cfg.NoAccounts {
-		return MailboxView{}, ErrNoAccounts
+		return desk.MailboxView{}, ErrNoAccounts
 	}
 	err := b.store.View(ctx, by, func(r desk.Reader) error {
 		_, err := r.MailAccount(id)
@@ -37,18 +30,18 @@ func (b *Bridge) ViewMailbox(ctx context.Context, by desk.Actor, id string) (Mai
 		err = b.accounts.read(ctx)
 	}
 	if err != nil {
-		return MailboxView{}, err
+		return desk.MailboxView{}, err
 	}
 	a := b.accounts.named(id)
 	switch {
 	case a == nil:
-		return MailboxView{}, &desk.Error{Code: desk.NotFound, Field: "account"}
+		return desk.MailboxView{}, &desk.Error{Code: desk.NotFound, Field: "account"}
 	case a.IMAP == "":
-		return MailboxView{}, &oauth.Error{Why: "the desk reads no mailbox of this account", Final: true}
+		return desk.MailboxView{}, &oauth.Error{Why: "the desk reads no mailbox of this account", Final: true}
 	}
-	v := MailboxView{Address: a.MailboxUser(), Version: a.Version}
+	v := desk.MailboxView{Address: a.MailboxUser(), Version: a.Version}
 	if v.Newest, err = inbox.Newest(ctx, a.mailbox(), newestShown); err != nil {
-		return MailboxView{}, &oauth.Error{Why: "the mailbox " + v.Address + " can't be opened: " + oneLine(err.Error())}
+		return desk.MailboxView{}, &oauth.Error{Why: "the mailbox " + v.Address + " can't be opened: " + oneLine(err.Error())}
 	}
 	return v, nil
 }

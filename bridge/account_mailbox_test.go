@@ -57,7 +57,7 @@ func TestSharedMailboxWaitsForSomebody(t *testing.T) {
 		ID: "help", Address: "desk@desk.test", Provider: desk.ProviderMicrosoft, Server: "127.0.0.1:9", TLS: "none", IMAP: addr, IMAPTLS: "none", SignIn: desk.MailOAuth,
 		User: "ana@desk.test", Client: mailtest.ClientID, TokenURL: m.URL("token"), AuthURL: m.URL("authorize"), DeviceURL: m.URL("devicecode"),
 	}
-	if err := r.b.SetAccount(t.Context(), boss, a, NewSecrets{Client: mailtest.ClientSecret}); err != nil {
+	if err := r.b.SetAccount(t.Context(), boss, a, desk.MailSecrets{Client: mailtest.ClientSecret}); err != nil {
 		t.Fatal(err)
 	}
 	d, err := r.b.BeginDevice(t.Context(), boss, "help")

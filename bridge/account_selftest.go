@@ -4,7 +4,6 @@ package bridge
 
 import (
 	"context"
-	"fmt"
 	"strings"
 
 	"refdesk/bridge/oauth"
@@ -50,7 +49,7 @@ func (b *Bridge) TestAccount(ctx context.Context, by desk.Actor, id string) erro
 }
 
 // ErrNoAccounts is a test on a desk that leaves its accounts alone.
-var ErrNoAccounts = fmt.Errorf("this desk leaves its mail accounts alone (mail.accounts = false)")
+var ErrNoAccounts = &oauth.Error{Why: "this desk leaves its mail accounts alone, since its configuration says mail.accounts = false", Final: true}
 
 // Testing says whether this node is testing an account.
 func (b *Bridge) Testing(id string) bool {

@@ -18,12 +18,9 @@ import (
 // signInTime is how long somebody may take to sign in at the provider.
 const signInTime = 30 * time.Minute
 
-// NewSecrets are what somebody typed for a mail account; "" = as it was.
-type NewSecrets struct{ Password, IMAPPassword, Client string }
-
 // SetAccount makes a mail account or changes it, for somebody who may. If an account sends its secrets elsewhere than before, they have to be
 // typed again, and the refusal names the field. Whoever has signed in there does so again, too.
-func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed NewSecrets) error {
+func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed desk.MailSecrets) error {
 	if a.Provider == desk.ProviderGoogle {
 		typed.Password = strings.Join(strings.Fields(typed.Password), "") // Google shows app passwords in groups of four letters
 		if a.SignIn == desk.MailApp && typed.Client != "" {
@@ -44,7 +41,7 @@ func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccou
 		}
 	}
 	c := &desk.SetMailAccount{Account: a}
-	if typed != (NewSecrets{}) || a.Version == 0 || moved {
+	if typed != (desk.MailSecrets{}) || a.Version == 0 || moved {
 		if c.Secret, err = b.accounts.seal(forSecret(a.ID), x); err != nil {
 			return err
 		}
@@ -56,7 +53,7 @@ func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccou
 }
 
 // secretFor is what an account signs in with after a change. Moved says that it goes elsewhere than before.
-func (b *Bridge) secretFor(ctx context.Context, a desk.MailAccount, typed NewSecrets) (x mailSecret, moved bool, err error) {
+func (b *Bridge) secretFor(ctx context.Context, a desk.MailAccount, typed desk.MailSecrets) (x mailSecret, moved bool, err error) {
 	if a.Version != 0 {
 		var was *desk.MailAccount
 		was, x, _, err = b.accounts.secret(ctx, a.ID)
@@ -179,28 +176,21 @@ func (b *Bridge) FinishSignIn(ctx context.Context, by desk.Actor, redirect, stat
 	})
 }
 
-// DeviceSignIn is a code that somebody types at an address, on any device. Handle is for FinishDevice.
-type DeviceSignIn struct {
-	URL, Code, Handle string
-	Every             time.Duration // between two calls of FinishDevice
-	Expires           time.Time
-}
-
 // BeginDevice begins a sign-in by a code.
-func (b *Bridge) BeginDevice(ctx context.Context, by desk.Actor, id string) (DeviceSignIn, error) {
+func (b *Bridge) BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailCode, error) {
 	a, err := b.providerOf(ctx, by, id)
 	if err != nil {
-		return DeviceSignIn{}, err
+		return desk.MailCode{}, err
 	}
 	d, err := a.client.Device(ctx)
 	if err != nil {
-		return DeviceSignIn{}, err
+		return desk.MailCode{}, err
 	}
 	if d.Expires.IsZero() {
 		d.Expires = time.Now().Add(signInTime)
 	}
 	handle, err := b.sealSignIn(signIn{Account: id, Version: a.Version, By: by.ID, Code: d.Code, Expires: d.Expires})
-	return DeviceSignIn{URL: d.URL, Code: d.UserCode, Handle: handle, Every: d.Every, Expires: d.Expires}, err
+	return desk.MailCode{URL: d.URL, Code: d.UserCode, Handle: handle, Every: d.Every, Expires: d.Expires}, err
 }
 
 // FinishDevice looks once whether the code has been typed; oauth.ErrPending if not yet.

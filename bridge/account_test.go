@@ -34,7 +34,7 @@ func newModern(t *testing.T) (*real, *mailtest.Provider) {
 	err := r.b.SetAccount(t.Context(), boss, desk.MailAccount{
 		ID: "help", Address: "help@desk.test", Server: mailtest.Loopback(r.post.Submission), TLS: outbox.StartTLS, IMAP: mailtest.Loopback(r.box.IMAP),
 		IMAPTLS: outbox.StartTLS, User: "desk", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: p.URL("token"), DeviceURL: p.URL("device"), AuthURL: p.URL("authorize"),
-	}, NewSecrets{Client: "client secret"})
+	}, desk.MailSecrets{Client: "client secret"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func TestAccountsAreLeftAlone(t *testing.T) {
 	r.make()
 	if err := r.b.SetAccount(t.Context(), boss, desk.MailAccount{
 		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", IMAP: "127.0.0.1:9", SignIn: desk.MailApp, Client: "refdesk", TokenURL: p.URL("token"),
-	}, NewSecrets{Client: "client secret"}); err != nil {
+	}, desk.MailSecrets{Client: "client secret"}); err != nil {
 		t.Fatal(err)
 	}
 	r.run()
@@ -176,7 +176,7 @@ func TestSignInOnThePage(t *testing.T) {
 	a := desk.MailAccount{
 		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: p.URL("token"), AuthURL: p.URL("authorize"),
 	}
-	if err := r.b.SetAccount(t.Context(), boss, a, NewSecrets{Client: "client secret"}); err != nil {
+	if err := r.b.SetAccount(t.Context(), boss, a, desk.MailSecrets{Client: "client secret"}); err != nil {
 		t.Fatal(err)
 	}
 	const redirect = "https://staff.desk.test/mail-accounts/signed-in"
@@ -206,7 +206,7 @@ func TestSignInOnThePage(t *testing.T) {
 	}
 	a.TokenURL = "http://login.example/token"
 	a.Version = 1
-	if err := r.b.SetAccount(t.Context(), boss, a, NewSecrets{}); err == nil {
+	if err := r.b.SetAccount(t.Context(), boss, a, desk.MailSecrets{}); err == nil {
 		t.Error("secrets may go readable over the network")
 	}
 }
@@ -215,7 +215,9 @@ func TestSignInOnThePage(t *testing.T) {
 func TestChangedAddressAsksForTheSecret(t *testing.T) {
 	r := &real{rig: newRig(t)}
 	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
-	set := func(a desk.MailAccount, typed NewSecrets) error { return r.b.SetAccount(t.Context(), boss, a, typed) }
+	set := func(a desk.MailAccount, typed desk.MailSecrets) error {
+		return r.b.SetAccount(t.Context(), boss, a, typed)
+	}
 	has := func(id string) mailSecret {
 		t.Helper()
 		_, x, _, err := r.b.accounts.secret(t.Context(), id)
@@ -231,15 +233,15 @@ func TestChangedAddressAsksForTheSecret(t *testing.T) {
 		}
 	}
 	own := desk.MailAccount{ID: "own", Address: "own@desk.test", Server: "mail.desk.test:587", TLS: outbox.StartTLS, SignIn: desk.MailPassword}
-	if err := set(own, NewSecrets{Password: "for the first"}); err != nil {
+	if err := set(own, desk.MailSecrets{Password: "for the first"}); err != nil {
 		t.Fatal(err)
 	}
 	own.Version = 1
 	old := r.b.accounts.list()[0]
 	own.Server = "mail.elsewhere.test:587"
-	asks(set(own, NewSecrets{}), "password")
-	asks(set(own, NewSecrets{Client: "something else"}), "password")
-	if err := set(own, NewSecrets{Password: "for the second"}); err != nil || has("own").Password != "for the second" {
+	asks(set(own, desk.MailSecrets{}), "password")
+	asks(set(own, desk.MailSecrets{Client: "something else"}), "password")
+	if err := set(own, desk.MailSecrets{Password: "for the second"}); err != nil || has("own").Password != "for the second" {
 		t.Errorf("%v; it has %+v", err, has("own"))
 	}
 	if x, _, err := old.secret(t.Context()); !errors.Is(err, errMoved) || x != (mailSecret{}) {
@@ -251,7 +253,7 @@ func TestChangedAddressAsksForTheSecret(t *testing.T) {
 	help := desk.MailAccount{
 		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: p.URL("token"), AuthURL: p.URL("authorize"),
 	}
-	if err := set(help, NewSecrets{Client: "client secret"}); err != nil {
+	if err := set(help, desk.MailSecrets{Client: "client secret"}); err != nil {
 		t.Fatal(err)
 	}
 	const redirect = "https://staff.desk.test/mail-accounts/signed-in"
@@ -269,9 +271,9 @@ func TestChangedAddressAsksForTheSecret(t *testing.T) {
 		t.Fatalf("%v; it has %+v", err, has("help"))
 	}
 	help.Version, help.TokenURL = 1, "https://login.elsewhere.test/token"
-	asks(set(help, NewSecrets{}), "client_secret")
+	asks(set(help, desk.MailSecrets{}), "client_secret")
 	err := signIn(func() {
-		if err := set(help, NewSecrets{Client: "another"}); err != nil {
+		if err := set(help, desk.MailSecrets{Client: "another"}); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -295,7 +297,7 @@ func TestTroubleIsTold(t *testing.T) {
 	defer end()
 	if err := r.b.SetAccount(t.Context(), boss, desk.MailAccount{
 		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: hook.URL, SecretEnds: desk.At(r.desk.Now().Add(3 * 24 * time.Hour)),
-	}, NewSecrets{}); err != nil {
+	}, desk.MailSecrets{}); err != nil {
 		t.Fatal(err)
 	}
 	want := map[string]bool{"is at a standstill: nobody has signed in yet": true, "ends in 7 days": true}

@@ -63,7 +63,7 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) er
 // changeLetter writes the mail of a notice. link is that of "That wasn't me".
 func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (Letter, error) {
 	p, errStaff := r.StaffMember(n.Account)
-	library, errName := r.Setting("desk.name")
+	library, errName := r.Setting(desk.NameSetting)
 	if err := errors.Join(errStaff, errName); err != nil {
 		return Letter{}, err
 	}

@@ -73,7 +73,7 @@ func (b *Bridge) letter(ctx context.Context, l Letter) (*desk.QueueNotice, error
 		if from, err = b.writesFrom(r, b.defaultDepartment(r)); err != nil {
 			return err
 		}
-		library, err = r.Setting("desk.name")
+		library, err = r.Setting(desk.NameSetting)
 		return err
 	})
 	if err != nil {

@@ -33,7 +33,7 @@ func newOffice(t *testing.T) *office {
 		ID: "help", Address: "desk@desk.test", Provider: desk.ProviderMicrosoft, SignIn: desk.MailOAuth, User: "ana@desk.test", Client: mailtest.ClientID,
 		Server: mailtest.Loopback(o.exchange.SMTP), TLS: outbox.StartTLS, IMAP: mailtest.Loopback(o.exchange.IMAP), IMAPTLS: outbox.TLS,
 		TokenURL: o.identity.URL("token"), AuthURL: o.identity.URL("authorize"), DeviceURL: o.identity.URL("devicecode"),
-	}, NewSecrets{Client: mailtest.ClientSecret})
+	}, desk.MailSecrets{Client: mailtest.ClientSecret})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -134,11 +134,11 @@ func TestRefusedSignInDoesNotLoop(t *testing.T) {
 func TestWaysToSignInAtGoogle(t *testing.T) {
 	for name, tc := range map[string]struct {
 		signIn desk.MailSignIn
-		typed  func(*mailtest.Google) NewSecrets
+		typed  func(*mailtest.Google) desk.MailSecrets
 	}{
-		"app password":    {desk.MailPassword, func(*mailtest.Google) NewSecrets { return NewSecrets{Password: "abcd efgh ijkl mnop"} }},
-		"desktop client":  {desk.MailOAuth, func(*mailtest.Google) NewSecrets { return NewSecrets{Client: mailtest.ClientSecret} }},
-		"service account": {desk.MailApp, func(g *mailtest.Google) NewSecrets { return NewSecrets{Client: g.ServiceAccountKey()} }},
+		"app password":    {desk.MailPassword, func(*mailtest.Google) desk.MailSecrets { return desk.MailSecrets{Password: "abcd efgh ijkl mnop"} }},
+		"desktop client":  {desk.MailOAuth, func(*mailtest.Google) desk.MailSecrets { return desk.MailSecrets{Client: mailtest.ClientSecret} }},
+		"service account": {desk.MailApp, func(g *mailtest.Google) desk.MailSecrets { return desk.MailSecrets{Client: g.ServiceAccountKey()} }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, gmail, google := newRig(t), mailtest.StartGmail(t), mailtest.StartGoogle(t)

@@ -28,7 +28,7 @@ func (b *Bridge) libraryName(r desk.Reader, department string) (string, error) {
 	if name := b.local.Load().FromName; name != "" {
 		return name, nil
 	}
-	name, err := r.Setting("desk.name")
+	name, err := r.Setting(desk.NameSetting)
 	if name == "" {
 		name = b.cfg.Domain
 	}

@@ -23,7 +23,7 @@ const deskAddress = "desk@desk.test"
 // site is a mail server, or what stands in for a provider, on which the whole way of a mail is tried. A trouble that it can't have is nil.
 type site struct {
 	account desk.MailAccount
-	secrets NewSecrets
+	secrets desk.MailSecrets
 	signIn  func(*way) // somebody signs in for the account; nil = nobody has to
 	trust   *tls.Config
 	sent    string // its folder for sent mail
@@ -64,7 +64,7 @@ func newDovecotSite(t *testing.T) *site {
 	}
 	return &site{
 		account: desk.MailAccount{Server: mailtest.Loopback(post.Submission), IMAP: mailtest.Loopback(box.IMAP), IMAPTLS: outbox.StartTLS, User: "desk", SignIn: desk.MailPassword},
-		secrets: NewSecrets{Password: "deskpw"}, trust: box.Trust, sent: "Sent", copies: desk.MailFactNo, inject: post.Inject,
+		secrets: desk.MailSecrets{Password: "deskpw"}, trust: box.Trust, sent: "Sent", copies: desk.MailFactNo, inject: post.Inject,
 		mails: func(address, folder string) []string {
 			name, _, _ := strings.Cut(address, "@")
 			return box.Mails(name, folder)
@@ -101,7 +101,7 @@ func newDovecotSite(t *testing.T) *site {
 func standIn(s *mailtest.StandIn, sent string) *site {
 	return &site{
 		account: desk.MailAccount{Server: mailtest.Loopback(s.SMTP), IMAP: mailtest.Loopback(s.IMAP), IMAPTLS: outbox.TLS, SignIn: desk.MailPassword},
-		secrets: NewSecrets{Password: "deskpw"}, trust: s.Trust, sent: sent, copies: desk.MailFactYes, inject: s.Inject, mails: s.Mails,
+		secrets: desk.MailSecrets{Password: "deskpw"}, trust: s.Trust, sent: sent, copies: desk.MailFactYes, inject: s.Inject, mails: s.Mails,
 		hangUp: func() { s.HangUp(deskAddress) }, setPassword: func(p string) { s.SetPassword(deskAddress, p) }, throttle: s.Throttle,
 		renameFolder: func(from, to string) { s.RenameFolder(deskAddress, from, to) },
 		renumber:     func() { s.Renumber(deskAddress, "") },
@@ -120,7 +120,7 @@ func newExchangeSite(t *testing.T) *site {
 	exchange.Authenticate(identity.Authenticate)
 	s := standIn(exchange, "Sent Items")
 	s.setPassword, s.revoke = nil, func() { identity.Revoke(false) }
-	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderMicrosoft, desk.MailApp, mailtest.ClientID, NewSecrets{Client: mailtest.ClientSecret}
+	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderMicrosoft, desk.MailApp, mailtest.ClientID, desk.MailSecrets{Client: mailtest.ClientSecret}
 	s.account.Tenant = "library.example"
 	s.account.TokenURL, s.account.AuthURL, s.account.DeviceURL = identity.URL("token"), identity.URL("authorize"), identity.URL("devicecode")
 	return s
@@ -135,7 +135,7 @@ func newSharedSite(t *testing.T) *site {
 	exchange.Authenticate(identity.Authenticate)
 	s := standIn(exchange, "Sent Items")
 	s.setPassword, s.revoke, s.copies = nil, func() { identity.Revoke(false) }, desk.MailFactNo
-	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderMicrosoft, desk.MailOAuth, mailtest.ClientID, NewSecrets{Client: mailtest.ClientSecret}
+	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderMicrosoft, desk.MailOAuth, mailtest.ClientID, desk.MailSecrets{Client: mailtest.ClientSecret}
 	s.account.Tenant = "library.example"
 	s.account.TokenURL, s.account.AuthURL, s.account.DeviceURL = identity.URL("token"), identity.URL("authorize"), identity.URL("devicecode")
 	s.account.User = "ana@desk.test"
@@ -165,7 +165,7 @@ func newGmailSite(t *testing.T) *site {
 	gmail.Authenticate(google.Authenticate)
 	s := standIn(gmail, "[Gmail]/Sent Mail")
 	s.setPassword, s.revoke = nil, func() { google.Revoke(false) }
-	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderGoogle, desk.MailApp, mailtest.ClientID, NewSecrets{Client: google.ServiceAccountKey()}
+	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderGoogle, desk.MailApp, mailtest.ClientID, desk.MailSecrets{Client: google.ServiceAccountKey()}
 	s.account.TokenURL, s.account.AuthURL = google.URL("token"), google.URL("authorize")
 	return s
 }

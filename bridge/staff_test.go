@@ -20,7 +20,7 @@ func (r *rig) staffByMail(address string) {
 	r.desk.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account: "ana", Name: "Ana Lima", PublicName: "Ana", Email: address, Role: desk.RoleOperator, Departments: []string{"reference"},
 	}})
-	r.desk.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.StaffMailOn}})
+	r.desk.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
 	r.desk.Staff("ana", &desk.SetStaffMail{Account: "ana", On: true})
 }
 

@@ -15,23 +15,12 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// NewWebhook is a webhook as somebody types it.
-type NewWebhook struct {
-	ID          string // "" = made of its address
-	Kind        desk.WebhookKind
-	URL         string
-	Room, Token string // of Matrix
-	Types       []desk.WebhookType
-	Department  string
-	Text        bool
-}
-
 // secretBytes is the length of the key that signs messages, as Standard Webhooks wants it.
 const secretBytes = 32
 
 // AddWebhook adds a webhook, and returns its name and the secret with which a program checks what it gets; "" for channels. The secret can't be
 // read again.
-func (b *Bridge) AddWebhook(ctx context.Context, by desk.Actor, x NewWebhook) (id, secret string, err error) {
+func (b *Bridge) AddWebhook(ctx context.Context, by desk.Actor, x desk.NewWebhook) (id, secret string, err error) {
 	t, err := target.Typed(target.Kind(x.Kind), x.URL, x.Room, x.Token)
 	if err != nil {
 		return "", "", &WebhookMistake{err}
@@ -65,6 +54,9 @@ func (b *Bridge) AddWebhook(ctx context.Context, by desk.Actor, x NewWebhook) (i
 type WebhookMistake struct{ Err error }
 
 func (e *WebhookMistake) Error() string { return e.Err.Error() }
+
+// Reason says what is wrong, for people.
+func (e *WebhookMistake) Reason() string { return e.Error() }
 
 // Unwrap returns what is wrong with the address.
 func (e *WebhookMistake) Unwrap() error { return e.Err }

@@ -85,7 +85,7 @@ func newHookRig(t *testing.T) *rig {
 	return r
 }
 
-func (r *rig) hook(l *listener, x NewWebhook) string {
+func (r *rig) hook(l *listener, x desk.NewWebhook) string {
 	r.t.Helper()
 	x.Kind, x.URL = desk.WebhookProgram, l.url
 	id, secret, err := r.b.AddWebhook(r.t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, x)
@@ -99,8 +99,8 @@ func (r *rig) hook(l *listener, x NewWebhook) string {
 // TestWebhookQuotesOnlyIfAsked: numbers and a link, and the patron's words only where an admin wants them.
 func TestWebhookQuotesOnlyIfAsked(t *testing.T) {
 	r, plain, quoting := newHookRig(t), newListener(t), newListener(t)
-	r.hook(plain, NewWebhook{Types: desk.WebhookTypes()})
-	r.hook(quoting, NewWebhook{Types: desk.WebhookTypes(), Text: true})
+	r.hook(plain, desk.NewWebhook{Types: desk.WebhookTypes()})
+	r.hook(quoting, desk.NewWebhook{Types: desk.WebhookTypes(), Text: true})
 	r.run()
 	ticket := r.desk.Ask("Mia", "mia@patron.example", "Where is my thesis?")
 	h := plain.next(t)
@@ -123,7 +123,7 @@ func TestWebhookQuotesOnlyIfAsked(t *testing.T) {
 // came later.
 func TestWebhookAfterANewLeader(t *testing.T) {
 	r, l := newHookRig(t), newListener(t)
-	id := r.hook(l, NewWebhook{Types: desk.WebhookTypes()})
+	id := r.hook(l, desk.NewWebhook{Types: desk.WebhookTypes()})
 	l.status.Store(http.StatusBadGateway)
 	end := r.run()
 	ticket := r.desk.Ask("Mia", "mia@patron.example", "Where?")
@@ -148,7 +148,7 @@ func TestWebhookAfterANewLeader(t *testing.T) {
 // TestWebhookIsTestedAtOnce: whoever has mended their program needn't wait until the desk would try again, and the test comes before what waits.
 func TestWebhookIsTestedAtOnce(t *testing.T) {
 	r, l := newHookRig(t), newListener(t)
-	id := r.hook(l, NewWebhook{Types: desk.WebhookTypes()})
+	id := r.hook(l, desk.NewWebhook{Types: desk.WebhookTypes()})
 	l.status.Store(http.StatusServiceUnavailable)
 	r.run()
 	for range 3 {
@@ -180,13 +180,13 @@ func TestWebhookIntoTheLibrarysNetwork(t *testing.T) {
 	r, l := newHookRig(t), newListener(t)
 	r.cfg.InnerNetworks = nil
 	r.make()
-	id := r.hook(l, NewWebhook{Types: desk.WebhookTypes()})
+	id := r.hook(l, desk.NewWebhook{Types: desk.WebhookTypes()})
 	r.run()
 	status, err := r.b.TryWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, id)
 	if err != nil || status.Taken || !strings.Contains(status.Answer, "isn't public") || len(l.got) > 0 {
 		t.Errorf("%+v, %v", status, err)
 	}
-	for _, x := range []NewWebhook{{Kind: desk.WebhookProgram, URL: "http://library.example"}, {Kind: desk.WebhookMatrix, URL: "https://m.example"}, {Kind: "pigeon", URL: "https://x.example"}} {
+	for _, x := range []desk.NewWebhook{{Kind: desk.WebhookProgram, URL: "http://library.example"}, {Kind: desk.WebhookMatrix, URL: "https://m.example"}, {Kind: "pigeon", URL: "https://x.example"}} {
 		var mistake *WebhookMistake
 		if _, _, err := r.b.AddWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, x); !errors.As(err, &mistake) {
 			t.Errorf("%+v: %v", x, err)

@@ -119,13 +119,13 @@ func TestTroubleOnTheWay(t *testing.T) {
 				w.hangUp()
 				w.troubled("sign-in")
 				w.account.Version++
-				if err := w.b.SetAccount(t.Context(), boss, w.account, NewSecrets{Password: "new"}); err != nil {
+				if err := w.b.SetAccount(t.Context(), boss, w.account, desk.MailSecrets{Password: "new"}); err != nil {
 					t.Fatal(err)
 				}
 				goesOn("a wrong password")
 				w.setPassword("deskpw")
 				w.account.Version++
-				if err := w.b.SetAccount(t.Context(), boss, w.account, NewSecrets{Password: "deskpw"}); err != nil {
+				if err := w.b.SetAccount(t.Context(), boss, w.account, desk.MailSecrets{Password: "deskpw"}); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -31,7 +31,7 @@ func TestOneNode(t *testing.T) {
 	}
 	var name string
 	err := d.nodes["n0"].View(context.Background(), admin(), func(r desk.Reader) (err error) {
-		name, err = r.Setting("desk.name")
+		name, err = r.Setting(desk.NameSetting)
 		return err
 	})
 	if err != nil || name != "Library" {

@@ -30,7 +30,7 @@ type mark struct {
 // markSetting is the name of the setting that holds the mark.
 func (b *Mailbox) markSetting() string {
 	sum := sha256.Sum256([]byte(b.cfg.Addr + "\n" + b.cfg.User + "\n" + b.cfg.Folder))
-	return "mail.box." + hex.EncodeToString(sum[:12])
+	return desk.MailboxSetting + hex.EncodeToString(sum[:12])
 }
 
 func (b *Mailbox) readMark(ctx context.Context) (m *mark, err error) {

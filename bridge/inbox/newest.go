@@ -8,21 +8,15 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/emersion/go-imap/v2"
 
 	"refdesk/bridge/mail"
+	"refdesk/cluster/desk"
 )
 
-// Headline is what an e-mail shows in a list.
-type Headline struct {
-	Subject  string
-	Received time.Time
-}
-
 // Newest returns the headlines of the newest e-mails in a mailbox's folder, at most n, the newest one first. It leaves the mailbox as it is.
-func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]Headline, error) {
+func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]desk.Headline, error) {
 	b := NewMailbox(cfg, nil)
 	l, err := b.dial(ctx)
 	if err != nil {
@@ -30,7 +24,7 @@ func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]Headline, error) {
 	}
 	defer l.close()
 	defer context.AfterFunc(ctx, func() { _ = l.conn.Close() })()
-	var all []Headline
+	var all []desk.Headline
 	err = l.guard(func() error {
 		box, err := l.c.Select(b.cfg.Folder, &imap.SelectOptions{ReadOnly: true}).Wait()
 		if err != nil || box.NumMessages == 0 {
@@ -42,7 +36,7 @@ func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]Headline, error) {
 		got, err := l.c.Fetch(newest, &imap.FetchOptions{InternalDate: true, BodySection: []*imap.FetchItemBodySection{subject}}).Collect()
 		for _, m := range got {
 			header := mail.Parse(ctx, bytes.NewReader(m.FindBodySection(subject)), mail.Options{})
-			all = append(all, Headline{Subject: header.Subject, Received: m.InternalDate})
+			all = append(all, desk.Headline{Subject: header.Subject, Received: desk.At(m.InternalDate)})
 		}
 		return err
 	})

@@ -69,6 +69,9 @@ type Error struct {
 // Error returns the reason.
 func (e *Error) Error() string { return e.Why }
 
+// Reason returns the same, and marks it as meant for people.
+func (e *Error) Reason() string { return e.Why }
+
 // Lasting reports whether somebody has to do something about it.
 func (e *Error) Lasting() bool { return e.Final }
 

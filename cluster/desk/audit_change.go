@@ -128,7 +128,7 @@ func settingFacts(x *Setting) (facts []fact) {
 			facts = append(facts, shown(site, "allowed"))
 		}
 		return facts
-	case strings.HasPrefix(x.Name, clockPrefix), slices.Contains(shownSettings, x.Name):
+	case strings.HasPrefix(x.Name, ClockPrefix), slices.Contains(shownSettings, x.Name):
 		return []fact{{field: "value", value: x.Value}}
 	}
 	return []fact{hidden("value", x.Value)}

@@ -162,7 +162,7 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byAdmin, &desk.ConfirmCard{Library: "north"}, changed("library north")},
 		{byAdmin, &desk.RemoveLibrary{ID: "north"}, changed("library north")},
 		{byAdmin, &desk.SetStaff{Staff: ana}, changed("staff ana")},
-		{byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.StaffMailOn}}, changed("setting staff.mail")},
+		{byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}}, changed("setting staff.mail")},
 		{byAna, &desk.SetStaffMail{Account: "ana", On: true}, "ana changed tickets by e-mail of ana"},
 		{byAdmin, &desk.ChangeSites{Add: []string{"https://library.example"}}, changed("setting sites")},
 		{byAna, &desk.AddDevice{Device: desk.Device{

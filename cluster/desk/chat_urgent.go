@@ -27,10 +27,6 @@ func (u *UrgentChat) table() Table     { return urgentTable }
 func (u *UrgentChat) key() key         { return chatKey(u.Chat) }
 func (u *UrgentChat) entries() []Entry { return nil }
 
-// UrgentContactsSetting is the setting with the contacts for urgent chats: accounts, separated by spaces. Without it they are the
-// administrators.
-const UrgentContactsSetting = "urgent.contacts"
-
 // urgentContacts returns the contacts for urgent chats. There is always one if the desk has an administrator.
 func urgentContacts(src Source) ([]string, error) {
 	set, err := load[Setting](src, UrgentContactsSetting)

@@ -5,9 +5,6 @@ package desk
 // MaxSpecialHours is the longest text of a department's special days, in bytes. It fits several hundred days.
 const MaxSpecialHours = 16 << 10
 
-// SpecialHoursSetting is the prefix of the settings that hold the departments' special days; the department's id follows.
-const SpecialHoursSetting = "special_hours."
-
 // SetSpecialHours replaces a department's special days, on which it has other opening hours than usual, one per line. Package rota
 // defines the format and turns them into the calendar.
 type SetSpecialHours struct{ Department, Text string }

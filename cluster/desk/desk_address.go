@@ -4,10 +4,6 @@ package desk
 
 import "strings"
 
-// AddressSetting is the setting with the address of the whole desk, such as "https://desk.example", where any node may answer. If
-// it is empty, people use the address of a node.
-const AddressSetting = "desk.url"
-
 // maxHost is the length of the longest host name that still works in DNS after the longest prefix, "staff.", is added.
 const maxHost = 253 - 6
 

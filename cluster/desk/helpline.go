@@ -2,11 +2,8 @@
 
 package desk
 
-// HelplineSetting is the desk's helpline: one line that tells patrons in danger where to turn, such as "In danger? Call 112."
-const HelplineSetting = "pages.helpline"
-
 // maxHelpline is the longest helpline of a library, in bytes: as long as a setting.
-const maxHelpline = 1000
+const maxHelpline = maxSetting
 
 // Helpline returns the helpline for a department's patrons: that of its library, or else the desk's; "" if there is none.
 func (r Reader) Helpline(department string) (string, error) {

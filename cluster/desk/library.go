@@ -307,7 +307,7 @@ func (r Reader) LibraryOf(department string) (*Library, error) {
 func (r Reader) LibraryName(department string) (string, error) {
 	l, err := libraryOf(r.src, department)
 	if err != nil || l == nil {
-		return r.Setting("desk.name")
+		return r.Setting(NameSetting)
 	}
 	return l.Name, nil
 }

@@ -2,13 +2,6 @@
 
 package desk
 
-// StaffMailSetting is the setting that lets members of staff get their tickets by e-mail and answer them that way. It is off unless
-// its value is StaffMailOn.
-const (
-	StaffMailSetting = "staff.mail"
-	StaffMailOn      = "on"
-)
-
 // StaffMail records that a member of staff gets their tickets by e-mail. Its Number is in the addresses that their answers go to. Whoever
 // switches it off and on again gets another one: what answers to earlier mails is no longer sent on.
 type StaffMail struct {
@@ -59,7 +52,7 @@ func (x *SetStaffMail) apply(s *state) (Reply, error) {
 
 func (s *state) staffMailOn() bool {
 	set := get[Setting](s, key(StaffMailSetting))
-	return set != nil && set.Value == StaffMailOn
+	return set != nil && set.Value == SettingOn
 }
 
 // staffByMailNumber returns the member of staff whose reply addresses have a number, or nil.

@@ -29,7 +29,7 @@ func newStaffShop(t *testing.T) *staffShop {
 		Account: "ana", Name: "Ana Lima", PublicName: "Ana", Email: anasAddress, Role: desk.RoleOperator, Departments: []string{"reference"},
 	}}))
 	s.refused(ana, &desk.SetStaffMail{Account: "ana", On: true}, desk.Conflict) // off by default
-	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.StaffMailOn}}))
+	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}}))
 	s.refused(ana, &desk.SetStaffMail{Account: "lena", On: true}, desk.NotAllowed)
 	s.switchOn()
 	return s

@@ -6,9 +6,6 @@ package desk
 // for two events.
 const RestoreGap = 1_000_000
 
-// idSetting is the setting with the desk's id.
-const idSetting = "desk.id"
-
 // ID returns the desk's id; "" if it has none yet. A restored desk gets another id.
 func ID(src Source) (string, error) {
 	v, err := load[Setting](src, (&Setting{Name: idSetting}).key())

@@ -7,10 +7,8 @@ import (
 	"time"
 )
 
-// TextYearsSetting is for how many years the desk keeps the texts of chats and tickets after names and addresses were removed.
-// DefaultTextYears applies if it isn't set.
+// The usual value of TextYearsSetting, and the highest.
 const (
-	TextYearsSetting = "texts.years"
 	DefaultTextYears = 10
 	MaxTextYears     = 100
 )

@@ -3,120 +3,13 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 )
 
-// Clock is one of the desk's time limits.
-type Clock uint8
-
-// The clocks. Clocks has their names and defaults; the setting "clock.NAME" changes one.
-const (
-	ClockTyping        Clock = iota // typing hint fades
-	ClockTabHidden                  // "tab hidden" is shown
-	ClockDetach                     // a patron's stream ended → detached
-	ClockPoll                       // a patron's last call → detached
-	ClockGone                       // detached → gone
-	ClockResumable                  // an ended chat may be continued by its patron
-	ClockRingAck                    // ring not received → session counts as lost
-	ClockRingRepeat                 // ring is repeated
-	ClockRingBackup                 // backups ring
-	ClockClaimDeadline              // everyone rings
-	ClockStreamResume               // stream resumption
-	ClockOperatorGrace              // operator unseen → the patron is told
-	ClockRering                     // operator unseen → the chat rings again
-	ClockTransfer                   // a transfer unanswered lapses
-	ClockNodeDown                   // a silent node is down
-	ClockList                       // a numbered list can be answered
-	ClockInvite                     // an invitation holds
-	ClockAutoAway                   // away without a status text still counts as available
-	ClockHeld                       // held text can be sent
-	ClockReopen                     // a patron's line reopens a chat that staff closed
-	ClockSilentTold                 // patron silent → the owner is told
-	ClockSilentWarned               // patron silent → the page asks
-	ClockSilentEnded                // patron silent → the chat ends
-	ClockMissedAgain                // the missed list is told again
-	ClockUndo                       // an action on a chat can be undone
-	ClockAddress                    // a ticket waits for its chat's patron to give an address
-	ClockMailHold                   // an answer by mail can be undone
-	clockCount
-)
-
-// ClockInfo is one row of the table of clocks.
-type ClockInfo struct {
-	Clock   Clock
-	Name    string
-	Default time.Duration
-}
-
-// Clocks returns the table of clocks, in the order of the constants.
-func Clocks() []ClockInfo {
-	return []ClockInfo{
-		{ClockTyping, "typing", 8 * time.Second},
-		{ClockTabHidden, "tab_hidden", 30 * time.Second},
-		{ClockDetach, "patron_detached", 5 * time.Second},
-		{ClockPoll, "patron_polled", 45 * time.Second},
-		{ClockGone, "patron_gone", 90 * time.Second},
-		{ClockResumable, "patron_resumable", 30 * time.Minute},
-		{ClockRingAck, "ring_ack", 5 * time.Second},
-		{ClockRingRepeat, "ring_repeat", 20 * time.Second},
-		{ClockRingBackup, "ring_backup", 40 * time.Second},
-		{ClockClaimDeadline, "claim_deadline", 60 * time.Second},
-		{ClockStreamResume, "stream_resumption", 300 * time.Second},
-		{ClockOperatorGrace, "operator_grace", 60 * time.Second},
-		{ClockRering, "operator_rering", 180 * time.Second},
-		{ClockTransfer, "transfer", 60 * time.Second},
-		{ClockNodeDown, "node_down", 3 * time.Second},
-		{ClockList, "list", 10 * time.Minute},
-		{ClockInvite, "invite", 7 * 24 * time.Hour},
-		{ClockAutoAway, "auto_away", 30 * time.Minute},
-		{ClockHeld, "held", 10 * time.Minute},
-		{ClockReopen, "reopen", 2 * time.Minute},
-		{ClockAddress, "ticket_address", 30 * time.Minute},
-		{ClockMailHold, "mail_hold", 60 * time.Second},
-		{ClockSilentTold, "silent_told", 5 * time.Minute},
-		{ClockSilentWarned, "silent_warned", 10 * time.Minute},
-		{ClockSilentEnded, "silent_ended", 15 * time.Minute},
-		{ClockMissedAgain, "missed_again", time.Hour},
-		{ClockUndo, "undo", 60 * time.Second},
-	}
-}
-
-// clockTable holds the value of each clock.
-type clockTable [clockCount]time.Duration
-
-const clockPrefix = "clock."
-
-// loadClocks returns the table of clocks with the desk's settings applied.
-func loadClocks(src Source) (*clockTable, error) {
-	var t clockTable
-	for _, i := range Clocks() {
-		t[i.Clock] = i.Default
-	}
-	set, err := scan[Setting](src, Range{Prefix: clockPrefix})
-	for _, x := range set {
-		for _, i := range Clocks() {
-			if d, err := time.ParseDuration(x.Value); clockPrefix+i.Name == x.Name && err == nil {
-				t[i.Clock] = d
-			}
-		}
-	}
-	return &t, err
-}
-
-func (s *state) clockTable() *clockTable {
-	if s.clocks == nil {
-		t, err := loadClocks(s.tx)
-		s.fail(err)
-		s.clocks = t
-	}
-	return s.clocks
-}
-
-func (s *state) clock(c Clock) time.Duration { return s.clockTable()[c] }
-
-// Setting is a setting of the whole desk, such as "clock.NAME" (a duration), "desk.name" or "desk.url".
+// Setting is a setting of the whole desk. Their names are in setting_table.go.
 type Setting struct{ Name, Value string }
 
 const settingTable Table = "setting"
@@ -129,14 +22,15 @@ func (x *Setting) entries() []Entry { return nil }
 type SetSetting struct{ Setting Setting }
 
 func (x *SetSetting) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageDesk, Object{}); err != nil {
+	v := x.Setting
+	row, _ := SettingNamed(v.Name)
+	if err := s.authorize(cmp.Or(row.May, ManageDesk), Object{}); err != nil {
 		return Reply{}, err
 	}
-	v := x.Setting
-	if !plain(v.Name, 64) || checkShort(v.Value, "value", 1000) != nil {
+	if !plain(v.Name, 64) || checkShort(v.Value, "value", maxSetting) != nil {
 		return Reply{}, refuseField(Invalid, "setting")
 	}
-	if clock, ok := strings.CutPrefix(v.Name, clockPrefix); ok && v.Value != "" {
+	if clock, ok := strings.CutPrefix(v.Name, ClockPrefix); ok && v.Value != "" {
 		known := slices.ContainsFunc(Clocks(), func(i ClockInfo) bool { return i.Name == clock })
 		if d, err := time.ParseDuration(v.Value); err != nil || d <= 0 || !known {
 			return Reply{}, refuseField(Invalid, v.Name)
@@ -150,7 +44,7 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 	} else {
 		put(s, &v)
 	}
-	if s.meta.Level < level5 || !strings.HasPrefix(v.Name, "mail.box.") || s.env.Actor.Kind != NodeKind { // nodes note how far they have read
+	if s.meta.Level < level5 || !strings.HasPrefix(v.Name, MailboxSetting) || s.env.Actor.Kind != NodeKind { // nodes note how far they have read
 		s.auditChange("setting " + v.Name)
 	}
 	return s.emit(Event{Kind: SettingChanged, Value: v.Name}), nil

@@ -14,9 +14,6 @@ const (
 	maxSite  = 300
 )
 
-// sitesSetting is the setting with the websites that may show the chat button, one per line.
-const sitesSetting = "sites"
-
 // ChangeSites changes which websites may show the chat button. Each is an origin as CleanSite returns it. Adding one that is there and removing
 // one that isn't changes nothing.
 type ChangeSites struct{ Add, Remove []string }

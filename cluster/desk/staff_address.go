@@ -31,10 +31,6 @@ const (
 	AddressNew       AddressState = "new"     // nobody has said anything; there is no record
 )
 
-// StaffDomainSetting names the domain of the library's own XMPP server if everybody there has the same name as at the desk. An admin has
-// confirmed that, so new people needn't be connected one by one.
-const StaffDomainSetting = "staff.xmpp-domain"
-
 // StaffAddress is somebody's account on the library's own XMPP server.
 type StaffAddress struct {
 	Account      string

@@ -9,10 +9,7 @@ import (
 	"time"
 )
 
-// IdleDaysSetting is the number of days without a sign-in at the provider after which accounts of its people are disabled; "" = never.
-const IdleDaysSetting = "sign-in.idle-days"
-
-// The value of that setting on a new desk, and the highest one.
+// The value of IdleDaysSetting on a new desk, and the highest one.
 const (
 	DefaultIdleDays = 90
 	MaxIdleDays     = 3650

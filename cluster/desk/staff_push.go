@@ -8,9 +8,6 @@ import (
 	"time"
 )
 
-// PushSetting is the name of the setting that lets staff have chats ring in closed browsers: "on", or nothing.
-const PushSetting = "push"
-
 // PushKey is the key pair with which the desk signs what it sends to push services (VAPID, RFC 8292). There is one for all nodes: browsers
 // accept messages of the key for which their owners have allowed them, and of no other.
 type PushKey struct {

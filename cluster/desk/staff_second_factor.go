@@ -213,10 +213,7 @@ func (r Reader) SecondFactor(account string) (*SecondFactor, error) {
 	return load[SecondFactor](r.src, staffKey(account))
 }
 
-// SecondFactorSetting is the setting that says who needs a second factor.
-const SecondFactorSetting = "sign-in.second-factor"
-
-// The values of that setting.
+// The values of SecondFactorSetting.
 const (
 	FactorOfAdmins   = "admins"
 	FactorOfEveryone = "everyone"

@@ -5,9 +5,6 @@ package desk
 // MaxSynonyms is the length of the longest text of synonyms, in bytes.
 const MaxSynonyms = 32 << 10
 
-// SynonymsSetting is the setting with the synonyms for searches.
-const SynonymsSetting = "search.synonyms"
-
 // SetSynonyms replaces the synonyms that searches use, one set per line. Package search defines the format of a line. An empty text
 // restores the program's own list.
 type SetSynonyms struct{ Text string }

@@ -493,3 +493,14 @@ func (r Reader) WebhookMessage(w *Webhook, now Time) (due *WebhookMessage, of *E
 	}
 	return nil, nil, next, nil
 }
+
+// NewWebhook is a webhook as somebody types it.
+type NewWebhook struct {
+	ID          string // "" = made of its address
+	Kind        WebhookKind
+	URL         string
+	Room, Token string // of Matrix
+	Types       []WebhookType
+	Department  string
+	Text        bool
+}

@@ -100,7 +100,7 @@ func groups() []group {
 			{"webhook remove", "ID", "remove a webhook", "phone", withDir(webhookRemove)},
 		}},
 		{"Settings and configuration", []command{
-			{"settings", "[NAME VALUE]", "list or change the settings of the whole desk", "texts.years 3", runSettings},
+			{"settings", "[NAME [VALUE]]", "list, explain or change the settings of the whole desk", "texts.years 3", runSettings},
 			{"config", "", "print every configuration key, with its default and what it does", "| less", runConfig},
 			{"check", "", "check a configuration for mistakes", "-c desk/refdesk.toml", runCheck},
 			{"reload", "", "have the running node read its configuration again", "", runReload},

@@ -140,9 +140,11 @@ func mailAdd(ctx context.Context, in *invocation, dir *string) error {
 			return err
 		}
 	}
-	if err := ctl.Call(ctx, *dir, "mail add", a, nil); err != nil {
+	var added node.MailResult
+	if err := ctl.Call(ctx, *dir, "mail add", a, &added); err != nil {
 		return err
 	}
+	a.ID = added.ID
 	next := "refdesk mail test " + a.ID
 	if a.SignIn == desk.MailOAuth {
 		next = "refdesk mail sign-in " + a.ID + ", or the staff pages under Mail accounts"
@@ -187,7 +189,7 @@ func mailSignIn(ctx context.Context, in *invocation, dir *string) error {
 	if err != nil {
 		return err
 	}
-	var code node.MailCode
+	var code desk.MailCode
 	if err := ctl.Call(ctx, *dir, "mail code", node.MailName{ID: id}, &code); err != nil {
 		return err
 	}
@@ -209,7 +211,7 @@ func mailSignIn(ctx context.Context, in *invocation, dir *string) error {
 }
 
 // waitForCode shows a code, and waits until somebody has entered it.
-func waitForCode(ctx context.Context, in *invocation, dir string, code node.MailCode) (is node.MailSignedIn, err error) {
+func waitForCode(ctx context.Context, in *invocation, dir string, code desk.MailCode) (is node.MailSignedIn, err error) {
 	fmt.Fprintf(in.stdout, "Open %s on any device, type the code %s, and sign in as the mailbox, or as the person who may use it.\n", code.URL, code.Code)
 	for every := code.Every; time.Now().Before(code.Expires); every += is.Slower {
 		select {

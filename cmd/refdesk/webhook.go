@@ -19,9 +19,9 @@ func webhookAdd(ctx context.Context, in *invocation, dir *string) error {
 	for _, t := range desk.WebhookTypes() {
 		known = append(known, string(t))
 	}
-	var a node.WebhookArgs
+	var a desk.NewWebhook
 	f := in.flags
-	f.StringVar(&a.Kind, "kind", string(desk.WebhookProgram), "webhook for a program, or teams, slack, ntfy or matrix")
+	f.StringVar((*string)(&a.Kind), "kind", string(desk.WebhookProgram), "webhook for a program, or teams, slack, ntfy or matrix")
 	f.StringVar(&a.ID, "id", "", "short name for the webhook (default: made of the address)")
 	events := f.String("events", "", "what it is told, separated by commas: "+strings.Join(known, ", ")+" (default: all for a program, alarm for the others)")
 	f.StringVar(&a.Department, "department", "", "only about this department, `ID`")
@@ -35,10 +35,13 @@ func webhookAdd(ctx context.Context, in *invocation, dir *string) error {
 	if len(words) == 0 {
 		return usagef("give the address that gets the messages, such as https://hooks.example/abc")
 	}
-	a.URL, a.Events = words[0], commas(*events)
-	if len(a.Events) == 0 {
-		if a.Events = known; a.Kind != string(desk.WebhookProgram) {
-			a.Events = []string{string(desk.WebhookAlarm)}
+	a.URL = words[0]
+	for _, t := range commas(*events) {
+		a.Types = append(a.Types, desk.WebhookType(t))
+	}
+	if len(a.Types) == 0 {
+		if a.Types = desk.WebhookTypes(); a.Kind != desk.WebhookProgram {
+			a.Types = []desk.WebhookType{desk.WebhookAlarm}
 		}
 	}
 	if a.Token, err = secretIn(*token); err != nil {

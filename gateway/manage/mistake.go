@@ -30,8 +30,8 @@ type words map[string]string
 
 // explain makes a Mistake of a refusal that concerns the input. Where the deed has no sentence for it, it gets the desk's usual one.
 func (w words) explain(err error) error {
-	var e *desk.Error
-	if !errors.As(err, &e) || e.Code != desk.Invalid && e.Code != desk.Exists && e.Code != desk.NotFound && e.Code != desk.Busy {
+	e, refused := errors.AsType[*desk.Error](err)
+	if _, explained := errors.AsType[*Mistake](err); explained || !refused || e.Code != desk.Invalid && e.Code != desk.Exists && e.Code != desk.NotFound && e.Code != desk.Busy {
 		return err
 	}
 	return &Mistake{e.Code, e.Field, cmp.Or(w[string(e.Code)+" "+e.Field], w[e.Field], wording.RefusalSentence(e))}

@@ -171,7 +171,6 @@ var refusals = []refusal{
 	{desk.Invalid, "state", "a ticket's state is new, open, pending or closed"},
 	{desk.Invalid, "to", "they already have chat $chat"},
 	{desk.Invalid, "department", "chat $chat is already in that department"},
-	{desk.Invalid, desk.AddressSetting, "write the address with a host name and nothing behind it, such as https://desk.example"},
 	{desk.Invalid, "", "the $field can't be used as it is"},
 	{desk.Invalid, "", "the desk couldn't make sense of it"},
 

@@ -11,11 +11,9 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
-	"strings"
 
 	"github.com/google/renameio/v2"
 
-	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node"
 )
@@ -199,18 +197,6 @@ func (p *plan) config(i int) config.Config {
 		}
 	}
 	return c
-}
-
-// settings returns the desk's settings that differ from their defaults.
-func (p *plan) settings() []desk.Setting {
-	out := []desk.Setting{{Name: "desk.name", Value: deskName}}
-	for _, set := range p.options.Set {
-		key, value, _ := strings.Cut(set, "=")
-		if clock, ok := strings.CutPrefix(key, "clocks."); ok {
-			out = append(out, desk.Setting{Name: "clock." + clock, Value: strings.Trim(value, `"`)})
-		}
-	}
-	return out
 }
 
 // desk describes the running demo.

@@ -134,7 +134,7 @@ func (p *plan) seed(ctx context.Context) error {
 	if err := call(ctx, dir, "authority set", node.AuthorityArgs{Cert: p.ca.Cert, Key: p.ca.Key}, nil); err != nil && !exists(err) {
 		return fmt.Errorf("authority of the nodes: %w", err)
 	}
-	settings := p.settings()
+	var settings []desk.Setting
 	var replies []desk.Canned
 	for i, d := range departments() {
 		err := call(ctx, dir, "department add", d, nil)
@@ -142,7 +142,7 @@ func (p *plan) seed(ctx context.Context) error {
 			return fmt.Errorf("department %s: %w", d.ID, err)
 		}
 		if i == 0 && err == nil {
-			settings, replies = append(settings, setup.NewDesk()...), setup.NewReplies()
+			settings, replies = setup.NewDesk(), setup.NewReplies()
 		}
 	}
 	for _, s := range settings {

@@ -4,8 +4,7 @@ package e2e
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -18,9 +17,7 @@ import (
 	"strings"
 	"testing"
 
-	domain "refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
-	"refdesk/cmd/internal/ctl"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -58,13 +55,11 @@ func TestExamplesOfTheAPI(t *testing.T) {
 
 	home := t.TempDir()
 	node := filepath.Join(r.Dir, r.Nodes[0].ID)
-	secret := sha256.Sum256([]byte("secret"))
 	err := errors.Join(
 		os.Mkdir(filepath.Join(home, "bin"), 0o700),
 		os.Symlink(binary(t), filepath.Join(home, "bin/refdesk")),
 		os.Symlink(filepath.Join(node, "data"), filepath.Join(home, "data")),
 		os.WriteFile(filepath.Join(home, ".curlrc"), []byte("fail-with-body\nsilent\nshow-error\nmax-time = 60\n"), 0o600),
-		ctl.Call(t.Context(), filepath.Join(node, "data"), "setting set", domain.Setting{Name: "figures.address", Value: hex.EncodeToString(secret[:])}, nil),
 	)
 	if err != nil {
 		t.Fatal(err)
@@ -74,7 +69,7 @@ func TestExamplesOfTheAPI(t *testing.T) {
 		t.Fatal(err)
 	}
 	listener := strconv.Itoa(freePorts(t, 1))
-	own := strings.NewReplacer("localhost:8080", "localhost:"+at.Port(), "/figures/SECRET", "/figures/secret", "9000", listener)
+	own := strings.NewReplacer("localhost:8080", "localhost:"+at.Port(), "/figures/SECRET", figuresAddress(t, r), "9000", listener)
 	script := "set -e\n" + answerLine.ReplaceAllStringFunc(strings.Join(apiExamples(t, "sh"), "\n"), func(line string) string {
 		return fmt.Sprintf("printf '\\n%%s\\n' '%s%s'", said, strings.TrimPrefix(line, "#   "))
 	})
@@ -135,4 +130,22 @@ func TestFormOfTheAPI(t *testing.T) {
 	if err != nil || res.StatusCode != http.StatusOK || !strings.Contains(string(body), "Thank you for your question") {
 		t.Errorf("%s, %v: %s", res.Status, err, body)
 	}
+}
+
+// figuresAddress has the admin make an address for the figures, and returns its path.
+func figuresAddress(t *testing.T, r *running) string {
+	t.Helper()
+	var saved struct{ Admin operator }
+	data, err := os.ReadFile(filepath.Join(r.Dir, "demo.json"))
+	if err := errors.Join(err, json.Unmarshal(data, &saved)); err != nil {
+		t.Fatal(err)
+	}
+	admin := newWebClient(t)
+	admin.signIn(r.Nodes[0], saved.Admin)
+	form, err := http.NewRequestWithContext(t.Context(), http.MethodPost, at(r.Nodes[0], "staff.localhost", "/figures/address"), strings.NewReader("do=make"))
+	if err == nil {
+		form.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	}
+	_, page := admin.do(form, err)
+	return regexp.MustCompile(`/figures/[a-z0-9]{20,}`).FindString(string(page))
 }

@@ -112,6 +112,7 @@ func handle[A, R any](f func(ctx context.Context, args A) (R, error)) ctl.Handle
 // listedBy names the commands that list what the desk didn't find, by the refusal's field.
 var listedBy = map[string]string{
 	"account": "staff", "device": "staff", "backups": "staff", "department": "dept", "departments": "dept", "answered_by": "dept", "library": "library",
+	"webhook": "webhook", "mail_account": "mail",
 }
 
 // sentence explains a refusal to an administrator.
@@ -138,13 +139,9 @@ func (n *Node) manager() manage.Manager {
 	}
 }
 
-// asAdmin runs a command for whoever runs refdesk on this machine.
-func (n *Node) asAdmin(ctx context.Context, c desk.Command) (desk.Reply, error) {
-	return n.store.Do(ctx, once(adminActor(), c))
-}
-
+// doAsAdmin commits a command that is no deed of a person's, such as one that follows from the configuration.
 func (n *Node) doAsAdmin(ctx context.Context, c desk.Command) error {
-	_, err := n.asAdmin(ctx, c)
+	_, err := n.store.Do(ctx, once(adminActor(), c))
 	return err
 }
 
@@ -155,13 +152,13 @@ func once(by desk.Actor, c desk.Command) desk.Request {
 	return desk.Request{Actor: by, Key: desk.Key{Kind: desk.KeyAdmin, Principal: "command", ID: rand.Text()}, Command: c}
 }
 
-func (n *Node) setSetting(ctx context.Context, s desk.Setting) (any, error) {
-	if s.Name == desk.AddressSetting {
-		if s.Value = desk.CleanAddress(s.Value); s.Value != "" && !desk.ValidAddress(s.Value) {
-			return nil, &desk.Error{Code: desk.Invalid, Field: s.Name}
-		}
+// setSetting changes one of the settings that people choose, and returns its value.
+func (n *Node) setSetting(ctx context.Context, typed desk.Setting) (string, error) {
+	s, ok := desk.SettingNamed(typed.Name)
+	if !ok {
+		return "", &desk.Error{Code: desk.NotFound, Field: "setting"}
 	}
-	return nil, n.doAsAdmin(ctx, &desk.SetSetting{Setting: s})
+	return n.manager().SetSetting(ctx, s, typed.Value)
 }
 
 // SettingName names a setting of the desk.

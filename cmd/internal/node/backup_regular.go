@@ -15,9 +15,6 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// BackupWatchSetting is the setting that makes the desk watch for nightly backups that somebody else makes.
-const BackupWatchSetting = "backup.watch"
-
 // RegularBackup is the result of BackupRegularly.
 type RegularBackup struct {
 	BackupResult
@@ -82,7 +79,7 @@ func (n *Node) recordBackup(ctx context.Context, b MadeBackup) (any, error) {
 	for {
 		last, watched, err := n.backups(ctx)
 		if err == nil && !watched && b.Regular {
-			err = n.doAsAdmin(ctx, &desk.SetSetting{Setting: desk.Setting{Name: BackupWatchSetting, Value: "on"}})
+			_, err = n.setSetting(ctx, desk.Setting{Name: desk.BackupWatchSetting, Value: desk.SettingOn})
 		}
 		if err != nil || !watched && !b.Regular {
 			return nil, err

@@ -96,7 +96,8 @@ func (n *Node) staffAddress(ctx context.Context, a AddressArgs) (AddressResult, 
 	}
 	domain := n.cfg.XMPP.Component.StaffDomain
 	if a.Everybody {
-		return AddressResult{Address: domain}, n.doAsAdmin(ctx, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffDomainSetting, Value: domain}})
+		_, err := n.setSetting(ctx, desk.Setting{Name: desk.StaffDomainSetting, Value: domain})
+		return AddressResult{Address: domain}, err
 	}
 	m := n.manager()
 	p, err := m.Staff(ctx, a.Account)

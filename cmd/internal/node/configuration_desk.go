@@ -11,7 +11,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -42,18 +41,12 @@ func (v fileValue) isNew(before fileValue) bool {
 // records like the settings, where the staff pages change it.
 const mailAccountValue = "mail.account"
 
-// clockSetting is the name of a clock's setting in the records.
-const clockSetting = "clock."
-
-// onPages returns the settings that the staff pages change.
-func onPages() []string { return []string{clockSetting + "claim_deadline"} }
-
 // fileValues returns the desk's settings as a configuration file has them, by their names in the records.
 func fileValues(cfg config.Config) map[string]fileValue {
-	out := map[string]fileValue{"desk.name": {cfg.Desk.Name, config.Default().Desk.Name}}
+	out := map[string]fileValue{desk.NameSetting: {cfg.Desk.Name, config.Default().Desk.Name}}
 	for _, i := range desk.Clocks() {
 		if d := cfg.Clocks[i.Name].Duration; d > 0 {
-			out[clockSetting+i.Name] = fileValue{d.String(), i.Default.String()}
+			out[desk.ClockPrefix+i.Name] = fileValue{d.String(), i.Default.String()}
 		}
 	}
 	return out
@@ -153,12 +146,12 @@ func (n *Node) newSettings(ctx context.Context, before, values map[string]fileVa
 			if err != nil {
 				return err
 			}
-			if !known && is != "" && (joined || slices.Contains(onPages(), name)) {
+			if s, _ := desk.SettingNamed(name); !known && is != "" && (joined || s.Page != "") {
 				continue
 			}
-			if d, err := time.ParseDuration(is); err == nil && strings.HasPrefix(name, clockSetting) {
+			if d, err := time.ParseDuration(is); err == nil && strings.HasPrefix(name, desk.ClockPrefix) {
 				is = d.String()
-			} else if is == "" && name != "desk.name" {
+			} else if is == "" && name != desk.NameSetting {
 				is = v.Default
 			}
 			if is != v.Value {

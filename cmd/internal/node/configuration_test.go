@@ -85,7 +85,7 @@ func TestSettingsLiveInTheDesk(t *testing.T) {
 	holds := func(ctx context.Context, n *Node, when, name string, deadline, transfer time.Duration) {
 		t.Helper()
 		err := n.store.View(ctx, adminActor(), func(r desk.Reader) error {
-			is, err := r.Setting("desk.name")
+			is, err := r.Setting(desk.NameSetting)
 			a, errA := r.Clock(desk.ClockClaimDeadline)
 			b, errB := r.Clock(desk.ClockTransfer)
 			if is != name || a != deadline || b != transfer {

@@ -6,12 +6,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/ctl"
+	"refdesk/gateway/manage"
 )
 
 // EraseArgs say what to erase: one chat, one ticket, or a person.
@@ -24,8 +24,8 @@ type EraseArgs struct {
 	Wait   bool   `json:",omitempty"` // also for nodes that are away
 }
 
-func (a EraseArgs) command() *desk.Erase {
-	return &desk.Erase{Chat: a.Chat, Ticket: a.Ticket, Person: desk.Person{Email: a.Email, Name: a.Name, Card: a.Card}}
+func (a EraseArgs) erasure() manage.Erasure {
+	return manage.Erasure{Chat: a.Chat, Ticket: a.Ticket, Person: desk.Person{Email: a.Email, Name: a.Name, Card: a.Card}}
 }
 
 // EraseTally counts records; none of it says whose they are.
@@ -88,30 +88,16 @@ func (r ErasureResult) Waiting() (up, away []string) {
 func (n *Node) startCount(_ context.Context, a EraseArgs) (JobState, error) {
 	return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
 		report("look through the records", 0, 0)
-		x := a.command()
-		var t desk.ErasureTally
-		err := n.store.View(ctx, adminActor(), func(r desk.Reader) (err error) {
-			t, err = r.CountErasure(x)
-			return err
-		})
-		p := ErasePreview{EraseTally: EraseTally(t)}
-		if err == nil && p.Nothing() {
-			report("look through the log", 0, 0)
-			p.InLog, err = n.store.LogHolds(ctx, x.Person.Words()...)
-		}
-		return p, nil, erasureSentence(err)
+		t, inLog, err := n.manager().CountErasure(ctx, a.erasure(), n.store.LogHolds)
+		return ErasePreview{EraseTally(t), inLog}, nil, err
 	})
 }
 
 // startErasure starts an erasure, and follows it until the nodes have confirmed.
 func (n *Node) startErasure(ctx context.Context, a EraseArgs) (JobState, error) {
-	reply, err := n.asAdmin(ctx, a.command())
+	id, err := n.manager().Erase(ctx, a.erasure())
 	if err != nil {
-		return JobState{}, erasureSentence(err)
-	}
-	id, err := strconv.ParseUint(reply.Value, 10, 64)
-	if err != nil {
-		return JobState{}, fmt.Errorf("the number of the erasure: %w", err)
+		return JobState{}, err
 	}
 	return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
 		tick := time.NewTicker(pollEvery)
@@ -190,15 +176,6 @@ func moment(t desk.Time) *time.Time {
 	}
 	at := t.Std()
 	return &at
-}
-
-// erasureSentence explains refusals that only an erasure can get.
-func erasureSentence(err error) error {
-	var e *desk.Error
-	if errors.As(err, &e) && e.Code == desk.Conflict && e.Field == "staff" {
-		return &ctl.Error{Code: string(e.Code), Text: fmt.Sprintf("that is the address of %s, who works here; disable the account first, or erase single chats and tickets", e.Staff)}
-	}
-	return err
 }
 
 // CountErasure returns what an erasure would delete on the desk whose node runs on dir.

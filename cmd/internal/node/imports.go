@@ -113,7 +113,7 @@ func (n *Node) importFile(_ context.Context, a ImportArgs) (JobState, error) {
 
 // importDesk returns the desk with the rights of the local administrator.
 func (n *Node) importDesk() *importer.Desk {
-	return &importer.Desk{Store: n.store, Actor: adminActor(), Do: n.asAdmin, Patrons: n.directory, Files: n.store.Files}
+	return &importer.Desk{Store: n.store, Actor: adminActor(), Do: n.manager().Do, Patrons: n.directory, Files: n.store.Files}
 }
 
 // awaitImport waits until the desk is done with an import of chats or tickets.

@@ -6,13 +6,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"strings"
 	"time"
 
 	"refdesk/bridge"
 	"refdesk/bridge/oauth"
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/ctl"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/admin"
 )
 
@@ -72,61 +71,34 @@ func (n *Node) listMail(ctx context.Context, _ struct{}) ([]MailResult, error) {
 	return out, err
 }
 
-// mailError makes an administrator see the answer of a provider.
-func mailError(err error) error {
-	var said *oauth.Error
-	if errors.As(err, &said) {
-		return &ctl.Error{Code: "mail", Text: said.Why}
-	}
-	if errors.Is(err, bridge.ErrNoAccounts) {
-		return &ctl.Error{Code: "mail", Text: err.Error()}
-	}
-	var e *desk.Error
-	if errors.As(err, &e) && e.Code == desk.NotFound && e.Field == "account" {
-		return &ctl.Error{Code: string(e.Code), Text: "there is no such mail account; refdesk mail list names them"}
-	}
-	if errors.As(err, &e) && e.Code == desk.Exists {
-		what := map[string]string{"departments": "one of these departments has a mail account already", "address": "there is a mail account with this address already"}
-		if text := what[e.Field]; text != "" {
-			return &ctl.Error{Code: string(e.Code), Text: text}
-		}
-		return &ctl.Error{Code: string(e.Code), Text: "there is a mail account of this name already; refdesk mail remove takes it away, --id gives the new one another"}
-	}
-	return err
-}
-
 func (n *Node) addMail(ctx context.Context, a MailArgs) (MailResult, error) {
-	a.Complete()
-	err := n.mail.SetAccount(ctx, adminActor(), a.MailAccount, bridge.NewSecrets{Password: a.Password, Client: a.ClientSecret})
-	return MailResult{ID: a.ID, Address: a.Address}, mailError(err)
+	x, err := n.manager().SetMailAccount(ctx, n.mail, a.MailAccount, desk.MailSecrets{Password: a.Password, Client: a.ClientSecret})
+	if err != nil {
+		return MailResult{}, err
+	}
+	return MailResult{ID: x.ID, Address: x.Address}, nil
 }
 
 // MailName names an account.
 type MailName struct{ ID string }
 
 func (n *Node) removeMail(ctx context.Context, a MailName) (any, error) {
-	return nil, mailError(n.doAsAdmin(ctx, &desk.RemoveMailAccount{ID: a.ID}))
+	return nil, n.manager().RemoveMailAccount(ctx, a.ID)
 }
 
 func (n *Node) testMail(ctx context.Context, a MailName) (any, error) {
-	return nil, mailError(n.mail.TestAccount(ctx, adminActor(), a.ID))
+	return nil, manage.ExplainMail(n.mail.TestAccount(ctx, adminActor(), a.ID))
 }
 
-// MailCode is a code that somebody enters at a URL to sign an account in. A provider without such codes has only a page to sign in on. It
-// leads to an address that people copy from their browser (MailPasted).
-type MailCode struct {
-	URL, Code, Handle string
-	Every             time.Duration
-	Expires           time.Time
-}
-
-func (n *Node) beginMailSignIn(ctx context.Context, a MailName) (MailCode, error) {
+// beginMailSignIn returns a code. A provider without codes has only a page to sign in on, which leads to an address that people copy from
+// their browser.
+func (n *Node) beginMailSignIn(ctx context.Context, a MailName) (desk.MailCode, error) {
 	d, err := n.mail.BeginDevice(ctx, adminActor(), a.ID)
 	if errors.Is(err, oauth.ErrNoDevice) {
-		d = bridge.DeviceSignIn{}
+		d = desk.MailCode{}
 		d.URL, err = n.mail.SignInURL(ctx, adminActor(), a.ID, bridge.PastedRedirect)
 	}
-	return MailCode(d), mailError(err)
+	return d, manage.ExplainMail(err)
 }
 
 // MailPasted is the address in somebody's browser after they signed in.
@@ -144,7 +116,7 @@ type MailSignedIn struct {
 	Slower      time.Duration // by how much the pause before the next question has to grow
 }
 
-func (n *Node) finishMailSignIn(ctx context.Context, a MailCode) (MailSignedIn, error) {
+func (n *Node) finishMailSignIn(ctx context.Context, a desk.MailCode) (MailSignedIn, error) {
 	id, err := n.mail.FinishDevice(ctx, adminActor(), a.Handle)
 	switch {
 	case errors.Is(err, oauth.ErrSlowDown):
@@ -166,7 +138,7 @@ func (n *Node) mailSignedIn(ctx context.Context, id string, err error) (MailSign
 			return err
 		})
 	}
-	return is, mailError(err)
+	return is, manage.ExplainMail(err)
 }
 
 // MailboxResult is what somebody sees of an account's mailbox in order to recognise it.
@@ -182,7 +154,7 @@ func (n *Node) viewMailbox(ctx context.Context, a MailName) (MailboxResult, erro
 	for _, m := range v.Newest {
 		x.Newest = append(x.Newest, m.Subject)
 	}
-	return x, mailError(err)
+	return x, manage.ExplainMail(err)
 }
 
 // MailboxConfirmed confirms that the mailbox that somebody has seen is the library's.
@@ -192,81 +164,22 @@ type MailboxConfirmed struct {
 }
 
 func (n *Node) confirmMailbox(ctx context.Context, a MailboxConfirmed) (any, error) {
-	return nil, mailError(n.doAsAdmin(ctx, &desk.ConfirmMailbox{Account: a.ID, Version: a.Version}))
+	return nil, n.manager().ConfirmMailbox(ctx, a.ID, a.Version)
 }
 
 // mailAccounts implements admin.MailAccounts.
 type mailAccounts struct{ *bridge.Bridge }
-
-// List implements admin.MailAccounts.
-func (m mailAccounts) List(r desk.Reader) ([]*desk.MailAccount, error) { return m.Accounts(r) }
-
-// Set implements admin.MailAccounts.
-func (m mailAccounts) Set(ctx context.Context, by desk.Actor, a desk.MailAccount, typed admin.MailSecrets) error {
-	return reason(m.SetAccount(ctx, by, a, bridge.NewSecrets(typed)))
-}
-
-// SignInURL implements admin.MailAccounts.
-func (m mailAccounts) SignInURL(ctx context.Context, by desk.Actor, id, redirect string) (string, error) {
-	u, err := m.Bridge.SignInURL(ctx, by, id, redirect)
-	return u, reason(err)
-}
-
-// FinishSignIn implements admin.MailAccounts.
-func (m mailAccounts) FinishSignIn(ctx context.Context, by desk.Actor, redirect, state, code string) (string, error) {
-	id, err := m.Bridge.FinishSignIn(ctx, by, redirect, state, code)
-	return id, reason(err)
-}
 
 // PastedURL implements admin.MailAccounts.
 func (m mailAccounts) PastedURL(ctx context.Context, by desk.Actor, id string) (string, error) {
 	return m.SignInURL(ctx, by, id, bridge.PastedRedirect)
 }
 
-// FinishPasted implements admin.MailAccounts.
-func (m mailAccounts) FinishPasted(ctx context.Context, by desk.Actor, address string) (string, error) {
-	id, err := m.Bridge.FinishPasted(ctx, by, address)
-	return id, reason(err)
-}
-
-// BeginCode implements admin.MailAccounts.
-func (m mailAccounts) BeginCode(ctx context.Context, by desk.Actor, id string) (admin.MailCode, error) {
-	d, err := m.BeginDevice(ctx, by, id)
-	return admin.MailCode{URL: d.URL, Code: d.Code, Handle: d.Handle}, reason(err)
-}
-
 // FinishCode implements admin.MailAccounts.
 func (m mailAccounts) FinishCode(ctx context.Context, by desk.Actor, handle string) (string, error) {
 	id, err := m.FinishDevice(ctx, by, handle)
 	if errors.Is(err, oauth.ErrPending) {
-		return id, admin.ErrMailCodePending
+		err = admin.ErrMailCodePending
 	}
-	return id, reason(err)
-}
-
-// View implements admin.MailAccounts.
-func (m mailAccounts) View(ctx context.Context, by desk.Actor, id string) (admin.MailboxView, error) {
-	v, err := m.ViewMailbox(ctx, by, id)
-	x := admin.MailboxView{Address: v.Address, Version: v.Version}
-	for _, n := range v.Newest {
-		x.Newest = append(x.Newest, admin.Headline{Subject: n.Subject, Received: desk.At(n.Received)})
-	}
-	return x, reason(err)
-}
-
-// Test implements admin.MailAccounts.
-func (m mailAccounts) Test(ctx context.Context, by desk.Actor, id string) error {
-	return reason(m.TestAccount(ctx, by, id))
-}
-
-// reason marks an error whose text people may read on a page.
-func reason(err error) error {
-	var said *oauth.Error
-	switch {
-	case errors.As(err, &said):
-		return admin.MailRefusal(strings.ToUpper(said.Why[:1]) + said.Why[1:] + ".")
-	case errors.Is(err, bridge.ErrNoAccounts):
-		return admin.MailRefusal("This desk leaves its mail accounts alone, since its configuration says mail.accounts = false.")
-	}
-	return err
+	return id, err
 }

@@ -65,7 +65,7 @@ func (n *Node) backups(ctx context.Context) (b desk.BackupStatus, watched bool, 
 		if b, err = r.BackupStatus(); err != nil {
 			return err
 		}
-		setting, err := r.Setting(BackupWatchSetting)
+		setting, err := r.Setting(desk.BackupWatchSetting)
 		watched = setting != "" || n.file().Backup.Dir != ""
 		return err
 	})

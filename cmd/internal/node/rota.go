@@ -5,7 +5,7 @@ package node
 import (
 	"cmp"
 	"context"
-	"strings"
+	"errors"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -25,20 +25,18 @@ type RotaResult struct {
 
 // getRota returns the rota of a department.
 func (n *Node) getRota(ctx context.Context, a RotaArgs) (out RotaResult, err error) {
-	ids, err := n.defaultDepartment(ctx)
-	if err != nil {
-		return out, err
-	}
-	named, err := n.manager().Department(ctx, cmp.Or(a.Department, strings.Join(ids, "")))
-	if err != nil {
-		return out, err
-	}
-	id := named.ID
-	err = n.store.View(ctx, adminActor(), func(r desk.Reader) error {
-		d, err := r.Department(id)
-		if err != nil {
-			return err
+	if a.Department == "" {
+		ids, err := n.defaultDepartment(ctx)
+		if len(ids) == 0 {
+			return out, cmp.Or(err, errors.New("the desk has no default department; name one with --department"))
 		}
+		a.Department = ids[0]
+	}
+	d, err := n.manager().Department(ctx, a.Department)
+	if err != nil {
+		return out, err
+	}
+	err = n.store.View(ctx, adminActor(), func(r desk.Reader) error {
 		all, err := r.Rota(d.ID)
 		if err != nil {
 			return err
@@ -61,11 +59,7 @@ func (n *Node) setRota(ctx context.Context, a RotaSetArgs) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	reply, err := n.asAdmin(ctx, x)
-	if err != nil {
-		return nil, err
-	}
-	return nil, rota.Refresh(ctx, n.store, adminActor(), x.Department, reply.Seq, time.Now())
+	return nil, n.manager().SetRota(ctx, &desk.Rota{Department: x.Department, Version: x.Version}, x.Shifts)
 }
 
 // tryRota previews a rota without changing anything.

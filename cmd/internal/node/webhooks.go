@@ -4,24 +4,12 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
-	"refdesk/bridge"
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/ctl"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/wording"
 )
-
-// WebhookArgs are the arguments of "webhook add".
-type WebhookArgs struct {
-	ID, Kind, URL, Room, Token string
-	Events                     []string
-	Department                 string
-	Text                       bool
-}
 
 // WebhookResult is a row of "webhook list", and the answer to "webhook add" and "webhook test".
 type WebhookResult struct {
@@ -66,15 +54,9 @@ func (n *Node) listWebhooks(ctx context.Context, _ struct{}) ([]WebhookResult, e
 	return out, err
 }
 
-func (n *Node) addWebhook(ctx context.Context, a WebhookArgs) (WebhookResult, error) {
-	x := bridge.NewWebhook{
-		ID: a.ID, Kind: desk.WebhookKind(a.Kind), URL: a.URL, Room: a.Room, Token: a.Token, Department: a.Department, Text: a.Text,
-	}
-	for _, t := range a.Events {
-		x.Types = append(x.Types, desk.WebhookType(t))
-	}
-	id, secret, err := n.mail.AddWebhook(ctx, adminActor(), x)
-	return WebhookResult{ID: id, Secret: secret}, webhookError(err)
+func (n *Node) addWebhook(ctx context.Context, x desk.NewWebhook) (WebhookResult, error) {
+	id, secret, err := n.manager().AddWebhook(ctx, n.mail, x)
+	return WebhookResult{ID: id, Secret: secret}, err
 }
 
 // WebhookName names a webhook.
@@ -82,52 +64,11 @@ type WebhookName struct{ ID string }
 
 func (n *Node) testWebhook(ctx context.Context, a WebhookName) (WebhookResult, error) {
 	s, err := n.mail.TryWebhook(ctx, adminActor(), a.ID)
-	return WebhookResult{ID: a.ID, Taken: s.Taken, Answer: s.Answer}, webhookError(err)
+	return WebhookResult{ID: a.ID, Taken: s.Taken, Answer: s.Answer}, err
 }
 
 func (n *Node) removeWebhook(ctx context.Context, a WebhookName) (any, error) {
-	return nil, webhookError(n.doAsAdmin(ctx, &desk.RemoveWebhook{ID: a.ID}))
-}
-
-func webhookError(err error) error {
-	var mistake *bridge.WebhookMistake
-	var e *desk.Error
-	text := ""
-	switch {
-	case errors.As(err, &mistake):
-		return &ctl.Error{Code: string(desk.Invalid), Text: mistake.Error()}
-	case !errors.As(err, &e):
-		return err
-	case e.Code == desk.NotFound && e.Field == "webhook":
-		text = "there is no such webhook; refdesk webhook list names them"
-	case e.Code == desk.Exists:
-		text = "there is a webhook of this name already; give the new one another with --id"
-	case e.Code == desk.Invalid && e.Field == "types":
-		text = "there is no such event; refdesk webhook add -h lists them"
-	case e.Code == desk.NotAllowed && e.Field == "configured":
-		text = "this webhook stands in the section [alarm] of the configuration; take it out there"
-	default:
-		return err
-	}
-	return &ctl.Error{Code: string(e.Code), Text: text}
-}
-
-// webhooks implements admin.Webhooks.
-type webhooks struct{ b *bridge.Bridge }
-
-// Add implements admin.Webhooks.
-func (w webhooks) Add(ctx context.Context, by desk.Actor, x admin.NewWebhook) (id, secret string, err error) {
-	id, secret, err = w.b.AddWebhook(ctx, by, bridge.NewWebhook(x))
-	var mistake *bridge.WebhookMistake
-	if errors.As(err, &mistake) {
-		err = admin.WebhookMistake(mistake.Error())
-	}
-	return id, secret, err
-}
-
-// Try implements admin.Webhooks.
-func (w webhooks) Try(ctx context.Context, by desk.Actor, id string) (desk.WebhookStatus, error) {
-	return w.b.TryWebhook(ctx, by, id)
+	return nil, n.manager().RemoveWebhook(ctx, a.ID)
 }
 
 // silentWebhook is the time without an answer after which a webhook needs a person.

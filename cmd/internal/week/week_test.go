@@ -68,7 +68,7 @@ func newWeek(t *testing.T) *week {
 		a.Address, a.Server, a.IMAP, a.TLS, a.IMAPTLS, a.SignIn = address, mailtest.Loopback(w.gmail.SMTP), mailtest.Loopback(w.gmail.IMAP), "starttls", "tls", desk.MailPassword
 		a.Provider = desk.ProviderGoogle
 		name, _, _ := strings.Cut(address, "@")
-		if err := b.SetAccount(t.Context(), admin, a, bridge.NewSecrets{Password: name + "pw"}); err != nil {
+		if err := b.SetAccount(t.Context(), admin, a, desk.MailSecrets{Password: name + "pw"}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -71,7 +71,7 @@ func furnished(t *testing.T) (l *library, invitation string) {
 		c.Demo, d.Admin.Cluster, d.Admin.Connect.Library = true, cluster3{}, "library.example"
 	})
 	l.admin(&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Willow Library"}})
-	l.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.StaffMailOn}})
+	l.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
 	l.admin(&desk.SetDepartment{Department: desk.Department{
 		ID: "reference", Name: "Reference", Default: true, TimeZone: "Europe/Dublin", AnsweredBy: []string{"digital"}, Backups: []string{"lena"},
 		Tags: []string{"renewals", "printing", "opening hours"}, Hours: []desk.Opening{{Weekday: 1, From: 540, To: 1020}, {Weekday: 2, From: 540, To: 750}, {Weekday: 2, From: 840, To: 1200}},

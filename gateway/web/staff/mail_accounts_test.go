@@ -23,7 +23,7 @@ type provider struct {
 	typing bool // somebody has typed the code
 }
 
-func (p *provider) List(r desk.Reader) ([]*desk.MailAccount, error) {
+func (p *provider) Accounts(r desk.Reader) ([]*desk.MailAccount, error) {
 	all, err := r.MailAccounts()
 	if len(all) > 0 && all[0].ID == desk.ConfiguredMail {
 		return all, err
@@ -31,9 +31,9 @@ func (p *provider) List(r desk.Reader) ([]*desk.MailAccount, error) {
 	return append([]*desk.MailAccount{{ID: desk.ConfiguredMail, Server: "smtp.library.example:587", SignIn: desk.MailPassword}}, all...), err
 }
 
-func (p *provider) Set(ctx context.Context, by desk.Actor, a desk.MailAccount, typed admin.MailSecrets) error {
+func (p *provider) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed desk.MailSecrets) error {
 	if a.SignIn != desk.MailPassword && a.Client == "" {
-		return admin.MailRefusal("The client id is missing.")
+		return reason("the client id is missing")
 	}
 	if typed.Password == "" && a.Server == "mail.elsewhere.example:587" {
 		return &desk.Error{Code: desk.Invalid, Field: "password"}
@@ -61,13 +61,13 @@ func (p *provider) FinishPasted(ctx context.Context, by desk.Actor, address stri
 
 func (p *provider) FinishSignIn(_ context.Context, _ desk.Actor, _, state, code string) (string, error) {
 	if code != "good" {
-		return "", admin.MailRefusal("This sign-in is over or was begun by somebody else; begin it again.")
+		return "", reason("this sign-in is over or was begun by somebody else; begin it again")
 	}
 	return state, nil
 }
 
-func (p *provider) BeginCode(_ context.Context, _ desk.Actor, id string) (admin.MailCode, error) {
-	return admin.MailCode{URL: "https://provider.example/device", Code: "ABCD-EFGH", Handle: id}, nil
+func (p *provider) BeginDevice(_ context.Context, _ desk.Actor, id string) (desk.MailCode, error) {
+	return desk.MailCode{URL: "https://provider.example/device", Code: "ABCD-EFGH", Handle: id}, nil
 }
 
 func (p *provider) FinishCode(_ context.Context, _ desk.Actor, handle string) (string, error) {
@@ -77,18 +77,18 @@ func (p *provider) FinishCode(_ context.Context, _ desk.Actor, handle string) (s
 	return handle, nil
 }
 
-func (p *provider) View(ctx context.Context, by desk.Actor, id string) (v admin.MailboxView, err error) {
+func (p *provider) ViewMailbox(ctx context.Context, by desk.Actor, id string) (v desk.MailboxView, err error) {
 	err = (*p.l).store.View(ctx, by, func(r desk.Reader) error {
 		a, err := r.MailAccount(id)
 		if err == nil {
-			v = admin.MailboxView{Address: a.MailboxUser(), Version: a.Version, Newest: []admin.Headline{{Subject: "Renewal <b>please</b>", Received: desk.At(time.Now())}, {}}}
+			v = desk.MailboxView{Address: a.MailboxUser(), Version: a.Version, Newest: []desk.Headline{{Subject: "Renewal <b>please</b>", Received: desk.At(time.Now())}, {}}}
 		}
 		return err
 	})
 	return v, err
 }
 
-func (p *provider) Test(_ context.Context, _ desk.Actor, id string) error {
+func (p *provider) TestAccount(_ context.Context, _ desk.Actor, id string) error {
 	p.tested = append(p.tested, id)
 	return nil
 }
@@ -259,3 +259,9 @@ func TestBrowserMailAccounts(t *testing.T) {
 	s.until(`document.querySelector("#password[aria-invalid]")`)
 	s.look("mail-account-moved")
 }
+
+// reason is what the mail service has against something, in words for people.
+type reason string
+
+func (r reason) Error() string  { return string(r) }
+func (r reason) Reason() string { return string(r) }

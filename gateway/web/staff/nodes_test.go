@@ -57,15 +57,11 @@ func TestSetDeskAddress(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Cluster = cluster3{} })
 	rosa := l.as("rosa")
 	rosa.get("/nodes").says(t, http.StatusOK, "One address for the desk", "whoever used it has to wait")
-	for typed, why := range map[string]string{"https://desk.example/chat": "Write the address with a host name", "staff.desk.example": "The staff pages have that name"} {
-		p := rosa.post("/nodes/address", "address", typed)
-		p.says(t, http.StatusUnprocessableEntity, why)
-		if !strings.Contains(p.body, `value="`+typed+`"`) {
-			t.Errorf("%s isn't in the field any more", typed)
-		}
+	for typed, why := range map[string]string{"https://desk.example/chat": "“https://desk.example/chat” can't be used here. Please write an address with a host name", "staff.desk.example": "The staff pages have that name"} {
+		rosa.follow("/settings/desk.url", "value", typed).says(t, http.StatusOK, "Nothing was changed", why)
 	}
 	for typed, want := range map[string]string{"Chat.Library.Example/": "https://chat.library.example", "": ""} {
-		if p := rosa.post("/nodes/address", "address", typed); p.status != http.StatusSeeOther {
+		if p := rosa.post("/settings/desk.url", "value", typed); p.status != http.StatusSeeOther {
 			t.Fatalf("%q: status %d, %s", typed, p.status, p.text())
 		}
 		l.read(func(r desk.Reader) error {
@@ -76,7 +72,7 @@ func TestSetDeskAddress(t *testing.T) {
 			return err
 		})
 	}
-	if p := l.as("ana").post("/nodes/address", "address", "https://other.example"); p.status != http.StatusForbidden {
+	if p := l.as("ana").post("/settings/desk.url", "value", "https://other.example"); p.status != http.StatusForbidden {
 		t.Errorf("an operator got %d", p.status)
 	}
 }

@@ -328,7 +328,7 @@ func TestHostileValuesAreInert(t *testing.T) {
 		look(path, func(v *visitor, _ string) page { return v.get(path) })
 	}
 	form := []string{"account", "name", "public_name", "email", "role", "limit", "question", "answer", "also", "topics", "slug", "language", "text", "tags", "zone", "from1", "to1", "retention", "deadline", "client", "id", "username", "next", "staff", "place", "date", "first", "except"}
-	for _, path := range []string{"/people", "/people/ben", "/departments", "/departments/clock", "/departments/reference", "/rota/reference", "/faqs/preview", "/faqs/new", "/faqs/a", "/replies", "/devices", "/outbox/1/reply"} {
+	for _, path := range []string{"/people", "/people/ben", "/departments", "/settings/push", "/departments/reference", "/rota/reference", "/faqs/preview", "/faqs/new", "/faqs/a", "/replies", "/devices", "/outbox/1/reply"} {
 		look("POST "+path, func(v *visitor, value string) page {
 			var pairs []string
 			for _, f := range form {

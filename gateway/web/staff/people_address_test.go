@@ -40,9 +40,9 @@ func TestAddressOnTheLibrarysServer(t *testing.T) {
 	if p := v.get("/people"); strings.Contains(p.text(), "would like to get chats") {
 		t.Error("somebody still waits")
 	}
-	v.follow("/staff-xmpp", "same", "1").says(t, http.StatusOK, "Everybody is connected")
+	v.follow("/settings/staff.xmpp-domain", "value", "library.example").says(t, http.StatusOK, "Everybody is connected")
 	v.get("/people/tia").says(t, http.StatusOK, "yet to accept")
 	v.get("/people/lena").says(t, http.StatusOK, "isn’t their account")
-	v.follow("/staff-xmpp").says(t, http.StatusOK, "one by one")
+	v.follow("/settings/staff.xmpp-domain").says(t, http.StatusOK, "one by one")
 	v.get("/people/tia").says(t, http.StatusOK, "They aren’t connected")
 }

@@ -88,8 +88,8 @@ func TestSetPerson(t *testing.T) {
 func TestMailThatCanNotBeQueued(t *testing.T) {
 	l := newLibrary(t)
 	l.jammed = errors.New("disk full")
-	l.as("rosa").follow("/people", "account", "nia", "name", "Nia Berg", "email", "nia@library.example", "role", "operator", "invite", "1").
-		says(t, http.StatusOK, "Nia Berg", "could not be put into the outbox")
+	l.as("rosa").post("/people", "account", "nia", "name", "Nia Berg", "email", "nia@library.example", "role", "operator", "invite", "1").
+		says(t, http.StatusOK, "Nia Berg", "could not be put into the outbox", "Here is the link")
 	l.visit().follow("/forgot", "username", "rosa").says(t, http.StatusOK, "If there is such an account", "ask an admin")
 }
 
@@ -179,14 +179,14 @@ func TestDepartments(t *testing.T) {
 func TestClaimDeadline(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
-	v.follow("/departments/clock", "deadline", "90").says(t, http.StatusOK, "The deadline for claiming is set")
+	v.follow("/settings/clock.claim_deadline", "value", "90").says(t, http.StatusOK, "The deadline for claiming is set")
 	if got := v.get("/departments").value("deadline"); got != "90" {
 		t.Errorf("deadline %q", got)
 	}
 	for _, bad := range []string{"5", "-1", "soon", "9999"} {
-		v.post("/departments/clock", "deadline", bad).says(t, http.StatusUnprocessableEntity, "from 10 to 3,600")
+		v.follow("/settings/clock.claim_deadline", "value", bad).says(t, http.StatusOK, "from 10 to 3600")
 	}
-	v.follow("/departments/clock", "deadline", "")
+	v.follow("/settings/clock.claim_deadline", "value", "")
 	if got := v.get("/departments").value("deadline"); got != "60" {
 		t.Errorf("back to %q", got)
 	}

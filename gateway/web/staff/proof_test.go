@@ -91,7 +91,7 @@ func TestPagesThatAskForProof(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
 	l.later(account.ProofLife + time.Second)
-	for _, path := range []string{"/people/ana/separate", "/staff-xmpp", "/libraries/x/people", "/import/people/1", "/mail-accounts/new", "/mail-accounts/x"} {
+	for _, path := range []string{"/people/ana/separate", "/settings/staff.xmpp-domain", "/libraries/x/people", "/import/people/1", "/mail-accounts/new", "/mail-accounts/x"} {
 		v.post(path).says(t, http.StatusForbidden, "Confirm that it’s you")
 	}
 }

@@ -134,12 +134,12 @@ func TestDaysWithoutASignIn(t *testing.T) {
 	if got := v.get("/people").value("idle"); got != "" {
 		t.Errorf("on a desk from before it is on: %q", got)
 	}
-	v.follow("/second-step/rule", "idle", "30").says(t, http.StatusOK, "Whoever hasn’t signed in there for 30 days is disabled")
-	v.follow("/second-step/rule", "idle", "soon").says(t, http.StatusOK, "Nothing was changed")
+	v.follow("/settings/sign-in.idle-days", "value", "30").says(t, http.StatusOK, "Whoever hasn’t signed in there for 30 days is disabled")
+	v.follow("/settings/sign-in.idle-days", "value", "soon").says(t, http.StatusOK, "Nothing was changed")
 	if got := v.get("/people").value("idle"); got != "30" {
 		t.Errorf("it is %q", got)
 	}
-	v.follow("/second-step/rule", "idle", "").says(t, http.StatusOK, "Accounts stay")
+	v.follow("/settings/sign-in.idle-days", "value", "").says(t, http.StatusOK, "Accounts stay")
 	who := desk.IdleSoon{Staff: &desk.Staff{Account: "rosa", Name: "Rosa Diaz", Email: "rosa@library.example"}, At: l.store.Now().Add(9 * 24 * time.Hour)}
 	for range 2 {
 		if err := l.pages.WarnOfIdle(t.Context(), who); err != nil {

@@ -59,7 +59,7 @@ func TestClosedBrowsersRingOnceAnAdminAllowsIt(t *testing.T) {
 		t.Error("it is offered before an admin has allowed it")
 	}
 	ana.post("/devices/push", "on", "1", "endpoint", "https://push.example/1").says(t, http.StatusForbidden, "An administrator can allow it")
-	rosa.follow("/devices/push/allow", "on", "1").says(t, http.StatusOK, "Staff can now have chats ring in closed browsers")
+	rosa.follow("/settings/push", "value", "on").says(t, http.StatusOK, "Staff can now have chats ring in closed browsers")
 	if page := ana.get("/devices"); !strings.Contains(page.body, `data-key="BKey"`) {
 		t.Error("it isn't offered")
 	}

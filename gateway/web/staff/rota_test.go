@@ -42,7 +42,7 @@ func TestRotaOnThePage(t *testing.T) {
 	if got := l.free(); got != "ana ben" {
 		t.Errorf("on are %q, want both: the first shift silences nobody", got)
 	}
-	lead.post("/rota/reference", add...).says(t, http.StatusConflict, "The rota has changed since you opened the page")
+	lead.post("/rota/reference", add...).says(t, http.StatusConflict, "The rota has changed since you looked at it")
 	l.as("ben").get("/rota/reference").says(t, http.StatusOK, "9:00–12:00", "Ana Lima", "now", "nobody")
 
 	for name, tc := range map[string]struct{ pairs, says string }{
@@ -100,7 +100,7 @@ func TestRotaIsSeenBeforeItIsKept(t *testing.T) {
 		"If you save this", "On now: Ben Okoro. Until the first shift begins chats ring for everybody.", "Tue 8 Sep 0:00-9:00 everybody 9:00-12:00 Ana Lima",
 		"Nobody has these opening hours: Tue 8 Sep 12:00-24:00, Wed 9 Sep all day")
 	lead.post("/rota/reference/preview", "edition", "0", "staff", "ana").says(t, http.StatusUnprocessableEntity, "tick the days")
-	lead.post("/rota/reference/preview", "edition", "77", "staff", "ana").says(t, http.StatusUnprocessableEntity, "The rota has changed since you opened the page")
+	lead.post("/rota/reference/preview", "edition", "77", "staff", "ana").says(t, http.StatusUnprocessableEntity, "The rota has changed since you looked at it")
 	lead.upload("/rota/reference/preview", "", "rota.csv", "who,days,from,to\nana,mon-sun,0,24\nnobody,mon,9,10\n").
 		says(t, http.StatusOK, "1 new, 0 gone, 0 as they were. Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima")
 	lead.get("/rota").says(t, http.StatusOK, "everybody, while it is open")

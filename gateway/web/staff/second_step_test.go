@@ -93,7 +93,7 @@ func TestSecondStep(t *testing.T) {
 func TestSecondStepForAdmins(t *testing.T) {
 	l := newLibrary(t)
 	ana, rosa := l.as("ana"), l.as("rosa")
-	rosa.post("/second-step/rule", "rule", desk.FactorOfAdmins)
+	rosa.post("/settings/sign-in.second-factor", "value", desk.FactorOfAdmins)
 	rosa.get("/second-step").says(t, http.StatusOK, "asks for a second step")
 	if p := rosa.get("/people"); p.location() != "/second-step" {
 		t.Errorf("an admin without one: %d %s", p.status, p.location())

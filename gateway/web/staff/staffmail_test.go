@@ -21,7 +21,7 @@ func TestAnswersByMail(t *testing.T) {
 	}
 	ana.follow("/devices/mail", "on", "1").says(t, http.StatusOK, "Your library has switched this off.")
 	rosa.get("/mail-accounts").says(t, http.StatusOK, "Answers by e-mail")
-	rosa.follow("/staff-mail", "on", "1").says(t, http.StatusOK, "Everybody can switch it on for themselves", "No test has found out yet who checks senders")
+	rosa.follow("/settings/staff.mail", "value", "on").says(t, http.StatusOK, "Everybody can switch it on for themselves", "No test has found out yet who checks senders")
 	var p desk.Staff
 	l.read(func(r desk.Reader) error {
 		member, err := r.StaffMember("ana")

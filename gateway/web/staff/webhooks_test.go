@@ -12,7 +12,6 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/webtest"
 )
@@ -23,9 +22,9 @@ type hooks struct {
 	answer desk.WebhookStatus
 }
 
-func (h *hooks) Add(ctx context.Context, by desk.Actor, x admin.NewWebhook) (id, secret string, err error) {
+func (h *hooks) AddWebhook(ctx context.Context, by desk.Actor, x desk.NewWebhook) (id, secret string, err error) {
 	if !strings.HasPrefix(x.URL, "https://") {
-		return "", "", admin.WebhookMistake("the address has to begin with https://")
+		return "", "", reason("the address has to begin with https://")
 	}
 	if id = string(x.Kind); x.Kind == desk.WebhookProgram {
 		id, secret = "library.example", "whsec_c2VjcmV0"
@@ -36,7 +35,7 @@ func (h *hooks) Add(ctx context.Context, by desk.Actor, x admin.NewWebhook) (id,
 	return id, secret, err
 }
 
-func (h *hooks) Try(context.Context, desk.Actor, string) (desk.WebhookStatus, error) {
+func (h *hooks) TryWebhook(context.Context, desk.Actor, string) (desk.WebhookStatus, error) {
 	return h.answer, nil
 }
 

@@ -103,27 +103,27 @@ func TestBrowserWidget(t *testing.T) {
 func TestPagesColor(t *testing.T) {
 	l := onSite(t)
 	rosa := l.as("rosa")
-	if p := l.as("lena").get("/widget"); strings.Contains(p.body, "/widget/color") {
+	if p := l.as("lena").get("/widget"); strings.Contains(p.body, "/settings/pages.color") {
 		t.Error("a lead is offered what only admins may do")
 	}
-	rosa.follow("/widget/color", "color", "#7A1F3D").says(t, http.StatusOK, "have your colour", `data-color="#7a1f3d"`)
-	rosa.follow("/widget/color", "color", "#7A1F3D", "own", "1").says(t, http.StatusOK, "own colour")
-	rosa.follow("/widget/color", "color", "url(evil)").says(t, http.StatusOK, "own colour")
+	rosa.follow("/settings/pages.color", "value", "#7A1F3D").says(t, http.StatusOK, "have your colour", `data-color="#7a1f3d"`)
+	rosa.follow("/settings/pages.color", "value", "#7A1F3D", "usual", "1").says(t, http.StatusOK, "own colour")
+	rosa.follow("/settings/pages.color", "value", "url(evil)").says(t, http.StatusOK, "Nothing was changed")
 }
 
 // An admin names the parameters that lead to a record, in whatever way they copy them.
 func TestPageParameters(t *testing.T) {
 	l := onSite(t)
 	rosa := l.as("rosa")
-	if p := l.as("lena").get("/widget"); strings.Contains(p.body, "/widget/parameters") {
+	if p := l.as("lena").get("/widget"); strings.Contains(p.body, "/settings/pages.parameters") {
 		t.Error("a lead is offered what only admins may do")
 	}
 	for typed, kept := range map[string]string{"docid": "docid", " docid,vid ": "docid vid", "?docid=alma99&vid=1": "docid vid", "“id”": "id"} {
-		p := rosa.follow("/widget/parameters", "parameters", typed)
+		p := rosa.follow("/settings/pages.parameters", "value", typed)
 		p.says(t, http.StatusOK, "with these parameters: "+kept+".")
-		if p.value("parameters") != kept {
-			t.Errorf("%s: the field has %q", typed, p.value("parameters"))
+		if !strings.Contains(p.body, `id="pages.parameters" name="value" value="`+kept+`"`) {
+			t.Errorf("%s: the field doesn't have %q", typed, kept)
 		}
 	}
-	rosa.follow("/widget/parameters", "parameters", "").says(t, http.StatusOK, "without parameters")
+	rosa.follow("/settings/pages.parameters", "value", "").says(t, http.StatusOK, "without parameters")
 }

@@ -14,9 +14,6 @@ import (
 	"refdesk/gateway/web/ui"
 )
 
-// ColorSetting is the desk's setting with the colour of the patrons' pages.
-const ColorSetting = "pages.color"
-
 // brand returns what the pages of a department show of the library: its name, colour, website and helpline. Without a department they are the desk's.
 func (s *Service) brand(ctx context.Context, v departmentView) (b ui.Brand, err error) {
 	for _, site := range s.server.Sites() {
@@ -26,13 +23,13 @@ func (s *Service) brand(ctx context.Context, v departmentView) (b ui.Brand, err 
 		}
 	}
 	err = s.store.View(ctx, desk.Actor{}, func(r desk.Reader) error {
-		if b.Name, err = r.Setting("desk.name"); err != nil {
+		if b.Name, err = r.Setting(desk.NameSetting); err != nil {
 			return err
 		}
 		if b.Helpline, err = r.Helpline(v.ID); err != nil {
 			return err
 		}
-		b.Color, err = r.Setting(ColorSetting)
+		b.Color, err = r.Setting(desk.ColorSetting)
 		return err
 	})
 	if l := v.Library; l != nil {

@@ -13,7 +13,7 @@ import (
 // TestBrand shows the library's name and colour on every page for patrons.
 func TestBrand(t *testing.T) {
 	h := newTestDesk(t, options{})
-	for name, value := range map[string]string{"desk.name": "Willow <Library>", ColorSetting: "#7a1f3d"} {
+	for name, value := range map[string]string{"desk.name": "Willow <Library>", desk.ColorSetting: "#7a1f3d"} {
 		if err := h.asNode(&desk.SetSetting{Setting: desk.Setting{Name: name, Value: value}}); err != nil {
 			t.Fatal(err)
 		}

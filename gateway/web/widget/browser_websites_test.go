@@ -237,7 +237,7 @@ func TestBrowserNextPage(t *testing.T) {
 func TestBrowserSettings(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
-	if err := site.store.Admin(&desk.SetSetting{Setting: desk.Setting{Name: ParametersSetting, Value: "docid"}}); err != nil {
+	if err := site.store.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.ParametersSetting, Value: "docid"}}); err != nil {
 		t.Fatal(err)
 	}
 	site.pages["/record"] = `<!doctype html><html lang="ES"><title>A record</title><h1>A record</h1>

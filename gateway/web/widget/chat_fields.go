@@ -22,9 +22,6 @@ type chatField struct {
 	Required bool     `json:"required,omitempty"`
 }
 
-// FieldsSetting is the setting that holds a department's fields: a JSON list of {name, label, choices?, required?}.
-const FieldsSetting = "chat_fields."
-
 // Limits of fields and their values.
 const (
 	maxFields  = 5

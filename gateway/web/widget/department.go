@@ -87,7 +87,7 @@ func completeView(rd desk.Reader, v *departmentView, now desk.Time) (err error) 
 		}
 		v.WaitSeconds = 60 * minutes
 	}
-	setting, err := rd.Setting(FieldsSetting + v.ID)
+	setting, err := rd.Setting(desk.FieldsSetting + v.ID)
 	v.Fields = parseFields(setting)
 	return err
 }

@@ -41,7 +41,7 @@ func (h *testDesk) askedFor(department string) []string {
 // fields sets what a department asks for.
 func (h *testDesk) fields(department, list string) {
 	h.t.Helper()
-	err := h.store.Admin(&desk.SetSetting{Setting: desk.Setting{Name: FieldsSetting + department, Value: list}})
+	err := h.store.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.FieldsSetting + department, Value: list}})
 	if err != nil {
 		h.t.Fatal(err)
 	}

@@ -3,15 +3,9 @@
 package admin
 
 import (
-	"context"
-	"fmt"
 	"net/http"
-	"strconv"
-	"strings"
-	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -24,13 +18,12 @@ type departmentRow struct {
 	NextOpen   session.Moment
 }
 
-// departmentsData is the data of that page: the list, a form for a new department, and the desk's claim deadline.
+// departmentsData is the data of that page: the list, and a form for a new department.
 type departmentsData struct {
 	form.Mistake
 	Departments []departmentRow
 	Paging      session.Paging
 	ID, Name    string        // of the new one, as typed
-	Deadline    string        // seconds
 	Default     []form.Choice // candidates for the default department; none if there is one
 }
 
@@ -66,11 +59,6 @@ func (p *Pages) showDepartments(w http.ResponseWriter, r *http.Request, who *ses
 			}
 			data.Departments = append(data.Departments, row)
 		}
-		if data.Deadline == "" {
-			deadline, err := rd.Clock(desk.ClockClaimDeadline)
-			data.Deadline = strconv.Itoa(int(deadline / time.Second))
-			return err
-		}
 		return nil
 	})
 }
@@ -87,31 +75,6 @@ func (p *Pages) AddDepartment(w http.ResponseWriter, r *http.Request, who *sessi
 		return p.showDepartments(w, r, who, data, err)
 	}
 	return p.Done(w, r, "/departments/"+d.ID, d.Name+" was made. It is closed until it has opening hours.")
-}
-
-// refreshCalendar commits a new calendar of a department, after the event seq has changed what it is made from.
-func (p *Pages) refreshCalendar(ctx context.Context, department string, seq uint64) error {
-	ctx, cancel := context.WithTimeout(ctx, p.Config.CommitWithin)
-	defer cancel()
-	if err := rota.Refresh(ctx, p.Store, p.Node(), department, seq, p.Config.Now()); err != nil {
-		return fmt.Errorf("set the calendar of %s: %w", department, err)
-	}
-	return nil
-}
-
-// SetClaimDeadline handles POST /departments/clock.
-func (p *Pages) SetClaimDeadline(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	typed := strings.TrimSpace(r.PostFormValue("deadline"))
-	n, ok := form.Number(typed, 3600)
-	if !ok || n != 0 && n < 10 {
-		wrong := form.Wrong("The deadline is a number of seconds from 10 to 3,600.", "deadline")
-		return p.showDepartments(w, r, who, departmentsData{Deadline: typed}, wrong.Err())
-	}
-	set := desk.Setting{Name: "clock.claim_deadline"}
-	if n != 0 {
-		set.Value = (time.Duration(n) * time.Second).String()
-	}
-	return p.Perform(w, r, who, &desk.SetSetting{Setting: set}, "/departments", "The deadline for claiming is set.")
 }
 
 // arrivalDepartment returns the department at which patrons arrive, or "" if there is none.

@@ -218,7 +218,7 @@ type ownMail struct {
 
 func readOwnMail(rd desk.Reader, who *session.Identity) (*ownMail, error) {
 	allowed, err := rd.Setting(desk.StaffMailSetting)
-	if err != nil || allowed != desk.StaffMailOn || who.Role < desk.RoleOperator {
+	if err != nil || allowed != desk.SettingOn || who.Role < desk.RoleOperator {
 		return nil, err
 	}
 	member, err := rd.StaffMember(who.Account)

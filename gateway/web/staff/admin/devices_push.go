@@ -7,7 +7,6 @@ import (
 	"errors"
 	"net/http"
 
-	"refdesk/cluster/desk"
 	"refdesk/gateway/push"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
@@ -55,13 +54,4 @@ func (p *Pages) SetPush(w http.ResponseWriter, r *http.Request, who *session.Ide
 	}
 	w.WriteHeader(http.StatusNoContent)
 	return nil
-}
-
-// AllowPush handles POST /devices/push/allow: whether staff may have chats ring in closed browsers.
-func (p *Pages) AllowPush(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	set, said := desk.Setting{Name: desk.PushSetting}, "Closed browsers don’t ring any more."
-	if r.PostFormValue("on") != "" {
-		set.Value, said = "on", "Staff can now have chats ring in closed browsers. Each of them decides for their own, on this page."
-	}
-	return p.Perform(w, r, who, &desk.SetSetting{Setting: set}, "/devices#alerts", said)
 }

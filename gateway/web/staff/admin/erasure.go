@@ -4,6 +4,7 @@ package admin
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"math"
 	"net/http"
@@ -13,6 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -42,9 +44,9 @@ type confirmEraseData struct {
 
 // eraseRequest is what somebody asked to erase, and what the desk has of it.
 type eraseRequest struct {
-	Form    eraseForm
-	Command *desk.Erase
-	Tally   desk.ErasureTally // zero: only the log still has it, since it was refused or changed
+	Form  eraseForm
+	What  manage.Erasure
+	Tally desk.ErasureTally // zero: only the log still has it, since it was refused or changed
 }
 
 // erasureRow describes an erasure. It contains nobody's name.
@@ -93,61 +95,27 @@ func (p *Pages) showErase(w http.ResponseWriter, r *http.Request, who *session.I
 	})
 }
 
-// readErase returns the command for what was typed.
-func readErase(f eraseForm) (*desk.Erase, error) {
-	n, ok := form.Number(f.Number, math.MaxInt64)
-	x := &desk.Erase{Person: desk.Person{Email: f.Email, Name: f.Name, Card: f.Card}, Chat: n}
-	var wrong form.Mistake
-	switch person := x.Person != (desk.Person{}); {
-	case !ok || n == 0 && f.Number != "":
-		wrong = form.Wrong("The number of a chat or a ticket has digits only.", "number")
-	case n == 0 && !person:
-		wrong = form.Wrong("Please give an address, a name, or the number of a chat or a ticket.", "email")
-	case n != 0 && person:
-		wrong = form.Wrong("Please give either a person or a number. They are erased one after the other.", "number")
-	}
-	return x, wrong.Err()
-}
-
-// explainErase explains why an erasure was refused.
-func explainErase(err error) error {
-	return session.Explain(err, func(e *desk.Error) form.Mistake {
-		switch e.Field {
-		case "staff":
-			return form.Wrong("That is the address of "+e.Staff+", who works here. Erase their chats and tickets by number, or disable the account first.", "email")
-		case "email":
-			return form.Wrong("An address has an @ and no blanks.", "email")
-		case "name", "card":
-			return form.Wrong("That is too short: it would be taken out of too many texts. It needs four letters or digits at least.", e.Field)
-		}
-		return form.Wrong("There is no chat and no ticket with that number.", "number")
-	}, desk.NotFound, desk.Invalid, desk.Conflict)
-}
-
 // whatToErase reads the form, and counts what the desk has of it. A number is that of a chat or a ticket.
 func (p *Pages) whatToErase(r *http.Request, who *session.Identity) (e eraseRequest, err error) {
 	e.Form = eraseForm{Number: form.Field(r, "number"), Email: form.Field(r, "email"), Name: form.Field(r, "name"), Card: form.Field(r, "card")}
-	x, err := readErase(e.Form)
-	if err != nil {
-		return e, err
+	n, ok := form.Number(e.Form.Number, math.MaxInt64)
+	if !ok || n == 0 && e.Form.Number != "" {
+		return e, form.Wrong("The number of a chat or a ticket has digits only.", "number").Err()
 	}
-	e.Command = x
-	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) (err error) {
-		e.Tally, err = rd.CountErasure(x)
-		if session.Refusal(err, desk.NotFound) != nil && x.Chat != 0 {
-			x.Chat, x.Ticket = 0, x.Chat
-			e.Tally, err = rd.CountErasure(x)
-		}
-		return err
-	})
-	if err != nil || e.Tally.Records() > 0 {
-		return e, explainErase(err)
-	}
-	inLog := false
+	var logHolds func(context.Context, ...string) (bool, error)
 	if p.deps.Cluster != nil {
-		inLog, err = p.deps.Cluster.LogHolds(r.Context(), x.Person.Words()...)
+		logHolds = p.deps.Cluster.LogHolds
 	}
-	if err == nil && !inLog {
+	m, inLog := p.manage(r, who), false
+	e.What = manage.Erasure{Chat: n, Person: desk.Person{Email: e.Form.Email, Name: e.Form.Name, Card: e.Form.Card}}
+	if e.Tally, inLog, err = m.CountErasure(r.Context(), e.What, logHolds); session.Refusal(err, desk.NotFound) != nil {
+		e.What = manage.Erasure{Ticket: n}
+		e.Tally, inLog, err = m.CountErasure(r.Context(), e.What, logHolds)
+	}
+	switch {
+	case session.Refusal(err, desk.NotFound) != nil:
+		err = form.Wrong("There is no chat and no ticket with that number.", "number").Err()
+	case err == nil && e.Tally.Records() == 0 && !inLog:
 		err = form.Wrong("The desk has nothing of that, or it was erased before.", "email").Err()
 	}
 	return e, err
@@ -165,9 +133,9 @@ func (p *Pages) PreviewErase(w http.ResponseWriter, r *http.Request, who *sessio
 func (p *Pages) showConfirmErase(w http.ResponseWriter, r *http.Request, who *session.Identity, e eraseRequest, formErr error) error {
 	data := confirmEraseData{Form: e.Form, Counts: tallyInWords(e.Tally), Records: e.Tally.Records(), Server: p.deps.Connect.Library}
 	switch {
-	case e.Command.Chat != 0:
+	case e.What.Chat != 0:
 		data.What = "chat " + e.Form.Number
-	case e.Command.Ticket != 0:
+	case e.What.Ticket != 0:
 		data.What = "ticket " + e.Form.Number
 	default:
 		known := slices.DeleteFunc([]string{e.Form.Email, e.Form.Name, e.Form.Card}, func(s string) bool { return s == "" })
@@ -194,12 +162,11 @@ func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Ident
 	if err != nil {
 		return p.showConfirmErase(w, r, who, e, err)
 	}
-	// No key: its record would keep a hash of the address. A second press finds nothing left.
-	reply, err := p.Do(r.Context(), who.Actor, desk.Key{}, e.Command)
+	id, err := p.manage(r, who).Erase(r.Context(), e.What)
 	if err != nil {
-		return p.showErase(w, r, who, e.Form, explainErase(err))
+		return p.showErase(w, r, who, e.Form, err)
 	}
-	return p.Done(w, r, "/erase/"+reply.Value, "The erasure has begun.")
+	return p.Done(w, r, fmt.Sprint("/erase/", id), "The erasure has begun.")
 }
 
 // ErasurePage handles GET /erase/{id}: the progress of an erasure, and what it can't reach.

@@ -56,7 +56,7 @@ func (p *Pages) showFigures(w http.ResponseWriter, r *http.Request, who *session
 	}
 	data := figuresData{period: wanted, All: figureRow{Tally: &x.All}, Tables: tables, Chosen: wanted.chosen(x.Choices), Feed: feed}
 	return p.Show(w, r, who, "figures", session.Page{Title: "Figures", Section: "/figures", Data: &data}, func(rd desk.Reader) error {
-		hash, err := rd.Setting(figuresFeedSetting)
+		hash, err := rd.Setting(desk.FiguresSetting)
 		data.Feed.On = data.Feed.On || hash != ""
 		return errors.Join(err, p.readDepartments(rd, &data), data.readFAQs(rd))
 	})

@@ -20,15 +20,12 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// Programs such as Power BI read the figures from a URL that only they know. The desk stores the hash of its secret part as a setting.
-const figuresFeedSetting = "figures.address"
-
 // figuresFeedDays is how far back the files go if their URL names no first day.
 const figuresFeedDays = 365
 
 // SetFiguresFeed handles POST /figures/address: it creates a new URL for the figures, which replaces the old one, or removes it.
 func (p *Pages) SetFiguresFeed(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	x, secret := &desk.SetSetting{Setting: desk.Setting{Name: figuresFeedSetting}}, ""
+	x, secret := &desk.SetSetting{Setting: desk.Setting{Name: desk.FiguresSetting}}, ""
 	if r.PostFormValue("do") != "end" {
 		secret = strings.ToLower(rand.Text())
 		x.Setting.Value = string(feedHash(secret))
@@ -131,7 +128,7 @@ func number(b bool) int {
 // FiguresFeed handles GET /figures/{token}/{file}: the figures as CSV or JSON, for programs. It names nobody and quotes nobody.
 func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	node := &session.Identity{Actor: p.Node()}
-	hash, err := session.Read(p.Service, r, node, desk.Reader.Setting, figuresFeedSetting)
+	hash, err := session.Read(p.Service, r, node, desk.Reader.Setting, desk.FiguresSetting)
 	if err != nil {
 		return err
 	}

@@ -6,21 +6,15 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"fmt"
-	"net/http"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/manage"
-	"refdesk/gateway/web/staff/form"
-	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/wording"
 )
 
 // providerData is what the list of people says about the provider's accounts.
 type providerData struct {
 	Name    string // what people call these accounts
 	Problem string // what an admin has to do about its groups
-	Idle    string // days without a sign-in at the provider after which an account is disabled, "" = never
 }
 
 // provider describes the provider's accounts, or returns nil if there is no provider.
@@ -30,24 +24,7 @@ func (p *Pages) provider(rd desk.Reader) (*providerData, error) {
 		return nil, nil
 	}
 	trouble, err := provider.GroupsProblem(rd, p.Rules(), p.Now())
-	if err != nil {
-		return nil, err
-	}
-	idle, err := rd.Setting(desk.IdleDaysSetting)
-	return &providerData{provider.Name(), trouble, idle}, err
-}
-
-func (p *Pages) setIdle(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	typed := form.Field(r, "idle")
-	days, ok := form.Number(typed, desk.MaxIdleDays)
-	if !ok {
-		return p.NotDone(w, r, "/people", fmt.Sprintf("Nothing was changed. Please write a number of days up to %d, or nothing for never.", desk.MaxIdleDays))
-	}
-	x, said := &desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: decimal(days)}}, "Accounts stay without a sign-in there."
-	if days > 0 {
-		said = fmt.Sprintf("Whoever hasn’t signed in there for %s is disabled.", wording.CountPlain(int(days), "day"))
-	}
-	return p.Perform(w, r, who, x, "/people", said)
+	return &providerData{provider.Name(), trouble}, err
 }
 
 // WarnOfIdle warns somebody, once, that their account will soon be disabled because they don't sign in at the provider.

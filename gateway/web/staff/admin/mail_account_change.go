@@ -5,12 +5,12 @@ package admin
 import (
 	"errors"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -42,19 +42,14 @@ func (p *Pages) saveMailAccount(w http.ResponseWriter, r *http.Request, who *ses
 	}
 	was := data.Form.MailAccount
 	err := data.Form.read(r, data.New)
-	a := data.Form.MailAccount
+	var a *desk.MailAccount
 	if err == nil {
-		a.Complete()
-		err = p.deps.Accounts.Set(r.Context(), who.Actor, a, MailSecrets{
-			Password: r.PostFormValue("password"), IMAPPassword: r.PostFormValue("imap_password"), Client: strings.TrimSpace(r.PostFormValue("client_secret")),
+		a, err = p.manage(r, who).SetMailAccount(r.Context(), p.deps.Accounts, data.Form.MailAccount, desk.MailSecrets{
+			Password: r.PostFormValue("password"), IMAPPassword: r.PostFormValue("imap_password"), Client: r.PostFormValue("client_secret"),
 		})
 	}
-	var refusal MailRefusal
-	if errors.As(err, &refusal) {
-		err = form.Wrong(string(refusal), "client").Err()
-	}
 	if err != nil {
-		return p.showMailAccount(w, r, who, data, session.Explain(err, mailMistake, desk.Exists, desk.Conflict, desk.Invalid))
+		return p.showMailAccount(w, r, who, data, err)
 	}
 	said := "The account was saved. Test it, to see whether mail goes out and comes back."
 	switch {
@@ -78,7 +73,7 @@ func (f *mailForm) read(r *http.Request, isNew bool) error {
 		}
 	}
 	if isNew {
-		f.Provider, f.ID = form.Field(r, "provider"), mailID(f.Address)
+		f.Provider = form.Field(r, "provider")
 	}
 	if s := form.Field(r, "sign_in"); s != "" {
 		f.SignIn = desk.MailSignIn(s)
@@ -89,7 +84,7 @@ func (f *mailForm) read(r *http.Request, isNew bool) error {
 	if f.IMAP != imap {
 		f.IMAPTLS = ""
 	}
-	f.Departments, f.Off = slices.Compact(slices.Sorted(slices.Values(r.PostForm["departments"]))), form.Field(r, "off") != ""
+	f.Departments, f.Off = r.PostForm["departments"], form.Field(r, "off") != ""
 	f.Ends, f.SecretEnds = form.Field(r, "ends"), 0
 	if f.Ends != "" {
 		day, err := time.Parse(time.DateOnly, f.Ends)
@@ -101,58 +96,17 @@ func (f *mailForm) read(r *http.Request, isNew bool) error {
 	return nil
 }
 
-// mailID derives the id of an account from its address.
-func mailID(address string) string {
-	id := strings.Map(func(r rune) rune {
-		switch {
-		case r >= 'a' && r <= 'z', r >= '0' && r <= '9', r == '.', r == '-', r == '_':
-			return r
-		}
-		return '-'
-	}, strings.ToLower(address))
-	return strings.Trim(id[:min(len(id), 64)], "-.")
-}
-
-// mailMistake explains in the form's words why the desk refused an account.
-func mailMistake(e *desk.Error) form.Mistake {
-	switch {
-	case e.Code == desk.Exists && e.Field == "departments":
-		return form.Wrong("One of these departments has a mail account already.", "departments")
-	case e.Code == desk.Exists:
-		return form.Wrong("There is a mail account with this address already.", "address")
-	case e.Code == desk.Conflict && e.Field == "account":
-		return form.Wrong("Somebody has changed this account meanwhile. Open the page again, and look at what is there.", "")
-	case e.Code == desk.Conflict:
-		return form.Mistake{}
-	}
-	switch e.Field {
-	case "id", "address":
-		return form.Wrong("Please type the mailbox's whole address, such as help@library.example.", "address")
-	case "server":
-		return form.Wrong("Please type the server that mail goes out by, with its port: mail.library.example:587.", "server")
-	case "client":
-		return form.Wrong("Please type the client ID that the provider gave this desk.", "client")
-	case "imap_password":
-		return form.Wrong("A server has changed, so please type the password for reading again. The old one is never sent to a new server.", "imap_password")
-	case "password":
-		return form.Wrong("The server has changed, so please type the password again. The old one is never sent to a new server.", "password")
-	case "client_secret":
-		return form.Wrong("The server or the provider has changed, so please type the client secret again. The old one is never sent to a new address.", "client_secret")
-	}
-	return form.Wrong("Please look at this field again.", e.Field)
-}
-
 // mailRefused shows an account's page with the error of its provider or server.
 func (p *Pages) mailRefused(w http.ResponseWriter, r *http.Request, who *session.Identity, err error) error {
-	var refusal MailRefusal
-	if !errors.As(err, &refusal) {
+	var refusal form.Mistake
+	if err := refusal.Take(manage.ExplainMail(err)); err != nil {
 		return err
 	}
 	data, err := p.mailAccount(r, who)
 	if err != nil {
 		return err
 	}
-	return p.showMailAccount(w, r, who, data, form.Late(string(refusal), "").Err())
+	return p.showMailAccount(w, r, who, data, form.Late(refusal.Error, "").Err())
 }
 
 // SignMailAccountIn handles POST /mail-accounts/{id}/sign-in: on the provider's page, or with a code for another device.
@@ -172,7 +126,7 @@ func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *s
 	}
 	switch r.PostFormValue("by") {
 	case "code":
-		code, err := p.deps.Accounts.BeginCode(r.Context(), who.Actor, r.PathValue("id"))
+		code, err := p.deps.Accounts.BeginDevice(r.Context(), who.Actor, r.PathValue("id"))
 		if err != nil {
 			return p.mailRefused(w, r, who, err)
 		}
@@ -219,7 +173,7 @@ func (p *Pages) finishMailCode(w http.ResponseWriter, r *http.Request, who *sess
 	id, err := p.deps.Accounts.FinishCode(r.Context(), who.Actor, handle)
 	if errors.Is(err, ErrMailCodePending) {
 		data, err := p.mailAccount(r, who)
-		data.Code, data.Waits = MailCode{URL: form.Field(r, "url"), Code: form.Field(r, "code"), Handle: handle}, true
+		data.Code, data.Waits = desk.MailCode{URL: form.Field(r, "url"), Code: form.Field(r, "code"), Handle: handle}, true
 		if !strings.HasPrefix(data.Code.URL, "https://") && !strings.HasPrefix(data.Code.URL, "http://") {
 			data.Code.URL = ""
 		}
@@ -243,12 +197,8 @@ func (p *Pages) MailSignedIn(w http.ResponseWriter, r *http.Request, who *sessio
 		return p.NotDone(w, r, mailAccountsPath, "The provider did not allow it: "+strings.TrimSpace(form.Line(why)+" "+text))
 	}
 	id, err := p.deps.Accounts.FinishSignIn(r.Context(), who.Actor, p.mailRedirect(), q.Get("state"), q.Get("code"))
-	var refusal MailRefusal
-	if errors.As(err, &refusal) {
-		return p.NotDone(w, r, mailAccountsPath, string(refusal))
-	}
 	if err != nil {
-		return err
+		return p.NothingChanged(w, r, mailAccountsPath, manage.ExplainMail(err))
 	}
 	return p.signedIn(w, r, who, id)
 }
@@ -265,10 +215,10 @@ func (p *Pages) ConfirmMailbox(w http.ResponseWriter, r *http.Request, who *sess
 		if err != nil {
 			return &desk.Error{Code: desk.Invalid, Field: "edition"}
 		}
-		return p.Perform(w, r, who, &desk.ConfirmMailbox{Account: id, Version: version}, mailAccountsPath+"/"+id,
-			"Confirmed. E-mails that arrive from now on become tickets. Test the account next.")
+		return p.outcome(w, r, mailAccountsPath+"/"+id, "Confirmed. E-mails that arrive from now on become tickets. Test the account next.",
+			p.manage(r, who).ConfirmMailbox(r.Context(), id, version))
 	}
-	view, err := p.deps.Accounts.View(r.Context(), who.Actor, id)
+	view, err := p.deps.Accounts.ViewMailbox(r.Context(), who.Actor, id)
 	if err != nil {
 		return p.mailRefused(w, r, who, err)
 	}
@@ -283,7 +233,7 @@ func (p *Pages) TestMailAccount(w http.ResponseWriter, r *http.Request, who *ses
 		return errNoMailAccounts
 	}
 	id := r.PathValue("id")
-	if err := p.deps.Accounts.Test(r.Context(), who.Actor, id); err != nil {
+	if err := p.deps.Accounts.TestAccount(r.Context(), who.Actor, id); err != nil {
 		return p.mailRefused(w, r, who, err)
 	}
 	return p.Done(w, r, mailAccountsPath+"/"+id, "The desk is writing to itself. That takes up to a minute; then open this page again.")
@@ -291,5 +241,6 @@ func (p *Pages) TestMailAccount(w http.ResponseWriter, r *http.Request, who *ses
 
 // RemoveMailAccount handles POST /mail-accounts/{id}/remove.
 func (p *Pages) RemoveMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.Perform(w, r, who, &desk.RemoveMailAccount{ID: r.PathValue("id")}, mailAccountsPath, "The mail account was taken away. The mailbox itself stays as it is.")
+	return p.outcome(w, r, mailAccountsPath, "The mail account was taken away. The mailbox itself stays as it is.",
+		p.manage(r, who).RemoveMailAccount(r.Context(), r.PathValue("id")))
 }

@@ -12,16 +12,16 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
 
-// MailAccounts is the part of the node's mail service that the pages use. Errors that are meant for people are a MailRefusal.
+// MailAccounts is the part of the node's mail service that the pages use. manage.ExplainMail explains its errors.
 type MailAccounts interface {
-	// List returns the accounts that the node goes by, that of the configuration file first.
-	List(r desk.Reader) ([]*desk.MailAccount, error)
-	// Set creates or changes an account.
-	Set(ctx context.Context, by desk.Actor, a desk.MailAccount, typed MailSecrets) error
+	manage.MailAccounts
+	// Accounts returns the accounts that the node goes by, that of the configuration file first.
+	Accounts(r desk.Reader) ([]*desk.MailAccount, error)
 	// SignInURL returns the URL of the provider's page, which leads back to redirect.
 	SignInURL(ctx context.Context, by desk.Actor, id, redirect string) (string, error)
 	// PastedURL is the provider's page, which leads to an address that people copy from their browser, for FinishPasted.
@@ -29,40 +29,15 @@ type MailAccounts interface {
 	FinishPasted(ctx context.Context, by desk.Actor, address string) (id string, err error)
 	// FinishSignIn takes the values that the provider's page has sent back.
 	FinishSignIn(ctx context.Context, by desk.Actor, redirect, state, code string) (id string, err error)
-	BeginCode(ctx context.Context, by desk.Actor, id string) (MailCode, error)
+	BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailCode, error)
 	// FinishCode checks whether the code has been entered; the error is ErrMailCodePending if not.
 	FinishCode(ctx context.Context, by desk.Actor, handle string) (id string, err error)
-	// View opens the account's mailbox, so that somebody can recognise it.
-	View(ctx context.Context, by desk.Actor, id string) (MailboxView, error)
-	// Test starts a test, and Testing reports whether one is running on this node.
-	Test(ctx context.Context, by desk.Actor, id string) error
+	// ViewMailbox opens the account's mailbox, so that somebody can recognise it.
+	ViewMailbox(ctx context.Context, by desk.Actor, id string) (desk.MailboxView, error)
+	// TestAccount starts a test, and Testing reports whether one is running on this node.
+	TestAccount(ctx context.Context, by desk.Actor, id string) error
 	Testing(id string) bool
 }
-
-// MailSecrets are the secrets that somebody has typed for an account; an empty one stays unchanged.
-type MailSecrets struct{ Password, IMAPPassword, Client string }
-
-// MailCode is a code to enter at a URL (the device authorisation flow of OAuth 2.0).
-type MailCode struct{ URL, Code, Handle string }
-
-// MailboxView is what somebody sees of a mailbox before the desk may read it.
-type MailboxView struct {
-	Address string
-	Version uint64 // of the account, for desk.ConfirmMailbox
-	Newest  []Headline
-}
-
-// Headline is what an e-mail shows in a list.
-type Headline struct {
-	Subject  string
-	Received desk.Time
-}
-
-// MailRefusal is a sentence about what is wrong with an account.
-type MailRefusal string
-
-// Error returns the sentence.
-func (e MailRefusal) Error() string { return string(e) }
 
 // ErrMailCodePending means that nobody has entered the code yet.
 var ErrMailCodePending = errors.New("the code has not been typed yet")
@@ -93,7 +68,7 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 		if err = errors.Join(err, errS); err != nil {
 			return err
 		}
-		data.Staff = allowed == desk.StaffMailOn
+		data.Staff = allowed == desk.SettingOn
 		views, err := rd.DepartmentNames()
 		if err != nil {
 			return err
@@ -127,7 +102,7 @@ func (p *Pages) mailAccounts(rd desk.Reader) ([]*desk.MailAccount, error) {
 	if p.deps.Accounts == nil {
 		return rd.MailAccounts()
 	}
-	return p.deps.Accounts.List(rd)
+	return p.deps.Accounts.Accounts(rd)
 }
 
 // oneMailAccount returns one of them.
@@ -148,15 +123,6 @@ func mailName(a *desk.MailAccount) string {
 		return cmp.Or(a.Address, a.Server, a.IMAP) + " (from the configuration)"
 	}
 	return a.Address
-}
-
-// SetStaffMail handles POST /staff-mail: whether staff may receive and answer their tickets by e-mail.
-func (p *Pages) SetStaffMail(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	set, said := desk.Setting{Name: desk.StaffMailSetting}, "Saved. Tickets are answered on these pages and in chat programs only."
-	if r.PostFormValue("on") != "" {
-		set.Value, said = desk.StaffMailOn, "Saved. Everybody can switch it on for themselves, on the page “Your account”."
-	}
-	return p.Perform(w, r, who, &desk.SetSetting{Setting: set}, mailAccountsPath, said)
 }
 
 // mailState describes the state of an account, and returns what the last test found.
@@ -227,9 +193,9 @@ type mailData struct {
 	Ways         []mailWay
 	Needs        string // from whoever looks after the organisation's accounts, for the way that was chosen
 	Page         string // of the provider, to sign in on and to copy the address back
-	Code         MailCode
-	Waits        bool         // the code has not been entered yet
-	View         *MailboxView // the mailbox as somebody looks into it; nil = nobody does
+	Code         desk.MailCode
+	Waits        bool              // the code has not been entered yet
+	View         *desk.MailboxView // the mailbox as somebody looks into it; nil = nobody does
 }
 
 // mailWay is a way for an account to sign in.

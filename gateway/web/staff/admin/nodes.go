@@ -5,11 +5,8 @@ package admin
 import (
 	"context"
 	"net/http"
-	"net/url"
 	"time"
 
-	"refdesk/cluster/desk"
-	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -52,10 +49,8 @@ type NodeRow struct {
 
 // nodesData is the data of the nodes' page.
 type nodesData struct {
-	form.Mistake
 	ClusterStatus
-	Rows  []nodeLine
-	Typed string // the shared address as typed
+	Rows []nodeLine
 }
 
 // nodeLine describes a node in words.
@@ -66,11 +61,8 @@ type nodeLine struct {
 }
 
 // NodesPage handles GET /nodes.
-func (p *Pages) NodesPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showNodes(w, r, who, nodesData{})
-}
-
-func (p *Pages) showNodes(w http.ResponseWriter, r *http.Request, who *session.Identity, data nodesData) (err error) {
+func (p *Pages) NodesPage(w http.ResponseWriter, r *http.Request, who *session.Identity) (err error) {
+	var data nodesData
 	if p.deps.Cluster != nil {
 		if data.ClusterStatus, err = p.deps.Cluster.Nodes(r.Context()); err != nil {
 			return err
@@ -79,33 +71,7 @@ func (p *Pages) showNodes(w http.ResponseWriter, r *http.Request, who *session.I
 	for _, n := range data.Nodes {
 		data.Rows = append(data.Rows, nodeInWords(n))
 	}
-	if data.Error == "" {
-		data.Typed = data.Address
-	}
 	return p.Render(w, r, who, "nodes", session.Page{Title: "Nodes", Section: "/nodes", Data: &data})
-}
-
-// SetDeskAddress handles POST /nodes/address: the shared address of all nodes. If it is empty each node has only its own.
-func (p *Pages) SetDeskAddress(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := nodesData{Typed: form.Field(r, "address")}
-	address, done := desk.CleanAddress(data.Typed), "Saved. Every node answers at this address within seconds."
-	staff, errStaff := url.Parse(p.URL())
-	u, err := url.Parse(address)
-	switch {
-	case address == "":
-		done = "Saved. People reach each node at its own address."
-	case !desk.ValidAddress(address) || err != nil:
-		data.Mistake = form.Wrong(wording.RefusalSentence(&desk.Error{Code: desk.Invalid, Field: desk.AddressSetting}), "address")
-	case errStaff == nil && u.Hostname() == staff.Hostname():
-		data.Mistake = form.Wrong("The staff pages have that name. Write the one that patrons see.", "address")
-	}
-	if data.Error != "" {
-		return p.showNodes(w, r, who, data)
-	}
-	if _, err := p.Submit(r, who, &desk.SetSetting{Setting: desk.Setting{Name: desk.AddressSetting, Value: address}}); err != nil {
-		return err
-	}
-	return p.Done(w, r, "/nodes", done)
 }
 
 // nodeInWords describes a node in words.

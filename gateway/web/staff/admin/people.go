@@ -35,7 +35,6 @@ type peopleData struct {
 	Form        personForm
 	Roles       []form.Choice
 	Departments []form.Choice
-	SecondStep  []form.Choice // who has to have one
 	Mails       bool          // invitations are sent by mail
 	Provider    *providerData // nil: there is no provider
 	Elsewhere   bool          // people can sign in with a provider or a directory
@@ -85,16 +84,15 @@ func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.
 	return p.Show(w, r, who, "people", session.Page{Title: "People", Section: "/people", Data: &data, Err: formErr}, func(rd desk.Reader) error {
 		people, errPeople := rd.StaffPage(desk.StaffFilter{Words: data.Find}, session.PartOf(r))
 		views, errDepartments := rd.DepartmentNames()
-		rules, errRules := secondStepRules(rd)
 		library, errLibrary := p.librarySection(rd)
 		data.Provider, err = p.provider(rd)
-		if err := errors.Join(errPeople, errDepartments, errRules, errLibrary, err, p.readOpenNamesakes(rd, &data)); err != nil {
+		if err := errors.Join(errPeople, errDepartments, errLibrary, err, p.readOpenNamesakes(rd, &data)); err != nil {
 			return err
 		}
 		if f.Departments == nil && formErr == nil {
 			f.Departments = []string{arrivalDepartment(views)}
 		}
-		data.Departments, data.SecondStep = choicesOf(views, f.Departments...), rules
+		data.Departments = choicesOf(views, f.Departments...)
 		if to := defaultOf(views); to != nil {
 			data.Default = to.Name
 		}

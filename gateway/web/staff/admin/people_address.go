@@ -79,15 +79,6 @@ func (p *Pages) librarySection(rd desk.Reader) (l librarySection, err error) {
 	return l, nil
 }
 
-// SetStaffDomain handles POST /staff-xmpp: whether everybody has the same name on the library's own XMPP server as at the desk.
-func (p *Pages) SetStaffDomain(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	set, done := desk.Setting{Name: desk.StaffDomainSetting}, "You connect new people one by one. Nobody was disconnected."
-	if r.PostFormValue("same") != "" {
-		set.Value, done = p.deps.Connect.Library, "Everybody is connected with the account of the same name."
-	}
-	return p.Perform(w, r, who, &desk.SetSetting{Setting: set}, "/people", done)
-}
-
 // SetAddress handles POST /people/{account}/address: somebody's address on the library's own XMPP server, or that it is somebody else's.
 func (p *Pages) SetAddress(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	member, err := p.person(r, who, r.PathValue("account"))

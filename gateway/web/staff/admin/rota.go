@@ -201,7 +201,7 @@ func (p *Pages) SetRota(w http.ResponseWriter, r *http.Request, who *session.Ide
 		shifts, said, err = typed.change(r, all)
 	}
 	if err == nil {
-		err = p.putRota(r, who, all, shifts)
+		err = p.manage(r, who).SetRota(r.Context(), all, shifts)
 	}
 	if err != nil {
 		return p.showRota(w, r, who, rotaData{Form: typed}, err)
@@ -223,37 +223,6 @@ func rotaPath(r *http.Request, department string) string {
 	return path
 }
 
-// putRota commits the shifts of a department, and the calendar made from them.
-func (p *Pages) putRota(r *http.Request, who *session.Identity, was *desk.Rota, shifts []desk.Shift) error {
-	reply, err := p.Submit(r, who, &desk.SetRota{Department: was.Department, Version: was.Version, Shifts: shifts})
-	if err != nil {
-		return session.Explain(err, rotaMistake, desk.NoQuorum, desk.Invalid, desk.NotFound, desk.Conflict, desk.Busy)
-	}
-	return p.refreshCalendar(r.Context(), was.Department, reply.Seq)
-}
-
-func rotaConflict() form.Mistake {
-	return form.Late("The rota has changed since you opened the page. This is how it is now; please look whether your change is still needed.", "rota")
-}
-
-func rotaMistake(e *desk.Error) form.Mistake {
-	switch {
-	case e.Code == desk.NoQuorum && e.Field != "version":
-		return form.Mistake{}
-	case e.Code == desk.NoQuorum:
-		return form.Wrong("A rota needs every node of the desk to run this version. The page Nodes shows which don't yet.", "rota")
-	case e.Code == desk.Conflict:
-		return form.Wrong(rotaConflict().Error, "rota")
-	case e.Code == desk.Busy:
-		return form.Wrong("The rota is full. Please remove shifts that are over, or let shifts repeat.", "rota")
-	case e.Field == "staff":
-		return form.Wrong("Please choose who is on.", "staff")
-	case e.Field == "days":
-		return form.Wrong("These days don't go together: every few weeks needs a first day, and the last can't be before it.", "first")
-	}
-	return mistakeOf(e, nil)
-}
-
 // ImportRota handles POST /rota/{id}/import: the shifts of a file replace the existing ones.
 func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	all, err := p.rotaToChange(r, who)
@@ -262,7 +231,7 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 	}
 	read, err := p.readRotaFile(r, who, all.Department)
 	if err == nil {
-		err = p.putRota(r, who, all, read.Shifts)
+		err = p.manage(r, who).SetRota(r.Context(), all, read.Shifts)
 	}
 	var wrong form.Mistake
 	if err := wrong.Take(err); err != nil {

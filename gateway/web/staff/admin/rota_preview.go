@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -79,7 +80,7 @@ func (f *shiftForm) change(r *http.Request, all *desk.Rota) (shifts []desk.Shift
 	shifts = slices.Clone(all.Shifts)
 	at, known := form.Number(f.Index, uint64(max(len(shifts), 1)-1))
 	if f.Index != "" && (!known || len(shifts) == 0) || r.PostFormValue("edition") != fmt.Sprint(all.Version) {
-		return nil, "", rotaConflict().Err()
+		return nil, "", form.Late(manage.RotaChanged, "rota").Err()
 	}
 	if r.PostFormValue("do") == "remove" && f.Index != "" {
 		return slices.Delete(shifts, int(at), int(at)+1), "The shift is off the rota.", nil

@@ -54,7 +54,7 @@ func (p *Pages) showSecondStep(w http.ResponseWriter, r *http.Request, who *sess
 			data.On, data.Since, data.Left = true, p.Moment(f.Since), len(f.Recovery)
 		}
 		if data.Form == "" && (f == nil || r.URL.Query().Has("anew")) {
-			library, err := rd.Setting("desk.name")
+			library, err := rd.Setting(desk.NameSetting)
 			if err != nil {
 				return err
 			}
@@ -114,28 +114,4 @@ func (p *Pages) EndSecondStepOf(w http.ResponseWriter, r *http.Request, who *ses
 		return p.NotDone(w, r, session.SecondStepPath, "You turn your own second step off on this page.")
 	}
 	return p.Perform(w, r, who, &desk.RemoveSecondFactor{Account: member.Account}, "/people/"+member.Account, member.Name+" signs in with the password alone until they set up a new second step.")
-}
-
-// SetSecondStepRule handles POST /second-step/rule: who has to have a second step, or, with "idle", after how many days without
-// a sign-in at the provider an account is disabled.
-func (p *Pages) SetSecondStepRule(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	if r.PostForm.Has("idle") {
-		return p.setIdle(w, r, who)
-	}
-	rule := r.PostFormValue("rule")
-	said := map[string]string{
-		"":                    "The second step is up to everybody.",
-		desk.FactorOfAdmins:   "Admins set up a second step when they next open a page.",
-		desk.FactorOfEveryone: "Everybody sets up a second step when they next open a page.",
-	}[rule]
-	if said == "" {
-		return p.NotDone(w, r, "/people", "Please choose who needs a second step.")
-	}
-	return p.Perform(w, r, who, &desk.SetSetting{Setting: desk.Setting{Name: desk.SecondFactorSetting, Value: rule}}, "/people", said)
-}
-
-// secondStepRules lists the choices of who has to have a second step.
-func secondStepRules(rd desk.Reader) ([]form.Choice, error) {
-	rule, err := rd.Setting(desk.SecondFactorSetting)
-	return form.Choices(rule, "", "Whoever wants one", desk.FactorOfAdmins, "All admins", desk.FactorOfEveryone, "Everybody"), err
 }

@@ -77,7 +77,7 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 }
 
 func (p *Pages) readSetupState(rd desk.Reader) (b setupState, err error) {
-	if b.name, err = rd.Setting("desk.name"); err != nil {
+	if b.name, err = rd.Setting(desk.NameSetting); err != nil {
 		return b, err
 	}
 	if b.helpline, err = rd.Setting(desk.HelplineSetting); err != nil {

@@ -140,16 +140,6 @@ func (p *Pages) SetUrgentContacts(w http.ResponseWriter, r *http.Request, who *s
 	if err != nil {
 		return p.NothingChanged(w, r, "/urgent", err)
 	}
-	if other != "" && !slices.Contains(accounts, other) {
-		accounts = append(accounts, other)
-	}
-	said := "Saved. The people you chose are called to urgent chats."
-	if len(accounts) == 0 {
-		said = "Saved. The administrators are called to urgent chats."
-	}
-	err = p.Perform(w, r, who, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: strings.Join(accounts, " ")}}, "/urgent", said)
-	if session.Refusal(err, desk.Invalid) != nil {
-		return p.NotDone(w, r, "/urgent", "Nothing was changed: that is more people than the desk can call at once. Choose a few who can act.")
-	}
-	return err
+	s, _ := desk.SettingNamed(desk.UrgentContactsSetting)
+	return p.setSetting(w, r, who, s, strings.Join(append(accounts, other), " "))
 }

@@ -3,8 +3,6 @@
 package admin
 
 import (
-	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -13,31 +11,6 @@ import (
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
-
-// Webhooks is the part of the node that adds and tries webhooks.
-type Webhooks interface {
-	// Add adds a webhook, and returns its name and the secret with which a program checks its messages; "" for channels.
-	Add(ctx context.Context, by desk.Actor, x NewWebhook) (id, secret string, err error)
-	// Try sends a test message and returns the answer, an empty one if it takes too long.
-	Try(ctx context.Context, by desk.Actor, id string) (desk.WebhookStatus, error)
-}
-
-// NewWebhook is a webhook as somebody types it.
-type NewWebhook struct {
-	ID          string
-	Kind        desk.WebhookKind
-	URL         string
-	Room, Token string // of Matrix
-	Types       []desk.WebhookType
-	Department  string
-	Text        bool
-}
-
-// WebhookMistake is a sentence about an address to which no webhook can lead.
-type WebhookMistake string
-
-// Error returns the sentence.
-func (e WebhookMistake) Error() string { return string(e) }
 
 const webhooksPath = "/webhooks"
 
@@ -72,7 +45,7 @@ type webhookRow struct {
 type webhooksData struct {
 	form.Mistake
 	Rows        []webhookRow
-	Typed       NewWebhook
+	Typed       desk.NewWebhook
 	Kinds       []form.Choice
 	Types       []form.Choice
 	Departments []form.Choice
@@ -82,7 +55,7 @@ type webhooksData struct {
 
 // WebhooksPage handles GET /webhooks.
 func (p *Pages) WebhooksPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showWebhooks(w, r, who, webhooksData{Typed: NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()}}, nil)
+	return p.showWebhooks(w, r, who, webhooksData{Typed: desk.NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()}}, nil)
 }
 
 func (p *Pages) showWebhooks(w http.ResponseWriter, r *http.Request, who *session.Identity, data webhooksData, formErr error) error {
@@ -141,33 +114,25 @@ func (p *Pages) webhookRow(x desk.WebhookView, department func(string) string) w
 
 // AddWebhook handles POST /webhooks. The page then shows the secret of a program, once.
 func (p *Pages) AddWebhook(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	x := NewWebhook{
+	x := desk.NewWebhook{
 		Kind: desk.WebhookKind(r.PostFormValue("kind")), URL: form.Field(r, "url"), Room: form.Field(r, "room"), Token: form.Field(r, "token"),
 		Department: r.PostFormValue("department"), Text: r.PostFormValue("text") != "",
 	}
 	for _, t := range r.PostForm["type"] {
 		x.Types = append(x.Types, desk.WebhookType(t))
 	}
-	if len(x.Types) == 0 {
-		return p.showWebhooks(w, r, who, webhooksData{Typed: x}, form.Wrong("Tick what the webhook is told.", "type").Err())
-	}
 	if p.deps.Webhooks == nil {
 		return session.PageNotFound()
 	}
-	id, secret, err := p.deps.Webhooks.Add(r.Context(), who.Actor, x)
-	var mistake WebhookMistake
+	id, secret, err := p.manage(r, who).AddWebhook(r.Context(), p.deps.Webhooks, x)
 	switch {
-	case errors.As(err, &mistake):
-		return p.showWebhooks(w, r, who, webhooksData{Typed: x}, form.Wrong(sentenceOf(mistake.Error()), "url").Err())
-	case session.Refusal(err, desk.Busy) != nil:
-		return p.showWebhooks(w, r, who, webhooksData{Typed: x}, form.Wrong("The desk has as many webhooks as it can. Remove one first.", "url").Err())
 	case err != nil:
-		return err
+		return p.showWebhooks(w, r, who, webhooksData{Typed: x}, err)
 	case secret == "":
 		return p.Done(w, r, webhooksPath, "The webhook "+id+" was added. Send a test to see whether it works.")
 	}
 	w.Header().Set("Cache-Control", "no-store")
-	return p.showWebhooks(w, r, who, webhooksData{Typed: NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()}, Secret: secret, Added: id}, nil)
+	return p.showWebhooks(w, r, who, webhooksData{Typed: desk.NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()}, Secret: secret, Added: id}, nil)
 }
 
 // TestWebhook handles POST /webhooks/{id}/test.
@@ -176,7 +141,7 @@ func (p *Pages) TestWebhook(w http.ResponseWriter, r *http.Request, who *session
 		return session.PageNotFound()
 	}
 	id := r.PathValue("id")
-	is, err := p.deps.Webhooks.Try(r.Context(), who.Actor, id)
+	is, err := p.deps.Webhooks.TryWebhook(r.Context(), who.Actor, id)
 	switch {
 	case err != nil:
 		return err
@@ -191,5 +156,5 @@ func (p *Pages) TestWebhook(w http.ResponseWriter, r *http.Request, who *session
 // RemoveWebhook handles POST /webhooks/{id}/remove.
 func (p *Pages) RemoveWebhook(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
-	return p.Perform(w, r, who, &desk.RemoveWebhook{ID: id}, webhooksPath, "The webhook "+id+" was removed.")
+	return p.outcome(w, r, webhooksPath, "The webhook "+id+" was removed.", p.manage(r, who).RemoveWebhook(r.Context(), id))
 }

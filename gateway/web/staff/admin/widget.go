@@ -17,7 +17,6 @@ import (
 	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/web/widget"
 	"refdesk/gateway/wording"
 )
 
@@ -47,7 +46,6 @@ type widgetData struct {
 	Refused     []refusedSite
 	Admin       bool
 	PagesColor  string // of the patrons' pages, "" = the desk's own
-	Parameters  string // that stay in the addresses of the library's pages
 }
 
 // languageChoice is a language, or that of the page, and what the button says there.
@@ -94,10 +92,7 @@ func (p *Pages) showWidget(w http.ResponseWriter, r *http.Request, who *session.
 		if data.Changes, err = rd.CanShared(desk.WriteSites); err != nil {
 			return err
 		}
-		if data.PagesColor, err = rd.Setting(widget.ColorSetting); err != nil {
-			return err
-		}
-		if data.Parameters, err = rd.Setting(widget.ParametersSetting); err != nil {
+		if data.PagesColor, err = rd.Setting(desk.ColorSetting); err != nil {
 			return err
 		}
 		all, err := rd.DepartmentNames()
@@ -159,23 +154,4 @@ func widgetCode(data widgetData) string {
 	}
 	fmt.Fprintf(&b, " async></script>\n<noscript><a href=\"%s\">%s</a></noscript>", html.EscapeString(chat), html.EscapeString(language.Says))
 	return b.String()
-}
-
-// SetPagesColor handles POST /widget/color: the colour of the chat and the FAQ pages. An empty one selects the desk's own.
-func (p *Pages) SetPagesColor(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	color, done := strings.ToLower(r.PostFormValue("color")), "The chat and the FAQ pages have your colour."
-	if r.PostFormValue("own") != "" || !webColor.MatchString(color) {
-		color, done = "", "The chat and the FAQ pages have refdesk’s own colour."
-	}
-	return p.Perform(w, r, who, &desk.SetSetting{Setting: desk.Setting{Name: widget.ColorSetting, Value: color}}, "/widget", done)
-}
-
-// SetParameters handles POST /widget/parameters: which parameters stay in the addresses of the library's pages.
-func (p *Pages) SetParameters(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	names := strings.Join(widget.Parameters(r.PostFormValue("parameters")), " ")
-	done := "Chats say on which page they started, without parameters."
-	if names != "" {
-		done = "Chats say on which page they started, with these parameters: " + names + "."
-	}
-	return p.Perform(w, r, who, &desk.SetSetting{Setting: desk.Setting{Name: widget.ParametersSetting, Value: names}}, "/widget", done)
 }

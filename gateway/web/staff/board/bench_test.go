@@ -302,10 +302,10 @@ type nobody struct{}
 func (nobody) Devices(context.Context, string) ([]*desk.Device, bool, error) { return nil, false, nil }
 
 // page opens somebody's board and waits until it has come.
-func (d *durable) page(address, account string) *websocket.Conn {
+func (d *durable) page(address, name string) *websocket.Conn {
 	d.Helper()
 	token, hash := account.NewToken()
-	d.do(desk.NodeActor("n0"), &desk.OpenWebSession{Hash: hash, Account: account})
+	d.do(desk.NodeActor("n0"), &desk.OpenWebSession{Hash: hash, Account: name})
 	client := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, network, _ string) (net.Conn, error) {
 		return (&net.Dialer{}).DialContext(ctx, network, address)
 	}}}
@@ -318,7 +318,7 @@ func (d *durable) page(address, account string) *websocket.Conn {
 	}
 	d.Cleanup(func() { _ = conn.CloseNow() })
 	conn.SetReadLimit(16 << 20)
-	hello, err := json.Marshal(map[string]any{"type": "hello", "page": "page-of-" + account, "show": "online", "changes": true})
+	hello, err := json.Marshal(map[string]any{"type": "hello", "page": "page-of-" + name, "show": "online", "changes": true})
 	if err == nil {
 		err = conn.Write(d.Context(), websocket.MessageText, hello)
 	}

@@ -72,6 +72,14 @@ type layoutData struct {
 	Dock  *Dock
 	// Moment formats a time for pages.
 	Moment func(desk.Time) Moment
+	// Setting returns what the template "setting" makes the form of a setting from.
+	Setting func(name string) (settingForm, error)
+}
+
+// settingForm is a row of the table of settings, with its value as people type it.
+type settingForm struct {
+	desk.SettingInfo
+	Value, Key string
 }
 
 // sections lists the navigation by group.
@@ -131,6 +139,11 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 	}
 	v := layoutData{Page: p, Who: who, Key: rand.Text(), Flash: s.takeFlash(w, r), Moment: s.Moment}
 	if who != nil {
+		v.Setting = func(name string) (settingForm, error) {
+			row, _ := desk.SettingNamed(name)
+			value, err := Read(s, r, who, desk.Reader.Setting, name)
+			return settingForm{row, row.Format(value), v.Key}, err
+		}
 		if s.Dock != nil && who.Role >= desk.RoleTrainee {
 			v.Dock = s.Dock(r.Context())
 		}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"refdesk/cluster/desk"
+)
+
+func TestParseSetting(t *testing.T) {
+	const refused = "refused"
+	for name, cases := range map[string]map[string]string{
+		desk.PushSetting:           {"on": "on", " ON ": "on", "off": "", "": "", "yes": refused},
+		desk.SecondFactorSetting:   {"Admins": "admins", "off": "", "leads": refused},
+		desk.IdleDaysSetting:       {"30": "30", "030": "30", "0": "", "off": "", "3651": refused, "-1": refused, "30s": refused, "soon": refused},
+		desk.TextYearsSetting:      {"3": "3", "": "", "off": refused, "0": refused, "101": refused},
+		desk.DeadlineSetting:       {"90": "1m30s", "1m30s": "1m30s", "9": refused, "2h": refused, "off": refused},
+		desk.AddressSetting:        {"Desk.Example/": "https://desk.example", "https://desk.example/chat": refused, "10.0.0.1": refused},
+		desk.StaffDomainSetting:    {"Library.Example.": "library.example", "bücherei.example": "bücherei.example", "not a domain!": refused, "ana@library.example": refused},
+		desk.ColorSetting:          {"#7A1F3D": "#7a1f3d", "red": refused},
+		desk.ParametersSetting:     {"?docid=alma99&vid=x, docid": "docid vid"},
+		desk.UrgentContactsSetting: {"Ana, ben ana": "ana ben"},
+		desk.HelplineSetting:       {"In danger?\r\nCall 112.": "In danger? Call 112.", strings.Repeat("long ", 300): refused},
+	} {
+		s, _ := desk.SettingNamed(name)
+		for typed, want := range cases {
+			got, ok := s.Parse(typed)
+			if !ok {
+				got = refused
+			}
+			if got != want {
+				t.Errorf("%s %.30q is %q, want %q", name, typed, got, want)
+			}
+		}
+	}
+}
+
+func TestTableOfSettings(t *testing.T) {
+	for _, s := range desk.Settings() {
+		if s.Does == "" || s.Kind == "" || s.Kind == desk.TextKind && s.Example == "" || s.Page != "" && (s.Set == "" || s.Unset == "") {
+			t.Errorf("%s lacks its sentence, its kind, an example, or what its page says afterwards", s.Name)
+		}
+		if _, ok := s.Parse(cmp.Or(s.Example, s.Usual)); !ok {
+			t.Errorf("%s refuses its own example", s.Name)
+		}
+	}
+	for _, name := range []string{"desk.id", desk.FiguresSetting} {
+		if _, listed := desk.SettingNamed(name); listed {
+			t.Errorf("%s is listed", name)
+		}
+	}
+	deadline, _ := desk.SettingNamed(desk.DeadlineSetting)
+	if usual := desk.Clocks(); deadline.Usual != strconv.Itoa(int(clockDefault(usual, desk.ClockClaimDeadline)/time.Second)) {
+		t.Errorf("the usual deadline is %s, its clock's is another", deadline.Usual)
+	}
+}
+
+func clockDefault(all []desk.ClockInfo, c desk.Clock) time.Duration {
+	for _, i := range all {
+		if i.Clock == c {
+			return i.Default
+		}
+	}
+	return 0
+}
+
+// settingHolds checks that whatever a setting takes can be typed again as it is shown, and means the same.
+func settingHolds(t interface{ Fatalf(string, ...any) }, s desk.SettingInfo, typed string) {
+	value, ok := s.Parse(typed)
+	if !ok || value == "" {
+		return
+	}
+	if again, ok := s.Parse(s.Format(value)); !ok || again != value {
+		t.Fatalf("%s: %q is stored as %q, and that as %q (%v)", s.Name, typed, value, again, ok)
+	}
+}
+
+func TestSettingsCanBeTypedAgain(t *testing.T) {
+	piece := rapid.SampledFrom([]string{"on", "Off", "1", "90", "m", "s", ".", "/", " ", "\n", "\x00", "https://", "#7A1f3d", "é", "İ", "=", "&", "“", "'", "admins", "a"})
+	rapid.Check(t, func(t *rapid.T) {
+		settingHolds(t, rapid.SampledFrom(desk.Settings()).Draw(t, "setting"), strings.Join(rapid.SliceOfN(piece, 0, 5).Draw(t, "typed"), ""))
+	})
+}
+
+func FuzzSetting(f *testing.F) {
+	for _, s := range desk.Settings() {
+		f.Add(s.Example)
+	}
+	f.Fuzz(func(t *testing.T, typed string) {
+		for _, s := range desk.Settings() {
+			settingHolds(t, s, typed)
+		}
+	})
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin
+
+import (
+	"net/http"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/session"
+)
+
+// SetSetting handles POST /settings/{name}, the form of every setting. It leads back to the setting's page.
+func (p *Pages) SetSetting(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	s, _ := desk.SettingNamed(r.PathValue("name"))
+	save := func(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+		if r.PostFormValue("usual") != "" {
+			return p.setSetting(w, r, who, s, "")
+		}
+		return p.setSetting(w, r, who, s, r.PostFormValue("value"))
+	}
+	switch {
+	case s.Page == "":
+		return session.PageNotFound()
+	case s.Guards:
+		return p.Proved(save)(w, r, who)
+	}
+	return save(w, r, who)
+}
+
+func (p *Pages) setSetting(w http.ResponseWriter, r *http.Request, who *session.Identity, s desk.SettingInfo, typed string) error {
+	value, err := p.manage(r, who).SetSetting(r.Context(), s, typed)
+	said := strings.ReplaceAll(s.Set, "$value", value)
+	if value == s.Usual {
+		said = s.Unset
+	}
+	return p.outcome(w, r, s.Page, "Saved. "+said, err)
+}
