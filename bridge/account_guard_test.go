@@ -50,7 +50,7 @@ func TestTypedServersAreGuarded(t *testing.T) {
 			r.desk.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}})
 			at := srv.Listener.Addr().String()
 			x := desk.MailAccount{ID: "help", Address: "help@desk.test", Server: at, TLS: "none", IMAP: at, IMAPTLS: "none", SignIn: desk.MailApp, Client: "1", TokenURL: srv.URL}
-			if err := r.b.SetAccount(t.Context(), tc.by, x, NewSecrets{Client: "secret"}); err != nil {
+			if err := r.b.SetAccount(t.Context(), tc.by, x, desk.MailSecrets{Client: "secret"}); err != nil {
 				t.Fatal(err)
 			}
 			if err := r.b.accounts.read(t.Context()); err != nil {
