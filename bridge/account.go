@@ -20,6 +20,7 @@ import (
 	"refdesk/bridge/oauth"
 	"refdesk/bridge/outbox"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // mailAccounts are the mail accounts as this node uses them. Every node reads their records, to send letters; the leader alone reads their
@@ -63,7 +64,7 @@ func (s *mailAccounts) follow(ctx context.Context) error {
 		if err := s.read(ctx); err != nil {
 			s.b.cfg.Log.DebugContext(ctx, "mail accounts not read", "err", err)
 		}
-		wait(ctx, readEvery)
+		lifetime.Sleep(ctx, readEvery)
 	}
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/bridge/oauth"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // The pauses between requests for tokens that a provider has refused.
@@ -110,7 +111,7 @@ func (a *mailAccount) keep(ctx context.Context) {
 		if a.SignIn != desk.MailPassword {
 			a.renew(ctx)
 		}
-		wait(ctx, readEvery)
+		lifetime.Sleep(ctx, readEvery)
 	}
 }
 
@@ -164,7 +165,7 @@ func (s *mailAccounts) keepSecret(ctx context.Context, by desk.Actor, account st
 		if !errors.Is(err, &desk.Error{Code: desk.NoQuorum}) {
 			return err
 		}
-		wait(ctx, readEvery)
+		lifetime.Sleep(ctx, readEvery)
 	}
 	return errors.Join(err, ctx.Err())
 }

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/bridge/inbox"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // problemNoticeDelay is how long an account may have a problem that may pass by itself before anybody is told.
@@ -52,7 +53,7 @@ func (s *mailAccounts) lead(ctx context.Context) {
 			}
 		}
 		s.setMailboxes(on)
-		wait(ctx, readEvery)
+		lifetime.Sleep(ctx, readEvery)
 	}
 }
 

@@ -27,6 +27,7 @@ import (
 	"refdesk/bridge/webhook"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // Leader runs what only one node may do.
@@ -181,7 +182,7 @@ func (b *Bridge) lead(ctx context.Context, term uint64) error {
 	var wg sync.WaitGroup
 	for err := b.accounts.read(ctx); err != nil && ctx.Err() == nil; err = b.accounts.read(ctx) { // nothing is sent by another account than its own
 		b.warn(ctx, "read the mail accounts", err)
-		wait(ctx, readEvery)
+		lifetime.Sleep(ctx, readEvery)
 	}
 	wg.Go(func() { b.accounts.lead(ctx) })
 	wg.Go(func() { b.webhooks.lead(ctx, term) })
@@ -194,7 +195,7 @@ func (b *Bridge) lead(ctx context.Context, term uint64) error {
 func (b *Bridge) SetAlarms(to []target.Target) {
 	b.notifier.Change(to)
 	b.webhooks.changed.Store(true)
-	b.webhooks.look()
+	b.webhooks.wake.Set()
 }
 
 // Captured reports whether e-mails are shown on the outbox page instead of being sent.

@@ -12,6 +12,7 @@ import (
 
 	"refdesk/bridge/outbox"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // The sender's limits.
@@ -27,7 +28,7 @@ const (
 type sender struct {
 	b    *Bridge
 	term uint64
-	wake chan struct{}
+	wake lifetime.Flag
 
 	reports   map[uint64]desk.Command // what happened and isn't in the log yet, by mail
 	searching map[uint64]time.Time    // since when a mail is looked for
@@ -41,7 +42,7 @@ type sender struct {
 
 func newSender(b *Bridge, term uint64) *sender {
 	return &sender{
-		b: b, term: term, wake: make(chan struct{}, 1), reports: map[uint64]desk.Command{}, searching: map[uint64]time.Time{},
+		b: b, term: term, wake: lifetime.NewFlag(), reports: map[uint64]desk.Command{}, searching: map[uint64]time.Time{},
 		accounts: map[*mailAccount]*account{}, away: map[uint64]bool{}, back: make(chan func(context.Context)),
 	}
 }
@@ -84,7 +85,7 @@ func (s *sender) follow(ctx context.Context) {
 		}
 		if err != nil {
 			s.b.warn(ctx, "follow the mails", err)
-			wait(ctx, sendEvery)
+			lifetime.Sleep(ctx, sendEvery)
 		}
 	}
 }
@@ -96,14 +97,11 @@ func (s *sender) events(ctx context.Context, at desk.Cursor) error {
 		}
 		for _, e := range batch.Events {
 			if desk.TellsWebhooks(&e) {
-				s.b.webhooks.look()
+				s.b.webhooks.wake.Set()
 			}
 			switch e.Kind {
 			case desk.MailQueued, desk.MailStateChanged:
-				select {
-				case s.wake <- struct{}{}:
-				default:
-				}
+				s.wake.Set()
 			case desk.AlarmRaised:
 				s.alarms.Go(func() { s.b.alarm(ctx, e) })
 			case desk.UrgencyChanged:
@@ -114,15 +112,6 @@ func (s *sender) events(ctx context.Context, at desk.Cursor) error {
 		}
 	}
 	return nil
-}
-
-func wait(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-	case <-ctx.Done():
-	}
 }
 
 // pass does everything that can be done now.

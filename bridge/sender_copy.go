@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // copyPauses are the pauses between the tries to put a copy of a sent mail into the mailbox.
@@ -48,7 +49,7 @@ func tryCopy(ctx context.Context, keep func(again bool) error) error {
 		if err == nil || ctx.Err() != nil {
 			break
 		}
-		wait(ctx, pause)
+		lifetime.Sleep(ctx, pause)
 		err = keep(true)
 	}
 	return err

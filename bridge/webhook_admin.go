@@ -13,6 +13,7 @@ import (
 
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // secretBytes is the length of the key that signs messages, as Standard Webhooks wants it.
@@ -98,7 +99,7 @@ func (b *Bridge) TryWebhook(ctx context.Context, by desk.Actor, id string) (desk
 		if x, err := status(); err != nil || x.Status.Tested >= reply.Seq {
 			return x.Status, err
 		}
-		wait(ctx, 100*time.Millisecond)
+		lifetime.Sleep(ctx, 100*time.Millisecond)
 	}
 	return desk.WebhookStatus{}, nil
 }

@@ -14,6 +14,7 @@ import (
 	"refdesk/bridge/webhook"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // When webhooks are looked at.
@@ -29,19 +30,11 @@ type webhooks struct {
 	client  *webhook.Client
 	ready   atomic.Bool // the records have the webhooks of this node's configuration, so alarms are told from there
 	changed atomic.Bool // the configuration has changed since
-	wake    chan struct{}
+	wake    lifetime.Flag
 }
 
 func newWebhooks(b *Bridge, client *webhook.Client) *webhooks {
-	return &webhooks{b: b, client: client, wake: make(chan struct{}, 1)}
-}
-
-// look wakes the sender.
-func (w *webhooks) look() {
-	select {
-	case w.wake <- struct{}{}:
-	default:
-	}
+	return &webhooks{b: b, client: client, wake: lifetime.NewFlag()}
 }
 
 // served says how it went with a webhook for which a goroutine has worked.
@@ -204,7 +197,7 @@ func (w *webhooks) report(ctx context.Context, x *desk.ReportWebhook) bool {
 			return true
 		}
 		w.b.warn(ctx, "report what a webhook answered", err)
-		wait(ctx, time.Second)
+		lifetime.Sleep(ctx, time.Second)
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/cluster/processors"
 )
 
@@ -29,11 +30,11 @@ type Follower struct {
 	log   *slog.Logger
 	ready chan struct{} // closed when the index has caught up once
 	done  bool
-	hurry chan struct{} // somebody waits for what has happened
+	hurry lifetime.Flag // somebody waits for what has happened
 
 	files     Files // nil: their words aren't indexed
 	extract   Extractor
-	filesCame chan struct{} // there are documents with files to read
+	filesCame lifetime.Flag // there are documents with files to read
 	docs      sync.Mutex    // held from reading records until the index has what was read
 
 	mu    sync.Mutex
@@ -47,8 +48,8 @@ func NewFollower(index *Index, faqs *FAQs, store desk.Store, node string, log *s
 	}
 	return &Follower{
 		index: index, faqs: faqs, store: store, node: desk.NodeActor(node), log: log, ready: make(chan struct{}),
-		hurry: make(chan struct{}, 1), moved: make(chan struct{}),
-		filesCame: make(chan struct{}, 1),
+		hurry: lifetime.NewFlag(), moved: make(chan struct{}),
+		filesCame: lifetime.NewFlag(),
 	}
 }
 
@@ -65,10 +66,7 @@ func (f *Follower) CatchUp(ctx context.Context) {
 		if f.index.Applied() >= at.Seq {
 			return
 		}
-		select {
-		case f.hurry <- struct{}{}:
-		default:
-		}
+		f.hurry.Set()
 		select {
 		case <-moved:
 		case <-ctx.Done():
@@ -120,12 +118,7 @@ func (f *Follower) Run(ctx context.Context) error {
 			return nil
 		}
 		f.log.Error("the search index does not follow; it is tried again", "err", err)
-		pause := time.NewTimer(retryAfter)
-		select {
-		case <-pause.C:
-		case <-ctx.Done():
-			pause.Stop()
-		}
+		lifetime.Sleep(ctx, retryAfter)
 	}
 	return nil
 }
@@ -369,16 +362,9 @@ func (f *Follower) take(ctx context.Context, events desk.Batch) error {
 		return fmt.Errorf("read for the search index: %w", err)
 	}
 	if slices.ContainsFunc(docs, func(d Doc) bool { return d.Unread }) {
-		defer f.wakeFiles()
+		defer f.filesCame.Set()
 	}
 	return f.index.Change(ctx, docs, b.gone, events.Cursor.Seq)
-}
-
-func (f *Follower) wakeFiles() {
-	select {
-	case f.filesCame <- struct{}{}:
-	default:
-	}
 }
 
 // read returns the documents of the batch. What can't be found any more is gone.

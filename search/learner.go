@@ -13,6 +13,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // Learner notices when staff answer with an FAQ, from any client, and proposes the question as another wording of that FAQ. One node of the
@@ -64,18 +65,9 @@ func (l *Learner) Run(ctx context.Context) error {
 		if !errors.Is(err, &desk.Error{Code: desk.TooOld}) {
 			l.log.Warn("questions for FAQs are not proposed; it is tried again", "err", err)
 		}
-		wait(ctx, retryAfter)
+		lifetime.Sleep(ctx, retryAfter)
 	}
 	return nil
-}
-
-func wait(ctx context.Context, d time.Duration) {
-	pause := time.NewTimer(d)
-	defer pause.Stop()
-	select {
-	case <-pause.C:
-	case <-ctx.Done():
-	}
 }
 
 // follow reads what staff have written since a cursor.
@@ -87,7 +79,7 @@ func (l *Learner) follow(ctx context.Context, from desk.Cursor) error {
 		if err != nil {
 			return err
 		}
-		wait(ctx, learnEvery)
+		lifetime.Sleep(ctx, learnEvery)
 	}
 	return ctx.Err()
 }

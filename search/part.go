@@ -16,6 +16,8 @@ import (
 	"github.com/blevesearch/bleve/v2/index/scorch"
 	"github.com/blevesearch/bleve/v2/index/scorch/mergeplan"
 	index "github.com/blevesearch/bleve_index_api"
+
+	"refdesk/cluster/lifetime"
 )
 
 // part is a scorch index with the documents of one year.
@@ -155,10 +157,8 @@ func (p *part) erase(ctx context.Context, ids []string) error {
 		if err != nil || clean {
 			return err
 		}
-		select {
-		case <-ctx.Done():
+		if !lifetime.Sleep(ctx, 20*time.Millisecond) {
 			return ctx.Err()
-		case <-time.After(20 * time.Millisecond):
 		}
 	}
 }

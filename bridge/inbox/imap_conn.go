@@ -16,6 +16,7 @@ import (
 	"github.com/emersion/go-sasl"
 
 	"refdesk/bridge/mailserver"
+	"refdesk/cluster/lifetime"
 )
 
 // errSignIn is a mailbox that doesn't take the password: trying soon would only lock the account.
@@ -35,7 +36,7 @@ type imapConn struct {
 	conn   net.Conn
 	limit  time.Duration
 	silent atomic.Bool
-	wake   chan struct{}
+	wake   lifetime.Flag
 
 	validity uint32 // of the folder that is read
 
@@ -72,7 +73,7 @@ func (b *Mailbox) dial(ctx context.Context) (*imapConn, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reach the mailbox: %w", err)
 	}
-	l := &imapConn{conn: conn, limit: b.cfg.Watchdog, wake: make(chan struct{}, 1)}
+	l := &imapConn{conn: conn, limit: b.cfg.Watchdog, wake: lifetime.NewFlag()}
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
 	defer stop()
 	err = l.guard(func() error { return b.greet(ctx, l) })
@@ -105,10 +106,7 @@ func (b *Mailbox) greet(ctx context.Context, l *imapConn) error {
 	o := &imapclient.Options{TLSConfig: server.TLSConfig(), UnilateralDataHandler: &imapclient.UnilateralDataHandler{
 		// No command may be given in here: a signal, nothing else.
 		Mailbox: func(*imapclient.UnilateralDataMailbox) {
-			select {
-			case l.wake <- struct{}{}:
-			default:
-			}
+			l.wake.Set()
 		},
 	}}
 	if server.TLS == mailserver.TLS || server.TLS == mailserver.NoTLS {

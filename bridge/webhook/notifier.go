@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"refdesk/bridge/webhook/target"
+	"refdesk/cluster/lifetime"
 )
 
 // queued is how many alarms wait for one target.
@@ -156,11 +157,6 @@ func (t *Notifier) deliver(ctx context.Context, to target.Target, a Alarm) {
 			t.log.Warn("an alarm could not be told", "target", to.String(), "chat", a.Chat, "err", err)
 			return
 		}
-		timer := time.NewTimer(t.retryDelays[tries])
-		select {
-		case <-timer.C:
-		case <-ctx.Done():
-			timer.Stop()
-		}
+		lifetime.Sleep(ctx, t.retryDelays[tries])
 	}
 }

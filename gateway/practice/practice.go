@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // Name is the name of the pretend patron.
@@ -57,18 +58,9 @@ func (p *Patron) Run(ctx context.Context) error {
 			break
 		}
 		p.log.Warn("the patron of practice chats doesn't answer; it is tried again", "err", err)
-		wait(ctx, retryAfter)
+		lifetime.Sleep(ctx, retryAfter)
 	}
 	return nil
-}
-
-func wait(ctx context.Context, d time.Duration) {
-	pause := time.NewTimer(d)
-	defer pause.Stop()
-	select {
-	case <-pause.C:
-	case <-ctx.Done():
-	}
 }
 
 // play answers in the open chats, then whenever staff write in one.
@@ -128,7 +120,7 @@ func (p *Patron) answer(ctx context.Context, number uint64) error {
 	if err != nil || chat.State != desk.Claimed || !turn || said >= len(lines) {
 		return err
 	}
-	wait(ctx, p.thinking)
+	lifetime.Sleep(ctx, p.thinking)
 	who, id := desk.PatronActor(chat.Token), fmt.Sprintf("practice-%d-%d", number, said)
 	_, err = p.store.Do(ctx, desk.Request{
 		Actor: who, Key: desk.Key{Kind: desk.KeyPatron, Principal: who.ID, ID: id},

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -29,7 +30,7 @@ const (
 // inbox is the queue between reader and worker. The worker takes one stanza at a time, in order.
 type inbox struct {
 	worker   *gateway.Worker
-	room     chan struct{} // holds a token when a stanza has been processed
+	room     lifetime.Flag // a stanza has been processed
 	dropping atomic.Int32
 	coming   xmpp.Coming
 
@@ -52,7 +53,7 @@ func (b *inbox) drops(in inbound) bool {
 
 // open sets the function that processes the stanzas.
 func (b *inbox) open(handle func(inbound)) {
-	b.room = make(chan struct{}, 1)
+	b.room = lifetime.NewFlag()
 	b.worker = gateway.NewWorker(func() {
 		for in, ok := b.take(); ok; in, ok = b.take() {
 			b.coming.Take(in.el)
@@ -126,10 +127,7 @@ func (b *inbox) done(in inbound) {
 	b.mu.Lock()
 	b.bytes -= in.size
 	b.mu.Unlock()
-	select {
-	case b.room <- struct{}{}:
-	default:
-	}
+	b.room.Set()
 }
 
 // close waits until everything in the queue is processed or dropped.

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/limit"
 )
 
@@ -82,10 +83,7 @@ func (s *Server) accept(ctx context.Context, wg *sync.WaitGroup, l Listener) err
 		}
 		wait = min(max(2*wait, 5*time.Millisecond), time.Second)
 		s.log.Warn("xmpp connection not accepted", "err", err)
-		select {
-		case <-time.After(wait):
-		case <-ctx.Done():
-		}
+		lifetime.Sleep(ctx, wait)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -26,7 +27,7 @@ func (t *term) noteOpen(ctx context.Context, lost time.Time) bool {
 		if err == nil || errors.As(err, &refused) && refused.Code != desk.NoQuorum && refused.Code != desk.Stopping {
 			return refused == nil || refused.Code != desk.Conflict
 		}
-		if !pause(ctx, firstPause) {
+		if !lifetime.Sleep(ctx, firstPause) {
 			return false
 		}
 	}

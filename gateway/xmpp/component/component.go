@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
 )
@@ -154,7 +155,7 @@ func (l *Link) lead(ctx context.Context, number uint64) {
 func (t *term) connect(ctx context.Context, end func()) (inOrder bool) {
 	defer end()
 	lost := time.Now()
-	for wait := time.Duration(0); pause(ctx, wait); {
+	for wait := time.Duration(0); lifetime.Sleep(ctx, wait); {
 		t.settle() // what the last connection has brought must not arrive after staff were told to send it again
 		conn, err := dial(ctx, t.cfg)
 		if err == nil {

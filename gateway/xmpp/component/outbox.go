@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
 	"refdesk/gateway/xmpp/element"
@@ -37,8 +38,8 @@ type item struct {
 // outbox is the queue to the server. The protocol has no acknowledgements. Instead each batch is followed by a ping, which the
 // server answers once it has processed everything before it.
 type outbox struct {
-	wake chan struct{} // holds a token if there is something to write
-	pong chan struct{} // holds a token if a batch was confirmed
+	wake lifetime.Flag // there is something to write
+	pong lifetime.Flag // a batch was confirmed
 
 	mu    sync.Mutex
 	items []item // in order; written ones come first
@@ -47,7 +48,7 @@ type outbox struct {
 	done  uint64 // number of the newest that the server has confirmed
 }
 
-func newOutbox() *outbox { return &outbox{wake: make(chan struct{}, 1), pong: make(chan struct{}, 1)} }
+func newOutbox() *outbox { return &outbox{wake: lifetime.NewFlag(), pong: lifetime.NewFlag()} }
 
 // add queues a stanza.
 func (o *outbox) add(s *session, el *element.Element, token any) error {
@@ -61,16 +62,8 @@ func (o *outbox) add(s *session, el *element.Element, token any) error {
 	o.items = append(o.items, it)
 	o.bytes += len(it.xml)
 	o.mu.Unlock()
-	signal(o.wake)
+	o.wake.Set()
 	return nil
-}
-
-// signal puts a token into a channel, unless one is there.
-func signal(c chan<- struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
 }
 
 // take returns the unwritten stanzas as one batch, and its number. It is empty if there are none.
@@ -106,7 +99,7 @@ func (o *outbox) confirmed(id string) map[*session][]any {
 	o.mu.Lock()
 	o.done = max(o.done, n)
 	o.mu.Unlock()
-	signal(o.pong)
+	o.pong.Set()
 	return got
 }
 
@@ -150,7 +143,7 @@ func (o *outbox) requeue() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if len(o.items) > 0 {
-		signal(o.wake)
+		o.wake.Set()
 	}
 }
 

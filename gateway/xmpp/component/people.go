@@ -5,9 +5,9 @@ package component
 import (
 	"context"
 	"slices"
-	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
 )
@@ -37,7 +37,7 @@ func (t *term) watchPeople(ctx context.Context) {
 			})
 		if err != nil {
 			t.log.Warn("follow who is of the staff", "err", err)
-			pause(ctx, firstPause)
+			lifetime.Sleep(ctx, firstPause)
 		}
 	}
 }
@@ -91,15 +91,5 @@ func (t *term) readPeople(ctx context.Context) {
 				p.post(p.greet)
 			}
 		}
-	}
-}
-
-// pause waits for d. It returns false if ctx ended first.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
@@ -181,7 +182,7 @@ func (p *person) open() bool {
 			return true
 		}
 		var refused *xmpp.StanzaError
-		if errors.As(err, &refused) || !pause(p.t.work, firstPause) {
+		if errors.As(err, &refused) || !lifetime.Sleep(p.t.work, firstPause) {
 			return false
 		}
 	}
@@ -205,7 +206,7 @@ func (p *person) closed(s *session, condition string) {
 		return
 	}
 	p.end()
-	if condition != c2s.NotAuthorized && pause(p.t.work, firstPause) {
+	if condition != c2s.NotAuthorized && lifetime.Sleep(p.t.work, firstPause) {
 		p.update()
 	}
 }

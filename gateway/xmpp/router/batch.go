@@ -6,30 +6,20 @@ import (
 	"context"
 	"sync"
 	"time"
+
+	"refdesk/cluster/lifetime"
 )
 
-// signal wakes a loop that has something to do. Several signals before the loop's next round count as one.
-type signal chan struct{}
-
-func newSignal() signal { return make(signal, 1) }
-
-func (s signal) set() {
-	select {
-	case s <- struct{}{}:
-	default:
-	}
-}
-
-// run calls work after each signal until ctx ends, with at least the interval in between.
-func (s signal) run(ctx context.Context, interval time.Duration, work func(context.Context)) {
+// whenSet calls work each time a flag is set, until ctx ends, with at least the interval in between.
+func whenSet(ctx context.Context, flag lifetime.Flag, interval time.Duration, work func(context.Context)) {
 	for {
 		select {
-		case <-s:
+		case <-flag:
 		case <-ctx.Done():
 			return
 		}
 		work(ctx)
-		if !pause(ctx, interval) {
+		if !lifetime.Sleep(ctx, interval) {
 			return
 		}
 	}
@@ -37,7 +27,7 @@ func (s signal) run(ctx context.Context, interval time.Duration, work func(conte
 
 // batch collects values by key until its loop takes them all.
 type batch[K comparable, V any] struct {
-	dirty signal
+	dirty lifetime.Flag
 	merge func(old, new V) V
 
 	mu      sync.Mutex
@@ -45,7 +35,7 @@ type batch[K comparable, V any] struct {
 }
 
 func newBatch[K comparable, V any](merge func(old, new V) V) *batch[K, V] {
-	return &batch[K, V]{dirty: newSignal(), merge: merge, pending: map[K]V{}}
+	return &batch[K, V]{dirty: lifetime.NewFlag(), merge: merge, pending: map[K]V{}}
 }
 
 // add does not block.
@@ -53,12 +43,12 @@ func (b *batch[K, V]) add(k K, v V) {
 	b.mu.Lock()
 	b.pending[k] = b.merge(b.pending[k], v)
 	b.mu.Unlock()
-	b.dirty.set()
+	b.dirty.Set()
 }
 
 // run passes the collected values to commit until ctx ends, with at least the interval in between.
 func (b *batch[K, V]) run(ctx context.Context, interval time.Duration, commit func(context.Context, map[K]V)) {
-	b.dirty.run(ctx, interval, func(ctx context.Context) {
+	whenSet(ctx, b.dirty, interval, func(ctx context.Context) {
 		b.mu.Lock()
 		pending := b.pending
 		b.pending = map[K]V{}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -28,7 +29,7 @@ func (c *client) retry(ctx context.Context, el *element.Element, try func() erro
 				Condition: xmpp.ResourceConstraint, Type: "wait", Text: "the desk can't confirm this now; it goes on trying",
 			})
 		}
-		if !pause(ctx, retryEvery) {
+		if !lifetime.Sleep(ctx, retryEvery) {
 			return notified, false
 		}
 	}
@@ -47,16 +48,6 @@ func (c *client) commit(ctx context.Context, el *element.Element, key desk.Key, 
 		return nil
 	})
 	return refused, ok
-}
-
-// pause waits for d. It returns false if ctx ended first.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }
 
 // undecided reports whether an error leaves open whether a command was committed.

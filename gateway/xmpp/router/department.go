@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -42,7 +43,7 @@ func (d department) presence(from, to string, caps *element.Element) *element.El
 // departments keeps the departments as contacts. It reads them again after events that change what they show.
 type departments struct {
 	env
-	dirty   signal
+	dirty   lifetime.Flag
 	changed func(before, after map[string]department)
 
 	mu   sync.Mutex
@@ -50,7 +51,7 @@ type departments struct {
 }
 
 func newDepartments(e env, changed func(before, after map[string]department)) *departments {
-	return &departments{env: e, dirty: newSignal(), changed: changed}
+	return &departments{env: e, dirty: lifetime.NewFlag(), changed: changed}
 }
 
 // all returns the departments as last read, by id.
@@ -79,7 +80,7 @@ func changesDepartment(k desk.EventKind) bool {
 	return false
 }
 
-func (d *departments) run(ctx context.Context) { d.dirty.run(ctx, departmentsEvery, d.read) }
+func (d *departments) run(ctx context.Context) { whenSet(ctx, d.dirty, departmentsEvery, d.read) }
 
 // read reads the departments and calls changed if they have.
 func (d *departments) read(ctx context.Context) {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -105,7 +106,7 @@ func (c *client) commitPresenceIn(wait time.Duration) {
 	}
 	c.commitScheduled = true
 	c.r.work.Go(func() {
-		ok := pause(c.r.ctx, wait)
+		ok := lifetime.Sleep(c.r.ctx, wait)
 		c.mu.Lock()
 		c.commitScheduled = false
 		c.mu.Unlock()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
 	"refdesk/gateway/xmpp/element"
@@ -131,7 +132,7 @@ func (r *Router) closeSession(x *desk.CloseSession) {
 	}
 	for {
 		_, err := r.doAsNode(r.ctx, x)
-		if err == nil || !undecided(err) || !pause(r.ctx, closeRetry) {
+		if err == nil || !undecided(err) || !lifetime.Sleep(r.ctx, closeRetry) {
 			return
 		}
 	}
@@ -140,7 +141,7 @@ func (r *Router) closeSession(x *desk.CloseSession) {
 // closeUnbound closes a session whose opening has failed, unless the client repeats the bind successfully in the meantime. The
 // desk may have opened the session in spite of the error.
 func (r *Router) closeUnbound(id string) {
-	if !pause(r.ctx, bindRepeat) {
+	if !lifetime.Sleep(r.ctx, bindRepeat) {
 		return
 	}
 	r.mu.Lock()
