@@ -69,17 +69,13 @@ func (s *sender) soon() desk.Time { return desk.At(s.b.cfg.Now().Add(time.Second
 func (s *sender) report(ctx context.Context, id uint64, c desk.Command) {
 	s.reports[id] = c
 	_, err := s.b.order(ctx, c)
-	var refusal *desk.Error
-	switch {
-	case err == nil:
-		delete(s.reports, id)
-	case errors.As(err, &refusal) && refusal.Code != desk.NoQuorum && refusal.Code != desk.Stopping:
-		delete(s.reports, id)
-		if refusal.Code != desk.Conflict { // a copy in the mailbox, or a bounce, was faster
-			s.b.warn(ctx, "report a mail", err, "mail", id, "command", desk.CommandName(c))
-		}
-	default:
+	if desk.Undecided(err) {
 		s.b.warn(ctx, "report a mail; it is tried again", err, "mail", id)
+		return
+	}
+	delete(s.reports, id)
+	if err != nil && !errors.Is(err, &desk.Error{Code: desk.Conflict}) { // else a copy in the mailbox, or a bounce, was faster
+		s.b.warn(ctx, "report a mail", err, "mail", id, "command", desk.CommandName(c))
 	}
 }
 

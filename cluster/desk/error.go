@@ -2,6 +2,8 @@
 
 package desk
 
+import "errors"
+
 // Code is the kind of a refusal. Front ends turn it into a sentence in the reader's language.
 type Code string
 
@@ -46,6 +48,12 @@ func (e *Error) Error() string {
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)
 	return ok && t.Code == e.Code && (t.Field == "" || t.Field == e.Field)
+}
+
+// Undecided reports whether an error leaves open whether a command was committed. Any other error is the desk's final refusal.
+func Undecided(err error) bool {
+	var refused *Error
+	return err != nil && (!errors.As(err, &refused) || refused.Code == NoQuorum || refused.Code == Stopping)
 }
 
 func refuse(code Code) *Error                 { return &Error{Code: code} }

@@ -126,9 +126,8 @@ func (p *Patron) answer(ctx context.Context, number uint64) error {
 		Actor: who, Key: desk.Key{Kind: desk.KeyPatron, Principal: who.ID, ID: id},
 		Command: &desk.PostLine{Chat: number, ID: id, Kind: desk.TextLine, Text: lines[said]},
 	})
-	var refused *desk.Error
-	if errors.As(err, &refused) && refused.Code != desk.NoQuorum && refused.Code != desk.Stopping {
-		return nil // the number has ended meanwhile
+	if desk.Undecided(err) {
+		return err
 	}
-	return err
+	return nil // if it was refused, the chat has ended meanwhile
 }

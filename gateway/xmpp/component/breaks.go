@@ -23,9 +23,8 @@ func (t *term) noteOpen(ctx context.Context, lost time.Time) bool {
 	x := &desk.OpenLibraryLink{Node: t.cfg.Node, Lost: desk.At(lost), Term: t.number}
 	for {
 		_, err := t.store.Do(ctx, desk.Request{Actor: t.node, Command: x})
-		var refused *desk.Error
-		if err == nil || errors.As(err, &refused) && refused.Code != desk.NoQuorum && refused.Code != desk.Stopping {
-			return refused == nil || refused.Code != desk.Conflict
+		if !desk.Undecided(err) {
+			return !errors.Is(err, &desk.Error{Code: desk.Conflict})
 		}
 		if !lifetime.Sleep(ctx, firstPause) {
 			return false

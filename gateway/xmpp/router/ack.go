@@ -77,12 +77,12 @@ func (a *acks) commitPositions(ctx context.Context, seqs map[string]uint64) {
 	if errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
 		err = nil
 		for _, p := range all.Positions {
-			if _, refused := a.doAsNode(ctx, &p); refused != nil && undecided(refused) {
+			if _, refused := a.doAsNode(ctx, &p); desk.Undecided(refused) {
 				err = refused
 			}
 		}
 	}
-	if err != nil && ctx.Err() == nil && undecided(err) {
+	if desk.Undecided(err) && ctx.Err() == nil {
 		for account, seq := range seqs {
 			a.positions.add(account, seq) // a position only ever moves forward, so that a repeat does no harm
 		}

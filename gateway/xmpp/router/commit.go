@@ -41,19 +41,13 @@ func (c *client) retry(ctx context.Context, el *element.Element, try func() erro
 func (c *client) commit(ctx context.Context, el *element.Element, key desk.Key, x desk.Command) (refused *desk.Error, ok bool) {
 	_, ok = c.retry(ctx, el, func() error {
 		_, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Key: key, Command: x})
-		if err == nil || undecided(err) {
+		if desk.Undecided(err) {
 			return err
 		}
 		errors.As(err, &refused)
 		return nil
 	})
 	return refused, ok
-}
-
-// undecided reports whether an error leaves open whether a command was committed.
-func undecided(err error) bool {
-	var refused *desk.Error
-	return !errors.As(err, &refused) || refused.Code == desk.NoQuorum || refused.Code == desk.Stopping
 }
 
 func isNotFound(err error) bool { return errors.Is(err, &desk.Error{Code: desk.NotFound}) }

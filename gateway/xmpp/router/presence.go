@@ -129,7 +129,7 @@ func (c *client) commitPresence(ctx context.Context) {
 		x = &desk.SetPresence{ID: c.s.ID(), Show: p.show, Status: p.status, Priority: p.priority, XML: p.xml}
 	}
 	_, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Command: x})
-	if err != nil && undecided(err) {
+	if desk.Undecided(err) {
 		if ctx.Err() == nil {
 			c.commitPresenceIn(showEvery)
 		}

@@ -132,7 +132,7 @@ func (r *Router) closeSession(x *desk.CloseSession) {
 	}
 	for {
 		_, err := r.doAsNode(r.ctx, x)
-		if err == nil || !undecided(err) || !lifetime.Sleep(r.ctx, closeRetry) {
+		if !desk.Undecided(err) || !lifetime.Sleep(r.ctx, closeRetry) {
 			return
 		}
 	}

@@ -273,9 +273,3 @@ func (p *pageSession) currentShow() desk.Show {
 	defer p.mu.Unlock()
 	return p.show
 }
-
-// undecided reports whether an error leaves open whether a command was committed.
-func undecided(err error) bool {
-	var refused *desk.Error
-	return !errors.As(err, &refused) || refused.Code == desk.NoQuorum || refused.Code == desk.Stopping
-}

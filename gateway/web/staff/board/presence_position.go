@@ -41,7 +41,7 @@ func (s *presence) commitPosition(ctx context.Context, p *pageSession) {
 		return
 	}
 	_, err := s.store.Do(ctx, desk.Request{Actor: desk.NodeActor(s.node), Command: &desk.MovePosition{Account: p.account, Seq: seq}})
-	if err != nil && undecided(err) {
+	if desk.Undecided(err) {
 		return
 	}
 	p.mu.Lock()

@@ -251,7 +251,7 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 	x.Tickets = ticketHandovers(r)
 	err = b.EndSession(w, r, who, x, session.SignedOut)
 	var refused *desk.Error
-	if errors.As(err, &refused) && !undecided(err) {
+	if errors.As(err, &refused) && !desk.Undecided(err) {
 		return b.showSignOutChats(w, r, who, b.signOutRefused(r.Context(), refused).Err())
 	}
 	return err

@@ -251,7 +251,7 @@ const maxSeconds = 1 << 20
 func (c *client) doOne(ctx context.Context, key desk.Key, command desk.Command) (*answer, error) {
 	reply, err := c.board.Do(ctx, c.actor(), key, command)
 	var refused *desk.Error
-	if errors.As(err, &refused) && !undecided(err) {
+	if errors.As(err, &refused) && !desk.Undecided(err) {
 		return &answer{Refused: string(refused.Code), Text: wording.RefusalSentence(refused)}, nil
 	}
 	return &answer{Seq: reply.Seq, Chat: reply.Chat}, err
