@@ -147,7 +147,7 @@ func (s *mailAccounts) report(ctx context.Context, reported map[string]desk.Repo
 		}
 	}
 	if last != x {
-		_, err := s.b.order(ctx, &x)
+		_, err := s.b.propose(ctx, &x)
 		var refusal *desk.Error
 		if err != nil && !(errors.As(err, &refusal) && refusal.Field == "version") { // there are nodes of an older program yet
 			s.b.warn(ctx, "report how a mail account is", err, "account", x.Account)

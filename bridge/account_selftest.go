@@ -97,7 +97,7 @@ func (s *mailAccounts) testOne(ctx context.Context, id string) {
 	if ctx.Err() != nil {
 		return
 	}
-	if _, err := s.b.order(ctx, &desk.SetMailFindings{Findings: found}); err != nil {
+	if _, err := s.b.propose(ctx, &desk.SetMailFindings{Findings: found}); err != nil {
 		s.b.warn(ctx, "keep what the test of a mail account found", err, "account", id)
 		return
 	}

@@ -63,7 +63,7 @@ func (b *Bridge) urgent(ctx context.Context, e desk.Event) {
 
 // helpReached lets the desk know whom a call for help has reached.
 func (b *Bridge) helpReached(ctx context.Context, chat uint64, who desk.HelpRecipient) {
-	_, err := b.order(ctx, &desk.ReportHelp{Chat: chat, Recipient: who})
+	_, err := b.propose(ctx, &desk.ReportHelp{Chat: chat, Recipient: who})
 	if err != nil && !errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
 		b.warn(ctx, "report whom a call for help has reached", err, "chat", chat)
 	}

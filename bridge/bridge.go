@@ -204,7 +204,7 @@ func (b *Bridge) Captured() bool { return b.accounts.from("") == b.accounts.capt
 // node is this node as an actor.
 func (b *Bridge) node() desk.Actor { return desk.NodeActor(b.cfg.Node) }
 
-func (b *Bridge) order(ctx context.Context, c desk.Command) (desk.Reply, error) {
+func (b *Bridge) propose(ctx context.Context, c desk.Command) (desk.Reply, error) {
 	return b.store.Do(ctx, desk.Request{Actor: b.node(), Command: c})
 }
 

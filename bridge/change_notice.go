@@ -56,7 +56,7 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) er
 	case err != nil:
 		return err
 	}
-	_, err = b.order(ctx, x)
+	_, err = b.propose(ctx, x)
 	return err
 }
 

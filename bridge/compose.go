@@ -101,7 +101,7 @@ func (b *Bridge) compose(ctx context.Context, e *desk.TicketEntry) error {
 			return fmt.Errorf("keep a long mail: %w", err)
 		}
 	}
-	_, err = b.order(ctx, x)
+	_, err = b.propose(ctx, x)
 	return err
 }
 

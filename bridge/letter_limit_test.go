@@ -55,7 +55,7 @@ func TestLettersToStrangers(t *testing.T) {
 		{"the fifth", "a5", "noor@example.org", 0, busy},
 	} {
 		r.desk.Advance(c.after)
-		if _, err := r.b.order(t.Context(), &desk.Expire{}); err != nil { // as the leader does all the time
+		if _, err := r.b.propose(t.Context(), &desk.Expire{}); err != nil { // as the leader does all the time
 			t.Fatal(err)
 		}
 		if err := send(c.id, c.to); !errors.Is(err, c.want) {

@@ -81,7 +81,7 @@ func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (now 
 	switch {
 	case is != nil && (is.Source == now || last == "" && joined):
 	case is != nil && now == "":
-		_, err = b.order(ctx, &desk.RemoveMailAccount{ID: desk.ConfiguredMail})
+		_, err = b.propose(ctx, &desk.RemoveMailAccount{ID: desk.ConfiguredMail})
 	case now == "":
 		err = nil
 	default:
@@ -94,7 +94,7 @@ func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (now 
 		if c.Secret, err = b.accounts.seal(forSecret(a.ID), mailSecret{Password: own.Password, IMAPPassword: own.IMAPPassword}); err != nil {
 			return last, err
 		}
-		if _, err = b.order(ctx, c); errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "id"}) {
+		if _, err = b.propose(ctx, c); errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "id"}) {
 			return "", nil // there are older nodes yet
 		}
 	}

@@ -107,7 +107,7 @@ func TestLettersNeedAServer(t *testing.T) {
 	if why, _ := how(); why != "nobody answers there" {
 		t.Errorf("a moment ago no mail left, and letters are said to be kept by %q", why)
 	}
-	if _, err := r.b.order(t.Context(), &desk.ReportMailAccount{Account: desk.ConfiguredMail, Problem: "the password is wrong", Lasting: true}); err != nil {
+	if _, err := r.b.propose(t.Context(), &desk.ReportMailAccount{Account: desk.ConfiguredMail, Problem: "the password is wrong", Lasting: true}); err != nil {
 		t.Fatal(err)
 	}
 	if why, _ := how(); why != "the password is wrong" {

@@ -153,7 +153,7 @@ func (s *sender) idle(m *desk.MailOut) bool {
 
 // claim claims a mail for this term and returns its state then; "" if it can't be claimed.
 func (s *sender) claim(ctx context.Context, id uint64, again bool) desk.MailState {
-	reply, err := s.b.order(ctx, &desk.ClaimMail{ID: id, Term: s.term, Again: again})
+	reply, err := s.b.propose(ctx, &desk.ClaimMail{ID: id, Term: s.term, Again: again})
 	if err != nil {
 		if !errors.Is(err, &desk.Error{Code: desk.Conflict}) { // not due after all, or another's by now
 			s.b.warn(ctx, "claim a mail", err, "mail", id)

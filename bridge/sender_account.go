@@ -114,7 +114,7 @@ func (s *sender) send(ctx context.Context, m *desk.MailOut) {
 		result, err := line.Send(ctx, out, outbox.Hooks{
 			BeforeData: func(ctx context.Context) error { return s.checkClaim(ctx, m.ID) },
 			BeforeDot: func(ctx context.Context) error {
-				_, err := s.b.order(ctx, &desk.MailDot{ID: m.ID, Term: s.term})
+				_, err := s.b.propose(ctx, &desk.MailDot{ID: m.ID, Term: s.term})
 				return err
 			},
 		})

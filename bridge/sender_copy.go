@@ -83,7 +83,7 @@ func (b *Bridge) learn(ctx context.Context, from string, f func(*desk.MailObserv
 	})
 	now := was
 	if f(&now); err == nil && now != was {
-		_, err = b.order(ctx, &desk.SetMailObservations{Observations: now})
+		_, err = b.propose(ctx, &desk.SetMailObservations{Observations: now})
 	}
 	if err != nil {
 		b.warn(ctx, "keep what mails have taught", err, "account", id)

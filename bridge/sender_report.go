@@ -68,7 +68,7 @@ func (s *sender) soon() desk.Time { return desk.At(s.b.cfg.Now().Add(time.Second
 // that.
 func (s *sender) report(ctx context.Context, id uint64, c desk.Command) {
 	s.reports[id] = c
-	_, err := s.b.order(ctx, c)
+	_, err := s.b.propose(ctx, c)
 	if desk.Undecided(err) {
 		s.b.warn(ctx, "report a mail; it is tried again", err, "mail", id)
 		return

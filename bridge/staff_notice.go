@@ -56,7 +56,7 @@ func (b *Bridge) writeStaffNotice(ctx context.Context, n *desk.StaffNotice) erro
 		}
 		x.Body = nil // the desk forgets it
 	}
-	_, err = b.order(ctx, x)
+	_, err = b.propose(ctx, x)
 	return err
 }
 

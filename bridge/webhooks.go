@@ -187,7 +187,7 @@ func (w *webhooks) serve(ctx context.Context, term uint64, hook *desk.Webhook) s
 // report commits an answer, however long that takes: otherwise the message would go out once more.
 func (w *webhooks) report(ctx context.Context, x *desk.ReportWebhook) bool {
 	for {
-		_, err := w.b.order(ctx, x)
+		_, err := w.b.propose(ctx, x)
 		switch {
 		case err == nil:
 			return true
@@ -270,7 +270,7 @@ func (w *webhooks) configure(ctx context.Context) {
 		return err
 	})
 	if err == nil && !slices.Equal(known, ids) {
-		_, err = w.b.order(ctx, x)
+		_, err = w.b.propose(ctx, x)
 	}
 	if err != nil && !errors.Is(err, &desk.Error{Code: desk.NoQuorum}) {
 		w.b.warn(ctx, "note the targets of alarms", err)
