@@ -71,7 +71,7 @@ type thread struct {
 func (b *Bridge) compose(ctx context.Context, e *desk.TicketEntry) error {
 	var t *thread
 	err := b.view(ctx, func(r desk.Reader) (err error) {
-		t, err = b.thread(ctx, r, e)
+		t, err = b.readThread(ctx, r, e)
 		return err
 	})
 	if err != nil {
@@ -105,8 +105,8 @@ func (b *Bridge) compose(ctx context.Context, e *desk.TicketEntry) error {
 	return err
 }
 
-// thread reads what a mail is made of.
-func (b *Bridge) thread(ctx context.Context, r desk.Reader, e *desk.TicketEntry) (*thread, error) {
+// readThread reads what a mail is made of.
+func (b *Bridge) readThread(ctx context.Context, r desk.Reader, e *desk.TicketEntry) (*thread, error) {
 	const most = 300 // entries; older ones give a reference at most
 	t := &thread{entry: e}
 	var err error
