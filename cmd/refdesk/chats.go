@@ -13,7 +13,7 @@ func chatsImport() importCommand {
 
 func chatsFlags(in *invocation, a *node.ImportArgs) (check func() error) {
 	in.flags.StringVar(&a.Department, "department", "", "department for chats and tickets whose own isn't one of the desk's (default: the desk's default department)")
-	kind := in.flags.String("kind", "", "`chats` or tickets, if the file doesn't show which")
+	kind := in.flags.String("kind", "", "the `KIND` of rows, chats or tickets, if the file doesn't show it")
 	dates := in.datesFlag()
 	return func() error {
 		switch a.Holds = desk.ImportKind(*kind); a.Holds {
@@ -28,7 +28,7 @@ func chatsFlags(in *invocation, a *node.ImportArgs) (check func() error) {
 
 // datesFlag defines the flag that says whether the day or the month comes first in dates.
 func (in *invocation) datesFlag() *string {
-	return in.flags.String("dates", "", "how to read dates such as 3/2/2027 if the file doesn't show it: `day` or month first")
+	return in.flags.String("dates", "", "the `ORDER` in dates such as 3/2/2027, if the file doesn't show it: day or month, whichever stands first")
 }
 
 func checkDates(dates string) error {
