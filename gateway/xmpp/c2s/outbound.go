@@ -3,7 +3,6 @@
 package c2s
 
 import (
-	"bytes"
 	"strconv"
 	"strings"
 	"sync"
@@ -68,7 +67,7 @@ func (b *buffers) put(buf []byte) {
 	}
 }
 
-func (s *Session) enqueue(el *element.Element, raw []byte, message bool, token any) error {
+func (s *Session) enqueue(el *element.Element, token any) error {
 	s.mu.Lock()
 	if s.state != open {
 		s.mu.Unlock()
@@ -82,11 +81,7 @@ func (s *Session) enqueue(el *element.Element, raw []byte, message bool, token a
 	if o.buf == nil {
 		o.buf = s.srv.buffers.get()
 	}
-	if el != nil {
-		o.buf = element.AppendXML(o.buf, el, xmpp.NSClient)
-	} else {
-		o.buf = append(o.buf, raw...)
-	}
+	o.buf = element.AppendXML(o.buf, el, xmpp.NSClient)
 	size := len(o.buf) - before
 	if o.stanzas >= s.srv.cfg.QueueStanzas || o.bytes+size > s.srv.cfg.QueueBytes {
 		o.buf = o.buf[:before]
@@ -95,8 +90,8 @@ func (s *Session) enqueue(el *element.Element, raw []byte, message bool, token a
 		s.abort()
 		return ErrOverflow
 	}
-	it := item{token: token, size: size, counted: s.sm.on, message: message}
-	if message && s.sm.resumable && el.Child(xmpp.NSDelay, "delay") == nil && !bytes.Contains(raw, []byte(xmpp.NSDelay)) {
+	it := item{token: token, size: size, counted: s.sm.on, message: el.Local == "message"}
+	if it.message && s.sm.resumable && el.Child(xmpp.NSDelay, "delay") == nil {
 		it.at = time.Now()
 	}
 	o.items = append(o.items, it)

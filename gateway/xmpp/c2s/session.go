@@ -104,13 +104,7 @@ func (s *Session) Grant(resource string) {
 // Send queues an element. Its token, if not nil, is reported by Handler.Acked or Handler.End, unless Send fails. The element is
 // serialized before Send returns and may be changed afterwards.
 func (s *Session) Send(el *element.Element, token any) error {
-	return s.enqueue(el, nil, el.Local == "message", token)
-}
-
-// SendRaw queues a serialized stanza whose default namespace is "jabber:client". The bytes are copied. message says that it is
-// a message: the client is asked to acknowledge these.
-func (s *Session) SendRaw(stanza []byte, message bool, token any) error {
-	return s.enqueue(nil, stanza, message, token)
+	return s.enqueue(el, token)
 }
 
 // Close ends the stream after everything that is queued, with a stream error, or, if condition is "", without one. It has no

@@ -100,7 +100,7 @@ func TestAckedTokens(t *testing.T) {
 	h.await(t, func() bool { return slices.Equal(h.acked, []any{1}) })
 
 	for i := 2; i <= 5; i++ {
-		if err := s.SendRaw(element.AppendXML(nil, msg("raw"), xmpp.NSClient), true, i); err != nil {
+		if err := s.Send(msg("more"), i); err != nil {
 			t.Fatal(err)
 		}
 		c.Skip(xmpp.NSClient, "message")
