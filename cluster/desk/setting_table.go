@@ -5,6 +5,7 @@ package desk
 import (
 	"cmp"
 	"fmt"
+	"net/netip"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,6 +22,7 @@ const (
 	HelplineSetting       = "pages.helpline"
 	ColorSetting          = "pages.color"
 	ParametersSetting     = "pages.parameters"
+	CampusSetting         = "campus.networks"
 	PushSetting           = "push"
 	StaffMailSetting      = "staff.mail"
 	StaffDomainSetting    = "staff.xmpp-domain"
@@ -132,6 +134,13 @@ func Settings() []SettingInfo {
 			Hint: "Each chat links to the page that the patron was looking at. What follows the “?” in its address is left out, as it can be private. " +
 				"If your catalogue needs a part of it to find a record, name that part here: “docid” for …/fulldisplay?docid=alma99.",
 			Set: "Chats say on which page they started, with these parameters: $value.", Unset: "Chats say on which page they started, without parameters.",
+		},
+		{
+			Name: CampusSetting, Does: "the networks that many people share, beside those in http.campus_networks: no ban reaches their addresses, and their limits are higher",
+			Kind: TextKind, Most: maxSetting, Example: "192.0.2.0/24 2001:db8::/32", Form: "addresses or networks", tidy: tidyNetworks,
+			Page: "/bans#campus", Label: "Addresses and networks",
+			Hint: "Those from which your campus, its wifi and your public computers reach the internet, such as 192.0.2.0/24 2001:db8::/32. Your IT department knows them.",
+			Set:  "Bans leave these networks alone: $value.", Unset: "This page names no network of your campus.",
 		},
 		{
 			Name: PushSetting, Does: "staff can have chats ring in closed browsers; the browsers' makers pass the rings on", Kind: SwitchKind,
@@ -265,4 +274,18 @@ func tidyDomain(typed string) (string, bool) {
 	return domain, !slices.ContainsFunc(strings.Split(domain, "."), func(label string) bool {
 		return label == "" || strings.ContainsFunc(label, func(r rune) bool { return r != '-' && !unicode.In(r, unicode.L, unicode.M, unicode.N) })
 	})
+}
+
+// tidyNetworks returns a list of networks and single addresses, if each word is one.
+func tidyNetworks(typed string) (string, bool) {
+	ok := true
+	list := listed(typed, maxSetting, func(w string) string {
+		if p, err := netip.ParsePrefix(w); err == nil {
+			return p.Masked().String()
+		}
+		a, err := netip.ParseAddr(w)
+		ok = ok && err == nil
+		return a.WithZone("").Unmap().String()
+	})
+	return list, ok
 }

@@ -102,7 +102,7 @@ func TestSettings(t *testing.T) {
 	b.WriteString("| name | what it is | takes | usually | page |\n| --- | --- | --- | --- | --- |\n")
 	pages := map[string]string{
 		"": "", "/nodes": "*Nodes*", "/departments": "*Departments*", "/urgent": "*Urgent*", "/widget": "*Chat button*", "/devices#alerts": "*Your account*",
-		"/mail-accounts": "*Mail accounts*", "/people": "*People*", "/bans": "*Bans*",
+		"/mail-accounts": "*Mail accounts*", "/people": "*People*", "/bans#campus": "*Bans*",
 	}
 	for _, s := range desk.Settings() {
 		page, known := pages[s.Page]

@@ -76,16 +76,17 @@ func (n *Node) knowsSites() error {
 	return err
 }
 
-// updateSites lets the websites that the desk lists show the chat button.
+// updateSites lets the websites that the desk lists show the chat button, and tells the web server the campus's networks.
 func (n *Node) updateSites() {
 	if !n.isBuilt() {
 		return // it is asked again within a second
 	}
 	sites, err := n.sites()
-	if err != nil || slices.Equal(sites, n.web.Sites()) {
+	c := n.surroundings(n.file().HTTP, sites)
+	if err != nil || slices.Equal(sites, n.web.Sites()) && slices.Equal(c.CampusNetworks, n.web.CampusNetworks()) {
 		return
 	}
-	if err := n.web.Change(n.surroundings(n.file().HTTP, sites)); err != nil {
+	if err := n.web.Change(c); err != nil {
 		n.log.Warn("the websites that may show the chat button can't be used", "err", err)
 	}
 }
@@ -102,5 +103,11 @@ func (n *Node) fileWithSites() (config.Config, error) {
 func (n *Node) surroundings(h config.HTTP, sites []string) web.Config {
 	c := webSurroundings(h)
 	c.Sites = sites
+	// If the setting can't be read, the file's networks count until the next try, a second later.
+	_ = n.store.View(context.Background(), n.actor(), func(r desk.Reader) error {
+		campus, err := r.Setting(desk.CampusSetting)
+		c.CampusNetworks = append(c.CampusNetworks, prefixes(strings.Fields(campus))...)
+		return err
+	})
 	return c
 }

@@ -46,6 +46,14 @@ func TestWebsitesOfTheFile(t *testing.T) {
 		}
 		change(ctx, n, &desk.ChangeSites{Add: []string{"https://new.library.example"}, Remove: []string{"https://old.library.example"}})
 		shows(ctx, n, "after a change by staff", "https://new.library.example", "https://www.library.example")
+		if err := n.doAsAdmin(ctx, &desk.SetSetting{Setting: desk.Setting{Name: desk.CampusSetting, Value: "192.0.2.0/24"}}); err != nil {
+			t.Fatal(err)
+		}
+		for len(n.web.CampusNetworks()) != 1 {
+			if err := sleep(ctx, 20*time.Millisecond); err != nil {
+				t.Fatal("the web server doesn't learn the campus's networks")
+			}
+		}
 		cfg = cfg.Clone()
 		cfg.HTTP.Sites = []string{"https://old.library.example", "https://shop.example"}
 		reread <- cfg

@@ -30,5 +30,8 @@ func TestLeadsSeeAndLiftTheirLibrarysBans(t *testing.T) {
 func TestTheCampusIsAskedFor(t *testing.T) {
 	l := newLibrary(t)
 	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleAdmin}})
-	l.as("lena").get("/setup").says(t, http.StatusOK, "Your campus’s networks")
+	lena := l.as("lena")
+	lena.get("/setup").says(t, http.StatusOK, "Your campus’s networks", "/bans#campus")
+	lena.follow("/settings/campus.networks", "value", "192.0.2.9/24, 2001:DB8::1").says(t, http.StatusOK, "alone: 192.0.2.0/24 2001:db8::1.")
+	lena.follow("/settings/campus.networks", "value", "192.0.2.*").says(t, http.StatusOK, "addresses or networks")
 }

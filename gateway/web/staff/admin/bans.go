@@ -57,7 +57,7 @@ func (p *Pages) LiftBan(w http.ResponseWriter, r *http.Request, who *session.Ide
 	return err
 }
 
-// campus lists the networks that many people share.
+// campus lists the networks that many people share, from the desk's setting and this node's configuration.
 func (p *Pages) campus() string {
 	var all []string
 	for _, network := range p.Frame.CampusNetworks() {
@@ -71,7 +71,6 @@ func (p *Pages) campusTask() task {
 	campus := p.campus()
 	return task{
 		Name: "Your campus’s networks", Later: true, Path: "/bans#campus", Page: "Bans", Done: campus != "",
-		Lines: "[http]\ncampus_networks = [\"192.0.2.0/24\", \"2001:db8::/32\"]",
 		Text: either(campus != "", "Bans leave these alone: "+campus+".",
 			"Which addresses do your campus and your public computers share? Name them, or a ban of one patron there shuts out the others too."),
 	}
