@@ -115,20 +115,14 @@ func factsOf(r record) (of string, facts []fact) {
 	return "", nil
 }
 
-// shownSettings lists the settings whose values may stand in the log, besides the clocks.
-var shownSettings = []string{
-	AddressSetting, IdleDaysSetting, PushSetting, SecondFactorSetting, StaffDomainSetting, StaffMailSetting, TextYearsSetting, UrgentContactsSetting,
-	"backup.watch", "pages.color", "pages.parameters",
-}
-
 func settingFacts(x *Setting) (facts []fact) {
-	switch {
+	switch row, chosen := SettingNamed(x.Name); {
 	case x.Name == sitesSetting: // one by one, because there may be hundreds
 		for site := range strings.FieldsSeq(x.Value) {
 			facts = append(facts, shown(site, "allowed"))
 		}
 		return facts
-	case strings.HasPrefix(x.Name, ClockPrefix), slices.Contains(shownSettings, x.Name):
+	case strings.HasPrefix(x.Name, ClockPrefix), chosen && !row.Words:
 		return []fact{{field: "value", value: x.Value}}
 	}
 	return []fact{hidden("value", x.Value)}

@@ -73,6 +73,7 @@ type SettingInfo struct {
 	Least, Most int
 	Choices     []SettingChoice
 	Example     string                      // of a text
+	Words       bool                        // the text is people's own words, which the audit log leaves out
 	Form        string                      // what such a text looks like, as a clause
 	tidy        func(string) (string, bool) // returns a text as it is stored, if it has that form
 
@@ -94,7 +95,7 @@ func Settings() []SettingInfo {
 	return []SettingInfo{
 		{
 			Name: NameSetting, Does: "the library's name, on patrons' pages and in e-mails",
-			Kind: TextKind, Most: 200, Example: "Harbour Library",
+			Kind: TextKind, Most: 200, Example: "Harbour Library", Words: true,
 		},
 		{
 			Name: AddressSetting, Does: "the address that leads to all nodes; links in e-mails and the chat button's code use it",
@@ -118,7 +119,7 @@ func Settings() []SettingInfo {
 		},
 		{
 			Name: HelplineSetting, Does: "one line that tells patrons in danger where to turn",
-			Kind: TextKind, Most: maxSetting, Example: "In danger? Call 112.", Form: "a sentence or two",
+			Kind: TextKind, Most: maxSetting, Example: "In danger? Call 112.", Form: "a sentence or two", Words: true,
 			Page: "/urgent", Set: "Patrons read your helpline from now on.", Unset: "The desk has no helpline.",
 		},
 		{
