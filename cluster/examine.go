@@ -18,6 +18,7 @@ import (
 
 	"refdesk/cluster/blob"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/store"
 )
 
 // Verify checks all records of this node; see desk.Verify.
@@ -83,7 +84,7 @@ func (c *Cluster) Holds(ctx context.Context, word string) (places []string, err 
 		}
 	}
 	if err == nil {
-		err = filesHold(ctx, c.cfg.Dir, word, add)
+		err = c.filesHold(ctx, word, add)
 	}
 	return places, err
 }
@@ -117,9 +118,9 @@ func (c *Cluster) LogHolds(ctx context.Context, words ...string) (bool, error) {
 	return false, nil
 }
 
-// filesHold searches the bytes and the names of all files below a directory.
-func filesHold(ctx context.Context, dir, word string, add func(string)) error {
-	want := []byte(strings.ToLower(word))
+// filesHold searches the bytes and the names of all files in the node's directory.
+func (c *Cluster) filesHold(ctx context.Context, word string, add func(string)) error {
+	dir, want := c.cfg.Dir, []byte(strings.ToLower(word))
 	return filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		switch {
 		case errors.Is(err, fs.ErrNotExist): // gone since
@@ -138,6 +139,19 @@ func filesHold(ctx context.Context, dir, word string, add func(string)) error {
 		if bytes.Contains(bytes.ToLower([]byte(name)), want) {
 			add("the name of " + name)
 		}
+		search := func(r io.Reader) error {
+			held, err := holds(r, want)
+			if held {
+				add(name)
+			}
+			return err
+		}
+		switch name {
+		case store.File:
+			return c.store.ReadFile(search)
+		case store.File + "-shm": // it has locks of SQLite's too, and only numbers of pages
+			return nil
+		}
 		f, err := os.Open(path)
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil
@@ -146,11 +160,7 @@ func filesHold(ctx context.Context, dir, word string, add func(string)) error {
 			return err
 		}
 		defer f.Close()
-		held, err := holds(f, want)
-		if held {
-			add(name)
-		}
-		return err
+		return search(f)
 	})
 }
 

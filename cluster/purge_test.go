@@ -4,12 +4,17 @@ package cluster
 
 import (
 	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/store"
 )
 
 // What is redacted stands on no node's disk soon after, and the desk goes on.
@@ -114,4 +119,28 @@ func TestWhatIsOverLeavesTheLog(t *testing.T) {
 	d.ready()
 	d.do(d.leader(), desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.Expire{}})
 	d.until("the log has forgotten it", func() bool { return len(holds()) == 0 })
+}
+
+// TestSearchingTheDiskKeepsTheLocks: a process that closes a file loses its locks on it. Another program, such as refdesk check, then removes the
+// database's write-ahead log when it has had its look.
+func TestSearchingTheDiskKeepsTheLocks(t *testing.T) {
+	d := started(t, 1)
+	id := d.leader()
+	d.do(id, reference())
+	if _, err := d.nodes[id].Holds(t.Context(), "xylophonist"); err != nil {
+		t.Fatal(err)
+	}
+	locks, err := os.ReadFile("/proc/locks")
+	if err != nil {
+		t.Skip("this system doesn't list its locks")
+	}
+	for _, name := range []string{store.File, store.File + "-shm"} {
+		info, err := os.Stat(filepath.Join(d.nodes[id].cfg.Dir, name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(string(locks), fmt.Sprintf(":%d ", info.Sys().(*syscall.Stat_t).Ino)) {
+			t.Errorf("%s isn't locked any more", name)
+		}
+	}
 }

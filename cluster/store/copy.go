@@ -7,7 +7,9 @@ import (
 	"database/sql/driver"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"math"
 	"os"
 	"path/filepath"
 
@@ -141,4 +143,12 @@ func syncFile(path string) error {
 		return fmt.Errorf("sync %s: %w", path, err)
 	}
 	return nil
+}
+
+// ReadFile lets read see the bytes of the database file. Nothing else in this process may open that file: closing it would end SQLite's locks, and
+// the next program to look into the database would take itself for the last one and remove the write-ahead log.
+func (s *Store) ReadFile(read func(io.Reader) error) error {
+	s.swap.RLock()
+	defer s.swap.RUnlock()
+	return read(io.NewSectionReader(s.file, 0, math.MaxInt64))
 }
