@@ -66,7 +66,7 @@ func (s *state) tellOwner(p *Staff, kind ChangeKind, value string) {
 func (s *state) noticeDue(p *Staff, kind ChangeKind) Time {
 	due := s.now
 	lately := slices.DeleteFunc(s.noticesTo(p.Account, p.Email), func(n *ChangeNotice) bool { return n.Hash == "" || s.now.Sub(n.Due) >= time.Hour })
-	if len(lately) >= noticesAnHour {
+	if len(lately) >= noticesAnHour && kind != EmailSet { // an intruder could cause the others
 		due = slices.MinFunc(lately, func(a, b *ChangeNotice) int { return int(a.Due - b.Due) }).Due.Add(time.Hour)
 	}
 	if kind == DeviceAdded || kind == SecondStepOn {

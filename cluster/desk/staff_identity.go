@@ -90,6 +90,10 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 		return Reply{}, refuse(NotAllowed)
 	}
 	p.Disabled, id.Missing = false, false
+	if s.meta.Level >= level5 && old != nil && !s.hasUsedAccount(id.Account) { // its address may have been somebody else's
+		s.dropLinks(id.Account, "")
+		defer removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(id.Account))})
+	}
 	id.ByHand = id.ByHand && (!x.Managed || x.Role == 0)
 	id.Login = cmp.Or(x.Login, id.Login)
 	if old != nil && s.meta.Level >= level4 && get[Identity](s, id.key()) == nil {

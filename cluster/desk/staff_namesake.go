@@ -12,6 +12,7 @@ import (
 // (AdmitIdentity.Join), by an admin's word (DecideNamesake), or if a directory lists it under the name of an account that nobody has
 // used and that isn't an admin's.
 //
+// An account that is meant for somebody at another e-mail address isn't joined by name while they are invited, nor to become an admin's.
 // Whom an admin has separated from an account doesn't get it by name. Whoever is joined stays so when the directory gets another address.
 func (x *AdmitIdentity) mayJoin(src Source, p *Staff) (bool, error) {
 	if x.Join || !IsDirectory(x.Issuer) {
@@ -20,8 +21,11 @@ func (x *AdmitIdentity) mayJoin(src Source, p *Staff) (bool, error) {
 	joined, errJoined := directoryIdentities(src, p.Account, x.Subject)
 	namesake, errNamesake := load[Namesake](src, namesakeKey(p.Account, x.Subject))
 	used, errUsed := hasUsedAccount(src, p.Account)
-	byName := !used && p.Role < RoleAdmin && (namesake == nil || !namesake.Separated)
-	return len(joined) > 0 || byName, cmp.Or(errJoined, errNamesake, errUsed)
+	links, errLinks := scan[Link](src, Range{Index: byAccount, Prefix: string(staffKey(p.Account)), Limit: 1})
+	sameAddress := p.Email != "" && strings.EqualFold(p.Email, x.Email)
+	forAnother := !sameAddress && (len(links) > 0 || p.Email != "" && x.Role >= RoleAdmin)
+	byName := !used && !forAnother && p.Role < RoleAdmin && (namesake == nil || !namesake.Separated)
+	return len(joined) > 0 || byName, cmp.Or(errJoined, errNamesake, errUsed, errLinks)
 }
 
 // MayJoin reports whether the identity of an AdmitIdentity has an account, or may have the one that it names. Nodes only.

@@ -114,3 +114,40 @@ func TestADirectoryWithAnotherAddress(t *testing.T) {
 	must(t, p.s.Admin(x))
 	p.wants("she is back", "maya operator, ", "maya")
 }
+
+// TestAnAccountThatIsMeantForAnother: whoever was invited never gets the role of a namesake in the directory, nor mail about their account.
+func TestAnAccountThatIsMeantForAnother(t *testing.T) {
+	for name, c := range map[string]struct {
+		listed          string
+		role            desk.Role
+		invited, joined bool
+	}{
+		"invited, and the directory has no address":      {"", operator, true, false},
+		"invited, and the directory has another address": {"sue@it.example", operator, true, false},
+		"invited at the directory's address":             {"Sue@student.example", desk.RoleAdmin, true, true},
+		"it would become an admin's":                     {"", desk.RoleAdmin, false, false},
+		"imported with another address":                  {"sue@it.example", desk.RoleLead, false, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, link := desktest.NewStore(), desktest.FileHash("link")
+			sue := desk.Staff{Account: "sue", Name: "Sue", PublicName: "Sue", Role: operator, Email: "sue@student.example"}
+			must(t, errors.Join(s.Library(), s.Admin(&desk.RaiseLevel{Level: desk.Level}), s.Admin(&desk.SetStaff{Staff: sue})))
+			if c.invited {
+				must(t, s.Admin(&desk.MakeLink{Account: "sue", Kind: desk.LinkInvite, Hash: link}))
+			}
+			x := listedAs("sue")
+			x.Email, x.Role = c.listed, c.role
+			if err := s.Admin(x); (err == nil) != c.joined {
+				t.Fatalf("the directory's sue: %v", err)
+			}
+			must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
+				due, errDue := r.ChangeNoticesDue(s.Now().Add(time.Hour), 10)
+				links, errLinks := r.Links("sue")
+				if len(due) > 0 || len(links) > 0 != (c.invited && !c.joined) {
+					t.Errorf("%d mails, %d links", len(due), len(links))
+				}
+				return errors.Join(errDue, errLinks)
+			}))
+		})
+	}
+}
