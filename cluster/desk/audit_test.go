@@ -88,7 +88,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.OpenChat{}, &desk.PostLine{}, &desk.PostFile{}, &desk.CorrectLine{}, &desk.RedactLine{}, &desk.ClaimChat{}, &desk.ReleaseChat{},
 		&desk.PartChat{}, &desk.TagChat{}, &desk.UntagChat{}, &desk.TransferChat{}, &desk.AcceptTransfer{}, &desk.DeclineTransfer{}, &desk.CloseChat{},
 		&desk.DismissChat{}, &desk.ReopenChat{}, &desk.UndoChat{}, &desk.SetContact{}, &desk.RequestContact{}, &desk.PromiseWait{}, &desk.AskStillThere{},
-		&desk.MarkUrgent{}, &desk.SettleUrgent{}, &desk.BanPatron{}, &desk.BanNetwork{}, &desk.LiftBan{}, &desk.SendAddressCode{}, &desk.ReachPatron{},
+		&desk.MarkUrgent{}, &desk.SettleUrgent{}, &desk.BanNetwork{}, &desk.SendAddressCode{}, &desk.ReachPatron{},
 		&desk.ChangeDraftLine{}, &desk.HoldText{}, &desk.SendHeld{}, &desk.DropHeld{}, &desk.ReplaceMessage{}, &desk.StartPractice{},
 	},
 	"the ticket itself says who did it, to everybody who can read it": {
@@ -221,6 +221,8 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byBen, &desk.MarkUrgent{Chat: 2}, ""},
 		{byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}}, changed("setting " + desk.UrgentContactsSetting)},
 		{desk.StaffActor("lena", ""), &desk.AnswerUrgent{Chat: 2}, "lena answered chat"},
+		{byBen, &desk.BanPatron{Chat: 2}, "ben changed ban"},
+		{byBen, &desk.LiftBan{Chat: 2}, "ben changed ban"},
 		{byAdmin, &desk.Erase{Chat: 2}, "erasure-begun chat"},
 		{byNode, &desk.ContinueErasure{}, "erasure-done chat"},
 

@@ -20,6 +20,9 @@ type Ban struct {
 	Reach      string `since:"5"` // in the browser's record: what By was told, see BanSettled
 }
 
+// AuditBan is what the audit log calls a ban. The entry has the number of its chat.
+const AuditBan = "ban"
+
 // banLife is how long a ban lasts.
 const banLife = 24 * time.Hour
 
@@ -75,6 +78,7 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 			return Reply{}, err
 		}
 		b.Department = chat.Department
+		s.audit(AuditEntry{By: me, What: AuditChanged, Of: AuditBan, How: AuditAdded, Ref: chat.Number})
 	}
 	put(s, b)
 	if x.Why != "" {
@@ -141,6 +145,9 @@ func (x *LiftBan) apply(s *state) (Reply, error) {
 	}
 	for _, b := range bans {
 		remove(s, b)
+	}
+	if s.meta.Level >= level5 && len(bans) > 0 {
+		s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: AuditBan, How: AuditRemoved, Ref: x.Chat})
 	}
 	if chat := get[Chat](s, chatKey(x.Chat)); chat != nil && chat.Ending == EndedBanned {
 		chat.Ending = ""

@@ -176,6 +176,8 @@ func changeText(a *desk.AuditEntry) string {
 	switch kind {
 	case "staff":
 		return verb + " the account of " + name
+	case desk.AuditBan:
+		return verb + " the ban of the patron in chat " + decimal(a.Ref)
 	case "device":
 		return verb + " a chat program " + name // "of ana"
 	case "sign-ins":
