@@ -109,7 +109,7 @@ func Settings() []SettingInfo {
 			Name: DeadlineSetting, Does: "seconds after which a chat that nobody has taken rings for everybody, and raises an alarm",
 			Usual: "60", Kind: SecondsKind, Least: minDeadline, Most: maxDeadline,
 			Page: "/departments", Label: "Deadline in seconds",
-			Hint: "A chat that nobody has claimed by then rings for everybody, and an alarm is raised. All departments share it; 60 is usual.",
+			Hint: "A chat that nobody has claimed by then rings for everybody, and an alarm is raised. A department can have a deadline of its own; 60 is usual.",
 			Set:  "The deadline for claiming is set.", Unset: "The deadline for claiming is the usual one.",
 		},
 		{
@@ -124,8 +124,7 @@ func Settings() []SettingInfo {
 		},
 		{
 			Name: ColorSetting, Does: "the colour of the chat and the FAQ pages",
-			Kind: TextKind, Most: 7, Example: "#7a1f3d", Form: "a colour as six digits",
-			tidy: func(s string) (string, bool) { return strings.ToLower(s), validColor(strings.ToLower(s)) },
+			Kind: TextKind, Most: 100, Example: "#7a1f3d", Form: "a colour as six digits", tidy: tidyColor,
 			Page: "/widget", Set: "The chat and the FAQ pages have your colour.", Unset: "The chat and the FAQ pages have refdesk’s own colour.",
 		},
 		{
@@ -162,10 +161,10 @@ func Settings() []SettingInfo {
 			Name: SecondFactorSetting, Does: "who has to have a second step at sign-in",
 			Kind: ChoiceKind, Choices: []SettingChoice{{"", "Whoever wants one"}, {FactorOfAdmins, "All admins"}, {FactorOfEveryone, "Everybody"}},
 			Guards: true, Page: "/people", Label: "Who needs it",
-			Set: "Whoever needs a second step sets it up when they next open a page.", Unset: "The second step is up to everybody.",
+			Set: "Whoever needs a second step sets it up when they next open a page.", Unset: "Nobody has to have a second step.",
 		},
 		{
-			Name: IdleDaysSetting, Does: "days without a sign-in at the provider after which an account of its people is disabled",
+			Name: IdleDaysSetting, Does: "days without a sign-in at the provider after which an account of its people is disabled; a new desk has " + strconv.Itoa(DefaultIdleDays),
 			Kind: NumberKind, Least: 1, Most: MaxIdleDays,
 			Guards: true, Page: "/people", Label: "Days without a sign-in", Hint: "Leave it empty for never.",
 			Set: "Whoever hasn’t signed in there for $value days is disabled.", Unset: "Accounts stay without a sign-in there.",
@@ -270,6 +269,11 @@ func tidyParameters(typed string) (string, bool) {
 	}), true
 }
 
+func tidyColor(typed string) (string, bool) {
+	color := "#" + strings.TrimPrefix(strings.ToLower(typed), "#")
+	return color, validColor(color)
+}
+
 func tidyDomain(typed string) (string, bool) {
 	domain := strings.TrimSuffix(strings.ToLower(typed), ".")
 	return domain, !slices.ContainsFunc(strings.Split(domain, "."), func(label string) bool {
@@ -282,6 +286,7 @@ func tidyNetworks(typed string) (string, bool) {
 	ok := true
 	list := listed(typed, maxSetting, func(w string) string {
 		if p, err := netip.ParsePrefix(w); err == nil {
+			ok = ok && p.Bits() >= 8 // no campus is larger: that is a slip
 			return p.Masked().String()
 		}
 		a, err := netip.ParseAddr(w)

@@ -25,12 +25,12 @@ var departmentWords = words{
 	"name":          "Please give a name, of at most 200 characters.",
 	"time_zone":     "There is no time zone of that name. They are called like Europe/Dublin or America/Toronto.",
 	"tags":          "A tag has at most 64 characters.",
-	"hours":         "The opening hours overlap, or close before they open.",
+	"hours":         "The opening hours close before they open.",
 	"special":       "There are too many special days; please remove those that are over.",
 	"retention":     "The days that names and addresses are kept are a number, at most ten years of them.",
 	"notice":        tooLongNotice,
 	"closed_notice": tooLongNotice,
-	"deadline":      "The seconds to claim a chat in are a number from 10 to 3,600.",
+	"deadline":      "The deadline is a number of seconds from 10 to 3,600.",
 	"answered_by":   "Only other departments can answer for this one.",
 	"backups":       "One of the backups has no account at this desk.",
 }
@@ -93,8 +93,8 @@ func (m Manager) AddDepartment(ctx context.Context, d desk.Department) (*desk.De
 
 // SetDepartment stores a department, with its holidays and special days unless these are nil, and works out when it is open.
 func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *string) (_ *desk.Department, err error) {
-	d.Name, d.TimeZone = wording.OneLine(d.Name), strings.TrimSpace(d.TimeZone)
-	if _, err := rota.Expand(d, nil, nil, m.Now()); err != nil {
+	d.Name, d.TimeZone, d.Hours = wording.OneLine(d.Name), cmp.Or(strings.TrimSpace(d.TimeZone), "UTC"), joinHours(d.Hours)
+	if _, err := rota.Expand(d, nil, nil, m.Now()); err != nil || d.TimeZone == "Local" { // which may be another on each node
 		return nil, departmentWords.invalid("time_zone")
 	}
 	if d.AnsweredBy, err = m.departmentIDs(ctx, "answered_by", d.AnsweredBy); err != nil {
@@ -120,6 +120,21 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		return nil, departmentWords.explain(err)
 	}
 	return &d, m.refreshCalendar(ctx, d.ID, reply.Seq)
+}
+
+// joinHours sorts opening hours, and makes one span of those that overlap.
+func joinHours(typed []desk.Opening) (out []desk.Opening) {
+	byStart := func(a, b desk.Opening) int {
+		return cmp.Or(cmp.Compare(a.Weekday, b.Weekday), cmp.Compare(a.From, b.From))
+	}
+	for _, o := range slices.SortedFunc(slices.Values(typed), byStart) {
+		if last := len(out) - 1; last >= 0 && out[last].Weekday == o.Weekday && o.From < out[last].To {
+			out[last].To = max(out[last].To, o.To)
+		} else {
+			out = append(out, o)
+		}
+	}
+	return out
 }
 
 // setSpecialHours stores a department's special days if they have changed.

@@ -20,7 +20,6 @@ var libraryWords = words{
 	"url":         "Please copy the address of the website from your browser, such as https://library.example.",
 	"ring_backup": "How long a chat rings at home is a number of seconds from 10 to 3,600, or nothing.",
 	"card":        "The card has at most 10,000 characters.",
-	"helpline":    "The helpline is too long. Please keep it to a sentence or two.",
 }
 
 // AddLibrary adds a library to those that share the desk. Its short name is made of its name.
@@ -40,8 +39,15 @@ func (m Manager) AddLibrary(ctx context.Context, name string, departments []stri
 
 // SetLibrary stores a library.
 func (m Manager) SetLibrary(ctx context.Context, l desk.Library) (_ *desk.Library, err error) {
-	l.ID, l.Name, l.Helpline = shortName(l.ID), wording.OneLine(l.Name), wording.OneLine(l.Helpline)
-	l.Color = strings.ToLower(strings.TrimSpace(l.Color))
+	l.ID, l.Name = shortName(l.ID), wording.OneLine(l.Name)
+	color, _ := desk.SettingNamed(desk.ColorSetting) // both take the place of the desk's, and are off while that counts
+	helpline, _ := desk.SettingNamed(desk.HelplineSetting)
+	if l.Color, err = parse(color, "color", l.Color); err != nil {
+		return nil, err
+	}
+	if l.Helpline, err = parse(helpline, "helpline", l.Helpline); err != nil {
+		return nil, err
+	}
 	l.URL = cmp.Or(desk.CleanWebAddress(l.URL), strings.TrimSpace(l.URL)) // the desk refuses what can't be cleaned
 	if l.Departments, err = m.departmentIDs(ctx, "departments", l.Departments); err != nil {
 		return nil, err

@@ -4,7 +4,6 @@ package manage
 
 import (
 	"context"
-	"fmt"
 	"net/url"
 	"strings"
 
@@ -13,12 +12,9 @@ import (
 
 // SetSetting changes one of desk.Settings, and returns its value as people type it: "" if it is off.
 func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, typed string) (string, error) {
-	value, ok := s.Parse(typed)
-	if !ok {
-		if long := []rune(typed); len(long) > 40 {
-			typed = string(long[:40]) + "…"
-		}
-		return "", invalid("value", fmt.Sprintf("“%s” can't be used here. Please write %s.", typed, s.Bounds()))
+	value, err := parse(s, "value", typed)
+	if err != nil {
+		return "", err
 	}
 	switch s.Name {
 	case desk.AddressSetting:
@@ -27,12 +23,26 @@ func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, typed strin
 		}
 	case desk.UrgentContactsSetting:
 		for account := range strings.FieldsSeq(value) {
-			if _, err := m.Staff(ctx, account); err != nil {
+			if p, err := m.Staff(ctx, account); err != nil {
 				return "", err
+			} else if p.Disabled {
+				return "", invalid("value", p.Name+" may not sign in, so nobody could call them.")
 			}
 		}
 	}
 	return s.Format(value), m.commit(ctx, &desk.SetSetting{Setting: desk.Setting{Name: s.Name, Value: value}}, nil)
+}
+
+// parse returns what was typed into a field as a setting stores it.
+func parse(s desk.SettingInfo, field, typed string) (string, error) {
+	value, ok := s.Parse(typed)
+	switch {
+	case ok:
+		return value, nil
+	case s.Kind == desk.TextKind && len(value) > s.Most:
+		return "", invalid(field, "That is too long. Please write "+s.Bounds()+".")
+	}
+	return "", invalid(field, "That can't be used here. Please write "+s.Bounds()+".")
 }
 
 func hostOf(address string) string {

@@ -40,13 +40,12 @@ func PersonOf(p *desk.Staff) Person {
 const maxChatsAtOnce = 50
 
 var personWords = words{
-	"exists account": "There is somebody with that account already.",
-	"account":        "An account has 1 to 64 of the letters a to z, digits, dots, dashes and underscores.",
-	"name":           "Please give a name, of at most 100 characters.",
-	"public_name":    "Please give the name that patrons read, of at most 100 characters.",
-	"email":          "An e-mail address has an @ and no blanks, like ana@library.example.",
-	"role":           "Please choose a role: viewer, trainee, operator, lead or admin.",
-	"limit":          fmt.Sprintf("The number of chats at once is a number up to %d, or nothing for no limit.", maxChatsAtOnce),
+	"account":     "An account has 1 to 64 of the letters a to z, digits, dots, dashes and underscores.",
+	"name":        "Please give a name, of at most 100 characters.",
+	"public_name": "Please give the name that patrons read, of at most 100 characters.",
+	"email":       "An e-mail address has an @ and no blanks, like ana@library.example.",
+	"role":        "Please choose a role: viewer, trainee, operator, lead or admin.",
+	"limit":       fmt.Sprintf("The number of chats at once is a number up to %d, or nothing for no limit.", maxChatsAtOnce),
 }
 
 // shortName returns an account, or the short name of a department or a library, as the desk keeps it.
@@ -68,7 +67,10 @@ func (m Manager) AddStaff(ctx context.Context, typed Person) (*desk.Staff, error
 		return nil, err
 	}
 	err := m.commit(ctx, &desk.SetStaff{Staff: *p, New: true}, personWords)
-	if is(err, desk.NotAllowed) && len(p.Departments) == 0 { // leads add people to their own
+	switch {
+	case is(err, desk.Exists):
+		err = &Mistake{desk.Exists, "account", "There is somebody with that account already: " + p.Account + "."}
+	case is(err, desk.NotAllowed) && len(p.Departments) == 0: // leads add people to their own
 		err = invalid("departments", "Please choose a department.")
 	}
 	return p, err

@@ -44,7 +44,7 @@ func TestAdministration(t *testing.T) {
 	}
 
 	says("mon-fri 9:00-17:00, Europe/Dublin", "dept", "add", "maps", "--name", "Map Room", "--time-zone", "Europe/Dublin", "--hours", "mon-fri 9-17", "--tags", "copies, scans", "--answered-by", "reference")
-	refuses("exists already", 1, "dept", "add", "maps")
+	refuses("short name already", 1, "dept", "add", "maps")
 	says("Map Room (maps) is open: sat 10:00-12:00, Europe/Dublin", "dept", "set", "maps", "--hours", "sat 10-12")
 	says("Map Room (maps)", "dept", "set", "maps", "--deadline", "90s")
 	refuses("deadline", 1, "dept", "set", "maps", "--deadline", "2h")
@@ -54,7 +54,7 @@ func TestAdministration(t *testing.T) {
 		t.Errorf("settings says %q", list)
 	}
 	says("staff.mail is on", "settings", "staff.mail", "on")
-	refuses("say on or off", 2, "settings", "staff.mail", "perhaps")
+	refuses("takes on or off", 2, "settings", "staff.mail", "perhaps")
 	refuses("with a host name", 1, "settings", "desk.url", "https://127.0.0.1")
 	list := says("reference (default)", "dept", "list")
 	if !regexp.MustCompile(`maps +Map Room +closed +0 +reference +sat 10:00-12:00 Europe/Dublin`).MatchString(list) {
@@ -68,7 +68,7 @@ func TestAdministration(t *testing.T) {
 	if page := get(t, link); !strings.Contains(page, "<form") || !strings.Contains(page, `method="post"`) {
 		t.Errorf("the invitation's page: %.300q", page)
 	}
-	refuses("no such", 1, "staff", "invite", "nobody")
+	refuses("no member of staff", 1, "staff", "invite", "nobody")
 
 	file := filepath.Join(t.TempDir(), "faqs.txt")
 	says("FAQs are in", "faq", "export", file)

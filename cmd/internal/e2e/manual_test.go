@@ -351,6 +351,9 @@ func (m *manual) settings(x *machine) {
 	x.says("claim_deadline", m.next("refdesk config"))
 	x.says("is sound", m.next("refdesk check"))
 	x.systemctl(m.next("systemctl reload"))
+	x.says("texts.years", m.next("refdesk settings"))
+	x.says("It takes a number from 1 to 100", m.next("refdesk settings texts.years"))
+	x.says("texts.years is 3", m.next("refdesk settings texts.years 3"))
 	x.says("It opens with the desk's key alone", m.next("refdesk backup"))
 	m.skip("refdesk init DIRECTORY", "the tests of init run it")
 	m.skip("make run", "the other tests here run the demo")
@@ -473,6 +476,7 @@ func (m *manual) rota(x *machine) {
 	x.says("1 new, 0 gone", m.next("refdesk rota import"))
 	x.says("mon 9:00-13:00", m.next("refdesk rota list"))
 	x.says("has no rota any more", m.next("refdesk rota clear"))
+	x.says("campus.networks is 192.0.2.0/24", m.next("refdesk settings campus.networks"))
 }
 
 // directory is the part on the patron directory.

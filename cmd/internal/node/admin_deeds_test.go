@@ -4,6 +4,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -24,6 +25,7 @@ func TestCommandLineDoesAsThePages(t *testing.T) {
 			{"department add", desk.Department{ID: "Maps", Name: " Maps  and atlases", TimeZone: "UTC"}, ""},
 			{"department add", desk.Department{ID: "maps", Name: "Maps", TimeZone: "UTC"}, "with that short name already"},
 			{"department add", desk.Department{ID: "mars", Name: "Mars", TimeZone: "Mars/Olympus"}, "no time zone of that name"},
+			{"department add", desk.Department{ID: "here", Name: "Here", TimeZone: "Local"}, "no time zone of that name"},
 			{"staff add", StaffArgs{Account: "nia", Email: "nowhere"}, "has an @"},
 			{"staff add", StaffArgs{Account: "nia", Departments: []string{"cellar"}}, "no department cellar; refdesk dept list shows them"},
 			{"staff add", StaffArgs{Account: "Nia.B", Role: "Lead", Departments: []string{"maps and Atlases", "#maps"}}, ""},
@@ -44,6 +46,14 @@ func TestCommandLineDoesAsThePages(t *testing.T) {
 			if (err != nil) != (step.refusal != "") || err != nil && !strings.Contains(err.Error(), step.refusal) {
 				t.Errorf("%s %+v: %v, want %q", step.command, step.args, err, step.refusal)
 			}
+		}
+		north, maps := desk.Library{ID: "north", Name: "North", Departments: []string{"Maps"}, Helpline: "off", Color: "7A1F3D"}, desk.Department{ID: "maps", Name: "Maps"}
+		maps.Hours = []desk.Opening{{Weekday: 3, From: 660, To: 780}, {Weekday: 3, From: 540, To: 720}}
+		if err := errors.Join(ctl.Call(ctx, cfg.Desk.Dir, "library set", north, &north), ctl.Call(ctx, cfg.Desk.Dir, "department set", maps, &maps)); err != nil {
+			t.Fatal(err)
+		}
+		if north.Helpline != "" || north.Color != "#7a1f3d" || !slices.Equal(maps.Hours, []desk.Opening{{Weekday: 3, From: 540, To: 780}}) {
+			t.Errorf("untidy: %+v, %+v", north, maps.Hours)
 		}
 		var people []StaffResult
 		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff list", nil, &people); err != nil {

@@ -11,6 +11,7 @@ import (
 	"refdesk/bridge"
 	"refdesk/bridge/oauth"
 	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/ctl"
 	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/admin"
 )
@@ -73,6 +74,9 @@ func (n *Node) listMail(ctx context.Context, _ struct{}) ([]MailResult, error) {
 
 func (n *Node) addMail(ctx context.Context, a MailArgs) (MailResult, error) {
 	x, err := n.manager().SetMailAccount(ctx, n.mail, a.MailAccount, desk.MailSecrets{Password: a.Password, Client: a.ClientSecret})
+	if errors.Is(err, &desk.Error{Code: desk.Exists, Field: "id"}) {
+		return MailResult{}, &ctl.Error{Code: string(desk.Exists), Text: err.Error() + " Give this one another with --id."}
+	}
 	if err != nil {
 		return MailResult{}, err
 	}

@@ -31,7 +31,7 @@ func TestTheCampusIsAskedFor(t *testing.T) {
 	l := newLibrary(t)
 	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleAdmin}})
 	lena := l.as("lena")
-	lena.get("/setup").says(t, http.StatusOK, "Your campus’s networks", "/bans#campus")
+	lena.get("/setup").says(t, http.StatusOK, "Your campus’s networks")
 	lena.follow("/settings/campus.networks", "value", "192.0.2.9/24, 2001:DB8::1").says(t, http.StatusOK, "alone: 192.0.2.0/24 2001:db8::1.")
-	lena.follow("/settings/campus.networks", "value", "192.0.2.*").says(t, http.StatusOK, "addresses or networks")
+	lena.post("/settings/campus.networks", "value", "192.0.2.*").says(t, http.StatusUnprocessableEntity, "addresses or networks")
 }

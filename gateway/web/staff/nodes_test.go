@@ -57,8 +57,12 @@ func TestSetDeskAddress(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Cluster = cluster3{} })
 	rosa := l.as("rosa")
 	rosa.get("/nodes").says(t, http.StatusOK, "One address for the desk", "whoever used it has to wait")
-	for typed, why := range map[string]string{"https://desk.example/chat": "“https://desk.example/chat” can't be used here. Please write an address with a host name", "staff.desk.example": "The staff pages have that name"} {
-		rosa.follow("/settings/desk.url", "value", typed).says(t, http.StatusOK, "Nothing was changed", why)
+	for typed, why := range map[string]string{"https://desk.example/chat": "Please write an address with a host name", "staff.desk.example": "The staff pages have that name"} {
+		p := rosa.post("/settings/desk.url", "value", typed)
+		p.says(t, http.StatusUnprocessableEntity, "Nothing was changed", why)
+		if p.value("value") != typed {
+			t.Errorf("%s isn't in the field any more", typed)
+		}
 	}
 	for typed, want := range map[string]string{"Chat.Library.Example/": "https://chat.library.example", "": ""} {
 		if p := rosa.post("/settings/desk.url", "value", typed); p.status != http.StatusSeeOther {

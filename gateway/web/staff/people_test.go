@@ -154,7 +154,6 @@ func TestDepartments(t *testing.T) {
 		"Monday: hours are typed":     {"from1", "9:00", "to1", "8:00"},
 		"Tuesday: hours are typed":    {"from2", "nine", "to2", "17:00"},
 		"Sunday: hours are typed":     {"from0", "9:00", "to0", ""},
-		"the two spans overlap":       {"from3", "9:00", "to3", "12:00", "from3", "11:00", "to3", "13:00"},
 		"no time zone of that name":   {"zone", "Atlantis/Deep"},
 		"are a number":                {"retention", "long"},
 		"at most ten years":           {"retention", "900000"},
@@ -184,7 +183,7 @@ func TestClaimDeadline(t *testing.T) {
 		t.Errorf("deadline %q", got)
 	}
 	for _, bad := range []string{"5", "-1", "soon", "9999"} {
-		v.follow("/settings/clock.claim_deadline", "value", bad).says(t, http.StatusOK, "from 10 to 3600")
+		v.post("/settings/clock.claim_deadline", "value", bad).says(t, http.StatusUnprocessableEntity, "from 10 to 3600")
 	}
 	v.follow("/settings/clock.claim_deadline", "value", "")
 	if got := v.get("/departments").value("deadline"); got != "60" {
@@ -215,4 +214,15 @@ func TestSpecialDays(t *testing.T) {
 	if p := v.get(at); strings.Contains(p.body, "Inventory") {
 		t.Error("the day is still there")
 	}
+}
+
+// TestFormOfAPersonThatStoodOpen doesn't undo what somebody has changed meanwhile.
+func TestFormOfAPersonThatStoodOpen(t *testing.T) {
+	l := newLibrary(t)
+	v := l.as("rosa")
+	seen := v.get("/people/ana").value("seen")
+	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: desk.RoleViewer}})
+	late := v.post("/people/ana", "seen", seen, "name", "Ana Costa", "role", "operator")
+	late.says(t, http.StatusConflict, "has been changed since")
+	v.follow("/people/ana", "seen", late.value("seen"), "name", "Ana Costa", "role", "viewer").says(t, http.StatusOK, "Ana Costa was changed")
 }

@@ -51,16 +51,16 @@ func TestOpenBrowserChangesNothing(t *testing.T) {
 		change account.Change
 		fields func(*visitor) []string
 	}{
-		"/password":               {account.OwnSignIn, fields("password", next, "again", next)},
-		"/second-step":            {account.OwnSignIn, (*visitor).newKey},
-		"/second-step/off":        {account.OwnSignIn, fields()},
-		"/devices":                {account.NewAccess, fields("client", "gajim")},
-		"/people":                 {account.NewAccess, fields("account", "eve", "name", "Eve", "role", "admin")},
-		"/people/rosa":            {account.NewAccess, fields("name", "Rosa Diaz", "role", "admin", "email", "eve@x.example")},
-		"/people/rosa/invite":     {account.NewAccess, fields("kind", "reset", "show", "1")},
-		"/people/rosa/address":    {account.NewAccess, fields("address", "eve@x.example")},
-		"/people/ana/second-step": {account.NewAccess, fields()},
-		"/second-step/rule":       {account.NewAccess, fields("rule", desk.FactorOfAdmins)},
+		"/password":                       {account.OwnSignIn, fields("password", next, "again", next)},
+		"/second-step":                    {account.OwnSignIn, (*visitor).newKey},
+		"/second-step/off":                {account.OwnSignIn, fields()},
+		"/devices":                        {account.NewAccess, fields("client", "gajim")},
+		"/people":                         {account.NewAccess, fields("account", "eve", "name", "Eve", "role", "admin")},
+		"/people/rosa":                    {account.NewAccess, fields("name", "Rosa Diaz", "role", "admin", "email", "eve@x.example")},
+		"/people/rosa/invite":             {account.NewAccess, fields("kind", "reset", "show", "1")},
+		"/people/rosa/address":            {account.NewAccess, fields("address", "eve@x.example")},
+		"/people/ana/second-step":         {account.NewAccess, fields()},
+		"/settings/sign-in.second-factor": {account.NewAccess, fields("value", desk.FactorOfAdmins)},
 	} {
 		t.Run(path, func(t *testing.T) {
 			l := newLibrary(t)

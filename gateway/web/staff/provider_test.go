@@ -135,7 +135,7 @@ func TestDaysWithoutASignIn(t *testing.T) {
 		t.Errorf("on a desk from before it is on: %q", got)
 	}
 	v.follow("/settings/sign-in.idle-days", "value", "30").says(t, http.StatusOK, "Whoever hasn’t signed in there for 30 days is disabled")
-	v.follow("/settings/sign-in.idle-days", "value", "soon").says(t, http.StatusOK, "Nothing was changed")
+	v.post("/settings/sign-in.idle-days", "value", "soon").says(t, http.StatusUnprocessableEntity, "Nothing was changed")
 	if got := v.get("/people").value("idle"); got != "30" {
 		t.Errorf("it is %q", got)
 	}

@@ -3,12 +3,9 @@
 package admin
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -75,9 +72,8 @@ func readHours(r *http.Request) (rows []day, open []desk.Opening, formErr error)
 			if h == (hours{}) {
 				continue
 			}
-			a, ok1 := clockMinutes(h.From)
-			b, ok2 := clockMinutes(h.To)
-			if !ok1 || !ok2 || a >= b {
+			a, b, err := rota.ParseTimes(h.From, h.To)
+			if err != nil || b > 24*60 { // the next day has a row of its own
 				formErr = form.Wrong(wd.String()+": hours are typed like 9:00 to 17:30, and 24:00 is midnight.", "hours").Err()
 				continue
 			}
@@ -85,28 +81,5 @@ func readHours(r *http.Request) (rows []day, open []desk.Opening, formErr error)
 		}
 		rows = append(rows, newDay(wd, spans))
 	}
-	slices.SortFunc(open, func(a, b desk.Opening) int {
-		return cmp.Or(cmp.Compare(a.Weekday, b.Weekday), cmp.Compare(a.From, b.From))
-	})
-	for i := 1; i < len(open) && formErr == nil; i++ {
-		if open[i].Weekday == open[i-1].Weekday && open[i].From < open[i-1].To {
-			formErr = form.Wrong(time.Weekday(open[i].Weekday).String()+": the two spans overlap.", "hours").Err()
-		}
-	}
 	return rows, open, formErr
-}
-
-// clockMinutes parses "9", "9:05", "09.05" or "24:00".
-func clockMinutes(s string) (uint16, bool) {
-	h, m, split := strings.Cut(strings.ReplaceAll(s, ".", ":"), ":")
-	if !split {
-		m = "0"
-	}
-	hour, err1 := strconv.ParseUint(h, 10, 8)
-	minute, err2 := strconv.ParseUint(m, 10, 8)
-	n := hour*60 + minute
-	if err1 != nil || err2 != nil || minute > 59 || n > 1440 || split && len(m) != 2 {
-		return 0, false
-	}
-	return uint16(n), true
 }

@@ -3,7 +3,9 @@
 package admin
 
 import (
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 
@@ -17,6 +19,7 @@ import (
 type personData struct {
 	form.Mistake
 	Account     string
+	Seen        string      // see stateOf
 	Form        *personForm // as typed; nil: as stored
 	Roles       []form.Choice
 	Departments []form.Choice
@@ -52,7 +55,7 @@ func (p *Pages) showPerson(w http.ResponseWriter, r *http.Request, who *session.
 	if data.Form == nil {
 		data.Form = &personForm{Person: manage.PersonOf(member)}
 	}
-	data.Roles = roles(data.Form.Role)
+	data.Roles, data.Seen = roles(data.Form.Role), stateOf(member)
 	return p.Show(w, r, who, "person", session.Page{Title: member.Name, Section: "/people", Data: &data, Err: formErr}, func(rd desk.Reader) error {
 		state, errState := p.accountState(rd, member)
 		library, errLibrary := p.libraryAccount(rd, account)
@@ -62,6 +65,9 @@ func (p *Pages) showPerson(w http.ResponseWriter, r *http.Request, who *session.
 		return errors.Join(errState, errLibrary, errFactor, errDepartments, p.readIdentities(rd, member, &data))
 	})
 }
+
+// stateOf returns what a form keeps of a person, so that one that stood open doesn't bring back an earlier role.
+func stateOf(p *desk.Staff) string { return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, *p))) }
 
 func (p *Pages) person(r *http.Request, who *session.Identity, account string) (*desk.Staff, error) {
 	return session.Read(p.Service, r, who, desk.Reader.StaffMember, account)
@@ -74,13 +80,16 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 		return err
 	}
 	f := readPerson(r)
+	if seen := r.PostFormValue("seen"); seen != "" && seen != stateOf(member) {
+		return p.showPerson(w, r, who, member.Account, personData{}, form.Late(member.Name+" has been changed since you opened the page. This is how it is now.", "").Err())
+	}
 	changed, err := p.manage(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f.Person })
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Form: &f}, err)
 	}
 	text := changed.Name + " was changed."
 	if member.Disabled {
-		text = changed.Name + " may sign in again."
+		text = changed.Name + " may sign in again, also with the passwords that their chat programs had."
 	}
 	return p.Done(w, r, "/people/"+member.Account, text)
 }

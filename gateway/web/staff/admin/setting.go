@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -30,6 +31,12 @@ func (p *Pages) SetSetting(w http.ResponseWriter, r *http.Request, who *session.
 
 func (p *Pages) setSetting(w http.ResponseWriter, r *http.Request, who *session.Identity, s desk.SettingInfo, typed string) error {
 	value, err := p.manage(r, who).SetSetting(r.Context(), s, typed)
+	if err != nil && s.Label != "" { // its form once more, with what was typed
+		return p.Render(w, r, who, "setting", session.Page{Title: s.Label, Err: err, Data: &struct {
+			form.Mistake
+			Name string
+		}{Name: s.Name}})
+	}
 	said := strings.ReplaceAll(s.Set, "$value", value)
 	if value == s.Usual {
 		said = s.Unset

@@ -141,6 +141,9 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 	if who != nil {
 		v.Setting = func(name string) (settingForm, error) {
 			row, _ := desk.SettingNamed(name)
+			if r.Method == http.MethodPost && r.PathValue("name") == name {
+				return settingForm{row, r.PostFormValue("value"), v.Key}, nil
+			}
 			value, err := Read(s, r, who, desk.Reader.Setting, name)
 			return settingForm{row, row.Format(value), v.Key}, err
 		}
