@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 )
@@ -18,6 +19,7 @@ import (
 func TestChangeNotices(t *testing.T) {
 	r := newRig(t)
 	r.cfg.Board = func() string { return "https://staff.desk.test/board" }
+	r.cfg.Now = func() time.Time { return r.desk.Now().Add(time.Second) } // whatever the desk has just noted is due
 	r.make()
 	for range 2 {
 		r.desk.Admin(&desk.SetWebPassword{Account: "ana", PHC: "$argon2id$v=19$x"})
@@ -32,7 +34,7 @@ func TestChangeNotices(t *testing.T) {
 		t.Fatalf("mails: %v", got)
 	}
 	err := r.b.view(t.Context(), func(rd desk.Reader) error {
-		now := desk.At(r.desk.Now())
+		now := desk.At(r.cfg.Now())
 		due, err := rd.MailsDue(now, 1)
 		if err != nil {
 			return err

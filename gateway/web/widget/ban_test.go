@@ -44,7 +44,7 @@ func TestBan(t *testing.T) {
 			open(c.from, token)
 			h.as("ana", &desk.ClaimChat{Chat: 1})
 			h.as("ana", &desk.BanPatron{Chat: 1, Why: "insults"})
-			if a := h.call("POST", "/api/v1/chats/1/messages", token, obj{"id": "m1", "text": "and more"}); a.status != 409 || a.code() != web.CodeChatClosed {
+			if a := h.call("POST", "/api/v1/chats/1/messages", token, obj{"id": "m1", "text": "and more"}, func(r *http.Request) { r.Header.Set("X-Forwarded-For", c.from) }); a.status != 409 || a.code() != web.CodeChatClosed {
 				t.Errorf("they go on: %d %s", a.status, a.body)
 			}
 			if err := h.services[0].extendBan(t.Context(), 1); err != nil { // as the service does by itself, a little later
