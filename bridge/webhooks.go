@@ -42,6 +42,7 @@ type served struct {
 	made   uint64
 	again  time.Time // when something is due next; zero = nothing waits
 	failed bool      // it doesn't answer, or is in trouble itself
+	took   bool      // something before that
 }
 
 // rest is the pause of a webhook that is in trouble: whatever waits for it would meet the same.
@@ -91,11 +92,12 @@ func (w *webhooks) lead(ctx context.Context, term uint64) {
 				wait = false
 			case done := <-back:
 				delete(busy, done.made)
+				if done.took || !done.failed {
+					delete(resting, done.made)
+				}
 				if done.failed {
 					pause := min(max(2*resting[done.made].pause, 5*time.Second), mostRest)
 					resting[done.made] = rest{time.Now().Add(pause), pause}
-				} else {
-					delete(resting, done.made)
 				}
 				if !done.again.IsZero() && done.again.Before(next) {
 					next = done.again
@@ -172,6 +174,7 @@ func (w *webhooks) serve(ctx context.Context, term uint64, hook *desk.Webhook) s
 		if !w.report(ctx, report) {
 			return done
 		}
+		done.took = done.took || report.Taken
 		if report.Taken && due.Type == desk.ChatUrgentType {
 			w.b.helpReached(ctx, due.Of, desk.HelpRecipient{By: string(hook.Kind)})
 		}
