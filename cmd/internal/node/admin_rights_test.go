@@ -33,7 +33,7 @@ var adminCommands = map[string][]string{
 		"webhook add", "webhook remove",
 	},
 	"it has nothing to do with patrons' data": {
-		"status", "erase list", "job", "key change state", "department get", "department list", "rota get", "rota set", "rota try", "setting get", "faq add", "faq list",
+		"status", "audit", "erase list", "job", "key change state", "department get", "department list", "rota get", "rota set", "rota try", "setting get", "faq add", "faq list",
 		"faq picture", "upload", "canned list", "mail list", "mail test", "mail code", "staff list", "staff namesakes", "library link", "library list",
 		"reload", "webhook list", "webhook test",
 	},

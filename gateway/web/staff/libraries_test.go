@@ -162,7 +162,7 @@ func TestLibrariesPage(t *testing.T) {
 	if !strings.Contains(rosa.get("/widget").body, button) {
 		t.Error("Rosa can't remove a website")
 	}
-	if p := lena.get("/widget"); !strings.Contains(p.body, "only an administrator can remove a website") || strings.Contains(p.body, button) {
+	if p := lena.get("/widget"); !strings.Contains(p.body, "ask an administrator to add or remove one") || strings.Contains(p.body, button) {
 		t.Error("Lena is offered to remove a website that may be a neighbour's")
 	}
 	change := []string{"card", "Fees: none.", "url", "WWW.harbour.example", "ring", "30", "color", "#7A1F3D", "name", "Mine", "key"}

@@ -322,3 +322,9 @@ func (l *library) invite(by desk.Actor, account string, kind desk.LinkKind) (str
 	x, err := l.pages.admin.Manager(by).Invite(l.t.Context(), account, kind, true)
 	return x.Link, err
 }
+
+// setting returns what the form of a setting shows.
+func (p page) setting(name string) string {
+	_, p.body, _ = strings.Cut(p.body, `action="/settings/`+name+`"`)
+	return p.value("value")
+}

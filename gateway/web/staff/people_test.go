@@ -179,14 +179,14 @@ func TestClaimDeadline(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
 	v.follow("/settings/clock.claim_deadline", "value", "90").says(t, http.StatusOK, "The deadline for claiming is set")
-	if got := v.get("/departments").value("deadline"); got != "90" {
+	if got := v.get("/departments").setting(desk.DeadlineSetting); got != "90" {
 		t.Errorf("deadline %q", got)
 	}
 	for _, bad := range []string{"5", "-1", "soon", "9999"} {
 		v.post("/settings/clock.claim_deadline", "value", bad).says(t, http.StatusUnprocessableEntity, "from 10 to 3600")
 	}
 	v.follow("/settings/clock.claim_deadline", "value", "")
-	if got := v.get("/departments").value("deadline"); got != "60" {
+	if got := v.get("/departments").setting(desk.DeadlineSetting); got != "60" {
 		t.Errorf("back to %q", got)
 	}
 }

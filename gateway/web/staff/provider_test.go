@@ -131,7 +131,7 @@ func TestDaysWithoutASignIn(t *testing.T) {
 		d.Provider = func() *signon.OIDC { return provider }
 	})
 	v := l.as("rosa")
-	if got := v.get("/people").value("idle"); got != "" {
+	if got := v.get("/people").setting(desk.IdleDaysSetting); got != "" {
 		t.Errorf("on a desk from before it is on: %q", got)
 	}
 	v.follow("/settings/sign-in.idle-days", "value", "30").says(t, http.StatusOK, "Whoever hasn’t signed in there for 30 days is disabled")
