@@ -124,7 +124,7 @@ func TestWhatIsOverLeavesTheLog(t *testing.T) {
 // TestSearchingTheDiskKeepsTheLocks: a process that closes a file loses its locks on it. Another program, such as refdesk check, then removes the
 // database's write-ahead log when it has had its look.
 func TestSearchingTheDiskKeepsTheLocks(t *testing.T) {
-	d := started(t, 1)
+	d := started(t, 1, nil)
 	id := d.leader()
 	d.do(id, reference())
 	if _, err := d.nodes[id].Holds(t.Context(), "xylophonist"); err != nil {

@@ -270,6 +270,9 @@ func TestOwnersAreTold(t *testing.T) {
 		read := func() {
 			for _, n := range o.mails() {
 				got[n.To] += len(n.Changes)
+				if slices.ContainsFunc(n.Changes, func(c desk.AccountChange) bool { return c.Kind == desk.EmailSet }) {
+					continue // that never waits
+				}
 				sent[n.To] = append(sent[n.To], o.s.Now())
 				if at := sent[n.To]; len(at) > 5 && o.s.Now().Sub(at[len(at)-6]) < time.Hour {
 					t.Fatalf("six mails within an hour to %s", n.To)
@@ -351,5 +354,19 @@ func TestDisown(t *testing.T) {
 	o.must(o.s.Advance(desk.DisownLife))
 	if err := disown(old[0].Hash); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 		t.Errorf("an old link: %v", err)
+	}
+}
+
+// TestANewAddressIsToldAtOnce, however many mails somebody has caused before.
+func TestANewAddressIsToldAtOnce(t *testing.T) {
+	o := newOwner(t, desk.Level)
+	o.settle()
+	for i := range 6 {
+		o.must(o.s.Admin(o.device(fmt.Sprint("laptop ", i))))
+		o.mails()
+	}
+	o.must(o.s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleOperator, Email: "other@x.example"}}))
+	if !slices.ContainsFunc(o.mails(), func(n *desk.ChangeNotice) bool { return n.To == anaMail }) {
+		t.Error("the old address hears nothing")
 	}
 }

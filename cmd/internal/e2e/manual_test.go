@@ -419,6 +419,7 @@ func (m *manual) people(x *machine) {
 	x.says("password ", m.next("refdesk staff device eli"))
 	x.says("", m.next("refdesk staff device eli"))
 	x.says("", m.next("refdesk staff disable eli"))
+	x.says("campus.networks is 192.0.2.0/24", m.next("refdesk settings campus.networks"))
 }
 
 // movingIn is the part on what an earlier system kept.
@@ -476,7 +477,6 @@ func (m *manual) rota(x *machine) {
 	x.says("1 new, 0 gone", m.next("refdesk rota import"))
 	x.says("mon 9:00-13:00", m.next("refdesk rota list"))
 	x.says("has no rota any more", m.next("refdesk rota clear"))
-	x.says("campus.networks is 192.0.2.0/24", m.next("refdesk settings campus.networks"))
 }
 
 // directory is the part on the patron directory.

@@ -136,7 +136,7 @@ func TestDaysWithoutASignIn(t *testing.T) {
 	}
 	v.follow("/settings/sign-in.idle-days", "value", "30").says(t, http.StatusOK, "Whoever hasn’t signed in there for 30 days is disabled")
 	v.post("/settings/sign-in.idle-days", "value", "soon").says(t, http.StatusUnprocessableEntity, "Nothing was changed")
-	if got := v.get("/people").value("idle"); got != "30" {
+	if got := v.get("/people").setting(desk.IdleDaysSetting); got != "30" {
 		t.Errorf("it is %q", got)
 	}
 	v.follow("/settings/sign-in.idle-days", "value", "").says(t, http.StatusOK, "Accounts stay")
