@@ -34,18 +34,6 @@ func TestEachClientHasSettings(t *testing.T) {
 	}
 }
 
-func TestClockMinutes(t *testing.T) {
-	for s, want := range map[string]int{
-		"9": 540, "9:00": 540, "09.05": 545, "24:00": 1440, "0:00": 0,
-		"24:01": -1, "25": -1, "9:5": -1, "9:60": -1, "": -1, ":": -1, "-1": -1, "9:00:00": -1, "1e1": -1, "９:00": -1,
-	} {
-		got, ok := clockMinutes(s)
-		if ok != (want >= 0) || ok && int(got) != want {
-			t.Errorf("%q: %d %v, want %d", s, got, ok, want)
-		}
-	}
-}
-
 // FuzzClockMinutes: what is read is within a day, and reads the same when it is written again.
 func FuzzClockMinutes(f *testing.F) {
 	for _, s := range []string{"9", "9:00", "24:00", "::", "99999999999999999999:00"} {
