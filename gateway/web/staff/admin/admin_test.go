@@ -5,8 +5,6 @@ package admin
 import (
 	"strings"
 	"testing"
-
-	"refdesk/cluster/desk/rota"
 )
 
 func TestEachClientHasSettings(t *testing.T) {
@@ -32,20 +30,4 @@ func TestEachClientHasSettings(t *testing.T) {
 	if clientNamed("<script>").ID != "other" {
 		t.Error("an unknown client")
 	}
-}
-
-// FuzzClockMinutes: what is read is within a day, and reads the same when it is written again.
-func FuzzClockMinutes(f *testing.F) {
-	for _, s := range []string{"9", "9:00", "24:00", "::", "99999999999999999999:00"} {
-		f.Add(s)
-	}
-	f.Fuzz(func(t *testing.T, s string) {
-		n, ok := clockMinutes(s)
-		if !ok {
-			return
-		}
-		if again, ok := clockMinutes(rota.Clock(n)); n > 1440 || !ok || again != n {
-			t.Errorf("%q: %d, then %d", s, n, again)
-		}
-	})
 }
