@@ -6,6 +6,7 @@ import (
 	"context"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -41,20 +42,15 @@ func TestReturnsMemory(t *testing.T) {
 
 func TestWorkWithoutAllocatingIsNoCalm(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // as on a desk that gets little of the machine
-	done := make(chan struct{})
+	var done atomic.Bool
 	var hashing sync.WaitGroup
 	hashing.Go(func() {
-		for {
-			select {
-			case <-done:
-				return
-			default:
-			}
+		for rounds := 0; !done.Load(); rounds++ {
 		}
 	})
 	if !working() {
 		t.Error("the desk counts as calm")
 	}
-	close(done)
+	done.Store(true)
 	hashing.Wait()
 }
