@@ -30,7 +30,7 @@ func (s *state) apply() (Reply, error) {
 	if s.linkLost() { // to its front end it is like a node that stops: the writer is told that nothing is confirmed
 		return Reply{}, refuseField(Stopping, "link")
 	}
-	reply, err := s.env.Command.apply(s)
+	reply, err := s.run()
 	if err == nil {
 		s.moveWaits()
 		s.auditChanges()

@@ -27,9 +27,6 @@ func (c *AuditCount) due() Time { return c.Until.Add(2 * AuditCountEvery) }
 type AddAuditCounts struct{ Counts []AuditCount }
 
 func (x *AddAuditCounts) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	for _, c := range x.Counts {
 		if c.What != AuditRefused && c.What != AuditSearched && c.What != AuditFetched || c.Count == 0 {
 			return Reply{}, refuseField(Invalid, "counts")

@@ -26,9 +26,6 @@ type BeginBackup struct {
 }
 
 func (x *BeginBackup) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !plain(x.Node, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
@@ -51,9 +48,6 @@ type ReportBackup struct {
 }
 
 func (x *ReportBackup) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if err := firstError(checkShort(x.Place, "place", 4096), checkShort(x.Problem, "trouble", 1000)); err != nil {
 		return Reply{}, err
 	}

@@ -86,9 +86,6 @@ func (c *Calendar) NextOpen(t Time) Time {
 type SetCalendar struct{ Calendar Calendar }
 
 func (x *SetCalendar) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	d := get[Department](s, departmentKey(x.Calendar.Department))
 	if d == nil {
 		return Reply{}, refuseField(NotFound, "department")

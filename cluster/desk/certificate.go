@@ -47,9 +47,6 @@ type SetCertificateItem struct {
 }
 
 func (x *SetCertificateItem) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !plain(x.Name, maxCertificateName) {
 		return Reply{}, refuseField(Invalid, "name")
 	}
@@ -80,9 +77,6 @@ type LockCertificate struct {
 }
 
 func (x *LockCertificate) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !plain(x.Name, maxCertificateName) || !plain(x.Holder, 100) {
 		return Reply{}, refuseField(Invalid, "name")
 	}
@@ -105,9 +99,6 @@ type UnlockCertificate struct {
 }
 
 func (x *UnlockCertificate) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if old := get[certificateLock](s, (&certificateLock{Name: x.Name}).key()); old != nil && old.Holder == x.Holder {
 		remove(s, old)
 	}

@@ -100,9 +100,6 @@ const (
 )
 
 func (x *BanNetwork) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !plain(x.Mark, 64) && (x.Mark != "" || s.meta.Level < level5) {
 		return Reply{}, refuseField(Invalid, "mark")
 	}

@@ -264,9 +264,6 @@ type ReportHelp struct {
 }
 
 func (x *ReportHelp) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	chat := get[Chat](s, chatKey(x.Chat))
 	switch {
 	case chat == nil:

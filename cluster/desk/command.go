@@ -11,68 +11,82 @@ import (
 // Command is a proposed change. Only this package can implement it.
 type Command interface {
 	// apply applies the command. It must not change the command itself, which is hashed for its key afterwards. If there is an
-	// error, the reply is ignored.
+	// error, the reply is ignored. The right in commandList has been checked, unless another command calls it.
 	apply(s *state) (Reply, error)
 }
 
 // ErrUnknownCommand means that a later program wrote the command. The node must stop rather than skip it.
 var ErrUnknownCommand = errors.New("desk: the log holds a command that this program doesn't know; upgrade it")
 
-// commandsOf lists the commands that a feature level introduced.
+// commandsOf lists the commands that a feature level introduced and that need the same right.
 type commandsOf struct {
 	level    uint64 // 0 = they were always there
+	right    Action // one of nodes or administrators, which know no borders; state.run checks it
 	commands []Command
 }
+
+// varies stands for the right of commands that check it themselves, because it depends on who sends them, or on what they touch.
+const varies Action = 0
 
 // commandList returns new zero values of all commands. Their names are in the log, so they can never change; see renamed.
 func commandList() []commandsOf {
 	return []commandsOf{
-		{0, []Command{
-			&SetDepartment{}, &SetCalendar{}, &SetStaff{}, &DisableStaff{}, &AddDevice{}, &RevokeDevice{}, &SetSetting{},
-			&OpenSession{}, &CloseSession{}, &SetShow{}, &MovePosition{}, &SendMessage{}, &SetAccountData{}, &OpenChat{},
-			&PostLine{}, &AttachPatron{}, &DetachPatron{}, &LeaveChat{}, &SetContact{}, &MarkSeen{}, &ClaimChat{}, &ReleaseChat{},
-			&JoinChat{}, &PartChat{}, &TagChat{}, &UntagChat{}, &TransferChat{}, &AcceptTransfer{}, &DeclineTransfer{},
-			&CloseChat{}, &DismissChat{}, &HoldText{}, &SendHeld{}, &RingReceived{}, &DeclineRing{}, &SetDuty{}, &PatronIsHere{},
-			&AskStillThere{}, &RequestContact{}, &PromiseWait{}, &RateChat{}, &ReopenChat{}, &UndoChat{}, &RedactLine{}, &OpenTicket{},
-			&AskQuestion{}, &ReplyTicket{}, &UndoReply{}, &NoteTicket{}, &AdmitEntry{}, &ResendEntry{}, &AddDraftLine{}, &SendDraft{},
-			&DiscardDraft{}, &AssignTicket{}, &SetTicketState{}, &TagTicket{}, &SetTicketSubject{}, &SetTicketRequester{},
-			&MarkTicketRead{}, &LinkTickets{}, &MergeTickets{}, &QueueNotice{}, &ComposeMail{}, &ClaimMail{}, &MailDot{}, &MailSent{},
-			&MailDeferred{}, &MailFailed{}, &MailUnsure{}, &IngestMail{}, &SetFAQ{}, &DeleteFAQ{}, &VoteFAQ{}, &CountFAQViews{},
-			&CountFAQMiss{}, &SetCanned{}, &DeleteCanned{}, &MakeLink{}, &UseLink{}, &SetWebPassword{}, &OpenWebSession{},
-			&TouchWebSession{}, &CloseWebSession{}, &FireTimer{}, &NodeUp{}, &NodeDown{}, &CheckDigest{}, &Expire{}, &MakeJoinToken{},
-			&AdmitNode{}, &RemoveNode{}, &RaiseLevel{}, &SetAuthority{}, &RecoverDesk{},
+		{0, varies, []Command{
+			&SetDepartment{}, &SetStaff{}, &DisableStaff{}, &AddDevice{}, &RevokeDevice{}, &SetSetting{}, &OpenSession{}, &SetShow{},
+			&SendMessage{}, &SetAccountData{}, &OpenChat{}, &PostLine{}, &AttachPatron{}, &DetachPatron{}, &LeaveChat{}, &SetContact{},
+			&MarkSeen{}, &ClaimChat{}, &ReleaseChat{}, &JoinChat{}, &PartChat{}, &TagChat{}, &UntagChat{}, &TransferChat{},
+			&AcceptTransfer{}, &DeclineTransfer{}, &CloseChat{}, &DismissChat{}, &HoldText{}, &SendHeld{}, &RingReceived{},
+			&DeclineRing{}, &SetDuty{}, &PatronIsHere{}, &AskStillThere{}, &RequestContact{}, &PromiseWait{}, &RateChat{},
+			&ReopenChat{}, &UndoChat{}, &RedactLine{}, &OpenTicket{}, &AskQuestion{}, &ReplyTicket{}, &UndoReply{}, &NoteTicket{},
+			&AdmitEntry{}, &ResendEntry{}, &AddDraftLine{}, &SendDraft{}, &DiscardDraft{}, &AssignTicket{}, &SetTicketState{},
+			&TagTicket{}, &SetTicketSubject{}, &SetTicketRequester{}, &MarkTicketRead{}, &LinkTickets{}, &MergeTickets{}, &MailDot{},
+			&MailSent{}, &MailDeferred{}, &MailFailed{}, &MailUnsure{}, &SetFAQ{}, &DeleteFAQ{}, &VoteFAQ{}, &SetCanned{},
+			&DeleteCanned{}, &MakeLink{}, &SetWebPassword{}, &CloseWebSession{},
 		}},
-		{level2, []Command{
-			&AddFile{}, &ShareFile{}, &PostFile{}, &ForgetFiles{}, &SetPatrons{}, &ReachPatron{}, &Erase{}, &ContinueErasure{},
-			&ConfirmErasure{}, &SetRota{},
+		{0, ManageDesk, []Command{&MakeJoinToken{}, &RemoveNode{}, &SetAuthority{}}},
+		{0, RunNode, []Command{
+			&SetCalendar{}, &CloseSession{}, &MovePosition{}, &QueueNotice{}, &ComposeMail{}, &ClaimMail{}, &IngestMail{},
+			&CountFAQViews{}, &CountFAQMiss{}, &UseLink{}, &OpenWebSession{}, &TouchWebSession{}, &FireTimer{}, &NodeUp{}, &NodeDown{},
+			&CheckDigest{}, &Expire{}, &AdmitNode{}, &RaiseLevel{}, &RecoverDesk{},
 		}},
-		{level3, []Command{
-			&SetSpecialHours{}, &SendStanza{}, &SetPresence{}, &LoseSession{}, &DismissEntry{}, &ProposeWording{}, &AddWording{},
-			&DismissWording{}, &RestoreWording{}, &OfferShift{}, &AnswerShift{}, &SetSynonyms{}, &SetMailAccount{},
-			&RemoveMailAccount{}, &SetMailSecret{}, &ReportMailAccount{}, &SetMailFindings{}, &MarkUrgent{}, &SettleUrgent{},
-			&ConfirmMail{}, &AnswerWithFiles{}, &StartPractice{}, &SetStaffAddress{}, &NoteSubscription{}, &NameBrowser{},
-			&SetStaffMail{}, &QueueStaffNotice{}, &IngestStaffMail{}, &SetSecondFactor{}, &RemoveSecondFactor{}, &UseSecondFactor{},
-			&AdmitIdentity{}, &DisableIdentity{}, &NoteAccess{}, &BanPatron{}, &BanNetwork{}, &LiftBan{}, &SetMailObservations{},
-			&CorrectLine{}, &JoinRoom{}, &LeaveRoom{}, &SetRoomSubject{}, &SayInRoom{}, &ReplaceDeskKey{}, &ConfirmDeskKey{},
-			&SetLineMode{}, &ImportFAQ{}, &UndoFAQImport{}, &ImportStaff{}, &ImportCanned{}, &UndoImportItems{}, &SetImport{},
-			&BeginImport{}, &ReserveImport{}, &ImportConversation{}, &EndImport{}, &UndoImport{}, &ContinueUndo{}, &BeginBackup{},
-			&ReportBackup{}, &SetCertificateItem{}, &LockCertificate{}, &UnlockCertificate{},
+
+		{level2, varies, []Command{&AddFile{}, &ShareFile{}, &PostFile{}, &SetPatrons{}, &ReachPatron{}, &SetRota{}}},
+		{level2, EraseRecords, []Command{&Erase{}}},
+		{level2, RunNode, []Command{&ForgetFiles{}, &ContinueErasure{}, &ConfirmErasure{}}},
+
+		{level3, varies, []Command{
+			&SetSpecialHours{}, &SendStanza{}, &SetPresence{}, &DismissEntry{}, &AddWording{}, &DismissWording{}, &RestoreWording{},
+			&OfferShift{}, &AnswerShift{}, &SetSynonyms{}, &MarkUrgent{}, &SettleUrgent{}, &ConfirmMail{}, &AnswerWithFiles{},
+			&StartPractice{}, &SetStaffMail{}, &SetSecondFactor{}, &RemoveSecondFactor{}, &NoteAccess{}, &BanPatron{}, &LiftBan{},
+			&CorrectLine{}, &JoinRoom{}, &LeaveRoom{}, &SetRoomSubject{}, &SayInRoom{}, &SetLineMode{}, &ImportFAQ{}, &UndoFAQImport{},
+			&ImportStaff{}, &ImportCanned{}, &UndoImportItems{}, &SetImport{}, &BeginImport{}, &UndoImport{},
 		}},
-		{level4, []Command{
-			&DisableIdle{}, &AnswerUrgent{}, &ReportHelp{}, &ConfirmMailbox{}, &SetTicketPolicy{}, &DismissOverlooked{}, &UnmergeTicket{}, &KeepDraft{},
-			&PostponeTicket{}, &MarkSpam{}, &SetWriting{}, &SendAddressCode{}, &UseCanned{},
-			&ChangeSites{}, &ReportSignIn{}, &RemoveIdentity{}, &AwaitAddress{}, &SetPushKey{}, &SetPushBrowser{}, &RemovePushBrowser{},
-			&BeginLines{}, &NoteLineRequest{}, &OpenLibraryLink{}, &CloseLibraryLink{},
-			&AddWebhook{}, &RemoveWebhook{}, &ConfigureWebhooks{}, &TryWebhook{}, &ReportWebhook{},
-			&SetLibrary{}, &ConfirmCard{}, &RemoveLibrary{},
+		{level3, ManageStaff, []Command{&SetStaffAddress{}}},
+		{level3, ManageDesk, []Command{&SetMailAccount{}, &RemoveMailAccount{}, &SetMailSecret{}, &ReplaceDeskKey{}}},
+		{level3, RunNode, []Command{
+			&LoseSession{}, &ProposeWording{}, &ReportMailAccount{}, &SetMailFindings{}, &NoteSubscription{}, &NameBrowser{},
+			&QueueStaffNotice{}, &IngestStaffMail{}, &UseSecondFactor{}, &AdmitIdentity{}, &DisableIdentity{}, &BanNetwork{},
+			&SetMailObservations{}, &ConfirmDeskKey{}, &ReserveImport{}, &ImportConversation{}, &EndImport{}, &ContinueUndo{},
+			&BeginBackup{}, &ReportBackup{}, &SetCertificateItem{}, &LockCertificate{}, &UnlockCertificate{},
+		}},
+
+		{level4, varies, []Command{
+			&AnswerUrgent{}, &SetTicketPolicy{}, &DismissOverlooked{}, &UnmergeTicket{}, &KeepDraft{}, &PostponeTicket{}, &MarkSpam{},
+			&SetWriting{}, &SendAddressCode{}, &UseCanned{}, &ChangeSites{}, &SetLibrary{}, &ConfirmCard{},
+		}},
+		{level4, ManageStaff, []Command{&RemoveIdentity{}}},
+		{level4, ManageDesk, []Command{&ConfirmMailbox{}, &AddWebhook{}, &RemoveWebhook{}, &TryWebhook{}, &RemoveLibrary{}}},
+		{level4, RunNode, []Command{
+			&DisableIdle{}, &ReportHelp{}, &ReportSignIn{}, &AwaitAddress{}, &SetPushKey{}, &SetPushBrowser{}, &RemovePushBrowser{},
+			&BeginLines{}, &NoteLineRequest{}, &OpenLibraryLink{}, &CloseLibraryLink{}, &ConfigureWebhooks{}, &ReportWebhook{},
 			&MovePositions{},
 		}},
-		{level5, []Command{
-			&AddAuditCounts{},
+
+		{level5, varies, []Command{
 			&SetAbsence{}, &EndShift{}, &ReplaceMessage{}, &DropHeld{}, &SplitTicket{}, &ChangeDraftLine{},
-			&QueueChangeNotice{}, &DisownChanges{},
-			&NoteNamesake{}, &DecideNamesake{},
 		}},
+		{level5, ManageStaff, []Command{&DecideNamesake{}}},
+		{level5, RunNode, []Command{&AddAuditCounts{}, &QueueChangeNotice{}, &DisownChanges{}, &NoteNamesake{}}},
 	}
 }
 
@@ -80,6 +94,7 @@ func commandList() []commandsOf {
 type knownCommand struct {
 	kind  reflect.Type // the struct
 	level uint64       // the feature level that introduced it
+	right Action
 }
 
 // knownCommands maps names in the log to commands.
@@ -87,7 +102,7 @@ var knownCommands = sync.OnceValue(func() map[string]knownCommand {
 	known := map[string]knownCommand{}
 	for _, of := range commandList() {
 		for _, c := range of.commands {
-			known[CommandName(c)] = knownCommand{reflect.TypeOf(c).Elem(), of.level}
+			known[CommandName(c)] = knownCommand{reflect.TypeOf(c).Elem(), of.level, of.right}
 		}
 	}
 	return known
@@ -107,6 +122,16 @@ func CommandName(x Command) string {
 // RequiredLevel returns the feature level that a desk needs before a command may be proposed. Programs that don't know the level
 // couldn't apply it and would have to stop.
 func RequiredLevel(x Command) uint64 { return knownCommands()[CommandName(x)].level }
+
+// run applies the state's command, unless its actor lacks the right that commandList names for it.
+func (s *state) run() (Reply, error) {
+	if right := knownCommands()[CommandName(s.env.Command)].right; right != varies {
+		if err := s.authorize(right, Object{}); err != nil {
+			return Reply{}, err
+		}
+	}
+	return s.env.Command.apply(s)
+}
 
 // newCommand returns a new command by its name in the log; nil if the name is unknown.
 func newCommand(name string) Command {

@@ -54,9 +54,6 @@ type ReplaceDeskKey struct {
 }
 
 func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageDesk, Object{}); err != nil {
-		return Reply{}, err
-	}
 	switch {
 	case !hexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
@@ -92,9 +89,6 @@ type ConfirmDeskKey struct {
 }
 
 func (x *ConfirmDeskKey) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	n := get[Node](s, nodeKey(x.Node))
 	if n == nil || n.Gone {
 		return Reply{}, refuseField(NotFound, "node")

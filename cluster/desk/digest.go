@@ -20,9 +20,6 @@ type CheckDigest struct {
 }
 
 func (x *CheckDigest) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if x.Mark != s.meta.Mark {
 		return Reply{}, refuseField(Conflict, "mark")
 	}

@@ -149,9 +149,6 @@ func (t *Ticket) number() uint64 {
 }
 
 func (x *Erase) apply(s *state) (Reply, error) {
-	if err := s.authorize(EraseRecords, Object{}); err != nil {
-		return Reply{}, err
-	}
 	kind, err := x.kind()
 	if err != nil {
 		return Reply{}, err

@@ -28,9 +28,6 @@ func (w *erasing) entries() []Entry { return nil }
 type ContinueErasure struct{}
 
 func (*ContinueErasure) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	under := find[erasing](s, Range{Limit: 2})
 	if len(under) == 0 {
 		return Reply{}, nil
@@ -116,9 +113,6 @@ type ConfirmErasure struct {
 }
 
 func (x *ConfirmErasure) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	var reply Reply
 	for _, e := range find[Erasure](s, Range{}) {
 		if e.ID > x.Erasure || !e.PendingOn(x.Node) {

@@ -103,5 +103,8 @@ func Commands() (all []Command) {
 	return all
 }
 
+// ListedRight returns the right that the list of commands names for one; 0 if it checks its right itself.
+func ListedRight(c Command) Action { return knownCommands()[CommandName(c)].right }
+
 // Updating reports whether the tests are to rewrite the files that they compare with.
 func Updating() bool { return *update }

@@ -162,9 +162,6 @@ type CountFAQViews struct {
 }
 
 func (x *CountFAQViews) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	faq := get[FAQ](s, faqKey(x.Slug))
 	if faq == nil {
 		return Reply{}, refuseField(NotFound, "slug")
@@ -201,9 +198,6 @@ type CountFAQMiss struct {
 }
 
 func (x *CountFAQMiss) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	query := strings.Join(strings.Fields(strings.ToLower(x.Query)), " ")
 	if !plain(query, 4*maxMiss) || utf8.RuneCountInString(query) > maxMiss {
 		return Reply{}, refuseField(Invalid, "query")

@@ -69,9 +69,6 @@ type ProposeWording struct {
 }
 
 func (x *ProposeWording) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if get[FAQ](s, faqKey(x.Slug)) == nil {
 		return Reply{}, refuseField(NotFound, "slug")
 	}

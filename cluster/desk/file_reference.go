@@ -15,9 +15,6 @@ const MaxForgetFiles = 100
 type ForgetFiles struct{ Hashes []string }
 
 func (x *ForgetFiles) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if len(x.Hashes) > MaxForgetFiles || slices.ContainsFunc(x.Hashes, func(h string) bool { return !fileHash(h) }) {
 		return Reply{}, refuseField(Invalid, "hashes")
 	}

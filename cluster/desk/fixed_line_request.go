@@ -16,9 +16,6 @@ type BeginLines struct {
 }
 
 func (x *BeginLines) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if get[Staff](s, staffKey(x.Account)) == nil {
 		return Reply{}, refuseField(NotFound, "account")
 	}
@@ -44,9 +41,6 @@ type NoteLineRequest struct {
 }
 
 func (x *NoteLineRequest) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if x.Line > FixedLineCount {
 		return Reply{}, refuseField(Invalid, "line")
 	}

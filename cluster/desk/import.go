@@ -210,9 +210,6 @@ type ReserveImport struct {
 }
 
 func (x *ReserveImport) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	i, err := s.runningImport(x.ID)
 	switch {
 	case err != nil:
@@ -244,7 +241,7 @@ type EndImport struct {
 }
 
 func (x *EndImport) apply(s *state) (Reply, error) {
-	if err := firstError(s.authorize(RunNode, Object{}), checkShort(x.Failed, "failed", 1000)); err != nil {
+	if err := checkShort(x.Failed, "failed", 1000); err != nil {
 		return Reply{}, err
 	}
 	i, err := s.runningImport(x.ID)

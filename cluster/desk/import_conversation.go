@@ -41,9 +41,6 @@ type ImportConversation struct {
 }
 
 func (x *ImportConversation) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	i, err := s.runningImport(x.Import)
 	if err != nil {
 		return Reply{}, err

@@ -35,9 +35,6 @@ func (x *UndoImport) apply(s *state) (Reply, error) {
 type ContinueUndo struct{ ID string }
 
 func (x *ContinueUndo) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	i := get[Import](s, importKey(x.ID))
 	if i == nil || i.State != ImportUndoing {
 		return Reply{}, refuseField(NotFound, "import")

@@ -101,9 +101,6 @@ const (
 type RaiseLevel struct{ Level uint64 }
 
 func (x *RaiseLevel) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if x.Level <= s.meta.Level {
 		return Reply{}, nil
 	}

@@ -15,9 +15,6 @@ type RemoveLibrary struct {
 }
 
 func (x *RemoveLibrary) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageDesk, Object{}); err != nil {
-		return Reply{}, err
-	}
 	l, heir := get[Library](s, libraryKey(x.ID)), get[Library](s, libraryKey(x.To))
 	switch {
 	case l == nil || l.Left != 0 && x.To == "":

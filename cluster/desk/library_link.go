@@ -42,9 +42,6 @@ type Typing struct {
 }
 
 func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !plain(x.Node, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
@@ -138,9 +135,6 @@ type CloseLibraryLink struct {
 }
 
 func (x *CloseLibraryLink) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if l := get[libraryLink](s, (&libraryLink{}).key()); l != nil && l.Node == x.Node && (l.Term == 0 || l.Term == x.Term) {
 		put(s, &libraryLink{Restored: l.Restored, Term: l.Term})
 	}

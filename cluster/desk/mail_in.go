@@ -211,9 +211,6 @@ func (x *IngestMail) check() error {
 }
 
 func (x *IngestMail) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	return x.receiveOnce(s, func() Reply {
 		switch {
 		case x.Kind == MailOwn:

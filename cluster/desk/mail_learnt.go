@@ -20,9 +20,6 @@ type SetMailObservations struct{ Observations MailObservations }
 func (*SetMailObservations) loggedAs() string { return "SetMailLearnt" }
 
 func (x *SetMailObservations) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	v := x.Observations
 	if !s.isMailAccount(v.Account) {
 		return Reply{}, refuseField(NotFound, "account")

@@ -27,9 +27,6 @@ type QueueNotice struct {
 }
 
 func (x *QueueNotice) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	switch {
 	case !plain(x.To, 254):
 		return Reply{}, refuseField(Invalid, "to")

@@ -98,9 +98,6 @@ type ComposeMail struct {
 func (x *ComposeMail) refers() []string { return []string{x.Blob} }
 
 func (x *ComposeMail) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	switch {
 	case !plain(x.MessageID, maxMessageID):
 		return Reply{}, refuseField(Invalid, "message_id")

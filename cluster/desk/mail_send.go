@@ -50,9 +50,6 @@ type ClaimMail struct {
 }
 
 func (x *ClaimMail) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	m := s.mailOut(x.ID)
 	switch {
 	case m == nil:

@@ -60,9 +60,6 @@ func (x *IngestStaffMail) refers() []string {
 }
 
 func (x *IngestStaffMail) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if err := checkShort(string(x.Wrong), "wrong", 32); err != nil {
 		return Reply{}, err
 	}

@@ -97,9 +97,6 @@ type QueueStaffNotice struct {
 }
 
 func (x *QueueStaffNotice) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	n := get[StaffNotice](s, x.Notice.key())
 	if n == nil || n.At != x.Notice.At || n.Entry != x.Notice.Entry {
 		return Reply{}, refuseField(Over, "notice")

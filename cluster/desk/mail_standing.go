@@ -27,9 +27,6 @@ type ReportMailAccount struct {
 }
 
 func (x *ReportMailAccount) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if checkShort(x.Problem, "trouble", 1000) != nil {
 		return Reply{}, refuseField(Invalid, "trouble")
 	}
@@ -108,9 +105,6 @@ func (x *MailFindings) entries() []Entry { return nil }
 type SetMailFindings struct{ Findings MailFindings }
 
 func (x *SetMailFindings) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	f := x.Findings
 	if !s.isMailAccount(f.Account) {
 		return Reply{}, refuseField(NotFound, "account")

@@ -49,9 +49,6 @@ type NodeUp struct {
 }
 
 func (x *NodeUp) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !plain(x.Node, 64) || !plain(x.Incarnation, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
@@ -98,9 +95,6 @@ type NodeDown struct {
 }
 
 func (x *NodeDown) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	n := get[Node](s, nodeKey(x.Node))
 	if n == nil || n.Down || n.Incarnation != x.Incarnation {
 		return Reply{}, nil

@@ -25,9 +25,6 @@ type MakeJoinToken struct {
 }
 
 func (x *MakeJoinToken) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageDesk, Object{}); err != nil {
-		return Reply{}, err
-	}
 	switch {
 	case !hexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
@@ -53,9 +50,6 @@ type AdmitNode struct {
 }
 
 func (x *AdmitNode) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	switch {
 	case !hexHash(x.Token):
 		return Reply{}, refuseField(Invalid, "token")
@@ -103,9 +97,6 @@ func (x *AdmitNode) apply(s *state) (Reply, error) {
 type RemoveNode struct{ Node string }
 
 func (x *RemoveNode) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageDesk, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !plain(x.Node, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
@@ -145,9 +136,6 @@ type SetAuthority struct {
 }
 
 func (x *SetAuthority) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageDesk, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if len(x.Cert) == 0 || len(x.Cert) > 8<<10 || len(x.Key) == 0 || len(x.Key) > 8<<10 {
 		return Reply{}, refuseField(Invalid, "authority")
 	}
@@ -169,9 +157,6 @@ const recoverSkip = 1_000_000
 type RecoverDesk struct{ Keep string }
 
 func (x *RecoverDesk) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !plain(x.Keep, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}

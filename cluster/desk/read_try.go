@@ -7,7 +7,7 @@ package desk
 func (r Reader) Try(c Command, now Time) error {
 	s := &state{tx: &trial{Source: r.src, written: map[Table]map[string][]byte{}}, env: Envelope{Request: Request{Actor: r.who.Actor, Command: c}, Stamp: now}, now: now}
 	s.meta = loadMeta(s.tx)
-	_, err := c.apply(s)
+	_, err := s.run()
 	return err
 }
 

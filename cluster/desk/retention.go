@@ -39,9 +39,6 @@ func (s *state) maskAtOnce() int {
 type Expire struct{}
 
 func (x *Expire) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	n := 0
 	for _, t := range recordTypes {
 		if t.expire != nil {

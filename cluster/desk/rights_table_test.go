@@ -247,6 +247,7 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 var objectless = map[string][]string{
 	"all colleagues can write to each other and upload files": {"SendMessage.apply", "SendStanza.apply", "AddFile.apply", "state.upload"},
 	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseCanned.apply", "StartPractice.apply", "NoteAccess.apply", "SetAbsence.apply"},
+	"it checks the rights that the list of commands names":    {"state.run"},
 	"anybody may refer a question to any department":          {"OpenTicket.apply"},
 	"it asks for the role first, and then names the object": {
 		"state.authorizeFAQs", "ReachPatron.apply", "SetImport.apply", "BeginImport.apply", "UndoImport.apply", "state.handOverByMail",
@@ -256,6 +257,11 @@ var objectless = map[string][]string{
 // TestCommandsNameWhatTheyTouch: an empty object is for the rights of nodes and administrators, which know no borders.
 func TestCommandsNameWhatTheyTouch(t *testing.T) {
 	borderless := []string{"RunNode", "ManageDesk", "ManageStaff", "EraseRecords", "cmp.Or(row.May, ManageDesk)"} // settings are the whole desk's
+	for _, c := range desk.Commands() {
+		if !slices.Contains([]desk.Action{0, desk.RunNode, desk.ManageDesk, desk.ManageStaff, desk.EraseRecords}, desk.ListedRight(c)) {
+			t.Errorf("command.go: %s is listed with a right that has borders. Its apply has to authorize, and name what it touches.", desk.CommandName(c))
+		}
+	}
 	listed := map[string]bool{}
 	for _, names := range objectless {
 		for _, name := range names {

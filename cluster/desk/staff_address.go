@@ -57,9 +57,6 @@ type SetStaffAddress struct {
 }
 
 func (x *SetStaffAddress) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageStaff, Object{}); err != nil {
-		return Reply{}, err
-	}
 	p := get[Staff](s, staffKey(x.Account))
 	if p == nil {
 		return Reply{}, refuseField(NotFound, "account")
@@ -96,9 +93,6 @@ func (x *SetStaffAddress) apply(s *state) (Reply, error) {
 type AwaitAddress struct{ Account string }
 
 func (x *AwaitAddress) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !get[Staff](s, staffKey(x.Account)).enabled() {
 		return Reply{}, refuseField(NotFound, "account")
 	}
@@ -117,9 +111,6 @@ type NoteSubscription struct {
 }
 
 func (x *NoteSubscription) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !slices.Contains([]Subscription{NotAsked, Asked, Subscribed, Declined}, x.Subscription) {
 		return Reply{}, refuseField(Invalid, "subscription")
 	}

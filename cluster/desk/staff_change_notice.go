@@ -84,9 +84,6 @@ type QueueChangeNotice struct {
 }
 
 func (x *QueueChangeNotice) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	n := get[ChangeNotice](s, (&ChangeNotice{Account: x.Account, To: x.Mail.To}).key())
 	switch {
 	case n == nil || uint64(len(n.Changes)) != x.Changes:
@@ -113,9 +110,6 @@ const lockedPassword = "locked"
 type DisownChanges struct{ Hash string }
 
 func (x *DisownChanges) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	n, p := changeNotice(s.tx, x.Hash, s.now)
 	if n == nil {
 		return Reply{}, refuseField(NotFound, "link")

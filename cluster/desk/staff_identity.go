@@ -67,9 +67,6 @@ type AdmitIdentity struct {
 }
 
 func (x *AdmitIdentity) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if err := x.check(); err != nil {
 		return Reply{}, err
 	}
@@ -223,9 +220,6 @@ type DisableIdentity struct{ Issuer, Subject string }
 func (*DisableIdentity) loggedAs() string { return "IdentityGone" }
 
 func (x *DisableIdentity) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	if id == nil {
 		return Reply{}, refuseField(NotFound, "subject")
@@ -261,9 +255,6 @@ func (s *state) auditIdentity(id *Identity, own bool) {
 type RemoveIdentity struct{ Issuer, Subject string }
 
 func (x *RemoveIdentity) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageStaff, Object{}); err != nil {
-		return Reply{}, err
-	}
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	if id == nil {
 		return Reply{}, refuseField(NotFound, "identity")

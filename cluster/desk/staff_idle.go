@@ -25,9 +25,6 @@ type DisableIdle struct {
 const maxIdleAtOnce = 10
 
 func (x *DisableIdle) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	idle, _ := x.find(s.tx, s.now, 10)
 	var reply Reply
 	for _, id := range idle[:min(len(idle), maxIdleAtOnce)] {

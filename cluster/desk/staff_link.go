@@ -100,9 +100,6 @@ type UseLink struct {
 }
 
 func (x *UseLink) apply(s *state) (reply Reply, err error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !hexHash(x.Hash) {
 		return Reply{}, refuseField(Invalid, "hash")
 	}

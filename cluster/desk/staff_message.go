@@ -138,9 +138,6 @@ type MovePosition struct {
 }
 
 func (x *MovePosition) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !s.movePosition(x.Account, x.Seq) {
 		return Reply{}, refuseField(Invalid, "seq")
 	}
@@ -162,9 +159,6 @@ func (s *state) movePosition(account string, seq uint64) bool {
 type MovePositions struct{ Positions []MovePosition }
 
 func (x *MovePositions) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	for _, p := range x.Positions {
 		s.movePosition(p.Account, p.Seq)
 	}

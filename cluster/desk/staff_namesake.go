@@ -72,9 +72,6 @@ type NoteNamesake struct {
 }
 
 func (x *NoteNamesake) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	n := x.Namesake
 	said := AdmitIdentity{Issuer: n.Issuer, Subject: n.Subject, Account: n.Account, Name: n.Name, Email: n.Email, Login: n.Login}
 	if err := said.check(); err != nil {
@@ -100,9 +97,6 @@ type DecideNamesake struct {
 }
 
 func (x *DecideNamesake) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageStaff, Object{}); err != nil {
-		return Reply{}, err
-	}
 	n, p := get[Namesake](s, namesakeKey(x.Account, x.Subject)), get[Staff](s, staffKey(x.Account))
 	if n == nil || p == nil {
 		return Reply{}, refuseField(NotFound, "namesake")

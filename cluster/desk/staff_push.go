@@ -49,9 +49,6 @@ type SetPushKey struct {
 }
 
 func (x *SetPushKey) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if !plain(x.Public, 200) || len(x.Sealed) == 0 || len(x.Sealed) > maxPushSealed {
 		return Reply{}, refuseField(Invalid, "key")
 	}
@@ -71,9 +68,6 @@ type SetPushBrowser struct {
 }
 
 func (x *SetPushBrowser) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	w := get[WebSession](s, webKey(x.Session))
 	switch {
 	case w == nil || w.Account != x.Account:
@@ -94,9 +88,6 @@ func (x *SetPushBrowser) apply(s *state) (Reply, error) {
 type RemovePushBrowser struct{ ID string }
 
 func (x *RemovePushBrowser) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	remove(s, &PushBrowser{ID: x.ID})
 	return Reply{}, nil
 }

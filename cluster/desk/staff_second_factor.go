@@ -131,9 +131,6 @@ const (
 )
 
 func (x *UseSecondFactor) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	f := get[SecondFactor](s, staffKey(x.Account))
 	if f == nil {
 		return Reply{}, refuseField(NotFound, "account")

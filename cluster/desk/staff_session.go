@@ -152,9 +152,6 @@ type CloseSession struct {
 }
 
 func (x *CloseSession) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	o := get[Session](s, key("").word(x.ID))
 	if o == nil {
 		return Reply{}, refuseField(NotFound, "id")

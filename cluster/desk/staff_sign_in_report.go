@@ -40,9 +40,6 @@ const (
 type ReportSignIn struct{ Report SignInReport }
 
 func (x *ReportSignIn) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	a := x.Report
 	unfit := func(text string) bool { return !plain(text, MaxReportedText) }
 	switch {

@@ -115,9 +115,6 @@ func (x *SetPresence) apply(s *state) (Reply, error) {
 type LoseSession struct{ ID string }
 
 func (x *LoseSession) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	o := get[Session](s, key("").word(x.ID))
 	if o == nil || o.Ended != 0 {
 		return Reply{}, refuseField(NotFound, "id")

@@ -44,9 +44,6 @@ type OpenWebSession struct {
 }
 
 func (x *OpenWebSession) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	p := get[Staff](s, staffKey(x.Account))
 	switch {
 	case !p.enabled():
@@ -85,9 +82,6 @@ func (s *state) endOldSessions(account string) Reply {
 type TouchWebSession struct{ Hash string }
 
 func (x *TouchWebSession) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	w := get[WebSession](s, webKey(x.Hash))
 	if w == nil || s.now >= w.Expires {
 		return Reply{}, refuseField(NotFound, "session")
@@ -164,9 +158,6 @@ func (b *webBrowser) entries() []Entry { return expiry(b.Expires) }
 type NameBrowser struct{ Hash, Name string }
 
 func (x *NameBrowser) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	w := get[WebSession](s, webKey(x.Hash))
 	switch {
 	case w == nil:

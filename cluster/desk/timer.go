@@ -81,9 +81,6 @@ type FireTimer struct{ Due Due }
 func (*FireTimer) loggedAs() string { return "Fire" }
 
 func (x *FireTimer) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	d := get[Due](s, x.Due.key())
 	if d == nil || d.At != x.Due.At || d.At > s.now {
 		return Reply{}, nil

@@ -206,9 +206,6 @@ func (w *Webhook) check(s *state) error {
 type AddWebhook struct{ Webhook Webhook }
 
 func (x *AddWebhook) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageDesk, Object{}); err != nil {
-		return Reply{}, err
-	}
 	w := x.Webhook
 	w.Types, w.Configured = slices.Compact(slices.Sorted(slices.Values(w.Types))), false
 	if err := w.check(s); err != nil {
@@ -236,9 +233,6 @@ func (s *state) addWebhook(w *Webhook) Reply {
 type RemoveWebhook struct{ ID string }
 
 func (x *RemoveWebhook) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageDesk, Object{}); err != nil {
-		return Reply{}, err
-	}
 	w := get[Webhook](s, key("").word(x.ID))
 	switch {
 	case w == nil:
@@ -261,9 +255,6 @@ func (s *state) removeWebhook(w *Webhook) Reply {
 type ConfigureWebhooks struct{ Webhooks []Webhook }
 
 func (x *ConfigureWebhooks) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if len(x.Webhooks) > MaxWebhooks {
 		return Reply{}, refuseField(Busy, "webhook")
 	}
@@ -291,9 +282,6 @@ func (x *ConfigureWebhooks) apply(s *state) (Reply, error) {
 type TryWebhook struct{ ID string }
 
 func (x *TryWebhook) apply(s *state) (Reply, error) {
-	if err := s.authorize(ManageDesk, Object{}); err != nil {
-		return Reply{}, err
-	}
 	w := get[Webhook](s, key("").word(x.ID))
 	if w == nil {
 		return Reply{}, refuseField(NotFound, "webhook")
@@ -317,9 +305,6 @@ type ReportWebhook struct {
 }
 
 func (x *ReportWebhook) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
-	}
 	if x.Term != s.env.Term {
 		return Reply{}, refuseField(Conflict, "term")
 	}
