@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/search/analysis"
@@ -27,30 +26,6 @@ func NewAnswers(finder *Finder, faqs *FAQs) *Answers {
 	return &Answers{finder: finder, faqs: faqs, replies: replies{indexes: map[string]*replyIndex{}}}
 }
 
-// Origin says where a proposed answer comes from.
-type Origin string
-
-// The origins.
-const (
-	FromFAQ       Origin = "faq"
-	FromColleague Origin = "answer"
-	FromReply     Origin = "reply"
-)
-
-// Proposal is a suggested answer.
-type Proposal struct {
-	Origin Origin
-	Title  string // the question that it answers, or the name of the canned reply
-	Text   string // Markdown of an FAQ, text with gaps of a canned reply
-	Slug   string // of an FAQ
-	Number uint64 // of the chat or ticket
-	Ticket bool   // Number is a ticket's
-	By     string // account of the colleague who answered
-	At     time.Time
-
-	fit float64 // 0 to 1: how likely it answers
-}
-
 const (
 	maxProposals = 8
 	// maxPerOrigin limits the proposals of one origin, so that no other is crowded out.
@@ -64,7 +39,7 @@ const minSimilarFit, minFurtherFit = 0.4, 0.45
 
 // Propose finds answers that fit a question, the best first. Without one it takes what was asked last in a chat or ticket. It shows nothing
 // that the actor may not read.
-func (a *Answers) Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]Proposal, error) {
+func (a *Answers) Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
 	questions := []string{question}
 	if strings.TrimSpace(question) == "" {
 		var err error
@@ -81,7 +56,7 @@ func (a *Answers) Propose(ctx context.Context, actor desk.Actor, number uint64, 
 	return nil, nil
 }
 
-func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, question string) ([]Proposal, error) {
+func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
 	depts, err := desk.Read(ctx, a.finder.store, actor, func(r desk.Reader) ([]string, error) { return fitting(r, actor, number) })
 	if err != nil {
 		return nil, err
@@ -92,7 +67,7 @@ func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, que
 			return nil, fmt.Errorf("look for questions that are alike: %w", err)
 		}
 	}
-	var out []Proposal
+	var out []desk.Proposal
 	err = a.finder.store.View(ctx, actor, func(r desk.Reader) error {
 		libraries, err := r.FAQLibraries(number)
 		if err != nil {
@@ -109,7 +84,7 @@ func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, que
 		out = append(out, answers...)
 		return err
 	})
-	slices.SortStableFunc(out, func(a, b Proposal) int { return cmp.Compare(b.fit, a.fit) })
+	slices.SortStableFunc(out, func(a, b desk.Proposal) int { return cmp.Compare(b.Fit, a.Fit) })
 	return out[:min(len(out), maxProposals)], err
 }
 
@@ -128,12 +103,12 @@ func fitting(r desk.Reader, actor desk.Actor, number uint64) ([]string, error) {
 }
 
 // propose lists the FAQs that fit a question: the shared ones, and those of some libraries.
-func (f *FAQs) propose(question string, libraries []string) (out []Proposal) {
+func (f *FAQs) propose(question string, libraries []string) (out []desk.Proposal) {
 	l := f.now.Load()
 	for _, m := range f.search(l.index, question, faq.Options{Libraries: libraries}).Matches {
 		if m.Confidence >= minFit(faq.Possible, len(out)) {
 			e := l.entries[m.ID]
-			out = append(out, Proposal{Origin: FromFAQ, Title: e.Question, Text: e.Answer, Slug: e.ID, fit: m.Confidence})
+			out = append(out, desk.Proposal{Kind: desk.ProposedFAQ, Title: e.Question, Text: e.Answer, Slug: e.ID, Fit: m.Confidence})
 		}
 	}
 	return out
@@ -180,7 +155,7 @@ type said struct {
 	id     string // of its document
 	patron bool
 	by     string // account
-	at     time.Time
+	at     desk.Time
 	text   string
 }
 
@@ -204,7 +179,7 @@ func readTalk(r desk.Reader, number uint64) (out []said, who party, err error) {
 	lines, err := r.Lines(number, chat.Lines-min(chat.Lines, maxLinesRead), 0)
 	for _, l := range lines {
 		if l.Kind == desk.TextLine && l.From != desk.FromSystem {
-			out = append(out, said{lineID(l.Seq), l.From == desk.FromPatron, l.By, l.At.Std(), l.Text})
+			out = append(out, said{lineID(l.Seq), l.From == desk.FromPatron, l.By, l.At, l.Text})
 		}
 	}
 	return out, who, err
@@ -224,7 +199,7 @@ func readLetters(r desk.Reader, number uint64, missing error) (out []said, who p
 	for _, e := range entries {
 		if e.Held == desk.NotHeld && (e.Kind == desk.EntryPublic || e.Kind == desk.EntryMailIn) {
 			who.names = append(who.names, e.Name)
-			out = append(out, said{entryID(e.Seq), e.From == desk.FromPatron, e.By, e.At.Std(), e.Text})
+			out = append(out, said{entryID(e.Seq), e.From == desk.FromPatron, e.By, e.At, e.Text})
 		}
 	}
 	return out, who, err

@@ -31,7 +31,7 @@ const (
 var replySeed = maphash.MakeSeed()
 
 // propose lists the canned replies that an account has for a chat or ticket, and that fit a question.
-func (p *replies) propose(r desk.Reader, account string, number uint64, faqs *FAQs, question string) (out []Proposal, err error) {
+func (p *replies) propose(r desk.Reader, account string, number uint64, faqs *FAQs, question string) (out []desk.Proposal, err error) {
 	all, err := r.CannedFor(number)
 	if ignoreMissing(err) != nil || len(all) == 0 {
 		return nil, ignoreMissing(err)
@@ -42,7 +42,7 @@ func (p *replies) propose(r desk.Reader, account string, number uint64, faqs *FA
 		}
 		for _, k := range all {
 			if k.Name == m.ID {
-				out = append(out, Proposal{Origin: FromReply, Title: k.Name, Text: k.Text, fit: m.Confidence})
+				out = append(out, desk.Proposal{Kind: desk.ProposedReply, Title: k.Name, Text: k.Text, Fit: m.Confidence})
 			}
 		}
 	}

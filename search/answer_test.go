@@ -31,16 +31,16 @@ func (f *followed) talk(open *desk.OpenChat, lines ...string) uint64 {
 }
 
 // texts asks for proposals and returns their texts by origin.
-func (f *followed) texts(account string, number uint64, question string) map[Origin][]string {
+func (f *followed) texts(account string, number uint64, question string) map[desk.ProposalKind][]string {
 	f.t.Helper()
 	f.caughtUp()
 	found, err := NewAnswers(f.finder, f.faqs).Propose(f.t.Context(), desk.StaffActor(account, ""), number, question)
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	out := map[Origin][]string{}
+	out := map[desk.ProposalKind][]string{}
 	for _, p := range found {
-		out[p.Origin] = append(out[p.Origin], p.Text)
+		out[p.Kind] = append(out[p.Kind], p.Text)
 	}
 	return out
 }
@@ -56,22 +56,22 @@ func TestAnswersAreAtHand(t *testing.T) {
 	f.talk(&desk.OpenChat{ID: "2", Question: "where are the toilets"}, "ana: On the second floor.")
 	waiting := f.do(patron, &desk.OpenChat{ID: "3", Department: "reference", Node: "n0", Question: "Hi! Can I renew an atlas?"}).Chat
 
-	want := map[Origin][]string{
-		FromFAQ:       {"Under **My account**."},
-		FromColleague: {"An atlas renews by itself, until somebody reserves it.\nYou get a mail then."},
-		FromReply:     {"You can renew what nobody waits for."},
+	want := map[desk.ProposalKind][]string{
+		desk.ProposedFAQ:    {"Under **My account**."},
+		desk.ProposedAnswer: {"An atlas renews by itself, until somebody reserves it.\nYou get a mail then."},
+		desk.ProposedReply:  {"You can renew what nobody waits for."},
 	}
 	if diff := cmp.Diff(want, f.texts("ana", waiting, "")); diff != "" {
 		t.Error(diff)
 	}
-	if got := f.texts("ana", 0, "where's the microfilm?")[FromColleague]; !cmp.Equal(got, []string{"In the cellar, behind the door."}) {
+	if got := f.texts("ana", 0, "where's the microfilm?")[desk.ProposedAnswer]; !cmp.Equal(got, []string{"In the cellar, behind the door."}) {
 		t.Errorf("a question in the middle of a chat: %q", got)
 	}
-	if got := f.texts("dora", 0, "Can I renew an atlas?"); got[FromColleague] != nil || got[FromFAQ] == nil {
+	if got := f.texts("dora", 0, "Can I renew an atlas?"); got[desk.ProposedAnswer] != nil || got[desk.ProposedFAQ] == nil {
 		t.Errorf("dora, of another department: %q", got)
 	}
 	f.do(patron, &desk.PostLine{Chat: waiting, ID: "4", Kind: desk.TextLine, Text: "hello?"})
-	if got := f.texts("ana", waiting, ""); got[FromColleague] == nil {
+	if got := f.texts("ana", waiting, ""); got[desk.ProposedAnswer] == nil {
 		t.Errorf("after a line that asks nothing: %q", got)
 	}
 	_, err := NewAnswers(f.finder, f.faqs).Propose(t.Context(), desk.StaffActor("dora", ""), waiting, "")

@@ -23,7 +23,7 @@ type writer struct {
 
 // answers returns the answers to earlier questions, the most similar first. What stands among the proposals already is left out, and so is
 // the chat or ticket that it is wanted for.
-func (w *writer) answers(questions []alike, except uint64, have []Proposal) (out []Proposal, err error) {
+func (w *writer) answers(questions []alike, except uint64, have []desk.Proposal) (out []desk.Proposal, err error) {
 	known := make([]map[string]bool, 0, len(have))
 	for _, p := range have {
 		known = append(known, tellingWords(w.langs, p.Text))
@@ -44,20 +44,20 @@ func (w *writer) answers(questions []alike, except uint64, have []Proposal) (out
 		out = append(out, p)
 	}
 	for i := len(out) - 2; i >= 0; i-- { // they stay in their order
-		out[i].fit = max(out[i].fit, out[i+1].fit)
+		out[i].Fit = max(out[i].Fit, out[i+1].Fit)
 	}
 	return out, nil
 }
 
 // answer returns what staff wrote after one question, until its patron went on to something else.
-func (w *writer) answer(q alike) (Proposal, error) {
+func (w *writer) answer(q alike) (desk.Proposal, error) {
 	talk, who, err := readTalk(w.r, q.chat)
 	at := slices.IndexFunc(talk, func(s said) bool { return s.id == q.id })
 	if err != nil || at < 0 || who.secret {
-		return Proposal{}, err
+		return desk.Proposal{}, err
 	}
 	m := w.masker(who, talk)
-	p := Proposal{Origin: FromColleague, Number: q.chat, Ticket: who.ticket, fit: q.confidence}
+	p := desk.Proposal{Kind: desk.ProposedAnswer, Number: q.chat, Ticket: who.ticket, Fit: q.confidence}
 	var parts []string
 	for _, s := range talk[at+1:] {
 		if s.patron {

@@ -8,23 +8,13 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"refdesk/cluster/desk"
 	"refdesk/search/analysis"
 )
 
-// Excerpt is a piece of a text, with the places to highlight. Whoever shows it escapes it.
-type Excerpt struct {
-	Text  string
-	Marks []Mark
-	Cut   bool // there is more before
-	More  bool // there is more behind
-}
-
-// Mark is a matching word: bytes of the excerpt.
-type Mark struct{ Start, End int }
-
 // match is the place of a term that was asked for.
 type match struct {
-	Mark
+	desk.Mark
 	term string
 }
 
@@ -40,11 +30,11 @@ func beginning(text string, most int) string {
 }
 
 // excerpt returns the piece of about size characters with the most different terms of those that were asked for.
-func excerpt(languages []*analysis.Language, asked map[string]bool, text string, size int) Excerpt {
+func excerpt(languages []*analysis.Language, asked map[string]bool, text string, size int) desk.Excerpt {
 	head := beginning(text, maxMarked)
 	var found []match
 	add := func(start, end int, term string) {
-		if m := (match{Mark{start, end}, term}); asked[term] && !slices.Contains(found, m) {
+		if m := (match{desk.Mark{Start: start, End: end}, term}); asked[term] && !slices.Contains(found, m) {
 			found = append(found, m)
 		}
 	}
@@ -66,7 +56,7 @@ func excerpt(languages []*analysis.Language, asked map[string]bool, text string,
 	slices.SortFunc(found, func(a, b match) int { return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.End, b.End)) })
 	found = slices.CompactFunc(found, func(a, b match) bool { return a.Mark == b.Mark })
 	from, to := window(head, found, size)
-	out := Excerpt{Text: text[from:to], Cut: from > 0, More: to < len(text)}
+	out := desk.Excerpt{Text: text[from:to], Cut: from > 0, More: to < len(text)}
 	for _, m := range found {
 		if m.Start < from || m.End > to {
 			continue
@@ -75,7 +65,7 @@ func excerpt(languages []*analysis.Language, asked map[string]bool, text string,
 		if n := len(out.Marks); n > 0 && start < out.Marks[n-1].End { // bigrams overlap
 			out.Marks[n-1].End = max(out.Marks[n-1].End, end)
 		} else {
-			out.Marks = append(out.Marks, Mark{start, end})
+			out.Marks = append(out.Marks, desk.Mark{Start: start, End: end})
 		}
 	}
 	return out

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"refdesk/cluster/desk"
+
 	"github.com/RoaringBitmap/roaring/v2"
 )
 
@@ -137,11 +139,11 @@ func (s *searching) countMatches() (n uint64) {
 }
 
 // facets counts the values of the requested keys among the matches, the commonest first.
-func (s *searching) facets() map[string][]Count {
+func (s *searching) facets() map[string][]desk.FacetCount {
 	if len(s.opts.Facets) == 0 {
 		return nil
 	}
-	out := map[string][]Count{}
+	out := map[string][]desk.FacetCount{}
 	for _, key := range s.opts.Facets {
 		counts, chats := map[string]uint64{}, map[string]*roaring.Bitmap{}
 		for _, m := range s.sets {
@@ -158,11 +160,13 @@ func (s *searching) facets() map[string][]Count {
 		for value, of := range chats {
 			counts[value] = of.GetCardinality()
 		}
-		var all []Count
+		var all []desk.FacetCount
 		for value, n := range counts {
-			all = append(all, Count{value, n})
+			all = append(all, desk.FacetCount{Value: value, Docs: n})
 		}
-		slices.SortFunc(all, func(a, b Count) int { return cmp.Or(cmp.Compare(b.Docs, a.Docs), cmp.Compare(a.Value, b.Value)) })
+		slices.SortFunc(all, func(a, b desk.FacetCount) int {
+			return cmp.Or(cmp.Compare(b.Docs, a.Docs), cmp.Compare(a.Value, b.Value))
+		})
 		if len(all) > 0 {
 			out[key] = all[:min(len(all), facetValues)]
 		}

@@ -85,19 +85,9 @@ func (f *FAQs) search(x *faq.Index, text string, o faq.Options) faq.Answer {
 	return x.Search(text, o)
 }
 
-// FAQHit is an FAQ that was found.
-type FAQHit struct {
-	Slug     string
-	Language string // BCP 47; "" if it can't be told
-	Question Excerpt
-	Answer   Excerpt
-	Score    float64 // for comparing within one answer
-	Likely   bool    // it is likely to answer by itself
-}
-
 // Answer is the result of a search for FAQs.
 type Answer struct {
-	Hits       []FAQHit
+	Hits       []desk.FAQHit
 	Good       bool    // the first hit is likely to answer the question
 	Confidence float64 // 0 to 1: how likely
 }
@@ -130,7 +120,7 @@ func (f *FAQs) Answer(text string, o FAQOptions) Answer {
 			continue
 		}
 		e := l.entries[m.ID]
-		out.Hits = append(out.Hits, FAQHit{
+		out.Hits = append(out.Hits, desk.FAQHit{
 			Slug: m.ID, Language: m.Language, Score: m.Confidence, Likely: m.Confidence >= faq.Likely,
 			Question: excerpt(f.languages, found.Terms, e.Question, len(e.Question)),
 			Answer:   excerpt(f.languages, found.Terms, l.plain[m.ID], excerptSize),

@@ -31,31 +31,8 @@ func NewFinder(f *Follower) *Finder {
 // catchUp is the longest wait for what people have just done.
 const catchUp = 300 * time.Millisecond
 
-// Found is a result that the searcher may read.
-type Found struct {
-	Hit
-	Tickets bool   // Hit.Chat is a ticket's number
-	State   string // of the chat or ticket
-	Dept    string // its department
-	Name    string // its patron, as given
-}
-
-// Page is a page of results.
-type Page struct {
-	Found   []Found
-	Total   uint64 // chats and tickets, before rights
-	Relaxed bool   // nothing has all the words; these have some
-	Partial bool   // time was up
-	Query   query.Query
-	Remarks []string // sentences that say how the query was understood
-	FAQs    []FAQHit // that are likely to answer it; on the first page of a search without filters
-
-	Facets map[string][]Count
-	Next   string
-}
-
 // Find searches the chats and tickets that actor may read, and the FAQs.
-func (f *Finder) Find(ctx context.Context, actor desk.Actor, text string, opts Options) (page Page, err error) {
+func (f *Finder) Find(ctx context.Context, actor desk.Actor, text string, opts Options) (page desk.Findings, err error) {
 	if opts.After == "" {
 		soon, cancel := context.WithTimeout(ctx, f.patience)
 		f.follower.CatchUp(soon)
@@ -80,14 +57,15 @@ func (f *Finder) Find(ctx context.Context, actor desk.Actor, text string, opts O
 	if err != nil || !allowed {
 		return page, err
 	}
-	page.Query, page.Remarks = known.parse(text).Mended()
-	page.Query.Filters = known.resolve(page.Query.Filters)
+	var q query.Query
+	q, page.Remarks = known.parse(text).Mended()
+	q.Filters = known.resolve(q.Filters)
 	if opts.After == "" {
-		page.FAQs = f.follower.faqs.likely(page.Query, libraries)
+		page.FAQs = f.follower.faqs.likely(q, libraries)
 	}
-	res, err := f.search(ctx, &page, opts.withDefaults())
+	res, err := f.search(ctx, &q, &page, opts.withDefaults())
 	if err == nil {
-		err = f.addLines(ctx, res.Hits, page.Query, opts)
+		err = f.addLines(ctx, res.Hits, q, opts)
 	}
 	if err != nil {
 		return page, err
@@ -107,7 +85,7 @@ func (f *Finder) Find(ctx context.Context, actor desk.Actor, text string, opts O
 				return err
 			}
 			if err == nil {
-				page.Found = append(page.Found, found)
+				page.Hits = append(page.Hits, found)
 			}
 		}
 		return nil
@@ -115,17 +93,17 @@ func (f *Finder) Find(ctx context.Context, actor desk.Actor, text string, opts O
 	return page, err
 }
 
-// search runs the query of a page, narrowed by the times that its words name. If nothing is from then, they are words like any other.
-func (f *Finder) search(ctx context.Context, page *Page, opts Options) (Result, error) {
-	timed, remarks := page.Query.Timed(opts.Now.In(opts.Zone))
+// search narrows a query by the times that its words name, and runs it. If nothing is from then, they are words like any other.
+func (f *Finder) search(ctx context.Context, q *query.Query, page *desk.Findings, opts Options) (Result, error) {
+	timed, remarks := q.Timed(opts.Now.In(opts.Zone))
 	res, err := f.index.Search(ctx, timed, opts)
 	if err == nil && len(remarks) > 0 && !res.Exact {
 		opts.Mode = All
-		if literal, err := f.index.Search(ctx, page.Query, opts); err != nil || literal.Exact {
+		if literal, err := f.index.Search(ctx, *q, opts); err != nil || literal.Exact {
 			return literal, err
 		}
 	}
-	page.Query, page.Remarks = timed, append(page.Remarks, remarks...)
+	*q, page.Remarks = timed, append(page.Remarks, remarks...)
 	return res, err
 }
 
@@ -157,7 +135,7 @@ func (f *Finder) addLines(ctx context.Context, hits []Hit, q query.Query, opts O
 const maxFAQs = 3
 
 // likely returns the FAQs that are likely to answer a query. One with filters is about chats and tickets.
-func (f *FAQs) likely(q query.Query, libraries []string) []FAQHit {
+func (f *FAQs) likely(q query.Query, libraries []string) []desk.FAQHit {
 	if len(q.Filters) > 0 {
 		return nil
 	}
@@ -168,7 +146,7 @@ func (f *FAQs) likely(q query.Query, libraries []string) []FAQHit {
 		}
 	}
 	found := f.Answer(strings.Join(words, " "), FAQOptions{Limit: maxFAQs, Libraries: libraries})
-	return slices.DeleteFunc(found.Hits, func(h FAQHit) bool { return !h.Likely })
+	return slices.DeleteFunc(found.Hits, func(h desk.FAQHit) bool { return !h.Likely })
 }
 
 // zoneOf returns the time zone in which somebody who searches some departments means a day: that of the default department if it is among
@@ -215,17 +193,21 @@ func searchable(r desk.Reader, actor desk.Actor) (out []string, partner bool, er
 }
 
 // look loads the record behind a hit, with the searcher's rights.
-func look(r desk.Reader, h Hit) (Found, error) {
+func look(r desk.Reader, h Hit) (desk.FindHit, error) {
+	x := desk.FindHit{Number: h.Chat, At: desk.At(h.Time), Title: h.Title, Text: h.Text}
+	for _, l := range h.Lines {
+		x.Lines = append(x.Lines, desk.FindLine{At: desk.At(l.Time), Text: l.Text})
+	}
 	if h.Kind == Entry || h.Kind == Ticket {
 		t, err := r.Ticket(h.Chat)
-		if err != nil {
-			return Found{}, err
+		if err == nil {
+			x.Ticket, x.State, x.Department, x.Name = true, string(t.State), t.Department, t.Name
 		}
-		return Found{Hit: h, Tickets: true, State: string(t.State), Dept: t.Department, Name: t.Name}, nil
+		return x, err
 	}
 	c, err := r.Chat(h.Chat)
-	if err != nil {
-		return Found{}, err
+	if err == nil {
+		x.State, x.Department, x.Name = string(c.State), c.Department, c.Name
 	}
-	return Found{Hit: h, State: string(c.State), Dept: c.Department, Name: c.Name}, nil
+	return x, err
 }

@@ -108,8 +108,8 @@ func (f *followed) find(account, text string) (out []uint64) {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	for _, x := range page.Found {
-		out = append(out, x.Chat)
+	for _, x := range page.Hits {
+		out = append(out, x.Number)
 	}
 	return out
 }
@@ -334,8 +334,8 @@ func TestWhatWasJustDoneIsFound(t *testing.T) {
 		word := fmt.Sprintf("marvel%d", i)
 		f.do(patron, &desk.PostLine{Chat: 1, ID: word, Kind: desk.TextLine, Text: "About " + word})
 		page, err := f.finder.Find(t.Context(), desk.StaffActor("ana", ""), word, Options{})
-		if err != nil || len(page.Found) != 1 {
-			t.Errorf("%s: %+v, %v", word, page.Found, err)
+		if err != nil || len(page.Hits) != 1 {
+			t.Errorf("%s: %+v, %v", word, page.Hits, err)
 		}
 	}
 }

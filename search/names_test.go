@@ -32,13 +32,13 @@ func TestWordsThatNameATime(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	at := page.Found[0].Time
+	at := page.Hits[0].At.Std()
 	for text, want := range map[string]struct{ found, remarks int }{
 		"atlas " + at.Format("January 2006"): {1, 1}, "atlas last month": {0, 1}, "globe march 2001": {1, 0},
 	} {
 		page, err := f.finder.Find(t.Context(), ana, text, Options{Now: at})
-		if err != nil || len(page.Found) != want.found || len(page.Remarks) != want.remarks {
-			t.Errorf("%s: %d found, %q, %v", text, len(page.Found), page.Remarks, err)
+		if err != nil || len(page.Hits) != want.found || len(page.Remarks) != want.remarks {
+			t.Errorf("%s: %d found, %q, %v", text, len(page.Hits), page.Remarks, err)
 		}
 	}
 }
@@ -69,11 +69,11 @@ func TestWordsInDifferentLinesAreShown(t *testing.T) {
 	f.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
 	f.caughtUp()
 	page, err := f.finder.Find(t.Context(), ana, "globe upstairs tag:renewals", Options{})
-	if err != nil || len(page.Found) != 1 || page.Relaxed {
+	if err != nil || len(page.Hits) != 1 || page.Relaxed {
 		t.Fatalf("%+v, %v", page, err)
 	}
 	var got []string
-	for _, l := range page.Found[0].Lines {
+	for _, l := range page.Hits[0].Lines {
 		got = append(got, l.Text.Text)
 	}
 	if !slices.Equal(got, []string{"Try the globe.", "It stands upstairs."}) {

@@ -2,7 +2,11 @@
 
 package search
 
-import "time"
+import (
+	"time"
+
+	"refdesk/cluster/desk"
+)
 
 // Mode says how much of a query a document has to have.
 type Mode uint8
@@ -61,14 +65,14 @@ func (o Options) withDefaults() Options {
 // Result is a page of results.
 type Result struct {
 	Hits      []Hit
-	Total     uint64             // documents that match; with Group, chats and tickets. Phrases are checked for it only with Facets
-	Relaxed   bool               // nothing has all the words; these have some
-	Partial   bool               // time was up
-	Corrected map[string]string  // unknown words and what was searched for instead
-	Related   []string           // words that mean nearly the same, and stand in a match
-	Exact     bool               // something has all the words themselves
-	Facets    map[string][]Count // as asked for, the commonest first
-	Next      string             // cursor of the next page, "" on the last
+	Total     uint64                       // documents that match; with Group, chats and tickets. Phrases are checked for it only with Facets
+	Relaxed   bool                         // nothing has all the words; these have some
+	Partial   bool                         // time was up
+	Corrected map[string]string            // unknown words and what was searched for instead
+	Related   []string                     // words that mean nearly the same, and stand in a match
+	Exact     bool                         // something has all the words themselves
+	Facets    map[string][]desk.FacetCount // as asked for, the commonest first
+	Next      string                       // cursor of the next page, "" on the last
 }
 
 // Hit is a document, or the best one of a chat.
@@ -78,13 +82,7 @@ type Hit struct {
 	Chat  uint64
 	Time  time.Time
 	Score float64
-	Title Excerpt
-	Text  Excerpt
+	Title desk.Excerpt
+	Text  desk.Excerpt
 	Lines []Hit // with Group: the best lines of the chat, in order of time
-}
-
-// Count is the number of matching documents that have a value or, with Group, of their chats and tickets.
-type Count struct {
-	Value string
-	Docs  uint64
 }

@@ -47,7 +47,7 @@ func TestEarlierAnswersAreFoundByMeaning(t *testing.T) {
 	f := follow(t)
 	f.talk(&desk.OpenChat{ID: "1", Question: "Where are the restrooms?"}, "ana: Behind the stairs on every floor.")
 	f.talk(&desk.OpenChat{ID: "2", Question: "Where is the microfilm?"}, "ana: In the cellar.")
-	if got := f.texts("ana", 0, "is there a toilet")[FromColleague]; !cmp.Equal(got, []string{"Behind the stairs on every floor."}) {
+	if got := f.texts("ana", 0, "is there a toilet")[desk.ProposedAnswer]; !cmp.Equal(got, []string{"Behind the stairs on every floor."}) {
 		t.Errorf("%q", got)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"refdesk/cluster/desk"
 	"refdesk/search/query"
 )
 
@@ -212,7 +213,7 @@ func TestGroups(t *testing.T) {
 func TestFacets(t *testing.T) {
 	d := furnished(t)
 	r := d.search("fee", Options{Facets: []string{"dept", "tag", "nonsense"}})
-	want := map[string][]Count{"dept": {{"digital", 2}, {"reference", 1}}, "tag": {{"fines", 2}, {"inter library", 1}}}
+	want := map[string][]desk.FacetCount{"dept": {{Value: "digital", Docs: 2}, {Value: "reference", Docs: 1}}, "tag": {{Value: "fines", Docs: 2}, {Value: "inter library", Docs: 1}}}
 	if diff := cmp.Diff(want, r.Facets); diff != "" {
 		t.Error(diff)
 	}
@@ -234,7 +235,7 @@ func TestFacetsCountChatsOnce(t *testing.T) {
 		Doc{ID: "104", Kind: Entry, Chat: 9, Time: day, Text: "The long ruler", Staff: []string{"ana"}, Tags: []string{"shop"}},
 	)
 	r := d.search("ruler", Options{Group: true, Facets: []string{"staff", "tag"}})
-	want := map[string][]Count{"staff": {{"ana", 2}, {"ben", 1}}, "tag": {{"post", 1}, {"shop", 1}}}
+	want := map[string][]desk.FacetCount{"staff": {{Value: "ana", Docs: 2}, {Value: "ben", Docs: 1}}, "tag": {{Value: "post", Docs: 1}, {Value: "shop", Docs: 1}}}
 	if diff := cmp.Diff(want, r.Facets); diff != "" || r.Total != 2 || len(r.Hits) != 2 {
 		t.Errorf("%d in all, %d hits\n%s", r.Total, len(r.Hits), diff)
 	}
@@ -244,7 +245,7 @@ func TestExcerpts(t *testing.T) {
 	d := open(t)
 	long := strings.Repeat("filler words that say nothing at all ", 40) + "then the overdue <b>fine</b> is five pounds " + strings.Repeat("and more of the filler text follows ", 40)
 	d.add(line("a", long), line("b", "Café fines & überfällige fines"), line("c", "图书馆 opening"))
-	marked := func(e Excerpt) (out []string) {
+	marked := func(e desk.Excerpt) (out []string) {
 		for _, m := range e.Marks {
 			out = append(out, e.Text[m.Start:m.End])
 		}
@@ -345,7 +346,7 @@ func FuzzSearch(f *testing.F) {
 				t.Fatalf("%q: %v, partial %v", s, err, r.Partial)
 			}
 			for _, h := range r.Hits {
-				for _, e := range []Excerpt{h.Title, h.Text} {
+				for _, e := range []desk.Excerpt{h.Title, h.Text} {
 					for _, m := range e.Marks {
 						if m.Start < 0 || m.Start >= m.End || m.End > len(e.Text) {
 							t.Fatalf("%q: mark %v in %q", s, m, e.Text)

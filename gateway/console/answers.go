@@ -16,35 +16,12 @@ import (
 type Answers interface {
 	// Propose returns what fits a question and the actor may read, the best first. Without a question it takes the last one
 	// asked in the chat or ticket with that number; if the actor may not read that, the error is NotFound.
-	Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]Proposal, error)
-}
-
-// ProposalKind says where a proposed answer comes from.
-type ProposalKind string
-
-// The kinds of proposals.
-const (
-	ProposedFAQ    ProposalKind = "faq"
-	ProposedAnswer ProposalKind = "answer" // of a colleague to somebody else
-	ProposedReply  ProposalKind = "reply"  // canned
-	ProposedHelp   ProposalKind = "help"   // no answer: the patron may be in danger. Its text is for staff.
-)
-
-// Proposal is something that a question may be answered with.
-type Proposal struct {
-	Kind   ProposalKind
-	Title  string // the question that it answers, or the name of the canned reply
-	Text   string
-	Slug   string // of the FAQ
-	Number uint64 // of the chat or ticket in which it was answered
-	Ticket bool   // Number is a ticket's
-	By     string // public name of the colleague who answered
-	At     desk.Time
+	Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.Proposal, error)
 }
 
 // Answers returns proposed answers to a question as they would be sent: FAQs without Markdown, canned replies filled in with
 // what is known of the chat or ticket. With replies, all canned replies follow if there is no question.
-func (c *Console) Answers(ctx context.Context, actor desk.Actor, number uint64, question string, replies bool) ([]Proposal, error) {
+func (c *Console) Answers(ctx context.Context, actor desk.Actor, number uint64, question string, replies bool) ([]desk.Proposal, error) {
 	cc := c.context(ctx, Input{Actor: actor})
 	all := cc.answers(number, question)
 	if replies && question == "" && cc.err == nil {
@@ -62,10 +39,10 @@ func (cc *commandContext) about(number uint64) invocation {
 }
 
 // once removes canned replies that are there already.
-func once(all []Proposal) []Proposal {
+func once(all []desk.Proposal) []desk.Proposal {
 	had := map[string]bool{}
-	return slices.DeleteFunc(all, func(p Proposal) bool {
-		if p.Kind != ProposedReply {
+	return slices.DeleteFunc(all, func(p desk.Proposal) bool {
+		if p.Kind != desk.ProposedReply {
 			return false
 		}
 		again := had[p.Title]
@@ -74,7 +51,7 @@ func once(all []Proposal) []Proposal {
 	})
 }
 
-func (cc *commandContext) answers(number uint64, question string) (all []Proposal) {
+func (cc *commandContext) answers(number uint64, question string) (all []desk.Proposal) {
 	inv := cc.about(number)
 	if question == "" && cc.inDanger(inv) {
 		return cc.proposeHelp(inv)
@@ -87,9 +64,9 @@ func (cc *commandContext) answers(number uint64, question string) (all []Proposa
 		p := &all[i]
 		p.Title = wording.OneLine(p.Title)
 		switch p.Kind {
-		case ProposedFAQ:
+		case desk.ProposedFAQ:
 			p.Text = answerText(p.Text, cc.faqLink(p.Slug))
-		case ProposedReply:
+		case desk.ProposedReply:
 			if m := language.FindStringSubmatch(p.Title); m != nil && slices.ContainsFunc(replies, func(x *desk.Canned) bool { return x.Name == m[1] }) {
 				p.Title = m[1]
 			}
@@ -97,7 +74,7 @@ func (cc *commandContext) answers(number uint64, question string) (all []Proposa
 				p.Text = replies[i].Text
 			}
 			p.Text = cc.fillPlaceholders(p.Text, inv)
-		case ProposedAnswer:
+		case desk.ProposedAnswer:
 			p.By = cc.publicName(p.By)
 		}
 	}
@@ -117,7 +94,7 @@ func (cc *commandContext) inDanger(inv invocation) bool {
 }
 
 // proposeHelp returns what is proposed in place of answers to a patron in danger: nothing once help has been called.
-func (cc *commandContext) proposeHelp(inv invocation) []Proposal {
+func (cc *commandContext) proposeHelp(inv invocation) []desk.Proposal {
 	text := "The patron may be in danger. Please read what they wrote, and tell your safeguarding contacts."
 	if inv.chat != 0 {
 		if find(cc, func(r desk.Reader) (*desk.UrgentChat, error) { return r.Urgent(inv.chat) }) != nil {
@@ -125,7 +102,7 @@ func (cc *commandContext) proposeHelp(inv invocation) []Proposal {
 		}
 		text = "The patron may be in danger. Please stay with them."
 	}
-	return []Proposal{{Kind: ProposedHelp, Title: "Call for help", Text: text}}
+	return []desk.Proposal{{Kind: desk.ProposedHelp, Title: "Call for help", Text: text}}
 }
 
 // maxShown is how much of an answer is shown when its number is picked.
@@ -145,7 +122,7 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 	if len(all) == 0 {
 		return cc.tell("I found no answer to that.").next(cc.ask("Try other words", "answers", inv.number(), "WORDS"))
 	}
-	if help := all[0]; help.Kind == ProposedHelp {
+	if help := all[0]; help.Kind == desk.ProposedHelp {
 		if inv.chat == 0 {
 			return cc.tell("%s", help.Text)
 		}
@@ -153,15 +130,15 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 	}
 	l := &numberedList{kind: answerList, chat: inv.number()}
 	for _, p := range all {
-		l.entries = append(l.entries, entry{label: p.label(cc.now), say: wording.Cut(p.Text, maxShown)})
+		l.entries = append(l.entries, entry{label: proposalLabel(p, cc.now), say: wording.Cut(p.Text, maxShown)})
 	}
 	return cc.offer(l, cc.tell("These may help."))
 }
 
-// label returns the line of a proposal in a list.
-func (p *Proposal) label(now desk.Time) string {
-	what := map[ProposalKind]string{ProposedFAQ: "FAQ", ProposedReply: "saved reply"}[p.Kind]
-	if p.Kind == ProposedAnswer {
+// proposalLabel returns the line of a proposal in a list.
+func proposalLabel(p desk.Proposal, now desk.Time) string {
+	what := map[desk.ProposalKind]string{desk.ProposedFAQ: "FAQ", desk.ProposedReply: "saved reply"}[p.Kind]
+	if p.Kind == desk.ProposedAnswer {
 		what = fmt.Sprintf("%s, %s", p.By, wording.Ago(now, p.At))
 	}
 	return fmt.Sprintf("%s (%s): %s", inline(p.Title, 120), what, quoted(p.Text, 160))

@@ -78,11 +78,11 @@ func isNamed(canned *desk.Canned, words string) bool {
 }
 
 // proposeReplies returns the replies that words name, or those that are used most, as they would be sent.
-func (cc *commandContext) proposeReplies(inv invocation, words string) (out []Proposal) {
+func (cc *commandContext) proposeReplies(inv invocation, words string) (out []desk.Proposal) {
 	known := cc.placeholderValues(inv)
 	for _, canned := range cc.replies(inv) {
 		if len(out) < maxCanned && (words == "" || isNamed(canned, words)) {
-			out = append(out, Proposal{Kind: ProposedReply, Title: canned.Name, Text: fillWith(canned.Text, known)})
+			out = append(out, desk.Proposal{Kind: desk.ProposedReply, Title: canned.Name, Text: fillWith(canned.Text, known)})
 		}
 	}
 	return out

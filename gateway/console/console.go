@@ -23,7 +23,7 @@ type Options struct {
 	FAQLink       func(slug string) string   // of an FAQ's page; "" = it has none
 
 	FAQs      FAQs         // nil: none is found
-	Find      Finder       // nil: there is no search
+	Find      desk.Finder  // nil: there is no search
 	Answers   Answers      // nil: nothing is proposed
 	Files     Files        // nil: none can be sent
 	Directory Directory    // nil: patrons can't be looked up

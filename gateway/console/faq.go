@@ -15,11 +15,8 @@ import (
 // FAQs searches the FAQs; package search implements it. lang is the reader's language, "" if it isn't known. The FAQs of libraries that share the
 // desk are found for those that are named.
 type FAQs interface {
-	Search(ctx context.Context, text, lang string, libraries []string, limit int) ([]FAQHit, error)
+	Search(ctx context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error)
 }
-
-// FAQHit is one FAQ that a search found.
-type FAQHit struct{ Slug, Question string }
 
 const (
 	maxFAQs    = 6   // in a search's list
@@ -95,7 +92,7 @@ func (cc *commandContext) searchFAQs(inv invocation) Answer {
 	}
 	l := &numberedList{kind: faqList, chat: inv.number()}
 	for _, h := range hits[:min(len(hits), maxFAQs)] {
-		l.entries = append(l.entries, entry{label: inline(h.Question, 160), value: h.Slug, run: "faq", more: "show"})
+		l.entries = append(l.entries, entry{label: inline(h.Question.Text, 160), value: h.Slug, run: "faq", more: "show"})
 	}
 	if inv.number() == 0 {
 		return cc.offer(l, cc.tell("I found %s. To send the first in chat 42: faq 42 1.", wording.Count(len(l.entries), "FAQ")))
@@ -104,7 +101,7 @@ func (cc *commandContext) searchFAQs(inv invocation) Answer {
 	return cc.offer(l, cc.tell("I found %s.", wording.Count(len(l.entries), "FAQ"))).next(send, Step{Label: "Send only its link", Command: send.Command + " link"})
 }
 
-func (cc *commandContext) findFAQs(inv invocation) (hits []FAQHit) {
+func (cc *commandContext) findFAQs(inv invocation) (hits []desk.FAQHit) {
 	text, lang := cutBytes(wording.OneLine(inv.rest), 400), ""
 	if chat, _ := cc.chat(inv.chat); chat != nil {
 		lang = chat.Locale

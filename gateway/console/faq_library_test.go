@@ -17,9 +17,9 @@ import (
 // ownFAQs finds the FAQ "renew-LIBRARY" of each library that is asked for.
 type ownFAQs struct{}
 
-func (ownFAQs) Search(_ context.Context, _, _ string, libraries []string, _ int) (out []FAQHit, _ error) {
+func (ownFAQs) Search(_ context.Context, _, _ string, libraries []string, _ int) (out []desk.FAQHit, _ error) {
 	for _, l := range libraries {
-		out = append(out, FAQHit{Slug: "renew-" + l, Question: "Renew at " + l + "?"})
+		out = append(out, faqHit("renew-"+l, "Renew at "+l+"?"))
 	}
 	return out, nil
 }

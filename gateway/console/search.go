@@ -3,34 +3,13 @@
 package console
 
 import (
-	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
 )
-
-// Finder searches what an actor may read of chats and tickets, and the FAQs; package search implements it.
-type Finder interface {
-	Find(ctx context.Context, actor desk.Actor, query string, limit int) (Findings, error)
-}
-
-// Findings are the results of a search.
-type Findings struct {
-	Hits    []FindHit
-	FAQs    []FAQHit
-	Remarks []string // sentences that say how the query was understood
-}
-
-// FindHit is one search result. Chat or Ticket is set, and both may be 0 for what has no number.
-type FindHit struct {
-	Chat    uint64
-	Ticket  uint64
-	At      desk.Time
-	Heading string // who, where
-	Text    string // the words around the match, without highlighting
-}
 
 // maxHits limits the results that find shows.
 const maxHits = 8
@@ -43,8 +22,8 @@ func findAnything(cc *commandContext, inv invocation) Answer {
 	case query == "":
 		return cc.tell("What should I look for?").next(cc.ask("Search", "find", 0, "WORDS"))
 	}
-	var found Findings
-	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, cutBytes(query, 1000), maxHits)
+	var found desk.Findings
+	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, cutBytes(query, 1000), desk.FindOptions{Limit: maxHits})
 	remarks := wording.Cut(strings.Join(append(found.Remarks, ""), " "), 1000)
 	l := &numberedList{kind: menuList}
 	var counts []string
@@ -55,7 +34,7 @@ func findAnything(cc *commandContext, inv invocation) Answer {
 		counts = append(counts, wording.Count(len(found.Hits), "conversation"))
 	}
 	for _, q := range found.FAQs {
-		l.entries = append(l.entries, entry{label: "FAQ: " + inline(q.Question, 160), value: q.Slug, run: "faq", more: "show"})
+		l.entries = append(l.entries, entry{label: "FAQ: " + inline(q.Question.Text, 160), value: q.Slug, run: "faq", more: "show"})
 	}
 	if len(found.FAQs) > 0 {
 		counts = append(counts, wording.Count(len(found.FAQs), "FAQ"))
@@ -67,23 +46,28 @@ func findAnything(cc *commandContext, inv invocation) Answer {
 }
 
 // hitEntry returns the list entry of a search result. Picking it shows the chat's patron, or opens the ticket.
-func hitEntry(h FindHit, now desk.Time) entry {
-	var e entry
-	switch {
-	case h.Ticket != 0:
-		e.label, e.run, e.about, e.open = fmt.Sprintf("ticket %d ", h.Ticket), "take", h.Ticket, true
-	case h.Chat != 0:
-		e.label, e.run, e.about = fmt.Sprintf("%d ", h.Chat), "who", h.Chat
+func hitEntry(h desk.FindHit, now desk.Time) entry {
+	e, subject := entry{label: fmt.Sprintf("%d ", h.Number), run: "who", about: h.Number}, ""
+	if h.Ticket {
+		e.label, e.run, e.open, subject = "ticket "+e.label, "take", true, h.Title.Text
 	}
-	e.label += inline(h.Heading, 80)
+	heading := slices.DeleteFunc([]string{h.Name, subject, h.Department, h.State}, func(s string) bool { return s == "" })
+	e.label += inline(strings.Join(heading, ", "), 80)
 	if h.At != 0 {
 		e.label += " – " + wording.Ago(now, h.At)
 	}
-	if h.Text != "" {
-		e.label += ": " + quoted(h.Text, 160)
-	}
-	if e.run == "" {
-		e.say = e.label
+	if text := excerpt(h); text != "" {
+		e.label += ": " + quoted(text, 160)
 	}
 	return e
+}
+
+// excerpt returns the best piece of text of a search result, or of one of its lines.
+func excerpt(h desk.FindHit) string {
+	for _, l := range append([]desk.FindLine{{Text: h.Text}}, h.Lines...) {
+		if t := strings.Join(strings.Fields(l.Text.Text), " "); t != "" {
+			return t
+		}
+	}
+	return h.Title.Text
 }

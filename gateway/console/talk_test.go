@@ -99,29 +99,33 @@ func (w *talk) options() Options {
 }
 
 // found answers every search with one chat and one ticket.
-type found struct{ hits []FindHit }
+type found struct{ hits []desk.FindHit }
 
-func (f found) Find(_ context.Context, _ desk.Actor, query string, _ int) (Findings, error) {
+func (f found) Find(_ context.Context, _ desk.Actor, query string, _ desk.FindOptions) (desk.Findings, error) {
 	switch {
 	case strings.Contains(query, "nothing"):
-		return Findings{}, nil
+		return desk.Findings{}, nil
 	case query == "renwe":
-		return Findings{Hits: f.hits[:1], FAQs: []FAQHit{{"renew", "How do I renew a book?"}}, Remarks: []string{"This is for “renew”."}}, nil
+		return desk.Findings{Hits: f.hits[:1], FAQs: []desk.FAQHit{faqHit("renew", "How do I renew a book?")}, Remarks: []string{"This is for “renew”."}}, nil
 	}
-	return Findings{Hits: f.hits}, nil
+	return desk.Findings{Hits: f.hits}, nil
+}
+
+func faqHit(slug, question string) desk.FAQHit {
+	return desk.FAQHit{Slug: slug, Question: desk.Excerpt{Text: question}}
 }
 
 // questions are the FAQs that a search finds, by what is searched for.
-type questions map[string][]FAQHit
+type questions map[string][]desk.FAQHit
 
-func (q questions) Search(_ context.Context, text, _ string, _ []string, _ int) ([]FAQHit, error) {
+func (q questions) Search(_ context.Context, text, _ string, _ []string, _ int) ([]desk.FAQHit, error) {
 	return q[text], nil
 }
 
 // atHand proposes the same for every question but one about nothing.
-type atHand []Proposal
+type atHand []desk.Proposal
 
-func (a atHand) Propose(_ context.Context, _ desk.Actor, number uint64, question string) ([]Proposal, error) {
+func (a atHand) Propose(_ context.Context, _ desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
 	if strings.Contains(question, "nothing") {
 		return nil, nil
 	}
@@ -173,16 +177,16 @@ func (w *talk) fill() {
 	}
 	o := w.options()
 	o.FAQLink = func(slug string) string { return "https://desk.example/faq/" + slug }
-	o.Find = found{[]FindHit{
-		{Chat: 1, At: w.s.now.Add(-time.Hour), Heading: "Mia – Reference", Text: "how do I renew a book?"},
-		{Ticket: 2, At: w.s.now.Add(-48 * time.Hour), Heading: "Mia – Reference", Text: "old maps"},
+	o.Find = found{[]desk.FindHit{
+		{Number: 1, At: w.s.now.Add(-time.Hour), Name: "Mia – Reference", Text: desk.Excerpt{Text: "how do I renew a book?"}},
+		{Ticket: true, Number: 2, At: w.s.now.Add(-48 * time.Hour), Name: "Mia – Reference", Text: desk.Excerpt{Text: "old maps"}},
 	}}
-	renew, fees := FAQHit{"renew", "How do I renew a book?"}, FAQHit{"fees", "What are late fees?"}
+	renew, fees := faqHit("renew", "How do I renew a book?"), faqHit("fees", "What are late fees?")
 	o.FAQs = questions{"renew": {renew, fees}, "fees": {fees}, "late fees": {fees}}
 	o.Answers = atHand{
-		{Kind: ProposedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
-		{Kind: ProposedAnswer, Title: "Can I renew\nan atlas?", Text: "An atlas renews by itself.", Number: 7, By: "sally", At: w.s.now.Add(-72 * time.Hour)},
-		{Kind: ProposedReply, Title: "greeting", Text: "Good morning{name|}, this is {me}."},
+		{Kind: desk.ProposedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
+		{Kind: desk.ProposedAnswer, Title: "Can I renew\nan atlas?", Text: "An atlas renews by itself.", Number: 7, By: "sally", At: w.s.now.Add(-72 * time.Hour)},
+		{Kind: desk.ProposedReply, Title: "greeting", Text: "Good morning{name|}, this is {me}."},
 	}
 	o.Directory = records{
 		{Last: "Okafor", First: "Mia", Email: "mia@example.org", Phone: "01 234", ID: "S-0042", Group: "student"},

@@ -236,7 +236,7 @@ func (n *Node) build() (err error) {
 	n.directory = directory.New(n.cfg.Cluster.ID, n.store, n.store.Files)
 	n.router, err = router.New(router.Config{
 		Domain: n.cfg.Desk.Domain, Chat: n.cfg.ChatDomain(), Node: n.cfg.Cluster.ID, Version: Version, Rings: n.cfg.Limits.RingsPerMinute, Log: n.log,
-		FAQs: n.search, Find: n.search, Answers: n.search, FAQLink: n.faqLink, Nodes: relay{n.store}, Files: uploads, Directory: n.directory, Codes: n.widget, IDs: ids,
+		FAQs: n.search, Find: n.search, Answers: n.search.answers, FAQLink: n.faqLink, Nodes: relay{n.store}, Files: uploads, Directory: n.directory, Codes: n.widget, IDs: ids,
 	}, n.store, n.events, n.hints.StaffTypes)
 	if err != nil {
 		return err

@@ -3,7 +3,6 @@
 package node
 
 import (
-	"context"
 	"net"
 	"net/url"
 	"strconv"
@@ -27,7 +26,7 @@ func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
 	deps := staff.Deps{
 		Frame: n.web, Store: n.store, Accounts: accounts, Provider: n.provider.Load, Directory: n.directoryIssuer, Rules: n.signOnRules, Console: n.router.Console(),
 		Board:   board.Deps{Events: n.events, Hints: n.hints, Files: n.files},
-		Tickets: tickets.Deps{Originals: originals{n.store.Files}, Finder: pageFinder{n.search}, Signer: n.mail},
+		Tickets: tickets.Deps{Originals: originals{n.store.Files}, Finder: n.search, Signer: n.mail},
 		Admin:   admin.Deps{Connect: n.connect(), ChatURL: n.cfg.HTTP.PublicURL, Mailer: mailer{n.mail}, Captured: n.mail.Captured, MailStatus: mailer{n.mail}.post, Cluster: members{n}, FAQSearch: faqPages{n.search.faqs}, Accounts: mailAccounts{n.mail}, Patrons: n.directory, Files: n.store.Files, Push: n.push, Webhooks: n.mail},
 	}
 	deps.Admin.FiguresFetched = func() { n.counts.add(desk.AuditFetched, "") }
@@ -107,60 +106,4 @@ func (faqPages) Unpaired(text string) (lines []int) {
 		}
 	}
 	return lines
-}
-
-// pageFinder implements tickets.Finder.
-type pageFinder struct{ s *nodeSearch }
-
-// Find implements tickets.Finder.
-func (f pageFinder) Find(ctx context.Context, actor desk.Actor, query string, o tickets.FindOptions) (tickets.Findings, error) {
-	opts := search.Options{After: o.After, Limit: o.Limit}
-	if o.ByDate {
-		opts.Order = search.ByDate
-	}
-	if o.Facets {
-		opts.Facets = []string{"dept", "tag", "staff", "is", "has"}
-	}
-	page, err := f.s.find(ctx, actor, query, opts)
-	if err != nil {
-		return tickets.Findings{}, err
-	}
-	out := tickets.Findings{
-		Query: page.Query.String(), Total: page.Total, Relaxed: page.Relaxed, Partial: page.Partial, Remarks: page.Remarks,
-		Next: page.Next, Facets: map[string][]tickets.FindCount{},
-	}
-	for key, counts := range page.Facets {
-		for _, c := range counts {
-			out.Facets[key] = append(out.Facets[key], tickets.FindCount{Value: c.Value, Docs: c.Docs})
-		}
-	}
-	for _, q := range page.FAQs {
-		out.FAQs = append(out.FAQs, tickets.FindFAQ{Slug: q.Slug, Question: findText(q.Question), Answer: findText(q.Answer)})
-	}
-	for _, x := range page.Found {
-		out.Hits = append(out.Hits, findHit(x))
-	}
-	return out, nil
-}
-
-func findHit(x search.Found) tickets.FindHit {
-	h := tickets.FindHit{
-		Ticket: x.Tickets, Number: x.Chat, State: x.State, Department: x.Dept, Name: x.Name, At: x.Time, Title: findText(x.Title),
-	}
-	lines := x.Lines
-	if len(lines) == 0 && strings.TrimSpace(x.Text.Text) != "" {
-		lines = []search.Hit{x.Hit}
-	}
-	for _, l := range lines {
-		h.Lines = append(h.Lines, tickets.FindLine{At: l.Time, Text: findText(l.Text)})
-	}
-	return h
-}
-
-func findText(e search.Excerpt) tickets.FindText {
-	t := tickets.FindText{Text: e.Text, Cut: e.Cut, More: e.More}
-	for _, m := range e.Marks {
-		t.Marks = append(t.Marks, tickets.FindMark{Start: m.Start, End: m.End})
-	}
-	return t
 }

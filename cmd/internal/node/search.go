@@ -13,7 +13,6 @@ import (
 	"refdesk/cluster/confined"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
-	"refdesk/gateway/console"
 	"refdesk/gateway/web/ui"
 	"refdesk/gateway/web/widget"
 	"refdesk/search"
@@ -97,82 +96,25 @@ func (s *nodeSearch) close() error {
 	return s.index.Close()
 }
 
-// find searches chats and tickets. The audit log counts the searches that show any.
-func (s *nodeSearch) find(ctx context.Context, actor desk.Actor, query string, o search.Options) (search.Page, error) {
-	page, err := s.finder.Find(ctx, actor, query, o)
-	if len(page.Found) > 0 {
+// Find implements desk.Finder. The audit log counts the searches that show any chat or ticket.
+func (s *nodeSearch) Find(ctx context.Context, actor desk.Actor, query string, o desk.FindOptions) (desk.Findings, error) {
+	opts := search.Options{After: o.After, Limit: o.Limit}
+	if o.ByDate {
+		opts.Order = search.ByDate
+	}
+	if o.Facets {
+		opts.Facets = []string{"dept", "tag", "staff", "is", "has"}
+	}
+	found, err := s.finder.Find(ctx, actor, query, opts)
+	if len(found.Hits) > 0 {
 		s.counts.add(desk.AuditSearched, actor.ID)
 	}
-	return page, err
-}
-
-// Find implements console.Finder.
-func (s *nodeSearch) Find(ctx context.Context, actor desk.Actor, query string, limit int) (console.Findings, error) {
-	page, err := s.find(ctx, actor, query, search.Options{Limit: limit})
-	out := console.Findings{Remarks: page.Remarks}
-	for _, q := range page.FAQs {
-		out.FAQs = append(out.FAQs, console.FAQHit{Slug: q.Slug, Question: q.Question.Text})
-	}
-	for _, f := range page.Found {
-		h := console.FindHit{Chat: f.Chat, At: desk.At(f.Time), Heading: heading(f), Text: excerpt(f.Hit)}
-		if f.Tickets {
-			h.Chat, h.Ticket = 0, f.Chat
-		}
-		out.Hits = append(out.Hits, h)
-	}
-	return out, err
-}
-
-// heading returns the heading of a result: whose it is, a ticket's subject, its department, and its state.
-func heading(f search.Found) string {
-	var parts []string
-	for _, p := range []string{f.Name, subject(f), f.Dept, f.State} {
-		if p != "" {
-			parts = append(parts, p)
-		}
-	}
-	return strings.Join(parts, ", ")
-}
-
-func subject(f search.Found) string {
-	if !f.Tickets {
-		return ""
-	}
-	return f.Title.Text
-}
-
-// excerpt returns the best piece of text of a hit, or of one of its lines.
-func excerpt(h search.Hit) string {
-	for _, x := range append([]search.Hit{h}, h.Lines...) {
-		if t := strings.Join(strings.Fields(x.Text.Text), " "); t != "" {
-			return t
-		}
-	}
-	return h.Title.Text
+	return found, err
 }
 
 // Search implements console.FAQs. Staff see also what is no good answer, as long as it may be one.
-func (s *nodeSearch) Search(ctx context.Context, text, lang string, libraries []string, limit int) ([]console.FAQHit, error) {
-	var out []console.FAQHit
-	for _, h := range s.faqs.Answer(text, search.FAQOptions{Limit: limit, Language: lang, Fitting: true, Libraries: libraries}).Hits {
-		out = append(out, console.FAQHit{Slug: h.Slug, Question: h.Question.Text})
-	}
-	return out, nil
-}
-
-// Propose implements console.Answers.
-func (s *nodeSearch) Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]console.Proposal, error) {
-	found, err := s.answers.Propose(ctx, actor, number, question)
-	out := make([]console.Proposal, len(found))
-	for i, p := range found {
-		out[i] = console.Proposal{
-			Kind: console.ProposalKind(p.Origin), Title: p.Title, Text: p.Text, Slug: p.Slug, Number: p.Number, Ticket: p.Ticket, By: p.By,
-		}
-		if !p.At.IsZero() {
-			out[i].At = desk.At(p.At)
-		}
-	}
-	return out, err
+func (s *nodeSearch) Search(_ context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error) {
+	return s.faqs.Answer(text, search.FAQOptions{Limit: limit, Language: lang, Fitting: true, Libraries: libraries}).Hits, nil
 }
 
 // faqLink returns the address of an FAQ's page.

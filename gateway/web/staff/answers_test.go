@@ -17,18 +17,18 @@ import (
 // proposals answers every question alike, and remembers them.
 type proposals struct{ asked []string }
 
-func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, question string) ([]console.Proposal, error) {
+func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
 	p.asked = append(p.asked, fmt.Sprint(who.ID, number, question))
 	if question == "none" {
 		return nil, nil
 	}
-	return []console.Proposal{
-		{Kind: console.ProposedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
+	return []desk.Proposal{
+		{Kind: desk.ProposedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
 		{
-			Kind: console.ProposedAnswer, Title: "Can I renew an atlas?", Text: "It renews <by> itself.", Number: 7, By: "ben",
+			Kind: desk.ProposedAnswer, Title: "Can I renew an atlas?", Text: "It renews <by> itself.", Number: 7, By: "ben",
 			At: desk.At(time.Date(2026, 3, 9, 10, 0, 0, 0, time.UTC)),
 		},
-		{Kind: console.ProposedReply, Title: "hello", Text: "Hello{name|}, this is {me}."},
+		{Kind: desk.ProposedReply, Title: "hello", Text: "Hello{name|}, this is {me}."},
 	}, nil
 }
 

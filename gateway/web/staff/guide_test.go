@@ -17,7 +17,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/web/staff/tickets"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -190,7 +189,7 @@ func TestBrowserGuide(t *testing.T) {
 	for _, keys := range []bool{false, true} {
 		t.Run(map[bool]string{false: "mouse", true: "keyboard"}[keys], func(t *testing.T) {
 			t.Parallel()
-			found := &answers{found: tickets.Findings{Total: 1, Hits: []tickets.FindHit{{Number: 1, State: "closed", Department: "reference", Name: "Mia"}}}}
+			found := &answers{found: desk.Findings{Total: 1, Hits: []desk.FindHit{{Number: 1, State: "closed", Department: "reference", Name: "Mia"}}}}
 			v := newLive(t, signed, withRecords, func(_ *session.Config, d *Deps) { d.Tickets.Finder, d.Board.SessionGrace = found, time.Minute })
 			s := newScreen(t, v)
 			s.Inject(cannedAnswers)

@@ -10,7 +10,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/web/staff/tickets"
 )
 
 // effect says what a page does with the chats and tickets of a department, and with the department itself.
@@ -318,7 +317,7 @@ func TestReadingIsNoted(t *testing.T) {
 		found := &answers{}
 		l := newLibrary(t, func(_ *session.Config, deps *Deps) { deps.Tickets.Finder = found })
 		d := fillDepartment(l, "reference")
-		found.found = tickets.Findings{Total: 1, Hits: []tickets.FindHit{{Ticket: true, Number: d.ticket, Name: d.word}}}
+		found.found = desk.Findings{Total: 1, Hits: []desk.FindHit{{Ticket: true, Number: d.ticket, Name: d.word}}}
 		d.waiting = d.claimed // chats that wait are everybody's
 		before := d.noted("rosa")
 		shows := strings.Contains(strings.ToLower(d.ask(l.as("rosa"), rt).body), d.word)

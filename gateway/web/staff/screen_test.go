@@ -21,7 +21,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/web/staff/tickets"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -517,11 +516,11 @@ func TestBrowserAccessible(t *testing.T) {
 		}
 		t.Run(fmt.Sprint(width), func(t *testing.T) {
 			t.Parallel()
-			at := time.Date(2026, 9, 7, 9, 58, 0, 0, time.UTC)
+			at := desk.At(time.Date(2026, 9, 7, 9, 58, 0, 0, time.UTC))
 			v := newLive(t, withRecords, func(_ *session.Config, d *Deps) {
-				d.Tickets.Finder = &answers{found: tickets.Findings{Total: 3, Facets: map[string][]tickets.FindCount{"tag": {{Value: "printing", Docs: 4}, {Value: "renewals", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}}, Next: "x", Hits: []tickets.FindHit{
-					{Number: 4, State: "claimed", Department: "reference", Name: "Aisha", At: at, Lines: []tickets.FindLine{{At: at, Text: tickets.FindText{Text: "the scanner on the second floor makes stripes", Marks: []tickets.FindMark{{Start: 4, End: 11}}}}}},
-					{Ticket: true, Number: 8, State: "open", Department: "reference", Name: "Mia", At: at, Title: tickets.FindText{Text: "The scanner on the second floor", Marks: []tickets.FindMark{{Start: 4, End: 11}}}},
+				d.Tickets.Finder = &answers{found: desk.Findings{Total: 3, Facets: map[string][]desk.FacetCount{"tag": {{Value: "printing", Docs: 4}, {Value: "renewals", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}}, Next: "x", Hits: []desk.FindHit{
+					{Number: 4, State: "claimed", Department: "reference", Name: "Aisha", At: at, Lines: []desk.FindLine{{At: at, Text: desk.Excerpt{Text: "the scanner on the second floor makes stripes", Marks: []desk.Mark{{Start: 4, End: 11}}}}}},
+					{Ticket: true, Number: 8, State: "open", Department: "reference", Name: "Mia", At: at, Title: desk.Excerpt{Text: "The scanner on the second floor", Marks: []desk.Mark{{Start: 4, End: 11}}}},
 				}}}
 			})
 			states := shift(v)

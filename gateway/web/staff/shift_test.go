@@ -302,31 +302,31 @@ func TestMergingTickets(t *testing.T) {
 // answers is a Finder with what a test gives it.
 type answers struct {
 	asked []string
-	opts  []tickets.FindOptions
-	found tickets.Findings
+	opts  []desk.FindOptions
+	found desk.Findings
 }
 
-func (a *answers) Find(_ context.Context, _ desk.Actor, q string, o tickets.FindOptions) (tickets.Findings, error) {
+func (a *answers) Find(_ context.Context, _ desk.Actor, q string, o desk.FindOptions) (desk.Findings, error) {
 	a.asked, a.opts = append(a.asked, q), append(a.opts, o)
 	return a.found, nil
 }
 
 func TestSearchPage(t *testing.T) {
 	text := `renew the <script>alert(1)</script> book`
-	f := &answers{found: tickets.Findings{
+	f := &answers{found: desk.Findings{
 		Total: 3, Relaxed: true, Next: "cursor-2", Remarks: []string{"So this is for “renew”."},
-		FAQs: []tickets.FindFAQ{{Slug: "renew", Question: tickets.FindText{Text: "How do I renew?"}, Answer: tickets.FindText{Text: "In your account."}}},
-		Hits: []tickets.FindHit{
+		FAQs: []desk.FAQHit{{Slug: "renew", Question: desk.Excerpt{Text: "How do I renew?"}, Answer: desk.Excerpt{Text: "In your account."}}},
+		Hits: []desk.FindHit{
 			{
-				Number: 42, State: "closed", Department: "reference", Name: "Mia <b>", At: time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC),
-				Lines: []tickets.FindLine{{Text: tickets.FindText{Text: text, Marks: []tickets.FindMark{{Start: 0, End: 5}, {Start: 3, End: 4}, {Start: 900, End: 901}}, Cut: true, More: true}}},
+				Number: 42, State: "closed", Department: "reference", Name: "Mia <b>", At: desk.At(time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)),
+				Lines: []desk.FindLine{{Text: desk.Excerpt{Text: text, Marks: []desk.Mark{{Start: 0, End: 5}, {Start: 3, End: 4}, {Start: 900, End: 901}}, Cut: true, More: true}}},
 			},
 			{
-				Ticket: true, Number: 57, State: "open", Department: "reference", Title: tickets.FindText{Text: "Lost card"},
-				Lines: []tickets.FindLine{{Text: tickets.FindText{Text: "Lost card"}}},
+				Ticket: true, Number: 57, State: "open", Department: "reference", Title: desk.Excerpt{Text: "Lost card"},
+				Lines: []desk.FindLine{{Text: desk.Excerpt{Text: "Lost card"}}},
 			},
 		},
-		Facets: map[string][]tickets.FindCount{"tag": {{Value: "opening hours", Docs: 4}, {Value: "printing", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}},
+		Facets: map[string][]desk.FacetCount{"tag": {{Value: "opening hours", Docs: 4}, {Value: "printing", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}},
 	}}
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Tickets.Finder = f })
 	ana := l.as("ana")
@@ -351,7 +351,7 @@ func TestSearchPage(t *testing.T) {
 	if o := f.opts[1]; !o.ByDate || o.After != "cursor-2" || o.Facets {
 		t.Errorf("options: %+v", o)
 	}
-	f.found = tickets.Findings{}
+	f.found = desk.Findings{}
 	for _, q := range []string{"\x00\xff", `"`, "((((", "/x/", "fee:", "tag:", strings.Repeat("word ", 5000), "\u202e<x>", "-", "*"} {
 		p := ana.get("/search?q=" + url.QueryEscape(q))
 		if p.status != http.StatusOK {

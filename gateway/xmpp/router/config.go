@@ -28,7 +28,7 @@ type Config struct {
 
 	FAQs    console.FAQs             // nil compares words
 	FAQLink func(slug string) string // returns the URL of an FAQ's page; nil = there are no pages
-	Find    console.Finder           // nil: there is no search
+	Find    desk.Finder              // nil: there is no search
 	Answers console.Answers          // nil: nothing is proposed
 	Nodes   Nodes                    // nil: there are no others
 	Files   Files                    // nil: no files can be sent

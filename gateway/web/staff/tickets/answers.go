@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"refdesk/gateway/console"
+	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -17,12 +17,12 @@ import (
 
 // answer is something that a question may be answered with, as scripts read it.
 type answer struct {
-	Kind  console.ProposalKind `json:"kind"`
-	Title string               `json:"title"` // the question that it answers, or the name of a canned reply
-	Text  string               `json:"text"`
-	From  string               `json:"from"` // who answered, and when: "Ana, March 2026"
-	At    string               `json:"at"`   // RFC 3339
-	URL   string               `json:"url"`
+	Kind  desk.ProposalKind `json:"kind"`
+	Title string            `json:"title"` // the question that it answers, or the name of a canned reply
+	Text  string            `json:"text"`
+	From  string            `json:"from"` // who answered, and when: "Ana, March 2026"
+	At    string            `json:"at"`   // RFC 3339
+	URL   string            `json:"url"`
 }
 
 // maxTitle is how much of a question is shown.
@@ -48,17 +48,17 @@ func (p *Pages) Answers(w http.ResponseWriter, r *http.Request, who *session.Ide
 	return session.WriteJSON(w, map[string][]answer{"answers": answers})
 }
 
-func (p *Pages) answer(x console.Proposal) answer {
+func (p *Pages) answer(x desk.Proposal) answer {
 	a := answer{Kind: x.Kind, Title: wording.FirstWords(x.Title, maxTitle), Text: x.Text}
 	if x.At != 0 {
 		at := x.At.Std().In(p.Config.Zone)
 		a.At, a.From = at.Format(time.RFC3339), strings.TrimPrefix(x.By+", "+at.Format("January 2006"), ", ")
 	}
 	switch {
-	case x.Kind == console.ProposedHelp: // it has no page
-	case x.Kind == console.ProposedFAQ:
+	case x.Kind == desk.ProposedHelp: // it has no page
+	case x.Kind == desk.ProposedFAQ:
 		a.URL = "/faqs/" + url.PathEscape(x.Slug)
-	case x.Kind == console.ProposedReply:
+	case x.Kind == desk.ProposedReply:
 		a.URL = "/replies"
 	case x.Ticket:
 		a.URL = ticketURL(x.Number)

@@ -25,7 +25,7 @@ type searchData struct {
 	ByDate   bool
 	Asked    bool // something was asked for
 	Here     bool // this desk has a search
-	Found    Findings
+	Found    desk.Findings
 	FAQs     []faqView
 	Hits     []hitView
 	Facets   []facet
@@ -36,7 +36,7 @@ type searchData struct {
 
 // hitView is a chat or ticket that was found, as the page shows it.
 type hitView struct {
-	FindHit
+	desk.FindHit
 	Link  string
 	Where string
 	When  session.Moment
@@ -117,7 +117,7 @@ func (p *Pages) find(r *http.Request, who *session.Identity, s *searchData, afte
 		after = ""
 	}
 	var err error
-	s.Found, err = p.deps.Finder.Find(r.Context(), who.Actor, s.Query, FindOptions{
+	s.Found, err = p.deps.Finder.Find(r.Context(), who.Actor, s.Query, desk.FindOptions{
 		After: after, ByDate: s.ByDate, Limit: hitsOnPage, Facets: after == "",
 	})
 	if err != nil {
@@ -154,14 +154,17 @@ func (p *Pages) find(r *http.Request, who *session.Identity, s *searchData, afte
 	return nil
 }
 
-func (p *Pages) hit(h FindHit, names func(string) string) hitView {
-	x := hitView{FindHit: h, Link: session.ChatURL(h.Number), Where: names(h.Department), When: p.Moment(desk.At(h.At)), Head: pieces(h.Title)}
+func (p *Pages) hit(h desk.FindHit, names func(string) string) hitView {
+	x := hitView{FindHit: h, Link: session.ChatURL(h.Number), Where: names(h.Department), When: p.Moment(h.At), Head: pieces(h.Title)}
 	if h.Ticket {
 		x.Link = ticketURL(h.Number)
 	}
+	if len(h.Lines) == 0 && strings.TrimSpace(h.Text.Text) != "" {
+		h.Lines = []desk.FindLine{{At: h.At, Text: h.Text}}
+	}
 	for _, l := range h.Lines {
 		if parts := pieces(l.Text); len(parts) > 0 && l.Text.Text != h.Title.Text { // some imported tickets are only a subject
-			v := lineView{When: p.Moment(desk.At(l.At)), Parts: parts}
+			v := lineView{When: p.Moment(l.At), Parts: parts}
 			if v.When.Text == x.When.Text {
 				v.When = session.Moment{} // it stands above already
 			}
@@ -172,7 +175,7 @@ func (p *Pages) hit(h FindHit, names func(string) string) hitView {
 }
 
 // pieces cuts a text at its marks. Marks that don't fit the text are left out.
-func pieces(t FindText) []piece {
+func pieces(t desk.Excerpt) []piece {
 	var out []piece
 	add := func(s string, mark bool) {
 		if s != "" {
@@ -227,7 +230,7 @@ func (s searchData) Try(query string) string {
 const facetValues = 12
 
 // counts returns the values of a filter that are shown.
-func (s *searchData) counts(key string) []FindCount {
+func (s *searchData) counts(key string) []desk.FacetCount {
 	all := s.Found.Facets[key]
 	return all[:min(len(all), facetValues)]
 }

@@ -22,7 +22,7 @@ import (
 type Deps struct {
 	Originals Originals      // reads tickets' mails as they came; nil: they can't be had
 	Replier   Replier        // answers as the patron; demo only
-	Finder    Finder         // nil: nothing can be searched
+	Finder    desk.Finder    // nil: nothing can be searched
 	Files     *files.Service // nil: files of chats can't be read
 	Signer    Signer         // nil: nobody knows what stands below an answer
 }

@@ -5,6 +5,8 @@ package tickets
 import (
 	"strings"
 	"testing"
+
+	"refdesk/cluster/desk"
 )
 
 const letter = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nTo: pat@patron.example\r\n" +
@@ -53,7 +55,7 @@ func FuzzPieces(f *testing.F) {
 	f.Add("", -1, 1, 5, 2)
 	f.Fuzz(func(t *testing.T, text string, a, b, c, d int) {
 		got := ""
-		for _, p := range pieces(FindText{Text: text, Marks: []FindMark{{a, b}, {c, d}}}) {
+		for _, p := range pieces(desk.Excerpt{Text: text, Marks: []desk.Mark{{Start: a, End: b}, {Start: c, End: d}}}) {
 			got += p.Text
 		}
 		if got != text {
