@@ -41,7 +41,10 @@ func StartDovecot(t testing.TB, settings ...string) *Dovecot {
 	Need(t, "dovecot", "/usr/lib/dovecot/lmtp", "/usr/lib/dovecot/imap") // from dovecot-lmtpd and dovecot-imapd
 	d := &Dovecot{t: t, Dir: folder(t), IMAP: FreePort(t), LMTP: FreePort(t)}
 	d.AuthSocket, d.conf = filepath.Join(d.Dir, "run", "auth-postfix"), filepath.Join(d.Dir, "dovecot.conf")
-	d.certificate()
+	cert := testenv.NewCertificate(t, "localhost")
+	d.Cert, d.Key, d.Trust = filepath.Join(d.Dir, "cert.pem"), filepath.Join(d.Dir, "key.pem"), cert.Client("")
+	write(t, d.Cert, string(cert.PEM))
+	write(t, d.Key, string(cert.KeyPEM))
 	owner, err := user.Lookup("mail") // an account that every Debian has
 	if err != nil {
 		testenv.Missing(t, "there is no user called mail")
@@ -121,15 +124,6 @@ func (d *Dovecot) Start() {
 	run(d.t, "dovecot", "-c", d.conf)
 	greets(d.t, d.IMAP)
 	greets(d.t, d.LMTP)
-}
-
-// certificate makes a certificate for localhost and writes it where the servers read it.
-func (d *Dovecot) certificate() {
-	d.t.Helper()
-	cert, key, trust := newCertificate(d.t)
-	d.Cert, d.Key, d.Trust = filepath.Join(d.Dir, "cert.pem"), filepath.Join(d.Dir, "key.pem"), trust
-	write(d.t, d.Cert, string(cert))
-	write(d.t, d.Key, string(key))
 }
 
 // Mails are the mails in a folder ("" = INBOX) of a mailbox, as files, the oldest first.

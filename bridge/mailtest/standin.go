@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
+
 	"github.com/emersion/go-imap/v2"
 	"github.com/emersion/go-imap/v2/imapserver"
 	"github.com/emersion/go-smtp"
@@ -84,19 +86,16 @@ var errWrong = errors.New("wrong password or token")
 // start starts a stand-in.
 func start(t testing.TB, m manners) *StandIn {
 	t.Helper()
-	cert, key, trust := newCertificate(t)
-	pair, err := tls.X509KeyPair(cert, key)
-	check(t, err)
-	s := &StandIn{t: t, Trust: trust, manners: m, open: map[*imapSession]bool{}, refused: map[string]*imap.Error{}, most: m.imap.connections}
+	cert := testenv.NewCertificate(t, "localhost")
+	s := &StandIn{t: t, Trust: cert.Client(""), manners: m, open: map[*imapSession]bool{}, refused: map[string]*imap.Error{}, most: m.imap.connections}
 	s.signIn = s.ByPassword
 	for _, address := range []string{"desk@desk.test", "alice@patron.test", "bob@patron.test"} {
 		name, _, _ := strings.Cut(address, "@")
 		s.Add(address, name+"pw")
 	}
-	config := &tls.Config{Certificates: []tls.Certificate{pair}, MinVersion: tls.VersionTLS12}
 	s.imap = s.newIMAP()
-	s.smtp = s.newSMTP(config)
-	s.IMAP = s.serve(func(l net.Listener) error { return s.imap.Serve(tls.NewListener(l, config)) })
+	s.smtp = s.newSMTP(cert.Server)
+	s.IMAP = s.serve(func(l net.Listener) error { return s.imap.Serve(tls.NewListener(l, cert.Server)) })
 	s.SMTP = s.serve(s.smtp.Serve)
 	t.Cleanup(s.stop)
 	return s

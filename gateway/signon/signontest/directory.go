@@ -4,8 +4,6 @@ package signontest
 
 import (
 	"crypto/tls"
-	"crypto/x509"
-	"encoding/pem"
 	"io"
 	"net"
 	"os"
@@ -19,7 +17,6 @@ import (
 
 	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/testenv"
-	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // The entries of a new Directory: the DN that all others end with, the administrator with their password, and the group of
@@ -61,11 +58,7 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 		testenv.Missing(t, "slapd is not installed")
 	}
 	dir := t.TempDir()
-	server, client := xmpptest.Certificate(t, "localhost")
-	key, err := x509.MarshalPKCS8PrivateKey(server.Certificates[0].PrivateKey)
-	if err != nil {
-		t.Fatal(err)
-	}
+	made := testenv.NewCertificate(t, "localhost")
 	write := func(name, text string) string {
 		t.Helper()
 		file := filepath.Join(dir, name)
@@ -74,7 +67,7 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 		}
 		return file
 	}
-	cert := write("cert.pem", string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificates[0].Certificate[0]})))
+	cert := write("cert.pem", string(made.PEM))
 	if err := os.Mkdir(filepath.Join(dir, "db"), 0o700); err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +76,7 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 	}, schema, []string{
 		"modulepath /usr/lib/ldap", "moduleload back_mdb", "moduleload memberof",
 		"TLSCertificateFile " + cert,
-		"TLSCertificateKeyFile " + write("key.pem", string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key}))),
+		"TLSCertificateKeyFile " + write("key.pem", string(made.KeyPEM)),
 		"database mdb", "maxsize 104857600", `suffix "` + Suffix + `"`, `rootdn "` + Admin + `"`, "rootpw " + AdminPassword, "directory " + filepath.Join(dir, "db"),
 	}, database, []string{""}), "\n"))
 	plain, secure := desktest.FreeAddr(t), desktest.FreeAddr(t)
@@ -102,7 +95,7 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 		_, _ = io.Copy(&log, said)
 	}()
 	_, port, _ := net.SplitHostPort(secure)
-	d := &Directory{t: t, plain: plain, URL: "ldaps://localhost:" + port, CA: cert, TLS: client}
+	d := &Directory{t: t, plain: plain, URL: "ldaps://localhost:" + port, CA: cert, TLS: made.Client("localhost")}
 	d.Stop = func() {
 		_ = cmd.Process.Kill()
 		<-read

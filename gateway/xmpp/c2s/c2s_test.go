@@ -13,6 +13,7 @@ import (
 	"go.uber.org/goleak"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/account"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -165,7 +166,8 @@ type rig struct {
 
 func start(t testing.TB, h *script, change func(*Config)) *rig {
 	t.Helper()
-	server, client := xmpptest.Certificate(t, domain)
+	cert := testenv.NewCertificate(t, domain)
+	server, client := cert.Server, cert.Client(domain)
 	cfg := Config{Domain: domain, TLS: server, Negotiation: xmpptest.Timeout, Write: xmpptest.Timeout}
 	if change != nil {
 		change(&cfg)

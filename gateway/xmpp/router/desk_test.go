@@ -20,6 +20,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway"
 	"refdesk/gateway/account"
 	"refdesk/gateway/xmpp"
@@ -104,7 +105,8 @@ func newTestDesk(t testing.TB, nodes int) *testDesk {
 	if err := h.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
-	server, client := xmpptest.Certificate(t, domain)
+	cert := testenv.NewCertificate(t, domain)
+	server, client := cert.Server, cert.Client(domain)
 	h.client, h.cert = client, server.Certificates[0].Certificate[0]
 	ctx, cancel := context.WithCancel(context.Background())
 	h.ctx = ctx

@@ -5,8 +5,6 @@ package xmpptest
 import (
 	"bytes"
 	"crypto/tls"
-	"crypto/x509"
-	"encoding/pem"
 	"fmt"
 	"net"
 	"os"
@@ -143,14 +141,10 @@ func Documented(tb testing.TB, language string, n int) string {
 func newLibrary(tb testing.TB) *Library {
 	tb.Helper()
 	l := &Library{folder: newFolder(tb), Clients: desktest.FreeAddr(tb), Web: desktest.FreeAddr(tb), Component: desktest.FreeAddr(tb)}
-	server, client := Certificate(tb, LibraryDomain)
-	l.client = client
-	pair := server.Certificates[0]
-	key, err := x509.MarshalPKCS8PrivateKey(pair.PrivateKey)
-	check(tb, err)
-	cert := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: pair.Certificate[0]})
-	l.CA = l.write("ca.pem", string(cert))
-	l.write("server.pem", string(cert)+string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})))
+	cert := testenv.NewCertificate(tb, LibraryDomain)
+	l.client = cert.Client(LibraryDomain)
+	l.CA = l.write("ca.pem", string(cert.PEM))
+	l.write("server.pem", string(cert.PEM)+string(cert.KeyPEM))
 	return l
 }
 
