@@ -20,11 +20,10 @@ func StartExchange(t testing.TB) *StandIn {
 		name: "exchange",
 		imap: imapManners{
 			// github.com/jstedfast/MailKit/issues/1494 has the whole conversation. There is MOVE, UIDPLUS and IDLE; neither SPECIAL-USE nor ESEARCH.
-			caps:       imap.CapSet{imap.CapIMAP4rev1: {}, imap.CapUIDPlus: {}, imap.CapMove: {}, imap.CapNamespace: {}, imap.CapChildren: {}, imap.CapLiteralPlus: {}},
-			mechanisms: []string{"PLAIN", "XOAUTH2"},
+			caps: imap.CapSet{imap.CapIMAP4rev1: {}, imap.CapUIDPlus: {}, imap.CapMove: {}, imap.CapNamespace: {}, imap.CapChildren: {}, imap.CapLiteralPlus: {}},
 			// 20 connections of a mailbox at a time. One more gets the answer of ErrNotConnected (github.com/mscdex/node-imap/issues/523).
 			connections: 20,
-			refusal:     exchangeNo("AUTHENTICATE failed."), // MailKit/issues/849
+			refusal:     &imap.Error{Type: imap.StatusResponseTypeNo, Text: "AUTHENTICATE failed."}, // MailKit/issues/849
 			// github.com/simonrob/email-oauth2-proxy/issues/191
 			throttled: func(left time.Duration) *imap.Error {
 				return exchangeBad(fmt.Sprintf("Request is throttled. Suggested Backoff Time: %d milliseconds", left.Milliseconds()))
@@ -35,10 +34,9 @@ func StartExchange(t testing.TB) *StandIn {
 			noKeyword: exchangeBad("Command Argument Error. 11"),
 		},
 		smtp: smtpManners{
-			mechanisms: []string{"LOGIN", "PLAIN", "XOAUTH2"},
-			size:       150 << 20,
-			refusal:    &smtp.SMTPError{Code: 535, EnhancedCode: smtp.EnhancedCode{5, 7, 3}, Message: "Authentication unsuccessful"},
-			take:       exchangeTakes,
+			size:    150 << 20,
+			refusal: &smtp.SMTPError{Code: 535, EnhancedCode: smtp.EnhancedCode{5, 7, 3}, Message: "Authentication unsuccessful"},
+			take:    exchangeTakes,
 			bounce: func(from, to string, raw []byte) []byte {
 				return report("<postmaster@desk.test>", "Undeliverable: "+field(raw, "Subject"), to, "5.1.10", "550 5.1.10 RESOLVER.ADR.RecipientNotFound; Recipient not found", raw, from)
 			},
@@ -57,10 +55,6 @@ func StartExchange(t testing.TB) *StandIn {
 	})
 }
 
-func exchangeNo(text string) *imap.Error {
-	return &imap.Error{Type: imap.StatusResponseTypeNo, Text: text}
-}
-
 func exchangeBad(text string) *imap.Error {
 	return &imap.Error{Type: imap.StatusResponseTypeBad, Text: text}
 }
@@ -77,9 +71,6 @@ func exchangeTakes(s *StandIn, a *account, from string, raw []byte) ([]byte, *sm
 		id = "<" + rand.Text() + "@A.eurprd01.prod.outlook.com>"
 		raw = setField(raw, "Message-ID", id, "X-Microsoft-Original-Message-ID")
 	}
-	// Set-Mailbox -MessageCopyForSMTPClientSubmissionEnabled is on by default: a copy is kept, by whoever has signed in.
-	a.put(a.special(imap.MailboxAttrSent), newMessage(raw, imap.FlagSeen))
-	s.tell(a)
 	return raw, &smtp.SMTPError{Code: 250, EnhancedCode: smtp.EnhancedCode{2, 0, 0}, Message: "OK " + id + " [Hostname=A.EURPRD01.PROD.OUTLOOK.COM]"}
 }
 
@@ -108,11 +99,11 @@ func (s *StandIn) Spoil(address, folder string, spoilt bool) {
 }
 
 // given is what a client gets of a message.
-func (m *item) given() *message {
+func (m *item) given() []byte {
 	if !m.spoilt {
-		return m.message
+		return m.raw
 	}
-	return newMessage([]byte(fmt.Sprintf("From: \"Microsoft Exchange Server\"\r\nSubject: Retrieval using the IMAP4 protocol failed for the following message: %d\r\n"+
+	return fmt.Appendf(nil, "From: \"Microsoft Exchange Server\"\r\nSubject: Retrieval using the IMAP4 protocol failed for the following message: %d\r\n"+
 		"MIME-Version: 1.0\r\nContent-Type: text/plain; charset=us-ascii\r\n\r\nThe server couldn't retrieve the following message:\r\n\r\nSubject: %q\r\nFrom: %s\r\n\r\n"+
-		"The message hasn't been deleted. You might be able to view it using either Outlook or Outlook Web App.\r\n", m.uid, field(m.raw, "Subject"), field(m.raw, "From"))))
+		"The message hasn't been deleted. You might be able to view it using either Outlook or Outlook Web App.\r\n", m.uid, field(m.raw, "Subject"), field(m.raw, "From"))
 }

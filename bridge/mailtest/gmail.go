@@ -15,15 +15,14 @@ func StartGmail(t testing.TB) *StandIn {
 	t.Helper()
 	return start(t, manners{
 		name: "gmail",
+		// developers.google.com/workspace/gmail/imap/xoauth2-protocol
+		challenge: `{"status":"400","schemes":"Bearer","scope":"https://mail.google.com/"}`,
 		imap: imapManners{
-			caps:       imap.CapSet{imap.CapIMAP4rev1: {}, imap.CapUIDPlus: {}, imap.CapMove: {}, imap.CapNamespace: {}, imap.CapChildren: {}, imap.CapSpecialUse: {}, imap.CapESearch: {}},
-			mechanisms: []string{"PLAIN", "XOAUTH2"},
+			caps: imap.CapSet{imap.CapIMAP4rev1: {}, imap.CapUIDPlus: {}, imap.CapMove: {}, imap.CapNamespace: {}, imap.CapChildren: {}, imap.CapSpecialUse: {}, imap.CapESearch: {}},
 			// support.google.com/mail/answer/7126229: 15 connections; the answer is in github.com/zone-eu/wildduck/issues/35.
 			connections: 15,
 			tooMany:     &imap.Error{Type: imap.StatusResponseTypeNo, Code: imap.ResponseCodeAlert, Text: "Too many simultaneous connections. (Failure)"},
 			refusal:     &imap.Error{Type: imap.StatusResponseTypeNo, Code: imap.ResponseCodeAuthenticationFailed, Text: "Invalid credentials (Failure)"},
-			// developers.google.com/workspace/gmail/imap/xoauth2-protocol
-			challenge: `{"status":"400","schemes":"Bearer","scope":"https://mail.google.com/"}`,
 			// github.com/ljmerza/ha-email-sensor/issues/16
 			throttled: func(time.Duration) *imap.Error {
 				return &imap.Error{Type: imap.StatusResponseTypeNo, Code: "OVERQUOTA", Text: "Account exceeded command or bandwidth limits. (Failure)"}
@@ -33,11 +32,9 @@ func StartGmail(t testing.TB) *StandIn {
 			expunges: true,
 		},
 		smtp: smtpManners{
-			mechanisms: []string{"LOGIN", "PLAIN", "XOAUTH2"},
-			size:       35882577,
-			refusal:    &smtp.SMTPError{Code: 535, EnhancedCode: smtp.EnhancedCode{5, 7, 8}, Message: "Username and Password not accepted."},
-			challenge:  `{"status":"400","schemes":"Bearer","scope":"https://mail.google.com/"}`,
-			take:       gmailTakes,
+			size:    35882577,
+			refusal: &smtp.SMTPError{Code: 535, EnhancedCode: smtp.EnhancedCode{5, 7, 8}, Message: "Username and Password not accepted."},
+			take:    gmailTakes,
 			bounce: func(from, to string, raw []byte) []byte {
 				return report("Mail Delivery Subsystem <mailer-daemon@googlemail.com>", "Delivery Status Notification (Failure)", to, "5.1.1",
 					"550-5.1.1 The email account that you tried to reach does not exist.", raw, from, "X-Failed-Recipients: "+to)
@@ -65,7 +62,5 @@ func gmailTakes(s *StandIn, a *account, _ string, raw []byte) ([]byte, *smtp.SMT
 	if s.account(addressOf(field(raw, "From"))) != a {
 		raw = setField(raw, "From", "<"+a.address+">", "X-Google-Original-From")
 	}
-	a.put(a.special(imap.MailboxAttrSent), newMessage(raw, imap.FlagSeen)) // support.google.com/mail/answer/78892
-	s.tell(a)
 	return raw, &smtp.SMTPError{Code: 250, EnhancedCode: smtp.EnhancedCode{2, 0, 0}, Message: "OK " + time.Now().Format("1136214245") + " x - gsmtp"}
 }

@@ -8,7 +8,6 @@ import (
 	"io"
 	"log"
 	"net"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -17,8 +16,6 @@ import (
 	"refdesk/cluster/testenv"
 
 	"github.com/emersion/go-imap/v2"
-	"github.com/emersion/go-imap/v2/imapserver"
-	"github.com/emersion/go-smtp"
 )
 
 // StandIn imitates a mail provider: IMAP with TLS from the first byte and submission with STARTTLS, on loopback, with mailboxes in
@@ -27,20 +24,16 @@ import (
 // It starts with the mailboxes desk@desk.test, alice@patron.test and bob@patron.test, whose passwords are their names and "pw": deskpw.
 // Mail for gone@patron.test, and for any address that it doesn't know, bounces. It never sends anything off this machine.
 type StandIn struct {
-	t          testing.TB
 	IMAP, SMTP int // ports
 	Trust      *tls.Config
 	manners    manners
 
-	imap     *imapserver.Server
-	smtp     *smtp.Server
-	serving  sync.WaitGroup
 	sessions sync.WaitGroup // of IMAP
 
 	mu       sync.Mutex
 	closed   bool
 	signIn   Authenticator
-	accounts []*account
+	accounts map[string]*account // by address
 	open     map[*imapSession]bool
 	signIns  int                    // that succeeded, over IMAP
 	refused  map[string]*imap.Error // by IMAP command
@@ -52,6 +45,8 @@ type StandIn struct {
 // manners are what sets a provider apart.
 type manners struct {
 	name string
+	// challenge is what XOAUTH2 says to a wrong token before the refusal; "" = nothing.
+	challenge string
 	// imap has what is special about the provider's IMAP, smtp about its submission.
 	imap imapManners
 	smtp smtpManners
@@ -87,57 +82,42 @@ var errWrong = errors.New("wrong password or token")
 func start(t testing.TB, m manners) *StandIn {
 	t.Helper()
 	cert := testenv.NewCertificate(t, "localhost")
-	s := &StandIn{t: t, Trust: cert.Client(""), manners: m, open: map[*imapSession]bool{}, refused: map[string]*imap.Error{}, most: m.imap.connections}
+	s := &StandIn{
+		Trust: cert.Client(""), manners: m, most: m.imap.connections,
+		accounts: map[string]*account{}, open: map[*imapSession]bool{}, refused: map[string]*imap.Error{},
+	}
 	s.signIn = s.ByPassword
 	for _, address := range []string{"desk@desk.test", "alice@patron.test", "bob@patron.test"} {
 		name, _, _ := strings.Cut(address, "@")
 		s.Add(address, name+"pw")
 	}
-	s.imap = s.newIMAP()
-	s.smtp = s.newSMTP(cert.Server)
-	s.IMAP = s.serve(func(l net.Listener) error { return s.imap.Serve(tls.NewListener(l, cert.Server)) })
-	s.SMTP = s.serve(s.smtp.Serve)
-	t.Cleanup(s.stop)
+	reading, sending := s.newIMAP(), s.newSMTP(cert.Server)
+	t.Cleanup(func() {
+		s.mu.Lock()
+		s.closed = true
+		s.mu.Unlock()
+		_, _ = reading.Close(), sending.Close() // for their connections: the listeners are closed already
+		s.sessions.Wait()
+	})
+	s.IMAP = serve(t, func(l net.Listener) error { return reading.Serve(tls.NewListener(l, cert.Server)) })
+	s.SMTP = serve(t, sending.Serve)
 	return s
 }
 
-// serve has a server listen on a free port. It returns once the server knows the listener: closing it earlier would leave that open.
-func (s *StandIn) serve(f func(net.Listener) error) (port int) {
-	s.t.Helper()
+// serve has a server listen on a free port until the test ends.
+func serve(t testing.TB, f func(net.Listener) error) (port int) {
+	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	check(s.t, err)
-	accepting := make(chan struct{})
-	begin := sync.OnceFunc(func() { close(accepting) })
-	s.serving.Go(func() {
-		defer begin()
-		if err := f(watchedListener{l, begin}); err != nil && !errors.Is(err, smtp.ErrServerClosed) {
-			s.t.Errorf("%s: %v", s.manners.name, err)
+	check(t, err)
+	ended := make(chan error)
+	go func() { ended <- f(l) }()
+	t.Cleanup(func() {
+		_ = l.Close()
+		if err := <-ended; err != nil && !errors.Is(err, net.ErrClosed) {
+			t.Error(err)
 		}
 	})
-	<-accepting
 	return l.Addr().(*net.TCPAddr).Port
-}
-
-// watchedListener says when it is asked for a connection.
-type watchedListener struct {
-	net.Listener
-	asked func()
-}
-
-func (l watchedListener) Accept() (net.Conn, error) {
-	l.asked()
-	return l.Listener.Accept()
-}
-
-func (s *StandIn) stop() {
-	s.mu.Lock()
-	s.closed = true
-	s.mu.Unlock()
-	if err := errors.Join(s.imap.Close(), s.smtp.Close()); err != nil {
-		s.t.Errorf("%s: %v", s.manners.name, err)
-	}
-	s.serving.Wait()
-	s.sessions.Wait()
 }
 
 // Authenticate replaces the way in which sign-ins are judged: without it, passwords alone count. It holds for sign-ins from then on.
@@ -180,7 +160,11 @@ func (s *StandIn) judge(x SignIn) (*account, error) {
 func (s *StandIn) Add(address, password string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.accounts = append(s.accounts, newAccount(address, password, s.manners.folders))
+	a := &account{address: address, password: password, validity: uint32(time.Now().Unix())}
+	for _, k := range s.manners.folders {
+		a.create(k.name).attr = k.attr
+	}
+	s.accounts[address] = a
 }
 
 // SetPassword changes a mailbox's password.
@@ -192,20 +176,7 @@ func (s *StandIn) SetPassword(address, password string) {
 func (s *StandIn) account(address string) *account {
 	local, domain, _ := strings.Cut(strings.ToLower(address), "@")
 	local, _, _ = strings.Cut(local, "+")
-	i := slices.IndexFunc(s.accounts, func(a *account) bool { return a.address == local+"@"+domain })
-	if i < 0 {
-		return nil
-	}
-	return s.accounts[i]
-}
-
-// mustHave is account for a test that names one. The caller must hold mu.
-func (s *StandIn) mustHave(address string) *account {
-	a := s.account(address)
-	if a == nil {
-		panic("the stand-in has no mailbox " + address)
-	}
-	return a
+	return s.accounts[local+"@"+domain]
 }
 
 // quiet keeps the servers' complaints about clients that hang up out of the tests' output.

@@ -7,11 +7,10 @@ import (
 	"cmp"
 	"errors"
 	"io"
-	"maps"
+	"iter"
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/emersion/go-imap/v2"
@@ -24,11 +23,9 @@ import (
 // imapManners are what is special about a provider's IMAP.
 type imapManners struct {
 	caps        imap.CapSet
-	mechanisms  []string
 	connections int         // of one mailbox at a time
 	tooMany     *imap.Error // to one more; nil = as ErrNotConnected
 	refusal     *imap.Error // to a wrong password or token
-	challenge   string      // what XOAUTH2 says to a wrong token before the refusal; "" = nothing
 	throttled   func(left time.Duration) *imap.Error
 	flags       []imap.Flag // that mails can have
 	keywords    bool        // clients may define further flags
@@ -50,15 +47,15 @@ func (s *StandIn) newIMAP() *imapserver.Server {
 	}})
 }
 
-// imapSession is one connection. It sees a folder as it told the client last (RFC 9051 §5.5).
+// imapSession is one connection. It sees a folder as it told the client last (RFC 9051 §5.5). imapserver calls Poll at the end of each
+// command, so only that tells of mails that have come or gone.
 type imapSession struct {
 	*StandIn
 	conn    *imapserver.Conn
 	account *account
 	lost    bool // see ErrNotConnected
 	folder  *mailFolder
-	polling sync.Mutex // imapserver polls beside an Idle whose client has hung up
-	view    []*item    // by sequence number
+	view    []*item // by sequence number
 	wake    lifetime.Flag
 }
 
@@ -69,19 +66,15 @@ func (s *StandIn) SignIns() int {
 	return s.signIns
 }
 
-// HangUp ends all IMAP connections to a mailbox, or all there are if address is "".
+// HangUp ends all IMAP connections to a mailbox.
 func (s *StandIn) HangUp(address string) {
-	s.mu.Lock()
-	var all []*imapserver.Conn
-	for x := range s.open {
-		if address == "" || x.account != nil && x.account == s.account(address) {
-			all = append(all, x.conn)
+	s.change(address, func(a *account) {
+		for x := range s.open {
+			if x.account == a {
+				_ = x.conn.NetConn().Close()
+			}
 		}
-	}
-	s.mu.Unlock()
-	for _, c := range all {
-		_ = c.NetConn().Close()
-	}
+	})
 }
 
 // Throttle has the provider refuse all IMAP commands for so long, as it does with clients that ask too much.
@@ -112,25 +105,20 @@ func (x *imapSession) Close() error {
 // enter signs in.
 func (x *imapSession) enter(in SignIn) error {
 	a, err := x.judge(in)
-	switch {
-	case errors.Is(err, ErrNotConnected):
-		x.lost = true
-		return nil
-	case err != nil:
-		return x.manners.imap.refusal
-	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if a.sessions >= x.most {
-		if x.manners.imap.tooMany == nil {
-			x.lost = true
-			return nil
-		}
+	switch full := err == nil && a.sessions >= x.most; {
+	case errors.Is(err, ErrNotConnected), full && x.manners.imap.tooMany == nil:
+		x.lost = true
+	case full:
 		return x.manners.imap.tooMany
+	case err != nil:
+		return x.manners.imap.refusal
+	default:
+		a.sessions++
+		x.signIns++
+		x.account = a
 	}
-	a.sessions++
-	x.signIns++
-	x.account = a
 	return nil
 }
 
@@ -139,16 +127,10 @@ func (x *imapSession) Login(user, password string) error {
 	return x.enter(SignIn{User: user, Password: password})
 }
 
-func (x *imapSession) AuthenticateMechanisms() []string { return x.manners.imap.mechanisms }
+func (x *imapSession) AuthenticateMechanisms() []string { return []string{sasl.Plain, xoauth2} }
 
 func (x *imapSession) Authenticate(mechanism string) (sasl.Server, error) {
-	switch {
-	case !slices.Contains(x.manners.imap.mechanisms, mechanism):
-		return nil, &imap.Error{Type: imap.StatusResponseTypeBad, Text: "Command Argument Error."}
-	case mechanism == sasl.Plain:
-		return sasl.NewPlainServer(func(_, user, password string) error { return x.Login(user, password) }), nil
-	}
-	return &tokenServer{challenge: x.manners.imap.challenge, wrong: x.manners.imap.refusal, enter: x.enter}, nil
+	return x.signInBy(mechanism, x.manners.imap.refusal, x.enter)
 }
 
 // Refuse has the provider answer an IMAP command, such as SEARCH, with an error; nil ends that. FETCH BODY is a FETCH of a
@@ -177,38 +159,25 @@ func (x *imapSession) begin(command string) error {
 	return err
 }
 
-func (x *imapSession) Namespace() (*imap.NamespaceData, error) {
-	if err := x.begin("NAMESPACE"); err != nil {
-		return nil, err
-	}
-	defer x.mu.Unlock()
-	return &imap.NamespaceData{Personal: []imap.NamespaceDescriptor{{Delim: '/'}}}, nil
-}
-
 func (x *imapSession) List(w *imapserver.ListWriter, ref string, patterns []string, _ *imap.ListOptions) error {
 	if err := x.begin("LIST"); err != nil {
 		return err
 	}
-	var all []*imap.ListData
+	defer x.mu.Unlock()
+	if len(patterns) == 0 { // LIST "" "" asks for the delimiter
+		return w.WriteList(&imap.ListData{Attrs: []imap.MailboxAttr{imap.MailboxAttrNoSelect}, Delim: '/'})
+	}
+	var err error
 	for _, f := range x.account.folders {
 		d := &imap.ListData{Mailbox: f.name, Delim: '/'}
 		if f.attr != "" {
 			d.Attrs = []imap.MailboxAttr{f.attr}
 		}
 		if slices.ContainsFunc(patterns, func(p string) bool { return imapserver.MatchList(f.name, '/', ref, p) }) {
-			all = append(all, d)
+			err = errors.Join(err, w.WriteList(d))
 		}
 	}
-	x.mu.Unlock()
-	if len(patterns) == 0 { // LIST "" "" asks for the delimiter
-		all = []*imap.ListData{{Attrs: []imap.MailboxAttr{imap.MailboxAttrNoSelect}, Delim: '/'}}
-	}
-	for _, d := range all {
-		if err := w.WriteList(d); err != nil {
-			return err
-		}
-	}
-	return nil
+	return err
 }
 
 // errNoFolder is what a command gets that names a folder that isn't there.
@@ -281,14 +250,12 @@ func (x *imapSession) Append(name string, r imap.LiteralReader, o *imap.AppendOp
 
 // Poll tells the client what has changed in its folder.
 func (x *imapSession) Poll(w *imapserver.UpdateWriter, expunged bool) error {
+	x.mu.Lock()
+	defer x.mu.Unlock()
 	if x.folder == nil {
 		return nil
 	}
-	x.polling.Lock()
-	defer x.polling.Unlock()
-	x.mu.Lock()
-	items := slices.Clone(x.folder.items)
-	x.mu.Unlock()
+	items := x.folder.items
 	for i := len(x.view) - 1; i >= 0 && expunged; i-- {
 		if !slices.Contains(items, x.view[i]) {
 			x.view = slices.Delete(x.view, i, i+1)
@@ -326,35 +293,29 @@ func (x *imapSession) Idle(w *imapserver.UpdateWriter, stop <-chan struct{}) err
 	}
 }
 
-// chosen are the sequence numbers of a set's mails that are still there. The caller must hold mu.
-func (x *imapSession) chosen(set imap.NumSet) []int {
-	var out []int
-	for i, m := range x.view {
-		if x.within(set, i+1, m) && slices.Contains(x.folder.items, m) {
-			out = append(out, i+1)
+// chosen yields the mails of a set that are still there, with their sequence numbers. The caller must hold mu.
+func (x *imapSession) chosen(set imap.NumSet) iter.Seq2[uint32, *item] {
+	return func(yield func(uint32, *item) bool) {
+		for i, m := range x.view {
+			if x.within(set, i+1, m) && slices.Contains(x.folder.items, m) && !yield(uint32(i+1), m) {
+				return
+			}
 		}
 	}
-	return out
 }
 
 func (x *imapSession) within(set imap.NumSet, seq int, m *item) bool {
 	if seqs, ok := set.(imap.SeqSet); ok {
 		return seqs.Contains(uint32(seq))
 	}
+	last := x.view[len(x.view)-1].uid
 	for _, r := range set.(imap.UIDSet) { // 57:* has the last mail even if its number is lower (RFC 9051 §9, seq-range)
-		from, to := cmp.Or(r.Start, x.last()), cmp.Or(r.Stop, x.last())
+		from, to := cmp.Or(r.Start, last), cmp.Or(r.Stop, last)
 		if min(from, to) <= m.uid && m.uid <= max(from, to) {
 			return true
 		}
 	}
 	return false
-}
-
-func (x *imapSession) last() imap.UID {
-	if len(x.view) == 0 {
-		return 0
-	}
-	return x.view[len(x.view)-1].uid
 }
 
 // Search knows UIDs and flags that mails don't have. It refuses keywords as the provider does.
@@ -374,19 +335,11 @@ func (x *imapSession) Search(kind imapserver.NumKind, c *imap.SearchCriteria, _ 
 	var uids imap.UIDSet
 	for i, m := range x.view {
 		outside := slices.ContainsFunc(c.UID, func(set imap.UIDSet) bool { return !x.within(set, i+1, m) })
-		if !outside && !slices.ContainsFunc(c.NotFlag, func(f imap.Flag) bool { return m.flags[f] }) {
+		if !outside && !slices.ContainsFunc(c.NotFlag, func(f imap.Flag) bool { return slices.Contains(m.flags, f) }) {
 			uids.AddNum(m.uid)
 		}
 	}
 	return &imap.SearchData{All: uids}, nil
-}
-
-// header is a mail's header, with the empty line below it.
-func (m *message) header() []byte {
-	if i := bytes.Index(m.raw, []byte("\r\n\r\n")); i >= 0 {
-		return m.raw[:i+4]
-	}
-	return m.raw
 }
 
 func (x *imapSession) Fetch(w *imapserver.FetchWriter, set imap.NumSet, o *imap.FetchOptions) error {
@@ -400,23 +353,20 @@ func (x *imapSession) Fetch(w *imapserver.FetchWriter, set imap.NumSet, o *imap.
 	if err := x.begin(command); err != nil {
 		return err
 	}
-	seqs := x.chosen(set)
-	x.mu.Unlock()
-	for _, seq := range seqs {
-		if err := x.fetch(w.CreateMessage(uint32(seq)), x.view[seq-1], o); err != nil {
+	defer x.mu.Unlock()
+	for seq, m := range x.chosen(set) {
+		if err := m.write(w.CreateMessage(seq), o); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (x *imapSession) fetch(w *imapserver.FetchResponseWriter, m *item, o *imap.FetchOptions) error {
-	x.mu.Lock()
-	flags, given := slices.Sorted(maps.Keys(m.flags)), m.given()
-	x.mu.Unlock()
+// write writes what a client has asked for of a mail.
+func (m *item) write(w *imapserver.FetchResponseWriter, o *imap.FetchOptions) error {
 	w.WriteUID(m.uid)
 	if o.Flags {
-		w.WriteFlags(flags)
+		w.WriteFlags(m.flags)
 	}
 	if o.RFC822Size {
 		w.WriteRFC822Size(int64(len(m.raw)))
@@ -425,14 +375,7 @@ func (x *imapSession) fetch(w *imapserver.FetchResponseWriter, m *item, o *imap.
 		w.WriteInternalDate(m.date)
 	}
 	for _, section := range o.BodySection {
-		text := given.raw
-		if section.Specifier == imap.PartSpecifierHeader {
-			text = given.header()
-		}
-		if p := section.Partial; p != nil {
-			from := min(p.Offset, int64(len(text)))
-			text = text[from:min(from+p.Size, int64(len(text)))]
-		}
+		text := imapserver.ExtractBodySection(bytes.NewReader(m.given()), section)
 		body := w.WriteBodySection(section, int64(len(text)))
 		_, err := body.Write(text)
 		if err = errors.Join(err, body.Close()); err != nil {
@@ -451,41 +394,28 @@ func (x *imapSession) Store(_ *imapserver.FetchWriter, set imap.NumSet, s *imap.
 		return err
 	}
 	defer x.mu.Unlock()
-	for _, seq := range x.chosen(set) {
-		m := x.view[seq-1]
+	for _, m := range x.chosen(set) {
 		for _, f := range s.Flags {
 			switch {
 			case f == imap.FlagDeleted && x.manners.imap.expunges:
 				x.folder.drop(m.message)
+			case slices.Contains(m.flags, f):
 			case x.manners.imap.keywords || slices.Contains(x.manners.imap.flags, f): // others are passed over (RFC 9051 §7.1, PERMANENTFLAGS)
-				m.flags[f] = true
+				m.flags = append(m.flags, f)
 			}
 		}
 	}
 	return nil
 }
 
-func (x *imapSession) Expunge(w *imapserver.ExpungeWriter, uids *imap.UIDSet) error {
+func (x *imapSession) Expunge(_ *imapserver.ExpungeWriter, uids *imap.UIDSet) error {
 	if err := x.begin("EXPUNGE"); err != nil {
 		return err
 	}
-	var gone []int
-	for i := len(x.view) - 1; i >= 0; i-- {
-		if m := x.view[i]; m.flags[imap.FlagDeleted] && (uids == nil || uids.Contains(m.uid)) {
+	defer x.mu.Unlock()
+	for _, m := range x.view {
+		if slices.Contains(m.flags, imap.FlagDeleted) && (uids == nil || uids.Contains(m.uid)) {
 			x.folder.drop(m.message)
-			gone = append(gone, i+1)
-		}
-	}
-	x.mu.Unlock()
-	return x.forget(gone, w.WriteExpunge)
-}
-
-// forget tells the client of mails that are gone, by their sequence numbers from the last on.
-func (x *imapSession) forget(gone []int, tell func(uint32) error) error {
-	for _, seq := range gone {
-		x.view = slices.Delete(x.view, seq-1, seq)
-		if err := tell(uint32(seq)); err != nil {
-			return err
 		}
 	}
 	return nil
@@ -495,27 +425,21 @@ func (x *imapSession) Move(w *imapserver.MoveWriter, set imap.NumSet, dest strin
 	if err := x.begin("MOVE"); err != nil {
 		return err
 	}
+	defer x.mu.Unlock()
 	to := x.account.folder(dest)
 	if to == nil {
-		x.mu.Unlock()
 		return errNoFolder(imap.ResponseCodeTryCreate)
 	}
 	data := &imap.CopyData{UIDValidity: to.validity}
-	seqs := x.chosen(set)
-	for _, seq := range seqs {
-		data.SourceUIDs.AddNum(x.view[seq-1].uid)
-		data.DestUIDs.AddNum(x.account.move(x.view[seq-1].message, x.folder, to))
+	for _, m := range x.chosen(set) {
+		data.SourceUIDs.AddNum(m.uid)
+		data.DestUIDs.AddNum(x.account.move(m.message, x.folder, to))
 	}
-	x.tell(x.account)
-	x.mu.Unlock()
-	if len(seqs) == 0 {
+	if len(data.SourceUIDs) == 0 {
 		return nil
 	}
-	if err := w.WriteCopyData(data); err != nil {
-		return err
-	}
-	slices.Reverse(seqs)
-	return x.forget(seqs, w.WriteExpunge)
+	x.tell(x.account)
+	return w.WriteCopyData(data)
 }
 
 // errNotImitated is the answer to commands that nobody has needed yet.
@@ -529,3 +453,5 @@ func (x *imapSession) Unsubscribe(string) error                         { return
 func (x *imapSession) Status(string, *imap.StatusOptions) (*imap.StatusData, error) {
 	return nil, errNotImitated
 }
+
+func (x *imapSession) Namespace() (*imap.NamespaceData, error) { return nil, errNotImitated }

@@ -43,23 +43,11 @@ type message struct {
 	raw    []byte
 	spoilt bool // see Spoil
 	date   time.Time
-	flags  map[imap.Flag]bool
+	flags  []imap.Flag
 }
 
 func newMessage(raw []byte, flags ...imap.Flag) *message {
-	m := &message{raw: raw, date: time.Now(), flags: map[imap.Flag]bool{}}
-	for _, f := range flags {
-		m.flags[f] = true
-	}
-	return m
-}
-
-func newAccount(address, password string, kinds []folderKind) *account {
-	a := &account{address: address, password: password, validity: uint32(time.Now().Unix())}
-	for _, k := range kinds {
-		a.create(k.name).attr = k.attr
-	}
-	return a
+	return &message{raw: raw, date: time.Now(), flags: flags}
 }
 
 func (a *account) create(name string) *mailFolder {
@@ -128,18 +116,15 @@ func (a *account) move(m *message, from, to *mailFolder) imap.UID {
 }
 
 // Mails are the mails in a folder ("" = INBOX) of a mailbox, the oldest first. A folder that isn't there has none.
-func (s *StandIn) Mails(address, folder string) []string {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	f := s.mustHave(address).folder(folder)
-	if f == nil {
-		return nil
-	}
-	var out []string
-	for _, x := range f.items {
-		out = append(out, string(x.raw))
-	}
-	return out
+func (s *StandIn) Mails(address, folder string) (mails []string) {
+	s.change(address, func(a *account) {
+		if f := a.folder(folder); f != nil {
+			for _, x := range f.items {
+				mails = append(mails, string(x.raw))
+			}
+		}
+	})
+	return mails
 }
 
 // Drop puts mails into a folder ("" = INBOX) at once, as they are.
@@ -182,11 +167,14 @@ func (s *StandIn) Renumber(address, name string) {
 	s.HangUp(address)
 }
 
-// change changes a mailbox and tells the connections that wait for that.
+// change lets a test read or change a mailbox, and tells the connections that wait for a change.
 func (s *StandIn) change(address string, f func(*account)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	a := s.mustHave(address)
+	a := s.account(address)
+	if a == nil {
+		panic("the stand-in has no mailbox " + address)
+	}
 	f(a)
 	s.tell(a)
 }

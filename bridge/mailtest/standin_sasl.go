@@ -9,15 +9,26 @@ import (
 	"github.com/emersion/go-sasl"
 )
 
+const xoauth2 = "XOAUTH2"
+
+// signInBy returns the server's side of a mechanism. Wrong is what enter returns for a wrong token.
+func (s *StandIn) signInBy(mechanism string, wrong error, enter func(SignIn) error) (sasl.Server, error) {
+	switch mechanism {
+	case sasl.Plain:
+		return sasl.NewPlainServer(func(_, user, password string) error { return enter(SignIn{User: user, Password: password}) }), nil
+	case xoauth2:
+		return &tokenServer{challenge: s.manners.challenge, wrong: wrong, enter: enter}, nil
+	}
+	return nil, errNotImitated
+}
+
 // tokenServer is the server's side of XOAUTH2 (developers.google.com/workspace/gmail/imap/xoauth2-protocol).
 type tokenServer struct {
-	challenge string // to a wrong token, before the refusal; "" = none
-	wrong     error  // what enter returns for a wrong token
+	challenge string
+	wrong     error
 	enter     func(SignIn) error
 	refusal   error // that follows the challenge
 }
-
-var _ sasl.Server = (*tokenServer)(nil)
 
 func (t *tokenServer) Next(response []byte) (challenge []byte, done bool, err error) {
 	if t.refusal != nil {

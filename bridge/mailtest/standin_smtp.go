@@ -13,16 +13,15 @@ import (
 	"strings"
 	"time"
 
+	"github.com/emersion/go-imap/v2"
 	"github.com/emersion/go-sasl"
 	"github.com/emersion/go-smtp"
 )
 
 // smtpManners are what is special about a provider's submission.
 type smtpManners struct {
-	mechanisms []string
-	size       int64           // of a mail
-	refusal    *smtp.SMTPError // to a wrong password or token
-	challenge  string          // what XOAUTH2 says to a wrong token before the refusal; "" = nothing
+	size    int64           // of a mail
+	refusal *smtp.SMTPError // to a wrong password or token
 	// take changes a mail that the account sends as the provider does, or refuses it. Said is what the client is told.
 	take func(s *StandIn, a *account, from string, raw []byte) (changed []byte, said *smtp.SMTPError)
 	// bounce writes the report about a mail that has no mailbox.
@@ -45,29 +44,17 @@ type smtpSession struct {
 }
 
 // AuthMechanisms implements smtp.AuthSession, as the other methods do.
-func (x *smtpSession) AuthMechanisms() []string { return x.manners.smtp.mechanisms }
+func (x *smtpSession) AuthMechanisms() []string { return []string{sasl.Login, sasl.Plain, xoauth2} }
 
 func (x *smtpSession) Auth(mechanism string) (sasl.Server, error) {
-	enter := func(in SignIn) error {
+	return x.signInBy(mechanism, x.manners.smtp.refusal, func(in SignIn) (err error) {
 		in.Submission = true
-		a, err := x.judge(in)
-		var known *smtp.SMTPError
-		switch {
-		case errors.As(err, &known):
-			return known
-		case err != nil:
+		x.account, err = x.judge(in)
+		if _, known := errors.AsType[*smtp.SMTPError](err); err != nil && !known {
 			return x.manners.smtp.refusal
 		}
-		x.account = a
-		return nil
-	}
-	switch mechanism {
-	case sasl.Plain:
-		return sasl.NewPlainServer(func(_, user, password string) error { return enter(SignIn{User: user, Password: password}) }), nil
-	case "XOAUTH2":
-		return &tokenServer{challenge: x.manners.smtp.challenge, wrong: x.manners.smtp.refusal, enter: enter}, nil
-	}
-	return nil, smtp.ErrAuthUnknownMechanism
+		return err
+	})
 }
 
 func (x *smtpSession) Reset() { x.from, x.to = "", nil }
@@ -95,14 +82,19 @@ func (x *smtpSession) Data(r io.Reader) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	raw, said := x.manners.smtp.take(x.StandIn, x.account, x.from, raw)
+	if said.Code/100 != 2 {
+		return said
+	}
+	// Whoever has signed in keeps a copy: at Gmail (support.google.com/mail/answer/78892), and at Exchange unless
+	// Set-Mailbox -MessageCopyForSMTPClientSubmissionEnabled is off.
+	x.account.put(x.account.special(imap.MailboxAttrSent), newMessage(raw, imap.FlagSeen))
+	x.tell(x.account)
 	from := x.account.address
 	if slices.Contains(x.account.sendAs, x.from) {
 		from = x.from
 	}
-	if said.Code/100 == 2 {
-		for _, to := range x.to {
-			x.deliver(from, to, raw)
-		}
+	for _, to := range x.to {
+		x.deliver(from, to, raw)
 	}
 	return said
 }
