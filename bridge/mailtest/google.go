@@ -23,10 +23,8 @@ import (
 // (developers.google.com/identity/protocols/oauth2, "pages" below) and public reports say; nobody has compared it with the service itself.
 type Google struct {
 	*identity
-	key *rsa.PrivateKey // of the service account
-	// guarded by mu
-	redirects []string // of the web client; a desktop client has none
-	allowed   []string // the scopes that an administrator has allowed the service account for everybody (domain-wide delegation)
+	key     *rsa.PrivateKey // of the service account
+	allowed []string        // the scopes that an administrator has allowed it for everybody (domain-wide delegation); guarded by mu
 }
 
 // gmailScope covers IMAP and SMTP (developers.google.com/workspace/gmail/imap/xoauth2-protocol).
@@ -36,36 +34,26 @@ const gmailScope = "https://mail.google.com/"
 const (
 	serviceEmail  = "refdesk@library.iam.gserviceaccount.com"
 	serviceClient = "104567890123456789012"
-	jwtGrant      = "urn:ietf:params:oauth:grant-type:jwt-bearer"
 )
 
-// StartGoogle starts one. Its client is a web application with the given redirect URIs, or without any a desktop application.
-func StartGoogle(t testing.TB, redirects ...string) *Google {
+// StartGoogle starts one. Its client is a desktop application.
+func StartGoogle(t testing.TB) *Google {
 	t.Helper()
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	check(t, err)
-	g := &Google{identity: newIdentity(t), key: key, redirects: redirects}
+	g := &Google{identity: newIdentity(t), key: key}
 	g.mux.HandleFunc("GET /authorize", func(w http.ResponseWriter, r *http.Request) {
 		q := r.URL.Query()
-		if !g.knows(q.Get("redirect_uri")) {
+		// It may lead back to any address on the same machine (the page native-app, "Loopback IP address").
+		if u, err := url.Parse(q.Get("redirect_uri")); err != nil || u.Scheme != "http" || u.Hostname() != "127.0.0.1" && u.Hostname() != "localhost" {
 			http.Error(w, "Error 400: redirect_uri_mismatch", http.StatusBadRequest)
 			return
 		}
 		// The page web-server: a refresh token comes with the first consent, later ones only if the person is asked again.
 		g.authorize(w, r, q.Get("access_type") == "offline" && q.Get("prompt") == "consent")
 	})
-	g.mux.HandleFunc("POST /token", g.token)
+	g.onToken(g.token)
 	return g
-}
-
-// knows reports whether a sign-in may lead back to an address. For a desktop application, that is any on the same machine
-// (the page native-app, "Loopback IP address").
-func (s *Google) knows(redirect string) bool {
-	if len(s.redirects) > 0 {
-		return slices.Contains(s.redirects, redirect)
-	}
-	u, err := url.Parse(redirect)
-	return err == nil && u.Scheme == "http" && (u.Hostname() == "127.0.0.1" || u.Hostname() == "localhost")
 }
 
 // Delegate has an administrator allow the service account to act for everybody, with these scopes.
@@ -88,80 +76,55 @@ func (s *Google) ServiceAccountKey() string {
 	return string(file)
 }
 
-func (s *Google) token(w http.ResponseWriter, r *http.Request) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	kind := r.PostFormValue("grant_type")
-	s.asked[kind]++
-	wrong := func(status int, code, text string) {
-		say(w, status, map[string]string{"error": code, "error_description": text})
-	}
-	if kind == jwtGrant {
-		owner, scopes, code, text := s.assertion(r.PostFormValue("assertion"))
-		if code != "" {
-			wrong(map[bool]int{true: http.StatusUnauthorized, false: http.StatusBadRequest}[code == "unauthorized_client"], code, text)
-			return
-		}
-		s.issue(w, grant{owner: owner, scopes: scopes}, false)
-		return
-	}
-	// A desktop application has a secret, too, and has to send it (docs.rs/pidge-gmail has it from practice).
-	if r.PostFormValue("client_id") != ClientID || r.PostFormValue("client_secret") != ClientSecret {
-		wrong(http.StatusUnauthorized, "invalid_client", "Unauthorized")
-		return
-	}
-	switch kind {
-	case "authorization_code":
-		a, ok := s.redeem(r)
-		if !ok {
-			wrong(http.StatusBadRequest, "invalid_grant", "Bad Request")
-			return
-		}
-		s.issue(w, a.grant, a.offline)
-	case "refresh_token": // the answer has no other refresh token
-		g, ok := s.refresh[r.PostFormValue("refresh_token")]
-		if !ok {
-			wrong(http.StatusBadRequest, "invalid_grant", "Token has been expired or revoked.")
-			return
-		}
-		s.issue(w, g, false)
+func (s *Google) token(w http.ResponseWriter, r *http.Request, kind string) {
+	switch g, ok := s.redeem(r, kind); {
+	case kind == jwtGrant:
+		s.assertion(w, r.PostFormValue("assertion"))
+	case !isRegistered(r): // a desktop application has a secret, too, and has to send it (docs.rs/pidge-gmail has it from practice)
+		deny(w, http.StatusUnauthorized, "invalid_client", "Unauthorized")
+	case kind != codeGrant && kind != refreshGrant:
+		deny(w, http.StatusBadRequest, "unsupported_grant_type", "Invalid grant_type: "+kind)
+	case ok:
+		g.offline = g.offline && kind == codeGrant // the answer to a refresh token has no other one
+		s.issue(w, g)
+	case kind == codeGrant:
+		deny(w, http.StatusBadRequest, "invalid_grant", "Bad Request")
 	default:
-		wrong(http.StatusBadRequest, "unsupported_grant_type", "Invalid grant_type: "+kind)
+		deny(w, http.StatusBadRequest, "invalid_grant", "Token has been expired or revoked.")
 	}
 }
 
-// assertion judges the signed request of a service account (the page service-account, "JWT error codes"). The caller must hold mu.
-func (s *Google) assertion(token string) (owner string, scopes []string, code, text string) {
-	const invalid = "invalid_grant"
-	parts := strings.Split(token, ".")
-	if len(parts) != 3 {
-		return "", nil, "invalid_request", "Bad Request"
-	}
-	signature, errS := base64.RawURLEncoding.DecodeString(parts[2])
-	raw, errC := base64.RawURLEncoding.DecodeString(parts[1])
-	sum := sha256.Sum256([]byte(parts[0] + "." + parts[1]))
-	if errS != nil || errC != nil || rsa.VerifyPKCS1v15(&s.key.PublicKey, crypto.SHA256, sum[:], signature) != nil {
-		return "", nil, invalid, "Invalid JWT Signature."
-	}
+// assertion answers the signed request of a service account (the page service-account, "JWT error codes"). The caller must hold mu.
+func (s *Google) assertion(w http.ResponseWriter, token string) {
 	var claims struct {
 		Iss, Scope, Aud, Sub string
 		Iat, Exp             int64
 	}
-	if err := json.Unmarshal(raw, &claims); err != nil || claims.Iss != serviceEmail || claims.Aud != s.URL("token") {
-		return "", nil, invalid, "Invalid JWT: Failed audience check."
+	parts := strings.Split(token, ".")
+	if len(parts) != 3 {
+		deny(w, http.StatusBadRequest, "invalid_request", "Bad Request")
+		return
 	}
-	issued, expires := time.Unix(claims.Iat, 0), time.Unix(claims.Exp, 0)
-	if time.Now().After(expires) || expires.Sub(issued) > time.Hour {
-		return "", nil, invalid, "Invalid JWT: Token must be a short-lived token (60 minutes) and in a reasonable timeframe. Check your iat and exp values in the JWT claim."
+	signature, errS := base64.RawURLEncoding.DecodeString(parts[2])
+	raw, errC := base64.RawURLEncoding.DecodeString(parts[1])
+	errJ := json.Unmarshal(raw, &claims)
+	sum := sha256.Sum256([]byte(parts[0] + "." + parts[1]))
+	scopes, expires := strings.Fields(claims.Scope), time.Unix(claims.Exp, 0)
+	invalid := func(text string) { deny(w, http.StatusBadRequest, "invalid_grant", text) }
+	switch {
+	case errS != nil || errC != nil || rsa.VerifyPKCS1v15(&s.key.PublicKey, crypto.SHA256, sum[:], signature) != nil:
+		invalid("Invalid JWT Signature.")
+	case errJ != nil || claims.Iss != serviceEmail || claims.Aud != s.URL("token"):
+		invalid("Invalid JWT: Failed audience check.")
+	case time.Now().After(expires) || expires.Sub(time.Unix(claims.Iat, 0)) > time.Hour:
+		invalid("Invalid JWT: Token must be a short-lived token (60 minutes) and in a reasonable timeframe. Check your iat and exp values in the JWT claim.")
+	case len(scopes) == 0 || slices.ContainsFunc(scopes, func(scope string) bool { return !slices.Contains(s.allowed, scope) }):
+		deny(w, http.StatusUnauthorized, "unauthorized_client", "Client is unauthorized to retrieve access tokens using this method, or client not authorized for any of the scopes requested.")
+	case !strings.HasSuffix(claims.Sub, "@desk.test"):
+		invalid("Invalid email or User ID")
+	default:
+		s.issue(w, grant{owner: claims.Sub, scopes: scopes})
 	}
-	scopes = strings.Fields(claims.Scope)
-	if len(scopes) == 0 || slices.ContainsFunc(scopes, func(scope string) bool { return !slices.Contains(s.allowed, scope) }) {
-		return "", nil, "unauthorized_client", "Client is unauthorized to retrieve access tokens using this method, or client not authorized for any of the scopes requested."
-	}
-	if !strings.HasSuffix(claims.Sub, "@desk.test") {
-		return "", nil, invalid, "Invalid email or User ID"
-	}
-	return claims.Sub, scopes, "", ""
 }
 
 // Authenticate judges sign-ins at a stand-in for Gmail by their access tokens (XOAUTH2). The name has to be that of the token's owner, over IMAP

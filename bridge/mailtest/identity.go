@@ -4,8 +4,6 @@ package mailtest
 
 import (
 	"crypto/rand"
-	"crypto/sha256"
-	"encoding/base64"
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
@@ -15,6 +13,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"golang.org/x/oauth2"
 )
 
 // identity is what the stand-ins for sign-in services have in common. They issue tokens over HTTP on loopback.
@@ -26,28 +26,23 @@ type identity struct {
 	mu      sync.Mutex
 	access  map[string]grant
 	refresh map[string]grant
-	codes   map[string]authorization
+	codes   map[string]grant
 	devices map[string]*grant // by code; without an owner until somebody has typed it
 	asked   map[string]int    // requests for tokens, by grant type
-	secrets int               // requests that had a client secret
 }
 
-// grant is what a token stands for.
+// grant is what a token or a code stands for.
 type grant struct {
 	owner   string // the address of whoever signed in; "" = an application
 	scopes  []string
 	public  bool // it was issued to a public client
+	offline bool // a refresh token is wanted
 	expires time.Time
+
+	redirect, challenge string // of a sign-in on a page
 }
 
 func (g grant) allows(scope string) bool { return slices.Contains(g.scopes, scope) }
-
-// authorization is a sign-in on a page, for which there is a code.
-type authorization struct {
-	grant
-	redirect, challenge string
-	offline             bool // a refresh token is wanted
-}
 
 // The clients that are registered at the stand-ins.
 const (
@@ -55,7 +50,14 @@ const (
 	ClientSecret = "client secret"
 )
 
-const deviceGrant = "urn:ietf:params:oauth:grant-type:device_code"
+// The grant types of requests for tokens.
+const (
+	codeGrant    = "authorization_code"
+	refreshGrant = "refresh_token"
+	appGrant     = "client_credentials"
+	deviceGrant  = "urn:ietf:params:oauth:grant-type:device_code"
+	jwtGrant     = "urn:ietf:params:oauth:grant-type:jwt-bearer"
+)
 
 // tokenLife is how long access tokens are valid.
 const tokenLife = time.Hour
@@ -66,8 +68,19 @@ func newIdentity(t testing.TB) *identity {
 	t.Cleanup(server.Close)
 	return &identity{
 		t: t, mux: mux, server: server,
-		access: map[string]grant{}, refresh: map[string]grant{}, codes: map[string]authorization{}, devices: map[string]*grant{}, asked: map[string]int{},
+		access: map[string]grant{}, refresh: map[string]grant{}, codes: map[string]grant{}, devices: map[string]*grant{}, asked: map[string]int{},
 	}
+}
+
+// onToken counts the requests for tokens, and has f answer them by their grant type. It holds mu meanwhile.
+func (s *identity) onToken(f func(w http.ResponseWriter, r *http.Request, kind string)) {
+	s.mux.HandleFunc("POST /token", func(w http.ResponseWriter, r *http.Request) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		kind := r.PostFormValue("grant_type")
+		s.asked[kind]++
+		f(w, r, kind)
+	})
 }
 
 // URL returns the address of a service, such as "authorize" or "token".
@@ -78,13 +91,6 @@ func (s *identity) Asked(grantType string) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.asked[grantType]
-}
-
-// Secrets returns how many requests for tokens had a client secret.
-func (s *identity) Secrets() int {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.secrets
 }
 
 // Revoke ends all access tokens, and with everything the refresh tokens too.
@@ -135,21 +141,24 @@ func (s *identity) authorize(w http.ResponseWriter, r *http.Request, offline boo
 	}
 	code := rand.Text()
 	s.mu.Lock()
-	s.codes[code] = authorization{
-		grant: grant{owner: q.Get("signed_in"), scopes: strings.Fields(q.Get("scope"))}, redirect: q.Get("redirect_uri"), challenge: q.Get("code_challenge"), offline: offline,
+	s.codes[code] = grant{
+		owner: q.Get("signed_in"), scopes: strings.Fields(q.Get("scope")), redirect: q.Get("redirect_uri"), challenge: q.Get("code_challenge"), offline: offline,
 	}
 	s.mu.Unlock()
 	back.RawQuery = url.Values{"code": {code}, "state": {q.Get("state")}}.Encode()
 	http.Redirect(w, r, back.String(), http.StatusFound)
 }
 
-// redeem returns the sign-in of a code, which works once. The caller must hold mu.
-func (s *identity) redeem(r *http.Request) (authorization, bool) {
+// redeem returns what the refresh token of a request stands for, or its code, which works once. The caller must hold mu.
+func (s *identity) redeem(r *http.Request, kind string) (g grant, ok bool) {
+	if kind == refreshGrant {
+		g, ok = s.refresh[r.PostFormValue("refresh_token")]
+		return g, ok
+	}
 	code := r.PostFormValue("code")
-	a, ok := s.codes[code]
+	g, ok = s.codes[code]
 	delete(s.codes, code)
-	sum := sha256.Sum256([]byte(r.PostFormValue("code_verifier")))
-	return a, ok && base64.RawURLEncoding.EncodeToString(sum[:]) == a.challenge && r.PostFormValue("redirect_uri") == a.redirect
+	return g, ok && oauth2.S256ChallengeFromVerifier(r.PostFormValue("code_verifier")) == g.challenge && r.PostFormValue("redirect_uri") == g.redirect
 }
 
 // newDevice returns the code of a device at which somebody is to sign in.
@@ -171,12 +180,12 @@ func (s *identity) TypeCode(person string) {
 }
 
 // issue answers with a new access token, and with a refresh token if one is wanted. The caller must hold mu.
-func (s *identity) issue(w http.ResponseWriter, g grant, offline bool) {
+func (s *identity) issue(w http.ResponseWriter, g grant) {
 	access, refresh := rand.Text()+rand.Text(), rand.Text()+rand.Text()
 	g.expires = time.Now().Add(tokenLife)
 	s.access[access] = g
 	answer := map[string]any{"token_type": "Bearer", "access_token": access, "expires_in": int(tokenLife / time.Second), "scope": strings.Join(g.scopes, " ")}
-	if offline {
+	if g.offline {
 		s.refresh[refresh], answer["refresh_token"] = g, refresh
 	}
 	say(w, http.StatusOK, answer)
@@ -186,4 +195,14 @@ func say(w http.ResponseWriter, status int, v any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
 	_ = json.NewEncoder(w).Encode(v) // the test sees what is missing
+}
+
+// isRegistered reports whether a request comes from the client that is registered, with its secret.
+func isRegistered(r *http.Request) bool {
+	return r.PostFormValue("client_id") == ClientID && r.PostFormValue("client_secret") == ClientSecret
+}
+
+// deny answers with an error (RFC 6749 §5.2).
+func deny(w http.ResponseWriter, status int, code, text string) {
+	say(w, status, map[string]string{"error": code, "error_description": text})
 }

@@ -21,6 +21,7 @@ import (
 type Microsoft struct {
 	*identity
 	// guarded by mu
+	secrets  int // requests for tokens that had a client secret
 	slower   int
 	throttle int                    // requests that get 429
 	requests map[string][]time.Time // for tokens, of the last five minutes
@@ -52,8 +53,15 @@ func StartMicrosoft(t testing.TB) *Microsoft {
 		m.authorize(w, r, slices.Contains(strings.Fields(r.URL.Query().Get("scope")), "offline_access"))
 	})
 	m.mux.HandleFunc("POST /devicecode", m.device)
-	m.mux.HandleFunc("POST /token", m.token)
+	m.onToken(m.token)
 	return m
+}
+
+// Secrets returns how many requests for tokens had a client secret.
+func (m *Microsoft) Secrets() int {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.secrets
 }
 
 // DisableSMTP turns authenticated SMTP off for a mailbox, or on again.
@@ -84,88 +92,54 @@ func (m *Microsoft) device(w http.ResponseWriter, r *http.Request) {
 		refuse(w, http.StatusBadRequest, "invalid_request", 900144, "The request body must contain the following parameter: 'scope'.")
 		return
 	}
-	code := m.newDevice(grant{scopes: scopes, public: true})
+	code := m.newDevice(grant{scopes: scopes, public: true, offline: slices.Contains(scopes, "offline_access")})
 	say(w, http.StatusOK, map[string]any{
 		"device_code": code, "user_code": "ABCDEFGHJ", "verification_uri": m.URL("deviceauth"), "expires_in": 900, "interval": 5,
 		"message": "To sign in, use a web browser to open the page and enter the code ABCDEFGHJ to authenticate.",
 	})
 }
 
-func (m *Microsoft) token(w http.ResponseWriter, r *http.Request) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	kind, secret := r.PostFormValue("grant_type"), r.PostFormValue("client_secret")
-	m.asked[kind]++
+func (m *Microsoft) token(w http.ResponseWriter, r *http.Request, kind string) {
+	client, secret, scope := r.PostFormValue("client_id"), r.PostFormValue("client_secret"), r.PostFormValue("scope")
 	if secret != "" {
 		m.secrets++
 	}
-	if r.PostFormValue("client_id") != ClientID {
-		refuse(w, http.StatusBadRequest, "unauthorized_client", 700016, "Application with identifier '"+r.PostFormValue("client_id")+"' was not found in the directory 'Library'.")
-		return
-	}
-	switch kind {
-	case deviceGrant:
+	switch g, ok := m.redeem(r, kind); { // a refresh token stays valid (the page refresh-tokens)
+	case client != ClientID:
+		refuse(w, http.StatusBadRequest, "unauthorized_client", 700016, "Application with identifier '"+client+"' was not found in the directory 'Library'.")
+	case kind == deviceGrant:
 		m.deviceToken(w, r)
-		return
-	case "client_credentials":
-		if m.throttle > 0 { // learn.microsoft.com/entra/msal/dotnet/advanced/client-and-server-throttling
-			m.throttle--
-			w.Header().Set("Retry-After", "60")
-			http.Error(w, "", http.StatusTooManyRequests)
-			return
-		}
-		if confidential(w, secret) {
-			m.issue(w, grant{scopes: strings.Fields(r.PostFormValue("scope"))}, false)
-		}
-		return
-	}
-	if m.loops(kind + " " + r.PostFormValue("scope")) {
-		// The page reference-breaking-changes, "Looping clients will be interrupted".
+	case kind == appGrant && m.throttle > 0: // learn.microsoft.com/entra/msal/dotnet/advanced/client-and-server-throttling
+		m.throttle--
+		w.Header().Set("Retry-After", "60")
+		http.Error(w, "", http.StatusTooManyRequests)
+	case kind == appGrant:
+		m.issueFor(w, secret, grant{scopes: strings.Fields(scope)})
+	case m.loops(kind + " " + scope): // the page reference-breaking-changes, "Looping clients will be interrupted"
 		refuse(w, http.StatusBadRequest, "invalid_grant", 50196, "The server terminated an operation because it encountered a client request loop. Please contact your app vendor.")
-		return
-	}
-	var g grant
-	offline := true
-	switch kind {
-	case "authorization_code":
-		a, ok := m.redeem(r)
-		if !ok {
-			refuse(w, http.StatusBadRequest, "invalid_grant", 54005, "OAuth2 Authorization code was already redeemed, please retry with a new valid code or use an existing refresh token.")
-			return
-		}
-		g, offline = a.grant, a.offline
-	case "refresh_token":
-		// The old token stays valid (the page refresh-tokens).
-		var ok bool
-		if g, ok = m.refresh[r.PostFormValue("refresh_token")]; !ok {
-			refuse(w, http.StatusBadRequest, "invalid_grant", 50173, "The provided grant has expired due to it being revoked, a fresh auth token is needed.")
-			return
-		}
-	default:
+	case kind != codeGrant && kind != refreshGrant:
 		refuse(w, http.StatusBadRequest, "unsupported_grant_type", 70003, "The app requested an unsupported grant type '"+kind+"'.")
-		return
-	}
-	// github.com/canonical/authd/issues/1881, github.com/simonrob/email-oauth2-proxy/issues/363
-	if g.public && secret != "" {
-		refuse(w, http.StatusUnauthorized, "invalid_client", 700025, "Client is public so neither 'client_assertion' nor 'client_secret' should be presented.")
-		return
-	}
-	if g.public || confidential(w, secret) {
-		m.issue(w, g, offline)
+	case ok:
+		m.issueFor(w, secret, g)
+	case kind == codeGrant:
+		refuse(w, http.StatusBadRequest, "invalid_grant", 54005, "OAuth2 Authorization code was already redeemed, please retry with a new valid code or use an existing refresh token.")
+	default:
+		refuse(w, http.StatusBadRequest, "invalid_grant", 50173, "The provided grant has expired due to it being revoked, a fresh auth token is needed.")
 	}
 }
 
-// confidential checks the secret of a confidential client.
-func confidential(w http.ResponseWriter, secret string) bool {
-	switch secret {
-	case ClientSecret:
-		return true
-	case "":
+// issueFor issues tokens to a confidential client with its secret, and to a public one without any. The caller must hold mu.
+func (m *Microsoft) issueFor(w http.ResponseWriter, secret string, g grant) {
+	switch {
+	case g.public && secret != "": // github.com/canonical/authd/issues/1881, github.com/simonrob/email-oauth2-proxy/issues/363
+		refuse(w, http.StatusUnauthorized, "invalid_client", 700025, "Client is public so neither 'client_assertion' nor 'client_secret' should be presented.")
+	case g.public, secret == ClientSecret:
+		m.issue(w, g)
+	case secret == "":
 		refuse(w, http.StatusUnauthorized, "invalid_client", 7000218, "The request body must contain the following parameter: 'client_assertion' or 'client_secret'.")
 	default:
 		refuse(w, http.StatusUnauthorized, "invalid_client", 7000215, "Invalid client secret provided. Ensure the secret being sent in the request is the client secret value, not the client secret ID.")
 	}
-	return false
 }
 
 // deviceToken answers the question whether a code has been typed. It takes no notice of a secret (github.com/canonical/authd/issues/1881).
@@ -183,7 +157,7 @@ func (m *Microsoft) deviceToken(w http.ResponseWriter, r *http.Request) {
 		refuse(w, http.StatusBadRequest, "authorization_pending", 70016, "OAuth 2.0 device flow error. Authorization is pending. Continue polling.")
 	default:
 		delete(m.devices, code)
-		m.issue(w, *d, d.allows("offline_access"))
+		m.issue(w, *d)
 	}
 }
 
@@ -202,21 +176,13 @@ func refuse(w http.ResponseWriter, status int, code string, number int, text str
 	})
 }
 
-// mailboxOf finds a mailbox by its address; "" = there is none. The caller must hold mu.
-func (m *Microsoft) mailboxOf(address string) string {
-	if address = strings.ToLower(address); m.people[address] == nil {
-		return ""
-	}
-	return address
-}
-
 // Authenticate judges sign-ins at a stand-in for Exchange by their access tokens (XOAUTH2). Exchange Online accepts no passwords.
 func (m *Microsoft) Authenticate(x SignIn) (mailbox string, err error) {
 	g, ok := m.valid(x.Token)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	mailbox = m.mailboxOf(x.User)
-	if !ok || mailbox == "" {
+	mailbox, g.owner = strings.ToLower(x.User), strings.ToLower(g.owner)
+	if !ok || m.people[mailbox] == nil {
 		return "", errWrong
 	}
 	if x.Submission {
@@ -228,11 +194,10 @@ func (m *Microsoft) Authenticate(x SignIn) (mailbox string, err error) {
 // opens judges a sign-in over IMAP. It opens the mailbox that it names, whoever the token belongs to ("SASL XOAUTH2 authentication for shared
 // mailboxes" on the page about OAuth for IMAP). The caller must hold mu.
 func (m *Microsoft) opens(g grant, mailbox string) error {
-	owner := m.mailboxOf(g.owner)
-	switch {
-	case owner == "" && !g.allows(appScope), owner != "" && !g.allows(imapScope):
+	switch owner := m.people[g.owner]; {
+	case owner == nil && !g.allows(appScope), owner != nil && !g.allows(imapScope):
 		return errWrong
-	case owner == mailbox, owner == "" && m.people[mailbox].appOpens, owner != "" && slices.Contains(m.people[owner].mayOpen, mailbox):
+	case g.owner == mailbox, owner == nil && m.people[mailbox].appOpens, owner != nil && slices.Contains(owner.mayOpen, mailbox):
 		return nil
 	}
 	return ErrNotConnected
@@ -248,7 +213,7 @@ func (m *Microsoft) submits(g grant, mailbox string) error {
 			Code: 535, EnhancedCode: smtp.EnhancedCode{5, 7, 139},
 			Message: "Authentication unsuccessful, SmtpClientAuthentication is disabled for the Tenant. Visit https://aka.ms/smtp_auth_disabled for more information.",
 		}
-	case g.owner == "" && g.allows(appScope) && p.appOpens, g.allows(smtpScope) && m.mailboxOf(g.owner) == mailbox:
+	case g.owner == "" && g.allows(appScope) && p.appOpens, g.allows(smtpScope) && g.owner == mailbox:
 		return nil
 	}
 	return errWrong

@@ -20,7 +20,7 @@ func StartProvider(t testing.TB) *Provider {
 	p := &Provider{identity: newIdentity(t)}
 	p.mux.HandleFunc("GET /authorize", func(w http.ResponseWriter, r *http.Request) { p.authorize(w, r, true) })
 	p.mux.HandleFunc("POST /device", p.device)
-	p.mux.HandleFunc("POST /token", p.token)
+	p.onToken(p.token)
 	p.mux.HandleFunc("POST /introspect", p.introspect)
 	return p
 }
@@ -40,54 +40,37 @@ func (p *Provider) Good(token string) bool {
 
 func (p *Provider) device(w http.ResponseWriter, _ *http.Request) {
 	say(w, http.StatusOK, map[string]any{
-		"device_code": p.newDevice(grant{}), "user_code": "ABCD-EFGH", "verification_uri": p.URL("type-it"), "expires_in": 900, "interval": 1,
+		"device_code": p.newDevice(grant{offline: true}), "user_code": "ABCD-EFGH", "verification_uri": p.URL("type-it"), "expires_in": 900, "interval": 1,
 	})
 }
 
-func (p *Provider) token(w http.ResponseWriter, r *http.Request) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	kind := r.PostFormValue("grant_type")
-	p.asked[kind]++
-	if p.down {
+func (p *Provider) token(w http.ResponseWriter, r *http.Request, kind string) {
+	wrong := func(code string) { deny(w, http.StatusBadRequest, code, "AADSTS1: "+code+"\r\nTrace ID: 1") }
+	switch device := p.devices[r.PostFormValue("device_code")]; {
+	case p.down:
 		http.Error(w, "away", http.StatusServiceUnavailable)
-		return
-	}
-	if code := p.refusal(r); code != "" {
-		say(w, http.StatusBadRequest, map[string]any{"error": code, "error_description": "AADSTS1: " + code + "\r\nTrace ID: 1"})
-		return
-	}
-	p.issue(w, grant{}, kind != "client_credentials")
-}
-
-// refusal uses up what a request for tokens shows, and returns the error that it gets; "" = none. The caller must hold mu.
-func (p *Provider) refusal(r *http.Request) string {
-	if r.PostFormValue("client_id") != ClientID || r.PostFormValue("client_secret") != ClientSecret {
-		return "invalid_client"
-	}
-	switch r.PostFormValue("grant_type") {
-	case "authorization_code":
-		if _, ok := p.redeem(r); !ok {
-			return "invalid_grant"
-		}
-	case "refresh_token":
-		if _, ok := p.refresh[r.PostFormValue("refresh_token")]; !ok {
-			return "invalid_grant"
+	case !isRegistered(r):
+		wrong("invalid_client")
+	case kind == appGrant:
+		p.issue(w, grant{})
+	case kind == codeGrant, kind == refreshGrant:
+		g, ok := p.redeem(r, kind)
+		if !ok {
+			wrong("invalid_grant")
+			return
 		}
 		delete(p.refresh, r.PostFormValue("refresh_token"))
-	case deviceGrant:
-		switch d := p.devices[r.PostFormValue("device_code")]; {
-		case d == nil:
-			return "expired_token"
-		case d.owner == "":
-			return "authorization_pending"
-		}
-		delete(p.devices, r.PostFormValue("device_code"))
-	case "client_credentials":
+		p.issue(w, g)
+	case kind != deviceGrant:
+		wrong("unsupported_grant_type")
+	case device == nil:
+		wrong("expired_token")
+	case device.owner == "":
+		wrong("authorization_pending")
 	default:
-		return "unsupported_grant_type"
+		delete(p.devices, r.PostFormValue("device_code"))
+		p.issue(w, *device)
 	}
-	return ""
 }
 
 func (p *Provider) introspect(w http.ResponseWriter, r *http.Request) {
