@@ -116,5 +116,17 @@ func (s Sent) block(lang, between string, bold func(string) string, mail func(st
 	}, between)
 }
 
+// named returns what puts the names, addresses and subject of a mail in place of NAME, ADDR, PATRON, SELF and SUBJECT.
+func (s Sent) named(escape func(string) string) *strings.Replacer {
+	return strings.NewReplacer("NAME", escape(s.Name), "ADDR", s.Addr, "PATRON", escape(s.To), "SELF", s.ToAddr, "SUBJECT", escape(s.Subject))
+}
+
+// plain is the manner of programs that write plain text: the answer, their own lines, and the mail as they quote it.
+func plain(head string, quote func(string) string) func(string, Sent) (string, string) {
+	return func(text string, s Sent) (string, string) {
+		return text + "\n\n" + s.named(same).Replace(head) + quote(s.Text) + "\n", ""
+	}
+}
+
 func same(s string) string   { return s }
 func strong(s string) string { return "<b>" + e(s) + "</b>" }

@@ -10,15 +10,9 @@ import (
 // RareClients are programs that few people use, and old ones.
 func RareClients() []Client {
 	var all clients
-	plain := func(head string, quote func(string) string) func(string, Sent) (string, string) {
-		return func(text string, s Sent) (string, string) {
-			return text + "\n\n" + strings.NewReplacer("NAME", s.Name, "ADDR", s.Addr, "PATRON", s.To, "SELF", s.ToAddr, "SUBJECT", s.Subject).Replace(head) + quote(s.Text) + "\n", ""
-		}
-	}
 	page := func(line, open, end string) func(string, Sent) (string, string) {
 		return func(text string, s Sent) (string, string) {
-			r := strings.NewReplacer("NAME", e(s.Name), "ADDR", s.Addr, "PATRON", e(s.To), "SELF", s.ToAddr, "SUBJECT", e(s.Subject))
-			return "", "<html><body>" + each(text, line, "<br>", "</div>") + r.Replace(open) + s.HTML + end + "</body></html>"
+			return "", "<html><body>" + each(text, line, "<br>", "</div>") + s.named(e).Replace(open) + s.HTML + end + "</body></html>"
 		}
 	}
 	all.add("T-Online", plain("-----Original-Nachricht-----\nBetreff: SUBJECT\nDatum: 2026-12-18T09:14:00+0100\nVon: \"NAME\" <ADDR>\nAn: \"PATRON\" <SELF>\n\n", same))

@@ -80,18 +80,14 @@ func Clients() []Client {
 
 // moreClients are less common programs.
 func moreClients() (all clients) {
-	plain := func(intro string) func(string, Sent) (string, string) {
-		return func(text string, s Sent) (string, string) {
-			return text + "\n\n" + fmt.Sprintf(intro, s.Name, s.Addr) + "\n" + marked(wrapped(s.Text, 72)) + "\n", ""
-		}
-	}
-	all.add("Mutt", plain("On Fri, Dec 18, 2026 at 09:14:00AM +0000, %s <%s> wrote:"))
-	all.add("Evolution", plain("On Fri, 2026-12-18 at 09:14 +0000, %s <%s> wrote:"))
-	all.add("KMail", plain("On Friday, 18 December 2026 09:14:00 CET %s <%s> wrote:"))
-	all.add("Claws", plain("On Fri, 18 Dec 2026 09:14:00 +0000\n%s <%s> wrote:\n"))
-	all.add("Horde, German", plain("Zitat von %s <%s>:\n"))
-	all.add("Horde", plain("Quoting %s <%s>:\n"))
-	all.add("Roundcube, plain", plain("On 2026-12-18 09:14, %[1]s wrote:"))
+	narrow := func(s string) string { return marked(wrapped(s, 72)) }
+	all.add("Mutt", plain("On Fri, Dec 18, 2026 at 09:14:00AM +0000, NAME <ADDR> wrote:\n", narrow))
+	all.add("Evolution", plain("On Fri, 2026-12-18 at 09:14 +0000, NAME <ADDR> wrote:\n", narrow))
+	all.add("KMail", plain("On Friday, 18 December 2026 09:14:00 CET NAME <ADDR> wrote:\n", narrow))
+	all.add("Claws", plain("On Fri, 18 Dec 2026 09:14:00 +0000\nNAME <ADDR> wrote:\n\n", narrow))
+	all.add("Horde, German", plain("Zitat von NAME <ADDR>:\n\n", narrow))
+	all.add("Horde", plain("Quoting NAME <ADDR>:\n\n", narrow))
+	all.add("Roundcube, plain", plain("On 2026-12-18 09:14, NAME wrote:\n", narrow))
 	all.add("Roundcube", func(text string, s Sent) (string, string) {
 		return "", "<html><body><p>" + strings.ReplaceAll(br(text), "<br><br>", "</p>\n<p>") + `</p><p id="reply-intro">On 2026-12-18 09:14, ` + e(s.Name) + ` wrote:</p><blockquote type="cite" style="padding: 0 0.4em; border-left: #1010ff 2px solid; margin: 0"><div id="replybody1">` + s.HTML + "</div></blockquote></body></html>"
 	})
@@ -132,7 +128,7 @@ func moreClients() (all clients) {
 	all.add("Orange", func(text string, s Sent) (string, string) {
 		return text + "\n\n\n> Message du 18/12/26 09:14\n> De : \"" + s.Name + "\" <" + s.Addr + ">\n> A : " + s.ToAddr + "\n> Copie à : \n> Objet : " + s.Subject + "\n>\n" + marked(s.Text), ""
 	})
-	all.add("Free, webmail", plain("Le 18/12/2026 à 09:14, %s <%s> a écrit :\n"))
+	all.add("Free, webmail", plain("Le 18/12/2026 à 09:14, NAME <ADDR> a écrit :\n\n", narrow))
 	all.add("Libero", func(text string, s Sent) (string, string) {
 		return "", `<html><head></head><body><p>` + br(text) + `</p><br><blockquote type="cite" style="border-left:1px solid #999;padding-left:10px;">Il 18/12/2026 09:14 CET ` + e(s.Name+" <"+s.Addr+">") + ` ha scritto:<br>&nbsp;<br>&nbsp;` + s.HTML + "</blockquote></body></html>"
 	})

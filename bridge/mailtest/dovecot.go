@@ -37,8 +37,7 @@ type Dovecot struct {
 // StartDovecot starts one. Settings are further lines of its configuration.
 func StartDovecot(t testing.TB, settings ...string) *Dovecot {
 	t.Helper()
-	NeedRoot(t)
-	Need(t, "dovecot", "/usr/lib/dovecot/lmtp", "/usr/lib/dovecot/imap") // from dovecot-lmtpd and dovecot-imapd
+	needServer(t, "dovecot", "/usr/lib/dovecot/lmtp", "/usr/lib/dovecot/imap") // from dovecot-lmtpd and dovecot-imapd
 	d := &Dovecot{t: t, Dir: folder(t), IMAP: FreePort(t), LMTP: FreePort(t)}
 	d.AuthSocket, d.conf = filepath.Join(d.Dir, "run", "auth-postfix"), filepath.Join(d.Dir, "dovecot.conf")
 	cert := testenv.NewCertificate(t, "localhost")

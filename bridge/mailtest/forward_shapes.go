@@ -3,7 +3,6 @@
 package mailtest
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -34,34 +33,25 @@ func Forwards() []Client {
 }
 
 // forwardPlain are the programs that put a line and some fields above the whole mail.
-func forwardPlain() []Client {
-	heads := map[string]string{
-		"Zimbra":                 "----- Forwarded Message -----\nFrom: \"%[1]s\" <%[2]s>\nTo: \"%[3]s\" <%[4]s>\nSent: Friday, December 18, 2026 9:14:00 AM\nSubject: %[5]s",
-		"Zimbra, French":         "----- Mail transféré -----\nDe: \"%[1]s\" <%[2]s>\nÀ: \"%[3]s\" <%[4]s>\nEnvoyé: Vendredi 18 Décembre 2026 09:14:00\nObjet: %[5]s",
-		"K-9":                    "-------- Original Message --------\nFrom: %[1]s <%[2]s>\nSent: December 18, 2026 9:14:00 AM UTC\nTo: %[4]s\nSubject: %[5]s",
-		"K-9, German":            "-------- Ursprüngliche Nachricht --------\nVon: %[1]s <%[2]s>\nGesendet: 18. Dezember 2026 09:14:00 MEZ\nAn: %[4]s\nBetreff: %[5]s",
-		"Roundcube":              "-------- Original Message --------\nSubject: %[5]s\nDate: 2026-12-18 09:14\nFrom: %[1]s <%[2]s>\nTo: %[4]s",
-		"Roundcube, Czech":       "-------- Původní zpráva --------\nPředmět: %[5]s\nDatum: 2026-12-18 09:14\nOd: %[1]s <%[2]s>\nKomu: %[4]s",
-		"Evolution":              "-------- Forwarded Message --------\nFrom: %[1]s <%[2]s>\nTo: %[3]s <%[4]s>\nSubject: %[5]s\nDate: Fri, 18 Dec 2026 09:14:00 +0000",
-		"KMail":                  "----------  Forwarded Message  ----------\n\nSubject: %[5]s\nDate: Friday, 18 December 2026, 09:14:00 CET\nFrom: %[1]s <%[2]s>\nTo: %[4]s",
-		"Claws":                  "Begin forwarded message:\n\nDate: Fri, 18 Dec 2026 09:14:00 +0000\nFrom: %[1]s <%[2]s>\nTo: %[4]s\nSubject: %[5]s\n\n",
-		"Mutt":                   "----- Forwarded message from %[1]s <%[2]s> -----\n\nDate: Fri, 18 Dec 2026 09:14:00 +0000\nFrom: %[1]s <%[2]s>\nTo: %[4]s\nSubject: %[5]s",
-		"Notes":                  "----- Forwarded by Mara Test/Patron on 18/12/2026 10:00 -----\n\nFrom:\t%[1]s <%[2]s>\nTo:\t%[4]s\nDate:\t18/12/2026 09:14\nSubject:\t%[5]s",
-		"eM Client":              "------ Forwarded Message ------\nFrom \"%[1]s\" <%[2]s>\nTo \"%[3]s\" <%[4]s>\nDate 18/12/2026 09:14:00\nSubject %[5]s",
-		"Fastmail":               "----- Original message -----\nFrom: %[1]s <%[2]s>\nTo: %[4]s\nSubject: %[5]s\nDate: Friday, 18 December 2026 9:14 AM",
-		"Zoho":                   "============ Forwarded message ============\nFrom: %[1]s <%[2]s>\nTo: <%[4]s>\nDate: Fri, 18 Dec 2026 09:14:00 +0000\nSubject: %[5]s\n============ Forwarded message ============",
-		"Mail.ru":                "-------- Пересылаемое сообщение --------\nОт: %[1]s <%[2]s>\nКому: %[4]s\nДата: Пятница, 18 декабря 2026, 9:14 +03:00\nТема: %[5]s",
-		"Yandex":                 "-------- Пересылаемое сообщение --------\n18.12.2026, 09:14, \"%[1]s\" <%[2]s>:",
-		"T-Online":               "-----Original-Nachricht-----\nBetreff: %[5]s\nDatum: 2026-12-18T09:14:00+0100\nVon: \"%[1]s\" <%[2]s>\nAn: \"%[4]s\" <%[4]s>",
-		"the sender's name only": "From: %[1]s\nSent: 18 December 2026 09:14\nTo: %[3]s\nSubject: %[5]s",
-	}
-	var all []Client
-	for _, name := range slices.Sorted(maps.Keys(heads)) {
-		all = append(all, Client{name, func(text string, s Sent) (string, string) {
-			head := strings.TrimRight(fmt.Sprintf(heads[name]+"%.0[1]s%.0[2]s%.0[3]s%.0[4]s%.0[5]s", s.Name, s.Addr, s.To, s.ToAddr, s.Subject), " ")
-			return text + "\n\n" + head + "\n\n" + s.Text + "\n", ""
-		}})
-	}
+func forwardPlain() (all clients) {
+	all.add("Zimbra", plain("----- Forwarded Message -----\nFrom: \"NAME\" <ADDR>\nTo: \"PATRON\" <SELF>\nSent: Friday, December 18, 2026 9:14:00 AM\nSubject: SUBJECT\n\n", same))
+	all.add("Zimbra, French", plain("----- Mail transféré -----\nDe: \"NAME\" <ADDR>\nÀ: \"PATRON\" <SELF>\nEnvoyé: Vendredi 18 Décembre 2026 09:14:00\nObjet: SUBJECT\n\n", same))
+	all.add("K-9", plain("-------- Original Message --------\nFrom: NAME <ADDR>\nSent: December 18, 2026 9:14:00 AM UTC\nTo: SELF\nSubject: SUBJECT\n\n", same))
+	all.add("K-9, German", plain("-------- Ursprüngliche Nachricht --------\nVon: NAME <ADDR>\nGesendet: 18. Dezember 2026 09:14:00 MEZ\nAn: SELF\nBetreff: SUBJECT\n\n", same))
+	all.add("Roundcube", plain("-------- Original Message --------\nSubject: SUBJECT\nDate: 2026-12-18 09:14\nFrom: NAME <ADDR>\nTo: SELF\n\n", same))
+	all.add("Roundcube, Czech", plain("-------- Původní zpráva --------\nPředmět: SUBJECT\nDatum: 2026-12-18 09:14\nOd: NAME <ADDR>\nKomu: SELF\n\n", same))
+	all.add("Evolution", plain("-------- Forwarded Message --------\nFrom: NAME <ADDR>\nTo: PATRON <SELF>\nSubject: SUBJECT\nDate: Fri, 18 Dec 2026 09:14:00 +0000\n\n", same))
+	all.add("KMail", plain("----------  Forwarded Message  ----------\n\nSubject: SUBJECT\nDate: Friday, 18 December 2026, 09:14:00 CET\nFrom: NAME <ADDR>\nTo: SELF\n\n", same))
+	all.add("Claws", plain("Begin forwarded message:\n\nDate: Fri, 18 Dec 2026 09:14:00 +0000\nFrom: NAME <ADDR>\nTo: SELF\nSubject: SUBJECT\n\n\n\n", same))
+	all.add("Mutt", plain("----- Forwarded message from NAME <ADDR> -----\n\nDate: Fri, 18 Dec 2026 09:14:00 +0000\nFrom: NAME <ADDR>\nTo: SELF\nSubject: SUBJECT\n\n", same))
+	all.add("Notes", plain("----- Forwarded by Mara Test/Patron on 18/12/2026 10:00 -----\n\nFrom:\tNAME <ADDR>\nTo:\tSELF\nDate:\t18/12/2026 09:14\nSubject:\tSUBJECT\n\n", same))
+	all.add("eM Client", plain("------ Forwarded Message ------\nFrom \"NAME\" <ADDR>\nTo \"PATRON\" <SELF>\nDate 18/12/2026 09:14:00\nSubject SUBJECT\n\n", same))
+	all.add("Fastmail", plain("----- Original message -----\nFrom: NAME <ADDR>\nTo: SELF\nSubject: SUBJECT\nDate: Friday, 18 December 2026 9:14 AM\n\n", same))
+	all.add("Zoho", plain("============ Forwarded message ============\nFrom: NAME <ADDR>\nTo: <SELF>\nDate: Fri, 18 Dec 2026 09:14:00 +0000\nSubject: SUBJECT\n============ Forwarded message ============\n\n", same))
+	all.add("Mail.ru", plain("-------- Пересылаемое сообщение --------\nОт: NAME <ADDR>\nКому: SELF\nДата: Пятница, 18 декабря 2026, 9:14 +03:00\nТема: SUBJECT\n\n", same))
+	all.add("Yandex", plain("-------- Пересылаемое сообщение --------\n18.12.2026, 09:14, \"NAME\" <ADDR>:\n\n", same))
+	all.add("T-Online", plain("-----Original-Nachricht-----\nBetreff: SUBJECT\nDatum: 2026-12-18T09:14:00+0100\nVon: \"NAME\" <ADDR>\nAn: \"SELF\" <SELF>\n\n", same))
+	all.add("the sender's name only", plain("From: NAME\nSent: 18 December 2026 09:14\nTo: PATRON\nSubject: SUBJECT\n\n", same))
 	return all
 }
 

@@ -33,10 +33,10 @@ func Need(t testing.TB, programs ...string) {
 	}
 }
 
-// NeedRoot skips the test unless it runs as root: Postfix and Dovecot drop to other users.
-func NeedRoot(t testing.TB) {
+// needServer is Need for Postfix and Dovecot, which drop to other users.
+func needServer(t testing.TB, programs ...string) {
 	t.Helper()
-	testenv.NeedRealClock(t)
+	Need(t, programs...)
 	if os.Getuid() != 0 {
 		testenv.Missing(t, "the mail servers can be started by root only")
 	}

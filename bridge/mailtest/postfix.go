@@ -27,8 +27,7 @@ type Postfix struct {
 // "lmtp:inet:127.0.0.1:2424"; "" = the mailbox desk. Settings are further lines of main.cf; CONF in them is its directory.
 func StartPostfix(t testing.TB, d *Dovecot, desk string, settings ...string) *Postfix {
 	t.Helper()
-	NeedRoot(t)
-	Need(t, "postfix")
+	needServer(t, "postfix")
 	p := &Postfix{t: t, Dir: folder(t), MX: FreePort(t), Submission: FreePort(t)}
 	p.conf = filepath.Join(p.Dir, "conf")
 	for _, dir := range []string{"spool", "data"} {
