@@ -10,10 +10,11 @@ import (
 	"crypto/tls"
 	"errors"
 	"net"
-	"net/netip"
 	"strings"
 	"time"
 	"unicode"
+
+	"refdesk/cluster/egress"
 
 	"github.com/emersion/go-sasl"
 )
@@ -29,7 +30,7 @@ const (
 // servers. Only on this machine may they go without.
 func Mode(mode, address string) string {
 	host, port, err := net.SplitHostPort(address)
-	if err == nil && (port == "465" || port == "993") && !(mode == NoTLS && Loopback(host)) {
+	if err == nil && (port == "465" || port == "993") && !(mode == NoTLS && egress.IsLoopback(host)) {
 		return TLS
 	}
 	return mode
@@ -106,7 +107,7 @@ func (s Server) SignIn(ctx context.Context, encrypted bool, offers func(mechanis
 	if s.Auth == nil {
 		return nil
 	}
-	if !encrypted && !Loopback(s.host()) {
+	if !encrypted && !egress.IsLoopback(s.host()) {
 		return &NotTriedError{errPlain}
 	}
 	client, err := s.Auth(ctx)
@@ -142,12 +143,6 @@ func (e *NotTriedError) Lasting() bool {
 func Lasting(err error) bool {
 	var says interface{ Lasting() bool }
 	return errors.As(err, &says) && says.Lasting()
-}
-
-// Loopback reports whether a host is this machine.
-func Loopback(host string) bool {
-	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && ip.IsLoopback()
 }
 
 // OneLine makes what a server said fit for a record: one line, at most 900 bytes.

@@ -20,9 +20,3 @@ func TestMode(t *testing.T) {
 		})
 	}
 }
-
-func TestLoopback(t *testing.T) {
-	if Loopback("mail.example") || Loopback("192.0.2.1") || !Loopback("127.0.0.1") || !Loopback("localhost") {
-		t.Error("loopback is this machine, and nothing else is")
-	}
-}

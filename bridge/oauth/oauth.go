@@ -18,9 +18,9 @@ import (
 	"net/url"
 	"time"
 
-	"golang.org/x/oauth2"
+	"refdesk/cluster/egress"
 
-	"refdesk/bridge/mailserver"
+	"golang.org/x/oauth2"
 )
 
 // The providers whose addresses are known.
@@ -154,7 +154,7 @@ func Safe(s string) bool {
 	if err != nil || u.Host == "" || u.User != nil || u.Fragment != "" {
 		return false
 	}
-	return u.Scheme == "https" || u.Scheme == "http" && mailserver.Loopback(u.Hostname())
+	return u.Scheme == "https" || u.Scheme == "http" && egress.IsLoopback(u.Hostname())
 }
 
 func (c Client) config(redirect string) *oauth2.Config {

@@ -4,7 +4,6 @@ package oauth
 
 import (
 	"errors"
-	"net/http"
 	"net/url"
 	"strings"
 	"testing"
@@ -166,18 +165,6 @@ func TestGoogleServiceAccount(t *testing.T) {
 		c.Secret = key
 		if err := c.Check(); !final(err) {
 			t.Errorf("%s is taken for a key: %v", name, err)
-		}
-	}
-}
-
-func TestRetryAfter(t *testing.T) {
-	now := time.Date(2026, 12, 21, 9, 0, 0, 0, time.UTC)
-	for s, want := range map[string]time.Duration{
-		"": 0, "60": time.Minute, " 60 ": time.Minute, "-1": 0, "soon": 0, "99999999999999999999": 0, "86400": longestWait,
-		now.Add(2 * time.Minute).Format(http.TimeFormat): 2 * time.Minute, now.Add(-time.Minute).Format(http.TimeFormat): 0,
-	} {
-		if got := retryAfter(s, now); got != want {
-			t.Errorf("%q: %s, want %s", s, got, want)
 		}
 	}
 }

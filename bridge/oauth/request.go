@@ -15,6 +15,8 @@ import (
 	"strings"
 	"time"
 
+	"refdesk/cluster/egress"
+
 	"golang.org/x/oauth2"
 )
 
@@ -93,23 +95,9 @@ func readAnswer(err error) (a answer) {
 	_ = json.Unmarshal(said.Body, &a) // some errors aren't JSON
 	a.Error, a.Description = cmp.Or(said.ErrorCode, a.Error), cmp.Or(said.ErrorDescription, a.Description)
 	if said.Response != nil {
-		a.Status, a.after = said.Response.StatusCode, retryAfter(said.Response.Header.Get("Retry-After"), time.Now())
+		a.Status, a.after = said.Response.StatusCode, egress.RetryAfter(said.Response.Header.Get("Retry-After"), time.Now())
 	}
 	return a
-}
-
-// longestWait is the most that a provider's Retry-After is heeded for.
-const longestWait = time.Hour
-
-// retryAfter reads the header of that name: seconds, or a date.
-func retryAfter(s string, now time.Time) time.Duration {
-	if seconds, err := strconv.ParseUint(strings.TrimSpace(s), 10, 32); err == nil {
-		return min(time.Duration(seconds)*time.Second, longestWait)
-	}
-	if at, err := http.ParseTime(s); err == nil {
-		return min(max(at.Sub(now), 0), longestWait)
-	}
-	return 0
 }
 
 // refusal puts an error of the library into one line, without any secret.

@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
-	"strconv"
 	"time"
 
 	"refdesk/bridge/webhook/target"
@@ -62,20 +61,6 @@ type Busy struct {
 
 func (b Busy) Error() string { return "the target answers " + b.Status }
 
-// mostRetryAfter limits how long a target may ask the desk to wait.
-const mostRetryAfter = time.Hour
-
-// retryAfter reads the header Retry-After, which has seconds or a date (RFC 9110 §10.2.3).
-func retryAfter(value string, now time.Time) time.Duration {
-	if seconds, err := strconv.ParseUint(value, 10, 31); err == nil {
-		return min(time.Duration(seconds)*time.Second, mostRetryAfter)
-	}
-	if at, err := http.ParseTime(value); err == nil {
-		return min(max(at.Sub(now), 0), mostRetryAfter)
-	}
-	return 0
-}
-
 // After returns how long a target has asked the desk to wait, by the error of Send.
 func After(err error) time.Duration {
 	busy, _ := errors.AsType[Busy](err)
@@ -105,7 +90,7 @@ func (c *Client) Send(ctx context.Context, to target.Target, configured bool, m 
 	case res.StatusCode < 300:
 		return nil
 	case res.StatusCode >= 500 || res.StatusCode == http.StatusTooManyRequests || res.StatusCode == http.StatusRequestTimeout:
-		return Busy{res.Status, retryAfter(res.Header.Get("Retry-After"), time.Now())}
+		return Busy{res.Status, egress.RetryAfter(res.Header.Get("Retry-After"), time.Now())}
 	}
 	return Refusal(res.StatusCode)
 }

@@ -10,6 +10,8 @@ import (
 	"net/http"
 	"net/netip"
 	"slices"
+	"strconv"
+	"strings"
 	"syscall"
 	"time"
 )
@@ -35,6 +37,12 @@ func IsPublic(ip netip.Addr) bool {
 	return (ip.Is4() || internet6.Contains(ip)) && ip.IsGlobalUnicast() && !ip.IsPrivate() && !slices.ContainsFunc(reserved, func(p netip.Prefix) bool { return p.Contains(ip) })
 }
 
+// IsLoopback reports whether a host is this machine, by its name or its address.
+func IsLoopback(host string) bool {
+	ip, err := netip.ParseAddr(host)
+	return host == "localhost" || err == nil && ip.IsLoopback()
+}
+
 // ErrNotPublic means that an address leads into the library's own network, or to the desk's machine.
 var ErrNotPublic = errors.New("it leads to an address that isn't public")
 
@@ -58,4 +66,16 @@ func NewClient(timeout time.Duration, inner func(netip.Addr) bool) *http.Client 
 		Timeout:       timeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
+}
+
+// RetryAfter reads how long a server asks the desk to wait: seconds or a date (RFC 9110 §10.2.3). It is an hour at most, and 0 if the value
+// is neither.
+func RetryAfter(value string, now time.Time) time.Duration {
+	if seconds, err := strconv.ParseUint(strings.TrimSpace(value), 10, 32); err == nil {
+		return min(time.Duration(seconds)*time.Second, time.Hour)
+	}
+	if at, err := http.ParseTime(value); err == nil {
+		return min(max(at.Sub(now), 0), time.Hour)
+	}
+	return 0
 }

@@ -41,3 +41,21 @@ func TestInnerAddresses(t *testing.T) {
 		c.CloseIdleConnections()
 	}
 }
+
+func TestRetryAfter(t *testing.T) {
+	now := time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
+	for value, want := range map[string]time.Duration{
+		"": 0, "120": 2 * time.Minute, " 60 ": time.Minute, "-1": 0, "soon": 0, "99999999999999999999": 0, "86400": time.Hour, "999999": time.Hour,
+		"Mon, 02 Mar 2026 12:05:00 GMT": 5 * time.Minute, "Mon, 02 Mar 2026 11:00:00 GMT": 0,
+	} {
+		if got := RetryAfter(value, now); got != want {
+			t.Errorf("%q: %v, want %v", value, got, want)
+		}
+	}
+}
+
+func TestIsLoopback(t *testing.T) {
+	if IsLoopback("mail.example") || IsLoopback("192.0.2.1") || !IsLoopback("127.0.0.1") || !IsLoopback("localhost") {
+		t.Error("loopback is this machine, and nothing else is")
+	}
+}

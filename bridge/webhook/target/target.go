@@ -9,10 +9,11 @@ import (
 	"errors"
 	"fmt"
 	"net/mail"
-	"net/netip"
 	"net/url"
 	"path/filepath"
 	"strings"
+
+	"refdesk/cluster/egress"
 )
 
 // Kind is what a message goes to.
@@ -99,9 +100,7 @@ func checkURL(s string) error {
 	if err != nil || u.Host == "" || u.User != nil {
 		return errors.New("the address is no URL such as https://hooks.example/abc")
 	}
-	ip, err := netip.ParseAddr(u.Hostname())
-	near := u.Hostname() == "localhost" || err == nil && ip.IsLoopback()
-	if u.Scheme != "https" && !(near && u.Scheme == "http") {
+	if u.Scheme != "https" && !(egress.IsLoopback(u.Hostname()) && u.Scheme == "http") {
 		return errors.New("the address has to begin with https://: whoever reads it along could use it")
 	}
 	return nil
