@@ -266,7 +266,7 @@ func trustIn(f desk.MailFindings, provider string) mail.AuthTrust {
 		return mail.AuthTrust{Microsoft: true, Hosts: f.Hosts}
 	case f.AuthServID != "":
 		return mail.AuthTrust{ServIDs: []string{f.AuthServID}, Hosts: f.Hosts}
-	case provider == oauth.Google: // Gmail names the host that put the mail into the mailbox by its IPv6 address
+	case provider == desk.ProviderGoogle: // Gmail names the host that put the mail into the mailbox by its IPv6 address
 		return mail.AuthTrust{ServIDs: []string{"mx.google.com"}, Hosts: []string{"google.com", "2002"}}
 	}
 	return mail.AuthTrust{}
@@ -279,16 +279,16 @@ const (
 )
 
 // credentials returns the function that makes what signs in to one of the account's servers, on any node.
-func (a *mailAccount) credentials(server, user string) func(context.Context) (sasl.Client, error) {
-	return func(ctx context.Context) (sasl.Client, error) {
+func (a *mailAccount) credentials(server, user string) mailserver.Auth {
+	return func(ctx context.Context, offers func(string) bool) (sasl.Client, error) {
 		x, _, err := a.secret(ctx)
 		switch {
 		case err != nil:
 			return nil, err
 		case a.SignIn == desk.MailPassword && server == toRead:
-			return oauth.Password{User: user, Password: cmp.Or(x.IMAPPassword, x.Password)}, nil
+			return oauth.Password(user, cmp.Or(x.IMAPPassword, x.Password), offers)
 		case a.SignIn == desk.MailPassword:
-			return oauth.Password{User: user, Password: x.Password}, nil
+			return oauth.Password(user, x.Password, offers)
 		}
 		token := x.Tokens.Access
 		if why := a.tokenProblem(); token == "" || !time.Now().Before(x.Tokens.Expires) || a.wantsEarly(token) {
@@ -297,7 +297,7 @@ func (a *mailAccount) credentials(server, user string) func(context.Context) (sa
 			}
 			return nil, why
 		}
-		return oauth.Bearer{User: user, Token: token, Judged: func(accepted bool) { a.judged(server, token, accepted) }}, nil
+		return oauth.Bearer{User: user, Token: token, Judged: func(accepted bool) { a.judged(server, token, accepted) }}.Choose(offers)
 	}
 }
 

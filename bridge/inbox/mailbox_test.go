@@ -49,7 +49,7 @@ func newBox(t *testing.T, settings ...string) *box {
 
 func (b *box) password(p string) {
 	b.secret.Store(&secret{p, time.Now()})
-	b.cfg.Auth = func(context.Context) (sasl.Client, error) {
+	b.cfg.Auth = func(context.Context, func(string) bool) (sasl.Client, error) {
 		return sasl.NewPlainClient("", b.cfg.User, b.secret.Load().password), nil
 	}
 	b.cfg.Changed = func() time.Time { return b.secret.Load().since }

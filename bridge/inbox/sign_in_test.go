@@ -42,8 +42,8 @@ func TestLoginCommand(t *testing.T) {
 				heard <- command
 			}
 		}()
-		m := NewMailbox(IMAPConfig{Server: mailserver.Server{Address: l.Addr().String(), TLS: "none", Auth: func(context.Context) (sasl.Client, error) {
-			return oauth.Password{User: "desk", Password: "deskpw"}, nil
+		m := NewMailbox(IMAPConfig{Server: mailserver.Server{Address: l.Addr().String(), TLS: "none", Auth: func(_ context.Context, offers func(string) bool) (sasl.Client, error) {
+			return oauth.Password("desk", "deskpw", offers)
 		}}}, nil)
 		tried := make(chan error, 1)
 		go func() {

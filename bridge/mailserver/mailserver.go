@@ -41,20 +41,16 @@ const ConnectTime = 20 * time.Second
 
 // Server is a mail server, and how the desk signs in there.
 type Server struct {
-	Address string // host:port
-	TLS     string // StartTLS, TLS or NoTLS, as Mode gives it; "" = StartTLS
-	// Auth returns what signs in; nil = nobody does. A Chooser picks a mechanism that the server offers, and a Settler hears of the outcome.
-	Auth  func(ctx context.Context) (sasl.Client, error)
-	Trust *tls.Config // for tests: which certificates are trusted
+	Address string      // host:port
+	TLS     string      // StartTLS, TLS or NoTLS, as Mode gives it; "" = StartTLS
+	Auth    Auth        // nil = nobody signs in
+	Trust   *tls.Config // for tests: which certificates are trusted
 	// Dial connects; nil = to whatever address the name leads.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
-// Chooser is a sasl.Client that knows several mechanisms.
-type Chooser interface {
-	// Choose returns the client for a mechanism that the server offers.
-	Choose(offers func(mechanism string) bool) (sasl.Client, error)
-}
+// Auth returns what signs in, by a mechanism that the server offers. If that is a Settler, it hears of the outcome.
+type Auth func(ctx context.Context, offers func(mechanism string) bool) (sasl.Client, error)
 
 // Settler is a sasl.Client that wants to know whether the server has accepted what it showed.
 type Settler interface{ Settle(accepted bool) }
@@ -110,10 +106,7 @@ func (s Server) SignIn(ctx context.Context, encrypted bool, offers func(mechanis
 	if !encrypted && !egress.IsLoopback(s.host()) {
 		return &NotTriedError{errPlain}
 	}
-	client, err := s.Auth(ctx)
-	if several, ok := client.(Chooser); ok && err == nil {
-		client, err = several.Choose(offers)
-	}
+	client, err := s.Auth(ctx, offers)
 	if err != nil {
 		return &NotTriedError{err}
 	}

@@ -18,20 +18,15 @@ import (
 	"net/url"
 	"time"
 
+	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
 
 	"golang.org/x/oauth2"
 )
 
-// The providers whose addresses are known.
-const (
-	Microsoft = "microsoft"
-	Google    = "google"
-)
-
 // Client is the desk as it is registered at a provider.
 type Client struct {
-	Provider string // Microsoft, Google; "" = another one, with the addresses below
+	Provider string // as in desk.MailAccount; "" = another one, with the addresses below
 	Tenant   string // Microsoft: the organisation's ID or domain; "" = any organisation
 	ID       string
 	Secret   string // "" = a public client; with App at Google, the key of a service account (JSON)
@@ -89,11 +84,11 @@ const SlowDown = 5 * time.Second
 // scopes returns the permissions that the desk asks for.
 func (c Client) scopes() []string {
 	switch {
-	case c.Provider == Microsoft && c.App:
+	case c.Provider == desk.ProviderMicrosoft && c.App:
 		return []string{"https://outlook.office365.com/.default"}
-	case c.Provider == Microsoft:
+	case c.Provider == desk.ProviderMicrosoft:
 		return []string{"https://outlook.office.com/IMAP.AccessAsUser.All", "https://outlook.office.com/SMTP.Send", "offline_access"}
-	case c.Provider == Google:
+	case c.Provider == desk.ProviderGoogle:
 		return []string{googleScope}
 	}
 	return nil
@@ -106,11 +101,11 @@ const googleScope = "https://mail.google.com/"
 func (c Client) endpoint() oauth2.Endpoint {
 	e := oauth2.Endpoint{AuthStyle: oauth2.AuthStyleInParams}
 	switch c.Provider {
-	case Microsoft:
+	case desk.ProviderMicrosoft:
 		tenant := cmp.Or(c.Tenant, "organizations")
 		base := "https://login.microsoftonline.com/" + url.PathEscape(tenant) + "/oauth2/v2.0/"
 		e.AuthURL, e.TokenURL, e.DeviceAuthURL = base+"authorize", base+"token", base+"devicecode"
-	case Google: // its codes for other devices don't cover e-mail
+	case desk.ProviderGoogle: // its codes for other devices don't cover e-mail
 		e.AuthURL, e.TokenURL = "https://accounts.google.com/o/oauth2/v2/auth", "https://oauth2.googleapis.com/token"
 	}
 	e.AuthURL = cmp.Or(c.AuthURL, e.AuthURL)
@@ -127,7 +122,7 @@ func (c Client) Check() error {
 	e := c.endpoint()
 	wrong := func(why string) error { return &Error{Why: why, Final: true} }
 	switch {
-	case c.Provider == Google && c.App:
+	case c.Provider == desk.ProviderGoogle && c.App:
 		if _, err := c.serviceAccount(); err != nil {
 			return err
 		}
@@ -135,7 +130,7 @@ func (c Client) Check() error {
 		return wrong("the client ID is missing")
 	case c.App && c.Secret == "":
 		return wrong("the client secret is missing")
-	case c.App && c.Provider == Microsoft && c.Tenant == "":
+	case c.App && c.Provider == desk.ProviderMicrosoft && c.Tenant == "":
 		return wrong("the tenant is missing: the organisation's ID or domain")
 	case e.TokenURL == "":
 		return wrong("the provider's token address is missing")

@@ -12,6 +12,7 @@ import (
 	"go.uber.org/goleak"
 
 	"refdesk/bridge/mailtest"
+	"refdesk/cluster/desk"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -86,9 +87,9 @@ func final(err error) bool {
 
 func TestCheck(t *testing.T) {
 	for name, c := range map[string]Client{
-		"no id":                      {Provider: Google},
-		"an app without a secret":    {Provider: Microsoft, App: true, ID: "x", Tenant: "t"},
-		"an app without a tenant":    {Provider: Microsoft, App: true, ID: "x", Secret: "s"},
+		"no id":                      {Provider: desk.ProviderGoogle},
+		"an app without a secret":    {Provider: desk.ProviderMicrosoft, App: true, ID: "x", Tenant: "t"},
+		"an app without a tenant":    {Provider: desk.ProviderMicrosoft, App: true, ID: "x", Secret: "s"},
 		"no addresses":               {ID: "x"},
 		"secrets readable for all":   {ID: "x", TokenURL: "http://login.example/token"},
 		"an address with a password": {ID: "x", TokenURL: "https://a:b@login.example/token"},
@@ -97,12 +98,12 @@ func TestCheck(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	for _, c := range []Client{{Provider: Google, ID: "x"}, {Provider: Microsoft, ID: "x"}, {Provider: Microsoft, ID: "x", Secret: "s", App: true, Tenant: "t"}} {
+	for _, c := range []Client{{Provider: desk.ProviderGoogle, ID: "x"}, {Provider: desk.ProviderMicrosoft, ID: "x"}, {Provider: desk.ProviderMicrosoft, ID: "x", Secret: "s", App: true, Tenant: "t"}} {
 		if err := c.Check(); err != nil {
 			t.Error(err)
 		}
 	}
-	if (Client{Provider: Google, ID: "x"}).HasDevice() || !(Client{Provider: Microsoft, ID: "x"}).HasDevice() {
+	if (Client{Provider: desk.ProviderGoogle, ID: "x"}).HasDevice() || !(Client{Provider: desk.ProviderMicrosoft, ID: "x"}).HasDevice() {
 		t.Error("Google gives no codes for mail, Microsoft does")
 	}
 }

@@ -10,17 +10,18 @@ import (
 	"time"
 
 	"refdesk/bridge/mailtest"
+	"refdesk/cluster/desk"
 )
 
 func microsoft(m *mailtest.Microsoft) Client {
 	return Client{
-		Provider: Microsoft, Tenant: "desk.test", ID: mailtest.ClientID, Secret: mailtest.ClientSecret,
+		Provider: desk.ProviderMicrosoft, Tenant: "desk.test", ID: mailtest.ClientID, Secret: mailtest.ClientSecret,
 		AuthURL: m.URL("authorize"), TokenURL: m.URL("token"), DeviceURL: m.URL("devicecode"),
 	}
 }
 
 func google(g *mailtest.Google) Client {
-	return Client{Provider: Google, ID: mailtest.ClientID, Secret: mailtest.ClientSecret, AuthURL: g.URL("authorize"), TokenURL: g.URL("token")}
+	return Client{Provider: desk.ProviderGoogle, ID: mailtest.ClientID, Secret: mailtest.ClientSecret, AuthURL: g.URL("authorize"), TokenURL: g.URL("token")}
 }
 
 // owned fails the test unless the access token belongs to somebody.
@@ -144,7 +145,7 @@ func TestGoogleKeepsRefreshToken(t *testing.T) {
 
 func TestGoogleServiceAccount(t *testing.T) {
 	g := mailtest.StartGoogle(t)
-	c := Client{Provider: Google, App: true, Secret: g.ServiceAccountKey(), Mailbox: "help@desk.test", TokenURL: g.URL("token")}
+	c := Client{Provider: desk.ProviderGoogle, App: true, Secret: g.ServiceAccountKey(), Mailbox: "help@desk.test", TokenURL: g.URL("token")}
 	if _, err := c.Renewed(t.Context(), Tokens{}); !final(err) || !strings.Contains(err.Error(), "domain-wide delegation") {
 		t.Errorf("before an administrator has allowed it: %v", err)
 	}

@@ -68,18 +68,15 @@ func (b Bearer) Settle(accepted bool) {
 	}
 }
 
-// Password is a sasl.Client for accounts that have one.
-type Password struct{ User, Password string }
-
-// Choose picks the mechanism that the server offers.
-func (p Password) Choose(offers func(string) bool) (sasl.Client, error) {
+// Password returns what signs in with a password, by a mechanism that the server offers.
+func Password(user, password string, offers func(string) bool) (sasl.Client, error) {
 	switch {
-	case p.Password == "":
+	case password == "":
 		return nil, &Error{Why: "the account has no password yet", Final: true}
 	case offers(sasl.Plain):
-		return sasl.NewPlainClient("", p.User, p.Password), nil
+		return sasl.NewPlainClient("", user, password), nil
 	case offers(sasl.Login):
-		return loginClient{sasl.NewLoginClient(p.User, p.Password), p}, nil
+		return loginClient{sasl.NewLoginClient(user, password), user, password}, nil
 	}
 	return nil, &Error{Why: "the mail server offers no sign-in with a password", Final: true}
 }
@@ -87,16 +84,8 @@ func (p Password) Choose(offers func(string) bool) (sasl.Client, error) {
 // loginClient signs in by the mechanism LOGIN, or by the command of that name.
 type loginClient struct {
 	sasl.Client
-	password Password
+	user, password string
 }
 
 // Login returns what the LOGIN command of IMAP wants.
-func (c loginClient) Login() (user, password string) { return c.password.User, c.password.Password }
-
-// Start implements sasl.Client, for servers that nobody asked what they offer.
-func (p Password) Start() (string, []byte, error) {
-	return sasl.NewPlainClient("", p.User, p.Password).Start()
-}
-
-// Next implements sasl.Client.
-func (p Password) Next([]byte) ([]byte, error) { return nil, sasl.ErrUnexpectedServerChallenge }
+func (c loginClient) Login() (user, password string) { return c.user, c.password }

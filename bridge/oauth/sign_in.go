@@ -6,6 +6,8 @@ import (
 	"context"
 	"time"
 
+	"refdesk/cluster/desk"
+
 	"golang.org/x/oauth2"
 	"golang.org/x/oauth2/clientcredentials"
 )
@@ -22,7 +24,7 @@ func (c Client) SignInURL(redirect, state, verifier, user string) (string, error
 		return "", &Error{Why: "nobody signs in to this account on a page", Final: true}
 	}
 	more := []oauth2.AuthCodeOption{oauth2.S256ChallengeOption(verifier), oauth2.SetAuthURLParam("login_hint", user)}
-	if c.Provider == Google { // otherwise a second sign-in gives no refresh token
+	if c.Provider == desk.ProviderGoogle { // otherwise a second sign-in gives no refresh token
 		more = append(more, oauth2.AccessTypeOffline, oauth2.ApprovalForce)
 	}
 	return c.config(redirect).AuthCodeURL(state, more...), nil
@@ -68,20 +70,20 @@ func (c Client) Device(ctx context.Context) (Device, error) {
 // DeviceTokens asks once whether somebody has typed the code; ErrPending means not yet. Microsoft takes an application for a public client
 // in this flow, even if it has a secret.
 func (c Client) DeviceTokens(ctx context.Context, code string) (Tokens, error) {
-	if c.Provider == Microsoft {
+	if c.Provider == desk.ProviderMicrosoft {
 		c.Secret = ""
 	}
 	t, err := c.request(ctx, func(ctx context.Context, c Client) (*oauth2.Token, error) {
 		return c.config("").Exchange(ctx, "", oauth2.SetAuthURLParam("grant_type", "urn:ietf:params:oauth:grant-type:device_code"), oauth2.SetAuthURLParam("device_code", code))
 	})
-	t.Public = err == nil && (t.Public || c.Provider == Microsoft)
+	t.Public = err == nil && (t.Public || c.Provider == desk.ProviderMicrosoft)
 	return t, err
 }
 
 // Renewed requests a new access token. The refresh token may be another one afterwards.
 func (c Client) Renewed(ctx context.Context, t Tokens) (Tokens, error) {
 	switch {
-	case c.App && c.Provider == Google:
+	case c.App && c.Provider == desk.ProviderGoogle:
 		return c.request(ctx, serviceAccountToken)
 	case c.App:
 		return c.request(ctx, func(ctx context.Context, c Client) (*oauth2.Token, error) {

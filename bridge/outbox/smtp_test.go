@@ -311,7 +311,9 @@ func TestTheEndOfATermEndsTheConversation(t *testing.T) {
 func TestSignIn(t *testing.T) {
 	s := newServer(t, map[string]string{})
 	c := s.config()
-	c.Auth = func(context.Context) (sasl.Client, error) { return sasl.NewPlainClient("", "desk", "secret"), nil }
+	c.Auth = func(context.Context, func(string) bool) (sasl.Client, error) {
+		return sasl.NewPlainClient("", "desk", "secret"), nil
+	}
 	send := func() error {
 		w := NewWay(c).Connection()
 		defer func() { _ = w.Close() }()
@@ -334,7 +336,7 @@ func TestSignIn(t *testing.T) {
 	if err := send(); !errors.As(err, &e) || e.Kind != Account || e.Lasting {
 		t.Errorf("a sign-in that doesn't work just now: got %v, want a fault that passes", err)
 	}
-	c.Auth = func(context.Context) (sasl.Client, error) { return nil, errors.New("no password") }
+	c.Auth = func(context.Context, func(string) bool) (sasl.Client, error) { return nil, errors.New("no password") }
 	if err := send(); !errors.As(err, &e) || !e.Lasting {
 		t.Errorf("no password: got %v", err)
 	}
@@ -390,7 +392,9 @@ func TestLongSignIn(t *testing.T) {
 	response := base64.StdEncoding.EncodeToString([]byte("\x00desk\x00" + password))
 	s := newServer(t, map[string]string{"AUTH": "334 \r\n", response: "235 2.7.0 welcome\r\n"})
 	c := s.config()
-	c.Auth = func(context.Context) (sasl.Client, error) { return sasl.NewPlainClient("", "desk", password), nil }
+	c.Auth = func(context.Context, func(string) bool) (sasl.Client, error) {
+		return sasl.NewPlainClient("", "desk", password), nil
+	}
 	w := NewWay(c).Connection()
 	_, err := w.Send(t.Context(), letter, Hooks{})
 	if _ = w.Close(); err != nil || !slices.Contains(s.heard, "AUTH PLAIN") {

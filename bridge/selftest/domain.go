@@ -14,7 +14,7 @@ import (
 	"golang.org/x/net/publicsuffix"
 
 	"refdesk/bridge/mail"
-	"refdesk/bridge/oauth"
+	"refdesk/cluster/desk"
 )
 
 // Limits of looking a domain up.
@@ -85,7 +85,7 @@ func naming(server string) string {
 }
 
 // spfNames are what an SPF record includes for the providers.
-var spfNames = map[string]string{oauth.Microsoft: "spf.protection.outlook.com", oauth.Google: "_spf.google.com"}
+var spfNames = map[string]string{desk.ProviderMicrosoft: "spf.protection.outlook.com", desk.ProviderGoogle: "_spf.google.com"}
 
 // includes says whether an SPF record leads to a name.
 func includes(ctx context.Context, dns Resolver, record, name string, looked *int) bool {

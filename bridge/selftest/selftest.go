@@ -34,7 +34,7 @@ type Account struct {
 	Bounce   string // the envelope sender that the desk would like to use; "" = none but Address
 	Other    string // another address that the desk writes from; "" = none
 	Instance string // the desk's name for itself
-	Provider string // as in package oauth
+	Provider string // as in desk.MailAccount
 	SMTP     outbox.Config
 	IMAP     inbox.IMAPConfig // without an Address nobody can see what arrives
 	DNS      Resolver         // nil = the domain's records are not looked up

@@ -30,7 +30,9 @@ func TestRun(t *testing.T) {
 	box := mailtest.StartDovecot(t)
 	post := mailtest.StartPostfix(t, box, "")
 	post.Set("header_checks = regexp:{{/^Subject:/ PREPEND Authentication-Results: mx.desk.test; dkim=none; spf=pass smtp.mailfrom=desk.test}}")
-	auth := func(context.Context) (sasl.Client, error) { return sasl.NewPlainClient("", "desk", "deskpw"), nil }
+	auth := func(context.Context, func(string) bool) (sasl.Client, error) {
+		return sasl.NewPlainClient("", "desk", "deskpw"), nil
+	}
 	a := Account{
 		ID: "help", Address: "desk@desk.test", Bounce: "bounce+selftest@desk.test", Other: "digital@desk.test", Instance: "x",
 		SMTP: outbox.Config{Server: mailserver.Server{Address: mailtest.Loopback(post.Submission), TLS: mailserver.StartTLS, Auth: auth, Trust: box.Trust}, User: "desk"},
