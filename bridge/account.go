@@ -47,7 +47,7 @@ type mailAccount struct {
 	local *Local // of the configuration, nil = the account is in the records
 	found desk.MailFindings
 	of    *mailAccounts
-	way   *outbox.Way
+	way   outbox.Way
 	keeper
 
 	changed atomic.Int64 // when its secret last changed: a desk.Time
@@ -140,11 +140,11 @@ func (s *mailAccounts) account(x accountRecords) *mailAccount {
 		a = s.all[i]
 	} else {
 		a = &mailAccount{MailAccount: *x.MailAccount, local: local, found: x.found, of: s}
-		a.way = outbox.NewWay(a.smtp())
+		a.way.Config = a.smtp()
 	}
 	a.changed.Store(int64(x.changed))
 	if a.plain.Swap(x.plain) != x.plain {
-		a.way.Learn(x.plain)
+		a.way.Plain.Store(x.plain)
 	}
 	return a
 }

@@ -111,7 +111,7 @@ func New(cfg Config, store desk.Store, leader Leader, blobs desk.Blobs) (*Bridge
 	b := &Bridge{derivedKeys: keys, cfg: cfg, store: store, leader: leader, blobs: blobs, notifier: webhook.NewNotifier(client, cfg.Alarms, cfg.Log)}
 	b.webhooks = &webhooks{b: b, client: client, wake: lifetime.NewFlag()}
 	b.accounts = &mailAccounts{b: b, tests: make(chan string, 10), testing: map[string]bool{}}
-	b.accounts.capture = &mailAccount{MailAccount: desk.MailAccount{ID: desk.ConfiguredMail}, of: b.accounts, way: outbox.NewWay(outbox.Config{})}
+	b.accounts.capture = &mailAccount{MailAccount: desk.MailAccount{ID: desk.ConfiguredMail}, of: b.accounts}
 	b.inboxConfig = inbox.Config{
 		Node: cfg.Node, Domain: cfg.Domain, Keys: b.keys, Instance: b.instance, Trust: cfg.Trust, MaxSize: cfg.MaxSize, Dir: cfg.Dir,
 		Now: cfg.Now, Log: cfg.Log, Learnt: b.accounts.listenerTrust, DNS: cfg.DNS,

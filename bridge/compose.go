@@ -146,7 +146,7 @@ func (b *Bridge) linkFiles(r desk.Reader, e *desk.TicketEntry) error {
 // writesFrom is the address in From of a department's mails: its own, unless its account may use no other than one.
 func (b *Bridge) writesFrom(r desk.Reader, department string) string {
 	own := b.addressOf(r, department)
-	return cmp.Or(b.accounts.from(own).way.Config().From, own)
+	return cmp.Or(b.accounts.from(own).way.Config.From, own)
 }
 
 // addressOf is the address that a department writes from: help@ is the default department's.

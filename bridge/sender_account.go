@@ -108,7 +108,7 @@ func (s *sender) send(ctx context.Context, m *desk.MailOut) {
 	}
 	a := s.account(m)
 	line, secret := a.line(), a.changedAt()
-	out := s.b.envelope(a.way, m)
+	out := s.b.envelope(a.mailAccount, m)
 	out.To, out.Body = to, body
 	s.background(m.ID, func() func(context.Context) {
 		result, err := line.Send(ctx, out, outbox.Hooks{
@@ -160,9 +160,8 @@ func (s *sender) await(ctx context.Context, id uint64) {
 
 // envelope says whom a mail is from. Where the desk receives bounces itself, the address tells which mail one is about; a server
 // that refuses it gets the plain address.
-func (b *Bridge) envelope(w *outbox.Way, m *desk.MailOut) outbox.Mail {
-	only := w.Config().EnvelopeFrom
-	switch {
+func (b *Bridge) envelope(a *mailAccount, m *desk.MailOut) outbox.Mail {
+	switch only := a.way.Config.EnvelopeFrom; {
 	case only != "":
 		return outbox.Mail{From: only}
 	case b.cfg.Listen != nil:
@@ -173,7 +172,7 @@ func (b *Bridge) envelope(w *outbox.Way, m *desk.MailOut) outbox.Mail {
 
 // learnSender keeps it if a server takes no other envelope sender than the plain address: a new process needn't try again.
 func (b *Bridge) learnSender(ctx context.Context, a *mailAccount, from string) {
-	if a.way.Plain() && !a.plain.Load() {
+	if a.way.Plain.Load() && !a.plain.Load() {
 		b.learn(ctx, from, func(v *desk.MailObservations) { v.PlainSender = true })
 	}
 }

@@ -47,9 +47,9 @@ func TestCopyIsTriedAgain(t *testing.T) {
 func TestPlainSenderIsKept(t *testing.T) {
 	r := newRig(t)
 	r.serves(nil)
-	plain := func() bool { return r.b.accounts.from("help@desk.test").way.Plain() }
+	plain := func() bool { return r.b.accounts.from("help@desk.test").way.Plain.Load() }
 	a := r.b.accounts.from("help@desk.test")
-	a.way.Learn(true)
+	a.way.Plain.Store(true)
 	r.b.learnSender(t.Context(), a, "help@desk.test")
 	r.make()
 	if plain() {

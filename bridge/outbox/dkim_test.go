@@ -61,7 +61,7 @@ func TestSignatures(t *testing.T) {
 		c.DKIM = append(c.DKIM, k)
 		records[strings.TrimSuffix(name, ".pem")+"._domainkey.desk.test"] = record
 	}
-	w := NewWay(c).Connection()
+	w := (&Way{Config: c}).Connection()
 	m := letter
 	m.Body = []byte("From: help@desk.test\r\nTo: alice@patron.test\r\nSubject: Books\r\nMessage-ID: <1@desk.test>\r\n\r\nYes.\r\n")
 	if _, err := w.Send(t.Context(), m, Hooks{}); err != nil {

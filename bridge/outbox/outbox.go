@@ -63,11 +63,10 @@ const (
 // Error is a mail that didn't go.
 type Error struct {
 	Kind    Kind
-	Why     string    // one line, for staff
-	Hard    bool      // Never: the address is no good
-	Lasting bool      // Account: somebody has to do something, so trying soon is of no use
-	Limit   bool      // Account: it has sent as much as it may in a day
-	Refused []Refusal // recipients refused for good before it failed
+	Why     string // one line, for staff
+	Hard    bool   // Never: the address is no good
+	Lasting bool   // Account: somebody has to do something, so trying soon is of no use
+	Limit   bool   // Account: it has sent as much as it may in a day
 	Err     error
 	broken  bool // Account: the connection was at fault, and a new one may do
 }

@@ -92,10 +92,10 @@ func refused(err error) *Error {
 // refusedByAll is the error for a mail that the server accepts for none of its recipients.
 func refusedByAll(out Result) *Error {
 	if len(out.Later) > 0 {
-		return &Error{Kind: Later, Why: out.Later[0].Why, Refused: out.Refused}
+		return &Error{Kind: Later, Why: out.Later[0].Why}
 	}
 	soft := slices.ContainsFunc(out.Refused, func(r Refusal) bool { return !r.Hard })
-	return &Error{Kind: Never, Why: out.Refused[0].Why, Hard: !soft, Refused: out.Refused}
+	return &Error{Kind: Never, Why: out.Refused[0].Why, Hard: !soft}
 }
 
 // words are what the server said, with its code.

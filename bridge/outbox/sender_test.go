@@ -30,7 +30,7 @@ func TestSenderThatTheServerDoesNotAllow(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newServer(t, map[string]string{})
 			s.only("help@desk.test", tc.at, tc.says)
-			way := NewWay(s.config())
+			way := &Way{Config: s.config()}
 			one, two := way.Connection(), way.Connection()
 			defer func() { _, _ = one.Close(), two.Close() }()
 			_, err := one.Send(t.Context(), bounces, Hooks{})
@@ -59,7 +59,7 @@ func TestSenderThatTheServerDoesNotAllow(t *testing.T) {
 // TestUnknownRecipientIsNoSender: a refusal that both senders get is the recipient's, and the account keeps its bounce address.
 func TestUnknownRecipientIsNoSender(t *testing.T) {
 	s := newServer(t, map[string]string{"RCPT": "550 no\r\n"})
-	w := NewWay(s.config()).Connection()
+	w := (&Way{Config: s.config()}).Connection()
 	defer func() { _ = w.Close() }()
 	_, err := w.Send(t.Context(), bounces, Hooks{})
 	var e *Error
@@ -79,7 +79,7 @@ func TestUnknownRecipientIsNoSender(t *testing.T) {
 func TestServerThatIsGreetedOnce(t *testing.T) {
 	s := newServer(t, map[string]string{})
 	s.strict = true
-	w := NewWay(s.config()).Connection()
+	w := (&Way{Config: s.config()}).Connection()
 	defer func() { _ = w.Close() }()
 	for range 3 {
 		if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
@@ -96,7 +96,7 @@ func TestConnectionThatIsAtFault(t *testing.T) {
 	for name, says := range map[string]string{"a bad sequence": "503 5.5.1 greet me first\r\n", "the server leaves": "421 4.3.2 bye\r\n", "it ends": ""} {
 		t.Run(name, func(t *testing.T) {
 			s := newServer(t, map[string]string{"MAIL": says})
-			w := NewWay(s.config()).Connection()
+			w := (&Way{Config: s.config()}).Connection()
 			defer func() { _ = w.Close() }()
 			asked := 0
 			s.heal("MAIL")

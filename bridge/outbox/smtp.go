@@ -24,21 +24,9 @@ const idleFor = 20 * time.Second
 
 // Way is an account by which mail leaves. Its connections share what one of them has learnt.
 type Way struct {
-	cfg   Config
-	plain atomic.Bool // the server takes only the account's own address as the sender
+	Config Config
+	Plain  atomic.Bool // the server takes only the account's own address as the sender, as far as a mail has shown
 }
-
-// NewWay makes an account.
-func NewWay(cfg Config) *Way { return &Way{cfg: cfg} }
-
-// Config is what the account was made of.
-func (w *Way) Config() Config { return w.cfg }
-
-// Plain reports whether the server takes only the account's own address as the sender, as far as a mail has shown.
-func (w *Way) Plain() bool { return w.plain.Load() }
-
-// Learn says what an earlier process has learnt of that.
-func (w *Way) Learn(plain bool) { w.plain.Store(plain) }
 
 // Connection makes a transport; it dials with the first mail.
 func (w *Way) Connection() *SMTP { return &SMTP{way: w} }
@@ -82,7 +70,7 @@ func (s *SMTP) drop() error {
 // Send hands a mail over. When the connection is at fault it tries a new one, and when the sender may be, the plain address. Both
 // only before the final dot.
 func (s *SMTP) Send(ctx context.Context, m Mail, hooks Hooks) (Result, error) {
-	if cfg := s.way.cfg; len(cfg.DKIM) > 0 {
+	if cfg := s.way.Config; len(cfg.DKIM) > 0 {
 		body, err := sign(m.Body, cfg.Domain, cfg.DKIM)
 		if err != nil {
 			return Result{}, account("the mail can't be signed (mail.dkim_keys): "+err.Error(), true, err)
@@ -90,7 +78,7 @@ func (s *SMTP) Send(ctx context.Context, m Mail, hooks Hooks) (Result, error) {
 		m.Body = body
 	}
 	c := conversation{SMTP: s, mail: m, hooks: hooks, from: m.From}
-	if s.way.plain.Load() && m.Plain != "" {
+	if s.way.Plain.Load() && m.Plain != "" {
 		c.from = m.Plain
 	}
 	for renewed := false; ; {
@@ -99,7 +87,7 @@ func (s *SMTP) Send(ctx context.Context, m Mail, hooks Hooks) (Result, error) {
 		switch {
 		case err == nil:
 			if c.from != m.From {
-				s.way.plain.Store(true)
+				s.way.Plain.Store(true)
 			}
 			return out, nil
 		case ctx.Err() != nil || !errors.As(err, &failed):
@@ -107,7 +95,7 @@ func (s *SMTP) Send(ctx context.Context, m Mail, hooks Hooks) (Result, error) {
 		case c.sender && c.from != m.Plain && m.Plain != "":
 			c.from = m.Plain
 			if c.dot { // the claim was for one dot: the mail comes again, and goes from the plain address
-				s.way.plain.Store(true)
+				s.way.Plain.Store(true)
 				failed.Lasting = false
 				return out, err
 			}
@@ -157,7 +145,7 @@ func (s *SMTP) connect(ctx context.Context) error {
 		}
 	}
 	_ = s.drop()
-	c, conn, err := dial(ctx, s.way.cfg)
+	c, conn, err := dial(ctx, s.way.Config)
 	if err != nil {
 		return err
 	}
@@ -210,11 +198,9 @@ func (s *conversation) converse(ctx context.Context) (Result, error) {
 		out.QueueID = queueID(took.StatusText)
 		return out, nil
 	case errors.As(err, &said):
-		e := s.fail(err)
-		e.Refused = out.Refused
-		return Result{}, e
+		return Result{}, s.fail(err)
 	}
-	return Result{}, &Error{Kind: Unsure, Why: mailserver.OneLine("the connection ended at the last moment: " + err.Error()), Refused: out.Refused, Err: err}
+	return Result{}, &Error{Kind: Unsure, Why: mailserver.OneLine("the connection ended at the last moment: " + err.Error()), Err: err}
 }
 
 // fail judges an error and notes whether it is about the sender.

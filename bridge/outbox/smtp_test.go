@@ -209,7 +209,7 @@ func TestSend(t *testing.T) {
 				tc.answers = map[string]string{}
 			}
 			s := newServer(t, tc.answers)
-			w := NewWay(s.config()).Connection()
+			w := (&Way{Config: s.config()}).Connection()
 			defer func() { _ = w.Close() }()
 			got, err := w.Send(t.Context(), tc.mail, Hooks{})
 			var e *Error
@@ -246,7 +246,7 @@ func TestClaimLostOnTheWay(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newServer(t, map[string]string{})
-			w := NewWay(s.config()).Connection()
+			w := (&Way{Config: s.config()}).Connection()
 			if _, err := w.Send(t.Context(), letter, tc.ask); !errors.Is(err, lost) {
 				t.Fatalf("got %v, want the answer of who was asked", err)
 			}
@@ -269,7 +269,7 @@ func TestClaimLostOnTheWay(t *testing.T) {
 
 func TestOneConnectionForManyMails(t *testing.T) {
 	s := newServer(t, map[string]string{})
-	w := NewWay(s.config()).Connection()
+	w := (&Way{Config: s.config()}).Connection()
 	for range mailsPerConnection + 1 {
 		if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
 			t.Fatal(err)
@@ -285,7 +285,7 @@ func TestOneConnectionForManyMails(t *testing.T) {
 
 func TestConnectionThatEndedMeanwhile(t *testing.T) {
 	s := newServer(t, map[string]string{})
-	w := NewWay(s.config()).Connection()
+	w := (&Way{Config: s.config()}).Connection()
 	defer func() { _ = w.Close() }()
 	if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
 		t.Fatal(err)
@@ -299,7 +299,7 @@ func TestConnectionThatEndedMeanwhile(t *testing.T) {
 func TestTheEndOfATermEndsTheConversation(t *testing.T) {
 	s := newServer(t, map[string]string{})
 	s.set("RCPT", "250-wait\r\n")
-	w := NewWay(s.config()).Connection()
+	w := (&Way{Config: s.config()}).Connection()
 	ctx, cancel := context.WithCancel(t.Context())
 	time.AfterFunc(50*time.Millisecond, cancel) // at any step: the last one never ends
 	if _, err := w.Send(ctx, letter, Hooks{}); err == nil {
@@ -315,7 +315,7 @@ func TestSignIn(t *testing.T) {
 		return sasl.NewPlainClient("", "desk", "secret"), nil
 	}
 	send := func() error {
-		w := NewWay(c).Connection()
+		w := (&Way{Config: c}).Connection()
 		defer func() { _ = w.Close() }()
 		_, err := w.Send(t.Context(), letter, Hooks{})
 		return err
@@ -346,7 +346,7 @@ func TestNothingGoesInTheClear(t *testing.T) {
 	s := newServer(t, map[string]string{})
 	c := s.config()
 	c.TLS = mailserver.StartTLS
-	_, err := NewWay(c).Connection().Send(t.Context(), letter, Hooks{})
+	_, err := (&Way{Config: c}).Connection().Send(t.Context(), letter, Hooks{})
 	var e *Error
 	if !errors.As(err, &e) || e.Kind != Account || !e.Lasting || len(s.mails) != 0 {
 		t.Errorf("a server without STARTTLS: got %v, %d mails; want a lasting fault and none", err, len(s.mails))
@@ -359,7 +359,7 @@ func TestServerDown(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = l.Close()
-	_, err = NewWay(Config{Server: mailserver.Server{Address: l.Addr().String(), TLS: mailserver.NoTLS}}).Connection().Send(t.Context(), letter, Hooks{})
+	_, err = (&Way{Config: Config{Server: mailserver.Server{Address: l.Addr().String(), TLS: mailserver.NoTLS}}}).Connection().Send(t.Context(), letter, Hooks{})
 	var e *Error
 	if !errors.As(err, &e) || e.Kind != Account || e.Lasting {
 		t.Errorf("got %v, want a fault of the account that passes", err)
@@ -395,7 +395,7 @@ func TestLongSignIn(t *testing.T) {
 	c.Auth = func(context.Context, func(string) bool) (sasl.Client, error) {
 		return sasl.NewPlainClient("", "desk", password), nil
 	}
-	w := NewWay(c).Connection()
+	w := (&Way{Config: c}).Connection()
 	_, err := w.Send(t.Context(), letter, Hooks{})
 	if _ = w.Close(); err != nil || !slices.Contains(s.heard, "AUTH PLAIN") {
 		t.Errorf("%v, after %.30q", err, s.heard)

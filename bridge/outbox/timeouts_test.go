@@ -30,7 +30,7 @@ func TestPatience(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := &server{t: t, answers: map[string]string{}, late: map[string]time.Duration{tc.at: tc.late}}
-				w := NewWay(Config{Server: mailserver.Server{Address: "mail.test:25", TLS: mailserver.NoTLS, Dial: s.pipe}, Hello: "desk.test"}).Connection()
+				w := (&Way{Config: Config{Server: mailserver.Server{Address: "mail.test:25", TLS: mailserver.NoTLS, Dial: s.pipe}, Hello: "desk.test"}}).Connection()
 				_, err := w.Send(t.Context(), letter, Hooks{})
 				var e *Error
 				if sent := err == nil; sent != tc.sent || errors.As(err, &e) && e.Kind != tc.kind {

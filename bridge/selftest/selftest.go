@@ -66,7 +66,7 @@ type probe struct {
 // Run tries the account. Whatever goes wrong is a finding.
 func Run(ctx context.Context, a Account) desk.MailFindings {
 	f := desk.MailFindings{Account: a.ID}
-	way := outbox.NewWay(a.SMTP).Connection()
+	way := (&outbox.Way{Config: a.SMTP}).Connection()
 	defer func() { _ = way.Close() }()
 	send := func(envelope, from, to string) *probe {
 		p := &probe{id: "<selftest." + strings.ToLower(rand.Text()) + "@" + domain(a.Address) + ">"}
