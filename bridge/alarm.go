@@ -199,11 +199,12 @@ func (b *Bridge) mailAll(ctx context.Context, a webhook.Alarm, mails []string) {
 			mails = append(mails, to.Address)
 		}
 	}
+	m := a.Message("", b.cfg.Now())
 	var all sync.WaitGroup
 	defer all.Wait()
 	for _, to := range mails {
 		all.Go(func() {
-			err := b.Send(ctx, Letter{To: to, Subject: a.Title(), Text: a.Text()})
+			err := b.Send(ctx, Letter{To: to, Subject: m.Title, Text: m.Text})
 			switch {
 			case err == nil && a.Told != nil:
 				a.Told(target.Mail, to)

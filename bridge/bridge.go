@@ -127,6 +127,7 @@ func New(cfg Config, store desk.Store, leader Leader, blobs desk.Blobs) (*Bridge
 
 // Run sends and receives mail until ctx ends.
 func (b *Bridge) Run(ctx context.Context) error {
+	defer b.notifier.Close()
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	var wg sync.WaitGroup
@@ -142,7 +143,6 @@ func (b *Bridge) Run(ctx context.Context) error {
 		l.TLS = b.cfg.StartTLS
 		part("mail listener", func(ctx context.Context) error { return l.Run(ctx, b.cfg.Listen) })
 	}
-	part("alarms", b.notifier.Run)
 	part("mail accounts", b.accounts.follow)
 	part("tests of mail accounts", b.accounts.test)
 	part("mail", func(ctx context.Context) error {

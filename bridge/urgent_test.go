@@ -3,14 +3,12 @@
 package bridge
 
 import (
-	"context"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -40,11 +38,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 		Account: "rosa", Name: "Rosa Diaz", PublicName: "Rosa", Email: "rosa@staff.example", Role: desk.RoleAdmin,
 	}})
 	chat := r.claimed()
-	ctx, stop := context.WithCancel(t.Context())
-	var running sync.WaitGroup
-	running.Go(func() { _ = r.b.notifier.Run(ctx) })
-	defer running.Wait()
-	defer stop()
+	defer r.b.notifier.Close()
 	r.desk.Staff("ana", &desk.MarkUrgent{Chat: chat, Why: "something private"})
 	r.tellUrgent()
 	want := []desk.HelpRecipient{{By: "mail"}, {By: "matrix"}, {Staff: "rosa", By: "mail"}}

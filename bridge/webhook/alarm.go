@@ -27,56 +27,36 @@ type Alarm struct {
 	Told func(to target.Kind, address string)
 }
 
-// Title is the alarm in a few words.
-func (a Alarm) Title() string {
-	if a.Caller != "" {
-		return fmt.Sprintf("Urgent: %s needs help in chat %d", a.Caller, a.Chat)
-	}
-	if a.Head != "" {
-		return a.Head
-	}
-	return fmt.Sprintf("Chat %d waits in %s", a.Chat, a.Name)
-}
-
-// Text is the alarm in a sentence.
-func (a Alarm) Text() string {
-	s := fmt.Sprintf("Chat %d in %s has waited for %s, and nobody has claimed it.", a.Chat, a.Name, a.Waited)
-	if a.Caller != "" {
-		s = fmt.Sprintf("Somebody may be in danger. %s needs help in chat %d in %s, now. What it is about stands on the desk's pages.", a.Caller, a.Chat, a.Name)
-		if a.Waited > 0 {
-			s += " Nobody has answered yet."
-		}
-	}
-	if a.Said != "" {
-		s = a.Said
-	}
-	if a.Board != "" {
-		s += " " + a.Board
-	}
-	return s
-}
-
-// kind is the word for the alarm in a program's message.
-func (a Alarm) kind() string {
+// words returns the word for the alarm in a program's message, the alarm in a few words, and in a sentence.
+func (a Alarm) words() (kind, title, sentence string) {
 	switch {
 	case a.Said != "":
-		return a.Kind
+		return a.Kind, a.Head, a.Said
 	case a.Caller != "":
-		return "chat-urgent"
+		sentence = fmt.Sprintf("Somebody may be in danger. %s needs help in chat %d in %s, now. What it is about stands on the desk's pages.", a.Caller, a.Chat, a.Name)
+		if a.Waited > 0 {
+			sentence += " Nobody has answered yet."
+		}
+		return "chat-urgent", fmt.Sprintf("Urgent: %s needs help in chat %d", a.Caller, a.Chat), sentence
 	}
-	return "chat-waits"
+	sentence = fmt.Sprintf("Chat %d in %s has waited for %s, and nobody has claimed it.", a.Chat, a.Name, a.Waited)
+	return "chat-waits", fmt.Sprintf("Chat %d waits in %s", a.Chat, a.Name), sentence
 }
 
-// Message returns what webhooks get.
+// Message returns what is told of the alarm.
 func (a Alarm) Message(id string, at time.Time) Message {
-	m := Message{ID: id, Type: string(desk.WebhookAlarm) + "." + a.kind(), At: at, Title: a.Title(), Text: a.Text(), Urgent: true}
-	old := map[string]any{"kind": a.kind(), "text": m.Text}
-	data := Data{Summary: m.Text, URL: a.Board}
+	kind, title, text := a.words()
+	if a.Board != "" {
+		text += " " + a.Board
+	}
+	m := Message{
+		ID: id, Type: string(desk.WebhookAlarm) + "." + kind, At: at, Title: title, Text: text, Urgent: true,
+		Data: Data{Summary: text, URL: a.Board}, flat: map[string]any{"kind": kind, "text": text},
+	}
 	if a.Said == "" {
 		waited := int(a.Waited / time.Second)
-		old["chat"], old["department"], old["waited_seconds"] = a.Chat, a.Department, waited
-		data.Chat, data.Department, data.Waited = strconv.FormatUint(a.Chat, 10), a.Department, &waited
+		m.flat["chat"], m.flat["department"], m.flat["waited_seconds"] = a.Chat, a.Department, waited
+		m.Data.Chat, m.Data.Department, m.Data.Waited = strconv.FormatUint(a.Chat, 10), a.Department, &waited
 	}
-	m.Data, m.flat = data, old
 	return m
 }

@@ -26,111 +26,82 @@ var retryDelays = []time.Duration{time.Second, 5 * time.Second, 15 * time.Second
 // Notifier sends alarms to the configured targets at once, without the desk's records: for desks that have lost their majority, or whose
 // records have no webhooks yet because an upgrade isn't finished. It leaves out targets of mail.
 type Notifier struct {
-	mu      sync.Mutex
-	all     []target.Target
-	targets []*targetQueue
-	ctx     context.Context // of Run; nil before and after it
-	work    sync.WaitGroup
-
 	client      *Client
 	log         *slog.Logger
 	retryDelays []time.Duration
+	life        *lifetime.Lifetime
+
+	mu      sync.Mutex
+	targets []target.Target
+	// waiting has a queue for each target to which something is being sent, so that a slow one doesn't delay the others.
+	waiting map[target.Target][]Alarm
 }
 
-// targetQueue holds the alarms for one target, so that a slow target doesn't delay the others.
-type targetQueue struct {
-	target.Target
-	queue chan Alarm
-	gone  chan struct{} // closed when nothing is sent there any more
-}
-
-// NewNotifier returns a notifier that sends with a client. A nil log discards.
+// NewNotifier returns a notifier that sends with a client. A nil log discards. The caller must call Close.
 func NewNotifier(client *Client, targets []target.Target, log *slog.Logger) *Notifier {
-	t := &Notifier{log: cmp.Or(log, slog.New(slog.DiscardHandler)), retryDelays: retryDelays, client: client}
-	t.Change(targets)
-	return t
+	log = cmp.Or(log, slog.New(slog.DiscardHandler))
+	return &Notifier{client: client, log: log, retryDelays: retryDelays, life: lifetime.New(log), targets: targets, waiting: map[target.Target][]Alarm{}}
 }
 
 // Targets are the targets that alarms go to, those of mail included.
 func (t *Notifier) Targets() []target.Target {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.all
+	return t.targets
 }
 
 // Change replaces the targets. Alarms that wait for one that stays are sent.
 func (t *Notifier) Change(targets []target.Target) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	var next []*targetQueue
-	for _, x := range targets {
-		if x.Kind == target.Mail {
-			continue
-		}
-		if i := slices.IndexFunc(t.targets, func(l *targetQueue) bool { return l.Target == x }); i >= 0 {
-			next = append(next, t.targets[i])
-			t.targets = slices.Delete(t.targets, i, i+1)
-			continue
-		}
-		l := &targetQueue{x, make(chan Alarm, queued), make(chan struct{})}
-		next = append(next, l)
-		if t.ctx != nil {
-			t.serve(t.ctx, l)
-		}
-	}
-	for _, l := range t.targets {
-		close(l.gone)
-	}
-	t.all, t.targets = targets, next
+	t.targets = targets
 }
 
 // Notify queues an alarm for its targets. It does not block; an alarm is dropped when the queue is full.
 func (t *Notifier) Notify(a Alarm) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, l := range t.targets {
-		if !l.For(a.Department) {
-			continue
-		}
-		select {
-		case l.queue <- a:
+	for _, to := range t.targets {
+		switch queue, busy := t.waiting[to]; {
+		case to.Kind == target.Mail || !to.For(a.Department) || t.life.Over():
+		case !busy:
+			t.waiting[to] = nil
+			t.life.Go(func() { t.serve(to, a) })
+		case len(queue) < queued:
+			t.waiting[to] = append(queue, a)
 		default:
-			t.log.Warn("an alarm is left out: too many wait", "target", l.String(), "chat", a.Chat)
+			t.log.Warn("an alarm is left out: too many wait", "target", to.String(), "chat", a.Chat)
 		}
 	}
 }
 
-// Run sends alarms until ctx ends.
-func (t *Notifier) Run(ctx context.Context) error {
-	t.mu.Lock()
-	t.ctx = ctx
-	for _, l := range t.targets {
-		t.serve(ctx, l)
-	}
+// Close breaks off what is being sent, and closes the client.
+func (t *Notifier) Close() {
+	t.mu.Lock() // so that Notify starts nothing afterwards
+	t.life.Stop()
 	t.mu.Unlock()
-	<-ctx.Done()
-	t.mu.Lock()
-	t.ctx = nil
-	t.mu.Unlock()
-	t.work.Wait()
+	t.life.Wait()
 	t.client.Close()
-	return nil
 }
 
-// serve sends the alarms of one target until it is gone or ctx ends.
-func (t *Notifier) serve(ctx context.Context, l *targetQueue) {
-	t.work.Go(func() {
-		for {
-			select {
-			case a := <-l.queue:
-				t.deliver(ctx, l.Target, a)
-			case <-l.gone:
-				return
-			case <-ctx.Done():
-				return
-			}
-		}
-	})
+// serve sends an alarm to a target, and then those that have come for it meanwhile.
+func (t *Notifier) serve(to target.Target, a Alarm) {
+	for more := true; more; a, more = t.next(to) {
+		t.deliver(t.life.Context(), to, a)
+	}
+}
+
+// next takes an alarm from a target's queue. If there is none, or the target is gone, the queue ends.
+func (t *Notifier) next(to target.Target) (Alarm, bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	queue := t.waiting[to]
+	if len(queue) == 0 || !slices.Contains(t.targets, to) {
+		delete(t.waiting, to)
+		return Alarm{}, false
+	}
+	t.waiting[to] = queue[1:]
+	return queue[0], true
 }
 
 // deliver sends one alarm, several times if need be.

@@ -4,7 +4,6 @@ package webhook
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"io"
 	"log/slog"
@@ -56,15 +55,7 @@ func run(t *testing.T, log *slog.Logger, targets ...target.Target) *Notifier {
 	t.Helper()
 	x := NewNotifier(NewClient(func(netip.Addr) bool { return true }), targets, log)
 	x.retryDelays = []time.Duration{time.Millisecond, time.Millisecond}
-	ctx, stop := context.WithCancel(t.Context())
-	done := make(chan error, 1)
-	go func() { done <- x.Run(ctx) }()
-	t.Cleanup(func() {
-		stop()
-		if err := <-done; err != nil {
-			t.Error(err)
-		}
-	})
+	t.Cleanup(x.Close)
 	return x
 }
 
