@@ -121,7 +121,7 @@ func (b *Bridge) readThread(ctx context.Context, r desk.Reader, e *desk.TicketEn
 		return nil, err
 	}
 	if len(mails) > 0 && len(mails[0].Body) > 0 {
-		t.subject = mail.Parse(ctx, bytes.NewReader(mails[0].Body), mail.Options{}).Subject
+		t.subject = mail.Parse(ctx, bytes.NewReader(mails[0].Body)).Subject
 	}
 	return t, nil
 }

@@ -47,7 +47,7 @@ func TestMailLeavesFromThePatronsLibrary(t *testing.T) {
 	r.desk.Read(func(rd desk.Reader) error {
 		for _, m := range rd.Outbox(desk.PageRequest{}).Rows {
 			if m.Purpose == desk.MailNotice && m.To[0] == "nora@staff.example" {
-				told = mail.Parse(t.Context(), bytes.NewReader(m.Body), mail.Options{})
+				told = mail.Parse(t.Context(), bytes.NewReader(m.Body))
 			}
 		}
 		return nil

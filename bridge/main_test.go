@@ -101,7 +101,7 @@ func (r *rig) parsed(ticket, n uint64) (*mail.Message, []byte) {
 			if m.Blob != "" {
 				body = r.blobs.Get(m.Blob)
 			}
-			return mail.Parse(context.Background(), bytes.NewReader(body), mail.Options{}), body
+			return mail.Parse(context.Background(), bytes.NewReader(body)), body
 		}
 	}
 	r.t.Fatalf("entry %d of ticket %d has no mail", n, ticket)

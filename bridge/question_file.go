@@ -29,7 +29,7 @@ func (b *Bridge) KeepFile(ctx context.Context, q QuestionWithFile) (hash string,
 	if err != nil {
 		return "", 0, nil, fmt.Errorf("keep the file of a question: %w", err)
 	}
-	for _, a := range mail.Parse(ctx, bytes.NewReader(raw), mail.Options{}).Attachments {
+	for _, a := range mail.Parse(ctx, bytes.NewReader(raw)).Attachments {
 		files = append(files, desk.MailFile{Name: desk.FileName(a.Name), Type: a.Type, Size: uint64(max(a.Size, 0)), Flagged: a.Flagged})
 	}
 	hash, n, err := b.blobs.Put(ctx, bytes.NewReader(raw), int64(len(raw)))

@@ -54,7 +54,7 @@ func (r *real) got(name string, n int) *mail.Message {
 	r.t.Helper()
 	testenv.Eventually(r.t, fmt.Sprintf("%s has %d mails", name, n), func() bool { return len(r.box.Mails(name, "")) == n })
 	all := r.box.Mails(name, "")
-	return mail.Parse(r.t.Context(), strings.NewReader(all[len(all)-1]), mail.Options{})
+	return mail.Parse(r.t.Context(), strings.NewReader(all[len(all)-1]))
 }
 
 // letter is a mail of alice's.

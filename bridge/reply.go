@@ -42,7 +42,7 @@ func (b *Bridge) Reply(ctx context.Context, mailID uint64, text string) error {
 	if err != nil {
 		return err
 	}
-	raw, to := replyTo(mail.Parse(ctx, bytes.NewReader(body), mail.Options{}), m, text, b.cfg.Now())
+	raw, to := replyTo(mail.Parse(ctx, bytes.NewReader(body)), m, text, b.cfg.Now())
 	from := m.To[0]
 	_, err = b.inbox.Receive(ctx, inbox.Envelope{Mailbox: "outbox", To: []string{to}, From: &from, Received: b.cfg.Now()}, bytes.NewReader(raw))
 	return err

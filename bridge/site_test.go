@@ -202,7 +202,7 @@ func (w *way) untilRead() {
 func (w *way) got(address string, n int) *mail.Message {
 	w.t.Helper()
 	testenv.Eventually(w.t, fmt.Sprintf("%s has %d mails", address, n), func() bool { return len(w.mails(address, "")) == n })
-	return mail.Parse(w.t.Context(), strings.NewReader(w.mails(address, "")[n-1]), mail.Options{})
+	return mail.Parse(w.t.Context(), strings.NewReader(w.mails(address, "")[n-1]))
 }
 
 // entries waits until a ticket has so many entries, and returns the last.

@@ -31,7 +31,7 @@ func (r *rig) toldStaff() (told *mail.Message) {
 	r.desk.Read(func(rd desk.Reader) error {
 		for _, m := range rd.Outbox(desk.PageRequest{}).Rows {
 			if told == nil && m.Purpose == desk.MailStaff {
-				told = mail.Parse(r.t.Context(), strings.NewReader(string(m.Body)), mail.Options{})
+				told = mail.Parse(r.t.Context(), strings.NewReader(string(m.Body)))
 			}
 		}
 		return nil

@@ -72,7 +72,7 @@ func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]desk.Headline, err
 		subject := &imap.FetchItemBodySection{Specifier: imap.PartSpecifierHeader, HeaderFields: []string{"Subject"}, Peek: true}
 		got, err := l.c.Fetch(last, &imap.FetchOptions{InternalDate: true, BodySection: []*imap.FetchItemBodySection{subject}}).Collect()
 		for _, m := range slices.Backward(got) {
-			header := mail.Parse(ctx, bytes.NewReader(m.FindBodySection(subject)), mail.Options{})
+			header := mail.Parse(ctx, bytes.NewReader(m.FindBodySection(subject)))
 			all = append(all, desk.Headline{Subject: header.Subject, Received: desk.At(m.InternalDate)})
 		}
 		return err

@@ -55,7 +55,7 @@ func (d *Inbox) checkSender(ctx context.Context, a arrival, s *spool) string {
 	if own, err := d.ownServer(ctx, a.peer); own || err != nil {
 		return "" // without a working DNS nothing can be said
 	}
-	_, from, _ := strings.Cut(mail.Parse(ctx, io.LimitReader(s.reader(), maxFromHeader), mail.Options{}).FromAddress().Addr, "@")
+	_, from, _ := strings.Cut(mail.Parse(ctx, io.LimitReader(s.reader(), maxFromHeader)).FromAddress().Addr, "@")
 	c := senderCheck{dns: d.cfg.DNS, from: strings.ToLower(strings.TrimSuffix(from, "."))}
 	c.checkSPF(ctx, a)
 	c.checkDKIM(ctx, s.reader())

@@ -62,7 +62,7 @@ func (s *spool) reader() io.Reader {
 
 // parse takes the mail apart; it always gives a message.
 func (s *spool) parse(ctx context.Context) *mail.Message {
-	return mail.Parse(ctx, s.reader(), mail.Options{})
+	return mail.Parse(ctx, s.reader())
 }
 
 // begins reports whether a text stands in the first lines of the mail.

@@ -57,7 +57,7 @@ func (d *Inbox) readThread(ctx context.Context, x *ingest) (t thread) {
 			}
 			for _, o := range mails[max(0, len(mails)-mostKnown):] {
 				if len(o.Body) > 0 {
-					sent := mail.Parse(ctx, bytes.NewReader(o.Body), mail.Options{})
+					sent := mail.Parse(ctx, bytes.NewReader(o.Body))
 					t.texts, t.subjects = append(t.texts, sent.Text), append(t.subjects, sent.Subject)
 					for name := range strings.FieldsFuncSeq(sent.FromAddress().Name, func(r rune) bool { return r == '(' || r == ')' }) { // Lena (Main Library)
 						t.names = append(t.names, strings.TrimSpace(name))

@@ -123,7 +123,7 @@ func FuzzClassify(f *testing.F) {
 	f.Add("From: MAILER-DAEMON\n\n550 5.1.1")
 	own := testOwn(f)
 	f.Fuzz(func(t *testing.T, s string) {
-		m := Parse(context.Background(), strings.NewReader(s), Options{})
+		m := Parse(context.Background(), strings.NewReader(s))
 		v := Classify(m, own)
 		if v.Kind == "" {
 			t.Errorf("no verdict: %+v", v)

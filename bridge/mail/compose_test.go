@@ -90,7 +90,7 @@ func TestComposePurposes(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			h := Parse(context.Background(), bytes.NewReader(b), Options{}).Header
+			h := Parse(context.Background(), bytes.NewReader(b)).Header
 			for name, want := range tc.has {
 				if got := h.Raw(name); got != want {
 					t.Errorf("%s: got %q, want %q", name, got, want)

@@ -16,24 +16,18 @@ const mostOpened = 20
 // openPart looks into an attachment that holds files itself, while its bytes pass. The files stand behind the message's own, whose
 // numbers must not depend on what is opened.
 func (w *parser) openPart(index int, kind, name string, r io.Reader) {
-	if w.inner || w.opened == mostOpened {
+	if w.in > 0 || w.opened == mostOpened {
 		return
-	}
-	sink := func(i int, a Attachment) io.Writer {
-		if w.o.Within == nil {
-			return nil
-		}
-		return w.o.Within(index, i, a)
 	}
 	var found []Attachment
 	switch {
 	case isMail(kind):
-		in := &parser{o: Options{Attachment: sink}, limits: innerLimits, inner: true}
-		m := in.message(w.s.ctx, r)
+		inner := &parser{want: w.want, limits: innerLimits, in: index + 1}
+		m := inner.message(w.s.ctx, r)
 		w.m.Forwarded = append(w.m.Forwarded, m)
 		found = m.Attachments
 	case kind == "application/ms-tnef" || kind == "application/vnd.ms-tnef" || strings.EqualFold(name, "winmail.dat"):
-		t, err := readTNEF(r, sink)
+		t, err := readTNEF(r, func(at int) io.Writer { return w.want.writer(index+1, at) })
 		if err != nil {
 			return
 		}
@@ -69,7 +63,7 @@ func (w *parser) addWithin() {
 		}
 		w.m.Attachments = append(w.m.Attachments, a)
 	}
-	if strings.TrimSpace(w.m.Text) != "" || w.inner {
+	if strings.TrimSpace(w.m.Text) != "" || w.in > 0 {
 		return
 	}
 	if w.m.Text = strings.TrimSpace(w.outlook.text); w.m.Text == "" && w.outlook.html != "" {
@@ -80,50 +74,45 @@ func (w *parser) addWithin() {
 // Extract writes one attachment of a message, by its place in Message.Attachments. One that came within another is found in a second
 // pass, hence open.
 func Extract(ctx context.Context, open func() (io.ReadCloser, error), file int, w io.Writer) error {
-	out := &firstError{w: w}
-	m, err := parseAgain(ctx, open, Options{Attachment: func(i int, _ Attachment) io.Writer {
-		if i != file {
-			return nil
+	pass := func(in, at int) (*Message, error) {
+		r, err := open()
+		if err != nil {
+			return nil, err
 		}
-		return out
-	}})
+		want := &wanted{in: in, at: at, to: w}
+		m := parseFor(ctx, r, want)
+		return m, errors.Join(want.err, r.Close())
+	}
+	m, err := pass(0, file)
 	switch {
 	case err != nil:
-		return err
 	case file < 0 || file >= len(m.Attachments):
-		return fmt.Errorf("the mail has %d attachments, not %d", len(m.Attachments), file+1)
-	case m.Attachments[file].In == 0:
-		return out.err
+		err = fmt.Errorf("the mail has %d attachments, not %d", len(m.Attachments), file+1)
+	case m.Attachments[file].In > 0:
+		_, err = pass(m.Attachments[file].In, m.Attachments[file].At)
 	}
-	a := m.Attachments[file]
-	_, err = parseAgain(ctx, open, Options{Within: func(in, at int, _ Attachment) io.Writer {
-		if in != a.In-1 || at != a.At {
-			return nil
-		}
-		return out
-	}})
-	return errors.Join(err, out.err)
+	return err
 }
 
-func parseAgain(ctx context.Context, open func() (io.ReadCloser, error), o Options) (m *Message, err error) {
-	r, err := open()
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, r.Close()) }()
-	return Parse(ctx, r, o), nil
+// wanted is an attachment whose bytes are passed on.
+type wanted struct {
+	in, at int // as in Attachment
+	to     io.Writer
+	err    error // the first of to, which a parser has no use for
 }
 
-// firstError keeps the first error of a writer, which a parser has no use for.
-type firstError struct {
-	w   io.Writer
-	err error
+// writer returns where the bytes of an attachment go.
+func (x *wanted) writer(in, at int) io.Writer {
+	if x == nil || x.in != in || x.at != at {
+		return io.Discard
+	}
+	return x
 }
 
 // Write implements io.Writer.
-func (s *firstError) Write(p []byte) (int, error) {
-	if s.err == nil {
-		_, s.err = s.w.Write(p)
+func (x *wanted) Write(p []byte) (int, error) {
+	if x.err == nil {
+		_, x.err = x.to.Write(p)
 	}
 	return len(p), nil
 }

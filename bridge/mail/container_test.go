@@ -64,7 +64,7 @@ func TestContainers(t *testing.T) {
 	raw := "From: a@b.example\nContent-Type: multipart/mixed; boundary=o\n\n--o\nContent-Type: application/ms-tnef; name=winmail.dat\nContent-Transfer-Encoding: base64\n\n" +
 		base64.StdEncoding.EncodeToString(winmail()) + "\n--o\nContent-Type: message/rfc822\n\nFrom: Eva <eva@c.example>\nSubject: Old\nContent-Type: multipart/mixed; boundary=i\n\n" +
 		"--i\n\nSee the list.\n--i\nContent-Disposition: attachment; filename=list.txt\n\na list\n--i--\n--o\nContent-Disposition: attachment; filename=last.txt\n\nlast\n--o--\n"
-	m := Parse(t.Context(), strings.NewReader(raw), Options{})
+	m := Parse(t.Context(), strings.NewReader(raw))
 	if m.Text != "Två filer." || len(m.Problems) > 0 {
 		t.Errorf("text %q, problems %q", m.Text, m.Problems)
 	}
@@ -106,7 +106,7 @@ func FuzzTNEF(f *testing.F) {
 	f.Add(append(binary.LittleEndian.AppendUint32(nil, tnefSignature), 0, 0, 1, 3, 0x90, 6, 0, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var passed sample
-		got, err := readTNEF(bytes.NewReader(b), func(int, Attachment) io.Writer { return &passed })
+		got, err := readTNEF(bytes.NewReader(b), func(int) io.Writer { return &passed })
 		if err == nil && int(passed.size) > len(b) {
 			t.Errorf("%d bytes of files in %d", passed.size, len(b))
 		}

@@ -65,7 +65,7 @@ func (a Address) String() string {
 	return a.Name + " <" + a.Addr + ">"
 }
 
-// Attachment describes a part that isn't shown as text. Its content goes to [Options.Attachment].
+// Attachment describes a part that isn't shown as text. [Extract] gives its content.
 type Attachment struct {
 	Name      string // never with a path or controls; made up when the sender gave none
 	Type      string // media type as the sender said, lower case

@@ -10,21 +10,15 @@ import (
 	"strings"
 )
 
-// Options say how to parse.
-type Options struct {
-	// Attachment, if set, gives where an attachment's bytes go; a nil Writer skips it. The index is the one in
-	// Message.Attachments. Size isn't known yet.
-	Attachment func(index int, a Attachment) io.Writer
-	// Within is the same for what is in an attachment: a forwarded mail, or a winmail.dat.
-	Within func(in, index int, a Attachment) io.Writer
-}
-
 // Parse takes a message apart. It never fails: what could not be read is named in Message.Problems. Memory is bounded by
 // the limits, not by the size of the message.
-func Parse(ctx context.Context, r io.Reader, o Options) *Message {
+func Parse(ctx context.Context, r io.Reader) *Message { return parseFor(ctx, r, nil) }
+
+// parseFor is Parse, which passes on the bytes of one attachment; nil = of none.
+func parseFor(ctx context.Context, r io.Reader, want *wanted) *Message {
 	ctx, cancel := context.WithTimeout(ctx, parseTime)
 	defer cancel()
-	return (&parser{o: o, limits: outerLimits}).message(ctx, r)
+	return (&parser{want: want, limits: outerLimits}).message(ctx, r)
 }
 
 // message reads a whole message.

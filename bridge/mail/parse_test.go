@@ -26,7 +26,7 @@ import (
 
 func parse(t testing.TB, s string) *Message {
 	t.Helper()
-	return Parse(context.Background(), strings.NewReader(s), Options{})
+	return Parse(context.Background(), strings.NewReader(s))
 }
 
 // crlf gives a message the line ends it has on the wire.
@@ -184,7 +184,7 @@ func TestLimits(t *testing.T) {
 func TestTimeIsLimited(t *testing.T) {
 	ctx, cancel := context.WithDeadline(context.Background(), time.Unix(0, 0))
 	defer cancel()
-	m := Parse(ctx, strings.NewReader("Subject: hello\n\n"+strings.Repeat("x\n", 10_000)), Options{})
+	m := Parse(ctx, strings.NewReader("Subject: hello\n\n"+strings.Repeat("x\n", 10_000)))
 	if !slices.Contains(m.Problems, ProblemTime) || m.Subject != "hello" {
 		t.Errorf("problems %v, subject %q", m.Problems, m.Subject)
 	}
@@ -192,7 +192,7 @@ func TestTimeIsLimited(t *testing.T) {
 
 func TestFailingSourceGivesWhatWasRead(t *testing.T) {
 	r := io.MultiReader(strings.NewReader("Subject: hello\n\nThe text.\n"), iotest.ErrReader(errors.New("gone")))
-	m := Parse(context.Background(), r, Options{})
+	m := Parse(context.Background(), r)
 	if m.Subject != "hello" || !strings.Contains(m.Text, "The text.") || !slices.Contains(m.Problems, ProblemRead) {
 		t.Errorf("got %q, %q, %v", m.Subject, m.Text, m.Problems)
 	}
@@ -203,7 +203,7 @@ type panicReader struct{}
 func (panicReader) Read([]byte) (int, error) { panic("a fault") }
 
 func TestFaultOfTheParserIsAProblem(t *testing.T) {
-	if m := Parse(context.Background(), panicReader{}, Options{}); !slices.Contains(m.Problems, ProblemCrash) {
+	if m := Parse(context.Background(), panicReader{}); !slices.Contains(m.Problems, ProblemCrash) {
 		t.Errorf("problems %v", m.Problems)
 	}
 }
@@ -212,12 +212,10 @@ func TestAttachmentsAreStreamed(t *testing.T) {
 	var got bytes.Buffer
 	content := bytes.Repeat([]byte("0123456789abcdef\x00"), 5000)
 	in := "Content-Type: multipart/mixed; boundary=b\n\n--b\nContent-Type: image/png; name=a.png\nContent-Transfer-Encoding: base64\n\n" + wrapped(content) + "--b--\n"
-	m := Parse(context.Background(), strings.NewReader(in), Options{Attachment: func(i int, a Attachment) io.Writer {
-		if i != 0 || a.Name != "a.png" {
-			t.Errorf("attachment %d: %+v", i, a)
-		}
-		return &got
-	}})
+	m := parseFor(context.Background(), strings.NewReader(in), &wanted{to: &got})
+	if len(m.Attachments) != 1 || m.Attachments[0].Name != "a.png" {
+		t.Fatalf("attachments %+v", m.Attachments)
+	}
 	if !bytes.Equal(got.Bytes(), content) || m.Attachments[0].Size != int64(len(content)) {
 		t.Errorf("got %d bytes, size %d, want %d", got.Len(), m.Attachments[0].Size, len(content))
 	}
@@ -225,8 +223,8 @@ func TestAttachmentsAreStreamed(t *testing.T) {
 
 func TestBinaryKeepsItsLineEnds(t *testing.T) {
 	var got bytes.Buffer
-	Parse(context.Background(), strings.NewReader("Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\nContent-Type: image/png\r\n\r\na\r\nb\rc\n\r\n--b--\r\n"),
-		Options{Attachment: func(int, Attachment) io.Writer { return &got }})
+	parseFor(context.Background(), strings.NewReader("Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\nContent-Type: image/png\r\n\r\na\r\nb\rc\n\r\n--b--\r\n"),
+		&wanted{to: &got})
 	if got.String() != "a\r\nb\rc\n" {
 		t.Errorf("got %q", got.String())
 	}
@@ -366,7 +364,7 @@ func BenchmarkParseOrdinary(b *testing.B) {
 	b.SetBytes(int64(len(letter)))
 	b.ReportAllocs()
 	for b.Loop() {
-		Parse(context.Background(), strings.NewReader(letter), Options{})
+		Parse(context.Background(), strings.NewReader(letter))
 	}
 }
 
@@ -384,7 +382,7 @@ func TestMemoryIsBounded(t *testing.T) {
 	var before, after runtime.MemStats
 	runtime.GC()
 	runtime.ReadMemStats(&before)
-	m := Parse(context.Background(), bigMail(15<<20), Options{})
+	m := Parse(context.Background(), bigMail(15<<20))
 	runtime.ReadMemStats(&after)
 	if m.Text != "See the file." || m.Attachments[0].Size < 10<<20 {
 		t.Fatalf("text %q, attachments %+v", m.Text, m.Attachments)
@@ -398,7 +396,7 @@ func BenchmarkParse15MB(b *testing.B) {
 	b.SetBytes(15 << 20)
 	b.ReportAllocs()
 	for b.Loop() {
-		Parse(context.Background(), bigMail(15<<20), Options{})
+		Parse(context.Background(), bigMail(15<<20))
 	}
 }
 
@@ -415,13 +413,13 @@ func TestHTMLText(t *testing.T) {
 		`Look <img src="cid:other"> there`:                                                                             "Look [picture] there",
 	} {
 		m := Parse(t.Context(), strings.NewReader("Content-Type: multipart/related; boundary=b\n\n--b\nContent-Type: text/html\n\n"+in+
-			"\n--b\nContent-Type: image/png; name=shot.png\nContent-ID: <shot>\n\nx\n--b--\n"), Options{})
+			"\n--b\nContent-Type: image/png; name=shot.png\nContent-ID: <shot>\n\nx\n--b--\n"))
 		if m.Text != want {
 			t.Errorf("%s: got %q, want %q", in, m.Text, want)
 		}
 	}
 	m := Parse(t.Context(), strings.NewReader("Content-Type: multipart/alternative; boundary=b\n\n--b\nContent-Type: text/plain\n\nThe button here leads nowhere.\n"+
-		"--b\nContent-Type: text/html\n\n<div>The button <a href='https://a.test/1'>here</a> leads nowhere.</div><div class=gmail_quote><div class=gmail_attr>Ana:</div><blockquote class=gmail_quote>x</blockquote></div>\n--b--\n"), Options{})
+		"--b\nContent-Type: text/html\n\n<div>The button <a href='https://a.test/1'>here</a> leads nowhere.</div><div class=gmail_quote><div class=gmail_attr>Ana:</div><blockquote class=gmail_quote>x</blockquote></div>\n--b--\n"))
 	if got := m.Reply(TrimOptions{}).Text; got != "The button here <https://a.test/1> leads nowhere." {
 		t.Errorf("a reply: got %q", got)
 	}
@@ -432,7 +430,7 @@ func TestAFieldOfManyLines(t *testing.T) {
 	text := "Subject: a" + strings.Repeat("\n b", 200_000) + "\n\nhello"
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	m := Parse(t.Context(), strings.NewReader(text), Options{})
+	m := Parse(t.Context(), strings.NewReader(text))
 	runtime.ReadMemStats(&after)
 	if took := after.TotalAlloc - before.TotalAlloc; m.Text != "hello" || !strings.HasPrefix(m.Subject, "a b b b") || took > 50*uint64(len(text)) {
 		t.Errorf("%d bytes take %d; the subject is %.20q, the text %q", len(text), took, m.Subject, m.Text)

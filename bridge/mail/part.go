@@ -21,14 +21,14 @@ type section struct {
 // parser goes through the parts of a message.
 type parser struct {
 	m        *Message
-	o        Options
+	want     *wanted
 	limits   limits
 	s        *source
 	parts    int
 	sections []section
 	textSize int
 	spare    string // text of a part that isn't shown, in case there is nothing else
-	inner    bool   // of a forwarded mail: what it holds stays closed
+	in       int    // as in Attachment: what a forwarded mail holds stays closed
 	opened   int    // attachments that were looked into
 	within   []Attachment
 	outlook  tnef

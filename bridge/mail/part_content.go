@@ -86,24 +86,18 @@ func (w *parser) attachment(p place, h Header, ct, disposition media, name strin
 		Inline: disposition.value != "attachment" && h.Has("Content-ID"), Flagged: runs(name),
 	}
 	var seen sample
-	var sink io.Writer = &seen
+	r = io.TeeReader(r, &seen)
 	index := len(w.m.Attachments)
 	listed := index < w.limits.attachments
-	if !listed {
+	if listed {
+		r = io.TeeReader(r, w.want.writer(w.in, index))
+	} else {
 		w.m.problem(ProblemAttachments)
-	} else if w.o.Attachment != nil {
-		if out := w.o.Attachment(index, a); out != nil {
-			sink = io.MultiWriter(out, &seen)
-		}
 	}
-	passing := io.TeeReader(r, sink)
 	if listed && !p.report {
-		w.openPart(index, ct.value, name, passing)
+		w.openPart(index, ct.value, name, r)
 	}
-	if _, err := io.Copy(io.Discard, passing); err != nil { // the sink failed: the message goes on without it
-		w.m.problem(ProblemRead)
-		_, _ = io.Copy(io.Discard, r)
-	}
+	_, _ = io.Copy(io.Discard, r) // the source keeps its errors, and so does what is wanted
 	a.Size, a.Cut = seen.size, w.s.hit == -2 && len(w.s.open) > 0
 	if listed {
 		w.m.Attachments = append(w.m.Attachments, a)

@@ -49,7 +49,7 @@ type tnef struct {
 }
 
 // readTNEF takes a winmail.dat apart and passes on the content of its files. It reads as far as the bytes make sense.
-func readTNEF(r io.Reader, file func(n int, a Attachment) io.Writer) (tnef, error) {
+func readTNEF(r io.Reader, file func(n int) io.Writer) (tnef, error) {
 	var t tnef
 	b := bufio.NewReader(r)
 	var head [6]byte
@@ -78,7 +78,7 @@ func readTNEF(r io.Reader, file func(n int, a Attachment) io.Writer) (tnef, erro
 }
 
 // attribute reads one attribute, or leaves it.
-func (t *tnef) attribute(name uint32, size int64, body io.Reader, file func(int, Attachment) io.Writer) {
+func (t *tnef) attribute(name uint32, size int64, body io.Reader, file func(int) io.Writer) {
 	if name == tnefFile {
 		if len(t.files) < 500 {
 			t.files = append(t.files, Attachment{})
@@ -90,7 +90,7 @@ func (t *tnef) attribute(name uint32, size int64, body io.Reader, file func(int,
 		last = &t.files[len(t.files)-1]
 	}
 	if name == tnefData && last != nil {
-		last.Size, _ = io.Copy(cmp.Or(file(len(t.files)-1, *last), io.Discard), body)
+		last.Size, _ = io.Copy(file(len(t.files)-1), body)
 		return
 	}
 	if size > mostProps || name != tnefBody && name != tnefProps && name != tnefName && name != tnefFileInfo {

@@ -176,7 +176,7 @@ func (a Account) await(ctx context.Context, box *inbox.TestSession, all []*probe
 		for _, p := range all {
 			p.found = found[p.id]
 			if p.mail == nil && p.found.Header != nil {
-				p.mail = mail.Parse(ctx, bytes.NewReader(p.found.Header), mail.Options{})
+				p.mail = mail.Parse(ctx, bytes.NewReader(p.found.Header))
 				if soon := time.Now().Add(stragglers); p == all[0] && soon.Before(end) {
 					end = soon
 				}

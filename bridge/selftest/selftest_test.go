@@ -69,8 +69,8 @@ func TestRun(t *testing.T) {
 }
 
 func TestDomainAdvice(t *testing.T) {
-	signed := mail.Parse(t.Context(), strings.NewReader("DKIM-Signature: v=1; a=rsa-sha256;\r\n d=mail.library.example; s=x; b=abc\r\n\r\n"), mail.Options{})
-	foreign := mail.Parse(t.Context(), strings.NewReader("DKIM-Signature: v=1; d=library.onmicrosoft.com; s=x; b=abc\r\n\r\n"), mail.Options{})
+	signed := mail.Parse(t.Context(), strings.NewReader("DKIM-Signature: v=1; a=rsa-sha256;\r\n d=mail.library.example; s=x; b=abc\r\n\r\n"))
+	foreign := mail.Parse(t.Context(), strings.NewReader("DKIM-Signature: v=1; d=library.onmicrosoft.com; s=x; b=abc\r\n\r\n"))
 	good := map[string]string{"library.example": "v=spf1 include:spf.library.example -all", "spf.library.example": "v=spf1 include:spf.protection.outlook.com -all", "_dmarc.library.example": "v=DMARC1; p=reject"}
 	for name, tc := range map[string]struct {
 		records map[string]string
@@ -113,7 +113,7 @@ func TestVerdicts(t *testing.T) {
 		},
 		"none": {"Received: by mx.library.example; now\r\n", "", nil},
 	} {
-		server, hosts := verdicts(mail.Parse(t.Context(), strings.NewReader(tc.header+"\r\n"), mail.Options{}))
+		server, hosts := verdicts(mail.Parse(t.Context(), strings.NewReader(tc.header+"\r\n")))
 		if server != tc.server || !cmp.Equal(hosts, tc.hosts) {
 			t.Errorf("%s: %q %q", name, server, hosts)
 		}

@@ -139,7 +139,7 @@ func (m *mailed) settled(questions int) {
 		answers, ticket = map[string]map[string]int{}, map[string]string{}
 		mails := m.box.Mails("alice", "")
 		for _, raw := range mails {
-			got := mail.Parse(m.t.Context(), strings.NewReader(raw), mail.Options{})
+			got := mail.Parse(m.t.Context(), strings.NewReader(raw))
 			text := answerText.FindStringSubmatch(got.Text)
 			if text == nil || len(got.To) == 0 {
 				continue // an acknowledgement

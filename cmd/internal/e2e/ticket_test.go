@@ -67,7 +67,7 @@ func (m *mailed) got(name string, n int) *mail.Message {
 	}
 	var newest *mail.Message // by its place in the thread: two may come within a second
 	for _, raw := range mails {
-		got := mail.Parse(m.t.Context(), strings.NewReader(raw), mail.Options{})
+		got := mail.Parse(m.t.Context(), strings.NewReader(raw))
 		if newest == nil || len(got.References) >= len(newest.References) {
 			newest = got
 		}

@@ -165,7 +165,7 @@ func (o originals) Read(ctx context.Context, hash string, picture func(file int)
 		return nil, err
 	}
 	defer func() { _ = raw.Close() }()
-	m := mail.Parse(ctx, raw, mail.Options{})
+	m := mail.Parse(ctx, raw)
 	pages := []tickets.MailView{mailView(m, m.Attachments, 0, picture)}
 	forwarded := 0
 	for i, a := range m.Attachments {

@@ -35,7 +35,7 @@ type attachmentMail struct {
 // ParseMail reads a message, and writes how refdesk understands it as one line of JSON. A message that can't be read fully gives what could
 // be read.
 func ParseMail(r io.Reader, w io.Writer) error {
-	m := mail.Parse(context.Background(), r, mail.Options{})
+	m := mail.Parse(context.Background(), r)
 	v := mail.Classify(m, mail.Own{})
 	out := parsedMail{
 		From: fromText(m), Subject: m.Subject, MessageID: m.MessageID, References: append([]string{}, m.References...),

@@ -174,7 +174,7 @@ func (w *week) settled(why string) { w.sent[len(w.sent)-1].settled = why }
 // mailbox returns the library's mails in somebody's mailbox. Those that no person wrote are left out.
 func (w *week) mailbox(address string) (out []*mail.Message) {
 	for _, raw := range w.gmail.Mails(address, "") {
-		m := mail.Parse(w.t.Context(), strings.NewReader(raw), mail.Options{})
+		m := mail.Parse(w.t.Context(), strings.NewReader(raw))
 		if strings.HasSuffix(m.FromAddress().Addr, "@desk.test") && m.Header.Raw("Auto-Submitted") == "" {
 			out = append(out, m)
 		}
@@ -190,7 +190,7 @@ func (w *week) newest(address string) *mail.Message {
 		all = slices.DeleteFunc(w.gmail.Mails(address, ""), func(raw string) bool { return !strings.Contains(raw, "@desk.test") })
 		return len(all) > 0
 	})
-	return mail.Parse(w.t.Context(), strings.NewReader(all[len(all)-1]), mail.Options{})
+	return mail.Parse(w.t.Context(), strings.NewReader(all[len(all)-1]))
 }
 
 // arrives waits until the desk has taken all mail in.
