@@ -22,13 +22,10 @@ import (
 // beginning is how much of a mail over the limit is read.
 const beginning = 256 << 10
 
-// mostTries limits the attempts for a mail that is itself at fault.
-const mostTries = 3
+// retryPauses are the pauses between the attempts for a mail that is itself at fault.
+var retryPauses = [mostTries]time.Duration{time.Minute, 5 * time.Minute, 30 * time.Minute}
 
-// retryAfter is how long to wait after the n-th try.
-func retryAfter(n int) time.Duration {
-	return []time.Duration{time.Minute, 5 * time.Minute, 30 * time.Minute}[min(n, 2)]
-}
+const mostTries = 3
 
 // uids lists a folder's mails from a number on, the oldest first.
 func (l *imapConn) uids(from imap.UID) (all []imap.UID, err error) {
@@ -58,7 +55,7 @@ func (b *Mailbox) receiveAll(ctx context.Context, l *imapConn, m *mark) error {
 	b.setHealth(func(h *Health) { h.Reading, h.Why, h.Lasting = true, "", false })
 	waiting, stay := m.waiting(there), m.Stay.String()
 	for _, uid := range waiting {
-		if t := b.tries[uid]; t != nil && b.inbox.cfg.Now().Before(t.next) {
+		if b.inbox.cfg.Now().Before(b.tries[uid].next) {
 			continue
 		}
 		if err = b.receiveOne(ctx, l, m, uid); err != nil {
@@ -75,7 +72,7 @@ func (b *Mailbox) receiveAll(ctx context.Context, l *imapConn, m *mark) error {
 func (b *Mailbox) receiveOne(ctx context.Context, l *imapConn, m *mark, uid imap.UID) error {
 	in, err := b.fetch(l, uid)
 	if errors.Is(err, errUnreadable) {
-		if t := b.tries[uid]; t == nil || t.n < mostTries {
+		if b.tries[uid].n < mostTries {
 			return b.tryLater(l, m, uid, err)
 		}
 		in, err = b.fetchHeader(l, uid)
@@ -91,18 +88,17 @@ func (b *Mailbox) receiveOne(ctx context.Context, l *imapConn, m *mark, uid imap
 	}
 	ctx, cancel := context.WithTimeout(ctx, commitTime)
 	defer cancel()
-	_, err = b.inbox.receiveSpooled(ctx, Envelope{
-		Mailbox: b.cfg.User, UIDValidity: uint64(m.Validity), UID: uint64(uid), Received: in.date, Cut: in.cut, Unreadable: in.unreadable, Size: in.size,
-		Department: b.inbox.cfg.Department,
-	}, in.spool)
+	in.Mailbox, in.Department = b.cfg.User, b.inbox.cfg.Department
+	in.UIDValidity, in.UID = uint64(m.Validity), uint64(uid)
+	_, err = b.inbox.receiveSpooled(ctx, in.Envelope, in.spool)
 	switch {
 	case errors.Is(err, ErrLoop):
 		b.inbox.cfg.Log.Warn("a mail goes round; it is put aside", "uid", uid)
 		return b.fail(l, m, uid)
-	case err == nil && in.unreadable:
+	case err == nil && in.Unreadable:
 		delete(b.tries, uid)
 		return b.fail(l, m, uid)
-	case err == nil && in.cut:
+	case err == nil && in.Cut:
 		return b.file(l, m, uid, tooLarge)
 	case err == nil:
 		delete(b.tries, uid)
@@ -115,17 +111,13 @@ func (b *Mailbox) receiveOne(ctx context.Context, l *imapConn, m *mark, uid imap
 
 // tryLater has a mail wait that failed by itself; after a few tries it is put aside.
 func (b *Mailbox) tryLater(l *imapConn, m *mark, uid imap.UID, err error) error {
-	t := b.tries[uid]
-	if t == nil {
-		t = &try{}
-		b.tries[uid] = t
-	}
-	t.next = b.inbox.cfg.Now().Add(retryAfter(t.n))
-	if t.n++; t.n > mostTries {
+	n := b.tries[uid].n
+	if n == mostTries {
 		delete(b.tries, uid)
 		b.inbox.cfg.Log.Error("a mail could not be taken in; it is put aside", "uid", uid, "err", err)
 		return b.fail(l, m, uid)
 	}
+	b.tries[uid] = try{n + 1, b.inbox.cfg.Now().Add(retryPauses[n])}
 	b.inbox.cfg.Log.Warn("a mail could not be taken in; it is tried again", "uid", uid, "err", err)
 	return nil
 }
@@ -144,7 +136,7 @@ func outOfReach(err error) bool {
 
 // old says whether a mail is from before the desk, by the mailbox and by its own header.
 func (b *Mailbox) old(ctx context.Context, in *incoming, since time.Time) bool {
-	if !in.date.Before(since) {
+	if !in.Received.Before(since) {
 		return false
 	}
 	d := in.spool.parse(ctx).Date
@@ -153,12 +145,8 @@ func (b *Mailbox) old(ctx context.Context, in *incoming, since time.Time) bool {
 
 // incoming is a mail fetched.
 type incoming struct {
+	Envelope
 	spool *spool
-	date  time.Time
-	cut   bool
-	size  int64 // on the server
-	// unreadable is a mail that the server doesn't hand over: this is its header, or what the server writes in its place.
-	unreadable bool
 }
 
 // errUnreadable is a mail that the server lists and doesn't hand over.
@@ -173,7 +161,7 @@ func (b *Mailbox) fetchHeader(l *imapConn, uid imap.UID) (*incoming, error) {
 	in, err := b.fetchAll(l, uid)
 	if !errors.Is(err, errUnreadable) {
 		if in != nil {
-			in.unreadable = true
+			in.Unreadable = true
 		}
 		return in, err
 	}
@@ -185,7 +173,7 @@ func (b *Mailbox) fetchHeader(l *imapConn, uid imap.UID) (*incoming, error) {
 	if err != nil && !errors.Is(ofMail(err), errUnreadable) {
 		return nil, err
 	}
-	in = &incoming{unreadable: true}
+	in = &incoming{Envelope: Envelope{Unreadable: true}}
 	in.spool, err = b.inbox.newSpool("", io.MultiReader(bytes.NewReader(header), strings.NewReader("\r\n")))
 	return in, err
 }
@@ -203,36 +191,33 @@ func (b *Mailbox) fetch(l *imapConn, uid imap.UID) (*incoming, error) {
 // fetchAll reads whatever the server gives out for a mail. Nothing but these items is asked for: what servers say of a mail's structure is
 // often broken, and then the connection is.
 func (b *Mailbox) fetchAll(l *imapConn, uid imap.UID) (*incoming, error) {
-	in := &incoming{}
-	there, err := l.items(uid, &imap.FetchOptions{UID: true, RFC822Size: true, InternalDate: true}, func(item imapclient.FetchItemData) error {
-		switch item := item.(type) {
-		case imapclient.FetchItemDataRFC822Size:
-			in.size = item.Size
-		case imapclient.FetchItemDataInternalDate:
-			in.date = item.Time
-		}
-		return nil
-	})
-	if err != nil || !there {
+	const what = "fetch a mail"
+	set := imap.UIDSetNum(uid)
+	about, err := l.describe(what, set, &imap.FetchOptions{UID: true, RFC822Size: true, InternalDate: true})
+	if err != nil || len(about) == 0 {
 		return nil, ofMail(err)
 	}
+	in := &incoming{Envelope: Envelope{Received: about[0].received, Size: about[0].size}}
 	section := &imap.FetchItemBodySection{Peek: true}
-	if in.cut = in.size > b.inbox.cfg.MaxSize; in.cut {
+	if in.Cut = in.Size > b.inbox.cfg.MaxSize; in.Cut {
 		section.Partial = &imap.SectionPartial{Size: beginning}
 	}
-	_, err = l.items(uid, &imap.FetchOptions{UID: true, BodySection: []*imap.FetchItemBodySection{section}}, func(item imapclient.FetchItemData) (err error) {
-		if body, ok := item.(imapclient.FetchItemDataBodySection); ok && in.spool == nil && body.Literal != nil {
-			in.spool, err = b.inbox.newSpool("", &watchedReader{body.Literal, l.alive})
+	err = l.do(what, func() (err error) {
+		cmd := l.c.Fetch(set, &imap.FetchOptions{UID: true, BodySection: []*imap.FetchItemBodySection{section}})
+		for msg := cmd.Next(); msg != nil; msg = cmd.Next() {
+			for item := msg.Next(); item != nil; item = msg.Next() {
+				if body, ok := item.(imapclient.FetchItemDataBodySection); ok && err == nil && in.spool == nil && body.Literal != nil {
+					in.spool, err = b.inbox.newSpool("", &watchedReader{body.Literal, l.alive})
+				}
+			}
 		}
-		return err
+		return cmp.Or(err, cmd.Close())
 	})
-	if err != nil && in.spool != nil {
+	switch {
+	case in.spool == nil:
+		return nil, ofMail(cmp.Or(err, errUnreadable))
+	case err != nil:
 		in.spool.close()
-	}
-	if err == nil && in.spool == nil {
-		err = errUnreadable
-	}
-	if err != nil {
 		return nil, ofMail(err)
 	}
 	return in, nil
@@ -244,21 +229,6 @@ func ofMail(err error) error {
 		return fmt.Errorf("%w: %w", errUnreadable, err)
 	}
 	return err
-}
-
-// items fetches one mail's items and hands each over as it comes.
-func (l *imapConn) items(uid imap.UID, o *imap.FetchOptions, f func(imapclient.FetchItemData) error) (there bool, err error) {
-	err = l.do("fetch a mail", func() (err error) {
-		cmd := l.c.Fetch(imap.UIDSetNum(uid), o)
-		for msg := cmd.Next(); msg != nil; msg = cmd.Next() {
-			there = true
-			for item := msg.Next(); item != nil; item = msg.Next() {
-				err = cmp.Or(err, f(item))
-			}
-		}
-		return cmp.Or(err, cmd.Close())
-	})
-	return there, err
 }
 
 // watchedReader tells the watchdog of every byte.

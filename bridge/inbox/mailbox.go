@@ -46,10 +46,10 @@ type Mailbox struct {
 	mu     sync.Mutex
 	health Health
 
-	tries  map[imap.UID]*try // the mails that could not be taken
-	secret time.Time         // when that had been set which the connection signs in with
-	opened bool              // it has been read before
-	stuck  bool              // over this connection a mail couldn't be moved
+	tries  map[imap.UID]try // the mails that could not be taken
+	secret time.Time        // when that had been set which the connection signs in with
+	opened bool             // it has been read before
+	stuck  bool             // over this connection a mail couldn't be moved
 }
 
 // try is a mail that failed to be taken.
@@ -66,7 +66,7 @@ func NewMailbox(cfg IMAPConfig, d *Inbox) *Mailbox {
 	if cfg.Changed == nil {
 		cfg.Changed = func() time.Time { return time.Time{} }
 	}
-	return &Mailbox{cfg: cfg, inbox: d, requests: make(chan request), tries: map[imap.UID]*try{}}
+	return &Mailbox{cfg: cfg, inbox: d, requests: make(chan request), tries: map[imap.UID]try{}}
 }
 
 // Health reports how the reading is.

@@ -118,15 +118,22 @@ func (l *imapConn) next() (imap.UID, error) {
 type overviewed struct {
 	uid      imap.UID
 	received time.Time
+	size     int64
 	marked   bool // by an earlier program
 }
 
 // overview lists a folder's mails from a number on, the oldest first. Flags are fetched and not searched for: Exchange refuses to search
 // for keywords that it doesn't know.
 func (l *imapConn) overview(from imap.UID) ([]overviewed, error) {
-	var all []overviewed
-	err := l.do("look over the mailbox", func() error {
-		cmd := l.c.Fetch(imap.UIDSet{{Start: from}}, &imap.FetchOptions{UID: true, Flags: true, InternalDate: true})
+	all, err := l.describe("look over the mailbox", imap.UIDSet{{Start: from}}, &imap.FetchOptions{UID: true, Flags: true, InternalDate: true})
+	slices.SortFunc(all, func(a, b overviewed) int { return cmp.Compare(a.uid, b.uid) })
+	return slices.DeleteFunc(all, func(x overviewed) bool { return x.uid < from }), err // see uids
+}
+
+// describe fetches what the server knows about some mails. It passes over whatever else the server sends.
+func (l *imapConn) describe(what string, set imap.UIDSet, o *imap.FetchOptions) (all []overviewed, err error) {
+	err = l.do(what, func() error {
+		cmd := l.c.Fetch(set, o)
 		for msg := cmd.Next(); msg != nil; msg = cmd.Next() {
 			var x overviewed
 			for item := msg.Next(); item != nil; item = msg.Next() {
@@ -135,18 +142,17 @@ func (l *imapConn) overview(from imap.UID) ([]overviewed, error) {
 					x.uid = item.UID
 				case imapclient.FetchItemDataInternalDate:
 					x.received = item.Time
+				case imapclient.FetchItemDataRFC822Size:
+					x.size = item.Size
 				case imapclient.FetchItemDataFlags:
 					x.marked = slices.Contains(item.Flags, oldKeyword)
 				}
 			}
-			if x.uid >= from { // see uids
-				all = append(all, x)
-			}
+			all = append(all, x)
 			l.alive()
 		}
 		return cmd.Close()
 	})
-	slices.SortFunc(all, func(a, b overviewed) int { return cmp.Compare(a.uid, b.uid) })
 	return all, err
 }
 

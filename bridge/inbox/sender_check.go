@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"net/netip"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -199,15 +200,12 @@ func (c *senderCheck) aligned(domain string, mode dmarc.AlignmentMode) bool {
 	return domain != "" && (domain == c.from || mode != dmarc.AlignmentStrict && sameOrganisation(domain, c.from))
 }
 
+var notOfHost = regexp.MustCompile(`[^a-zA-Z0-9._-]`)
+
 // hostOnly is a domain without what a sender could put in to end the field or to pass for a result.
 func hostOnly(domain string) string {
 	if len(domain) > 253 {
 		return ""
 	}
-	return strings.Map(func(r rune) rune {
-		if r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '.' || r == '-' || r == '_' {
-			return r
-		}
-		return -1
-	}, domain)
+	return notOfHost.ReplaceAllString(domain, "")
 }

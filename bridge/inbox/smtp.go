@@ -3,7 +3,6 @@
 package inbox
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/tls"
@@ -214,24 +213,15 @@ func reply(code, a, b, c int, text string) *smtp.SMTPError {
 // mails in the same bytes.
 type lineEndReader struct {
 	r    io.Reader
-	cr   bool
+	cr   bool // the last byte was one
 	bare bool
 }
 
 func (s *lineEndReader) Read(p []byte) (int, error) {
 	n, err := s.r.Read(p)
-	for b := p[:n]; len(b) > 0 && !s.bare; {
-		if s.cr {
-			s.bare, s.cr = b[0] != '\n', false
-			b = b[1:]
-			continue
-		}
-		i := bytes.IndexAny(b, "\r\n")
-		if i < 0 {
-			break
-		}
-		s.cr, s.bare = b[i] == '\r', b[i] == '\n'
-		b = b[i+1:]
+	for _, c := range p[:n] {
+		s.bare = s.bare || s.cr != (c == '\n')
+		s.cr = c == '\r'
 	}
 	return n, err
 }

@@ -3,7 +3,6 @@
 package inbox
 
 import (
-	"errors"
 	"io"
 	"net"
 	"net/netip"
@@ -41,30 +40,30 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		s, err := l.admit(c)
-		if s != nil || err != nil {
-			return s, err
+		if s := l.admit(c); s != nil {
+			return s, nil
 		}
+		_ = c.Close()
 	}
 }
 
-// admit gives a connection the place that was kept for it; nil if its network has its share.
-func (l *limitedListener) admit(c net.Conn) (*slotConn, error) {
+// admit gives a connection the place that was kept for it; nil if its network has its share, or the listener is closed.
+func (l *limitedListener) admit(c net.Conn) *slotConn {
 	s := &slotConn{Conn: c, l: l, network: networkOf(c), silentUntil: time.Now().Add(silence)}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	switch {
 	case l.closed:
-		return nil, errors.Join(net.ErrClosed, c.Close())
+		return nil
 	case l.networks[s.network] >= l.share:
 		_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // so short a line fits into the socket's buffer
 		_, _ = io.WriteString(c, "421 4.7.0 Too many connections from your network, please come back later\r\n")
-		return nil, c.Close()
+		return nil
 	}
 	l.open[s] = true
 	l.networks[s.network]++
 	l.wg.Add(1)
-	return s, nil
+	return s
 }
 
 // networkOf is the /24 of an IPv4 address, the /64 of an IPv6 one.
@@ -81,9 +80,6 @@ func networkOf(c net.Conn) netip.Prefix {
 func (l *limitedListener) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.closed {
-		return nil
-	}
 	l.closed = true
 	for c := range l.open {
 		_ = c.Conn.Close() // its session sees that and closes it properly
