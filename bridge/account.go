@@ -35,7 +35,7 @@ type mailAccounts struct {
 
 	mu  sync.Mutex
 	all []*mailAccount // by ID
-	// mailboxes are those that this node reads, by the account's ID.
+	// mailboxes are those that this node reads, by the account's ID; the sender looks there for what it sent.
 	mailboxes map[string]*inbox.Mailbox
 	tests     chan string // accounts to be tested
 	testing   map[string]bool
@@ -272,14 +272,16 @@ func trustIn(f desk.MailFindings, provider string) mail.AuthTrust {
 	return mail.AuthTrust{}
 }
 
-// What an account signs in for.
+// serverUse is what an account signs in for.
+type serverUse int
+
 const (
-	toSend = "send"
-	toRead = "read"
+	toSend serverUse = iota
+	toRead
 )
 
 // credentials returns the function that makes what signs in to one of the account's servers, on any node.
-func (a *mailAccount) credentials(server, user string) mailserver.Auth {
+func (a *mailAccount) credentials(server serverUse, user string) mailserver.Auth {
 	return func(ctx context.Context, offers func(string) bool) (sasl.Client, error) {
 		x, _, err := a.secret(ctx)
 		switch {

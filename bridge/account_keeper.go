@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"refdesk/bridge/oauth"
@@ -23,9 +24,10 @@ const (
 
 // keeper knows how an account's access token is. On the leader it renews it.
 type keeper struct {
+	keeps atomic.Bool // this node renews the token
+
 	mu       sync.Mutex
-	keeps    bool               // this node renews the token
-	servers  map[string]verdict // by what they are for: "send" or "read"
+	servers  [toRead + 1]verdict
 	trouble  *oauth.Error
 	since    time.Time
 	failures int       // in a row
@@ -58,19 +60,14 @@ func (k *keeper) tokenProblem() error {
 }
 
 // judged notes whether a server has accepted a token.
-func (k *keeper) judged(server, token string, accepted bool) {
+func (k *keeper) judged(server serverUse, token string, accepted bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.servers == nil {
-		k.servers = map[string]verdict{}
-	}
-	v := k.servers[server]
 	if accepted {
-		v = verdict{accepted: token}
+		k.servers[server] = verdict{accepted: token}
 	} else {
-		v.refused = token
+		k.servers[server].refused = token
 	}
-	k.servers[server] = v
 }
 
 // wantsEarly reports whether a token has to be replaced before its time. A server that refuses it gets one other token. If that one is refused
@@ -79,7 +76,7 @@ func (k *keeper) wantsEarly(token string) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for _, v := range k.servers {
-		if k.keeps && v.refused == token && (v.accepted == token || !v.replaced) {
+		if k.keeps.Load() && v.refused == token && (v.accepted == token || !v.replaced) {
 			return true
 		}
 	}
@@ -91,23 +88,16 @@ func (k *keeper) replaced(token string) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for server, v := range k.servers {
-		if v.refused == token {
-			v.replaced = true
-			k.servers[server] = v
+		if token != "" && v.refused == token {
+			k.servers[server].replaced = true
 		}
 	}
 }
 
-func (k *keeper) setKeeps(keeps bool) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.keeps = keeps
-}
-
 // keep renews the account's tokens until ctx ends.
 func (a *mailAccount) keep(ctx context.Context) {
-	a.setKeeps(true)
-	defer a.setKeeps(false)
+	a.keeps.Store(true)
+	defer a.keeps.Store(false)
 	for ctx.Err() == nil {
 		if a.SignIn != desk.MailPassword {
 			a.renew(ctx)

@@ -24,10 +24,11 @@ const firstLook = mailserver.ConnectTime + 10*time.Second
 // running is what the leader does for one account.
 type running struct {
 	*mailAccount
-	mailbox *inbox.Mailbox // nil = none
-	stop    context.CancelFunc
-	over    sync.WaitGroup
-	doubted time.Time // until then, no news of a problem doesn't mean that there is none
+	mailbox  *inbox.Mailbox // nil = none
+	stop     context.CancelFunc
+	over     sync.WaitGroup
+	reported *desk.ReportMailAccount // last; nil = not known yet
+	doubted  time.Time               // until then, no news of a problem doesn't mean that there is none
 }
 
 // lead reads the mailboxes of all accounts, renews their tokens and reports how they are, for one term.
@@ -38,37 +39,38 @@ func (s *mailAccounts) lead(ctx context.Context) {
 			r.end()
 		}
 	}()
-	reported := map[string]desk.ReportMailAccount{}
 	for ctx.Err() == nil {
-		now := map[string]bool{}
+		boxes := map[string]*inbox.Mailbox{}
 		for _, a := range s.list() {
-			now[a.ID] = true
 			if r := on[a.ID]; r == nil || r.mailAccount != a {
-				if r != nil {
-					r.end()
-				}
-				on[a.ID] = s.start(ctx, a)
-				if r == nil { // otherwise somebody has changed the account, and what was wrong with it doesn't count
-					on[a.ID].doubted = time.Now().Add(firstLook)
-				}
+				on[a.ID] = s.start(ctx, a, r)
 			}
-			s.report(ctx, reported, on[a.ID])
+			s.report(ctx, on[a.ID])
+			boxes[a.ID] = on[a.ID].mailbox
 		}
 		for id, r := range on {
-			if !now[id] {
+			if _, stays := boxes[id]; !stays {
 				r.end()
 				delete(on, id)
-				delete(reported, id)
 			}
 		}
-		s.setMailboxes(on)
+		s.mu.Lock()
+		s.mailboxes = boxes
+		s.mu.Unlock()
 		lifetime.Sleep(ctx, readEvery)
 	}
 }
 
-func (s *mailAccounts) start(ctx context.Context, a *mailAccount) *running {
+// start begins the work for an account, in place of that for an earlier version; nil = there is none.
+func (s *mailAccounts) start(ctx context.Context, a *mailAccount, earlier *running) *running {
 	ctx, stop := context.WithCancel(ctx)
 	r := &running{mailAccount: a, stop: stop}
+	if earlier == nil {
+		r.doubted = time.Now().Add(firstLook)
+	} else { // somebody has changed the account, and what was wrong with it doesn't count
+		earlier.end()
+		r.reported = earlier.reported
+	}
 	r.over.Go(func() { a.keep(ctx) })
 	if c := a.imap(); c.Address != "" {
 		r.mailbox = inbox.NewMailbox(c, a.inbox())
@@ -80,18 +82,6 @@ func (s *mailAccounts) start(ctx context.Context, a *mailAccount) *running {
 func (r *running) end() {
 	r.stop()
 	r.over.Wait()
-}
-
-// setMailboxes lets the sender look for what it sent.
-func (s *mailAccounts) setMailboxes(on map[string]*running) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.mailboxes = map[string]*inbox.Mailbox{}
-	for id, r := range on {
-		if r.mailbox != nil {
-			s.mailboxes[id] = r.mailbox
-		}
-	}
 }
 
 // standing is how an account is: its token first, since nothing else works without one. What was last reported holds until the account is
@@ -147,38 +137,31 @@ func daysLeft(ends desk.Time, now time.Time) uint64 {
 }
 
 // report commits how an account is when that has changed.
-func (s *mailAccounts) report(ctx context.Context, reported map[string]desk.ReportMailAccount, a *running) {
-	last, ok := reported[a.ID]
-	if !ok { // a new leader reads what the last one said
+func (s *mailAccounts) report(ctx context.Context, a *running) {
+	last := a.reported
+	if last == nil { // a new leader reads what the last one said
 		v, err := read(ctx, s.b, func(r desk.Reader) (desk.MailAccountStatus, error) { return r.MailAccountStatus(a.ID) })
 		if err != nil {
 			return
 		}
-		last = desk.ReportMailAccount{Account: a.ID, Problem: v.Problem, Lasting: v.Lasting, Days: v.Told}
+		last = &desk.ReportMailAccount{Account: a.ID, Problem: v.Problem, Lasting: v.Lasting, Days: v.Told}
 	}
-	x := a.standing(last, s.b.cfg.Now())
-	if last != x {
+	x := a.standing(*last, s.b.cfg.Now())
+	if *last != x {
 		_, err := s.b.propose(ctx, &x)
 		if refusal, ok := errors.AsType[*desk.Error](err); err != nil && !(ok && refusal.Field == "version") { // there are nodes of an older program yet
 			s.b.warn(ctx, "report how a mail account is", err, "account", x.Account)
 			return
 		}
+		status := desk.MailAccountStatus{Account: x.Account, Problem: x.Problem, Lasting: x.Lasting}
 		if x.Problem != "" && last.Problem == "" {
-			s.b.mailAlarm(ctx, x, 0)
+			s.b.tell(ctx, s.b.mailAccountAlarm(status, 0), nil)
 		}
 		if x.Days != 0 && x.Days != last.Days {
-			s.b.mailAlarm(ctx, x, x.Days)
+			s.b.tell(ctx, s.b.mailAccountAlarm(status, x.Days), nil)
 		}
 	}
-	reported[x.Account] = x
-}
-
-// reads reports whether this node reads an account's mailbox now.
-func (s *mailAccounts) reads(id string) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	b := s.mailboxes[id]
-	return b != nil && b.Health().Reading
+	a.reported = &x
 }
 
 // note keeps what the sender says of the account; "" = it sends.

@@ -99,7 +99,7 @@ func TestSharedMailboxWaitsForSomebody(t *testing.T) {
 // A server that refuses every token gets one more, and then it is left alone.
 func TestRefusedTokenIsReplacedOnce(t *testing.T) {
 	var k keeper
-	k.setKeeps(true)
+	k.keeps.Store(true)
 	want := func(token string, early bool, why string) {
 		t.Helper()
 		if k.wantsEarly(token) != early {
@@ -123,6 +123,6 @@ func TestRefusedTokenIsReplacedOnce(t *testing.T) {
 	k.judged(toSend, "4", true)
 	k.judged(toSend, "5", false)
 	want("5", true, "a token has been accepted since")
-	k.setKeeps(false)
+	k.keeps.Store(false)
 	want("5", false, "another node renews it")
 }

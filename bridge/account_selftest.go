@@ -86,7 +86,7 @@ func (s *mailAccounts) testOne(ctx context.Context, id string) {
 		return // it was removed
 	}
 	x := selftest.Account{
-		ID: id, Instance: s.b.instance, DNS: s.b.cfg.DNS, Patience: s.b.cfg.TestTime, Address: a.Address, Provider: a.Provider, SMTP: a.smtp(), IMAP: a.imap(),
+		ID: id, Instance: s.b.instance, DNS: s.b.cfg.DNS, Address: a.Address, Provider: a.Provider, SMTP: a.smtp(), IMAP: a.imap(),
 		Bounce: strings.Replace(a.Address, "@", "+bounce@", 1),
 	}
 	if a.Address == "" {

@@ -111,11 +111,6 @@ func (b *Bridge) raise(ctx context.Context, a webhook.Alarm, mails []string) {
 	b.tell(ctx, a, mails)
 }
 
-// mailAlarm reports a mail account that doesn't work, or whose secret ends soon. Mail can tell of it if another account sends.
-func (b *Bridge) mailAlarm(ctx context.Context, x desk.ReportMailAccount, days uint64) {
-	b.tell(ctx, b.mailAccountAlarm(desk.MailAccountStatus{Account: x.Account, Problem: x.Problem, Lasting: x.Lasting}, days), nil)
-}
-
 // MailTrouble says what is wrong with a mail account, and what to do.
 func MailTrouble(name string, s desk.MailAccountStatus) string {
 	then := "E-mails wait, and the desk keeps trying. See whether the server runs and can be reached."
@@ -130,6 +125,8 @@ func BackupTrouble(why string) string {
 	return "Something is wrong with the nightly backup: " + why + "."
 }
 
+// mailAccountAlarm makes the alarm about a mail account that doesn't work, or whose secret ends in some days. Mail can tell of it if another
+// account sends.
 func (b *Bridge) mailAccountAlarm(s desk.MailAccountStatus, days uint64) webhook.Alarm {
 	name := "the desk"
 	if a := b.accounts.named(s.Account); a != nil {

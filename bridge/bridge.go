@@ -64,11 +64,9 @@ type Config struct {
 	NoAccounts bool
 	// DNS looks up what the world knows of domains: the desk's own when an account is tested, and those of senders whose mail comes straight from
 	// the internet. nil = nothing is looked up.
-	DNS inbox.DNS
-	// TestTime is how long a mail may take when an account is tested; 0 = a minute.
-	TestTime time.Duration
-	MaxSize  int64  // of a mail that comes; 0 = 40 MiB
-	Dir      string // for mails that are being read; "" = the system's
+	DNS     inbox.DNS
+	MaxSize int64  // of a mail that comes; 0 = 40 MiB
+	Dir     string // for mails that are being read; "" = the system's
 
 	// These are for tests: whose certificates mail servers may have, how often mailboxes are looked at, and the longest pause after trouble
 	// with one.

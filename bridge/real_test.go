@@ -45,7 +45,7 @@ func newReal(t *testing.T, settings ...string) *real {
 func (r *real) runs() (end func()) {
 	r.t.Helper()
 	end = r.run()
-	testenv.Eventually(r.t, "the mailbox is read", func() bool { return r.b.accounts.reads(desk.ConfiguredMail) })
+	testenv.Eventually(r.t, "the mailbox is read", func() bool { return reads(r.b, desk.ConfiguredMail) })
 	return end
 }
 

@@ -38,7 +38,6 @@ type Account struct {
 	SMTP     outbox.Config
 	IMAP     inbox.IMAPConfig // without an Address nobody can see what arrives
 	DNS      Resolver         // nil = the domain's records are not looked up
-	Patience time.Duration    // how long a mail may take; 0 = a minute
 }
 
 // Resolver looks records up.
@@ -47,7 +46,7 @@ type Resolver interface {
 }
 
 const (
-	patience = time.Minute
+	patience = time.Minute // how long a mail may take
 	lookEach = 2 * time.Second
 	// stragglers is how long the other mails may take once the ordinary one is there. A server that throws plus-addresses away says
 	// nothing.
@@ -147,7 +146,7 @@ func (a Account) visit(ctx context.Context, all []*probe, advice *[]string) erro
 			ids = append(ids, p.id)
 		}
 	}
-	if err := a.await(ctx, box, all, ids); err != nil {
+	if err := await(ctx, box, all, ids); err != nil {
 		return err
 	}
 	if all[0].mail != nil {
@@ -165,8 +164,8 @@ func (a Account) visit(ctx context.Context, all []*probe, advice *[]string) erro
 }
 
 // await looks until all mails are there, or it has been long enough.
-func (a Account) await(ctx context.Context, box *inbox.TestSession, all []*probe, ids []string) error {
-	end := time.Now().Add(cmp.Or(a.Patience, patience))
+func await(ctx context.Context, box *inbox.TestSession, all []*probe, ids []string) error {
+	end := time.Now().Add(patience)
 	for {
 		found, err := box.Look(ids)
 		if err != nil {
