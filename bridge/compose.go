@@ -168,7 +168,7 @@ func (b *Bridge) addressOf(r desk.Reader, department string) string {
 
 // draft makes the draft of the mail.
 func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
-	say, _ := patronLanguage(t.ticket.Locale)
+	say := locale.Get(locale.Match(t.ticket.Locale))
 	sum := sha256.Sum256([]byte(x.MessageID + strconv.FormatInt(int64(x.Date), 10)))
 	d := mail.Draft{
 		From: mail.Address{Name: t.library, Addr: t.address},
@@ -282,4 +282,23 @@ func (t *thread) question() string {
 		}
 	}
 	return ""
+}
+
+// Signature is what stands below the answers that a member of staff writes in a department's tickets: their public name, and the library's.
+func (b *Bridge) Signature(r desk.Reader, account, department string) (string, error) {
+	writer := r.PublicName(account)
+	if writer == "" {
+		return "", nil
+	}
+	return signature(writer, b.libraryName(r, department)), nil
+}
+
+func signature(writer, library string) string { return writer + "\n" + library }
+
+// libraryName is the library as a department's patrons read it in mails.
+func (b *Bridge) libraryName(r desk.Reader, department string) string {
+	if l := r.LibraryOf(department); l != nil {
+		return l.Name
+	}
+	return cmp.Or(b.local.Load().FromName, r.Setting(desk.NameSetting), b.cfg.Domain)
 }

@@ -12,26 +12,22 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// QuestionWithFile is a question from a web form that a file came with.
-type QuestionWithFile struct {
-	Email, Name, Text string
-	File              mail.File
-}
-
 // KeepFile stores the file of a question as the attachment of an e-mail, because that is how tickets show what patrons send. A majority of the
-// nodes has it then.
-func (b *Bridge) KeepFile(ctx context.Context, q QuestionWithFile) (hash string, size uint64, files []desk.MailFile, err error) {
+// nodes has it then, and the question names it.
+func (b *Bridge) KeepFile(ctx context.Context, q *desk.AskQuestion, file mail.File) error {
 	to := mail.Address{Addr: "desk@" + b.cfg.Domain}
 	raw, err := mail.Compose(mail.Draft{
 		From: mail.Address{Name: q.Name, Addr: q.Email}, To: []mail.Address{to}, Subject: "Question from a web form", Date: b.cfg.Now(),
-		MessageID: fmt.Sprintf("<%s@%s>", rand.Text(), b.cfg.Domain), Boundary: rand.Text(), Text: q.Text, Files: []mail.File{q.File},
+		MessageID: fmt.Sprintf("<%s@%s>", rand.Text(), b.cfg.Domain), Boundary: rand.Text(), Text: q.Question, Files: []mail.File{file},
 	})
 	if err != nil {
-		return "", 0, nil, fmt.Errorf("keep the file of a question: %w", err)
+		return fmt.Errorf("keep the file of a question: %w", err)
 	}
+	q.Files = nil
 	for _, a := range mail.Parse(ctx, bytes.NewReader(raw)).Attachments {
-		files = append(files, desk.MailFile{Name: desk.FileName(a.Name), Type: a.Type, Size: uint64(max(a.Size, 0)), Flagged: a.Flagged})
+		q.Files = append(q.Files, desk.MailFile{Name: desk.FileName(a.Name), Type: a.Type, Size: uint64(max(a.Size, 0)), Flagged: a.Flagged})
 	}
 	hash, n, err := b.blobs.Put(ctx, bytes.NewReader(raw), int64(len(raw)))
-	return hash, uint64(n), files, err
+	q.Blob, q.BlobSize = hash, uint64(n)
+	return err
 }

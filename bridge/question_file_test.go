@@ -15,14 +15,13 @@ import (
 func TestFileOfAQuestion(t *testing.T) {
 	r := newRig(t)
 	plan := []byte("%PDF-1.4 \x00\xff a plan")
-	q := QuestionWithFile{Email: "noor@patron.example", Name: "Noor Ünal", Text: "Where is this?", File: mail.File{Name: "Grundriß.pdf", Type: "application/pdf", Data: plan}}
-	hash, size, files, err := r.b.KeepFile(t.Context(), q)
+	q := &desk.AskQuestion{ID: "q1", Department: "reference", Email: "noor@patron.example", Name: "Noor Ünal", Question: "Where is this?"}
+	err := r.b.KeepFile(t.Context(), q, mail.File{Name: "Grundriß.pdf", Type: "application/pdf", Data: plan})
+	hash, size, files := q.Blob, q.BlobSize, q.Files
 	if err != nil || size == 0 || len(files) != 1 || files[0].Name != "Grundriß.pdf" || files[0].Type != "application/pdf" || files[0].Flagged {
 		t.Fatalf("%q, %d bytes, %+v, %v", hash, size, files, err)
 	}
-	reply, err := r.desk.Do(t.Context(), desk.Request{Command: &desk.AskQuestion{
-		ID: "q1", Department: "reference", Question: q.Text, Email: q.Email, Blob: hash, BlobSize: size, Files: files,
-	}})
+	reply, err := r.desk.Do(t.Context(), desk.Request{Command: q})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,12 +11,6 @@ import (
 	"refdesk/cluster/desk/locale"
 )
 
-// patronLanguage returns the language of a ticket, and its tag with the patron's region.
-func patronLanguage(wish string) (say *locale.Language, tag string) {
-	tag = locale.Match(wish)
-	return locale.Get(tag), tag
-}
-
 // quoted is an earlier text with the marks of a quotation, and the line that introduces it.
 func quoted(wish string, when time.Time, text string) string {
 	const most = 2000
@@ -24,10 +18,8 @@ func quoted(wish string, when time.Time, text string) string {
 	if cut := []rune(text); len(cut) > most {
 		text = string(cut[:most]) + " …"
 	}
-	if text == "" {
-		return ""
-	}
-	say, tag := patronLanguage(wish)
+	tag := locale.Match(wish) // with the patron's region
+	say := locale.Get(tag)
 	return say.Mail.Fill("answer.quote", "date", say.Date(tag, when)) + "\n> " + strings.ReplaceAll(text, "\n", "\n> ")
 }
 

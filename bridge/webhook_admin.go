@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"net/netip"
 	"net/url"
+	"regexp"
 	"strings"
 	"time"
 
@@ -65,18 +66,15 @@ func (e *WebhookMistake) Reason() string { return e.Error() }
 // Unwrap returns what is wrong with the address.
 func (e *WebhookMistake) Unwrap() error { return e.Err }
 
+var notOfName = regexp.MustCompile(`[^a-z0-9.-]`)
+
 // nameOf makes a webhook's name of what it leads to.
 func nameOf(t target.Target) string {
 	if t.Kind != target.Hook {
 		return string(t.Kind)
 	}
 	host, _, _ := strings.Cut(strings.ToLower(t.Host()), ":")
-	clean := strings.Map(func(r rune) rune {
-		if r >= 'a' && r <= 'z' || r >= '0' && r <= '9' || r == '.' || r == '-' {
-			return r
-		}
-		return -1
-	}, host)
+	clean := notOfName.ReplaceAllString(host, "")
 	return clean[:min(len(clean), 50)]
 }
 

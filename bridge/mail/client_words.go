@@ -64,9 +64,7 @@ var labelIndex = func() map[string]label {
 	index := map[string]label{}
 	for l, words := range labelWords {
 		for _, w := range words {
-			if _, have := index[w]; !have {
-				index[w] = l
-			}
+			index[w] = l
 		}
 	}
 	return index

@@ -64,6 +64,7 @@ var (
 	boundaryOK = pattern(`^[0-9A-Za-z]{8,60}$`)
 	addrOK     = pattern(`^[^\s<>()\[\]\\,;:@"]{1,128}@[^\s<>()\[\]\\,;:@"]{1,255}$`)
 	replyWord  = pattern(`(?i)^\s*((re|aw|antw|sv|vs|ref|rif|odp|ynt|res|enc|回复|回覆|答复|返信|rv|tr|wg|fw|fwd)\s*(\[\d+\]|\(\d+\))?\s*[:：]\s*)+`)
+	notOfToken = pattern(`[^0-9A-Za-z]`)
 	anyTag     = pattern(`\s*\[#\d{1,19}\]`)
 )
 
@@ -198,7 +199,7 @@ func (w *composer) head(d Draft) {
 		w.field("X-Refdesk-Ticket", strconv.FormatUint(d.Ticket, 10))
 	}
 	w.field("X-Refdesk-Hop", strconv.Itoa(max(0, d.Hop)))
-	if id := token(d.Instance); id != "" {
+	if id := clip(notOfToken().ReplaceAllString(d.Instance, ""), 64); id != "" {
 		w.field("X-Refdesk-Instance", id)
 	}
 	w.field("MIME-Version", "1.0")
@@ -234,15 +235,6 @@ func mailbox(a Address) string {
 
 // header makes any text fit for a header: no line breaks, controls or marks of direction, at most 200 characters.
 func header(s string) string { return clip(oneLine(strings.ToValidUTF8(s, "")), 200) }
-
-func token(s string) string {
-	return clip(strings.Map(func(r rune) rune {
-		if r < '0' || r > 'z' || r > '9' && r < 'A' || r > 'Z' && r < 'a' {
-			return -1
-		}
-		return r
-	}, s), 64)
-}
 
 // encodeText writes unstructured text: as it is, folded, if it is ASCII; else in encoded words (RFC 2047 §2), one a line.
 func encodeText(s string, used int) string {

@@ -148,11 +148,8 @@ func (m mailer) Send(ctx context.Context, x widget.Mail) error {
 }
 
 // Keep implements widget.FileKeeper: it keeps a file that comes with a question from the library's own form.
-func (m mailer) Keep(ctx context.Context, q *desk.AskQuestion, f widget.FormFile) (err error) {
-	q.Blob, q.BlobSize, q.Files, err = m.b.KeepFile(ctx, bridge.QuestionWithFile{
-		Email: q.Email, Name: q.Name, Text: q.Question, File: mail.File{Name: f.Name, Type: f.Type, Data: f.Data},
-	})
-	return err
+func (m mailer) Keep(ctx context.Context, q *desk.AskQuestion, f widget.FormFile) error {
+	return m.b.KeepFile(ctx, q, mail.File{Name: f.Name, Type: f.Type, Data: f.Data})
 }
 
 // originals shows the staff pages tickets' mails as they arrived.
