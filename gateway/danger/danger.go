@@ -23,13 +23,13 @@ import (
 
 // InText reports whether the writer of a text says that they are in danger. It reads as much as a line of a chat holds.
 func InText(text string) bool {
-	p := compiled()
+	p := parsed()
 	text = wording.Cut(text, desk.MaxText)
 	words := plainWords(text)
-	if p.works.MatchString(words) { // then what stands in quotation marks is a title
+	if quotation.MatchString(text) && p.works.match(words) { // then what stands in quotation marks is a title
 		words = plainWords(quotation.ReplaceAllString(text, " title "))
 	}
-	return p.alarming.MatchString(words) && p.alarming.MatchString(p.harmless.ReplaceAllString(words, " _ "))
+	return p.alarming.match(words) && p.alarming.match(p.harmless().ReplaceAllString(words, " _ "))
 }
 
 // recent is how many of the newest lines of a chat, or entries of a ticket, are read. They count as one text, the newest first.
@@ -69,15 +69,22 @@ func InTicket(r desk.Reader, t *desk.Ticket) (bool, error) {
 var quotation = regexp.MustCompile(`["“„«《「][^"“”«»《》「」\n]+["”“»》」]|\B['‘][^.!?\n]+?['’]\B`)
 
 // patterns are the phrases of all languages.
-type patterns struct{ alarming, harmless, works *regexp.Regexp }
+type patterns struct {
+	alarming, works anyPattern
+	harmless        func() *regexp.Regexp
+}
 
-var compiled = sync.OnceValue(func() patterns {
-	var alarming, harmless, works []string
+var parsed = sync.OnceValue(func() (p patterns) {
+	var harmless []string
 	for _, l := range languages() {
-		alarming, harmless, works = append(alarming, l.pattern(l.alarming...)), append(harmless, l.pattern(l.harmless...)), append(works, l.pattern(l.works))
+		for _, phrase := range l.alarming {
+			p.alarming = append(p.alarming, newPattern(l.pattern(phrase)))
+		}
+		p.works = append(p.works, newPattern(l.pattern(l.works)))
+		harmless = append(harmless, l.pattern(l.harmless...))
 	}
-	anyOf := func(all []string) *regexp.Regexp { return regexp.MustCompile(strings.Join(all, "|")) }
-	return patterns{anyOf(alarming), anyOf(harmless), anyOf(works)}
+	p.harmless = compileLater(strings.Join(harmless, "|"))
+	return p
 })
 
 // language has the phrases of a language: regular expressions for whole words, as plainWords returns them. They are written with accents and
