@@ -2,13 +2,7 @@
 
 package consensus
 
-import (
-	"sync"
-
-	"github.com/hashicorp/raft"
-
-	"refdesk/cluster/raftlog"
-)
+import "sync"
 
 // news notifies raft's senders when there is something new for the followers: another log entry, or one that was committed.
 type news struct {
@@ -49,20 +43,4 @@ func (n *news) since(seen uint64) (count uint64, next <-chan struct{}) {
 		n.told = make(chan struct{})
 	}
 	return n.count, n.told
-}
-
-// notifyingLog is raft's log. It notifies the senders of new entries.
-type notifyingLog struct {
-	*raftlog.Log
-	news *news
-}
-
-// StoreLog implements raft.LogStore.
-func (l notifyingLog) StoreLog(e *raft.Log) error { return l.StoreLogs([]*raft.Log{e}) }
-
-// StoreLogs implements raft.LogStore.
-func (l notifyingLog) StoreLogs(all []*raft.Log) error {
-	err := l.Log.StoreLogs(all)
-	l.news.announce()
-	return err
 }

@@ -61,6 +61,7 @@ type Node struct {
 	end    func() raft.Future // shuts raft down; every call returns the future that waits for its goroutines
 	trans  io.Closer
 	news   news
+	cached *cachedLog // wal, for raft
 	recent recent
 	port   *peer.Port // nil on a single node that can't grow
 
@@ -85,10 +86,12 @@ type Node struct {
 // New returns a node with its open records and log. Call Prepare, Connect if there are other nodes, Start and Run next; and
 // Shutdown, Disconnect and Close at the end.
 func New(cfg Config, life *lifetime.Lifetime, records *store.Store, log *raftlog.Log, host Host) *Node {
-	return &Node{
+	n := &Node{
 		cfg: cfg, log: cfg.Log, host: host, life: life, ctx: life.Context(), store: records, wal: log, elections: newElections(cfg),
 		leaderChanges: lifetime.NewChanges(), proposals: newProposals(), topics: newTopicHub(), checkNow: lifetime.NewFlag(),
 	}
+	n.cached = newCachedLog(log, &n.news)
+	return n
 }
 
 // Prepare checks that log, database and snapshot marker fit together, and that this node may serve the desk.
@@ -110,22 +113,18 @@ func (n *Node) Start() error {
 	newest := n.snaps.Newest()
 	conf := n.cfg.raft(n.Alone())
 	conf.NoSnapshotRestoreOnStart = newest == nil || n.store.Applied().Index >= newest.Applied
-	cache, err := raft.NewLogCache(1024, notifyingLog{n.wal, &n.news})
-	if err != nil {
-		return err
-	}
 	trans := n.transport(conf)
 	if err := n.noteSeq(n.Read); err != nil {
 		return err
 	}
-	exists, err := raft.HasExistingState(cache, n.wal, n.snaps)
+	exists, err := raft.HasExistingState(n.cached, n.wal, n.snaps)
 	if err == nil && !exists && !n.cfg.Joined {
-		err = raft.BootstrapCluster(conf, cache, n.wal, n.snaps, trans, n.cfg.servers())
+		err = raft.BootstrapCluster(conf, n.cached, n.wal, n.snaps, trans, n.cfg.servers())
 	}
 	if err != nil {
 		return fmt.Errorf("the log in %s: %w", n.cfg.Dir, err)
 	}
-	n.raft, err = raft.NewRaft(conf, &stateMachine{n}, cache, n.wal, n.snaps, trans)
+	n.raft, err = raft.NewRaft(conf, &stateMachine{n}, n.cached, n.wal, n.snaps, trans)
 	if err != nil {
 		return fmt.Errorf("start from the log in %s: %w", n.cfg.Dir, err)
 	}

@@ -37,8 +37,9 @@ func (r *recent) release() {
 	r.from, r.events = r.last, nil
 }
 
-// ReleaseMemory lets go of the newest events, and of what the database has cached.
+// ReleaseMemory lets go of the newest events and log entries, and of what the database has cached.
 func (n *Node) ReleaseMemory() error {
+	n.cached.release()
 	n.recent.release()
 	return n.store.ReleaseMemory()
 }

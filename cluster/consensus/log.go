@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package consensus
+
+import (
+	"sync/atomic"
+
+	"github.com/hashicorp/raft"
+
+	"refdesk/cluster/raftlog"
+)
+
+// cachedEntries is how many of the log's newest entries are kept in memory.
+const cachedEntries = 1024
+
+// cachedLog is the log as raft uses it. It keeps the newest entries in memory, and notifies the senders of new ones.
+type cachedLog struct {
+	*raftlog.Log
+	news  *news
+	cache atomic.Pointer[raft.LogCache]
+}
+
+func newCachedLog(log *raftlog.Log, news *news) *cachedLog {
+	l := &cachedLog{Log: log, news: news}
+	l.release()
+	return l
+}
+
+// release empties the cache. The entries are small, but they lie all over the heap of a desk that was busy, and keep megabytes of it in use.
+func (l *cachedLog) release() {
+	cache, _ := raft.NewLogCache(cachedEntries, l.Log) // it only fails for a size below 1
+	l.cache.Store(cache)
+}
+
+// GetLog implements raft.LogStore.
+func (l *cachedLog) GetLog(index uint64, e *raft.Log) error { return l.cache.Load().GetLog(index, e) }
+
+// DeleteRange implements raft.LogStore.
+func (l *cachedLog) DeleteRange(first, last uint64) error {
+	return l.cache.Load().DeleteRange(first, last)
+}
+
+// StoreLog implements raft.LogStore.
+func (l *cachedLog) StoreLog(e *raft.Log) error { return l.StoreLogs([]*raft.Log{e}) }
+
+// StoreLogs implements raft.LogStore.
+func (l *cachedLog) StoreLogs(all []*raft.Log) error {
+	defer l.news.announce()
+	return l.cache.Load().StoreLogs(all)
+}
