@@ -4,8 +4,8 @@ package store
 
 import "errors"
 
-// ReleaseMemory gives back what is cached: the records, the writer's pages (up to 8 MB), and the idle readers with their pages and prepared
-// statements. All of it comes back as it is needed.
+// ReleaseMemory gives back what is cached: the records, the writer's pages (up to 8 MB) and prepared statements, and the idle readers
+// with theirs. All of it comes back as it is needed.
 func (s *Store) ReleaseMemory() error {
 	s.swap.RLock()
 	defer s.swap.RUnlock()
@@ -16,5 +16,6 @@ func (s *Store) ReleaseMemory() error {
 	defer s.writing.Unlock()
 	s.cache = newCache()
 	s.shared.forget()
-	return s.explain(errors.Join(s.write.run("PRAGMA shrink_memory"), s.readers.closeIdle()))
+	defer discardFreed()
+	return s.explain(errors.Join(s.write.closeStatements(), s.write.run("PRAGMA shrink_memory"), s.readers.closeIdle()))
 }
