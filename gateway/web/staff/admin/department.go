@@ -78,12 +78,9 @@ func (p *Pages) showDepartment(w http.ResponseWriter, r *http.Request, who *sess
 		for _, c := range data.AnsweredBy {
 			data.Backups = append(data.Backups, form.NewChoice("#"+c.Value, "Everybody of "+c.Name, slices.Contains(x.Backups, "#"+c.Value)))
 		}
-		people, err := session.ReadColleagues(rd, data.ID, desk.RoleTrainee, x.Backups...)
-		data.MorePeople = people.More
-		for _, member := range people.People {
-			data.Backups = append(data.Backups, form.NewChoice(member.Account, member.Name, slices.Contains(x.Backups, member.Account)))
-		}
-		return err
+		people := session.ReadColleagues(rd, x.ID, desk.RoleTrainee, x.Backups...)
+		data.Backups, data.MorePeople = append(data.Backups, people.Choices(x.Backups...)...), people.More
+		return nil
 	})
 }
 

@@ -133,11 +133,8 @@ func (p *Pages) showLibrary(w http.ResponseWriter, r *http.Request, who *session
 	page := session.Page{Title: data.Name, Section: "/libraries", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "library", page, func(rd desk.Reader) error {
 		data.Departments = choicesOf(rd.DepartmentNames(), data.Library.Departments...)
-		for _, member := range colleaguesOf(rd, &data.Library) {
-			if !member.Disabled && member.Role >= desk.RoleOperator {
-				data.People = append(data.People, form.NewChoice(member.Account, member.Name, slices.Contains(data.Contacts, member.Account)))
-			}
-		}
+		own := session.Colleagues{People: colleaguesOf(rd, &data.Library)}
+		data.People = own.Only(func(m *desk.Staff) bool { return !m.Disabled && m.Role >= desk.RoleOperator }).Choices(data.Contacts...)
 		return nil
 	})
 }

@@ -82,10 +82,7 @@ func (p *Pages) showRota(w http.ResponseWriter, r *http.Request, who *session.Id
 			return err
 		}
 		data.Feed.On = data.Feed.On || len(rd.AccountData(feedNamespace, feedItem)) > 0
-		people, err := session.ReadColleagues(rd, x.ID, desk.RoleTrainee, staffOf(all.Shifts, &data.Form))
-		if err != nil {
-			return err
-		}
+		people := session.ReadColleagues(rd, x.ID, desk.RoleTrainee, staffOf(all.Shifts, &data.Form))
 		data.ID, data.Name, data.Zone, data.Version = x.ID, x.Name, x.TimeZone, all.Version
 		data.MayChange = runsDepartment(who, x.ID)
 		names := rd.StaffNames()

@@ -104,11 +104,9 @@ func (data *rotaData) fill(shifts []desk.Shift, department string, people sessio
 		*f = shiftForm{} // the number may be another shift's now
 	}
 	f.More = people.More
-	for _, p := range people.People {
-		if slices.Contains(p.Departments, department) || p.Account == f.Staff && f.Index != "" {
-			f.People = append(f.People, form.NewChoice(p.Account, p.Name, p.Account == f.Staff))
-		}
-	}
+	f.People = people.Only(func(p *desk.Staff) bool {
+		return slices.Contains(p.Departments, department) || p.Account == f.Staff && f.Index != ""
+	}).Choices(f.Staff)
 	for _, wd := range weekdays() {
 		n := strconv.Itoa(int(wd))
 		f.Weekdays = append(f.Weekdays, form.NewChoice(n, wd.String(), slices.Contains(f.On, n)))

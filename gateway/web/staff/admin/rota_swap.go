@@ -65,11 +65,7 @@ func (p *Pages) swaps(rd desk.Reader, who *session.Identity, x *desk.Department,
 		out.Own = append(out.Own, form.NewChoice(rota.TurnKey(t), rota.SayTurn(x, t), false))
 	}
 	if len(out.Own) > 0 {
-		for _, member := range people.People {
-			if member.Account != who.Account && slices.Contains(member.Departments, x.ID) {
-				out.People = append(out.People, form.NewChoice(member.Account, member.Name, false))
-			}
-		}
+		out.People = people.Only(func(m *desk.Staff) bool { return m.Account != who.Account && slices.Contains(m.Departments, x.ID) }).Choices()
 		for _, t := range rota.Turns(x, calendar, all, who.Account, true, now) {
 			if len(out.Theirs) < mostTheirs {
 				out.Theirs = append(out.Theirs, form.NewChoice(rota.TurnKey(t), names(t.Staff)+", "+rota.SayTurn(x, t), false))

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -46,8 +45,13 @@ func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.
 	return p.Show(w, r, who, "urgent", session.Page{Title: "Urgent chats", Section: "/urgent", Data: &data}, func(rd desk.Reader) (err error) {
 		data.Settles = rd.CanSettle()
 		data.Helpline = rd.Setting(desk.HelplineSetting)
-		if err = p.readContacts(rd, who, &data); err != nil {
-			return err
+		for _, account := range rd.UrgentContacts() {
+			data.Told = append(data.Told, rd.StaffNames()(account))
+		}
+		if who.Admin() {
+			chosen := strings.Fields(rd.Setting(desk.UrgentContactsSetting))
+			people := session.ReadColleagues(rd, "", 0, chosen...)
+			data.Contacts, data.More = people.Choices(chosen...), people.More
 		}
 		marks := rd.UrgentPage(session.PartOf(r))
 		data.Paging = session.NewPaging(r, "/urgent", marks, "Newer", "Older")
@@ -57,22 +61,6 @@ func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.
 		}
 		return err
 	})
-}
-
-// readContacts reads who is told about urgent chats, and, for administrators, whom they can choose.
-func (p *Pages) readContacts(rd desk.Reader, who *session.Identity, data *urgentData) error {
-	chosen := strings.Fields(rd.Setting(desk.UrgentContactsSetting))
-	for _, account := range rd.UrgentContacts() {
-		data.Told = append(data.Told, rd.StaffNames()(account))
-	}
-	people, err := session.ReadColleagues(rd, "", 0, chosen...)
-	data.More = people.More
-	for _, member := range people.People {
-		if who.Admin() {
-			data.Contacts = append(data.Contacts, form.NewChoice(member.Account, member.Name, slices.Contains(chosen, member.Account)))
-		}
-	}
-	return err
 }
 
 func (p *Pages) urgentRow(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {

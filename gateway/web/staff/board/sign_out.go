@@ -127,9 +127,7 @@ func (b *Board) showSignOutChats(w http.ResponseWriter, r *http.Request, who *se
 	}
 	data := signOutData{Alone: true, Helping: helping}
 	return b.Show(w, r, who, "sign_out", session.Page{Title: "End of shift", Data: &data, Err: formErr}, func(rd desk.Reader) error {
-		if data.Tickets, data.More, err = b.signOutTickets(r, rd, who); err != nil {
-			return err
-		}
+		data.Tickets, data.More = b.signOutTickets(r, rd, who)
 		there, err := b.colleagues(rd, who)
 		if err != nil {
 			return err

@@ -36,9 +36,9 @@ type signOutTicket struct {
 func (t signOutTicket) FormField() string { return ticketField(t.Number) }
 
 // signOutTickets lists the person's tickets whose patrons wait for an answer, and how many more there are. Earlier choices stay selected.
-func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Identity) (out []signOutTicket, more int, err error) {
+func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Identity) (out []signOutTicket, more int) {
 	if who.Role < desk.RoleOperator {
-		return nil, 0, nil
+		return nil, 0
 	}
 	found := rd.Tickets(desk.TicketFilter{Waiting: true, Assignee: who.Account})
 	more = max(0, len(found)-mostSignOutTickets)
@@ -48,18 +48,14 @@ func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Ide
 		if d := session.OrNil(rd.Department(t.Department)); d != nil {
 			x.Where = d.Name
 		}
-		people, err := session.ReadHelpers(rd, t.Department)
-		if err != nil {
-			return nil, 0, err
-		}
-		for _, p := range people.People {
+		for _, p := range session.ReadHelpers(rd, t.Department).People {
 			if value := toColleague + p.Account; p.Account != who.Account {
 				x.Colleagues = append(x.Colleagues, form.NewChoice(value, p.Name, value == chosen))
 			}
 		}
 		out = append(out, x)
 	}
-	return out, more, nil
+	return out, more
 }
 
 // ticketHandovers reads from the form which tickets go to somebody else.

@@ -23,31 +23,39 @@ type Colleagues struct {
 }
 
 // ReadColleagues reads the people for a form: those who aren't disabled and have at least the role least.
-func ReadColleagues(rd desk.Reader, department string, least desk.Role, chosen ...string) (Colleagues, error) {
+func ReadColleagues(rd desk.Reader, department string, least desk.Role, chosen ...string) Colleagues {
 	all := rd.StaffPage(desk.StaffFilter{}, desk.PageRequest{Limit: fewColleagues})
 	c := Colleagues{People: all.Rows, More: all.After != ""}
 	if c.More {
 		c.People = rd.StaffOf(department, fewColleagues)
 		for _, account := range chosen {
-			member, err := rd.StaffMember(account)
-			if IgnoreMissing(err) != nil {
-				return c, err
-			}
-			if err == nil && !slices.ContainsFunc(c.People, func(p *desk.Staff) bool { return p.Account == account }) {
+			member := OrNil(rd.StaffMember(account))
+			if member != nil && !slices.ContainsFunc(c.People, func(p *desk.Staff) bool { return p.Account == account }) {
 				c.People = append(c.People, member)
 			}
 		}
 	}
-	c.People = slices.DeleteFunc(c.People, func(p *desk.Staff) bool { return p.Disabled || p.Role < least })
-	return c, nil
+	return c.Only(func(p *desk.Staff) bool { return !p.Disabled && p.Role >= least })
 }
 
 // ReadHelpers is ReadColleagues for those who can be given a department's tickets.
-func ReadHelpers(rd desk.Reader, department string, chosen ...string) (Colleagues, error) {
-	c, errPeople := ReadColleagues(rd, department, desk.RoleOperator, chosen...)
+func ReadHelpers(rd desk.Reader, department string, chosen ...string) Colleagues {
 	b := rd.Border(department)
-	c.People = slices.DeleteFunc(c.People, func(p *desk.Staff) bool { return b.OfStaff(p) == desk.Stranger })
-	return c, errPeople
+	return ReadColleagues(rd, department, desk.RoleOperator, chosen...).Only(func(p *desk.Staff) bool { return b.OfStaff(p) != desk.Stranger })
+}
+
+// Only returns those of them who fit.
+func (c Colleagues) Only(fits func(*desk.Staff) bool) Colleagues {
+	c.People = slices.DeleteFunc(slices.Clone(c.People), func(p *desk.Staff) bool { return !fits(p) })
+	return c
+}
+
+// Choices offers them, with the accounts in on selected.
+func (c Colleagues) Choices(on ...string) (out []form.Choice) {
+	for _, p := range c.People {
+		out = append(out, form.NewChoice(p.Account, p.Name, slices.Contains(on, p.Account)))
+	}
+	return out
 }
 
 // Colleague returns the account that a form names: typed into a field, or else chosen from the list. If it is nobody's, the

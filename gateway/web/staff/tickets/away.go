@@ -59,14 +59,10 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 		if formErr != nil {
 			data.Back, absence.Deputy = r.PostFormValue("date"), r.PostFormValue("deputy")
 		}
-		staff, err := session.ReadColleagues(rd, firstDepartment(who), desk.RoleOperator, absence.Deputy)
+		staff := session.ReadColleagues(rd, firstDepartment(who), desk.RoleOperator, absence.Deputy)
 		data.MorePeople = staff.More
-		for _, member := range staff.People {
-			if member.Account != who.Account {
-				data.Deputies = append(data.Deputies, form.NewChoice(member.Account, member.Name, member.Account == absence.Deputy))
-			}
-		}
-		return err
+		data.Deputies = staff.Only(func(m *desk.Staff) bool { return m.Account != who.Account }).Choices(absence.Deputy)
+		return nil
 	})
 }
 

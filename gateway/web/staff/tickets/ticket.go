@@ -200,9 +200,7 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64, me string)
 	if n != ticket.Number {
 		t.Asked = n
 	}
-	if err := p.readAround(rd, t); err != nil {
-		return nil, err
-	}
+	p.readAround(rd, t)
 	p.readPeople(rd, t, me)
 	p.readOffList(rd, t)
 	if t.Danger, err = inDanger(rd, ticket); err != nil {
@@ -248,7 +246,7 @@ func unchecked(entries []*desk.TicketEntry) bool {
 }
 
 // readAround reads what the forms offer.
-func (p *Pages) readAround(rd desk.Reader, t *ticketData) error {
+func (p *Pages) readAround(rd desk.Reader, t *ticketData) {
 	departments := rd.DepartmentNames()
 	names := session.DepartmentNames(departments)
 	t.Departments, t.Where = rd.Border(t.Department).Within(departments), names(t.Department)
@@ -260,7 +258,7 @@ func (p *Pages) readAround(rd desk.Reader, t *ticketData) error {
 	if draft := session.OrNil(rd.Draft(t.Number)); draft != nil {
 		t.Draft, t.DraftNote, t.Version, t.drafted = draft.Text(), draft.Note, draft.Version, draft
 	}
-	staff, err := session.ReadHelpers(rd, t.Department, t.Assignee)
+	staff := session.ReadHelpers(rd, t.Department, t.Assignee)
 	t.MorePeople = staff.More
 	for _, member := range staff.People {
 		absence := rd.Absence(member.Account, p.Now())
@@ -271,7 +269,6 @@ func (p *Pages) readAround(rd desk.Reader, t *ticketData) error {
 	slices.SortStableFunc(t.People, func(a, b person) int {
 		return cmp.Or(trueFirst(a.Serves, b.Serves), strings.Compare(a.Name, b.Name))
 	})
-	return err
 }
 
 func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) entryView {

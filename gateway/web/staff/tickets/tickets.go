@@ -75,10 +75,9 @@ type ticketsData struct {
 	Most       int // that were counted, if there are more
 	Paging     session.Paging
 	Drafts     []draftRow
-	MoreDrafts bool // than the page lists
-	People     []person
-	MorePeople bool     // than are listed: others are typed
-	Tags       []string // of the departments of the tickets
+	MoreDrafts bool               // than the page lists
+	Helpers    session.Colleagues // to whom they can be given
+	Tags       []string           // of the departments of the tickets
 	Days       []returnDay
 	AwayUntil  string // the day on which the reader is back; "" = they aren't away
 	Self       string // this list
@@ -136,10 +135,10 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, data *ticketsData) 
 		data.Open = data.Open || t.State != desk.TicketClosed || t.Spam
 		data.Rows = append(data.Rows, x)
 	}
-	if len(found.rows) == 0 {
-		return nil
+	if len(found.rows) > 0 {
+		p.readBulk(rd, data)
 	}
-	return p.readBulk(rd, data)
+	return nil
 }
 
 // readDrafts reads the drafts that stand above the list, and whether the reader has more.
@@ -167,13 +166,9 @@ func holder(rd desk.Reader, t *desk.Ticket, departments func(id string) string) 
 }
 
 // readBulk reads what the selected tickets can be given.
-func (p *Pages) readBulk(rd desk.Reader, data *ticketsData) error {
+func (p *Pages) readBulk(rd desk.Reader, data *ticketsData) {
 	department := cmp.Or(data.List.Department, data.Rows[0].Department)
-	staff, err := session.ReadHelpers(rd, department)
-	data.Days, data.MorePeople = p.returnDays(rd, department), staff.More
-	for _, member := range staff.People {
-		data.People = append(data.People, person{Account: member.Account, Name: member.Name})
-	}
+	data.Days, data.Helpers = p.returnDays(rd, department), session.ReadHelpers(rd, department)
 	seen := map[string]bool{}
 	for _, row := range data.Rows {
 		if !seen[row.Department] {
@@ -183,7 +178,6 @@ func (p *Pages) readBulk(rd desk.Reader, data *ticketsData) error {
 	}
 	slices.Sort(data.Tags)
 	data.Tags = slices.Compact(data.Tags)
-	return err
 }
 
 // readDepartment reads a department. One that doesn't exist any more has nothing but its id.
