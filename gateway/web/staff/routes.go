@@ -151,15 +151,15 @@ func (p *Pages) questionRoutes() []Route {
 		{post, "/tickets/{ticket}/draft", operator, ticket(t.DropDraft)},
 		{post, "/tickets/{ticket}/kept", operator, form(ticket(t.KeepDraft))},
 		{post, "/tickets/{ticket}/entries/{entry}/{what}", operator, ticket(t.ChangeEntry)},
-		{get, "/tickets/{ticket}/entries/{entry}/original", operator, t.OriginalPage},
-		{get, "/tickets/{ticket}/entries/{entry}/pictures/{file}", operator, t.Picture},
-		{get, "/tickets/{ticket}/entries/{entry}/mail", operator, t.OriginalMail},
-		{get, "/tickets/{ticket}/entries/{entry}/files/{file}", operator, t.Attachment},
+		{get, "/tickets/{ticket}/entries/{entry}/original", operator, session.With(t.Mailed, t.OriginalPage)},
+		{get, "/tickets/{ticket}/entries/{entry}/pictures/{file}", operator, session.With(t.Mailed, t.Picture)},
+		{get, "/tickets/{ticket}/entries/{entry}/mail", operator, session.With(t.Mailed, t.OriginalMail)},
+		{get, "/tickets/{ticket}/entries/{entry}/files/{file}", operator, session.With(t.Mailed, t.Attachment)},
 		{get, "/search", operator, t.SearchPage},
 		{get, "/answers", trainee, t.Answers},
 		{get, "/outbox", operator, t.OutboxPage},
-		{get, "/outbox/{mail}", operator, t.MailPage},
-		{post, "/outbox/{mail}/reply", operator, form(t.ReplyAsPatron)},
+		{get, "/outbox/{mail}", operator, session.With(t.Mail, t.MailPage)},
+		{post, "/outbox/{mail}/reply", operator, form(session.With(t.Mail, t.ReplyAsPatron))},
 	}
 }
 
@@ -265,16 +265,17 @@ func (p *Pages) importRoutes() []Route {
 	form, a := session.ParsedForm, p.admin
 	out := []Route{{post, admin.PicturesPath, lead, a.AddPicture}}
 	for _, k := range admin.ImportKinds() {
+		kind := func(*http.Request, *session.Identity) (admin.ImportKind, error) { return k, nil }
 		change := form
 		if k.Path == "/import/people" {
 			change = p.service.Proved
 		}
 		out = append(out,
-			Route{get, k.Path, k.Least, a.ImportPage(k)},
-			Route{post, k.Path, k.Least, form(a.ReadImport(k))},
-			Route{get, k.Path + "/{id}", k.Least, a.ImportPage(k)},
-			Route{post, k.Path + "/{id}", k.Least, change(a.ChangeImport(k))},
-			Route{post, k.Path + "/{id}/undo", k.Least, form(a.UndoImport(k))})
+			Route{get, k.Path, k.Least, session.With(kind, a.ImportPage)},
+			Route{post, k.Path, k.Least, form(session.With(kind, a.ReadImport))},
+			Route{get, k.Path + "/{id}", k.Least, session.With(kind, a.ImportPage)},
+			Route{post, k.Path + "/{id}", k.Least, change(session.With(kind, a.ChangeImport))},
+			Route{post, k.Path + "/{id}/undo", k.Least, form(session.With(kind, a.UndoImport))})
 	}
 	return out
 }
@@ -282,17 +283,14 @@ func (p *Pages) importRoutes() []Route {
 // home handles GET / and redirects to the page on which a shift begins.
 func home(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	if who.Role < desk.RoleTrainee {
-		session.Redirect(w, r, "/figures")
-	} else {
-		session.Redirect(w, r, "/board")
+		return session.Redirect(w, r, "/figures")
 	}
-	return nil
+	return session.Redirect(w, r, "/board")
 }
 
 // patrons handles GET /patrons, a bookmark that people may have for the patron directory.
 func patrons(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	session.Redirect(w, r, "/import/patrons")
-	return nil
+	return session.Redirect(w, r, "/import/patrons")
 }
 
 // notFound answers all unknown paths.

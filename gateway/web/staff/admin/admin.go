@@ -78,6 +78,14 @@ func (p *Pages) outcome(w http.ResponseWriter, r *http.Request, page, done strin
 	return p.Done(w, r, page, done)
 }
 
+// removed is Done for the removal of something that may have been gone already.
+func (p *Pages) removed(w http.ResponseWriter, r *http.Request, page, done string, err error) error {
+	if err != nil && session.Refusal(err, desk.NotFound) == nil {
+		return session.OrNoQuorum(err)
+	}
+	return p.Done(w, r, page, done)
+}
+
 func (p *Pages) mailStatus(ctx context.Context) (manage.MailStatus, error) {
 	return p.Manager(p.Node()).Post(ctx)
 }

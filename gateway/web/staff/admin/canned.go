@@ -98,10 +98,7 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 func (p *Pages) DeleteCanned(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	name := r.PostFormValue("name")
 	_, err := p.Submit(r, who, &desk.DeleteCanned{Owner: owner(r, who), Name: name})
-	if err != nil && session.Refusal(err, desk.NotFound) == nil {
-		return err
-	}
-	return p.Done(w, r, "/replies", "“"+name+"” was removed.")
+	return p.removed(w, r, "/replies", "“"+name+"” was removed.", err)
 }
 
 // CannedFile handles GET /replies.csv: the reader's replies as a table that can be imported.

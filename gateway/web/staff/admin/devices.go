@@ -138,10 +138,7 @@ func (p *Pages) AddDevice(w http.ResponseWriter, r *http.Request, who *session.I
 func (p *Pages) RevokeDevice(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	name := r.PostFormValue("name")
 	err := p.manage(r, who).RevokeDevice(r.Context(), who.Account, name)
-	if err != nil && session.Refusal(err, desk.NotFound) == nil {
-		return err
-	}
-	return p.Done(w, r, "/devices", "“"+name+"” is signed out, and its password no longer works.")
+	return p.removed(w, r, "/devices", "“"+name+"” is signed out, and its password no longer works.", err)
 }
 
 // ChangePassword handles POST /password.

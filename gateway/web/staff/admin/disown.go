@@ -8,7 +8,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
-	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -36,7 +35,7 @@ func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identi
 		_, err = p.Do(r.Context(), p.Node(), desk.Key{}, &desk.DisownChanges{Hash: hash})
 	}
 	if session.Refusal(err, desk.NotFound) != nil {
-		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "This link was used already, has expired, or is incomplete. "+
+		return session.NotFound("This link was used already, has expired, or is incomplete. " +
 			"If somebody else may be using your account, choose a new password with “Forgot your password?” on the sign-in page, and tell an admin of the desk.")
 	}
 	if err == nil {

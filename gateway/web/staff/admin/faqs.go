@@ -284,8 +284,5 @@ func faqMistake(e *desk.Error) form.Mistake {
 // DeleteFAQ handles POST /faqs/{slug}/delete.
 func (p *Pages) DeleteFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	_, err := p.Submit(r, who, &desk.DeleteFAQ{Slug: r.PathValue("slug")})
-	if err != nil && session.Refusal(err, desk.NotFound) == nil {
-		return err
-	}
-	return p.Done(w, r, "/faqs", "The FAQ was removed.")
+	return p.removed(w, r, "/faqs", "The FAQ was removed.", err)
 }

@@ -125,12 +125,12 @@ func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.I
 		return err
 	}
 	if !opensFeed(r, []byte(hash)) {
-		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "This address no longer works. An admin can make a new one on the page Figures.")
+		return session.NotFound("This address no longer works. An admin can make a new one on the page Figures.")
 	}
 	name, kind, _ := strings.Cut(r.PathValue("file"), ".")
 	file, ok := figureFiles()[name]
 	if !ok || kind != "csv" && kind != "json" {
-		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "There are days, chats and tickets, each as .csv and .json.")
+		return session.NotFound("There are days, chats and tickets, each as .csv and .json.")
 	}
 	q := r.URL.Query()
 	if q.Get("from") == "" {

@@ -74,8 +74,7 @@ func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Id
 	}
 	select {
 	case p.asked <- x:
-		session.Redirect(w, r, to)
-		return nil
+		return session.Redirect(w, r, to)
 	default:
 		return web.Throttled(time.Minute, "There were many requests just now. Please wait a minute, then ask again.")
 	}

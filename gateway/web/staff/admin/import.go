@@ -54,23 +54,20 @@ func (p *Pages) importDesk(who *session.Identity) *importer.Desk {
 }
 
 // ImportPage handles GET /import/KIND, and GET /import/KIND/{id} for a file that the desk keeps until somebody imports or discards it.
-func (p *Pages) ImportPage(k ImportKind) session.Handler {
-	return func(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-		if r.PathValue("id") == "" {
-			return p.showImport(w, r, who, &importData{Kind: k}, nil)
-		}
-		i, err := p.keptImport(r, who, k)
-		if err != nil {
-			return err
-		}
-		if i == nil {
-			session.Redirect(w, r, k.Path)
-			return nil
-		}
-		return p.readKept(w, r, who, k, i, func(f *importer.File, plan *importer.Plan) error {
-			return p.showPlan(w, r, who, k, f, plan, nil)
-		})
+func (p *Pages) ImportPage(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
+	if r.PathValue("id") == "" {
+		return p.showImport(w, r, who, &importData{Kind: k}, nil)
 	}
+	i, err := p.keptImport(r, who, k)
+	if err != nil {
+		return err
+	}
+	if i == nil {
+		return session.Redirect(w, r, k.Path)
+	}
+	return p.readKept(w, r, who, k, i, func(f *importer.File, plan *importer.Plan) error {
+		return p.showPlan(w, r, who, k, f, plan, nil)
+	})
 }
 
 // keptImport returns the import in the path if it is of this kind and hasn't begun yet, or nil.
@@ -159,42 +156,39 @@ func (p *Pages) showImport(w http.ResponseWriter, r *http.Request, who *session.
 }
 
 // ReadImport handles POST /import/KIND: reads a file and shows how it is understood. With do=import, it is imported at once.
-func (p *Pages) ReadImport(k ImportKind) session.Handler {
-	return func(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-		if owner(r, who) == "" && !who.Lead() { // before anybody reads the file
-			return &desk.Error{Code: desk.NotAllowed}
-		}
-		file, header, err := r.FormFile("file")
-		if err != nil || header.Size == 0 {
-			return p.showImport(w, r, who, &importData{Kind: k}, form.Wrong("Please choose a file.", "file").Err())
-		}
-		defer func() { _ = file.Close() }()
-		f := &importer.File{Body: &importer.Body{ReadSeekCloser: file, Size: header.Size}, Import: desk.Import{
-			ID: importer.NewID(p.Config.Now()), Kind: k.kind, Name: header.Filename, By: who.Account, At: p.Now(), Columns: fieldPairs(r, "heading", "holds"),
-		}}
-		if k.kind == desk.ImportedChats {
-			f.Kind = "" // or tickets
-		}
-		plan, err := p.readImport(r, who, k, f)
-		if unfit := (*importer.FileError)(nil); err != nil && !errors.As(err, &unfit) {
-			return err
-		}
-		if err == nil && r.PostFormValue("do") == "import" && k.kind != desk.ImportedChats {
-			return p.applyImport(w, r, who, k, f, plan)
-		}
-		if len(plan.Columns) == 0 || !who.Lead() { // it can't be mended; or they may not keep files, and choose it again
-			return p.showPlan(w, r, who, k, f, plan, err)
-		}
-		if failed := p.keepFile(r, who, f, file); failed != nil {
-			if k.kind == desk.ImportedChats {
-				return session.OrNoQuorum(failed)
-			}
-			p.Log.WarnContext(r.Context(), "a file that is being imported isn't kept", "err", failed)
-			return p.showPlan(w, r, who, k, f, plan, err)
-		}
-		session.Redirect(w, r, previewPath(r, k, f.ID))
-		return nil
+func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
+	if owner(r, who) == "" && !who.Lead() { // before anybody reads the file
+		return &desk.Error{Code: desk.NotAllowed}
 	}
+	file, header, err := r.FormFile("file")
+	if err != nil || header.Size == 0 {
+		return p.showImport(w, r, who, &importData{Kind: k}, form.Wrong("Please choose a file.", "file").Err())
+	}
+	defer func() { _ = file.Close() }()
+	f := &importer.File{Body: &importer.Body{ReadSeekCloser: file, Size: header.Size}, Import: desk.Import{
+		ID: importer.NewID(p.Config.Now()), Kind: k.kind, Name: header.Filename, By: who.Account, At: p.Now(), Columns: fieldPairs(r, "heading", "holds"),
+	}}
+	if k.kind == desk.ImportedChats {
+		f.Kind = "" // or tickets
+	}
+	plan, err := p.readImport(r, who, k, f)
+	if unfit := (*importer.FileError)(nil); err != nil && !errors.As(err, &unfit) {
+		return err
+	}
+	if err == nil && r.PostFormValue("do") == "import" && k.kind != desk.ImportedChats {
+		return p.applyImport(w, r, who, k, f, plan)
+	}
+	if len(plan.Columns) == 0 || !who.Lead() { // it can't be mended; or they may not keep files, and choose it again
+		return p.showPlan(w, r, who, k, f, plan, err)
+	}
+	if failed := p.keepFile(r, who, f, file); failed != nil {
+		if k.kind == desk.ImportedChats {
+			return session.OrNoQuorum(failed)
+		}
+		p.Log.WarnContext(r.Context(), "a file that is being imported isn't kept", "err", failed)
+		return p.showPlan(w, r, who, k, f, plan, err)
+	}
+	return session.Redirect(w, r, previewPath(r, k, f.ID))
 }
 
 // previewPath returns the page of a file that the desk keeps.
@@ -221,37 +215,34 @@ func (p *Pages) keepFile(r *http.Request, who *session.Identity, f *importer.Fil
 }
 
 // ChangeImport handles POST /import/KIND/{id}: imports a file that the desk keeps, reads it again as the form says, or discards it.
-func (p *Pages) ChangeImport(k ImportKind) session.Handler {
-	return func(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-		i, err := p.keptImport(r, who, k)
-		if err != nil {
-			return err
-		}
-		if i == nil {
-			return p.Done(w, r, k.Path, "Somebody has imported this file, or discarded it.")
-		}
-		do := r.PostFormValue("do")
-		if do == "drop" {
-			return p.UndoImport(k)(w, r, who)
-		}
-		i.Columns = fieldPairs(r, "heading", "holds")
-		if k.kind == desk.ImportedChats {
-			answerQuestions(r, i)
-		}
-		if err := p.importDesk(who).Keep(r.Context(), i); err != nil {
-			return err
-		}
-		if do != "import" {
-			session.Redirect(w, r, previewPath(r, k, i.ID))
-			return nil
-		}
-		if k.kind == desk.ImportedChats {
-			return p.beginImport(w, r, who, k, i)
-		}
-		return p.readKept(w, r, who, k, i, func(f *importer.File, plan *importer.Plan) error {
-			return p.applyImport(w, r, who, k, f, plan)
-		})
+func (p *Pages) ChangeImport(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
+	i, err := p.keptImport(r, who, k)
+	if err != nil {
+		return err
 	}
+	if i == nil {
+		return p.Done(w, r, k.Path, "Somebody has imported this file, or discarded it.")
+	}
+	do := r.PostFormValue("do")
+	if do == "drop" {
+		return p.UndoImport(w, r, who, k)
+	}
+	i.Columns = fieldPairs(r, "heading", "holds")
+	if k.kind == desk.ImportedChats {
+		answerQuestions(r, i)
+	}
+	if err := p.importDesk(who).Keep(r.Context(), i); err != nil {
+		return err
+	}
+	if do != "import" {
+		return session.Redirect(w, r, previewPath(r, k, i.ID))
+	}
+	if k.kind == desk.ImportedChats {
+		return p.beginImport(w, r, who, k, i)
+	}
+	return p.readKept(w, r, who, k, i, func(f *importer.File, plan *importer.Plan) error {
+		return p.applyImport(w, r, who, k, f, plan)
+	})
 }
 
 // fieldPairs reads pairs of fields, such as a heading and what its column holds.
@@ -315,30 +306,27 @@ func (p *Pages) importRows(rd desk.Reader, who *session.Identity, k ImportKind) 
 }
 
 // UndoImport handles POST /import/KIND/{id}/undo: undoes an import, or discards a file that waits.
-func (p *Pages) UndoImport(k ImportKind) session.Handler {
-	return func(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-		id, d := r.PathValue("id"), p.importDesk(who)
-		all, err := desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) ([]importer.Done, error) { return importer.Undoable(rd, k.kind, p.Now()) })
-		if err != nil {
-			return err
-		}
-		for _, x := range all {
-			if x.ID == id && k.kind != desk.ImportedChats {
-				said, err := d.Undo(r.Context(), k.kind, x)
-				if err != nil {
-					return err
-				}
-				return p.Done(w, r, k.Path, said)
-			}
-		}
-		_, err = d.Do(r.Context(), &desk.UndoImport{ID: id})
-		if session.Refusal(err, desk.NotFound, desk.NotAllowed) != nil {
-			return p.Done(w, r, k.Path, "Nothing was undone. The import is more than a day old, or somebody has undone it already.")
-		}
-		if err != nil {
-			return err
-		}
-		session.Redirect(w, r, k.Path)
-		return nil
+func (p *Pages) UndoImport(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
+	id, d := r.PathValue("id"), p.importDesk(who)
+	all, err := desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) ([]importer.Done, error) { return importer.Undoable(rd, k.kind, p.Now()) })
+	if err != nil {
+		return err
 	}
+	for _, x := range all {
+		if x.ID == id && k.kind != desk.ImportedChats {
+			said, err := d.Undo(r.Context(), k.kind, x)
+			if err != nil {
+				return err
+			}
+			return p.Done(w, r, k.Path, said)
+		}
+	}
+	_, err = d.Do(r.Context(), &desk.UndoImport{ID: id})
+	if session.Refusal(err, desk.NotFound, desk.NotAllowed) != nil {
+		return p.Done(w, r, k.Path, "Nothing was undone. The import is more than a day old, or somebody has undone it already.")
+	}
+	if err != nil {
+		return err
+	}
+	return session.Redirect(w, r, k.Path)
 }

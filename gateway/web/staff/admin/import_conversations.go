@@ -72,8 +72,7 @@ func (p *Pages) beginImport(w http.ResponseWriter, r *http.Request, who *session
 	if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, &desk.BeginImport{ID: i.ID}); err != nil {
 		return err
 	}
-	session.Redirect(w, r, k.Path)
-	return nil
+	return session.Redirect(w, r, k.Path)
 }
 
 // keepLonger extends how long departments keep names and addresses, if the form says so.

@@ -123,8 +123,7 @@ func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *s
 	default:
 		var to string
 		if to, err = service.SignInURL(ctx, who.Actor, id, p.mailRedirect()); err == nil {
-			session.Redirect(w, r, to)
-			return nil
+			return session.Redirect(w, r, to)
 		}
 	}
 	return p.showStoredAccount(w, r, who, data, err)

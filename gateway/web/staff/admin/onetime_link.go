@@ -7,7 +7,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
-	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -45,10 +44,9 @@ func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, data *linkData,
 
 // link returns the link of a request. If it doesn't work, the error is a problem that says why.
 func (p *Pages) link(r *http.Request) (*linkData, error) {
-	gone := func(detail string) error { return web.NewProblem(http.StatusNotFound, web.CodeNotFound, detail) }
 	hash := account.HashToken(r.PathValue("token"))
 	if hash == "" {
-		return nil, gone("This link is incomplete. Please copy it from the e-mail again, from https to the last letter.")
+		return nil, session.NotFound("This link is incomplete. Please copy it from the e-mail again, from https to the last letter.")
 	}
 	var l *desk.Link
 	var member *desk.Staff
@@ -65,15 +63,15 @@ func (p *Pages) link(r *http.Request) (*linkData, error) {
 	})
 	switch {
 	case session.Refusal(err, desk.NotFound) != nil:
-		return nil, gone("This link doesn't work. If you were sent a newer e-mail, use the link in that one.")
+		return nil, session.NotFound("This link doesn't work. If you were sent a newer e-mail, use the link in that one.")
 	case err != nil:
 		return nil, err
 	case member.Disabled || l.Kind != desk.LinkInvite && l.Kind != desk.LinkReset && l.Kind != desk.LinkBoard:
-		return nil, gone("This link doesn't work.")
+		return nil, session.NotFound("This link doesn't work.")
 	case l.Used != 0:
-		return nil, gone("This link was used " + p.Moment(l.Used).Text + ". If that was you, sign in with the password that you chose; if not, ask an admin of the desk for a new link at once.")
+		return nil, session.NotFound("This link was used " + p.Moment(l.Used).Text + ". If that was you, sign in with the password that you chose; if not, ask an admin of the desk for a new link at once.")
 	case p.Now() >= l.Expires:
-		return nil, gone("This link was valid until " + p.Moment(l.Expires).Text + ". Ask an admin of the desk for a new one.")
+		return nil, session.NotFound("This link was valid until " + p.Moment(l.Expires).Text + ". Ask an admin of the desk for a new one.")
 	}
 	var names []string
 	for _, d := range devices {

@@ -4,7 +4,6 @@ package admin
 
 import (
 	"context"
-	"errors"
 	"net/http"
 
 	"refdesk/cluster/desk"
@@ -41,8 +40,5 @@ func (p *Pages) patrons(rd desk.Reader, who *session.Identity) *patronsData {
 func (p *Pages) ClearPatrons(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitWithin)
 	defer cancel()
-	if err := p.deps.Patrons.Clear(ctx, who.Actor, ""); err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-		return session.OrNoQuorum(err)
-	}
-	return p.Done(w, r, "/import/patrons", "The patron directory is empty.")
+	return p.removed(w, r, "/import/patrons", "The patron directory is empty.", p.deps.Patrons.Clear(ctx, who.Actor, ""))
 }

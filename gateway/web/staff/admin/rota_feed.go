@@ -13,7 +13,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -64,7 +63,7 @@ func feedHash(secret string) []byte {
 
 // Feed handles GET /calendar/{account}/{token}/shifts.ics: somebody's shifts for their calendar program.
 func (p *Pages) Feed(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	account, gone := r.PathValue("account"), web.NewProblem(http.StatusNotFound, web.CodeNotFound, "This calendar's address no longer works. You can make a new one on the page Rota.")
+	account, gone := r.PathValue("account"), session.NotFound("This calendar's address no longer works. You can make a new one on the page Rota.")
 	text, err := desk.Read(r.Context(), p, desk.StaffActor(account, ""), func(rd desk.Reader) (string, error) {
 		if !opensFeed(r, rd.AccountData(feedNamespace, feedItem)) {
 			return "", gone

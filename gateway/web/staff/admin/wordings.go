@@ -198,17 +198,14 @@ func (p *Pages) wordingDone(w http.ResponseWriter, r *http.Request, err error) e
 	if session.Refusal(err, desk.NotFound) != nil {
 		return p.NotDone(w, r, faqsPath(r), "That question is off the list already: a colleague was first, or the chat was erased.")
 	}
-	if err == nil {
-		session.Redirect(w, r, faqsPath(r)+"?undo=1#wordings")
+	if err != nil {
+		return err
 	}
-	return err
+	return session.Redirect(w, r, faqsPath(r)+"?undo=1#wordings")
 }
 
 // RestoreWording handles POST /faqs/wordings/restore: it puts a question that was added or dismissed back on the list.
 func (p *Pages) RestoreWording(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	_, err := p.Submit(r, who, &desk.RestoreWording{Source: source(r)})
-	if err != nil && session.Refusal(err, desk.NotFound) == nil {
-		return err
-	}
-	return p.Done(w, r, faqsPath(r), "Undone: the question is on the list again.")
+	return p.removed(w, r, faqsPath(r), "Undone: the question is on the list again.", err)
 }

@@ -188,6 +188,5 @@ func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, a console.Ans
 	if back := r.PostFormValue("back"); back != "" {
 		to = session.OwnPath(back)
 	}
-	session.Redirect(w, r, to)
-	return nil
+	return session.Redirect(w, r, to)
 }

@@ -70,8 +70,7 @@ func (b *Board) SignOut(w http.ResponseWriter, r *http.Request, who *session.Ide
 	case err != nil:
 		return err
 	case !stays && len(chats)+len(helping) > 0:
-		session.Redirect(w, r, signOutChatsPath)
-		return nil
+		return session.Redirect(w, r, signOutChatsPath)
 	case len(chats) == 0:
 		return b.EndSession(w, r, who, &desk.CloseWebSession{Hash: who.Session, Leaves: !stays}, session.SignedOut)
 	}

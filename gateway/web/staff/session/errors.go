@@ -65,10 +65,11 @@ func Refusal(err error, codes ...desk.Code) *desk.Error {
 	return nil
 }
 
+// NotFound returns the error for something that isn't there, with a sentence of its own.
+func NotFound(text string) error { return web.NewProblem(http.StatusNotFound, web.CodeNotFound, text) }
+
 // PageNotFound returns the error for a page that doesn't exist.
-func PageNotFound() error {
-	return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "There is no page at this address.")
-}
+func PageNotFound() error { return NotFound("There is no page at this address.") }
 
 // Explain replaces a refusal that has one of the codes with the form's own words. It returns all other errors unchanged, and
 // refusals for which the form has no words.

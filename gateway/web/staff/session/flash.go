@@ -36,15 +36,13 @@ func (s *Service) Warn(w http.ResponseWriter, r *http.Request, text string) {
 // Done redirects to the page that shows a change, with a sentence that says what was done.
 func (s *Service) Done(w http.ResponseWriter, r *http.Request, to, text string) error {
 	s.Say(w, r, text)
-	Redirect(w, r, to)
-	return nil
+	return Redirect(w, r, to)
 }
 
 // NotDone redirects to a page, with a sentence that says what was not done and why.
 func (s *Service) NotDone(w http.ResponseWriter, r *http.Request, to, text string) error {
 	s.Warn(w, r, text)
-	Redirect(w, r, to)
-	return nil
+	return Redirect(w, r, to)
 }
 
 // NothingChanged redirects to a page, with a sentence that says what is wrong with a form. It returns errors other than

@@ -4,7 +4,6 @@ package session
 
 import (
 	"errors"
-	"math"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -69,8 +68,7 @@ func (s *Service) guard(least desk.Role, handle Handler) http.HandlerFunc {
 		switch {
 		case err != nil:
 		case enrolFirst && r.Method == http.MethodGet && WantsPage(r):
-			Redirect(w, r, SecondStepPath)
-			return
+			err = Redirect(w, r, SecondStepPath)
 		case enrolFirst:
 			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Please set up the second step of signing in first.")
 		case r.Method == http.MethodPost && !s.Frame.Encrypted(r) && !s.plainLoopback(r):
@@ -84,8 +82,7 @@ func (s *Service) guard(least desk.Role, handle Handler) http.HandlerFunc {
 		case who != nil:
 			err = &desk.Error{Code: desk.NotAllowed}
 		case WantsPage(r):
-			Redirect(w, r, signInURL(r))
-			return
+			err = Redirect(w, r, signInURL(r))
 		default:
 			err = web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "Nobody is signed in.")
 		}
@@ -101,9 +98,10 @@ func (s *Service) crossOrigin(w http.ResponseWriter, r *http.Request) {
 		"This form was sent by a page of another site. Nothing was changed."))
 }
 
-// Redirect sends the browser to the page that shows a form's result.
-func Redirect(w http.ResponseWriter, r *http.Request, to string) {
+// Redirect sends the browser to the page that shows a form's result. Like Render and Done, it is what a handler returns.
+func Redirect(w http.ResponseWriter, r *http.Request, to string) error {
 	http.Redirect(w, r, to, http.StatusSeeOther)
+	return nil
 }
 
 // signInURL returns the URL of the sign-in page, which then leads back to the requested page.
@@ -140,7 +138,7 @@ func (s *Service) fail(w http.ResponseWriter, r *http.Request, who *Identity, er
 		return
 	}
 	if p.RetryAfter > 0 {
-		w.Header().Set("Retry-After", strconv.Itoa(int(math.Ceil(p.RetryAfter.Seconds()))))
+		w.Header().Set("Retry-After", strconv.Itoa(p.RetrySeconds()))
 	}
 	s.showProblem(w, r, who, p)
 }

@@ -66,8 +66,7 @@ func (s *Service) goToProvider(w http.ResponseWriter, r *http.Request, a provide
 		return err
 	}
 	s.setCookie(w, r, providerCookie, base64.RawURLEncoding.EncodeToString(raw), providerSeconds)
-	Redirect(w, r, to)
-	return nil
+	return Redirect(w, r, to)
 }
 
 // FinishProviderSignIn handles GET /sign-in/provider/callback, to which the provider sends people back.
@@ -140,8 +139,7 @@ func (s *Service) admitPerson(w http.ResponseWriter, r *http.Request, who *Ident
 	if errors.Is(person.Withheld, signon.ErrTooManyGroups) && len(s.Rules().Roles) > 0 {
 		s.Say(w, r, "Your "+provider.Name()+" is in so many groups that it sends none, so your rights here stay as they were. Please tell an admin of the desk: "+signon.ManyGroupsRemedy)
 	}
-	Redirect(w, r, next)
-	return nil
+	return Redirect(w, r, next)
 }
 
 func (s *Service) identities() account.Identities {

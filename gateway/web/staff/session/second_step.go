@@ -42,8 +42,7 @@ func (s *Service) signInAndRedirect(w http.ResponseWriter, r *http.Request, name
 	if err := s.startSession(w, r, &desk.OpenWebSession{Account: name, Way: way}); err != nil {
 		return err
 	}
-	Redirect(w, r, next)
-	return nil
+	return Redirect(w, r, next)
 }
 
 func (s *Service) showCode(w http.ResponseWriter, r *http.Request, name string, data codeData, formErr error) error {

@@ -50,8 +50,7 @@ func (s *Service) Insecure(r *http.Request) *Insecure {
 func (s *Service) SignInPage(w http.ResponseWriter, r *http.Request, who *Identity) error {
 	next := OwnPath(r.URL.Query().Get("next"))
 	if who != nil {
-		Redirect(w, r, next)
-		return nil
+		return Redirect(w, r, next)
 	}
 	return s.showSignIn(w, r, signInData{Next: next}, nil)
 }

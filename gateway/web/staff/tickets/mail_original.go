@@ -32,11 +32,7 @@ type Originals interface {
 }
 
 // OriginalMail is GET /tickets/{ticket}/entries/{entry}/mail: the mail as it came, for a mail program.
-func (p *Pages) OriginalMail(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	e, err := p.mailed(r, who)
-	if err != nil {
-		return err
-	}
+func (p *Pages) OriginalMail(w http.ResponseWriter, r *http.Request, _ *session.Identity, e *desk.TicketEntry) error {
 	mail, _, err := p.deps.Originals.Open(r.Context(), e.Blob)
 	if err != nil {
 		return fmt.Errorf("open the mail of ticket %d: %w", e.Ticket, err)
@@ -52,8 +48,8 @@ func (p *Pages) OriginalMail(w http.ResponseWriter, r *http.Request, who *sessio
 }
 
 // Attachment is GET /tickets/{ticket}/entries/{entry}/files/{file}, counted from 1.
-func (p *Pages) Attachment(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	e, n, err := p.mailedFile(r, who)
+func (p *Pages) Attachment(w http.ResponseWriter, r *http.Request, _ *session.Identity, e *desk.TicketEntry) error {
+	n, err := fileIn(r, e)
 	if err != nil {
 		return err
 	}
@@ -107,8 +103,8 @@ func fileName(name string) string {
 	}, name), "./ ")
 }
 
-// mailed is the entry that a request names, if it is a mail whose bytes are kept.
-func (p *Pages) mailed(r *http.Request, who *session.Identity) (*desk.TicketEntry, error) {
+// Mailed is the entry that a request names, if it is a mail whose bytes are kept.
+func (p *Pages) Mailed(r *http.Request, who *session.Identity) (*desk.TicketEntry, error) {
 	ticket, err := form.PathNumber(r, "ticket")
 	if err != nil {
 		return nil, err
@@ -128,15 +124,13 @@ func (p *Pages) mailed(r *http.Request, who *session.Identity) (*desk.TicketEntr
 	return e, nil
 }
 
-// mailedFile is an attachment that a request names, by its place among those of its mail.
-func (p *Pages) mailedFile(r *http.Request, who *session.Identity) (e *desk.TicketEntry, n int, err error) {
-	if e, err = p.mailed(r, who); err != nil {
-		return nil, 0, err
+// fileIn is the attachment that a request names, by its place among those of its mail.
+func fileIn(r *http.Request, e *desk.TicketEntry) (int, error) {
+	n, err := strconv.Atoi(r.PathValue("file"))
+	if err != nil || n < 1 || n > len(e.Files) {
+		return 0, &desk.Error{Code: desk.NotFound, Field: "file"}
 	}
-	if n, err = strconv.Atoi(r.PathValue("file")); err != nil || n < 1 || n > len(e.Files) {
-		return nil, 0, &desk.Error{Code: desk.NotFound, Field: "file"}
-	}
-	return e, n - 1, nil
+	return n - 1, nil
 }
 
 // download says that what follows is to be kept, not shown: a stranger made it.

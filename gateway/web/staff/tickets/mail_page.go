@@ -35,11 +35,7 @@ type mailPageData struct {
 }
 
 // OriginalPage is GET /tickets/{ticket}/entries/{entry}/original: the mail as it came, with its pictures in their places.
-func (p *Pages) OriginalPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	e, err := p.mailed(r, who)
-	if err != nil {
-		return err
-	}
+func (p *Pages) OriginalPage(w http.ResponseWriter, r *http.Request, who *session.Identity, e *desk.TicketEntry) (err error) {
 	at := fmt.Sprintf("/tickets/%d/entries/%d", e.Ticket, e.N)
 	data := &mailPageData{Ticket: e.Ticket, Entry: e.N, Download: at + "/mail"}
 	data.Mails, err = p.deps.Originals.Read(r.Context(), e.Blob, func(file int) string {
@@ -60,8 +56,8 @@ func (p *Pages) OriginalPage(w http.ResponseWriter, r *http.Request, who *sessio
 }
 
 // Picture is GET /tickets/{ticket}/entries/{entry}/pictures/{file}: an attachment that is a picture, whatever its sender calls it.
-func (p *Pages) Picture(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	e, n, err := p.mailedFile(r, who)
+func (p *Pages) Picture(w http.ResponseWriter, r *http.Request, _ *session.Identity, e *desk.TicketEntry) error {
+	n, err := fileIn(r, e)
 	if err != nil {
 		return err
 	}

@@ -115,11 +115,7 @@ func (p *Pages) OutboxPage(w http.ResponseWriter, r *http.Request, who *session.
 }
 
 // MailPage is GET /outbox/{mail}.
-func (p *Pages) MailPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	m, err := p.mail(r, who)
-	if err != nil {
-		return err
-	}
+func (p *Pages) MailPage(w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut) error {
 	if m.Ticket != 0 {
 		p.NoteRead(r.Context(), who, desk.AuditTicket, m.Ticket)
 	}
@@ -141,8 +137,8 @@ func (p *Pages) showMail(w http.ResponseWriter, r *http.Request, who *session.Id
 	return p.Render(w, r, who, "mail", session.Page{Title: data.Subject, Section: "/outbox", Data: &data, Err: formErr})
 }
 
-// mail loads the mail that a request names.
-func (p *Pages) mail(r *http.Request, who *session.Identity) (m *desk.MailOut, err error) {
+// Mail loads the mail that a request names.
+func (p *Pages) Mail(r *http.Request, who *session.Identity) (m *desk.MailOut, err error) {
 	id, err := strconv.ParseUint(r.PathValue("mail"), 10, 64)
 	if err != nil {
 		return nil, &desk.Error{Code: desk.NotFound, Field: "mail"}
@@ -155,11 +151,7 @@ func (p *Pages) mayReply(m *desk.MailOut) bool {
 }
 
 // ReplyAsPatron is POST /outbox/{mail}/reply, in the demo only.
-func (p *Pages) ReplyAsPatron(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	m, err := p.mail(r, who)
-	if err != nil {
-		return err
-	}
+func (p *Pages) ReplyAsPatron(w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut) error {
 	if !p.mayReply(m) {
 		return &desk.Error{Code: desk.NotFound, Field: "mail"}
 	}
