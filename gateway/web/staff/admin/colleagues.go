@@ -16,8 +16,8 @@ import (
 type colleaguesData struct {
 	form.Mistake
 	ID, Link    string // a link that somebody has to pass on, since no mail was sent
-	People      []personRow
-	Form        personForm
+	People      []*desk.Staff
+	Form        manage.Person
 	Roles       []form.Choice
 	Departments []form.Choice
 	Edit        string // the account that the form changes; "" = it adds somebody
@@ -31,27 +31,24 @@ func colleaguesOf(rd desk.Reader, l *desk.Library) []*desk.Staff {
 
 // ColleaguesPage handles GET /libraries/{id}/people, and /libraries/{id}/people/{account}, which has that person in its form.
 func (p *Pages) ColleaguesPage(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
-	return p.showColleagues(w, r, who, l, colleaguesData{Form: personForm{Person: manage.Person{Role: desk.RoleOperator.String()}}}, nil)
+	return p.showColleagues(w, r, who, l, colleaguesData{Form: manage.Person{Role: desk.RoleOperator.String()}}, nil)
 }
 
 func (p *Pages) showColleagues(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library, data colleaguesData, formErr error) error {
 	data.ID, data.Edit = l.ID, r.PathValue("account")
 	page := session.Page{Title: "People of " + l.Name, Section: "/libraries", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "colleagues", page, func(rd desk.Reader) error {
-		people := colleaguesOf(rd, l)
-		for _, member := range people {
-			data.People = append(data.People, personRow{Staff: member})
-		}
+		data.People = colleaguesOf(rd, l)
 		if data.Edit != "" {
-			i := slices.IndexFunc(people, func(member *desk.Staff) bool { return member.Account == data.Edit })
+			i := slices.IndexFunc(data.People, func(member *desk.Staff) bool { return member.Account == data.Edit })
 			if i < 0 {
 				return session.PageNotFound()
 			}
 			if formErr == nil {
-				data.Form.Person = manage.PersonOf(people[i])
+				data.Form = manage.PersonOf(data.People[i])
 			}
-			data.Form.Disabled = people[i].Disabled
-			data.MayDisable = rd.MayDisable(people[i])
+			data.Form.Disabled = data.People[i].Disabled
+			data.MayDisable = rd.MayDisable(data.People[i])
 		}
 		views := slices.DeleteFunc(rd.DepartmentNames(), func(v desk.DepartmentView) bool {
 			return !slices.Contains(data.Form.Departments, v.ID) && (!slices.Contains(l.Departments, v.ID) || !runsDepartment(who, v.ID))
@@ -70,7 +67,7 @@ func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *sessio
 	f := readPerson(r)
 	member, err := p.manage(r, who).ChangeStaff(r.Context(), r.PathValue("account"), func(x *manage.Person) {
 		f.Disabled = x.Disabled
-		*x = f.Person
+		*x = f
 	})
 	if session.Refusal(err, desk.NotAllowed) != nil {
 		err = form.Wrong("Nothing was changed. Please ask an admin: you can change people who work in your own departments only, "+
@@ -90,7 +87,7 @@ func (p *Pages) DisableColleague(w http.ResponseWriter, r *http.Request, who *se
 // AddColleague handles POST /libraries/{id}/people: a lead adds somebody to their own library, and invites them.
 func (p *Pages) AddColleague(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
 	f := readPerson(r)
-	member, err := p.manage(r, who).AddStaff(r.Context(), f.Person)
+	member, err := p.manage(r, who).AddStaff(r.Context(), f)
 	if err != nil {
 		return p.showColleagues(w, r, who, l, colleaguesData{Form: f}, err)
 	}
@@ -99,7 +96,7 @@ func (p *Pages) AddColleague(w http.ResponseWriter, r *http.Request, who *sessio
 	case x.Link == "":
 		return err
 	case !x.OnItsWay():
-		return p.showColleagues(w, r, who, l, colleaguesData{Link: x.Link, Form: personForm{Person: manage.Person{Role: f.Role}}}, nil)
+		return p.showColleagues(w, r, who, l, colleaguesData{Link: x.Link, Form: manage.Person{Role: f.Role}}, nil)
 	}
 	return p.Done(w, r, "/libraries/"+l.ID+"/people", member.Name+" was added. An invitation is on its way to "+x.Sent+".")
 }

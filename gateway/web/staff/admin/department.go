@@ -13,31 +13,22 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
+// departmentData is the data of a department's page. Its own fields are those of the record as the form has them.
 type departmentData struct {
 	form.Mistake
-	ID, Name   string
+	*desk.Department
 	Tags       string // one per line
-	Untagged   bool
-	Zone       string
 	Days       []day
 	AnsweredBy []form.Choice
 	Backups    []form.Choice // staff
 	MorePeople bool          // the list isn't complete: other names can be typed
 	Retention  string
-	Deadline   string // seconds
-	NoStore    bool
-	Default    bool             // it is the default department; only choosing another can change that
+	Deadline   string           // seconds
 	ToDefault  bool             // the form makes it the default
 	Special    string           // days with other hours, as typed
 	Coming     []rota.ComingDay // of the next weeks
-
-	PublicName           string
-	Notice, ClosedNotice string // what patrons read above the form in which they ask
-	MostNotice           int
-
-	MayChange bool // the department's leads and admins
-	Admin     bool
-	Tickets   ticketPolicy
+	MostNotice int
+	MayChange  bool // the department's leads and admins
 }
 
 // Department reads the department in a page's path.
@@ -47,31 +38,20 @@ func (p *Pages) Department(r *http.Request, who *session.Identity) (*desk.Depart
 
 // DepartmentPage handles GET /departments/{id}.
 func (p *Pages) DepartmentPage(w http.ResponseWriter, r *http.Request, who *session.Identity, x *desk.Department) error {
-	data := departmentData{
-		ID: x.ID, Name: x.Name, Tags: strings.Join(x.Tags, "\n"), Untagged: x.Untagged, Zone: x.TimeZone,
-		Days: days(x.Hours), Retention: decimal(x.Retention), Deadline: decimal(x.Deadline), NoStore: x.NoStore,
-		PublicName: x.PublicName, Notice: x.Notice, ClosedNotice: x.ClosedNotice,
-	}
-	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		data.Special = rd.SpecialHours(x.ID)
-		data.Coming = rota.Coming(*x, rota.SpecialOf(rd, x.ID), p.Config.Now())
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	return p.showDepartment(w, r, who, data, x, nil)
+	data := departmentData{Department: x, Tags: strings.Join(x.Tags, "\n"), Days: days(x.Hours), Retention: decimal(x.Retention), Deadline: decimal(x.Deadline)}
+	return p.showDepartment(w, r, who, data, nil)
 }
 
-// showDepartment shows the form, with the values of x selected.
-func (p *Pages) showDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity, data departmentData, x *desk.Department, formErr error) error {
-	data.MayChange, data.Admin, data.MostNotice = runsDepartment(who, x.ID), who.Admin(), desk.MaxNotice
-	data.Default = x.Default && !data.ToDefault
-	data.Tickets = ticketPolicy{Within: decimal(x.AnswerWithin), Quote: !x.NoQuote, MayChange: data.MayChange}
-	page := session.Page{Title: data.Name, Section: "/departments", Data: &data, Err: formErr}
+func (p *Pages) showDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity, data departmentData, formErr error) error {
+	x := data.Department
+	data.MayChange, data.MostNotice = runsDepartment(who, x.ID), desk.MaxNotice
+	page := session.Page{Title: x.Name, Section: "/departments", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "department", page, func(rd desk.Reader) error {
 		if rd.IsPartner(x.ID) {
 			return session.PageNotFound()
+		}
+		if formErr == nil {
+			data.Special, data.Coming = rd.SpecialHours(x.ID), rota.Coming(*x, rota.SpecialOf(rd, x.ID), p.Config.Now())
 		}
 		data.AnsweredBy = choicesOf(rd.DepartmentNames(), x.AnsweredBy...)
 		data.AnsweredBy = slices.DeleteFunc(data.AnsweredBy, func(c form.Choice) bool { return c.Value == data.ID })
@@ -87,29 +67,26 @@ func (p *Pages) showDepartment(w http.ResponseWriter, r *http.Request, who *sess
 // SetDepartment handles POST /departments/{id}.
 func (p *Pages) SetDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity, x *desk.Department) error {
 	data := departmentData{
-		ID: x.ID, Name: form.Field(r, "name"), Tags: form.Text(r.PostFormValue("tags")),
-		Untagged: r.PostFormValue("untagged") != "", Zone: form.Field(r, "zone"),
-		Retention: strings.TrimSpace(r.PostFormValue("retention")), Deadline: strings.TrimSpace(r.PostFormValue("deadline")),
-		NoStore: r.PostFormValue("no_store") != "", ToDefault: r.PostFormValue("default") != "", Special: form.Text(r.PostFormValue("special")),
-		PublicName: form.Field(r, "public_name"), Notice: form.Text(r.PostFormValue("notice")), ClosedNotice: form.Text(r.PostFormValue("closed_notice")),
+		Department: x, Tags: form.Text(r.PostFormValue("tags")), Special: form.Text(r.PostFormValue("special")),
+		Retention: decimal(x.Retention), Deadline: strings.TrimSpace(r.PostFormValue("deadline")),
 	}
-	if !who.Admin() { // their form hasn't got these
-		data.Retention, data.NoStore, data.ToDefault = decimal(x.Retention), x.NoStore, false
+	if err := p.changeDepartment(r, who, &data); err != nil {
+		return p.showDepartment(w, r, who, data, err)
 	}
-	if err := p.changeDepartment(r, who, &data, x); err != nil {
-		return p.showDepartment(w, r, who, data, x, err)
-	}
-	return p.Done(w, r, "/departments/"+x.ID, data.Name+" was changed.")
+	return p.Done(w, r, "/departments/"+x.ID, x.Name+" was changed.")
 }
 
 // changeDepartment applies the form to a department.
-func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *departmentData, x *desk.Department) error {
-	x.Name, x.Tags, x.Untagged, x.TimeZone, x.NoStore = data.Name, form.Lines(data.Tags), data.Untagged, data.Zone, data.NoStore
-	x.PublicName, x.Notice, x.ClosedNotice = data.PublicName, data.Notice, data.ClosedNotice
-	var formErr error
+func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *departmentData) (formErr error) {
+	x := data.Department
+	x.Name, x.PublicName, x.TimeZone = form.Field(r, "name"), form.Field(r, "public_name"), form.Field(r, "zone")
+	x.Tags, x.Untagged = form.Lines(data.Tags), r.PostFormValue("untagged") != ""
+	x.Notice, x.ClosedNotice = form.Text(r.PostFormValue("notice")), form.Text(r.PostFormValue("closed_notice"))
 	data.Days, x.Hours, formErr = readHours(r)
-	if who.Admin() {
+	if who.Admin() { // the form of others hasn't got these
+		data.Retention, data.ToDefault = strings.TrimSpace(r.PostFormValue("retention")), r.PostFormValue("default") != ""
 		x.AnsweredBy, x.Backups, x.Default = r.PostForm["answered_by"], r.PostForm["backups"], x.Default || data.ToDefault
+		x.NoStore = r.PostFormValue("no_store") != ""
 		other, err := p.Colleague(r, who, "colleague", "backups", "")
 		if err != nil {
 			return err
@@ -124,13 +101,6 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	x.Retention, x.Deadline = typedNumber(data.Retention), typedNumber(data.Deadline)
 	_, err := p.manage(r, who).SetDepartment(r.Context(), *x, &data.Special)
 	return err
-}
-
-// ticketPolicy is the form for how a department answers its tickets.
-type ticketPolicy struct {
-	Within    string // opening hours, as typed
-	Quote     bool
-	MayChange bool
 }
 
 // runsDepartment reports whether somebody may change how a department works.

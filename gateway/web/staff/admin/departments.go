@@ -15,7 +15,6 @@ type departmentRow struct {
 	desk.DepartmentView
 	Tags       int
 	AnsweredBy []string
-	NextOpen   session.Moment
 }
 
 // departmentsData is the data of that page: the list, and a form for a new department.
@@ -46,8 +45,7 @@ func (p *Pages) showDepartments(w http.ResponseWriter, r *http.Request, who *ses
 			if err != nil {
 				return err
 			}
-			v := rd.DepartmentView(one, p.Now())
-			row := departmentRow{DepartmentView: v, Tags: len(one.Tags), NextOpen: p.Moment(v.NextOpen)}
+			row := departmentRow{DepartmentView: rd.DepartmentView(one, p.Now()), Tags: len(one.Tags)}
 			for _, id := range one.AnsweredBy {
 				row.AnsweredBy = append(row.AnsweredBy, names(id))
 			}

@@ -18,25 +18,34 @@ import (
 // devicesData is the data of the page of a person's own account.
 type devicesData struct {
 	form.Mistake
+	programsData
 	Form     string // which form the mistake is in: "device", "password"
 	Device   string // as typed
 	Devices  []*desk.Device
-	Clients  []xmppClient
 	Client   string
 	Provider string            // name of the provider where they can also sign in, "" = none
 	Joined   string            // what they are called there, if that account opens this one
 	Proof    session.ProofForm // for a new password
 	Browsers []browserRow
-	Address  string
 	Mail     *ownMail // tickets by e-mail; nil = the desk has none
-	Library  libraryAccount
-	Chats    bool // they take chats
-	Lines    bool // their chats appear on fixed lines
-	Push     bool // chats can ring in closed browsers
+	Lines    bool     // their chats appear on fixed lines
+	Push     bool     // chats can ring in closed browsers
 	PushKey  string
 
 	Directory bool           // the desk has one
 	Listed    *desk.Identity // its entry that opens this account
+}
+
+// programsData is what somebody needs to know to set up a chat program.
+type programsData struct {
+	Chats   bool // their role may answer chats
+	Clients []xmppClient
+	Address string
+	Library libraryAccount
+}
+
+func (p *Pages) readPrograms(rd desk.Reader, who *session.Identity) programsData {
+	return programsData{who.Role >= desk.RoleTrainee, xmppClients(), p.settings(who.Account).Address(), p.libraryAccount(rd, who.Account)}
 }
 
 // browserRow is a browser in which the person is signed in.
@@ -60,8 +69,6 @@ func (p *Pages) DevicesPage(w http.ResponseWriter, r *http.Request, who *session
 }
 
 func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session.Identity, data devicesData, formErr error) error {
-	data.Clients, data.Address = xmppClients(), p.settings(who.Account).Address()
-	data.Chats = who.Role >= desk.RoleTrainee
 	if provider := p.Provider(); provider != nil {
 		data.Provider = provider.Name()
 	}
@@ -74,7 +81,7 @@ func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session
 	}
 	data.Push = p.deps.Push != nil
 	page := session.Page{Title: "Your account", Section: "/devices", Data: &data, Err: formErr}
-	if p.Dock != nil && data.Chats { // whom nothing rings for has nothing to set
+	if p.Dock != nil && who.Role >= desk.RoleTrainee { // whom nothing rings for has nothing to set
 		page.Scripts = []string{"alertsettings.js"}
 	}
 	return p.Show(w, r, who, "devices", page, func(rd desk.Reader) error {
@@ -84,7 +91,7 @@ func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session
 		}
 		listed, errListed := p.IdentityInDirectory(rd, who.Account)
 		data.Directory, data.Listed = p.Directory() != "", listed
-		data.Library = p.libraryAccount(rd, who.Account)
+		data.programsData = p.readPrograms(rd, who)
 		lines := rd.FixedLines()
 		data.Lines = lines != nil && lines.On
 		devices, errDevices := rd.Devices(who.Account)

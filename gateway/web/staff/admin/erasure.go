@@ -3,7 +3,6 @@
 package admin
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -51,18 +50,14 @@ type eraseRequest struct {
 
 // erasureRow describes an erasure. It contains nobody's name.
 type erasureRow struct {
-	ID         uint64
-	What, By   string
-	At         session.Moment
-	Counts     []string
-	State      string
-	Over       bool // every node has finished
-	Nodes      []erasedNode
-	Staff      []string
-	Delivered  uint64
-	RecordsToo bool // the records were erased, too
-	Away       bool // a node is down
-	Server     string
+	*desk.Erasure
+	What   string
+	Counts []string
+	State  string
+	Over   bool // every node has finished
+	Nodes  []erasedNode
+	Away   bool // a node is down
+	Server string
 }
 
 // erasedNode says how far a node has got.
@@ -181,10 +176,7 @@ func (p *Pages) ErasurePage(w http.ResponseWriter, r *http.Request, who *session
 
 // erasureRow describes an erasure for a page.
 func (p *Pages) erasureRow(rd desk.Reader, e *desk.Erasure) erasureRow {
-	row := erasureRow{
-		ID: e.ID, What: "a person", By: cmp.Or(e.By, "command line"), At: p.Moment(e.At), Counts: tallyInWords(e.Tally), Staff: e.Staff,
-		Delivered: e.Tally.Delivered, RecordsToo: e.Done != 0, State: "removes the records", Server: p.deps.Connect.Library,
-	}
+	row := erasureRow{Erasure: e, What: "a person", Counts: tallyInWords(e.Tally), State: "removes the records", Server: p.deps.Connect.Library}
 	if e.Number != 0 {
 		row.What = fmt.Sprintf("%s %d", e.Kind, e.Number)
 	}

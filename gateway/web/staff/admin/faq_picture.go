@@ -5,7 +5,6 @@ package admin
 import (
 	"net/http"
 	"path"
-	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -24,7 +23,7 @@ func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil {
 		return err
 	}
-	if !slices.Contains([]string{"image/png", "image/jpeg", "image/gif", "image/webp"}, up.Type) {
+	if !files.IsPicture(up.Type) {
 		return web.Invalid("file", "Browsers can’t show it. Save it as PNG, JPEG, GIF or WebP first.")
 	}
 	keep := up.Keep(who.Session)

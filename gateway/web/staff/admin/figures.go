@@ -39,9 +39,8 @@ type figuresData struct {
 // figuresRow describes a department at the moment.
 type figuresRow struct {
 	desk.DepartmentView
-	On   int            // number of available staff
-	Wait int            // four of five patrons wait at most so many minutes; 0 = too little data
-	Next session.Moment // if it is closed: when it opens
+	On   int // number of available staff
+	Wait int // four of five patrons wait at most so many minutes; 0 = too little data
 }
 
 // FiguresPage handles GET /figures, which viewers may see, too.
@@ -64,16 +63,11 @@ func (p *Pages) showFigures(w http.ResponseWriter, r *http.Request, who *session
 // readDepartments reads the current state of the departments.
 func (p *Pages) readDepartments(rd desk.Reader, data *figuresData) error {
 	for _, v := range rd.Departments(p.Now()) {
-		x := figuresRow{DepartmentView: v}
 		available, _, err := rd.AvailableStaff(v.ID, p.Now())
 		if session.IgnoreMissing(err) != nil {
 			return err
 		}
-		x.On, x.Wait = len(available), rd.WaitMinutes(v.ID, p.Now())
-		if v.State == desk.StateClosed && v.NextOpen != 0 {
-			x.Next = p.Moment(v.NextOpen)
-		}
-		data.Now = append(data.Now, x)
+		data.Now = append(data.Now, figuresRow{v, len(available), rd.WaitMinutes(v.ID, p.Now())})
 	}
 	return nil
 }

@@ -5,7 +5,6 @@ package admin
 import (
 	"cmp"
 	"encoding/csv"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"net/http"
@@ -183,6 +182,5 @@ func writeFigures(w http.ResponseWriter, columns []string, rows [][]any) error {
 			all[i][columns[n]] = c
 		}
 	}
-	w.Header().Set("Content-Type", "application/json")
-	return json.NewEncoder(w).Encode(all)
+	return session.WriteJSON(w, all)
 }

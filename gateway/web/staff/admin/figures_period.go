@@ -32,11 +32,8 @@ type period struct {
 	Departments []form.Choice
 	Tags        []string
 	Spans       []session.PageLink // common periods
-	CSV         string             // URL of the same figures as a file
-	Said        []session.PageLink // URLs of the chats and tickets themselves
 	labels      map[string]string  // of closing fields, by their names
 	Libraries   []libraryRow       // what they gave and got; none on a desk without libraries
-	Exchange    string             // URL of the same as a file
 	Wrong       string
 	Zone        string // whose days and hours these are
 }
@@ -134,12 +131,6 @@ func (p *Pages) readPeriod(r *http.Request, actor desk.Actor) (x period, f desk.
 	if x.Zone = zone.String(); x.Zone == "Local" {
 		x.Zone, _ = now.In(zone).Zone() // the computer's own, which Go knows by its short name
 	}
-	x.CSV, x.Exchange = x.address("/figures.csv", x.From, x.To), x.address("/figures/libraries.csv", x.From, x.To)
-	for _, f := range []struct{ path, text string }{
-		{"/chats.csv", "Chats (CSV)"}, {"/tickets.csv", "Tickets (CSV)"}, {"/chats.json", "Chats (JSON)"}, {"/tickets.json", "Tickets (JSON)"},
-	} {
-		x.Said = append(x.Said, session.PageLink{URL: x.address(f.path, x.From, x.To), Text: f.text})
-	}
 	return x, desk.FiguresFilter{
 		From: desk.At(from), To: desk.At(to.AddDate(0, 0, 1)), Now: desk.At(now), Department: x.Department, Tag: x.Tag, Zone: zone,
 		Monthly: from.AddDate(0, 0, maxDays).Before(to),
@@ -159,6 +150,9 @@ func (p *Pages) figuresZone(rd desk.Reader, department string) *time.Location {
 	}
 	return p.Config.Zone
 }
+
+// File returns the URL of a file about the same time, department and tag.
+func (x *period) File(path string) string { return x.address(path, x.From, x.To) }
 
 // address returns the URL of the statistics of another time, for the same department and tag.
 func (x *period) address(path, from, to string) string {

@@ -39,7 +39,6 @@ type linkRequest struct {
 
 // forgotData is the data of the page where people ask for a new password.
 type forgotData struct {
-	form.Mistake
 	manage.MailStatus
 	Asked     bool
 	Wait      bool // as linkRequest.wait

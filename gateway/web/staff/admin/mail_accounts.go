@@ -184,7 +184,6 @@ type mailData struct {
 	Redirect     string // redirect URL to register with the provider
 	SignsIn      bool   // somebody signs in for the account
 	Ways         []mailWay
-	Needs        string // from whoever looks after the organisation's accounts, for the way that was chosen
 	Page         string // of the provider, to sign in on and to copy the address back
 	Code         desk.MailCode
 	Waits        bool              // the code has not been entered yet
@@ -195,8 +194,7 @@ type mailData struct {
 type mailWay struct {
 	SignIn desk.MailSignIn
 	Name   string
-	Needs  string
-	On     bool
+	Needs  string // from whoever looks after the organisation's accounts
 }
 
 // mailWays returns the ways to sign in at a provider, the simplest one first; none if there is only one.
@@ -277,11 +275,6 @@ func (p *Pages) showMailAccount(w http.ResponseWriter, r *http.Request, who *ses
 	chosen := desk.MailSignIn(r.URL.Query().Get("sign_in"))
 	if slices.ContainsFunc(data.Ways, func(w mailWay) bool { return w.SignIn == chosen }) {
 		a.SignIn = chosen
-	}
-	for i, w := range data.Ways {
-		if data.Ways[i].On = w.SignIn == a.SignIn; data.Ways[i].On {
-			data.Needs = w.Needs
-		}
 	}
 	page := session.Page{Title: mailName(a), Section: mailAccountsPath, Data: &data, Err: formErr}
 	if data.New {

@@ -73,11 +73,6 @@ type NodeRow struct {
 	DiskFree         uint64 // bytes; 0 = unknown
 }
 
-type nodesData struct {
-	ClusterStatus
-	Rows []nodeLine
-}
-
 // nodeLine describes a node in words.
 type nodeLine struct {
 	NodeRow
@@ -90,11 +85,7 @@ func (p *Pages) NodesPage(w http.ResponseWriter, r *http.Request, who *session.I
 	if err != nil {
 		return err
 	}
-	data := nodesData{ClusterStatus: standing}
-	for _, n := range data.Nodes {
-		data.Rows = append(data.Rows, nodeInWords(n))
-	}
-	return p.Render(w, r, who, "nodes", session.Page{Title: "Nodes", Section: "/nodes", Data: &data})
+	return p.Render(w, r, who, "nodes", session.Page{Title: "Nodes", Section: "/nodes", Data: standing})
 }
 
 func (p *Pages) clusterStatus(r *http.Request) (ClusterStatus, error) {
@@ -104,7 +95,8 @@ func (p *Pages) clusterStatus(r *http.Request) (ClusterStatus, error) {
 	return p.deps.Cluster.Nodes(r.Context())
 }
 
-func nodeInWords(n NodeRow) nodeLine {
+// InWords describes the node for the page.
+func (n NodeRow) InWords() nodeLine {
 	l := nodeLine{NodeRow: n, Part: "catches up", State: "up", Behind: "nothing", Disk: "unknown"}
 	switch {
 	case n.Leader:

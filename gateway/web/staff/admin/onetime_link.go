@@ -116,20 +116,12 @@ func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, _ *session.Ident
 	return p.Admit(w, r, reply.Staff, desk.ByLink, to)
 }
 
-// welcomeData is the data of the first page after an invitation.
-type welcomeData struct {
-	Chats   bool // their role may answer chats
-	Clients []xmppClient
-	Address string
-	Library libraryAccount
-}
-
 // WelcomePage handles GET /welcome: start in the browser, or set up an XMPP client.
 func (p *Pages) WelcomePage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := welcomeData{Chats: who.Role >= desk.RoleTrainee, Clients: xmppClients(), Address: p.settings(who.Account).Address()}
+	var data programsData
 	page := session.Page{Title: "Welcome, " + who.Name, Section: "/welcome", Data: &data}
 	return p.Show(w, r, who, "welcome", page, func(rd desk.Reader) error {
-		data.Library = p.libraryAccount(rd, who.Account)
+		data = p.readPrograms(rd, who)
 		return nil
 	})
 }

@@ -13,12 +13,6 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// personForm is the form of a person, as typed.
-type personForm struct {
-	manage.Person
-	Invite bool
-}
-
 type personRow struct {
 	*desk.Staff
 	Departments []string // names
@@ -31,24 +25,20 @@ type peopleData struct {
 	People      []personRow
 	Find        string // start of a name or account to search for
 	Paging      session.Paging
-	Form        personForm
+	Form        manage.Person
+	Invite      bool // the form's tick
 	Roles       []form.Choice
 	Departments []form.Choice
-	Mails       bool          // invitations are sent by mail
-	Provider    *providerData // nil: there is no provider
-	Elsewhere   bool          // people can sign in with a provider or a directory
-	Nowhere     bool          // some of them belong to no department
-	Default     string        // name of the department that they can be added to
+	Mails       bool   // invitations are sent by mail
+	Provider    string // what people call the provider's accounts; "" = there is none
+	Problem     string // what an admin has to do about its groups
+	Elsewhere   bool   // people can sign in with a provider or a directory
+	Nowhere     bool   // some of them belong to no department
+	Default     string // name of the department that they can be added to
 	Library     librarySection
 
 	Namesakes     []namesakeRow // the first ones about whom an admin has to decide
 	MoreNamesakes int
-}
-
-// providerData is what the list of people says about the provider's accounts.
-type providerData struct {
-	Name    string // what people call these accounts
-	Problem string // what an admin has to do about its groups
 }
 
 // roles lists the roles with what they allow.
@@ -72,21 +62,22 @@ func choicesOf(departments []desk.DepartmentView, on ...string) (out []form.Choi
 
 // PeoplePage handles GET /people.
 func (p *Pages) PeoplePage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showPeople(w, r, who, personForm{manage.Person{Role: desk.RoleOperator.String()}, true}, nil)
+	return p.showPeople(w, r, who, manage.Person{Role: desk.RoleOperator.String()}, nil)
 }
 
-func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.Identity, f personForm, formErr error) error {
+func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.Identity, f manage.Person, formErr error) error {
 	post, err := p.mailStatus(r.Context())
 	if err != nil {
 		return err
 	}
 	data := peopleData{Form: f, Find: form.Line(r.URL.Query().Get("find")), Roles: roles(f.Role), Mails: !post.None, Elsewhere: len(p.issuers()) > 0}
+	data.Invite = formErr == nil || r.PostFormValue("invite") != ""
 	return p.Show(w, r, who, "people", session.Page{Title: "People", Section: "/people", Data: &data, Err: formErr}, func(rd desk.Reader) error {
 		people := rd.StaffPage(desk.StaffFilter{Words: data.Find}, session.PartOf(r))
 		views := rd.DepartmentNames()
 		if provider := p.Provider(); provider != nil {
-			data.Provider = &providerData{Name: provider.Name()}
-			data.Provider.Problem, err = provider.GroupsProblem(rd, p.Rules(), p.Now())
+			data.Provider = provider.Name()
+			data.Problem, err = provider.GroupsProblem(rd, p.Rules(), p.Now())
 		}
 		if err := errors.Join(err, p.readOpenNamesakes(rd, &data)); err != nil {
 			return err
@@ -135,21 +126,21 @@ func (p *Pages) accountState(rd desk.Reader, member *desk.Staff) (string, error)
 }
 
 // readPerson reads the form of a person.
-func readPerson(r *http.Request) personForm {
-	return personForm{Invite: r.PostFormValue("invite") != "", Person: manage.Person{
+func readPerson(r *http.Request) manage.Person {
+	return manage.Person{
 		Account: form.Field(r, "account"), Name: form.Field(r, "name"), PublicName: form.Field(r, "public_name"), Email: form.Field(r, "email"),
 		Role: r.PostFormValue("role"), Limit: r.PostFormValue("limit"), Departments: r.PostForm["departments"],
-	}}
+	}
 }
 
 // AddPerson handles POST /people.
 func (p *Pages) AddPerson(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f := readPerson(r)
-	member, err := p.manage(r, who).AddStaff(r.Context(), f.Person)
+	member, err := p.manage(r, who).AddStaff(r.Context(), f)
 	switch {
 	case err != nil:
 		return p.showPeople(w, r, who, f, err)
-	case !f.Invite:
+	case r.PostFormValue("invite") == "":
 		return p.Done(w, r, "/people/"+member.Account, member.Name+" was added. Invite them when you are ready.")
 	}
 	return p.sendInvitation(w, r, who, member.Account)

@@ -17,12 +17,11 @@ import (
 
 type personData struct {
 	form.Mistake
-	Account     string
-	Seen        string      // see stateOf
-	Form        *personForm // as typed; nil: as stored
+	*desk.Staff                // as stored
+	Seen        string         // see stateOf
+	Form        *manage.Person // as typed; nil: as stored
 	Roles       []form.Choice
 	Departments []form.Choice
-	Disabled    bool
 	Self        bool
 	State       string
 	SecondStep  bool // they have one
@@ -50,9 +49,9 @@ func (p *Pages) showPerson(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil {
 		return err
 	}
-	data.Account, data.Disabled, data.Self, data.Mails = member.Account, member.Disabled, member.Account == who.Account, !post.None
+	data.Staff, data.Self, data.Mails = member, member.Account == who.Account, !post.None
 	if data.Form == nil {
-		data.Form = &personForm{Person: manage.PersonOf(member)}
+		data.Form = new(manage.PersonOf(member))
 	}
 	data.Roles, data.Seen = roles(data.Form.Role), stateOf(member)
 	return p.Show(w, r, who, "person", session.Page{Title: member.Name, Section: "/people", Data: &data, Err: formErr}, func(rd desk.Reader) error {
@@ -78,7 +77,7 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 	if seen := r.PostFormValue("seen"); seen != "" && seen != stateOf(member) {
 		return p.showPerson(w, r, who, member.Account, personData{}, form.Late(member.Name+" has been changed since you opened the page. Here is the current version.", "").Err())
 	}
-	changed, err := p.manage(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f.Person })
+	changed, err := p.manage(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f })
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Form: &f}, err)
 	}

@@ -17,10 +17,8 @@ import (
 // secondStepData is the data of the page where people set up the second step of signing in.
 type secondStepData struct {
 	form.Mistake
-	On       bool
-	Since    session.Moment
-	Left     int      // recovery codes
-	Recovery []string // shown once
+	On       *desk.SecondFactor // nil = they have none
+	Recovery []string           // shown once
 	New      account.Enrolment
 	Form     string // New, sealed for the form; "" = none is shown
 	Proof    session.ProofForm
@@ -47,10 +45,7 @@ func (p *Pages) showSecondStep(w http.ResponseWriter, r *http.Request, who *sess
 		if err != nil {
 			return err
 		}
-		data.Needed = rd.NeedsSecondFactor(who.Role)
-		if f != nil {
-			data.On, data.Since, data.Left = true, p.Moment(f.Since), len(f.Recovery)
-		}
+		data.On, data.Needed = f, rd.NeedsSecondFactor(who.Role)
 		if data.Form == "" && f != nil && !r.URL.Query().Has("anew") {
 			return nil
 		}

@@ -36,10 +36,8 @@ type groupRow struct {
 
 // signInRow is somebody's last sign-in.
 type signInRow struct {
-	At      session.Moment
-	Account string // "" = somebody who wasn't let in
-	Groups  string // how many came, or why none did
-	Claims  string
+	*desk.SignInReport
+	Came string // how many groups, or why none did
 }
 
 // SignInsPage handles GET /sign-ins.
@@ -63,7 +61,7 @@ func (p *Pages) SignInsPage(w http.ResponseWriter, r *http.Request, who *session
 			}
 		}
 		for _, a := range reports {
-			data.SignIns = append(data.SignIns, signInRow{p.Moment(a.At), a.Account, groupsThatCame(a), strings.Join(a.Claims, ", ")})
+			data.SignIns = append(data.SignIns, signInRow{a, groupsThatCame(a)})
 		}
 		return nil
 	})

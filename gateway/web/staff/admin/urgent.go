@@ -19,12 +19,11 @@ import (
 const proposedHelpline = "In danger, or thinking of ending your life? Call your emergency number now, or find someone to talk to at https://findahelpline.com"
 
 type urgentRow struct {
-	Chat                uint64
-	Who, Where, Why, By string
-	State               string
-	When                session.Moment
-	Answered            []string // names of those who have answered its calls for help
-	Ticket              uint64
+	*desk.UrgentChat
+	Who, Where, By string
+	State          string
+	Answered       []string // names of those who have answered its calls for help
+	Ticket         uint64
 }
 
 type urgentData struct {
@@ -56,15 +55,15 @@ func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.
 		marks := rd.UrgentPage(session.PartOf(r))
 		data.Paging = session.NewPaging(r, "/urgent", marks, "Newer", "Older")
 		for _, u := range marks.Rows {
-			row, errRow := p.urgentRow(rd, u)
+			row, errRow := readUrgent(rd, u)
 			data.Rows, err = append(data.Rows, row), errors.Join(err, errRow)
 		}
 		return err
 	})
 }
 
-func (p *Pages) urgentRow(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {
-	row := urgentRow{Chat: u.Chat, Why: u.Why, By: session.PublicName(rd, u.By), When: p.Moment(u.At)}
+func readUrgent(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {
+	row := urgentRow{UrgentChat: u, By: session.PublicName(rd, u.By)}
 	for _, account := range u.Answered {
 		row.Answered = append(row.Answered, console.Names(rd)(account))
 	}

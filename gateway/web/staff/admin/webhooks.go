@@ -32,12 +32,9 @@ func webhookKinds(chosen string) []form.Choice {
 }
 
 type webhookRow struct {
-	ID, Kind, Host, Told string
-	Text, Configured     bool
-	State, Word, Answer  string // "good", "wait" or "bad"; its name; what was answered last
-	At                   session.Moment
-	Waiting              int
-	Lost                 uint64
+	desk.WebhookView
+	Kind, Told          string
+	State, Word, Answer string // "good", "wait" or "bad"; its name; what was answered last
 }
 
 type webhooksData struct {
@@ -77,7 +74,7 @@ func (p *Pages) showWebhooks(w http.ResponseWriter, r *http.Request, who *sessio
 }
 
 func (p *Pages) webhookRow(x desk.WebhookView, department func(string) string) webhookRow {
-	row := webhookRow{ID: x.ID, Host: x.Host, Text: x.Text, Configured: x.Configured, Waiting: x.Waiting, Lost: x.Status.Lost, At: p.Moment(x.Status.At)}
+	row := webhookRow{WebhookView: x}
 	for _, k := range webhookKinds("") {
 		if k.Value == string(x.Kind) {
 			row.Kind = k.Name

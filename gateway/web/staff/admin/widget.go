@@ -46,7 +46,6 @@ type widgetData struct {
 	Changes     bool   // who looks may add and remove websites
 	Typed       string // a website to add
 	Refused     []refusedSite
-	Admin       bool
 	PagesColor  string // of the patrons' pages, "" = the desk's own
 }
 
@@ -77,7 +76,7 @@ func (p *Pages) WidgetPage(w http.ResponseWriter, r *http.Request, who *session.
 func (p *Pages) showWidget(w http.ResponseWriter, r *http.Request, who *session.Identity, data widgetData, formErr error) error {
 	q := r.URL.Query()
 	data.URL, data.Department = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/"), q.Get("department")
-	data.Color, data.Side, data.Admin = strings.ToLower(q.Get("color")), "right", who.Admin()
+	data.Color, data.Side = strings.ToLower(q.Get("color")), "right"
 	if q.Get("side") == "left" {
 		data.Side = "left"
 	}

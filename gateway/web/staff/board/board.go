@@ -170,10 +170,10 @@ func (b *board) lists() []boardList {
 
 // newListRow returns a row of the list with a name. A waiting chat names its department if the desk has several. The script updates the row
 // with the same words (lists.ts).
-func newListRow(list string, x *row, now int64, several bool) listRow {
+func newListRow(list string, x *row, now desk.Time, several bool) listRow {
 	r := listRow{row: *x, Ringing: x.Rings > 0 || list == "offered"}
 	if x.Waits != 0 {
-		r.Time = wording.Roughly(time.Duration(now-x.Waits) * time.Millisecond)
+		r.Time = wording.Roughly(now.Sub(x.Waits))
 	}
 	var where []string
 	switch list {

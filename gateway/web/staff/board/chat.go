@@ -29,14 +29,14 @@ type chatState struct {
 	Page       string    `json:"page"`
 	PageURL    string    `json:"page_url"` // "" unless it is a web address
 	PageTitle  string    `json:"page_title"`
-	Opened     int64     `json:"opened"`
-	Claimed    int64     `json:"claimed"`   // when it was last claimed, 0 = never
-	Waits      int64     `json:"waits"`     // since when the patron has waited for an answer; 0 = it is their turn
-	Promised   int64     `json:"promised"`  // by when staff have promised to be with the patron; 0 = they haven't
-	Ended      int64     `json:"ended"`     // 0 = it is still open
+	Opened     desk.Time `json:"opened"`
+	Claimed    desk.Time `json:"claimed"`   // when it was last claimed, 0 = never
+	Waits      desk.Time `json:"waits"`     // since when the patron has waited for an answer; 0 = it is their turn
+	Promised   desk.Time `json:"promised"`  // by when staff have promised to be with the patron; 0 = they haven't
+	Ended      desk.Time `json:"ended"`     // 0 = it is still open
 	Gone       bool      `json:"gone"`      // the patron is not attached
 	Left       string    `json:"left_text"` // says that the patron has left or is offline, and what happens to an answer; "" = they are there
-	MailAt     int64     `json:"mail_at"`   // when the last answer is mailed and can't be undone any more; 0 = none is waiting
+	MailAt     desk.Time `json:"mail_at"`   // when the last answer is mailed and can't be undone any more; 0 = none is waiting
 	Received   uint64    `json:"received"`  // highest seq that the patron's page has
 	Shown      uint64    `json:"shown"`     // highest seq that it has shown
 	OfferTo    string    `json:"offer_to"`  // public name of who is asked to take it over
@@ -59,23 +59,23 @@ type command struct {
 
 // line is one line of a chat.
 type line struct {
-	N        uint64 `json:"n"`
-	Seq      uint64 `json:"seq"`
-	At       int64  `json:"at"`
-	From     string `json:"from"` // patron, staff, system
-	By       string `json:"by"`   // public name
-	Mine     bool   `json:"mine"`
-	Note     bool   `json:"note"`
-	ID       string `json:"id"` // an own line's client id
-	Text     string `json:"text"`
-	Redacted bool   `json:"redacted"`
-	File     *file  `json:"file,omitempty"` // the line's file, unless it was deleted
+	N        uint64    `json:"n"`
+	Seq      uint64    `json:"seq"`
+	At       desk.Time `json:"at"`
+	From     string    `json:"from"` // patron, staff, system
+	By       string    `json:"by"`   // public name
+	Mine     bool      `json:"mine"`
+	Note     bool      `json:"note"`
+	ID       string    `json:"id"` // an own line's client id
+	Text     string    `json:"text"`
+	Redacted bool      `json:"redacted"`
+	File     *file     `json:"file,omitempty"` // the line's file, unless it was deleted
 }
 
 // readLine converts a line for a page, with its file if it has one.
 func (b *Board) readLine(r desk.Reader, l *desk.Line, me string) (x line, err error) {
 	x = line{
-		N: l.Line, Seq: l.Seq, At: int64(l.At), From: string(l.From), Mine: l.By == me && me != "", Note: l.Kind == desk.NoteLine,
+		N: l.Line, Seq: l.Seq, At: l.At, From: string(l.From), Mine: l.By == me && me != "", Note: l.Kind == desk.NoteLine,
 		Text: l.Text, Redacted: l.Redacted,
 	}
 	if l.By != "" {
@@ -119,8 +119,8 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 	x := &chatState{
 		Chat: chat.Number, Who: chat.Name, Email: chat.Email, Department: chat.Department, State: string(chat.State), Mine: chat.Owner == who.Account,
 		Tags: append([]string{}, chat.Tags...), Joined: []string{}, Page: pagePath(chat.PageURL), PageURL: webURL(chat.PageURL), PageTitle: chat.PageTitle,
-		Opened: int64(chat.Opened), Claimed: int64(chat.ClaimedAt), Ended: int64(chat.EndTime()),
-		Promised: int64(chat.Promise.Until), Gone: len(chat.Attached) == 0, Received: chat.Received, Shown: chat.Shown, Lines: chat.Lines,
+		Opened: chat.Opened, Claimed: chat.ClaimedAt, Ended: chat.EndTime(),
+		Promised: chat.Promise.Until, Gone: len(chat.Attached) == 0, Received: chat.Received, Shown: chat.Shown, Lines: chat.Lines,
 	}
 	x.others = chat.ForeignTo(who.Account)
 	x.Writable = chat.State == desk.Claimed && (x.Mine || slices.Contains(chat.Joined, who.Account))
@@ -141,7 +141,7 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 // readRest reads what other records say about a chat.
 func (x *chatState) readRest(r desk.Reader, chat *desk.Chat, now desk.Time) error {
 	_, _, leaves, err := r.RepliesByMail(chat.Number)
-	x.Left, x.MailAt, x.Waits = console.LeftOnPage(r, chat), int64(leaves), int64(r.Waiter(chat).Since)
+	x.Left, x.MailAt, x.Waits = console.LeftOnPage(r, chat), leaves, r.Waiter(chat).Since
 	x.Card, x.Pending = cardPath(r, chat.Number), session.OrNil(r.PendingTicket(chat.Number)) != nil
 	if d := session.OrNil(r.Department(chat.Department)); d != nil {
 		x.Department = d.Name

@@ -23,8 +23,6 @@ type chatData struct {
 	First  []command // the most common commands
 	More   []command // all others
 	Lines  []chatLine
-	Opened session.Moment
-	Ended  session.Moment
 	Waited string
 	Got    uint64 // seq of the last line on the page
 	Left   uint64 // lines before those on the page
@@ -34,8 +32,7 @@ type chatData struct {
 // chatLine is a line as the page shows it.
 type chatLine struct {
 	line
-	Time session.Moment
-	Who  string
+	Who string
 }
 
 // ChatPage handles GET /chats/{chat}: the transcript of a chat, with its commands.
@@ -47,7 +44,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 		}
 		lines, err := b.readLines(rd, n, 0, who.Account)
 		for _, l := range lines {
-			c.Lines = append(c.Lines, chatLine{line: l, Time: b.Moment(desk.Time(l.At)), Who: speaker(l, c.Head)})
+			c.Lines = append(c.Lines, chatLine{line: l, Who: speaker(l, c.Head)})
 			c.Got = max(c.Got, l.Seq)
 		}
 		return err
@@ -70,9 +67,8 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 			c.More = append(c.More, x)
 		}
 	}
-	c.Opened, c.Ended = b.Moment(desk.Time(c.Head.Opened)), b.Moment(desk.Time(c.Head.Ended))
 	if c.Head.State == string(desk.Waiting) {
-		c.Waited = wording.Roughly(b.Now().Sub(desk.Time(c.Head.Waits)))
+		c.Waited = wording.Roughly(b.Now().Sub(c.Head.Waits))
 	}
 	name := cmp.Or(c.Head.Who, "Guest")
 	return b.Render(w, r, who, "chat", session.Page{Title: "Chat " + strconv.FormatUint(n, 10) + ", " + wording.FirstWords(name, 60), Data: c})

@@ -39,7 +39,7 @@ func (b *Board) ChatsPage(w http.ResponseWriter, r *http.Request, who *session.I
 			if err != nil {
 				return err
 			}
-			data.Rows = append(data.Rows, newListRow(strings.ReplaceAll(list, "-", "_"), e.asked, int64(b.Now()), true))
+			data.Rows = append(data.Rows, newListRow(strings.ReplaceAll(list, "-", "_"), e.asked, b.Now(), true))
 		}
 		return nil
 	})

@@ -39,12 +39,12 @@ type board struct {
 
 // facts are what the board shows beside its lists. Every change of a board contains all of them.
 type facts struct {
-	Now     int64 `json:"now"`
-	Me      self  `json:"me"`
-	Missed  int   `json:"missed"`
-	Urgent  int   `json:"urgent"`  // chats with a call for help to the reader
-	Tickets int   `json:"tickets"` // with something unread for the reader
-	Total   total `json:"total"`
+	Now     desk.Time `json:"now"`
+	Me      self      `json:"me"`
+	Missed  int       `json:"missed"`
+	Urgent  int       `json:"urgent"`  // chats with a call for help to the reader
+	Tickets int       `json:"tickets"` // with something unread for the reader
+	Total   total     `json:"total"`
 }
 
 // total has the lengths of the lists that the board may show only in part.
@@ -57,34 +57,34 @@ type total struct {
 
 // self is the reader of the board.
 type self struct {
-	Account string `json:"account"`
-	Name    string `json:"name"`
-	Role    string `json:"role"`
-	Duty    string `json:"duty"`   // on, away, off, off-shift, gone, no-department
-	Until   int64  `json:"until"`  // of the duty, 0 = open
-	Shifts  string `json:"shifts"` // a sentence on the next shifts, "" = on no rota; or how to get into a department
+	Account string    `json:"account"`
+	Name    string    `json:"name"`
+	Role    string    `json:"role"`
+	Duty    string    `json:"duty"`   // on, away, off, off-shift, gone, no-department
+	Until   desk.Time `json:"until"`  // of the duty, 0 = open
+	Shifts  string    `json:"shifts"` // a sentence on the next shifts, "" = on no rota; or how to get into a department
 }
 
 // row is a chat in one of the lists.
 type row struct {
-	Chat       uint64 `json:"chat"`
-	Who        string `json:"who"` // as given, "" = unknown
-	Department string `json:"department"`
-	State      string `json:"state"`
-	Owner      string `json:"owner"` // public name
-	Since      int64  `json:"since"` // when it began to wait, was claimed or was offered
-	Text       string `json:"text"`  // the question, or the patron's last words if the chat is the reader's or offered to them
-	Page       string `json:"page"`
-	Rings      uint64 `json:"rings"` // how often it has rung for the reader; 0 = it isn't ringing
-	Lines      uint64 `json:"lines"` // 0 in the chats of colleagues
-	Gone       bool   `json:"gone"`  // the patron is not attached
-	By         string `json:"by"`    // offered by; promised by
-	Why        string `json:"why"`
-	Waits      int64  `json:"waits"`    // since when the patron has waited for an answer; 0 = it is their turn
-	Promised   int64  `json:"promised"` // by when staff have promised to be with the patron; 0 = they haven't
-	Late       bool   `json:"late"`     // it is offered because By hasn't kept such a promise
-	Danger     bool   `json:"danger"`   // its patron has written that they are in danger, or it is Urgent
-	Urgent     bool   `json:"urgent"`   // somebody has called for help in it
+	Chat       uint64    `json:"chat"`
+	Who        string    `json:"who"` // as given, "" = unknown
+	Department string    `json:"department"`
+	State      string    `json:"state"`
+	Owner      string    `json:"owner"` // public name
+	Since      desk.Time `json:"since"` // when it began to wait, was claimed or was offered
+	Text       string    `json:"text"`  // the question, or the patron's last words if the chat is the reader's or offered to them
+	Page       string    `json:"page"`
+	Rings      uint64    `json:"rings"` // how often it has rung for the reader; 0 = it isn't ringing
+	Lines      uint64    `json:"lines"` // 0 in the chats of colleagues
+	Gone       bool      `json:"gone"`  // the patron is not attached
+	By         string    `json:"by"`    // offered by; promised by
+	Why        string    `json:"why"`
+	Waits      desk.Time `json:"waits"`    // since when the patron has waited for an answer; 0 = it is their turn
+	Promised   desk.Time `json:"promised"` // by when staff have promised to be with the patron; 0 = they haven't
+	Late       bool      `json:"late"`     // it is offered because By hasn't kept such a promise
+	Danger     bool      `json:"danger"`   // its patron has written that they are in danger, or it is Urgent
+	Urgent     bool      `json:"urgent"`   // somebody has called for help in it
 }
 
 // colleague is a member of staff with their duty state.
@@ -115,7 +115,7 @@ func readSelf(r desk.Reader, account string, now desk.Time) (self, error) {
 		return self{}, err
 	}
 	me := self{
-		Account: account, Name: p.PublicName, Role: p.Role.String(), Duty: string(duty), Until: int64(until),
+		Account: account, Name: p.PublicName, Role: p.Role.String(), Duty: string(duty), Until: until,
 		Shifts: console.OwnShifts(r, account, now, 2),
 	}
 	way, err := console.NoDepartment(r, account)
@@ -136,7 +136,7 @@ func (o *overview) boardOf(me self, now desk.Time) (*board, error) {
 	}
 	who := p.subject()
 	b := &board{
-		facts:   facts{Now: int64(now), Me: me, Missed: o.missed.count(who, o.departments), Tickets: o.tickets.count(who, o.departments)},
+		facts:   facts{Now: now, Me: me, Missed: o.missed.count(who, o.departments), Tickets: o.tickets.count(who, o.departments)},
 		Waiting: []*row{}, Mine: []*row{}, Offered: []*row{}, Others: []*row{}, ToTag: []*row{},
 	}
 	b.Urgent = o.urgent[me.Account]
@@ -151,7 +151,7 @@ func (o *overview) boardOf(me self, now desk.Time) (*board, error) {
 		}
 	}
 	longest := func(x, y *row) int {
-		return cmp.Or(dangerFirst(x, y), desk.LongestWait(desk.Time(x.Waits), desk.Time(y.Waits)))
+		return cmp.Or(dangerFirst(x, y), desk.LongestWait(x.Waits, y.Waits))
 	}
 	slices.SortStableFunc(b.Waiting, dangerFirst)
 	slices.SortStableFunc(b.Mine, longest)
@@ -263,8 +263,8 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	e := &entry{chat: chat, object: r.ObjectOf(chat, d), first: session.OrNil(r.Line(chat.Number, 1))}
 	name := console.Names(r)
 	asked := row{
-		Chat: chat.Number, Who: chat.Name, Department: chat.Department, State: string(chat.State), Since: int64(chat.ClosedAt), Page: pagePath(chat.PageURL),
-		Gone: len(chat.Attached) == 0, Promised: int64(chat.Promise.Until), Waits: int64(r.Waiter(chat).Since),
+		Chat: chat.Number, Who: chat.Name, Department: chat.Department, State: string(chat.State), Since: chat.ClosedAt, Page: pagePath(chat.PageURL),
+		Gone: len(chat.Attached) == 0, Promised: chat.Promise.Until, Waits: r.Waiter(chat).Since,
 	}
 	if d != nil && d.Name != "" {
 		asked.Department = d.Name
@@ -300,13 +300,13 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 			e.across = e.unnamed()
 		}
 	case desk.Claimed:
-		asked.Since = int64(chat.ClaimedAt)
+		asked.Since = chat.ClaimedAt
 		own := asked
 		own.Text, own.Lines = excerpt(cmp.Or(lastSaid(r, chat), e.first)), chat.Lines
 		e.own = &own
 		if chat.Offer.To != "" {
 			offered := own
-			offered.By, offered.Why, offered.Since = name(chat.Offer.By), chat.Offer.Why, int64(chat.Offer.At)
+			offered.By, offered.Why, offered.Since = name(chat.Offer.By), chat.Offer.Why, chat.Offer.At
 			offered.Late = chat.Offer.Late
 			e.offered = &offered
 		}

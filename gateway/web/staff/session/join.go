@@ -25,19 +25,17 @@ const joinLife = 10 * time.Minute
 // joinOffer is what the form carries: an account at the provider whose owner has just signed in there. It is sealed, so that nobody can
 // change it.
 type joinOffer struct {
-	Login   string // what people are called there
-	Name    string
 	Command *desk.AdmitIdentity
 }
 
 // joinData is the data of the page with the form.
 type joinData struct {
 	form.Mistake
-	Provider    string
-	Offer       string // sealed
-	Login, Name string
-	Role        string // the role that the groups there give, if it is another one
-	Proof       ProofForm
+	Provider string
+	Offer    string // sealed
+	Theirs   *desk.AdmitIdentity
+	Role     string // the role that the groups there give, if it is another one
+	Proof    ProofForm
 }
 
 // StartJoin handles GET /devices/provider: it sends people to the provider to choose the account that they want to join. It is a link because
@@ -53,7 +51,7 @@ func (s *Service) offerToJoin(w http.ResponseWriter, r *http.Request, who *Ident
 		return s.notSignedIn(w, r, providerSignIn{Next: a.Next}, "You were signed out of this desk in the meantime. Please sign in with its password, and join the two accounts then.")
 	}
 	x := s.Rules().SignIn(s.Provider().Issuer(), person)
-	return s.showJoin(w, r, who, joinOffer{Login: x.Login, Name: x.Name, Command: x}, nil)
+	return s.showJoin(w, r, who, joinOffer{x}, nil)
 }
 
 func (s *Service) showJoin(w http.ResponseWriter, r *http.Request, who *Identity, offer joinOffer, formErr error) error {
@@ -61,7 +59,7 @@ func (s *Service) showJoin(w http.ResponseWriter, r *http.Request, who *Identity
 	if err != nil {
 		return err
 	}
-	data := joinData{Provider: s.Provider().Name(), Offer: s.Seal(who, "join", string(raw), joinLife), Login: offer.Login, Name: offer.Name}
+	data := joinData{Provider: s.Provider().Name(), Offer: s.Seal(who, "join", string(raw), joinLife), Theirs: offer.Command}
 	if x := offer.Command; x.Managed && x.Role != 0 && x.Role != who.Role {
 		data.Role = x.Role.String()
 	}
@@ -94,7 +92,7 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 	if err != nil {
 		return OrNoQuorum(err)
 	}
-	return s.Done(w, r, "/devices", "Joined. From now on your "+provider.Name()+" "+offer.Login+" signs you in here, too.")
+	return s.Done(w, r, "/devices", "Joined. From now on your "+provider.Name()+" "+offer.Command.Login+" signs you in here, too.")
 }
 
 // notJoinedText says why the desk doesn't join an account with one of the provider or the directory.

@@ -20,16 +20,12 @@ import (
 
 // Identity is the member of staff who is signed in.
 type Identity struct {
-	Account     string
-	Name        string // as colleagues read it
-	PublicName  string // as patrons read it
-	Role        desk.Role
-	Departments []string
-	Session     string     // hash that identifies the web session on the desk, also the principal of its keys
-	Since       desk.Time  // of the sign-in
-	Provider    bool       // it was at the provider
-	Actor       desk.Actor // for reading and changing the desk
-	MustEnrol   bool       // must set up the second step of signing in before anything else
+	desk.Staff
+	Session   string     // hash that identifies the web session on the desk, also the principal of its keys
+	Since     desk.Time  // of the sign-in
+	Provider  bool       // it was at the provider
+	Actor     desk.Actor // for reading and changing the desk
+	MustEnrol bool       // must set up the second step of signing in before anything else
 }
 
 // Serves reports whether the person belongs to a department.
@@ -152,9 +148,7 @@ func (s *Service) signedIn(r *http.Request) (*Identity, error) {
 		}
 	}
 	return &Identity{
-		Account: person.Account, Name: person.Name, PublicName: person.PublicName, Role: person.Role,
-		Departments: person.Departments, Session: hash, Since: session.Opened, Provider: session.Provider,
-		Actor: desk.StaffActor(person.Account, hash), MustEnrol: enrol,
+		Staff: *person, Session: hash, Since: session.Opened, Provider: session.Provider, Actor: desk.StaffActor(person.Account, hash), MustEnrol: enrol,
 	}, nil
 }
 

@@ -23,13 +23,10 @@ type Replier interface {
 
 // mailRow is one line of the outbox.
 type mailRow struct {
-	ID      uint64
+	*desk.MailOut
 	Subject string
-	To      []string
-	Ticket  uint64
-
-	At    session.Moment
-	State mailState
+	At      session.Moment
+	State   mailState
 }
 
 // mailState says in words what became of a mail.
@@ -55,7 +52,6 @@ type mailData struct {
 	mailRow
 	From     string
 	Text     string
-	Apart    bool // its bytes are a file, not in the record
 	Attached []string
 	MayReply bool
 	Soon     bool // the patron can answer it when it has gone
@@ -94,7 +90,7 @@ func (p *Pages) stateOf(m *desk.MailOut) mailState {
 
 func (p *Pages) mailRow(m *desk.MailOut) mailRow {
 	subject := cmp.Or(mailSubject(m.Body), "Mail "+strconv.FormatUint(m.ID, 10))
-	return mailRow{ID: m.ID, Subject: subject, To: m.To, Ticket: m.Ticket, At: p.Moment(cmp.Or(m.SentAt, m.QueuedAt)), State: p.stateOf(m)}
+	return mailRow{MailOut: m, Subject: subject, At: p.Moment(cmp.Or(m.SentAt, m.QueuedAt)), State: p.stateOf(m)}
 }
 
 // OutboxPage is GET /outbox.
@@ -127,7 +123,6 @@ var personalLink = regexp.MustCompile(`(/link/)\S+`)
 
 func (p *Pages) showMail(w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut, data mailData, formErr error) error {
 	data.mailRow = p.mailRow(m)
-	data.Apart = len(m.Body) == 0
 	data.From, data.Text, data.Attached = mailText(m.Body)
 	if m.Purpose == desk.MailNotice {
 		data.Text = personalLink.ReplaceAllString(data.Text, "$1…")

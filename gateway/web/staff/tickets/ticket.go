@@ -31,12 +31,9 @@ type ticketData struct {
 	Offers         bool          // one of them may be the patron's own address, and isn't the ticket's
 	AlsoOpen       []otherTicket // of the same address
 	OffList        offListView
-	Unanswered     bool   // somebody waits for an answer
-	Seen           uint64 // how much of the desk the page shows
-	Draft          string
-	DraftNote      string
-	Version        uint64      // of the draft
-	drafted        *desk.Draft // nil = there is none
+	Unanswered     bool        // somebody waits for an answer
+	Seen           uint64      // how much of the desk the page shows
+	Draft          *desk.Draft // the reader's; empty if there is none
 	Writers        writersView
 	News           []entryView // what has come in since the answer was begun
 	Doubtful       bool        // the patron is known by a held mail alone
@@ -82,7 +79,6 @@ type entryView struct {
 	Mail     string // the state of its mail, in words
 	Look     string // good, wait, bad: its colour
 	What     string // what happened, of a system entry
-	Until    session.Moment
 	CanUndo  bool
 	Resend   bool
 	ResendTo []string // who would get it
@@ -255,9 +251,7 @@ func (p *Pages) readAround(rd desk.Reader, t *ticketData) {
 		t.FreeTags = len(dept.Tags) == 0
 		t.AllTags = slices.DeleteFunc(slices.Clone(dept.Tags), func(x string) bool { return slices.Contains(t.Tags, x) })
 	}
-	if draft := session.OrNil(rd.Draft(t.Number)); draft != nil {
-		t.Draft, t.DraftNote, t.Version, t.drafted = draft.Text(), draft.Note, draft.Version, draft
-	}
+	t.Draft = cmp.Or(session.OrNil(rd.Draft(t.Number)), &desk.Draft{})
 	staff := session.ReadHelpers(rd, t.Department, t.Assignee)
 	t.MorePeople = staff.More
 	for _, member := range staff.People {
@@ -273,7 +267,7 @@ func (p *Pages) readAround(rd desk.Reader, t *ticketData) {
 
 func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) entryView {
 	x := entryView{
-		TicketEntry: e, Time: p.Moment(e.At), Look: mailColour(e.Mail), Mail: mailStateText(e), Until: p.Moment(e.HoldUntil),
+		TicketEntry: e, Time: p.Moment(e.At), Look: mailColour(e.Mail), Mail: mailStateText(e),
 		Staff: e.From == desk.FromStaff, Note: e.Kind == desk.EntryNote, System: e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut,
 	}
 	switch {

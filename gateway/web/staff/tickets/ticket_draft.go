@@ -72,8 +72,8 @@ const newsRunes = 2000
 // readNews reads what has come in since somebody began the answer that is in the field.
 func (p *Pages) readNews(rd desk.Reader, t *ticketData) {
 	since := t.seen
-	if since == 0 && t.Draft != "" {
-		since = t.drafted.Seen
+	if since == 0 && t.Draft.Text() != "" {
+		since = t.Draft.Seen
 	}
 	if since == 0 {
 		return
@@ -86,9 +86,8 @@ func (p *Pages) readNews(rd desk.Reader, t *ticketData) {
 
 // writersView says who is writing in a ticket. Scripts go on from there.
 type writersView struct {
-	Ticket uint64
-	Text   string
-	Now    string // JSON: names, and for how many seconds they count as writing
+	Text string
+	Now  string // JSON: names, and for how many seconds they count as writing
 }
 
 type writer struct {
@@ -99,7 +98,7 @@ type writer struct {
 func (p *Pages) readWriters(rd desk.Reader, t *desk.Ticket) writersView {
 	found := rd.Writers(t, p.Now())
 	if len(found) == 0 {
-		return writersView{Ticket: t.Number}
+		return writersView{}
 	}
 	writers, names := make([]writer, len(found)), make([]string, len(found))
 	for i, x := range found {
@@ -111,5 +110,5 @@ func (p *Pages) readWriters(rd desk.Reader, t *desk.Ticket) writersView {
 	if len(names) > 1 {
 		is = " are writing…"
 	}
-	return writersView{t.Number, wording.List(names) + is, string(now)}
+	return writersView{wording.List(names) + is, string(now)}
 }

@@ -64,7 +64,7 @@ func (p *Pages) readChosen(rd desk.Reader, who *session.Identity, t *ticketData)
 		return nil
 	}
 	for _, e := range t.Entries {
-		if t.Draft == "" || t.Error != "" || e.By != who.Account || e.Purpose != desk.MailAnswer {
+		if t.Draft.Text() == "" || t.Error != "" || e.By != who.Account || e.Purpose != desk.MailAnswer {
 			continue
 		}
 		t.Chosen = nil

@@ -66,7 +66,7 @@ func (p *Pages) Unmerge(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 // keepTicks has the form show whom its answer was for: one that comes back, or a draft.
 func (t *ticketData) keepTicks() {
-	if d := t.drafted; !t.ticks && t.Draft != "" {
+	if d := t.Draft; !t.ticks && d.Text() != "" {
 		t.ticked, t.Also = d.To, d.Also
 		t.ticks = d.Also != "" || slices.ContainsFunc(t.Correspondents, func(c correspondentView) bool { return hasAddress(d.To, c.Email) })
 	}

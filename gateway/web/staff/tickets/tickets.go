@@ -201,27 +201,21 @@ func ticketURL(n uint64) string { return "/tickets/" + strconv.FormatUint(n, 10)
 // newTicketData is the form for a ticket by hand: a question that came by telephone or at the counter.
 type newTicketData struct {
 	form.Mistake
+	desk.OpenTicket
 	Departments []desk.DepartmentView
-	Department  string
-	Subject     string
-	Name        string
-	Email       string
-	Text        string
-	Answer      string
-	Shared      bool // it is the department's, and not its maker's
 }
 
 // NewPage is GET /tickets/new.
 func (p *Pages) NewPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showNewTicket(w, r, who, newTicketData{Department: firstDepartment(who)}, nil)
+	return p.showNewTicket(w, r, who, desk.OpenTicket{Department: firstDepartment(who)}, nil)
 }
 
-func (p *Pages) showNewTicket(w http.ResponseWriter, r *http.Request, who *session.Identity, data newTicketData, formErr error) error {
+func (p *Pages) showNewTicket(w http.ResponseWriter, r *http.Request, who *session.Identity, x desk.OpenTicket, formErr error) error {
+	data := newTicketData{OpenTicket: x}
 	page := session.Page{Title: "New ticket", Section: "/tickets", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "newticket", page, func(rd desk.Reader) error {
 		for _, d := range rd.DepartmentNames() {
-			border := rd.Border(d.ID)
-			if border.OfStaff(&desk.Staff{Role: who.Role, Departments: who.Departments}) != desk.Stranger {
+			if rd.Border(d.ID).OfStaff(&who.Staff) != desk.Stranger {
 				data.Departments = append(data.Departments, d)
 			}
 		}
@@ -231,20 +225,17 @@ func (p *Pages) showNewTicket(w http.ResponseWriter, r *http.Request, who *sessi
 
 // Create is POST /tickets/new.
 func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := newTicketData{
+	x := desk.OpenTicket{
 		Department: r.PostFormValue("department"), Subject: form.Field(r, "subject"), Name: form.Field(r, "name"), Email: form.Field(r, "email"),
-		Text: form.Text(r.PostFormValue("text")), Answer: form.Text(r.PostFormValue("answer")), Shared: r.PostFormValue("shared") != "",
+		Text: form.Text(r.PostFormValue("text")), Answer: form.Text(r.PostFormValue("answer")), For: desk.ForMaker,
 	}
-	x := &desk.OpenTicket{
-		Department: data.Department, Subject: data.Subject, Name: data.Name, Email: data.Email, Text: data.Text, Answer: data.Answer, For: desk.ForMaker,
-	}
-	if data.Shared {
+	if r.PostFormValue("shared") != "" {
 		x.For = desk.ForDepartment
 	}
-	reply, err := p.Submit(r, who, x)
+	reply, err := p.Submit(r, who, &x)
 	if err != nil {
-		return p.showNewTicket(w, r, who, data, session.Explain(err, func(e *desk.Error) form.Mistake {
-			if e.Field == "subject" && data.Subject == "" {
+		return p.showNewTicket(w, r, who, x, session.Explain(err, func(e *desk.Error) form.Mistake {
+			if e.Field == "subject" && x.Subject == "" {
 				return form.Wrong("Please write the question, or at least a subject.", "")
 			}
 			if e.Code == desk.NeedsEmail {
@@ -254,7 +245,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		}, desk.Invalid, desk.NotFound, desk.NeedsEmail))
 	}
 	said := fmt.Sprintf("Ticket %d is open.", reply.Ticket)
-	if data.Answer != "" {
+	if x.Answer != "" {
 		said += " Your answer is on its way."
 	}
 	if _, gone := session.Read(p.Service, r, who, desk.Reader.Ticket, reply.Ticket); gone != nil {
