@@ -23,9 +23,8 @@ type devicesData struct {
 	Device   string // as typed
 	Devices  []*desk.Device
 	Client   string
-	Provider string            // name of the provider where they can also sign in, "" = none
-	Joined   string            // what they are called there, if that account opens this one
-	Proof    session.ProofForm // for a new password
+	Provider string // name of the provider where they can also sign in, "" = none
+	Joined   string // what they are called there, if that account opens this one
 	Browsers []browserRow
 	Mail     *ownMail // tickets by e-mail; nil = the desk has none
 	Lines    bool     // their chats appear on fixed lines
@@ -76,11 +75,8 @@ func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session
 	if data.PushKey, err = p.pushKey(r.Context()); err != nil {
 		return err
 	}
-	if data.Proof, err = p.ProofForm(r, who, account.OwnSignIn, "old"); err != nil {
-		return err
-	}
 	data.Push = p.deps.Push != nil
-	page := session.Page{Title: "Your account", Section: "/devices", Data: &data, Err: formErr}
+	page := session.Page{Title: "Your account", Section: "/devices", Confirm: "old", Data: &data, Err: formErr}
 	if p.Dock != nil && who.Role >= desk.RoleTrainee { // whom nothing rings for has nothing to set
 		page.Scripts = []string{"alertsettings.js"}
 	}

@@ -38,7 +38,6 @@ type confirmEraseData struct {
 	Counts  []string
 	Records uint64 // 0: only the log still has something
 	Server  string // domain of the library's own XMPP server; "" = there is none
-	Proof   session.ProofForm
 }
 
 // eraseRequest is what somebody asked to erase, and what the desk has of it.
@@ -129,11 +128,7 @@ func (p *Pages) showConfirmErase(w http.ResponseWriter, r *http.Request, who *se
 		known := slices.DeleteFunc([]string{e.Form.Email, e.Form.Name, e.Form.Card}, func(s string) bool { return s == "" })
 		data.What = strings.Join(known, ", ")
 	}
-	var err error
-	if data.Proof, err = p.ProofForm(r, who, account.OwnSignIn, "password"); err != nil {
-		return err
-	}
-	return p.Render(w, r, who, "erasesure", session.Page{Title: "Erase for good?", Section: "/erase", Data: &data, Err: formErr})
+	return p.Render(w, r, who, "erasesure", session.Page{Title: "Erase for good?", Section: "/erase", Confirm: "password", Data: &data, Err: formErr})
 }
 
 // Erase handles POST /erase/now. The number of records proves that the person has read the previous page, the password that it is them.

@@ -20,8 +20,7 @@ type secondStepData struct {
 	On       *desk.SecondFactor // nil = they have none
 	Recovery []string           // shown once
 	New      account.Enrolment
-	Form     string // New, sealed for the form; "" = none is shown
-	Proof    session.ProofForm
+	Form     string       // New, sealed for the form; "" = none is shown
 	QR       template.URL // of New; it is safe, since this program has made it
 	Needed   bool         // the desk requires a second step of them
 }
@@ -35,11 +34,7 @@ func (p *Pages) SecondStepPage(w http.ResponseWriter, r *http.Request, who *sess
 }
 
 func (p *Pages) showSecondStep(w http.ResponseWriter, r *http.Request, who *session.Identity, data secondStepData, formErr error) error {
-	var err error
-	if data.Proof, err = p.ProofForm(r, who, account.OwnSignIn, "confirm"); err != nil {
-		return err
-	}
-	page := session.Page{Title: "Second step", Section: "/devices", Data: &data, Err: formErr}
+	page := session.Page{Title: "Second step", Section: "/devices", Confirm: "confirm", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "second_step", page, func(rd desk.Reader) error {
 		f, err := rd.SecondFactor(who.Account)
 		if err != nil {

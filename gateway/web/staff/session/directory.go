@@ -21,7 +21,6 @@ type joinDirectoryData struct {
 	form.Mistake
 	Login string // as typed
 	Roles bool   // the directory's groups give them
-	Proof ProofForm
 }
 
 // JoinDirectoryPage handles GET /devices/directory.
@@ -29,15 +28,12 @@ func (s *Service) JoinDirectoryPage(w http.ResponseWriter, r *http.Request, who 
 	return s.showJoinDirectory(w, r, who, who.Account, nil)
 }
 
-func (s *Service) showJoinDirectory(w http.ResponseWriter, r *http.Request, who *Identity, login string, formErr error) (err error) {
+func (s *Service) showJoinDirectory(w http.ResponseWriter, r *http.Request, who *Identity, login string, formErr error) error {
 	if s.Directory() == "" {
 		return PageNotFound()
 	}
 	data := joinDirectoryData{Login: login, Roles: len(s.Rules().Roles) > 0}
-	if data.Proof, err = s.ProofForm(r, who, account.OwnSignIn, "confirm"); err != nil {
-		return err
-	}
-	return s.Render(w, r, who, "join_directory", Page{Title: "Join your " + DirectoryAccount, Section: "/devices", Data: &data, Err: formErr})
+	return s.Render(w, r, who, "join_directory", Page{Title: "Join your " + DirectoryAccount, Section: "/devices", Confirm: "confirm", Data: &data, Err: formErr})
 }
 
 // JoinDirectory handles POST /devices/directory. It takes the passwords of both accounts.

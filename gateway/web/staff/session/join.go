@@ -35,7 +35,6 @@ type joinData struct {
 	Offer    string // sealed
 	Theirs   *desk.AdmitIdentity
 	Role     string // the role that the groups there give, if it is another one
-	Proof    ProofForm
 }
 
 // StartJoin handles GET /devices/provider: it sends people to the provider to choose the account that they want to join. It is a link because
@@ -63,10 +62,7 @@ func (s *Service) showJoin(w http.ResponseWriter, r *http.Request, who *Identity
 	if x := offer.Command; x.Managed && x.Role != 0 && x.Role != who.Role {
 		data.Role = x.Role.String()
 	}
-	if data.Proof, err = s.ProofForm(r, who, account.OwnSignIn, "confirm"); err != nil {
-		return err
-	}
-	return s.Render(w, r, who, "join", Page{Title: "Join two accounts", Section: "/devices", Data: &data, Err: formErr})
+	return s.Render(w, r, who, "join", Page{Title: "Join two accounts", Section: "/devices", Confirm: "confirm", Data: &data, Err: formErr})
 }
 
 // Join handles POST /devices/provider/now: it joins the two accounts that the form has named. It needs the password of the desk's account,

@@ -12,18 +12,21 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
 	"refdesk/gateway/web"
 )
 
 // Page is the content of a response: a template of ui/templates/staff and its data.
 type Page struct {
 	Title   string
-	Section string   // path of the current entry in the navigation
-	Board   bool     // it is the live board, where an open chat has its place
-	Scripts []string // beside those that every page has
-	Status  int      // 0 means 200
-	Wide    bool     // it needs more room than a text
-	Undo    *Undo    // offered with the sentence that says what was just done
+	Section string    // path of the current entry in the navigation
+	Board   bool      // it is the live board, where an open chat has its place
+	Scripts []string  // beside those that every page has
+	Status  int       // 0 means 200
+	Wide    bool      // it needs more room than a text
+	Undo    *Undo     // offered with the sentence that says what was just done
+	Confirm string    // the field for the password, if the page's form needs proof for account.OwnSignIn
+	Proof   ProofForm // what the template "proof" asks for; it follows from Confirm
 	Data    any
 	// Err is why a form was not accepted. A form.Mistake is shown on the page, whose data embeds one; any other error is
 	// returned to the handler's caller.
@@ -72,7 +75,11 @@ type settingForm struct {
 
 // Render renders a template of ui/templates/staff, without its ".html", inside the layout.
 func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, name string, p Page) error {
-	if err := p.explain(); err != nil {
+	err := p.explain()
+	if err == nil && p.Confirm != "" {
+		p.Proof, err = s.ProofForm(r, who, account.OwnSignIn, p.Confirm)
+	}
+	if err != nil {
 		return err
 	}
 	v := layoutData{Page: p, Template: name, Who: who, Key: rand.Text(), Flash: s.takeFlash(w, r), Moment: s.Moment}

@@ -22,7 +22,7 @@ const ProofPath = "/confirm/provider"
 // proofCookie holds what was lately shown in this browser (account.Shown), sealed for its web session.
 const proofCookie = "refdesk-proof"
 
-// ProofForm is what the template "proof" asks for. The data of a page with that template has it as Proof.
+// ProofForm is what the template "proof" asks for.
 type ProofForm struct {
 	account.Proof
 	Field    string // of the password; "" = no password opens the account
@@ -133,7 +133,6 @@ type confirmData struct {
 	form.Mistake
 	waitingForm
 	Sealed string // the waitingForm
-	Proof  ProofForm
 }
 
 // maxWaiting is the length of the longest sealed form that fits into the cookie of a sign-in at the provider.
@@ -179,7 +178,7 @@ func (s *Service) showConfirm(w http.ResponseWriter, r *http.Request, who *Ident
 	if r.Method == http.MethodGet { // they are back from the provider
 		proof.Proof = account.Proof{}
 	}
-	page.Title, page.Data = "Confirm that it’s you", &confirmData{waitingForm: f, Sealed: sealed, Proof: proof}
+	page.Title, page.Proof, page.Data = "Confirm that it’s you", proof, &confirmData{waitingForm: f, Sealed: sealed}
 	return s.Render(w, r, who, "confirm", page)
 }
 
