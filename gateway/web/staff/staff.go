@@ -69,11 +69,8 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 	if deps.Console == nil {
 		deps.Console = console.New(s.Store, s.Now, console.Options{})
 	}
-	deps.Console = deps.Console.ForPages()
-	s.Console = deps.Console
-	if deps.Board.Files != nil {
-		deps.Tickets.Files, deps.Admin.Uploads = deps.Board.Files, deps.Board.Files
-	}
+	s.Console = deps.Console.ForPages()
+	deps.Tickets.Files, deps.Admin.Uploads = deps.Board.Files, deps.Board.Files
 	if deps.Admin.Captured == nil {
 		deps.Admin.Captured = func() bool { return deps.Tickets.Replier != nil }
 	}
@@ -97,12 +94,11 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 // Run maintains the boards' desk sessions and mails links and warnings until ctx ends. It returns when all its
 // goroutines have ended.
 func (p *Pages) Run(ctx context.Context) error {
-	ctx, cancel := context.WithCancel(ctx)
 	var warnings sync.WaitGroup
 	warnings.Go(func() { p.admin.MailOwners(ctx) })
-	defer warnings.Wait()
-	defer cancel()
-	return p.board.Run(ctx)
+	p.board.Run(ctx)
+	warnings.Wait()
+	return nil
 }
 
 // Live lists the desk sessions of the boards on this node, including those that are just being opened.

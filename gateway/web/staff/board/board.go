@@ -75,10 +75,7 @@ func New(s *session.Service, deps Deps) *Board {
 }
 
 // Run maintains the boards' desk sessions until ctx ends, and returns when all its goroutines have ended.
-func (b *Board) Run(ctx context.Context) error {
-	b.presence.run(ctx)
-	return nil
-}
+func (b *Board) Run(ctx context.Context) { b.presence.run(ctx) }
 
 // Live lists the desk sessions of the boards on this node, including those that are just being opened.
 func (b *Board) Live() []string { return b.presence.sessions() }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -42,9 +43,7 @@ func (u *updates) follows(chat uint64) bool {
 // openChat makes the page follow a chat, and sends the chat's state and the lines that follow the one that the page has.
 func (u *updates) openChat(ctx context.Context, chat, after uint64) error {
 	// A page may ask before the feed has begun; what happened between its reading and the first event would never come.
-	select {
-	case <-u.attached:
-	case <-ctx.Done():
+	if !lifetime.Wait(ctx, u.attached) {
 		return ctx.Err()
 	}
 	if chat == 0 || !u.subscribe(ctx, chat) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 	"refdesk/gateway/console"
 
@@ -29,7 +30,7 @@ const othersFresh = 2 * time.Second
 // updates sends one page what happens on the desk. run is a single goroutine, so that events are sent in order.
 type updates struct {
 	client   *client
-	wake     chan struct{}
+	wake     lifetime.Flag
 	mine     atomic.Bool   // the person has done something that may extend their duty
 	attached chan struct{} // closed once the subscription works: reads after it miss no event
 
@@ -57,7 +58,7 @@ var _ gateway.Subscriber = (*updates)(nil)
 
 func newUpdates(c *client) *updates {
 	return &updates{
-		client: c, wake: make(chan struct{}, 1), attached: make(chan struct{}), open: map[uint64]*followedChat{},
+		client: c, wake: lifetime.NewFlag(), attached: make(chan struct{}), open: map[uint64]*followedChat{},
 		shownSeqs: map[uint64]uint64{}, readSeqs: map[uint64]uint64{}, heads: map[uint64]bool{}, ringing: map[uint64]bool{},
 	}
 }
@@ -71,7 +72,7 @@ func (u *updates) HandleEvents(events []desk.Event) {
 		u.events = append(u.events, events...)
 	}
 	u.mu.Unlock()
-	u.notify()
+	u.wake.Set()
 }
 
 // HandleGap closes the socket: its page reconnects and learns whether it can resume from its cursor.
@@ -79,14 +80,7 @@ func (u *updates) HandleGap(desk.Cursor) {
 	u.mu.Lock()
 	u.over = true
 	u.mu.Unlock()
-	u.notify()
-}
-
-func (u *updates) notify() {
-	select {
-	case u.wake <- struct{}{}:
-	default:
-	}
+	u.wake.Set()
 }
 
 func (u *updates) takeEvents() (events []desk.Event, over bool) {

@@ -12,7 +12,7 @@ import (
 // changedSelf has the person's own state read again: no event says that somebody who is on duty stays so for two hours.
 func (u *updates) changedSelf() {
 	u.mine.Store(true)
-	u.notify()
+	u.wake.Set()
 }
 
 // refresh sends the board, and the state of open chats that have changed.

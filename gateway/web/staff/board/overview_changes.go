@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 )
 
@@ -156,9 +157,7 @@ func (n *changeTracker) wait(ctx context.Context, seq uint64) error {
 		}
 		moved := n.waits
 		n.mu.Unlock()
-		select {
-		case <-moved:
-		case <-ctx.Done():
+		if !lifetime.Wait(ctx, moved) {
 			return ctx.Err()
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -21,7 +22,7 @@ type presence struct {
 	node  string
 	store desk.Store
 	grace time.Duration // how long a session lasts without a socket
-	wake  chan struct{}
+	wake  lifetime.Flag
 
 	mu   sync.Mutex
 	rows map[string]*pageSession // by account
@@ -50,7 +51,7 @@ type pageSession struct {
 }
 
 func newPresence(node string, store desk.Store, grace time.Duration) *presence {
-	return &presence{node: node, store: store, grace: grace, wake: make(chan struct{}, 1), rows: map[string]*pageSession{}}
+	return &presence{node: node, store: store, grace: grace, wake: lifetime.NewFlag(), rows: map[string]*pageSession{}}
 }
 
 // connect adds a socket to its person's session, and opens the session on the desk if necessary. The caller must call
@@ -161,7 +162,7 @@ func (s *presence) disconnect(p *pageSession, since time.Time) {
 		p.empty = since
 	}
 	p.mu.Unlock()
-	s.notify()
+	s.wake.Set()
 }
 
 // otherBrowser reports whether the person has pages open here in a browser other than the one that asks.
@@ -182,13 +183,6 @@ func (s *presence) forget(p *pageSession) {
 	defer s.mu.Unlock()
 	if s.rows[p.account] == p {
 		delete(s.rows, p.account)
-	}
-}
-
-func (s *presence) notify() {
-	select {
-	case s.wake <- struct{}{}:
-	default:
 	}
 }
 

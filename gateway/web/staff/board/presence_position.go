@@ -21,11 +21,9 @@ func (p *pageSession) noteSent(e desk.Event) {
 // received records how far a page has received the events that concern its person.
 func (s *presence) received(p *pageSession, seq uint64) {
 	p.mu.Lock()
-	p.moved = max(p.moved, seq)
-	news := p.undelivered()
-	p.mu.Unlock()
-	if news {
-		s.notify()
+	defer p.mu.Unlock()
+	if p.moved = max(p.moved, seq); p.undelivered() {
+		s.wake.Set()
 	}
 }
 

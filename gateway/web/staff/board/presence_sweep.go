@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // sweepEvery is the shortest time between two sweeps.
@@ -21,21 +22,16 @@ func (s *presence) run(ctx context.Context) {
 	defer tick.Stop()
 	for {
 		s.sweep(ctx, s.grace)
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			last, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
-			s.sweep(last, -1)
-			cancel()
-			return
+		if !lifetime.Wait(ctx, tick.C) {
+			break
 		}
 		if !s.anySession((*pageSession).needsSweep) {
-			select {
-			case <-s.wake:
-			case <-ctx.Done():
-			}
+			lifetime.Wait(ctx, s.wake)
 		}
 	}
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	s.sweep(last, -1)
 }
 
 // needsSweep reports whether a session is to be closed, or has something to commit. The caller holds mu.

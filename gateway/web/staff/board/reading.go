@@ -59,7 +59,7 @@ func (u *updates) readElsewhere(chat, seq uint64) {
 		u.readSeqs[chat] = seq
 	}
 	u.mu.Unlock()
-	u.notify()
+	u.wake.Set()
 }
 
 // sendReads sends what was read on other pages.
