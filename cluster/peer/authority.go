@@ -76,15 +76,7 @@ func (a *Authority) Pair() (Pair, error) { return pair(certificatePEM(a.cert.Raw
 
 // Node issues the certificate that identifies a node to the others. It serves and dials with it.
 func (a *Authority) Node(id string, now time.Time) (Pair, error) {
-	key, err := newKey()
-	if err != nil {
-		return Pair{}, err
-	}
-	cert, err := a.signNode(id, &key.PublicKey, now)
-	if err != nil {
-		return Pair{}, err
-	}
-	return pair(cert, key)
+	return newPair(func(public *ecdsa.PublicKey) ([]byte, error) { return a.signNode(id, public, now) })
 }
 
 // signNode issues a node's certificate for a public key. A URI names the node in it.
@@ -103,11 +95,16 @@ func (a *Authority) Server(hosts []string, now time.Time) (Pair, error) {
 	if len(hosts) == 0 {
 		return Pair{}, errors.New("a server's certificate needs a name")
 	}
+	return newPair(func(public *ecdsa.PublicKey) ([]byte, error) { return a.signServer(hosts, public, now) })
+}
+
+// newPair makes a key, and has sign issue its certificate.
+func newPair(sign func(*ecdsa.PublicKey) ([]byte, error)) (Pair, error) {
 	key, err := newKey()
 	if err != nil {
 		return Pair{}, err
 	}
-	cert, err := a.signServer(hosts, &key.PublicKey, now)
+	cert, err := sign(&key.PublicKey)
 	if err != nil {
 		return Pair{}, err
 	}

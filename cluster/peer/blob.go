@@ -56,26 +56,28 @@ const (
 	blobUnknown = 9 // a question that this program doesn't know
 )
 
-// ErrRefused means that the other node refused or failed to do what was asked about a file. The reason follows.
+// ErrRefused means that the other node refused or failed to do what was asked.
 var ErrRefused = errors.New("peer: refused")
 
-// verdictError returns the error for an unwelcome verdict.
-func verdictError(to string, verdict byte) error {
-	switch verdict {
+// refusal returns the error that the other side's verdict stands for; nil if the file is there.
+func (x *exchange) refusal() error {
+	switch x.verdict {
+	case blobHere:
+		return nil
 	case blobMissing:
-		return fmt.Errorf("node %s: %w", to, blob.ErrNotFound)
+		return fmt.Errorf("node %s: %w", x.to, blob.ErrNotFound)
 	case blobFull:
-		return fmt.Errorf("%w: the disk of node %s has no room for files", ErrRefused, to)
+		return fmt.Errorf("%w: the disk of node %s has no room for files", ErrRefused, x.to)
 	case blobLarge:
-		return fmt.Errorf("%w: the file is larger than node %s takes", ErrRefused, to)
+		return fmt.Errorf("%w: the file is larger than node %s takes", ErrRefused, x.to)
 	case blobWrong:
-		return fmt.Errorf("%w: at node %s: %w", ErrRefused, to, blob.ErrDamaged)
+		return fmt.Errorf("%w: at node %s: %w", ErrRefused, x.to, blob.ErrDamaged)
 	case blobBusy:
-		return fmt.Errorf("%w: node %s is busy with other files", ErrRefused, to)
+		return fmt.Errorf("%w: node %s is busy with other files", ErrRefused, x.to)
 	case blobUnknown:
-		return fmt.Errorf("%w: node %s doesn't know the question; upgrade it", ErrRefused, to)
+		return fmt.Errorf("%w: node %s doesn't know the question; upgrade it", ErrRefused, x.to)
 	}
-	return fmt.Errorf("%w: node %s answered %d", ErrRefused, to, verdict)
+	return fmt.Errorf("%w: node %s answered %d", ErrRefused, x.to, x.verdict)
 }
 
 // PushBlob sends one of this node's files to another node. When it returns nil, the file is on the disk there.
@@ -90,20 +92,20 @@ func (p *Port) PushBlob(ctx context.Context, to string, h blob.Hash) error {
 		return err
 	}
 	defer x.Close()
-	verdict, _, err := x.answer(p.blobTime)
-	if err == nil && verdict == blobSend {
-		if _, err = io.CopyBuffer(struct{ io.Writer }{x}, struct{ io.Reader }{f}, make([]byte, blobChunk)); err != nil {
+	if x.verdict == blobSend {
+		if _, err := copyChunks(x, f); err != nil {
 			return x.explain(err)
 		}
-		verdict, _, err = x.answer(blobAck)
+		if err := x.awaitAnswer(blobAck); err != nil {
+			return err
+		}
 	}
-	if err != nil {
-		return err
-	}
-	if verdict != blobHere {
-		return verdictError(to, verdict)
-	}
-	return nil
+	return x.refusal()
+}
+
+// copyChunks copies a file in pieces of blobChunk.
+func copyChunks(to io.Writer, from io.Reader) (int64, error) {
+	return io.CopyBuffer(to, struct{ io.Reader }{from}, make([]byte, blobChunk)) // a file's own WriteTo would choose another size
 }
 
 // PullBlob opens a file on another node at an offset, and returns the size of the whole. What it gives is not checked. Its reader ends with
@@ -113,19 +115,16 @@ func (p *Port) PullBlob(ctx context.Context, to string, h blob.Hash, offset int6
 	if err != nil {
 		return nil, 0, err
 	}
-	verdict, size, err := x.answer(p.blobTime)
-	if err == nil && verdict != blobHere {
-		err = verdictError(to, verdict)
-	}
-	if err == nil && size < offset {
-		err = fmt.Errorf("%w: node %s says that the file has %d bytes", ErrRefused, to, size)
+	err = x.refusal()
+	if err == nil && x.size < offset {
+		err = fmt.Errorf("%w: node %s says that the file has %d bytes", ErrRefused, to, x.size)
 	}
 	if err != nil {
 		x.Close()
 		return nil, 0, err
 	}
-	x.rest = size - offset
-	return x, size, nil
+	x.rest = x.size - offset
+	return x, x.size, nil
 }
 
 // HasBlob asks another node whether it has a file, and returns its size there.
@@ -135,49 +134,48 @@ func (p *Port) HasBlob(ctx context.Context, to string, h blob.Hash) (int64, bool
 		return 0, false, err
 	}
 	defer x.Close()
-	verdict, size, err := x.answer(p.blobTime)
-	switch {
-	case err != nil:
-		return 0, false, err
-	case verdict == blobHere:
-		return size, true, nil
-	case verdict == blobMissing:
+	if x.verdict == blobMissing {
 		return 0, false, nil
 	}
-	return 0, false, verdictError(to, verdict)
+	return x.size, x.verdict == blobHere, x.refusal()
 }
 
 // exchange is a request about a file, and its answer.
 type exchange struct {
 	pacedConn
 	ctx  context.Context
-	stop context.CancelFunc
-	raw  net.Conn // below TLS, whose Close would wait for a peer that hangs
+	stop func() // ends ctx
 	to   string
-	rest int64 // of the bytes that are to come
+
+	verdict byte  // of the last answer
+	size    int64 // of the file there
+	rest    int64 // of the bytes that are to come
 }
 
-// askBlob connects to another node and sends a request. The exchange ends with ctx or the port.
+// askBlob connects to another node, sends a request and waits for the answer. The exchange ends with ctx or the port.
 func (p *Port) askBlob(ctx context.Context, to string, what byte, h blob.Hash, number uint64) (*exchange, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	unhook := context.AfterFunc(p.ctx, cancel)
-	conn, err := p.dial(ctx, to, blobByte)
-	if err != nil {
-		unhook()
-		cancel()
-		return nil, err
-	}
-	raw := conn.NetConn()
-	closed := context.AfterFunc(ctx, func() { raw.Close() })
-	x := &exchange{pacedConn: pacedConn{Conn: conn, time: p.blobTime}, ctx: ctx, raw: raw, to: to, stop: func() {
-		closed()
+	x := &exchange{ctx: ctx, to: to, stop: func() {
 		unhook()
 		cancel()
 	}}
+	conn, err := p.dial(ctx, to, blobByte)
+	if err != nil {
+		x.stop()
+		return nil, err
+	}
+	x.pacedConn = pacedConn{Conn: conn, time: p.blobTime}
+	context.AfterFunc(ctx, func() { hangUp(conn) })
 	question := append([]byte{blobVersion, what}, h[:]...)
-	if _, err := x.Write(binary.BigEndian.AppendUint64(question, number)); err != nil {
+	if _, err = x.Write(binary.BigEndian.AppendUint64(question, number)); err != nil {
+		err = x.explain(err)
+	} else {
+		err = x.awaitAnswer(p.blobTime)
+	}
+	if err != nil {
 		x.Close()
-		return nil, x.explain(err)
+		return nil, err
 	}
 	return x, nil
 }
@@ -185,7 +183,8 @@ func (p *Port) askBlob(ctx context.Context, to string, what byte, h blob.Hash, n
 // Close ends the exchange.
 func (x *exchange) Close() error {
 	x.stop()
-	return x.raw.Close()
+	hangUp(x.Conn)
+	return nil
 }
 
 // explain says what went wrong in an exchange.
@@ -196,16 +195,16 @@ func (x *exchange) explain(err error) error {
 	return fmt.Errorf("node %s: %w", x.to, err)
 }
 
-// answer waits for the other side's verdict.
-func (x *exchange) answer(within time.Duration) (byte, int64, error) {
-	if err := x.SetReadDeadline(time.Now().Add(within)); err != nil {
-		return 0, 0, x.explain(err)
+// awaitAnswer waits for the other side's verdict.
+func (x *exchange) awaitAnswer(within time.Duration) error {
+	err := x.SetReadDeadline(time.Now().Add(within))
+	if err == nil {
+		x.verdict, x.size, err = readAnswer(x.Conn)
 	}
-	verdict, size, err := readAnswer(x.Conn)
 	if err != nil {
-		return 0, 0, x.explain(err)
+		return x.explain(err)
 	}
-	return verdict, size, nil
+	return nil
 }
 
 func readAnswer(r io.Reader) (byte, int64, error) {
@@ -372,7 +371,7 @@ func (p *Port) sendBlob(conn *pacedConn, h blob.Hash, offset uint64) {
 		return
 	}
 	p.verdict(conn, blobHere, size)
-	_, err = io.CopyBuffer(struct{ io.Writer }{conn}, struct{ io.Reader }{f}, make([]byte, blobChunk))
+	_, err = copyChunks(conn, f)
 	if err != nil && p.ctx.Err() == nil {
 		p.cfg.Log.Debug("give a peer a file", "file", h.String(), "err", err)
 	}

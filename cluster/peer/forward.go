@@ -3,10 +3,8 @@
 package peer
 
 import (
-	"bufio"
 	"context"
 	"errors"
-	"io"
 	"net"
 	"sync"
 	"time"
@@ -32,7 +30,7 @@ func (p *Port) Forward(ctx context.Context, to string, r desk.Request) (wire.Rep
 	if end, ok := ctx.Deadline(); ok {
 		timeout = time.Until(end)
 	}
-	s, err := n.forward.session(ctx)
+	s, err := n.session(ctx)
 	if err != nil {
 		return wire.Reply{}, errors.Join(ErrUnsent, err)
 	}
@@ -53,51 +51,38 @@ func (p *Port) Forward(ctx context.Context, to string, r desk.Request) (wire.Rep
 
 const wireMaxWait = time.Minute
 
-// forwarder keeps the connection on which commands go to one node.
-type forwarder struct {
-	port *Port
-	ctx  context.Context // ends when the node stops being a peer
-	to   string
-
-	mu      sync.Mutex // held while dialling
-	current *session
-}
-
-// session returns the open connection, or opens one.
-func (l *forwarder) session(ctx context.Context) (*session, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.current != nil && l.current.ctx.Err() == nil {
-		return l.current, nil
+// session returns the open connection on which commands go to the peer, or opens one.
+func (n *remote) session(ctx context.Context) (*session, error) {
+	n.dialling.Lock()
+	defer n.dialling.Unlock()
+	if n.forward != nil && n.forward.ctx.Err() == nil {
+		return n.forward, nil
 	}
-	if err := l.ctx.Err(); err != nil {
+	if err := n.ctx.Err(); err != nil {
 		return nil, err
 	}
-	conn, err := l.port.dial(ctx, l.to, forwardByte)
+	conn, err := n.port.dial(ctx, n.id, forwardByte)
 	if err != nil {
 		return nil, err
 	}
-	s := &session{conn: conn, out: make(chan []byte, 64), waiting: map[uint64]chan wire.Reply{}}
-	s.ctx, s.cancel = context.WithCancel(l.ctx)
-	l.current = s
-	l.port.wg.Go(func() { s.end(copyFrames(s.ctx, conn, s.out)) })
-	l.port.wg.Go(func() { s.end(s.receive()) })
-	return s, nil
-}
-
-func (l *forwarder) close() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.current != nil {
-		l.current.end(net.ErrClosed)
+	s := &session{out: make(chan []byte, 64), waiting: map[uint64]chan wire.Reply{}}
+	s.ctx, s.cancel = context.WithCancel(n.ctx)
+	started := n.port.spawn(func() {
+		defer s.end()
+		_ = exchangeFrames(s.ctx, conn, nil, s.out, s.receive)
+	})
+	if !started {
+		hangUp(conn)
+		return nil, net.ErrClosed
 	}
+	n.forward = s
+	return s, nil
 }
 
 // session is a connection on which commands go out and answers come back.
 type session struct {
 	ctx    context.Context // ends with the connection
 	cancel context.CancelFunc
-	conn   net.Conn
 	out    chan []byte
 
 	mu      sync.Mutex
@@ -129,35 +114,28 @@ func (s *session) send(ctx context.Context, r desk.Request, timeout time.Duratio
 	return nil, errors.Join(ErrUnsent, ctx.Err())
 }
 
-// receive delivers each answer to the call of send that waits for it.
-func (s *session) receive() error {
-	r := bufio.NewReaderSize(s.conn, 32<<10)
-	for {
-		kind, payload, err := wire.Read(r)
-		if err != nil {
-			return err
-		}
-		if kind != wire.ReplyKind {
-			return wire.ErrDamaged
-		}
-		reply, err := wire.ParseReply(payload)
-		if err != nil {
-			return err
-		}
-		s.mu.Lock()
-		answer := s.waiting[reply.ID]
-		delete(s.waiting, reply.ID)
-		s.mu.Unlock()
-		if answer != nil {
-			answer <- reply
-		}
+// receive delivers an answer to the call of send that waits for it.
+func (s *session) receive(_ context.Context, kind wire.Kind, payload []byte) error {
+	if kind != wire.ReplyKind {
+		return wire.ErrDamaged
 	}
+	reply, err := wire.ParseReply(payload)
+	if err != nil {
+		return err
+	}
+	s.mu.Lock()
+	answer := s.waiting[reply.ID]
+	delete(s.waiting, reply.ID)
+	s.mu.Unlock()
+	if answer != nil {
+		answer <- reply
+	}
+	return nil
 }
 
-// end closes the connection and fails all calls that wait for an answer.
-func (s *session) end(error) {
+// end fails all calls that wait for an answer.
+func (s *session) end() {
 	s.cancel()
-	s.conn.Close()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, answer := range s.waiting {
@@ -166,38 +144,12 @@ func (s *session) end(error) {
 	s.waiting = nil
 }
 
-// frameHandler reads the frames of another node until the connection ends, and writes the answers, frames too, to out. It may
-// start goroutines in work, which must end with ctx.
-type frameHandler func(ctx context.Context, conn net.Conn, from string, out chan<- []byte, work *sync.WaitGroup) error
-
-// serveFrames runs a handler on a connection and waits until all of its answers are done.
-func (p *Port) serveFrames(conn net.Conn, from string, handle frameHandler) {
-	ctx, cancel := context.WithCancel(p.ctx)
-	out := make(chan []byte, 64)
+// serveRequests answers the commands that another node forwards, until the connection ends and all answers are done.
+func (p *Port) serveRequests(conn net.Conn, from string) error {
+	out, limit := make(chan []byte, 64), make(chan struct{}, forwardLimit)
 	var work sync.WaitGroup
-	work.Go(func() {
-		_ = copyFrames(ctx, conn, out)
-		cancel()
-		conn.Close()
-	})
-	err := handle(ctx, conn, from, out, &work)
-	cancel()
-	conn.Close()
-	work.Wait()
-	if err != nil && p.ctx.Err() == nil && !errors.Is(err, io.EOF) {
-		p.cfg.Log.Debug("a peer's questions ended", "node", from, "err", err)
-	}
-}
-
-// handleRequests answers the commands that another node forwards.
-func (p *Port) handleRequests(ctx context.Context, conn net.Conn, from string, out chan<- []byte, work *sync.WaitGroup) error {
-	r := bufio.NewReaderSize(conn, 32<<10)
-	limit := make(chan struct{}, forwardLimit)
-	for {
-		kind, payload, err := wire.Read(r)
-		if err != nil {
-			return err
-		}
+	defer work.Wait()
+	return exchangeFrames(p.ctx, conn, nil, out, func(ctx context.Context, kind wire.Kind, payload []byte) error {
 		if kind != wire.RequestKind {
 			return wire.ErrDamaged
 		}
@@ -208,13 +160,10 @@ func (p *Port) handleRequests(ctx context.Context, conn net.Conn, from string, o
 		}
 		work.Go(func() {
 			defer func() { <-limit }()
-			reply := p.answer(ctx, from, payload)
-			select {
-			case out <- wire.AppendReply(nil, reply):
-			case <-ctx.Done():
-			}
+			queue(ctx, out, wire.AppendReply(nil, p.answer(ctx, from, payload)))
 		})
-	}
+		return nil
+	})
 }
 
 func (p *Port) answer(ctx context.Context, from string, payload []byte) wire.Reply {
@@ -228,35 +177,4 @@ func (p *Port) answer(ctx context.Context, from string, payload []byte) wire.Rep
 	reply := p.cfg.Forwarded(ctx, from, request)
 	reply.ID = request.ID
 	return reply
-}
-
-// copyFrames writes frames as they come, flushing when none is left. It returns when ctx ends or a write fails.
-func copyFrames(ctx context.Context, conn net.Conn, frames <-chan []byte) error {
-	w := bufio.NewWriterSize(conn, 32<<10)
-	for {
-		select {
-		case f := <-frames:
-			if err := conn.SetWriteDeadline(time.Now().Add(lostAfter)); err != nil {
-				return err
-			}
-			if err := writeAll(w, f, frames); err != nil {
-				return err
-			}
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
-}
-
-func writeAll(w *bufio.Writer, f []byte, frames <-chan []byte) error {
-	for {
-		if _, err := w.Write(f); err != nil {
-			return err
-		}
-		select {
-		case f = <-frames:
-		default:
-			return w.Flush()
-		}
-	}
 }

@@ -3,7 +3,6 @@
 package peer
 
 import (
-	"bufio"
 	"context"
 	"net"
 	"time"
@@ -26,126 +25,65 @@ func (p *Port) Hint(h wire.Hint) error {
 	if err := wire.CheckHint(h); err != nil {
 		return err
 	}
+	frame := wire.AppendHint(nil, h)
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, n := range p.peers {
 		select {
-		case n.hints.queue <- h:
+		case n.hints <- frame:
 		default:
 		}
 	}
 	return nil
 }
 
-// hints sends hints to one peer.
-type hints struct {
-	port  *Port
-	ctx   context.Context // ends when the node stops being a peer
-	to    string
-	queue chan wire.Hint
-}
-
-// run connects to the peer as soon as there is a hint, and again after a failure.
-func (h *hints) run() {
+// sendHints connects to the peer as soon as there is a hint, and again after a failure.
+func (n *remote) sendHints() {
 	wait := minRetry
 	for {
-		var first wire.Hint
+		var first []byte
 		select {
-		case first = <-h.queue:
-		case <-h.ctx.Done():
+		case first = <-n.hints:
+		case <-n.ctx.Done():
 			return
 		}
-		conn, err := h.port.dial(h.ctx, h.to, hintByte)
+		conn, err := n.port.dial(n.ctx, n.id, hintByte)
 		if err == nil {
 			wait = minRetry
-			err = h.send(conn, first)
+			err = exchangeFrames(n.ctx, conn, first, n.hints, n.hintsRefused)
 		}
-		if h.ctx.Err() != nil {
+		if n.ctx.Err() != nil {
 			return
 		}
-		h.port.cfg.Log.Debug("a peer can't be told", "node", h.to, "err", err)
-		if !lifetime.Sleep(h.ctx, wait) {
+		n.port.cfg.Log.Debug("a peer can't be told", "node", n.id, "err", err)
+		if !lifetime.Sleep(n.ctx, wait) {
 			return
 		}
 		wait = min(2*wait, maxRetry)
-		h.discard()
+		discard(n.hints) // they are too old
 	}
 }
 
-// discard drops the hints that queued up while the peer could not be reached: they are too old.
-func (h *hints) discard() {
-	for {
-		select {
-		case <-h.queue:
-		default:
-			return
-		}
+// hintsRefused handles a refusal, the only frame that comes back for hints. The peer may say that this node was removed from the desk.
+func (n *remote) hintsRefused(_ context.Context, kind wire.Kind, why []byte) error {
+	if kind != wire.RefusalKind {
+		return wire.ErrDamaged
 	}
-}
-
-// send sends hints until the connection ends.
-func (h *hints) send(conn net.Conn, first wire.Hint) error {
-	defer conn.Close()
-	ended := make(chan struct{})
-	go func() { // nothing comes back but a refusal; a read shows when the peer goes
-		defer close(ended)
-		kind, why, err := wire.Read(bufio.NewReader(conn))
-		if err == nil && kind == wire.RefusalKind {
-			h.refused(string(why))
-		}
-		conn.Close()
-	}()
-	defer func() {
-		conn.Close()
-		<-ended
-	}()
-	w := bufio.NewWriter(conn)
-	next := first
-	for {
-		if err := conn.SetWriteDeadline(time.Now().Add(lostAfter)); err != nil {
-			return err
-		}
-		if _, err := w.Write(wire.AppendHint(nil, next)); err != nil {
-			return err
-		}
-		select {
-		case next = <-h.queue:
-			continue
-		default:
-		}
-		if err := w.Flush(); err != nil {
-			return err
-		}
-		select {
-		case next = <-h.queue:
-		case <-ended:
-			return net.ErrClosed
-		case <-h.ctx.Done():
-			return h.ctx.Err()
-		}
+	n.port.cfg.Log.Warn("a peer turns this node away", "node", n.id, "why", string(why))
+	if string(why) == removedText && n.port.cfg.Removed != nil {
+		n.port.cfg.Removed(n.id)
 	}
-}
-
-// refused handles a refusal. The peer may say that this node was removed from the desk.
-func (h *hints) refused(why string) {
-	h.port.cfg.Log.Warn("a peer turns this node away", "node", h.to, "why", why)
-	if why == removedText && h.port.cfg.Removed != nil {
-		h.port.cfg.Removed(h.to)
-	}
+	return ErrRefused
 }
 
 // serveHints reads a peer's hints until the connection ends.
-func (p *Port) serveHints(conn net.Conn, from string) {
-	r := bufio.NewReader(conn)
-	for {
-		kind, payload, err := wire.Read(r)
-		if err != nil || kind != wire.HintKind {
-			return
-		}
+func (p *Port) serveHints(conn net.Conn, from string) error {
+	return readFrames(p.ctx, conn, func(_ context.Context, kind wire.Kind, payload []byte) error {
 		h, err := wire.ParseHint(payload)
-		if err != nil {
-			return
+		if kind != wire.HintKind || err != nil {
+			return wire.ErrDamaged
 		}
 		p.cfg.Hinted(from, h)
-	}
+		return nil
+	})
 }

@@ -33,7 +33,7 @@ func NewIdentity(id string, authority []byte, p Pair) (*Identity, error) {
 	if block, _ := pem.Decode(authority); block != nil {
 		i.ca = block.Bytes
 	}
-	who, err := i.verify([]*x509.Certificate{cert.Leaf}, x509.ExtKeyUsageServerAuth)
+	who, err := verify(i.cas.Load(), []*x509.Certificate{cert.Leaf}, x509.ExtKeyUsageServerAuth)
 	if err != nil {
 		return nil, fmt.Errorf("the node's certificate is not of the desk's authority: %w", err)
 	}
@@ -59,7 +59,7 @@ func (i *Identity) TrustAuthorities(others ...[]byte) error {
 func (i *Identity) Trusts(fingerprint string) bool { return Fingerprint(i.ca) == fingerprint }
 
 // verify checks a chain of certificates, and returns the node that it belongs to.
-func (i *Identity) verify(chain []*x509.Certificate, use x509.ExtKeyUsage) (string, error) {
+func verify(roots *x509.CertPool, chain []*x509.Certificate, use x509.ExtKeyUsage) (string, error) {
 	if len(chain) == 0 {
 		return "", errors.New("no certificate")
 	}
@@ -67,7 +67,7 @@ func (i *Identity) verify(chain []*x509.Certificate, use x509.ExtKeyUsage) (stri
 	for _, c := range chain[1:] {
 		between.AddCert(c)
 	}
-	_, err := chain[0].Verify(x509.VerifyOptions{Roots: i.cas.Load(), Intermediates: between, KeyUsages: []x509.ExtKeyUsage{use}})
+	_, err := chain[0].Verify(x509.VerifyOptions{Roots: roots, Intermediates: between, KeyUsages: []x509.ExtKeyUsage{use}})
 	if err != nil {
 		return "", err
 	}
@@ -79,7 +79,7 @@ func (i *Identity) verify(chain []*x509.Certificate, use x509.ExtKeyUsage) (stri
 }
 
 func (i *Identity) verifyClient(chain []*x509.Certificate) (string, error) {
-	return i.verify(chain, x509.ExtKeyUsageClientAuth)
+	return verify(i.cas.Load(), chain, x509.ExtKeyUsageClientAuth)
 }
 
 // server returns the TLS configuration for nodes that dial this one. Who they are is checked against known.
@@ -104,7 +104,7 @@ func (i *Identity) client(id string) *tls.Config {
 		Certificates: []tls.Certificate{i.cert}, MinVersion: tls.VersionTLS13, NextProtos: []string{protocol},
 		InsecureSkipVerify: true,
 		VerifyConnection: func(s tls.ConnectionState) error {
-			who, err := i.verify(s.PeerCertificates, x509.ExtKeyUsageServerAuth)
+			who, err := verify(i.cas.Load(), s.PeerCertificates, x509.ExtKeyUsageServerAuth)
 			if err == nil && who != id {
 				err = fmt.Errorf("node %q answers where %q should", who, id)
 			}

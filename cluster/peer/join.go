@@ -59,19 +59,13 @@ type joinAnswer struct {
 // ErrJoinRefused means that the desk refuses the machine: another node would say the same.
 var ErrJoinRefused = errors.New("the desk refuses")
 
-// admit also accepts connections of machines without a certificate that want to join. They are shown the authority's certificate too, whose
-// fingerprint is in their token.
-func (i *Identity) admit(config *tls.Config) {
+// joining returns the TLS configuration for machines without a certificate that want to join. They are shown the authority's certificate
+// too, whose fingerprint is in their token.
+func (i *Identity) joining() *tls.Config {
 	cert := i.cert
 	cert.Certificate = append(slices.Clone(cert.Certificate), i.ca)
-	joining := &tls.Config{
+	return &tls.Config{
 		Certificates: []tls.Certificate{cert}, MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol}, SessionTicketsDisabled: true,
-	}
-	config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if slices.Contains(hello.SupportedProtos, joinProtocol) {
-			return joining, nil
-		}
-		return nil, nil
 	}
 }
 
@@ -156,9 +150,7 @@ func pinned(s tls.ConnectionState, fingerprint string) error {
 		}
 		roots := x509.NewCertPool()
 		roots.AddCert(c)
-		i := &Identity{}
-		i.cas.Store(roots)
-		_, err := i.verify(s.PeerCertificates[:1], x509.ExtKeyUsageServerAuth)
+		_, err := verify(roots, s.PeerCertificates[:1], x509.ExtKeyUsageServerAuth)
 		return err
 	}
 	return errors.New("what answers there is not of the desk that the token is for")

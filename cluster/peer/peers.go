@@ -7,8 +7,6 @@ import (
 	"net"
 
 	"golang.org/x/time/rate"
-
-	"refdesk/cluster/wire"
 )
 
 // removedText is the refusal for a node that connects after it was removed.
@@ -18,14 +16,14 @@ const removedText = "this node was removed from the desk"
 // that are not among the peers.
 func (p *Port) SetPeers(peers map[string]string, removed []string) {
 	p.mu.Lock()
+	defer p.mu.Unlock()
 	for _, id := range removed {
 		p.removed[id] = true
 	}
-	var ended []*remote
 	for id, n := range p.peers {
 		if _, ok := peers[id]; !ok || p.removed[id] {
 			delete(p.peers, id)
-			ended = append(ended, n)
+			n.end()
 		}
 	}
 	for c, a := range p.conns {
@@ -44,26 +42,21 @@ func (p *Port) SetPeers(peers map[string]string, removed []string) {
 			n.addr = addr
 		}
 	}
-	p.mu.Unlock()
-	for _, n := range ended {
-		n.end()
-		n.forward.close()
-	}
 }
 
 // begin starts what sends to a node.
 func (p *Port) begin(id string) *remote {
-	ctx, cancel := context.WithCancel(p.ctx)
 	n := &remote{
-		forward: &forwarder{port: p, ctx: ctx, to: id},
-		hints:   &hints{port: p, ctx: ctx, to: id, queue: make(chan wire.Hint, hintQueue)},
-		blobs:   make(chan struct{}, blobLimit),
-		relay:   newRelay(ctx, p, id),
-		asked:   make(chan struct{}, relayLimit),
-		pace:    rate.NewLimiter(relayRate, relayBurst),
-		end:     cancel,
+		port:  p,
+		id:    id,
+		hints: make(chan []byte, hintQueue),
+		blobs: make(chan struct{}, blobLimit),
+		asked: make(chan struct{}, relayLimit),
+		pace:  rate.NewLimiter(relayRate, relayBurst),
 	}
-	p.wg.Go(n.hints.run)
+	n.ctx, n.end = context.WithCancel(p.ctx)
+	n.relay = &relay{to: n, queue: make(chan []byte, relayQueue), waiting: map[uint64]*pendingQuestion{}}
+	p.wg.Go(n.sendHints)
 	p.wg.Go(n.relay.run)
 	return n
 }

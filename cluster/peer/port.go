@@ -9,16 +9,18 @@ package peer
 
 import (
 	"context"
+	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
-	"maps"
 	"net"
 	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -88,8 +90,11 @@ type Port struct {
 	raft          chan net.Conn
 	handshakes    chan struct{} // one token per connection that hasn't proved yet who it is from
 
-	join     chan struct{} // one token per machine that wants to join
-	selfCall *selfCall
+	join chan struct{} // one token per machine that wants to join
+
+	// A port recognises a connection from itself by a server name that nobody else knows.
+	selfName  string
+	heardSelf atomic.Bool
 
 	mu      sync.Mutex
 	conns   map[net.Conn]accepted // to be closed at the end
@@ -107,14 +112,20 @@ type accepted struct {
 
 // remote is another node, with what sends to it and the limits on what it may ask.
 type remote struct {
-	addr    string     // guarded by Port.mu
-	forward *forwarder // forwarding
-	hints   *hints
-	blobs   chan struct{} // one token per exchange about a file
-	relay   *relay
-	asked   chan struct{} // one token per question that it waits for
-	pace    *rate.Limiter // of its questions
-	end     context.CancelFunc
+	port *Port
+	id   string
+	addr string          // guarded by Port.mu
+	ctx  context.Context // ends when the node stops being a peer
+	end  context.CancelFunc
+
+	dialling sync.Mutex // guards forward
+	forward  *session
+	hints    chan []byte // frames
+	relay    *relay
+
+	blobs chan struct{} // one token per exchange about a file
+	asked chan struct{} // one token per question that it waits for
+	pace  *rate.Limiter // of its questions
 }
 
 // Open starts to listen.
@@ -124,7 +135,7 @@ func open(cfg Config, limit time.Duration) *Port {
 	p := &Port{
 		cfg: cfg, handshakeTime: limit, raft: make(chan net.Conn, raftBacklog), handshakes: make(chan struct{}, maxHandshakes),
 		conns: map[net.Conn]accepted{}, peers: map[string]*remote{}, removed: map[string]bool{}, blobTime: 2 * limit,
-		relayTime: 2 * limit, join: make(chan struct{}, joinsAtOnce), selfCall: newSelfCall(),
+		relayTime: 2 * limit, join: make(chan struct{}, joinsAtOnce), selfName: strings.ToLower(rand.Text()) + ".refdesk",
 	}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	p.SetPeers(cfg.Peers, nil)
@@ -143,11 +154,7 @@ func (p *Port) Close() error {
 	for c := range p.conns {
 		c.Close()
 	}
-	remotes := slices.Collect(maps.Values(p.peers))
 	p.mu.Unlock()
-	for _, n := range remotes {
-		n.forward.close()
-	}
 	p.wg.Wait()
 	for {
 		select {
@@ -159,12 +166,28 @@ func (p *Port) Close() error {
 	}
 }
 
-func (p *Port) accept() {
-	config := p.cfg.Identity.server(p.known)
-	if p.cfg.Joining != nil {
-		p.cfg.Identity.admit(config)
+// spawn runs f in a goroutine for which Close waits. It reports false when the port is closing.
+func (p *Port) spawn(f func()) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.ctx.Err() != nil {
+		return false
 	}
-	config.GetConfigForClient = p.selfCall.watch(config.GetConfigForClient)
+	p.wg.Go(f)
+	return true
+}
+
+func (p *Port) accept() {
+	config, joining := p.cfg.Identity.server(p.known), p.cfg.Identity.joining()
+	config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+		if hello.ServerName == p.selfName {
+			p.heardSelf.Store(true)
+		}
+		if p.cfg.Joining != nil && slices.Contains(hello.SupportedProtos, joinProtocol) {
+			return joining, nil
+		}
+		return nil, nil
+	}
 	for {
 		select {
 		case p.handshakes <- struct{}{}:
@@ -228,16 +251,15 @@ func (p *Port) serveConn(raw net.Conn, config *tls.Config) {
 	defer p.untrack(raw)
 	defer raw.Close()
 	switch {
-	case err != nil:
-		p.cfg.Log.Debug("turned a connection away", "remote", raw.RemoteAddr().String(), "err", err)
+	case err != nil: // turned away
 	case purpose == joinByte:
 		p.serveJoin(conn)
 	case purpose == forwardByte:
-		p.serveFrames(conn, from, p.handleRequests)
+		err = p.serveRequests(conn, from)
 	case purpose == hintByte:
-		p.serveHints(conn, from)
+		err = p.serveHints(conn, from)
 	case purpose == relayByte && p.cfg.Asked != nil:
-		p.serveFrames(conn, from, p.handleStanzas)
+		err = p.serveStanzas(conn, from)
 	case purpose == keyByte && p.cfg.Key != nil:
 		p.serveKey(conn)
 	case purpose == blobByte && p.cfg.Blobs != nil:
@@ -245,6 +267,9 @@ func (p *Port) serveConn(raw net.Conn, config *tls.Config) {
 	case purpose != raftByte:
 		p.cfg.Log.Info("peer asks for what this program doesn't know", "node", from, "purpose", int(purpose))
 		p.refuse(conn, "this node doesn't know what the connection is for; upgrade it")
+	}
+	if err != nil && p.ctx.Err() == nil && !errors.Is(err, io.EOF) {
+		p.cfg.Log.Debug("a connection is turned away or breaks", "node", from, "remote", raw.RemoteAddr().String(), "err", err)
 	}
 }
 
@@ -313,14 +338,13 @@ func setKeepAlive(c net.Conn) {
 	}
 }
 
-// closeNotifier calls done when the connection is closed.
+// closeNotifier calls done whenever the connection is closed.
 type closeNotifier struct {
 	net.Conn
-	once sync.Once
 	done func()
 }
 
 func (o *closeNotifier) Close() error {
-	o.once.Do(o.done)
+	o.done()
 	return o.Conn.Close()
 }

@@ -3,9 +3,7 @@
 package peer
 
 import (
-	"bufio"
 	"context"
-	"crypto/tls"
 	"errors"
 	"net"
 	"sync"
@@ -50,11 +48,9 @@ func notAsked(err error) Waiter { return func(context.Context) ([]byte, error) {
 
 // relay sends questions to one peer. It connects when there is one to send.
 type relay struct {
-	port         *Port
-	ctx          context.Context // ends when the node stops being a peer
-	to           string
+	to           *remote
 	queue        chan []byte // frames
-	refusedUntil time.Time   // no connection before; used by run's goroutine only
+	refusedUntil time.Time   // no connection before; used by run only
 
 	mu      sync.Mutex
 	last    uint64
@@ -68,16 +64,12 @@ type pendingQuestion struct {
 	answer chan wire.Answer // closed when there won't be one
 }
 
-func newRelay(ctx context.Context, p *Port, to string) *relay {
-	return &relay{port: p, ctx: ctx, to: to, queue: make(chan []byte, relayQueue), waiting: map[uint64]*pendingQuestion{}}
-}
-
 func (r *relay) ask(s wire.Stanza) Waiter {
 	q := &pendingQuestion{size: len(s.XML), answer: make(chan wire.Answer, 1)}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	switch {
-	case r.ctx.Err() != nil || q.size > wire.MaxStanza:
+	case r.to.ctx.Err() != nil || q.size > wire.MaxStanza:
 		return notAsked(ErrUnsent)
 	case len(r.waiting) >= relayLimit || r.bytes+q.size > relayBytes:
 		return notAsked(ErrOverloaded)
@@ -91,7 +83,7 @@ func (r *relay) ask(s wire.Stanza) Waiter {
 	}
 	r.waiting[s.ID] = q
 	r.bytes += q.size
-	late := time.NewTimer(r.port.relayTime)
+	late := time.NewTimer(r.to.port.relayTime)
 	return func(ctx context.Context) ([]byte, error) {
 		defer late.Stop()
 		defer r.take(s.ID)
@@ -137,11 +129,11 @@ func (r *relay) run() {
 	for {
 		select {
 		case first := <-r.queue:
-			if err := r.send(first); err != nil && r.ctx.Err() == nil {
-				r.port.cfg.Log.Debug("a peer can't be asked", "node", r.to, "err", err)
+			if err := r.send(first); err != nil && r.to.ctx.Err() == nil {
+				r.to.port.cfg.Log.Debug("a peer can't be asked", "node", r.to.id, "err", err)
 			}
 			r.giveUp()
-		case <-r.ctx.Done():
+		case <-r.to.ctx.Done():
 			return
 		}
 	}
@@ -151,9 +143,7 @@ func (r *relay) run() {
 func (r *relay) giveUp() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for len(r.queue) > 0 {
-		<-r.queue
-	}
+	discard(r.queue)
 	for _, q := range r.waiting {
 		close(q.answer)
 	}
@@ -166,75 +156,53 @@ func (r *relay) send(first []byte) error {
 	if time.Now().Before(r.refusedUntil) {
 		return ErrUnsent
 	}
-	conn, err := r.port.dial(r.ctx, r.to, relayByte)
+	conn, err := r.to.port.dial(r.to.ctx, r.to.id, relayByte)
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithCancel(r.ctx)
-	context.AfterFunc(ctx, func() { conn.NetConn().Close() }) // below TLS, whose Close would wait for a peer that hangs
-	var listener sync.WaitGroup
-	listener.Go(func() {
-		defer cancel()
-		r.readAnswers(conn)
-	})
-	defer listener.Wait()
-	defer cancel()
-	if err := conn.SetWriteDeadline(time.Now().Add(lostAfter)); err != nil {
-		return err
-	}
-	if _, err := conn.Write(first); err != nil {
-		return err
-	}
-	return copyFrames(ctx, conn, r.queue)
+	return exchangeFrames(r.to.ctx, conn, first, r.queue, r.receive)
 }
 
-// readAnswers delivers each answer to its question until the connection ends.
-func (r *relay) readAnswers(conn *tls.Conn) {
-	rd := bufio.NewReader(conn)
-	for {
-		kind, payload, err := wire.Read(rd)
-		if err != nil {
-			return
-		}
-		if kind == wire.RefusalKind {
-			r.port.cfg.Log.Info("a peer takes no questions of the staff's clients", "node", r.to, "why", string(payload))
-			r.refusedUntil = time.Now().Add(relayRetry)
-			return
-		}
-		a, err := wire.ParseAnswer(payload)
-		if kind != wire.AnswerKind || err != nil {
-			return
-		}
-		if q := r.take(a.ID); q != nil {
-			q.answer <- a
-		}
+// receive delivers an answer to its question.
+func (r *relay) receive(_ context.Context, kind wire.Kind, payload []byte) error {
+	if kind == wire.RefusalKind {
+		r.to.port.cfg.Log.Info("a peer takes no questions of the staff's clients", "node", r.to.id, "why", string(payload))
+		r.refusedUntil = time.Now().Add(relayRetry)
+		return ErrRefused
 	}
+	a, err := wire.ParseAnswer(payload)
+	if kind != wire.AnswerKind || err != nil {
+		return wire.ErrDamaged
+	}
+	if q := r.take(a.ID); q != nil {
+		q.answer <- a
+	}
+	return nil
 }
 
-// handleStanzas answers the questions of another node until the connection ends. It delivers each before it reads the next, so
-// that they stay in order; the answers may arrive in any order.
-func (p *Port) handleStanzas(ctx context.Context, conn net.Conn, from string, out chan<- []byte, work *sync.WaitGroup) error {
+// serveStanzas answers the questions of another node, until the connection ends and all answers are done. It delivers each before it
+// reads the next, so that they stay in order; the answers may arrive in any order.
+func (p *Port) serveStanzas(conn net.Conn, from string) error {
 	n := p.remote(from)
 	if n == nil {
 		return errors.New("the node is not known yet")
 	}
-	r := bufio.NewReader(conn)
-	for {
-		kind, payload, err := wire.Read(r)
-		if err != nil {
-			return err
-		}
+	out := make(chan []byte, 64)
+	var work sync.WaitGroup
+	defer work.Wait()
+	return exchangeFrames(p.ctx, conn, nil, out, func(ctx context.Context, kind wire.Kind, payload []byte) error {
 		s, err := wire.ParseStanza(payload)
 		if kind != wire.StanzaKind || err != nil {
 			return wire.ErrDamaged
 		}
 		if !n.allow(s) {
-			reply(ctx, out, s.ID, wire.Answer{Verdict: wire.Overloaded})
-			continue
+			queue(ctx, out, wire.AppendAnswer(nil, wire.Answer{ID: s.ID, Verdict: wire.Overloaded}))
+			return nil
 		}
 		answer := p.dispatch(ctx, n, from, s)
-		work.Go(func() { reply(ctx, out, s.ID, answer()) })
-	}
+		work.Go(func() { queue(ctx, out, wire.AppendAnswer(nil, answer())) })
+		return nil
+	})
 }
 
 // allow reports whether the peer may ask another question, and counts it.
@@ -261,17 +229,8 @@ func (p *Port) dispatch(ctx context.Context, n *remote, from string, s wire.Stan
 		}()
 		xml := answer()
 		if len(xml) == 0 || len(xml) > wire.MaxStanza {
-			return wire.Answer{Verdict: wire.Unanswered}
+			return wire.Answer{ID: s.ID, Verdict: wire.Unanswered}
 		}
-		return wire.Answer{Verdict: wire.Answered, XML: xml}
-	}
-}
-
-// reply sends an answer, unless the connection has ended.
-func reply(ctx context.Context, out chan<- []byte, id uint64, a wire.Answer) {
-	a.ID = id
-	select {
-	case out <- wire.AppendAnswer(nil, a):
-	case <-ctx.Done():
+		return wire.Answer{ID: s.ID, Verdict: wire.Answered, XML: xml}
 	}
 }

@@ -257,7 +257,7 @@ func FuzzServeStanzas(f *testing.F) {
 		return func() []byte { return s.XML }
 	}}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		p.serveFrames(&closing{pipe{in: bytes.NewReader(data)}}, "n1", p.handleStanzas)
+		_ = p.serveStanzas(&closing{pipe{in: bytes.NewReader(data)}}, "n1")
 		if len(p.remote("n1").asked) != 0 {
 			t.Error("a question is still counted")
 		}
