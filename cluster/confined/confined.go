@@ -6,7 +6,6 @@
 package confined
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -45,7 +44,7 @@ const maxRefusal = 2000
 func (w Task) Run(ctx context.Context, in io.Reader, out io.Writer) error {
 	limited, cancel := context.WithTimeout(ctx, 10*w.Time)
 	defer cancel()
-	said := head{left: maxRefusal}
+	var said head
 	cmd := exec.CommandContext(limited, w.Program, w.Subcommand, fmt.Sprint(min(w.Memory, available())), w.Time.String())
 	cmd.Env = []string{} // the node's may hold secrets
 	cmd.Dir = "/"
@@ -61,21 +60,17 @@ func (w Task) Run(ctx context.Context, in io.Reader, out io.Writer) error {
 		return nil
 	case ctx.Err() != nil:
 		return ctx.Err()
-	case exited && ended.ExitCode() == exitRefused && said.Len() > 0:
-		return Refusal(said.String())
+	case exited && ended.ExitCode() == exitRefused && len(said) > 0:
+		return Refusal(said)
 	}
 	return ErrFailed
 }
 
-// head keeps the beginning of what is written to it.
-type head struct {
-	bytes.Buffer
-	left int
-}
+// head keeps the first maxRefusal bytes of what is written to it.
+type head []byte
 
-func (s *head) Write(p []byte) (int, error) {
-	n, _ := s.Buffer.Write(p[:min(len(p), s.left)])
-	s.left -= n
+func (h *head) Write(p []byte) (int, error) {
+	*h = append(*h, p[:min(len(p), maxRefusal-len(*h))]...)
 	return len(p), nil
 }
 

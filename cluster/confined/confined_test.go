@@ -27,6 +27,7 @@ func works() map[string]func(io.Reader, io.Writer) error {
 	return map[string]func(io.Reader, io.Writer) error{
 		"copy":   func(in io.Reader, out io.Writer) error { _, err := io.Copy(out, in); return err },
 		"refuse": func(io.Reader, io.Writer) error { return errors.New("it is upside down") },
+		"ramble": func(io.Reader, io.Writer) error { return errors.New(strings.Repeat("x", 100*maxRefusal)) },
 		"crash":  func(io.Reader, io.Writer) error { panic("a fault") },
 		"loop": func(io.Reader, io.Writer) error {
 			for n := 0; ; n++ {
@@ -66,6 +67,7 @@ func TestWork(t *testing.T) {
 		err error
 	}{
 		"copy": {"a file", nil}, "refuse": {"", Refusal("it is upside down")}, "crash": {"", ErrFailed}, "loop": {"", ErrFailed}, "grow": {"", ErrFailed}, "look": {"nothing", nil},
+		"ramble": {"", Refusal(strings.Repeat("x", maxRefusal))},
 	} {
 		if runtime.GOOS != "linux" && (word == "grow" || word == "look") {
 			continue
@@ -73,7 +75,7 @@ func TestWork(t *testing.T) {
 		var out strings.Builder
 		err := Task{Program: program, Subcommand: word, Memory: 256 << 20, Time: time.Second}.Run(t.Context(), strings.NewReader("a file"), &out)
 		if out.String() != want.out || !errors.Is(err, want.err) {
-			t.Errorf("%s: %q, %v", word, out.String(), err)
+			t.Errorf("%s: %q, %.100v", word, out.String(), err)
 		}
 	}
 	if err := (Task{Program: program + "-not-there", Time: time.Second}).Run(t.Context(), strings.NewReader(""), io.Discard); err == nil || errors.Is(err, ErrFailed) {
