@@ -59,14 +59,14 @@ func (b *Backup) Size() (n int64) {
 
 // CheckSums reads all parts and checks their sums. It needs no key.
 func (b *Backup) CheckSums(ctx context.Context, progress func(done, total int64)) error {
-	var done int64
+	read := &meter{ctx: ctx, total: b.Size(), progress: progress}
 	for _, p := range b.Manifest.Parts {
 		f, err := os.Open(filepath.Join(b.dir, p.Name))
 		if err != nil {
 			return fmt.Errorf("the backup in %s is not whole: %w", b.dir, err)
 		}
 		sum := sha256.New()
-		n, err := io.Copy(sum, &progressReader{ctx: ctx, r: io.LimitReader(f, p.Size+1), note: func(n int) { done += int64(n); progress(done, b.Size()) }})
+		n, err := io.Copy(io.MultiWriter(sum, read), io.LimitReader(f, p.Size+1))
 		if err := errors.Join(err, f.Close()); err != nil {
 			return fmt.Errorf("read the backup: %w", err)
 		}
@@ -75,22 +75,6 @@ func (b *Backup) CheckSums(ctx context.Context, progress func(done, total int64)
 		}
 	}
 	return nil
-}
-
-// progressReader reports how much was read, and fails once its context has ended.
-type progressReader struct {
-	ctx  context.Context
-	r    io.Reader
-	note func(n int)
-}
-
-func (r *progressReader) Read(p []byte) (int, error) {
-	if err := r.ctx.Err(); err != nil {
-		return 0, err
-	}
-	n, err := r.r.Read(p)
-	r.note(n)
-	return n, err
 }
 
 // Unlock checks the manifest's seal with the desk's key, which the other methods need. It must be called before Configuration, Database and
@@ -120,7 +104,7 @@ func (b *Backup) readPart(ctx context.Context, name string, read func(io.Reader)
 	}
 	r, err := b.unseal(f, name)
 	if err == nil {
-		err = read(&progressReader{ctx, r, func(int) {}})
+		err = read(io.TeeReader(r, &meter{ctx: ctx, progress: func(_, _ int64) {}}))
 	}
 	if err := errors.Join(err, f.Close()); err != nil {
 		return fmt.Errorf("%s: %w", name, err)

@@ -15,7 +15,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"hash"
 	"io"
 	"io/fs"
 	"os"
@@ -54,11 +53,11 @@ func Write(ctx context.Context, dir string, key []byte, facts Manifest, from Sou
 			err = errors.Join(explain(err), os.RemoveAll(partial))
 		}
 	}()
-	w := &writer{ctx: ctx, dir: partial, key: key, salt: make([]byte, 32), progress: progress}
+	w := &writer{meter: meter{ctx: ctx, progress: progress}, dir: partial, key: key, salt: make([]byte, 32)}
 	_, _ = rand.Read(w.salt) // never fails
 	m := facts
 	m.Version, m.Salt, m.Files, m.Parts = Version, hex.EncodeToString(w.salt), len(from.Files), nil
-	if w.total, err = from.size(); err != nil {
+	if w.meter.total, err = from.size(); err != nil {
 		return nil, err
 	}
 	if m.Config, err = w.config(from.Config); err != nil {
@@ -167,11 +166,9 @@ func (s *Source) file(w io.Writer, ref blob.Ref) error {
 
 // writer writes the parts of one backup.
 type writer struct {
-	ctx         context.Context
-	dir         string
-	key, salt   []byte
-	done, total int64
-	progress    func(done, total int64)
+	meter     meter
+	dir       string
+	key, salt []byte
 }
 
 // seal encrypts what content writes, with the key of a part.
@@ -210,15 +207,17 @@ func (w *writer) part(name string, content func(io.Writer) error) (Part, error) 
 		return Part{}, err
 	}
 	defer f.Close()
-	out := &hashWriter{w: &disk.Writer{Ctx: w.ctx, File: f}, sum: sha256.New()}
-	err = w.seal(out, name, func(s io.Writer) error { return content(&progressWriter{w: s, of: w}) })
+	sum := sha256.New()
+	out := io.MultiWriter(&disk.Writer{Ctx: w.meter.ctx, File: f}, sum)
+	err = w.seal(out, name, func(s io.Writer) error { return content(io.MultiWriter(s, &w.meter)) })
 	if err == nil {
 		err = f.Sync()
 	}
 	if err != nil {
 		return Part{}, err
 	}
-	return Part{Name: name, Size: out.n, SHA256: hex.EncodeToString(out.sum.Sum(nil))}, f.Close()
+	size, err := f.Seek(0, io.SeekCurrent)
+	return Part{Name: name, Size: size, SHA256: hex.EncodeToString(sum.Sum(nil))}, errors.Join(err, f.Close())
 }
 
 // finish writes the manifest, and moves the backup into its place.
@@ -244,34 +243,20 @@ func (w *writer) finish(m *Manifest, dir string) (err error) {
 	return disk.SyncDir(filepath.Dir(dir))
 }
 
-// hashWriter hashes and counts the bytes that it passes on.
-type hashWriter struct {
-	w   io.Writer
-	sum hash.Hash
-	n   int64
+// meter reports how many bytes were written to it, and fails once its context has ended.
+type meter struct {
+	ctx         context.Context
+	done, total int64
+	progress    func(done, total int64)
 }
 
-func (s *hashWriter) Write(p []byte) (int, error) {
-	n, err := s.w.Write(p)
-	s.sum.Write(p[:n])
-	s.n += int64(n)
-	return n, err
-}
-
-// progressWriter reports the progress of a backup, and fails once the context has ended.
-type progressWriter struct {
-	w  io.Writer
-	of *writer
-}
-
-func (c *progressWriter) Write(p []byte) (int, error) {
-	if err := c.of.ctx.Err(); err != nil {
+func (m *meter) Write(p []byte) (int, error) {
+	if err := m.ctx.Err(); err != nil {
 		return 0, err
 	}
-	n, err := c.w.Write(p)
-	c.of.done += int64(n)
-	c.of.progress(c.of.done, c.of.total)
-	return n, err
+	m.done += int64(len(p))
+	m.progress(m.done, m.total)
+	return len(p), nil
 }
 
 // explain says what to do when the disk is full.
