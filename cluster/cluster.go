@@ -12,7 +12,6 @@ package cluster
 import (
 	"context"
 	"errors"
-	"iter"
 	"log/slog"
 	"path/filepath"
 	"sync"
@@ -32,6 +31,8 @@ import (
 
 // Cluster is this node's part of a desk. It implements desk.Store.
 type Cluster struct {
+	desk.Store // it is Consensus
+
 	cfg  Config
 	log  *slog.Logger
 	life *lifetime.Lifetime
@@ -54,8 +55,6 @@ type Cluster struct {
 	once   sync.Once     // of Close
 	endErr error
 }
-
-var _ desk.Store = (*Cluster)(nil)
 
 // Open opens the node's data, or creates a new desk if there is none, and starts the node. Errors are sentences that say what to
 // do. The caller must call Run or Close.
@@ -80,6 +79,7 @@ func Open(cfg Config) (_ *Cluster, err error) {
 		return nil, err
 	}
 	c.Consensus = consensus.New(cfg.consensus(), c.life, c.store, c.wal, host{c})
+	c.Store = c.Consensus
 	c.Files = files.New(cfg.ID, cfg.Log, c.life, c.Consensus, c.blobs)
 	c.Members = membership.New(cfg.membership(level, c.finishErasures), c.life, c.Consensus, c.Files)
 	if err := c.Consensus.Prepare(); err != nil {
@@ -259,7 +259,6 @@ func (c *Cluster) Close() error {
 		c.endErr = c.release()
 		close(c.closed)
 	})
-	<-c.closed
 	return c.endErr
 }
 
@@ -290,26 +289,6 @@ func (c *Cluster) release() error {
 		errs = append(errs, c.store.Close())
 	}
 	return errors.Join(errs...)
-}
-
-// Do proposes a command and returns after a majority has committed it and the leader has applied it; see consensus.Node.Do.
-func (c *Cluster) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
-	return c.Consensus.Do(ctx, r)
-}
-
-// View calls f with one consistent state of this node. f must not call View.
-func (c *Cluster) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
-	return c.Consensus.View(ctx, actor, f)
-}
-
-// Follow yields the events of a topic after the cursor as they are applied here; see consensus.Node.Follow.
-func (c *Cluster) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
-	return c.Consensus.Follow(ctx, actor, topic, after)
-}
-
-// WaitApplied returns when this node has applied the event with the given seq, or ctx has ended.
-func (c *Cluster) WaitApplied(ctx context.Context, seq uint64) error {
-	return c.Consensus.WaitApplied(ctx, seq)
 }
 
 // Lead calls f whenever this node becomes the leader, until ctx ends; see consensus.Node.Lead.

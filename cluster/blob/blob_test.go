@@ -424,7 +424,7 @@ func TestForget(t *testing.T) {
 	s.now = func() time.Time { return now }
 	ref := put(t, s, "text")
 	now = now.Add(Grace - time.Second)
-	if err := s.RemoveUnreferenced(ref.Hash); !errors.Is(err, ErrPinned) {
+	if err := s.Remove(ref.Hash); !errors.Is(err, ErrPinned) {
 		t.Errorf("within the grace: %v", err)
 	}
 	if !s.PinnedWithin(ref.Hash, Grace) || s.PinnedWithin(ref.Hash, Grace/2) {
@@ -434,7 +434,7 @@ func TestForget(t *testing.T) {
 	if !s.PinnedWithin(ref.Hash, PinTime) {
 		t.Error("it is not pinned for others any more")
 	}
-	if err := errors.Join(s.RemoveUnreferenced(ref.Hash), s.RemoveUnreferenced(ref.Hash)); err != nil {
+	if err := errors.Join(s.Remove(ref.Hash), s.Remove(ref.Hash)); err != nil {
 		t.Error(err)
 	}
 	if _, ok := s.Has(ref.Hash); ok {

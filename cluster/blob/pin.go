@@ -50,7 +50,7 @@ func (s *Store) pin(h Hash) error {
 	return nil
 }
 
-// Unpin ends a pin early, for an erasure.
+// Unpin ends a pin early, for tests that can't wait.
 func (s *Store) Unpin(h Hash) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

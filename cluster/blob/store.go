@@ -133,17 +133,12 @@ func (s *Store) Link(h Hash, path string) error {
 	return nil
 }
 
-// Remove deletes a file durably, and its damaged copy in quarantine. A file that isn't here is no error; a pinned one is
-// ErrPinned.
-func (s *Store) Remove(h Hash) error { return s.remove(h, PinTime) }
-
-// RemoveUnreferenced does the same as Remove, for a file that no record refers to. Only a pin younger than Grace protects it.
-func (s *Store) RemoveUnreferenced(h Hash) error { return s.remove(h, Grace) }
-
-func (s *Store) remove(h Hash, pin time.Duration) error {
+// Remove durably deletes a file that no record refers to, and its damaged copy in quarantine. A file that isn't here is no error; one
+// with a pin younger than Grace is ErrPinned.
+func (s *Store) Remove(h Hash) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.pinnedWithin(h, pin) {
+	if s.pinnedWithin(h, Grace) {
 		return fmt.Errorf("%w: %s", ErrPinned, h)
 	}
 	for _, path := range []string{s.path(h), s.quarantinePath(h)} {

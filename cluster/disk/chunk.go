@@ -6,6 +6,8 @@ import (
 	"context"
 	"os"
 	"time"
+
+	"refdesk/cluster/lifetime"
 )
 
 // chunk is how many bytes of a file go to the disk at a time.
@@ -27,10 +29,7 @@ func SyncInChunks(ctx context.Context, f *os.File) error {
 func syncChunk(ctx context.Context, f *os.File, at int64) {
 	began := time.Now()
 	syncRange(f, at, chunk)
-	select {
-	case <-time.After(time.Since(began)):
-	case <-ctx.Done():
-	}
+	lifetime.Sleep(ctx, time.Since(began))
 }
 
 // Writer writes a long new file to the disk chunk by chunk, as SyncInChunks does, so that little is left for the sync at its end.
@@ -57,27 +56,16 @@ const behindEvery = 10 * time.Millisecond
 func WriteBehind(ctx context.Context, path string) { writeBehind(ctx, path, syncChunk) }
 
 func writeBehind(ctx context.Context, path string, sync func(ctx context.Context, f *os.File, at int64)) {
-	var f *os.File
-	defer func() {
-		if f != nil {
-			f.Close()
-		}
-	}()
 	look := time.NewTicker(behindEvery)
 	defer look.Stop()
-	for at := int64(0); ; {
-		select {
-		case <-look.C:
-		case <-ctx.Done():
+	f, err := os.Open(path)
+	for ; err != nil; f, err = os.Open(path) { // it isn't there yet
+		if !lifetime.Wait(ctx, look.C) {
 			return
 		}
-		if f == nil {
-			var err error
-			if f, err = os.Open(path); err != nil {
-				f = nil // it isn't there yet
-				continue
-			}
-		}
+	}
+	defer f.Close()
+	for at := int64(0); lifetime.Wait(ctx, look.C); {
 		for info, err := f.Stat(); err == nil && info.Size()-at >= chunk && ctx.Err() == nil; at += chunk {
 			sync(ctx, f, at)
 		}

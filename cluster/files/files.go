@@ -57,6 +57,7 @@ func New(id string, log *slog.Logger, life *lifetime.Lifetime, node *consensus.N
 		id: id, log: log, life: life, ctx: life.Context(), node: node, store: store,
 		slots: make(chan struct{}, pullLimit), pulls: map[blob.Hash]*pull{}, replicators: map[string]*replicator{},
 		recordsChanged: lifetime.NewFlag(), removals: removals{all: map[blob.Hash]*removal{}, wake: lifetime.NewFlag()},
+		shared: sharing{done: map[string]bool{}, busy: map[string]bool{}},
 	}
 }
 
@@ -221,11 +222,7 @@ func (fs *Files) EnsureLocal(ctx context.Context, h blob.Hash) error {
 	if _, ok := fs.store.Has(h); ok {
 		return nil
 	}
-	f, _, err := fs.Open(ctx, h.String())
-	if err == nil {
-		err = f.Close()
-	}
-	return err
+	return fileError(fs.pull(ctx, h))
 }
 
 // SetNodes sets the nodes to which files are copied. It ignores this node's own id.

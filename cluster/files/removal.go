@@ -97,7 +97,7 @@ func (fs *Files) removeOne(h blob.Hash, p *removal, now time.Time) (next time.Ti
 		return now, false
 	}
 	if err == nil {
-		err = fs.store.RemoveUnreferenced(h)
+		err = fs.store.Remove(h)
 	}
 	switch {
 	case errors.Is(err, blob.ErrPinned):

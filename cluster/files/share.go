@@ -41,9 +41,6 @@ func (fs *Files) SharedWith(id string) bool {
 	if s.done[id] || s.busy[id] {
 		return s.done[id]
 	}
-	if s.done == nil {
-		s.done, s.busy = map[string]bool{}, map[string]bool{}
-	}
 	s.busy[id] = true
 	fs.life.Go(func() {
 		_, err := fs.pushAll(fs.ctx, id, func(int, int) {})

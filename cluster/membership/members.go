@@ -8,7 +8,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"log/slog"
 	"maps"
 	"slices"
@@ -18,6 +17,7 @@ import (
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/disk"
+	"refdesk/cluster/files"
 	"refdesk/cluster/lifetime"
 	"refdesk/cluster/peer"
 )
@@ -52,14 +52,6 @@ type Config struct {
 	BeforeReady func() bool
 }
 
-// Files is the part of files.Files that Members needs.
-type Files interface {
-	SetNodes(ids iter.Seq[string])
-	SharedWith(id string) bool
-	SharedLately() bool
-	ShareAll(ctx context.Context, note func(what string, done, total int)) ([]string, error)
-}
-
 // Members manages the desk's nodes as this one knows them, and this node's own membership.
 type Members struct {
 	cfg   Config
@@ -67,7 +59,7 @@ type Members struct {
 	life  *lifetime.Lifetime
 	ctx   context.Context // ends with the node
 	node  *consensus.Node
-	files Files
+	files *files.Files
 	port  *peer.Port // nil on a desk of one that can't grow
 	heard *heardNodes
 
@@ -78,7 +70,7 @@ type Members struct {
 }
 
 // New returns the Members of a node. Call Connect next if there can be other nodes, then Run.
-func New(cfg Config, life *lifetime.Lifetime, node *consensus.Node, files Files) *Members {
+func New(cfg Config, life *lifetime.Lifetime, node *consensus.Node, files *files.Files) *Members {
 	return &Members{
 		cfg: cfg, log: cfg.Log, life: life, ctx: life.Context(), node: node, files: files, heard: newHeardNodes(),
 		changed: lifetime.NewFlag(), down: lifetime.NewFlag(), up: make(chan struct{}),
@@ -268,13 +260,9 @@ func (m *Members) List(ctx context.Context) ([]Member, error) {
 		nodes[n.ID] = n
 	}
 	servers, now := m.node.Servers(), time.Now()
-	ids := slices.Collect(maps.Keys(servers))
-	for id := range nodes {
-		if _, ok := servers[id]; !ok {
-			ids = append(ids, id)
-		}
-	}
+	ids := slices.AppendSeq(slices.Collect(maps.Keys(servers)), maps.Keys(nodes))
 	slices.Sort(ids)
+	ids = slices.Compact(ids)
 	leader, _ := m.node.Leader()
 	own := m.ownStatus()
 	furthest := own.last
