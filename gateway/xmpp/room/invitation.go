@@ -11,22 +11,19 @@ import (
 )
 
 // mediate forwards an invitation into the room, or the answer to one (XEP-0045 §7.8.2). Only people who may enter can be invited.
-func (s *Service) mediate(ctx context.Context, c Client, m Message) {
+func (s *Service) mediate(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
 	room, err := s.access(ctx, c.Actor, m.To.Localpart())
 	if err != nil {
-		c.fail(m.El, refusal(err))
-		return
+		return refusal(err)
 	}
 	x := m.El.Child(xmpp.NSMUCUser, "x").First()
 	to, err := xmpp.ParseJID(x.Attr("to"))
 	if err != nil || !x.Is(xmpp.NSMUCUser, "invite") && !x.Is(xmpp.NSMUCUser, "decline") {
-		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "an invitation names one colleague"})
-		return
+		return &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "an invitation names one colleague"}
 	}
 	account := s.cfg.Domains.Target(to).Account
 	if s.shutOut(ctx, desk.StaffActor(account, ""), room.Department) {
-		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.Forbidden, Text: "only those who serve the department can be invited"})
-		return
+		return &xmpp.StanzaError{Condition: xmpp.Forbidden, Text: "only those who serve the department can be invited"}
 	}
 	at := s.cfg.Domains.RoomAddress(room.Department)
 	passed := x.Copy().Set("to", "").Set("from", c.Bare())
@@ -34,5 +31,5 @@ func (s *Service) mediate(ctx context.Context, c Client, m Message) {
 	if x.Local == "invite" {
 		msg.Add(element.New(xmpp.NSConference, "x").Set("jid", at))
 	}
-	s.commit(ctx, c, m.El, &desk.SendStanza{To: account, XML: msg.String()}, "an invitation is at most 60 KB")
+	return s.commit(ctx, c, m.El, &desk.SendStanza{To: account, XML: msg.String()}, "an invitation is at most 60 KB")
 }

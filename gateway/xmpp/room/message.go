@@ -27,83 +27,82 @@ type Message struct {
 
 // Message handles a message to a room or to an occupant.
 func (s *Service) Message(ctx context.Context, c Client, m Message) {
+	if bad := s.take(ctx, c, m); bad != nil {
+		c.fail(m.El, bad)
+	}
+}
+
+// take does what a message asks for, or returns why not.
+func (s *Service) take(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
 	kind := m.El.Attr("type")
 	switch {
 	case kind == xmpp.TypeError:
-		return
+		return nil
 	case kind != groupchat && m.To.Resourcepart() == "" && m.El.Child(xmpp.NSMUCUser, "x") != nil:
-		s.mediate(ctx, c, m)
-		return
+		return s.mediate(ctx, c, m)
 	case !s.occupies(ctx, c, m.To):
-		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Text: "you are not in this room; enter it first"})
-		return
+		return &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Text: "you are not in this room; enter it first"}
 	case m.To.Resourcepart() != "":
-		s.refusePrivate(ctx, c, m)
-		return
+		return s.refusePrivate(ctx, m)
 	case kind != groupchat:
-		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "a room takes messages of the type groupchat"})
-		return
+		return &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "a room takes messages of the type groupchat"}
 	}
 	if _, encrypted := xmpp.Encrypted(m.El); encrypted {
-		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Text: "in a room nobody could read an encrypted message; turn encryption off for it"})
-		return
+		return &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Text: "in a room nobody could read an encrypted message; turn encryption off for it"}
 	}
 	subject := m.El.Child(xmpp.NSClient, "subject")
 	switch {
 	case m.Fleeting:
 		s.relay(m.El)
 		s.cfg.Broadcast(m.El)
+		return nil
 	case subject != nil && m.El.Child(xmpp.NSClient, "body") == nil:
-		s.commit(ctx, c, m.El, &desk.SetRoomSubject{Department: m.To.Localpart(), Subject: subject.Content()}, "a subject is at most 1,000 characters long")
-	default:
-		s.say(ctx, c, m)
+		return s.commit(ctx, c, m.El, &desk.SetRoomSubject{Department: m.To.Localpart(), Subject: subject.Content()}, "a subject is at most 1,000 characters long")
 	}
+	return s.say(ctx, c, m)
 }
 
 // say commits a message. Everybody in the room gets it through its event.
-func (s *Service) say(ctx context.Context, c Client, m Message) {
+func (s *Service) say(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
 	why, err := s.cfg.CheckText(ctx, c.Actor, m.Body)
 	if err != nil {
-		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.InternalServerError})
-		return
+		return &xmpp.StanzaError{Condition: xmpp.InternalServerError}
 	}
 	if why != "" {
 		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Text: why})
 		c.send(xmpp.Message(groupchat, m.To.Bare().String(), c.JID(), "", why)) // not every client shows an error's text
-		return
+		return nil
 	}
 	kept := xmpp.WithoutBody(m.El).Set("from", "").Set("to", "")
 	stripRoomElements(kept)
-	s.commit(ctx, c, m.El, &desk.SayInRoom{
+	return s.commit(ctx, c, m.El, &desk.SayInRoom{
 		Department: m.To.Localpart(), ID: xmpp.StoredID(m.El), Body: m.Body, Resend: m.Resend, XML: kept.String(),
 	}, "a message is at most 60 KB")
 }
 
 // commit proposes the command of a message. large is the text of the error if the message is too long.
-func (s *Service) commit(ctx context.Context, c Client, el *element.Element, x desk.Command, large string) {
+func (s *Service) commit(ctx context.Context, c Client, el *element.Element, x desk.Command, large string) *xmpp.StanzaError {
 	refused, ok := c.Commit(ctx, el, x)
 	if !ok || refused == nil {
-		return
+		return nil
 	}
 	e := refusal(refused)
 	if refused.Code == desk.Invalid {
 		e.Text = large
 	}
-	c.fail(el, e)
+	return e
 }
 
-// refusePrivate refuses a message to an occupant (XEP-0045 §7.5). It would get lost if they left.
-func (s *Service) refusePrivate(ctx context.Context, c Client, m Message) {
+// refusePrivate returns the refusal of a message to an occupant (XEP-0045 §7.5). It would get lost if they left.
+func (s *Service) refusePrivate(ctx context.Context, m Message) *xmpp.StanzaError {
 	if m.El.Attr("type") == groupchat {
-		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "write to the room, not to somebody in it"})
-		return
+		return &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "write to the room, not to somebody in it"}
 	}
 	account, ok := s.accountOf(ctx, m.To)
 	if !ok {
-		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.ItemNotFound, Text: "there is nobody of that name in the room"})
-		return
+		return &xmpp.StanzaError{Condition: xmpp.ItemNotFound, Text: "there is nobody of that name in the room"}
 	}
-	c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.NotAllowed, Text: "to talk in private, write to " + s.cfg.Domains.Account(account)})
+	return &xmpp.StanzaError{Condition: xmpp.NotAllowed, Text: "to talk in private, write to " + s.cfg.Domains.Account(account)}
 }
 
 // accountOf returns the account that has a nick in a room.
