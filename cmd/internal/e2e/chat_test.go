@@ -64,7 +64,7 @@ func wholeChat(t *testing.T, nodes int) {
 	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
 	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.login("ben", 1))}
 	lena := xmpptest.StartMcabber(t, r.login("lena", 1))
-	op1 := xmpptest.StartListener(t, r.login("op1", 2))
+	op1 := xmpptest.StartSendxmpp(t, r.login("op1", 2))
 
 	r.signsInFromAPage(t)
 	page := startBrowser(t, r.Nodes[len(r.Nodes)-1].HTTP)

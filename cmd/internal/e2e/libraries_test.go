@@ -65,7 +65,7 @@ func TestPartnersAnswerInTheEvening(t *testing.T) {
 		}
 	}
 	state("closed")
-	ana := xmpptest.StartListener(t, r.login("ana", 0))
+	ana := xmpptest.StartSendxmpp(t, r.login("ana", 0))
 	state("online")
 	if err := newPatron([]string{r.HTTP}, 0).open(t.Context(), "harbour", "What does a late book cost?"); err != nil {
 		t.Fatal(err)

@@ -170,7 +170,7 @@ func TestMissedChat(t *testing.T) {
 	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_polled=2s", "--set", "clocks.patron_gone=2s")
 	r := m.running
 	bot := "desk@" + r.ChatDomain
-	listener := xmpptest.StartListener(t, r.login("lena", 0)) // the desk is open while somebody is there; nobody looks
+	listener := xmpptest.StartSendxmpp(t, r.login("lena", 0)) // the desk is open while somebody is there; nobody looks
 	page := startBrowser(t, r.HTTP)
 	page.openWidget()
 	page.typeInto("name", "Alice Wren")

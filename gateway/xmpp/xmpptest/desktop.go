@@ -76,7 +76,9 @@ func (d *Desktop) run(argv ...string) {
 	d.start(testenv.Command("unshare", trusting(d.certs, slices.Concat(asNobody(), argv))...))
 	d.tb.Cleanup(func() {
 		if d.tb.Failed() {
-			d.tb.Logf("the screen of %s is in %s", filepath.Base(argv[0]), d.Picture(filepath.Join(os.TempDir(), "refdesk-"+filepath.Base(argv[0])+".png")))
+			picture := filepath.Join(os.TempDir(), "refdesk-"+filepath.Base(argv[0])+".png")
+			_, err := d.tool("import", "-window", "root", picture)
+			d.tb.Logf("the screen is in %s (error: %v)", picture, err)
 		}
 	})
 }
@@ -157,14 +159,6 @@ func (d *Desktop) paste(text string) {
 		d.tb.Fatalf("xclip: %v", err)
 	}
 	d.key("ctrl+v")
-}
-
-// Picture saves a screenshot as a PNG file, and returns the file's name or the reason why there is none.
-func (d *Desktop) Picture(file string) string {
-	if _, err := d.tool("import", "-window", "root", file); err != nil {
-		return err.Error()
-	}
-	return file
 }
 
 // database opens a database of a program, which may be running.

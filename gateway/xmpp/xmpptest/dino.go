@@ -69,9 +69,8 @@ func (d *Dino) open(jid string) {
 // Join enters a room.
 func (d *Dino) Join(room, nick string) {
 	d.tb.Helper()
-	if _, err := d.tool(d.path, "xmpp:"+room+"?join"); err != nil {
-		d.tb.Fatal(err)
-	}
+	_, err := d.tool(d.path, "xmpp:"+room+"?join")
+	check(d.tb, err)
 	d.window("Join Channel")
 	d.key("shift+Tab") // from the account back to the button
 	d.key("space")

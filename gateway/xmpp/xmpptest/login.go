@@ -33,8 +33,6 @@ func (l Login) domain() string {
 func (l Login) hostPort(tb testing.TB) (host, port string) {
 	tb.Helper()
 	host, port, err := net.SplitHostPort(l.Addr)
-	if err != nil {
-		tb.Fatalf("address of the XMPP server: %v", err)
-	}
+	check(tb, err)
 	return host, port
 }

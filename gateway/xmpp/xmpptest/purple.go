@@ -9,10 +9,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
-// purple is a client built on libpurple, as Pidgin and finch are: signed in, and controlled over a session bus.
-type purple struct {
+// Purple is a client built on libpurple, as Pidgin and finch are: signed in, and controlled over a session bus.
+type Purple struct {
 	tb      testing.TB
 	name    string
 	dir     string // of its configuration and logs
@@ -21,9 +23,42 @@ type purple struct {
 	login   Login
 }
 
+// StartPidgin signs in on a desktop of its own, over STARTTLS, checking the server's certificate, and waits until it is online. It ends with
+// the test.
+func StartPidgin(tb testing.TB, login Login) *Purple {
+	tb.Helper()
+	path := program(tb, "pidgin")
+	d := openDesktop(tb, login)
+	p := newPurple(d.folder, login, "pidgin", "gtk-gaim")
+	d.run(path, "--config", p.dir)
+	p.await(d.tool)
+	return p
+}
+
+// StartFinch does the same on a text screen.
+func StartFinch(tb testing.TB, login Login) *Purple {
+	tb.Helper()
+	path := program(tb, "finch", "dbus-daemon", "gdbus", "unshare")
+	home := newFolder(tb)
+	p := newPurple(home, login, "finch", "gnt-purple")
+
+	bus := home.file("bus")
+	daemon := testenv.Command("dbus-daemon", "--nofork", "--config-file", home.write("bus.conf", fmt.Sprintf(sessionBus, bus)))
+	background(tb, daemon, endGrace)
+	until(tb, func() bool { return exists(bus) }, func() string { return "no session bus" })
+	env := []string{"HOME=" + home.dir, "DBUS_SESSION_BUS_ADDRESS=unix:path=" + bus}
+	openTerminal(tb, env, append([]string{"unshare"}, trusting(home.trust(login), []string{path, "-c", p.dir})...))
+	p.await(func(program string, args ...string) (string, error) {
+		cmd := testenv.Command(program, args...)
+		cmd.Env = append(env, "PATH=/usr/bin:/bin", "LC_ALL=C.UTF-8")
+		return output(cmd)
+	})
+	return p
+}
+
 // newPurple writes the files that a client needs in its home before the first start. name is also the XMPP resource, ui is the program that
 // the account's settings are for.
-func newPurple(home folder, login Login, name, ui string) purple {
+func newPurple(home folder, login Login, name, ui string) *Purple {
 	home.tb.Helper()
 	host, port := login.hostPort(home.tb)
 	home.write("purple/accounts.xml", fmt.Sprintf(`<?xml version='1.0' encoding='UTF-8' ?>
@@ -42,11 +77,11 @@ func newPurple(home folder, login Login, name, ui string) purple {
 <pref name='log_ims' type='bool' value='1'/><pref name='log_chats' type='bool' value='1'/><pref name='format' type='string' value='html'/>
 </pref></pref></pref>
 `)
-	return purple{tb: home.tb, name: name, dir: home.file("purple"), login: login}
+	return &Purple{tb: home.tb, name: name, dir: home.file("purple"), login: login}
 }
 
 // await waits until a client that was started is online.
-func (p *purple) await(run func(name string, args ...string) (string, error)) {
+func (p *Purple) await(run func(name string, args ...string) (string, error)) {
 	p.tb.Helper()
 	p.bus = object{p.tb, run, "im.pidgin.purple.PurpleService", "/im/pidgin/purple/PurpleObject", "im.pidgin.purple.PurpleInterface"}
 	p.until(func() bool {
@@ -58,24 +93,24 @@ func (p *purple) await(run func(name string, args ...string) (string, error)) {
 }
 
 // until waits until cond holds, as long as a program with windows may take.
-func (p *purple) until(cond func() bool, otherwise string) {
+func (p *Purple) until(cond func() bool, otherwise string) {
 	p.tb.Helper()
 	until(p.tb, cond, func() string { return p.name + " " + otherwise })
 }
 
-func (p *purple) online() {
+func (p *Purple) online() {
 	p.tb.Helper()
 	p.until(func() bool { return p.number("PurpleAccountIsConnected", p.account) == "1" }, "is not signed in")
 }
 
 // number calls a method that returns a number.
-func (p *purple) number(method string, args ...string) string {
+func (p *Purple) number(method string, args ...string) string {
 	p.tb.Helper()
 	return digits.FindString(p.bus.call(method, args...))
 }
 
 // Say sends one message to a bare JID, or to a room that was entered.
-func (p *purple) Say(jid, text string) {
+func (p *Purple) Say(jid, text string) {
 	p.tb.Helper()
 	text = variant(strings.ReplaceAll(html.EscapeString(text), "\n", "<br>"))
 	if room := p.room(jid); room != "0" {
@@ -87,20 +122,20 @@ func (p *purple) Say(jid, text string) {
 }
 
 // room returns libpurple's number of a room's window, or 0.
-func (p *purple) room(jid string) string {
+func (p *Purple) room(jid string) string {
 	p.tb.Helper()
 	return p.number("PurpleFindConversationWithAccount", "2", variant(jid), p.account)
 }
 
 // Join enters a room under the nick that the room gives.
-func (p *purple) Join(room, _ string) {
+func (p *Purple) Join(room, _ string) {
 	p.tb.Helper()
 	p.bus.call("PurpleGotProtocolHandlerUri", variant("xmpp:"+room+"?join"))
 	p.until(func() bool { return p.room(room) != "0" }, "is not in "+room)
 }
 
 // Back signs in again. By itself libpurple does so after a time that keeps growing.
-func (p *purple) Back() {
+func (p *Purple) Back() {
 	p.tb.Helper()
 	p.until(func() bool { return p.number("PurpleAccountIsConnected", p.account) == "0" }, "takes itself for connected")
 	if p.number("PurpleAccountIsConnecting", p.account) == "0" {
@@ -116,7 +151,7 @@ var (
 )
 
 // Received returns the texts that came from a bare JID, a room's included.
-func (p *purple) Received(jid string) []string {
+func (p *Purple) Received(jid string) []string {
 	p.tb.Helper()
 	var got []string
 	logs := filepath.Join(p.dir, "logs/jabber", p.login.JID)

@@ -54,9 +54,7 @@ func startScripted(tb testing.TB, name string, login Login, cmd *exec.Cmd) *Scri
 	check(tb, err)
 	out, err := cmd.StdoutPipe()
 	check(tb, err)
-	if err := cmd.Start(); err != nil {
-		tb.Fatalf("%s: %v", name, err)
-	}
+	check(tb, cmd.Start())
 	s.in = in
 	go s.read(out)
 	tb.Cleanup(func() {

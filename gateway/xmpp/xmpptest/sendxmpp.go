@@ -12,15 +12,18 @@ import (
 
 // Sendxmpp is somebody who listens with go-sendxmpp, and signs in once more for each message.
 type Sendxmpp struct {
-	*Listener
+	tb    testing.TB
 	login Login
-	were  string // what came before the listener was started again
+	out   lockedBuffer // what the listener has printed: "TIME JID: text" each
 }
 
-// StartSendxmpp signs in over STARTTLS, checking the server's certificate, and waits until it is online. It ends with the test.
+// StartSendxmpp signs in over STARTTLS, checking the server's certificate, and waits until the server has bound its resource. It ends with
+// the test.
 func StartSendxmpp(tb testing.TB, login Login) *Sendxmpp {
 	tb.Helper()
-	return &Sendxmpp{Listener: StartListener(tb, login), login: login}
+	s := &Sendxmpp{tb: tb, login: login}
+	s.Back()
+	return s
 }
 
 // Say sends one message to a bare JID.
@@ -39,14 +42,28 @@ func (s *Sendxmpp) SendFile(jid, path string) {
 
 // Received returns what came from a bare JID, "TIME JID: text" each.
 func (s *Sendxmpp) Received(jid string) []string {
-	return entries(s.were+s.out.String(), func(said string) bool { return strings.HasPrefix(said, jid+": ") })
+	return entries(s.out.String(), func(said string) bool { return strings.HasPrefix(said, jid+": ") })
 }
 
-// Back starts the listener again, which ends with its connection.
+// Back starts a listener; the one before has ended with its connection.
 func (s *Sendxmpp) Back() {
 	s.tb.Helper()
-	s.were += s.out.String() + "\n"
-	s.Listener = StartListener(s.tb, s.login)
+	var stream lockedBuffer
+	cmd := sendxmpp(s.tb, s.login, "-l", "-d")
+	cmd.Stdout, cmd.Stderr = &s.out, &stream
+	s.tb.Cleanup(func() {
+		if s.tb.Failed() {
+			s.tb.Logf("go-sendxmpp received:\n%s", stream.String())
+		}
+	})
+	background(s.tb, cmd, endGrace)
+	waitText(s.tb, "</jid>", stream.String)
+}
+
+// WaitMessage waits until a line with part has been printed and returns all that was printed.
+func (s *Sendxmpp) WaitMessage(part string) string {
+	s.tb.Helper()
+	return waitText(s.tb, part, s.out.String)
 }
 
 // SendFile signs in with go-sendxmpp, uploads a file (XEP-0363) and sends its address to a bare JID.
@@ -57,34 +74,6 @@ func SendFile(tb testing.TB, login Login, file, jid string) {
 		cmd.Env = append(cmd.Env, "HTTPS_PROXY="+login.Proxy, "NO_PROXY=127.0.0.1") // not for the stream
 	}
 	mustRun(tb, cmd)
-}
-
-// Listener is go-sendxmpp in its listening mode: it only prints what comes.
-type Listener struct {
-	tb       testing.TB
-	out, err lockedBuffer
-}
-
-// StartListener signs in with go-sendxmpp and waits until the server has bound its resource. It ends with the test.
-func StartListener(tb testing.TB, login Login) *Listener {
-	tb.Helper()
-	l := &Listener{tb: tb}
-	cmd := sendxmpp(tb, login, "-l", "-d")
-	cmd.Stdout, cmd.Stderr = &l.out, &l.err
-	tb.Cleanup(func() {
-		if tb.Failed() {
-			tb.Logf("go-sendxmpp received:\n%s", l.err.String())
-		}
-	})
-	background(tb, cmd, endGrace)
-	waitText(tb, "</jid>", l.err.String)
-	return l
-}
-
-// WaitMessage waits until a line with part has been printed and returns all that was printed: "TIME JID: text" each.
-func (l *Listener) WaitMessage(part string) string {
-	l.tb.Helper()
-	return waitText(l.tb, part, l.out.String)
 }
 
 // sendxmpp prepares go-sendxmpp.

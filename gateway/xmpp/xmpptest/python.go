@@ -14,6 +14,9 @@ import (
 //go:embed testdata/slixmpp_client.py
 var slixmppClient string
 
+//go:embed testdata/nbxmpp_client.py
+var nbxmppClient string
+
 // distributionPython is the Python that finds the modules of the distribution's packages.
 const distributionPython = "/usr/bin/python3"
 
@@ -25,6 +28,12 @@ type Slixmpp struct{ *Scripted }
 func StartSlixmpp(tb testing.TB, login Login) *Slixmpp {
 	tb.Helper()
 	return &Slixmpp{startPython(tb, "slixmpp", login, "import slixmpp", slixmppClient)}
+}
+
+// StartNbxmpp does the same with Gajim's library.
+func StartNbxmpp(tb testing.TB, login Login) *Scripted {
+	tb.Helper()
+	return startPython(tb, "nbxmpp", login, "import gi; gi.require_version('Soup', '3.0'); import nbxmpp.client", nbxmppClient)
 }
 
 // startPython starts a program that needs the Python package of that name. probe is a statement that fails without it.
