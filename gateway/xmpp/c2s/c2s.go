@@ -42,9 +42,9 @@ type Handler interface {
 	// Acked reports the tokens of outbound stanzas that the client has received: it has acknowledged them, or, without stream
 	// management, answered a later ping. It must not block.
 	Acked(s Stream, tokens []any)
-	// End reports that the stream has ended, after the last call of Stanza. unacked are the tokens never acknowledged, in the
-	// order of Send. It is called exactly once for every session whose Bind succeeded.
-	End(s Stream, unacked []any)
+	// End reports that the stream has ended, after the last call of Stanza. It is called exactly once for every session whose
+	// Bind succeeded. What Acked hasn't reported by then may not have arrived.
+	End(s Stream)
 	// Lost reports that the client's connection is broken. If the client returns within five minutes, Back is called,
 	// otherwise End. Until then stanzas are kept for the client, except those with the hint no-store. Neither method may block.
 	Lost(s Stream)
@@ -115,22 +115,16 @@ type Config struct {
 }
 
 func (c Config) withDefaults() Config {
-	orDefault(&c.After.Bytes, element.DefaultLimits().Bytes)
-	orDefault(&c.Negotiation, 30*time.Second)
-	orDefault(&c.Write, 10*time.Second)
-	orDefault(&c.QueueStanzas, 1024)
-	orDefault(&c.QueueBytes, 4<<20)
-	orDefault(&c.StanzaRate, 50)
-	orDefault(&c.StanzaBurst, 500)
-	orDefault(&c.MaxStreams, 1024)
+	c.After.Bytes = cmp.Or(c.After.Bytes, element.DefaultLimits().Bytes)
+	c.Negotiation = cmp.Or(c.Negotiation, 30*time.Second)
+	c.Write = cmp.Or(c.Write, 10*time.Second)
+	c.QueueStanzas = cmp.Or(c.QueueStanzas, 1024)
+	c.QueueBytes = cmp.Or(c.QueueBytes, 4<<20)
+	c.StanzaRate = cmp.Or(c.StanzaRate, 50)
+	c.StanzaBurst = cmp.Or(c.StanzaBurst, 500)
+	c.MaxStreams = cmp.Or(c.MaxStreams, 1024)
 	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
 	return c
-}
-
-func orDefault[T int | time.Duration | rate.Limit](p *T, d T) {
-	if *p <= 0 {
-		*p = d
-	}
 }
 
 // Errors of Session.Send.

@@ -58,7 +58,6 @@ type script struct {
 	stanzas []string // id of each, in order
 	nums    []uint32
 	acked   []any
-	unacked []any
 	ended   int
 	lost    int
 	back    int
@@ -122,12 +121,7 @@ func (h *script) Acked(_ Stream, tokens []any) {
 	h.note(func() { h.acked = append(h.acked, tokens...) })
 }
 
-func (h *script) End(_ Stream, unacked []any) {
-	h.note(func() {
-		h.unacked = append(h.unacked, unacked...)
-		h.ended++
-	})
-}
+func (h *script) End(Stream) { h.note(func() { h.ended++ }) }
 
 func (h *script) Lost(Stream) { h.note(func() { h.lost++ }) }
 func (h *script) Back(Stream) { h.note(func() { h.back++ }) }

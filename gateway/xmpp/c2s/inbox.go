@@ -68,9 +68,7 @@ func (b *inbox) open(handle func(inbound)) {
 func (b *inbox) put(ctx context.Context, in inbound) error {
 	b.coming.Add(in.el)
 	for !b.add(in) {
-		select {
-		case <-b.room:
-		case <-ctx.Done():
+		if !lifetime.Wait(ctx, b.room) {
 			b.coming.Take(in.el)
 			return ctx.Err()
 		}
@@ -114,9 +112,7 @@ func (b *inbox) settle(ctx context.Context) bool {
 		if idle {
 			return true
 		}
-		select {
-		case <-b.room:
-		case <-ctx.Done():
+		if !lifetime.Wait(ctx, b.room) {
 			return false
 		}
 	}

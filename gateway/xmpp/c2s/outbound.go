@@ -18,9 +18,8 @@ type outbound struct {
 	buf     []byte
 	items   []item
 	writing []item // taken by the writer, but not written yet
-	stanzas int    // queued or being written
-	bytes   int
-	ping    bool // the client has been silent: ask for an answer
+	bytes   int    // of both
+	ping    bool   // the client has been silent: ask for an answer
 
 	pings       uint64 // sent; each has its number in its id
 	answered    uint64 // number of the last one that was answered
@@ -65,7 +64,7 @@ func (b *buffers) put(buf []byte) {
 	}
 }
 
-// Send queues an element. Its token, if not nil, is reported by Handler.Acked or Handler.End, unless Send fails. The element is
+// Send queues an element. Its token, if not nil, is reported by Handler.Acked once the client has it. The element is
 // serialized before Send returns and may be changed afterwards.
 func (s *Session) Send(el *element.Element, token any) error {
 	s.mu.Lock()
@@ -83,7 +82,7 @@ func (s *Session) Send(el *element.Element, token any) error {
 	}
 	o.buf = element.AppendXML(o.buf, el, xmpp.NSClient)
 	size := len(o.buf) - before
-	if o.stanzas >= s.srv.cfg.QueueStanzas || o.bytes+size > s.srv.cfg.QueueBytes {
+	if len(o.items)+len(o.writing) >= s.srv.cfg.QueueStanzas || o.bytes+size > s.srv.cfg.QueueBytes {
 		o.buf = o.buf[:before]
 		s.mu.Unlock()
 		s.srv.log.Warn("xmpp queue overflow", "staff", s.Account(), "session", s.id)
@@ -113,7 +112,6 @@ func (s *Session) nonza(el *element.Element) {
 // add notes what was just appended to buf.
 func (o *outbound) add(it item) {
 	o.items = append(o.items, it)
-	o.stanzas++
 	o.bytes += it.size
 }
 
@@ -256,7 +254,6 @@ func (s *Session) written(data []byte) {
 	s.mu.Lock()
 	o := &s.out
 	for _, it := range o.writing {
-		o.stanzas--
 		o.bytes -= it.size
 	}
 	o.writing = nil
@@ -269,26 +266,6 @@ func (s *Session) written(data []byte) {
 	if tooMany {
 		s.close(newStreamError(PolicyViolation, "stanzas are not acknowledged"))
 	}
-}
-
-// unacked returns the tokens of all stanzas that the client may not have received, in order. The caller holds mu.
-func (s *Session) unacked() []any {
-	var tokens []any
-	add := func(t any) {
-		if t != nil {
-			tokens = append(tokens, t)
-		}
-	}
-	for _, x := range s.out.unconfirmed {
-		add(x.token)
-	}
-	for _, t := range s.sm.tokens {
-		add(t.token)
-	}
-	for _, it := range s.out.items {
-		add(it.token)
-	}
-	return tokens
 }
 
 const checkEvery = answerTime / 3

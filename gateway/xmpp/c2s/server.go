@@ -138,13 +138,6 @@ func (s *Server) Session(id string) *Session {
 	return s.sessions[id]
 }
 
-// Sessions returns the number of bound sessions.
-func (s *Server) Sessions() int {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return len(s.sessions)
-}
-
 func (s *Server) add(x *Session) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

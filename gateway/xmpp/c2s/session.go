@@ -192,14 +192,13 @@ func (s *Session) end() {
 	s.stream().left.Set()
 	s.mu.Lock()
 	s.state = dead
-	unacked := s.unacked()
 	reason := "closed"
 	if s.final != nil {
 		reason = s.final.condition
 	}
 	s.mu.Unlock()
 	s.srv.remove(s)
-	s.srv.handler.End(s, unacked)
+	s.srv.handler.End(s)
 	close(s.ended)
 	s.log("xmpp session over", "reason", reason)
 	s.writer.Close()

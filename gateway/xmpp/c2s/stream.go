@@ -159,12 +159,5 @@ func (st *stream) linger() {
 		return
 	}
 	st.raw.SetReadDeadline(time.Now().Add(lingerTime))
-	buf := make([]byte, 4<<10)
-	for left := lingerBytes; left > 0; {
-		n, err := st.raw.Read(buf)
-		if err != nil && n == 0 || err == io.EOF {
-			return
-		}
-		left -= n
-	}
+	io.CopyN(io.Discard, st.raw, lingerBytes)
 }

@@ -80,7 +80,7 @@ func (p *person) nextLine(n uint64) {
 	p.lines.line, p.lines.repeats = n, 0
 	_, _ = p.t.do(&desk.NoteLineRequest{Account: p.account, Line: n})
 	switch {
-	case n != 0 && p.lines.answered >= perPause && !p.t.subscriptions.isUnlimited():
+	case n != 0 && p.lines.answered >= perPause && !p.t.subscriptions.unlimited.Load():
 		p.lines.answered = 0
 		p.lines.next = time.AfterFunc(p.t.subscriptions.pause, func() { p.post(p.requestLine) })
 	case n != 0:

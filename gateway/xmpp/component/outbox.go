@@ -148,18 +148,9 @@ func (o *outbox) requeue() {
 	}
 }
 
-// drop removes everything for a session that is over, and returns the tokens.
-func (o *outbox) drop(s *session) (tokens []any) {
-	o.remove(func(it *item) bool {
-		if it.s != s || it.batch != 0 && it.token == nil {
-			return false
-		}
-		if it.token != nil {
-			tokens = append(tokens, it.token)
-		}
-		return true
-	})
-	return tokens
+// drop removes what is queued for a session that is over.
+func (o *outbox) drop(s *session) {
+	o.remove(func(it *item) bool { return it.s == s && (it.batch == 0 || it.token != nil) })
 }
 
 // remove removes the items for which is returns true. is may change the others.

@@ -189,7 +189,8 @@ func (p *person) end() {
 		s.over.Store(true)
 		p.stopAsking()
 		p.lines = lineRequests{}
-		p.t.handler.End(s, p.t.out.drop(s))
+		p.t.out.drop(s)
+		p.t.handler.End(s)
 		close(s.done)
 	}
 }

@@ -96,7 +96,7 @@ func (p *person) takePresence(el *element.Element, resource string) {
 // deviceShows processes the presence of a device that is online.
 func (p *person) deviceShows(el *element.Element, resource string) {
 	p.subscribed()
-	d := &device{show: el.ChildText(xmpp.NSClient, "show"), status: el.ChildText(xmpp.NSClient, "status"), round: p.t.current()}
+	d := &device{show: el.ChildText(xmpp.NSClient, "show"), status: el.ChildText(xmpp.NSClient, "status"), round: p.t.round.Load()}
 	d.priority, _ = strconv.ParseInt(el.ChildText(xmpp.NSClient, "priority"), 10, 8)
 	was, known := p.devices[resource]
 	if known && was.round != d.round { // its server has said so in answer to a probe

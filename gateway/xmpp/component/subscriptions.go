@@ -5,6 +5,7 @@ package component
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"refdesk/gateway/xmpp"
@@ -25,12 +26,12 @@ func changesSubscription(el *element.Element) bool {
 
 // subscriptions sends presence that changes subscriptions, no more than any server takes. Answers go before requests.
 type subscriptions struct {
-	send  func(*element.Element)
-	pause time.Duration
+	send      func(*element.Element)
+	pause     time.Duration
+	unlimited atomic.Bool // the server is known not to count
 
 	mu                sync.Mutex
-	unlimited         bool // the server is known not to count
-	sent              int  // since the last pause
+	sent              int // since the last pause
 	last              time.Time
 	answers, requests []*element.Element // waiting
 	next              *time.Timer        // runs while something waits
@@ -58,7 +59,7 @@ func (q *subscriptions) flush() {
 	if now.Sub(q.last) >= q.pause {
 		q.sent = 0
 	}
-	for len(q.answers)+len(q.requests) > 0 && (q.unlimited || q.sent < countedAtOnce) {
+	for len(q.answers)+len(q.requests) > 0 && (q.unlimited.Load() || q.sent < countedAtOnce) {
 		from := &q.answers
 		if len(q.answers) == 0 {
 			from = &q.requests
@@ -83,15 +84,9 @@ func (q *subscriptions) flush() {
 func (q *subscriptions) connected(unlimited bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.unlimited = unlimited; unlimited {
+	if q.unlimited.Store(unlimited); unlimited {
 		q.flush()
 	}
-}
-
-func (q *subscriptions) isUnlimited() bool {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	return q.unlimited
 }
 
 // close drops what waits.

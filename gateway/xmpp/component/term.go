@@ -32,7 +32,8 @@ type term struct {
 	work     context.Context // for processing what people sent; it ends a little later than the term
 	stopWork context.CancelFunc
 
-	lists atomic.Bool // the desk may edit the staff's contact lists
+	round atomic.Uint64 // number of the current or the last connection
+	lists atomic.Bool   // the desk may edit the staff's contact lists
 
 	subscriptions *subscriptions
 	written       atomic.Uint64 // messages that people have written, counted once they are queued
@@ -41,7 +42,6 @@ type term struct {
 	people    map[string]*person // by bare address
 	connected bool
 	strangers             // who writes without being connected
-	round     uint64      // number of the current connection
 	offline   *time.Timer // runs while there is no link
 	leaving   sync.WaitGroup
 }
@@ -87,13 +87,6 @@ func (t *term) postAll(job func(*person)) {
 	}
 }
 
-// current returns the number of the current or the last connection.
-func (t *term) current() uint64 {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.round
-}
-
 // lost records that there is no link. Unless there is a new one soon, everybody counts as offline.
 func (t *term) lost() {
 	t.mu.Lock()
@@ -109,8 +102,7 @@ func (t *term) lost() {
 func (t *term) serve(ctx context.Context, c *conn) (inOrder bool, err error) {
 	t.mu.Lock()
 	t.connected = true
-	t.round++
-	round := t.round
+	round := t.round.Add(1)
 	if t.offline != nil {
 		t.offline.Stop()
 		t.offline = nil

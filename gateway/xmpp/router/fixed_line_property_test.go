@@ -138,7 +138,7 @@ func (w *lineWorld) signIn() {
 
 func (w *lineWorld) end() {
 	for _, d := range w.devices {
-		w.r.End(d, nil)
+		w.r.End(d)
 	}
 	w.r.stop()
 	w.r.work.Wait()

@@ -73,7 +73,7 @@ func bindError(err error) error {
 }
 
 // End closes the session on the desk.
-func (r *Router) End(s c2s.Stream, _ []any) {
+func (r *Router) End(s c2s.Stream) {
 	c := r.client(s)
 	r.mu.Lock()
 	delete(r.clients, s.ID())
