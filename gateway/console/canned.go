@@ -47,7 +47,7 @@ func useCanned(cc *commandContext, inv invocation) Answer {
 	}
 	answer = cc.publish(inv, text)
 	if answer.Refused == nil {
-		cc.useReply(canned)
+		cc.aside(&desk.UseCanned{Name: canned.Name}) // without this, the list of replies is in another order
 	}
 	return answer
 }
@@ -143,5 +143,5 @@ func (cc *commandContext) publish(inv invocation, text string) Answer {
 		return cc.tell("%s", why).next(cc.uploadSteps(inv.chat)...)
 	}
 	x := &desk.PostLine{Chat: inv.chat, ID: cc.lineID(), Kind: desk.TextLine, Text: text, Resend: cc.in.Resend}
-	return cc.do(inv, x, "Not sent", "Sent: «%s»", text)
+	return cc.do(inv, x, "Not sent").says("Sent: «%s»", text)
 }

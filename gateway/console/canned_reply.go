@@ -87,8 +87,3 @@ func (cc *commandContext) proposeReplies(inv invocation, words string) (out []de
 	}
 	return out
 }
-
-// useReply counts that a reply was used. If that fails, the list of replies is in another order, and nothing else.
-func (cc *commandContext) useReply(canned *desk.Canned) {
-	_, _ = cc.store.Do(cc.ctx, desk.Request{Actor: cc.in.Actor, Command: &desk.UseCanned{Name: canned.Name}})
-}

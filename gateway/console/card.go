@@ -42,7 +42,7 @@ func showCard(cc *commandContext, inv invocation) Answer {
 	case word == "confirm" && len(all) > 1:
 		return cc.tell("Nothing was confirmed: you work for several libraries. Please use the page Libraries.")
 	case word == "confirm":
-		return cc.do(inv, &desk.ConfirmCard{Library: all[0].ID}, "Nothing was confirmed", "Thank you. The card of %s is confirmed as of today.", all[0].Name)
+		return cc.do(inv, &desk.ConfirmCard{Library: all[0].ID}, "Nothing was confirmed").says("Thank you. The card of %s is confirmed as of today.", all[0].Name)
 	}
 	texts := make([]string, len(all))
 	for i, l := range all {

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 
 	"refdesk/cluster/desk"
@@ -30,16 +31,12 @@ func claimChat(cc *commandContext, inv invocation) Answer {
 		inv.row = cc.grammar.words["respond"]
 		return answerCall(cc, inv)
 	}
-	answer, ok := cc.try(inv, &desk.ClaimChat{Chat: inv.chat, Force: inv.force}, "")
-	if ok {
-		already := ""
-		if answer.Reply.Seq == 0 {
-			already = " already"
-		}
-		answer.Text = fmt.Sprintf("Chat %d is yours%s.%s", inv.chat, already, cc.chatAddress(answer.Reply))
-		answer = cc.withCard(answer, inv.chat)
+	answer := cc.do(inv, &desk.ClaimChat{Chat: inv.chat, Force: inv.force}, "")
+	already := ""
+	if answer.Reply.Seq == 0 {
+		already = " already"
 	}
-	return answer
+	return cc.withCard(answer.says("Chat %d is yours%s.%s", inv.chat, already, cc.chatAddress(answer.Reply)), inv.chat)
 }
 
 // chatAddress says how to get to the chat of a reply from elsewhere.
@@ -47,7 +44,8 @@ func (cc *commandContext) chatAddress(reply desk.Reply) string {
 	if reply.Chat == cc.in.Place.Chat || cc.opts.Address == nil {
 		return ""
 	}
-	if cc.lines() != nil && cc.await(reply) { // the command may have given the chat a line
+	if cc.lines() != nil {
+		cc.await(reply) // the command may have given the chat a line
 		if line := cc.lines().LineOf(reply.Chat, 0); line != 0 {
 			return fmt.Sprintf(" Write to the patron on line %d, %s.", line, cc.opts.LineAddress(line))
 		}
@@ -56,18 +54,11 @@ func (cc *commandContext) chatAddress(reply desk.Reply) string {
 }
 
 func joinChat(cc *commandContext, inv invocation) Answer {
-	answer, ok := cc.try(inv, &desk.JoinChat{Chat: inv.chat}, "Not joined")
-	switch {
-	case !ok:
-	case answer.Reply.Seq == 0:
-		answer.Text = fmt.Sprintf("You have already joined chat %d.%s", inv.chat, cc.chatAddress(answer.Reply))
-	default:
-		where := cc.chatAddress(answer.Reply)
-		if where == "" {
-			where = " What you write there goes to the patron."
-		}
-		answer.Text = fmt.Sprintf("You have joined chat %d.%s", inv.chat, where)
-		return answer.next(cc.step("Leave it", "leave", inv.chat))
+	answer := cc.do(inv, &desk.JoinChat{Chat: inv.chat}, "Not joined")
+	where := cc.chatAddress(answer.Reply)
+	if answer.Reply.Seq == 0 {
+		return answer.says("You have already joined chat %d.%s", inv.chat, where)
 	}
-	return answer
+	where = cmp.Or(where, " What you write there goes to the patron.")
+	return answer.says("You have joined chat %d.%s", inv.chat, where).next(cc.step("Leave it", "leave", inv.chat))
 }

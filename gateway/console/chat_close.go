@@ -17,8 +17,7 @@ func dismissChat(cc *commandContext, inv invocation) Answer {
 	if why == "" {
 		return cc.tell("Not dismissed: please say why.").next(cc.ask("Dismiss it", "dismiss", inv.chat, "WHY"))
 	}
-	return cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed",
-		"Chat %d is off the list. Your reason is kept as a note.", inv.chat)
+	return cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").says("Chat %d is off the list. Your reason is kept as a note.", inv.chat)
 }
 
 // closeChat ends a chat, adding tags first. The desk refuses while the patron has written something newer than what the

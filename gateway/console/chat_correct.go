@@ -152,9 +152,7 @@ func (c *Console) Retract(ctx context.Context, in Input, sent ...string) (Answer
 func (cc *commandContext) change(x desk.Command, not string) Answer {
 	chat := cc.in.Place.Chat
 	return cc.mindingMail(chat, func() Answer {
-		if _, refused := cc.propose(x, cc.in.Key); refused != nil {
-			return cc.refused(refused, attempt{chat: chat, not: not})
-		}
+		cc.must(x, cc.in.Key, attempt{chat: chat, not: not})
 		return Answer{Chat: chat}
 	})
 }

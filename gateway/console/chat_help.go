@@ -29,10 +29,8 @@ func answerCall(cc *commandContext, inv invocation) Answer {
 			return cc.offer(l, cc.tell("Which call are you answering?"))
 		}
 	}
-	answer, ok := cc.try(inv, &desk.AnswerUrgent{Chat: inv.chat}, "")
-	if !ok || !cc.await(answer.Reply) {
-		return answer
-	}
+	answer := cc.do(inv, &desk.AnswerUrgent{Chat: inv.chat}, "")
+	cc.await(answer.Reply)
 	answer.Text = fmt.Sprintf("Thank you. You can read chat %d now; its patron doesn't see that.", inv.chat)
 	switch chat, _ := cc.chat(inv.chat); {
 	case chat == nil:

@@ -70,7 +70,7 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 		return cc.redactLast(inv)
 	}
 	return cc.mindingMail(inv.chat, func() Answer {
-		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: what}, "Nothing was removed", "Removed from chat %d for good, everywhere it appeared.", inv.chat)
+		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: what}, "Nothing was removed").says("Removed from chat %d for good, everywhere it appeared.", inv.chat)
 	})
 }
 
@@ -124,7 +124,7 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 
 func (cc *commandContext) redactLine(inv invocation, line uint64, which string) Answer {
 	return cc.mindingMail(inv.chat, func() Answer {
-		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Nothing was removed", "%s is removed from chat %d for good.", which, inv.chat)
+		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Nothing was removed").says("%s is removed from chat %d for good.", which, inv.chat)
 	})
 }
 

@@ -3,8 +3,6 @@
 package console
 
 import (
-	"fmt"
-
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
 )
@@ -17,27 +15,21 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 	if x == nil {
 		return answer
 	}
+	answer = cc.do(inv, x, "Not transferred")
 	if x.To != "" {
-		return cc.do(inv, x, "Not transferred", "Chat %d is offered to %s, and stays yours until they accept.", inv.chat, cc.publicName(x.To))
+		return answer.says("Chat %d is offered to %s, and stays yours until they accept.", inv.chat, cc.publicName(x.To))
 	}
-	answer, ok := cc.try(inv, x, "Not transferred")
-	if ok {
-		d := find(cc, func(r desk.Reader) (*desk.Department, error) { return r.Department(x.Department) })
-		answer.Text = fmt.Sprintf("Chat %d is in the queue of %s.", inv.chat, departmentName(d, x.Department))
-	}
-	return answer
+	d := find(cc, func(r desk.Reader) (*desk.Department, error) { return r.Department(x.Department) })
+	return answer.says("Chat %d is in the queue of %s.", inv.chat, departmentName(d, x.Department))
 }
 
 // declineChat leaves an offered chat with its owner, or stops a waiting one from ringing for the sender.
 func declineChat(cc *commandContext, inv invocation) Answer {
 	if chat, _ := cc.chat(inv.chat); chat != nil && chat.State == desk.Waiting {
-		answer := cc.do(inv, &desk.DeclineRing{Chat: inv.chat}, "Nothing was done", "Chat %d won't ring for you again.", inv.chat)
-		if answer.Refused != nil {
-			return answer
-		}
-		return answer.next(cc.step("Take it after all", "take", inv.chat))
+		answer := cc.do(inv, &desk.DeclineRing{Chat: inv.chat}, "Nothing was done")
+		return answer.says("Chat %d won't ring for you again.", inv.chat).next(cc.step("Take it after all", "take", inv.chat))
 	}
-	return cc.do(inv, &desk.DeclineTransfer{Chat: inv.chat}, "", "You have declined chat %d. It stays with your colleague.", inv.chat)
+	return cc.do(inv, &desk.DeclineTransfer{Chat: inv.chat}, "").says("You have declined chat %d. It stays with your colleague.", inv.chat)
 }
 
 // transferOf reads who gets a chat. If that isn't clear it returns nil and an answer.

@@ -15,13 +15,10 @@ func markUrgent(cc *commandContext, inv invocation) Answer {
 	if inv.chat == 0 {
 		return listUrgent(cc)
 	}
-	answer, ok := cc.try(inv, &desk.MarkUrgent{Chat: inv.chat, Why: wording.OneLine(inv.rest)}, "Nobody was called")
-	if !ok || !cc.await(answer.Reply) {
-		return answer
-	}
+	answer := cc.do(inv, &desk.MarkUrgent{Chat: inv.chat, Why: wording.OneLine(inv.rest)}, "Nobody was called")
+	cc.await(answer.Reply)
 	c := find(cc, func(r desk.Reader) (desk.HelpCall, error) { return r.HelpCall(inv.chat) })
-	answer.Text = calling(c, cc.snapshot().each) + " stay with the patron. If there is danger now, call the emergency services."
-	return answer
+	return answer.says("%s stay with the patron. If there is danger now, call the emergency services.", calling(c, cc.snapshot().each))
 }
 
 // calling says whom a call for help that has just begun goes to, and how to ask for something. Whom it has reached is told

@@ -113,19 +113,17 @@ func (row *command) needsWords() bool { return row.freeText || row.needsArgs }
 func (row *command) forces() bool { return row.hidden && strings.HasSuffix(row.name, "!") }
 
 // does returns the run function of a command that proposes one desk command and answers with one sentence. not says what did
-// not happen if the desk refuses, see try. In the sentence, $number stands for the chat's or ticket's number and $there for the way
+// not happen if the desk refuses, see do. In the sentence, $number stands for the chat's or ticket's number and $there for the way
 // to the chat.
 func does(not, sentence string, x func(inv invocation) desk.Command) func(*commandContext, invocation) Answer {
 	return func(cc *commandContext, inv invocation) Answer {
-		answer, ok := cc.try(inv, x(inv), not)
-		if ok {
-			answer.Text = os.Expand(sentence, func(word string) string {
-				if word == "there" {
-					return cc.chatAddress(answer.Reply)
-				}
-				return fmt.Sprint(inv.number())
-			})
-		}
+		answer := cc.do(inv, x(inv), not)
+		answer.Text = os.Expand(sentence, func(word string) string {
+			if word == "there" {
+				return cc.chatAddress(answer.Reply)
+			}
+			return fmt.Sprint(inv.number())
+		})
 		return answer
 	}
 }
@@ -133,11 +131,7 @@ func does(not, sentence string, x func(inv invocation) desk.Command) func(*comma
 // then returns a run function that proposes a command as the next step, if another run function has done what it should.
 func then(label, command string, run func(*commandContext, invocation) Answer) func(*commandContext, invocation) Answer {
 	return func(cc *commandContext, inv invocation) Answer {
-		answer := run(cc, inv)
-		if answer.Refused != nil || cc.err != nil {
-			return answer
-		}
-		return answer.next(cc.step(label, command, inv.number()))
+		return run(cc, inv).next(cc.step(label, command, inv.number()))
 	}
 }
 
@@ -159,6 +153,16 @@ type invocation struct {
 
 // number returns the number of the chat or ticket that a command is about.
 func (inv invocation) number() uint64 { return inv.chat + inv.ticket }
+
+// attempt describes the invocation for the case that the desk refuses it.
+func (inv invocation) attempt(not string) attempt {
+	return attempt{chat: inv.chat, ticket: inv.ticket, command: inv.row.name, not: not, again: inv.typedArgs()}
+}
+
+// done returns the answer to the invocation, still without a text.
+func (inv invocation) done(reply desk.Reply) Answer {
+	return Answer{Chat: inv.chat, Ticket: inv.ticket, Command: inv.row.name, Reply: reply}
+}
 
 // chatOrTicket names what a command is about, as in "chat 42".
 func (inv invocation) chatOrTicket() string {

@@ -21,7 +21,7 @@ const liveFor = 60 * time.Second
 // commandContext handles one Input: it reads, proposes and answers.
 //
 // It keeps the first error. After that, reads and proposals do nothing and return zero values, and finish returns the error
-// instead of the answer, so that commands needn't pass errors on.
+// instead of the answer, so that commands needn't pass errors on. The same goes for a refusal by the desk, see must.
 type commandContext struct {
 	*services
 	ctx context.Context
@@ -29,7 +29,8 @@ type commandContext struct {
 	now desk.Time // the front end's clock; the leader's stamp once a command was done
 	err error
 
-	proposed bool // the desk has accepted a command
+	proposed bool    // the desk has accepted a command
+	failed   attempt // what the desk has refused, if that is what err says
 
 	grammar *grammar // the one of services that this desk has
 }
@@ -59,7 +60,7 @@ func (s *services) context(ctx context.Context, in Input) *commandContext {
 func (cc *commandContext) finish(a Answer) (Answer, error) {
 	if refused := refusal(cc.err); refused != nil {
 		cc.err = nil
-		a = cc.refused(refused, attempt{})
+		a = cc.refused(refused, cc.failed)
 	}
 	if cc.err != nil {
 		return Answer{}, cc.err
@@ -117,31 +118,42 @@ func (cc *commandContext) propose(x desk.Command, key desk.Key) (reply desk.Repl
 	return reply, nil
 }
 
-// await waits until this node can read what a command has done, and reports whether it can.
-func (cc *commandContext) await(reply desk.Reply) bool {
+// aside executes a command whose failure changes nothing about the answer.
+func (cc *commandContext) aside(x desk.Command) {
+	if cc.err == nil {
+		_, _ = cc.store.Do(cc.ctx, desk.Request{Actor: cc.in.Actor, Command: x})
+	}
+}
+
+// await waits until this node can read what a command has done.
+func (cc *commandContext) await(reply desk.Reply) {
 	if cc.err == nil {
 		cc.err = cc.store.WaitApplied(cc.ctx, reply.Seq)
 	}
-	return cc.err == nil
 }
 
-// try executes the one desk command of an invocation, under the stanza's key. If the desk refuses, ok is false and answer says
-// so; not is what did not happen then, as in "Not closed", or "" if the reason says enough.
+// must executes a command under a key, and leaves a refusal to finish: whatever the caller goes on to answer, the sender is told why d failed.
+func (cc *commandContext) must(x desk.Command, key desk.Key, d attempt) desk.Reply {
+	reply, refused := cc.propose(x, key)
+	if refused != nil {
+		cc.err, cc.failed = refused, d
+	}
+	return reply
+}
+
+// do is must for the one desk command of an invocation, under the stanza's key. not is what did not happen if the desk refuses, as in
+// "Not closed", or "" if the reason says enough. The answer has no text yet.
+func (cc *commandContext) do(inv invocation, x desk.Command, not string) Answer {
+	return inv.done(cc.must(x, cc.in.Key, inv.attempt(not)))
+}
+
+// try is do for callers who have more to say about a refusal: ok is false then, and answer explains it.
 func (cc *commandContext) try(inv invocation, x desk.Command, not string) (answer Answer, ok bool) {
 	reply, refused := cc.propose(x, cc.in.Key)
 	if refused != nil {
-		return cc.refused(refused, attempt{chat: inv.chat, ticket: inv.ticket, command: inv.row.name, not: not, again: inv.typedArgs()}), false
+		return cc.refused(refused, inv.attempt(not)), false
 	}
-	return Answer{Chat: inv.chat, Ticket: inv.ticket, Command: inv.row.name, Reply: reply}, cc.err == nil
-}
-
-// do is try for a command that is answered with one sentence.
-func (cc *commandContext) do(inv invocation, x desk.Command, not, format string, args ...any) Answer {
-	answer, ok := cc.try(inv, x, not)
-	if ok {
-		answer.Text = fmt.Sprintf(format, args...)
-	}
-	return answer
+	return inv.done(reply), cc.err == nil
 }
 
 // keyFor derives a key from the stanza's own, for one of several desk commands.
@@ -213,7 +225,7 @@ func (cc *commandContext) unreadable(inv invocation) Answer {
 	if inv.ticket != 0 {
 		field = "ticket"
 	}
-	return cc.refused(&desk.Error{Code: desk.NotFound, Field: field}, attempt{chat: inv.chat, ticket: inv.ticket, command: inv.row.name})
+	return cc.refused(&desk.Error{Code: desk.NotFound, Field: field}, inv.attempt(""))
 }
 
 // missing drops the error that says that nothing readable was found.

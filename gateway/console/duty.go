@@ -14,16 +14,12 @@ import (
 )
 
 func practise(cc *commandContext, inv invocation) Answer {
-	answer, ok := cc.try(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Nobody rings")
-	switch {
-	case !ok:
-	case answer.Reply.Value == "exists":
-		answer.Text = fmt.Sprintf("You are practising already, in chat %d. When you have finished, close it with any tag.", answer.Reply.Chat)
-	default:
-		answer.Text = fmt.Sprintf("A pretend patron is ringing for you in chat %d. Take it, answer twice, then close it with any tag. "+
-			"Nobody else sees it, and it isn't counted.", answer.Reply.Chat)
+	answer := cc.do(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Nobody rings")
+	if answer.Reply.Value == "exists" {
+		return answer.says("You are practising already, in chat %d. When you have finished, close it with any tag.", answer.Reply.Chat)
 	}
-	return answer
+	return answer.says("A pretend patron is ringing for you in chat %d. Take it, answer twice, then close it with any tag. "+
+		"Nobody else sees it, and it isn't counted.", answer.Reply.Chat)
 }
 
 var spanFields = only(textField("For how long, such as 2h (empty: no limit)", false))
@@ -40,10 +36,7 @@ func setDuty(on bool) func(*commandContext, invocation) Answer {
 			x.For = d
 		}
 		before, _ := cc.duty()
-		answer, ok := cc.try(inv, x, "Nothing was changed")
-		if !ok {
-			return answer
-		}
+		answer := cc.do(inv, x, "Nothing was changed")
 		state := desk.DutyState(answer.Reply.Value)
 		if state != before {
 			return answer // all of the sender's clients are told their new duty state

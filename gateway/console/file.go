@@ -132,9 +132,8 @@ func (cc *commandContext) shown(text string) string {
 // keepUpload keeps an uploaded file for as long as staff may want to read it where they have mentioned it: in a note or a
 // draft.
 func (cc *commandContext) keepUpload(text string) {
-	if a := cc.attached(text); a != nil && cc.err == nil {
-		// Without this it is kept for a day; that is no reason to refuse the text.
-		_, _ = cc.store.Do(cc.ctx, desk.Request{Actor: cc.in.Actor, Command: &desk.ShareFile{File: a.id}})
+	if a := cc.attached(text); a != nil {
+		cc.aside(&desk.ShareFile{File: a.id}) // without this it is kept for a day; that is no reason to refuse the text
 	}
 }
 
@@ -156,7 +155,7 @@ func showUploadPage(cc *commandContext, inv invocation) Answer {
 	case chat.State != desk.Claimed:
 		refused = &desk.Error{Code: desk.Over, Staff: chat.ClosedBy, At: chat.ClosedAt, Chat: inv.chat}
 	}
-	return cc.refused(refused, attempt{chat: inv.chat, command: inv.row.name})
+	return cc.refused(refused, inv.attempt(""))
 }
 
 // FileRefused says why a file was not sent in a chat, and what helps.

@@ -34,15 +34,11 @@ func setLineMode(cc *commandContext, inv invocation) Answer {
 		}
 		return cc.tell("%s", now).next(other)
 	}
-	answer, ok := cc.try(inv, &desk.SetLineMode{Fixed: fixed}, "Nothing was changed")
-	switch {
-	case !ok:
-	case fixed:
-		answer.Text = fmt.Sprintf("From now on, the chats you take come to %s. Your open chats stay where they are.", cc.lineNames())
-	default:
-		answer.Text = "From now on, each chat you take has its own address. Your open chats stay where they are."
+	answer := cc.do(inv, &desk.SetLineMode{Fixed: fixed}, "Nothing was changed")
+	if fixed {
+		return answer.says("From now on, the chats you take come to %s. Your open chats stay where they are.", cc.lineNames())
 	}
-	return answer
+	return answer.says("From now on, each chat you take has its own address. Your open chats stay where they are.")
 }
 
 // lineNames names the lines as they appear in contact lists.

@@ -46,10 +46,7 @@ func tellWrong(cc *commandContext, inv invocation) Answer {
 	if size := overlong(text); size != "" {
 		return cc.tell("Nobody was told: %s.", size)
 	}
-	answer, ok := cc.try(inv, cc.noteOn(inv, "Told "+name+" what is right: "+right, ""), "Nobody was told")
-	if !ok {
-		return answer
-	}
+	answer := cc.do(inv, cc.noteOn(inv, "Told "+name+" what is right: "+right, ""), "Nobody was told")
 	if _, refused := cc.propose(&desk.SendMessage{To: chat.Owner, Body: text}, cc.keyFor("wrong", chat.Owner)); refused != nil {
 		return cc.refused(refused, attempt{not: "It is noted, but " + name + " wasn't told"})
 	}
@@ -73,7 +70,7 @@ func moveTicket(cc *commandContext, inv invocation) Answer {
 			next(cc.step("Move it", "move", inv.ticket).with("#" + m.dept.ID + " yes"))
 	}
 	x := &desk.AssignTicket{Ticket: inv.ticket, Department: m.dept.ID, Move: true}
-	return cc.do(inv, x, "Not moved", "Ticket %d belongs to %s from now on.", inv.ticket, library)
+	return cc.do(inv, x, "Not moved").says("Ticket %d belongs to %s from now on.", inv.ticket, library)
 }
 
 // readBorders reads the borders around the chats and tickets that a command may be about.

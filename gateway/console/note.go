@@ -36,10 +36,7 @@ func writeNote(cc *commandContext, inv invocation) Answer {
 	if size := overlong(text); size != "" && inv.ticket == 0 {
 		return cc.tell("No note was written: %s. Please split it.", size)
 	}
-	answer, ok := cc.try(inv, cc.noteOn(inv, text, cc.in.Resend), "No note was written")
-	if !ok {
-		return answer
-	}
+	answer := cc.do(inv, cc.noteOn(inv, text, cc.in.Resend), "No note was written")
 	if inv.chat != 0 {
 		cc.keepUpload(text)
 	}
@@ -73,12 +70,9 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 	if len(to) == 0 {
 		return cc.tell("Nobody was asked: none of your colleagues is online.")
 	}
-	answer := Answer{Chat: inv.chat, Ticket: inv.ticket, Command: inv.row.name}
+	answer := inv.done(desk.Reply{})
 	if inv.number() != 0 {
-		var ok bool
-		if answer, ok = cc.try(inv, cc.noteOn(inv, "Asked colleagues: "+question, ""), "Nobody was asked"); !ok {
-			return answer
-		}
+		answer = cc.do(inv, cc.noteOn(inv, "Asked colleagues: "+question, ""), "Nobody was asked")
 	}
 	var asked []string
 	for _, p := range to {
@@ -91,8 +85,7 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 	if len(asked) > 1 {
 		has = "have"
 	}
-	answer.Text = fmt.Sprintf("%s %s your question.", wording.List(asked), has)
-	return answer
+	return answer.says("%s %s your question.", wording.List(asked), has)
 }
 
 // questionID returns the id of a question to a colleague. It says which chat the question is about.

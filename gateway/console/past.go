@@ -112,9 +112,8 @@ func verifyAddress(cc *commandContext, inv invocation) Answer {
 	}
 	reply, err := cc.opts.Codes.SendCode(cc.ctx, cc.in.Actor, inv.chat)
 	if r := refusal(err); r != nil {
-		return cc.refused(r, attempt{chat: inv.chat, command: inv.row.name, not: "No code was sent"})
+		return cc.refused(r, inv.attempt("No code was sent"))
 	}
 	cc.err, cc.proposed = err, true
-	text := fmt.Sprintf("A code is on its way to %s, and %s has been asked to type it in the chat.", inline(chat.Email, 254), patron(chat))
-	return Answer{Chat: inv.chat, Command: inv.row.name, Reply: reply, Text: text}
+	return inv.done(reply).says("A code is on its way to %s, and %s has been asked to type it in the chat.", inline(chat.Email, 254), patron(chat))
 }

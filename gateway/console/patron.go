@@ -16,10 +16,7 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 	if !ok {
 		return cc.tell("How many minutes will you be?").next(cc.ask("Tell the patron", "wait", inv.number(), "MINUTES"))
 	}
-	answer, ok := cc.try(inv, &desk.PromiseWait{Chat: inv.chat, Minutes: n}, "The patron was told nothing")
-	if !ok {
-		return answer
-	}
+	answer := cc.do(inv, &desk.PromiseWait{Chat: inv.chat, Minutes: n}, "The patron was told nothing")
 	chat, _ := cc.chat(inv.chat)
 	if chat == nil {
 		return cc.unreadable(inv)
@@ -54,16 +51,13 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 	if inv.ticket != 0 {
 		x = &desk.SetTicketRequester{Ticket: inv.ticket, Name: name, Email: address}
 	}
-	answer, ok := cc.try(inv, x, "Nothing was changed")
-	switch {
-	case !ok:
-	case name != "":
-		answer.Text = "The name is now " + name + "."
-	default:
-		answer.Text = "The address is now " + address + " (not verified)."
-		if k := answer.Reply.Ticket; k != 0 && inv.chat != 0 {
-			answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, k, cc.ticketAddress(k))
-		}
+	answer := cc.do(inv, x, "Nothing was changed")
+	if name != "" {
+		return answer.says("The name is now %s.", name)
+	}
+	answer.Text = "The address is now " + address + " (not verified)."
+	if k := answer.Reply.Ticket; k != 0 && inv.chat != 0 {
+		answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, k, cc.ticketAddress(k))
 	}
 	return answer
 }
@@ -111,7 +105,7 @@ func (cc *commandContext) setField(inv invocation, field, value string) Answer {
 		how = "is now empty"
 	}
 	x := &desk.TagChat{Chat: inv.chat, Fields: []desk.Field{{Name: f.Name, Value: value}}}
-	return cc.do(inv, x, "Nothing was set", "%s %s.", f.Name, how)
+	return cc.do(inv, x, "Nothing was set").says("%s %s.", f.Name, how)
 }
 
 // fieldNames lists the names of the fields.

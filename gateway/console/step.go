@@ -69,6 +69,12 @@ func (cc *commandContext) example(label, command, words string) Step {
 // noForm stands for the form of a step that can only be typed.
 const noForm = "-"
 
+// says sets the text of an answer.
+func (a Answer) says(format string, args ...any) Answer {
+	a.Text = fmt.Sprintf(format, args...)
+	return a
+}
+
 // next adds steps to an answer.
 func (a Answer) next(steps ...Step) Answer {
 	a.Next = append(a.Next, steps...)

@@ -112,15 +112,11 @@ func addTags(cc *commandContext, inv invocation, g *taggable) Answer {
 	if inv.ticket != 0 {
 		x = &desk.TagTicket{Ticket: inv.ticket, Tags: found.tags}
 	}
-	answer, ok := cc.try(inv, x, "Not tagged")
-	switch {
-	case !ok:
-	case answer.Reply.Seq == 0:
-		answer.Text = fmt.Sprintf("%s is already tagged %s.", wording.Capital(inv.chatOrTicket()), tagWords(found.tags))
-	default:
-		answer.Text = fmt.Sprintf("%s is tagged %s.", wording.Capital(inv.chatOrTicket()), tagWords(found.tags))
+	answer = cc.do(inv, x, "Not tagged")
+	if answer.Reply.Seq == 0 {
+		return answer.says("%s is already tagged %s.", wording.Capital(inv.chatOrTicket()), tagWords(found.tags))
 	}
-	return answer
+	return answer.says("%s is tagged %s.", wording.Capital(inv.chatOrTicket()), tagWords(found.tags))
 }
 
 func removeTag(cc *commandContext, inv invocation, g *taggable) Answer {
@@ -146,7 +142,7 @@ func removeTag(cc *commandContext, inv invocation, g *taggable) Answer {
 	if inv.ticket != 0 {
 		x = &desk.TagTicket{Ticket: inv.ticket, Untag: found.tags}
 	}
-	return cc.do(inv, x, "Nothing was done", "Removed the tag %s from %s.", wording.OneLine(found.tags[0]), inv.chatOrTicket())
+	return cc.do(inv, x, "Nothing was done").says("Removed the tag %s from %s.", wording.OneLine(found.tags[0]), inv.chatOrTicket())
 }
 
 // listTags lists the tags, numbered for one chat or ticket.

@@ -189,16 +189,14 @@ func nameTicket(cc *commandContext, inv invocation) Answer {
 }
 
 func (cc *commandContext) setTicket(inv invocation, field, value string) Answer {
-	var x desk.Command
+	const not = "Nothing was set"
 	switch field {
 	case "subject":
-		x = &desk.SetTicketSubject{Ticket: inv.ticket, Subject: value}
+		return cc.do(inv, &desk.SetTicketSubject{Ticket: inv.ticket, Subject: value}, not).says("Subject of ticket %d is now %s.", inv.ticket, value)
 	case "state":
-		return cc.setTicketState(inv, desk.TicketState(strings.ToLower(value)), "Nothing was set", "State of ticket %d is now %s.", inv.ticket, value)
-	default:
-		return cc.tell("Nothing was set: a ticket's fields are name, email, subject and state.")
+		return cc.setTicketState(inv, desk.TicketState(strings.ToLower(value)), not, "State of ticket %d is now %s.", inv.ticket, value)
 	}
-	return cc.do(inv, x, "Nothing was set", "%s of ticket %d is now %s.", wording.Capital(field), inv.ticket, value)
+	return cc.tell("%s: a ticket's fields are name, email, subject and state.", not)
 }
 
 // claimTicket assigns a ticket to the sender. A bare number only opens it.
@@ -206,11 +204,9 @@ func claimTicket(cc *commandContext, inv invocation) Answer {
 	if inv.bare {
 		return cc.showTicket(inv)
 	}
-	answer := cc.do(inv, &desk.AssignTicket{Ticket: inv.ticket, To: cc.me()}, "Not taken", "Ticket %d is yours.%s", inv.ticket, cc.ticketAddress(inv.ticket))
-	if answer.Refused == nil {
-		answer.Open = inv.ticket
-	}
-	return answer
+	answer := cc.do(inv, &desk.AssignTicket{Ticket: inv.ticket, To: cc.me()}, "Not taken")
+	answer.Open = inv.ticket
+	return answer.says("Ticket %d is yours.%s", inv.ticket, cc.ticketAddress(inv.ticket))
 }
 
 // showTicket shows a ticket at its own address. The sender has seen then what came in.
@@ -277,5 +273,5 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 	case x.To != cc.me():
 		whose = s.public(x.To) + "'s"
 	}
-	return cc.do(inv, x, "Not assigned", "Ticket %d is now %s.", inv.ticket, whose)
+	return cc.do(inv, x, "Not assigned").says("Ticket %d is now %s.", inv.ticket, whose)
 }

@@ -4,7 +4,6 @@ package console
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -18,9 +17,7 @@ func closeTicket(cc *commandContext, inv invocation, g *taggable) Answer {
 		return answer
 	}
 	if len(found.tags) > 0 {
-		if _, refused := cc.propose(&desk.TagTicket{Ticket: inv.ticket, Tags: found.tags}, desk.Key{}); refused != nil {
-			return cc.refused(refused, attempt{ticket: inv.ticket, command: inv.row.name, not: "Not closed"})
-		}
+		cc.must(&desk.TagTicket{Ticket: inv.ticket, Tags: found.tags}, desk.Key{}, inv.attempt("Not closed"))
 	}
 	return cc.setTicketState(inv, desk.TicketClosed, "Not closed", "Ticket %d is closed. It reopens if the patron replies.", inv.ticket)
 }
@@ -35,7 +32,7 @@ func (cc *commandContext) setTicketState(inv invocation, state desk.TicketState,
 		again.Command += inv.typedArgs()
 		return cc.tell("%s yet, because nobody has answered this:\n%s", not, strings.Join(unread, "\n")).next(again)
 	}
-	return cc.do(inv, &desk.SetTicketState{Ticket: inv.ticket, State: state, NoAnswer: true, Seen: seen.Seq}, not, "%s", fmt.Sprintf(format, args...))
+	return cc.do(inv, &desk.SetTicketState{Ticket: inv.ticket, State: state, NoAnswer: true, Seen: seen.Seq}, not).says(format, args...)
 }
 
 // unreadQuestions returns what patrons have written in a ticket that has no answer, if the sender hasn't looked at the ticket since.

@@ -3,7 +3,6 @@
 package console
 
 import (
-	"fmt"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -28,12 +27,9 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 	if why != "" {
 		return cc.unchanged(desk.Invalid, "Nothing was corrected: "+why+" Your draft still has the old text.", "").next(cc.seeDraft())
 	}
-	a, ok := cc.changeDraft(id, p.text)
-	if ok {
-		cc.keepUpload(p.text)
-		a.Text = fmt.Sprintf("Corrected in your draft (line %d), not sent yet.", line)
-	}
-	return a
+	a := cc.changeDraft(id, p.text)
+	cc.keepUpload(p.text)
+	return a.says("Corrected in your draft (line %d), not sent yet.", line)
 }
 
 // retractDraft removes the line of the sender's draft that has one of these ids.
@@ -42,11 +38,8 @@ func (cc *commandContext) retractDraft(ids []string) Answer {
 	if line == 0 {
 		return cc.notInDraft()
 	}
-	a, ok := cc.changeDraft(id, "")
-	if ok {
-		a.Text = fmt.Sprintf("That line is gone, and your draft has %s.", wording.Count(int(a.Reply.Line), "line"))
-	}
-	return a
+	a := cc.changeDraft(id, "")
+	return a.says("That line is gone, and your draft has %s.", wording.Count(int(a.Reply.Line), "line"))
 }
 
 // draftLine finds the line of the sender's draft that a correction or a retraction names. line counts from 1; 0 = there is none.
@@ -60,13 +53,10 @@ func (cc *commandContext) draftLine(ids []string) (id string, line int) {
 	return ids[i], d.LineOf(ids[i]) + 1
 }
 
-func (cc *commandContext) changeDraft(id, text string) (a Answer, ok bool) {
+func (cc *commandContext) changeDraft(id, text string) Answer {
 	ticket := cc.in.Place.Ticket
-	reply, refused := cc.propose(&desk.ChangeDraftLine{Ticket: ticket, ID: id, Text: text}, cc.in.Key)
-	if refused != nil {
-		return cc.refused(refused, attempt{ticket: ticket, not: "Your draft still has the old text"}), false
-	}
-	return Answer{Ticket: ticket, Reply: reply}, true
+	reply := cc.must(&desk.ChangeDraftLine{Ticket: ticket, ID: id, Text: text}, cc.in.Key, attempt{ticket: ticket, not: "Your draft still has the old text"})
+	return Answer{Ticket: ticket, Reply: reply}
 }
 
 // notInDraft answers the change of a message that is no line of the draft: it has been sent, edited on a page, or never was one.

@@ -30,7 +30,7 @@ func delayTicket(cc *commandContext, inv invocation) Answer {
 	}
 	day = rota.OpenDay(*d, get(cc, func(r desk.Reader) []rota.Special { return rota.SpecialOf(r, d.ID) }), day)
 	until := desk.At(time.Date(day.Year(), day.Month(), day.Day(), backAt, 0, 0, 0, today.Location()))
-	return cc.do(inv, &desk.PostponeTicket{Ticket: inv.ticket, Until: until}, "Not put off",
+	return cc.do(inv, &desk.PostponeTicket{Ticket: inv.ticket, Until: until}, "Not put off").says(
 		"Ticket %d comes back on %s, or when the patron writes.", inv.ticket, day.Format("Monday, 2 January"))
 }
 

@@ -113,8 +113,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		}
 		first += ","
 	}
-	answer.Text = fmt.Sprintf("Your e-mail to %s%s%s", recipients(to), first, held)
-	return answer
+	return answer.says("Your e-mail to %s%s%s", recipients(to), first, held)
 }
 
 // showNewer shows what has come into a ticket since the sender began their draft, which waits for another !send.
@@ -201,21 +200,15 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 		remove := entry{label: "Remove the draft's last line: " + quoted(d.Lines[len(d.Lines)-1], 60), run: inv.row.name, value: "draft"}
 		return cc.offer(&numberedList{kind: menuList, chat: inv.ticket, entries: []entry{remove}}, cc.tell("Too late: your e-mail has left. Did you mean your new draft?"))
 	}
-	answer := cc.do(inv, &desk.UndoReply{Ticket: inv.ticket, Entry: held}, "Not stopped", "Your e-mail was not sent. Its text is your draft again.")
-	if answer.Refused != nil {
-		return answer
-	}
-	return answer.next(cc.step("See it", "reply", inv.ticket))
+	answer := cc.do(inv, &desk.UndoReply{Ticket: inv.ticket, Entry: held}, "Not stopped")
+	return answer.says("Your e-mail was not sent. Its text is your draft again.").next(cc.step("See it", "reply", inv.ticket))
 }
 
 // undoDraft removes the draft's last line. The answer shows it, so that nothing typed is lost: it may be a whole mail that was
 // taken back.
 func (cc *commandContext) undoDraft(inv invocation) Answer {
 	_, d := cc.draft(inv.ticket)
-	answer, ok := cc.try(inv, &desk.DiscardDraft{Ticket: inv.ticket, Last: true}, "Nothing to undo")
-	if !ok {
-		return answer
-	}
+	answer := cc.do(inv, &desk.DiscardDraft{Ticket: inv.ticket, Last: true}, "Nothing to undo")
 	answer.Text = fmt.Sprintf("The last line is gone, and your draft has %s.", wording.Count(int(answer.Reply.Line), "line"))
 	if d != nil && len(d.Lines) > 0 {
 		answer.Text += fmt.Sprintf(" It was: «%s»", d.Lines[len(d.Lines)-1])
