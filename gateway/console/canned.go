@@ -11,9 +11,14 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func cannedFields(s *snapshot) []Field {
+func cannedFields(s *formView) []Field {
 	f := Field{Var: varName, Label: "Reply", Type: ListSingle, Required: true}
-	for _, canned := range s.canned {
+	locale := ""
+	if s.chat != nil {
+		locale = s.chat.Locale
+	}
+	all, _ := s.r.CannedFor(s.place.number())
+	for _, canned := range inLanguage(all, locale) {
 		f.Options = append(f.Options, Option{Label: canned.Name + " – " + inline(canned.Text, 80), Value: canned.Name})
 	}
 	return []Field{f}

@@ -74,7 +74,7 @@ const (
 	varField = "field." // and the field's name
 )
 
-func closeFields(s *snapshot) []Field {
+func closeFields(s *formView) []Field {
 	needs := !slices.ContainsFunc(s.formChats, func(chat *desk.Chat) bool {
 		d := s.depts[chat.Department]
 		return len(chat.Tags) > 0 || d != nil && d.Untagged

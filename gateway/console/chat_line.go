@@ -173,7 +173,7 @@ func (cc *commandContext) uploadSteps(chat uint64) []Step {
 	return []Step{cc.step("Send it as a file", "upload", chat)}
 }
 
-func heldFields(s *snapshot) []Field {
+func heldFields(s *formView) []Field {
 	if s.held == nil {
 		return nil
 	}

@@ -130,22 +130,13 @@ func (cc *commandContext) redactLine(inv invocation, line uint64, which string) 
 
 const varLine = "line"
 
-// loadLastLines reads the lines that the form offers.
-func loadLastLines(r desk.Reader, s *snapshot) error {
-	if s.chat == nil {
-		return nil
-	}
-	lines, err := r.Lines(s.chat.Number, s.chat.Lines-min(s.chat.Lines, 200), 0)
-	s.last = lastOf(lines, s.me)
-	return err
-}
-
-func redactFields(s *snapshot) []Field {
+func redactFields(s *formView) []Field {
 	word := textField("Word to remove, or “last” for your last message", true)
 	if s.chat == nil {
 		return []Field{word}
 	}
-	lines := s.last.choices(s.chat, s.public, s.now)
+	recent, _ := s.r.Lines(s.chat.Number, s.chat.Lines-min(s.chat.Lines, 200), 0)
+	lines := lastOf(recent, s.me).choices(s.chat, s.public, s.now)
 	if len(lines) == 0 {
 		return []Field{word}
 	}

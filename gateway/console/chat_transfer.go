@@ -67,7 +67,7 @@ func (cc *commandContext) listRecipients(inv invocation) Answer {
 	return cc.offer(l, cc.tell("Who should get chat %d?", inv.chat)).next(cc.ask("Name somebody", "transfer", inv.chat, "NAME"))
 }
 
-func transferFields(s *snapshot) []Field {
+func transferFields(s *formView) []Field {
 	chat := uint64(0)
 	if len(s.formChats) == 1 {
 		chat = s.formChats[0].Number

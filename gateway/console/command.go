@@ -71,8 +71,7 @@ type command struct {
 	publishes     bool                                    // it may send text to the patron: menus only say how to type it
 
 	// Its form.
-	fields func(s *snapshot) []Field                   // nil: the form is empty
-	load   func(r desk.Reader, s *snapshot) error      // reads what fields needs beside the snapshot
+	fields func(s *formView) []Field                   // nil: the form is empty
 	read   func(inv *invocation, v values) (no string) // turns the answers into arguments, no says what is missing; nil: its text
 
 	run    func(cc *commandContext, inv invocation) Answer // nil: it is about tickets only
@@ -83,7 +82,7 @@ type command struct {
 type ticketCommand struct {
 	help   string // if it differs from that for chats
 	fits   func(ticket *desk.Ticket, me string) bool
-	fields func(s *snapshot) []Field // nil: the same
+	fields func(s *formView) []Field // nil: the same
 	run    func(cc *commandContext, inv invocation) Answer
 }
 

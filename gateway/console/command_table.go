@@ -92,15 +92,6 @@ var commands = []command{
 		intro: "The reply that you choose goes to the patron.",
 		more:  "!c greeting sends it with its gaps filled in, !c greeting show only shows it. If there is nothing to put into a gap and it has no fallback, the reply is not sent.",
 		role:  desk.RoleTrainee, about: aboutEither, resembles: likeCanned, publishes: true, fits: isActive,
-		load: func(r desk.Reader, s *snapshot) (err error) {
-			locale := ""
-			if s.chat != nil {
-				locale = s.chat.Locale
-			}
-			s.canned, err = r.CannedFor(max(s.place.Chat, s.place.Ticket))
-			s.canned = inLanguage(s.canned, locale)
-			return err
-		},
 		fields: cannedFields, read: readOne(varName, "choose a reply"), run: useCanned,
 		ticket: ticketCommand{run: useCanned},
 	},
@@ -108,10 +99,6 @@ var commands = []command{
 		name: "faq", topic: aboutReplies, args: "WORDS|N|N show|N link", label: "Send an FAQ's answer", help: "searches the FAQs, and sends an answer from the list",
 		more: "!faq renew lists what fits, !faq 2 sends the second answer, !faq 2 show only shows it, !faq 2 link sends its address.",
 		role: desk.RoleTrainee, about: aboutEither, resembles: likeFAQ, publishes: true, menu: 16,
-		load: func(r desk.Reader, s *snapshot) (err error) {
-			s.faqs, err = r.FAQsFor(s.place.number())
-			return err
-		},
 		fields: faqFields, read: readFAQ, run: useFAQs,
 		ticket: ticketCommand{run: useFAQs},
 	},
@@ -228,7 +215,7 @@ var commands = []command{
 		name: "redact", topic: aboutChats, args: "WORD|last", label: "Remove text for good", help: "removes a word or a message from a chat for good",
 		more: "It also disappears from the patron's page, the search and the archive. This can't be undone. If somebody has written after you, you are asked which message you mean.",
 		role: desk.RoleTrainee, about: aboutChat, resembles: likeWord, needsArgs: true, fits: takesPart,
-		load: loadLastLines, fields: redactFields, read: readRedact, run: redactChat,
+		fields: redactFields, read: readRedact, run: redactChat,
 	},
 	{
 		name: "undo", topic: aboutChats, label: "Undo", help: "undoes your last tag, release or close within a minute",
@@ -263,7 +250,7 @@ var commands = []command{
 		intro: "Choose what it was about.",
 		more:  "!tag renew, print or !tag 1 3 with the numbers of !tags. Closed chats can be tagged, too.",
 		role:  desk.RoleTrainee, about: aboutChat, resembles: likeTags, fits: takesPart, menu: 7, read: readTags, run: tagging(addTags),
-		fields: func(s *snapshot) []Field { return []Field{s.tagField(true)} },
+		fields: func(s *formView) []Field { return []Field{s.tagField(true)} },
 		ticket: ticketCommand{help: "tags a ticket; the first letters of a tag are enough", fields: ticketTagFields, run: tagging(addTags)},
 	},
 	{
@@ -287,7 +274,7 @@ var commands = []command{
 	{
 		name: "ticket", topic: aboutMail, args: "[DEPARTMENT] [ADDRESS] [SUBJECT]", label: "Make a ticket", help: "turns a chat into a ticket, to answer by e-mail",
 		more: "The patron is asked for an e-mail address if there is none. For example !ticket renewing from abroad. A chat has one ticket; repeat the command to change its subject. To start one without a chat, send the bot: ticket digital ana@example.org SUBJECT. In a chat, write a department with #: !ticket #digital renewing from abroad.",
-		role: desk.RoleOperator, about: aboutEither, resembles: likeTicket, fits: takesPart, menu: 15, load: loadQuestion, fields: ticketFields, read: readTicketForm, run: makeTicket,
+		role: desk.RoleOperator, about: aboutEither, resembles: likeTicket, fits: takesPart, menu: 15, fields: ticketFields, read: readTicketForm, run: makeTicket,
 		ticket: ticketCommand{help: "shows which ticket this is, or sets its subject", fields: only(textField("Subject", true)), run: nameTicket},
 	},
 	{
@@ -386,14 +373,14 @@ var commands = []command{
 		name: "handover", topic: aboutColleagues, args: "WHO", label: "Hand over all chats", help: "offers all your chats to a colleague",
 		more: "Each stays yours until they accept it. You keep your tickets; to pass one on, use assign.",
 		role: desk.RoleTrainee, resembles: likeRecipient, needsArgs: true, read: readOne(varTo, "choose who gets it"), run: handOver,
-		fields: func(s *snapshot) []Field {
+		fields: func(s *formView) []Field {
 			return []Field{{Var: varTo, Label: "To", Type: ListSingle, Required: true, Options: s.connected(desk.Border{})}}
 		},
 	},
 	{
 		name: "swap", topic: aboutShifts, args: "[NUMBER WHO|WHO|yes|no]", label: "Swap shifts", help: "lists your next shifts, and asks a colleague to take one or to swap",
 		more: "swap lists your shifts; swap 1 ben asks Ben to take the first. swap ben lists his shifts below yours, and swap 1 4 asks him to swap these two. Your colleague replies swap yes or swap no; until then nothing changes.",
-		role: desk.RoleTrainee, resembles: likeNumber, fields: swapFields, load: loadTurns, read: readSwap, run: swapShift,
+		role: desk.RoleTrainee, resembles: likeNumber, fields: swapFields, read: readSwap, run: swapShift,
 	},
 	{
 		name: "mode", topic: aboutShifts, args: "[lines|chats]", label: "Fixed lines for my chats",

@@ -30,12 +30,8 @@ func (t departmentTurn) String() string {
 
 // turnsOf lists somebody's next shifts in the reader's departments.
 func (s *snapshot) turnsOf(r desk.Reader, account string) ([]departmentTurn, error) {
-	me, err := r.StaffMember(s.me)
-	if err != nil {
-		return nil, err
-	}
 	var out []departmentTurn
-	for _, id := range me.Departments {
+	for _, id := range s.served {
 		calendar, err := r.Calendar(id)
 		if err != nil {
 			return nil, err
@@ -52,11 +48,8 @@ func (s *snapshot) turnsOf(r desk.Reader, account string) ([]departmentTurn, err
 	return out[:min(len(out), maxTurns)], nil
 }
 
-// loadTurns reads what the form offers: the reader's shifts, and those that colleagues ask them to take.
-func loadTurns(r desk.Reader, s *snapshot) (err error) {
-	s.asked = s.askedOf(r)
-	s.turns, err = s.turnsOf(r, s.me)
-	return err
+func (cc *commandContext) turns(s *snapshot, account string) []departmentTurn {
+	return read(cc, func(r desk.Reader) ([]departmentTurn, error) { return s.turnsOf(r, account) })
 }
 
 // askedOf lists the shifts that colleagues ask the reader to take.
@@ -64,13 +57,14 @@ func (s *snapshot) askedOf(r desk.Reader) []*desk.ShiftOffer {
 	return slices.DeleteFunc(r.ShiftOffers(s.now), func(o *desk.ShiftOffer) bool { return o.To != s.me })
 }
 
-func swapFields(s *snapshot) []Field {
+func swapFields(s *formView) []Field {
 	what := Field{Var: varText, Label: "Shift", Type: ListSingle, Required: true}
-	for i, o := range s.asked {
+	for i, o := range s.askedOf(s.r) {
 		text := s.asks(o)
 		what.Options = append(what.Options, Option{Label: "Agree: " + text, Value: fmt.Sprint("yes ", i+1)}, Option{Label: "Decline: " + text, Value: fmt.Sprint("no ", i+1)})
 	}
-	for _, t := range s.turns {
+	turns, _ := s.turnsOf(s.r, s.me)
+	for _, t := range turns {
 		what.Options = append(what.Options, Option{Label: t.String(), Value: t.key()})
 	}
 	who := Field{Var: varTo, Label: "Who should take it?", Type: ListSingle}
@@ -100,7 +94,7 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 	case strings.Contains(more, "/") && slices.Contains([]string{"yes", "no", "withdraw"}, word): // out of a form
 		return cc.answerOffer(s, word, more)
 	case word == "yes" || word == "no":
-		return cc.answerSwap(s, word == "yes", more)
+		return cc.answerSwap(s, word, more)
 	case isNumber:
 		l := cc.listOf(turnList, n)
 		if l == nil {
@@ -120,34 +114,19 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 // listTurns lists the sender's next shifts, those of a colleague if one is named, and open requests to the sender.
 func (cc *commandContext) listTurns(s *snapshot, colleague string) Answer {
 	l := &numberedList{kind: turnList}
-	var asked []string
-	add := func(turns []departmentTurn, whose string) {
-		for _, t := range turns {
+	add := func(account, whose string) {
+		for _, t := range cc.turns(s, account) {
 			say := fmt.Sprintf("To give it away, reply: swap %d NAME.", len(l.entries)+1)
 			l.entries = append(l.entries, entry{label: whose + t.String(), value: t.key(), say: say})
 		}
 	}
-	cc.view(func(r desk.Reader) error {
-		own, err := s.turnsOf(r, s.me)
-		if err != nil {
-			return err
-		}
-		add(own, "")
-		if colleague != "" {
-			theirs, err := s.turnsOf(r, colleague)
-			if err != nil {
-				return err
-			}
-			add(theirs, s.public(colleague)+": ")
-		}
-		for _, o := range s.askedOf(r) {
-			asked = append(asked, s.asks(o))
-		}
-		return nil
-	})
+	add(s.me, "")
+	if colleague != "" {
+		add(colleague, s.public(colleague)+": ")
+	}
 	out := ""
-	for i, text := range asked {
-		out += fmt.Sprintf("%s To agree, reply: swap yes %d. Otherwise: swap no %d.\n", text, i+1, i+1)
+	for i, o := range get(cc, s.askedOf) {
+		out += fmt.Sprintf("%s To agree, reply: swap yes %d. Otherwise: swap no %d.\n", s.asks(o), i+1, i+1)
 	}
 	switch {
 	case len(l.entries) == 0:
@@ -163,7 +142,7 @@ func (cc *commandContext) listTurns(s *snapshot, colleague string) Answer {
 func (cc *commandContext) findTurn(s *snapshot, key string) departmentTurn {
 	_, turn, _ := strings.Cut(key, "/")
 	account, _, _ := strings.Cut(turn, "/")
-	for _, t := range read(cc, func(r desk.Reader) ([]departmentTurn, error) { return s.turnsOf(r, account) }) {
+	for _, t := range cc.turns(s, account) {
 		if t.key() == key {
 			return t
 		}
@@ -210,8 +189,8 @@ func (cc *commandContext) askForSwap(s *snapshot, key, with string) Answer {
 	return cc.changeRota(s, x, fmt.Sprintf("You have asked %s %s. Nothing changes until they agree.", s.public(x.Offer.To), what))
 }
 
-// answerSwap accepts or declines a colleague's request. Without a number it answers the only one.
-func (cc *commandContext) answerSwap(s *snapshot, yes bool, which string) Answer {
+// answerSwap says "yes" or "no" to a colleague's request. Without a number it answers the only one.
+func (cc *commandContext) answerSwap(s *snapshot, word, which string) Answer {
 	offers := get(cc, s.askedOf)
 	which, _ = token(which)
 	n, isNumber := number(plainWord(which))
@@ -224,10 +203,6 @@ func (cc *commandContext) answerSwap(s *snapshot, yes bool, which string) Answer
 		return cc.tell("There is no request %d.", n).next(cc.step("See what you are asked", "swap", 0))
 	case !isNumber:
 		n = 1
-	}
-	word := "no"
-	if yes {
-		word = "yes"
 	}
 	return cc.replyToOffer(s, offers[n-1], word)
 }

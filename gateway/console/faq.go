@@ -26,12 +26,13 @@ const (
 const varLink = "link"
 
 // faqFields asks for search words, and at a chat or a ticket also for an FAQ to use.
-func faqFields(s *snapshot) []Field {
+func faqFields(s *formView) []Field {
 	if s.place.bot() {
 		return []Field{textField("Words", true)}
 	}
 	f := Field{Var: varName, Label: "FAQ to send", Type: ListSingle}
-	for _, q := range s.faqs {
+	all, _ := s.r.FAQsFor(s.place.number())
+	for _, q := range all {
 		if q.State == desk.FAQPublished && len(f.Options) < maxOptions {
 			f.Options = append(f.Options, Option{Label: inline(q.Question, 160), Value: q.Slug})
 		}

@@ -98,8 +98,8 @@ func textField(label string, required bool) Field {
 }
 
 // only returns the fields function of a form that is always the same.
-func only(fields ...Field) func(*snapshot) []Field {
-	return func(*snapshot) []Field { return fields }
+func only(fields ...Field) func(*formView) []Field {
+	return func(*formView) []Field { return fields }
 }
 
 func options(names ...string) []Option {

@@ -22,6 +22,16 @@ type Form struct {
 	Fields       []Field
 }
 
+// formView is what the fields of a form are made from.
+type formView struct {
+	*snapshot
+	r desk.Reader // for what the snapshot lacks; what the sender may not read is left out of the form
+
+	// The chats and tickets that the form may be about.
+	formChats   []*desk.Chat
+	formTickets []*desk.Ticket
+}
+
 // Commands lists the commands that the actor can use at a place now, in the order of the table.
 func (c *Console) Commands(ctx context.Context, actor desk.Actor, place Place) []CommandInfo {
 	cc := c.context(ctx, Input{Actor: actor, Place: place})
@@ -42,18 +52,13 @@ func (c *Console) Commands(ctx context.Context, actor desk.Actor, place Place) [
 // code NotFound.
 func (c *Console) Form(ctx context.Context, actor desk.Actor, place Place, name string) (Form, error) {
 	cc := c.context(ctx, Input{Actor: actor, Place: place})
-	s := cc.snapshot()
+	s := &formView{snapshot: cc.snapshot()}
 	row := cc.grammar.row(name)
 	switch {
 	case cc.err != nil:
 		return Form{}, cc.err
 	case row == nil || !s.offers(row):
 		return Form{}, &desk.Error{Code: desk.NotFound, Field: "command"}
-	}
-	if row.load != nil {
-		if cc.view(func(r desk.Reader) error { return missing(row.load(r, s)) }); cc.err != nil {
-			return Form{}, cc.err
-		}
 	}
 	f := Form{Title: row.label, Instructions: cmp.Or(row.intro, wording.Capital(row.help)+".")}
 	switch {
@@ -70,16 +75,23 @@ func (c *Console) Form(ctx context.Context, actor desk.Actor, place Place, name 
 		fields = row.ticket.fields
 	}
 	if fields != nil {
-		f.Fields = append(f.Fields, fields(s)...)
+		cc.view(func(r desk.Reader) error {
+			s.r = r
+			f.Fields = append(f.Fields, fields(s)...)
+			return nil
+		})
+	}
+	if cc.err != nil {
+		return Form{}, cc.err
 	}
 	return f, nil
 }
 
 // aboutTickets reports whether a form is only about tickets.
-func (s *snapshot) aboutTickets() bool { return len(s.formChats) == 0 && len(s.formTickets) > 0 }
+func (s *formView) aboutTickets() bool { return len(s.formChats) == 0 && len(s.formTickets) > 0 }
 
 // chatField asks which chat or ticket a command at the bot is about.
-func (s *snapshot) chatField(row *command) Field {
+func (s *formView) chatField(row *command) Field {
 	f := Field{Var: varChat, Label: "Chat", Type: ListSingle, Required: true}
 	switch {
 	case row.run == nil:

@@ -140,7 +140,7 @@ func setScale(cc *commandContext, inv invocation) Answer {
 	return cc.tell("Nothing was changed: %s doesn't record the READ scale. For that it needs a closing field called read.", departmentName(d, d.ID))
 }
 
-func setFields(s *snapshot) []Field {
+func setFields(s *formView) []Field {
 	names := []string{"name", "email"}
 	if s.aboutTickets() {
 		names = append(names, "subject", "state")

@@ -16,6 +16,7 @@ type snapshot struct {
 	place  Place
 	now    desk.Time
 	role   desk.Role
+	served []string          // the sender's departments
 	names  map[string]string // public names of colleagues
 	staff  []*desk.Staff     // those who may work at the desk
 	status map[string]desk.StaffStatus
@@ -32,18 +33,6 @@ type snapshot struct {
 	chat   *desk.Chat     // the place's; nil elsewhere, or if it may not be read
 	ticket *desk.Ticket   // the place's; nil elsewhere, or if it may not be read
 	held   *desk.HeldText // the text held back at this place, or nil
-
-	// For a form: the chats and tickets that it may be about, and what it offers.
-	formChats   []*desk.Chat
-	formTickets []*desk.Ticket
-	faqs        []*desk.FAQ
-	canned      []*desk.Canned
-	turns       []departmentTurn   // the sender's next shifts
-	asked       []*desk.ShiftOffer // shifts that the sender is asked to take
-	last        lastLines
-	question    string   // of the place's chat
-	served      []string // the sender's departments
-	answers     bool     // new tickets can be answered at once
 }
 
 // snapshot reads the sender's snapshot. It is empty if that fails.

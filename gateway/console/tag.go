@@ -196,7 +196,7 @@ func readTags(inv *invocation, v values) string {
 }
 
 // taggables returns the chats, or else the tickets, that the form may be about.
-func (s *snapshot) taggables() (out []taggable) {
+func (s *formView) taggables() (out []taggable) {
 	add := func(department string, on []string) {
 		g := taggable{on: on}
 		if d := s.depts[department]; d != nil {
@@ -216,7 +216,7 @@ func (s *snapshot) taggables() (out []taggable) {
 }
 
 // tagField returns a field for tags: those of the departments of the chats or tickets that the form may be about.
-func (s *snapshot) tagField(required bool) Field {
+func (s *formView) tagField(required bool) Field {
 	var names []string
 	for _, g := range s.taggables() {
 		if len(g.tags) == 0 {
@@ -231,10 +231,10 @@ func (s *snapshot) tagField(required bool) Field {
 	return Field{Var: varTags, Label: label, Type: ListMulti, Options: tagOptions(names), Required: required}
 }
 
-func ticketTagFields(s *snapshot) []Field { return []Field{s.tagField(false)} }
+func ticketTagFields(s *formView) []Field { return []Field{s.tagField(false)} }
 
 // untagFields offers the tags that the chats or tickets have.
-func untagFields(s *snapshot) []Field {
+func untagFields(s *formView) []Field {
 	var names []string
 	for _, g := range s.taggables() {
 		names = append(names, g.on...)

@@ -16,17 +16,24 @@ func isUnassigned(ticket *desk.Ticket, _ string) bool { return ticket.Assignee =
 func isAssignee(ticket *desk.Ticket, me string) bool  { return ticket.Assignee == me }
 func isOpen(ticket *desk.Ticket, _ string) bool       { return ticket.State != desk.TicketClosed }
 
-const varAddress = "address"
-
 const (
-	varWhose  = "whose"
-	varAnswer = "answer"
+	varAddress = "address"
+	varWhose   = "whose"
+	varAnswer  = "answer"
 )
 
 // ticketFields asks what a new ticket needs, and fills in what the desk knows; at the bot the ticket comes from no chat.
-func ticketFields(s *snapshot) []Field {
+func ticketFields(s *formView) []Field {
 	f := Field{Var: varTo, Label: "Department", Type: ListSingle, Required: s.place.bot()}
-	for _, v := range s.views {
+	views, answers := s.views, s.r.AnswersNewTickets()
+	if s.chat != nil {
+		partner, home := s.r.IsPartner(s.chat.Department), s.r.LibraryOf(s.chat.Department)
+		answers = answers && !partner // the ticket goes to the patron's own library, which answers it
+		views = slices.DeleteFunc(views, func(v desk.DepartmentView) bool {
+			return home != nil && v.ID != s.chat.Department && (partner || !slices.Contains(home.Departments, v.ID))
+		})
+	}
+	for _, v := range views {
 		f.Options = append(f.Options, Option{Label: wording.OneLine(v.Name), Value: v.ID})
 	}
 	address, subject := Field{Var: varAddress, Label: "E-mail address of the patron", Type: TextSingle}, textField("Subject", s.place.bot())
@@ -36,13 +43,13 @@ func ticketFields(s *snapshot) []Field {
 		if s.chat.Email != "" {
 			address.Values = []string{s.chat.Email}
 		}
-		if s.question != "" {
-			subject.Values = []string{wording.FirstWords(s.question, maxTicketSubject)}
+		if l, err := s.r.Line(s.chat.Number, 1); err == nil && wording.OneLine(l.Text) != "" {
+			subject.Values = []string{wording.FirstWords(wording.OneLine(l.Text), maxTicketSubject)}
 		}
 	case len(s.served) > 0:
 		f.Values = s.served[:1]
 	}
-	if !s.answers {
+	if !answers {
 		return []Field{f, address, subject}
 	}
 	whose := Field{Var: varWhose, Label: "Who looks after it", Type: ListSingle, Required: true, Values: []string{string(desk.ForMaker)}, Options: []Option{
@@ -53,24 +60,6 @@ func ticketFields(s *snapshot) []Field {
 
 // maxTicketSubject is how much of a question becomes a subject.
 const maxTicketSubject = 80
-
-// loadQuestion reads what a ticket's form is filled in with: the chat's question.
-func loadQuestion(r desk.Reader, s *snapshot) (err error) {
-	if s.answers = r.AnswersNewTickets(); s.chat == nil {
-		return nil
-	}
-	partner := r.IsPartner(s.chat.Department)
-	home := r.LibraryOf(s.chat.Department)
-	s.answers = s.answers && !partner // the ticket goes to the patron's own library, which answers it
-	s.views = slices.DeleteFunc(s.views, func(v desk.DepartmentView) bool {
-		return home != nil && v.ID != s.chat.Department && (partner || !slices.Contains(home.Departments, v.ID))
-	})
-	l, err := r.Line(s.chat.Number, 1)
-	if err == nil {
-		s.question = wording.OneLine(l.Text)
-	}
-	return err
-}
 
 // readTicketForm turns the answers into the command's arguments.
 func readTicketForm(inv *invocation, v values) string {
@@ -226,7 +215,7 @@ func (cc *commandContext) showTicket(inv invocation) Answer {
 }
 
 // assignFields offers every colleague who answers tickets, connected or not, and every department, but for strangers to the ticket's library.
-func assignFields(s *snapshot) []Field {
+func assignFields(s *formView) []Field {
 	f := Field{Var: varTo, Label: "To", Type: ListSingle, Required: true}
 	var b desk.Border
 	if s.ticket != nil {
