@@ -63,7 +63,6 @@ type command struct {
 	implied   func(chat *desk.Chat, me string) bool        // nil: none
 	noneFits  func(cc *commandContext, s *snapshot) Answer // the answer if none is implied; nil: a general sentence
 	sendsHeld bool                                         // in a chat it is offered only while a text is held
-	byNumber  bool                                         // at the bot, a number alone means this command
 
 	// Its rank in the menu of a chat or ticket, and in that of the bot; 0: it isn't in the menu.
 	menu, botMenu int

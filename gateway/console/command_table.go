@@ -14,7 +14,7 @@ var commands = []command{
 	{
 		name: "take", node: "claim", topic: aboutChats, label: "Take a chat", help: "takes a waiting or missed chat",
 		more: "take alone takes the waiting chat, if there is only one. You can also just send the bot the number: 42",
-		role: desk.RoleTrainee, about: aboutChat, number: anyNumber, byNumber: true, resembles: likeNumber,
+		role: desk.RoleTrainee, about: aboutChat, number: anyNumber, resembles: likeNumber,
 		fits: canClaim, implied: isWaiting, noneFits: (*commandContext).nobodyWaits, menu: 3, botMenu: 2, botEntries: newestWork, run: claimChat,
 		ticket: ticketCommand{help: "takes a ticket", fits: isUnassigned, run: claimTicket},
 	},

@@ -31,16 +31,26 @@ type Options struct {
 }
 
 // Console turns what staff type into commands. Its methods may be called concurrently.
-type Console struct{ services }
+type Console struct {
+	store   desk.Store
+	clock   func() desk.Time
+	opts    Options
+	grammar *grammar
+	shared  *grammar // of desks that several libraries share
+	lists   *lru.Cache[listKey, *numberedList]
+	// noted has who has read what since when, so that reading the same again costs no command. The desk itself makes sure that there is no
+	// second entry.
+	noted *lru.Cache[string, desk.Time]
+}
 
 // New creates a console on a store. now is the clock for ages and times in texts.
 func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	lists, _ := lru.New[listKey, *numberedList](maxLists) // it fails only without a size
 	noted, _ := lru.New[string, desk.Time](maxNoted)
-	return &Console{services{
+	return &Console{
 		store: store, clock: now, opts: opts, lists: lists, noted: noted,
 		grammar: newGrammar(commands, reservedWords), shared: newGrammar(slices.Concat(commands, libraryCommands()), reservedWords),
-	}}
+	}
 }
 
 // ForPages returns the same console for the staff pages. Its answers name no XMPP addresses, which only help in a chat program.

@@ -10,8 +10,6 @@ import (
 	"fmt"
 	"time"
 
-	lru "github.com/hashicorp/golang-lru/v2"
-
 	"refdesk/cluster/desk"
 )
 
@@ -23,7 +21,7 @@ const liveFor = 60 * time.Second
 // It keeps the first error. After that, reads and proposals do nothing and return zero values, and finish returns the error
 // instead of the answer, so that commands needn't pass errors on. The same goes for a refusal by the desk, see must.
 type commandContext struct {
-	*services
+	*Console
 	ctx context.Context
 	in  Input
 	now desk.Time // the front end's clock; the leader's stamp once a command was done
@@ -32,26 +30,13 @@ type commandContext struct {
 	proposed bool    // the desk has accepted a command
 	failed   attempt // what the desk has refused, if that is what err says
 
-	grammar *grammar // the one of services that this desk has
+	grammar *grammar // the one of the console that this desk has
 }
 
-// services is what all commandContexts share.
-type services struct {
-	store   desk.Store
-	clock   func() desk.Time
-	opts    Options
-	grammar *grammar
-	shared  *grammar // of desks that several libraries share
-	lists   *lru.Cache[listKey, *numberedList]
-	// noted has who has read what since when, so that reading the same again costs no command. The desk itself makes sure that there is no
-	// second entry.
-	noted *lru.Cache[string, desk.Time]
-}
-
-func (s *services) context(ctx context.Context, in Input) *commandContext {
-	cc := &commandContext{services: s, ctx: ctx, in: in, now: s.clock(), grammar: s.grammar}
-	if s.store != nil && get(cc, desk.Reader.HasLibraries) {
-		cc.grammar = s.shared
+func (c *Console) context(ctx context.Context, in Input) *commandContext {
+	cc := &commandContext{Console: c, ctx: ctx, in: in, now: c.clock(), grammar: c.grammar}
+	if c.store != nil && get(cc, desk.Reader.HasLibraries) {
+		cc.grammar = c.shared
 	}
 	return cc
 }

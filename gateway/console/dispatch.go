@@ -17,18 +17,17 @@ func (cc *commandContext) dispatch(p parsed) Answer {
 		return cc.refuseLines(p.row, below)
 	}
 	inv := invocation{row: p.row, chat: p.chat, rest: p.rest, force: p.row.forces(), bare: p.bare}
-	why := cc.findSubject(&inv)
-	if why == "" {
-		why = cc.resolveNumber(&inv)
-	}
-	if why != "" {
+	if why := cc.findSubject(&inv); why != "" {
 		return cc.tell("Nothing was done: %s", why)
 	}
 	return cc.runOrAsk(inv)
 }
 
-// runOrAsk runs a command, or asks which chat it is about.
+// runOrAsk runs a command on the chat or ticket with its number, or asks which one it is about.
 func (cc *commandContext) runOrAsk(inv invocation) Answer {
+	if why := cc.resolveNumber(&inv); why != "" {
+		return cc.tell("Nothing was done: %s", why)
+	}
 	if inv.number() == 0 && inv.row.about == aboutChat {
 		return cc.askWhich(inv)
 	}
@@ -48,12 +47,9 @@ func secondLine(body string) string {
 // refuseLines refuses a command that is followed by further lines. What reads as text is held; a second command is not.
 func (cc *commandContext) refuseLines(row *command, below string) Answer {
 	word := cc.word(row.name, 0)
-	if cc.atBot() {
-		return cc.tell("Nothing was done: %s takes a single line. Please send each command as a separate message.", word)
-	}
 	p := cc.disambiguate(cc.grammar.parse(below, false, false))
 	switch {
-	case p.kind != isText:
+	case cc.atBot() || p.kind != isText:
 		return cc.tell("Nothing was done: %s takes a single line. Please send each command as a separate message.", word)
 	case cc.in.Place.Ticket != 0:
 		a := cc.tell("Nothing was done: %s takes a single line. The text below it was not added to the draft.", word)

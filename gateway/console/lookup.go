@@ -49,18 +49,16 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 	if cc.err != nil {
 		return Answer{}
 	}
-	found, total, trouble, err := cc.lookUp(cc.ctx, cc.in.Actor, text)
-	if refused := refusal(err); refused != nil {
+	found, total, trouble, err := cc.LookUp(cc.ctx, cc.in.Actor, text)
+	switch refused := refusal(err); {
+	case refused != nil:
 		return cc.refused(refused, attempt{not: "Nobody was looked up"})
-	}
-	if err != nil {
+	case err != nil:
 		cc.err = err
 		return Answer{}
-	}
-	if trouble != "" {
+	case trouble != "":
 		return cc.tell("%s", trouble)
-	}
-	if len(found) == 0 {
+	case len(found) == 0:
 		return cc.tell("Nobody in the patron directory matches «%s».", wording.Cut(text, 100))
 	}
 	return cc.listPatrons(inv, chat, found, total)
@@ -80,11 +78,6 @@ func (cc *commandContext) subjectOfLookup(inv *invocation) (chat *desk.Chat, nam
 	return nil, name
 }
 
-// LookUp finds patrons in the directory: those that match best, and how many do. Trouble says in a sentence why nobody could be looked up.
-func (c *Console) LookUp(ctx context.Context, actor desk.Actor, text string) (found []desk.Patron, total int, trouble string, err error) {
-	return c.lookUp(ctx, actor, text)
-}
-
 // CanLookUp reports whether there is a patron directory in which somebody can look people up.
 func (c *Console) CanLookUp(ctx context.Context, actor desk.Actor) bool {
 	if c.opts.Directory == nil {
@@ -94,17 +87,18 @@ func (c *Console) CanLookUp(ctx context.Context, actor desk.Actor) bool {
 	return !errors.Is(err, &desk.Error{Code: desk.NotFound}) && !errors.Is(err, &desk.Error{Code: desk.NotAllowed})
 }
 
-// lookUp never waits for the directory: people repeat a look-up by themselves.
-func (s *services) lookUp(ctx context.Context, actor desk.Actor, text string) (found []desk.Patron, total int, trouble string, err error) {
+// LookUp finds patrons in the directory: those that match best, and how many do. Trouble says in a sentence why nobody could be looked up.
+// It never waits for the directory: people repeat a look-up by themselves.
+func (c *Console) LookUp(ctx context.Context, actor desk.Actor, text string) (found []desk.Patron, total int, trouble string, err error) {
 	const none = "This desk has no patron directory yet. A lead or an admin can import one."
-	if s.opts.Directory == nil {
+	if c.opts.Directory == nil {
 		return nil, 0, none, nil
 	}
-	found, total, err = s.opts.Directory.LookUp(ctx, actor, text)
+	found, total, err = c.opts.Directory.LookUp(ctx, actor, text)
 	refused := (*desk.Error)(nil)
 	switch {
 	case err == nil && total > 0:
-		_ = s.NoteRead(ctx, actor, desk.AuditDirectory, 0) // people can look up without a majority, too
+		_ = c.NoteRead(ctx, actor, desk.AuditDirectory, 0) // people can look up without a majority, too
 		return found, total, "", nil
 	case err == nil, ctx.Err() != nil, errors.Is(err, &desk.Error{Code: desk.NotAllowed}):
 		return found, total, "", err

@@ -105,8 +105,5 @@ func (cc *commandContext) runEntry(l *numberedList, e entry, items []string) Ans
 	if e.about != 0 || row.about == aboutDesk {
 		inv.chat = e.about
 	}
-	if why := cc.resolveNumber(&inv); why != "" {
-		return cc.tell("Nothing was done: %s", why)
-	}
 	return cc.runOrAsk(inv)
 }

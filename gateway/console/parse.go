@@ -58,30 +58,25 @@ type parsed struct {
 type grammar struct {
 	table    []command
 	words    map[string]*command
-	reserved map[string]bool // words of future commands
-	byNumber *command        // what a lone number does at the bot
+	reserved []string // words of future commands
 }
 
 func newGrammar(table []command, reserved []string) *grammar {
-	g := &grammar{table: slices.Clone(table), words: map[string]*command{}, reserved: map[string]bool{}}
+	g := &grammar{table: slices.Clone(table), words: map[string]*command{}, reserved: reserved}
 	for i := range g.table {
 		row := &g.table[i]
 		g.words[row.name], g.words[row.id()] = row, row
 		for _, a := range row.aliases {
 			g.words[a] = row
 		}
-		if row.byNumber {
-			g.byNumber = row
-		}
-	}
-	for _, w := range reserved {
-		g.reserved[w] = true
 	}
 	return g
 }
 
 // known reports whether a word is a command or reserved for one.
-func (g *grammar) known(word string) bool { return g.words[word] != nil || g.reserved[word] }
+func (g *grammar) known(word string) bool {
+	return g.words[word] != nil || slices.Contains(g.reserved, word)
+}
 
 // parse parses a body. It reads no state: what depends on it comes back as isAmbiguous.
 func (g *grammar) parse(body string, bot, reply bool) parsed {
@@ -162,7 +157,7 @@ func (g *grammar) atBot(seen string) parsed {
 	row := g.words[strings.TrimLeft(plainWord(next), "!")]
 	switch {
 	case rest == "":
-		return parsed{kind: isCommand, row: g.byNumber, chat: uint64(n), bare: true}
+		return parsed{kind: isCommand, row: g.words["take"], chat: uint64(n), bare: true}
 	case row != nil:
 		return parsed{kind: isCommand, row: row, rest: more, chat: uint64(n)}
 	}
@@ -198,7 +193,7 @@ func (g *grammar) plain(body, seen string, reply bool) parsed {
 		return ambiguous(g.words[bare], bare, rest)
 	case under != bare && g.words[under] != nil: // "1note", ".close"
 		return ambiguous(g.words[under], under, rest)
-	case under != bare && g.reserved[under]:
+	case under != bare && slices.Contains(g.reserved, under):
 		return parsed{kind: isHeld, text: body, why: whyUnmarked, word: under}
 	case row != nil && !row.startsSentence(word, rest):
 		p := ambiguous(row, row.name, rest)

@@ -18,16 +18,16 @@ const maxNoted = 4096
 
 // NoteRead records in the audit log that a member of staff reads something: desk.AuditChat, desk.AuditTicket or desk.AuditDirectory. The desk
 // leaves out what is their own.
-func (s *services) NoteRead(ctx context.Context, actor desk.Actor, kind string, number uint64) error {
-	key, now := fmt.Sprint(actor.ID, " ", kind, " ", number), s.clock()
-	if at, ok := s.noted.Get(key); ok && now.Sub(at) < desk.ReadAgain {
+func (c *Console) NoteRead(ctx context.Context, actor desk.Actor, kind string, number uint64) error {
+	key, now := fmt.Sprint(actor.ID, " ", kind, " ", number), c.clock()
+	if at, ok := c.noted.Get(key); ok && now.Sub(at) < desk.ReadAgain {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, noteWithin)
 	defer cancel()
-	_, err := s.store.Do(ctx, desk.Request{Actor: actor, Command: &desk.NoteAccess{What: desk.AuditRead, Of: kind, Ref: number}})
+	_, err := c.store.Do(ctx, desk.Request{Actor: actor, Command: &desk.NoteAccess{What: desk.AuditRead, Of: kind, Ref: number}})
 	if err == nil {
-		s.noted.Add(key, now)
+		c.noted.Add(key, now)
 	}
 	return err
 }

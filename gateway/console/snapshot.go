@@ -47,27 +47,18 @@ func (cc *commandContext) snapshot() *snapshot {
 // offers reads what is needed to decide which commands are offered at a place. In a chat or a ticket that is little: pages ask
 // after each line.
 func (cc *commandContext) offers() *snapshot {
-	if cc.in.Place.bot() {
+	if cc.atBot() {
 		return cc.snapshot()
 	}
 	s := &snapshot{me: cc.me(), place: cc.in.Place, now: cc.now}
-	cc.view(func(r desk.Reader) error {
-		p, err := r.StaffMember(s.me)
-		if err != nil {
-			return err
-		}
-		s.role = p.Role
-		return s.readPlace(r)
-	})
+	cc.view(s.readPlace)
 	return s
 }
 
-func (s *snapshot) read(r desk.Reader) error {
-	p, err := r.StaffMember(s.me)
-	if err != nil {
+func (s *snapshot) read(r desk.Reader) (err error) {
+	if err := s.readPlace(r); err != nil {
 		return err
 	}
-	s.role, s.served = p.Role, p.Departments
 	if err := s.readPeople(r); err != nil {
 		return err
 	}
@@ -90,9 +81,6 @@ func (s *snapshot) read(r desk.Reader) error {
 	if s.role >= desk.RoleOperator {
 		s.tickets = r.Tickets(desk.TicketFilter{Assignee: s.me, Open: true, Limit: 50})
 	}
-	if err := s.readPlace(r); err != nil {
-		return err
-	}
 	s.readBorders(r)
 	return nil
 }
@@ -105,19 +93,23 @@ func chatsIn(r desk.Reader, states ...desk.ChatState) (out []*desk.Chat) {
 	return out
 }
 
-// readPlace reads the chat or ticket of the place.
-func (s *snapshot) readPlace(r desk.Reader) (err error) {
+// readPlace reads the sender's role and departments, and the chat or ticket of the place with the held text that can still be sent.
+func (s *snapshot) readPlace(r desk.Reader) error {
+	p, err := r.StaffMember(s.me)
+	if err != nil {
+		return err
+	}
+	s.role, s.served = p.Role, p.Departments
 	switch {
 	case s.place.Ticket != 0:
 		s.ticket, err = r.Ticket(s.place.Ticket)
-		return missing(err)
-	case s.place.Chat == 0:
-		return nil
+	case s.place.Chat != 0:
+		s.chat, err = r.Chat(s.place.Chat)
+		if held, err := r.HeldText(s.place.Chat); err == nil && s.now.Sub(held.At) <= r.Clock(desk.ClockHeld) {
+			s.held = held
+		}
 	}
-	if s.chat, err = r.Chat(s.place.Chat); missing(err) != nil {
-		return err
-	}
-	return s.readHeld(r)
+	return missing(err)
 }
 
 func (s *snapshot) readPeople(r desk.Reader) (err error) {
@@ -131,18 +123,6 @@ func (s *snapshot) readPeople(r desk.Reader) (err error) {
 		if s.status[p.Account], err = r.StaffStatus(p.Account, s.now); err != nil {
 			return err
 		}
-	}
-	return nil
-}
-
-// readHeld reads the text that is held at this place and can still be sent.
-func (s *snapshot) readHeld(r desk.Reader) error {
-	held, err := r.HeldText(s.place.Chat)
-	if err != nil {
-		return missing(err)
-	}
-	if s.now.Sub(held.At) <= r.Clock(desk.ClockHeld) {
-		s.held = held
 	}
 	return nil
 }
