@@ -144,8 +144,8 @@ func (cc *commandContext) publish(inv invocation, text string) Answer {
 	if inv.ticket != 0 {
 		return cc.addToDraft(inv.ticket, text)
 	}
-	if why := tooLong(text); why != "" {
-		return cc.tell("%s", why).next(cc.uploadSteps(inv.chat)...)
+	if size := overlong(text); size != "" {
+		return cc.tell("Not sent: %s. Please split it.", size).next(cc.uploadSteps(inv.chat)...)
 	}
 	x := &desk.PostLine{Chat: inv.chat, ID: cc.lineID(), Kind: desk.TextLine, Text: text, Resend: cc.in.Resend}
 	return cc.do(inv, x, "Not sent").says("Sent: «%s»", text)

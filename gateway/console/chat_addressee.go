@@ -20,20 +20,18 @@ var greetings = []string{
 // titles stand before a name.
 var titles = []string{"dr", "prof", "mr", "mrs", "ms", "mx", "herr", "frau"}
 
-// otherPatron returns the chat whose patron a text addresses by name, if that is another of the sender's open chats, or one that rings for
-// them. Names that the patron of this chat or the sender has too say nothing, and neither do those that the sender has used here before.
-func (cc *commandContext) otherPatron(text string) *desk.Chat {
+// askOtherPatron asks about a text that addresses by name the patron of another of the sender's open chats, or of one that rings for them.
+// Otherwise it returns "". Names that the patron of this chat or the sender has too say nothing, and neither do those that the sender has
+// used here before.
+func (cc *commandContext) askOtherPatron(text string) string {
 	here, _ := cc.chat(cc.in.Place.Chat)
-	if here == nil {
-		return nil
+	me := cc.sender()
+	if here == nil || me == nil {
+		return ""
 	}
 	usedBefore := func(name string) bool {
 		_, lines := cc.recentLines(here.Number, 200)
 		return slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.By == cc.me() && addresses(l.Text, name) })
-	}
-	me := cc.sender()
-	if me == nil {
-		return nil
 	}
 	known := slices.Concat(nameWords(here.Name), nameWords(me.Name), nameWords(me.PublicName))
 	open := get(cc, func(r desk.Reader) []*desk.Chat {
@@ -45,19 +43,10 @@ func (cc *commandContext) otherPatron(text string) *desk.Chat {
 			return !slices.Contains(known, name) && addresses(text, name) && !usedBefore(name)
 		}
 		if chat.Number != here.Number && slices.ContainsFunc(nameWords(chat.Name), addressed) {
-			return chat
+			return fmt.Sprintf("is this for %s in chat %d? This is chat %d, with %s.", inline(chat.Name, 40), chat.Number, here.Number, patron(here))
 		}
 	}
-	return nil
-}
-
-// askOtherPatron asks about a line that is meant for another patron, probably.
-func (cc *commandContext) askOtherPatron(other *desk.Chat) string {
-	here, _ := cc.chat(cc.in.Place.Chat)
-	if here == nil {
-		return ""
-	}
-	return fmt.Sprintf("is this for %s in chat %d? This is chat %d, with %s.", inline(other.Name, 40), other.Number, here.Number, patron(here))
+	return ""
 }
 
 // nameWords returns the words of a name by which people are addressed, folded: no initials and titles.

@@ -38,8 +38,8 @@ func (cc *commandContext) doubtAbout(text string) (d *doubt, posted bool) {
 			return &doubt{whyLate, why + ".", "Send it anyway"}, false
 		}
 	}
-	if other := cc.otherPatron(text); other != nil {
-		return &doubt{whyName, cc.askOtherPatron(other), "Send it here anyway"}, false
+	if question := cc.askOtherPatron(text); question != "" {
+		return &doubt{whyName, question, "Send it here anyway"}, false
 	}
 	if lacks := cc.unfilled(cc.in.Place.Chat, text); len(lacks) > 0 {
 		return &doubt{whyGap, fmt.Sprintf("please fill in %s first.", strings.Join(lacks, ", ")), "Send it as it is"}, false
@@ -157,14 +157,6 @@ func overlong(text string) string {
 	return fmt.Sprintf("it has %s characters, and only %s fit", wording.Number(n), wording.Number(desk.MaxText))
 }
 
-// tooLong says that a text is too long for one line, or returns "".
-func tooLong(text string) string {
-	if size := overlong(text); size != "" {
-		return fmt.Sprintf("Not sent: %s. Please split it.", size)
-	}
-	return ""
-}
-
 // uploadSteps offers to send as a file what is too long for a line.
 func (cc *commandContext) uploadSteps(chat uint64) []Step {
 	if cc.opts.Files == nil {
@@ -186,8 +178,8 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 	if held != nil {
 		text = cc.shown(held.Text)
 	}
-	if why := tooLong(text); why != "" {
-		return cc.tell("%s", why).next(cc.uploadSteps(inv.chat)...)
+	if size := overlong(text); size != "" {
+		return cc.tell("Not sent: %s. Please split it.", size).next(cc.uploadSteps(inv.chat)...)
 	}
 	x, sent := cc.sending(inv.chat, held)
 	if sent {

@@ -12,10 +12,7 @@ import (
 // LineText returns a line as a member of staff reads it at the chat's address: the patron's as it is, a colleague's with their
 // name, notes marked as such, files with their size. All but the patron's have the desk's mark.
 func LineText(r desk.Reader, me string, l *desk.Line) string {
-	text := l.Text
-	if l.Kind == desk.FileLine {
-		text = "File: " + FileWords(r, l)
-	}
+	text := LineWords(r, l)
 	switch {
 	case l.Kind == desk.NoteLine && l.By == me:
 		return Mark + "Note, " + noteMarker + text

@@ -84,9 +84,6 @@ func (v eventView) word(name string) string {
 		return caller(v.chat)
 	case "email":
 		return inline(v.chat.Email, 254)
-	case "department":
-		d, _ := v.r.Department(v.e.Department)
-		return departmentName(d, v.e.Department)
 	case "goal": // of a transfer
 		d, _ := v.r.Department(cmp.Or(v.e.Value, v.e.Department))
 		return departmentName(d, v.e.Department)

@@ -27,13 +27,16 @@ type Files interface {
 // PageLife is how many minutes an upload page is valid.
 const PageLife = 10
 
-// FileWords returns the name and size of a line's file. A deleted file has no name.
-func FileWords(r desk.Reader, l *desk.Line) string {
+// LineWords returns the text of a line, or the name and size of its file. A deleted file has no name.
+func LineWords(r desk.Reader, l *desk.Line) string {
+	if l.Kind != desk.FileLine {
+		return l.Text
+	}
 	f, err := r.LineFile(l.Chat, l.Line)
 	if err != nil || f.Gone() {
-		return "a file that is no longer kept"
+		return "File: a file that is no longer kept"
 	}
-	return fileWords(f)
+	return "File: " + fileWords(f)
 }
 
 func fileWords(f *desk.File) string { return inline(f.Name, 120) + " (" + wording.Size(f.Size) + ")" }

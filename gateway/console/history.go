@@ -3,6 +3,7 @@
 package console
 
 import (
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -24,23 +25,14 @@ func showHistory(cc *commandContext, inv invocation) Answer {
 	if chat == nil {
 		return cc.unreadable(inv)
 	}
-	text := read(cc, func(r desk.Reader) (string, error) {
+	said := read(cc, func(r desk.Reader) ([]string, error) {
 		lines, err := r.Lines(chat.Number, 0, 0)
-		if err != nil {
-			return "", err
-		}
-		out, name := []string{"Said earlier:"}, Names(r)
-		said, _ := newest(min(len(lines), historyLines), func(i int) string {
-			l := lines[max(0, len(lines)-historyLines)+i]
-			text := l.Text
-			if l.Kind == desk.FileLine {
-				text = "File: " + FileWords(r, l)
-			}
-			return "(" + wording.Ago(cc.now, l.At) + ") " + speaker(chat, l, name) + ": " + indented(text)
+		lines = lines[max(0, len(lines)-historyLines):]
+		said, _ := newest(len(lines), func(i int) string {
+			l := lines[i]
+			return "(" + wording.Ago(cc.now, l.At) + ") " + speaker(chat, l, Names(r)) + ": " + indented(LineWords(r, l))
 		})
-		return strings.Join(append(out, said...), "\n"), nil
+		return said, err
 	})
-	answer := cc.tell("%s", text)
-	answer.Command = HistoryCommand
-	return answer
+	return cc.tell("%s", strings.Join(slices.Insert(said, 0, "Said earlier:"), "\n"))
 }

@@ -25,10 +25,11 @@ func LastLine(r desk.Reader, me string, e desk.Event) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	quote := func(l *desk.Line) string { return inline(LineWords(r, l), 200) }
 	next := slices.IndexFunc(since, func(l *desk.Line) bool { return l.By == me && l.Kind != desk.NoteLine })
 	if e.Line == 0 && next >= 0 {
 		return fmt.Sprintf("%sThe first message that %s has from you is: «%s» If you wrote anything before it, please send that again.",
-			broke, patron(chat), lineWords(r, since[next])), nil
+			broke, patron(chat), quote(since[next])), nil
 	}
 	if e.Line == 0 {
 		return fmt.Sprintf("%s%s has nothing from you yet. If you have just written something, please send it again.", broke, wording.Capital(patron(chat))), nil
@@ -39,19 +40,11 @@ func LastLine(r desk.Reader, me string, e desk.Event) (string, error) {
 	}
 	if next >= 0 { // it must not be sent twice
 		return fmt.Sprintf("%s%s has «%s» and then «%s» If you wrote anything between them, please send that again.",
-			broke, wording.Capital(patron(chat)), lineWords(r, l), lineWords(r, since[next])), nil
+			broke, wording.Capital(patron(chat)), quote(l), quote(since[next])), nil
 	}
 	whose := "from you"
 	if l.By != me {
 		whose = "from " + inline(Names(r)(l.By), 40)
 	}
-	return fmt.Sprintf("%sThe last message that %s has is %s: «%s» If you wrote anything after it, please send that again.", broke, patron(chat), whose, lineWords(r, l)), nil
-}
-
-// lineWords returns a line's text or file, to be quoted in a sentence.
-func lineWords(r desk.Reader, l *desk.Line) string {
-	if l.Kind == desk.FileLine {
-		return inline("File: "+FileWords(r, l), 200)
-	}
-	return inline(l.Text, 200)
+	return fmt.Sprintf("%sThe last message that %s has is %s: «%s» If you wrote anything after it, please send that again.", broke, patron(chat), whose, quote(l)), nil
 }

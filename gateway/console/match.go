@@ -101,9 +101,6 @@ func freeTags(text string, entry func(int) (string, bool)) tagsFound {
 		return f
 	}
 	for part := range strings.SplitSeq(text, ",") {
-		if part = strings.TrimSpace(part); part == "" {
-			continue
-		}
 		words := strings.Fields(part)
 		var picked []string
 		for _, w := range words {
@@ -113,13 +110,12 @@ func freeTags(text string, entry func(int) (string, bool)) tagsFound {
 				}
 			}
 		}
-		if len(picked) == len(words) {
-			for _, t := range picked {
-				f.add(t)
-			}
-			continue
+		if len(picked) < len(words) {
+			picked = []string{strings.TrimSpace(part)}
 		}
-		f.add(part)
+		for _, t := range picked {
+			f.add(t)
+		}
 	}
 	return f
 }

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -100,26 +101,28 @@ func (cc *commandContext) setField(inv invocation, field, value string) Answer {
 		}
 		value = one
 	}
-	how := "is now " + value
-	if value == "" {
-		how = "is now empty"
-	}
 	x := &desk.TagChat{Chat: inv.chat, Fields: []desk.Field{{Name: f.Name, Value: value}}}
-	return cc.do(inv, x, "Nothing was set").says("%s %s.", f.Name, how)
+	return cc.do(inv, x, "Nothing was set").says("%s is now %s.", f.Name, cmp.Or(value, "empty"))
 }
 
-// fieldNames lists the names of the fields.
-func (cc *commandContext) fieldNames(inv invocation) string {
+// settable lists the fields that set can fill in: those of a ticket, or of a chat of a department, which may be nil.
+func settable(ticket bool, d *desk.Department) []string {
 	names := []string{"name", "email"}
-	if inv.ticket != 0 {
+	if ticket {
 		names = append(names, "subject", "state")
 	}
-	if _, d := cc.chat(inv.chat); d != nil {
+	if d != nil {
 		for _, f := range d.Fields {
 			names = append(names, f.Name)
 		}
 	}
-	return " The fields are " + wording.List(names) + "."
+	return names
+}
+
+// fieldNames names those fields in a further sentence.
+func (cc *commandContext) fieldNames(inv invocation) string {
+	_, d := cc.chat(inv.chat)
+	return " The fields are " + wording.List(settable(inv.ticket != 0, d)) + "."
 }
 
 // setScale records the effort that a question took on the READ scale, in the department's closing field of that name.
@@ -141,17 +144,11 @@ func setScale(cc *commandContext, inv invocation) Answer {
 }
 
 func setFields(s *formView) []Field {
-	names := []string{"name", "email"}
-	if s.aboutTickets() {
-		names = append(names, "subject", "state")
-	}
+	var d *desk.Department
 	if len(s.formChats) == 1 {
-		if d := s.depts[s.formChats[0].Department]; d != nil {
-			for _, c := range d.Fields {
-				names = append(names, c.Name)
-			}
-		}
+		d = s.depts[s.formChats[0].Department]
 	}
+	names := settable(s.aboutTickets(), d)
 	return []Field{{Var: varName, Label: "Field", Type: ListSingle, Required: true, Options: options(names...)}, textField("Value", false)}
 }
 

@@ -32,15 +32,8 @@ func (cc *commandContext) disambiguate(p parsed) parsed {
 // vocabulary reads the words that have a meaning at this chat or ticket.
 func (cc *commandContext) vocabulary() vocabulary {
 	v := vocabulary{command: cc.grammar.known, waiting: map[uint64]bool{}}
-	chat, d := cc.chat(cc.in.Place.Chat)
-	if ticket, dept := cc.ticket(cc.in.Place.Ticket); ticket != nil {
-		d, v.tags = dept, ticket.Tags
-	}
-	if d != nil {
-		v.tags, v.anyTag = slices.Concat(v.tags, d.Tags), len(d.Tags) == 0
-	}
-	if chat != nil {
-		v.tags = append(v.tags, chat.Tags...)
+	if g := cc.taggable(invocation{chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket}); g != nil {
+		v.tags, v.anyTag = slices.Concat(g.on, g.tags), len(g.tags) == 0
 	}
 	cc.view(func(r desk.Reader) error { return v.read(r, cc.me(), cc.now) })
 	return v
@@ -67,36 +60,39 @@ func (v *vocabulary) read(r desk.Reader, me string, now desk.Time) error {
 	return nil
 }
 
-// holdTypo holds what looks like a mistyped command in a chat, and says what to do.
-func (cc *commandContext) holdTypo(p parsed) Answer {
-	s := ""
-	next := []Step{{Label: "Send it as it is", Command: "!send"}}
+// askTypo says why a text looks like a mistyped command, as the end of a sentence, and what the sender can do. asItIs is the step for
+// those who meant it as text.
+func (cc *commandContext) askTypo(p parsed, asItIs Step) (why string, next []Step) {
 	switch p.why {
 	case whyUnknown:
-		s = "Not sent: " + cc.unknown("!", p.word)
-		next = append(next, cc.step("See the commands", "help", 0))
-	case whyUnmarked:
-		s = fmt.Sprintf("Not sent: did you mean the command !%s?", p.word)
+		return cc.unknown("!", p.word), []Step{asItIs, cc.step("See the commands", "help", 0)}
 	case whyLater:
-		s = fmt.Sprintf("Not sent: one of the lines starts with %s. Please send a command as a separate message.", markedWord(p.word))
+		return fmt.Sprintf("one of the lines starts with %s. Please send a command as a separate message.", markedWord(p.word)), []Step{asItIs}
 	case whyQuote:
-		s = "Not sent: is this a quotation or a note?"
-		next = append(next, cc.ask("Write a note", "note", 0, "TEXT"))
+		return "is this a quotation or a note?", []Step{asItIs, cc.ask("Write a note", "note", 0, "TEXT")}
 	case whyNote:
-		s = "Not sent: " + quotedNote + " Please write your answer without it."
-	case whySlash:
-		s = "Not sent: the desk's commands start with !, not with /."
-		if cc.grammar.words[p.word] != nil {
-			s = fmt.Sprintf("Not sent: did you mean !%s?", p.word)
-		}
-	case whyList:
-		s = "Not sent: did you mean the list above?"
-		next = append([]Step{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}}, next...)
-	case whyNumber:
-		s = fmt.Sprintf("Not sent: chat %d is waiting.", p.number)
-		next = append([]Step{cc.step("Take it", "take", uint64(p.number))}, next...)
+		return quotedNote, []Step{asItIs}
+	case whyList, whyNumber:
+		return "did you mean the list above?", []Step{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asItIs}
 	}
-	a := cc.hold(p.text, p.why, s)
+	return fmt.Sprintf("did you mean the command !%s?", p.word), []Step{asItIs}
+}
+
+// holdTypo holds what looks like a mistyped command in a chat, and says what to do.
+func (cc *commandContext) holdTypo(p parsed) Answer {
+	send := Step{Label: "Send it as it is", Command: "!send"}
+	why, next := cc.askTypo(p, send)
+	switch {
+	case p.why == whyNote:
+		why += " Please write your answer without it."
+	case p.why == whySlash && cc.grammar.words[p.word] != nil:
+		why = fmt.Sprintf("did you mean !%s?", p.word)
+	case p.why == whySlash:
+		why = "the desk's commands start with !, not with /."
+	case p.why == whyNumber:
+		why, next = fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Take it", "take", uint64(p.number)), send}
+	}
+	a := cc.hold(p.text, p.why, "Not sent: "+why)
 	if a.Posted || a.Refused != nil {
 		return a
 	}
@@ -105,20 +101,8 @@ func (cc *commandContext) holdTypo(p parsed) Answer {
 
 // refuseTypo is holdTypo for tickets. Nothing is held there: a held text is a line for a chat.
 func (cc *commandContext) refuseTypo(p parsed) Answer {
-	as := cc.ask("Add it as it is", "reply", 0, "TEXT")
-	switch p.why {
-	case whyUnknown:
-		return cc.tell("Not added to the draft: %s", cc.unknown("!", p.word)).next(as, cc.step("See the commands", "help", 0))
-	case whyList, whyNumber:
-		return cc.tell("Not added to the draft: did you mean the list above?").next(Step{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, as)
-	case whyQuote:
-		return cc.tell("Not added to the draft: is this a quotation or a note?").next(as, cc.ask("Write a note", "note", 0, "TEXT"))
-	case whyNote:
-		return cc.tell("Not added to the draft: %s", quotedNote).next(as)
-	case whyLater:
-		return cc.tell("Not added to the draft: one of the lines starts with %s. Please send a command as a separate message.", markedWord(p.word)).next(as)
-	}
-	return cc.tell("Not added to the draft: did you mean the command !%s?", p.word).next(as)
+	why, next := cc.askTypo(p, cc.ask("Add it as it is", "reply", 0, "TEXT"))
+	return cc.tell("Not added to the draft: %s", why).next(next...)
 }
 
 // markedWord returns a command's word with its "!"; ">>" needs none.

@@ -29,7 +29,7 @@ func (r *Router) withFiles(rd desk.Reader, lines []*desk.Line) []*desk.Line {
 			continue
 		}
 		said := *l
-		said.Text = "File: " + console.FileWords(rd, l)
+		said.Text = console.LineWords(rd, l)
 		if f, err := rd.LineFile(l.Chat, l.Line); err == nil {
 			said.Text = strings.TrimSpace(said.Text + " " + r.address(f))
 		}
