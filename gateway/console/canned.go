@@ -97,10 +97,7 @@ func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name st
 			return own[i], Answer{}
 		}
 	}
-	names := make([]string, len(all))
-	for i, canned := range all {
-		names[i] = canned.Name
-	}
+	names := mapped(all, func(canned *desk.Canned) string { return canned.Name })
 	one, many := matchOne(name, names)
 	if one == "" && len(many) > 0 {
 		return nil, cc.listCanned(all, inv, name)

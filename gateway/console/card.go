@@ -44,11 +44,7 @@ func showCard(cc *commandContext, inv invocation) Answer {
 	case word == "confirm":
 		return cc.do(inv, &desk.ConfirmCard{Library: all[0].ID}, "Nothing was confirmed").says("Thank you. The card of %s is confirmed as of today.", all[0].Name)
 	}
-	texts := make([]string, len(all))
-	for i, l := range all {
-		texts[i] = cc.cardText(l)
-	}
-	return cc.tell("%s", strings.Join(texts, "\n\n"))
+	return cc.tell("%s", strings.Join(mapped(all, cc.cardText), "\n\n"))
 }
 
 // cardText returns a library's card as a message, and how far to trust it.

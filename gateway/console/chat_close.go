@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -93,10 +94,7 @@ func (s *snapshot) closingFields(chat *desk.Chat) (out []Field) {
 		return nil
 	}
 	for _, c := range d.Fields {
-		f := Field{Var: varField + c.Name, Label: c.Label, Type: TextSingle, Required: c.Required}
-		if f.Label == "" {
-			f.Label = c.Name
-		}
+		f := Field{Var: varField + c.Name, Label: cmp.Or(c.Label, c.Name), Type: TextSingle, Required: c.Required}
 		if len(c.Choices) > 0 {
 			f.Type, f.Options = ListSingle, options(c.Choices...)
 		}

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -89,7 +90,7 @@ func reached(c desk.HelpCall, name func(account string) string) string {
 			}
 			sent = append(sent, "an e-mail to "+to)
 		default:
-			sent = append(sent, "a message to "+placeName(x.By))
+			sent = append(sent, "a message to "+cmp.Or(placeNames[x.By], x.By))
 		}
 	}
 	for i, a := range who {
@@ -105,13 +106,8 @@ func reached(c desk.HelpCall, name func(account string) string) string {
 	return text
 }
 
-// placeName returns what people call a kind of alarm target.
-func placeName(kind string) string {
-	if name := map[string]string{"matrix": "the Matrix room", "teams": "Teams", "slack": "Slack", "webhook": "the webhook"}[kind]; name != "" {
-		return name
-	}
-	return kind
-}
+// placeNames are what people call the kinds of alarm targets.
+var placeNames = map[string]string{"matrix": "the Matrix room", "teams": "Teams", "slack": "Slack", "webhook": "the webhook"}
 
 // urgencyText tells those who are called to help, and whoever called about the progress of the call.
 func urgencyText(v eventView) string {

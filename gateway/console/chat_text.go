@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -58,10 +59,7 @@ func RosterName(chat *desk.Chat, dept *desk.Department, me string, name func(acc
 
 // heading returns a chat's number, who asks, and where.
 func heading(chat *desk.Chat, dept *desk.Department) string {
-	who := inline(chat.Name, 40)
-	if who == "" {
-		who = "Guest"
-	}
+	who := cmp.Or(inline(chat.Name, 40), "Guest")
 	return fmt.Sprintf("%d %s – %s", chat.Number, who, inline(departmentName(dept, chat.Department), 40))
 }
 
@@ -164,38 +162,23 @@ func speaker(chat *desk.Chat, l *desk.Line, name func(account string) string) st
 	case l.From == desk.FromSystem:
 		return deskName
 	}
-	if who := inline(Unmarked(chat.Name), 40); who != "" {
-		return who
-	}
-	return "Patron"
+	return cmp.Or(inline(Unmarked(chat.Name), 40), "Patron")
 }
 
 // Taken replaces the text of a ring that somebody has answered. It also reads well as a second message, which is how clients
 // without XEP-0308 show it.
 func Taken(number uint64, by string) string {
-	if by == "" {
-		by = "a colleague"
-	}
-	return fmt.Sprintf("%d has been answered by %s.", number, inline(by, 40))
+	return fmt.Sprintf("%d has been answered by %s.", number, inline(cmp.Or(by, "a colleague"), 40))
 }
 
 // GaveUp replaces the text of a ring for a chat that is missed. What became of the chat is told in a message of its own.
 func GaveUp(number uint64) string { return fmt.Sprintf("%d is no longer waiting.", number) }
 
-func tagWords(tags []string) string {
-	out := make([]string, len(tags))
-	for i, t := range tags {
-		out[i] = wording.OneLine(t)
-	}
-	return wording.List(out)
-}
+func tagWords(tags []string) string { return wording.List(mapped(tags, wording.OneLine)) }
 
 // caller returns how the desk calls the patron of a chat.
 func caller(chat *desk.Chat) string {
-	if name := wording.Cut(wording.OneLine(chat.Name), 40); name != "" {
-		return name
-	}
-	return "Guest"
+	return cmp.Or(wording.Cut(wording.OneLine(chat.Name), 40), "Guest")
 }
 
 // patron is caller for the start of a sentence, or for a name that stands alone.

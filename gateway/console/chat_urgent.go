@@ -18,13 +18,13 @@ func markUrgent(cc *commandContext, inv invocation) Answer {
 	answer := cc.do(inv, &desk.MarkUrgent{Chat: inv.chat, Why: wording.OneLine(inv.rest)}, "Nobody was called")
 	cc.await(answer.Reply)
 	c := find(cc, func(r desk.Reader) (desk.HelpCall, error) { return r.HelpCall(inv.chat) })
-	return answer.says("%s stay with the patron. If there is danger now, call the emergency services.", calling(c, cc.snapshot().each))
+	return answer.says("%s stay with the patron. If there is danger now, call the emergency services.", calling(c, cc.snapshot().name))
 }
 
 // calling says whom a call for help that has just begun goes to, and how to ask for something. Whom it has reached is told
 // later.
-func calling(c desk.HelpCall, names func([]string) []string) string {
-	there := wording.List(names(c.Connected))
+func calling(c desk.HelpCall, name func(account string) string) string {
+	there := wording.List(mapped(c.Connected, name))
 	switch {
 	case len(c.Connected) == 0 && !c.Open: // an older node may lead
 		return "None of your contacts is signed in. Please phone one of them, and"
@@ -48,11 +48,7 @@ func listUrgent(cc *commandContext) Answer {
 		told = r.CanSettle()
 		marks = r.UrgentChats()
 		for _, u := range marks[:min(len(marks), maxChats)] {
-			chat, err := r.Chat(u.Chat)
-			if missing(err) != nil {
-				return err
-			}
-			if err == nil {
+			if chat, err := r.Chat(u.Chat); err == nil {
 				lines = append(lines, "\n"+s.chatLine(chat)+", called by "+s.name(u.By)+reason(u))
 			}
 		}

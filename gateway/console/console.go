@@ -152,11 +152,3 @@ func (c *Console) CheckRoomText(ctx context.Context, actor desk.Actor, body stri
 	}
 	return "", nil
 }
-
-// roomsLine mentions the rooms in the list of commands.
-func roomsLine(addresses []string) string {
-	if len(addresses) == 0 {
-		return ""
-	}
-	return "\nTo ask your colleagues, enter a department's room: " + strings.Join(addresses, ", ")
-}

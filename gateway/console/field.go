@@ -103,11 +103,7 @@ func only(fields ...Field) func(*formView) []Field {
 }
 
 func options(names ...string) []Option {
-	out := make([]Option, len(names))
-	for i, n := range names {
-		out[i] = Option{Label: n, Value: n}
-	}
-	return out
+	return mapped(names, func(name string) Option { return Option{Label: name, Value: name} })
 }
 
 // Fields that several commands have.

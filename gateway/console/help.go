@@ -61,10 +61,7 @@ func (g *grammar) overview(role desk.Role, at Place) string {
 	case at.Ticket != 0:
 		begin, basics = "What you type here is kept as your draft. What starts with ! goes to the desk:", ticketBasics
 	}
-	names := make([]string, len(topics))
-	for i, t := range topics {
-		names[i] = string(t)
-	}
+	names := mapped(topics, func(t topic) string { return string(t) })
 	lines := []string{begin}
 	for _, name := range basics {
 		if row := g.row(name); role >= row.role {
@@ -80,7 +77,9 @@ func (cc *commandContext) explainTopic(role desk.Role, t topic) string {
 	text := wording.Capital(string(t)) + ":" + cc.grammar.list(role, cc.in.Place, func(row *command) bool { return row.topic == t })
 	switch {
 	case t == aboutColleagues && cc.in.Rooms != nil:
-		text += roomsLine(cc.in.Rooms())
+		if rooms := cc.in.Rooms(); len(rooms) > 0 {
+			text += "\nTo ask your colleagues, enter a department's room: " + strings.Join(rooms, ", ")
+		}
 	case t == aboutReplies && !cc.atBot():
 		text += "\nTo send a text that starts with !, start it with !!."
 	case t == aboutChats && cc.atBot():

@@ -23,12 +23,7 @@ func listQueue(cc *commandContext, _ invocation) Answer {
 	return cc.tell("%s:%s", waiting(len(found)), cc.withQuestions(found, s.chatLine)).next(cc.step("Take the first", "take", found[0].Number))
 }
 
-func waiting(n int) string {
-	if n == 1 {
-		return "1 chat waiting"
-	}
-	return wording.Number(n) + " chats waiting"
-}
+func waiting(n int) string { return wording.Count(n, "chat") + " waiting" }
 
 // nobodyWaits says that nobody is waiting, and mentions missed chats.
 func (cc *commandContext) nobodyWaits(s *snapshot) Answer {

@@ -110,10 +110,7 @@ func unclearDepartment(m recipient) string {
 	if len(m.many) == 0 {
 		return "no department is called " + name
 	}
-	names := make([]string, len(m.many))
-	for i, x := range m.many {
-		names[i] = "#" + x.dept.ID
-	}
+	names := mapped(m.many, func(x recipient) string { return "#" + x.dept.ID })
 	return fmt.Sprintf("%s could be %s", name, wording.List(names))
 }
 

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -199,9 +200,6 @@ func (d attempt) newer(r desk.Reader, err *desk.Error) string {
 // Names returns a function that reads the public names of accounts. An account without one goes by its own name.
 func Names(r desk.Reader) func(account string) string {
 	return func(account string) string {
-		if name := r.PublicName(account); name != "" {
-			return wording.OneLine(name)
-		}
-		return account
+		return cmp.Or(wording.OneLine(r.PublicName(account)), account)
 	}
 }

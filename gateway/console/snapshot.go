@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -129,10 +130,7 @@ func (s *snapshot) readPeople(r desk.Reader) (err error) {
 
 // public returns a colleague's public name. An account without one goes by its own name.
 func (s *snapshot) public(account string) string {
-	if name := s.names[account]; name != "" {
-		return name
-	}
-	return account
+	return cmp.Or(s.names[account], account)
 }
 
 // name is public, but "you" for the reader.
@@ -141,15 +139,6 @@ func (s *snapshot) name(account string) string {
 		return "you"
 	}
 	return s.public(account)
-}
-
-// each is name for several accounts.
-func (s *snapshot) each(accounts []string) []string {
-	out := make([]string, len(accounts))
-	for i, a := range accounts {
-		out[i] = s.name(a)
-	}
-	return out
 }
 
 // chatsThat lists the chats for which fit is true, the longest waiting first.

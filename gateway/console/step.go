@@ -98,7 +98,14 @@ func (a Answer) Written() string {
 			fmt.Fprintf(&b, "\n%d  %s", i+1, label)
 		}
 	}
-	writeSteps(&b, a.Next)
+	between := " "
+	if strings.Contains(b.String(), "\n") { // the steps get a line of their own
+		between = "\n"
+	}
+	for _, s := range a.Next {
+		b.WriteString(between + s.String())
+		between = " "
+	}
 	return b.String()
 }
 
@@ -123,16 +130,4 @@ func (a Answer) Buttons() []Step {
 		}
 	}
 	return out
-}
-
-// writeSteps adds steps to a text, on a line of their own if it has several.
-func writeSteps(b *strings.Builder, steps []Step) {
-	between := " "
-	if strings.Contains(b.String(), "\n") {
-		between = "\n"
-	}
-	for _, s := range steps {
-		b.WriteString(between + s.String())
-		between = " "
-	}
 }

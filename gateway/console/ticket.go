@@ -226,9 +226,7 @@ func assignFields(s *formView) []Field {
 			f.Options = append(f.Options, Option{Label: s.person(p), Value: p.Account})
 		}
 	}
-	for _, v := range b.Within(s.views) {
-		f.Options = append(f.Options, departmentOption(v))
-	}
+	f.Options = append(f.Options, mapped(b.Within(s.views), departmentOption)...)
 	return []Field{f, {Var: varWhy, Label: "Why (becomes a note)", Type: TextSingle}}
 }
 

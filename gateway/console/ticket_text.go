@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,11 +25,7 @@ func recipients(all []string) string {
 	}
 	s := name(all[0])
 	if len(all) > 1 {
-		cc := make([]string, len(all)-1)
-		for i, c := range all[1:] {
-			cc[i] = name(c)
-		}
-		s += ", copies to " + wording.List(cc)
+		s += ", copies to " + wording.List(mapped(all[1:], name))
 	}
 	return s
 }
@@ -49,13 +46,7 @@ func otherAddresses(ticket *desk.Ticket) (text string) {
 }
 
 func ticketCaller(ticket *desk.Ticket) string {
-	if who := inline(ticket.Name, 40); who != "" {
-		return who
-	}
-	if who := inline(ticket.Email, 60); who != "" {
-		return who
-	}
-	return "Guest"
+	return cmp.Or(inline(ticket.Name, 40), inline(ticket.Email, 60), "Guest")
 }
 
 // maxEntryText limits how much of an entry is shown, in code points. The ticket's page shows all of it.
@@ -170,10 +161,7 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	if e.Inline {
 		who += ", between the quoted lines"
 	}
-	if text == "" {
-		text = "(an e-mail without any text of its own)"
-	}
-	return who + ": " + text
+	return who + ": " + cmp.Or(text, "(an e-mail without any text of its own)")
 }
 
 // heldMail announces a mail that somebody has to judge first. Its text is not shown: its sender may be anybody.
@@ -188,13 +176,8 @@ func heldMail(e *desk.TicketEntry) string {
 // sender returns who wrote an incoming entry. A name that looks like an address is ignored.
 func sender(e *desk.TicketEntry) string {
 	who, address := inline(Unmarked(e.Name), 40), inline(e.Email, 100)
-	switch {
-	case address == "" && who == "":
-		return "Patron"
-	case address == "":
-		return who
-	case who == "":
-		return address
+	if who == "" || address == "" {
+		return cmp.Or(who, address, "Patron")
 	}
 	return who + " <" + address + ">"
 }

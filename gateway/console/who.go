@@ -22,11 +22,7 @@ func whoIs(cc *commandContext, inv invocation) Answer {
 	case len(s.views) == 0:
 		return cc.tell("There are no departments yet.")
 	}
-	var out []string
-	for _, v := range s.views {
-		out = append(out, s.atDepartment(v))
-	}
-	return cc.tell("%s", strings.Join(out, "\n"))
+	return cc.tell("%s", strings.Join(mapped(s.views, s.atDepartment), "\n"))
 }
 
 // whoPatron describes a chat's patron, and says who has the chat.
@@ -48,7 +44,7 @@ func (cc *commandContext) whoPatron(s *snapshot, inv invocation) Answer {
 	}
 	out := append([]string{heading(chat, d) + " – " + s.standing(chat), asked + "."}, contact...)
 	if len(chat.Joined) > 0 {
-		out = append(out, "Joined: "+wording.List(s.each(chat.Joined))+".")
+		out = append(out, "Joined: "+wording.List(mapped(chat.Joined, s.name))+".")
 	}
 	if len(chat.Tags) > 0 {
 		out = append(out, "Tagged "+tagWords(chat.Tags)+".")
@@ -101,11 +97,7 @@ func (cc *commandContext) whoColleague(s *snapshot, name string) Answer {
 		p := m.staff
 		line := fmt.Sprintf("%s – %s", s.person(p), p.Role)
 		if len(p.Departments) > 0 {
-			names := make([]string, len(p.Departments))
-			for i, id := range p.Departments {
-				names[i] = departmentName(s.depts[id], id)
-			}
-			line += " in " + wording.List(names)
+			line += " in " + wording.List(mapped(p.Departments, func(id string) string { return departmentName(s.depts[id], id) }))
 		}
 		if p.PublicName != p.Name {
 			line += fmt.Sprintf(" – patrons read %s", wording.OneLine(p.PublicName))
@@ -114,10 +106,7 @@ func (cc *commandContext) whoColleague(s *snapshot, name string) Answer {
 	case m.dept != nil && m.why == "":
 		return cc.tell("%s", s.atDepartment(*m.dept))
 	case len(m.many) > 0:
-		out := make([]string, len(m.many))
-		for i, x := range m.many {
-			out[i] = s.option(x).Label
-		}
+		out := mapped(m.many, func(x recipient) string { return s.option(x).Label })
 		return cc.tell("Several match:\n%s", strings.Join(out, "\n"))
 	}
 	return cc.tell("No colleague is called %s.", typed(name)).next(cc.step("See who is here", "rota", 0))

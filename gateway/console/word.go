@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // token cuts off the first word. rest starts with something visible.
@@ -40,15 +41,11 @@ func number(word string) (int, bool) {
 
 // marked cuts a mark off the start of s. It also recognises full-width forms.
 func marked(s string, mark rune) (string, bool) {
-	for i, r := range s {
-		if i > 0 {
-			return s[i:], true
-		}
-		if folded(r) != mark {
-			return "", false
-		}
+	r, size := utf8.DecodeRuneInString(s)
+	if folded(r) != mark {
+		return "", false
 	}
-	return "", s != ""
+	return s[size:], true
 }
 
 // folded replaces the full-width and small forms of the marks with the plain ones.
@@ -77,4 +74,13 @@ func lines(s string) []string { return strings.FieldsFunc(s, endsLine) }
 
 func endsLine(r rune) bool {
 	return slices.Contains([]rune{'\n', '\r', '\v', '\f', '\u0085', '\u2028', '\u2029'}, r)
+}
+
+// mapped returns what f makes of each element.
+func mapped[T, U any](all []T, f func(T) U) []U {
+	out := make([]U, len(all))
+	for i, x := range all {
+		out[i] = f(x)
+	}
+	return out
 }
