@@ -80,7 +80,7 @@ func (m *member) lineOf(r desk.Reader, e desk.Event) (saidLine, error) {
 // chatClaimed introduces a chat to its new owner, and tells the others for whom it rang that it is taken.
 func (m *member) chatClaimed(ctx context.Context, e desk.Event, to recipients) {
 	if e.Staff == m.account {
-		m.forgetRing(e.Chat)
+		m.forgetRing(e.Chat) // whoever has claimed it knows
 		m.introduceChat(ctx, e, to)
 		return
 	}

@@ -33,25 +33,25 @@ type client struct {
 	writingIn  uint64                // the ticket in which they are typing; 0 = none
 	paste      paste
 	written    []writtenID // the newest messages to chats
+	forms      []form      // ad-hoc commands in progress, the oldest first
 
 	delivered *progress[uint64] // by chat: the newest event that the client has received
 
 	// Only the member's jobs use the following fields.
 	introduced [desk.FixedLineCount + 1]uint64 // by line: the event of its last introduction
 	late       map[string]map[uint64]bool      // devices that came online beside others, and the chats whose history they were offered
+	rings      map[uint64]string               // by chat: id of the newest ring
+	nodes      map[string]bool                 // PubSub nodes whose changes the client wants
 
 	mu              sync.Mutex
 	over            bool
 	state           clientState
 	committed       presence // what the desk knows
 	committedAt     time.Time
-	told            chan struct{}     // closed once the desk knows that the connection broke
-	commitScheduled bool              // of the presence
-	rings           map[uint64]string // by chat: id of the newest ring
-	sent            []sentLine        // lines waiting for receipts from the patron's page
-	forms           map[string]*form  // ad-hoc commands in progress, by sessionid
-	caps            string            // the capabilities that nodes was read from
-	nodes           map[string]bool   // PubSub nodes whose changes the client wants
+	told            chan struct{} // closed once the desk knows that the connection broke
+	commitScheduled bool          // of the presence
+	sent            []sentLine    // lines waiting for receipts from the patron's page
+	caps            string        // the capabilities that nodes was read from
 }
 
 // clientState is what a client has announced and requested.
@@ -74,7 +74,7 @@ func newClient(m *member, s c2s.Stream, opened uint64) *client {
 	shared, _ := s.(sharedStream)
 	return &client{
 		r: m.r, m: m, s: s, actor: desk.StaffActor(m.account, s.ID()), opened: opened, archive: own, shared: shared,
-		delivered: newProgress[uint64](500), late: map[string]map[uint64]bool{}, rings: map[uint64]string{}, forms: map[string]*form{},
+		delivered: newProgress[uint64](500), late: map[string]map[uint64]bool{}, rings: map[uint64]string{},
 	}
 }
 
@@ -119,6 +119,11 @@ func (c *client) key(num uint32) desk.Key {
 	return desk.Key{Kind: desk.KeySession, Principal: c.s.ID(), ID: fmt.Sprintf("stanza %d", c.unnumbered)}
 }
 
+// appendNewest appends to a list that keeps only so many of its newest elements.
+func appendNewest[T any](list []T, x T, most int) []T {
+	return append(list[max(0, len(list)-most+1):], x)
+}
+
 // presence is the presence that a client has sent. The zero value means that it has sent none, or is unavailable.
 type presence struct {
 	show     desk.Show
@@ -147,6 +152,7 @@ type sentLine struct {
 
 // form is a command whose form a client is filling in.
 type form struct {
+	id    string // its sessionid
 	name  string
 	place console.Place
 	at    time.Time

@@ -4,6 +4,7 @@ package router
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -22,18 +23,18 @@ const (
 // looked up among that client's own.
 func command(ctx context.Context, q request) {
 	node, id, action := q.query.Attr("node"), q.query.Attr("sessionid"), q.query.Attr("action")
-	f := q.takeForm(id, node)
+	f, ok := q.takeForm(id, node)
 	switch {
 	case id == "" && (action == "" || action == "execute"):
 		q.begin(ctx, node)
 	case id == "":
 		q.badCommand("bad-action")
-	case f == nil:
+	case !ok:
 		q.badCommand("session-expired")
 	case action == "cancel":
 		q.result(q.iq, q.step(node, id, "canceled"))
 	case action == "" || action == "execute" || action == "complete" || action == "next":
-		q.submit(ctx, f, id)
+		q.submit(ctx, f)
 	default:
 		q.badCommand("bad-action")
 	}
@@ -53,18 +54,18 @@ func (q request) begin(ctx context.Context, node string) {
 		q.fail(q.iq, xmpp.InternalServerError, "")
 		return
 	}
-	id, f := newStanzaID(), &form{node, q.place(), time.Now()}
+	f := form{newStanzaID(), node, q.place(), time.Now()}
 	if len(fields.Fields) == 0 {
-		q.submit(ctx, f, id)
+		q.submit(ctx, f)
 		return
 	}
-	q.keepForm(id, f)
+	q.forms = appendNewest(q.forms, f, maxForms)
 	actions := element.New(xmpp.NSCommands, "actions").Set("execute", "complete").Add(element.New(xmpp.NSCommands, "complete"))
-	q.result(q.iq, q.step(node, id, "executing").Add(actions, formElement(fields)))
+	q.result(q.iq, q.step(node, f.id, "executing").Add(actions, formElement(fields)))
 }
 
 // submit runs a command with the completed form.
-func (q request) submit(ctx context.Context, f *form, id string) {
+func (q request) submit(ctx context.Context, f form) {
 	values := formValues(q.query.Child(xmpp.NSForm, "x"))
 	a, _, ok := q.runConsole(ctx, q.iq, f.place, q.num, func(in console.Input) (console.Answer, error) {
 		a, err := q.r.console.Submit(ctx, in, f.name, values)
@@ -76,7 +77,7 @@ func (q request) submit(ctx context.Context, f *form, id string) {
 	if !ok {
 		return
 	}
-	result := q.step(f.name, id, "completed")
+	result := q.step(f.name, f.id, "completed")
 	if text := a.Written(); text != "" {
 		kind := "info"
 		if a.Refused != nil {
@@ -97,32 +98,15 @@ func (q request) badCommand(condition string) {
 	q.sendError(q.iq, &xmpp.StanzaError{Condition: xmpp.BadRequest, App: element.New(xmpp.NSCommands, condition)})
 }
 
-func (c *client) keepForm(id string, f *form) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	oldest := ""
-	for k, o := range c.forms {
-		if time.Since(o.at) > formLife {
-			delete(c.forms, k)
-		} else if oldest == "" || o.at.Before(c.forms[oldest].at) {
-			oldest = k
-		}
+// takeForm ends the command in progress with a sessionid. ok is false if there is none, or it has expired.
+func (c *client) takeForm(id, node string) (f form, ok bool) {
+	i := slices.IndexFunc(c.forms, func(f form) bool { return f.id == id && f.name == node })
+	if i < 0 {
+		return form{}, false
 	}
-	if len(c.forms) >= maxForms {
-		delete(c.forms, oldest)
-	}
-	c.forms[id] = f
-}
-
-func (c *client) takeForm(id, node string) *form {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	f := c.forms[id]
-	if f == nil || f.name != node || time.Since(f.at) > formLife {
-		return nil
-	}
-	delete(c.forms, id)
-	return f
+	f = c.forms[i]
+	c.forms = slices.Delete(c.forms, i, i+1)
+	return f, time.Since(f.at) <= formLife
 }
 
 // formElement converts a form to an element (XEP-0004).

@@ -48,7 +48,7 @@ const maxWritten = 20
 
 func (c *client) noteWritten(chat uint64, id string) {
 	if chat != 0 && id != "" && len(id) <= 256 {
-		c.written = append(c.written[max(0, len(c.written)-maxWritten+1):], writtenID{chat, id})
+		c.written = appendNewest(c.written, writtenID{chat, id}, maxWritten)
 	}
 }
 

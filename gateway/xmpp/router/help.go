@@ -13,7 +13,7 @@ import (
 // urgencyChanged delivers a call for help, which rings like a waiting chat but is never left out. Later it replaces the ring
 // with what became of the call.
 func (m *member) urgencyChanged(ctx context.Context, e desk.Event) {
-	rung := slices.ContainsFunc(m.allClients(), func(c *client) bool { return c.wasRung(e.Chat) })
+	rung := slices.ContainsFunc(m.allClients(), func(c *client) bool { return c.rings[e.Chat] != "" })
 	text, _ := m.eventText(ctx, e)
 	switch e.Value {
 	case "marked", desk.HelpCalled, desk.HelpRepeated:

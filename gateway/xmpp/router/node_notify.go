@@ -39,18 +39,11 @@ func (c *client) notifyNodeChange(ctx context.Context, node string, change *elem
 // showNodeEvent passes a notification from forward to the clients that want it. Its sender is the account that has the node.
 func (m *member) showNodeEvent(el *element.Element) {
 	node := el.Child(xmpp.NSPubSubEvent, "event").First().Attr("node")
-	for _, c := range m.allClients() {
-		if c.wants(node) {
+	for _, c := range m.clientsThat(clientState.available) {
+		if c.nodes[node] { // subscribed through its capabilities (XEP-0163 §4.3.2)
 			c.send(el.Copy().Set("from", xmpp.Bare(el.Attr("from"))).Set("to", c.s.JID()))
 		}
 	}
-}
-
-// wants reports whether the client has subscribed to a node through its capabilities (XEP-0163 §4.3.2).
-func (c *client) wants(node string) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.state.available() && c.nodes[node]
 }
 
 // learnNodes asks a client whose capabilities have changed which nodes it wants, and sends it their items.
@@ -74,15 +67,13 @@ func (c *client) learnNodes(p presence) {
 				nodes[node] = true
 			}
 		}
-		c.mu.Lock()
-		c.nodes = nodes
-		c.mu.Unlock()
-		c.m.post(func(ctx context.Context) { c.sendNodes(ctx, nodes) })
+		c.m.post(func(ctx context.Context) { c.subscribe(ctx, nodes) })
 	})
 }
 
-// sendNodes sends a client the items of the nodes that it wants. If a node has several items the client has to request them.
-func (c *client) sendNodes(ctx context.Context, nodes map[string]bool) {
+// subscribe notes which nodes a client wants, and sends it their items. If a node has several items the client has to request them.
+func (c *client) subscribe(ctx context.Context, nodes map[string]bool) {
+	c.nodes = nodes
 	staff, _ := get(ctx, c.m, desk.Reader.StaffList)
 	for node := range nodes {
 		for _, p := range staff {

@@ -30,10 +30,7 @@ func (c *client) trackReceipts(el *element.Element, a console.Answer) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.sent) >= maxSent {
-		c.sent = c.sent[1:]
-	}
-	c.sent = append(c.sent, sentLine{a.Chat, a.Reply.Seq, id, receipt, displayed})
+	c.sent = appendNewest(c.sent, sentLine{a.Chat, a.Reply.Seq, id, receipt, displayed}, maxSent)
 }
 
 // sendReceipts tells the account's clients which of their lines the patron's page has received and shown.

@@ -63,29 +63,12 @@ func (m *member) ring(to []*client, chat uint64, id, text string) {
 
 // ring sends a ring to an address of the client, and remembers its id.
 func (c *client) ring(to string, chat uint64, id, text string) {
-	c.mu.Lock()
 	c.rings[chat] = id
-	c.mu.Unlock()
 	msg := ephemeral(xmpp.Message(xmpp.Chat, c.r.domains.Bot(), to, id, text))
 	if to != c.s.Bare() {
 		msg = forDevice(msg)
 	}
 	_ = c.s.Send(msg, ringDelivery{chat})
-}
-
-func (c *client) wasRung(chat uint64) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.rings[chat] != ""
-}
-
-// takeRing forgets the client's last ring for a chat, and returns its id, or "".
-func (c *client) takeRing(chat uint64) string {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	id := c.rings[chat]
-	delete(c.rings, chat)
-	return id
 }
 
 // bundleRings sends one sentence instead of all the rings above the limit, at most every bundleEvery.
@@ -130,18 +113,19 @@ func (m *member) ringWaiting(ctx context.Context, c *client, device string) {
 	}
 }
 
-// forgetRing leaves the rings for a chat unchanged from now on: whoever has claimed it knows.
+// forgetRing leaves the rings for a chat unchanged from now on.
 func (m *member) forgetRing(chat uint64) {
 	for _, c := range m.allClients() {
-		c.takeRing(chat)
+		delete(c.rings, chat)
 	}
 }
 
 // correctRing replaces the last ring for a chat with a text, on each client that got one (XEP-0308).
 func (m *member) correctRing(chat uint64, text string) {
 	for _, c := range m.allClients() {
-		if id := c.takeRing(chat); id != "" && c.snapshot().takesMessages() {
+		if id := c.rings[chat]; id != "" && c.snapshot().takesMessages() {
 			c.send(ephemeral(xmpp.Message(xmpp.Chat, m.r.domains.Bot(), c.s.Bare(), id+"-answered", text).Add(xmpp.Replaces(id))))
 		}
 	}
+	m.forgetRing(chat)
 }
