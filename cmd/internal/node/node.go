@@ -23,6 +23,7 @@ import (
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/gateway"
+	"refdesk/gateway/console"
 	"refdesk/gateway/directory"
 	"refdesk/gateway/importer"
 	"refdesk/gateway/practice"
@@ -236,7 +237,8 @@ func (n *Node) build() (err error) {
 	n.directory = directory.New(n.cfg.Cluster.ID, n.store, n.store.Files)
 	n.router, err = router.New(router.Config{
 		Domain: n.cfg.Desk.Domain, Chat: n.cfg.ChatDomain(), Node: n.cfg.Cluster.ID, Version: Version, Rings: n.cfg.Limits.RingsPerMinute, Log: n.log,
-		FAQs: n.search, Find: n.search, Answers: n.search.answers, FAQLink: n.faqLink, Nodes: relay{n.store}, Files: uploads, Directory: n.directory, Codes: n.widget, IDs: ids,
+		Nodes: relay{n.store}, Files: uploads, IDs: ids,
+		Console: console.Options{FAQs: n.search, Find: n.search, Answers: n.search.answers, FAQLink: n.faqLink, Directory: n.directory, Codes: n.widget},
 	}, n.store, n.events, n.hints.StaffTypes)
 	if err != nil {
 		return err

@@ -45,46 +45,30 @@ func (p *progress[K]) get(who K) uint64 {
 	return p.seq[who]
 }
 
-// acks reports to the desk what clients have received. That is the position of each account, and the rings that it has
-// received.
-type acks struct {
-	env
-	positions *batch[string, uint64]      // by account
-	rings     *batch[ringReceipt, string] // to a session that has received it
-}
-
 // ringReceipt says that an account has received the ring of a chat.
 type ringReceipt struct {
 	chat    uint64
 	account string
 }
 
-func newAcks(e env) *acks {
-	return &acks{
-		env:       e,
-		positions: newBatch[string](func(old, seq uint64) uint64 { return max(old, seq) }),
-		rings:     newBatch[ringReceipt](func(_, session string) string { return session }),
-	}
-}
-
 // commitPositions commits positions with one command. As long as a node of the desk doesn't know that command, each has its own.
-func (a *acks) commitPositions(ctx context.Context, seqs map[string]uint64) {
+func (r *Router) commitPositions(ctx context.Context, seqs map[string]uint64) {
 	all := &desk.MovePositions{}
 	for _, account := range slices.Sorted(maps.Keys(seqs)) {
 		all.Positions = append(all.Positions, desk.MovePosition{Account: account, Seq: seqs[account]})
 	}
-	_, err := a.doAsNode(ctx, all)
+	_, err := r.doAsNode(ctx, all)
 	if errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
 		err = nil
 		for _, p := range all.Positions {
-			if _, refused := a.doAsNode(ctx, &p); desk.Undecided(refused) {
+			if _, refused := r.doAsNode(ctx, &p); desk.Undecided(refused) {
 				err = refused
 			}
 		}
 	}
 	if desk.Undecided(err) && ctx.Err() == nil {
 		for account, seq := range seqs {
-			a.positions.add(account, seq) // a position only ever moves forward, so that a repeat does no harm
+			r.positions.add(account, seq) // a position only ever moves forward, so that a repeat does no harm
 		}
 	}
 }
@@ -92,14 +76,14 @@ func (a *acks) commitPositions(ctx context.Context, seqs map[string]uint64) {
 // commitRings reports to the desk which rings were received. An account's clients get a ring together, and the desk only wants
 // to know whether one of them has it, so one command is enough. There is none if the desk knows already or no longer needs to
 // know.
-func (a *acks) commitRings(ctx context.Context, sessions map[ringReceipt]string) {
-	err := a.store.View(ctx, a.node, func(r desk.Reader) error {
+func (r *Router) commitRings(ctx context.Context, sessions map[ringReceipt]string) {
+	err := r.store.View(ctx, r.node, func(rd desk.Reader) error {
 		for x := range sessions {
-			call, err := r.HelpCall(x.chat)
+			call, err := rd.HelpCall(x.chat)
 			if err == nil && call.Open && !slices.Contains(call.Reached, desk.HelpRecipient{Staff: x.account, By: "xmpp"}) {
 				continue
 			}
-			chat, err := r.Chat(x.chat)
+			chat, err := rd.Chat(x.chat)
 			if err != nil || chat.State != desk.Waiting || !slices.Contains(chat.Rung, x.account) || slices.Contains(chat.Heard, x.account) {
 				delete(sessions, x)
 			}
@@ -114,9 +98,9 @@ func (a *acks) commitRings(ctx context.Context, sessions map[ringReceipt]string)
 	for x, session := range sessions {
 		all.Go(func() {
 			// A receipt that can't be committed in time is of no use later: nobody repeats it.
-			_, err := a.doAsNode(ctx, &desk.RingReceived{Chat: x.chat, Session: session})
+			_, err := r.doAsNode(ctx, &desk.RingReceived{Chat: x.chat, Session: session})
 			if err != nil && ctx.Err() == nil {
-				a.log.Debug("a ring's receipt was not taken", "chat", x.chat, "staff", x.account, "err", err)
+				r.log.Debug("a ring's receipt was not taken", "chat", x.chat, "staff", x.account, "err", err)
 			}
 		})
 	}

@@ -12,12 +12,7 @@ import (
 
 // whenSet calls work each time a flag is set, until ctx ends, with at least the interval in between.
 func whenSet(ctx context.Context, flag lifetime.Flag, interval time.Duration, work func(context.Context)) {
-	for {
-		select {
-		case <-flag:
-		case <-ctx.Done():
-			return
-		}
+	for lifetime.Wait(ctx, flag) {
 		work(ctx)
 		if !lifetime.Sleep(ctx, interval) {
 			return

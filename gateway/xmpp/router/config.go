@@ -10,7 +10,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway"
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
 )
 
 // Config configures a Router.
@@ -26,15 +25,9 @@ type Config struct {
 
 	After func(time.Duration) <-chan time.Time // nil = time.After
 
-	FAQs    console.FAQs             // nil compares words
-	FAQLink func(slug string) string // returns the URL of an FAQ's page; nil = there are no pages
-	Find    desk.Finder              // nil: there is no search
-	Answers console.Answers          // nil: nothing is proposed
-	Nodes   Nodes                    // nil: there are no others
-	Files   Files                    // nil: no files can be sent
-
-	Directory console.Directory    // nil: patrons can't be looked up
-	Codes     console.AddressCodes // nil: addresses can't be verified
+	Nodes   Nodes           // nil: there are no others
+	Files   Files           // nil: no files can be sent
+	Console console.Options // without addresses and files, which the router fills in
 }
 
 // Events delivers the events of the desk; gateway.Dispatcher implements it.
@@ -74,20 +67,4 @@ type Files interface {
 	// at get. The error is Invalid (Field "size") for a size that isn't allowed, and Busy, with the time of the next slot,
 	// after too many requests.
 	Slot(ctx context.Context, account, name, kind string, size uint64) (put, get string, err error)
-}
-
-// env is what all parts of the router use.
-type env struct {
-	cfg     Config
-	domains xmpp.Domains
-	store   desk.Store
-	node    desk.Actor // reads and writes as this node
-	log     *slog.Logger
-}
-
-func (e env) now() desk.Time { return desk.At(e.cfg.Now()) }
-
-// doAsNode proposes a command as this node.
-func (e env) doAsNode(ctx context.Context, x desk.Command) (desk.Reply, error) {
-	return e.store.Do(ctx, desk.Request{Actor: e.node, Command: x})
 }

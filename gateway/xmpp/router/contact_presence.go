@@ -17,7 +17,7 @@ func (m *member) sendContactsPresence(ctx context.Context, c *client, only strin
 	if bot := m.r.domains.Bot(); only == "" || only == bot {
 		c.send(xmpp.Available(bot+"/desk", to, "", "").Add(entities.bot.caps))
 	}
-	for _, d := range m.r.departments.all() {
+	for _, d := range m.r.allDepartments() {
 		if from, ok := m.r.domains.DepartmentAddress(d.id); ok && (only == "" || only == from) {
 			c.send(d.presence(from, to, entities.bot.caps))
 		}
@@ -98,13 +98,6 @@ func (m *member) colleaguePresence(ctx context.Context, e desk.Event) {
 		case x.before != "":
 			c.send(xmpp.Presence(xmpp.Unavailable, x.before, c.s.JID()))
 		}
-	}
-}
-
-// departmentsChanged shows new and changed departments to all clients of this node.
-func (r *Router) departmentsChanged(before, after map[string]department) {
-	for _, m := range r.allMembers() {
-		m.post(func(work context.Context) { m.updateDepartments(work, before, after) })
 	}
 }
 

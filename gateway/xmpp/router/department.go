@@ -8,11 +8,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"sync"
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -41,29 +39,16 @@ func (d department) presence(address, to string, caps *element.Element) *element
 	return xmpp.Available(address+"/desk", to, d.show, d.status).Add(caps)
 }
 
-// departments keeps the departments as contacts. It reads them again after events that change what they show.
-type departments struct {
-	env
-	dirty   lifetime.Flag
-	changed func(before, after map[string]department)
-
-	mu   sync.Mutex
-	byID map[string]department // replaced, never changed
+// departmentsByID returns the departments as last read. They are read again after events that change what they show.
+func (r *Router) departmentsByID() map[string]department {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.departments
 }
 
-func newDepartments(e env, changed func(before, after map[string]department)) *departments {
-	return &departments{env: e, dirty: lifetime.NewFlag(), changed: changed}
-}
-
-// all returns the departments as last read, by id.
-func (d *departments) all() []department {
-	return slices.SortedFunc(maps.Values(d.get()), func(a, b department) int { return cmp.Compare(a.id, b.id) })
-}
-
-func (d *departments) get() map[string]department {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return d.byID
+// allDepartments returns the same, sorted by id.
+func (r *Router) allDepartments() []department {
+	return slices.SortedFunc(maps.Values(r.departmentsByID()), func(a, b department) int { return cmp.Compare(a.id, b.id) })
 }
 
 // changesDepartment reports whether an event may change what a department's contact shows.
@@ -76,33 +61,34 @@ func changesDepartment(k desk.EventKind) bool {
 	return false
 }
 
-func (d *departments) run(ctx context.Context) { whenSet(ctx, d.dirty, departmentsEvery, d.read) }
-
-// read reads the departments and calls changed if they have.
-func (d *departments) read(ctx context.Context) {
-	byID := map[string]department{}
-	err := d.store.View(ctx, d.node, func(r desk.Reader) error {
-		now := d.now()
-		for _, x := range r.Departments(now) {
-			available, _, err := r.AvailableStaff(x.ID, now)
+// readDepartments reads the departments, and shows new and changed ones to all clients of this node.
+func (r *Router) readDepartments(ctx context.Context) {
+	after := map[string]department{}
+	err := r.store.View(ctx, r.node, func(rd desk.Reader) error {
+		now := r.now()
+		for _, x := range rd.Departments(now) {
+			available, _, err := rd.AvailableStaff(x.ID, now)
 			if err != nil {
 				return err
 			}
-			byID[x.ID] = newDepartment(x, len(available))
+			after[x.ID] = newDepartment(x, len(available))
 		}
 		return nil
 	})
 	if err != nil {
 		if ctx.Err() == nil {
-			d.log.Warn("read the departments' figures", "err", err)
+			r.log.Warn("read the departments' figures", "err", err)
 		}
 		return
 	}
-	d.mu.Lock()
-	before := d.byID
-	d.byID = byID
-	d.mu.Unlock()
-	if !maps.Equal(before, byID) {
-		d.changed(before, byID)
+	r.mu.Lock()
+	before := r.departments
+	r.departments = after
+	r.mu.Unlock()
+	if maps.Equal(before, after) {
+		return
+	}
+	for _, m := range r.allMembers() {
+		m.post(func(work context.Context) { m.updateDepartments(work, before, after) })
 	}
 }

@@ -41,7 +41,7 @@ func (m *member) HandleGap(at desk.Cursor) {
 // handle shows an event to the account's clients.
 func (m *member) handle(ctx context.Context, e desk.Event) {
 	if changesDepartment(e.Kind) {
-		m.r.departments.dirty.Set()
+		m.r.departmentsStale.Set()
 	}
 	if e.Staff == m.account && (e.Kind == desk.ChatClaimed || e.Kind == desk.ChatReopened) {
 		m.linesRead = false

@@ -105,7 +105,7 @@ func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 	case xmpp.ChatDomain, xmpp.BotPlace:
 		return xmpp.OnBot
 	case xmpp.DepartmentPlace:
-		if _, ok := c.r.departments.get()[t.Department]; ok {
+		if _, ok := c.r.departmentsByID()[t.Department]; ok {
 			return xmpp.OnBot
 		}
 	case xmpp.UploadPlace:

@@ -17,7 +17,7 @@ func TestSmallServices(t *testing.T) {
 	ana := h.online("ana", 0)
 	h.patron("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
-	h.routers[0].departments.dirty.Set()
+	h.routers[0].departmentsStale.Set()
 	for name, tc := range map[string]struct{ to, kind, payload, want string }{
 		"ping the server":          {domain, "get", "<ping xmlns='urn:xmpp:ping'/>", ""},
 		"ping a chat":              {c1, "get", "<ping xmlns='urn:xmpp:ping'/>", ""},

@@ -390,7 +390,7 @@ func TestPositionsOfManyAccounts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h := newTestDesk(t, 1)
 			h.claimedChat()
-			a := newAcks(h.routers[0].env)
+			a := &Router{store: h.Store, node: h.routers[0].node, positions: h.routers[0].positions}
 			if older {
 				a.store = olderStore{a.store}
 			}

@@ -3,11 +3,12 @@
 package router
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
 	"sync"
+
+	lru "github.com/hashicorp/golang-lru/v2"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
@@ -16,19 +17,18 @@ import (
 
 // Limits of a presenceCache.
 const (
-	maxCachedEvents = 1024 // in each of two generations; members are a few events apart
+	maxCachedEvents = 2048 // members are a few events apart
 	spareSessions   = 256  // ended sessions that may accumulate before they are pruned
 )
 
 // presenceCache has the presence of colleagues, read once for all members of this node. An event about a session goes to
 // everybody; without the cache, each member would read and remember the same when many sign in at once.
 type presenceCache struct {
-	env
+	r     *Router
+	bySeq *lru.Cache[uint64, *cachedSession]
 
 	mu    sync.Mutex
 	shown map[string]string // by session: the full address that clients here have been shown
-	bySeq map[uint64]*cachedSession
-	older map[uint64]*cachedSession
 }
 
 // cachedSession is a session as it was at an event, or shortly after. It must not be changed.
@@ -40,22 +40,17 @@ type cachedSession struct {
 	before  string           // address that it was shown with before, or ""
 }
 
-func newPresenceCache(e env) *presenceCache {
-	return &presenceCache{env: e, shown: map[string]string{}, bySeq: map[uint64]*cachedSession{}}
+func newPresenceCache(r *Router) *presenceCache {
+	bySeq, _ := lru.New[uint64, *cachedSession](maxCachedEvents) // it fails only without a size
+	return &presenceCache{r: r, bySeq: bySeq, shown: map[string]string{}}
 }
 
 // at returns the session of an event.
 func (p *presenceCache) at(ctx context.Context, e desk.Event) *cachedSession {
-	p.mu.Lock()
-	x := cmp.Or(p.bySeq[e.Seq], p.older[e.Seq])
-	if x == nil {
-		if len(p.bySeq) >= maxCachedEvents {
-			p.older, p.bySeq = p.bySeq, map[uint64]*cachedSession{}
-		}
-		x = &cachedSession{}
-		p.bySeq[e.Seq] = x
+	x := &cachedSession{}
+	if known, ok, _ := p.bySeq.PeekOrAdd(e.Seq, x); ok {
+		x = known
 	}
-	p.mu.Unlock()
 	x.once.Do(func() {
 		if e.Kind != desk.SessionClosed {
 			x.session, x.said = p.read(ctx, e)
@@ -85,7 +80,7 @@ func (p *presenceCache) note(s *desk.Session) string {
 		return ""
 	}
 	if p.shown[s.ID] == "" {
-		p.shown[s.ID] = p.domains.Account(s.Account) + "/" + s.Resource
+		p.shown[s.ID] = p.r.domains.Account(s.Account) + "/" + s.Resource
 	}
 	return p.shown[s.ID]
 }
@@ -106,7 +101,7 @@ func (p *presenceCache) prune(open []*desk.Session) {
 
 func (p *presenceCache) read(ctx context.Context, e desk.Event) (found *desk.Session, said *element.Element) {
 	// The member that asks first may be leaving; the others want the answer all the same.
-	err := p.store.View(context.WithoutCancel(ctx), p.node, func(r desk.Reader) error {
+	err := p.r.store.View(context.WithoutCancel(ctx), p.r.node, func(r desk.Reader) error {
 		sessions := r.Sessions(e.Staff)
 		if i := slices.IndexFunc(sessions, func(s *desk.Session) bool { return s.ID == e.Session }); i >= 0 {
 			found, said = sessions[i], xmpp.StoredPresence(r.Presence(e.Session))
@@ -114,7 +109,7 @@ func (p *presenceCache) read(ctx context.Context, e desk.Event) (found *desk.Ses
 		return nil
 	})
 	if err != nil && ctx.Err() == nil {
-		p.log.Warn("read a colleague's session", "staff", e.Staff, "err", err)
+		p.r.log.Warn("read a colleague's session", "staff", e.Staff, "err", err)
 	}
 	return found, said
 }

@@ -142,6 +142,16 @@ func (r *Router) isFrom(ctx context.Context, node string, el *element.Element) b
 	return err == nil && connected != "" && connected == node
 }
 
+// broadcast sends a stanza that isn't stored to all other nodes, unless it is too large for that.
+func (r *Router) broadcast(el *element.Element) {
+	if r.cfg.Nodes == nil {
+		return
+	}
+	if xml := element.AppendXML(nil, el, ""); len(xml) <= MaxBroadcast {
+		r.cfg.Nodes.Broadcast(xml)
+	}
+}
+
 // Relayed handles a stanza that another node has broadcast. That is a message without text for a colleague. It doesn't block.
 func (r *Router) Relayed(node string, stanza []byte) {
 	if len(stanza) > MaxBroadcast {
@@ -172,8 +182,7 @@ func (r *Router) Relayed(node string, stanza []byte) {
 
 // pendingIQs are the requests of other nodes' sessions that sessions here haven't answered yet.
 type pendingIQs struct {
-	mu   sync.Mutex
-	open map[pendingIQ]chan *element.Element
+	open sync.Map // from pendingIQ to the chan *element.Element that waits for the answer
 }
 
 // pendingIQ identifies the request that an answer belongs to.
@@ -186,18 +195,12 @@ type pendingIQ struct {
 // gets no answer, since nobody could tell which request it is for.
 func (p *pendingIQs) send(ctx context.Context, to c2s.Stream, el *element.Element) func() []byte {
 	q, answer := pendingIQ{to.ID(), el.Attr("from"), el.Attr("id")}, make(chan *element.Element, 1)
-	p.mu.Lock()
-	_, twice := p.open[q]
-	if !twice {
-		p.open[q] = answer
-	}
-	p.mu.Unlock()
-	if twice {
+	if _, twice := p.open.LoadOrStore(q, answer); twice {
 		return func() []byte { return nil }
 	}
 	_ = to.Send(el, nil) // of a session that is over Done is closed
 	return func() []byte {
-		defer p.take(q)
+		defer p.open.Delete(q)
 		select {
 		case el := <-answer:
 			return element.AppendXML(nil, el, "")
@@ -208,20 +211,11 @@ func (p *pendingIQs) send(ctx context.Context, to c2s.Stream, el *element.Elemen
 	}
 }
 
-func (p *pendingIQs) take(q pendingIQ) chan *element.Element {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	answer := p.open[q]
-	delete(p.open, q)
-	return answer
-}
-
 // answer passes an answer to the request that waits for it. It returns false if there is none.
 func (p *pendingIQs) answer(session, to string, el *element.Element) bool {
-	answer := p.take(pendingIQ{session, to, el.Attr("id")})
-	if answer == nil {
-		return false
+	answer, waits := p.open.LoadAndDelete(pendingIQ{session, to, el.Attr("id")})
+	if waits {
+		answer.(chan *element.Element) <- el
 	}
-	answer <- el
-	return true
+	return waits
 }

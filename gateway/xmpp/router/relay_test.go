@@ -158,8 +158,8 @@ func TestRelayedRequestsAreChecked(t *testing.T) {
 			t.Errorf("ben got %s", el)
 		}
 	}
-	if n := len(h.routers[1].pending.open); n != 0 {
-		t.Errorf("%d questions are still open", n)
+	for q := range h.routers[1].pending.open.Range {
+		t.Errorf("the question %v is still open", q)
 	}
 }
 

@@ -13,16 +13,6 @@ import (
 	"refdesk/gateway/xmpp/room"
 )
 
-// broadcast sends a stanza that isn't stored to all other nodes, unless it is too large for that.
-func (e env) broadcast(el *element.Element) {
-	if e.cfg.Nodes == nil {
-		return
-	}
-	if xml := element.AppendXML(nil, el, ""); len(xml) <= MaxBroadcast {
-		e.cfg.Nodes.Broadcast(xml)
-	}
-}
-
 // inRooms returns the client as the rooms know it. key is the key of the stanza that it sends them.
 func (c *client) inRooms(key desk.Key) room.Client {
 	return room.Client{Stream: c.s, Actor: c.actor, Commit: func(ctx context.Context, el *element.Element, x desk.Command) (*desk.Error, bool) {

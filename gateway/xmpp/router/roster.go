@@ -18,7 +18,7 @@ import (
 func (m *member) fixedContacts(r desk.Reader) []contact {
 	d := m.r.domains
 	out := []contact{{jid: d.Bot(), name: "Desk", subscription: "both", groups: []string{groupDesk}}}
-	for _, x := range m.r.departments.all() {
+	for _, x := range m.r.allDepartments() {
 		if jid, ok := d.DepartmentAddress(x.id); ok {
 			out = append(out, contact{jid: jid, name: x.name, subscription: "to", groups: []string{groupDesk}})
 		}

@@ -20,16 +20,20 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
-	"refdesk/gateway/xmpp/element"
 	"refdesk/gateway/xmpp/room"
 )
 
 // Router implements c2s.Handler.
 type Router struct {
-	env
+	cfg      Config
+	domains  xmpp.Domains
+	store    desk.Store
+	node     desk.Actor // reads and writes as this node
+	log      *slog.Logger
 	events   Events
 	console  *console.Console
 	onTyping StaffTyping
@@ -39,22 +43,24 @@ type Router struct {
 	work    sync.WaitGroup
 	closing chan struct{} // a semaphore for closing sessions on the desk
 
-	acks        *acks
-	departments *departments
-	entities    entities
-	typing      *typing
-	presence    *presenceCache
-	pending     *pendingIQs
-	linesTold   *progress[deviceLine] // the newest chat on a line that each device has been told about
-	roster      commonRoster
-	rooms       *room.Service
+	positions *batch[string, uint64]      // by account: what its clients have received, for the desk
+	receipts  *batch[ringReceipt, string] // of rings, with a session that has received each, for the desk
+	entities  entities
+	typing    *typing
+	presence  *presenceCache
+	pending   pendingIQs
+	linesTold *progress[deviceLine] // the newest chat on a line that each device has been told about
+	roster    commonRoster
+	rooms     *room.Service
 
-	whole atomic.Bool // the desk stores complete stanzas
+	departmentsStale lifetime.Flag
+	whole            atomic.Bool // the desk stores complete stanzas
 
-	mu      sync.Mutex
-	members map[string]*member
-	clients map[string]*client // by session
-	opening map[string]bool    // sessions whose OpenSession is in progress
+	mu          sync.Mutex
+	departments map[string]department // by id; replaced, never changed
+	members     map[string]*member
+	clients     map[string]*client // by session
+	opening     map[string]bool    // sessions whose OpenSession is in progress
 }
 
 var _ c2s.Handler = (*Router)(nil)
@@ -76,20 +82,20 @@ func New(cfg Config, store desk.Store, events Events, onTyping StaffTyping) (*Ro
 	if onTyping == nil {
 		onTyping = func(uint64, bool) {}
 	}
-	e := env{cfg: cfg, domains: domains, store: store, node: desk.NodeActor(cfg.Node), log: cfg.Log}
 	r := &Router{
-		env: e, events: events, onTyping: onTyping, closing: make(chan struct{}, closesAtOnce),
-		acks: newAcks(e), entities: newEntities(cfg.Version), typing: newTyping(e.now), presence: newPresenceCache(e),
-		pending: &pendingIQs{open: map[pendingIQ]chan *element.Element{}}, linesTold: newProgress[deviceLine](20_000),
+		cfg: cfg, domains: domains, store: store, node: desk.NodeActor(cfg.Node), log: cfg.Log,
+		events: events, onTyping: onTyping, closing: make(chan struct{}, closesAtOnce),
+		positions: newBatch[string](func(old, seq uint64) uint64 { return max(old, seq) }),
+		receipts:  newBatch[ringReceipt](func(_, session string) string { return session }),
+		entities:  newEntities(cfg.Version), linesTold: newProgress[deviceLine](20_000), departmentsStale: lifetime.NewFlag(),
 		members: make(map[string]*member), clients: make(map[string]*client), opening: make(map[string]bool),
 	}
-	r.departments = newDepartments(e, r.departmentsChanged)
-	r.console = console.New(store, r.now, console.Options{
-		Address: domains.ChatAddress, LineAddress: domains.LineAddress, TicketAddress: domains.TicketAddress, FAQLink: cfg.FAQLink,
-		FAQs: cfg.FAQs, Find: cfg.Find, Answers: cfg.Answers, Directory: cfg.Directory, Codes: cfg.Codes, Files: cfg.Files,
-	})
+	r.typing, r.presence = newTyping(r.now), newPresenceCache(r)
+	opts := cfg.Console
+	opts.Address, opts.LineAddress, opts.TicketAddress, opts.Files = domains.ChatAddress, domains.LineAddress, domains.TicketAddress, cfg.Files
+	r.console = console.New(store, r.now, opts)
 	r.rooms = room.New(room.Config{
-		Domains: domains, Node: cfg.Node, Store: store, Events: events, Now: cfg.Now, Log: cfg.Log, CheckText: r.console.CheckRoomText, Broadcast: e.broadcast,
+		Domains: domains, Node: cfg.Node, Store: store, Events: events, Now: cfg.Now, Log: cfg.Log, CheckText: r.console.CheckRoomText, Broadcast: r.broadcast,
 	})
 	r.ctx, r.stop = context.WithCancel(context.Background())
 	return r, nil
@@ -100,9 +106,9 @@ func (r *Router) Console() *console.Console { return r.console }
 
 // Run runs the router's background work until ctx ends. All sessions must have ended before that.
 func (r *Router) Run(ctx context.Context) error {
-	r.work.Go(func() { r.acks.positions.run(r.ctx, positionEvery, r.acks.commitPositions) })
-	r.work.Go(func() { r.acks.rings.run(r.ctx, 0, r.acks.commitRings) })
-	r.work.Go(func() { r.departments.run(r.ctx) })
+	r.work.Go(func() { r.positions.run(r.ctx, positionEvery, r.commitPositions) })
+	r.work.Go(func() { r.receipts.run(r.ctx, 0, r.commitRings) })
+	r.work.Go(func() { whenSet(r.ctx, r.departmentsStale, departmentsEvery, r.readDepartments) })
 	r.work.Go(func() { r.rooms.Run(r.ctx) })
 	<-ctx.Done()
 	r.stop()
@@ -128,4 +134,11 @@ func (r *Router) allMembers() []*member {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.Collect(maps.Values(r.members))
+}
+
+func (r *Router) now() desk.Time { return desk.At(r.cfg.Now()) }
+
+// doAsNode proposes a command as this node.
+func (r *Router) doAsNode(ctx context.Context, x desk.Command) (desk.Reply, error) {
+	return r.store.Do(ctx, desk.Request{Actor: r.node, Command: x})
 }

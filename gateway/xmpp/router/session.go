@@ -207,11 +207,11 @@ func (r *Router) Acked(s c2s.Stream, tokens []any) {
 		case lineDelivery:
 			c.sawLine(t.line, t.seq)
 		case ringDelivery:
-			r.acks.rings.add(ringReceipt{t.chat, s.Account()}, s.ID())
+			r.receipts.add(ringReceipt{t.chat, s.Account()}, s.ID())
 		}
 	}
 	if last > 0 {
-		r.acks.positions.add(s.Account(), last)
+		r.positions.add(s.Account(), last)
 	}
 }
 
