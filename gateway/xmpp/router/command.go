@@ -45,7 +45,7 @@ func (q request) begin(ctx context.Context, node string) {
 	if q.refuseUnseenLine(ctx, node) {
 		return
 	}
-	fields, err := q.r.console.Form(ctx, q.actor, q.place(), node)
+	fields, err := q.r.console.Form(ctx, q.actor, placeOf(q.target), node)
 	if isNotFound(err) {
 		q.fail(q.iq, xmpp.ItemNotFound, "that can't be done here now")
 		return
@@ -54,7 +54,7 @@ func (q request) begin(ctx context.Context, node string) {
 		q.fail(q.iq, xmpp.InternalServerError, "")
 		return
 	}
-	f := form{newStanzaID(), node, q.place(), time.Now()}
+	f := form{newStanzaID(), node, placeOf(q.target), time.Now()}
 	if len(fields.Fields) == 0 {
 		q.submit(ctx, f)
 		return

@@ -52,14 +52,14 @@ func (k contact) element() *element.Element {
 	return el
 }
 
-// hash returns a hash for comparing items. Keeping the complete list of each member of staff would take too much memory.
+// hash returns a hash for comparing items, never 0. Keeping the complete list of each member of staff would take too much memory.
 func (k contact) hash() uint64 {
 	h := fnv.New64a()
 	for _, s := range append([]string{k.jid, k.name, k.subscription}, k.groups...) {
 		io.WriteString(h, s)
 		h.Write([]byte{0}) // in no string that XML can hold
 	}
-	return h.Sum64()
+	return max(h.Sum64(), 1)
 }
 
 // maxContact limits the name and the groups of a contact, in bytes.

@@ -39,7 +39,7 @@ func discoInfo(ctx context.Context, q request) {
 	case node == xmpp.NSCommands:
 		info = xmpp.Info{Identities: []xmpp.Identity{{Category: "automation", Type: "command-list", Name: "Commands"}}}
 	default:
-		commands := q.r.console.Commands(ctx, q.actor, q.place())
+		commands := q.r.console.Commands(ctx, q.actor, placeOf(q.target))
 		i := slices.IndexFunc(commands, func(c console.CommandInfo) bool { return c.Name == node })
 		if i < 0 {
 			q.fail(q.iq, xmpp.ItemNotFound, "")
@@ -61,7 +61,7 @@ func discoItems(ctx context.Context, q request) {
 	var items []xmpp.Item
 	switch {
 	case node == xmpp.NSCommands && q.target.Place != xmpp.AccountPlace:
-		for _, info := range q.r.console.Commands(ctx, q.actor, q.place()) {
+		for _, info := range q.r.console.Commands(ctx, q.actor, placeOf(q.target)) {
 			items = append(items, xmpp.Item{JID: q.iq.Attr("to"), Node: info.Name, Name: info.Label})
 		}
 	case node != "":

@@ -126,14 +126,12 @@ func (m *member) lineModeChanged(ctx context.Context, e desk.Event) {
 	listed := map[string]bool{}
 	for _, k := range all {
 		listed[k.jid] = true
-	}
-	for jid := range m.roster.all() {
-		if m.r.domains.IsConversation(jid) && !listed[jid] {
-			defer m.updateContact(jid, contact{})
-		}
-	}
-	for _, k := range all {
 		m.updateContact(k.jid, k)
+	}
+	for _, jid := range slices.Collect(m.roster.all()) {
+		if m.r.domains.IsConversation(jid) && !listed[jid] {
+			m.updateContact(jid, contact{})
+		}
 	}
 	for _, c := range m.allClients() {
 		if c.shared != nil && e.Value == "lines" {

@@ -10,7 +10,6 @@ import (
 	"mellium.im/xmpp/jid"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -116,34 +115,23 @@ func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 		if t.Account == c.m.account {
 			return xmpp.OnAccount
 		}
-		if c.maySee(ctx, t) {
+		if _, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(t.Account) }); ok {
 			return xmpp.OnBot // of a colleague's address the same may be asked
 		}
-	case xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
-		if c.maySee(ctx, t) {
+	case xmpp.ChatPlace:
+		if _, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(t.Chat) }); ok {
+			return xmpp.OnChat
+		}
+	case xmpp.LinePlace:
+		if lines, _ := get(ctx, c.m, desk.Reader.FixedLines); lines != nil {
+			return xmpp.OnChat
+		}
+	case xmpp.TicketPlace:
+		if _, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Ticket, error) { return r.Ticket(t.Ticket) }); ok {
 			return xmpp.OnChat
 		}
 	}
 	return 0
-}
-
-// maySee reports whether there is such a colleague, or such a chat or ticket that the account may read.
-func (c *client) maySee(ctx context.Context, t xmpp.Target) bool {
-	return c.m.view(ctx, func(r desk.Reader) (err error) {
-		switch t.Place {
-		case xmpp.AccountPlace:
-			_, err = r.StaffMember(t.Account)
-		case xmpp.ChatPlace:
-			_, err = r.Chat(t.Chat)
-		case xmpp.LinePlace:
-			if r.FixedLines() == nil {
-				err = &desk.Error{Code: desk.NotFound, Field: "line"}
-			}
-		case xmpp.TicketPlace:
-			_, err = r.Ticket(t.Ticket)
-		}
-		return err
-	})
 }
 
 func noEntity(t xmpp.Target) xmpp.Condition {
@@ -189,9 +177,4 @@ type request struct {
 	query  *element.Element
 	target xmpp.Target
 	num    uint32
-}
-
-// place returns where the commands of this address are used.
-func (q request) place() console.Place {
-	return placeOf(q.target)
 }

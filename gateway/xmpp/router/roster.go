@@ -181,8 +181,7 @@ func (m *member) refreshChat(ctx context.Context, number uint64) {
 // updateContact pushes the contact of an address if it is new or has changed. If there is none, it removes the address from the
 // list.
 func (m *member) updateContact(jid string, k contact) {
-	_, listed := m.roster.get(jid)
-	if k.jid == "" && !listed {
+	if k.jid == "" && m.roster.get(jid) == 0 {
 		return
 	}
 	show := func() {
@@ -225,7 +224,7 @@ func (m *member) refreshFixed(ctx context.Context) {
 // pushIfChanged pushes a contact unless the clients already have it like this.
 func (m *member) pushIfChanged(k contact) (pushed bool) {
 	m.notePart(k)
-	if before, listed := m.roster.get(k.jid); listed && k.hash() == before {
+	if m.roster.get(k.jid) == k.hash() {
 		return false
 	}
 	m.roster.set(k.jid, k.hash())

@@ -12,54 +12,38 @@ import (
 // departments are the same for almost everybody, each node keeps one common list, and for each member only the differences.
 type pushedRoster struct {
 	common map[string]uint64 // never changed
-	own    map[string]pushedItem
-}
-
-// pushedItem is an item that the common list lacks, or that differs there.
-type pushedItem struct {
-	hash   uint64
-	listed bool // false: the common list has it, but the member's doesn't
+	own    map[string]uint64 // what the common list lacks, or has otherwise; 0 for what only that has
 }
 
 // known reports whether there was a list at all.
 func (l *pushedRoster) known() bool { return l.common != nil || l.own != nil }
 
-func (l *pushedRoster) get(jid string) (hash uint64, listed bool) {
-	if x, ok := l.own[jid]; ok {
-		return x.hash, x.listed
+// get returns the hash of an item, or 0 if it isn't on the list.
+func (l *pushedRoster) get(jid string) uint64 {
+	if hash, ok := l.own[jid]; ok {
+		return hash
 	}
-	hash, listed = l.common[jid]
-	return hash, listed
+	return l.common[jid]
 }
 
 func (l *pushedRoster) set(jid string, hash uint64) {
-	if common, ok := l.common[jid]; ok && common == hash {
+	if l.common[jid] == hash {
 		delete(l.own, jid)
 		return
 	}
-	l.put(jid, pushedItem{hash, true})
-}
-
-func (l *pushedRoster) remove(jid string) {
-	if _, ok := l.common[jid]; ok {
-		l.put(jid, pushedItem{})
-		return
-	}
-	delete(l.own, jid)
-}
-
-func (l *pushedRoster) put(jid string, x pushedItem) {
 	if l.own == nil {
-		l.own = map[string]pushedItem{}
+		l.own = map[string]uint64{}
 	}
-	l.own[jid] = x
+	l.own[jid] = hash
 }
+
+func (l *pushedRoster) remove(jid string) { l.set(jid, 0) }
 
 // all yields the addresses on the list.
 func (l *pushedRoster) all() iter.Seq[string] {
 	return func(yield func(string) bool) {
-		for jid, x := range l.own {
-			if x.listed && !yield(jid) {
+		for jid, hash := range l.own {
+			if hash != 0 && !yield(jid) {
 				return
 			}
 		}
@@ -98,11 +82,9 @@ func (c *commonRoster) compress(list map[string]uint64, temporary func(jid strin
 }
 
 func diffRoster(common, list map[string]uint64) pushedRoster {
-	l := pushedRoster{common: common, own: map[string]pushedItem{}}
+	l := pushedRoster{common: common, own: map[string]uint64{}}
 	for jid := range common {
-		if _, ok := list[jid]; !ok {
-			l.remove(jid)
-		}
+		l.set(jid, list[jid])
 	}
 	for jid, hash := range list {
 		l.set(jid, hash)

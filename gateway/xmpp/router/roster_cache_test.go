@@ -23,7 +23,7 @@ func TestRostersAreKeptWhole(t *testing.T) {
 			i := rapid.IntRange(0, 2).Draw(t, "member")
 			switch rapid.SampledFrom([]string{"set", "remove", "keep"}).Draw(t, "step") {
 			case "set":
-				j, hash := jid.Draw(t, "jid"), rapid.Uint64Range(0, 2).Draw(t, "hash")
+				j, hash := jid.Draw(t, "jid"), rapid.Uint64Range(1, 3).Draw(t, "hash")
 				plain[i][j] = hash
 				kept[i].set(j, hash)
 			case "remove":
@@ -31,14 +31,14 @@ func TestRostersAreKeptWhole(t *testing.T) {
 				delete(plain[i], j)
 				kept[i].remove(j)
 			case "keep":
-				plain[i] = rapid.MapOf(jid, rapid.Uint64Range(0, 2)).Draw(t, "list")
+				plain[i] = rapid.MapOf(jid, rapid.Uint64Range(1, 3)).Draw(t, "list")
 				kept[i] = node.compress(plain[i], func(j string) bool { return strings.HasSuffix(j, "@chat") })
 				plain[i] = maps.Clone(plain[i])
 			}
 			for i, l := range kept {
 				got := map[string]uint64{}
 				for j := range l.all() {
-					got[j], _ = l.get(j)
+					got[j] = l.get(j)
 				}
 				if !maps.Equal(got, plain[i]) {
 					t.Fatalf("member %d has %v, want %v", i, got, plain[i])
