@@ -15,6 +15,7 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // Subscriber is a connection on this node: that of one account, or one that gets all events.
@@ -58,9 +59,7 @@ func New(node string, store desk.Store, log *slog.Logger) *Dispatcher {
 // SubscribeAll hands s all events of the desk that follow the returned cursor, for as long as the dispatcher runs. It gets an
 // event before the accounts that the event concerns. It waits until Run has started.
 func (d *Dispatcher) SubscribeAll(ctx context.Context, s Subscriber) (at desk.Cursor, err error) {
-	select {
-	case <-d.started:
-	case <-ctx.Done():
+	if !lifetime.Wait(ctx, d.started) {
 		return desk.Cursor{}, ctx.Err()
 	}
 	d.mu.Lock()
@@ -72,9 +71,7 @@ func (d *Dispatcher) SubscribeAll(ctx context.Context, s Subscriber) (at desk.Cu
 // Subscribe hands s the account's events that follow the returned cursor, until unsubscribe is called. It waits until Run has
 // started; its error is the desk's.
 func (d *Dispatcher) Subscribe(ctx context.Context, account string, s Subscriber) (at desk.Cursor, unsubscribe func(), err error) {
-	select {
-	case <-d.started:
-	case <-ctx.Done():
+	if !lifetime.Wait(ctx, d.started) {
 		return desk.Cursor{}, nil, ctx.Err()
 	}
 	sub := &subscription{account: account}

@@ -15,15 +15,12 @@ import (
 // Network returns the network that limits and failures are counted by: the /24 of an IPv4 address, the /64 of an IPv6 one. What
 // has no address, such as a UNIX socket, is the zero Prefix.
 func Network(a netip.Addr) netip.Prefix {
-	a = a.Unmap().WithZone("")
+	a = a.Unmap()
 	bits := 64
 	if a.Is4() {
 		bits = 24
 	}
-	p, err := a.Prefix(bits)
-	if err != nil {
-		return netip.Prefix{}
-	}
+	p, _ := a.Prefix(bits) // it fails only for more bits than the address has
 	return p
 }
 

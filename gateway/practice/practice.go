@@ -5,6 +5,7 @@
 package practice
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,9 +45,7 @@ type Patron struct {
 
 // New returns the patron of a node. A nil log discards.
 func New(store desk.Store, node string, log *slog.Logger) *Patron {
-	if log == nil {
-		log = slog.New(slog.DiscardHandler)
-	}
+	log = cmp.Or(log, slog.New(slog.DiscardHandler))
 	return &Patron{store: store, node: desk.NodeActor(node), log: log, thinking: thinking}
 }
 

@@ -5,7 +5,6 @@ package push
 import (
 	"context"
 	"crypto/ecdh"
-	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/hex"
@@ -109,17 +108,14 @@ func idOf(endpoint string) string {
 
 // seal encrypts something for one purpose.
 func (s *Sender) seal(purpose string, data []byte) []byte {
-	nonce := make([]byte, s.cfg.Box.NonceSize())
-	rand.Read(nonce) // never fails
-	return s.cfg.Box.Seal(nonce, nonce, data, []byte(purpose))
+	return s.cfg.Box.Seal(nil, nil, data, []byte(purpose))
 }
 
 // open decrypts what was sealed for the same purpose.
 func (s *Sender) open(purpose string, sealed []byte) ([]byte, error) {
-	if n := s.cfg.Box.NonceSize(); len(sealed) >= n {
-		if data, err := s.cfg.Box.Open(nil, sealed[:n], sealed[n:], []byte(purpose)); err == nil {
-			return data, nil
-		}
+	data, err := s.cfg.Box.Open(nil, nil, sealed, []byte(purpose))
+	if err != nil {
+		return nil, errors.New("it was sealed with another desk's key")
 	}
-	return nil, errors.New("it was sealed with another desk's key")
+	return data, nil
 }

@@ -41,7 +41,7 @@ const (
 type Config struct {
 	Node    string
 	Contact string      // an https or mailto URL, for whoever runs a push service (RFC 8292 §2.1)
-	Box     cipher.AEAD // seals the desk's key and the browsers' addresses in the records
+	Box     cipher.AEAD // seals the desk's key and the browsers' addresses in the records; it makes its own nonces
 	Log     *slog.Logger
 	// Near allows push services on this machine, without TLS. It is only for tests.
 	Near bool
@@ -114,30 +114,25 @@ func (s *Sender) ring(ctx context.Context, e desk.Event) {
 		clear(s.rang)
 	}
 	s.rang[e.Chat] = e.At
-	where := e.Department
-	s.push(ctx, e.Chat, func(r desk.Reader) ([]*desk.PushBrowser, error) {
-		if d, err := r.Department(e.Department); err == nil {
-			where = wording.OneLine(d.Name)
-		}
-		return r.PushesFor(e.Chat, e.At)
-	}, func() message {
-		return message{fmt.Sprintf("Chat %d is waiting", e.Chat), where, fmt.Sprintf("refdesk-%d", e.Chat)}
-	})
+	m := message{fmt.Sprintf("Chat %d is waiting", e.Chat), e.Department, fmt.Sprintf("refdesk-%d", e.Chat)}
+	if d, err := desk.Read(ctx, s.store, s.node, func(r desk.Reader) (*desk.Department, error) { return r.Department(e.Department) }); err == nil {
+		m.Body = wording.OneLine(d.Name)
+	}
+	s.push(ctx, e, desk.Reader.PushesFor, m)
 }
 
 // callForHelp sends a call for help to those whom only push reaches.
 func (s *Sender) callForHelp(ctx context.Context, e desk.Event) {
-	s.push(ctx, e.Chat, func(r desk.Reader) ([]*desk.PushBrowser, error) { return r.PushesForHelp(e.Chat, e.At) }, func() message {
-		return message{fmt.Sprintf("Help is needed in chat %d", e.Chat), "Somebody may be in danger. Please answer the call.", fmt.Sprintf("refdesk-help-%d", e.Chat)}
-	})
+	m := message{fmt.Sprintf("Help is needed in chat %d", e.Chat), "Somebody may be in danger. Please answer the call.", fmt.Sprintf("refdesk-help-%d", e.Chat)}
+	s.push(ctx, e, desk.Reader.PushesForHelp, m)
 }
 
-// push sends a message about a chat to the browsers that to returns. The message is made after that.
-func (s *Sender) push(ctx context.Context, chat uint64, to func(desk.Reader) ([]*desk.PushBrowser, error), about func() message) {
+// push sends a message about an event to the browsers that to returns for its chat and time.
+func (s *Sender) push(ctx context.Context, e desk.Event, to func(desk.Reader, uint64, desk.Time) ([]*desk.PushBrowser, error), m message) {
 	var browsers []*desk.PushBrowser
 	var key *desk.PushKey
 	err := s.store.View(ctx, s.node, func(r desk.Reader) (err error) {
-		if browsers, err = to(r); err != nil || len(browsers) == 0 {
+		if browsers, err = to(r, e.Chat, e.At); err != nil || len(browsers) == 0 {
 			return err
 		}
 		key, err = r.PushKey()
@@ -145,29 +140,27 @@ func (s *Sender) push(ctx context.Context, chat uint64, to func(desk.Reader) ([]
 	})
 	if err != nil {
 		if ctx.Err() == nil {
-			s.cfg.Log.Warn("a chat doesn't ring in closed browsers", "chat", chat, "err", err)
+			s.cfg.Log.Warn("a chat doesn't ring in closed browsers", "chat", e.Chat, "err", err)
 		}
-		return
-	}
-	m := about()
-	text, err := json.Marshal(m)
-	if err != nil {
-		s.cfg.Log.Error("a ring can't be written", "err", err)
 		return
 	}
 	for _, b := range browsers {
 		s.work.Go(func() {
 			s.free <- struct{}{}
 			defer func() { <-s.free }()
-			if err := s.send(ctx, key, b, m.Tag, text); err != nil && ctx.Err() == nil {
-				s.cfg.Log.Warn("a closed browser wasn't rung", "staff", b.Account, "chat", chat, "err", err)
+			if err := s.send(ctx, key, b, m); err != nil && ctx.Err() == nil {
+				s.cfg.Log.Warn("a closed browser wasn't rung", "staff", b.Account, "chat", e.Chat, "err", err)
 			}
 		})
 	}
 }
 
 // send sends one message. A browser that its push service no longer knows is forgotten.
-func (s *Sender) send(ctx context.Context, key *desk.PushKey, b *desk.PushBrowser, topic string, text []byte) error {
+func (s *Sender) send(ctx context.Context, key *desk.PushKey, b *desk.PushBrowser, m message) error {
+	text, err := json.Marshal(m)
+	if err != nil {
+		return err
+	}
 	private, err := s.open(keyPurpose, key.Sealed)
 	if err != nil {
 		return err
@@ -181,7 +174,7 @@ func (s *Sender) send(ctx context.Context, key *desk.PushKey, b *desk.PushBrowse
 		return err
 	}
 	res, err := webpush.SendNotificationWithContext(ctx, text, &to, &webpush.Options{
-		HTTPClient: s.client, Subscriber: s.cfg.Contact, TTL: int(ringLife / time.Second), Urgency: webpush.UrgencyHigh, Topic: topic,
+		HTTPClient: s.client, Subscriber: s.cfg.Contact, TTL: int(ringLife / time.Second), Urgency: webpush.UrgencyHigh, Topic: m.Tag,
 		VAPIDPublicKey: key.Public, VAPIDPrivateKey: string(private), RecordSize: 2048,
 	})
 	if err != nil {

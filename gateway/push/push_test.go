@@ -152,7 +152,7 @@ func newPushed(t *testing.T, near bool) *pushed {
 	if err != nil {
 		t.Fatal(err)
 	}
-	box, err := cipher.NewGCM(block)
+	box, err := cipher.NewGCMWithRandomNonce(block)
 	if err := errors.Join(err, p.Library(), p.Admin(&desk.RaiseLevel{Level: desk.Level}), p.Connect("ana")); err != nil {
 		t.Fatal(err)
 	}

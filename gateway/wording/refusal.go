@@ -3,6 +3,7 @@
 package wording
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -26,7 +27,7 @@ type refusal struct {
 func Refusal(e *desk.Error, values map[string]string) string {
 	known := map[string]string{}
 	if e.Field != "" {
-		known["field"] = or(fieldNames[e.Field], e.Field)
+		known["field"] = cmp.Or(fieldNames[e.Field], e.Field)
 	}
 	if e.Staff != "" {
 		known["staff"] = e.Staff
@@ -57,14 +58,6 @@ func (x refusal) fill(known map[string]string) (text string, fits bool) {
 		return value
 	})
 	return text, fits
-}
-
-// or is a text, or another where it is empty.
-func or(text, other string) string {
-	if text == "" {
-		return other
-	}
-	return text
 }
 
 const noMajority = "the desk's nodes can't agree at the moment, so this may not have been saved; please try again in a moment"
