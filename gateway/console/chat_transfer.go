@@ -11,16 +11,26 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 	if inv.items == nil && inv.rest == "" {
 		return cc.listRecipients(inv)
 	}
-	x, answer := cc.transferOf(inv)
-	if x == nil {
-		return answer
+	s := cc.snapshot()
+	m := cc.recipient(s, inv)
+	x := &desk.TransferChat{Chat: inv.chat, Why: wording.OneLine(m.why)}
+	switch {
+	case m.dept != nil:
+		x.Department = m.dept.ID
+		return cc.do(inv, x, "Not transferred").says("Chat %d is in the queue of %s.", inv.chat, s.department(x.Department))
+	case m.staff != nil && m.staff.Account == cc.me():
+		return cc.tell("That's you. Chat %d stays as it is.", inv.chat)
+	case m.staff != nil:
+		x.To = m.staff.Account
+		return cc.do(inv, x, "Not transferred").says("Chat %d is offered to %s, and stays yours until they accept.", inv.chat, s.public(x.To))
+	case len(m.many) > 0:
+		return cc.askWho(s, "transfer", inv.chat, m)
 	}
-	answer = cc.do(inv, x, "Not transferred")
-	if x.To != "" {
-		return answer.says("Chat %d is offered to %s, and stays yours until they accept.", inv.chat, cc.publicName(x.To))
+	list := cc.step("See who is there", "transfer", inv.chat)
+	if n, isNumber := number(m.word); isNumber {
+		return cc.tell("Not transferred: the latest list here has no number %d.", n).next(list)
 	}
-	d := find(cc, func(r desk.Reader) (*desk.Department, error) { return r.Department(x.Department) })
-	return answer.says("Chat %d is in the queue of %s.", inv.chat, departmentName(d, x.Department))
+	return cc.tell("Not transferred: no colleague or department is called %s.", typed(m.word)).next(list)
 }
 
 // declineChat leaves an offered chat with its owner, or stops a waiting one from ringing for the sender.
@@ -30,30 +40,6 @@ func declineChat(cc *commandContext, inv invocation) Answer {
 		return answer.says("Chat %d won't ring for you again.", inv.chat).next(cc.step("Take it after all", "take", inv.chat))
 	}
 	return cc.do(inv, &desk.DeclineTransfer{Chat: inv.chat}, "").says("You have declined chat %d. It stays with your colleague.", inv.chat)
-}
-
-// transferOf reads who gets a chat. If that isn't clear it returns nil and an answer.
-func (cc *commandContext) transferOf(inv invocation) (*desk.TransferChat, Answer) {
-	s := cc.snapshot()
-	m := cc.recipient(s, inv)
-	x := &desk.TransferChat{Chat: inv.chat, Why: wording.OneLine(m.why)}
-	switch {
-	case m.dept != nil:
-		x.Department = m.dept.ID
-		return x, Answer{}
-	case m.staff != nil && m.staff.Account == cc.me():
-		return nil, cc.tell("That's you. Chat %d stays as it is.", inv.chat)
-	case m.staff != nil:
-		x.To = m.staff.Account
-		return x, Answer{}
-	case len(m.many) > 0:
-		return nil, cc.askWho(s, "transfer", inv.chat, m)
-	}
-	list := cc.step("See who is there", "transfer", inv.chat)
-	if n, isNumber := number(m.word); isNumber {
-		return nil, cc.tell("Not transferred: the latest list here has no number %d.", n).next(list)
-	}
-	return nil, cc.tell("Not transferred: no colleague or department is called %s.", typed(m.word)).next(list)
 }
 
 func (cc *commandContext) listRecipients(inv invocation) Answer {

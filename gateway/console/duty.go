@@ -130,7 +130,7 @@ func showStatus(cc *commandContext, _ invocation) Answer {
 // departmentLine describes a department in one line: its state, who is waiting, and the waiting time that patrons are told.
 func (s *snapshot) departmentLine(r desk.Reader, v desk.DepartmentView) string {
 	state := map[desk.DepartmentState]string{desk.StateOnline: "online", desk.StateAway: "away", desk.StateClosed: "closed"}[v.State]
-	line := departmentName(s.depts[v.ID], v.ID) + " – " + state
+	line := s.department(v.ID) + " – " + state
 	if v.State == desk.StateClosed && v.NextOpen > s.now {
 		line += ", opens in " + wording.Duration(v.NextOpen.Sub(s.now))
 	}

@@ -42,7 +42,7 @@ func showRota(cc *commandContext, _ invocation) Answer {
 }
 
 func (s *snapshot) rotaLine(v desk.DepartmentView, states map[string]desk.DutyState) string {
-	line := departmentName(s.depts[v.ID], v.ID)
+	line := s.department(v.ID)
 	for _, group := range []struct {
 		state desk.DutyState
 		word  string

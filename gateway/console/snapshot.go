@@ -133,6 +133,9 @@ func (s *snapshot) public(account string) string {
 	return cmp.Or(s.names[account], account)
 }
 
+// department returns the name of a department.
+func (s *snapshot) department(id string) string { return departmentName(s.depts[id], id) }
+
 // name is public, but "you" for the reader.
 func (s *snapshot) name(account string) string {
 	if account == s.me {
@@ -208,7 +211,7 @@ func (s *snapshot) standing(chat *desk.Chat) string {
 
 // ticketLine describes a ticket in one line: number first, who, where, its state and subject.
 func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
-	line := fmt.Sprintf("%d %s – %s – %s", ticket.Number, ticketCaller(ticket), inline(departmentName(s.depts[ticket.Department], ticket.Department), 40), ticket.State)
+	line := fmt.Sprintf("%d %s – %s – %s", ticket.Number, ticketCaller(ticket), inline(s.department(ticket.Department), 40), ticket.State)
 	switch ticket.Assignee {
 	case "":
 		line += " – unassigned"
@@ -217,7 +220,7 @@ func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
 		line += " – " + s.public(ticket.Assignee)
 	}
 	if ticket.With != "" {
-		line += " – asked of " + inline(departmentName(s.depts[ticket.With], ticket.With), 40)
+		line += " – asked of " + inline(s.department(ticket.With), 40)
 	}
 	if ticket.KeptFor != "" && ticket.KeptFor != ticket.Assignee {
 		line += " – covering for " + s.public(ticket.KeptFor)

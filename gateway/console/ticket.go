@@ -236,29 +236,24 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 			cc.ask("Give it to a colleague or a department", "assign", inv.ticket, "NAME"), cc.step("Take it yourself", "assign", inv.ticket).with("me"))
 	}
 	s := cc.snapshot()
-	x := &desk.AssignTicket{Ticket: inv.ticket, Why: wording.OneLine(inv.rest)}
+	var m recipient
 	if first, more := token(inv.rest); len(inv.items) == 0 && plainWord(first) == "me" {
-		x.To, x.Why = cc.me(), wording.OneLine(more)
+		m = recipient{staff: cc.sender(), why: more}
 	} else {
-		m := cc.recipient(s, inv)
-		x.Why = wording.OneLine(m.why)
-		switch {
-		case m.dept != nil:
-			x.Department = m.dept.ID
-		case m.staff != nil:
-			x.To = m.staff.Account
-		case len(m.many) > 0:
-			return cc.askWho(s, "assign", inv.ticket, m)
-		default:
-			return cc.tell("Not assigned: no colleague or department is called %s.", typed(m.word))
-		}
+		m = cc.recipient(s, inv)
 	}
-	whose := "yours"
+	x, whose := &desk.AssignTicket{Ticket: inv.ticket, Why: wording.OneLine(m.why)}, ""
 	switch {
-	case x.To == "":
-		whose = "with " + departmentName(s.depts[x.Department], x.Department)
-	case x.To != cc.me():
-		whose = s.public(x.To) + "'s"
+	case m.dept != nil:
+		x.Department, whose = m.dept.ID, "with "+s.department(m.dept.ID)
+	case m.staff != nil && m.staff.Account == cc.me():
+		x.To, whose = cc.me(), "yours"
+	case m.staff != nil:
+		x.To, whose = m.staff.Account, s.public(m.staff.Account)+"'s"
+	case len(m.many) > 0:
+		return cc.askWho(s, "assign", inv.ticket, m)
+	default:
+		return cc.tell("Not assigned: no colleague or department is called %s.", typed(m.word))
 	}
 	return cc.do(inv, x, "Not assigned").says("Ticket %d is now %s.", inv.ticket, whose)
 }

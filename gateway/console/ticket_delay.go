@@ -15,11 +15,10 @@ const backAt = 7
 
 // delayTicket puts a ticket off to a day, or to the next one on which its department is open.
 func delayTicket(cc *commandContext, inv invocation) Answer {
-	ticket, _ := cc.ticket(inv.ticket)
+	ticket, d := cc.ticket(inv.ticket)
 	if ticket == nil {
 		return cc.unreadable(inv)
 	}
-	d := cc.snapshot().depts[ticket.Department]
 	if d == nil {
 		d = &desk.Department{ID: ticket.Department}
 	}

@@ -97,7 +97,7 @@ func (cc *commandContext) whoColleague(s *snapshot, name string) Answer {
 		p := m.staff
 		line := fmt.Sprintf("%s – %s", s.person(p), p.Role)
 		if len(p.Departments) > 0 {
-			line += " in " + wording.List(mapped(p.Departments, func(id string) string { return departmentName(s.depts[id], id) }))
+			line += " in " + wording.List(mapped(p.Departments, s.department))
 		}
 		if p.PublicName != p.Name {
 			line += fmt.Sprintf(" – patrons read %s", wording.OneLine(p.PublicName))
