@@ -4,6 +4,7 @@ package console
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -108,4 +109,66 @@ func dutyChangedText(v eventView) string {
 		text += v.hint(" " + back.String())
 	}
 	return text
+}
+
+// LostOffline reports whether an event has taken a chat from somebody because they were offline.
+func LostOffline(me string, e desk.Event) bool {
+	return e.Kind == desk.ChatReleased && e.Staff == me && e.Value == "operator-lost"
+}
+
+// lostText tells somebody who was offline what has become of their chat. They may read it much later, so it goes by the records.
+func lostText(v eventView) string {
+	const offline = "You were offline, so chat $chat "
+	switch {
+	case !LostOffline(v.me, v.e):
+		return ""
+	case v.chat == nil:
+		return v.say(offline + "is no longer yours.")
+	case v.waits(), v.chat.Owner == v.me && !v.over():
+		return v.say(offline+"is back in the queue.") + v.hint(" To take it back: !take $chat.")
+	case v.chat.Owner == v.me: // they are told that it has ended
+		return ""
+	case v.over():
+		return v.say(offline + "went back to the queue, and it has ended since.")
+	}
+	return v.say(offline+"has gone to ") + Names(v.r)(v.chat.Owner) + "."
+}
+
+// LastLine tells staff after a break of their connection which of their lines the patron has last, so that they needn't guess. e is the
+// LinkRestored of the chat. It returns "" if the chat is over, or a later event says it.
+func LastLine(r desk.Reader, me string, e desk.Event) (string, error) {
+	chat, err := r.Chat(e.Chat)
+	if err != nil || chat.State != desk.Claimed {
+		return "", err
+	}
+	if r.BrokeAgain(e) {
+		return "", nil
+	}
+	const broke = "The connection was interrupted for a moment. "
+	since, err := r.Lines(e.Chat, e.Line, 0)
+	if err != nil {
+		return "", err
+	}
+	quote := func(l *desk.Line) string { return inline(LineWords(r, l), 200) }
+	next := slices.IndexFunc(since, func(l *desk.Line) bool { return l.By == me && l.Kind != desk.NoteLine })
+	if e.Line == 0 && next >= 0 {
+		return fmt.Sprintf("%sThe first message that %s has from you is: «%s» If you wrote anything before it, please send that again.",
+			broke, patron(chat), quote(since[next])), nil
+	}
+	if e.Line == 0 {
+		return fmt.Sprintf("%s%s has nothing from you yet. If you have just written something, please send it again.", broke, wording.Capital(patron(chat))), nil
+	}
+	l, err := r.Line(e.Chat, e.Line)
+	if err != nil {
+		return "", err
+	}
+	if next >= 0 { // it must not be sent twice
+		return fmt.Sprintf("%s%s has «%s» and then «%s» If you wrote anything between them, please send that again.",
+			broke, wording.Capital(patron(chat)), quote(l), quote(since[next])), nil
+	}
+	whose := "from you"
+	if l.By != me {
+		whose = "from " + inline(Names(r)(l.By), 40)
+	}
+	return fmt.Sprintf("%sThe last message that %s has is %s: «%s» If you wrote anything after it, please send that again.", broke, patron(chat), whose, quote(l)), nil
 }
