@@ -13,12 +13,8 @@ import (
 
 func cannedFields(s *formView) []Field {
 	f := Field{Var: varName, Label: "Reply", Type: ListSingle, Required: true}
-	locale := ""
-	if s.chat != nil {
-		locale = s.chat.Locale
-	}
 	all, _ := s.r.CannedFor(s.place.number())
-	for _, canned := range inLanguage(all, locale) {
+	for _, canned := range inLanguage(all, localeOf(s.chat, s.ticket)) {
 		f.Options = append(f.Options, Option{Label: canned.Name + " – " + inline(canned.Text, 80), Value: canned.Name})
 	}
 	return []Field{f}

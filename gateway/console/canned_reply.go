@@ -23,15 +23,20 @@ func (cc *commandContext) cannedFor(number uint64) []*desk.Canned {
 // replies returns the canned replies that the sender can use, each once: with the text for the patron of a chat or ticket, and those first
 // that are used most.
 func (cc *commandContext) replies(inv invocation) []*desk.Canned {
-	all := cc.cannedFor(inv.number())
-	locale := ""
-	if chat, _ := cc.chat(inv.chat); chat != nil {
-		locale = chat.Locale
+	chat, _ := cc.chat(inv.chat)
+	ticket, _ := cc.ticket(inv.ticket)
+	return inLanguage(cc.cannedFor(inv.number()), localeOf(chat, ticket))
+}
+
+// localeOf returns the locale of the patron of a chat or a ticket. Both may be nil.
+func localeOf(chat *desk.Chat, ticket *desk.Ticket) string {
+	switch {
+	case ticket != nil:
+		return ticket.Locale
+	case chat != nil:
+		return chat.Locale
 	}
-	if ticket, _ := cc.ticket(inv.ticket); ticket != nil {
-		locale = ticket.Locale
-	}
-	return inLanguage(all, locale)
+	return ""
 }
 
 // inLanguage merges the versions of replies, and takes the text of each that fits a locale such as "es-MX".

@@ -55,3 +55,16 @@ func TestRepliesByTheirNames(t *testing.T) {
 		}
 	}
 }
+
+func TestATicketsFormShowsTheReplyThatWouldBeSent(t *testing.T) {
+	w := newTalk(t)
+	w.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Hello!"}})
+	w.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "hello.es", Text: "¡Hola!"}})
+	chat := w.s.opens("Mia", desk.OpenChat{Department: "reference", Question: "¿Abren hoy?", Email: "mia@example.org", Locale: "es"})
+	w.s.must(staff("sally"), &desk.ClaimChat{Chat: chat})
+	ticket := w.s.must(staff("sally"), &desk.OpenTicket{Chat: chat}).Ticket
+	f, err := w.c.Form(t.Context(), staff("sally"), Place{Ticket: ticket}, "c")
+	if err != nil || f.Fields[0].Options[0].Label != "hello – ¡Hola!" {
+		t.Errorf("%+v, %v", f, err)
+	}
+}

@@ -64,3 +64,17 @@ func TestATicketsIntroductionIsBounded(t *testing.T) {
 		t.Errorf("%d bytes: %.200s", len(got), got)
 	}
 }
+
+func TestASlipInATicketNamesNothingThatIsNotThere(t *testing.T) {
+	w := newTalk(t)
+	w.s.opens("Mia", desk.OpenChat{Department: "reference", Question: "How do I renew?"})
+	ticket := w.s.must(staff("sally"), &desk.OpenTicket{Department: "reference", Subject: "Old maps", Email: "mia@example.org"}).Ticket
+	for body, want := range map[string]string{
+		"1":     "Not added to the draft: chat 1 is waiting. To take it: !take 1.",
+		"/quit": "Not added to the draft: the desk's commands start with !, not with /.",
+	} {
+		if got := handle(t, w.c, Input{Actor: staff("sally"), Place: Place{Ticket: ticket}, Body: body}).Written(); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: %s", body, got)
+		}
+	}
+}

@@ -72,7 +72,13 @@ func (cc *commandContext) askTypo(p parsed, asItIs Step) (why string, next []Ste
 		return "is this a quotation or a note?", []Step{asItIs, cc.ask("Write a note", "note", 0, "TEXT")}
 	case whyNote:
 		return quotedNote, []Step{asItIs}
-	case whyList, whyNumber:
+	case whySlash:
+		if cc.grammar.words[p.word] == nil {
+			return "the desk's commands start with !, not with /.", []Step{asItIs}
+		}
+	case whyNumber:
+		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Take it", "take", uint64(p.number)), asItIs}
+	case whyList:
 		return "did you mean the list above?", []Step{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asItIs}
 	}
 	return fmt.Sprintf("did you mean the command !%s?", p.word), []Step{asItIs}
@@ -80,17 +86,12 @@ func (cc *commandContext) askTypo(p parsed, asItIs Step) (why string, next []Ste
 
 // holdTypo holds what looks like a mistyped command in a chat, and says what to do.
 func (cc *commandContext) holdTypo(p parsed) Answer {
-	send := Step{Label: "Send it as it is", Command: "!send"}
-	why, next := cc.askTypo(p, send)
+	why, next := cc.askTypo(p, Step{Label: "Send it as it is", Command: "!send"})
 	switch {
 	case p.why == whyNote:
 		why += " Please write your answer without it."
 	case p.why == whySlash && cc.grammar.words[p.word] != nil:
 		why = fmt.Sprintf("did you mean !%s?", p.word)
-	case p.why == whySlash:
-		why = "the desk's commands start with !, not with /."
-	case p.why == whyNumber:
-		why, next = fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Take it", "take", uint64(p.number)), send}
 	}
 	a := cc.hold(p.text, p.why, "Not sent: "+why)
 	if a.Posted || a.Refused != nil {
