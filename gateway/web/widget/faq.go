@@ -39,8 +39,8 @@ const (
 	maxQuery    = 4000 // code points, as many as a line of a chat; longer queries are cut
 	defaultHits = 5
 	maxHits     = 20
-	faqFresh    = 2 * time.Second // how long the list of FAQs is cached
-	snippetSize = 160
+	faqFresh    = 2 * time.Second        // how long the list of FAQs is cached
+	maxSnippet  = 320                    // code points
 	searchBurst = 120                    // searches that a network may do at once
 	searchEvery = 100 * time.Millisecond // time after which one of them is available again
 )
@@ -74,11 +74,8 @@ func (s *Service) answer(ctx context.Context, text, lang, library string, limit 
 	if err != nil {
 		return out, err
 	}
-	var hits []FAQHit
-	var good bool
-	if s.cfg.FAQs == nil {
-		hits, good = matchWords(list, s.server.Pages().PlainText, text, lang, limit)
-	} else if hits, good, err = s.cfg.FAQs.Answer(ctx, text, lang, library, limit); err != nil {
+	hits, good, err := s.cfg.FAQs.Answer(ctx, text, lang, library, limit)
+	if err != nil {
 		return out, err
 	}
 	known := make(map[string]*desk.FAQ, len(list))
@@ -89,7 +86,7 @@ func (s *Service) answer(ctx context.Context, text, lang, library string, limit 
 		if q := known[hit.Slug]; good && q != nil && len(out.Answers) < limit {
 			hit.Question, hit.Lang = q.Question, cmp.Or(q.Language, hit.Lang)
 			hit.Language = otherLanguage(hit.Lang, lang)
-			hit.Snippet = wording.CutAtBlank(cleanLine(hit.Snippet), 2*snippetSize)
+			hit.Snippet = wording.CutAtBlank(cleanLine(hit.Snippet), maxSnippet)
 			out.Answers = append(out.Answers, hit)
 		}
 	}

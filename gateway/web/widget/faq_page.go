@@ -58,7 +58,9 @@ func (s *Service) faqsPage(w http.ResponseWriter, r *http.Request) error {
 
 // otherLanguage returns the name of a language, or "" if it is the reader's or one of them isn't known.
 func otherLanguage(lang, readers string) string {
-	if sameLanguage(lang, readers) {
+	a, _, _ := strings.Cut(strings.ToLower(lang), "-")
+	b, _, _ := strings.Cut(strings.ToLower(readers), "-")
+	if lang == "" || readers == "" || a == b {
 		return ""
 	}
 	return locale.NameOf(lang)
@@ -80,21 +82,17 @@ func byTopic(list []*desk.FAQ) []ui.FAQGroup {
 		out[i].Links = append(out[i].Links, ui.FAQLink{Slug: q.Slug, Question: q.Question, Lang: q.Language})
 	}
 	slices.SortFunc(out, func(a, b ui.FAQGroup) int {
-		return cmp.Or(cmp.Compare(btoi(a.Topic == ""), btoi(b.Topic == "")), cmp.Compare(strings.ToLower(a.Topic), strings.ToLower(b.Topic)))
+		return cmp.Compare(strings.ToLower(a.Topic), strings.ToLower(b.Topic))
 	})
+	if len(out) > 0 && out[0].Topic == "" {
+		out = append(out[1:], out[0])
+	}
 	for _, g := range out {
 		slices.SortFunc(g.Links, func(a, b ui.FAQLink) int {
 			return cmp.Compare(strings.ToLower(a.Question), strings.ToLower(b.Question))
 		})
 	}
 	return out
-}
-
-func btoi(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
 }
 
 // publishedFAQ reads a published FAQ.

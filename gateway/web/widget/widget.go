@@ -98,7 +98,7 @@ type Config struct {
 	Titles bool   // keep the titles of the pages that patrons come from
 	Limits Limits
 	Files  *files.Service // stores and serves files; nil: none can be sent
-	FAQs   FAQs           // the search over FAQs; nil compares words
+	FAQs   FAQs           // the search over FAQs
 	Forms  []byte         // the key that signs forms, the same on every node
 	Links  web.SigningKey // signs the links to transcripts, and encrypts hand-over codes
 	// OldLinks are earlier keys, whose links still work.

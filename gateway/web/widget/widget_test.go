@@ -89,6 +89,9 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if o.faqs == nil {
+			o.faqs = byWord{h.store, frame.Pages()}
+		}
 		var store desk.Store = h.store
 		if o.store != nil {
 			store = o.store(store)
