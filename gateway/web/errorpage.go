@@ -22,7 +22,8 @@ func (s *Server) Locale(r *http.Request) string {
 // writeErrorPage answers with a page that shows a problem.
 func (s *Server) writeErrorPage(w http.ResponseWriter, r *http.Request, p *Problem) {
 	var buf bytes.Buffer
-	if err := s.pages.Error(&buf, ui.ErrorPage{Locale: s.Locale(r), Code: p.Code, Detail: p.Detail}); err != nil {
+	page := ui.ErrorPage{Frame: s.pages.Frame(ui.Brand{}, s.Locale(r), nil), Code: p.Code, Detail: p.Detail}
+	if err := s.pages.Render(&buf, "notice", page); err != nil {
 		s.log.ErrorContext(r.Context(), "notice page not rendered", "err", err)
 		http.Error(w, p.Title, p.Status)
 		return

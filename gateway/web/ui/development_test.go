@@ -25,7 +25,7 @@ func TestDevelopment(t *testing.T) {
 	}
 	index := func() string {
 		var b strings.Builder
-		if err := p.Index(&b, Brand{}, "en", nil, true); err != nil {
+		if err := p.Render(&b, "index", IndexPage{Frame: p.Frame(Brand{}, "en", nil), FAQs: true}); err != nil {
 			t.Fatal(err)
 		}
 		return b.String()

@@ -16,7 +16,7 @@ func TestLanguageMenu(t *testing.T) {
 		t.Fatal(err)
 	}
 	var page strings.Builder
-	if err := p.FAQs(&page, FAQsPage{Locale: "fr-CA", Address: address, Query: "a&b"}); err != nil {
+	if err := p.Render(&page, "faq", FAQsPage{Frame: p.Frame(Brand{}, "fr-CA", address), Query: "a&b"}); err != nil {
 		t.Fatal(err)
 	}
 	for _, l := range p.languages.All() {

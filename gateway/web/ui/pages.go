@@ -3,17 +3,42 @@
 package ui
 
 import (
+	"cmp"
+	"fmt"
 	"html/template"
 	"io"
 	"net/url"
-	"strconv"
 	"time"
+
+	"refdesk/cluster/desk/locale"
 )
 
-// ChatPage is the patron's chat, as a page of its own or in the widget's frame.
+// Frame is what all pages for patrons have.
+type Frame struct {
+	Brand     Brand
+	Locale    string
+	T         Texts
+	Languages languageMenu
+
+	language *locale.Language
+}
+
+// Frame returns the frame of a page in a locale. Its menu of other languages leads to address; without one there is no menu.
+func (p *Pages) Frame(brand Brand, tag string, address *url.URL) Frame {
+	return Frame{Brand: brand, Locale: tag, T: p.Texts(tag), Languages: p.languageMenu(tag, address), language: p.Language(tag)}
+}
+
+// Render renders a page for patrons. Its name is that of its template without ".html", and stands in the comment of its data's type.
+func (p *Pages) Render(w io.Writer, name string, data any) error {
+	if err := p.latest().templates.ExecuteTemplate(w, name+".html", data); err != nil {
+		return fmt.Errorf("render page %s: %w", name, err)
+	}
+	return nil
+}
+
+// ChatPage ("chat") is the patron's chat, as a page of its own or in the widget's frame.
 type ChatPage struct {
-	Brand      Brand
-	Locale     string
+	Frame
 	Department string   // slug
 	Name       string   // as patrons read it
 	State      string   // online, away or closed; the page updates it
@@ -28,67 +53,40 @@ type ChatPage struct {
 	Parameters []string // that stay in the addresses of those pages
 	Files      bool     // files can be sent
 
-	Address     *url.URL // of the page, for the choice of another language
-	WaitSeconds int      // the longest that patrons wait, 0 = not known
-	Notice      string   // what the department tells patrons before they ask
+	Query, Lang string // of the search for FAQs
+	WaitSeconds int    // the longest that patrons wait, 0 = not known
+	Notice      string // what the department tells patrons before they ask
 	Form        AskForm
 }
 
-// Chat renders the patron's chat page.
-func (p *Pages) Chat(w io.Writer, d ChatPage) error {
-	return p.render(w, "chat.html", struct {
-		ChatPage
-		T           Texts
-		Query, Lang string // of the search for FAQs
-		Window      string // text of the link to the chat in a window of its own
-		Languages   languageMenu
-	}{d, p.Texts(d.Locale), "", d.Locale, p.Language(d.Locale).Button["window"], p.languageMenu(d.Locale, d.Address)})
-}
+// Window returns the text of the link to the chat in a window of its own.
+func (d ChatPage) Window() string { return d.language.Button["window"] }
 
 // DepartmentLink is a department on the index and demo pages.
 type DepartmentLink struct{ Department, Name string }
 
-// DemoPage is the web page of the demo's made-up library.
+// DemoPage ("demo") is the web page of the demo's made-up library.
 type DemoPage struct {
 	Department  string // the one that the widget opens
 	Departments []DepartmentLink
 }
 
-// Demo renders the made-up library's page with the widget on it.
-func (p *Pages) Demo(w io.Writer, d DemoPage) error { return p.render(w, "demo.html", d) }
-
-// Index renders the list of departments, with a link to the FAQs if faqs is true.
-func (p *Pages) Index(w io.Writer, brand Brand, locale string, departments []DepartmentLink, faqs bool) error {
-	return p.render(w, "index.html", struct {
-		Brand       Brand
-		Locale      string
-		Departments []DepartmentLink
-		FAQs        bool
-		T           Texts
-		Languages   languageMenu
-	}{brand, locale, departments, faqs, p.Texts(locale), p.languageMenu(locale, &url.URL{Path: "/"})})
+// IndexPage ("index") is the list of departments.
+type IndexPage struct {
+	Frame
+	Departments []DepartmentLink
+	FAQs        bool // there are some to link to
 }
 
-// ErrorPage is a page that explains an error.
+// ErrorPage ("notice") is a page that explains an error.
 type ErrorPage struct {
-	Locale string
+	Frame
 	Code   string // selects the heading
 	Detail string
 }
 
-// Error renders an error page.
-func (p *Pages) Error(w io.Writer, d ErrorPage) error {
-	t := p.Texts(d.Locale)
-	title, ok := t["notice."+d.Code]
-	if !ok {
-		title = t["notice.other"]
-	}
-	return p.render(w, "notice.html", struct {
-		ErrorPage
-		Title string
-		T     Texts
-	}{d, title, t})
-}
+// Title returns the heading.
+func (d ErrorPage) Title() string { return cmp.Or(d.T["notice."+d.Code], d.T["notice.other"]) }
 
 // AskField is one of a department's own fields on a form.
 type AskField struct {
@@ -110,10 +108,9 @@ type AskForm struct {
 	Bad        string // the field with the problem
 }
 
-// AskPage is the question form as a page of its own, or the confirmation that the question arrived.
+// AskPage ("ask") is the question form as a page of its own, or the confirmation that the question arrived.
 type AskPage struct {
-	Brand      Brand
-	Locale     string
+	Frame
 	Name       string // the department's, as patrons read it
 	Department string // slug
 	Form       AskForm
@@ -121,15 +118,8 @@ type AskPage struct {
 	Number     uint64 // of the ticket, 0 before the question has arrived
 }
 
-// Ask renders the question form or its confirmation.
-func (p *Pages) Ask(w io.Writer, d AskPage) error {
-	t := p.Texts(d.Locale)
-	return p.render(w, "ask.html", struct {
-		AskPage
-		T      Texts
-		Thanks string
-	}{d, t, t.Fill("ask.thanks", "number", strconv.FormatUint(d.Number, 10))})
-}
+// Thanks returns the sentence that confirms the question.
+func (d AskPage) Thanks() string { return d.T.Fill("ask.thanks", "number", fmt.Sprint(d.Number)) }
 
 // FAQLink is a link to an FAQ.
 type FAQLink struct {
@@ -144,10 +134,9 @@ type FAQGroup struct {
 	Links []FAQLink
 }
 
-// FAQsPage is the list of all FAQs, or of the results of a search.
+// FAQsPage ("faq") is the list of all FAQs, or of the results of a search.
 type FAQsPage struct {
-	Brand      Brand
-	Locale     string
+	Frame
 	Lang       string // parameter of the URL, kept in a search
 	Department string // parameter of the URL, kept in a search
 	Keep       string // the query of links that keeps these parameters, with its "?", or ""
@@ -157,24 +146,17 @@ type FAQsPage struct {
 	Found      []FAQLink
 	Groups     []FAQGroup
 	Ask        string // path of the page where a question can be asked
-	Address    *url.URL
 }
 
-// FAQs renders the list of FAQs.
-func (p *Pages) FAQs(w io.Writer, d FAQsPage) error {
-	t := p.Texts(d.Locale)
-	return p.render(w, "faq.html", struct {
-		FAQsPage
-		T           Texts
-		Count, None string
-		Languages   languageMenu
-	}{d, t, t.Count("find.found", "n", len(d.Found)), t.Fill("faq.none", "query", d.Query), p.languageMenu(d.Locale, d.Address)})
-}
+// Count returns the sentence that says how many were found.
+func (d FAQsPage) Count() string { return d.T.Count("find.found", "n", len(d.Found)) }
 
-// FAQPage is the page of an FAQ.
+// None returns the sentence for a search in vain.
+func (d FAQsPage) None() string { return d.T.Fill("faq.none", "query", d.Query) }
+
+// FAQPage ("answer") is the page of an FAQ.
 type FAQPage struct {
-	Brand     Brand
-	Locale    string
+	Frame
 	Slug      string
 	Question  string
 	Answer    template.HTML // of Markdown
@@ -184,54 +166,28 @@ type FAQPage struct {
 	ID, Stamp string // hidden values of the vote
 	Keep      string // as in FAQsPage
 	Ask       string
-	Address   *url.URL
 }
 
-// FAQ renders the page of an FAQ.
-func (p *Pages) FAQ(w io.Writer, d FAQPage) error {
-	return p.render(w, "answer.html", struct {
-		FAQPage
-		T         Texts
-		Date      string
-		Languages languageMenu
-	}{d, p.Texts(d.Locale), p.Language(d.Locale).Date(d.Locale, d.Updated), p.languageMenu(d.Locale, d.Address)})
-}
+// Date returns the day of the last change.
+func (d FAQPage) Date() string { return d.language.Date(d.Locale, d.Updated) }
 
-// PrivacyPage says what the desk keeps of patrons.
+// PrivacyPage ("privacy") says what the desk keeps of patrons.
 type PrivacyPage struct {
-	Brand  Brand
-	Locale string
+	Frame
 	Kept   []string // sentences
 	Others []string // departments that keep it for another time
 	Ask    string   // where to ask; "" = nowhere
-
-	Address *url.URL
 }
 
-// Privacy renders the page on what the desk keeps.
-func (p *Pages) Privacy(w io.Writer, d PrivacyPage) error {
-	return p.render(w, "privacy.html", struct {
-		PrivacyPage
-		T         Texts
-		Languages languageMenu
-	}{d, p.Texts(d.Locale), p.languageMenu(d.Locale, d.Address)})
-}
-
-// TranscriptPage is the transcript of a chat, or the message that it isn't available any more.
+// TranscriptPage ("transcript") is the transcript of a chat, or the message that it isn't available any more.
 type TranscriptPage struct {
-	Brand  Brand
-	Locale string
+	Frame
 	Number uint64 // of the chat
 	Text   string // "" if it isn't available any more
 	Gone   bool   // the chat is no longer kept; if false the link has expired
 }
 
-// Transcript renders the page of a transcript.
-func (p *Pages) Transcript(w io.Writer, d TranscriptPage) error {
-	t := p.Texts(d.Locale)
-	return p.render(w, "transcript.html", struct {
-		TranscriptPage
-		T     Texts
-		Title string
-	}{d, t, t.Fill("transcript.title", "number", strconv.FormatUint(d.Number, 10))})
+// Title returns the heading.
+func (d TranscriptPage) Title() string {
+	return d.T.Fill("transcript.title", "number", fmt.Sprint(d.Number))
 }

@@ -3,6 +3,7 @@
 package ui
 
 import (
+	"regexp"
 	"strings"
 
 	"refdesk/cluster/desk/locale"
@@ -42,24 +43,20 @@ func (p *Pages) Language(tag string) *locale.Language { return p.latest().langua
 // pseudo returns the texts of a pseudo-locale. It shows what isn't translated, is too narrow or has a fixed direction.
 func pseudo(t Texts, mirror bool) Texts {
 	marks := strings.NewReplacer("a", "á", "e", "ë", "i", "ï", "o", "õ", "u", "ü", "n", "ñ", "c", "ç", "A", "Å", "E", "É", "S", "Š")
+	stretch := regexp.MustCompile(`\{[^}]*\}|[^{]+`) // a placeholder, or what stands between two
 	out := make(Texts, len(t))
 	for key, text := range t {
-		var b strings.Builder
-		for text != "" { // outside of {placeholders}
-			i := strings.IndexByte(text, '{')
-			if i < 0 {
-				i = len(text)
+		text = stretch.ReplaceAllStringFunc(text, func(s string) string {
+			if s[0] == '{' {
+				return s
 			}
-			b.WriteString(marks.Replace(text[:i]))
-			j := strings.IndexByte(text[i:], '}') + 1
-			b.WriteString(text[i : i+j])
-			text = text[i+j:]
-		}
+			return marks.Replace(s)
+		})
 		if mirror {
-			out[key] = "شبه " + b.String()
+			out[key] = "شبه " + text
 			continue
 		}
-		out[key] = "[" + b.String() + strings.Repeat(" ·", b.Len()/6) + "]"
+		out[key] = "[" + text + strings.Repeat(" ·", len(text)/6) + "]"
 	}
 	for _, key := range []string{"dir", "lang", "times.region", "times.sentence", "times.hour"} {
 		out[key] = t[key]

@@ -24,7 +24,6 @@ package ui
 import (
 	"fmt"
 	"html/template"
-	"io"
 	"io/fs"
 	"path"
 	"strings"
@@ -101,13 +100,6 @@ func (p *Pages) loadAssets() error {
 		}
 		p.names[plain] = url
 		p.assets[url] = newAsset(e.Name(), data, hashed)
-	}
-	return nil
-}
-
-func (p *Pages) render(w io.Writer, name string, data any) error {
-	if err := p.latest().templates.ExecuteTemplate(w, name, data); err != nil {
-		return fmt.Errorf("render page %s: %w", name, err)
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"regexp"
 	"strings"
 	"testing"
@@ -32,47 +33,42 @@ const hostile = `"></script><script>alert(1)</script>'<img src=x onerror=alert(2
 func pages(t *testing.T, p *Pages, value string) map[string]string {
 	t.Helper()
 	out := map[string]string{}
-	render := func(name string, f func(io.Writer) error) {
+	in := func(locale string) Frame { return p.Frame(Brand{}, locale, nil) }
+	render := func(name, template string, data any) {
 		var buf bytes.Buffer
-		if err := f(&buf); err != nil {
+		if err := p.Render(&buf, template, data); err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
 		out[name] = buf.String()
 	}
 	chat := ChatPage{
-		Locale: "en", Department: value, Name: value, State: "online", NextOpen: value,
+		Frame: in("en"), Lang: "en", Department: value, Name: value, State: "online", NextOpen: value,
 		Nodes: []string{value}, Sites: []string{value}, Embedded: true, Titles: true, WaitSeconds: 60,
 		Form: AskForm{
 			Department: value, ID: value, Stamp: value, Question: value, Person: value, Email: value, Problem: "need.field", Bad: "email",
 			Fields: []AskField{{Name: value, Label: value, Value: value}, {Name: value, Label: value, Choices: []string{value}, Required: true, Value: value}},
 		},
 	}
-	render("chat", func(w io.Writer) error { return p.Chat(w, chat) })
+	render("chat", "chat", chat)
 	departments := []DepartmentLink{{Department: value, Name: value}}
-	render("demo", func(w io.Writer) error { return p.Demo(w, DemoPage{Department: value, Departments: departments}) })
-	render("index", func(w io.Writer) error { return p.Index(w, Brand{Name: value, Color: value}, "fr", departments, true) })
-	render("ask", func(w io.Writer) error {
-		return p.Ask(w, AskPage{Locale: "fr", Name: value, Department: value, Form: chat.Form})
-	})
-	render("asked", func(w io.Writer) error {
-		return p.Ask(w, AskPage{Locale: "en", Name: value, Department: value, Email: value, Number: 57})
-	})
+	render("demo", "demo", DemoPage{Department: value, Departments: departments})
+	render("index", "index", IndexPage{p.Frame(Brand{Name: value, Color: value}, "fr", &url.URL{Path: "/"}), departments, true})
+	render("ask", "ask", AskPage{Frame: in("fr"), Name: value, Department: value, Form: chat.Form})
+	render("asked", "ask", AskPage{Frame: in("en"), Name: value, Department: value, Email: value, Number: 57})
 	links := []FAQLink{{Slug: value, Question: value, Snippet: value, Lang: value}}
-	list := FAQsPage{Locale: "en", Lang: value, Department: value, Keep: "?" + value, Query: value, Ask: "/chat/" + value}
+	list := FAQsPage{Frame: in("en"), Lang: value, Department: value, Keep: "?" + value, Query: value, Ask: "/chat/" + value}
 	list.Groups = []FAQGroup{{Topic: value, Links: links}, {Links: links}}
-	render("faqs", func(w io.Writer) error { return p.FAQs(w, list) })
+	render("faqs", "faq", list)
 	list.Searched = true
-	render("faqs in vain", func(w io.Writer) error { return p.FAQs(w, list) })
+	render("faqs in vain", "faq", list)
 	list.Found = links
-	render("faqs found", func(w io.Writer) error { return p.FAQs(w, list) })
-	render("faq", func(w io.Writer) error {
-		return p.FAQ(w, FAQPage{
-			Locale: "es", Slug: value, Question: value, Answer: p.Markdown("A *good* answer.", ""), Lang: value, ID: value, Stamp: value,
-			Keep: "?" + value, Ask: "/chat/" + value,
-		})
+	render("faqs found", "faq", list)
+	render("faq", "answer", FAQPage{
+		Frame: in("es"), Slug: value, Question: value, Answer: p.Markdown("A *good* answer.", ""), Lang: value, ID: value, Stamp: value,
+		Keep: "?" + value, Ask: "/chat/" + value,
 	})
-	render("transcript", func(w io.Writer) error { return p.Transcript(w, TranscriptPage{Locale: "en", Number: 57, Text: value}) })
-	render("notice", func(w io.Writer) error { return p.Error(w, ErrorPage{Locale: "es", Code: value, Detail: value}) })
+	render("transcript", "transcript", TranscriptPage{Frame: in("en"), Number: 57, Text: value})
+	render("notice", "notice", ErrorPage{Frame: in("es"), Code: value, Detail: value})
 	return out
 }
 
@@ -176,7 +172,7 @@ func TestSizeBudgets(t *testing.T) {
 	for _, language := range p.languages.All() {
 		lang := language.Tag
 		var buf bytes.Buffer
-		if err := p.Chat(&buf, ChatPage{Locale: lang, Department: "reference", Name: "Reference", State: "online"}); err != nil {
+		if err := p.Render(&buf, "chat", ChatPage{Frame: p.Frame(Brand{}, lang, nil), Lang: lang, Department: "reference", Name: "Reference", State: "online"}); err != nil {
 			t.Fatal(err)
 		}
 		sum := zipped(t, buf.Bytes())

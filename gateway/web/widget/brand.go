@@ -7,6 +7,7 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"net/url"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -14,15 +15,17 @@ import (
 	"refdesk/gateway/web/ui"
 )
 
-// brand returns what the pages of a department show of the library: its name, colour, website and helpline. Without a department they are the desk's.
-func (s *Service) brand(ctx context.Context, v departmentView) (b ui.Brand, err error) {
+// frame returns what the pages of a department have around them: the library's name, colour, website and helpline, which without a
+// department are the desk's, and the texts of a locale. With an address it has a menu of other languages.
+func (s *Service) frame(ctx context.Context, v departmentView, locale string, address *url.URL) (ui.Frame, error) {
+	var b ui.Brand
 	for _, site := range s.server.Sites() {
 		if !strings.Contains(site, "*") { // which stands for many
 			b.Site = site
 			break
 		}
 	}
-	err = s.store.View(ctx, desk.Actor{}, func(r desk.Reader) error {
+	err := s.store.View(ctx, desk.Actor{}, func(r desk.Reader) error {
 		b.Name = r.Setting(desk.NameSetting)
 		b.Helpline = r.Helpline(v.ID)
 		b.Color = r.Setting(desk.ColorSetting)
@@ -31,7 +34,7 @@ func (s *Service) brand(ctx context.Context, v departmentView) (b ui.Brand, err 
 	if l := v.Library; l != nil {
 		b.Name, b.Site, b.Color = l.Name, l.URL, cmp.Or(l.Color, b.Color)
 	}
-	return b, err
+	return s.server.Pages().Frame(b, locale, address), err
 }
 
 // brandStyle handles GET /brand/7a1f3d.css, the style sheet of a colour. It never changes.

@@ -4,8 +4,8 @@ package widget
 
 import (
 	"bytes"
-	"io"
 	"net/http"
+	"net/url"
 	"time"
 
 	"refdesk/gateway/web/ui"
@@ -26,23 +26,22 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	brand, err := s.brand(r.Context(), v)
+	frame, err := s.frame(r.Context(), v, s.server.Locale(r), r.URL)
 	if err != nil {
 		return err
 	}
 	w.Header().Set("Cache-Control", "no-store") // the form in it is for one patron
 	p := ui.ChatPage{
-		Brand:      brand,
-		Locale:     s.server.Locale(r),
+		Frame:      frame,
 		Department: v.ID, Name: v.title(), State: v.State, Unattended: v.Unattended, Substitute: !found,
 		Nodes: s.server.Nodes(), Sites: s.server.Origins(), Websites: s.server.SiteOrigins(),
 		Embedded: r.URL.Query().Get("embed") != "", Titles: s.titles.Load(), Parameters: parameters, Files: s.cfg.Files.Ready(r.Context()),
-		Address: r.URL, WaitSeconds: v.WaitSeconds, Notice: v.Notice, Form: s.newForm(v, &questionRequest{}),
+		Lang: frame.Locale, WaitSeconds: v.WaitSeconds, Notice: v.Notice, Form: s.newForm(v, &questionRequest{}),
 	}
 	if v.NextOpen != nil {
 		p.NextOpen = v.NextOpen.Format(time.RFC3339)
 	}
-	return writePage(w, http.StatusOK, s.server.Pages().Chat, p)
+	return s.writePage(w, http.StatusOK, "chat", p)
 }
 
 // home handles GET /: the demo's library, or the list of departments.
@@ -55,28 +54,24 @@ func (s *Service) home(w http.ResponseWriter, r *http.Request) error {
 	for _, v := range views {
 		departments = append(departments, ui.DepartmentLink{Department: v.ID, Name: v.title()})
 	}
-	pages := s.server.Pages()
 	if s.cfg.Demo {
-		return writePage(w, http.StatusOK, pages.Demo, ui.DemoPage{Department: views.byDefault().ID, Departments: departments})
+		return s.writePage(w, http.StatusOK, "demo", ui.DemoPage{Department: views.byDefault().ID, Departments: departments})
 	}
 	faqs, err := s.published(r.Context(), "")
 	if err != nil {
 		return err
 	}
-	brand, err := s.brand(r.Context(), departmentView{})
+	frame, err := s.frame(r.Context(), departmentView{}, s.server.Locale(r), &url.URL{Path: "/"})
 	if err != nil {
 		return err
 	}
-	index := func(w io.Writer, list []ui.DepartmentLink) error {
-		return pages.Index(w, brand, s.server.Locale(r), list, len(faqs) > 0)
-	}
-	return writePage(w, http.StatusOK, index, departments)
+	return s.writePage(w, http.StatusOK, "index", ui.IndexPage{Frame: frame, Departments: departments, FAQs: len(faqs) > 0})
 }
 
 // writePage renders a page and answers with it. If rendering fails nothing was written.
-func writePage[T any](w http.ResponseWriter, status int, render func(io.Writer, T) error, data T) error {
+func (s *Service) writePage(w http.ResponseWriter, status int, name string, data any) error {
 	var buf bytes.Buffer
-	if err := render(&buf, data); err != nil {
+	if err := s.server.Pages().Render(&buf, name, data); err != nil {
 		return err
 	}
 	h := w.Header()

@@ -126,11 +126,10 @@ func (s *Service) searchFAQs(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if f.Danger {
-		brand, err := s.brand(r.Context(), v)
+		f.Helpline, err = desk.Get(r.Context(), s.store, desk.Actor{}, func(rd desk.Reader) string { return rd.Helpline(v.ID) })
 		if err != nil {
 			return err
 		}
-		f.Helpline = brand.Helpline
 	}
 	return writeJSON(w, http.StatusOK, f)
 }

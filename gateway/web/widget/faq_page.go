@@ -25,14 +25,14 @@ func (s *Service) faqsPage(w http.ResponseWriter, r *http.Request) error {
 	}
 	v := all.named(q.Get("department"))
 	p := ui.FAQsPage{
-		Locale: s.server.Locale(r), Lang: q.Get("lang"), Department: q.Get("department"), Keep: keptQuery(q), Address: r.URL,
+		Lang: q.Get("lang"), Department: q.Get("department"), Keep: keptQuery(q),
 		Query: wording.CutAtBlank(cleanLine(strings.ToValidUTF8(q.Get("q"), "")), maxQuery), Ask: all.askPath(v.ID),
 	}
 	list, err := s.published(r.Context(), v.library())
 	if err != nil {
 		return err
 	}
-	if p.Brand, err = s.brand(r.Context(), v); err != nil {
+	if p.Frame, err = s.frame(r.Context(), v, s.server.Locale(r), r.URL); err != nil {
 		return err
 	}
 	if p.Query == "" {
@@ -53,7 +53,7 @@ func (s *Service) faqsPage(w http.ResponseWriter, r *http.Request) error {
 			s.faqCounts.addMiss(p.Query, v.library())
 		}
 	}
-	return writePage(w, http.StatusOK, s.server.Pages().FAQs, p)
+	return s.writePage(w, http.StatusOK, "faq", p)
 }
 
 // otherLanguage returns the name of a language, or "" if it is the reader's or one of them isn't known.
@@ -125,17 +125,17 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 		wish.Set("department", v.ID)
 	}
 	p := ui.FAQPage{
-		Locale: s.server.Locale(r), Slug: q.Slug, Question: q.Question, Ask: all.askPath(v.ID),
-		Keep: keptQuery(wish), Address: r.URL, Answer: s.server.Pages().Markdown(q.Answer, s.cfg.Files.Base()), Lang: q.Language, Updated: q.Updated.Std(),
+		Slug: q.Slug, Question: q.Question, Ask: all.askPath(v.ID),
+		Keep: keptQuery(wish), Answer: s.server.Pages().Markdown(q.Answer, s.cfg.Files.Base()), Lang: q.Language, Updated: q.Updated.Std(),
 	}
 	if voted := wish.Get("voted"); voted == "up" || voted == "down" {
 		p.Voted = voted
 	}
-	if p.Brand, err = s.brand(r.Context(), v); err != nil {
+	if p.Frame, err = s.frame(r.Context(), v, s.server.Locale(r), r.URL); err != nil {
 		return err
 	}
 	p.ID, p.Stamp = s.forms.issue("vote " + q.Slug)
-	return writePage(w, http.StatusOK, s.server.Pages().FAQ, p)
+	return s.writePage(w, http.StatusOK, "answer", p)
 }
 
 // votePage handles POST /faq/{slug}, a vote by form, and redirects back to the page.

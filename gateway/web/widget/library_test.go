@@ -106,3 +106,13 @@ func TestPatronsSeeTheirLibrary(t *testing.T) {
 		}
 	}
 }
+
+// The page that answers a form has the same heading, whether the form is the desk's or on the library's website.
+func TestFormsAreAnsweredUnderTheLibrarysName(t *testing.T) {
+	h := newConsortium(t)
+	for _, path := range []string{"/chat/north", "/form/north"} {
+		if page := h.call("POST", path, "", "question=Maps%3F&email=noor%40example.org", asForm).body; !strings.Contains(string(page), "<h1>North Library</h1>") {
+			t.Errorf("%s: %s", path, page)
+		}
+	}
+}

@@ -14,19 +14,26 @@ import (
 
 // privacyPage handles GET /privacy: what the desk keeps about patrons and for how long, derived from its record types.
 func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
-	wish := r.URL.Query()
-	p := ui.PrivacyPage{Locale: s.server.Locale(r), Address: r.URL}
+	wish := r.URL.Query().Get("department")
 	departments, err := desk.Read(r.Context(), s.store, desk.Actor{}, desk.Reader.DepartmentRetentions)
 	if err != nil {
 		return err
 	}
-	texts := s.server.Pages().Texts(p.Locale)
 	asked := desk.DepartmentRetention{Days: desk.DefaultRetentionDays}
 	for _, d := range departments {
-		if d.ID == wish.Get("department") || asked.ID == "" && d.Default {
+		if d.ID == wish || asked.ID == "" && d.Default {
 			asked = d
 		}
 	}
+	all, err := s.departmentViews(r.Context())
+	if err != nil {
+		return err
+	}
+	frame, err := s.frame(r.Context(), all.named(asked.ID), s.server.Locale(r), r.URL)
+	if err != nil {
+		return err
+	}
+	p, texts := ui.PrivacyPage{Frame: frame, Ask: all.askPath(wish)}, frame.T
 	days := texts.Count("days", "n", asked.Days)
 	for _, what := range keptOfPatrons() {
 		text := texts.Fill("kept."+what, "days", days)
@@ -52,15 +59,7 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 			p.Others = append(p.Others, texts.Fill("kept.of", "department", d.Name, "days", texts.Count("days", "n", d.Days)))
 		}
 	}
-	all, err := s.departmentViews(r.Context())
-	if err != nil {
-		return err
-	}
-	p.Ask = all.askPath(wish.Get("department"))
-	if p.Brand, err = s.brand(r.Context(), all.named(asked.ID)); err != nil {
-		return err
-	}
-	return writePage(w, http.StatusOK, s.server.Pages().Privacy, p)
+	return s.writePage(w, http.StatusOK, "privacy", p)
 }
 
 // partners names the other libraries whose staff may answer the chats of a department, "" if there are none.

@@ -4,6 +4,7 @@ package widget
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"net/http"
 	"net/url"
@@ -132,11 +133,10 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 			q.Fields[own] = form.Get(name)
 		}
 	}
-	brand, err := s.brand(r.Context(), v)
+	p, err := s.newAskPage(r.Context(), v, locale)
 	if err != nil {
 		return err
 	}
-	p := ui.AskPage{Brand: brand, Locale: locale, Name: v.title(), Department: v.ID}
 	stamp := form.Get("stamp")
 	ok, hasty := s.forms.check("ask "+v.ID, q.ID, stamp)
 	again := s.newForm(v, q)
@@ -157,6 +157,12 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 		again.ID, again.Stamp = s.forms.renew("ask "+v.ID, stamp)
 	}
 	return s.refuseAsk(w, p, again, err)
+}
+
+// newAskPage returns the page that answers a question form, without the form or the thanks.
+func (s *Service) newAskPage(ctx context.Context, v departmentView, locale string) (ui.AskPage, error) {
+	frame, err := s.frame(ctx, v, locale, nil)
+	return ui.AskPage{Frame: frame, Name: v.title(), Department: v.ID}, err
 }
 
 // refuseAsk shows a form again, and says why its question was refused.
@@ -189,7 +195,7 @@ func formProblem(p *web.Problem) string {
 
 func (s *Service) writeAsk(w http.ResponseWriter, status int, p ui.AskPage) error {
 	w.Header().Set("Cache-Control", "no-store")
-	return writePage(w, status, s.server.Pages().Ask, p)
+	return s.writePage(w, status, "ask", p)
 }
 
 // chatPath returns the path of a department's chat page.

@@ -21,7 +21,6 @@ import (
 	"refdesk/cluster/desk/photo"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
-	"refdesk/gateway/web/ui"
 )
 
 // The library's own web form sends questions here, as plain HTML. docs/api.md has the names of its fields.
@@ -69,11 +68,10 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	if q.Locale == "" {
 		q.Locale = s.server.Pages().Locale("", r.Header.Get("Accept-Language"))
 	}
-	brand, err := s.brand(r.Context(), v)
+	p, err := s.newAskPage(r.Context(), v, s.server.Pages().Locale(q.Locale))
 	if err != nil {
 		return err
 	}
-	p := ui.AskPage{Brand: brand, Locale: s.server.Pages().Locale(q.Locale), Name: v.Name, Department: v.ID}
 	var reply desk.Reply
 	if form.Get(trapField) == "" { // a program that fills in every field gets the same thanks
 		if reply, err = s.askWithFile(r, q); err != nil {

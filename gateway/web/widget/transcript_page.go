@@ -13,7 +13,7 @@ import (
 	"refdesk/gateway/web/ui"
 )
 
-// transcriptPath begins the path of links to transcripts; transcriptPass is the purpose of the signed part after it.
+// transcriptPath begins the path of links to transcripts; transcriptPurpose is the purpose of the signed part after it.
 const (
 	transcriptPath    = "/transcript/"
 	transcriptPurpose = "transcript"
@@ -39,7 +39,7 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	page, department := ui.TranscriptPage{Locale: f[2], Number: number}, ""
+	page, department := ui.TranscriptPage{Number: number}, ""
 	if s.cfg.Now().Before(until) {
 		if page.Text, department, err = s.readableTranscript(r.Context(), number, f[1]); err != nil {
 			return err
@@ -50,14 +50,14 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if page.Brand, err = s.brand(r.Context(), all.named(department)); err != nil {
+	if page.Frame, err = s.frame(r.Context(), all.named(department), f[2], nil); err != nil {
 		return err
 	}
 	status := http.StatusOK
 	if page.Text == "" {
 		status = http.StatusGone
 	}
-	return writePage(w, status, s.server.Pages().Transcript, page)
+	return s.writePage(w, status, "transcript", page)
 }
 
 // readableTranscript returns the transcript that the chat's patron may read, and the chat's department; "" if the chat is no longer kept.
