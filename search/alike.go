@@ -38,7 +38,7 @@ func (x *Index) alike(ctx context.Context, text string, depts []string) (out []a
 		for f := range x.nearest(r, askedFor(l, text), depts).drain {
 			s := r.segs[f.at]
 			asked := s.stored(f.doc).text
-			entries = append(entries, faq.Entry{ID: strconv.Itoa(len(near)), Question: beginning(asked, maxAlikeText), Language: l.Code})
+			entries = append(entries, faq.Entry{ID: strconv.Itoa(len(near)), Question: analysis.Cut(asked, maxAlikeText), Language: l.Code})
 			if near = append(near, alike{id: s.id(f.doc), chat: uint64(s.cols.chats[f.doc])}); len(near) == maxAlike {
 				break
 			}
@@ -72,7 +72,7 @@ func askedFor(l *analysis.Language, text string) (q query.Query) {
 
 // nearest ranks what patrons wrote with any word of a query, and may have been answered, as a search does.
 func (x *Index) nearest(r *reading, q query.Query, depts []string) *queue {
-	p := x.plan(r, q, false)
+	p := x.plan(r, q)
 	p.addRelated()
 	p.plan.filters = []query.Filter{{Key: "role", Value: "patron"}, {Key: query.Is, Value: "closed"}}
 	s := &searching{x: x, r: r, plan: p.plan, opts: Options{Mode: Any, Depts: depts}}

@@ -24,7 +24,7 @@ func (x *Index) Change(ctx context.Context, docs []Doc, gone []string, seq uint6
 }
 
 func (x *Index) change(ctx context.Context, e *generation, docs []Doc, gone []string, seq uint64) error {
-	if e.isClosed() {
+	if e.closed.Load() {
 		return ErrClosed
 	}
 	batches := map[string]*index.Batch{}
@@ -66,12 +66,11 @@ const lag = 1024
 
 // advance records a sequence number once everything up to it is indexed.
 func (e *generation) advance(seq uint64) error {
-	e.mu.Lock()
-	e.applied = max(e.applied, seq)
-	e.mu.Unlock()
+	seq = max(seq, e.applied.Load())
+	e.applied.Store(seq)
 	for _, p := range e.all() {
-		if p.noted+lag < e.applied {
-			if err := p.write(index.NewBatch(), e.applied); err != nil {
+		if p.noted+lag < seq {
+			if err := p.write(index.NewBatch(), seq); err != nil {
 				return err
 			}
 		}
@@ -84,7 +83,7 @@ func (x *Index) Erase(ctx context.Context) error {
 	x.write.Lock()
 	defer x.write.Unlock()
 	e := x.generation()
-	if e.isClosed() {
+	if e.closed.Load() {
 		return ErrClosed
 	}
 	for _, p := range e.all() {
@@ -101,7 +100,7 @@ func (x *Index) Rebuild(ctx context.Context, seq uint64, fill func(put func([]Do
 	x.write.Lock()
 	defer x.write.Unlock()
 	old := x.generation()
-	if old.isClosed() {
+	if old.closed.Load() {
 		return ErrClosed
 	}
 	next, err := x.newGeneration(old.number + 1)
@@ -110,7 +109,7 @@ func (x *Index) Rebuild(ctx context.Context, seq uint64, fill func(put func([]Do
 	}
 	err = fill(func(docs []Doc) error { return x.change(ctx, next, docs, nil, 0) })
 	if err == nil {
-		next.applied = seq
+		next.applied.Store(seq)
 		err = next.settle(ctx)
 	}
 	if err == nil {

@@ -75,13 +75,27 @@ const maxID = 128
 // convert returns a document in scorch's form. The text is analysed later, by the index's workers.
 func (x *Index) convert(d Doc) *document.Document {
 	doc := document.NewDocument(d.ID)
-	a := &analysed{lang: x.langs[0], values: [...][]string{{d.Title}, d.People, {d.Text}}}
-	for name, values := range a.values {
+	a := &analysed{lang: x.langs[0]}
+	// Fields are analysed in this order, so the words and the lengths of the scored ones are known when their turn comes.
+	for name, values := range [...][]string{{d.Title}, d.People, {d.Text}} {
 		for _, s := range scripts(values) {
-			doc.AddField(&field{name: fieldNames[name] + s.Suffix(), doc: a, of: name, script: s})
+			at := fieldOf(name, s)
+			doc.AddField(newField(fieldName(at), index.IndexField, func(f *field) {
+				a.addTerms(f, values, s)
+				a.lengths[at] = f.length
+			}))
 		}
 	}
-	doc.AddField(&field{name: wordField, doc: a})
+	const uncounted = index.IndexField | index.SkipFreqNorm
+	doc.AddField(newField(wordField, uncounted, func(f *field) { f.list(a.words) }))
+	doc.AddField(newField(keyField, uncounted, func(f *field) { f.list(keysOf(d)) }))
+	doc.AddField(newField(colField, index.IndexField, func(f *field) { a.addNumbers(f, d) }))
+	doc.AddField(document.NewTextFieldWithIndexingOptions(storedField, nil, pack(d), index.StoreField))
+	return doc
+}
+
+// keysOf returns the terms by which filters find a document.
+func keysOf(d Doc) []string {
 	keys := []string{keyTerm("kind", string(d.Kind))}
 	for key, values := range map[string][]string{
 		"dept": {d.Dept}, "staff": d.Staff, "patron": patronKeys(d.Patron), "role": {d.Role}, "tag": d.Tags, "has": d.Has, "is": d.Is,
@@ -98,14 +112,7 @@ func (x *Index) convert(d Doc) *document.Document {
 	if d.Unread {
 		keys = append(keys, keyTerm("unread", "file"))
 	}
-	doc.AddField(&field{name: keyField, keys: keys})
-	numbers := map[string]int{chatTerm: int(d.Chat)}
-	if ms := d.Time.UnixMilli(); !d.Time.IsZero() {
-		numbers[timeTerm] = int(max(ms, 1))
-	}
-	doc.AddField(&field{name: colField, doc: a, numbers: numbers})
-	doc.AddField(&field{name: storedField, value: pack(d)})
-	return doc
+	return keys
 }
 
 // patronKeys returns the values of patron: that find somebody: each name and address as a whole and each word of it.
@@ -142,70 +149,43 @@ func scripts(values []string) []analysis.Script {
 // analysed is what the fields of one document share.
 type analysed struct {
 	lang    *analysis.Language
-	values  [len(fieldNames)][]string
 	lengths [nFields]int
 	words   []string // for wordField
 }
 
-// field is a field of a document on its way into the index: a scored field (doc, of, script), its words, keys, numbers or the stored value.
+// field is a field of a document on its way into the index, whose terms a function computes.
 type field struct {
-	name    string
-	doc     *analysed
-	of      int
-	script  analysis.Script
-	keys    []string
-	numbers map[string]int
-	value   []byte
+	*document.TextField
+	analyze func(*field)
 	length  int
 	freqs   index.TokenFrequencies
 }
 
-func (f *field) Name() string             { return f.name }
-func (f *field) Value() []byte            { return f.value }
-func (f *field) ArrayPositions() []uint64 { return nil }
-func (f *field) EncodedFieldType() byte   { return 't' }
-func (f *field) AnalyzedLength() int      { return f.length }
-func (f *field) NumPlainTextBytes() uint64 {
-	return uint64(len(f.value))
+func newField(name string, options index.FieldIndexingOptions, analyze func(*field)) *field {
+	return &field{TextField: document.NewTextFieldWithIndexingOptions(name, nil, nil, options), analyze: analyze, freqs: index.TokenFrequencies{}}
 }
 
-// Size returns a rough size for the statistics of the index.
-func (f *field) Size() int { return len(f.value) + 128 }
-
+func (f *field) Analyze()                                         { f.analyze(f) }
+func (f *field) AnalyzedLength() int                              { return f.length }
 func (f *field) AnalyzedTokenFrequencies() index.TokenFrequencies { return f.freqs }
 
-func (f *field) Options() index.FieldIndexingOptions {
-	switch {
-	case f.value != nil:
-		return index.StoreField
-	case f.keys != nil, f.name == wordField:
-		return index.IndexField | index.SkipFreqNorm
+// list adds terms that aren't counted.
+func (f *field) list(terms []string) {
+	f.length = len(terms)
+	for _, t := range terms {
+		f.freqs[t] = &index.TokenFreq{Term: []byte(t)}
 	}
-	return index.IndexField
 }
 
-// Analyze computes the terms. The scored fields come first in a document, so its words and lengths are known when their turn comes.
-func (f *field) Analyze() {
-	f.freqs = index.TokenFrequencies{}
-	switch {
-	case f.name == wordField:
-		f.keys = f.doc.words
-		fallthrough
-	case f.keys != nil:
-		f.length = len(f.keys)
-		for _, k := range f.keys {
-			f.freqs[k] = &index.TokenFreq{Term: []byte(k)}
-		}
-	case f.numbers != nil:
-		f.length = 1
-		for i, n := range f.doc.lengths {
-			f.number("len."+fieldName(i), n)
-		}
-		for name, n := range f.numbers {
-			f.number(name, n)
-		}
-	default:
-		f.terms()
+// addNumbers fills colField.
+func (a *analysed) addNumbers(f *field, d Doc) {
+	f.length = 1
+	for i, n := range a.lengths {
+		f.number("len."+fieldName(i), n)
+	}
+	f.number(chatTerm, int(d.Chat))
+	if !d.Time.IsZero() {
+		f.number(timeTerm, int(max(d.Time.UnixMilli(), 1)))
 	}
 }
 
@@ -225,23 +205,24 @@ func (f *field) also(term string) {
 	}
 }
 
-func (f *field) terms() {
-	for _, v := range f.doc.values[f.of] {
-		tokens := f.doc.lang.Tokens(v)
+// addTerms fills a scored field with the terms that some texts have in a script.
+func (a *analysed) addTerms(f *field, texts []string, script analysis.Script) {
+	for _, v := range texts {
+		tokens := a.lang.Tokens(v)
 		if len(f.freqs) == 0 {
 			f.freqs = make(index.TokenFrequencies, len(tokens))
 		}
 		slab := make([]index.TokenFreq, len(tokens)) // one allocation for all
 		for i := range tokens {
 			t := &tokens[i]
-			if t.Script != f.script {
+			if t.Script != script {
 				continue
 			}
 			if !t.Stop {
 				f.length++
 			}
 			if !t.Stop && t.Script == analysis.Latin && !strings.ContainsAny(t.Word, "0123456789") {
-				f.doc.words = append(f.doc.words, t.Written(v))
+				a.words = append(a.words, t.Written(v))
 			}
 			known := f.freqs[t.Term]
 			if known == nil {
@@ -251,9 +232,9 @@ func (f *field) terms() {
 			}
 			known.SetFrequency(known.Frequency() + 1)
 		}
-		if f.script == analysis.Latin {
+		if script == analysis.Latin {
 			for i := 1; i < len(tokens); i++ {
-				if both, ok := f.doc.lang.Joined(v, tokens[i-1], tokens[i]); ok {
+				if both, ok := a.lang.Joined(v, tokens[i-1], tokens[i]); ok {
 					f.also(both)
 				}
 			}
@@ -262,5 +243,4 @@ func (f *field) terms() {
 			}
 		}
 	}
-	f.doc.lengths[fieldOf(f.of, f.script)] = f.length
 }

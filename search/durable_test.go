@@ -281,14 +281,12 @@ func TestEraseLeavesNoByte(t *testing.T) {
 func TestEraseWaitsForReaders(t *testing.T) {
 	d := open(t)
 	d.lines("xylophone")
-	r, err := d.read(context.Background())
+	err := d.view(context.Background(), func(*reading) {
+		ctx, cancel := context.WithTimeout(context.Background(), 200*time.Millisecond) // either outcome is right
+		defer cancel()
+		_ = d.erase(ctx, []string{"l1"}) // may or may not be done: the reader still maps the old file
+	})
 	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), 200*time.Millisecond) // either outcome is right
-	defer cancel()
-	_ = d.erase(ctx, []string{"l1"}) // may or may not be done: the reader still maps the old file
-	if err := r.close(); err != nil {
 		t.Fatal(err)
 	}
 	if err := d.erase(context.Background(), []string{"l1"}); err != nil {

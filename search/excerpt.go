@@ -21,17 +21,9 @@ type match struct {
 // maxMarked limits the text in which words are highlighted, in bytes.
 const maxMarked = 32 << 10
 
-// beginning cuts a text to so many bytes.
-func beginning(text string, most int) string {
-	if len(text) <= most {
-		return text
-	}
-	return strings.ToValidUTF8(text[:most], "")
-}
-
 // excerpt returns the piece of about size characters with the most different terms of those that were asked for.
 func excerpt(languages []*analysis.Language, asked map[string]bool, text string, size int) desk.Excerpt {
-	head := beginning(text, maxMarked)
+	head := analysis.Cut(text, maxMarked)
 	var found []match
 	add := func(start, end int, term string) {
 		if m := (match{desk.Mark{Start: start, End: end}, term}); asked[term] && !slices.Contains(found, m) {

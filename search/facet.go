@@ -56,46 +56,20 @@ func (s *seg) readFacetColumn(prefix string) *facetColumn {
 	return x
 }
 
-// count adds the values of some documents to out.
-func (x *facetColumn) count(m *matches, out map[string]uint64) {
-	sets := make([]uint64, len(x.sets))
-	for it := m.set.Iterator(); it.HasNext(); {
-		sets[x.of[it.Next()]]++
-	}
-	// A set comes after the one that it is made of.
-	values := make([]uint64, len(x.values))
-	for i := len(sets) - 1; i > 0; i-- {
-		values[x.sets[i].value] += sets[i]
-		sets[x.sets[i].less] += sets[i]
-	}
-	for i, n := range values {
-		if n > 0 {
-			out[x.values[i]] += n
-		}
-	}
-}
-
-// countChats counts chats and tickets: each counts once, however many of its documents match.
-func (x *facetColumn) countChats(m *matches, out map[string]*roaring.Bitmap) {
+// addChats adds the chats and tickets of some documents to those of each of their values.
+func (x *facetColumn) addChats(m *matches, out map[string]*roaring.Bitmap) {
 	sets := make([]chatSet, len(x.sets))
 	for it := m.set.Iterator(); it.HasNext(); {
 		doc := it.Next()
 		sets[x.of[doc]].add(m.cols.chats[doc])
 	}
-	for i := len(sets) - 1; i > 0; i-- {
-		chats := sets[i].chats
-		if chats == nil {
-			continue
-		}
-		value := x.values[x.sets[i].value]
-		if out[value] == nil {
-			out[value] = roaring.New()
-		}
-		out[value].Or(chats)
-		if less := &sets[x.sets[i].less]; less.chats == nil {
-			less.chats = chats
-		} else {
-			less.chats.Or(chats)
+	for i, of := range sets {
+		for at := uint32(i); of.chats != nil && at > 0; at = x.sets[at].less {
+			value := x.values[x.sets[at].value]
+			if out[value] == nil {
+				out[value] = roaring.New()
+			}
+			out[value].Or(of.chats)
 		}
 	}
 }
@@ -138,31 +112,26 @@ func (s *searching) countMatches() (n uint64) {
 	return n
 }
 
-// facets counts the values of the requested keys among the matches, the commonest first.
+// facets counts the values of the requested keys among the matches, the commonest first. A chat or ticket counts once, however many of its
+// documents match.
 func (s *searching) facets() map[string][]desk.FacetCount {
 	if len(s.opts.Facets) == 0 {
 		return nil
 	}
 	out := map[string][]desk.FacetCount{}
 	for _, key := range s.opts.Facets {
-		counts, chats := map[string]uint64{}, map[string]*roaring.Bitmap{}
+		chats := map[string]*roaring.Bitmap{}
 		for _, m := range s.sets {
-			switch {
-			case s.r.over():
+			if s.r.over() {
 				return nil
-			case m.set.IsEmpty():
-			case s.opts.Group:
-				m.facetColumn(key).countChats(m, chats)
-			default:
-				m.facetColumn(key).count(m, counts)
+			}
+			if !m.set.IsEmpty() {
+				m.facetColumn(key).addChats(m, chats)
 			}
 		}
-		for value, of := range chats {
-			counts[value] = of.GetCardinality()
-		}
 		var all []desk.FacetCount
-		for value, n := range counts {
-			all = append(all, desk.FacetCount{Value: value, Docs: n})
+		for value, of := range chats {
+			all = append(all, desk.FacetCount{Value: value, Docs: of.GetCardinality()})
 		}
 		slices.SortFunc(all, func(a, b desk.FacetCount) int {
 			return cmp.Or(cmp.Compare(b.Docs, a.Docs), cmp.Compare(a.Value, b.Value))

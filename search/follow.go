@@ -40,11 +40,8 @@ type Follower struct {
 	docs      sync.Mutex    // held from reading records until the index has what was read
 }
 
-// NewFollower returns a follower for the node with the given id. Run starts it. A nil log discards.
+// NewFollower returns a follower for the node with the given id. Run starts it.
 func NewFollower(index *Index, faqs *FAQs, store desk.Store, node string, log *slog.Logger) *Follower {
-	if log == nil {
-		log = slog.New(slog.DiscardHandler)
-	}
 	return &Follower{
 		index: index, faqs: faqs, store: store, node: desk.NodeActor(node), log: log, ready: make(chan struct{}),
 		hurry: lifetime.NewFlag(), moved: lifetime.NewChanges(), filesCame: lifetime.NewFlag(),
@@ -63,9 +60,7 @@ func (f *Follower) CatchUp(ctx context.Context) {
 			return
 		}
 		f.hurry.Set()
-		select {
-		case <-moved:
-		case <-ctx.Done():
+		if !lifetime.Wait(ctx, moved) {
 			return
 		}
 	}
@@ -90,10 +85,8 @@ func (f *Follower) Run(ctx context.Context) error {
 	beside, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	whenReady := func(work func(context.Context)) {
-		select {
-		case <-f.ready:
+		if lifetime.Wait(beside, f.Ready()) {
 			work(beside)
-		case <-beside.Done():
 		}
 	}
 	wg.Go(func() { whenReady(f.readWords) })

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"testing"
@@ -57,7 +58,7 @@ func (f *followed) start() {
 		f.t.Fatal(err)
 	}
 	f.faqs = NewFAQs(nil)
-	follower := NewFollower(x, f.faqs, f.Store, "n0", nil)
+	follower := NewFollower(x, f.faqs, f.Store, "n0", slog.New(slog.DiscardHandler))
 	follower.ReadFiles(f.files, f.files.text)
 	f.follower = follower
 	ctx, cancel := context.WithCancel(context.Background())

@@ -48,10 +48,10 @@ type generation struct {
 	dir    string
 	use    sync.RWMutex // held for reading by whoever searches
 
-	mu      sync.Mutex
-	parts   map[string]*part // replaced, never changed
-	applied uint64
-	closed  bool
+	// These change only while Index.write is held.
+	parts   atomic.Pointer[map[string]*part] // replaced, never changed
+	applied atomic.Uint64
+	closed  atomic.Bool
 }
 
 // version is the version of the documents' layout; an index of another version is built anew. It is part of the directory's name.
@@ -143,8 +143,15 @@ func (x *Index) sweep() {
 	}
 }
 
+// generationAt returns the generation with a number, without any part.
+func (x *Index) generationAt(n int) *generation {
+	e := &generation{number: n, dir: filepath.Join(x.cfg.Dir, generationName(n))}
+	e.parts.Store(&map[string]*part{})
+	return e
+}
+
 func (x *Index) newGeneration(n int) (*generation, error) {
-	e := &generation{number: n, dir: filepath.Join(x.cfg.Dir, generationName(n)), parts: map[string]*part{}}
+	e := x.generationAt(n)
 	if err := os.RemoveAll(e.dir); err != nil {
 		return nil, fmt.Errorf("clear search generation %s: %w", e.dir, err)
 	}
@@ -164,7 +171,7 @@ func (e *generation) complete() error {
 
 // openGeneration opens all parts. What each of them has seen is the least that all have.
 func (x *Index) openGeneration(n int) (*generation, error) {
-	e := &generation{number: n, dir: filepath.Join(x.cfg.Dir, generationName(n)), parts: map[string]*part{}}
+	e := x.generationAt(n)
 	entries, err := os.ReadDir(e.dir)
 	if err != nil {
 		return nil, fmt.Errorf("list search generation %s: %w", e.dir, err)
@@ -177,9 +184,9 @@ func (x *Index) openGeneration(n int) (*generation, error) {
 		if err != nil {
 			return nil, errors.Join(err, e.close())
 		}
-		e.parts[p.name] = p
-		if len(e.parts) == 1 || p.noted < e.applied {
-			e.applied = p.noted
+		e.add(p)
+		if len(e.all()) == 1 || p.noted < e.applied.Load() {
+			e.applied.Store(p.noted)
 		}
 	}
 	return e, nil
@@ -193,7 +200,7 @@ func (x *Index) Close() error {
 	x.write.Lock()
 	defer x.write.Unlock()
 	e := x.generation()
-	if e.isClosed() {
+	if e.closed.Load() {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), closeWait)
@@ -205,7 +212,7 @@ func (x *Index) Close() error {
 // settle writes the sequence number into every part, and waits for the disk.
 func (e *generation) settle(ctx context.Context) (err error) {
 	for _, p := range e.all() {
-		err = errors.Join(err, p.settle(ctx, index.NewBatch(), max(e.applied, p.noted)))
+		err = errors.Join(err, p.settle(ctx, index.NewBatch(), max(e.applied.Load(), p.noted)))
 	}
 	return err
 }
@@ -213,59 +220,42 @@ func (e *generation) settle(ctx context.Context) (err error) {
 func (x *Index) generation() *generation { return x.now.Load() }
 
 // Applied returns the sequence number up to which the index has followed the desk.
-func (x *Index) Applied() uint64 {
-	e := x.generation()
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return e.applied
-}
+func (x *Index) Applied() uint64 { return x.generation().applied.Load() }
 
 // all returns the current parts.
-func (e *generation) all() map[string]*part {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return e.parts
-}
+func (e *generation) all() map[string]*part { return *e.parts.Load() }
 
-func (e *generation) isClosed() bool {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return e.closed
+func (e *generation) add(p *part) {
+	parts := maps.Clone(e.all())
+	parts[p.name] = p
+	e.parts.Store(&parts)
 }
 
 // part returns a part, and creates it if need be. A new one first gets the number of the others on disk: were it lost after a crash,
 // nothing but what followed would be missing.
 func (e *generation) part(ctx context.Context, name string, queue *index.AnalysisQueue) (*part, error) {
-	parts := e.all()
-	if p := parts[name]; p != nil {
+	if p := e.all()[name]; p != nil {
 		return p, nil
 	}
 	p, err := openPart(filepath.Join(e.dir, name), queue)
 	if err != nil {
 		return nil, err
 	}
-	if err := p.settle(ctx, index.NewBatch(), e.applied); err != nil {
+	if err := p.settle(ctx, index.NewBatch(), e.applied.Load()); err != nil {
 		return nil, errors.Join(err, p.close())
 	}
-	parts = maps.Clone(parts)
-	parts[name] = p
-	e.mu.Lock()
-	e.parts = parts
-	e.mu.Unlock()
+	e.add(p)
 	return p, nil
 }
 
 func (e *generation) close() error {
 	e.use.Lock()
 	defer e.use.Unlock()
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	if e.closed {
+	if e.closed.Swap(true) {
 		return nil
 	}
-	e.closed = true
 	var err error
-	for _, p := range e.parts {
+	for _, p := range e.all() {
 		err = errors.Join(err, p.close())
 	}
 	return err

@@ -37,11 +37,8 @@ const (
 	maxOpening = 80
 )
 
-// NewLearner returns a learner for the node with the given id. A nil log discards.
+// NewLearner returns a learner for the node with the given id.
 func NewLearner(faqs *FAQs, store desk.Store, node string, log *slog.Logger) *Learner {
-	if log == nil {
-		log = slog.New(slog.DiscardHandler)
-	}
 	return &Learner{faqs: faqs, store: store, node: desk.NodeActor(node), log: log}
 }
 

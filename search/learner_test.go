@@ -5,6 +5,7 @@ package search
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"slices"
 	"testing"
 
@@ -34,7 +35,7 @@ func TestLearnerProposesWhatAnFAQAnswered(t *testing.T) {
 	do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "renew", Question: "How do I renew?", Answer: answer, State: desk.FAQPublished}})
 	do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "hours", Question: "When are you open?", Answer: "From 9 to 5.", State: desk.FAQPublished}})
 	faqs := NewFAQs(nil)
-	if err := NewFollower(&Index{}, faqs, store, "n0", nil).readFAQs(t.Context()); err != nil {
+	if err := NewFollower(&Index{}, faqs, store, "n0", slog.New(slog.DiscardHandler)).readFAQs(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 
@@ -42,7 +43,7 @@ func TestLearnerProposesWhatAnFAQAnswered(t *testing.T) {
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		if err := NewLearner(faqs, store, "n0", nil).follow(ctx, desk.Cursor{}); !errors.Is(err, context.Canceled) {
+		if err := NewLearner(faqs, store, "n0", slog.New(slog.DiscardHandler)).follow(ctx, desk.Cursor{}); !errors.Is(err, context.Canceled) {
 			t.Error(err)
 		}
 	}()

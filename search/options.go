@@ -24,7 +24,6 @@ type Options struct {
 	After   string // cursor of the page before
 	Order   Order
 	Mode    Mode
-	Typing  bool     // the last word isn't finished
 	Related bool     // if the words find little, those that mean nearly the same count too
 	Group   bool     // one hit a chat, with its best lines
 	Kinds   []Kind   // nil: all

@@ -152,21 +152,21 @@ func (p *planner) concepts(text string) (out []*concept) {
 	return out
 }
 
-// plan plans a query. If somebody is still typing, its last word is a prefix.
-func (x *Index) plan(r *reading, q query.Query, typing bool) *planner {
+// plan plans a query.
+func (x *Index) plan(r *reading, q query.Query) *planner {
 	p := &planner{
 		r: r, x: x, lang: analysis.DetectLanguage(x.langs, q.String()), plan: &plan{filters: q.Filters, words: map[string]bool{}},
 		known: map[string]*concept{}, corrections: maxCorrected, expansions: maxExpanded,
 	}
 	var said []analysis.Token // the words in order, for synonyms
 	clauses := joinNumbers(q.Clauses)
-	for i, c := range clauses {
+	for _, c := range clauses {
 		switch {
 		case c.Kind == query.Phrase:
 			p.phrase(c)
 		case c.Not:
 			p.without(c)
-		case c.Kind == query.Prefix || typing && i == len(clauses)-1:
+		case c.Kind == query.Prefix:
 			p.prefix(c.Text)
 		default:
 			said = append(said, p.word(c.Text)...)

@@ -4,7 +4,6 @@ package search
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"iter"
 	"strings"
@@ -15,10 +14,9 @@ import (
 )
 
 // reading is a consistent view of the index for one search. Like a bufio.Scanner, it keeps its first error: what can't be read counts as
-// empty, and close returns the error.
+// empty, and view returns the error.
 type reading struct {
 	ctx   context.Context
-	ed    *generation
 	snaps []*scorch.IndexSnapshot
 	segs  []*seg
 	stats [nFields]fieldStat
@@ -37,35 +35,29 @@ type seg struct {
 	dicts map[string]segment.TermDictionary
 }
 
-// read opens a consistent view of the index. The caller closes it.
-func (x *Index) read(ctx context.Context) (*reading, error) {
+// view calls a function with a consistent view of the index. After an error, what that has found is incomplete.
+func (x *Index) view(ctx context.Context, f func(*reading)) error {
 	e := x.generation()
 	e.use.RLock()
-	if e.isClosed() { // swapped away meanwhile, or shut
-		e.use.RUnlock()
+	defer e.use.RUnlock()
+	if e.closed.Load() { // shut, or swapped away meanwhile
 		if e == x.generation() {
-			return nil, ErrClosed
+			return ErrClosed
 		}
-		return x.read(ctx)
+		return x.view(ctx, f)
 	}
-	r := &reading{ctx: ctx, ed: e}
+	r := &reading{ctx: ctx}
 	for _, p := range e.all() {
 		r.add(p)
 	}
 	for _, st := range r.stats {
 		r.most = max(r.most, st.docs)
 	}
-	return r, nil
-}
-
-// view calls a function with a consistent view of the index. After an error, what that has found is incomplete.
-func (x *Index) view(ctx context.Context, f func(*reading)) error {
-	r, err := x.read(ctx)
-	if err != nil {
-		return err
-	}
 	f(r)
-	return r.close()
+	for _, s := range r.snaps {
+		r.failed(s.Close())
+	}
+	return r.err
 }
 
 func (r *reading) add(p *part) {
@@ -95,15 +87,6 @@ func (r *reading) failed(err error) bool {
 
 // over reports whether to give up: something has failed, or the time is up.
 func (r *reading) over() bool { return r.failed(r.ctx.Err()) || r.err != nil }
-
-func (r *reading) close() error {
-	err := r.err
-	for _, s := range r.snaps {
-		err = errors.Join(err, s.Close())
-	}
-	r.ed.use.RUnlock()
-	return err
-}
 
 // dictionary returns the terms of a field, or nil if they can't be read.
 func (s *seg) dictionary(field string) segment.TermDictionary {

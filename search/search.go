@@ -44,7 +44,7 @@ type searching struct {
 
 // run returns as much of the result as is certain when the reading is over.
 func (s *searching) run(q query.Query) (res Result) {
-	p := s.x.plan(s.r, q, s.opts.Typing)
+	p := s.x.plan(s.r, q)
 	s.plan = p.plan
 	s.plan.concepts = s.plan.concepts[:min(len(s.plan.concepts), maxConcepts)]
 	if len(s.plan.concepts)+len(s.plan.filters)+len(s.plan.not)+len(s.plan.phrases) == 0 {

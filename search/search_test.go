@@ -51,7 +51,7 @@ func TestQueries(t *testing.T) {
 		{"a prefix", "ren*", "001 002 005", Options{}},
 		{"a prefix longer than the stem", "books*", "001 003 005 006", Options{}},
 		{"a prefix kept out", "fee -boo*", "004", Options{}},
-		{"typing: the last word is a prefix", "late fe", "003 004", Options{Typing: true}},
+		{"a prefix after a word", "late fee*", "003 004", Options{}},
 		{"a tag, whatever its case", "fee tag:fines", "003 004", Options{}},
 		{"tags all hold", "tag:loans tag:web", "001 002", Options{}},
 		{"a tag of two words", `tag:"inter library"`, "004", Options{}},
@@ -340,7 +340,7 @@ func FuzzSearch(f *testing.F) {
 	}
 	d := furnished(f)
 	f.Fuzz(func(t *testing.T, s string) {
-		for _, o := range []Options{{Facets: []string{"tag"}}, {Group: true, Mode: Any, Order: ByDate}, {Typing: true}} {
+		for _, o := range []Options{{Facets: []string{"tag"}}, {Group: true, Mode: Any, Order: ByDate}, {}} {
 			r, err := d.Search(context.Background(), query.Parse(s), o)
 			if err != nil || r.Partial {
 				t.Fatalf("%q: %v, partial %v", s, err, r.Partial)

@@ -99,7 +99,7 @@ func FuzzTokens(f *testing.F) {
 		var seen [Scripts]bool
 		MarkScripts(s, &seen)
 		for _, l := range langs {
-			end, pos := 0, -1
+			end := 0
 			for _, tok := range l.Tokens(s) {
 				switch {
 				case tok.Start < 0 || tok.End > len(s) || tok.Start >= tok.End:
@@ -108,12 +108,10 @@ func FuzzTokens(f *testing.F) {
 					t.Fatalf("%q: token %q begins before the one before ends", s, tok.Term)
 				case tok.Term == "" || len(tok.Term) > 4*maxTerm || !utf8.ValidString(tok.Term) || strings.ContainsAny(tok.Term, "\x00 "):
 					t.Fatalf("%q: bad term %q", s, tok.Term)
-				case tok.Position <= pos:
-					t.Fatalf("%q: position %d after %d", s, tok.Position, pos)
 				case !seen[tok.Script]:
 					t.Fatalf("%q: %q is of a script that doesn't occur", s, tok.Term)
 				}
-				end, pos = tok.End, tok.Position
+				end = tok.End
 			}
 		}
 	})

@@ -44,5 +44,5 @@ func arabicTerm(raw string) string {
 			break
 		}
 	}
-	return cut(w)
+	return Cut(w, maxTerm)
 }

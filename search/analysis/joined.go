@@ -32,7 +32,7 @@ func (l *Language) Joined(text string, a, b Token) (term string, ok bool) {
 	}
 	between := text[a.End:b.Start]
 	if len(between) > 1 && Unbroken(between) == "" {
-		return l.Stem(cut(a.Word + b.Word)), true
+		return l.Stem(Cut(a.Word+b.Word, maxTerm)), true
 	}
 	if len(a.Word)+len(b.Word) > maxJoined {
 		return "", false

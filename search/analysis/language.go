@@ -125,9 +125,6 @@ func cutEnding(endings []string) func(string) string {
 // SameLanguage reports whether two tags name the same language, whatever the region.
 func SameLanguage(a, b string) bool { return code(a) == code(b) }
 
-// Speaks reports whether a tag such as pt-BR belongs to this language.
-func (l *Language) Speaks(tag string) bool { return l.Code == code(tag) }
-
 // code returns the language code of a tag, without region and script.
 func code(tag string) string {
 	c, _, _ := strings.Cut(strings.ToLower(strings.ReplaceAll(tag, "_", "-")), "-")

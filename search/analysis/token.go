@@ -30,7 +30,6 @@ type Token struct {
 	Word       string // before stemming; of use for spelling
 	Script     Script
 	Stop       bool
-	Position   int // counted over all scripts
 	Start, End int // bytes of the original text
 }
 
@@ -66,7 +65,6 @@ type cutter struct {
 	script Script
 	start  int // of the open word
 	end    int // after its last letter
-	pos    int
 }
 
 func (c *cutter) rune(r rune, at, n int) {
@@ -124,7 +122,7 @@ func (c *cutter) flush() {
 	default:
 		word := Fold(raw)
 		stop := c.l.stops[word]
-		word = cut(c.l.bare(word))
+		word = Cut(c.l.bare(word), maxTerm)
 		c.add(Latin, c.l.Stem(word), word, stop || c.l.stops[word])
 	}
 }
@@ -133,8 +131,7 @@ func (c *cutter) add(s Script, term, word string, stop bool) {
 	if term == "" {
 		return
 	}
-	c.out = append(c.out, Token{Term: term, Word: word, Script: s, Stop: stop, Position: c.pos, Start: c.start, End: c.end})
-	c.pos++
+	c.out = append(c.out, Token{Term: term, Word: word, Script: s, Stop: stop, Start: c.start, End: c.end})
 }
 
 // bigrams adds the overlapping pairs of a run; a single character stands for itself.
@@ -186,16 +183,16 @@ func Fold(s string) string {
 // unfolded has the replacements of letters that compatibility decomposition leaves whole.
 var unfolded = map[rune]string{'ß': "ss", 'æ': "ae", 'œ': "oe", 'ø': "o", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i", 'ς': "σ"}
 
-// cut shortens a term to maxTerm without splitting a character.
-func cut(s string) string {
-	if len(s) <= maxTerm {
-		return s
+// Cut shortens a text to so many bytes without splitting a character.
+func Cut(text string, most int) string {
+	if len(text) <= most {
+		return text
 	}
-	return strings.ToValidUTF8(s[:maxTerm], "")
+	return strings.ToValidUTF8(text[:most], "")
 }
 
 // Clip limits the length of a value that is indexed whole, such as a tag.
-func Clip(s string) string { return cut(strings.ToValidUTF8(s, "\ufffd")) }
+func Clip(s string) string { return Cut(strings.ToValidUTF8(s, "\ufffd"), maxTerm) }
 
 // MarkScripts marks the scripts that a text contains.
 func MarkScripts(text string, seen *[Scripts]bool) {

@@ -110,7 +110,7 @@ func (x *Index) language(e Entry, text string) (l *analysis.Language, tag string
 		return l, tag
 	}
 	for _, l := range x.languages {
-		if l.Speaks(e.Language) {
+		if analysis.SameLanguage(l.Code, e.Language) {
 			return l, e.Language
 		}
 	}

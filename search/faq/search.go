@@ -5,7 +5,6 @@ package faq
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"refdesk/search/analysis"
 )
@@ -43,9 +42,7 @@ func (o *Options) finds(library string) bool {
 
 // Search ranks the FAQs for a question.
 func (x *Index) Search(text string, o Options) Answer {
-	if len(text) > MaxText {
-		text = strings.ToValidUTF8(text[:MaxText], "")
-	}
+	text = analysis.Cut(text, MaxText)
 	l, clear := analysis.GuessLanguage(x.languages, text)
 	read := []string{o.Language, x.languages[0].Code}
 	if clear {

@@ -68,7 +68,7 @@ func (p *parser) next() bool {
 		}
 		return true
 	}
-	token, after := cutToken(body)
+	token, after, _ := strings.Cut(body, " ")
 	p.rest = after
 	kind := Word
 	if head, star := strings.CutSuffix(token, "*"); star && letters(head) >= 3 && !strings.HasSuffix(head, "*") {
@@ -94,13 +94,6 @@ func quoted(s string) (text, after string, ok bool) {
 	return strings.Join(strings.Fields(text), " "), after, ok
 }
 
-func cutToken(s string) (token, after string) {
-	if i := strings.IndexByte(s, ' '); i >= 0 {
-		return s[:i], s[i:]
-	}
-	return s, ""
-}
-
 // letters counts letters and digits.
 func letters(s string) int {
 	n := 0
@@ -121,7 +114,7 @@ func filter(s string) (f Filter, after string, ok bool) {
 	}
 	text, after, quotes := quoted(value)
 	if !quotes {
-		text, after = cutToken(value)
+		text, after, _ = strings.Cut(value, " ")
 		if words := strings.Fields(value); key.dated() && !strings.Contains(text, `"`) { // before:31 May 2026
 			if n := leadingPeriod(words); n > 0 {
 				text, after = strings.Join(words[:n], " "), strings.Join(words[n:], " ")

@@ -80,9 +80,6 @@ const (
 	MaxFilters = 32
 )
 
-// Empty reports whether there is nothing to search for.
-func (q Query) Empty() bool { return len(q.Clauses) == 0 && len(q.Filters) == 0 }
-
 // String returns the canonical form: the clauses, then the filters, one space between.
 func (q Query) String() string {
 	var parts []string
