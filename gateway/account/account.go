@@ -12,7 +12,6 @@ import (
 	"context"
 	"crypto/aes"
 	"crypto/cipher"
-	"crypto/hmac"
 	"crypto/sha256"
 	"errors"
 	"log/slog"
@@ -75,7 +74,7 @@ type Service struct {
 	tries   *limit.Buckets
 	guesses *guesses // of web passwords
 	cache   *plainCache
-	hashing *hashing
+	hashing hashing
 	log     *slog.Logger
 	box     cipher.AEAD // for the secrets of accounts, and for what forms carry
 
@@ -109,7 +108,7 @@ func New(cfg Config, store Store) (*Service, error) {
 		return nil, err
 	}
 	return &Service{
-		cfg: cfg, store: store, log: cfg.Log, box: box, cache: newPlainCache(), hashing: newHashing(), guesses: newGuesses(), codeGuesses: newGuesses(),
+		cfg: cfg, store: store, log: cfg.Log, box: box, cache: newPlainCache(), guesses: newGuesses(), codeGuesses: newGuesses(),
 		devices: newThrottle(maxDeviceDelay), web: newThrottle(maxWebDelay), tries: limit.NewBuckets(tryEvery, tryBurst),
 	}, nil
 }
@@ -218,9 +217,5 @@ func (s *Service) decoyBytes(what, account string) []byte { return macOf(s.cfg.S
 
 // macOf returns the MAC of a purpose and an account.
 func macOf(key []byte, what, account string) []byte {
-	mac := hmac.New(sha256.New, key)
-	mac.Write([]byte(what))
-	mac.Write([]byte{0})
-	mac.Write([]byte(account))
-	return mac.Sum(nil)
+	return hashFunc(sha256.New).mac(key, what+"\x00"+account)
 }

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"slices"
 	"testing"
+
+	"refdesk/gateway/limit"
 )
 
 // campus is a Directory in which everybody's password is theirs, and opens maya's account. It is joined with ben's.
@@ -76,7 +78,7 @@ func TestASilentDirectoryCostsNoTries(t *testing.T) {
 	if _, err := login("ben", "a guess"); !errors.Is(err, ErrNoAnswer) {
 		t.Errorf("ben: %v", err)
 	}
-	if f, _ := s.web.failures.Get(s.webSource("ben", "ben", WebAttempt{From: office})); f.n != 1 {
+	if f, _ := s.web.failures.Get(source{"ben", limit.Network(office).String()}); f.n != 1 {
 		t.Errorf("a guess at a password of the desk counts %d times", f.n)
 	}
 	c.err = nil

@@ -42,12 +42,7 @@ func (s *Service) Guessed() <-chan string { return s.guesses.tell }
 // CodesGuessed returns the accounts whose owners should be warned that somebody who has their password is guessing codes.
 func (s *Service) CodesGuessed() <-chan string { return s.codeGuesses.tell }
 
-// count counts one wrong guess.
-func (g *guesses) count(account string) { g.add(account, 1) }
-
-// warn warns the owner at once, for callers that count the guesses themselves.
-func (g *guesses) warn(account string) { g.add(account, guessesToTell) }
-
+// add counts wrong guesses. With guessesToTell of them the owner is warned at once.
 func (g *guesses) add(account string, n int) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

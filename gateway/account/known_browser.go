@@ -81,16 +81,11 @@ func (s *Service) codeBrowser(cookie, account string) string {
 
 func (s *Service) browserWith(cookie, account, with string) string {
 	id, marks := parseBrowser(cookie)
-	if id == "" || account == "" {
+	want := []byte(s.browserMark(id, account, with))
+	if account == "" || !slices.ContainsFunc(marks, func(m string) bool { return hmac.Equal([]byte(m), want) }) {
 		return ""
 	}
-	want := []byte(s.browserMark(id, account, with))
-	for _, m := range marks {
-		if hmac.Equal([]byte(m), want) {
-			return id
-		}
-	}
-	return ""
+	return id
 }
 
 func (s *Service) browserMark(id, account, with string) string {

@@ -5,7 +5,6 @@ package account
 import (
 	"bytes"
 	"context"
-	"crypto/hmac"
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
@@ -77,12 +76,12 @@ func (s *Service) checkPlain(ctx context.Context, account, password string) (dev
 	var stored []byte
 	for i, d := range devices {
 		if i == 0 || !bytes.Equal(d.Salt, devices[i-1].Salt) || d.Iterations != devices[i-1].Iterations {
-			if stored, err = s.cache.stored(account, password, d.Salt, int(d.Iterations)); err != nil {
+			if stored, err = s.cache.stored(account, password, d); err != nil {
 				return nil, known, &Failure{Condition: TemporaryFailure, Err: err}
 			}
 		}
 		if subtle.ConstantTimeCompare(stored, d.Stored256) == 1 && known {
-			s.cache.keep(account, password, d.Salt, int(d.Iterations), stored)
+			s.cache.entries.Add(s.cache.key(account, password, d), stored)
 			return d, true, nil
 		}
 	}
@@ -107,25 +106,16 @@ func newPlainCache() *plainCache {
 	return c
 }
 
-func (c *plainCache) key(account, password string, salt []byte, iterations int) (k [32]byte) {
-	m := hmac.New(sha256.New, c.secret[:])
-	for _, part := range []string{account, password, strconv.Itoa(iterations), string(salt)} {
-		m.Write([]byte(part))
-		m.Write([]byte{0}) // none of the parts but the last can hold one
-	}
-	m.Sum(k[:0])
-	return k
+func (c *plainCache) key(account, password string, d *desk.Device) [32]byte {
+	parts := []string{account, password, strconv.Itoa(int(d.Iterations)), string(d.Salt)} // none but the last can hold a NUL
+	return [32]byte(hashFunc(sha256.New).mac(c.secret[:], strings.Join(parts, "\x00")))
 }
 
-// stored returns the SCRAM-SHA-256 stored key of a password.
-func (c *plainCache) stored(account, password string, salt []byte, iterations int) ([]byte, error) {
-	if stored, ok := c.entries.Get(c.key(account, password, salt, iterations)); ok {
+// stored returns the SCRAM-SHA-256 stored key of a password, with the salt of a device.
+func (c *plainCache) stored(account, password string, d *desk.Device) ([]byte, error) {
+	if stored, ok := c.entries.Get(c.key(account, password, d)); ok {
 		return stored, nil
 	}
-	stored, _, err := hashFunc(sha256.New).keys(password, salt, iterations)
+	stored, _, err := hashFunc(sha256.New).keys(password, d.Salt, int(d.Iterations))
 	return stored, err
-}
-
-func (c *plainCache) keep(account, password string, salt []byte, iterations int, stored []byte) {
-	c.entries.Add(c.key(account, password, salt, iterations), stored)
 }

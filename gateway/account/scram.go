@@ -168,22 +168,8 @@ func (x *scram) prove(proof []byte, message string) (device *desk.Device, signat
 
 // unescape decodes a saslname: "=2C" is a comma and "=3D" an equals sign, which can't appear otherwise (RFC 5802 §7).
 func unescape(s string) (string, bool) {
-	var b strings.Builder
-	for {
-		before, after, found := strings.Cut(s, "=")
-		b.WriteString(before)
-		switch {
-		case !found:
-			return b.String(), b.Len() > 0
-		case strings.HasPrefix(after, "2C"):
-			b.WriteByte(',')
-		case strings.HasPrefix(after, "3D"):
-			b.WriteByte('=')
-		default:
-			return "", false
-		}
-		s = after[2:]
-	}
+	ok := s != "" && strings.Count(s, "=") == strings.Count(s, "=2C")+strings.Count(s, "=3D")
+	return strings.ReplaceAll(strings.ReplaceAll(s, "=2C", ","), "=3D", "="), ok
 }
 
 // printable reports whether s is a valid nonce: ASCII without spaces, control characters and commas.

@@ -204,11 +204,11 @@ func (s *Service) useCodes(ctx context.Context, store SecondFactors, f *desk.Sec
 	}
 	reply, err := store.Use(ctx, x)
 	if errors.Is(err, &desk.Error{Code: desk.Over}) { // by nodes that don't count
-		s.codeGuesses.count(f.Account)
+		s.codeGuesses.add(f.Account, 1)
 		return false, nil
 	}
 	if reply.Value == desk.LastWrongCode {
-		s.codeGuesses.warn(f.Account)
+		s.codeGuesses.add(f.Account, guessesToTell)
 	}
 	return reply.Value == "", err
 }

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"refdesk/cluster/desk"
 )
 
 var anaAtWork = source{"ana", "192.0.2.0/24"}
@@ -154,7 +156,7 @@ func TestThrottleMemoryIsBounded(t *testing.T) {
 func TestPlainCacheIsBounded(t *testing.T) {
 	c := newPlainCache()
 	for i := range cacheSize + 10 {
-		c.keep("ana", fmt.Sprint(i), nil, 1, nil)
+		c.entries.Add(c.key("ana", fmt.Sprint(i), &desk.Device{}), nil)
 	}
 	if c.entries.Len() != cacheSize {
 		t.Errorf("%d entries", c.entries.Len())

@@ -54,12 +54,14 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 	}
 	network := limit.Network(t.From)
 	browser := s.knownBrowser(t, name)
+	from := source{typed, "browser " + browser}
 	if browser == "" {
+		from.from = network.String()
 		if ok, wait := s.tries.TakeShare(network.String(), max(1, t.Share)); !ok {
 			return "", "", tryLater(&throttledError{wait})
 		}
 	}
-	try, err := s.web.begin(ctx, s.webSource(typed, name, t))
+	try, err := s.web.begin(ctx, from)
 	if err != nil {
 		return "", "", tryLater(err)
 	}
@@ -96,18 +98,9 @@ func (s *Service) WebLogin(ctx context.Context, store WebStore, t WebAttempt) (a
 	try.failed()
 	s.logFailure(typed, hash != "", network)
 	if hash != "" && browser == "" {
-		s.guesses.count(name)
+		s.guesses.add(name, 1)
 	}
 	return "", "", cmp.Or(err, error(fail(NotAuthorized)))
-}
-
-// webSource returns what an attempt's failures are counted by: the browser, if the account has signed in there before, or else
-// the network.
-func (s *Service) webSource(what, account string, t WebAttempt) source {
-	if browser := s.knownBrowser(t, account); browser != "" {
-		return source{what, "browser " + browser}
-	}
-	return source{what, limit.Network(t.From).String()}
 }
 
 // tryLater returns the failure of an attempt that has to be repeated later.

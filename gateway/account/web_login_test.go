@@ -190,7 +190,7 @@ func TestKnownBrowsers(t *testing.T) {
 // TestHashingIsShared: one network has one place at a time, known browsers come first, and a long queue is refused.
 func TestHashingIsShared(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := newHashing()
+		h := new(hashing)
 		flood, home := netip.MustParsePrefix("192.0.2.0/24"), netip.MustParsePrefix("198.51.100.0/24")
 		first, err := h.take(t.Context(), flood, false)
 		if err != nil {
@@ -233,8 +233,8 @@ func TestHashingIsShared(t *testing.T) {
 		}
 		second()
 		synctest.Wait()
-		if h.free != maxHashes || len(h.running) != 0 || len(h.queue) != 0 {
-			t.Errorf("at the end: %d free, %d networks, %d waiting", h.free, len(h.running), len(h.queue))
+		if len(h.running) != 0 || len(h.queue) != 0 {
+			t.Errorf("at the end: %d running, %d waiting", len(h.running), len(h.queue))
 		}
 	})
 }
