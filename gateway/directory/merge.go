@@ -13,33 +13,18 @@ import (
 // Rows that contradict each other stay two entries, so that the desk finds both.
 func (x *Table) merge(p desk.Patron) bool {
 	key := maphash.Comparable(x.seed, [3]string{p.Last, p.First, cmp.Or(p.ID, p.Email, p.Phone)})
-	if at, ok := x.known[key]; ok && join(&x.People[at], p) {
+	if at, ok := x.known[key]; ok && filled(x.People[at], p) == filled(p, x.People[at]) {
+		x.People[at] = filled(x.People[at], p)
 		return true
 	}
 	x.known[key] = uint32(len(x.People))
 	return false
 }
 
-// join fills in what a person lacks, unless the other one differs.
-func join(p *desk.Patron, other desk.Patron) bool {
-	joined := *p
-	for _, field := range []struct {
-		to   *string
-		from string
-	}{
-		{&joined.Last, other.Last},
-		{&joined.First, other.First},
-		{&joined.Email, other.Email},
-		{&joined.Phone, other.Phone},
-		{&joined.ID, other.ID},
-		{&joined.Group, other.Group},
-	} {
-		if *field.to == "" {
-			*field.to = field.from
-		} else if field.from != "" && field.from != *field.to {
-			return false
-		}
+// filled returns a person with what they lack taken from another.
+func filled(p, from desk.Patron) desk.Patron {
+	return desk.Patron{
+		Last: cmp.Or(p.Last, from.Last), First: cmp.Or(p.First, from.First), Email: cmp.Or(p.Email, from.Email),
+		Phone: cmp.Or(p.Phone, from.Phone), ID: cmp.Or(p.ID, from.ID), Group: cmp.Or(p.Group, from.Group),
 	}
-	*p = joined
-	return true
 }
