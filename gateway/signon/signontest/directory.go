@@ -4,7 +4,6 @@ package signontest
 
 import (
 	"crypto/tls"
-	"io"
 	"net"
 	"os"
 	"os/exec"
@@ -81,30 +80,26 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 	}, database, []string{""}), "\n"))
 	plain, secure := desktest.FreeAddr(t), desktest.FreeAddr(t)
 	cmd := testenv.CommandContext(t.Context(), path, "-h", "ldap://"+plain+" ldaps://"+secure, "-f", conf, "-d", "stats")
-	said, err := cmd.StderrPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
+	var log strings.Builder
+	cmd.Stderr = &log
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	read := make(chan struct{})
-	var log strings.Builder
-	go func() { // to the server's end
-		defer close(read)
-		_, _ = io.Copy(&log, said)
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		_ = cmd.Wait()
 	}()
 	_, port, _ := net.SplitHostPort(secure)
 	d := &Directory{t: t, plain: plain, URL: "ldaps://localhost:" + port, CA: cert, TLS: made.Client("localhost")}
 	d.Stop = func() {
 		_ = cmd.Process.Kill()
-		<-read
-		_ = cmd.Wait()
+		<-ended
 	}
 	t.Cleanup(d.Stop)
 	testenv.Eventually(t, "slapd listens", func() bool { // it says nothing when it does
 		select {
-		case <-read:
+		case <-ended:
 			t.Fatalf("slapd has ended: %s", log.String())
 		default:
 		}
