@@ -17,44 +17,40 @@ const (
 
 // limitExchange limits the size of the body, and the time to read it and to write the answer. A read timeout of the whole
 // server would end long polls, because net/http keeps reading the idle connection.
-func (s *Server) limitExchange(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		rc := http.NewResponseController(w)
-		now := time.Now()
-		// Recorders in tests have no deadlines.
-		_ = rc.SetWriteDeadline(now.Add(writeTime))
-		if r.ContentLength != 0 {
-			_ = rc.SetReadDeadline(now.Add(readTime))
-			limit, large := s.bodyLimit(r)
-			if r.ContentLength > limit {
-				w.Header().Set("Connection", "close")
-				s.WriteProblem(w, r, &http.MaxBytesError{Limit: limit})
-				return
-			}
-			if large {
-				_ = rc.SetWriteDeadline(now.Add(largeTime + writeTime))
-				r.Body = &pacedBody{r.Body, rc, now.Add(largeTime)}
-			}
-			r.Body = http.MaxBytesReader(w, r.Body, limit)
-		}
-		next.ServeHTTP(w, r)
-	})
+func (s *Server) limitExchange(w http.ResponseWriter, r *http.Request) error {
+	rc := http.NewResponseController(w)
+	now := time.Now()
+	// Recorders in tests have no deadlines.
+	_ = rc.SetWriteDeadline(now.Add(writeTime))
+	if r.ContentLength == 0 {
+		return nil
+	}
+	_ = rc.SetReadDeadline(now.Add(readTime))
+	limit, large := s.bodyLimit(r)
+	if r.ContentLength > limit {
+		w.Header().Set("Connection", "close")
+		return &http.MaxBytesError{Limit: limit}
+	}
+	if large {
+		_ = rc.SetWriteDeadline(now.Add(largeTime + writeTime))
+		r.Body = &pacedBody{r.Body, rc, now.Add(largeTime)}
+	}
+	r.Body = http.MaxBytesReader(w, r.Body, limit)
+	return nil
 }
 
 // bodyLimit returns how many bytes a request's body may have, and whether its handler asked for large bodies (Large).
 func (s *Server) bodyLimit(r *http.Request) (limit int64, large bool) {
-	if mux := s.muxes[s.kindOf(r.Host)]; mux != nil && len(s.large) > 0 {
-		_, pattern := mux.Handler(r)
-		limit, large = s.large[pattern]
+	kind := s.kindOf(r.Host)
+	if mux := s.muxes[kind]; mux != nil {
+		if _, pattern := mux.Handler(r); s.large[pattern] > 0 {
+			return s.large[pattern], true
+		}
 	}
-	switch {
-	case large:
-	case s.kindOf(r.Host) == staffHost:
-		limit = max(s.cfg.MaxBody, MaxStaffBody)
-	default:
-		limit = s.cfg.MaxBody
+	if kind == staffHost {
+		return max(s.cfg.MaxBody, MaxStaffBody), false
 	}
-	return limit, large
+	return s.cfg.MaxBody, false
 }
 
 // pacedBody is a large body. It may arrive slowly, but each read has to make progress within readTime.

@@ -38,18 +38,14 @@ func fileSources(cfg Config) string {
 
 // setSecurityHeaders sets the security headers of every answer. The policy depends on the host: patrons' pages may be framed
 // by the listed sites, staff pages by nobody, and files may load and run nothing.
-func (s *Server) setSecurityHeaders(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		h := w.Header()
-		h.Set("X-Content-Type-Options", "nosniff")
-		h.Set("Referrer-Policy", "strict-origin-when-cross-origin")
-		h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=()")
-		if r.TLS != nil {
-			h.Set("Strict-Transport-Security", "max-age=31536000")
-		}
-		h.Set("Content-Security-Policy", s.policy(s.kindOf(r.Host), r.Host))
-		next.ServeHTTP(w, r)
-	})
+func (s *Server) setSecurityHeaders(h http.Header, r *http.Request) {
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Referrer-Policy", "strict-origin-when-cross-origin")
+	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=()")
+	if r.TLS != nil {
+		h.Set("Strict-Transport-Security", "max-age=31536000")
+	}
+	h.Set("Content-Security-Policy", s.policy(s.kindOf(r.Host), r.Host))
 }
 
 // policy returns the Content-Security-Policy of a host's answers. Inline scripts and styles are forbidden everywhere.
@@ -98,35 +94,31 @@ func isPort(s string) bool {
 	return err == nil
 }
 
-// cors lets pages of the listed sites and of the desk's own nodes call the API, and refuses those of other origins.
-func (s *Server) cors(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !strings.HasPrefix(r.URL.Path, "/api/") {
-			next.ServeHTTP(w, r)
-			return
-		}
-		h := w.Header()
-		h.Add("Vary", "Origin")
-		origin := r.Header.Get("Origin")
-		if origin == "" {
-			next.ServeHTTP(w, r)
-			return
-		}
-		if !s.OriginAllowed(r, origin) {
-			s.RefuseSite(origin)
-			h.Set("Access-Control-Allow-Origin", "*") // so that the widget can tell why
-			s.WriteProblem(w, r, NewProblem(http.StatusForbidden, CodeOrigin, "Pages of this origin are not listed as sites of the desk."))
-			return
-		}
-		h.Set("Access-Control-Allow-Origin", origin)
-		h.Set("Access-Control-Expose-Headers", "Retry-After")
-		if r.Method == http.MethodOptions && r.Header.Get("Access-Control-Request-Method") != "" {
-			h.Set("Access-Control-Allow-Methods", "GET, POST")
-			h.Set("Access-Control-Allow-Headers", "Authorization, Content-Type, Last-Event-ID")
-			h.Set("Access-Control-Max-Age", "600")
-			w.WriteHeader(http.StatusNoContent)
-			return
-		}
-		next.ServeHTTP(w, r)
-	})
+// cors lets pages of the listed sites and of the desk's own nodes call the API, and refuses those of other origins. It answers preflight
+// requests itself.
+func (s *Server) cors(w http.ResponseWriter, r *http.Request) (answered bool, err error) {
+	if !strings.HasPrefix(r.URL.Path, "/api/") {
+		return false, nil
+	}
+	h := w.Header()
+	h.Add("Vary", "Origin")
+	origin := r.Header.Get("Origin")
+	if origin == "" {
+		return false, nil
+	}
+	if !s.OriginAllowed(r, origin) {
+		s.RefuseSite(origin)
+		h.Set("Access-Control-Allow-Origin", "*") // so that the widget can tell why
+		return false, NewProblem(http.StatusForbidden, CodeOrigin, "Pages of this origin are not listed as sites of the desk.")
+	}
+	h.Set("Access-Control-Allow-Origin", origin)
+	h.Set("Access-Control-Expose-Headers", "Retry-After")
+	if r.Method != http.MethodOptions || r.Header.Get("Access-Control-Request-Method") == "" {
+		return false, nil
+	}
+	h.Set("Access-Control-Allow-Methods", "GET, POST")
+	h.Set("Access-Control-Allow-Headers", "Authorization, Content-Type, Last-Event-ID")
+	h.Set("Access-Control-Max-Age", "600")
+	w.WriteHeader(http.StatusNoContent)
+	return true, nil
 }

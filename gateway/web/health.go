@@ -20,6 +20,7 @@ type metrics struct {
 	requests *prometheus.CounterVec
 	took     *prometheus.HistogramVec
 	streams  prometheus.Gauge
+	page     http.Handler // shows all of the registry
 }
 
 func newMetrics(reg *prometheus.Registry) *metrics {
@@ -35,6 +36,7 @@ func newMetrics(reg *prometheus.Registry) *metrics {
 		streams: registered.NewGauge(prometheus.GaugeOpts{
 			Name: "refdesk_http_streams", Help: "Sockets, event streams and long polls open now.",
 		}),
+		page: promhttp.HandlerFor(reg, promhttp.HandlerOpts{}),
 	}
 }
 
@@ -51,58 +53,45 @@ func (e NotReady) Error() string { return string(e) }
 // NodeHeader is the header in which /healthz names the node that answers. With it the desk finds out which node its shared address leads to.
 const NodeHeader = "Refdesk-Node"
 
-// health answers probes before the Host header is checked, since probes use the address of the node. /healthz says that the
-// process answers, and under the patrons' host name which node it is; /readyz that this node answers requests and can commit:
-// else it is 503 and says why. The listener for metrics answers nothing but /metrics.
-func (s *Server) health(next http.Handler) http.Handler {
-	show := promhttp.HandlerFor(s.cfg.Registry, promhttp.HandlerOpts{})
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		own := r.Context().Value(onMetricsListener{}) == true
-		if own && (r.URL.Path != "/metrics" || r.Method != http.MethodGet && r.Method != http.MethodHead) {
-			probe(w, http.StatusNotFound, "only /metrics is here")
-			return
-		}
-		if r.Method != http.MethodGet && r.Method != http.MethodHead {
-			next.ServeHTTP(w, r)
-			return
-		}
-		switch r.URL.Path {
-		case "/healthz":
-			if s.cfg.ID != "" && s.kindOf(r.Host) == patronHost {
-				w.Header().Set(NodeHeader, s.cfg.ID)
-			}
-			probe(w, http.StatusOK, "ok")
-		case "/readyz":
-			if err := s.ready(r.Context()); err != nil {
-				w.Header().Set("Retry-After", "1")
-				text := "not ready"
-				if why, ok := errors.AsType[NotReady](err); ok {
-					text += ": " + string(why)
-				}
-				probe(w, http.StatusServiceUnavailable, text)
-				return
-			}
-			probe(w, http.StatusOK, "ready")
-		case "/metrics":
-			if s.cfg.MetricsOn != nil && !own {
-				s.WriteProblem(w, r, NewProblem(http.StatusForbidden, CodeForbidden, "Metrics have an address of their own (http.metrics_listen)."))
-				return
-			}
-			if !s.mayReadMetrics(r) {
-				s.WriteProblem(w, r, NewProblem(http.StatusForbidden, CodeForbidden, "Metrics are not for this network."))
-				return
-			}
-			show.ServeHTTP(w, r)
-		default:
-			if s.cfg.AnswerChallenge == nil || !s.cfg.AnswerChallenge(w, r) {
-				next.ServeHTTP(w, r)
-			}
-		}
-	})
+// showHealth handles /healthz: it says that the process answers, and under the patrons' host name which node it is.
+func (s *Server) showHealth(w http.ResponseWriter, r *http.Request) {
+	if s.cfg.ID != "" && s.kindOf(r.Host) == patronHost {
+		w.Header().Set(NodeHeader, s.cfg.ID)
+	}
+	probe(w, http.StatusOK, "ok")
 }
 
-// onMetricsListener is the key under which a request's context says whether it came by Config.MetricsOn.
-type onMetricsListener struct{}
+// showReadiness handles /readyz: it says that this node answers requests and can commit, or else is 503 and says why.
+func (s *Server) showReadiness(w http.ResponseWriter, r *http.Request) {
+	err := s.ready(r.Context())
+	if err == nil {
+		probe(w, http.StatusOK, "ready")
+		return
+	}
+	w.Header().Set("Retry-After", "1")
+	text := "not ready"
+	if why, ok := errors.AsType[NotReady](err); ok {
+		text += ": " + string(why)
+	}
+	probe(w, http.StatusServiceUnavailable, text)
+}
+
+// showMetrics handles /metrics.
+func (s *Server) showMetrics(w http.ResponseWriter, r *http.Request) {
+	switch {
+	case s.cfg.MetricsOn != nil && !onMetricsListener(r):
+		s.WriteProblem(w, r, NewProblem(http.StatusForbidden, CodeForbidden, "Metrics have an address of their own (http.metrics_listen)."))
+	case !s.mayReadMetrics(r):
+		s.WriteProblem(w, r, NewProblem(http.StatusForbidden, CodeForbidden, "Metrics are not for this network."))
+	default:
+		s.metrics.page.ServeHTTP(w, r)
+	}
+}
+
+// metricsKey is the key under which a request's context says whether it came by Config.MetricsOn.
+type metricsKey struct{}
+
+func onMetricsListener(r *http.Request) bool { return r.Context().Value(metricsKey{}) == true }
 
 // mayReadMetrics reports whether a request comes from one of the listed networks. A proxy has to be trusted, and say for whom it asks; one
 // that adds no header at all can't be told from a program on its machine.

@@ -55,16 +55,6 @@ func hostName(s string) string {
 	return strings.ToLower(strings.TrimSuffix(s, "."))
 }
 
-// dispatch passes a request to the mux of its host name.
-func (s *Server) dispatch(w http.ResponseWriter, r *http.Request) {
-	mux := s.muxes[s.kindOf(r.Host)]
-	if mux == nil {
-		s.WriteProblem(w, r, NewProblem(http.StatusMisdirectedRequest, CodeHost, "This desk does not go by that host name."))
-		return
-	}
-	mux.ServeHTTP(w, r)
-}
-
 // originTable returns the origins whose pages may call the API and open its sockets: the listed sites, the desk's nodes, and
 // the nodes under each of the patrons' host names, since a page from localhost may call a node named 127.0.0.1 and the
 // other way round.

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"sync"
 	"time"
 )
 
@@ -18,20 +19,9 @@ const (
 	stopTime   = 5 * time.Second // for requests in progress when the node stops
 )
 
-// Hold registers a long-lived answer, such as an event stream or a long poll, and lifts its deadlines. The context ends when
-// the client goes or the server stops. The caller must call release: the server waits for it. If the server is stopping ok is
-// false.
-func (s *Server) Hold(w http.ResponseWriter, r *http.Request) (ctx context.Context, release func(), ok bool) {
-	return s.hold(r.Context(), w)
-}
-
-// HoldConn is Hold for a connection that its handler hijacks: the context doesn't end with the request. A goroutine of its own
-// can then serve the connection, which frees the request and the deep stack of the middleware.
-func (s *Server) HoldConn(w http.ResponseWriter) (ctx context.Context, release func(), ok bool) {
-	return s.hold(context.Background(), w)
-}
-
-func (s *Server) hold(parent context.Context, w http.ResponseWriter) (ctx context.Context, release func(), ok bool) {
+// Hold registers a long-lived answer, such as an event stream, a long poll or a socket, and lifts its deadlines. The context ends with its
+// parent, or when the server stops. The caller must call release: the server waits for it. If the server is stopping ok is false.
+func (s *Server) Hold(parent context.Context, w http.ResponseWriter) (ctx context.Context, release func(), ok bool) {
 	s.holdMu.Lock()
 	defer s.holdMu.Unlock()
 	if s.stopping.Err() != nil {
@@ -68,38 +58,34 @@ func (s *Server) Run(ctx context.Context, listeners ...net.Listener) error {
 		IdleTimeout:       idleTime,
 		MaxHeaderBytes:    maxHeader,
 		BaseContext: func(l net.Listener) context.Context {
-			return context.WithValue(base, onMetricsListener{}, l == s.cfg.MetricsOn)
+			return context.WithValue(base, metricsKey{}, l == s.cfg.MetricsOn)
 		},
 		ErrorLog: slog.NewLogLogger(s.log.Handler(), slog.LevelDebug),
 	}
-	failed := make(chan error, len(listeners))
-	for _, l := range listeners {
-		go func() { failed <- srv.Serve(l) }()
+	serving, fail := context.WithCancel(ctx)
+	defer fail()
+	failures := make([]error, len(listeners))
+	var listening sync.WaitGroup
+	for i, l := range listeners {
+		listening.Go(func() {
+			if err := srv.Serve(l); !errors.Is(err, http.ErrServerClosed) {
+				failures[i] = err
+				fail()
+			}
+		})
 	}
-	var err error
-	left := len(listeners)
-	select {
-	case <-ctx.Done():
-	case err = <-failed:
-		left--
-	}
+	<-serving.Done()
 	s.Stop()
 	grace, done := context.WithTimeout(base, stopTime)
 	defer done()
-	if serr := srv.Shutdown(grace); serr != nil {
-		err = errors.Join(err, srv.Close())
+	err := srv.Shutdown(grace)
+	if err != nil {
+		err = srv.Close()
 	}
 	cancel()
 	s.streams.Wait()
-	for ; left > 0; left-- {
-		if serr := <-failed; !errors.Is(serr, http.ErrServerClosed) {
-			err = errors.Join(err, serr)
-		}
-	}
-	if errors.Is(err, http.ErrServerClosed) {
-		return nil
-	}
-	return err
+	listening.Wait()
+	return errors.Join(append(failures, err)...)
 }
 
 // Stop ends the streams and makes /readyz answer 503. Run calls it; calling it twice is harmless.

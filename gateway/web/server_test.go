@@ -85,7 +85,7 @@ func TestStop(t *testing.T) {
 		_, _ = io.WriteString(w, "done")
 	})
 	f.Patron().HandleFunc("/api/v1/stream", func(w http.ResponseWriter, r *http.Request) {
-		ctx, release, ok := f.Hold(w, r)
+		ctx, release, ok := f.Hold(r.Context(), w)
 		if !ok {
 			t.Error("no stream while the server runs")
 			return
@@ -116,7 +116,7 @@ func TestStop(t *testing.T) {
 	if line, err := stream.ReadString('\n'); err != nil || line != "bye\n" {
 		t.Errorf("the stream: %q %v", line, err)
 	}
-	if _, _, ok := f.Hold(nil, new(http.Request)); ok {
+	if _, _, ok := f.Hold(t.Context(), nil); ok {
 		t.Error("a new stream while the server stops")
 	}
 	close(finish)

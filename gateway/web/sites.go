@@ -24,20 +24,18 @@ type refusedSites struct {
 	sites []RefusedSite // the latest first
 }
 
-// add records an attempt. Anything but a web origin is ignored.
-func (x *refusedSites) add(origin string, at time.Time) {
+// RefuseSite notes that a page of an unlisted origin has tried to use the desk. Anything but a web origin is ignored.
+func (s *Server) RefuseSite(origin string) {
 	u, ok := ParseURL(origin)
 	if !ok || len(origin) > 253 {
 		return
 	}
+	x := &s.refused
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	known := slices.DeleteFunc(x.sites, func(s RefusedSite) bool { return s.Origin == originOf(u) })
-	x.sites = append([]RefusedSite{{originOf(u), at}}, known[:min(len(known), maxRefused-1)]...)
+	known := slices.DeleteFunc(x.sites, func(o RefusedSite) bool { return o.Origin == originOf(u) })
+	x.sites = append([]RefusedSite{{originOf(u), time.Now()}}, known[:min(len(known), maxRefused-1)]...)
 }
-
-// RefuseSite notes that a page of an unlisted origin has tried to use the desk.
-func (s *Server) RefuseSite(origin string) { s.refused.add(origin, time.Now()) }
 
 // RefusedSites returns the origins that this node has refused since its start, the latest first, at most ten.
 func (s *Server) RefusedSites() []RefusedSite {

@@ -59,7 +59,7 @@ func (n *Node) xmppSocket(w http.ResponseWriter, r *http.Request) {
 		n.web.WriteProblem(w, r, web.NewProblem(http.StatusForbidden, web.CodeBadRequest, fmt.Sprintf("Staff sign in here: use wss://%s%s.", r.Host, socketPath)))
 		return
 	}
-	ctx, done, ok := n.web.Hold(w, r)
+	ctx, done, ok := n.web.Hold(r.Context(), w)
 	if !ok {
 		n.web.WriteProblem(w, r, web.Unavailable(0, "This node is stopping."))
 		return

@@ -3,6 +3,7 @@
 package files
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +12,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
+
+	"refdesk/cluster/lifetime"
 )
 
 // sendTime is how long sending a file to a slow client may take.
@@ -58,4 +61,23 @@ func (s *Service) writeFile(w http.ResponseWriter, r *http.Request) error {
 	h.Set("Referrer-Policy", "no-referrer")
 	http.ServeContent(w, r, "", time.Time{}, body)
 	return nil
+}
+
+// How long this node waits for the record of a file that it doesn't know, and how often it looks.
+const (
+	lagTime = 500 * time.Millisecond
+	lagPoll = 20 * time.Millisecond
+)
+
+// findFile reads the record of a file. The client may have its URL from a node that is slightly ahead of this one, since
+// programs fetch a picture as soon as they get its URL.
+func (s *Service) findFile(ctx context.Context, id string) (*desk.File, error) {
+	waiting, cancel := context.WithTimeout(ctx, lagTime)
+	defer cancel()
+	for {
+		f, err := desk.Read(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (*desk.File, error) { return rd.File(id) })
+		if !errors.Is(err, &desk.Error{Code: desk.NotFound}) || !lifetime.Sleep(waiting, lagPoll) {
+			return f, err
+		}
+	}
 }

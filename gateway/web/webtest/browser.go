@@ -286,7 +286,7 @@ func (b *Browser) look(state string, in []scheme, rules string, then []func(sche
 		}
 		b.Prefers(scheme.feature, scheme.value)
 		// axe doesn't notice that a modal dialog in a shadow root hides the page's own landmarks.
-		found, err := chromedp.Run(b.Ctx, chromedp.Evaluate[[]string](`(async () => {
+		b.report(state+", "+scheme.Name, `(async () => {
 			const inner = [...document.documentElement.children].map((e) => e.shadowRoot && e.shadowRoot.querySelector("dialog[open] iframe")).find((e) => e);
 			const rules = inner && inner.closest(":modal") ? {"landmark-unique": {enabled: false}} : {};
 			const r = await axe.run(document, {rules, ...`+scheme.rules+`});
@@ -297,13 +297,7 @@ func (b *Browser) look(state string, in []scheme, rules string, then []func(sche
 				r.violations.flatMap((v) => v.nodes.map((n) => v.id + " " + n.target.join(" ") + ": " + n.failureSummary)),
 				wide.map((d) => "scrolls sideways: " + [...d.querySelectorAll("body *")].filter((e) => e.getBoundingClientRect().right > d.defaultView.innerWidth + 1)
 					.slice(0, 4).map((e) => e.outerHTML.slice(0, 90)).join(" | ")));
-		})()`, chromedp.EvalAwaitPromise))
-		if err != nil {
-			b.t.Fatal(err)
-		}
-		for _, f := range found {
-			b.t.Errorf("%s, %s: %s", state, scheme.Name, f)
-		}
+		})()`)
 		for _, f := range then {
 			f(scheme.Name)
 		}

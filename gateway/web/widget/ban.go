@@ -18,18 +18,8 @@ const (
 	maxMarks    = 20 // that a browser may send
 )
 
-type bans struct {
-	key     web.SigningKey
-	origins *origins
-	banned  chan uint64 // chats whose patrons were banned
-}
-
-func newBans(key web.SigningKey) bans {
-	return bans{key: key, origins: new(origins), banned: make(chan uint64, bansWaiting)}
-}
-
 // remember records where a chat's patron is.
-func (s *Service) remember(r *http.Request, chat uint64) { s.bans.origins.add(chat, s.originOf(r)) }
+func (s *Service) remember(r *http.Request, chat uint64) { s.origins.add(chat, s.originOf(r)) }
 
 // shutOut reports whether a ban keeps the sender of a request, whose browser has some marks, from opening a chat in a department.
 func (s *Service) shutOut(r *http.Request, department string, marks []string) (bool, error) {
@@ -57,7 +47,7 @@ func (s *Service) runBans(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case chat := <-s.bans.banned:
+		case chat := <-s.notifier.banned:
 			if err := s.extendBan(ctx, chat); err != nil && ctx.Err() == nil {
 				s.log.Warn("a ban doesn't cover the patron's address", "chat", chat, "err", err)
 			}
@@ -66,7 +56,7 @@ func (s *Service) runBans(ctx context.Context) {
 }
 
 func (s *Service) extendBan(ctx context.Context, chat uint64) error {
-	o, ok := s.bans.origins.get(chat)
+	o, ok := s.origins.get(chat)
 	if !ok {
 		return nil // another node has seen them
 	}

@@ -29,10 +29,10 @@ func (m mark) String() string {
 
 func (s *Service) originOf(r *http.Request) (o origin) {
 	if own, ok := s.server.OwnAddress(r); ok {
-		o.address = mark(s.bans.key.MAC("ban address", own.String()))
+		o.address = mark(s.cfg.Links.MAC("ban address", own.String()))
 	}
 	if net := s.server.NetworkOf(r); !net.Campus {
-		o.network = mark(s.bans.key.MAC("ban", net.Key))
+		o.network = mark(s.cfg.Links.MAC("ban", net.Key))
 	}
 	return o
 }

@@ -46,7 +46,7 @@ func (s *Service) feedFrom(ctx context.Context, p patron, after desk.Cursor, hea
 		for {
 			err := s.follow(ctx, p, after, head, reset, yield)
 			switch {
-			case errors.Is(err, errStopped):
+			case err == nil:
 				return
 			case errors.Is(err, errIncomplete):
 				pg, err := s.replay(ctx, p, reset)
@@ -64,10 +64,7 @@ func (s *Service) feedFrom(ctx context.Context, p patron, after desk.Cursor, hea
 	}
 }
 
-var (
-	errStopped    = errors.New("widget: the reader has enough")
-	errIncomplete = errors.New("widget: the log no longer holds the chat's beginning")
-)
+var errIncomplete = errors.New("widget: the log no longer holds the chat's beginning")
 
 // catchUp returns this node's cursor. If the reader's cursor is ahead of it, it waits for a moment until the node has caught
 // up.
@@ -84,7 +81,7 @@ func (s *Service) catchUp(ctx context.Context, p patron, after desk.Cursor) (hea
 	return head, false, err
 }
 
-// follow yields the events of the chat as pages. It returns errStopped when the reader stops, and errIncomplete, before any
+// follow yields the events of the chat as pages. It returns nil when the reader stops, and errIncomplete, before any
 // page, if the whole chat is wanted but its first events are no longer kept.
 func (s *Service) follow(
 	ctx context.Context, p patron, after desk.Cursor, head uint64, reset bool, yield func(eventPage, error) bool,
@@ -104,11 +101,11 @@ func (s *Service) follow(
 			}
 		}
 		if (first || len(pg.Events) > 0) && !yield(pg, nil) {
-			return errStopped
+			return nil
 		}
 		first, reset = false, false
 	}
-	return errStopped
+	return nil
 }
 
 // translateAll translates events, all from the same state of the desk.

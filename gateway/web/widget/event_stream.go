@@ -16,6 +16,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
+
+	"refdesk/cluster/lifetime"
 )
 
 // maxWait is the longest long poll.
@@ -30,35 +32,37 @@ func (s *Service) events(w http.ResponseWriter, r *http.Request, p patron) error
 	if err != nil {
 		return err
 	}
-	streaming := strings.Contains(r.Header.Get("Accept"), "text/event-stream")
 	wait, err := number(r, "wait", 0)
 	if err != nil {
 		return err
 	}
-	release, err := s.takeStreamSlot(r)
+	ctx, release, err := s.hold(r.Context(), w, r)
 	if err != nil {
 		return err
 	}
 	defer release()
-	ctx, done, ok := s.server.Hold(w, r)
-	if !ok {
-		return &desk.Error{Code: desk.Stopping}
-	}
-	defer done()
-	if streaming {
+	if strings.Contains(r.Header.Get("Accept"), "text/event-stream") {
 		return s.stream(ctx, w, p, after)
 	}
 	return s.poll(ctx, w, p, after, min(time.Duration(min(wait, 3600))*time.Second, maxWait))
 }
 
-// takeStreamSlot takes one of the network's slots for sockets, streams and long polls.
-func (s *Service) takeStreamSlot(r *http.Request) (release func(), err error) {
+// hold is web.Server.Hold within the network's limit on sockets, streams and long polls.
+func (s *Service) hold(parent context.Context, w http.ResponseWriter, r *http.Request) (ctx context.Context, release func(), err error) {
 	net := s.server.NetworkOf(r)
-	release, ok := s.streams.TakeShare(net.Key, net.Share)
+	giveBack, ok := s.streams.TakeShare(net.Key, net.Share)
 	if !ok {
-		return nil, web.Throttled(30*time.Second, "Too many connections are open from this network.")
+		return nil, nil, web.Throttled(30*time.Second, "Too many connections are open from this network.")
 	}
-	return release, nil
+	ctx, done, ok := s.server.Hold(parent, w)
+	if !ok {
+		giveBack()
+		return nil, nil, &desk.Error{Code: desk.Stopping}
+	}
+	return ctx, func() {
+		done()
+		giveBack()
+	}, nil
 }
 
 // cursorOf reads the client's cursor. Last-Event-ID (EPOCH-SEQ) takes precedence over after and epoch.
@@ -198,17 +202,9 @@ func (s *sse) page(pg eventPage) error {
 }
 
 func (s *sse) comments(ctx context.Context, cancel context.CancelFunc, every time.Duration) {
-	tick := time.NewTicker(every)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			if s.write([]byte(": here\n\n")) != nil {
-				cancel()
-				return
-			}
+	for lifetime.Sleep(ctx, every) {
+		if s.write([]byte(": here\n\n")) != nil {
+			cancel()
 		}
 	}
 }

@@ -11,6 +11,8 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+
+	"refdesk/cluster/lifetime"
 )
 
 // faqCounts counts views of FAQs and searches without a result. They are committed once a minute, not at every visit. Counts
@@ -80,15 +82,8 @@ func (c *faqCounts) take() (all []desk.Command) {
 
 // runFAQCounts commits the counts once a minute until ctx ends.
 func (s *Service) runFAQCounts(ctx context.Context) {
-	tick := time.NewTicker(countsEvery)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			s.commitFAQCounts(ctx)
-		}
+	for lifetime.Sleep(ctx, countsEvery) {
+		s.commitFAQCounts(ctx)
 	}
 }
 

@@ -85,11 +85,11 @@ func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request) error {
 		h.Seq = rd.Cursor().Seq
 		return nil
 	})
-	if err == nil && !offer.Left {
-		offer.Code, err = s.sealHandover(r, body.Site, h)
-	}
 	if err != nil {
 		return err
+	}
+	if !offer.Left {
+		offer.Code = s.sealHandover(r, body.Site, h)
 	}
 	return writeJSON(w, http.StatusOK, offer)
 }
@@ -150,35 +150,33 @@ func (s *Service) takeHandover(w http.ResponseWriter, r *http.Request) error {
 	return writeJSON(w, http.StatusOK, out)
 }
 
-// handoverCipher returns the cipher of codes, and what a code is bound to.
-func (s *Service) handoverCipher(r *http.Request, site string) (aead cipher.AEAD, bound []byte, err error) {
-	block, err := aes.NewCipher(s.cfg.Links.MAC("handover"))
-	if err == nil {
-		aead, err = cipher.NewGCMWithRandomNonce(block)
-	}
-	return aead, fmt.Appendf(nil, "%q %q %q", s.server.NetworkOf(r).Key, r.UserAgent(), site), err
+// handoverCipher returns the cipher of codes. It can't fail, since a MAC has the size of a key of AES.
+func handoverCipher(key web.SigningKey) cipher.AEAD {
+	block, _ := aes.NewCipher(key.MAC("handover"))
+	aead, _ := cipher.NewGCMWithRandomNonce(block)
+	return aead
 }
 
-func (s *Service) sealHandover(r *http.Request, site string, h handover) (string, error) {
-	aead, bound, err := s.handoverCipher(r, site)
-	if err != nil {
-		return "", err
-	}
-	plain, err := binary.Append(nil, binary.BigEndian, h)
-	return base64.RawURLEncoding.EncodeToString(aead.Seal(nil, nil, plain, bound)), err
+// boundTo returns what a code is bound to.
+func (s *Service) boundTo(r *http.Request, site string) []byte {
+	return fmt.Appendf(nil, "%q %q %q", s.server.NetworkOf(r).Key, r.UserAgent(), site)
+}
+
+func (s *Service) sealHandover(r *http.Request, site string, h handover) string {
+	plain, _ := binary.Append(nil, binary.BigEndian, h) // its size is fixed
+	return base64.RawURLEncoding.EncodeToString(s.handovers.Seal(nil, nil, plain, s.boundTo(r, site)))
 }
 
 // openHandover reads a code. Its id is the same for all spellings of it.
 func (s *Service) openHandover(r *http.Request, site, code string) (h handover, id string, ok bool) {
 	sealed, err := base64.RawURLEncoding.DecodeString(code)
-	aead, bound, errCipher := s.handoverCipher(r, site)
-	if err != nil || errCipher != nil {
+	if err != nil {
 		return h, "", false
 	}
-	plain, err := aead.Open(nil, nil, sealed, bound)
+	plain, err := s.handovers.Open(nil, nil, sealed, s.boundTo(r, site))
 	if err != nil {
 		return h, "", false
 	}
 	_, err = binary.Decode(plain, binary.BigEndian, &h)
-	return h, hex.EncodeToString(sealed[:aead.Overhead()/2]), err == nil
+	return h, hex.EncodeToString(sealed[:s.handovers.Overhead()/2]), err == nil
 }

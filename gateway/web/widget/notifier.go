@@ -9,17 +9,13 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway"
 )
 
 // notifier follows the desk's events and the typing hints, once for all sockets of this node, and wakes the sockets of the
 // chats concerned. An idle socket therefore needs only the goroutine that reads it. Events are not passed on: a socket that is
 // woken reads its chat.
 type notifier struct {
-	store  desk.Store
-	node   desk.Actor
-	hints  Hints
-	banned chan<- uint64 // chats whose patrons staff have banned
+	banned chan uint64 // chats whose patrons staff have banned
 
 	mu    sync.Mutex
 	at    desk.Cursor
@@ -44,16 +40,6 @@ func (n *notifier) add(l *chatConn) (stop func()) {
 			delete(n.conns, chat)
 		}
 	}
-}
-
-// run wakes sockets until ctx ends. It returns the error of following the desk.
-func (n *notifier) run(ctx context.Context) error {
-	var typing sync.WaitGroup
-	defer typing.Wait()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	typing.Go(func() { n.forwardHints(ctx) })
-	return gateway.Watch(ctx, n.store, n.node, n.wakeAll, n.wakeConcerned)
 }
 
 // wakeAll wakes every socket, since events may have been missed.
@@ -91,8 +77,8 @@ func (n *notifier) wakeConcerned(batch desk.Batch) {
 }
 
 // forwardHints passes on typing hints of staff, and advances idle cursors now and then.
-func (n *notifier) forwardHints(ctx context.Context) {
-	hints, stop := n.hints.Subscribe(0)
+func (n *notifier) forwardHints(ctx context.Context, from Hints) {
+	hints, stop := from.Subscribe(0)
 	defer stop()
 	rest := time.NewTicker(advanceEvery)
 	defer rest.Stop()

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+
+	"refdesk/cluster/lifetime"
 )
 
 // presenceTracker tracks which patrons are present on this node: those who have a stream open or have called lately. Only
@@ -54,10 +56,6 @@ const leftFor = time.Minute
 
 // retryAfter is the pause before a failed commit is repeated.
 const retryAfter = time.Second
-
-func newPresenceTracker(node string, store desk.Store, l Limits, log *slog.Logger) *presenceTracker {
-	return &presenceTracker{node: node, store: store, limits: l, log: log, patrons: make(map[uint64]*patronPresence)}
-}
 
 // change sets how long patrons stay present after a stream and after a call.
 func (t *presenceTracker) change(l Limits) {
@@ -144,12 +142,7 @@ func (t *presenceTracker) waitAttached(ctx context.Context, x *patronPresence) {
 		t.mu.Lock()
 		done, changed := x.attached || x.left || x.hasEnded(time.Now()) || t.ctx == nil || t.ctx.Err() != nil, x.changed
 		t.mu.Unlock()
-		if done {
-			return
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
+		if done || !lifetime.Wait(ctx, changed) {
 			return
 		}
 	}
@@ -196,10 +189,7 @@ func (t *presenceTracker) beginLeave(ctx context.Context, p patron) (*patronPres
 	for x.busy {
 		changed := x.changed
 		t.mu.Unlock()
-		select {
-		case <-changed:
-		case <-ctx.Done():
-		}
+		lifetime.Wait(ctx, changed)
 		t.mu.Lock()
 		if ctx.Err() != nil {
 			return nil, &desk.Error{Code: desk.NoQuorum}
@@ -304,10 +294,7 @@ func (t *presenceTracker) commit(x *patronPresence, c desk.Command) {
 	_, err := t.store.Do(t.ctx, desk.Request{Actor: x.patron.actor(), Command: c})
 	undecided := desk.Undecided(err)
 	if undecided {
-		select {
-		case <-time.After(retryAfter):
-		case <-t.ctx.Done():
-		}
+		lifetime.Sleep(t.ctx, retryAfter)
 	} else if err != nil {
 		t.log.Debug("patron presence refused", "chat", x.patron.chat, "command", desk.CommandName(c), "err", err)
 	}

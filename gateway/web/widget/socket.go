@@ -72,18 +72,12 @@ func (s *Service) socket(w http.ResponseWriter, r *http.Request) error {
 	if err := socket.CheckHandshake(r); err != nil {
 		return err
 	}
-	release, err := s.takeStreamSlot(r)
+	ctx, release, err := s.hold(context.Background(), w, r) // the socket outlasts its request
 	if err != nil {
 		return err
 	}
-	ctx, done, ok := s.server.HoldConn(w)
-	if !ok {
-		release()
-		return &desk.Error{Code: desk.Stopping}
-	}
 	conn, ok := socket.Accept(web.SmallBuffers(w), r, protocol)
 	if !ok {
-		done()
 		release()
 		return nil // Accept has answered
 	}
@@ -91,7 +85,6 @@ func (s *Service) socket(w http.ResponseWriter, r *http.Request) error {
 	chat := r.PathValue("chat")
 	go func() { // an idle socket should not hold the memory of its request and the handlers' stack
 		defer release()
-		defer done()
 		defer conn.Drop()
 		defer func() {
 			if p := recover(); p != nil {

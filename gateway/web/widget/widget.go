@@ -13,6 +13,7 @@ package widget
 import (
 	"cmp"
 	"context"
+	"crypto/cipher"
 	"errors"
 	"log/slog"
 	"net/http"
@@ -22,6 +23,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway"
 	"refdesk/gateway/limit"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
@@ -133,7 +135,8 @@ type Service struct {
 	faqCache        cache[*desk.FAQ]      // pages search while patrons type
 	faqCounts       faqCounts
 	forms           forms
-	bans            bans
+	origins         *origins
+	handovers       cipher.AEAD // of hand-over codes
 }
 
 // New returns a Service and mounts it on the patrons' host.
@@ -154,11 +157,12 @@ func New(cfg Config, server *web.Server, store desk.Store, hints Hints) *Service
 		voteRate:     limit.NewBuckets(l.VoteEvery, l.Votes),
 		streams:      limit.NewSlots(l.Sockets),
 		forms:        forms{key: cfg.Forms, now: cfg.Now},
-		bans:         newBans(cfg.Links),
+		origins:      new(origins),
+		handovers:    handoverCipher(cfg.Links),
+		presence:     &presenceTracker{node: cfg.Node, store: store, limits: l, log: server.Log(), patrons: map[uint64]*patronPresence{}},
+		notifier:     &notifier{banned: make(chan uint64, bansWaiting), conns: map[uint64][]*chatConn{}},
 	}
 	s.titles.Store(cfg.Titles)
-	s.presence = newPresenceTracker(cfg.Node, store, l, s.log)
-	s.notifier = &notifier{store: store, node: desk.NodeActor(cfg.Node), hints: hints, banned: s.bans.banned, conns: map[uint64][]*chatConn{}}
 	s.mount()
 	return s
 }
@@ -214,7 +218,8 @@ func (s *Service) Run(ctx context.Context) error {
 	others.Go(func() { s.runFAQCounts(ctx) })
 	others.Go(func() { s.presence.run(ctx) })
 	others.Go(func() { s.runBans(ctx) })
-	err := s.notifier.run(ctx)
+	others.Go(func() { s.notifier.forwardHints(ctx, s.hints) })
+	err := gateway.Watch(ctx, s.store, desk.NodeActor(s.cfg.Node), s.notifier.wakeAll, s.notifier.wakeConcerned)
 	cancel()
 	others.Wait()
 	return err

@@ -70,7 +70,7 @@ func (b *Board) Socket(w http.ResponseWriter, r *http.Request, who *session.Iden
 		return web.Throttled(30*time.Second, "You have too many boards open.")
 	}
 	defer release()
-	ctx, done, ok := b.Frame.Hold(w, r)
+	ctx, done, ok := b.Frame.Hold(r.Context(), w)
 	if !ok {
 		return &desk.Error{Code: desk.Stopping}
 	}
