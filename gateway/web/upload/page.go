@@ -24,19 +24,6 @@ type pageToken struct {
 	chat    uint64
 }
 
-// pageLayout is the data of the staff's page layout.
-type pageLayout struct {
-	Title      string
-	Template   string
-	InSettings bool
-	Scripts    []string
-	Who        any
-	Flash      any
-	Wide       bool
-	Dock       any
-	Data       any
-}
-
 // pageData is the data of the upload page.
 type pageData struct {
 	Patron string // "" = unknown
@@ -122,8 +109,9 @@ func (s *Service) writePage(w http.ResponseWriter, r *http.Request, status int, 
 		return err
 	}
 	data.Patron = strings.Join(strings.Fields(chat.Name), " ")
+	layout := map[string]any{"Title": "Send a file", "Template": "upload", "Data": data} // the rest of it is for those who are signed in
 	var b bytes.Buffer
-	if err := s.server.Pages().Staff(&b, "upload", pageLayout{Title: "Send a file", Template: "upload", Data: data}); err != nil {
+	if err := s.server.Pages().Staff(&b, "upload", layout); err != nil {
 		return err
 	}
 	h := w.Header()
