@@ -176,8 +176,12 @@ func networks(v *checker, key string, list []string) {
 // loopback reports whether an address can be reached from this machine alone; "" (off) can't be reached at all.
 func loopback(addr string) bool {
 	host, _, err := net.SplitHostPort(addr)
-	ip, ierr := netip.ParseAddr(host)
-	return addr == "" || err != nil || host == "localhost" || ierr == nil && ip.IsLoopback()
+	return err != nil || loopbackHost(host)
+}
+
+func loopbackHost(host string) bool {
+	ip, _ := listenIP(host)
+	return ip.IsLoopback()
 }
 
 // IsHost reports whether s is a host name in small letters, or an IP address.

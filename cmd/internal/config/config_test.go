@@ -129,6 +129,7 @@ func TestRefused(t *testing.T) {
 		"a secret for no XMPP server":              {"[xmpp.component]\nsecret = \"x\"\n", "xmpp.component.server"},
 		"a public URL with a path":                 {"[http]\npublic_url = \"http://localhost/desk\"\n", "http.public_url"},
 		"a site with a path":                       {"[http]\nsites = [\"https://a.example/b\"]\n", "http.sites"},
+		"a provider off loopback without TLS":      {"[oidc]\nissuer = \"http://login.example:\"\nclient_id = \"desk\"\n", "oidc.issuer"},
 		"no address":                               {"[http]\nlisten = \"8080\"\n", "http.listen"},
 		"a port too large":                         {"[http]\nlisten = \"127.0.0.1:80800\"\n", "http.listen"},
 		"an unknown profile":                       {"[cluster]\nprofile = \"warp\"\n", "cluster.profile"},

@@ -91,7 +91,7 @@ func (g Groups) DepartmentsByGroup() map[string]string {
 func (c *Config) checkSignOn(v *checker) {
 	o, l, g := c.OIDC, c.LDAP, c.Groups
 	u, err := url.Parse(o.Issuer)
-	v.want(o.Issuer == "" || err == nil && (u.Scheme == "https" || u.Scheme == "http" && loopback(hostPort(u))) && u.Host != "", "oidc.issuer",
+	v.want(o.Issuer == "" || err == nil && (u.Scheme == "https" || u.Scheme == "http" && loopbackHost(u.Hostname())) && u.Host != "", "oidc.issuer",
 		"write the provider's address as it names itself, such as https://login.university.example")
 	v.want(o.Issuer == "" || o.ClientID != "", "oidc.client_id", "write what the provider calls this desk")
 	v.want(o.Issuer == "" || o.Name != "", "oidc.name", "write what people call their accounts there")
@@ -116,12 +116,4 @@ func (c *Config) checkSignOn(v *checker) {
 		v.want(department != "" && strings.TrimSpace(group) != "", "groups.departments", "%q: write a department's id and a group, such as \"reference ref-team\"", x)
 	}
 	v.want(g.Others == "" || desk.ParseRole(g.Others) != 0, "groups.others", "%q is no role: viewer, trainee, operator, lead or admin", g.Others)
-}
-
-// hostPort returns the loopback host and the port of an address.
-func hostPort(u *url.URL) string {
-	if u.Port() == "" {
-		return u.Host + ":80"
-	}
-	return u.Host
 }
