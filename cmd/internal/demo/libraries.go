@@ -4,7 +4,6 @@ package demo
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -98,16 +97,16 @@ func partnerPeople(n int) (out []node.StaffArgs) {
 	return out
 }
 
-// seedLibraries makes the first library one of several, and adds the others. What is there already stays as it is. It comes before
+// addLibraries makes the first library one of several, and adds the others. What is there already stays as it is. It comes before
 // the shared replies and FAQs, which the libraries would adopt.
-func (p *plan) seedLibraries(ctx context.Context) error {
-	others := partners(p.options.Libraries, time.Now().UTC())
+func (s *seeder) addLibraries(others []partner) {
 	if len(others) == 0 {
-		return nil
+		return
 	}
 	var there []desk.Library
-	if err := p.call(ctx, "library list", struct{}{}, &there); err != nil || len(there) > 0 {
-		return err
+	s.call("libraries", "library list", nil, &there)
+	if len(there) > 0 {
+		return
 	}
 	home := desk.Library{ID: homeID, Name: deskName, Card: "## Fees\n\nA late book costs 20 cents a day, at most 5 euros.\n\n## Whom to call\n\nLena Vogt."}
 	for _, d := range departments() {
@@ -115,32 +114,24 @@ func (p *plan) seedLibraries(ctx context.Context) error {
 	}
 	all := []desk.Library{home}
 	for _, x := range others {
-		if err := p.add(ctx, "department "+x.department.ID, "department add", x.department); err != nil {
-			return err
-		}
+		s.add("department "+x.department.ID, "department add", x.department)
 		all = append(all, x.library)
 	}
 	for _, l := range all {
-		if err := p.call(ctx, "library set", l, nil); err != nil {
-			return fmt.Errorf("library %s: %w", l.ID, err)
-		}
+		s.call("library "+l.ID, "library set", l, nil)
 	}
 	for _, x := range append(others, partner{library: home, fees: "At Willowmere a late book costs 20 cents a day."}) {
-		if err := cmp.Or(p.call(ctx, "canned set", desk.Canned{Name: "fees", Text: x.fees}, nil), p.call(ctx, "library adopt", x.library.ID, nil)); err != nil {
-			return fmt.Errorf("replies of %s: %w", x.library.ID, err)
-		}
+		s.call("replies of "+x.library.ID, "canned set", desk.Canned{Name: "fees", Text: x.fees}, nil)
+		s.call("replies of "+x.library.ID, "library adopt", x.library.ID, nil)
 	}
 	for _, x := range others {
 		questions, err := faqfile.ReadText(strings.NewReader(x.faqs))
+		s.err = cmp.Or(s.err, err)
 		for _, q := range questions {
 			q.Library, q.Language = x.library.ID, "en"
-			err = cmp.Or(err, p.call(ctx, "faq add", q, nil))
-		}
-		if err != nil && !exists(err) {
-			return fmt.Errorf("FAQs of %s: %w", x.library.ID, err)
+			s.add("FAQs of "+x.library.ID, "faq add", q)
 		}
 	}
-	return nil
 }
 
 // evening tells how to try what several libraries share a desk for.

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"sync"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -74,23 +75,21 @@ func Run(ctx context.Context, o Options, ready func(Desk) error) error {
 	if err != nil {
 		return err
 	}
+	var opening sync.WaitGroup
 	failed := make(chan error, 1)
-	go func() { failed <- p.open(ctx, ready) }()
-	for {
-		select {
-		case err := <-failed:
-			if err != nil {
-				cancel()
-				return cmp.Or(<-ended, err) // the node's own error rather than what followed from it
-			}
-			failed = nil
-		case err := <-ended:
-			cancel()
-			if failed != nil {
-				<-failed
-			}
-			return err
+	opening.Go(func() {
+		if err := p.open(ctx, ready); err != nil {
+			failed <- err
 		}
+	})
+	select {
+	case err := <-failed:
+		cancel()
+		return cmp.Or(<-ended, err) // the node's own error rather than what followed from it
+	case err := <-ended:
+		cancel()
+		opening.Wait()
+		return err
 	}
 }
 
@@ -120,93 +119,83 @@ func (p *plan) open(ctx context.Context, ready func(Desk) error) error {
 	return ready(p.desk())
 }
 
-// seed creates the departments and people that are missing. It goes through the first node's admin socket, like anything else that an
-// administrator does.
+// seeder runs admin commands at the first node, like anything else that an administrator does. After the first error it does nothing more.
+type seeder struct {
+	ctx context.Context
+	dir string
+	err error
+}
+
+// seed creates the departments and people that are missing.
 func (p *plan) seed(ctx context.Context) error {
-	if err := p.add(ctx, "authority of the nodes", "authority set", node.AuthorityArgs{Cert: p.ca.Cert, Key: p.ca.Key}); err != nil {
-		return err
-	}
-	var settings []desk.Setting
-	var replies []desk.Canned
-	for i, d := range departments() {
-		err := p.call(ctx, "department add", d, nil)
-		if err != nil && !exists(err) {
-			return fmt.Errorf("department %s: %w", d.ID, err)
-		}
-		if i == 0 && err == nil {
-			settings, replies = setup.NewDesk(), setup.NewReplies()
-		}
-	}
-	for _, s := range settings {
-		if err := p.call(ctx, "setting set", s, nil); err != nil {
-			return fmt.Errorf("setting %s: %w", s.Name, err)
-		}
-	}
-	if err := p.seedLibraries(ctx); err != nil {
-		return err
-	}
-	for _, canned := range replies {
-		if err := p.call(ctx, "canned set", canned, nil); err != nil {
-			return fmt.Errorf("canned reply %s: %w", canned.Name, err)
-		}
-	}
 	questions, err := faqs()
 	if err != nil {
 		return err
+	}
+	s := &seeder{ctx: ctx, dir: p.members[0].data()}
+	s.add("authority of the nodes", "authority set", node.AuthorityArgs{Cert: p.ca.Cert, Key: p.ca.Key})
+	var settings []desk.Setting
+	var replies []desk.Canned
+	for i, d := range departments() {
+		if s.add("department "+d.ID, "department add", d) && i == 0 {
+			settings, replies = setup.NewDesk(), setup.NewReplies()
+		}
+	}
+	for _, setting := range settings {
+		s.call("setting "+setting.Name, "setting set", setting, nil)
+	}
+	s.addLibraries(partners(p.options.Libraries, time.Now().UTC()))
+	for _, canned := range replies {
+		s.call("canned reply "+canned.Name, "canned set", canned, nil)
 	}
 	for _, q := range questions {
 		if p.options.Libraries > 1 {
 			shareFAQ(&q)
 		}
-		if err := p.add(ctx, "FAQ "+q.Slug, "faq add", q); err != nil {
-			return err
-		}
+		s.add("FAQ "+q.Slug, "faq add", q)
 	}
 	for i, who := range people(p.options.Staff) {
-		if err := p.seedPerson(ctx, who, p.saved.Operators[i]); err != nil {
-			return err
-		}
+		s.addPerson(who, p.saved.Operators[i])
 	}
 	for i, who := range partnerPeople(p.options.Libraries) {
-		if err := p.seedPerson(ctx, who, p.saved.Partners[i]); err != nil {
-			return err
-		}
+		s.addPerson(who, p.saved.Partners[i])
 	}
-	admin := node.StaffArgs{Account: adminAccount, Name: "Administrator", Role: "admin", Departments: []string{}}
-	return p.seedPerson(ctx, admin, p.saved.Admin)
+	s.addPerson(node.StaffArgs{Account: adminAccount, Name: "Administrator", Role: "admin", Departments: []string{}}, p.saved.Admin)
+	return s.err
 }
 
-// seedPerson creates one person with their passwords.
-func (p *plan) seedPerson(ctx context.Context, who node.StaffArgs, as Operator) error {
+// addPerson creates one person with their passwords.
+func (s *seeder) addPerson(who node.StaffArgs, as Operator) {
 	who.NoDevice = true
-	if err := p.add(ctx, "staff add "+who.Account, "staff add", who); err != nil {
-		return err
-	}
-	device := node.DeviceArgs{Account: who.Account, Name: "demo", Password: as.Password}
-	if err := p.add(ctx, "staff device "+who.Account, "staff device", device); err != nil {
-		return err
-	}
-	return p.add(ctx, "staff password "+who.Account, "staff password", node.PasswordArgs{Account: who.Account, Password: as.WebPassword})
+	s.add("staff add "+who.Account, "staff add", who)
+	s.add("staff device "+who.Account, "staff device", node.DeviceArgs{Account: who.Account, Name: "demo", Password: as.Password})
+	s.add("staff password "+who.Account, "staff password", node.PasswordArgs{Account: who.Account, Password: as.WebPassword})
 }
 
-// add runs an admin command that creates something, which may be there already. what names it in the error.
-func (p *plan) add(ctx context.Context, what, cmd string, args any) error {
-	if err := p.call(ctx, cmd, args, nil); err != nil && !exists(err) {
-		return fmt.Errorf("%s: %w", what, err)
+// add runs a command that creates something, which may be there already. It reports whether it is new.
+func (s *seeder) add(what, cmd string, args any) bool {
+	if s.err != nil {
+		return false
 	}
-	return nil
+	s.call(what, cmd, args, nil)
+	if ctl.Code(s.err) == string(desk.Exists) {
+		s.err = nil
+		return false
+	}
+	return s.err == nil
 }
 
-// call runs an admin command, and repeats it while the desk has no leader: on a loaded machine the first one may not last.
-func (p *plan) call(ctx context.Context, cmd string, args, result any) error {
-	ctx, cancel := context.WithTimeout(ctx, startTime)
+// call runs a command, and repeats it while the desk has no leader: on a loaded machine the first one may not last. what names it in the error.
+func (s *seeder) call(what, cmd string, args, result any) {
+	ctx, cancel := context.WithTimeout(s.ctx, startTime)
 	defer cancel()
-	for {
-		err := ctl.Call(ctx, p.members[0].data(), cmd, args, result)
+	for s.err == nil {
+		err := ctl.Call(ctx, s.dir, cmd, args, result)
+		if err == nil {
+			return
+		}
 		if ctl.Code(err) != string(desk.NoQuorum) || !lifetime.Sleep(ctx, 100*time.Millisecond) {
-			return err
+			s.err = fmt.Errorf("%s: %w", what, err)
 		}
 	}
 }
-
-func exists(err error) bool { return ctl.Code(err) == string(desk.Exists) }
