@@ -122,11 +122,28 @@ func (o InitOptions) write(dir string, cfg config.Config, text []byte) (node.Pai
 	if err != nil {
 		return node.Pair{}, err
 	}
-	authority, err := a.Pair()
+	pair, err := a.Node(o.ID, time.Now())
 	if err != nil {
 		return node.Pair{}, err
 	}
-	pair, err := a.Node(o.ID, time.Now())
+	if err := os.MkdirAll(filepath.Join(dir, dataDir), 0o700); err != nil {
+		return node.Pair{}, fmt.Errorf("make directory: %w; choose another", err)
+	}
+	key := make([]byte, 32)
+	rand.Read(key) // never fails
+	authority, err := saveCertificates(dir, a, cfg)
+	return authority, errors.Join(
+		err,
+		save(filepath.Join(dir, dataDir, node.KeyFile), key, 0o600),
+		save(filepath.Join(dir, keyFile), pair.Key, 0o600),
+		save(filepath.Join(dir, certFile), pair.Cert, 0o644),
+		save(filepath.Join(dir, configFile), text, 0o600),
+	)
+}
+
+// saveCertificates writes an authority's certificate, and one that it signs for web and XMPP. It returns the authority as it is stored.
+func saveCertificates(dir string, a *node.Authority, cfg config.Config) (node.Pair, error) {
+	authority, err := a.Pair()
 	if err != nil {
 		return node.Pair{}, err
 	}
@@ -134,19 +151,10 @@ func (o InitOptions) write(dir string, cfg config.Config, text []byte) (node.Pai
 	if err != nil {
 		return node.Pair{}, err
 	}
-	key := make([]byte, 32)
-	rand.Read(key) // never fails
-	if err := os.MkdirAll(filepath.Join(dir, dataDir), 0o700); err != nil {
-		return node.Pair{}, fmt.Errorf("make directory: %w; choose another", err)
-	}
-	return authority, errors.Join(
-		save(filepath.Join(dir, dataDir, node.KeyFile), key, 0o600),
-		save(filepath.Join(dir, keyFile), pair.Key, 0o600),
-		save(filepath.Join(dir, certFile), pair.Cert, 0o644),
+	return authority, cmp.Or(
+		save(filepath.Join(dir, caFile), authority.Cert, 0o644),
 		save(filepath.Join(dir, serverKeyFile), server.Key, 0o600),
 		save(filepath.Join(dir, serverCertFile), server.Cert, 0o644),
-		save(filepath.Join(dir, caFile), authority.Cert, 0o644),
-		save(filepath.Join(dir, configFile), text, 0o600),
 	)
 }
 

@@ -11,7 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"time"
 
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node"
@@ -100,24 +99,10 @@ func (o RestoreOptions) configure(dir string, a *node.Authority, text string) er
 	if err != nil {
 		return err
 	}
-	server, err := a.Server(node.ServerHosts(c, ""), time.Now())
-	if err != nil {
-		return err
-	}
-	authority, err := a.Pair()
-	if err != nil {
-		return err
-	}
 	if err := os.MkdirAll(place, 0o755); err != nil {
 		return fmt.Errorf("make directory: %w; choose another", err)
 	}
-	if err := save(filepath.Join(place, caFile), authority.Cert, 0o644); err != nil {
-		return err
-	}
-	if err := save(filepath.Join(place, serverKeyFile), server.Key, 0o600); err != nil {
-		return err
-	}
-	if err := save(filepath.Join(place, serverCertFile), server.Cert, 0o644); err != nil {
+	if _, err := saveCertificates(place, a, c); err != nil {
 		return err
 	}
 	return save(o.File, written, 0o600)
