@@ -24,35 +24,45 @@ func runCompletion(_ context.Context, in *invocation) error {
 
 const completionLicence = "# SPDX-License-Identifier: Apache-2.0\n# Made by refdesk completion.\n"
 
+// offer is a case of a shell's function: the commands or the flags that may be typed where a pattern matches.
+type offer struct {
+	pattern  string // for the number of the word that is being typed, and the first two words after refdesk
+	commands []command
+	options  []option
+}
+
+// offers returns all cases, for a shell in which the word after refdesk has the number first.
+func offers(all []command, first int) []offer {
+	out := []offer{{pattern: fmt.Sprintf(`"%d "*`, first), commands: all}}
+	for _, c := range all {
+		below := commandsBelow(c.name)
+		if len(below) == 0 {
+			out = append(out, offer{pattern: `*" ` + c.name + ` "*`, options: c.options()})
+			continue
+		}
+		out = append(out, offer{pattern: fmt.Sprintf(`"%d %s "*`, first+1, c.name), commands: below})
+		for _, sub := range below {
+			out = append(out, offer{pattern: `*" ` + sub.name + `"`, options: sub.options()})
+		}
+	}
+	return out
+}
+
 // completeBash writes a function that chooses the words by those that were typed before. Where it offers none, bash completes the names of
 // files.
 func completeBash(w io.Writer, all []command) {
 	fmt.Fprint(w, completionLicence+"_refdesk() {\n\tlocal typed=${COMP_WORDS[COMP_CWORD]} offered=\n\tcase \"$COMP_CWORD ${COMP_WORDS[1]} ${COMP_WORDS[2]}\" in\n")
-	fmt.Fprintf(w, "\t\"1 \"*) offered=%q ;;\n", names(all))
-	for _, c := range all {
-		below := commandsBelow(c.name)
-		if len(below) > 0 {
-			fmt.Fprintf(w, "\t\"2 %s \"*) offered=%q ;;\n", c.name, names(below))
+	for _, x := range offers(all, 1) {
+		words := lastWords(x.commands)
+		for _, o := range x.options {
+			words = append(words, o.name)
 		}
-		for _, sub := range below {
-			fmt.Fprintf(w, "\t*\" %s\") offered=%q ;;\n", sub.name, flagNames(sub))
-		}
-		if len(below) == 0 {
-			fmt.Fprintf(w, "\t*\" %s \"*) offered=%q ;;\n", c.name, flagNames(c))
-		}
+		fmt.Fprintf(w, "\t%s) offered=%q ;;\n", x.pattern, strings.Join(words, " "))
 	}
 	fmt.Fprint(w, "\tesac\n\t[[ $typed == -* || $offered != -* ]] || offered=\n\tCOMPREPLY=($(compgen -W \"$offered\" -- \"$typed\"))\n}\ncomplete -o bashdefault -o default -F _refdesk refdesk\n")
 }
 
 func names(all []command) string { return strings.Join(lastWords(all), " ") }
-
-func flagNames(c command) string {
-	var out []string
-	for _, o := range c.options() {
-		out = append(out, o.name)
-	}
-	return strings.Join(out, " ")
-}
 
 // quoted quotes a text for sh, zsh and fish.
 func quoted(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }
@@ -60,33 +70,15 @@ func quoted(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) +
 // completeZsh writes a function for zsh, which shows what each word does.
 func completeZsh(w io.Writer, all []command) {
 	fmt.Fprint(w, "#compdef refdesk\n"+completionLicence+"compdef _refdesk refdesk\n_refdesk() {\n\tlocal -a offered\n\tcase \"$CURRENT $words[2] $words[3]\" in\n")
-	offer := func(pattern string, words ...string) {
-		fmt.Fprintf(w, "\t%s) offered=(%s) ;;\n", pattern, strings.Join(words, " "))
-	}
-	flags := func(c command) (out []string) {
-		for _, o := range c.options() {
-			out = append(out, quoted(o.name+":"+o.usage))
+	for _, x := range offers(all, 2) {
+		var words []string
+		for _, c := range x.commands {
+			words = append(words, quoted(c.word()+":"+c.summary))
 		}
-		return out
-	}
-	described := func(commands []command) (out []string) {
-		for _, c := range commands {
-			out = append(out, quoted(c.word()+":"+c.summary))
+		for _, o := range x.options {
+			words = append(words, quoted(o.name+":"+o.usage))
 		}
-		return out
-	}
-	offer(`("2 "*`, described(all)...)
-	for _, c := range all {
-		below := commandsBelow(c.name)
-		if len(below) > 0 {
-			offer(`("3 `+c.name+` "*`, described(below)...)
-		}
-		for _, sub := range below {
-			offer(`(*" `+sub.name+`"`, flags(sub)...)
-		}
-		if len(below) == 0 {
-			offer(`(*" `+c.name+` "*`, flags(c)...)
-		}
+		fmt.Fprintf(w, "\t(%s) offered=(%s) ;;\n", x.pattern, strings.Join(words, " "))
 	}
 	fmt.Fprint(w, "\tesac\n\tif [[ $words[CURRENT] == -* || $offered[1] != -* ]] && (( $#offered )); then\n\t\t_describe refdesk offered\n\telse\n\t\t_files\n\tfi\n}\n"+
 		"[ \"$funcstack[1]\" != _refdesk ] || _refdesk\n")
