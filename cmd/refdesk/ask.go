@@ -4,6 +4,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,10 +46,7 @@ func (a *asker) ask(ctx context.Context, question, usual string, accept func(ans
 			fmt.Fprintln(a.out)
 			return "", err
 		}
-		if answer == "" {
-			answer = usual
-		}
-		value, wrong := accept(answer)
+		value, wrong := accept(cmp.Or(answer, usual))
 		if wrong == "" {
 			return value, nil
 		}

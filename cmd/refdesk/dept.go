@@ -82,17 +82,11 @@ func deptList(ctx context.Context, in *invocation) error {
 	if err := in.parse(); err != nil {
 		return err
 	}
-	var all []node.DepartmentResult
-	if err := in.call(ctx, "department list", nil, &all); err != nil {
-		return err
-	}
-	w := in.table("ID\tNAME\tSTATE\tWAITING\tANSWERED BY\tHOURS")
-	for _, d := range all {
+	return printList(ctx, in, "department list", false, "ID\tNAME\tSTATE\tWAITING\tANSWERED BY\tHOURS", func(d node.DepartmentResult) string {
 		id := d.ID
 		if d.Default {
 			id += " (default)"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s %s\n", id, d.Name, d.State, d.Waiting, strings.Join(d.AnsweredBy, " "), rota.FormatHours(d.Hours), d.TimeZone)
-	}
-	return w.Flush()
+		return fmt.Sprintf("%s\t%s\t%s\t%d\t%s\t%s %s", id, d.Name, d.State, d.Waiting, strings.Join(d.AnsweredBy, " "), rota.FormatHours(d.Hours), d.TimeZone)
+	})
 }

@@ -133,15 +133,7 @@ func printErasure(w io.Writer, r node.ErasureResult) {
 }
 
 func listErasures(ctx context.Context, in *invocation, asJSON bool) error {
-	var all []node.ErasureResult
-	if err := in.call(ctx, "erase list", nil, &all); err != nil {
-		return err
-	}
-	if asJSON {
-		return in.printJSON(all)
-	}
-	w := in.table("NO\tWHEN\tBY\tWHAT\tERASED\tNODES")
-	for _, r := range all {
+	return printList(ctx, in, "erase list", asJSON, "NO\tWHEN\tBY\tWHAT\tERASED\tNODES", func(r node.ErasureResult) string {
 		by, what, nodes := cmp.Or(r.By, "command line"), r.Kind, "done"
 		if r.Number != 0 {
 			what = fmt.Sprintf("%s %d", r.Kind, r.Number)
@@ -153,7 +145,6 @@ func listErasures(ctx context.Context, in *invocation, asJSON bool) error {
 		case len(up)+len(away) > 0:
 			nodes = "waiting for " + strings.Join(append(up, away...), ", ")
 		}
-		fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%s\n", r.ID, r.At.Local().Format("2006-01-02 15:04"), by, what, tallyWords(r.EraseTally), nodes)
-	}
-	return w.Flush()
+		return fmt.Sprintf("%d\t%s\t%s\t%s\t%s\t%s", r.ID, r.At.Local().Format("2006-01-02 15:04"), by, what, tallyWords(r.EraseTally), nodes)
+	})
 }

@@ -37,15 +37,7 @@ func mailList(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	var all []node.MailResult
-	if err := in.call(ctx, "mail list", nil, &all); err != nil {
-		return err
-	}
-	if *asJSON {
-		return in.printJSON(all)
-	}
-	w := in.table("ID\tADDRESS\tDEPARTMENTS\tSTATE")
-	for _, a := range all {
+	return printList(ctx, in, "mail list", *asJSON, "ID\tADDRESS\tDEPARTMENTS\tSTATE", func(a node.MailResult) string {
 		state := "works"
 		switch {
 		case a.Problem != "":
@@ -55,9 +47,8 @@ func mailList(ctx context.Context, in *invocation) error {
 		case !a.Out || !a.Back:
 			state = "test failed: " + a.Why
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", a.ID, a.Address, strings.Join(a.Departments, " "), state)
-	}
-	return w.Flush()
+		return fmt.Sprintf("%s\t%s\t%s\t%s", a.ID, a.Address, strings.Join(a.Departments, " "), state)
+	})
 }
 
 func mailAdd(ctx context.Context, in *invocation) error {
@@ -161,7 +152,7 @@ func readSecret(file string) (string, error) {
 // mailSignIn lets somebody sign in for an account, with a code for another device or on the provider's page.
 func mailSignIn(ctx context.Context, in *invocation, id string) error {
 	var code desk.MailCode
-	if err := in.call(ctx, "mail code", node.MailName{ID: id}, &code); err != nil {
+	if err := in.call(ctx, "mail code", node.ByID{ID: id}, &code); err != nil {
 		return err
 	}
 	var is node.MailSignedIn
@@ -207,7 +198,7 @@ func pasteAddress(ctx context.Context, in *invocation, page string) (is node.Mai
 // mailConfirm shows the newest e-mails of an account's mailbox, and asks whether it is the library's.
 func mailConfirm(ctx context.Context, in *invocation, id string) error {
 	var view node.MailboxResult
-	if err := in.call(ctx, "mail view", node.MailName{ID: id}, &view); err != nil {
+	if err := in.call(ctx, "mail view", node.ByID{ID: id}, &view); err != nil {
 		return err
 	}
 	if len(view.Newest) == 0 {
@@ -233,7 +224,7 @@ const longestTest = 5 * time.Minute
 
 // mailTest makes an account write to itself, and prints the result.
 func mailTest(ctx context.Context, in *invocation, id string) error {
-	if err := in.call(ctx, "mail test", node.MailName{ID: id}, nil); err != nil {
+	if err := in.call(ctx, "mail test", node.ByID{ID: id}, nil); err != nil {
 		return err
 	}
 	fmt.Fprintln(in.stderr, "The desk writes to itself; that takes up to a minute.")
@@ -273,7 +264,7 @@ func tellTest(w io.Writer, a node.MailResult) error {
 }
 
 func mailRemove(ctx context.Context, in *invocation, id string) error {
-	if err := in.call(ctx, "mail remove", node.MailName{ID: id}, nil); err != nil {
+	if err := in.call(ctx, "mail remove", node.ByID{ID: id}, nil); err != nil {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "The mail account %s is gone; the mailbox itself stays as it is.\n", id)

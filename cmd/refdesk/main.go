@@ -59,6 +59,22 @@ func (in *invocation) table(heading string) *tabwriter.Writer {
 	return w
 }
 
+// printList prints the list that the node answers to a command: as JSON, or as a table with a row for each element.
+func printList[T any](ctx context.Context, in *invocation, cmd string, asJSON bool, heading string, row func(T) string) error {
+	var all []T
+	if err := in.call(ctx, cmd, nil, &all); err != nil {
+		return err
+	}
+	if asJSON {
+		return in.printJSON(all)
+	}
+	w := in.table(heading)
+	for _, x := range all {
+		fmt.Fprintln(w, row(x))
+	}
+	return w.Flush()
+}
+
 func main() {
 	if code, ok := node.RunConfined(os.Args); ok {
 		os.Exit(code)

@@ -35,7 +35,7 @@ func runServe(ctx context.Context, in *invocation) (err error) {
 	}
 	defer func() { err = errors.Join(err, setup.HandOver(cfg.Desk.Dir, ".")) }() // the service has to be able to go on with it
 	var level slog.LevelVar
-	level.Set(logLevel(cfg))
+	setLevel(&level, cfg)
 	log := logger(cfg, &level, in.stderr)
 	warnUnknown(log, unknown)
 	ctx, cancel := context.WithCancelCause(ctx)
@@ -87,7 +87,7 @@ func readAgain(file string, log *slog.Logger, level *slog.LevelVar) (config.Conf
 		return config.Config{}, nil, err
 	}
 	warnUnknown(log, unknown)
-	level.Set(logLevel(cfg))
+	setLevel(level, cfg)
 	return cfg, unknown, nil
 }
 
@@ -98,12 +98,8 @@ func warnUnknown(log *slog.Logger, unknown config.Problems) {
 	}
 }
 
-func logLevel(cfg config.Config) slog.Level {
-	var level slog.Level
-	if err := level.UnmarshalText([]byte(cfg.Log.Level)); err != nil {
-		return slog.LevelInfo
-	}
-	return level
+func setLevel(level *slog.LevelVar, cfg config.Config) {
+	_ = level.UnmarshalText([]byte(cfg.Log.Level)) // the configuration has been checked
 }
 
 func logger(cfg config.Config, level slog.Leveler, w io.Writer) *slog.Logger {

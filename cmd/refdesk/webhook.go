@@ -60,22 +60,13 @@ func webhookList(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	var all []node.WebhookResult
-	if err := in.call(ctx, "webhook list", nil, &all); err != nil {
-		return err
-	}
-	if *asJSON {
-		return in.printJSON(all)
-	}
-	w := in.table("ID\tKIND\tTO\tEVENTS\tWAITING\tLAST ANSWER")
-	for _, x := range all {
+	return printList(ctx, in, "webhook list", *asJSON, "ID\tKIND\tTO\tEVENTS\tWAITING\tLAST ANSWER", func(x node.WebhookResult) string {
 		answer := x.Answer
 		if x.At.IsZero() {
 			answer = "nothing was sent yet"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%d\t%s\n", x.ID, x.Kind, x.Host, strings.Join(x.Events, " "), x.Waiting, answer)
-	}
-	return w.Flush()
+		return fmt.Sprintf("%s\t%s\t%s\t%s\t%d\t%s", x.ID, x.Kind, x.Host, strings.Join(x.Events, " "), x.Waiting, answer)
+	})
 }
 
 // webhookName reads the one argument that names a webhook.
@@ -85,7 +76,7 @@ func webhookName(in *invocation) (string, error) {
 
 func webhookTest(ctx context.Context, in *invocation, id string) error {
 	var is node.WebhookResult
-	if err := in.call(ctx, "webhook test", node.WebhookName{ID: id}, &is); err != nil {
+	if err := in.call(ctx, "webhook test", node.ByID{ID: id}, &is); err != nil {
 		return err
 	}
 	switch {
@@ -99,7 +90,7 @@ func webhookTest(ctx context.Context, in *invocation, id string) error {
 }
 
 func webhookRemove(ctx context.Context, in *invocation, id string) error {
-	if err := in.call(ctx, "webhook remove", node.WebhookName{ID: id}, nil); err != nil {
+	if err := in.call(ctx, "webhook remove", node.ByID{ID: id}, nil); err != nil {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "The webhook %s is gone.\n", id)

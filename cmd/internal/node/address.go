@@ -8,23 +8,13 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
 	"refdesk/gateway/web"
 )
 
 // A node has an address of its own, which its file says. The desk may have one besides, in its records: every node answers there, and
 // links in mails and in the widget's code lead there.
-
-// followNodeURLs keeps the web pages' addresses up to date.
-func (n *Node) followNodeURLs(ctx context.Context) error {
-	for lifetime.Sleep(ctx, time.Second) {
-		n.updateNodeURLs()
-	}
-	return nil
-}
 
 // updateNodeURLs gives the web pages the addresses of the desk's nodes, and the address that these share.
 func (n *Node) updateNodeURLs() {
@@ -67,6 +57,15 @@ func (n *Node) nodeURLs() []string {
 	return out
 }
 
+// hostOf returns the host name in a URL, or "".
+func hostOf(address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return ""
+	}
+	return u.Hostname()
+}
+
 // sharedAddress returns the desk's address with those of its staff pages and files, which have host names of their own. All nodes' files
 // have the same names for these. Names that were made of one node's address, as init does, are made of the desk's instead.
 func sharedAddress(address, staffHost, filesHost string, nodes []*desk.Node) (x web.Shared) {
@@ -75,10 +74,8 @@ func sharedAddress(address, staffHost, filesHost string, nodes []*desk.Node) (x 
 		return x // none, or one that was set before the records looked at it
 	}
 	beside := func(part, host string) string {
-		if own, ok := strings.CutPrefix(host, part+"."); ok && slices.ContainsFunc(nodes, func(n *desk.Node) bool {
-			of, err := url.Parse(n.URL)
-			return err == nil && of.Hostname() == own
-		}) {
+		own, ok := strings.CutPrefix(host, part+".")
+		if ok && slices.ContainsFunc(nodes, func(n *desk.Node) bool { return hostOf(n.URL) == own }) {
 			host = part + "." + u.Hostname()
 		}
 		if port := u.Port(); port != "" {

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
-	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -54,11 +53,7 @@ func LookUpNames(ctx context.Context, dns Resolver, hosts ...string) []Name {
 // (RFC 6761).
 func hostsOf(urls ...string) (out []string) {
 	for _, s := range urls {
-		u, err := url.Parse(s)
-		if err != nil {
-			continue
-		}
-		host := u.Hostname()
+		host := hostOf(s)
 		last := host[strings.LastIndex(host, ".")+1:]
 		if !net.ParseIP(host).IsLoopback() && !slices.Contains([]string{"", "localhost", "example", "test", "invalid"}, last) {
 			out = append(out, host)

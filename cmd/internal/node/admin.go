@@ -27,13 +27,13 @@ func (n *Node) handlers() map[string]ctl.Handler {
 		"backup":           handle(n.startBackup),
 		"backup made":      handle(n.recordBackup),
 		"audit":            handle(n.readAudit),
-		"verify":           handle(n.startVerify),
+		"verify":           long(n, n.verify),
 		"erase":            handle(n.startErasure),
-		"erase count":      handle(n.startCount),
-		"erase list":       handle(n.listErasures),
+		"erase count":      long(n, n.countErasure),
+		"erase list":       view(n, listErasures),
 		"job":              handle(n.jobs.get),
 		"join token":       handle(n.joinToken),
-		"share files":      handle(n.startSharing),
+		"share files":      long(n, n.shareFiles),
 		"leave":            handle(n.leave),
 		"authority set":    handle(n.setAuthority),
 		"key change":       handle(n.startKeyChange),
@@ -41,7 +41,7 @@ func (n *Node) handlers() map[string]ctl.Handler {
 		"department add":   deed(n, manage.Manager.AddDepartment),
 		"department set":   handle(n.setDepartment),
 		"department get":   deed(n, manage.Manager.Department),
-		"department list":  handle(n.listDepartments),
+		"department list":  view(n, listDepartments),
 		"library set":      deed(n, manage.Manager.SetLibrary),
 		"library list":     handle(n.listLibraries),
 		"library unowned":  handle(n.listUnowned),
@@ -50,24 +50,24 @@ func (n *Node) handlers() map[string]ctl.Handler {
 		"library remove":   handle(n.removeLibrary),
 		"rota get":         handle(n.getRota),
 		"rota set":         handle(n.setRota),
-		"rota try":         handle(n.tryRota),
+		"rota try":         view(n, tryRota),
 		"setting set":      handle(n.setSetting),
-		"setting get":      handle(n.setting),
+		"setting get":      view(n, getSetting),
 		"faq add":          handle(n.addFAQ),
 		"faq list":         handle(n.listFAQs),
 		"faq picture":      handle(n.faqPicture),
 		"upload":           handle(n.takeUpload),
-		"import":           handle(n.importFile),
-		"import undo":      handle(n.undoImport),
+		"import":           long(n, n.importFile),
+		"import undo":      long(n, n.undoImport),
 		"patrons list":     handle(n.listPatrons),
-		"patrons remove":   handle(n.removePatron),
+		"patrons remove":   long(n, n.removePatron),
 		"patrons clear":    handle(n.clearPatrons),
 
 		"canned list":     handle(n.listCanned),
 		"canned set":      handle(n.setCanned),
 		"export library":  handle(n.exportLibrary),
 		"export person":   handle(n.exportPerson),
-		"mail list":       handle(n.listMail),
+		"mail list":       view(n, n.listMail),
 		"mail add":        handle(n.addMail),
 		"mail remove":     handle(n.removeMail),
 		"mail test":       handle(n.testMail),
@@ -83,7 +83,7 @@ func (n *Node) handlers() map[string]ctl.Handler {
 		"staff add":       handle(n.addStaff),
 		"staff set":       handle(n.setStaff),
 		"staff invite":    handle(n.invite),
-		"staff list":      handle(n.listStaff),
+		"staff list":      view(n, n.listStaff),
 		"staff namesakes": handle(n.listNamesakes),
 		"staff decide":    handle(n.decideNamesake),
 		"staff disable":   handle(n.disableStaff),
@@ -116,6 +116,23 @@ func handle[A, R any](f func(ctx context.Context, args A) (R, error)) ctl.Handle
 // deed returns the handler for a method of the manager that takes the arguments as they come.
 func deed[A, R any](n *Node, method func(manage.Manager, context.Context, A) (R, error)) ctl.Handler {
 	return handle(func(ctx context.Context, args A) (R, error) { return method(n.manager(), ctx, args) })
+}
+
+// long returns the handler that starts f as a job.
+func long[A, R any](n *Node, f func(context.Context, A, progress) (R, error)) ctl.Handler {
+	return handle(func(_ context.Context, args A) (JobState, error) {
+		return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
+			r, err := f(ctx, args, report)
+			return r, nil, err
+		})
+	})
+}
+
+// view returns the handler for a command that only reads the records.
+func view[A, R any](n *Node, f func(desk.Reader, A) (R, error)) ctl.Handler {
+	return handle(func(ctx context.Context, args A) (R, error) {
+		return desk.Read(ctx, n.store, adminActor(), func(r desk.Reader) (R, error) { return f(r, args) })
+	})
 }
 
 // listedBy names the commands that list what the desk didn't find, by the refusal's field.
@@ -177,11 +194,12 @@ func (n *Node) setSetting(ctx context.Context, typed desk.Setting) (string, erro
 	return n.manager().SetSetting(ctx, s, typed.Value)
 }
 
+// ByID names a mail account or a webhook.
+type ByID struct{ ID string }
+
 // SettingName names a setting of the desk.
 type SettingName struct{ Name string }
 
-func (n *Node) setting(ctx context.Context, a SettingName) (desk.Setting, error) {
-	return desk.Get(ctx, n.store, adminActor(), func(r desk.Reader) desk.Setting {
-		return desk.Setting{Name: a.Name, Value: r.Setting(a.Name)}
-	})
+func getSetting(r desk.Reader, a SettingName) (desk.Setting, error) {
+	return desk.Setting{Name: a.Name, Value: r.Setting(a.Name)}, nil
 }

@@ -39,7 +39,7 @@ func TestCommandLineDoesAsThePages(t *testing.T) {
 			{"setting set", desk.Setting{Name: desk.UrgentContactsSetting, Value: "nia.b nobody"}, "the account nobody"},
 			{"setting set", desk.Setting{Name: "desk.id", Value: "mine"}, "no such setting"},
 			{"webhook add", desk.NewWebhook{Kind: desk.WebhookProgram, URL: "https://hooks.example/a", Types: []desk.WebhookType{"lunch"}}, "There are chat.waiting"},
-			{"mail remove", MailName{ID: "nothing"}, "no such mail account; refdesk mail list"},
+			{"mail remove", ByID{ID: "nothing"}, "no such mail account; refdesk mail list"},
 			{"erase", EraseArgs{Chat: 1, Email: "ada@patron.example"}, "either a person or a number"},
 		} {
 			err := ctl.Call(ctx, cfg.Desk.Dir, step.command, step.args, nil)

@@ -84,33 +84,30 @@ func (n *Node) addStaff(ctx context.Context, a StaffArgs) (d DeviceResult, err e
 	return d, err
 }
 
-func (n *Node) listStaff(ctx context.Context, _ struct{}) ([]StaffResult, error) {
+func (n *Node) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
 	out := []StaffResult{}
 	now := desk.At(time.Now())
-	err := n.store.View(ctx, adminActor(), func(r desk.Reader) error {
-		for _, p := range r.StaffList() {
-			row := StaffResult{Account: p.Account, Name: p.Name, Role: p.Role.String(), Departments: p.Departments}
-			reach := r.Availability(p.Account, now)
-			row.State = [...]string{desk.Unavailable: "offline", desk.Away: "away", desk.Available: "available"}[reach]
-			if p.Disabled {
-				row.State = "disabled"
-			}
-			devices, err := r.Devices(p.Account)
-			if err != nil {
-				return err
-			}
-			for _, d := range devices {
-				row.Devices = append(row.Devices, d.Name)
-			}
-			address, state := n.libraryAddress(r, p.Account)
-			if row.Waits = state == desk.AddressWaiting; state == desk.AddressConnected {
-				row.Address = address
-			}
-			out = append(out, row)
+	for _, p := range r.StaffList() {
+		row := StaffResult{Account: p.Account, Name: p.Name, Role: p.Role.String(), Departments: p.Departments}
+		reach := r.Availability(p.Account, now)
+		row.State = [...]string{desk.Unavailable: "offline", desk.Away: "away", desk.Available: "available"}[reach]
+		if p.Disabled {
+			row.State = "disabled"
 		}
-		return nil
-	})
-	return out, err
+		devices, err := r.Devices(p.Account)
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range devices {
+			row.Devices = append(row.Devices, d.Name)
+		}
+		address, state := n.libraryAddress(r, p.Account)
+		if row.Waits = state == desk.AddressWaiting; state == desk.AddressConnected {
+			row.Address = address
+		}
+		out = append(out, row)
+	}
+	return out, nil
 }
 
 // setStaff changes what is given about somebody.

@@ -20,11 +20,7 @@ func (n *Node) setAuthority(ctx context.Context, a AuthorityArgs) (any, error) {
 	if _, err := peer.LoadAuthority(Pair(a)); err != nil {
 		return nil, err
 	}
-	key, err := deskKey(n.cfg.Desk.Dir)
-	if err != nil {
-		return nil, err
-	}
-	return nil, n.doAsAdmin(ctx, sealAuthority(key, Pair(a)))
+	return nil, n.doAsAdmin(ctx, sealAuthority(n.keys.key, Pair(a)))
 }
 
 const authorityPurpose = "refdesk node authority"
@@ -60,12 +56,12 @@ func (n *Node) readAuthority(ctx context.Context) (cert, sealed []byte, err erro
 }
 
 // authority opens the desk's authority.
-func (n *Node) authority(ctx context.Context, key []byte) (*peer.Authority, []byte, error) {
+func (n *Node) authority(ctx context.Context) (*peer.Authority, []byte, error) {
 	cert, sealed, err := n.readAuthority(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	a, err := openAuthority(key, cert, sealed)
+	a, err := openAuthority(n.keys.key, cert, sealed)
 	return a, cert, err
 }
 

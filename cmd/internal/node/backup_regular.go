@@ -3,13 +3,10 @@
 package node
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"log/slog"
-	"path/filepath"
 
-	"refdesk/cluster"
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
@@ -26,23 +23,12 @@ type RegularBackup struct {
 // BackupRegularly makes a backup for a timer as the desk makes its nightly ones: it writes it under a dated name in a directory, reads it
 // back, and keeps so many there. The desk watches from then on that there is a new one every night.
 func BackupRegularly(ctx context.Context, data, dir, keyFile string, keep int, report Progress) (b RegularBackup, err error) {
-	keyFile = cmp.Or(keyFile, filepath.Join(data, KeyFile))
-	job := nightlyJob{
-		Backup: config.Backup{Dir: dir, Keep: keep}, log: slog.New(slog.DiscardHandler),
-		room: func() error { return checkBackupRoom(dir, data, 0, uint64(config.Default().Cluster.Reserve)<<20) },
-		save: func(ctx context.Context, target string) (r BackupResult, err error) {
-			b.BackupResult, err = Backup(ctx, data, target, keyFile, report)
-			return b.BackupResult, err
-		},
-		verify: func(ctx context.Context, target string) (VerifyResult, error) {
-			return VerifyBackup(ctx, target, keyFile, filepath.Join(data, cluster.SavingDir), report)
-		},
-	}
+	job := newNightlyJob(config.Backup{Dir: dir, Keep: keep}, data, keyFile, 0, config.Default().Cluster.Reserve, slog.New(slog.DiscardHandler), report)
 	r, err := job.run(ctx)
 	if ctx.Err() != nil || errors.Is(err, ctl.ErrNotRunning) {
 		return b, err
 	}
-	b.Dir, b.Problem = r.Place, r.Problem
+	b = RegularBackup{job.made, r.Place, r.Problem}
 	made := MadeBackup{Place: r.Place, Size: r.Size, Problem: r.Problem, Regular: true}
 	if err != nil {
 		made.Problem = wording.FirstWords(err.Error(), 900)

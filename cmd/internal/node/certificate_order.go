@@ -18,7 +18,6 @@ import (
 	"io/fs"
 	"net"
 	"net/http"
-	"net/url"
 	"os"
 	"slices"
 	"strings"
@@ -307,8 +306,8 @@ func (n *Node) certificateNames() []string {
 	if n.cfg.HTTP.TLSListen != "" {
 		shared := n.web.Shared()
 		for _, s := range append(slices.Clone(n.web.Nodes()), shared.Staff, shared.Files) {
-			if u, err := url.Parse(s); err == nil && u.Host != "" && net.ParseIP(u.Hostname()) == nil {
-				out = append(out, u.Hostname())
+			if host := hostOf(s); host != "" && net.ParseIP(host) == nil {
+				out = append(out, host)
 			}
 		}
 	}

@@ -37,7 +37,7 @@ func (n *Node) renewOwnCertificate(ctx context.Context, now time.Time) error {
 	if trouble == "" {
 		return nil
 	}
-	a, _, err := n.authority(ctx, n.keys.key)
+	a, _, err := n.authority(ctx)
 	if ctl.Code(err) == noAuthority {
 		return nil // the desk has no authority
 	}

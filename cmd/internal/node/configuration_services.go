@@ -6,12 +6,9 @@ import (
 	"context"
 	"net"
 	"net/netip"
-	"net/url"
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/prometheus/client_golang/prometheus"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
@@ -23,7 +20,7 @@ import (
 )
 
 // webConfig returns the configuration of all that is served over HTTP.
-func (n *Node) webConfig(registry *prometheus.Registry) web.Config {
+func (n *Node) webConfig() web.Config {
 	h := n.cfg.HTTP
 	c := webSurroundings(h)
 	if sites, err := n.sites(); err == nil {
@@ -34,7 +31,7 @@ func (n *Node) webConfig(registry *prometheus.Registry) web.Config {
 		c.AnswerChallenge = n.certificate.orders.prove
 	}
 	c.MetricsOn = n.sockets.metrics
-	c.ID, c.MaxBody, c.Open, c.Ready, c.Registry, c.Log = n.cfg.Cluster.ID, int64(n.cfg.Limits.BodyBytes), n.opened, n.ready, registry, n.log
+	c.ID, c.MaxBody, c.Open, c.Ready, c.Registry, c.Log = n.cfg.Cluster.ID, int64(n.cfg.Limits.BodyBytes), n.opened, n.ready, newMetrics(n), n.log
 	return c
 }
 
@@ -79,9 +76,7 @@ func (n *Node) nodesChanged() {
 func (n *Node) patronHosts() []string {
 	var out []string
 	for _, s := range n.nodeURLs() {
-		if u, err := url.Parse(s); err == nil {
-			out = append(out, u.Hostname())
-		}
+		out = append(out, hostOf(s))
 	}
 	if host, _, err := net.SplitHostPort(n.cfg.HTTP.Listen); err == nil {
 		if ip, err := netip.ParseAddr(host); err == nil && ip.IsLoopback() {

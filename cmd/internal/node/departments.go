@@ -17,19 +17,16 @@ type DepartmentResult struct {
 }
 
 // listDepartments reads all departments.
-func (n *Node) listDepartments(ctx context.Context, _ struct{}) ([]DepartmentResult, error) {
+func listDepartments(r desk.Reader, _ struct{}) ([]DepartmentResult, error) {
 	out := []DepartmentResult{}
-	err := n.store.View(ctx, adminActor(), func(r desk.Reader) error {
-		for _, v := range r.Departments(desk.At(time.Now())) {
-			d, err := r.Department(v.ID)
-			if err != nil {
-				return err
-			}
-			out = append(out, DepartmentResult{Department: *d, State: string(v.State), Waiting: uint64(v.Waiting)})
+	for _, v := range r.Departments(desk.At(time.Now())) {
+		d, err := r.Department(v.ID)
+		if err != nil {
+			return nil, err
 		}
-		return nil
-	})
-	return out, err
+		out = append(out, DepartmentResult{Department: *d, State: string(v.State), Waiting: uint64(v.Waiting)})
+	}
+	return out, nil
 }
 
 func (n *Node) setDepartment(ctx context.Context, d desk.Department) (*desk.Department, error) {
@@ -38,7 +35,7 @@ func (n *Node) setDepartment(ctx context.Context, d desk.Department) (*desk.Depa
 
 // defaultDepartment returns the department of patrons who name none, if there is one.
 func (n *Node) defaultDepartment(ctx context.Context) (ids []string, err error) {
-	all, err := n.listDepartments(ctx, struct{}{})
+	all, err := desk.Get(ctx, n.store, adminActor(), desk.Reader.DepartmentNames)
 	for _, d := range all {
 		if d.Default {
 			return []string{d.ID}, nil

@@ -84,13 +84,11 @@ func (r ErasureResult) Waiting() (up, away []string) {
 	return up, away
 }
 
-// startCount starts to count what an erasure would delete.
-func (n *Node) startCount(_ context.Context, a EraseArgs) (JobState, error) {
-	return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
-		report("look through the records", 0, 0)
-		t, inLog, err := n.manager().CountErasure(ctx, a.erasure(), n.store.LogHolds)
-		return ErasePreview{EraseTally(t), inLog}, nil, err
-	})
+// countErasure counts what an erasure would delete.
+func (n *Node) countErasure(ctx context.Context, a EraseArgs, report progress) (ErasePreview, error) {
+	report("look through the records", 0, 0)
+	t, inLog, err := n.manager().CountErasure(ctx, a.erasure(), n.store.LogHolds)
+	return ErasePreview{EraseTally(t), inLog}, err
 }
 
 // startErasure starts an erasure, and follows it until the nodes have confirmed.
@@ -138,20 +136,17 @@ func (n *Node) erasure(ctx context.Context, id uint64) (out ErasureResult, err e
 const maxErasures = 200
 
 // listErasures lists the recorded erasures, the newest first.
-func (n *Node) listErasures(ctx context.Context, _ struct{}) ([]ErasureResult, error) {
+func listErasures(r desk.Reader, _ struct{}) ([]ErasureResult, error) {
 	out := []ErasureResult{}
-	err := n.store.View(ctx, adminActor(), func(r desk.Reader) error {
-		all, err := r.Erasures(maxErasures)
-		if err != nil {
-			return err
-		}
-		nodes := r.Nodes()
-		for _, e := range all {
-			out = append(out, erasureResult(e, nodes))
-		}
-		return nil
-	})
-	return out, err
+	all, err := r.Erasures(maxErasures)
+	if err != nil {
+		return nil, err
+	}
+	nodes := r.Nodes()
+	for _, e := range all {
+		out = append(out, erasureResult(e, nodes))
+	}
+	return out, nil
 }
 
 func erasureResult(e *desk.Erasure, nodes []*desk.Node) ErasureResult {

@@ -79,41 +79,39 @@ func importResult(p *importer.Plan) ImportResult {
 // shownRemarks limits the remarks in an ImportResult.
 const shownRemarks = 100
 
-// importFile starts importing an uploaded file.
-func (n *Node) importFile(_ context.Context, a ImportArgs) (JobState, error) {
+// importFile imports an uploaded file.
+func (n *Node) importFile(ctx context.Context, a ImportArgs, report progress) (r ImportResult, err error) {
 	data, err := n.upload.take(a.Upload)
 	if err != nil {
-		return JobState{}, err
+		return r, err
 	}
-	return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
-		report("read the file", 0, 0)
-		d, f := n.importDesk(), a.file(data)
-		if a.Kind == desk.ImportedChats && !a.Try { // the leading node reads it again
-			if f.File, _, err = n.store.Files.Put(ctx, bytes.NewReader(data), MaxImport(a.Kind)); err != nil {
-				return nil, nil, err
-			}
+	report("read the file", 0, 0)
+	d, f := n.importDesk(), a.file(data)
+	if a.Kind == desk.ImportedChats && !a.Try { // the leading node reads it again
+		if f.File, _, err = n.store.Files.Put(ctx, bytes.NewReader(data), MaxImport(a.Kind)); err != nil {
+			return r, err
 		}
-		p, err := d.Read(ctx, a.Kind, f)
-		if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
-			err = fmt.Errorf("%w; say which with --dates day or --dates month", err)
+	}
+	p, err := d.Read(ctx, a.Kind, f)
+	if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
+		err = fmt.Errorf("%w; say which with --dates day or --dates month", err)
+	}
+	if err != nil || a.Try {
+		return importResult(p), err
+	}
+	report("import it", 0, 0)
+	err = p.Apply(ctx, d, func(done, of int) { report("import it", done, of) })
+	if err == nil && a.Kind == desk.ImportedChats {
+		var i *desk.Import
+		if i, err = n.awaitImport(ctx, f.ID, report); err != nil {
+			return r, err
 		}
-		if err != nil || a.Try {
-			return importResult(p), nil, err
+		if i.Failed != "" {
+			err = errors.New(i.Failed)
 		}
-		report("import it", 0, 0)
-		err = p.Apply(ctx, d, func(done, of int) { report("import it", done, of) })
-		if err == nil && a.Kind == desk.ImportedChats {
-			var i *desk.Import
-			if i, err = n.awaitImport(ctx, f.ID, report); err != nil {
-				return nil, nil, err
-			}
-			if i.Failed != "" {
-				err = errors.New(i.Failed)
-			}
-			p.New, p.Skipped = int(i.Done), int(i.Left)
-		}
-		return importResult(p), nil, err
-	})
+		p.New, p.Skipped = int(i.Done), int(i.Left)
+	}
+	return importResult(p), err
 }
 
 // importDesk returns the desk with the rights of the local administrator.
@@ -143,25 +141,23 @@ func (n *Node) awaitImport(ctx context.Context, id string, report progress) (*de
 type UndoArgs struct{ Kind desk.ImportKind }
 
 // undoImport undoes the last import of a kind.
-func (n *Node) undoImport(_ context.Context, a UndoArgs) (JobState, error) {
-	return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
-		all, err := desk.Read(ctx, n.store, adminActor(), func(r desk.Reader) ([]importer.Done, error) {
-			return importer.Undoable(r, a.Kind, desk.At(time.Now()))
-		})
-		if err == nil && len(all) == 0 {
-			err = errors.New("nothing of the kind was imported within the last 24 hours")
-		}
-		if err != nil {
-			return nil, nil, err
-		}
-		said, err := n.importDesk().Undo(ctx, a.Kind, all[0])
-		if err == nil && a.Kind == desk.ImportedChats {
-			if _, err = n.awaitImport(ctx, all[0].ID, report); errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-				err = nil
-			}
-		}
-		return said, nil, err
+func (n *Node) undoImport(ctx context.Context, a UndoArgs, report progress) (string, error) {
+	all, err := desk.Read(ctx, n.store, adminActor(), func(r desk.Reader) ([]importer.Done, error) {
+		return importer.Undoable(r, a.Kind, desk.At(time.Now()))
 	})
+	if err == nil && len(all) == 0 {
+		err = errors.New("nothing of the kind was imported within the last 24 hours")
+	}
+	if err != nil {
+		return "", err
+	}
+	said, err := n.importDesk().Undo(ctx, a.Kind, all[0])
+	if err == nil && a.Kind == desk.ImportedChats {
+		if _, err = n.awaitImport(ctx, all[0].ID, report); errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+			err = nil
+		}
+	}
+	return said, err
 }
 
 // Import imports a file into the desk whose node runs on dir. Chats and tickets are imported even if ctx ends.

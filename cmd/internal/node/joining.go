@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net/url"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -37,43 +36,41 @@ var (
 
 var nodeID = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,31}$`)
 
-// admitter returns the function that answers machines that want to become nodes.
-func (n *Node) admitter(key []byte) func(context.Context, peer.JoinRequest) (peer.JoinReply, error) {
-	return func(ctx context.Context, q peer.JoinRequest) (peer.JoinReply, error) {
-		select {
-		case <-n.built:
-		case <-ctx.Done():
-			return peer.JoinReply{}, errors.New("the node that was asked is just starting; try again")
-		}
-		if !nodeID.MatchString(q.Node) {
-			return peer.JoinReply{}, errors.New("a node's id is made of small letters, digits and hyphens, 32 at most")
-		}
-		a, ca, err := n.authority(ctx, key)
-		if err != nil {
-			return peer.JoinReply{}, err
-		}
-		cert, server, print, err := a.Admit(q.Node, q.CSR, ServerHosts(n.cfg, q.URL), time.Now())
-		if err != nil {
-			return peer.JoinReply{}, err
-		}
-		_, err = n.store.Do(ctx, once(n.actor(), &desk.AdmitNode{
-			Token: hashOf(q.Secret), Node: q.Node, Address: q.Address, URL: q.URL, Key: print, Level: q.Level,
-		}))
-		if err != nil {
-			return peer.JoinReply{}, refusedNode(err, q)
-		}
-		r := peer.JoinReply{CA: ca, Cert: cert, Server: server, DeskKey: key, Members: map[string]string{q.Node: q.Address}}
-		members, err := n.store.Members.List(ctx)
-		for _, m := range members {
-			r.Members[m.ID] = m.Address
-		}
-		if err != nil {
-			return r, err
-		}
-		cfg, err := n.fileWithSites()
-		r.Shared = sharedConfig(cfg)
+// admit answers a machine that wants to become a node.
+func (n *Node) admit(ctx context.Context, q peer.JoinRequest) (peer.JoinReply, error) {
+	select {
+	case <-n.built:
+	case <-ctx.Done():
+		return peer.JoinReply{}, errors.New("the node that was asked is just starting; try again")
+	}
+	if !nodeID.MatchString(q.Node) {
+		return peer.JoinReply{}, errors.New("a node's id is made of small letters, digits and hyphens, 32 at most")
+	}
+	a, ca, err := n.authority(ctx)
+	if err != nil {
+		return peer.JoinReply{}, err
+	}
+	cert, server, print, err := a.Admit(q.Node, q.CSR, ServerHosts(n.cfg, q.URL), time.Now())
+	if err != nil {
+		return peer.JoinReply{}, err
+	}
+	_, err = n.store.Do(ctx, once(n.actor(), &desk.AdmitNode{
+		Token: hashOf(q.Secret), Node: q.Node, Address: q.Address, URL: q.URL, Key: print, Level: q.Level,
+	}))
+	if err != nil {
+		return peer.JoinReply{}, refusedNode(err, q)
+	}
+	r := peer.JoinReply{CA: ca, Cert: cert, Server: server, DeskKey: n.keys.key, Members: map[string]string{q.Node: q.Address}}
+	members, err := n.store.Members.List(ctx)
+	for _, m := range members {
+		r.Members[m.ID] = m.Address
+	}
+	if err != nil {
 		return r, err
 	}
+	cfg, err := n.fileWithSites()
+	r.Shared = sharedConfig(cfg)
+	return r, err
 }
 
 // refusedNode returns the error for a machine that may not join.
@@ -199,8 +196,8 @@ func ServerHosts(cfg config.Config, own string) []string {
 	d := cfg.Desk.Domain
 	out := []string{d, cfg.ChatDomain(), "rooms." + d, cfg.HTTP.StaffHost, cfg.HTTP.FilesHost}
 	for _, s := range []string{cfg.HTTP.PublicURL, own} {
-		if u, err := url.Parse(s); err == nil && u.Hostname() != "" {
-			out = append(out, u.Hostname())
+		if host := hostOf(s); host != "" {
+			out = append(out, host)
 		}
 	}
 	slices.Sort(out)

@@ -18,15 +18,12 @@ import (
 // LeaveArgs are the arguments of "leave".
 type LeaveArgs struct{ Node string } // "" = the node that is asked
 
-// startSharing copies the node's files to the others, which has to happen before it leaves. There may be many.
-func (n *Node) startSharing(context.Context, struct{}) (JobState, error) {
-	return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
-		if err := n.store.Members.CanLeave(ctx, n.cfg.Cluster.ID); err != nil {
-			return nil, nil, err
-		}
-		done, err := n.store.Files.ShareAll(ctx, report)
-		return done, nil, err
-	})
+// shareFiles copies the node's files to the others, which has to happen before it leaves. There may be many.
+func (n *Node) shareFiles(ctx context.Context, _ struct{}, report progress) ([]string, error) {
+	if err := n.store.Members.CanLeave(ctx, n.cfg.Cluster.ID); err != nil {
+		return nil, err
+	}
+	return n.store.Files.ShareAll(ctx, report)
 }
 
 // Leave removes a node from the desk, through the node that runs on dir.

@@ -203,12 +203,15 @@ func mailView(m *mail.Message, files []mail.Attachment, in int, picture func(fil
 const maxNames = 30
 
 func mailNames(all []mail.Address) string {
+	if len(all) > maxNames {
+		return addressList(all[:maxNames]) + ", …"
+	}
+	return addressList(all)
+}
+
+func addressList(all []mail.Address) string {
 	var names []string
-	for i, a := range all {
-		if i == maxNames {
-			names = append(names, "…")
-			break
-		}
+	for _, a := range all {
 		names = append(names, a.String())
 	}
 	return strings.Join(names, ", ")

@@ -46,31 +46,28 @@ func factWords(f desk.MailFact) string {
 	return [...]string{desk.MailFactUnknown: "", desk.MailFactYes: "yes", desk.MailFactNo: "no"}[f]
 }
 
-func (n *Node) listMail(ctx context.Context, _ struct{}) ([]MailResult, error) {
+func (n *Node) listMail(r desk.Reader, _ struct{}) ([]MailResult, error) {
 	out := []MailResult{}
-	err := n.store.View(ctx, adminActor(), func(r desk.Reader) error {
-		all, err := n.mail.Accounts(r)
-		if err != nil {
-			return err
+	all, err := n.mail.Accounts(r)
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range all {
+		v, err := r.MailAccountStatus(a.ID)
+		f, errF := r.MailFindings(a.ID)
+		if err = errors.Join(err, errF); err != nil {
+			return nil, err
 		}
-		for _, a := range all {
-			v, err := r.MailAccountStatus(a.ID)
-			f, errF := r.MailFindings(a.ID)
-			if err = errors.Join(err, errF); err != nil {
-				return err
-			}
-			x := MailResult{
-				ID: a.ID, Address: cmp.Or(a.Address, a.Server), Provider: a.Provider, Departments: a.Departments, Problem: v.Problem, Lasting: v.Lasting, Testing: n.mail.Testing(a.ID),
-				Out: f.Sent, Back: f.Arrived, Why: f.Why, Plus: factWords(f.Plus), Copies: factWords(f.Copies), Advice: f.Advice,
-			}
-			if f.At != 0 {
-				x.Tested = f.At.Std()
-			}
-			out = append(out, x)
+		x := MailResult{
+			ID: a.ID, Address: cmp.Or(a.Address, a.Server), Provider: a.Provider, Departments: a.Departments, Problem: v.Problem, Lasting: v.Lasting, Testing: n.mail.Testing(a.ID),
+			Out: f.Sent, Back: f.Arrived, Why: f.Why, Plus: factWords(f.Plus), Copies: factWords(f.Copies), Advice: f.Advice,
 		}
-		return nil
-	})
-	return out, err
+		if f.At != 0 {
+			x.Tested = f.At.Std()
+		}
+		out = append(out, x)
+	}
+	return out, nil
 }
 
 func (n *Node) addMail(ctx context.Context, a MailArgs) (MailResult, error) {
@@ -84,20 +81,17 @@ func (n *Node) addMail(ctx context.Context, a MailArgs) (MailResult, error) {
 	return MailResult{ID: x.ID, Address: x.Address}, nil
 }
 
-// MailName names an account.
-type MailName struct{ ID string }
-
-func (n *Node) removeMail(ctx context.Context, a MailName) (any, error) {
+func (n *Node) removeMail(ctx context.Context, a ByID) (any, error) {
 	return nil, n.manager().RemoveMailAccount(ctx, a.ID)
 }
 
-func (n *Node) testMail(ctx context.Context, a MailName) (any, error) {
+func (n *Node) testMail(ctx context.Context, a ByID) (any, error) {
 	return nil, manage.ExplainMail(n.mail.TestAccount(ctx, adminActor(), a.ID))
 }
 
 // beginMailSignIn returns a code. A provider without codes has only a page to sign in on, which leads to an address that people copy from
 // their browser.
-func (n *Node) beginMailSignIn(ctx context.Context, a MailName) (desk.MailCode, error) {
+func (n *Node) beginMailSignIn(ctx context.Context, a ByID) (desk.MailCode, error) {
 	d, err := n.mail.BeginDevice(ctx, adminActor(), a.ID)
 	if errors.Is(err, oauth.ErrNoDevice) {
 		d = desk.MailCode{}
@@ -147,7 +141,7 @@ type MailboxResult struct {
 	Newest  []string // subjects, the newest one first
 }
 
-func (n *Node) viewMailbox(ctx context.Context, a MailName) (MailboxResult, error) {
+func (n *Node) viewMailbox(ctx context.Context, a ByID) (MailboxResult, error) {
 	v, err := n.mail.ViewMailbox(ctx, adminActor(), a.ID)
 	x := MailboxResult{Address: v.Address, Version: v.Version}
 	for _, m := range v.Newest {

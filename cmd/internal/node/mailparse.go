@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"strings"
 
 	"refdesk/bridge/mail"
 )
@@ -38,7 +37,7 @@ func ParseMail(r io.Reader, w io.Writer) error {
 	m := mail.Parse(context.Background(), r)
 	v := mail.Classify(m, mail.Own{})
 	out := parsedMail{
-		From: fromText(m), Subject: m.Subject, MessageID: m.MessageID, References: append([]string{}, m.References...),
+		From: addressList(m.From), Subject: m.Subject, MessageID: m.MessageID, References: append([]string{}, m.References...),
 		Text: m.Text, ReplyText: m.Reply(mail.TrimOptions{}).Text,
 		AutoReply: v.AutoReply(), Bounce: v.Undelivered(), Attachments: []attachmentMail{},
 	}
@@ -54,12 +53,4 @@ func ParseMail(r io.Reader, w io.Writer) error {
 		return fmt.Errorf("write the parsed mail: %w", err)
 	}
 	return nil
-}
-
-func fromText(m *mail.Message) string {
-	all := make([]string, 0, len(m.From))
-	for _, a := range m.From {
-		all = append(all, a.String())
-	}
-	return strings.Join(all, ", ")
 }

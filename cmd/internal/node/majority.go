@@ -13,17 +13,7 @@ import (
 
 // describe says how many of the desk's nodes answer, and what that means.
 func describe(s cluster.Status, members []membership.Member, now time.Time) (quorum bool, words string) {
-	voters := 0
-	var silent []string
-	for _, m := range members {
-		if !m.Voter {
-			continue
-		}
-		voters++
-		if !m.Up {
-			silent = append(silent, m.ID+silentSince(m, now))
-		}
-	}
+	voters, silent := countVoters(members, now)
 	up, need := voters-len(silent), voters/2+1
 	quorum = up >= need && s.Leader != ""
 	switch {
@@ -49,18 +39,18 @@ func describe(s cluster.Status, members []membership.Member, now time.Time) (quo
 	return quorum, words
 }
 
-// majorityUp reports whether enough nodes answer to choose a leader, as far as it is known who they are.
-func majorityUp(members []membership.Member) bool {
-	voters, up := 0, 0
+// countVoters returns how many nodes vote, and names those of them that don't answer.
+func countVoters(members []membership.Member, now time.Time) (voters int, silent []string) {
 	for _, m := range members {
-		if m.Voter {
-			voters++
+		if !m.Voter {
+			continue
 		}
-		if m.Voter && m.Up {
-			up++
+		voters++
+		if !m.Up {
+			silent = append(silent, m.ID+silentSince(m, now))
 		}
 	}
-	return voters == 0 || up > voters/2
+	return voters, silent
 }
 
 // silentSince returns " (since 14:02)" for a node that was heard before, and otherwise "".

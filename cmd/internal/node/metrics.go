@@ -27,14 +27,10 @@ type deskMetrics struct{ n *Node }
 type gauge func(name string, value float64, help string, label ...string)
 
 // newMetrics returns the registry of a node's metrics.
-func newMetrics(n *Node) (*prometheus.Registry, error) {
+func newMetrics(n *Node) *prometheus.Registry {
 	r := prometheus.NewRegistry()
-	for _, c := range []prometheus.Collector{deskMetrics{n}, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{})} {
-		if err := r.Register(c); err != nil {
-			return nil, err
-		}
-	}
-	return r, nil
+	r.MustRegister(deskMetrics{n}, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	return r
 }
 
 // Describe implements prometheus.Collector. It announces nothing: each metric is described where it is collected.

@@ -195,8 +195,9 @@ func (n *Node) backUpNow(ctx context.Context, wanted config.Backup, last desk.Ba
 	if err != nil {
 		return // another node makes it, or there is no majority: it is tried again
 	}
+	job := newNightlyJob(wanted, n.cfg.Desk.Dir, "", last.Size, n.cfg.Cluster.Reserve, n.log, func(string, int64, int64) {})
 	end := processors.LongWork()
-	r, err := n.nightlyJob(wanted, last.Size).run(ctx)
+	r, err := job.run(ctx)
 	end()
 	if ctx.Err() != nil {
 		return // this node stops; it begins anew when it is back, or another one does

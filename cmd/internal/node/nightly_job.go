@@ -3,6 +3,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,32 +32,33 @@ type nightlyJob struct {
 	save   func(ctx context.Context, target string) (BackupResult, error)
 	verify func(ctx context.Context, target string) (VerifyResult, error)
 	log    *slog.Logger
+	made   BackupResult // once it is saved
 }
 
-// nightlyJob returns the backup job for a running node. Size is that of the backup before, 0 = unknown.
-func (n *Node) nightlyJob(wanted config.Backup, size uint64) nightlyJob {
-	data, quiet := n.cfg.Desk.Dir, func(string, int64, int64) {}
+// newNightlyJob returns the job for the node that runs on a data directory. Size is that of the backup before, 0 = unknown, and reserve is
+// how many MB of the disk stay free.
+func newNightlyJob(wanted config.Backup, data, keyFile string, size uint64, reserve int, log *slog.Logger, report Progress) nightlyJob {
+	keyFile = cmp.Or(keyFile, filepath.Join(data, KeyFile))
 	return nightlyJob{
-		Backup: wanted, log: n.log,
-		room: func() error { return checkBackupRoom(wanted.Dir, data, size, uint64(n.cfg.Cluster.Reserve)<<20) },
+		Backup: wanted, log: log,
+		room: func() error { return checkBackupRoom(wanted.Dir, data, size, uint64(reserve)<<20) },
 		save: func(ctx context.Context, target string) (BackupResult, error) {
-			return Backup(ctx, data, target, "", quiet)
+			return Backup(ctx, data, target, keyFile, report)
 		},
 		verify: func(ctx context.Context, target string) (VerifyResult, error) {
-			return VerifyBackup(ctx, target, filepath.Join(data, KeyFile), filepath.Join(data, cluster.SavingDir), quiet)
+			return VerifyBackup(ctx, target, keyFile, filepath.Join(data, cluster.SavingDir), report)
 		},
 	}
 }
 
 // run makes a backup, and reads it back. Only after that older ones are deleted.
-func (j nightlyJob) run(ctx context.Context) (r desk.ReportBackup, err error) {
+func (j *nightlyJob) run(ctx context.Context) (r desk.ReportBackup, err error) {
 	if err := j.room(); err != nil {
 		return r, err
 	}
 	began := time.Now()
 	target := filepath.Join(j.Dir, began.Format(nightlyName))
-	made, err := j.save(ctx, target)
-	if err != nil {
+	if j.made, err = j.save(ctx, target); err != nil {
 		return r, err
 	}
 	v, err := j.verify(ctx, target)
@@ -66,16 +68,16 @@ func (j nightlyJob) run(ctx context.Context) (r desk.ReportBackup, err error) {
 	if err != nil {
 		return r, errors.Join(err, backup.Remove(target))
 	}
-	r.Place, r.Size = target, uint64(made.Bytes)
+	r.Place, r.Size = target, uint64(j.made.Bytes)
 	if len(v.Objections) > 0 { // what is missing here an older one may have
 		r.Problem = wording.FirstWords(v.Objections[0], 800) + "; all older backups are kept, and refdesk verify says more"
 		return r, nil
 	}
-	gone, err := deleteOldBackups(j.Dir, made.Manifest.Desk, j.Keep)
+	gone, err := deleteOldBackups(j.Dir, j.made.Manifest.Desk, j.Keep)
 	if err != nil {
 		r.Problem = wording.FirstWords(err.Error(), 900)
 	}
-	j.log.Info("the desk is backed up", "dir", target, "bytes", made.Bytes, "took", time.Since(began).Round(time.Millisecond).String(), "deleted", gone)
+	j.log.Info("the desk is backed up", "dir", target, "bytes", j.made.Bytes, "took", time.Since(began).Round(time.Millisecond).String(), "deleted", gone)
 	return r, nil
 }
 

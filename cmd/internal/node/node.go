@@ -164,7 +164,7 @@ func (n *Node) join() error {
 		return err
 	}
 	cc.Live, cc.Calendars, cc.Hinted = n.live, n.calendars, n.receiveHint
-	cc.Joining, cc.Changed, cc.Asked, cc.Forget = n.admitter(n.keys.key), n.nodesChanged, n.answerStanza, n.forget
+	cc.Joining, cc.Changed, cc.Asked, cc.Forget = n.admit, n.nodesChanged, n.answerStanza, n.forget
 	cc.DeskKey, cc.Problem = n.keyByHash, n.toldProblems
 	store, err := cluster.Open(cc)
 	if err != nil {
@@ -215,11 +215,7 @@ func (n *Node) live() (sessions []string, chats []uint64) {
 
 // build creates the services. Nothing of them runs yet.
 func (n *Node) build() (err error) {
-	registry, err := newMetrics(n)
-	if err != nil {
-		return err
-	}
-	if n.web, err = web.New(n.webConfig(registry)); err != nil {
+	if n.web, err = web.New(n.webConfig()); err != nil {
 		return err
 	}
 	forms, links := derive(n.keys.key, "refdesk patrons' forms"), n.linkKeys()
@@ -398,7 +394,6 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 	behind.run("orders of certificates", n.orderCertificates)
 	behind.run("nightly backup", n.backUpNightly)
 	behind.run("address", n.watchAddress)
-	behind.run("node URLs", n.followNodeURLs)
 	behind.run("processors", processors.Adapt)
 	behind.run("memory", func(ctx context.Context) error { return returnMemory(ctx, n.releaseCaches) })
 	close(n.opened)

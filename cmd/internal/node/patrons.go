@@ -44,17 +44,15 @@ func (n *Node) clearPatrons(ctx context.Context, a PatronsArgs) (any, error) {
 }
 
 // removePatron removes a person until the next import.
-func (n *Node) removePatron(_ context.Context, a PatronsArgs) (JobState, error) {
-	return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
-		ctx, cancel := context.WithTimeout(ctx, shareTime)
-		defer cancel()
-		report("the nodes share what is left", 0, 0)
-		gone, err := n.directory.Remove(ctx, adminActor(), a.Name)
-		if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "directory"}) {
-			err = errors.New("an import got in first; try again")
-		}
-		return gone, nil, err
-	})
+func (n *Node) removePatron(ctx context.Context, a PatronsArgs, report progress) (int, error) {
+	ctx, cancel := context.WithTimeout(ctx, shareTime)
+	defer cancel()
+	report("the nodes share what is left", 0, 0)
+	gone, err := n.directory.Remove(ctx, adminActor(), a.Name)
+	if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "directory"}) {
+		err = errors.New("an import got in first; try again")
+	}
+	return gone, err
 }
 
 func (n *Node) listPatrons(ctx context.Context, a PatronsArgs) (PatronsResult, error) {

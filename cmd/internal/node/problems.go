@@ -92,7 +92,9 @@ const electionTime = 10 * time.Second
 // could have heard the others. A desk that has just lost its leader chooses another one by itself.
 func nodeProblems(s cluster.Status, members []membership.Member, reserve uint64, started, now time.Time) (out []problem) {
 	quorum, words := describe(s, members, now)
-	if !quorum && (!majorityUp(members) || now.Sub(s.Contacted) >= electionTime) {
+	voters, away := countVoters(members, now)
+	tooFew := voters > 0 && voters-len(away) <= voters/2 // to choose a leader
+	if !quorum && (tooFew || now.Sub(s.Contacted) >= electionTime) {
 		out = append(out, problem{text: words})
 	}
 	for _, m := range members {

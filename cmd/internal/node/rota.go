@@ -63,22 +63,19 @@ func (n *Node) setRota(ctx context.Context, a RotaSetArgs) (any, error) {
 }
 
 // tryRota previews a rota without changing anything.
-func (n *Node) tryRota(ctx context.Context, a RotaSetArgs) (out rota.Outlook, err error) {
+func tryRota(r desk.Reader, a RotaSetArgs) (out rota.Outlook, err error) {
 	x, err := rotaCommand(a)
 	if err != nil {
 		return out, err
 	}
-	err = n.store.View(ctx, adminActor(), func(r desk.Reader) error {
-		d, err := r.Department(x.Department)
-		if err == nil {
-			err = r.Try(x, desk.At(time.Now()))
-		}
-		if err == nil {
-			out, err = rota.Look(r, *d, x.Shifts, time.Now())
-		}
-		return err
-	})
-	return out, err
+	d, err := r.Department(x.Department)
+	if err != nil {
+		return out, err
+	}
+	if err := r.Try(x, desk.At(time.Now())); err != nil {
+		return out, err
+	}
+	return rota.Look(r, *d, x.Shifts, time.Now())
 }
 
 func rotaCommand(a RotaSetArgs) (*desk.SetRota, error) {

@@ -16,7 +16,6 @@ import (
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/store"
-	"refdesk/cmd/internal/ctl"
 )
 
 // VerifyArgs are the arguments of "verify".
@@ -71,25 +70,16 @@ func (r *VerifyResult) prove(p *desk.VerifyReport) {
 	}
 }
 
-// startVerify starts to check the node's history, and asks the others for their digests.
-func (n *Node) startVerify(_ context.Context, a VerifyArgs) (JobState, error) {
-	if a.Erased != "" && len(strings.TrimSpace(a.Erased)) < 3 {
-		return JobState{}, &ctl.Error{Code: "invalid", Text: "a word of fewer than three letters appears everywhere; give a longer one"}
+// verify checks the node's history, and asks the others for their digests.
+func (n *Node) verify(ctx context.Context, a VerifyArgs, report progress) (*VerifyResult, error) {
+	r := &VerifyResult{Of: n.cfg.Cluster.ID, Objections: []string{}}
+	if a.Erased != "" {
+		return r, n.findWord(ctx, a.Erased, r, report)
 	}
-	return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
-		r := &VerifyResult{Of: n.cfg.Cluster.ID, Objections: []string{}}
-		if a.Erased != "" {
-			return r, nil, n.findWord(ctx, a.Erased, r, report)
-		}
-		return r, nil, n.verify(ctx, r, report)
-	})
-}
-
-func (n *Node) verify(ctx context.Context, r *VerifyResult, report progress) error {
 	report("ask the nodes for their digests", 0, 0)
 	said, err := n.store.Consensus.CompareDigests(ctx)
 	if err != nil {
-		return err
+		return r, err
 	}
 	for _, w := range said {
 		r.Nodes = append(r.Nodes, NodeDigest{ID: w.ID, Applied: w.Applied, Digest: hex.EncodeToString(w.Digest)})
@@ -103,17 +93,20 @@ func (n *Node) verify(ctx context.Context, r *VerifyResult, report progress) err
 	report("look through the records", 0, 0)
 	p, err := n.store.Verify(ctx)
 	if err != nil {
-		return err
+		return r, err
 	}
 	r.prove(p)
 	files, objections, err := n.store.ReadFiles(ctx, func(done, total int) { report("read the files", done, total) })
 	r.Files = files
 	r.Objections = append(r.Objections, objections...)
-	return err
+	return r, err
 }
 
 // findWord lists the places where a word is found.
 func (n *Node) findWord(ctx context.Context, word string, r *VerifyResult, report progress) error {
+	if len(strings.TrimSpace(word)) < 3 {
+		return errors.New("a word of fewer than three letters appears everywhere; give a longer one")
+	}
 	r.Erased = true
 	report("look through the disk", 0, 0)
 	places, err := n.store.Holds(ctx, word)

@@ -38,11 +38,12 @@ func (w *majorityWatch) note(now time.Time, quorum bool) (news bool, away time.D
 	return news, away
 }
 
-// watchNodes checks each second what concerns all nodes. It lets the desk's websites show the chat button. It logs when the desk loses its
-// majority and when it regains it; of the nodes that are left, the first one by id raises the alarm for that.
+// watchNodes checks each second what concerns all nodes. It keeps the web pages' addresses up to date, and the websites that may show the chat
+// button. It logs when the desk loses its majority and when it regains it; of the nodes that are left, the first one by id raises the alarm for that.
 func (n *Node) watchNodes(ctx context.Context) error {
 	var majority majorityWatch
 	for lifetime.Sleep(ctx, nodesEvery) {
+		n.updateNodeURLs()
 		n.updateSites()
 		n.shareLink()
 		s, err := n.store.Status(ctx)

@@ -61,15 +61,12 @@ func (n *Node) addWebhook(ctx context.Context, x desk.NewWebhook) (WebhookResult
 	return r, err
 }
 
-// WebhookName names a webhook.
-type WebhookName struct{ ID string }
-
-func (n *Node) testWebhook(ctx context.Context, a WebhookName) (WebhookResult, error) {
+func (n *Node) testWebhook(ctx context.Context, a ByID) (WebhookResult, error) {
 	s, err := n.mail.TryWebhook(ctx, adminActor(), a.ID)
 	return WebhookResult{ID: a.ID, Taken: s.Taken, Answer: s.Answer}, err
 }
 
-func (n *Node) removeWebhook(ctx context.Context, a WebhookName) (any, error) {
+func (n *Node) removeWebhook(ctx context.Context, a ByID) (any, error) {
 	return nil, n.manager().RemoveWebhook(ctx, a.ID)
 }
 
