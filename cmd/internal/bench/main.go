@@ -8,16 +8,9 @@
 package main
 
 import (
-	"crypto/ecdsa"
-	"crypto/elliptic"
-	"crypto/rand"
-	"crypto/x509"
-	"crypto/x509/pkix"
-	"encoding/pem"
 	"errors"
 	"flag"
 	"fmt"
-	"math/big"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -25,6 +18,7 @@ import (
 	"time"
 
 	"refdesk/cmd/internal/earlier"
+	"refdesk/cmd/internal/node"
 )
 
 func main() {
@@ -165,24 +159,11 @@ func servers(dir, bin, only string) ([]server, error) {
 
 // certificate creates a certificate for the peers, of the same kind as the demo's for refdesk.
 func certificate(dir string) (cert, key, both string, err error) {
-	k, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	authority, err := node.NewAuthority("bench", time.Now())
 	if err != nil {
 		return "", "", "", err
 	}
-	tmpl := &x509.Certificate{
-		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: peerDomain}, DNSNames: []string{peerDomain},
-		NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(24 * time.Hour),
-	}
-	der, err := x509.CreateCertificate(rand.Reader, tmpl, tmpl, &k.PublicKey, k)
-	if err != nil {
-		return "", "", "", err
-	}
-	keyDER, err := x509.MarshalPKCS8PrivateKey(k)
-	if err != nil {
-		return "", "", "", err
-	}
-	c := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
-	p := pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: keyDER})
+	p, err := authority.Server([]string{peerDomain}, time.Now())
 	cert, key, both = filepath.Join(dir, "cert.pem"), filepath.Join(dir, "key.pem"), filepath.Join(dir, "both.pem")
-	return cert, key, both, errors.Join(os.WriteFile(cert, c, 0o600), os.WriteFile(key, p, 0o600), os.WriteFile(both, append(c, p...), 0o600))
+	return cert, key, both, errors.Join(err, os.WriteFile(cert, p.Cert, 0o600), os.WriteFile(key, p.Key, 0o600), os.WriteFile(both, append(p.Cert, p.Key...), 0o600))
 }

@@ -3,34 +3,30 @@
 package main
 
 import (
-	"bufio"
 	"bytes"
+	"context"
 	"crypto/rand"
 	"encoding/base64"
-	"encoding/binary"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
-	"net/url"
+	"net/http/httptrace"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
+
+	"github.com/coder/websocket"
 )
 
-// patron is a patron with a chat, on a WebSocket (RFC 6455) of refdesk's API.
+// patron is a patron with a chat, on a socket of refdesk's API.
 type patron struct {
-	asker
+	socket
 	base        string // URL of their node
 	token, chat string
 	m           *meter
-	conn        net.Conn
-	rd          *bufio.Reader
-	ended       chan struct{}
-	mu          sync.Mutex
+	conn        net.Conn // below the socket
 }
 
 // openChat asks the first question over HTTP.
@@ -67,122 +63,19 @@ func answer(res *http.Response, err error) (status int, body []byte, _ error) {
 	return res.StatusCode, body, err
 }
 
-// connect opens the socket and waits for ready.
+// connect opens the chat's socket.
 func (p *patron) connect() error {
-	u, err := url.Parse(p.base)
-	if err != nil {
-		return err
-	}
-	conn, err := net.DialTimeout("tcp", u.Host, patience)
-	if err != nil {
-		return err
-	}
-	_ = conn.SetDeadline(time.Now().Add(patience))
-	p.conn, p.rd, p.ended = conn, bufio.NewReaderSize(conn, 1024), make(chan struct{})
-	if err := p.handshake(u.Host); err != nil {
-		conn.Close()
-		return err
-	}
-	_ = conn.SetDeadline(time.Time{})
-	p.hear(nil)
-	go p.serve()
-	return nil
+	ctx := httptrace.WithClientTrace(context.Background(), &httptrace.ClientTrace{GotConn: func(c httptrace.GotConnInfo) { p.conn = c.Conn }})
+	options := &websocket.DialOptions{Subprotocols: []string{"refdesk.v1"}}
+	return p.open(ctx, p.base+"/api/v1/chats/"+p.chat+"/socket", options, `{"type":"auth","token":"`+p.token+`"}`, func(frame []byte) {
+		if bytes.Contains(frame, []byte(`"type":"ack"`)) {
+			p.m.ack(numberOf(frame))
+		}
+	})
 }
 
 // comeBack reconnects, if need be again and again, as the widget does.
 func (p *patron) comeBack() error { return insist(100*time.Millisecond, p.connect) }
-
-func (p *patron) handshake(host string) error {
-	_, err := fmt.Fprintf(p.conn, "GET /api/v1/chats/%s/socket HTTP/1.1\r\nHost: %s\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"+
-		"Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Protocol: refdesk.v1\r\n\r\n", p.chat, host)
-	if err != nil {
-		return err
-	}
-	res, err := http.ReadResponse(p.rd, nil)
-	if err != nil {
-		return err
-	}
-	if res.StatusCode != http.StatusSwitchingProtocols {
-		return errors.New(res.Status)
-	}
-	if err := p.write(`{"type":"auth","token":"` + p.token + `"}`); err != nil {
-		return err
-	}
-	for {
-		frame, err := p.read()
-		if err != nil {
-			return err
-		}
-		switch {
-		case bytes.Contains(frame, []byte(`"type":"ready"`)):
-			return nil
-		case bytes.Contains(frame, []byte(`"type":"error"`)):
-			return errors.New(string(frame))
-		}
-	}
-}
-
-// write sends one text frame. The mask is zero: it protects proxies, and there is none.
-func (p *patron) write(text string) error {
-	frame := []byte{0x81}
-	if n := len(text); n < 126 {
-		frame = append(frame, 0x80|byte(n))
-	} else {
-		frame = binary.BigEndian.AppendUint16(append(frame, 0x80|126), uint16(n))
-	}
-	frame = append(append(frame, 0, 0, 0, 0), text...)
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	_, err := p.conn.Write(frame)
-	return err
-}
-
-// read returns the content of the next frame; servers don't mask.
-func (p *patron) read() ([]byte, error) {
-	var head [10]byte
-	if _, err := io.ReadFull(p.rd, head[:2]); err != nil {
-		return nil, err
-	}
-	n := uint64(head[1] & 0x7f)
-	switch n {
-	case 126:
-		if _, err := io.ReadFull(p.rd, head[2:4]); err != nil {
-			return nil, err
-		}
-		n = uint64(binary.BigEndian.Uint16(head[2:]))
-	case 127:
-		if _, err := io.ReadFull(p.rd, head[2:10]); err != nil {
-			return nil, err
-		}
-		n = binary.BigEndian.Uint64(head[2:])
-	}
-	if n > maxElement {
-		return nil, errHuge
-	}
-	data := make([]byte, n)
-	_, err := io.ReadFull(p.rd, data)
-	if err == nil && head[0]&0x0f == 8 {
-		err = errEnd
-	}
-	return data, err
-}
-
-func (p *patron) serve() {
-	defer close(p.ended)
-	for {
-		frame, err := p.read()
-		if err != nil {
-			p.conn.Close()
-			return
-		}
-		p.hear(frame)
-		if bytes.Contains(frame, []byte(`"type":"ack"`)) {
-			if n := numberOf(frame); n > 0 {
-				p.m.ack(n)
-			}
-		}
-	}
-}
 
 // say sends line n.
 func (p *patron) say(n int) error {

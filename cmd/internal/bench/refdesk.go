@@ -38,7 +38,7 @@ type desk struct {
 	who     []*account
 	patrons []*patron // those of the first side come first
 	staff   []*client
-	pages   []*page
+	pages   []*socket
 }
 
 func newDesk(dir, bin, title string, nodes int) *desk {
@@ -168,10 +168,11 @@ func (d *desk) start() error {
 	return d.launch()
 }
 
-func (d *desk) stop() {
+// hangUp closes the connections of everybody who has come.
+func (d *desk) hangUp() {
 	for _, p := range d.patrons {
-		if p != nil && p.conn != nil { // of those who didn't all come
-			p.conn.Close()
+		if p != nil {
+			p.leave()
 		}
 	}
 	for _, c := range d.staff {
@@ -181,6 +182,10 @@ func (d *desk) stop() {
 		p.leave()
 	}
 	d.patrons, d.staff, d.pages = nil, nil, nil
+}
+
+func (d *desk) stop() {
+	d.hangUp()
 	for _, c := range d.own {
 		c.end()
 	}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
-	"sync/atomic"
 	"time"
 
 	"refdesk/cmd/internal/demo"
@@ -63,7 +62,7 @@ func (d *desk) shift(sc scale) (figures, error) {
 			return nil, err
 		}
 	}
-	pages := make([]*page, sc.open)
+	pages := make([]*socket, sc.open)
 	err = each(sc.open, 4, func(i int) (err error) {
 		if err := late(); err != nil {
 			return err
@@ -71,11 +70,7 @@ func (d *desk) shift(sc scale) (figures, error) {
 		pages[i], err = openPage(d.at(i), d.demo.Operators[3+sc.open+i])
 		return err
 	})
-	for _, p := range pages {
-		if p != nil {
-			d.pages = append(d.pages, p)
-		}
-	}
+	d.pages = pages
 	if err != nil {
 		return nil, fmt.Errorf("open a staff page: %w", err)
 	}
@@ -95,13 +90,7 @@ func (d *desk) shift(sc scale) (figures, error) {
 	for _, c := range staff {
 		c.close()
 	}
-	for _, p := range patrons {
-		p.conn.Close()
-	}
-	for _, p := range pages {
-		p.leave()
-	}
-	d.staff, d.patrons, d.pages = nil, nil, nil
+	d.hangUp()
 	time.Sleep(sc.vacant)
 	after, left, err := d.holds()
 	f["left memory"], f["left goroutines"] = ratio(after, memory), ratio(left, goroutines)
@@ -110,34 +99,8 @@ func (d *desk) shift(sc scale) (figures, error) {
 
 func ratio(after, before int) float64 { return float64(after) / float64(before) }
 
-// asker knows when a page has to ask its node.
-type asker struct {
-	heard, said atomic.Int64 // when a frame came, and when one that wasn't only an answer; Unix ms
-}
-
-func (a *asker) hear(frame []byte) {
-	now := time.Now().UnixMilli()
-	a.heard.Store(now)
-	if !bytes.Contains(frame, []byte(`"type":"pong"`)) {
-		a.said.Store(now)
-	}
-}
-
-// due reports whether the page has to ask. It then counts as having been answered.
-func (a *asker) due(quiet, calm time.Duration) bool {
-	now := time.Now().UnixMilli()
-	if now-a.said.Load() > calmAfter.Milliseconds() {
-		quiet = calm
-	}
-	if now-a.heard.Load() < quiet.Milliseconds() {
-		return false
-	}
-	a.heard.Store(now)
-	return true
-}
-
 // keepAsking has the pages ask their nodes, as long as rest isn't called.
-func keepAsking(patrons []*patron, pages []*page) (rest func()) {
+func keepAsking(patrons []*patron, pages []*socket) (rest func()) {
 	stop, done := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(done)
@@ -150,14 +113,10 @@ func keepAsking(patrons []*patron, pages []*page) (rest func()) {
 			case <-tick.C:
 			}
 			for _, p := range patrons {
-				if p.due(patronQuiet, patronCalm) {
-					_ = p.write(`{"type":"ping"}`)
-				}
+				p.pingIfDue(patronQuiet, patronCalm)
 			}
 			for _, p := range pages {
-				if p.due(staffQuiet, staffQuiet) {
-					p.ping()
-				}
+				p.pingIfDue(staffQuiet, staffQuiet)
 			}
 		}
 	}()
