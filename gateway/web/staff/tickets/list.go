@@ -187,7 +187,7 @@ func (p *Pages) inList(all []waitingTicket, l ticketList, me string) (out []wait
 	return out
 }
 
-// ticketFilter is a group of buttons that narrow a list down.
+// ticketFilter is a group of buttons that narrow a list or a search down.
 type ticketFilter struct {
 	Name   string
 	Values []filterValue

@@ -3,8 +3,10 @@
 package tickets
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -28,7 +30,7 @@ type searchData struct {
 	Found    desk.Findings
 	FAQs     []faqView
 	Hits     []hitView
-	Facets   []facet
+	Facets   []ticketFilter
 	Examples []string
 	Next     string
 	Again    string // the first page
@@ -62,20 +64,6 @@ type piece struct {
 	Mark bool
 }
 
-// facet is one of the filters beside the results.
-type facet struct {
-	Name   string
-	Values []facetValue
-}
-
-// facetValue is one of a filter's values.
-type facetValue struct {
-	Name string
-	Docs uint64
-	Link string
-	On   bool // the query has it
-}
-
 // SearchPage is GET /search?q=…&sort=date&after=….
 func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	q := r.URL.Query()
@@ -100,10 +88,7 @@ func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.
 // cleanQuery keeps what may be shown again in a box and given to the search.
 func cleanQuery(s string) string {
 	s = strings.ToValidUTF8(s, "")
-	for len(s) > maxQuery {
-		_, n := utf8.DecodeLastRuneInString(s)
-		s = s[:len(s)-n]
-	}
+	s = strings.ToValidUTF8(s[:min(len(s), maxQuery)], "") // the cut may split a letter
 	return strings.TrimSpace(strings.Map(func(c rune) rune {
 		if c < ' ' || c == 0x7f {
 			return ' '
@@ -123,35 +108,23 @@ func (p *Pages) find(r *http.Request, who *session.Identity, s *searchData, afte
 	if err != nil {
 		return err
 	}
-	var departments []desk.DepartmentView
-	staff := map[string]string{}
-	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		departments = rd.DepartmentNames()
-		for _, c := range s.counts("staff") {
-			if member, err := rd.StaffMember(c.Value); err == nil {
-				staff[c.Value] = member.Name
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	names := session.DepartmentNames(departments)
 	for _, q := range s.Found.FAQs {
 		s.FAQs = append(s.FAQs, faqView{q.Slug, pieces(q.Question), pieces(q.Answer)})
 	}
-	for _, h := range s.Found.Hits {
-		s.Hits = append(s.Hits, p.hit(h, names))
-	}
-	s.Facets = s.facets(names, staff)
 	if s.Found.Next != "" {
 		s.Next = s.link(s.Query, s.Found.Next)
 	}
 	if after != "" {
 		s.Again = s.link(s.Query, "")
 	}
-	return nil
+	return p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
+		departments := session.DepartmentNames(rd.DepartmentNames())
+		for _, h := range s.Found.Hits {
+			s.Hits = append(s.Hits, p.hit(h, departments))
+		}
+		s.Facets = s.facets(departments, rd.StaffNames())
+		return nil
+	})
 }
 
 func (p *Pages) hit(h desk.FindHit, names func(string) string) hitView {
@@ -226,29 +199,19 @@ func (s searchData) Try(query string) string {
 	return s.link(query, "")
 }
 
-// facetValues is how many values of each filter stand beside the results.
-const facetValues = 12
-
-// counts returns the values of a filter that are shown.
-func (s *searchData) counts(key string) []desk.FacetCount {
-	all := s.Found.Facets[key]
-	return all[:min(len(all), facetValues)]
-}
-
 // facets are the filters beside the results, each a link that adds it to the query or takes it off.
-func (s *searchData) facets(names func(string) string, staff map[string]string) []facet {
-	var out []facet
+func (s *searchData) facets(departments, staff func(string) string) (out []ticketFilter) {
 	for _, f := range []struct{ key, name string }{
 		{"dept", "Department"}, {"tag", "Tag"}, {"staff", "Colleague"}, {"is", "State"}, {"has", "With"},
 	} {
-		x := facet{Name: f.name}
-		for _, c := range s.counts(f.key) {
-			v := facetValue{Name: c.Value, Docs: c.Docs}
-			switch name := staff[c.Value]; {
-			case f.key == "dept":
-				v.Name = names(c.Value)
-			case f.key == "staff" && name != "":
-				v.Name = name
+		x, all := ticketFilter{Name: f.name}, s.Found.Facets[f.key]
+		for _, c := range all[:min(len(all), maxFilterValues)] {
+			v := filterValue{Name: c.Value, Count: strconv.FormatUint(c.Docs, 10)}
+			switch f.key {
+			case "dept":
+				v.Name = departments(c.Value)
+			case "staff":
+				v.Name = cmp.Or(staff(c.Value), c.Value)
 			}
 			clause := f.key + ":" + c.Value
 			if strings.ContainsRune(c.Value, ' ') {
