@@ -100,6 +100,7 @@ func upgradedLibrary(t testing.TB, store *desktest.Store, edit ...func(*session.
 	deps := Deps{Frame: l.frame, Store: l.store, Accounts: accounts}
 	deps.Tickets.Replier, deps.Admin.Mailer = (*postbox)(l), (*postbox)(l)
 	deps.Admin.Connect = admin.Connect{Domain: "desk.example", Bot: "desk@chat.desk.example", Host: "xmpp.desk.example", Port: 5222, TLS: 5223}
+	deps.Admin.Webhooks = &hooks{l: &l}
 	kept := new(desktest.Blobs)
 	deps.Admin.Patrons, deps.Admin.Files = directory.New("n0", l.store, kept), kept
 	for _, f := range edit {

@@ -35,9 +35,9 @@ type Deps struct {
 	Accounts  MailAccounts // may be nil
 	Patrons   Patrons
 	Files     desk.Blobs
-	Uploads   *files.Service  // may be nil
-	Push      Push            // may be nil
-	Webhooks  manage.Webhooks // may be nil
+	Uploads   *files.Service // may be nil
+	Push      Push           // may be nil
+	Webhooks  manage.Webhooks
 }
 
 // Pages serves the administration pages, and those of a person's own account.

@@ -113,9 +113,6 @@ func (p *Pages) AddWebhook(w http.ResponseWriter, r *http.Request, who *session.
 	for _, t := range r.PostForm["type"] {
 		x.Types = append(x.Types, desk.WebhookType(t))
 	}
-	if p.deps.Webhooks == nil {
-		return session.PageNotFound()
-	}
 	id, secret, err := p.manage(r, who).AddWebhook(r.Context(), p.deps.Webhooks, x)
 	switch {
 	case err != nil:
@@ -128,9 +125,6 @@ func (p *Pages) AddWebhook(w http.ResponseWriter, r *http.Request, who *session.
 
 // TestWebhook handles POST /webhooks/{id}/test.
 func (p *Pages) TestWebhook(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	if p.deps.Webhooks == nil {
-		return session.PageNotFound()
-	}
 	id := r.PathValue("id")
 	is, err := p.deps.Webhooks.TryWebhook(r.Context(), who.Actor, id)
 	switch {
