@@ -53,9 +53,6 @@ func (s *state) closeCounts() int {
 
 // AuditCountsDue reports whether a period is over and has no entry yet.
 func (r Reader) AuditCountsDue(now Time) bool {
-	if !r.may(RunNode) {
-		return false
-	}
-	first := scanFirst[AuditCount](r.src, Range{})
-	return first != nil && first.due() <= now
+	first := scanFor[AuditCount](r, RunNode, Range{Limit: 1})
+	return len(first) > 0 && first[0].due() <= now
 }

@@ -107,19 +107,13 @@ func (x *UnlockCertificate) apply(s *state) (Reply, error) {
 
 // CertificateItem returns the item with a name, or NotFound. Nodes only.
 func (r Reader) CertificateItem(name string) (*CertificateItem, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
-	}
-	return one[CertificateItem](r, (&CertificateItem{Name: name}).key(), "item")
+	return oneFor[CertificateItem](r, RunNode, (&CertificateItem{Name: name}).key(), "item")
 }
 
 // CertificateItems returns all items below a path, sorted by name. Nodes only.
 func (r Reader) CertificateItems(path string) []*CertificateItem {
-	if !r.may(RunNode) {
-		return nil
-	}
 	if path != "" {
 		path = strings.TrimSuffix(path, "/") + "/"
 	}
-	return scan[CertificateItem](r.src, Range{Prefix: path})
+	return scanFor[CertificateItem](r, RunNode, Range{Prefix: path})
 }

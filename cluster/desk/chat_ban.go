@@ -172,11 +172,8 @@ func (b *Ban) isLedBy(src Source, who Subject) bool {
 
 // Banned reports whether a ban of one of some marks counts for a department at now. Nodes only.
 func (r Reader) Banned(marks []string, department string, now Time) bool {
-	if !r.may(RunNode) {
-		return false
-	}
 	for _, mark := range marks {
-		for _, b := range scan[Ban](r.src, Range{Prefix: string(banKey(mark))}) {
+		for _, b := range scanFor[Ban](r, RunNode, Range{Prefix: string(banKey(mark))}) {
 			o := banObject(r.src, b.Department)
 			if now < b.Until && (b.Department == "" || slices.Contains(o.Departments, department)) {
 				return true

@@ -141,8 +141,5 @@ func (r Reader) KeyChange() *KeyChange {
 
 // DeskKey returns the DeskKey with a hash, or NotFound for the key that the desk started with. Nodes only.
 func (r Reader) DeskKey(hash string) (*DeskKey, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
-	}
-	return one[DeskKey](r, key("").word(hash), "key")
+	return oneFor[DeskKey](r, RunNode, key("").word(hash), "key")
 }

@@ -75,6 +75,22 @@ func one[T any, P pointer[T]](r Reader, k key, field string) (P, error) {
 	return x, nil
 }
 
+// oneFor is one for those who may do an action.
+func oneFor[T any, P pointer[T]](r Reader, a Action, k key, field string) (P, error) {
+	if err := r.can(a, Object{}); err != nil {
+		return nil, err
+	}
+	return one[T, P](r, k, field)
+}
+
+// scanFor reads a range for those who may do an action. For others the View is refused.
+func scanFor[T any, P pointer[T]](r Reader, a Action, in Range) []P {
+	if !r.may(a) {
+		return nil
+	}
+	return scan[T, P](r.src, in)
+}
+
 // Cursor returns the desk's epoch and the seq of the last event in this state.
 func (r Reader) Cursor() Cursor { return CurrentCursor(r.src) }
 
@@ -312,18 +328,12 @@ func (r Reader) PublicName(account string) string {
 
 // StaffMember returns a member of staff.
 func (r Reader) StaffMember(account string) (*Staff, error) {
-	if err := r.can(ReadDirectory, Object{}); err != nil {
-		return nil, err
-	}
-	return one[Staff](r, staffKey(account), "account")
+	return oneFor[Staff](r, ReadDirectory, staffKey(account), "account")
 }
 
 // StaffList lists all members of staff, sorted by account.
 func (r Reader) StaffList() []*Staff {
-	if !r.may(ReadDirectory) {
-		return nil
-	}
-	return scan[Staff](r.src, Range{})
+	return scanFor[Staff](r, ReadDirectory, Range{})
 }
 
 // StaffFilter selects members of staff. Zero fields match everything.
@@ -371,10 +381,7 @@ func (r Reader) StaffNames() func(account string) string {
 
 // StaffOf lists the staff of a department, sorted by account, at most limit.
 func (r Reader) StaffOf(department string, limit int) []*Staff {
-	if !r.may(ReadDirectory) {
-		return nil
-	}
-	return scan[Staff](r.src, Range{Index: byDepartment, Prefix: string(key("").word(department)), Limit: limit})
+	return scanFor[Staff](r, ReadDirectory, Range{Index: byDepartment, Prefix: string(key("").word(department)), Limit: limit})
 }
 
 // Availability returns whether a member of staff can be rung at now.
@@ -408,18 +415,12 @@ func (r Reader) Sessions(account string) []*Session {
 
 // Session returns a session, which is known until a day after its end.
 func (r Reader) Session(id string) (*Session, error) {
-	if err := r.can(ReadDirectory, Object{}); err != nil {
-		return nil, err
-	}
-	return one[Session](r, key("").word(id), "session")
+	return oneFor[Session](r, ReadDirectory, key("").word(id), "session")
 }
 
 // AllSessions lists the open sessions of all accounts, including lost ones, sorted by account.
 func (r Reader) AllSessions() []*Session {
-	if !r.may(ReadDirectory) {
-		return nil
-	}
-	return scan[Session](r.src, Range{Index: byAccount})
+	return scanFor[Session](r, ReadDirectory, Range{Index: byAccount})
 }
 
 // Devices lists an account's device passwords. Only for nodes and the account itself.
@@ -479,28 +480,19 @@ func (r Reader) Handled(smID string) (uint32, string, error) {
 
 // Nodes lists the desk's nodes, except removed ones.
 func (r Reader) Nodes() []*Node {
-	if !r.may(ReadDirectory) {
-		return nil
-	}
-	return slices.DeleteFunc(scan[Node](r.src, Range{}), func(n *Node) bool { return n.Gone })
+	return slices.DeleteFunc(scanFor[Node](r, ReadDirectory, Range{}), func(n *Node) bool { return n.Gone })
 }
 
 // RemovedNodes lists the nodes that were removed from the desk. Nodes only.
 func (r Reader) RemovedNodes() []*Node {
-	if !r.may(RunNode) {
-		return nil
-	}
-	return slices.DeleteFunc(scan[Node](r.src, Range{}), func(n *Node) bool { return !n.Gone })
+	return slices.DeleteFunc(scanFor[Node](r, RunNode, Range{}), func(n *Node) bool { return !n.Gone })
 }
 
 // Authority returns the certificate of the desk's authority, PEM, and its sealed key, or NotFound. Nodes only.
 func (r Reader) Authority() (cert, sealed []byte, err error) {
-	if err := r.can(RunNode, Object{}); err != nil {
+	a, err := oneFor[authority](r, RunNode, "desk", "authority")
+	if err != nil {
 		return nil, nil, err
-	}
-	a := load[authority](r.src, "desk")
-	if a == nil {
-		return nil, nil, refuseField(NotFound, "authority")
 	}
 	return a.Cert, a.Key, nil
 }

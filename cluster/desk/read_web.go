@@ -4,25 +4,20 @@ package desk
 
 // WebPassword returns an account's password hash, or NotFound if it has none or is disabled. Nodes only.
 func (r Reader) WebPassword(account string) (*WebPassword, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
-	}
-	if !load[Staff](r.src, staffKey(account)).enabled() {
+	w, err := oneFor[WebPassword](r, RunNode, staffKey(account), "password")
+	if err == nil && !load[Staff](r.src, staffKey(account)).enabled() {
 		return nil, refuseField(NotFound, "password")
 	}
-	return one[WebPassword](r, staffKey(account), "password")
+	return w, err
 }
 
 // WebSession returns the session that belongs to a cookie's hash and is valid at now, or NotFound. Nodes only.
 func (r Reader) WebSession(hash string, now Time) (*WebSession, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
-	}
-	w := load[WebSession](r.src, webKey(hash))
-	if w == nil || now >= w.Expires || !load[Staff](r.src, staffKey(w.Account)).enabled() {
+	w, err := oneFor[WebSession](r, RunNode, webKey(hash), "session")
+	if err == nil && (now >= w.Expires || !load[Staff](r.src, staffKey(w.Account)).enabled()) {
 		return nil, refuseField(NotFound, "session")
 	}
-	return w, nil
+	return w, err
 }
 
 // WebSessions lists an account's web sessions, including expired ones. Only for nodes and the account itself.
@@ -35,10 +30,7 @@ func (r Reader) WebSessions(account string) ([]*WebSession, error) {
 
 // Link returns a one-time link by its hash, even if it was used or has expired. Nodes only.
 func (r Reader) Link(hash string) (*Link, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
-	}
-	return one[Link](r, linkKey(hash), "link")
+	return oneFor[Link](r, RunNode, linkKey(hash), "link")
 }
 
 // Links lists an account's one-time links. Only for those who manage staff.

@@ -164,9 +164,6 @@ func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, erro
 
 // ChangeNoticesDue lists the notices whose mails are to be written at now. Nodes only.
 func (r Reader) ChangeNoticesDue(now Time, limit int) []*ChangeNotice {
-	if !r.may(RunNode) {
-		return nil
-	}
-	found := scan[ChangeNotice](r.src, Range{Index: byTime, Limit: limit})
+	found := scanFor[ChangeNotice](r, RunNode, Range{Index: byTime, Limit: limit})
 	return slices.DeleteFunc(found, func(n *ChangeNotice) bool { return n.Due > now })
 }

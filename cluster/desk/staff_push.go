@@ -98,18 +98,12 @@ func (s *state) pushBrowsersOf(account string) []*PushBrowser {
 
 // PushKey returns the desk's key pair for push services, or NotFound before there is one. Nodes only.
 func (r Reader) PushKey() (*PushKey, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
-	}
-	return one[PushKey](r, key(""), "key")
+	return oneFor[PushKey](r, RunNode, key(""), "key")
 }
 
 // PushBrowser returns the browser with an id, or NotFound. Nodes only.
 func (r Reader) PushBrowser(id string) (*PushBrowser, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
-	}
-	return one[PushBrowser](r, (&PushBrowser{ID: id}).key(), "browser")
+	return oneFor[PushBrowser](r, RunNode, (&PushBrowser{ID: id}).key(), "browser")
 }
 
 // PushesFor returns the closed browsers in which a waiting chat is to ring at now: those of people who are at work for its department by the
