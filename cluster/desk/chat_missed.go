@@ -122,18 +122,7 @@ func (s *state) missedListDue(account string) Reply {
 	return s.remindOfMissedChats(p)
 }
 
-// MissedChats lists the missed chats of a department, oldest first; "" = all that the actor may read.
-func (r Reader) MissedChats(department string) (out []MissedChat, err error) {
-	for p := (PageRequest{Limit: pageSize}); ; {
-		found, err := r.MissedPage(department, p)
-		if out = append(out, found.Rows...); err != nil || found.After == "" {
-			return out, err
-		}
-		p.From = found.After
-	}
-}
-
-// MissedPage returns a page of what MissedChats lists.
+// MissedPage returns a page of the missed chats of a department, oldest first; "" = all that the actor may read.
 func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedChat], err error) {
 	if err := r.can(ReadMissed, Object{}); err != nil {
 		return out, err

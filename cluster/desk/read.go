@@ -30,7 +30,6 @@ type ChatFilter struct {
 	Owner      string // owned or joined; only claimed chats
 	Excluding  string // only for ChatPage: skip chats that this account owns, has joined or is offered
 	ToTag      string // only for ChatPage: ended chats that this account has to tag
-	Limit      int
 }
 
 // Reader reads one consistent state on behalf of an actor. Whatever the actor may not read is NotFound or missing from lists. Its
@@ -240,9 +239,6 @@ func (r Reader) Chats(f ChatFilter) []*Chat {
 		}
 	}
 	slices.SortStableFunc(out, func(a, b *Chat) int { return cmp.Compare(a.Queued, b.Queued) })
-	if f.Limit > 0 && len(out) > f.Limit {
-		out = out[:f.Limit]
-	}
 	return out
 }
 
@@ -338,14 +334,10 @@ func (r Reader) StaffList() []*Staff {
 
 // StaffFilter selects members of staff. Zero fields match everything.
 type StaffFilter struct {
-	Words      string // prefixes of words in the name or account, in any case
-	Department string
+	Words string // prefixes of words in the name or account, in any case
 }
 
 func (f *StaffFilter) fits(p *Staff) bool {
-	if f.Department != "" && !slices.Contains(p.Departments, f.Department) {
-		return false
-	}
 	has := strings.Fields(lower(p.Account + " " + p.Name + " " + p.PublicName))
 	return !slices.ContainsFunc(strings.Fields(lower(f.Words)), func(w string) bool {
 		return !slices.ContainsFunc(has, func(h string) bool { return strings.HasPrefix(h, w) })

@@ -72,7 +72,7 @@ func (s *shop) expectMissed(want ...uint64) {
 	s.t.Helper()
 	s.view(ana, func(r desk.Reader) {
 		var got []uint64
-		for _, m := range must1(r.MissedChats("")) {
+		for _, m := range must1(r.MissedPage("", desk.PageRequest{Limit: 1000})).Rows {
 			got = append(got, m.Number)
 		}
 		if n := must1(r.CountMissed(100)); !slices.Equal(got, want) || n != len(want) {
@@ -191,7 +191,7 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	s.expectWaiter(chat, desk.Waiter{Place: desk.InMissed, Since: since})
 	s.view(ana, func(r desk.Reader) {
 		f := must1(r.Figures(desk.FiguresFilter{To: s.Now() + 1, Now: s.Now()}))
-		if m := must1(r.MissedChats(""))[0]; m.First != "Dune" || f.All.Missed != 0 {
+		if m := must1(r.MissedPage("", desk.PageRequest{Limit: 1000})).Rows[0]; m.First != "Dune" || f.All.Missed != 0 {
 			t.Errorf("the list shows %q, and the figures count %d missed", m.First, f.All.Missed)
 		}
 	})

@@ -136,8 +136,8 @@ func (c *cast) see(t *testing.T, out *strings.Builder, what string) {
 		n := number(name)
 		switch kind {
 		case "missed":
-			rows, err := r.MissedChats("")
-			for _, m := range rows {
+			missed, err := r.MissedPage("", desk.PageRequest{Limit: 1000})
+			for _, m := range missed.Rows {
 				say("%d %s waited %s contact=%v name=%q %q", m.Number, m.Department, m.Waited, m.Contact, m.Name, m.First)
 			}
 			return err
