@@ -13,9 +13,8 @@ type AuditCount struct {
 	Count        uint64
 }
 
-func (c *AuditCount) table() Table     { return "audit-count" }
-func (c *AuditCount) key() key         { return key("").num(uint64(c.Until)).word(c.What).word(c.Account) }
-func (c *AuditCount) entries() []Entry { return nil }
+func (c *AuditCount) table() Table { return "audit-count" }
+func (c *AuditCount) key() key     { return key("").num(uint64(c.Until)).word(c.What).word(c.Account) }
 
 // AuditCountEvery is how often nodes report what they have counted.
 const AuditCountEvery = time.Minute

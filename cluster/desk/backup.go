@@ -14,9 +14,8 @@ type BackupStatus struct {
 	Problem string // what is wrong, on one line; "" = nothing
 }
 
-func (b *BackupStatus) table() Table     { return "backup" }
-func (b *BackupStatus) key() key         { return key("nightly") }
-func (b *BackupStatus) entries() []Entry { return nil }
+func (b *BackupStatus) table() Table { return "backup" }
+func (b *BackupStatus) key() key     { return key("nightly") }
 
 // BeginBackup claims the next backup for a node. If several nodes try, the first one gets it: Last is the Begun of the previous
 // backup as the node knows it, and a stale one is refused.

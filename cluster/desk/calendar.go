@@ -34,9 +34,8 @@ type ShiftInterval struct {
 
 const calendarTable Table = "calendar"
 
-func (c *Calendar) table() Table     { return calendarTable }
-func (c *Calendar) key() key         { return departmentKey(c.Department) }
-func (c *Calendar) entries() []Entry { return nil }
+func (c *Calendar) table() Table { return calendarTable }
+func (c *Calendar) key() key     { return departmentKey(c.Department) }
 
 // OpenAt reports whether the department is open at t.
 func (c *Calendar) OpenAt(t Time) bool {

@@ -19,9 +19,8 @@ type Canned struct {
 // MaxCanned is how many canned replies one owner can have.
 const MaxCanned = 500
 
-func (c *Canned) table() Table     { return "canned" }
-func (c *Canned) key() key         { return key("").word(c.Owner).word(c.Name) }
-func (c *Canned) entries() []Entry { return nil }
+func (c *Canned) table() Table { return "canned" }
+func (c *Canned) key() key     { return key("").word(c.Owner).word(c.Name) }
 
 // SetCanned creates or changes a canned reply: the actor's own or, for leads, a shared one.
 type SetCanned struct{ Canned Canned }

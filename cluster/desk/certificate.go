@@ -15,9 +15,8 @@ type CertificateItem struct {
 	At     Time
 }
 
-func (x *CertificateItem) table() Table     { return "certificate" }
-func (x *CertificateItem) key() key         { return key("").word(x.Name) }
-func (x *CertificateItem) entries() []Entry { return nil }
+func (x *CertificateItem) table() Table { return "certificate" }
+func (x *CertificateItem) key() key     { return key("").word(x.Name) }
 
 // certificateLock prevents two nodes from ordering a certificate at the same time.
 type certificateLock struct {
@@ -26,9 +25,8 @@ type certificateLock struct {
 	Until  Time // others may take it after that: its holder has died
 }
 
-func (x *certificateLock) table() Table     { return "certificatelock" }
-func (x *certificateLock) key() key         { return key("").word(x.Name) }
-func (x *certificateLock) entries() []Entry { return nil }
+func (x *certificateLock) table() Table { return "certificatelock" }
+func (x *certificateLock) key() key     { return key("").word(x.Name) }
 
 // Limits on what the nodes store for their certificate.
 const (

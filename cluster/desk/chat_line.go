@@ -39,7 +39,6 @@ type Line struct {
 
 func (l *Line) table() Table        { return "line" }
 func (l *Line) key() key            { return lineKey(l.Chat, l.Line) }
-func (l *Line) entries() []Entry    { return nil }
 func lineKey(chat, line uint64) key { return key("").num(chat).num(line) }
 
 // addLine appends a line to a chat and emits LinePosted. It masks card numbers; the reply's Value is "masked" then. The caller puts

@@ -27,9 +27,8 @@ type waitHour struct {
 	Counts     waitCounts
 }
 
-func (w *waitHour) table() Table     { return "wait" }
-func (w *waitHour) key() key         { return departmentKey(w.Department).num(w.Hour) }
-func (w *waitHour) entries() []Entry { return nil }
+func (w *waitHour) table() Table { return "wait" }
+func (w *waitHour) key() key     { return departmentKey(w.Department).num(w.Hour) }
 
 // firstWait is how long a chat's patron waited until somebody claimed it who answered, or until it was missed. The chat itself only
 // knows when it was last claimed.
@@ -38,9 +37,8 @@ type firstWait struct {
 	Wait uint64 // milliseconds
 }
 
-func (w *firstWait) table() Table     { return "first-wait" }
-func (w *firstWait) key() key         { return chatKey(w.Chat) }
-func (w *firstWait) entries() []Entry { return nil }
+func (w *firstWait) table() Table { return "first-wait" }
+func (w *firstWait) key() key     { return chatKey(w.Chat) }
 
 // firstWaits returns a function that tells how long the patrons of some chats, sorted by number, waited until somebody claimed
 // them. For chats without a firstWait, it is the time until the last claim.

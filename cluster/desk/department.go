@@ -60,10 +60,9 @@ const (
 	maxBrowsers    = 200 // sign-ins of an account
 )
 
-func (d *Department) table() Table     { return "department" }
-func (d *Department) key() key         { return departmentKey(d.ID) }
-func (d *Department) entries() []Entry { return nil }
-func departmentKey(id string) key      { return key("").word(id) }
+func (d *Department) table() Table { return "department" }
+func (d *Department) key() key     { return departmentKey(d.ID) }
+func departmentKey(id string) key  { return key("").word(id) }
 
 // AnsweringDepartments returns the departments whose staff answer this one's chats, itself first.
 func (d *Department) AnsweringDepartments() []string {

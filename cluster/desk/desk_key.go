@@ -16,9 +16,8 @@ type DeskKey struct {
 	Done      Time     // when all nodes used it; 0 = they are still switching
 }
 
-func (k *DeskKey) table() Table     { return "deskkey" }
-func (k *DeskKey) key() key         { return key("").word(k.Hash) }
-func (k *DeskKey) entries() []Entry { return nil }
+func (k *DeskKey) table() Table { return "deskkey" }
+func (k *DeskKey) key() key     { return key("").word(k.Hash) }
 
 // next returns which node is to switch to the key: one at a time, and none before all have it.
 func (k *DeskKey) next(nodes []string) string {

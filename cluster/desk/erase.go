@@ -51,10 +51,9 @@ type ErasedNode struct {
 	At Time // when it had; 0 = not yet
 }
 
-func erasureKey(id uint64) key      { return key("").num(id) }
-func (e *Erasure) table() Table     { return "erasure" }
-func (e *Erasure) key() key         { return erasureKey(e.ID) }
-func (e *Erasure) entries() []Entry { return nil }
+func erasureKey(id uint64) key  { return key("").num(id) }
+func (e *Erasure) table() Table { return "erasure" }
+func (e *Erasure) key() key     { return erasureKey(e.ID) }
 
 // PendingOn reports whether a node has yet to remove the erased records from its disk.
 func (e *Erasure) PendingOn(node string) bool {

@@ -19,9 +19,8 @@ type erasing struct {
 	From   string   // its last key that was searched
 }
 
-func (w *erasing) table() Table     { return "erasing" }
-func (w *erasing) key() key         { return erasureKey(w.ID) }
-func (w *erasing) entries() []Entry { return nil }
+func (w *erasing) table() Table { return "erasing" }
+func (w *erasing) key() key     { return erasureKey(w.ID) }
 
 // ContinueErasure does the next part of the oldest unfinished erasure. The leader proposes it as long as the reply's Value is
 // "more". The records say how far it has got, so that any leader can continue.

@@ -26,7 +26,7 @@ func Texts(tx Tx, chat, ticket uint64, now Time, f func(r any, field string, tex
 			} else if err := decode(data, r); err != nil {
 				return err
 			}
-			had, entries, changed := string(r.key()), r.entries(), false
+			had, entries, changed := string(r.key()), indexEntries(r), false
 			texts(reflect.ValueOf(r).Elem(), "", func(field string, text *string) {
 				was := *text
 				f(r, string(info.Table)+field, text)
@@ -41,7 +41,7 @@ func Texts(tx Tx, chat, ticket uint64, now Time, f func(r any, field string, tex
 			}
 			data = encode(nil, r)
 			m.Sum.add(rowHash(info.Table, string(r.key()), data))
-			tx.Put(info.Table, string(r.key()), data, nil, r.entries())
+			tx.Put(info.Table, string(r.key()), data, nil, indexEntries(r))
 		}
 	}
 	tx.Put(metaTable, string(m.key()), encode(nil, m), nil, nil)

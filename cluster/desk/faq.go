@@ -37,10 +37,9 @@ type FAQ struct {
 	Library string `since:"4"` // whose patrons it is for; "" = everybody's
 }
 
-func faqKey(slug string) key    { return key("").word(slug) }
-func (f *FAQ) table() Table     { return "faq" }
-func (f *FAQ) key() key         { return faqKey(f.Slug) }
-func (f *FAQ) entries() []Entry { return nil }
+func faqKey(slug string) key { return key("").word(slug) }
+func (f *FAQ) table() Table  { return "faq" }
+func (f *FAQ) key() key      { return faqKey(f.Slug) }
 
 // SetFAQ creates or changes an FAQ. It doesn't change votes, views and times. With New, a slug that exists is refused. If
 // FAQ.Updated is set, only that version is replaced: if there is a later one, the refusal is Conflict and says who made it.

@@ -21,9 +21,8 @@ type libraryLink struct {
 	Term     uint64 `since:"5"` // in which it was opened
 }
 
-func (x *libraryLink) table() Table     { return "librarylink" }
-func (x *libraryLink) key() key         { return "link" }
-func (x *libraryLink) entries() []Entry { return nil }
+func (x *libraryLink) table() Table { return "librarylink" }
+func (x *libraryLink) key() key     { return "link" }
 
 // OpenLibraryLink records that a node has connected the desk to the library's own XMPP server. If the link before it broke, some of what
 // staff wrote then may be lost without an error. So LinkRestored names, in each chat that somebody has, the last line of staff that

@@ -101,9 +101,8 @@ func (a *MailAccount) secretGoesTo() []secretPlace {
 	return append(out, secretPlace{"tokens " + cmp.Or(a.TokenURL, a.Provider), false}, secretPlace{"codes " + cmp.Or(a.DeviceURL, a.Provider), false})
 }
 
-func (a *MailAccount) table() Table     { return "mailaccount" }
-func (a *MailAccount) key() key         { return key(a.ID) }
-func (a *MailAccount) entries() []Entry { return nil }
+func (a *MailAccount) table() Table { return "mailaccount" }
+func (a *MailAccount) key() key     { return key(a.ID) }
 
 // MailSecret is the password of a mail account, or its OAuth tokens.
 type MailSecret struct {
@@ -113,9 +112,8 @@ type MailSecret struct {
 	Version uint64 // rises with every change
 }
 
-func (x *MailSecret) table() Table     { return "mailsecret" }
-func (x *MailSecret) key() key         { return key(x.Account) }
-func (x *MailSecret) entries() []Entry { return nil }
+func (x *MailSecret) table() Table { return "mailsecret" }
+func (x *MailSecret) key() key     { return key(x.Account) }
 
 // Limits of mail accounts.
 const (

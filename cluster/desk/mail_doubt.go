@@ -19,9 +19,8 @@ type mailDoubt struct {
 	Again uint64
 }
 
-func (d *mailDoubt) table() Table     { return "mail-doubt" }
-func (d *mailDoubt) key() key         { return key("").num(d.Mail) }
-func (d *mailDoubt) entries() []Entry { return nil }
+func (d *mailDoubt) table() Table { return "mail-doubt" }
+func (d *mailDoubt) key() key     { return key("").num(d.Mail) }
 
 // countDoubtfulSend counts another attempt to send a mail that may have arrived. It returns false if there have been enough.
 func (s *state) countDoubtfulSend(m *MailOut) bool {

@@ -11,9 +11,8 @@ type heldMail struct {
 	At     Time
 }
 
-func (m *heldMail) table() Table     { return "held-mail" }
-func (m *heldMail) key() key         { return entryKey(m.Ticket, m.Entry) }
-func (m *heldMail) entries() []Entry { return nil }
+func (m *heldMail) table() Table { return "held-mail" }
+func (m *heldMail) key() key     { return entryKey(m.Ticket, m.Entry) }
 
 // holdMail marks a mail as one that staff have to accept or dismiss. What a program wrote disturbs nobody.
 func (s *state) holdMail(e *TicketEntry) {

@@ -255,9 +255,8 @@ type MailIn struct {
 	Entry       uint64
 }
 
-func (m *MailIn) table() Table     { return "mail-in" }
-func (m *MailIn) key() key         { return key("").word(m.Group).word(m.Dedupe) }
-func (m *MailIn) entries() []Entry { return nil }
+func (m *MailIn) table() Table { return "mail-in" }
+func (m *MailIn) key() key     { return key("").word(m.Group).word(m.Dedupe) }
 
 // mailID leads from the Message-ID of somebody else's mail to its entry, so that an answer to the mail finds the ticket.
 type mailID struct {
@@ -274,4 +273,3 @@ const mailIDTable Table = "mail-id"
 func mailIDKey(id, group string) key { return key("").word(id).word(group) }
 func (m *mailID) table() Table       { return mailIDTable }
 func (m *mailID) key() key           { return mailIDKey(m.MessageID, m.Group) }
-func (m *mailID) entries() []Entry   { return nil }

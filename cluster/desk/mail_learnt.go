@@ -10,9 +10,8 @@ type MailObservations struct {
 	At          Time
 }
 
-func (x *MailObservations) table() Table     { return "mail-learnt" }
-func (x *MailObservations) key() key         { return key(x.Account) }
-func (x *MailObservations) entries() []Entry { return nil }
+func (x *MailObservations) table() Table { return "mail-learnt" }
+func (x *MailObservations) key() key     { return key(x.Account) }
 
 // SetMailObservations stores what the desk has learnt from the mails of an account.
 type SetMailObservations struct{ Observations MailObservations }

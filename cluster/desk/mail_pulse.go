@@ -10,9 +10,8 @@ const activityPrecision = time.Hour
 // MailActivity says when mail last left the desk and when it last came in, to the hour; 0 = never.
 type MailActivity struct{ Out, In Time }
 
-func (p *MailActivity) table() Table     { return "mail-pulse" }
-func (p *MailActivity) key() key         { return key("pulse") }
-func (p *MailActivity) entries() []Entry { return nil }
+func (p *MailActivity) table() Table { return "mail-pulse" }
+func (p *MailActivity) key() key     { return key("pulse") }
 
 // noteMail records that a mail left or came in.
 func (s *state) noteMail(in bool) {

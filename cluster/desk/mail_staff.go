@@ -10,9 +10,8 @@ type StaffMail struct {
 	At      Time
 }
 
-func (m *StaffMail) table() Table     { return "staff-mail" }
-func (m *StaffMail) key() key         { return staffKey(m.Account) }
-func (m *StaffMail) entries() []Entry { return nil }
+func (m *StaffMail) table() Table { return "staff-mail" }
+func (m *StaffMail) key() key     { return staffKey(m.Account) }
 
 // SetStaffMail switches e-mail about their tickets on or off for a member of staff. To switch it on, the desk has to allow it (Conflict,
 // Field "setting"), and the account needs an address (NeedsEmail).

@@ -37,7 +37,6 @@ func (n *StaffNotice) key() key {
 	}
 	return k
 }
-func (n *StaffNotice) entries() []Entry { return nil }
 
 // noticeStaff requests a notice to the assignee of a ticket, if they get their tickets by e-mail. Nobody is told what they did themselves.
 // What they answer goes to the people of this ticket, also if it was merged into another.

@@ -13,9 +13,8 @@ type MailAccountStatus struct {
 	Told    uint64 // the last warning that its secret ends: days before
 }
 
-func (x *MailAccountStatus) table() Table     { return "mailstanding" }
-func (x *MailAccountStatus) key() key         { return key(x.Account) }
-func (x *MailAccountStatus) entries() []Entry { return nil }
+func (x *MailAccountStatus) table() Table { return "mailstanding" }
+func (x *MailAccountStatus) key() key     { return key(x.Account) }
 
 // ReportMailAccount reports whether a mail account works. Everyone who manages the desk is told of a new problem, and of a secret that
 // expires soon.
@@ -97,9 +96,8 @@ const (
 	MailFactNo
 )
 
-func (x *MailFindings) table() Table     { return "mailfindings" }
-func (x *MailFindings) key() key         { return key(x.Account) }
-func (x *MailFindings) entries() []Entry { return nil }
+func (x *MailFindings) table() Table { return "mailfindings" }
+func (x *MailFindings) key() key     { return key(x.Account) }
 
 // SetMailFindings stores the result of a mail account's test.
 type SetMailFindings struct{ Findings MailFindings }

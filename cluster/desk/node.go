@@ -17,9 +17,8 @@ type Node struct {
 	Gone        bool   // removed, for ever
 }
 
-func (n *Node) table() Table     { return "node" }
-func (n *Node) key() key         { return nodeKey(n.ID) }
-func (n *Node) entries() []Entry { return nil }
+func (n *Node) table() Table { return "node" }
+func (n *Node) key() key     { return nodeKey(n.ID) }
 
 func nodeKey(id string) key { return key("").word(id) }
 

@@ -125,9 +125,8 @@ type authority struct {
 	Key  []byte // sealed with the desk's key
 }
 
-func (a *authority) table() Table     { return "authority" }
-func (a *authority) key() key         { return "desk" }
-func (a *authority) entries() []Entry { return nil }
+func (a *authority) table() Table { return "authority" }
+func (a *authority) key() key     { return "desk" }
 
 // SetAuthority sets the desk's certificate authority. It is only replaced together with the desk's key.
 type SetAuthority struct {

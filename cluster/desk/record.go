@@ -16,7 +16,14 @@ import (
 type record interface {
 	table() Table
 	key() key
-	entries() []Entry
+}
+
+// indexEntries returns the rows that a record has in the indexes of its table. Only records of tables with indexes have the method entries.
+func indexEntries(r record) []Entry {
+	if indexed, ok := r.(interface{ entries() []Entry }); ok {
+		return indexed.entries()
+	}
+	return nil
 }
 
 // pointer connects a record's struct type with its methods, so that get[Chat] can create one.

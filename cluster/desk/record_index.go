@@ -39,5 +39,5 @@ func Entries(t Table, data []byte) ([]Entry, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.entries(), nil
+	return indexEntries(r), nil
 }

@@ -25,3 +25,11 @@ func TestRecordsHaveRowsInDeclaredIndexesOnly(t *testing.T) {
 		t.Error("a table that nobody declares has entries")
 	}
 }
+
+func TestRecordsWithIndexesHaveEntries(t *testing.T) {
+	for _, kind := range recordTypes {
+		if _, has := kind.zero.(interface{ entries() []Entry }); has != (len(kind.indexes) > 0) {
+			t.Errorf("the table %s has %d indexes; its records have the method entries: %t", kind.zero.table(), len(kind.indexes), has)
+		}
+	}
+}

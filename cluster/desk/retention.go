@@ -148,7 +148,7 @@ func nextExpired[T any, P pointer[T]](s *state, d *Department, end func(P) Time,
 
 // entryIn returns the entry of a record in an index that has one of it.
 func entryIn(r record, index Index) string {
-	entries := r.entries()
+	entries := indexEntries(r)
 	return entries[slices.IndexFunc(entries, func(e Entry) bool { return e.Index == index })].Value
 }
 

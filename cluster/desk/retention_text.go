@@ -124,9 +124,8 @@ type sweep struct {
 	Done  bool
 }
 
-func (w *sweep) table() Table     { return "sweep" }
-func (w *sweep) key() key         { return key("").word(string(w.Of)) }
-func (w *sweep) entries() []Entry { return nil }
+func (w *sweep) table() Table { return "sweep" }
+func (w *sweep) key() key     { return key("").word(string(w.Of)) }
 
 // sweepOld removes the keys and mail threads of chats and tickets that were masked before level 3. It returns how many records it
 // read.

@@ -19,9 +19,8 @@ type Room struct {
 	At         Time   // when
 }
 
-func (x *Room) table() Table     { return "room" }
-func (x *Room) key() key         { return departmentKey(x.Department) }
-func (x *Room) entries() []Entry { return nil }
+func (x *Room) table() Table { return "room" }
+func (x *Room) key() key     { return departmentKey(x.Department) }
 
 // Occupant is a session in a room. It leaves when the session ends.
 type Occupant struct {

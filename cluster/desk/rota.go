@@ -80,9 +80,8 @@ type Rota struct {
 	Shifts     []Shift
 }
 
-func (r *Rota) table() Table     { return "rota" }
-func (r *Rota) key() key         { return departmentKey(r.Department) }
-func (r *Rota) entries() []Entry { return nil }
+func (r *Rota) table() Table { return "rota" }
+func (r *Rota) key() key     { return departmentKey(r.Department) }
 
 // SetRota replaces the shifts of a department. Leads can do this for their own departments, the administrator for all. Version is
 // that of the rota on which the new one is based; if somebody else has changed it since, the refusal is Conflict (Field "edition").

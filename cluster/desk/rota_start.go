@@ -25,9 +25,8 @@ type RotaGrace struct {
 	Interval
 }
 
-func (g *RotaGrace) table() Table     { return "rotastay" }
-func (g *RotaGrace) key() key         { return departmentKey(g.Department) }
-func (g *RotaGrace) entries() []Entry { return nil }
+func (g *RotaGrace) table() Table { return "rotastay" }
+func (g *RotaGrace) key() key     { return departmentKey(g.Department) }
 
 // CalendarTransition says how a department changes to a new calendar.
 type CalendarTransition struct {

@@ -12,9 +12,8 @@ import (
 // Setting is a setting of the whole desk. Their names are in setting_table.go.
 type Setting struct{ Name, Value string }
 
-func (x *Setting) table() Table     { return "setting" }
-func (x *Setting) key() key         { return key(x.Name) }
-func (x *Setting) entries() []Entry { return nil }
+func (x *Setting) table() Table { return "setting" }
+func (x *Setting) key() key     { return key(x.Name) }
 
 // settingOf returns the value of a setting; "" if it isn't set.
 func settingOf(src Source, name string) string { return loadOr(src, &Setting{Name: name}).Value }

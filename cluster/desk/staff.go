@@ -197,9 +197,8 @@ type Device struct {
 	Created    Time
 }
 
-func (d *Device) table() Table     { return "device" }
-func (d *Device) key() key         { return staffKey(d.Account).word(d.Name) }
-func (d *Device) entries() []Entry { return nil }
+func (d *Device) table() Table { return "device" }
+func (d *Device) key() key     { return staffKey(d.Account).word(d.Name) }
 
 // AddDevice gives an account a device password. The name must be new.
 type AddDevice struct{ Device Device }

@@ -41,9 +41,8 @@ type StaffAddress struct {
 	Since Time         `since:"4"` // when they wrote to the desk, if they wait
 }
 
-func (x *StaffAddress) table() Table     { return "staffaddress" }
-func (x *StaffAddress) key() key         { return staffKey(x.Account) }
-func (x *StaffAddress) entries() []Entry { return nil }
+func (x *StaffAddress) table() Table { return "staffaddress" }
+func (x *StaffAddress) key() key     { return staffKey(x.Account) }
 
 // maxStaffAddress is the longest bare address (RFC 7622 §3.1).
 const maxStaffAddress = 2047

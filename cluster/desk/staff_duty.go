@@ -28,9 +28,8 @@ type Duty struct {
 	Absence Absence `since:"5"`
 }
 
-func (d *Duty) table() Table     { return "duty" }
-func (d *Duty) key() key         { return staffKey(d.Account) }
-func (d *Duty) entries() []Entry { return nil }
+func (d *Duty) table() Table { return "duty" }
+func (d *Duty) key() key     { return staffKey(d.Account) }
 
 // onDuty reports whether somebody in this state is at work, though perhaps away from their desk.
 func onDuty(state DutyState) bool { return state == DutyOn || state == DutyAway }

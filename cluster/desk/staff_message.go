@@ -89,8 +89,7 @@ const (
 	MaxAccountItems = 1000     // items
 )
 
-func (d *AccountData) table() Table     { return "account-data" }
-func (d *AccountData) entries() []Entry { return nil }
+func (d *AccountData) table() Table { return "account-data" }
 func (d *AccountData) key() key {
 	return key("").word(d.Account).word(d.Namespace).word(d.Item)
 }
@@ -127,9 +126,8 @@ type position struct {
 	Seq     uint64
 }
 
-func (p *position) table() Table     { return "position" }
-func (p *position) key() key         { return staffKey(p.Account) }
-func (p *position) entries() []Entry { return nil }
+func (p *position) table() Table { return "position" }
+func (p *position) key() key     { return staffKey(p.Account) }
 
 // MovePosition records how far an account's clients have read its events. The position never moves back.
 type MovePosition struct {

@@ -57,9 +57,8 @@ type Namesake struct {
 
 func namesakeKey(account, subject string) key { return staffKey(account).word(subject) }
 
-func (n *Namesake) table() Table     { return "namesake" }
-func (n *Namesake) key() key         { return namesakeKey(n.Account, n.Subject) }
-func (n *Namesake) entries() []Entry { return nil }
+func (n *Namesake) table() Table { return "namesake" }
+func (n *Namesake) key() key     { return namesakeKey(n.Account, n.Subject) }
 
 // Waits reports whether the namesake is kept out until the account's owner or an admin joins the two.
 func (n *Namesake) Waits() bool { return n.Joined == 0 && !n.Separated }

@@ -11,9 +11,8 @@ type WebPassword struct {
 	Changed Time
 }
 
-func (p *WebPassword) table() Table     { return "web-password" }
-func (p *WebPassword) key() key         { return staffKey(p.Account) }
-func (p *WebPassword) entries() []Entry { return nil }
+func (p *WebPassword) table() Table { return "web-password" }
+func (p *WebPassword) key() key     { return staffKey(p.Account) }
 
 // SetWebPassword sets an account's password and ends its web sessions, except the one in Keep.
 type SetWebPassword struct {

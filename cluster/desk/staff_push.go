@@ -15,9 +15,8 @@ type PushKey struct {
 	Sealed []byte // the private key, sealed with a key derived from the desk's
 }
 
-func (k *PushKey) table() Table     { return "pushkey" }
-func (k *PushKey) key() key         { return key("") }
-func (k *PushKey) entries() []Entry { return nil }
+func (k *PushKey) table() Table { return "pushkey" }
+func (k *PushKey) key() key     { return key("") }
 
 // PushBrowser is a browser in which chats ring for somebody while it is closed (Push API).
 type PushBrowser struct {

@@ -19,9 +19,8 @@ type SecondFactor struct {
 	WrongKnown []Time `since:"4"` // the same for browsers in which a correct code had been typed before
 }
 
-func (f *SecondFactor) table() Table     { return "second-factor" }
-func (f *SecondFactor) key() key         { return staffKey(f.Account) }
-func (f *SecondFactor) entries() []Entry { return nil }
+func (f *SecondFactor) table() Table { return "second-factor" }
+func (f *SecondFactor) key() key     { return staffKey(f.Account) }
 
 // Limits on a second factor.
 const (

@@ -21,9 +21,8 @@ type Stanza struct {
 	XML     string `text:"words"`
 }
 
-func (x *Stanza) table() Table     { return "stanza" }
-func (x *Stanza) key() key         { return key("").num(x.Number) }
-func (x *Stanza) entries() []Entry { return nil }
+func (x *Stanza) table() Table { return "stanza" }
+func (x *Stanza) key() key     { return key("").num(x.Number) }
 
 // SendStanza sends a message to a colleague like SendMessage, and also stores it as the XMPP client wrote it.
 type SendStanza struct {
@@ -86,9 +85,8 @@ type Presence struct {
 	XML     string `text:"words"` // the content of the stanza
 }
 
-func (p *Presence) table() Table     { return "presence" }
-func (p *Presence) key() key         { return key("").word(p.Session) }
-func (p *Presence) entries() []Entry { return nil }
+func (p *Presence) table() Table { return "presence" }
+func (p *Presence) key() key     { return key("").word(p.Session) }
 
 // SetPresence sets the presence of a session like SetShow, and stores everything else that the client sent with it.
 type SetPresence struct {

@@ -43,9 +43,8 @@ type meta struct {
 
 const metaTable Table = "meta"
 
-func (m *meta) table() Table     { return metaTable }
-func (m *meta) key() key         { return "desk" }
-func (m *meta) entries() []Entry { return nil }
+func (m *meta) table() Table { return metaTable }
+func (m *meta) key() key     { return "desk" }
 
 func loadMeta(src Source) *meta {
 	return loadOr(src, &meta{Epoch: 1})
@@ -99,7 +98,7 @@ func put[T any, P pointer[T]](s *state, r P) {
 	}
 	s.noteFacts(was, false)
 	s.noteFacts(r, true)
-	before, now := was.entries(), r.entries()
+	before, now := indexEntries(was), indexEntries(r)
 	drop, fresh := without(before, now), without(now, before)
 	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))
@@ -117,7 +116,7 @@ func add[T any, P pointer[T]](s *state, r P) {
 	dropLater(r, s.meta.Level)
 	t, k := r.table(), string(r.key())
 	s.noteFacts(r, true)
-	data, entries := encode(nil, r), r.entries()
+	data, entries := encode(nil, r), indexEntries(r)
 	s.meta.Sum.add(rowHash(t, k, data))
 	s.tx.Put(t, k, data, nil, entries)
 	s.rewinds = append(s.rewinds, func() {
@@ -140,10 +139,10 @@ func remove[T any, P pointer[T]](s *state, r P) {
 	s.noteFacts(was, false)
 	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))
-	s.tx.Delete(t, k, was.entries())
+	s.tx.Delete(t, k, indexEntries(was))
 	s.rewinds = append(s.rewinds, func() {
 		s.meta.Sum.add(rowHash(t, k, old))
-		s.tx.Put(t, k, old, nil, was.entries())
+		s.tx.Put(t, k, old, nil, indexEntries(was))
 	})
 }
 

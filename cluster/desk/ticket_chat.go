@@ -16,7 +16,6 @@ type entryLines struct {
 func entryLinesKey(chat, ticket, entry uint64) key { return key("").num(chat).num(ticket).num(entry) }
 func (m *entryLines) table() Table                 { return "mailed-lines" }
 func (m *entryLines) key() key                     { return entryLinesKey(m.Chat, m.Ticket, m.Entry) }
-func (m *entryLines) entries() []Entry             { return nil }
 
 // linesInTicket are all entryLines of a chat.
 type linesInTicket []*entryLines

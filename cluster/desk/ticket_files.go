@@ -16,9 +16,8 @@ type attachments struct {
 	Files         []string // ids of File records
 }
 
-func (a *attachments) table() Table     { return "attachment" }
-func (a *attachments) key() key         { return entryKey(a.Ticket, a.Entry) }
-func (a *attachments) entries() []Entry { return nil }
+func (a *attachments) table() Table { return "attachment" }
+func (a *attachments) key() key     { return entryKey(a.Ticket, a.Entry) }
 
 // AnswerWithFiles answers a ticket's patron by mail, as ReplyTicket does, with files that the actor has uploaded (AddFile). What is too
 // much for one mail is Busy (Field "attached").

@@ -13,9 +13,8 @@ type PendingTicket struct {
 	At         Time
 }
 
-func (p *PendingTicket) table() Table     { return "pending-ticket" }
-func (p *PendingTicket) key() key         { return key("").num(p.Chat) }
-func (p *PendingTicket) entries() []Entry { return nil }
+func (p *PendingTicket) table() Table { return "pending-ticket" }
+func (p *PendingTicket) key() key     { return key("").num(p.Chat) }
 
 // awaitAddress asks the patron for an address, and stores the ticket that is to be opened then.
 func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {

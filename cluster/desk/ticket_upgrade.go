@@ -61,9 +61,8 @@ const recentlyClosed = 30 * 24 * time.Hour
 // overlooked is a ticket that was closed before level 4 although its patron had written last.
 type overlooked struct{ Ticket uint64 }
 
-func (o *overlooked) table() Table     { return "overlooked" }
-func (o *overlooked) key() key         { return ticketKey(o.Ticket) }
-func (o *overlooked) entries() []Entry { return nil }
+func (o *overlooked) table() Table { return "overlooked" }
+func (o *overlooked) key() key     { return ticketKey(o.Ticket) }
 
 // visitTickets starts to go through all tickets, if there are any.
 func (s *state) visitTickets() {

@@ -62,9 +62,8 @@ type Webhook struct {
 	Made       uint64        // seq of the event that made it: its messages don't go to a later one with the same ID
 }
 
-func (w *Webhook) table() Table     { return "webhook" }
-func (w *Webhook) key() key         { return key("").word(w.ID) }
-func (w *Webhook) entries() []Entry { return nil }
+func (w *Webhook) table() Table { return "webhook" }
+func (w *Webhook) key() key     { return key("").word(w.ID) }
 
 // wants reports whether a webhook is told of something in a department; "" = of the whole desk.
 func (w *Webhook) wants(what WebhookType, department string) bool {
@@ -122,9 +121,8 @@ type WebhookStatus struct {
 	Tested uint64 // seq of the last test message that was sent
 }
 
-func (x *WebhookStatus) table() Table     { return "webhook-status" }
-func (x *WebhookStatus) key() key         { return key("").word(x.ID) }
-func (x *WebhookStatus) entries() []Entry { return nil }
+func (x *WebhookStatus) table() Table { return "webhook-status" }
+func (x *WebhookStatus) key() key     { return key("").word(x.ID) }
 
 // webhookType returns what webhooks are told of an event; "" = nothing.
 func webhookType(e *Event) WebhookType {
