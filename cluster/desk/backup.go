@@ -56,7 +56,7 @@ func (x *ReportBackup) apply(s *state) (Reply, error) {
 	}
 	var reply Reply
 	if x.Problem != "" && b.Problem == "" {
-		reply = s.emit(Event{Kind: BackupProblem, Node: b.Node, Audience: Audience{Staff: s.admins()}})
+		reply = s.emit(Event{Kind: BackupProblem, Node: b.Node, Audience: Audience{Staff: administrators(s.tx)}})
 	}
 	b.Ended, b.Problem = s.now, x.Problem
 	if x.Place != "" {

@@ -73,9 +73,7 @@ func (c *Calendar) NextOpen(t Time) Time {
 		if i.Contains(t) {
 			return t
 		}
-		if i.From > t && (next == 0 || i.From < next) {
-			next = i.From
-		}
+		next = earliestAfter(next, i.From, t)
 	}
 	return next
 }

@@ -43,6 +43,7 @@ func urgentContacts(src Source) []string {
 	return administrators(src)
 }
 
+// administrators returns the accounts of the administrators who aren't disabled.
 func administrators(src Source) (admins []string) {
 	for _, p := range scan[Staff](src, Range{}) {
 		if p.Role == RoleAdmin && !p.Disabled {

@@ -201,10 +201,7 @@ func (s *shape) append(b []byte, v reflect.Value, layout uint8) []byte {
 		if s.elem.kind == reflect.Uint8 {
 			return append(b, v.Bytes()...)
 		}
-		for i := range v.Len() {
-			b = s.elem.append(b, v.Index(i), layout)
-		}
-		return b
+		fallthrough
 	case reflect.Array:
 		for i := range v.Len() {
 			b = s.elem.append(b, v.Index(i), layout)

@@ -27,13 +27,12 @@ func EventsAfter(src Source, actor Actor, topic Topic, after Cursor, limit int) 
 	found := scan[Event](src, r)
 	b := Batch{Cursor: Cursor{Epoch: m.Epoch, Seq: max(m.Seq, after.Seq)}}
 	for _, e := range found {
-		b.Cursor.Seq = e.Seq
 		if who.maySee(e) {
 			b.Events = append(b.Events, *e)
 		}
 	}
-	if limit == 0 || len(found) < limit {
-		b.Cursor.Seq = max(m.Seq, after.Seq)
+	if limit > 0 && len(found) == limit {
+		b.Cursor.Seq = found[limit-1].Seq
 	}
 	return b, nil
 }

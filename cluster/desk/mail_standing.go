@@ -35,7 +35,7 @@ func (x *ReportMailAccount) apply(s *state) (Reply, error) {
 	v := loadOr(s.tx, &MailAccountStatus{Account: x.Account})
 	var reply Reply
 	tell := func(days uint64) {
-		reply = s.emit(Event{Kind: MailAccountProblem, Value: x.Account, N: days, Audience: Audience{Staff: s.admins()}})
+		reply = s.emit(Event{Kind: MailAccountProblem, Value: x.Account, N: days, Audience: Audience{Staff: administrators(s.tx)}})
 	}
 	if x.Problem != "" && v.Problem == "" {
 		v.Since = s.now
@@ -55,17 +55,6 @@ func (x *ReportMailAccount) apply(s *state) (Reply, error) {
 
 func (s *state) isMailAccount(id string) bool {
 	return id == ConfiguredMail || get[MailAccount](s, key(id)) != nil
-}
-
-// admins returns the accounts of those who manage the desk.
-func (s *state) admins() []string {
-	var out []string
-	for _, p := range find[Staff](s, Range{}) {
-		if !p.Disabled && p.Role >= RoleAdmin {
-			out = append(out, p.Account)
-		}
-	}
-	return out
 }
 
 // MailFindings is the result of a mail account's test.

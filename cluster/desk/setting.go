@@ -20,11 +20,7 @@ func settingOf(src Source, name string) string { return loadOr(src, &Setting{Nam
 
 // putSetting stores the value of a setting, or removes the setting if the value is empty.
 func (s *state) putSetting(name, value string) {
-	if value == "" {
-		remove(s, &Setting{Name: name})
-	} else {
-		put(s, &Setting{Name: name, Value: value})
-	}
+	putOrRemove(s, &Setting{Name: name, Value: value}, value != "")
 }
 
 // SetSetting changes a setting. An empty value resets it to its default.
