@@ -7,8 +7,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"refdesk/cluster/desk"
 )
 
@@ -18,12 +16,15 @@ func TestTx(t *testing.T, fresh func(t *testing.T) desk.Tx) {
 	info := tables[slices.IndexFunc(tables, func(t desk.TableInfo) bool { return len(t.Indexes) > 0 })]
 	table, index := info.Table, info.Indexes[0]
 	entry := func(value string) []desk.Entry { return []desk.Entry{{Index: index, Value: value}} }
-	scan := func(tx desk.Tx, r desk.Range) []string {
-		var out []string
+	expect := func(t *testing.T, tx desk.Tx, r desk.Range, want ...string) {
+		t.Helper()
+		var got []string
 		for value, data := range tx.Scan(table, r) {
-			out = append(out, fmt.Sprintf("%s=%s", value, data))
+			got = append(got, fmt.Sprintf("%s=%s", value, data))
 		}
-		return out
+		if !slices.Equal(got, want) {
+			t.Errorf("%#v yields %q, want %q", r, got, want)
+		}
 	}
 	fill := func(t *testing.T) desk.Tx {
 		tx := fresh(t)
@@ -40,9 +41,7 @@ func TestTx(t *testing.T, fresh func(t *testing.T) desk.Tx) {
 		}
 		for b := range 256 {
 			key := string([]byte{0, byte(b)})
-			if diff := cmp.Diff([]string{key + "=" + fmt.Sprint(b)}, scan(tx, desk.Range{Prefix: key})); diff != "" {
-				t.Errorf("byte %#x: %s", b, diff)
-			}
+			expect(t, tx, desk.Range{Prefix: key}, key+"="+fmt.Sprint(b))
 		}
 	})
 	cases := []struct {
@@ -64,26 +63,19 @@ func TestTx(t *testing.T, fresh func(t *testing.T) desk.Tx) {
 	}
 	for _, c := range cases {
 		t.Run(c.rule, func(t *testing.T) {
-			if diff := cmp.Diff(c.want, scan(fill(t), c.r)); diff != "" {
-				t.Error(diff)
-			}
+			expect(t, fill(t), c.r, c.want...)
 		})
 	}
 	t.Run("put moves index rows", func(t *testing.T) {
 		tx := fill(t)
 		tx.Put(table, "k1", []byte("uno"), entry("a\x00x"), entry("c"))
-		want := []string{"a\x00x=two", "a\xffy=three", "b=three", "c=uno"}
-		if diff := cmp.Diff(want, scan(tx, desk.Range{Index: index})); diff != "" {
-			t.Error(diff)
-		}
+		expect(t, tx, desk.Range{Index: index}, "a\x00x=two", "a\xffy=three", "b=three", "c=uno")
 	})
 	t.Run("delete takes index rows along", func(t *testing.T) {
 		tx := fill(t)
 		tx.Delete(table, "k3", append(entry("a\xffy"), entry("b")...))
 		tx.Delete(table, "nothing", nil)
-		if diff := cmp.Diff([]string{"a\x00x=one", "a\x00x=two"}, scan(tx, desk.Range{Index: index})); diff != "" {
-			t.Error(diff)
-		}
+		expect(t, tx, desk.Range{Index: index}, "a\x00x=one", "a\x00x=two")
 		if _, ok := tx.Get(table, "k3"); ok {
 			t.Error("a deleted record is still there")
 		}
