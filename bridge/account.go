@@ -5,7 +5,6 @@ package bridge
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -88,11 +87,7 @@ func (s *mailAccounts) read(ctx context.Context) error {
 			}
 			return nil
 		}
-		accounts, err := s.b.Accounts(r)
-		if err != nil {
-			return err
-		}
-		for _, a := range accounts {
+		for _, a := range s.b.Accounts(r) {
 			x, err := readRecords(r, a)
 			if err != nil {
 				return err
@@ -116,14 +111,12 @@ func (s *mailAccounts) read(ctx context.Context) error {
 
 // readRecords reads what else the desk has of an account.
 func readRecords(r desk.Reader, a *desk.MailAccount) (accountRecords, error) {
-	found, errF := r.MailFindings(a.ID)
-	learnt, errL := r.MailObservations(a.ID)
-	x := accountRecords{MailAccount: a, found: found, plain: learnt.PlainSender}
+	x := accountRecords{MailAccount: a, found: r.MailFindings(a.ID), plain: r.MailObservations(a.ID).PlainSender}
 	v, err := r.MailSecret(a.ID)
 	if err == nil {
 		x.changed = v.At
 	}
-	return x, errors.Join(ignoreMissing(err), errF, errL)
+	return x, ignoreMissing(err)
 }
 
 // account returns the account that is known if nothing of it has changed. The caller must hold mu.
@@ -188,12 +181,11 @@ func (s *mailAccounts) sender(meant func(*mailAccount) bool) *mailAccount {
 
 // plus reports whether e-mail for an address of the desk's arrives if its name is followed by a plus and more. It is read from the records, as
 // an e-mail's other parts are: what this node has kept of them may be a moment older.
-func (b *Bridge) plus(r desk.Reader, address string) (desk.MailFact, error) {
+func (b *Bridge) plus(r desk.Reader, address string) desk.MailFact {
 	if b.cfg.NoAccounts {
-		return desk.MailFactUnknown, nil
+		return desk.MailFactUnknown
 	}
-	f, err := r.MailFindings(b.accounts.from(address).ID)
-	return f.Plus, err
+	return r.MailFindings(b.accounts.from(address).ID).Plus
 }
 
 // user returns the name of whoever signs in for the account.

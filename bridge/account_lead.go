@@ -140,7 +140,7 @@ func daysLeft(ends desk.Time, now time.Time) uint64 {
 func (s *mailAccounts) report(ctx context.Context, a *running) {
 	last := a.reported
 	if last == nil { // a new leader reads what the last one said
-		v, err := read(ctx, s.b, func(r desk.Reader) (desk.MailAccountStatus, error) { return r.MailAccountStatus(a.ID) })
+		v, err := desk.Get(ctx, s.b.store, s.b.node(), func(r desk.Reader) desk.MailAccountStatus { return r.MailAccountStatus(a.ID) })
 		if err != nil {
 			return
 		}

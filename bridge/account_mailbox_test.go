@@ -72,9 +72,9 @@ func TestSharedMailboxWaitsForSomebody(t *testing.T) {
 	var trouble string
 	r.desk.Until("somebody is asked", func() bool {
 		r.desk.Read(func(rd desk.Reader) error {
-			v, err := rd.MailAccountStatus("help")
+			v := rd.MailAccountStatus("help")
 			trouble = v.Problem
-			return err
+			return nil
 		})
 		return trouble == unconfirmed
 	})

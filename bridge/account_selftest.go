@@ -41,7 +41,7 @@ func (b *Bridge) managed(ctx context.Context, by desk.Actor, id string) (*mailAc
 	if b.cfg.NoAccounts {
 		return nil, ErrNoAccounts
 	}
-	if _, err := desk.Read(ctx, b.store, by, desk.Reader.MailAccounts); err != nil { // says whether they may
+	if _, err := desk.Get(ctx, b.store, by, desk.Reader.MailAccounts); err != nil { // says whether they may
 		return nil, err
 	}
 	if err := b.accounts.read(ctx); err != nil {

@@ -44,9 +44,9 @@ func newModern(t *testing.T) (*real, *mailtest.Provider) {
 
 func (r *real) standing(id string) (v desk.MailAccountStatus) {
 	r.t.Helper()
-	r.desk.Read(func(rd desk.Reader) (err error) {
-		v, err = rd.MailAccountStatus(id)
-		return err
+	r.desk.Read(func(rd desk.Reader) error {
+		v = rd.MailAccountStatus(id)
+		return nil
 	})
 	return v
 }

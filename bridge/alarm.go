@@ -89,9 +89,9 @@ func (b *Bridge) alarmOf(r desk.Reader, what desk.WebhookType, e *desk.Event, la
 		a = b.chatAlarm(e, e.Ref)
 		a.Caller = cmp.Or(r.PublicName(e.Staff), e.Staff)
 	case desk.MailAccountType:
-		x, err := r.MailAccountStatus(e.Value)
-		if err != nil || x.Problem == "" && e.N == 0 {
-			return nil, err
+		x := r.MailAccountStatus(e.Value)
+		if x.Problem == "" && e.N == 0 {
+			return nil, nil
 		}
 		return new(b.mailAccountAlarm(x, e.N)), nil
 	default:

@@ -106,9 +106,7 @@ func (b *Bridge) readThread(ctx context.Context, r desk.Reader, e *desk.TicketEn
 	t.before = slices.DeleteFunc(t.before, func(o *desk.TicketEntry) bool { return o.N >= e.N })
 	t.library = b.libraryName(r, t.ticket.Department)
 	t.address = b.writesFrom(r, t.ticket.Department)
-	if t.plus, err = b.plus(r, t.address); err != nil {
-		return nil, err
-	}
+	t.plus = b.plus(r, t.address)
 	if d, err := r.Department(t.ticket.Department); err == nil {
 		t.noQuote = d.NoQuote
 	}

@@ -99,9 +99,8 @@ func (b *Bridge) MailProblem(ctx context.Context) (why string, captured bool, er
 	var by *mailAccount
 	err = b.view(ctx, func(r desk.Reader) error {
 		by = b.accounts.from(b.writesFrom(r, b.defaultDepartment(r)))
-		standing, err := r.MailAccountStatus(by.ID)
-		why = standing.Problem
-		return err
+		why = r.MailAccountStatus(by.ID).Problem
+		return nil
 	})
 	if err != nil {
 		return "", false, fmt.Errorf("look how letters leave: %w", err)

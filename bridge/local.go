@@ -101,13 +101,7 @@ func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (now 
 }
 
 // Accounts lists the mail accounts that the desk goes by, that of the configuration first.
-func (b *Bridge) Accounts(r desk.Reader) ([]*desk.MailAccount, error) {
-	all, err := r.MailAccounts()
-	if err != nil {
-		return nil, err
-	}
-	return b.withLocal(all), nil
-}
+func (b *Bridge) Accounts(r desk.Reader) []*desk.MailAccount { return b.withLocal(r.MailAccounts()) }
 
 // withLocal puts the account of the configuration before the others. It is that of the records, once they have had it. A desk that leaves the
 // accounts of its records alone goes by its configuration in any case.

@@ -52,9 +52,9 @@ func newOffice(t *testing.T) *office {
 func (o *office) trouble() (why string) {
 	o.t.Helper()
 	o.desk.Read(func(r desk.Reader) error {
-		v, err := r.MailAccountStatus("help")
+		v := r.MailAccountStatus("help")
 		why = v.Problem
-		return err
+		return nil
 	})
 	return why
 }

@@ -77,7 +77,7 @@ func (b *Bridge) keepCopy(ctx context.Context, m *desk.MailOut, at time.Time, ag
 // learn keeps what the mails from an address have taught, if that is new.
 func (b *Bridge) learn(ctx context.Context, from string, f func(*desk.MailObservations)) {
 	id := b.accounts.from(from).ID
-	was, err := read(ctx, b, func(r desk.Reader) (desk.MailObservations, error) { return r.MailObservations(id) })
+	was, err := desk.Get(ctx, b.store, b.node(), func(r desk.Reader) desk.MailObservations { return r.MailObservations(id) })
 	now := was
 	if f(&now); err == nil && now != was {
 		_, err = b.propose(ctx, &desk.SetMailObservations{Observations: now})

@@ -219,9 +219,9 @@ func (w *way) troubled(says string) {
 	w.t.Helper()
 	w.desk.Until("the trouble is told: "+says, func() (is bool) {
 		w.desk.Read(func(r desk.Reader) error {
-			v, err := r.MailAccountStatus("help")
+			v := r.MailAccountStatus("help")
 			is = strings.Contains(v.Problem, says)
-			return err
+			return nil
 		})
 		return is
 	})

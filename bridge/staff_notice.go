@@ -66,10 +66,9 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	token, errT := r.StaffMail(n.Account)
 	library := b.libraryName(r, t.Department)
 	from := b.writesFrom(r, t.Department)
-	plus, errP := b.plus(r, from)
 	entries, errE := r.Entries(n.Ticket, 0, 0)
 	said, errS := staffText(r, n, t, entries)
-	if err := errors.Join(errT, errP, errE, errS); err != nil {
+	if err := errors.Join(errT, errE, errS); err != nil {
 		return d, nil, err
 	}
 	if n.Why != desk.NotSentRights && n.Why != desk.NotSentSender && n.Why != desk.NotSentToken { // else they may not be allowed to know
@@ -85,7 +84,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	}
 	if token != nil {
 		d.MessageID = b.keys.StaffMessageID(t.Number, token.Number, word, b.cfg.Domain)
-		if plus != desk.MailFactNo {
+		if b.plus(r, from) != desk.MailFactNo {
 			d.ReplyTo = mail.Address{Addr: mail.WithTag(from, b.keys.StaffTag(t.Number, token.Number))}
 		}
 		said = mail.StaffHead + "\n\n" + said + "\n\n" + mail.StaffFoot

@@ -123,7 +123,7 @@ func (w *webhooks) lead(ctx context.Context, term uint64) {
 
 // list reads the webhooks. A desk that was restored to try it out leaves those of its admins alone.
 func (w *webhooks) list(ctx context.Context) []desk.WebhookView {
-	all, err := read(ctx, w.b, desk.Reader.Webhooks)
+	all, err := desk.Get(ctx, w.b.store, w.b.node(), desk.Reader.Webhooks)
 	if err != nil {
 		w.b.warn(ctx, "read the webhooks", err)
 	}
@@ -255,7 +255,7 @@ func (w *webhooks) configure(ctx context.Context) {
 	for _, id := range ids {
 		x.Webhooks = append(x.Webhooks, all[id])
 	}
-	now, err := read(ctx, w.b, desk.Reader.Webhooks)
+	now, err := desk.Get(ctx, w.b.store, w.b.node(), desk.Reader.Webhooks)
 	for _, hook := range now {
 		if hook.Configured {
 			known = append(known, hook.ID)

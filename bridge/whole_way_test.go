@@ -25,9 +25,9 @@ func TestWholeWay(t *testing.T) {
 			}
 			var found desk.MailFindings
 			w.desk.Until("the account is tested", func() bool {
-				w.desk.Read(func(r desk.Reader) (err error) {
-					found, err = r.MailFindings("help")
-					return err
+				w.desk.Read(func(r desk.Reader) error {
+					found = r.MailFindings("help")
+					return nil
 				})
 				return found.At != 0
 			})

@@ -69,11 +69,7 @@ func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, que
 	}
 	var out []desk.Proposal
 	err = a.finder.store.View(ctx, actor, func(r desk.Reader) error {
-		libraries, err := r.FAQLibraries(number)
-		if err != nil {
-			return err
-		}
-		out = a.faqs.propose(question, libraries)
+		out = a.faqs.propose(question, r.FAQLibraries(number))
 		canned, err := a.replies.propose(r, actor.ID, number, a.faqs, question)
 		if err != nil {
 			return err

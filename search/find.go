@@ -48,8 +48,8 @@ func (f *Finder) Find(ctx context.Context, actor desk.Actor, text string, opts O
 		if opts.Depts, opts.Group, opts.Related = depts, true, true; partner {
 			opts.Staff = actor.ID
 		}
-		known = readNames(r)
-		if libraries, err = r.FAQLibraries(0); err == nil && opts.Zone == nil {
+		known, libraries = readNames(r), r.FAQLibraries(0)
+		if opts.Zone == nil {
 			opts.Zone, err = zoneOf(r, depts)
 		}
 		return true, err

@@ -54,11 +54,11 @@ func TestLearnerProposesWhatAnFAQAnswered(t *testing.T) {
 			changed := store.Changed()
 			var got []string
 			err := store.View(t.Context(), lena, func(r desk.Reader) error {
-				all, err := r.ProposedWordings(desk.WordingFilter{})
+				all := r.ProposedWordings(desk.WordingFilter{})
 				for _, w := range all {
 					got = append(got, w.Slug+": "+w.Question)
 				}
-				return err
+				return nil
 			})
 			if err != nil {
 				t.Fatal(err)

@@ -78,10 +78,8 @@ func (ds departments) of(m *mail.Message, domain string) string {
 func (d *Inbox) readOwn(ctx context.Context) (mail.Own, departments, error) {
 	var ds departments
 	var accounts []*desk.MailAccount
-	err := d.store.View(ctx, desk.NodeActor(d.cfg.Node), func(r desk.Reader) (err error) {
-		if accounts, err = r.MailAccounts(); err != nil {
-			return err
-		}
+	err := d.store.View(ctx, desk.NodeActor(d.cfg.Node), func(r desk.Reader) error {
+		accounts = r.MailAccounts()
 		for _, v := range r.Departments(desk.At(d.cfg.Now())) {
 			if v.Default {
 				ds = slices.Insert(ds, 0, v.ID)

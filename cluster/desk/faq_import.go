@@ -2,10 +2,7 @@
 
 package desk
 
-import (
-	"slices"
-	"time"
-)
+import "time"
 
 // ImportUndo is how long an import can be undone.
 const ImportUndo = 24 * time.Hour
@@ -96,35 +93,4 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 		reply.Value = "more"
 	}
 	return reply, nil
-}
-
-// FAQImport is an import that can still be undone.
-type FAQImport struct {
-	Import string
-	By     string
-	At     Time // of its first FAQ
-	Until  Time // until when it can be undone
-	FAQs   int
-}
-
-// FAQImports lists the imports of FAQs that the actor can still undo, newest first.
-func (r Reader) FAQImports() ([]FAQImport, error) {
-	if err := r.can(WriteFAQ, Object{}); err != nil {
-		return nil, err
-	}
-	all := scan[faqBefore](r.src, Range{})
-	var out []FAQImport
-	for _, b := range all {
-		if !r.who.owns(b.By) {
-			continue
-		}
-		if len(out) == 0 || out[len(out)-1].Import != b.Import {
-			out = append(out, FAQImport{Import: b.Import, By: b.By, At: b.Left, Until: b.Expires})
-		}
-		x := &out[len(out)-1]
-		x.FAQs++
-		x.At, x.Until = min(x.At, b.Left), min(x.Until, b.Expires)
-	}
-	slices.Reverse(out)
-	return out, nil
 }

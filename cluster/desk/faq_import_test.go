@@ -57,11 +57,11 @@ func TestAnImportOfFAQsCanBeUndone(t *testing.T) {
 	_, err := as(lena, &desk.SetFAQ{FAQ: faq("b", "mended")})
 	must(t, err)
 	must(t, s.View(t.Context(), lena, func(r desk.Reader) error {
-		all, err := r.FAQImports()
-		if len(all) != 1 || all[0].FAQs != 253 || all[0].By != "lena" {
+		all := r.ItemImports(desk.ImportedFAQs)
+		if len(all) != 1 || len(all[0].Names) != 253 || all[0].By != "lena" {
 			t.Errorf("imports: %+v", all)
 		}
-		return err
+		return nil
 	}))
 	_, err = as(desk.StaffActor("ana", ""), &desk.UndoFAQImport{Import: "1"})
 	refused(t, "an operator undoes it", err, desk.NotAllowed)

@@ -2,10 +2,7 @@
 
 package desk
 
-import (
-	"errors"
-	"slices"
-)
+import "slices"
 
 // For reports whether an FAQ answers the patrons of one of some libraries: it is such a library's own, or shared.
 func (f *FAQ) For(libraries []string) bool {
@@ -54,17 +51,14 @@ func (r Reader) writesFAQ(slug string) bool {
 
 // FAQLibraries lists the libraries whose FAQs, beside the shared ones, answer the patron of a chat or a ticket. For 0 it lists those for which the
 // actor works, and for an administrator all.
-func (r Reader) FAQLibraries(number uint64) ([]string, error) {
+func (r Reader) FAQLibraries(number uint64) []string {
 	all := scan[Library](r.src, Range{})
 	if len(all) == 0 {
-		return nil, nil
+		return nil
 	}
 	works := func(l *Library) bool { return Can(*r.who, UseRoom, l.object()) }
 	if number != 0 {
-		department, err := r.departmentOf(number)
-		if err != nil {
-			return nil, err
-		}
+		department := r.departmentOf(number)
 		works = func(l *Library) bool { return slices.Contains(l.Departments, department) }
 	}
 	var out []string
@@ -73,33 +67,22 @@ func (r Reader) FAQLibraries(number uint64) ([]string, error) {
 			out = append(out, l.ID)
 		}
 	}
-	return out, nil
+	return out
 }
 
 // FAQsFor lists the FAQs that answer the patron of a chat or a ticket, or for 0 those of the actor's own work, sorted by slug.
-func (r Reader) FAQsFor(number uint64) ([]*FAQ, error) {
-	libraries, err := r.FAQLibraries(number)
-	if err != nil {
-		return nil, err
-	}
-	return slices.DeleteFunc(r.FAQs(), func(faq *FAQ) bool { return !faq.For(libraries) }), nil
+func (r Reader) FAQsFor(number uint64) []*FAQ {
+	libraries := r.FAQLibraries(number)
+	return slices.DeleteFunc(r.FAQs(), func(faq *FAQ) bool { return !faq.For(libraries) })
 }
 
 // departmentOf returns the department of a chat or a ticket that the actor may read, "" if there is none.
-func (r Reader) departmentOf(number uint64) (string, error) {
-	chat, err := r.Chat(number)
-	if err == nil {
-		return chat.Department, nil
+func (r Reader) departmentOf(number uint64) string {
+	if chat, err := r.Chat(number); err == nil {
+		return chat.Department
 	}
-	if !errors.Is(err, &Error{Code: NotFound}) {
-		return "", err
+	if t, err := r.Ticket(number); err == nil {
+		return t.Department
 	}
-	t, err := r.Ticket(number)
-	if errors.Is(err, &Error{Code: NotFound}) {
-		return "", nil
-	}
-	if err != nil {
-		return "", err
-	}
-	return t.Department, nil
+	return ""
 }

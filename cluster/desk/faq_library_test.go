@@ -59,7 +59,7 @@ func TestFAQsFollowTheChat(t *testing.T) {
 	s.do(staffOf("sam"), &desk.ClaimChat{Chat: chat})
 	s.view(staffOf("sam"), func(r desk.Reader) {
 		for number, want := range map[uint64]string{chat: "north", 0: "south", chat + 100: ""} {
-			if got := must1(r.FAQLibraries(number)); len(got) > 1 || slices.Concat(got, []string{""})[0] != want {
+			if got := r.FAQLibraries(number); len(got) > 1 || slices.Concat(got, []string{""})[0] != want {
 				t.Errorf("in %d Sam is offered the FAQs of %v, want %q", number, got, want)
 			}
 		}
@@ -97,7 +97,7 @@ func TestDirectorsSeeGiveAndTake(t *testing.T) {
 		{Kind: desk.AdminKind}: {north, south}, staffOf("nora"): {north}, staffOf("sue"): {south}, staffOf("emil"): nil, staffOf("nils"): nil,
 	} {
 		s.view(who, func(r desk.Reader) {
-			if got := must1(r.LibraryFigures(desk.FiguresFilter{From: begin, To: s.Now()})); !reflect.DeepEqual(got, want) {
+			if got := r.LibraryFigures(desk.FiguresFilter{From: begin, To: s.Now()}); !reflect.DeepEqual(got, want) {
 				t.Errorf("%v sees %+v, want %+v", who, got, want)
 			}
 		})
@@ -127,7 +127,7 @@ func TestVainSearchesStayWithTheLibrary(t *testing.T) {
 	}
 	sees := func(who desk.Actor) (out []string) {
 		s.view(who, func(r desk.Reader) {
-			for _, m := range must1(r.FAQMisses(0)) {
+			for _, m := range r.FAQMisses(0) {
 				out = append(out, m.Query)
 			}
 		})

@@ -90,8 +90,7 @@ func learning(t *testing.T) (s *shop, chat uint64) {
 func (s *shop) proposed(who desk.Actor, slug string) (out []string) {
 	s.t.Helper()
 	s.view(who, func(r desk.Reader) {
-		found, err := r.ProposedWordings(desk.WordingFilter{Slug: slug})
-		must(s.t, err)
+		found := r.ProposedWordings(desk.WordingFilter{Slug: slug})
 		for _, w := range found {
 			out = append(out, w.Slug+": "+w.Question)
 		}
@@ -114,8 +113,7 @@ func (s *shop) wordings(slug string) (out []string) {
 func (s *shop) misses() (out []string) {
 	s.t.Helper()
 	s.view(lena, func(r desk.Reader) {
-		all, err := r.FAQMisses(0)
-		must(s.t, err)
+		all := r.FAQMisses(0)
 		for _, m := range all {
 			out = append(out, fmt.Sprint(m.Query, " ", m.Count))
 		}

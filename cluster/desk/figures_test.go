@@ -31,9 +31,7 @@ func TestFigures(t *testing.T) {
 		f.Now = s.Now()
 		var x *desk.Figures
 		s.view(desk.StaffActor("dora", ""), func(r desk.Reader) {
-			var err error
-			x, err = r.Figures(f)
-			must(t, err)
+			x = r.Figures(f)
 		})
 		return x
 	}

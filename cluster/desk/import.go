@@ -269,20 +269,13 @@ func (s *state) dropImports(until Time) (n int) {
 func (s *state) expireImports() int { return s.dropImports(s.now) }
 
 // Imports lists the imports that the actor may manage, newest first.
-func (r Reader) Imports() ([]*Import, error) {
-	if err := r.can(ImportRecords, Object{}); err != nil {
-		return nil, err
-	}
-	all := scan[Import](r.src, Range{Desc: true})
-	return slices.DeleteFunc(all, func(i *Import) bool { return !r.who.owns(i.By) }), nil
+func (r Reader) Imports() []*Import {
+	return slices.DeleteFunc(scanFor[Import](r, ImportRecords, Range{Desc: true}), func(i *Import) bool { return !r.who.owns(i.By) })
 }
 
 // Import returns an import that the actor may manage.
 func (r Reader) Import(id string) (*Import, error) {
-	if err := r.can(ImportRecords, Object{}); err != nil {
-		return nil, err
-	}
-	i, err := one[Import](r, importKey(id), "import")
+	i, err := oneFor[Import](r, ImportRecords, importKey(id), "import")
 	if err == nil && !r.who.owns(i.By) {
 		return nil, refuseField(NotFound, "import")
 	}

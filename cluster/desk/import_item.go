@@ -195,21 +195,31 @@ func (s *state) namedStaff() []string {
 	return unique(named)
 }
 
-// ItemImport is an import of people or canned replies that can still be undone.
+// ItemImport is an import of FAQs, people or canned replies that can still be undone.
 type ItemImport struct {
 	Import string
 	By     string
 	At     Time     // when the first item was imported
 	Until  Time     // until when it can be undone
-	Names  []string // accounts of the people, or names of the replies
+	Names  []string // slugs of the FAQs, accounts of the people, or names of the replies
 }
 
-// ItemImports lists the imports of people or replies that the actor can still undo, newest first.
+// importedItems lists what imports of a kind have added or changed, as far as the actor has the right to change it.
+func (r Reader) importedItems(kind ImportKind) (out []*importItem) {
+	if kind != ImportedFAQs {
+		return slices.DeleteFunc(scan[importItem](r.src, Range{}), func(i *importItem) bool { return i.Kind != kind || r.can(i.action(r.src)) != nil })
+	}
+	for _, b := range scanFor[faqBefore](r, WriteFAQ, Range{}) {
+		out = append(out, &importItem{Import: b.Import, Name: b.Slug, By: b.By, At: b.Left, Expires: b.Expires})
+	}
+	return out
+}
+
+// ItemImports lists the imports of FAQs, people or replies that the actor can still undo, newest first.
 func (r Reader) ItemImports(kind ImportKind) []ItemImport {
-	all := scan[importItem](r.src, Range{})
 	var out []ItemImport
-	for _, i := range all {
-		if i.Kind != kind || r.can(i.action(r.src)) != nil || !r.who.owns(i.By) {
+	for _, i := range r.importedItems(kind) {
+		if !r.who.owns(i.By) {
 			continue
 		}
 		if len(out) == 0 || out[len(out)-1].Import != i.Import {

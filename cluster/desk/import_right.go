@@ -64,23 +64,20 @@ func (s *state) checkTargets(all []Field) error {
 
 // ImportTargets lists the departments into which an import can go: those allowed to the actor or, for a node, to the person who
 // started the import.
-func (r Reader) ImportTargets(i *Import) ([]DepartmentView, error) {
-	if err := r.can(ImportRecords, Object{}); err != nil {
-		return nil, err
+func (r Reader) ImportTargets(i *Import) []DepartmentView {
+	if !r.may(ImportRecords) {
+		return nil
 	}
-	all := r.DepartmentNames()
 	who := *r.who
 	if who.Kind == NodeKind {
 		who = i.startedBy(r.src)
 	}
-	if FeatureLevel(r.src) < level4 {
-		return all, nil
-	}
+	anywhere := FeatureLevel(r.src) < level4
 	var out []DepartmentView
-	for _, v := range all {
-		if d := load[Department](r.src, departmentKey(v.ID)); d != nil && Can(who, ImportInto, d.importObject()) {
-			out = append(out, v)
+	for _, d := range scan[Department](r.src, Range{}) {
+		if anywhere || Can(who, ImportInto, d.importObject()) {
+			out = append(out, DepartmentView{ID: d.ID, Name: d.Name, Default: d.Default})
 		}
 	}
-	return out, nil
+	return out
 }

@@ -63,14 +63,14 @@ func (f *former) old(id string, at int, days int) *desk.ImportConversation {
 func (f *former) imported(id string) *desk.Import {
 	f.Helper()
 	var out *desk.Import
-	must(f.T, f.s.View(f.Context(), lead, func(r desk.Reader) (err error) {
-		all, err := r.Imports()
+	must(f.T, f.s.View(f.Context(), lead, func(r desk.Reader) error {
+		all := r.Imports()
 		for _, i := range all {
 			if i.ID == id {
 				out = i
 			}
 		}
-		return err
+		return nil
 	}))
 	return out
 }
@@ -145,11 +145,11 @@ func TestFormerChats(t *testing.T) {
 		if err != nil || len(lines) != 3 || lines[0].Text != "Atlas 2? Write to mia@patron.test" || lines[2].Seq <= lines[1].Seq {
 			t.Errorf("a new one: %+v, %v", lines, err)
 		}
-		x, err := r.Figures(desk.FiguresFilter{From: 1, To: f.s.Now() + 1, Now: f.s.Now()})
+		x := r.Figures(desk.FiguresFilter{From: 1, To: f.s.Now() + 1, Now: f.s.Now()})
 		if wait, _ := x.All.Wait(100); x.All.Chats != 5 || x.All.Ratings != 3 || wait != time.Minute {
 			t.Errorf("figures: %+v", x.All)
 		}
-		return err
+		return nil
 	}))
 	if told := toldOf(t, f.s, "ana", desk.ConversationImported, desk.ImportChanged); len(told) != 0 {
 		t.Errorf("staff were told %q", told)
@@ -319,11 +319,11 @@ func TestWhoseImport(t *testing.T) {
 	sees := func(who desk.Actor, want int) {
 		t.Helper()
 		must(t, f.s.View(t.Context(), who, func(r desk.Reader) error {
-			all, err := r.Imports()
+			all := r.Imports()
 			if _, no := r.Import("a"); len(all) != want || (no == nil) != (want == 1) {
 				t.Errorf("%s sees %d imports, and of the one %v", who.ID, len(all), no)
 			}
-			return err
+			return nil
 		}))
 	}
 	refuses(lead, set("digital"), desk.NotAllowed, "department")

@@ -280,9 +280,9 @@ func (r Reader) LibraryName(department string) string {
 // LibraryOfChat returns the library of a chat or a ticket that the actor may read; nil if it belongs to none. Whoever writes to its patron gets
 // the card.
 func (r Reader) LibraryOfChat(number uint64) (*Library, error) {
-	department, err := r.departmentOf(number)
-	if err != nil || department == "" {
-		return nil, firstError(err, refuseField(NotFound, "chat"))
+	department := r.departmentOf(number)
+	if department == "" {
+		return nil, refuseField(NotFound, "chat")
 	}
 	l := libraryOf(r.src, department)
 	if chat := load[Chat](r.src, chatKey(number)); chat != nil && !Can(*r.who, WriteInChat, objectOf(chat, nil)) {

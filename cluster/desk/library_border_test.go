@@ -94,7 +94,7 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 			if !slices.Equal(reads, want.chats) || len(exported) != want.exported {
 				t.Errorf("%s reads the chats %v and exports %v", account, reads, exported)
 			}
-			if n := must1(r.Figures(period)).All.Chats; n != want.counted {
+			if n := r.Figures(period).All.Chats; n != want.counted {
 				t.Errorf("the figures of %s count %d chats", account, n)
 			}
 			found := r.ChatsByEmail("zita@patron.example", 9)

@@ -144,7 +144,7 @@ func TestALibraryLeaves(t *testing.T) {
 	s.refused(staffOf("sam"), &desk.ReplyTicket{Ticket: ticket, Text: "None."}, desk.NotFound)
 	s.refused(staffOf("nils"), &desk.AssignTicket{Ticket: ticket, To: "sam"}, desk.Invalid)
 	s.view(staffOf("nora"), func(r desk.Reader) {
-		got := must1(r.LibraryFigures(desk.FiguresFilter{To: s.Now() + 1}))
+		got := r.LibraryFigures(desk.FiguresFilter{To: s.Now() + 1})
 		if len(got) != 1 || got[0].By["south"] != 1 || must1(r.Library("south")).Name != "South Library" {
 			t.Errorf("the figures are %+v", got)
 		}
@@ -212,7 +212,7 @@ func TestWhatBelongsToNoLibrary(t *testing.T) {
 		s.view(staffOf(account), func(r desk.Reader) {
 			_, err := r.PatronLists()
 			for what, there := range map[string]bool{
-				"FAQ": len(must1(r.FAQsFor(0))) > 0, "reply": len(must1(r.Canned(account))) > 0, "directory": !errors.Is(err, &desk.Error{Code: desk.NotFound}),
+				"FAQ": len(r.FAQsFor(0)) > 0, "reply": len(must1(r.Canned(account))) > 0, "directory": !errors.Is(err, &desk.Error{Code: desk.NotFound}),
 			} {
 				if there {
 					got = append(got, what)

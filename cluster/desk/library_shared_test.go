@@ -14,7 +14,7 @@ import (
 // searches returns the searches without a result that somebody reads.
 func (s *shop) searches(account string) (out []string) {
 	s.view(staffOf(account), func(r desk.Reader) {
-		for _, m := range must1(r.FAQMisses(0)) {
+		for _, m := range r.FAQMisses(0) {
 			out = append(out, m.Query)
 		}
 	})

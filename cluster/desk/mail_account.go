@@ -288,27 +288,18 @@ func (x *SetMailSecret) apply(s *state) (Reply, error) {
 }
 
 // MailAccounts lists the mail accounts by id, without their secrets. Those who manage the desk only.
-func (r Reader) MailAccounts() ([]*MailAccount, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
-		return nil, err
-	}
-	return scan[MailAccount](r.src, Range{}), nil
+func (r Reader) MailAccounts() []*MailAccount {
+	return scanFor[MailAccount](r, ManageDesk, Range{})
 }
 
 // MailAccount returns one mail account. Those who manage the desk only.
 func (r Reader) MailAccount(id string) (*MailAccount, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
-		return nil, err
-	}
-	return one[MailAccount](r, key(id), "account")
+	return oneFor[MailAccount](r, ManageDesk, key(id), "account")
 }
 
 // MailSecret returns the password or the tokens of an account, sealed; NotFound if it has none yet. Nodes only.
 func (r Reader) MailSecret(account string) (*MailSecret, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
-	}
-	return one[MailSecret](r, key(account), "secret")
+	return oneFor[MailSecret](r, RunNode, key(account), "secret")
 }
 
 // MailProvider is an e-mail provider whose servers are known.

@@ -95,13 +95,13 @@ func TestMailAccounts(t *testing.T) {
 	must(t, do(boss, &desk.RemoveMailAccount{ID: "help"}))
 	refused(do(node, &desk.ReportMailAccount{Account: "help"}), desk.NotFound, "account")
 	must(t, s.View(t.Context(), boss, func(r desk.Reader) error {
-		all, err := r.MailAccounts()
-		v, errV := r.MailAccountStatus("help")
-		f, errF := r.MailFindings(desk.ConfiguredMail)
+		all := r.MailAccounts()
+		v := r.MailAccountStatus("help")
+		f := r.MailFindings(desk.ConfiguredMail)
 		if len(all) != 0 || v.Problem != "" || f.At == 0 {
 			t.Errorf("left are %v, %v; found was %v", all, v, f)
 		}
-		return errors.Join(err, errV, errF)
+		return nil
 	}))
 }
 

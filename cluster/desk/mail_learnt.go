@@ -32,9 +32,6 @@ func (x *SetMailObservations) apply(s *state) (Reply, error) {
 }
 
 // MailObservations returns what the desk has learnt from the mails of an account. Those who manage the desk only.
-func (r Reader) MailObservations(account string) (MailObservations, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
-		return MailObservations{}, err
-	}
-	return *loadOr(r.src, &MailObservations{Account: account}), nil
+func (r Reader) MailObservations(account string) MailObservations {
+	return forAdmins(r, &MailObservations{Account: account})
 }

@@ -30,9 +30,4 @@ func (s *state) noteMail(in bool) {
 }
 
 // MailActivity returns when mail last left and came in. Those who manage the desk only.
-func (r Reader) MailActivity() (MailActivity, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
-		return MailActivity{}, err
-	}
-	return *loadOr(r.src, &MailActivity{}), nil
-}
+func (r Reader) MailActivity() MailActivity { return forAdmins(r, &MailActivity{}) }

@@ -158,24 +158,23 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard 
 }
 
 // NotDelivered reports whether a ticket is open because an answer did not arrive: it wasn't sent again, and the patron has got no other since.
-func (r Reader) NotDelivered(t *Ticket) (bool, error) {
+func (r Reader) NotDelivered(t *Ticket) bool {
 	if t.LeftAs != TicketOpen || t.Spam {
-		return false, nil
+		return false
 	}
-	newest, err := r.Thread(t, PageRequest{Limit: maxNewEntries})
 	var failed []uint64 // mails
 	answered := false
-	for _, e := range newest.Rows {
+	for _, e := range r.Thread(t, PageRequest{Limit: maxNewEntries}).Rows {
 		switch {
 		case !answered && (e.What == bounced || e.What == mailFailed) && e.Ref != 0:
 			failed = append(failed, e.Ref)
 		case e.Purpose == MailAnswer && slices.Contains(failed, e.MailID):
-			return true, err
+			return true
 		case e.What == noAnswer, len(e.answered()) > 0 && !e.Aside && e.Mail != OutUndone:
 			answered = true
 		}
 	}
-	return false, err
+	return false
 }
 
 // noteFailedAddresses records addresses that mail can't be delivered to.

@@ -77,10 +77,7 @@ func (s *state) noticeApplies(n *StaffNotice) bool {
 
 // StaffNotices lists the notices to staff that still have to be written. Nodes only.
 func (r Reader) StaffNotices(limit int) []*StaffNotice {
-	if !r.may(RunNode) {
-		return nil
-	}
-	return scan[StaffNotice](r.src, Range{Limit: limit})
+	return scanFor[StaffNotice](r, RunNode, Range{Limit: limit})
 }
 
 // QueueStaffNotice puts the mail of a StaffNotice into the outbox. One that is no longer fit to be sent is forgotten instead.

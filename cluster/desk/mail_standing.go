@@ -112,17 +112,19 @@ func (x *SetMailFindings) apply(s *state) (Reply, error) {
 }
 
 // MailAccountStatus returns whether a mail account works; the zero value if nothing was ever wrong. Those who manage the desk only.
-func (r Reader) MailAccountStatus(account string) (MailAccountStatus, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
-		return MailAccountStatus{}, err
-	}
-	return *loadOr(r.src, &MailAccountStatus{Account: account}), nil
+func (r Reader) MailAccountStatus(account string) MailAccountStatus {
+	return forAdmins(r, &MailAccountStatus{Account: account})
 }
 
 // MailFindings returns the result of the account's last test; At is 0 if there was none. Those who manage the desk only.
-func (r Reader) MailFindings(account string) (MailFindings, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
-		return MailFindings{}, err
+func (r Reader) MailFindings(account string) MailFindings {
+	return forAdmins(r, &MailFindings{Account: account})
+}
+
+// forAdmins is loadOr for those who manage the desk. For others the View is refused.
+func forAdmins[T any, P pointer[T]](r Reader, blank P) T {
+	if !r.may(ManageDesk) {
+		return *blank
 	}
-	return *loadOr(r.src, &MailFindings{Account: account}), nil
+	return *loadOr(r.src, blank)
 }

@@ -25,20 +25,17 @@ func (r Reader) ClosedChats(account string, after Time, limit int) (out []*Chat)
 const newestEnded = 20
 
 // HasAnswered reports whether anybody is answering a patron or has done so recently. Only for those who manage the desk.
-func (r Reader) HasAnswered() (bool, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
-		return false, err
-	}
-	for _, d := range scan[Department](r.src, Range{}) {
+func (r Reader) HasAnswered() bool {
+	for _, d := range scanFor[Department](r, ManageDesk, Range{}) {
 		for _, in := range []Range{
 			{Index: byState, Prefix: string(key("").word(string(Claimed)).word(d.ID)), Limit: 1},
 			{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: newestEnded, Desc: true},
 		} {
 			found := scan[Chat](r.src, in)
 			if slices.ContainsFunc(found, func(chat *Chat) bool { return chat.Owner != "" && !chat.Practice() }) {
-				return true, nil
+				return true
 			}
 		}
 	}
-	return false, nil
+	return false
 }

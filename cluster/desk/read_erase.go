@@ -3,27 +3,21 @@
 package desk
 
 // Erasures lists the erasures, newest first, at most limit (0 = all).
-func (r Reader) Erasures(limit int) ([]*Erasure, error) {
-	if err := r.can(EraseRecords, Object{}); err != nil {
-		return nil, err
-	}
-	return scan[Erasure](r.src, Range{Limit: limit, Desc: true}), nil
+func (r Reader) Erasures(limit int) []*Erasure {
+	return scanFor[Erasure](r, EraseRecords, Range{Limit: limit, Desc: true})
 }
 
 // ErasurePage returns a page of what Erasures lists.
-func (r Reader) ErasurePage(p PageRequest) (Page[*Erasure], error) {
-	if err := r.can(EraseRecords, Object{}); err != nil {
-		return Page[*Erasure]{}, err
+func (r Reader) ErasurePage(p PageRequest) Page[*Erasure] {
+	if !r.may(EraseRecords) {
+		return Page[*Erasure]{}
 	}
-	return table[Erasure](true, nil).part(r.src, p), nil
+	return table[Erasure](true, nil).part(r.src, p)
 }
 
 // Erasure returns an erasure by its ID.
 func (r Reader) Erasure(id uint64) (*Erasure, error) {
-	if err := r.can(EraseRecords, Object{}); err != nil {
-		return nil, err
-	}
-	return one[Erasure](r, erasureKey(id), "erasure")
+	return oneFor[Erasure](r, EraseRecords, erasureKey(id), "erasure")
 }
 
 // CountErasure returns what an erasure would remove now. For a person, it reads all records.

@@ -40,15 +40,9 @@ func (r Reader) FAQ(slug string) (*FAQ, error) {
 
 // FAQMisses lists searches that found no good FAQ, most frequent first, without those on the pages of libraries for which the actor doesn't work.
 // Staff only.
-func (r Reader) FAQMisses(limit int) ([]*FAQMiss, error) {
-	if err := r.can(ReadDirectory, Object{}); err != nil {
-		return nil, err
-	}
-	libraries, err := r.FAQLibraries(0)
-	if err != nil {
-		return nil, err
-	}
-	found := slices.DeleteFunc(scan[FAQMiss](r.src, Range{}), func(m *FAQMiss) bool {
+func (r Reader) FAQMisses(limit int) []*FAQMiss {
+	libraries := r.FAQLibraries(0)
+	found := slices.DeleteFunc(scanFor[FAQMiss](r, ReadDirectory, Range{}), func(m *FAQMiss) bool {
 		return len(m.Libraries) > 0 && !overlap(m.Libraries, libraries)
 	})
 	slices.SortFunc(found, func(a, b *FAQMiss) int {
@@ -57,7 +51,7 @@ func (r Reader) FAQMisses(limit int) ([]*FAQMiss, error) {
 	if limit > 0 {
 		found = firstN(found, limit)
 	}
-	return found, nil
+	return found
 }
 
 // Canned lists the canned replies that an account can use, sorted by name: its own, and the shared ones unless an own one has the
@@ -86,18 +80,13 @@ func (r Reader) Canned(account string) ([]*Canned, error) {
 
 // CannedFor is the actor's Canned for the patron of a chat or a ticket: with the replies of the patron's library instead of their own one's.
 func (r Reader) CannedFor(number uint64) ([]*Canned, error) {
-	department, err := r.departmentOf(number)
-	if err != nil {
-		return nil, err
-	}
-	if department == "" || department == PracticeDepartment {
+	if department := r.departmentOf(number); department == "" || department == PracticeDepartment {
 		return r.Canned(r.who.ID)
 	}
-	libraries, err := r.FAQLibraries(number)
-	if err = firstError(err, r.can(ReadDirectory, Object{})); err != nil {
+	if err := r.can(ReadDirectory, Object{}); err != nil {
 		return nil, err
 	}
-	return r.canned(r.who.ID, libraries), nil
+	return r.canned(r.who.ID, r.FAQLibraries(number)), nil
 }
 
 // LibraryCanned lists the replies of a library, for its leads.

@@ -65,9 +65,9 @@ type DepartmentDay struct{ Date, Department string }
 
 // Figures counts chats and tickets. All staff may read the figures, whichever chats they may read, but not those of other libraries. It reads
 // only the records of the period, page by page.
-func (r Reader) Figures(f FiguresFilter) (*Figures, error) {
-	if err := r.can(ReadDirectory, Object{}); err != nil {
-		return nil, err
+func (r Reader) Figures(f FiguresFilter) *Figures {
+	if !r.may(ReadDirectory) {
+		return &Figures{}
 	}
 	f.Zone = cmp.Or(f.Zone, time.UTC)
 	x := &Figures{Periods: map[string]*Tally{}, Departments: map[string]*Tally{}, Days: map[DepartmentDay]*Tally{}, Tags: map[string]*Tally{}, Choices: map[Field]int{}}
@@ -82,7 +82,7 @@ func (r Reader) Figures(f FiguresFilter) (*Figures, error) {
 		slices.Sort(t.waits)
 		slices.Sort(t.ages)
 	})
-	return x, nil
+	return x
 }
 
 // choices returns the closing fields, by department, that have a list of choices.

@@ -25,7 +25,7 @@ func (f LibraryFigures) Unanswered() int { return f.Chats - f.AtHome - f.ByPartn
 
 // LibraryFigures counts who answered whose chats, by library and month: for administrators those of all libraries, for leads those of their own.
 // Libraries that have left count, too. Of the filter, only the times and the zone count. A chat keeps what this needs for good.
-func (r Reader) LibraryFigures(f FiguresFilter) ([]LibraryFigures, error) {
+func (r Reader) LibraryFigures(f FiguresFilter) []LibraryFigures {
 	all := scan[Library](r.src, Range{})
 	own := map[string]bool{}
 	home := map[string]string{} // the libraries by department
@@ -36,7 +36,7 @@ func (r Reader) LibraryFigures(f FiguresFilter) ([]LibraryFigures, error) {
 		}
 	}
 	if !slices.ContainsFunc(all, func(l *Library) bool { return own[l.ID] }) {
-		return nil, nil
+		return nil
 	}
 	f.Zone = cmp.Or(f.Zone, time.UTC)
 	groups := map[[2]string]*LibraryFigures{}
@@ -78,5 +78,5 @@ func (r Reader) LibraryFigures(f FiguresFilter) ([]LibraryFigures, error) {
 	slices.SortFunc(out, func(a, b LibraryFigures) int {
 		return cmp.Or(cmp.Compare(a.Month, b.Month), cmp.Compare(a.Library, b.Library))
 	})
-	return out, nil
+	return out
 }

@@ -6,18 +6,12 @@ import "slices"
 
 // MailsWanted lists entries whose mail is to be composed, the oldest first. Nodes only.
 func (r Reader) MailsWanted(limit int) []*TicketEntry {
-	if !r.may(RunNode) {
-		return nil
-	}
-	return withText(r.src, scan[TicketEntry](r.src, Range{Index: byTime, Limit: limit}))
+	return withText(r.src, scanFor[TicketEntry](r, RunNode, Range{Index: byTime, Limit: limit}))
 }
 
 // MailsDue lists mails that may be claimed at now, the one that is due longest first. Nodes only.
 func (r Reader) MailsDue(now Time, limit int) []*MailOut {
-	if !r.may(RunNode) {
-		return nil
-	}
-	found := scan[MailOut](r.src, Range{Index: byTime, Limit: limit})
+	found := scanFor[MailOut](r, RunNode, Range{Index: byTime, Limit: limit})
 	later := slices.IndexFunc(found, func(m *MailOut) bool { return max(m.HoldUntil, m.NotBefore) > now })
 	if later >= 0 {
 		found = found[:later]
@@ -27,10 +21,7 @@ func (r Reader) MailsDue(now Time, limit int) []*MailOut {
 
 // MailsClaimed lists mails that a leader has claimed and not settled: a new one takes them over. Nodes only.
 func (r Reader) MailsClaimed() []*MailOut {
-	if !r.may(RunNode) {
-		return nil
-	}
-	return scan[MailOut](r.src, Range{Index: byState})
+	return scanFor[MailOut](r, RunNode, Range{Index: byState})
 }
 
 // MailOut returns one outgoing mail, with its bytes.
@@ -79,8 +70,5 @@ func (r Reader) Outbox(p PageRequest) Page[*MailOut] {
 
 // MailIn returns what became of a mail that was received, NotFound if it wasn't. Nodes only.
 func (r Reader) MailIn(group, dedupe string) (*MailIn, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
-	}
-	return one[MailIn](r, (&MailIn{Group: group, Dedupe: dedupe}).key(), "mail")
+	return oneFor[MailIn](r, RunNode, (&MailIn{Group: group, Dedupe: dedupe}).key(), "mail")
 }

@@ -3,7 +3,6 @@
 package desk
 
 import (
-	"errors"
 	"slices"
 	"sort"
 )
@@ -212,23 +211,20 @@ func (r Reader) Entry(ticket, n uint64) (*TicketEntry, error) {
 }
 
 // Thread lists what was said in a ticket and in those that were merged into it, the newest entry first.
-func (r Reader) Thread(t *Ticket, p PageRequest) (Page[*TicketEntry], error) {
+func (r Reader) Thread(t *Ticket, p PageRequest) Page[*TicketEntry] {
 	l := &listing[TicketEntry, *TicketEntry]{
 		place: func(e *TicketEntry) string { return string(key("").num(e.Seq)) },
 		size:  8,
 		after: r.entryAt,
 	}
 	for _, n := range t.possibleParts() {
-		o, err := r.Ticket(n)
-		if err == nil && o.Number == t.Number {
+		if o, err := r.Ticket(n); err == nil && o.Number == t.Number {
 			l.runs = append(l.runs, Range{Prefix: string(ticketKey(n)), Desc: true})
-		} else if err != nil && !errors.Is(err, &Error{Code: NotFound}) {
-			return Page[*TicketEntry]{}, err
 		}
 	}
 	found := l.part(r.src, p)
 	withText(r.src, found.Rows)
-	return found, nil
+	return found
 }
 
 // entryAt finds the place of a seq among a ticket's entries, whose seqs rise with their numbers.

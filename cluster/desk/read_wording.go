@@ -27,9 +27,9 @@ const wordingPage = 50
 
 // ProposedWordings lists questions that may be further wordings of FAQs, newest first. It is for those who may write FAQs, and
 // includes only chats and tickets that they may read.
-func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording, err error) {
-	if err := r.can(WriteFAQ, Object{}); err != nil {
-		return nil, err
+func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
+	if !r.may(WriteFAQ) {
+		return nil
 	}
 	if f.Limit <= 0 {
 		f.Limit = 20
@@ -50,7 +50,7 @@ func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording, err er
 			break
 		}
 	}
-	return out, nil
+	return out
 }
 
 // LastWording returns the wording that the actor added or dismissed last, or NotFound.

@@ -50,14 +50,11 @@ type DepartmentRetention struct {
 }
 
 // DepartmentRetentions returns how long each department keeps what identifies patrons. Everybody may read this.
-func (r Reader) DepartmentRetentions() (out []DepartmentRetention, err error) {
-	if err := r.can(ReadPublic, Object{}); err != nil {
-		return nil, err
-	}
-	for _, d := range scan[Department](r.src, Range{}) {
+func (r Reader) DepartmentRetentions() (out []DepartmentRetention) {
+	for _, d := range scanFor[Department](r, ReadPublic, Range{}) {
 		if d.ID != PracticeDepartment {
 			out = append(out, DepartmentRetention{d.ID, d.PatronName(), int(d.RetentionPeriod() / (24 * time.Hour)), d.NoStore, d.Default})
 		}
 	}
-	return out, nil
+	return out
 }

@@ -45,9 +45,9 @@ func TestNothingOfAPatronOutlivesItsTerm(t *testing.T) {
 	as(node, &desk.CountFAQMiss{Query: "quillington's books"})
 	figures := func() (chats, tickets int) {
 		must(t, s.View(t.Context(), ana, func(r desk.Reader) error {
-			x, err := r.Figures(desk.FiguresFilter{From: 1, To: s.Now() + 1, Now: s.Now()})
+			x := r.Figures(desk.FiguresFilter{From: 1, To: s.Now() + 1, Now: s.Now()})
 			chats, tickets = x.All.Chats, x.All.Tickets
-			return err
+			return nil
 		}))
 		return chats, tickets
 	}

@@ -377,9 +377,9 @@ func TestFAQsAreRead(t *testing.T) {
 		})
 	}
 	s.view(ana, func(r desk.Reader) {
-		misses, err := r.FAQMisses(1)
-		if err != nil || len(misses) != 1 || misses[0].Query != "e-books" || misses[0].Count != 3 {
-			t.Errorf("searched in vain: %v, %v", misses, err)
+		misses := r.FAQMisses(1)
+		if len(misses) != 1 || misses[0].Query != "e-books" || misses[0].Count != 3 {
+			t.Errorf("searched in vain: %v", misses)
 		}
 	})
 }

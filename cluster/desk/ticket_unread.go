@@ -48,23 +48,20 @@ func (t *Ticket) AwaitsStaff(who Subject, departments []string) bool {
 
 // UnreadTickets lists the tickets with something unread for the actor (see AwaitsStaff), at most limit; for a node, those of the whole
 // desk.
-func (r Reader) UnreadTickets(limit int) ([]*Ticket, error) {
+func (r Reader) UnreadTickets(limit int) []*Ticket {
 	if r.who.Kind != StaffKind {
-		if err := r.can(ReadAll, Object{}); err != nil {
-			return nil, err
-		}
-		return scan[Ticket](r.src, Range{Index: byUnread, Limit: limit}), nil
+		return scanFor[Ticket](r, ReadAll, Range{Index: byUnread, Limit: limit})
 	}
 	out := r.awaiting(key("").word(r.who.ID), limit)
 	if len(r.who.Departments) == 0 {
-		return out, nil
+		return out
 	}
 	for _, d := range scan[Department](r.src, Range{}) {
 		if len(out) < limit && overlap(d.AnsweringDepartments(), r.who.Departments) {
 			out = append(out, r.awaiting(key("").word("").word(d.ID), limit-len(out))...)
 		}
 	}
-	return out, nil
+	return out
 }
 
 // awaiting reads a range of the unread tickets, without those that the actor has read.

@@ -375,24 +375,16 @@ type WebhookView struct {
 const webhookAhead = 200
 
 // Webhooks lists the webhooks by ID. Those who manage the desk only.
-func (r Reader) Webhooks() ([]WebhookView, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
-		return nil, err
+func (r Reader) Webhooks() (out []WebhookView) {
+	for _, w := range scanFor[Webhook](r, ManageDesk, Range{}) {
+		out = append(out, r.viewWebhook(w))
 	}
-	all := scan[Webhook](r.src, Range{})
-	out := make([]WebhookView, len(all))
-	for i, w := range all {
-		out[i] = r.viewWebhook(w)
-	}
-	return out, nil
+	return out
 }
 
 // Webhook returns one webhook. Those who manage the desk only.
 func (r Reader) Webhook(id string) (WebhookView, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
-		return WebhookView{}, err
-	}
-	w, err := one[Webhook](r, key("").word(id), "webhook")
+	w, err := oneFor[Webhook](r, ManageDesk, key("").word(id), "webhook")
 	if err != nil {
 		return WebhookView{}, err
 	}

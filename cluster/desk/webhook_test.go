@@ -30,7 +30,7 @@ func newHooked(t *testing.T, w desk.Webhook) *hooked {
 func (h *hooked) webhook() (found desk.WebhookView) {
 	h.t.Helper()
 	h.view(node, func(r desk.Reader) {
-		for _, w := range must1(r.Webhooks()) {
+		for _, w := range r.Webhooks() {
 			if w.ID == h.id {
 				found = w
 			}
@@ -187,7 +187,7 @@ func TestConfiguredWebhooks(t *testing.T) {
 	configure("a", "c")
 	var ids []string
 	h.view(node, func(r desk.Reader) {
-		for _, w := range must1(r.Webhooks()) {
+		for _, w := range r.Webhooks() {
 			ids = append(ids, fmt.Sprint(w.ID, " ", w.Configured, " ", w.Waiting))
 		}
 	})

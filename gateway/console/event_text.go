@@ -3,6 +3,7 @@
 package console
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,15 +17,15 @@ func mailProblemText(v eventView) string {
 	name := "the desk"
 	if a, err := v.r.MailAccount(v.e.Value); err == nil {
 		name = a.Address
-	} else if v.e.Value != desk.ConfiguredMail {
+	} else if v.e.Value != desk.ConfiguredMail || !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 		return "" // it is gone, or not the reader's to look after
 	}
 	if v.e.N > 0 {
 		return "The desk can use the mail account " + name + " for only " + wording.CountPlain(int(v.e.N), "more day") +
 			". Please give it a new client secret on the page Mail accounts."
 	}
-	standing, err := v.r.MailAccountStatus(v.e.Value)
-	if err != nil || standing.Problem == "" {
+	standing := v.r.MailAccountStatus(v.e.Value)
+	if standing.Problem == "" {
 		return "" // it works again
 	}
 	return "The e-mail of " + name + " has stopped: " + standing.Problem + ". Nothing is lost: e-mails wait until it works again. The page Mail accounts says what to do."

@@ -31,7 +31,7 @@ func faqFields(s *formView) []Field {
 		return []Field{textField("Words", true)}
 	}
 	f := Field{Var: varName, Label: "FAQ to send", Type: ListSingle}
-	all, _ := s.r.FAQsFor(s.place.number())
+	all := s.r.FAQsFor(s.place.number())
 	for _, q := range all {
 		if q.State == desk.FAQPublished && len(f.Options) < maxOptions {
 			f.Options = append(f.Options, Option{Label: inline(q.Question, 160), Value: q.Slug})
@@ -116,7 +116,7 @@ func (cc *commandContext) findFAQs(inv invocation) (hits []desk.FAQHit) {
 
 // faqLibraries lists the libraries whose FAQs answer the patron.
 func (cc *commandContext) faqLibraries(inv invocation) []string {
-	return read(cc, func(r desk.Reader) ([]string, error) { return r.FAQLibraries(inv.number()) })
+	return get(cc, func(r desk.Reader) []string { return r.FAQLibraries(inv.number()) })
 }
 
 // useFAQ shows, sends or links an FAQ. Without a chat it can only be shown.

@@ -48,9 +48,7 @@ func readConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	count, noun := t.Len(), strings.TrimSuffix(string(t.Kind), "s")
 	open, older := 0, 0
 	err = d.view(ctx, func(r desk.Reader) (err error) {
-		if p.Conversations.Targets, err = r.ImportTargets(&f.Import); err != nil {
-			return err
-		}
+		p.Conversations.Targets = r.ImportTargets(&f.Import)
 		for n := range min(count, shownRows) {
 			p.Rows = append(p.Rows, p.Conversations.row(t, count-1-n, r.StaffNames()))
 		}
@@ -188,9 +186,9 @@ func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reade
 	}
 	err := d.view(ctx, func(r desk.Reader) error {
 		o.Staff = r.StaffList()
-		targets, err := r.ImportTargets(i)
-		if err == nil && len(targets) == 0 {
-			err = &FileError{errors.New("it would go to a department, and whoever has uploaded it works in none of them")}
+		targets := r.ImportTargets(i)
+		if len(targets) == 0 {
+			return &FileError{errors.New("it would go to a department, and whoever has uploaded it works in none of them")}
 		}
 		for n, d := range targets {
 			o.Departments[sheet.Key(d.Name)], o.Departments[sheet.Key(d.ID)] = d.ID, d.ID
@@ -200,9 +198,6 @@ func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reade
 		}
 		for _, d := range i.Departments {
 			o.Departments[sheet.Key(d.Name)] = d.Value
-		}
-		if err != nil {
-			return err
 		}
 		d, err := r.Department(o.Departments[""])
 		if err == nil { // its earlier system will have written its times in the same zone

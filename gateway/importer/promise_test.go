@@ -115,11 +115,11 @@ func conversationsKeepPromise(t *rapid.T, s *desktest.Store, p *Plan, text strin
 	for i == nil || i.State != desk.ImportDone {
 		changed := s.Changed()
 		err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-			all, err := r.Imports()
+			all := r.Imports()
 			if len(all) == 1 {
 				i = all[0]
 			}
-			return err
+			return nil
 		})
 		if err != nil {
 			t.Fatal(err)

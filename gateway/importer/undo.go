@@ -21,30 +21,22 @@ type Done struct {
 }
 
 // Undoable lists the imports of a kind that the reader can still undo, the newest first.
-func Undoable(r desk.Reader, kind desk.ImportKind, now desk.Time) (out []Done, err error) {
-	noun := KindOf(kind).Noun
+func Undoable(r desk.Reader, kind desk.ImportKind, now desk.Time) (out []Done) {
 	switch kind {
-	case desk.ImportedFAQs:
-		all, err := r.FAQImports()
-		for _, x := range all {
-			out = append(out, Done{ID: x.Import, What: wording.CountPlain(x.FAQs, noun), By: x.By, At: x.At})
-		}
-		return out, err
-	case desk.ImportedStaff, desk.ImportedReplies:
+	case desk.ImportedPatrons: // the desk keeps nobody who isn't in the newest file
+	case desk.ImportedFAQs, desk.ImportedStaff, desk.ImportedReplies:
+		noun := KindOf(kind).Noun
 		for _, x := range r.ItemImports(kind) {
 			out = append(out, Done{ID: x.Import, What: wording.CountPlain(len(x.Names), noun), By: x.By, At: x.At, accounts: x.Names})
 		}
-		return out, nil
-	case desk.ImportedPatrons: // the desk keeps nobody who isn't in the newest file
-		return nil, nil
-	}
-	all, err := r.Imports()
-	for _, i := range all {
-		if i.Count > 0 && (i.State == desk.ImportRunning || i.State == desk.ImportDone && i.Until > now) {
-			out = append(out, Done{ID: i.ID, What: i.Name, By: i.By, At: i.At})
+	default:
+		for _, i := range r.Imports() {
+			if i.Count > 0 && (i.State == desk.ImportRunning || i.State == desk.ImportDone && i.Until > now) {
+				out = append(out, Done{ID: i.ID, What: i.Name, By: i.By, At: i.At})
+			}
 		}
 	}
-	return out, err
+	return out
 }
 
 // Undo takes an import back, and says so. Chats and tickets are left to the Worker. NotFound means that it was undone before, or that its day is

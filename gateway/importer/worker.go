@@ -73,7 +73,7 @@ func (w *Worker) follow(ctx context.Context) error {
 
 // work runs and undoes the imports for which somebody has asked.
 func (w *Worker) work(ctx context.Context) error {
-	all, err := desk.Read(ctx, w.desk.Store, w.desk.Actor, desk.Reader.Imports)
+	all, err := desk.Get(ctx, w.desk.Store, w.desk.Actor, desk.Reader.Imports)
 	for _, i := range all {
 		if err != nil {
 			return err

@@ -185,11 +185,10 @@ func (c *cast) see(t *testing.T, out *strings.Builder, what string) {
 			say("%s until %s", state, clock(until))
 			return err
 		case "unread":
-			tickets, err := r.UnreadTickets(100)
-			for _, k := range tickets {
+			for _, k := range r.UnreadTickets(100) {
 				say("%d", k.Number)
 			}
-			return err
+			return nil
 		case "at": // which chats are on somebody's lines
 			x := r.FixedLines()
 			for n := uint64(1); n <= desk.FixedLineCount; n++ {
@@ -201,11 +200,9 @@ func (c *cast) see(t *testing.T, out *strings.Builder, what string) {
 		case "erasures":
 			return seeErasures(r, say)
 		case "figures":
-			f, err := r.Figures(desk.FiguresFilter{To: c.store.Now() + 1, Now: c.store.Now()})
-			if err == nil {
-				say("%d chats, %d missed", f.All.Chats, f.All.Missed)
-			}
-			return err
+			f := r.Figures(desk.FiguresFilter{To: c.store.Now() + 1, Now: c.store.Now()})
+			say("%d chats, %d missed", f.All.Chats, f.All.Missed)
+			return nil
 		case "wait":
 			say("%d min", r.WaitMinutes(name, c.store.Now()))
 			return nil

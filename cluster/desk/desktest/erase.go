@@ -24,12 +24,11 @@ func (a action) eraseVerbs() verbs {
 
 // seeErasures prints what is kept of the erasures.
 func seeErasures(r desk.Reader, say func(string, ...any)) error {
-	all, err := r.Erasures(0)
-	for _, e := range all {
+	for _, e := range r.Erasures(0) {
 		say("%d %s by=%q done=%v %+v staff=%v", e.ID, e.Kind, e.By, e.Done != 0, e.Tally, e.Staff)
 		for _, n := range e.Nodes {
 			say("   %s done=%v", n.ID, n.At != 0)
 		}
 	}
-	return err
+	return nil
 }

@@ -138,12 +138,8 @@ const maxErasures = 200
 // listErasures lists the recorded erasures, the newest first.
 func listErasures(r desk.Reader, _ struct{}) ([]ErasureResult, error) {
 	out := []ErasureResult{}
-	all, err := r.Erasures(maxErasures)
-	if err != nil {
-		return nil, err
-	}
 	nodes := r.Nodes()
-	for _, e := range all {
+	for _, e := range r.Erasures(maxErasures) {
 		out = append(out, erasureResult(e, nodes))
 	}
 	return out, nil

@@ -142,7 +142,7 @@ type UndoArgs struct{ Kind desk.ImportKind }
 
 // undoImport undoes the last import of a kind.
 func (n *Node) undoImport(ctx context.Context, a UndoArgs, report progress) (string, error) {
-	all, err := desk.Read(ctx, n.store, adminActor(), func(r desk.Reader) ([]importer.Done, error) {
+	all, err := desk.Get(ctx, n.store, adminActor(), func(r desk.Reader) []importer.Done {
 		return importer.Undoable(r, a.Kind, desk.At(time.Now()))
 	})
 	if err == nil && len(all) == 0 {

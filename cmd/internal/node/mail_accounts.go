@@ -48,16 +48,8 @@ func factWords(f desk.MailFact) string {
 
 func (n *Node) listMail(r desk.Reader, _ struct{}) ([]MailResult, error) {
 	out := []MailResult{}
-	all, err := n.mail.Accounts(r)
-	if err != nil {
-		return nil, err
-	}
-	for _, a := range all {
-		v, err := r.MailAccountStatus(a.ID)
-		f, errF := r.MailFindings(a.ID)
-		if err = errors.Join(err, errF); err != nil {
-			return nil, err
-		}
+	for _, a := range n.mail.Accounts(r) {
+		v, f := r.MailAccountStatus(a.ID), r.MailFindings(a.ID)
 		x := MailResult{
 			ID: a.ID, Address: cmp.Or(a.Address, a.Server), Provider: a.Provider, Departments: a.Departments, Problem: v.Problem, Lasting: v.Lasting, Testing: n.mail.Testing(a.ID),
 			Out: f.Sent, Back: f.Arrived, Why: f.Why, Plus: factWords(f.Plus), Copies: factWords(f.Copies), Advice: f.Advice,
@@ -184,28 +176,18 @@ type mailStatus struct {
 }
 
 // mailStatuses returns the status of each mail account in use.
-func (n *Node) mailStatuses(r desk.Reader) ([]mailStatus, error) {
-	accounts, err := n.mail.Accounts(r)
-	if err != nil {
-		return nil, err
-	}
-	var out []mailStatus
-	for _, a := range accounts {
-		if a.Off {
-			continue
+func (n *Node) mailStatuses(r desk.Reader) (out []mailStatus) {
+	for _, a := range n.mail.Accounts(r) {
+		if !a.Off {
+			out = append(out, mailStatus{r.MailAccountStatus(a.ID), a.Name()})
 		}
-		v, err := r.MailAccountStatus(a.ID)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, mailStatus{v, a.Name()})
 	}
-	return out, nil
+	return out
 }
 
 // mailProblems lists the mail accounts that don't work.
 func (n *Node) mailProblems(ctx context.Context) (out []problem) {
-	accounts, err := desk.Read(ctx, n.store, n.actor(), n.mailStatuses)
+	accounts, err := desk.Get(ctx, n.store, n.actor(), n.mailStatuses)
 	if err != nil {
 		return []problem{{text: fmt.Sprintf("The records can't be read: %v. Run refdesk verify.", err)}}
 	}

@@ -93,10 +93,10 @@ func (m deskMetrics) collectStatus(ctx context.Context, s StatusResult, set gaug
 func (m deskMetrics) collectWork(ctx context.Context, failing int, set gauge) {
 	var w desk.Workload
 	var accounts []mailStatus
-	err := m.n.store.View(ctx, m.n.actor(), func(r desk.Reader) (err error) {
+	err := m.n.store.View(ctx, m.n.actor(), func(r desk.Reader) error {
 		w = r.Workload()
-		accounts, err = m.n.mailStatuses(r)
-		return err
+		accounts = m.n.mailStatuses(r)
+		return nil
 	})
 	if err != nil {
 		return

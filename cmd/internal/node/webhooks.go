@@ -45,7 +45,7 @@ func webhookResult(w desk.WebhookView) WebhookResult {
 
 func (n *Node) listWebhooks(ctx context.Context, _ struct{}) ([]WebhookResult, error) {
 	out := []WebhookResult{}
-	all, err := desk.Read(ctx, n.store, adminActor(), desk.Reader.Webhooks)
+	all, err := desk.Get(ctx, n.store, adminActor(), desk.Reader.Webhooks)
 	for _, w := range all {
 		out = append(out, webhookResult(w))
 	}
@@ -72,7 +72,7 @@ func (n *Node) removeWebhook(ctx context.Context, a ByID) (any, error) {
 
 // webhookProblems lists the webhooks that get nothing.
 func (n *Node) webhookProblems(ctx context.Context, now time.Time) (out []problem) {
-	all, err := desk.Read(ctx, n.store, n.actor(), desk.Reader.Webhooks)
+	all, err := desk.Get(ctx, n.store, n.actor(), desk.Reader.Webhooks)
 	if err != nil {
 		n.log.Warn("the webhooks can't be read", "err", err)
 	}

@@ -87,9 +87,9 @@ func newWeek(t *testing.T) *week {
 		}
 		w.desk.Until("the account is tested", func() bool {
 			var found desk.MailFindings
-			w.desk.Read(func(r desk.Reader) (err error) {
-				found, err = r.MailFindings(id)
-				return err
+			w.desk.Read(func(r desk.Reader) error {
+				found = r.MailFindings(id)
+				return nil
 			})
 			return found.Arrived
 		})

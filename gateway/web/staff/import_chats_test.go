@@ -131,11 +131,11 @@ func TestColumnsThatNobodyNamed(t *testing.T) {
 	lena.follow(p.action(t, ""), append(told, "do", "try")...).says(t, http.StatusOK, "x.csv : 1 new", "May I bring my dog?")
 	lena.post(p.action(t, ""), append(told, "do", "import")...).says(t, http.StatusOK, "x.csv : 1 new")
 	l.read(func(rd desk.Reader) error {
-		all, err := rd.Imports()
+		all := rd.Imports()
 		if len(all) != 0 {
 			t.Errorf("its file is kept: %+v", all[0])
 		}
-		return err
+		return nil
 	})
 }
 

@@ -23,12 +23,12 @@ type provider struct {
 	typing bool // somebody has typed the code
 }
 
-func (p *provider) Accounts(r desk.Reader) ([]*desk.MailAccount, error) {
-	all, err := r.MailAccounts()
+func (p *provider) Accounts(r desk.Reader) []*desk.MailAccount {
+	all := r.MailAccounts()
 	if len(all) > 0 && all[0].ID == desk.ConfiguredMail {
-		return all, err
+		return all
 	}
-	return append([]*desk.MailAccount{{ID: desk.ConfiguredMail, Server: "smtp.library.example:587", SignIn: desk.MailPassword}}, all...), err
+	return append([]*desk.MailAccount{{ID: desk.ConfiguredMail, Server: "smtp.library.example:587", SignIn: desk.MailPassword}}, all...)
 }
 
 func (p *provider) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed desk.MailSecrets) error {

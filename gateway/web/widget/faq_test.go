@@ -282,14 +282,14 @@ func TestFAQFigures(t *testing.T) {
 	}
 	var got []string
 	err := h.store.View(t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
-		list, err := rd.FAQMisses(0)
+		list := rd.FAQMisses(0)
 		for _, m := range list {
 			got = append(got, m.Query)
 			if m.Count != 2 {
 				t.Errorf("%s: %d", m.Query, m.Count)
 			}
 		}
-		return err
+		return nil
 	})
 	if err != nil || !slices.Equal(got, []string{"bicycle parking"}) {
 		t.Errorf("in vain: %q (%v)", got, err)

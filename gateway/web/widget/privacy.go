@@ -15,7 +15,7 @@ import (
 // privacyPage handles GET /privacy: what the desk keeps about patrons and for how long, derived from its record types.
 func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 	wish := r.URL.Query().Get("department")
-	departments, err := desk.Read(r.Context(), s.store, desk.Actor{}, desk.Reader.DepartmentRetentions)
+	departments, err := desk.Get(r.Context(), s.store, desk.Actor{}, desk.Reader.DepartmentRetentions)
 	if err != nil {
 		return err
 	}

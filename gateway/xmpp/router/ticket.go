@@ -93,12 +93,12 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 		if err != nil {
 			return "", err
 		}
-		newest, errEntries := r.Thread(ticket, desk.PageRequest{Limit: ticketEntries})
+		newest := r.Thread(ticket, desk.PageRequest{Limit: ticketEntries})
 		slices.Reverse(newest.Rows)
 		d, errDepartment := r.Department(ticket.Department)
 		said, errChat := r.TicketChatLines(ticket.Number, historyLines)
 		to := r.AnswerGoesTo(ticket)
-		if err := errors.Join(errEntries, errDepartment, errChat); err != nil {
+		if err := errors.Join(errDepartment, errChat); err != nil {
 			return "", err
 		}
 		return console.TicketIntro(console.TicketView{Ticket: ticket, In: d, To: to, Entries: newest.Rows, Chat: m.r.saidLines(said)}, console.Names(r)), nil

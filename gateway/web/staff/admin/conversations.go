@@ -197,10 +197,7 @@ func readTicket(rd desk.Reader, number uint64) (*conversation, error) {
 		c.Ended = t.ClosedAt.Std().UTC()
 	}
 	for part, more := (desk.PageRequest{Limit: 200}), true; more; more = part.From != "" {
-		found, err := rd.Thread(t, part)
-		if err != nil {
-			return nil, err
-		}
+		found := rd.Thread(t, part)
 		for _, e := range found.Rows {
 			c.Messages = append(c.Messages, entryMessage(e))
 		}

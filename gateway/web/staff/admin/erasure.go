@@ -73,12 +73,12 @@ func (p *Pages) ErasePage(w http.ResponseWriter, r *http.Request, who *session.I
 func (p *Pages) showErase(w http.ResponseWriter, r *http.Request, who *session.Identity, f eraseForm, formErr error) error {
 	data := eraseData{Form: f}
 	return p.Show(w, r, who, "erase", session.Page{Title: "Erase", Section: "/erase", Data: &data, Err: formErr}, func(rd desk.Reader) error {
-		all, err := rd.ErasurePage(session.PartOf(r))
+		all := rd.ErasurePage(session.PartOf(r))
 		data.Paging = session.NewPaging(r, "/erase", all, "Newer", "Older")
 		for _, e := range all.Rows {
 			data.Past = append(data.Past, p.erasureRow(rd, e))
 		}
-		return err
+		return nil
 	})
 }
 

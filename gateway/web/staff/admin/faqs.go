@@ -61,10 +61,7 @@ func (p *Pages) FaqsPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	data := faqsData{Query: form.Line(q.Get("q")), Show: q.Get("show")}
 	return p.Show(w, r, who, "faqs", session.Page{Title: "FAQs", Section: "/faqs", Data: &data}, func(rd desk.Reader) error {
 		words := strings.ToLower(data.Query)
-		libraries, err := rd.FAQLibraries(0)
-		if err != nil {
-			return err
-		}
+		libraries := rd.FAQLibraries(0)
 		if all := rd.Libraries(); len(all) > 0 {
 			data.Whose = libraryNames(all)
 		}
@@ -72,10 +69,7 @@ func (p *Pages) FaqsPage(w http.ResponseWriter, r *http.Request, who *session.Id
 			return (x.For(libraries) || who.Admin()) && faqFits(x, words, data.Show)
 		}, session.PartOf(r))
 		data.FAQs, data.Paging = found.Rows, session.NewPaging(r, "/faqs", found, "Previous", "Next")
-		misses, err := rd.FAQMisses(0)
-		if err != nil {
-			return err
-		}
+		misses := rd.FAQMisses(0)
 		misses, data.Searches = session.Cut(r, "/faqs", "searches", misses, missesShown)
 		if !who.Lead() {
 			data.Misses = misses
@@ -86,8 +80,8 @@ func (p *Pages) FaqsPage(w http.ResponseWriter, r *http.Request, who *session.Id
 			x.FAQs = p.likely(rd, m.Query)
 			data.Search = append(data.Search, x)
 		}
-		data.wordingsData, err = p.readProposed(rd, r, "", "/faqs")
-		return err
+		data.wordingsData = p.readProposed(rd, r, "", "/faqs")
+		return nil
 	})
 }
 
@@ -103,11 +97,10 @@ func (p *Pages) likely(rd desk.Reader, question string) (out []form.Choice) {
 
 // search lists the FAQs that a question may belong to, among those that concern the reader.
 func (p *Pages) search(rd desk.Reader, question string, limit int) []string {
-	libraries, err := rd.FAQLibraries(0)
-	if p.deps.FAQSearch == nil || err != nil {
+	if p.deps.FAQSearch == nil {
 		return nil
 	}
-	slugs, _ := p.deps.FAQSearch.Likely(question, libraries, limit)
+	slugs, _ := p.deps.FAQSearch.Likely(question, rd.FAQLibraries(0), limit)
 	return slugs
 }
 
@@ -160,14 +153,14 @@ func (p *Pages) showFAQ(w http.ResponseWriter, r *http.Request, who *session.Ide
 	if nodes := p.Frame.Nodes(); q.State != desk.FAQDraft && len(nodes) > 0 {
 		data.Public = strings.TrimSuffix(nodes[0], "/") + "/faq/" + q.Slug
 	}
-	return p.Show(w, r, who, "faq", page, func(rd desk.Reader) (err error) {
+	return p.Show(w, r, who, "faq", page, func(rd desk.Reader) error {
 		if q.By != "" {
 			data.Author = session.PublicName(rd, q.By)
 		}
 		if data.MayWrite {
-			data.wordingsData, err = p.readWordings(rd, r, q)
+			data.wordingsData = p.readWordings(rd, r, q)
 		}
-		return err
+		return nil
 	})
 }
 

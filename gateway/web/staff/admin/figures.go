@@ -5,7 +5,6 @@ package admin
 import (
 	"cmp"
 	"encoding/csv"
-	"errors"
 	"net/http"
 	"slices"
 	"strconv"
@@ -56,7 +55,8 @@ func (p *Pages) showFigures(w http.ResponseWriter, r *http.Request, who *session
 	data.Feed = feed
 	return p.Show(w, r, who, "figures", session.Page{Title: "Figures", Section: "/figures", Data: data}, func(rd desk.Reader) error {
 		data.Feed.On = data.Feed.On || rd.Setting(desk.FiguresSetting) != ""
-		return errors.Join(p.readDepartments(rd, data), data.readFAQs(rd))
+		data.readFAQs(rd)
+		return p.readDepartments(rd, data)
 	})
 }
 
@@ -72,7 +72,7 @@ func (p *Pages) readDepartments(rd desk.Reader, data *figuresData) error {
 	return nil
 }
 
-func (x *figuresData) readFAQs(rd desk.Reader) error {
+func (x *figuresData) readFAQs(rd desk.Reader) {
 	for _, q := range rd.FAQs() {
 		if q.State != desk.FAQPublished {
 			x.Drafts++
@@ -85,9 +85,7 @@ func (x *figuresData) readFAQs(rd desk.Reader) error {
 	}
 	slices.SortStableFunc(x.Read, func(a, b *desk.FAQ) int { return cmp.Compare(b.Views, a.Views) })
 	x.Read = x.Read[:min(len(x.Read), maxPopularFAQs)]
-	var err error
-	x.Vain, err = rd.FAQMisses(maxMisses)
-	return session.IgnoreMissing(err)
+	x.Vain = rd.FAQMisses(maxMisses)
 }
 
 // FiguresFile handles GET /figures.csv: the statistics of a period for a spreadsheet, one row per group.

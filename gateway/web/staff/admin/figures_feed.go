@@ -70,10 +70,7 @@ func figureFiles() map[string]figureFile {
 
 func figureDays(rd desk.Reader, f desk.FiguresFilter, row func(...any) error) error {
 	f.Daily = true
-	x, err := rd.Figures(f)
-	if err != nil {
-		return err
-	}
+	x := rd.Figures(f)
 	days := slices.SortedFunc(maps.Keys(x.Days), func(a, b desk.DepartmentDay) int {
 		return cmp.Or(cmp.Compare(a.Date, b.Date), cmp.Compare(a.Department, b.Department))
 	})

@@ -33,12 +33,11 @@ func (x libraryRow) When() string {
 }
 
 // readGiveAndTake reads what the libraries that concern the reader gave and got; none on a desk without libraries.
-func readGiveAndTake(rd desk.Reader, f desk.FiguresFilter) (out []libraryRow, err error) {
+func readGiveAndTake(rd desk.Reader, f desk.FiguresFilter) (out []libraryRow) {
 	all := rd.Libraries()
 	if len(all) == 0 {
-		return nil, nil
+		return nil
 	}
-	figures, err := rd.LibraryFigures(f)
 	name := libraryNames(all)
 	each := func(counts map[string]int) string {
 		var parts []string
@@ -47,10 +46,10 @@ func readGiveAndTake(rd desk.Reader, f desk.FiguresFilter) (out []libraryRow, er
 		}
 		return strings.Join(parts, ", ")
 	}
-	for _, x := range figures {
+	for _, x := range rd.LibraryFigures(f) {
 		out = append(out, libraryRow{x, name(x.Library), each(x.By), each(x.For)})
 	}
-	return out, err
+	return out
 }
 
 // LibrariesFile handles GET /figures/libraries.csv: who answered whose chats, by month.
@@ -60,9 +59,9 @@ func (p *Pages) LibrariesFile(w http.ResponseWriter, r *http.Request, who *sessi
 		return err
 	}
 	var found []libraryRow
-	err = p.count(r, who.Actor, func(rd desk.Reader) (err error) {
-		found, err = readGiveAndTake(rd, filter)
-		return err
+	err = p.count(r, who.Actor, func(rd desk.Reader) error {
+		found = readGiveAndTake(rd, filter)
+		return nil
 	})
 	if err != nil {
 		return err

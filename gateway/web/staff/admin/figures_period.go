@@ -253,16 +253,13 @@ func (p *Pages) readFigures(r *http.Request, who *session.Identity) (*figuresDat
 	}
 	data := &figuresData{period: wanted}
 	return data, p.count(r, who.Actor, func(rd desk.Reader) error {
-		x, err := rd.Figures(filter)
-		if err != nil {
-			return err
-		}
+		x := rd.Figures(filter)
 		views := rd.DepartmentNames()
 		if err := data.offer(rd, views); err != nil {
 			return err
 		}
 		data.All, data.Tables, data.Chosen = figureRow{Tally: &x.All}, tables(x, filter, session.DepartmentNames(views)), data.chosen(x.Choices)
-		data.Libraries, err = readGiveAndTake(rd, filter)
-		return err
+		data.Libraries = readGiveAndTake(rd, filter)
+		return nil
 	})
 }

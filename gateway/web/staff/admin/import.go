@@ -144,14 +144,14 @@ func (p *Pages) showImport(w http.ResponseWriter, r *http.Request, who *session.
 		data.Remarks, data.More = all[:min(len(all), shownRemarks)], data.Plan.More+max(0, len(all)-shownRemarks)
 	}
 	page := session.Page{Title: k.Title, Section: k.section, Data: data, Err: formErr}
-	return p.Show(w, r, who, "import", page, func(rd desk.Reader) (err error) {
+	return p.Show(w, r, who, "import", page, func(rd desk.Reader) error {
 		if k.kind == desk.ImportedPatrons {
 			data.Patrons = p.patrons(rd, who)
 		}
-		data.Imports, err = p.importRows(rd, who, k)
+		data.Imports = p.importRows(rd, who, k)
 		data.Imports = slices.DeleteFunc(data.Imports, func(i importRow) bool { return i.ID == data.Kept && i.Waits })
 		data.Working = slices.ContainsFunc(data.Imports, func(i importRow) bool { return i.Works })
-		return err
+		return nil
 	})
 }
 
@@ -280,14 +280,10 @@ type importRow struct {
 }
 
 // importRows lists the imports of a kind that the reader can work on.
-func (p *Pages) importRows(rd desk.Reader, who *session.Identity, k ImportKind) (out []importRow, err error) {
+func (p *Pages) importRows(rd desk.Reader, who *session.Identity, k ImportKind) (out []importRow) {
 	names := rd.StaffNames()
 	if who.Lead() {
-		all, err := rd.Imports()
-		if err != nil {
-			return nil, err
-		}
-		for _, i := range all {
+		for _, i := range rd.Imports() {
 			if k.includes(i) {
 				row := p.importRow(i)
 				row.By = names(i.By)
@@ -296,19 +292,18 @@ func (p *Pages) importRows(rd desk.Reader, who *session.Identity, k ImportKind) 
 		}
 	}
 	if k.kind == desk.ImportedChats {
-		return out, nil
+		return out
 	}
-	done, err := importer.Undoable(rd, k.kind, p.Now())
-	for _, x := range done {
+	for _, x := range importer.Undoable(rd, k.kind, p.Now()) {
 		out = append(out, importRow{ID: x.ID, Name: x.What, By: names(x.By), At: p.Moment(x.At), Undo: "Undo", Sure: "Undo this import?"})
 	}
-	return out, err
+	return out
 }
 
 // UndoImport handles POST /import/KIND/{id}/undo: undoes an import, or discards a file that waits.
 func (p *Pages) UndoImport(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
 	id, d := r.PathValue("id"), p.importDesk(who)
-	all, err := desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) ([]importer.Done, error) { return importer.Undoable(rd, k.kind, p.Now()) })
+	all, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []importer.Done { return importer.Undoable(rd, k.kind, p.Now()) })
 	if err != nil {
 		return err
 	}

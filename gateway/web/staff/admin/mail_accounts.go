@@ -22,7 +22,7 @@ import (
 type MailAccounts interface {
 	manage.MailAccounts
 	// Accounts returns the accounts that the node goes by, that of the configuration file first.
-	Accounts(r desk.Reader) ([]*desk.MailAccount, error)
+	Accounts(r desk.Reader) []*desk.MailAccount
 	// SignInURL returns the URL of the provider's page, which leads back to redirect.
 	SignInURL(ctx context.Context, by desk.Actor, id, redirect string) (string, error)
 	// PastedURL is the provider's page, which leads to an address that people copy from their browser, for FinishPasted.
@@ -62,10 +62,7 @@ type mailListData struct {
 func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := mailListData{Providers: desk.MailProviders()}
 	return p.Show(w, r, who, "mailaccounts", session.Page{Title: "Mail accounts", Section: mailAccountsPath, Data: &data}, func(rd desk.Reader) error {
-		all, err := p.mailAccounts(rd)
-		if err != nil {
-			return err
-		}
+		all := p.mailAccounts(rd)
 		data.Staff = rd.Setting(desk.StaffMailSetting) == desk.SettingOn
 		name := session.DepartmentNames(rd.DepartmentNames())
 		for _, a := range all {
@@ -80,10 +77,7 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 			case a.ID != all[0].ID && all[0].ID == desk.ConfiguredMail:
 				row.For = "nobody yet: tick a department"
 			}
-			f, err := p.mailState(rd, a, &row)
-			if err != nil {
-				return err
-			}
+			f := p.mailState(rd, a, &row)
 			data.Checked = data.Checked || f.AuthServID != ""
 			data.Rows = append(data.Rows, row)
 		}
@@ -92,7 +86,7 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 }
 
 // mailAccounts lists the mail accounts that the node goes by.
-func (p *Pages) mailAccounts(rd desk.Reader) ([]*desk.MailAccount, error) {
+func (p *Pages) mailAccounts(rd desk.Reader) []*desk.MailAccount {
 	if p.deps.Accounts == nil {
 		return rd.MailAccounts()
 	}
@@ -101,10 +95,7 @@ func (p *Pages) mailAccounts(rd desk.Reader) ([]*desk.MailAccount, error) {
 
 // oneMailAccount returns one of them.
 func (p *Pages) oneMailAccount(rd desk.Reader, id string) (*desk.MailAccount, error) {
-	all, err := p.mailAccounts(rd)
-	if err != nil {
-		return nil, err
-	}
+	all := p.mailAccounts(rd)
 	if i := slices.IndexFunc(all, func(a *desk.MailAccount) bool { return a.ID == id }); i >= 0 {
 		return all[i], nil
 	}
@@ -120,13 +111,8 @@ func mailName(a *desk.MailAccount) string {
 }
 
 // mailState describes the state of an account, and returns what the last test found.
-func (p *Pages) mailState(rd desk.Reader, a *desk.MailAccount, row *mailRow) (desk.MailFindings, error) {
-	v, err := rd.MailAccountStatus(a.ID)
-	f, errF := rd.MailFindings(a.ID)
-	learnt, errL := rd.MailObservations(a.ID)
-	if err = errors.Join(err, errF, errL); err != nil {
-		return f, err
-	}
+func (p *Pages) mailState(rd desk.Reader, a *desk.MailAccount, row *mailRow) desk.MailFindings {
+	v, f, learnt := rd.MailAccountStatus(a.ID), rd.MailFindings(a.ID), rd.MailObservations(a.ID)
 	set := func(state, word, text string) { row.State, row.Word, row.Text = state, word, text }
 	switch {
 	case a.Off:
@@ -149,7 +135,7 @@ func (p *Pages) mailState(rd desk.Reader, a *desk.MailAccount, row *mailRow) (de
 	if learnt.Copies != "" && !a.Off {
 		row.Text += " Copies of sent e-mails can’t be put into the mailbox: " + strings.TrimRight(learnt.Copies, ".") + "."
 	}
-	return f, nil
+	return f
 }
 
 // sentenceOf turns the message of a server or provider into a sentence.
@@ -280,15 +266,15 @@ func (p *Pages) showMailAccount(w http.ResponseWriter, r *http.Request, who *ses
 	if data.New {
 		page.Title = "Add a mail account"
 	}
-	return p.Show(w, r, who, "mailaccount", page, func(rd desk.Reader) (err error) {
+	return p.Show(w, r, who, "mailaccount", page, func(rd desk.Reader) error {
 		if data.Departments = choicesOf(rd.DepartmentNames(), a.Departments...); data.New {
 			return nil
 		}
-		f, err := p.mailState(rd, a, &data.Row)
+		f := p.mailState(rd, a, &data.Row)
 		if f.At != 0 {
 			data.Facts, data.Advice, data.Tested = mailFacts(f), f.Advice, p.Moment(f.At)
 		}
-		return err
+		return nil
 	})
 }
 

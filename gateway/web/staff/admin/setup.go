@@ -48,10 +48,7 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 	}
 	data := setupData{Problems: standing.about(""), Serves: len(who.Departments) > 0}
 	return p.Show(w, r, who, "setup", session.Page{Title: "Set up the desk", Section: "/setup", Data: &data}, func(rd desk.Reader) error {
-		mail, err := p.mailTask(rd)
-		if err != nil {
-			return err
-		}
+		mail := p.mailTask(rd)
 		departments := rd.DepartmentNames()
 		people := slices.DeleteFunc(rd.StaffList(), func(x *desk.Staff) bool { return x.Disabled || x.Role < desk.RoleTrainee || len(x.Departments) == 0 })
 		data.Ready = len(departments) > 0 && len(people) > 0
@@ -66,8 +63,8 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 				data.Left++
 			}
 		}
-		data.Answered, err = rd.HasAnswered()
-		return err
+		data.Answered = rd.HasAnswered()
+		return nil
 	})
 }
 
@@ -186,21 +183,14 @@ func (p *Pages) buttonTask() task {
 const mailProofAge = 30 * 24 * time.Hour
 
 // mailTask is done if mail was sent and received recently. The name of a server in the configuration proves nothing.
-func (p *Pages) mailTask(r desk.Reader) (task, error) {
+func (p *Pages) mailTask(r desk.Reader) task {
 	t := task{Name: "Mail", Topic: TopicMail, Path: "/mail-accounts", Page: "Mail accounts"}
-	accounts, err := p.mailAccounts(r)
-	if err != nil {
-		return t, err
-	}
-	accounts = slices.DeleteFunc(accounts, func(a *desk.MailAccount) bool { return a.Off })
+	accounts := slices.DeleteFunc(p.mailAccounts(r), func(a *desk.MailAccount) bool { return a.Off })
 	if p.deps.Mailer == nil || p.deps.Captured != nil && p.deps.Captured() && len(accounts) == 0 {
 		t.Text = "Tickets are answered by e-mail, and the desk can't send any yet. Connect the library's mailbox."
-		return t, nil
+		return t
 	}
-	pulse, err := r.MailActivity()
-	if err != nil {
-		return t, err
-	}
+	pulse := r.MailActivity()
 	left, came := p.Now().Sub(pulse.Out) < mailProofAge, p.Now().Sub(pulse.In) < mailProofAge
 	switch {
 	case left && came:
@@ -210,5 +200,5 @@ func (p *Pages) mailTask(r desk.Reader) (task, error) {
 	default:
 		t.Text = "No e-mail has left the desk lately. Open a ticket with your own address, and answer the e-mail that you get."
 	}
-	return t, nil
+	return t
 }

@@ -59,14 +59,10 @@ func (p *Pages) showWebhooks(w http.ResponseWriter, r *http.Request, who *sessio
 		data.Types = append(data.Types, form.NewChoice(string(t), webhookWords[t], slices.Contains(data.Typed.Types, t)))
 	}
 	return p.Show(w, r, who, "webhooks", session.Page{Title: "Webhooks", Section: webhooksPath, Data: &data, Err: formErr}, func(rd desk.Reader) error {
-		all, err := rd.Webhooks()
-		if err != nil {
-			return err
-		}
 		views := rd.DepartmentNames()
 		name := session.DepartmentNames(views)
 		data.Departments = choicesOf(views, data.Typed.Department)
-		for _, x := range all {
+		for _, x := range rd.Webhooks() {
 			data.Rows = append(data.Rows, p.webhookRow(x, name))
 		}
 		return nil

@@ -61,7 +61,7 @@ func newRow(source desk.WordingSource, back, text string) wordingRow {
 }
 
 // readProposed lists the questions that staff answered with an FAQ, or with any FAQ if slug is "".
-func (p *Pages) readProposed(rd desk.Reader, r *http.Request, slug, back string) (data wordingsData, err error) {
+func (p *Pages) readProposed(rd desk.Reader, r *http.Request, slug, back string) (data wordingsData) {
 	f := desk.WordingFilter{Slug: slug, Limit: wordingsShown + 1}
 	if at, number, ok := strings.Cut(r.URL.Query().Get("before"), "-"); ok {
 		t, err1 := strconv.ParseInt(at, 10, 64)
@@ -70,10 +70,7 @@ func (p *Pages) readProposed(rd desk.Reader, r *http.Request, slug, back string)
 			f.Before = &desk.Wording{At: desk.Time(t), Number: n}
 		}
 	}
-	found, err := rd.ProposedWordings(f)
-	if err != nil {
-		return data, err
-	}
+	found := rd.ProposedWordings(f)
 	if len(found) > wordingsShown {
 		found = found[:wordingsShown]
 		last := found[wordingsShown-1]
@@ -90,21 +87,21 @@ func (p *Pages) readProposed(rd desk.Reader, r *http.Request, slug, back string)
 	if r.URL.Query().Get("undo") != "" {
 		data.Undo = readUndo(rd, back)
 	}
-	return data, nil
+	return data
 }
 
 // readWordings lists the questions that may belong to one FAQ.
-func (p *Pages) readWordings(rd desk.Reader, r *http.Request, q *desk.FAQ) (wordingsData, error) {
+func (p *Pages) readWordings(rd desk.Reader, r *http.Request, q *desk.FAQ) wordingsData {
 	back := "/faqs/" + q.Slug
-	data, err := p.readProposed(rd, r, q.Slug, back)
-	if err == nil && data.Next == "" && q.State == desk.FAQPublished {
-		err = p.readSearches(rd, q.Slug, back, &data)
+	data := p.readProposed(rd, r, q.Slug, back)
+	if data.Next == "" && q.State == desk.FAQPublished {
+		p.readSearches(rd, q.Slug, back, &data)
 	}
 	data.Full = len(q.Also) >= desk.MaxWordings
 	for i := range data.Rows {
 		data.Rows[i].Full = data.Full
 	}
-	return data, err
+	return data
 }
 
 // readUndo reads what the reader last added or dismissed; nil if there is nothing.
@@ -121,12 +118,11 @@ func readUndo(rd desk.Reader, back string) *undoRow {
 }
 
 // readSearches adds the searches without a result that fit an FAQ best.
-func (p *Pages) readSearches(rd desk.Reader, slug, back string, data *wordingsData) error {
+func (p *Pages) readSearches(rd desk.Reader, slug, back string, data *wordingsData) {
 	if p.deps.FAQSearch == nil {
-		return nil
+		return
 	}
-	misses, err := rd.FAQMisses(missesCompared)
-	for _, m := range misses {
+	for _, m := range rd.FAQMisses(missesCompared) {
 		if len(data.Rows) >= wordingsShown {
 			break
 		}
@@ -137,7 +133,6 @@ func (p *Pages) readSearches(rd desk.Reader, slug, back string, data *wordingsDa
 			data.Rows = append(data.Rows, p.searchRow(m, slug, back))
 		}
 	}
-	return session.IgnoreMissing(err)
 }
 
 func (p *Pages) searchRow(m *desk.FAQMiss, slug, back string) wordingRow {

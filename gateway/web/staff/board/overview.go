@@ -180,11 +180,7 @@ func (v overviewReader) everything() error {
 			return err
 		}
 	}
-	unread, err := v.r.UnreadTickets(maxUnread)
-	if err != nil {
-		return err
-	}
-	for _, t := range unread {
+	for _, t := range v.r.UnreadTickets(maxUnread) {
 		v.addUnread(t)
 	}
 	return v.standings(changes{standing: true})

@@ -84,8 +84,7 @@ const maxCounted = 100
 
 // unreadTickets counts the tickets with something unread for a person.
 func unreadTickets(rd desk.Reader) (int, error) {
-	found, err := rd.UnreadTickets(maxCounted)
-	return len(found), err
+	return len(rd.UnreadTickets(maxCounted)), nil
 }
 
 func missedChats(rd desk.Reader) (int, error) { return rd.CountMissed(maxCounted) }

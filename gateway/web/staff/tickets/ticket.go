@@ -206,10 +206,7 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64, me string)
 		return nil, err
 	}
 	t.Unanswered, t.Seen = len(rd.Waits(ticket)) > 0, rd.Cursor().Seq
-	found, err := rd.Thread(ticket, session.PartOf(r))
-	if err != nil {
-		return nil, err
-	}
+	found := rd.Thread(ticket, session.PartOf(r))
 	t.Paging = session.NewPaging(r, ticketURL(ticket.Number), found, "Later entries", "Earlier entries")
 	t.Unchecked = found.Before == "" && unchecked(found.Rows)
 	for _, e := range slices.Backward(found.Rows) {

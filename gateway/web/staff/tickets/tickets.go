@@ -124,10 +124,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, data *ticketsData) 
 			Ticket: t.Ticket, Link: data.List.rowURL(t.Number, found.first+i), Where: names(t.Department), To: holder(rd, t.Ticket, names),
 			When: p.Moment(cmp.Or(t.PostponedUntil, t.Since())), Late: t.Late, New: t.UnreadFor(data.reader), Held: rd.HeldIn(t.Ticket),
 			HasDraft: session.OrNil(rd.Draft(t.Number)) != nil, Writers: p.readWriters(rd, t.Ticket), Keeper: keeper(rd, t.Ticket),
-			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
-		}
-		if x.Bounced, err = rd.NotDelivered(t.Ticket); err != nil {
-			return err
+			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket), Bounced: rd.NotDelivered(t.Ticket),
 		}
 		if x.Danger, err = inDanger(rd, t.Ticket); err != nil {
 			return err
