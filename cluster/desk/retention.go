@@ -128,28 +128,15 @@ func maskEnded[T any, P pointer[T]](s *state, d *Department, n *int, end func(P)
 // nextExpired returns those chats or tickets, at most as many as one command can mask.
 func nextExpired[T any, P pointer[T]](s *state, d *Department, end func(P) Time, needed func(P) bool) (out []P) {
 	most := s.maskAtOnce()
-	r := Range{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: most}
-	for {
-		found := find[T, P](s, r)
-		for _, x := range found {
-			if s.now.Sub(end(x)) < d.RetentionPeriod() || len(out) == most {
-				return out
-			}
-			if !needed(x) {
-				out = append(out, x)
-			}
-			r.After = entryIn(x, byEnd)
+	for x := range each[T, P](s.tx, Range{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: most}) {
+		if s.now.Sub(end(x)) < d.RetentionPeriod() || len(out) == most {
+			break
 		}
-		if len(found) < most {
-			return out
+		if !needed(x) {
+			out = append(out, x)
 		}
 	}
-}
-
-// entryIn returns the entry of a record in an index that has one of it.
-func entryIn(r record, index Index) string {
-	entries := indexEntries(r)
-	return entries[slices.IndexFunc(entries, func(e Entry) bool { return e.Index == index })].Value
+	return out
 }
 
 // keepsTicket reports whether a ticket is kept longer than its own term: it belongs to an urgent chat, or continues in another ticket.
