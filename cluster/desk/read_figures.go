@@ -41,10 +41,12 @@ func (t *Tally) Wait(percent int) (time.Duration, bool) { return percentile(t.wa
 // Age returns a percentile of the time that tickets were open.
 func (t *Tally) Age(percent int) (time.Duration, bool) { return percentile(t.ages, percent) }
 
+// percentile sorts the times in place, which takes long only the first time.
 func percentile(all []time.Duration, percent int) (time.Duration, bool) {
 	if len(all) == 0 {
 		return 0, false
 	}
+	slices.Sort(all)
 	return all[(len(all)*percent+99)/100-1], true
 }
 
@@ -78,10 +80,6 @@ func (r Reader) Figures(f FiguresFilter) *Figures {
 	for t, figure := range r.ticketFigures(f) {
 		x.ticket(f, t, figure)
 	}
-	x.each(func(t *Tally) {
-		slices.Sort(t.waits)
-		slices.Sort(t.ages)
-	})
 	return x
 }
 
@@ -95,25 +93,6 @@ func (r Reader) choices() map[[2]string]bool {
 		}
 	}
 	return out
-}
-
-// each calls a function with every tally.
-func (x *Figures) each(do func(*Tally)) {
-	do(&x.All)
-	for i := range x.Hours {
-		do(&x.Hours[i])
-	}
-	for i := range x.Weekdays {
-		do(&x.Weekdays[i])
-	}
-	for _, group := range []map[string]*Tally{x.Periods, x.Departments, x.Tags} {
-		for _, t := range group {
-			do(t)
-		}
-	}
-	for _, t := range x.Days {
-		do(t)
-	}
 }
 
 // add counts something in all groups to which it belongs.
