@@ -2,7 +2,10 @@
 
 package desk
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // MailAccountStatus says whether a mail account works, as the leading node has found.
 type MailAccountStatus struct {
@@ -128,3 +131,65 @@ func forAdmins[T any, P pointer[T]](r Reader, blank P) T {
 	}
 	return *loadOr(r.src, blank)
 }
+
+// MailObservations is what the desk has learnt from the mails of an account since the account's last test.
+type MailObservations struct {
+	Account     string // a MailAccount's id, or ConfiguredMail
+	PlainSender bool   // the server takes a mail's own From alone as the envelope's sender
+	Copies      string // why copies of sent mails are missing in the mailbox, in one line; "" = they aren't
+	At          Time
+}
+
+func (x *MailObservations) table() Table { return "mail-learnt" }
+func (x *MailObservations) key() key     { return key(x.Account) }
+
+// SetMailObservations stores what the desk has learnt from the mails of an account.
+type SetMailObservations struct{ Observations MailObservations }
+
+func (*SetMailObservations) loggedAs() string { return "SetMailLearnt" }
+
+func (x *SetMailObservations) apply(s *state) (Reply, error) {
+	v := x.Observations
+	if !s.isMailAccount(v.Account) {
+		return Reply{}, refuseField(NotFound, "account")
+	}
+	if err := checkShort(v.Copies, "copies", 1000); err != nil {
+		return Reply{}, err
+	}
+	v.At = s.now
+	put(s, &v)
+	return s.mailAccountChanged(v.Account), nil
+}
+
+// MailObservations returns what the desk has learnt from the mails of an account. Those who manage the desk only.
+func (r Reader) MailObservations(account string) MailObservations {
+	return forAdmins(r, &MailObservations{Account: account})
+}
+
+// activityPrecision is how exact the times of MailActivity are.
+const activityPrecision = time.Hour
+
+// MailActivity says when mail last left the desk and when it last came in, to the hour; 0 = never.
+type MailActivity struct{ Out, In Time }
+
+func (p *MailActivity) table() Table { return "mail-pulse" }
+func (p *MailActivity) key() key     { return key("pulse") }
+
+// noteMail records that a mail left or came in.
+func (s *state) noteMail(in bool) {
+	if s.meta.Level < level3 {
+		return
+	}
+	p := loadOr(s.tx, &MailActivity{})
+	at := &p.Out
+	if in {
+		at = &p.In
+	}
+	if s.now.Sub(*at) >= activityPrecision {
+		*at = s.now
+		put(s, p)
+	}
+}
+
+// MailActivity returns when mail last left and came in. Those who manage the desk only.
+func (r Reader) MailActivity() MailActivity { return forAdmins(r, &MailActivity{}) }
