@@ -19,8 +19,9 @@ type Occurrence struct {
 	From, To time.Time
 }
 
-// Occurrences lists the shifts that begin on the days from first to last, in order of time. An unknown time zone is an error.
-func Occurrences(d desk.Department, shifts []desk.Shift, first, last desk.Day) ([]Occurrence, error) {
+// OpenOccurrences lists the shifts that begin on the days from first to last, in order of time, without the days on which the department is
+// closed. An unknown time zone is an error.
+func OpenOccurrences(d desk.Department, special []Special, shifts []desk.Shift, first, last desk.Day) ([]Occurrence, error) {
 	zone, err := zoneOf(d)
 	if err != nil {
 		return nil, err
@@ -29,7 +30,7 @@ func Occurrences(d desk.Department, shifts []desk.Shift, first, last desk.Day) (
 	for i := range shifts {
 		shift := &shifts[i]
 		for day := max(first, shift.First); day <= last && (shift.Last == 0 || day <= shift.Last); day++ {
-			if !shift.On(day) {
+			if !shift.On(day) || ClosedOn(d, special, day) {
 				continue
 			}
 			t := Occurrence{Shift: shift, Index: i, Day: day, From: wall(zone, day, shift.From), To: wall(zone, day, shift.To)}
@@ -40,12 +41,6 @@ func Occurrences(d desk.Department, shifts []desk.Shift, first, last desk.Day) (
 	}
 	slices.SortStableFunc(out, func(a, b Occurrence) int { return cmp.Or(a.From.Compare(b.From), a.To.Compare(b.To)) })
 	return out, nil
-}
-
-// OpenOccurrences is Occurrences without the days on which the department is closed.
-func OpenOccurrences(d desk.Department, special []Special, shifts []desk.Shift, first, last desk.Day) ([]Occurrence, error) {
-	all, err := Occurrences(d, shifts, first, last)
-	return slices.DeleteFunc(all, func(t Occurrence) bool { return ClosedOn(d, special, t.Day) }), err
 }
 
 // ClosedOn reports whether a department is closed on a day, so that nobody works, whatever the rota says. A department without opening

@@ -46,7 +46,7 @@ func TestTurnsFollowTheClocks(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			on := day(t, tc.day)
-			turns, err := Occurrences(desk.Department{TimeZone: tc.zone}, []desk.Shift{{Every: 1, First: on, Last: on, From: tc.from, To: tc.to}}, on-3, on+3)
+			turns, err := OpenOccurrences(desk.Department{TimeZone: tc.zone}, nil, []desk.Shift{{Every: 1, First: on, Last: on, From: tc.from, To: tc.to}}, on-3, on+3)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -78,7 +78,7 @@ func TestPatternsOfDays(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			tc.h.From, tc.h.To = 540, 600
-			turns, err := Occurrences(desk.Department{}, []desk.Shift{tc.h}, day(t, "2026-12-01"), day(t, "2026-12-31"))
+			turns, err := OpenOccurrences(desk.Department{}, nil, []desk.Shift{tc.h}, day(t, "2026-12-01"), day(t, "2026-12-31"))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -22,18 +22,8 @@ type Special struct {
 // Hours are a part of a day, in minutes after midnight.
 type Hours struct{ From, To uint16 }
 
-// LineError says which line of a text can't be read, and why.
-type LineError struct {
-	Line int
-	Text string
-	Why  string
-}
-
-func (e *LineError) Error() string { return fmt.Sprintf("line %d, %q: %s", e.Line, e.Text, e.Why) }
-
 // ParseSpecial reads special days, one a line, as people write them: "25 Dec Christmas", "2026-12-24 9:00-12:00 Christmas Eve",
-// "28.12.2026 - 1.1.2027 closed". Without hours the department is closed; without a year the day counts every year. The error is a
-// *LineError.
+// "28.12.2026 - 1.1.2027 closed". Without hours the department is closed; without a year the day counts every year. The error names the line.
 func ParseSpecial(text string) ([]Special, error) {
 	var out []Special
 	n := 0
@@ -44,7 +34,7 @@ func ParseSpecial(text string) ([]Special, error) {
 		}
 		s, why := parseSpecial(line)
 		if why != "" {
-			return nil, &LineError{n, line, why}
+			return nil, fmt.Errorf("line %d, %q: %s", n, line, why)
 		}
 		out = append(out, s)
 	}

@@ -3,7 +3,6 @@
 package rota
 
 import (
-	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -57,8 +56,7 @@ func TestParseSpecial(t *testing.T) {
 		"1 Jan 2026 until 2 Jan 2028": "longer than a year",
 	} {
 		_, err := ParseSpecial("25 Dec\n" + line)
-		var at *LineError
-		if !errors.As(err, &at) || at.Line != 2 || !strings.Contains(at.Why, why) {
+		if err == nil || !strings.HasPrefix(err.Error(), "line 2, ") || !strings.Contains(err.Error(), why) {
 			t.Errorf("%s: %v", line, err)
 		}
 	}
@@ -102,8 +100,7 @@ func TestSpecialReadsWhatItWrites(t *testing.T) {
 // readsItself reads a text, and asks each day that was found what it says of some dates.
 func readsItself(t interface{ Errorf(string, ...any) }, text string) {
 	all, err := ParseSpecial(text)
-	var at *LineError
-	if err != nil && !errors.As(err, &at) {
+	if err != nil && !strings.HasPrefix(err.Error(), "line ") {
 		t.Errorf("%q: %v", text, err)
 	}
 	for _, s := range all {
