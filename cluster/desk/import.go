@@ -88,7 +88,7 @@ func TopicImports() Topic { return TopicAccount(importsFollower) }
 // saveImport stores an import and notifies the node that runs it.
 func (s *state) saveImport(i *Import) Reply {
 	put(s, i)
-	return s.emit(Event{Kind: ImportChanged, Staff: i.By, Value: i.ID, Audience: Audience{Staff: []string{importsFollower}}})
+	return s.emitTo(importsFollower, Event{Kind: ImportChanged, Staff: i.By, Value: i.ID})
 }
 
 // endImport ends an import and releases its file.

@@ -148,11 +148,8 @@ func (s *state) undoImportedReply(i *importItem) Reply {
 	if canned == nil || string(recordHash(canned)) != string(i.Left) {
 		return Reply{}
 	}
-	if canned.Text = i.Was; canned.Text == "" {
-		remove(s, canned)
-	} else {
-		put(s, canned)
-	}
+	canned.Text = i.Was
+	putOrRemove(s, canned, i.Was != "")
 	return s.cannedChanged(canned)
 }
 

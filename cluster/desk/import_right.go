@@ -2,6 +2,8 @@
 
 package desk
 
+import "slices"
+
 // An import belongs to the person who uploaded it and to the administrators. It can only add to, and its undo only remove from,
 // departments for which the person who started it has the right to write, such as the lead of a department.
 
@@ -72,12 +74,8 @@ func (r Reader) ImportTargets(i *Import) []DepartmentView {
 	if who.Kind == NodeKind {
 		who = i.startedBy(r.src)
 	}
-	anywhere := FeatureLevel(r.src) < level4
-	var out []DepartmentView
-	for _, d := range scan[Department](r.src, Range{}) {
-		if anywhere || Can(who, ImportInto, d.importObject()) {
-			out = append(out, DepartmentView{ID: d.ID, Name: d.Name, Default: d.Default})
-		}
-	}
-	return out
+	return slices.DeleteFunc(r.DepartmentNames(), func(v DepartmentView) bool {
+		d := load[Department](r.src, departmentKey(v.ID))
+		return d == nil || FeatureLevel(r.src) >= level4 && !Can(who, ImportInto, d.importObject())
+	})
 }

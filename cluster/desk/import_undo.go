@@ -61,7 +61,7 @@ func (x *ContinueUndo) apply(s *state) (Reply, error) {
 		}
 		put(s, i)
 	}
-	return s.emit(Event{Kind: ImportChanged, Staff: i.By, Value: i.ID, N: 1, Audience: Audience{Staff: []string{importsFollower}}}), nil
+	return s.emitTo(importsFollower, Event{Kind: ImportChanged, Staff: i.By, Value: i.ID, N: 1}), nil
 }
 
 func (s *state) mayUndoIn(i *Import, department string) bool {

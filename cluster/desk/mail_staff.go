@@ -40,7 +40,7 @@ func (x *SetStaffMail) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NeedsEmail)
 	}
 	s.auditNew("tickets by e-mail of " + x.Account)
-	reply := s.emit(Event{Kind: StaffChanged, Staff: p.Account, Audience: Audience{Staff: []string{p.Account}}})
+	reply := s.emitTo(p.Account, Event{Kind: StaffChanged, Staff: p.Account})
 	if x.On {
 		put(s, &StaffMail{Account: p.Account, Number: reply.Seq, At: s.now})
 	}

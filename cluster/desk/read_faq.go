@@ -17,11 +17,8 @@ func (r Reader) FAQs() []*FAQ { return r.FAQsAfter("", 0) }
 
 // FAQsAfter lists up to limit FAQs after a slug, sorted by slug; "" = from the beginning.
 func (r Reader) FAQsAfter(slug string, limit int) []*FAQ {
-	run := Range{Limit: limit}
-	if slug != "" {
-		run.After = string(faqKey(slug))
-	}
-	return slices.DeleteFunc(scan[FAQ](r.src, run), func(faq *FAQ) bool { return !r.readsFAQ(faq) })
+	found := scan[FAQ](r.src, Range{After: string(faqKey(slug)), Limit: limit})
+	return slices.DeleteFunc(found, func(faq *FAQ) bool { return !r.readsFAQ(faq) })
 }
 
 // FAQPage returns a page of the FAQs for which fits returns true, sorted by slug; nil = all.

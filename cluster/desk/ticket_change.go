@@ -313,9 +313,7 @@ func (s *state) markRead(t *Ticket, seen uint64) Reply {
 	}
 	t.markRead(me)
 	put(s, t)
-	reply := s.emit(Event{
-		Kind: TicketChanged, Ticket: t.Number, Department: t.Department, Staff: me, Value: "seen", Audience: Audience{Staff: []string{me}},
-	})
+	reply := s.emitTo(me, Event{Kind: TicketChanged, Ticket: t.Number, Department: t.Department, Staff: me, Value: "seen"})
 	reply.Ticket = t.Number
 	return reply
 }

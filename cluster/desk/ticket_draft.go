@@ -86,9 +86,8 @@ func (s *state) saveDraft(t *Ticket, d *Draft) Reply {
 
 // storeDraft stores a draft whose text has changed, or removes one that is empty, and tells its owner's clients.
 func (s *state) storeDraft(t *Ticket, d *Draft) Reply {
-	reply := s.emit(Event{
-		Kind: DraftChanged, Ticket: t.Number, Department: t.Department, Staff: d.Account, N: uint64(len(d.Lines)),
-		Session: s.env.Actor.Session, Audience: Audience{Staff: []string{d.Account}},
+	reply := s.emitTo(d.Account, Event{
+		Kind: DraftChanged, Ticket: t.Number, Department: t.Department, Staff: d.Account, N: uint64(len(d.Lines)), Session: s.env.Actor.Session,
 	})
 	if d.empty() {
 		remove(s, d)
@@ -355,11 +354,7 @@ func (x *SetWriting) apply(s *state) (Reply, error) {
 		lasts = composingFor
 	}
 	s.tellWriting(t, d, lasts)
-	if d.empty() && !x.On {
-		remove(s, d)
-	} else {
-		put(s, d)
-	}
+	putOrRemove(s, d, x.On || !d.empty())
 	return Reply{Ticket: t.Number}, nil
 }
 
