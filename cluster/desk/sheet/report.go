@@ -3,6 +3,7 @@
 package sheet
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 )
@@ -52,17 +53,15 @@ func (r *Report) GiveUp() error {
 	if r.Skipped < maxSkipped {
 		return nil
 	}
-	return r.because(fmt.Errorf("more than %d of its rows can't be read", maxSkipped))
+	return r.Nothing(fmt.Sprintf("more than %d of its rows can't be read", maxSkipped))
 }
 
 // Nothing returns the error that a file without a single usable row gets: the text, and why the first row was left out.
-func (r *Report) Nothing(text string) error { return r.because(fmt.Errorf("%s", text)) }
-
-func (r *Report) because(err error) error {
+func (r *Report) Nothing(text string) error {
 	for _, m := range r.Remarks {
 		if m.Line > 0 {
-			return fmt.Errorf("%w: line %d: %s", err, m.Line, strings.TrimSuffix(m.Text, leftOut))
+			return fmt.Errorf("%s: line %d: %s", text, m.Line, strings.TrimSuffix(m.Text, leftOut))
 		}
 	}
-	return err
+	return errors.New(text)
 }
