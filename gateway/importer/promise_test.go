@@ -5,6 +5,7 @@ package importer
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"strings"
 	"testing"
 
@@ -111,7 +112,7 @@ func conversationsKeepPromise(t *rapid.T, s *desktest.Store, p *Plan, text strin
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	over := make(chan error, 1)
-	go func() { over <- NewWorker(s, &file{text: text}, "n0", nil).Run(ctx) }()
+	go func() { over <- NewWorker(s, &file{text: text}, "n0", slog.New(slog.DiscardHandler)).Run(ctx) }()
 	for i == nil || i.State != desk.ImportDone {
 		changed := s.Changed()
 		err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {

@@ -20,11 +20,8 @@ type Worker struct {
 	log  *slog.Logger
 }
 
-// NewWorker returns the worker of a node. A nil log discards.
+// NewWorker returns the worker of a node.
 func NewWorker(store desk.Store, files desk.Blobs, node string, log *slog.Logger) *Worker {
-	if log == nil {
-		log = slog.New(slog.DiscardHandler)
-	}
 	d := &Desk{Store: store, Actor: desk.NodeActor(node), Files: files}
 	d.Do = func(ctx context.Context, c desk.Command) (desk.Reply, error) {
 		return store.Do(ctx, desk.Request{Actor: d.Actor, Command: c})
@@ -51,13 +48,10 @@ func (w *Worker) Run(ctx context.Context) error {
 // follow does what there is to do, and again whenever an import changes.
 func (w *Worker) follow(ctx context.Context) error {
 	from, err := desk.Get(ctx, w.desk.Store, w.desk.Actor, desk.Reader.Cursor)
-	if err == nil {
-		err = w.work(ctx)
-	}
 	if err != nil {
 		return err
 	}
-	for _, err := range w.desk.Store.Follow(ctx, w.desk.Actor, desk.TopicImports(), from) {
+	for _, err := range w.desk.Store.Follow(ctx, w.desk.Actor, desk.TopicImports(), from) { // the first batch comes at once
 		if errors.Is(err, &desk.Error{Code: desk.TooOld}) {
 			return w.follow(ctx)
 		}

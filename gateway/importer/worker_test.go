@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"strings"
 	"testing"
 	"time"
@@ -81,7 +82,7 @@ func run(t *testing.T, s *desktest.Store, f *file, done func() bool) {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	over := make(chan error, 1)
-	go func() { over <- NewWorker(s, f, "n0", nil).Run(ctx) }()
+	go func() { over <- NewWorker(s, f, "n0", slog.New(slog.DiscardHandler)).Run(ctx) }()
 	for {
 		changed := s.Changed()
 		if done() {
@@ -109,7 +110,7 @@ func TestTheNextLeaderGoesOn(t *testing.T) {
 	}
 	id := begin(t, s, text.String())
 	ctx, stop := context.WithCancel(t.Context())
-	if err := NewWorker(&leader{s, 31, stop}, &file{text: text.String()}, "n1", nil).Run(ctx); err != nil {
+	if err := NewWorker(&leader{s, 31, stop}, &file{text: text.String()}, "n1", slog.New(slog.DiscardHandler)).Run(ctx); err != nil {
 		t.Fatal(err)
 	}
 	if i := state(t, s, id); i.State != desk.ImportRunning || i.Done == 0 || i.Done > 31 {

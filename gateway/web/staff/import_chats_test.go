@@ -4,6 +4,7 @@ package staff
 
 import (
 	"context"
+	"log/slog"
 	"net/http"
 	"strings"
 	"testing"
@@ -34,7 +35,7 @@ func TestChatsOfAnEarlierSystem(t *testing.T) {
 	over := make(chan struct{})
 	go func() {
 		defer close(over)
-		_ = importer.NewWorker(l.store, files, "n0", nil).Run(ctx)
+		_ = importer.NewWorker(l.store, files, "n0", slog.New(slog.DiscardHandler)).Run(ctx)
 	}()
 	defer func() { stop(); <-over }()
 
