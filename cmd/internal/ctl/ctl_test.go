@@ -206,12 +206,12 @@ func TestManyAtOnce(t *testing.T) {
 }
 
 func TestEndOfContextStopsServer(t *testing.T) {
-	s, err := Listen(t.TempDir(), nil, slog.New(slog.DiscardHandler))
+	dir := t.TempDir()
+	s, err := Listen(dir, nil, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer s.Close()
-	silent, err := net.Dial("unix", filepath.Join(s.dataDir.dir.Name(), Name))
+	silent, err := net.Dial("unix", filepath.Join(dir, Name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -227,6 +227,9 @@ func TestEndOfContextStopsServer(t *testing.T) {
 		}
 	case <-time.After(readTime / 2):
 		t.Fatal("the server waits for a silent caller")
+	}
+	if _, err := os.Stat(filepath.Join(dir, Name)); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("the socket is still there: %v", err)
 	}
 }
 

@@ -68,8 +68,9 @@ func (p *dataDir) listen() (*net.UnixListener, error) {
 	return l, nil
 }
 
-// Run serves until ctx ends or Close is called, and returns when every request is answered or cut off.
+// Run serves until ctx ends or Close is called, and returns when every request is answered or cut off. It closes the server.
 func (s *Server) Run(ctx context.Context) error {
+	defer s.Close() // a socket that stays is replaced at the next start
 	ctx, cancel := context.WithCancel(ctx)
 	stop := context.AfterFunc(ctx, func() { s.listener.Close() })
 	defer s.conns.Wait()
