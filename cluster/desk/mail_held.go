@@ -92,17 +92,10 @@ func (t *Ticket) Doubtful(entries []*TicketEntry) bool {
 	return doubt && !t.Verified
 }
 
-// DoubtfulPatron reports whether a ticket is doubtful, judging by its first entries: as many as a page has room for.
-func (r Reader) DoubtfulPatron(t *Ticket) (bool, error) {
-	if t.Verified {
-		return false, nil
-	}
-	first, err := r.Entries(t.Number, 0, firstEntries)
-	return t.Doubtful(first), err
+// DoubtfulPatron is Doubtful for a ticket's first entries, up to a limit; 0 = all.
+func (r Reader) DoubtfulPatron(t *Ticket, limit int) bool {
+	return !t.Verified && t.Doubtful(scan[TicketEntry](r.src, Range{Prefix: string(ticketKey(t.Number)), Limit: limit}))
 }
-
-// firstEntries is the number of entries that show who asked.
-const firstEntries = 50
 
 // maxHeldListed is the number of held mails that a list looks at.
 const maxHeldListed = 1000

@@ -121,6 +121,9 @@ func canSplit(src Source, t *Ticket, e *TicketEntry) bool {
 	return slices.ContainsFunc(first, func(o *TicketEntry) bool { return o.N != e.N && (message(o) || o.From == FromStaff && o.N < e.N) })
 }
 
+// firstEntries is the number of entries that show who asked.
+const firstEntries = 50
+
 // CanSplit reports whether SplitTicket takes an entry of a ticket's thread.
 func (r Reader) CanSplit(t *Ticket, e *TicketEntry) bool {
 	return FeatureLevel(r.src) >= level5 && canSplit(r.src, t, e)

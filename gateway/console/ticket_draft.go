@@ -85,7 +85,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	if ticket == nil {
 		return cc.unreadable(inv)
 	}
-	if cc.doubtful(ticket) {
+	if get(cc, func(r desk.Reader) bool { return r.DoubtfulPatron(ticket, 0) }) {
 		return cc.tell("Not sent: somebody else may be posing as %s. Please check the e-mail on the staff pages first.",
 			inline(ticket.Email, 254)).next(cc.step("Send your answer after that", "send", inv.ticket))
 	}
@@ -146,11 +146,6 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 // answerGoesTo lists who gets the next answer in a ticket.
 func (cc *commandContext) answerGoesTo(ticket *desk.Ticket) []string {
 	return get(cc, func(r desk.Reader) []string { return r.AnswerGoesTo(ticket) })
-}
-
-// doubtful reports whether a ticket's patron is known only from a held mail.
-func (cc *commandContext) doubtful(ticket *desk.Ticket) bool {
-	return !ticket.Verified && ticket.Doubtful(find(cc, func(r desk.Reader) ([]*desk.TicketEntry, error) { return r.Entries(ticket.Number, 0, 0) }))
 }
 
 // firstLine returns the first line of a text, in quotes.

@@ -31,6 +31,18 @@ func TestLargeMail(t *testing.T) {
 	l.as("ana").get(fmt.Sprintf("/tickets/%d", r.Ticket)).says(t, http.StatusOK, "too large for the desk (61 MB)", "Refdesk/Too large", "not here: the e-mail is too large")
 }
 
+// The page offers the tick that an answer needs, however late the held mail came.
+func TestHeldMailInALongTicket(t *testing.T) {
+	l := newLibrary(t)
+	n := l.ticket("Is the library open?", "mara@patron.example")
+	for range 60 {
+		l.do("ana", &desk.NoteTicket{Ticket: n, Text: "Asked the caretaker."})
+	}
+	l.forged("1", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	at := fmt.Sprintf("/tickets/%d", n)
+	l.as("ana").post(at+"/reply", "text", "Yes.").says(t, http.StatusUnprocessableEntity, "Tick the box", "The address is right: send it there")
+}
+
 // TestHeldMail: mail that may be forged is seen in the list, even if its ticket is closed, and answered only by who means it.
 func TestHeldMail(t *testing.T) {
 	l := newLibrary(t)

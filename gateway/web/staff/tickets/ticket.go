@@ -54,13 +54,17 @@ type ticketData struct {
 // typedAnswer is an answer that was not taken: the page comes back with it.
 type typedAnswer struct {
 	form.Mistake
-	Typed  string
-	Also   string   // further addresses
-	ticks  bool     // its writer has set the ticks; else the desk does
-	ticked []string // whom they have named
-	seen   uint64   // how much of the desk its writer had seen, if something has come in since
-	files  []string // that were chosen for it
+	Typed   string
+	Also    string   // further addresses
+	ticks   bool     // its writer has set the ticks; else the desk does
+	ticked  []string // whom they have named
+	seen    uint64   // how much of the desk its writer had seen, if something has come in since
+	files   []string // that were chosen for it
+	doubted bool     // it was held back because the patron is doubtful
 }
+
+// doubtEntries is how many entries the page reads to see whether the patron is doubtful. Sending an answer reads all.
+const doubtEntries = 50
 
 // person is one to whom a ticket can be given.
 type person struct {
@@ -163,6 +167,7 @@ func (p *Pages) showTicket(w http.ResponseWriter, r *http.Request, who *session.
 			}
 		}
 		t.typedAnswer = typed
+		t.Doubtful = typed.doubted || rd.DoubtfulPatron(t.Ticket, doubtEntries)
 		t.keepTicks()
 		p.readNews(rd, t)
 		return p.readChosen(rd, who, t)
@@ -200,9 +205,6 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64, me string)
 	p.readPeople(rd, t, me)
 	p.readOffList(rd, t)
 	if t.Danger, err = inDanger(rd, ticket); err != nil {
-		return nil, err
-	}
-	if t.Doubtful, err = rd.DoubtfulPatron(ticket); err != nil {
 		return nil, err
 	}
 	t.Unanswered, t.Seen = len(rd.Waits(ticket)) > 0, rd.Cursor().Seq

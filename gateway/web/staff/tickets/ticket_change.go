@@ -50,11 +50,11 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.showTicket(w, r, who, n, typed)
 	}
 	if r.PostFormValue("sure") == "" {
-		doubtful, err := p.doubtful(r, who, n)
-		if err != nil {
+		var err error
+		if typed.doubted, err = p.doubtful(r, who, n); err != nil {
 			return err
 		}
-		if doubtful {
+		if typed.doubted {
 			typed.Mistake = form.Wrong("Not sent: nobody knows yet whether this patron really wrote. Tick the box above “Send answer” if the address is right.", "")
 			return p.showTicket(w, r, who, n, typed)
 		}
@@ -92,11 +92,7 @@ func named(r *http.Request) (to []string, ticks bool) {
 func (p *Pages) doubtful(r *http.Request, who *session.Identity, n uint64) (doubt bool, err error) {
 	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		t, err := rd.Ticket(n)
-		if err != nil || t.Verified {
-			return err
-		}
-		entries, err := rd.Entries(t.Number, 0, 0)
-		doubt = t.Doubtful(entries)
+		doubt = err == nil && rd.DoubtfulPatron(t, 0)
 		return err
 	})
 	return doubt, session.IgnoreMissing(err)
