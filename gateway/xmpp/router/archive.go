@@ -155,17 +155,12 @@ func (m *member) ownLine(r desk.Reader, e desk.Event, to, id, text string) (*ele
 	return msg, nil
 }
 
-// getArchiveForm answers with the fields of a query (XEP-0313 §4.1.5).
-func getArchiveForm(_ context.Context, q request) { q.result(q.iq, xmpp.ArchiveForm()) }
-
 // getArchiveEnds answers with the first and the last message of the archive (XEP-0313 §5.1).
 func getArchiveEnds(ctx context.Context, q request) {
 	ends, bad := q.ownArchive(ctx).Ends()
 	q.send(xmpp.Answer(q.iq, ends, bad))
 }
 
-// getArchivePreferences answers XEP-0313 §6: everything is kept, for as long as the desk keeps it.
-func getArchivePreferences(_ context.Context, q request) {
-	q.result(q.iq, element.New(xmpp.NSArchive, "prefs").Set("default", "always").Add(
-		element.New(xmpp.NSArchive, "always"), element.New(xmpp.NSArchive, "never")))
-}
+// archivePreferences answers XEP-0313 §6: everything is kept, for as long as the desk keeps it.
+var archivePreferences = element.New(xmpp.NSArchive, "prefs").Set("default", "always").Add(
+	element.New(xmpp.NSArchive, "always"), element.New(xmpp.NSArchive, "never"))

@@ -3,6 +3,7 @@
 package router
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -87,11 +88,8 @@ func (m *member) chatClaimed(ctx context.Context, e desk.Event, to recipients) {
 	if m.isNamed(e) {
 		m.announce(ctx, e, to)
 	}
-	name, ok := get(ctx, m, func(r desk.Reader) string { return console.Names(r)(e.Staff) })
-	if !ok {
-		name = e.Staff
-	}
-	m.correctRing(e.Chat, console.Taken(e.Chat, name))
+	name, _ := get(ctx, m, func(r desk.Reader) string { return console.Names(r)(e.Staff) })
+	m.correctRing(e.Chat, console.Taken(e.Chat, cmp.Or(name, e.Staff)))
 }
 
 // introduceChat says at a chat's address who asks what, and what was said so far.

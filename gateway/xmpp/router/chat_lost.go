@@ -11,13 +11,9 @@ import (
 // noteLost remembers the event by which the account has lost a chat, for as long as they are advised to take it back.
 func (m *member) noteLost(ctx context.Context, e desk.Event) {
 	chat, _ := read(ctx, m, func(r desk.Reader) (*desk.Chat, error) { return optional(r.Chat(e.Chat)) })
-	if chat == nil || chat.State != desk.Waiting {
-		return
+	if chat != nil && chat.State == desk.Waiting {
+		m.lost[e.Chat] = e
 	}
-	if m.lost == nil {
-		m.lost = map[uint64]desk.Event{}
-	}
-	m.lost[e.Chat] = e
 }
 
 // correctLost corrects that advice when an event has taken the chat out of the queue: a phone that sleeps reads it only when it resumes.

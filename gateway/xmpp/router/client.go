@@ -74,7 +74,7 @@ func newClient(m *member, s c2s.Stream, opened uint64) *client {
 	shared, _ := s.(sharedStream)
 	return &client{
 		r: m.r, m: m, s: s, actor: desk.StaffActor(m.account, s.ID()), opened: opened, archive: own, shared: shared,
-		delivered: newProgress[uint64](500), late: map[string]map[uint64]bool{}, rings: map[uint64]string{},
+		delivered: newProgress[uint64](500), late: map[string]map[uint64]bool{}, rings: map[uint64]string{}, writing: map[deviceLine]uint64{},
 	}
 }
 

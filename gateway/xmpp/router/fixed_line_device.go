@@ -128,9 +128,6 @@ func (c *client) noteWriting(line uint64, state string) {
 	case state == "active":
 		delete(c.writing, x)
 	case state == "composing" && !writing && len(c.writing) < maxSent:
-		if c.writing == nil {
-			c.writing = map[deviceLine]uint64{}
-		}
 		c.writing[x] = c.r.linesTold.get(x)
 	}
 }

@@ -34,22 +34,22 @@ var services = []service{
 	{xmpp.NSRoster, "query", "set", own, setRoster},
 	{xmpp.NSDiscoInfo, "query", "get", everywhere | xmpp.OnUpload, discoInfo},
 	{xmpp.NSDiscoItems, "query", "get", everywhere | xmpp.OnUpload, discoItems},
-	{xmpp.NSPing, "ping", "get", everywhere | xmpp.OnUpload, answerEmpty},
+	{xmpp.NSPing, "ping", "get", everywhere | xmpp.OnUpload, answerWith(nil)}, // XEP-0199
 	{xmpp.NSVersion, "query", "get", xmpp.OnServer | xmpp.OnBot, softwareVersion},
 	{xmpp.NSTime, "time", "get", xmpp.OnServer | xmpp.OnBot, entityTime},
 	{xmpp.NSVCard, "vCard", "get", everywhere, getVCard},
 	{xmpp.NSVCard, "vCard", "set", own, setVCard},
 	{xmpp.NSPrivate, "query", "get", own, getPrivate},
 	{xmpp.NSPrivate, "query", "set", own, setPrivate},
-	{xmpp.NSBlocking, "blocklist", "get", own, getBlockList},
+	{xmpp.NSBlocking, "blocklist", "get", own, answerWith(element.New(xmpp.NSBlocking, "blocklist"))}, // XEP-0191 §3.2
 	{xmpp.NSBlocking, "block", "set", own, refuse(xmpp.NotAllowed, "nobody of the desk can be blocked")},
-	{xmpp.NSBlocking, "unblock", "set", own, answerEmpty},
+	{xmpp.NSBlocking, "unblock", "set", own, answerWith(nil)},
 	{xmpp.NSCarbons, "enable", "set", own, setCarbons},
 	{xmpp.NSCarbons, "disable", "set", own, setCarbons},
 	{xmpp.NSArchive, "query", "set", xmpp.OnAccount, queryArchive},
-	{xmpp.NSArchive, "query", "get", xmpp.OnAccount, getArchiveForm},
+	{xmpp.NSArchive, "query", "get", xmpp.OnAccount, answerWith(xmpp.ArchiveForm())}, // XEP-0313 §4.1.5
 	{xmpp.NSArchive, "metadata", "get", xmpp.OnAccount, getArchiveEnds},
-	{xmpp.NSArchive, "prefs", "get", xmpp.OnAccount, getArchivePreferences},
+	{xmpp.NSArchive, "prefs", "get", xmpp.OnAccount, answerWith(archivePreferences)},
 	{xmpp.NSArchive, "prefs", "set", xmpp.OnAccount, refuse(xmpp.NotAllowed, "the archive shows what the desk keeps; an admin sets for how long")},
 	{xmpp.NSPubSub, "pubsub", "set", xmpp.OnAccount, setNode},
 	{xmpp.NSPubSub, "pubsub", "get", xmpp.OnAccount | xmpp.OnBot, getNode}, // of a colleague what everybody may see
@@ -144,12 +144,9 @@ func noEntity(t xmpp.Target) xmpp.Condition {
 	return xmpp.ItemNotFound
 }
 
-// answerEmpty answers a ping (XEP-0199), or a request without any effect.
-func answerEmpty(_ context.Context, q request) { q.result(q.iq, nil) }
-
-// getBlockList answers XEP-0191 §3.2.
-func getBlockList(_ context.Context, q request) {
-	q.result(q.iq, element.New(xmpp.NSBlocking, "blocklist"))
+// answerWith returns a handler whose result is always the same. payload may be nil.
+func answerWith(payload *element.Element) func(context.Context, request) {
+	return func(_ context.Context, q request) { q.result(q.iq, payload.Copy()) }
 }
 
 // refuse returns a handler that answers with an error.

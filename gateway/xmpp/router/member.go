@@ -60,6 +60,7 @@ func (r *Router) join(ctx context.Context, account string) (*member, error) {
 		m = &member{
 			r: r, account: account, actor: desk.StaffActor(account, ""), ids: xmpp.NewArchiveIDs(r.cfg.IDs, r.domains.Account(account)),
 			chats: map[uint64]bool{}, closed: map[uint64]desk.Time{}, tickets: map[uint64]bool{}, busy: map[uint64]bool{},
+			lost: map[uint64]desk.Event{},
 		}
 		m.worker = gateway.NewWorker(m.work)
 		r.members[account] = m

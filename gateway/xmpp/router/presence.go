@@ -149,13 +149,11 @@ func (c *client) directedPresence(ctx context.Context, el *element.Element, kind
 			c.fail(el, xmpp.RemoteServerNotFound, "this desk exchanges nothing with other servers")
 		}
 		return
-	case kind == xmpp.Subscribe && c.entity(ctx, target) == 0:
+	case kind == xmpp.Unsubscribe, kind == xmpp.Subscribe && c.entity(ctx, target) == 0:
 		c.send(xmpp.Presence(xmpp.Unsubscribed, j.Bare().String(), c.s.Bare()))
 		return
 	case kind == xmpp.Subscribe:
 		c.send(xmpp.Presence(xmpp.Subscribed, j.Bare().String(), c.s.Bare()))
-	case kind == xmpp.Unsubscribe:
-		c.send(xmpp.Presence(xmpp.Unsubscribed, j.Bare().String(), c.s.Bare()))
 	}
 	if kind == xmpp.Subscribe || kind == xmpp.Probe {
 		only := ""

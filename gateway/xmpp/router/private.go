@@ -3,6 +3,7 @@
 package router
 
 import (
+	"cmp"
 	"context"
 
 	"refdesk/cluster/desk"
@@ -19,10 +20,7 @@ func getPrivate(ctx context.Context, q request) {
 		q.fail(q.iq, xmpp.NotAcceptable, "ask for one element of a namespace")
 		return
 	}
-	answer := q.loadElement(ctx, q.m.account, xmpp.NSPrivate, privateItem(asked))
-	if answer == nil {
-		answer = element.New(asked.Space, asked.Local)
-	}
+	answer := cmp.Or(q.loadElement(ctx, q.m.account, xmpp.NSPrivate, privateItem(asked)), element.New(asked.Space, asked.Local))
 	if answer.Is(nsBookmarks, "storage") {
 		answer = q.withBookmarks(ctx, answer)
 	}
