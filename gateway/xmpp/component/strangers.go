@@ -11,12 +11,8 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// strangers are people who have the name of a member of staff on the library's server. They are served only once an admin has said that
-// they are the same person (desk.AddressState). The term's mutex protects the fields.
-type strangers struct {
-	unconnected map[string]string    // their accounts at the desk, by bare address
-	told        map[string]time.Time // when they were last told so, by bare address
-}
+// Strangers are people who have the name of a member of staff on the library's server. They are served only once an admin has said that
+// they are the same person (desk.AddressState).
 
 // turnAway tells somebody who writes to the desk, or wants it as a contact, that an admin has to connect them first, and shows the admins
 // that they wait. Strangers with any other name get nothing but an error.

@@ -38,17 +38,17 @@ type term struct {
 	subscriptions *subscriptions
 	written       atomic.Uint64 // messages that people have written, counted once they are queued
 
-	mu        sync.Mutex
-	people    map[string]*person // by bare address
-	connected bool
-	strangers             // who writes without being connected
-	offline   *time.Timer // runs while there is no link
-	leaving   sync.WaitGroup
+	mu          sync.Mutex
+	people      map[string]*person // by bare address
+	connected   bool
+	unconnected map[string]string    // the accounts of strangers, by bare address; see turnAway
+	told        map[string]time.Time // when they were last turned away, by bare address
+	offline     *time.Timer          // runs while there is no link
+	leaving     sync.WaitGroup
 }
 
 func newTerm(ctx context.Context, l *Link, number uint64) *term {
-	t := &term{Link: l, number: number, out: newOutbox(), people: map[string]*person{}}
-	t.told = map[string]time.Time{}
+	t := &term{Link: l, number: number, out: newOutbox(), people: map[string]*person{}, told: map[string]time.Time{}}
 	t.subscriptions = &subscriptions{pause: l.cfg.SubscriptionPause, send: func(el *element.Element) {
 		_ = t.out.add(nil, el, nil) // of a full queue nobody is told
 	}}
@@ -154,20 +154,17 @@ func (t *term) write(ctx context.Context, c *conn, over <-chan struct{}) {
 	}
 }
 
-// flush writes what is queued as one batch, with a ping after it. If that fails, it closes the connection.
+// flush writes what is queued as one batch, with a ping after it, which the server answers once it has processed everything before it.
+// If writing fails, it closes the connection.
 func (t *term) flush(c *conn) (batch uint64, err error) {
 	data, batch := t.out.take()
+	ping := xmpp.IQ(xmpp.Get, t.domains.Bot(), t.cfg.StaffDomain, pingID(batch), element.New(xmpp.NSPing, "ping"))
 	_ = c.SetWriteDeadline(time.Now().Add(writeTime))
 	_ = c.SetReadDeadline(time.Now().Add(answerTime))
-	if _, err = c.Write(element.AppendXML(data, t.ping(batch), xmpp.NSClient)); err != nil {
+	if _, err = c.Write(element.AppendXML(data, ping, xmpp.NSClient)); err != nil {
 		_ = c.Close() // wakes the reader
 	}
 	return batch, err
-}
-
-// ping returns a ping, which the server answers once it has processed everything before it.
-func (t *term) ping(batch uint64) *element.Element {
-	return xmpp.IQ(xmpp.Get, t.domains.Bot(), t.cfg.StaffDomain, pingID(batch), element.New(xmpp.NSPing, "ping"))
 }
 
 // errEnded is the reason of a link that the server has closed properly.

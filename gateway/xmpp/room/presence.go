@@ -17,8 +17,10 @@ import (
 // already.
 func (s *Service) Presence(ctx context.Context, c Client, el *element.Element, to jid.JID) {
 	switch kind := el.Attr("type"); {
-	case kind == xmpp.Unavailable:
-		s.leave(ctx, c, el, to)
+	case kind == xmpp.Unavailable: // XEP-0045 §7.14
+		if s.occupies(ctx, c, to) {
+			c.Commit(ctx, el, &desk.LeaveRoom{Department: to.Localpart()})
+		}
 	case kind == xmpp.Subscribe:
 		c.send(xmpp.Presence(xmpp.Unsubscribed, to.Bare().String(), c.Bare()))
 	case kind != "":
@@ -107,13 +109,6 @@ func (s *Service) entered(ctx context.Context, e desk.Event) {
 	r.show(e.Staff, own, x)
 	s.sendHistory(ctx, r, e.Seq, x)
 	s.sendSubject(ctx, r, true, x)
-}
-
-// leave removes a client from a room (XEP-0045 §7.14).
-func (s *Service) leave(ctx context.Context, c Client, el *element.Element, to jid.JID) {
-	if s.occupies(ctx, c, to) {
-		c.Commit(ctx, el, &desk.LeaveRoom{Department: to.Localpart()})
-	}
 }
 
 // occupies reports whether a client is in a room.
