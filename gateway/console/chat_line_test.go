@@ -163,7 +163,7 @@ func TestLongBodiesAreReadInTime(t *testing.T) {
 // refusedInWords says a refusal of what a message asks for.
 func refusedInWords(r desk.Reader, err *desk.Error, in Input, now desk.Time) string {
 	d := attempt{me: in.Actor.ID, place: in.Place, chat: in.Place.Chat}
-	if p := newGrammar(commands, reservedWords).parse(in.Body, false, in.Reply); p.kind == isText {
+	if p := newGrammar(commands).parse(in.Body, false, in.Reply); p.kind == isText {
 		d.text = p.text
 	}
 	text, next := d.sentence(r, err, now)

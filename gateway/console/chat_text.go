@@ -47,14 +47,13 @@ func Ring(chat *desk.Chat, dept *desk.Department, first *desk.Line, now desk.Tim
 // RosterName returns a chat's name in a contact list: `42 Ana – Reference – waiting`. If the chat is claimed by somebody other
 // than me, the name ends with the owner's, as name returns it.
 func RosterName(chat *desk.Chat, dept *desk.Department, me string, name func(account string) string) string {
-	state := string(chat.State)
-	if chat.State == desk.Claimed && chat.Owner != "" {
-		state = inline(name(chat.Owner), 40)
-	}
-	if chat.State == desk.Claimed && chat.Owner == me {
+	switch {
+	case isOwner(chat, me):
 		return heading(chat, dept)
+	case chat.State == desk.Claimed && chat.Owner != "":
+		return heading(chat, dept) + " – " + inline(name(chat.Owner), 40)
 	}
-	return heading(chat, dept) + " – " + state
+	return heading(chat, dept) + " – " + string(chat.State)
 }
 
 // heading returns a chat's number, who asks, and where.

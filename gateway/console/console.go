@@ -49,7 +49,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	noted, _ := lru.New[string, desk.Time](maxNoted)
 	return &Console{
 		store: store, clock: now, opts: opts, lists: lists, noted: noted,
-		grammar: newGrammar(commands, reservedWords), shared: newGrammar(slices.Concat(commands, libraryCommands()), reservedWords),
+		grammar: newGrammar(commands), shared: newGrammar(slices.Concat(commands, libraryCommands())),
 	}
 }
 

@@ -153,8 +153,8 @@ func (cc *commandContext) keyFor(what, whom string) desk.Key {
 
 // refusal returns the desk's refusal, or nil for errors that leave the outcome open.
 func refusal(err error) *desk.Error {
-	var refused *desk.Error
-	if !errors.As(err, &refused) {
+	refused, ok := errors.AsType[*desk.Error](err)
+	if !ok {
 		return nil
 	}
 	switch refused.Code {

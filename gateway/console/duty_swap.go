@@ -249,11 +249,10 @@ func asksText(d *desk.Department, name string, o *desk.ShiftOffer) string {
 	if d == nil {
 		d = &desk.Department{ID: o.Department}
 	}
-	text := fmt.Sprintf("%s asks you to take a shift: %s.", name, departmentTurn{o.Give, d})
 	if o.Want.Staff != "" {
-		text = fmt.Sprintf("%s asks you to swap shifts: you would have %s, and %s %s.", name, departmentTurn{o.Give, d}, name, departmentTurn{o.Want, d})
+		return fmt.Sprintf("%s asks you to swap shifts: you would have %s, and %s %s.", name, departmentTurn{o.Give, d}, name, departmentTurn{o.Want, d})
 	}
-	return text
+	return fmt.Sprintf("%s asks you to take a shift: %s.", name, departmentTurn{o.Give, d})
 }
 
 // shiftOfferedText asks a colleague to take a shift.

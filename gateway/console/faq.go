@@ -31,8 +31,7 @@ func faqFields(s *formView) []Field {
 		return []Field{textField("Words", true)}
 	}
 	f := Field{Var: varName, Label: "FAQ to send", Type: ListSingle}
-	all := s.r.FAQsFor(s.place.number())
-	for _, q := range all {
+	for _, q := range s.r.FAQsFor(s.place.number()) {
 		if q.State == desk.FAQPublished && len(f.Options) < maxOptions {
 			f.Options = append(f.Options, Option{Label: inline(q.Question, 160), Value: q.Slug})
 		}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -119,7 +120,6 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 	missed := chat != nil && chat.Unreached()
 	answered := missed && chat.Email != "" // to the address that the patron left
 	l := &numberedList{kind: patronList, chat: inv.number()}
-	addresses := 0
 	for _, p := range found {
 		e := entry{label: personLine(p), value: p.Email, more: wording.OneLine(p.FullName())}
 		e.say = e.label
@@ -132,9 +132,6 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 		case inv.number() != 0:
 			e.run = "email"
 		}
-		if p.Email != "" {
-			addresses++
-		}
 		l.entries = append(l.entries, e)
 	}
 	intro := wording.Number(total) + " people match"
@@ -146,7 +143,7 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 	}
 	intro += "."
 	switch {
-	case addresses == 0 || inv.number() == 0:
+	case inv.number() == 0 || !slices.ContainsFunc(found, func(p desk.Patron) bool { return p.Email != "" }):
 	case answered:
 		return cc.offer(l, cc.tell("%s The patron has left an address.", intro)).next(cc.step("Answer there", "ticket", inv.number()))
 	case missed:
@@ -206,8 +203,7 @@ func (cc *commandContext) writeToPatron(inv invocation, n int) Answer {
 		k := answer.Reply.Ticket
 		answer.Text = fmt.Sprintf("%s gets an e-mail that asks whether it was them. Their reply comes to ticket %d.", e.more, k)
 		return answer.next(cc.step("Stop the e-mail within a minute", "undo", k))
-	case refused == nil:
-	case refused.Code == desk.Exists:
+	case refused != nil && refused.Code == desk.Exists:
 		answer.Text, answer.Next = fmt.Sprintf("Nothing was sent: the patron in chat %d has left an address.", inv.chat), []Step{cc.step("Answer there", "ticket", inv.chat)}
 	}
 	return answer

@@ -56,13 +56,12 @@ type parsed struct {
 
 // grammar knows the words of all commands.
 type grammar struct {
-	table    []command
-	words    map[string]*command
-	reserved []string // words of future commands
+	table []command
+	words map[string]*command
 }
 
-func newGrammar(table []command, reserved []string) *grammar {
-	g := &grammar{table: slices.Clone(table), words: map[string]*command{}, reserved: reserved}
+func newGrammar(table []command) *grammar {
+	g := &grammar{table: slices.Clone(table), words: map[string]*command{}}
 	for i := range g.table {
 		row := &g.table[i]
 		g.words[row.name], g.words[row.id()] = row, row
@@ -75,7 +74,7 @@ func newGrammar(table []command, reserved []string) *grammar {
 
 // known reports whether a word is a command or reserved for one.
 func (g *grammar) known(word string) bool {
-	return g.words[word] != nil || slices.Contains(g.reserved, word)
+	return g.words[word] != nil || slices.Contains(reservedWords, word)
 }
 
 // parse parses a body. It reads no state: what depends on it comes back as isAmbiguous.
@@ -193,7 +192,7 @@ func (g *grammar) plain(body, seen string, reply bool) parsed {
 		return ambiguous(g.words[bare], bare, rest)
 	case under != bare && g.words[under] != nil: // "1note", ".close"
 		return ambiguous(g.words[under], under, rest)
-	case under != bare && slices.Contains(g.reserved, under):
+	case under != bare && slices.Contains(reservedWords, under):
 		return parsed{kind: isHeld, text: body, why: whyUnmarked, word: under}
 	case row != nil && !row.startsSentence(word, rest):
 		p := ambiguous(row, row.name, rest)

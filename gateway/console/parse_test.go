@@ -12,7 +12,7 @@ import (
 )
 
 func TestParse(t *testing.T) {
-	g := newGrammar(commands, reservedWords)
+	g := newGrammar(commands)
 	for _, c := range []struct {
 		rule, body string
 		bot        bool
@@ -84,7 +84,7 @@ func seeds(f *testing.F) {
 
 func FuzzParse(f *testing.F) {
 	seeds(f)
-	g := newGrammar(commands, reservedWords)
+	g := newGrammar(commands)
 	v := vocabulary{tags: []string{"renewals", "opening hours"}, people: []string{"ben", "ben okoro"}, command: g.known, waiting: map[uint64]bool{2: true}}
 	f.Fuzz(func(t *testing.T, body string, reply bool) {
 		body = cleaned(body)

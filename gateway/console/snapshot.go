@@ -239,14 +239,9 @@ func (s *snapshot) person(p *desk.Staff) string {
 		how = "busy"
 	}
 	line := fmt.Sprintf("%s (%s) – %s", wording.OneLine(p.Name), p.Account, how)
-	n := 0
-	for _, chat := range s.chats {
-		if isOwner(chat, p.Account) {
-			n++
-		}
-	}
-	if n > 0 {
-		line += " – has " + wording.Count(n, "chat")
+	own := s.chatsThat(func(chat *desk.Chat, _ string) bool { return isOwner(chat, p.Account) })
+	if len(own) > 0 {
+		line += " – has " + wording.Count(len(own), "chat")
 	}
 	return line
 }

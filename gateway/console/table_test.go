@@ -293,7 +293,7 @@ func TestHandleMayBeCalledConcurrently(t *testing.T) {
 
 // What people have learned to type, and what programs call, goes on working; the help teaches only today's words.
 func TestFormerWordsWorkUnlisted(t *testing.T) {
-	g := newGrammar(commands, reservedWords)
+	g := newGrammar(commands)
 	for former, name := range map[string]string{"claim": "take", "claim!": "take!", "delay": "putoff"} {
 		row := g.parse("!"+former, false, false).row
 		if row == nil || row.name != name || g.row(former) != row || row.id() != former {

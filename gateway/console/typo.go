@@ -123,7 +123,7 @@ func quotesOnly(p parsed) bool {
 
 // unknown says that a word isn't a command, and which one may have been meant, as the end of a sentence.
 func (cc *commandContext) unknown(mark, word string) string {
-	if slices.Contains(cc.grammar.reserved, word) {
+	if slices.Contains(reservedWords, word) {
 		return fmt.Sprintf("%s%s isn't available yet.", mark, word)
 	}
 	s := fmt.Sprintf("there is no command %s%s.", mark, wording.Cut(wording.OneLine(word), 30))
@@ -138,7 +138,7 @@ func (cc *commandContext) notUnderstood(p parsed) Answer {
 	switch {
 	case p.chat != 0:
 		return cc.tell("Nothing was sent: patrons don't read what you write here. To take chat %d, reply with its number alone.", p.chat)
-	case slices.Contains(cc.grammar.reserved, p.word), p.kind == isHeld && p.why == whyUnknown && p.word != "":
+	case slices.Contains(reservedWords, p.word), p.kind == isHeld && p.why == whyUnknown && p.word != "":
 		return cc.tell("%s", wording.Capital(cc.unknown("", p.word))).next(cc.step("See the commands", "help", 0))
 	}
 	if near := cc.grammar.nearest(p.word); near != "" {
