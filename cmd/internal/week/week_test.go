@@ -25,6 +25,7 @@ import (
 	"refdesk/cluster/testenv"
 	"refdesk/gateway/account"
 	"refdesk/gateway/web"
+	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/session"
 )
@@ -106,7 +107,9 @@ func (w *week) openPages() {
 		w.t.Fatal(errFrame, errAccounts)
 	}
 	cfg := session.Config{Node: "n0", URL: "https://staff.desk.example", Zone: time.UTC, Now: w.desk.Now}
-	if _, err := staff.New(cfg, staff.Deps{Frame: frame, Store: w.desk, Accounts: accounts}); err != nil {
+	deps := staff.Deps{Frame: frame, Store: w.desk, Accounts: accounts}
+	deps.Board.Files = files.New(files.Config{Node: "n0", URL: "http://files.localhost"}, frame, w.desk, new(desktest.Blobs))
+	if _, err := staff.New(cfg, deps); err != nil {
 		w.t.Fatal(err)
 	}
 	w.desk.Admin(&desk.SetStaff{Staff: desk.Staff{

@@ -43,23 +43,17 @@ func New(cfg Config, server *web.Server, store desk.Store, blobs desk.Blobs) *Se
 	return s
 }
 
-// URL returns the URL of a file, "" if s is nil.
+// URL returns the URL of a file.
 func (s *Service) URL(f *desk.File) string {
-	if s == nil {
-		return ""
-	}
 	return web.FileURL(s.Base(), f.ID, f.Name)
 }
 
-// Base returns the URL of the files host, without a final slash, "" if s is nil.
+// Base returns the URL of the files host, without a final slash.
 func (s *Service) Base() string {
-	if s == nil {
-		return ""
-	}
 	return s.server.FilesURL(s.cfg.URL)
 }
 
-// Ready reports whether files can be sent. They can't if s is nil.
+// Ready reports whether files can be sent.
 func (s *Service) Ready(ctx context.Context) bool {
-	return s != nil && (s.cfg.Ready == nil || s.cfg.Ready(ctx))
+	return s.cfg.Ready == nil || s.cfg.Ready(ctx)
 }

@@ -55,8 +55,7 @@ func (u Upload) Keep(session string) *desk.AddFile {
 }
 
 // Receive reads a multipart body (RFC 7578) with the part "file" and optionally "id", before or after it. Other parts are
-// ignored. The uploads of one key are limited together. Errors that the client can correct are *web.Problem. If s is nil every
-// upload is refused.
+// ignored. The uploads of one key are limited together. Errors that the client can correct are *web.Problem.
 func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
 	if !s.Ready(r.Context()) {
 		return Upload{}, web.Unavailable(time.Minute, "The desk can't take files at the moment.")
@@ -67,11 +66,8 @@ func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
 	}
 	defer release()
 	// multipart.Reader holds the headers of a part in memory, so everything outside of the file has to be small.
-	body := &limitedBody{r: r.Body, left: maxOverhead}
-	r.Body = struct {
-		io.Reader
-		io.Closer
-	}{body, r.Body}
+	body := &limitedBody{ReadCloser: r.Body, left: maxOverhead}
+	r.Body = body
 	parts, err := r.MultipartReader()
 	switch {
 	case errors.Is(err, http.ErrNotMultipart):
@@ -175,7 +171,7 @@ func bodyProblem(err error) error {
 
 // limitedBody limits how many bytes can be read. The limit may be raised between reads.
 type limitedBody struct {
-	r    io.Reader
+	io.ReadCloser
 	left int64
 }
 
@@ -184,7 +180,7 @@ func (a *limitedBody) Read(b []byte) (int, error) {
 	if a.left <= 0 {
 		return 0, &http.MaxBytesError{Limit: MaxBody}
 	}
-	n, err := a.r.Read(b[:min(int64(len(b)), a.left)])
+	n, err := a.ReadCloser.Read(b[:min(int64(len(b)), a.left)])
 	a.left -= int64(n)
 	return n, err
 }

@@ -35,7 +35,7 @@ type Deps struct {
 	Accounts  MailAccounts // may be nil
 	Patrons   Patrons
 	Files     desk.Blobs
-	Uploads   *files.Service // may be nil
+	Uploads   *files.Service // receives the pictures of FAQs
 	Push      Push           // may be nil
 	Webhooks  manage.Webhooks
 }

@@ -20,10 +20,12 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/store"
 	"refdesk/gateway"
 	"refdesk/gateway/account"
 	"refdesk/gateway/web"
+	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/session"
 )
@@ -267,6 +269,7 @@ func (d *durable) serve() (url string) {
 	}
 	events := gateway.New("n0", d, nil)
 	deps := staff.Deps{Frame: frame, Store: d, Accounts: accounts}
+	deps.Board.Files = files.New(files.Config{Node: "n0", URL: "http://files.localhost"}, frame, d, new(desktest.Blobs))
 	deps.Board.Events = events
 	pages, err := staff.New(session.Config{Node: "n0", URL: "http://staff.localhost"}, deps)
 	if err != nil {

@@ -30,7 +30,7 @@ import (
 type Deps struct {
 	Events Events         // nil: the board works only with forms
 	Hints  Hints          // nil: there are no typing notifications
-	Files  *files.Service // stores and serves files; nil: none can be sent
+	Files  *files.Service // stores and serves files
 
 	SessionGrace time.Duration // how long a board's desk session lasts without a connection; 0 means 10 s
 	AnswerWithin time.Duration // how long a page's script may be silent before the page counts as gone; 0 means 2 min

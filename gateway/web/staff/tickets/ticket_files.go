@@ -60,9 +60,6 @@ func (p *Pages) AttachFile(w http.ResponseWriter, r *http.Request, who *session.
 // readChosen finds the files that are to go with the answer: those that were chosen or, after an undo, those that went with the answer that
 // was taken back.
 func (p *Pages) readChosen(rd desk.Reader, who *session.Identity, t *ticketData) error {
-	if p.deps.Files == nil {
-		return nil
-	}
 	for _, e := range t.Entries {
 		if t.Draft.Text() == "" || t.Error != "" || e.By != who.Account || e.Purpose != desk.MailAnswer {
 			continue

@@ -23,7 +23,7 @@ type Deps struct {
 	Originals Originals      // reads tickets' mails as they came; nil: they can't be had
 	Replier   Replier        // answers as the patron; demo only
 	Finder    desk.Finder    // nil: nothing can be searched
-	Files     *files.Service // nil: files of chats can't be read
+	Files     *files.Service // stores and serves files
 	Signer    Signer         // nil: nobody knows what stands below an answer
 }
 
