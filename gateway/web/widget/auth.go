@@ -61,31 +61,23 @@ func bearer(r *http.Request) (token string, ok bool) {
 	return strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")
 }
 
-// authorise checks the token of a call. A missing or malformed token is 401, a chat that doesn't exist 404, and the token of
-// another chat 403.
-func (s *Service) authorise(r *http.Request) (patron, error) {
-	token, ok := bearer(r)
-	if !ok {
-		return patron{}, web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "The call needs the chat's token as Authorization: Bearer.")
-	}
-	p, err := s.admit(r.Context(), r.PathValue("chat"), token)
-	if err == nil {
-		s.remember(r, p.chat)
-	}
-	return p, err
-}
-
 // chatHandler handles a call of a chat's patron.
 type chatHandler func(w http.ResponseWriter, r *http.Request, p patron) error
 
 // ofChat is for the calls that need the token of the chat in their path. That alone doesn't make the patron present: one who leaves an
-// address or a rating is not back in the chat.
+// address or a rating is not back in the chat. A missing or malformed token is 401, a chat that doesn't exist 404, and the token of another
+// chat 403.
 func (s *Service) ofChat(h chatHandler) handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
-		p, err := s.authorise(r)
+		token, ok := bearer(r)
+		if !ok {
+			return web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "The call needs the chat's token as Authorization: Bearer.")
+		}
+		p, err := s.admit(r.Context(), r.PathValue("chat"), token)
 		if err != nil {
 			return err
 		}
+		s.remember(r, p.chat)
 		return h(w, r, p)
 	}
 }

@@ -60,10 +60,8 @@ func writeJSON(w http.ResponseWriter, status int, v any) error {
 	if err := enc.Encode(v); err != nil {
 		return err
 	}
-	h := w.Header()
-	h.Set("Content-Type", "application/json")
-	h.Set("Cache-Control", "no-store")
-	send(w, status, buf.Bytes())
+	w.Header().Set("Cache-Control", "no-store")
+	send(w, status, "application/json", buf.Bytes())
 	return nil
 }
 

@@ -5,7 +5,6 @@ package widget
 import (
 	"cmp"
 	"context"
-	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -44,9 +43,7 @@ func (s *Service) brandStyle(w http.ResponseWriter, r *http.Request) error {
 	if !ok || style == "" {
 		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "There is no such style sheet.")
 	}
-	w.Header().Set("Content-Type", "text/css; charset=utf-8")
 	w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
-	// An error means that the browser has gone.
-	_, _ = io.WriteString(w, style)
+	send(w, http.StatusOK, "text/css; charset=utf-8", []byte(style))
 	return nil
 }

@@ -74,11 +74,9 @@ func (s *Service) writePage(w http.ResponseWriter, status int, name string, data
 	if err := s.server.Pages().Render(&buf, name, data); err != nil {
 		return err
 	}
-	h := w.Header()
-	h.Set("Content-Type", "text/html; charset=utf-8")
-	if h.Get("Cache-Control") == "" {
+	if h := w.Header(); h.Get("Cache-Control") == "" {
 		h.Set("Cache-Control", "no-cache")
 	}
-	send(w, status, buf.Bytes())
+	send(w, status, "text/html; charset=utf-8", buf.Bytes())
 	return nil
 }

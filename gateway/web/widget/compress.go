@@ -29,8 +29,9 @@ func public(h handler) handler {
 	}
 }
 
-// send writes a whole answer. Errors of writing are ignored: the client has gone.
-func send(w http.ResponseWriter, status int, body []byte) {
+// send writes a whole answer of a media type. Errors of writing are ignored: the client has gone.
+func send(w http.ResponseWriter, status int, kind string, body []byte) {
+	w.Header().Set("Content-Type", kind)
 	if _, ok := w.(compressible); !ok || len(body) < leastCompressed {
 		w.WriteHeader(status)
 		_, _ = w.Write(body)

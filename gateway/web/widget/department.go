@@ -139,17 +139,13 @@ func (s *Service) departmentFile(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	h := w.Header()
-	h.Set("Cache-Control", "no-cache")
+	w.Header().Set("Cache-Control", "no-cache")
 	if ext == ".txt" {
-		h.Set("Content-Type", "text/plain; charset=utf-8")
-		// An error means that the client has gone.
-		_, _ = fmt.Fprintln(w, v.State)
+		send(w, http.StatusOK, "text/plain; charset=utf-8", []byte(v.State+"\n"))
 		return nil
 	}
-	h.Set("Content-Type", "image/svg+xml")
-	h.Set("Cross-Origin-Resource-Policy", "cross-origin")
-	_, _ = fmt.Fprint(w, badge(v))
+	w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin")
+	send(w, http.StatusOK, "image/svg+xml", []byte(badge(v)))
 	return nil
 }
 

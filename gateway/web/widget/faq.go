@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -78,13 +79,10 @@ func (s *Service) answer(ctx context.Context, text, lang, library string, limit 
 	if err != nil {
 		return out, err
 	}
-	known := make(map[string]*desk.FAQ, len(list))
-	for _, q := range list {
-		known[q.Slug] = q
-	}
 	for _, hit := range hits {
-		if q := known[hit.Slug]; good && q != nil && len(out.Answers) < limit {
-			hit.Question, hit.Lang = q.Question, cmp.Or(q.Language, hit.Lang)
+		i := slices.IndexFunc(list, func(q *desk.FAQ) bool { return q.Slug == hit.Slug })
+		if good && i >= 0 && len(out.Answers) < limit {
+			hit.Question, hit.Lang = list[i].Question, cmp.Or(list[i].Language, hit.Lang)
 			hit.Language = otherLanguage(hit.Lang, lang)
 			hit.Snippet = wording.CutAtBlank(cleanLine(hit.Snippet), maxSnippet)
 			out.Answers = append(out.Answers, hit)

@@ -53,20 +53,23 @@ type handedChat struct {
 	Read    uint64      `json:"read"`
 }
 
+// ofOwnPage is for the calls that only the desk's own pages may make.
+func ofOwnPage(h handler) handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		if err := ownPage(r); err != nil {
+			return err
+		}
+		return h(w, r)
+	}
+}
+
 // offerHandover handles POST /handover/{chat}. It commits nothing, so pages can keep a code ready for the next link.
-func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request) error {
+func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request, p patron) error {
 	var body struct {
 		Site string `json:"site"` // origin of the page around the chat
 		Read uint64 `json:"read"`
 	}
-	if err := ownPage(r); err != nil {
-		return err
-	}
-	p, err := s.authorise(r)
-	if err == nil {
-		err = readBody(r, &body)
-	}
-	if err != nil {
+	if err := readBody(r, &body); err != nil {
 		return err
 	}
 	if !s.server.OriginAllowed(r, body.Site) {
@@ -76,7 +79,7 @@ func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request) error {
 	h := handover{Until: s.cfg.Now().Add(handoverLife).UnixMilli(), Chat: p.chat, Read: body.Read}
 	token, _ := bearer(r)
 	_, _ = base64.RawURLEncoding.Decode(h.Token[:], []byte(token)) // it is authorised, so it has this form
-	err = s.store.View(r.Context(), p.actor(), func(rd desk.Reader) error {
+	err := s.store.View(r.Context(), p.actor(), func(rd desk.Reader) error {
 		chat, err := rd.Chat(p.chat)
 		if err != nil {
 			return err
@@ -99,9 +102,6 @@ func (s *Service) takeHandover(w http.ResponseWriter, r *http.Request) error {
 	var body struct {
 		Code string `json:"code"`
 		From string `json:"from"` // origin of the page with the link, as the browser names it
-	}
-	if err := ownPage(r); err != nil {
-		return err
 	}
 	if err := readBody(r, &body); err != nil {
 		return err

@@ -23,12 +23,9 @@ func (s *Service) transcript(w http.ResponseWriter, r *http.Request, p patron) e
 	if err != nil {
 		return err
 	}
-	h := w.Header()
-	h.Set("Content-Type", "text/plain; charset=utf-8")
-	h.Set("Content-Disposition", fmt.Sprintf(`attachment; filename="chat-%d.txt"`, p.chat))
-	h.Set("Cache-Control", "no-store")
-	// An error means that the client has gone.
-	_, _ = w.Write([]byte(text))
+	w.Header().Set("Content-Disposition", fmt.Sprintf(`attachment; filename="chat-%d.txt"`, p.chat))
+	w.Header().Set("Cache-Control", "no-store")
+	send(w, http.StatusOK, "text/plain; charset=utf-8", []byte(text))
 	return nil
 }
 

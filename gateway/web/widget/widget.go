@@ -99,7 +99,7 @@ type Config struct {
 	Demo   bool   // show the page of the demo's library at /
 	Titles bool   // keep the titles of the pages that patrons come from
 	Limits Limits
-	Files  *files.Service // stores and serves files; nil: none can be sent
+	Files  *files.Service // stores and serves files
 	FAQs   FAQs           // the search over FAQs
 	Forms  []byte         // the key that signs forms, the same on every node
 	Links  web.SigningKey // signs the links to transcripts, and encrypts hand-over codes
@@ -256,8 +256,8 @@ func (s *Service) pages() map[string]methods {
 		"/chat/{$}":               {http.MethodGet: public(s.chatPage)},
 		"/chat/{department}":      {http.MethodGet: public(s.chatPage), http.MethodPost: s.askPage},
 		formPath + "{department}": {http.MethodPost: s.siteForm},
-		handoverPath:              {http.MethodPost: s.takeHandover},
-		handoverPath + "/{chat}":  {http.MethodPost: s.offerHandover},
+		handoverPath:              {http.MethodPost: ofOwnPage(s.takeHandover)},
+		handoverPath + "/{chat}":  {http.MethodPost: ofOwnPage(s.ofChat(s.offerHandover))},
 		"/privacy":                {http.MethodGet: public(s.privacyPage)},
 		"/faq":                    {http.MethodGet: public(s.faqsPage)},
 		"/faq/{slug}":             {http.MethodGet: public(s.faqPage), http.MethodPost: s.votePage},
