@@ -3,8 +3,10 @@
 package webtest
 
 import (
+	"context"
 	"net"
 	"sync"
+	"sync/atomic"
 	"testing"
 )
 
@@ -13,14 +15,8 @@ import (
 type Relay struct {
 	Addr string // where browsers connect
 
-	to       string
-	listener net.Listener
 	work     sync.WaitGroup
-	end      chan struct{}
-
-	mu     sync.Mutex
-	silent chan struct{} // closed for the connections that exist when Silence is called
-	open   []net.Conn
+	silences atomic.Int64 // a connection works as long as this is what it was at its beginning
 }
 
 // NewRelay returns a Relay to an address.
@@ -30,52 +26,46 @@ func NewRelay(t testing.TB, to string) *Relay {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &Relay{Addr: l.Addr().String(), to: to, listener: l, end: make(chan struct{}), silent: make(chan struct{})}
-	r.work.Go(r.run)
-	t.Cleanup(r.close)
+	r := &Relay{Addr: l.Addr().String()}
+	ctx, end := context.WithCancel(context.Background())
+	context.AfterFunc(ctx, func() { _ = l.Close() })
+	r.work.Go(func() { r.run(ctx, l, to) })
+	t.Cleanup(r.work.Wait)
+	t.Cleanup(end)
 	return r
 }
 
 // Silence stops all traffic on the open connections without closing them, as if somebody had pulled the cable. New connections
 // work.
-func (r *Relay) Silence() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	close(r.silent)
-	r.silent = make(chan struct{})
-}
+func (r *Relay) Silence() { r.silences.Add(1) }
 
-func (r *Relay) run() {
+func (r *Relay) run(ctx context.Context, l net.Listener, to string) {
 	for {
-		near, err := r.listener.Accept()
+		near, err := l.Accept()
 		if err != nil {
 			return
 		}
-		far, err := net.Dial("tcp", r.to)
+		far, err := net.Dial("tcp", to)
 		if err != nil {
 			_ = near.Close()
 			continue
 		}
-		r.mu.Lock()
-		r.open = append(r.open, near, far)
-		silent := r.silent
-		r.mu.Unlock()
-		r.work.Go(func() { r.pass(near, far, silent) })
-		r.work.Go(func() { r.pass(far, near, silent) })
+		silences := r.silences.Load()
+		r.work.Go(func() { r.pass(ctx, near, far, silences) })
+		r.work.Go(func() { r.pass(ctx, far, near, silences) })
 	}
 }
 
-// pass copies one direction of a connection.
-func (r *Relay) pass(from, to net.Conn, silent <-chan struct{}) {
+// pass copies one direction of a connection, until ctx ends.
+func (r *Relay) pass(ctx context.Context, from, to net.Conn, silences int64) {
+	context.AfterFunc(ctx, func() { _ = from.Close() })
 	defer to.Close()
 	buf := make([]byte, 32<<10)
 	for {
 		n, err := from.Read(buf)
-		select {
-		case <-silent:
-			<-r.end
+		if r.silences.Load() != silences {
+			<-ctx.Done()
 			return
-		default:
 		}
 		if n > 0 {
 			if _, err := to.Write(buf[:n]); err != nil {
@@ -86,15 +76,4 @@ func (r *Relay) pass(from, to net.Conn, silent <-chan struct{}) {
 			return
 		}
 	}
-}
-
-func (r *Relay) close() {
-	close(r.end)
-	_ = r.listener.Close()
-	r.mu.Lock()
-	for _, c := range r.open {
-		_ = c.Close()
-	}
-	r.mu.Unlock()
-	r.work.Wait()
 }
