@@ -73,16 +73,13 @@ func (c *chain) serve(client net.Conn) {
 	if err != nil {
 		return
 	}
-	answered := make(chan struct{})
-	go func() { // until the server has closed its end
-		defer close(answered)
+	var answers sync.WaitGroup
+	defer answers.Wait()
+	defer func() { _ = server.Close() }()
+	answers.Go(func() { // until the server has closed its end
 		_, _ = io.Copy(client, server)
 		_ = client.Close()
-	}()
-	defer func() {
-		_ = server.Close()
-		<-answered
-	}()
+	})
 	for {
 		asked, err := ber.ReadPacket(client)
 		if err != nil {
