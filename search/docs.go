@@ -92,16 +92,21 @@ func chatDoc(chat *desk.Chat, lines []*desk.Line) Doc {
 	if slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Kind == desk.FileLine }) {
 		d.Has = append(d.Has, "file")
 	}
+	d.Text = wholeText(lines, func(l *desk.Line) string { return l.Text })
+	return d
+}
+
+// wholeText joins the texts of lines or entries, as far as they fit.
+func wholeText[T any](all []T, textOf func(T) string) string {
 	var b strings.Builder
-	for _, l := range lines {
-		if b.Len()+len(l.Text) > maxWhole {
+	for _, x := range all {
+		if b.Len()+len(textOf(x)) > maxWhole {
 			break
 		}
-		b.WriteString(l.Text)
+		b.WriteString(textOf(x))
 		b.WriteByte('\n')
 	}
-	d.Text = b.String()
-	return d
+	return b.String()
 }
 
 func aboutTicket(t *desk.Ticket) Doc {
@@ -135,14 +140,6 @@ func ticketDoc(t *desk.Ticket, entries []*desk.TicketEntry) Doc {
 	if slices.ContainsFunc(entries, func(e *desk.TicketEntry) bool { return len(e.Files) > 0 }) {
 		d.Has = append(d.Has, "file")
 	}
-	var b strings.Builder
-	for _, e := range entries {
-		if b.Len()+len(e.Text) > maxWhole {
-			break
-		}
-		b.WriteString(e.Text)
-		b.WriteByte('\n')
-	}
-	d.Text = b.String()
+	d.Text = wholeText(entries, func(e *desk.TicketEntry) string { return e.Text })
 	return d
 }
