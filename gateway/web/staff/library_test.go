@@ -101,6 +101,8 @@ func upgradedLibrary(t testing.TB, store *desktest.Store, edit ...func(*session.
 	deps.Tickets.Replier, deps.Admin.Mailer = (*postbox)(l), (*postbox)(l)
 	deps.Admin.Connect = admin.Connect{Domain: "desk.example", Bot: "desk@chat.desk.example", Host: "xmpp.desk.example", Port: 5222, TLS: 5223}
 	deps.Admin.Webhooks = &hooks{l: &l}
+	deps.Admin.Cluster, deps.Admin.FAQSearch, deps.Admin.Accounts = noNodes{}, noFindings{}, noMailServer{&provider{l: &l}}
+	deps.Admin.Captured, deps.Admin.FiguresFetched = func() bool { return deps.Tickets.Replier != nil }, func() {}
 	kept := new(desktest.Blobs)
 	deps.Admin.Patrons, deps.Admin.Files = directory.New("n0", l.store, kept), kept
 	for _, f := range edit {
@@ -125,6 +127,25 @@ func (d devices) Devices(ctx context.Context, account string) (found []*desk.Dev
 	})
 	return found, len(found) > 0, err
 }
+
+// noNodes is a cluster of which nothing is known.
+type noNodes struct{}
+
+func (noNodes) Nodes(context.Context) (admin.ClusterStatus, error) { return admin.ClusterStatus{}, nil }
+
+func (noNodes) LogHolds(context.Context, ...string) (bool, error) { return false, nil }
+
+// noFindings is a search that finds no FAQ and takes any synonyms.
+type noFindings struct{}
+
+func (noFindings) Likely(string, []string, int) ([]string, bool) { return nil, false }
+
+func (noFindings) Unpaired(string) []int { return nil }
+
+// noMailServer is the mail service of a node whose configuration names no server.
+type noMailServer struct{ *provider }
+
+func (noMailServer) Accounts(r desk.Reader) []*desk.MailAccount { return r.MailAccounts() }
 
 // postbox keeps what the staff pages mail.
 type postbox library

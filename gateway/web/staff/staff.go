@@ -71,9 +71,6 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 	}
 	s.Console = deps.Console.ForPages()
 	deps.Tickets.Files, deps.Admin.Uploads = deps.Board.Files, deps.Board.Files
-	if deps.Admin.Captured == nil {
-		deps.Admin.Captured = func() bool { return deps.Tickets.Replier != nil }
-	}
 	p := &Pages{s, board.New(s, deps.Board), tickets.New(s, deps.Tickets), admin.New(s, deps.Admin)}
 	for _, rt := range p.routes() {
 		s.Mount(rt.Method, rt.Path, rt.Least, rt.Handle)

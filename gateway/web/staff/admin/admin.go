@@ -24,15 +24,15 @@ type Deps struct {
 	Connect  Connect       // how XMPP clients connect
 	ChatURL  string        // base URL for patrons, without a final slash: "https://chat.desk.example"
 	Mailer   manage.Mailer // sends invitations; nil: the page shows the link instead
-	Captured func() bool   // whether mails stay on the desk instead of being sent, as in the demo; nil: they are sent
-	Cluster  Cluster       // may be nil
+	Captured func() bool   // whether mails stay on the desk instead of being sent, as in the demo
+	Cluster  Cluster
 
 	MailStatus func(context.Context) (manage.MailStatus, error) // whether mails to staff get out; nil: they do
 
-	FiguresFetched func() // is told whenever a program fetches the figures; may be nil
+	FiguresFetched func() // is told whenever a program fetches the figures
 
-	FAQSearch FAQSearch    // may be nil
-	Accounts  MailAccounts // may be nil
+	FAQSearch FAQSearch
+	Accounts  MailAccounts
 	Patrons   Patrons
 	Files     desk.Blobs
 	Uploads   *files.Service // receives the pictures of FAQs

@@ -3,7 +3,6 @@
 package admin
 
 import (
-	"context"
 	"fmt"
 	"math"
 	"net/http"
@@ -89,15 +88,11 @@ func (p *Pages) whatToErase(r *http.Request, who *session.Identity) (e eraseRequ
 	if !ok || n == 0 && e.Form.Number != "" {
 		return e, form.Wrong("The number of a chat or a ticket has digits only.", "number").Err()
 	}
-	var logHolds func(context.Context, ...string) (bool, error)
-	if p.deps.Cluster != nil {
-		logHolds = p.deps.Cluster.LogHolds
-	}
 	m, inLog := p.manage(r, who), false
 	e.What = manage.Erasure{Chat: n, Person: desk.Person{Email: e.Form.Email, Name: e.Form.Name, Card: e.Form.Card}}
-	if e.Tally, inLog, err = m.CountErasure(r.Context(), e.What, logHolds); session.Refusal(err, desk.NotFound) != nil {
+	if e.Tally, inLog, err = m.CountErasure(r.Context(), e.What, p.deps.Cluster.LogHolds); session.Refusal(err, desk.NotFound) != nil {
 		e.What = manage.Erasure{Ticket: n}
-		e.Tally, inLog, err = m.CountErasure(r.Context(), e.What, logHolds)
+		e.Tally, inLog, err = m.CountErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
 	}
 	switch {
 	case session.Refusal(err, desk.NotFound) != nil:

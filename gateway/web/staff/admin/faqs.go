@@ -97,9 +97,6 @@ func (p *Pages) likely(rd desk.Reader, question string) (out []form.Choice) {
 
 // search lists the FAQs that a question may belong to, among those that concern the reader.
 func (p *Pages) search(rd desk.Reader, question string, limit int) []string {
-	if p.deps.FAQSearch == nil {
-		return nil
-	}
 	slugs, _ := p.deps.FAQSearch.Likely(question, rd.FAQLibraries(0), limit)
 	return slugs
 }

@@ -150,9 +150,7 @@ func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.I
 	if err != nil {
 		return err
 	}
-	if p.deps.FiguresFetched != nil {
-		p.deps.FiguresFetched()
-	}
+	p.deps.FiguresFetched()
 	if kind == "json" {
 		return writeFigures(w, file.columns, rows)
 	}

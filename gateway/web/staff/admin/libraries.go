@@ -152,7 +152,7 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 	if r.PostFormValue("own") != "" {
 		l.Color = ""
 	}
-	if unpaired := p.unpaired(l.Synonyms); len(unpaired) > 0 {
+	if unpaired := p.deps.FAQSearch.Unpaired(l.Synonyms); len(unpaired) > 0 {
 		return p.showLibrary(w, r, who, data, form.Wrong(unpairedText(l.Synonyms, unpaired), "synonyms").Err())
 	}
 	if _, err := p.manage(r, who).SetLibrary(r.Context(), *l); err != nil {

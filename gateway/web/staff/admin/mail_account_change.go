@@ -11,13 +11,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/manage"
-	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
-
-// errNoMailAccounts is the problem of a node without a mail service.
-var errNoMailAccounts = web.NewProblem(http.StatusConflict, web.CodeConflict, "This node has no mail service.")
 
 // AddMailAccount handles POST /mail-accounts/new.
 func (p *Pages) AddMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
@@ -37,9 +33,6 @@ func (p *Pages) SetMailAccount(w http.ResponseWriter, r *http.Request, who *sess
 }
 
 func (p *Pages) saveMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity, data mailData) error {
-	if p.deps.Accounts == nil {
-		return errNoMailAccounts
-	}
 	was := data.Form.MailAccount
 	err := data.Form.read(r, data.New)
 	var a *desk.MailAccount
@@ -98,9 +91,6 @@ func (f *mailForm) read(r *http.Request, isNew bool) error {
 
 // SignMailAccountIn handles POST /mail-accounts/{id}/sign-in: on the provider's page, or with a code for another device.
 func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	if p.deps.Accounts == nil {
-		return errNoMailAccounts
-	}
 	var data mailData
 	var err error
 	service, ctx, id := p.deps.Accounts, r.Context(), r.PathValue("id")
@@ -154,9 +144,6 @@ func (p *Pages) signedIn(w http.ResponseWriter, r *http.Request, who *session.Id
 // MailSignedIn handles GET /mail-accounts/signed-in, to which the provider's page leads back. The state in the URL proves that
 // the same person began the sign-in here.
 func (p *Pages) MailSignedIn(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	if p.deps.Accounts == nil {
-		return errNoMailAccounts
-	}
 	q := r.URL.Query()
 	if why := q.Get("error"); why != "" {
 		text, _, _ := strings.Cut(form.Line(q.Get("error_description")), " Trace ID")
@@ -172,9 +159,6 @@ func (p *Pages) MailSignedIn(w http.ResponseWriter, r *http.Request, who *sessio
 // ConfirmMailbox handles POST /mail-accounts/{id}/mailbox. It shows the newest e-mails of the mailbox, and takes the answer whether this is the
 // library's.
 func (p *Pages) ConfirmMailbox(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	if p.deps.Accounts == nil {
-		return errNoMailAccounts
-	}
 	id := r.PathValue("id")
 	if seen := r.PostFormValue("edition"); seen != "" {
 		version, err := strconv.ParseUint(seen, 10, 64)
@@ -190,9 +174,6 @@ func (p *Pages) ConfirmMailbox(w http.ResponseWriter, r *http.Request, who *sess
 
 // TestMailAccount handles POST /mail-accounts/{id}/test.
 func (p *Pages) TestMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	if p.deps.Accounts == nil {
-		return errNoMailAccounts
-	}
 	id := r.PathValue("id")
 	if err := p.deps.Accounts.TestAccount(r.Context(), who.Actor, id); err != nil {
 		return p.showStoredAccount(w, r, who, mailData{}, err)

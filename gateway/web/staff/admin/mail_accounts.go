@@ -62,7 +62,7 @@ type mailListData struct {
 func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := mailListData{Providers: desk.MailProviders()}
 	return p.Show(w, r, who, "mailaccounts", session.Page{Title: "Mail accounts", Section: mailAccountsPath, Data: &data}, func(rd desk.Reader) error {
-		all := p.mailAccounts(rd)
+		all := p.deps.Accounts.Accounts(rd)
 		data.Staff = rd.Setting(desk.StaffMailSetting) == desk.SettingOn
 		name := session.DepartmentNames(rd.DepartmentNames())
 		for _, a := range all {
@@ -85,17 +85,9 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 	})
 }
 
-// mailAccounts lists the mail accounts that the node goes by.
-func (p *Pages) mailAccounts(rd desk.Reader) []*desk.MailAccount {
-	if p.deps.Accounts == nil {
-		return rd.MailAccounts()
-	}
-	return p.deps.Accounts.Accounts(rd)
-}
-
-// oneMailAccount returns one of them.
+// oneMailAccount returns one of the mail accounts that the node goes by.
 func (p *Pages) oneMailAccount(rd desk.Reader, id string) (*desk.MailAccount, error) {
-	all := p.mailAccounts(rd)
+	all := p.deps.Accounts.Accounts(rd)
 	if i := slices.IndexFunc(all, func(a *desk.MailAccount) bool { return a.ID == id }); i >= 0 {
 		return all[i], nil
 	}
@@ -117,7 +109,7 @@ func (p *Pages) mailState(rd desk.Reader, a *desk.MailAccount, row *mailRow) des
 	switch {
 	case a.Off:
 		set("wait", "off", "It neither sends nor reads. E-mails wait until it is on again.")
-	case p.deps.Accounts != nil && p.deps.Accounts.Testing(a.ID):
+	case p.deps.Accounts.Testing(a.ID):
 		set("wait", "being tested", "The desk is writing to itself. That takes up to a minute.")
 	case v.Problem != "" && a.Unconfirmed():
 		set("wait", "waits for you", sentenceOf(v.Problem))

@@ -81,18 +81,11 @@ type nodeLine struct {
 
 // NodesPage handles GET /nodes.
 func (p *Pages) NodesPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	standing, err := p.clusterStatus(r)
+	standing, err := p.deps.Cluster.Nodes(r.Context())
 	if err != nil {
 		return err
 	}
 	return p.Render(w, r, who, "nodes", session.Page{Title: "Nodes", Section: "/nodes", Data: standing})
-}
-
-func (p *Pages) clusterStatus(r *http.Request) (ClusterStatus, error) {
-	if p.deps.Cluster == nil {
-		return ClusterStatus{}, nil
-	}
-	return p.deps.Cluster.Nodes(r.Context())
 }
 
 // InWords describes the node for the page.

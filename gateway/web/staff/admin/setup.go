@@ -42,7 +42,7 @@ type setupData struct {
 
 // SetupPage handles GET /setup: what is set up, what is missing, and how to try the desk.
 func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	standing, err := p.clusterStatus(r)
+	standing, err := p.deps.Cluster.Nodes(r.Context())
 	if err != nil {
 		return err
 	}
@@ -185,8 +185,8 @@ const mailProofAge = 30 * 24 * time.Hour
 // mailTask is done if mail was sent and received recently. The name of a server in the configuration proves nothing.
 func (p *Pages) mailTask(r desk.Reader) task {
 	t := task{Name: "Mail", Topic: TopicMail, Path: "/mail-accounts", Page: "Mail accounts"}
-	accounts := slices.DeleteFunc(p.mailAccounts(r), func(a *desk.MailAccount) bool { return a.Off })
-	if p.deps.Mailer == nil || p.deps.Captured != nil && p.deps.Captured() && len(accounts) == 0 {
+	accounts := slices.DeleteFunc(p.deps.Accounts.Accounts(r), func(a *desk.MailAccount) bool { return a.Off })
+	if p.deps.Mailer == nil || p.deps.Captured() && len(accounts) == 0 {
 		t.Text = "Tickets are answered by e-mail, and the desk can't send any yet. Connect the library's mailbox."
 		return t
 	}

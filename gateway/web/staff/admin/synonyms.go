@@ -37,13 +37,6 @@ func (p *Pages) SynonymsPage(w http.ResponseWriter, r *http.Request, who *sessio
 	return p.showSynonyms(w, r, who, kept, kept, err)
 }
 
-func (p *Pages) unpaired(text string) []int {
-	if p.deps.FAQSearch == nil {
-		return nil
-	}
-	return p.deps.FAQSearch.Unpaired(text)
-}
-
 func (p *Pages) showSynonyms(w http.ResponseWriter, r *http.Request, who *session.Identity, kept, text string, formErr error) error {
 	data := synonymsData{Text: text, Was: fingerprint(kept)}
 	return p.Show(w, r, who, "synonyms", session.Page{Title: "Synonyms", Section: "/faqs", Data: &data, Err: formErr}, func(rd desk.Reader) error {
@@ -64,7 +57,7 @@ func (p *Pages) SetSynonyms(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	}
 	text := form.Text(r.PostFormValue("text"))
-	unpaired := p.unpaired(text)
+	unpaired := p.deps.FAQSearch.Unpaired(text)
 	switch was := r.PostFormValue("was"); {
 	case was != "" && was != fingerprint(kept):
 		err = form.Late("Somebody has changed the synonyms in the meantime. Your words are still here: look at the list in another tab, then save again to replace it.", "text").Err()

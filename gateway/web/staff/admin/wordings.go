@@ -119,9 +119,6 @@ func readUndo(rd desk.Reader, back string) *undoRow {
 
 // readSearches adds the searches without a result that fit an FAQ best.
 func (p *Pages) readSearches(rd desk.Reader, slug, back string, data *wordingsData) {
-	if p.deps.FAQSearch == nil {
-		return
-	}
 	for _, m := range rd.FAQMisses(missesCompared) {
 		if len(data.Rows) >= wordingsShown {
 			break

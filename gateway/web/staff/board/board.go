@@ -29,7 +29,7 @@ import (
 // Deps are the services that the board gets from the node.
 type Deps struct {
 	Events Events         // nil: the board works only with forms
-	Hints  Hints          // nil: there are no typing notifications
+	Hints  Hints          // needed with Events
 	Files  *files.Service // stores and serves files
 
 	SessionGrace time.Duration // how long a board's desk session lasts without a connection; 0 means 10 s
@@ -60,9 +60,6 @@ func New(s *session.Service, deps Deps) *Board {
 	deps.SessionGrace = cmp.Or(deps.SessionGrace, 10*time.Second)
 	deps.AnswerWithin = cmp.Or(deps.AnswerWithin, 2*time.Minute) // browsers run the timers of a hidden page once a minute
 	deps.RefreshEvery = cmp.Or(deps.RefreshEvery, 300*time.Millisecond)
-	if deps.Hints == nil {
-		deps.Hints = noHints{}
-	}
 	if deps.Events != nil {
 		s.Dock = func(ctx context.Context) *session.Dock { return &session.Dock{Files: deps.Files.Ready(ctx)} }
 	}
@@ -229,12 +226,3 @@ type Hints interface {
 	// StaffReads tells the boards of the other nodes how far somebody has read a chat. It does not block.
 	StaffReads(account string, chat, seq uint64)
 }
-
-// noHints is Hints without any hints.
-type noHints struct{}
-
-func (noHints) PatronTypes(uint64) (<-chan bool, func()) { return nil, func() {} }
-
-func (noHints) StaffTypes(uint64, bool) {}
-
-func (noHints) StaffReads(string, uint64, uint64) {}
