@@ -151,9 +151,7 @@ func (p *Pages) showFAQ(w http.ResponseWriter, r *http.Request, who *session.Ide
 		data.Public = strings.TrimSuffix(nodes[0], "/") + "/faq/" + q.Slug
 	}
 	return p.Show(w, r, who, "faq", page, func(rd desk.Reader) error {
-		if q.By != "" {
-			data.Author = session.PublicName(rd, q.By)
-		}
+		data.Author = session.PublicName(rd, q.By)
 		if data.MayWrite {
 			data.wordingsData = p.readWordings(rd, r, q)
 		}

@@ -124,17 +124,13 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 	}
 	x.others = chat.ForeignTo(who.Account)
 	x.Writable = chat.State == desk.Claimed && (x.Mine || slices.Contains(chat.Joined, who.Account))
-	if chat.Owner != "" {
-		x.Owner = name(chat.Owner)
-	}
+	x.Owner = name(chat.Owner)
 	for _, a := range chat.Helpers() {
 		if a != who.Account {
 			x.Joined = append(x.Joined, name(a))
 		}
 	}
-	if chat.Offer.To != "" {
-		x.OfferTo = name(chat.Offer.To)
-	}
+	x.OfferTo = name(chat.Offer.To)
 	return x, x.readRest(r, chat, now)
 }
 

@@ -269,9 +269,7 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	if d != nil && d.Name != "" {
 		asked.Department = d.Name
 	}
-	if chat.Owner != "" {
-		asked.Owner = name(chat.Owner)
-	}
+	asked.Owner = name(chat.Owner)
 	if e.first != nil && e.first.Removed() {
 		e.first = lastSaid(r, chat)
 	}
@@ -288,9 +286,7 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	switch chat.State {
 	case desk.Waiting:
 		asked.Since, asked.Lines = asked.Waits, chat.Lines
-		if chat.Promise.By != "" {
-			asked.By = name(chat.Promise.By)
-		}
+		asked.By = name(chat.Promise.By)
 		if len(chat.Rung) > 0 && !asked.Gone {
 			ringing := asked
 			ringing.Rings = max(chat.Rings, 1)

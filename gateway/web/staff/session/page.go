@@ -178,7 +178,7 @@ func (s *Service) Moment(t desk.Time) Moment {
 	return m
 }
 
-// PublicName returns the name under which patrons and colleagues know an account.
+// PublicName returns the name under which patrons and colleagues know an account; "" for no account.
 func PublicName(rd desk.Reader, account string) string {
 	return cmp.Or(rd.PublicName(account), account)
 }

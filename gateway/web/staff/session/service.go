@@ -65,12 +65,8 @@ func New(cfg Config, frame *web.Server, store desk.Store, accounts *account.Serv
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
-	if cfg.Zone == nil {
-		cfg.Zone = time.Local
-	}
-	if cfg.CommitWithin == 0 {
-		cfg.CommitWithin = 5 * time.Second
-	}
+	cfg.Zone = cmp.Or(cfg.Zone, time.Local)
+	cfg.CommitWithin = cmp.Or(cfg.CommitWithin, 5*time.Second)
 	s := &Service{
 		Config: cfg, Frame: frame, Store: store, Accounts: accounts, Log: frame.Log(), cross: http.NewCrossOriginProtection(),
 	}

@@ -284,9 +284,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		case "bounced", "delayed":
 			shown.Text = wording.DeliveryReport(e.Text)
 		}
-		if e.By != "" {
-			x.Who = session.PublicName(rd, e.By)
-		}
+		x.Who = session.PublicName(rd, e.By)
 	case e.Email != "" && e.Name != "":
 		x.Who = e.Name + " <" + e.Email + ">"
 	default:

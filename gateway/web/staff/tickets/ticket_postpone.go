@@ -36,9 +36,7 @@ type offListView struct {
 func (p *Pages) readOffList(rd desk.Reader, t *ticketData) {
 	x := &t.OffList
 	x.Until, x.Tomorrow, x.Days = p.Moment(t.PostponedUntil), p.tomorrow(), p.returnDays(rd, t.Department)
-	if t.PostponedBy != "" {
-		x.By = session.PublicName(rd, t.PostponedBy)
-	}
+	x.By = session.PublicName(rd, t.PostponedBy)
 	if t.Spam {
 		x.Spammer, x.Answered = rd.SpamSender(t.Ticket), rd.AnsweredElsewhere(t.Ticket)
 	}
