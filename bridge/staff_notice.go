@@ -63,12 +63,12 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	if err != nil {
 		return d, nil, err
 	}
-	token, errT := r.StaffMail(n.Account)
+	token := r.StaffMail(n.Account)
 	library := b.libraryName(r, t.Department)
 	from := b.writesFrom(r, t.Department)
 	entries, errE := r.Entries(n.Ticket, 0, 0)
 	said, errS := staffText(r, n, t, entries)
-	if err := errors.Join(errT, errE, errS); err != nil {
+	if err := errors.Join(errE, errS); err != nil {
 		return d, nil, err
 	}
 	if n.Why != desk.NotSentRights && n.Why != desk.NotSentSender && n.Why != desk.NotSentToken { // else they may not be allowed to know

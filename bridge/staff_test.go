@@ -137,9 +137,8 @@ func TestStaffReadWhatTheyHadNotSeen(t *testing.T) {
 	r.desk.Staff("ben", &desk.ReplyTicket{Ticket: ticket, Text: "Ten cents."})
 	x := &desk.IngestStaffMail{Mail: mails("answer", "ana@staff.example", "Yes, you may."), Ticket: ticket, Proven: true, Answers: []string{answers}}
 	r.desk.Read(func(rd desk.Reader) error {
-		own, err := rd.StaffMail("ana")
-		x.Number = own.Number
-		return err
+		x.Number = rd.StaffMail("ana").Number
+		return nil
 	})
 	node(x)
 	told := r.toldStaff().Text

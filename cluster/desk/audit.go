@@ -202,9 +202,9 @@ func (f *AuditFilter) fits(a *AuditEntry) bool {
 }
 
 // AuditLog returns a page of the audit log, newest first. Admins only.
-func (r Reader) AuditLog(f AuditFilter, p PageRequest) (Page[*AuditEntry], error) {
-	if err := r.can(EraseRecords, Object{}); err != nil {
-		return Page[*AuditEntry]{}, err
+func (r Reader) AuditLog(f AuditFilter, p PageRequest) Page[*AuditEntry] {
+	if !r.may(EraseRecords) {
+		return Page[*AuditEntry]{}
 	}
 	list := table(true, f.fits)
 	list.whole = true // whoever looks for one entry of a year wants no empty pages
@@ -214,19 +214,19 @@ func (r Reader) AuditLog(f AuditFilter, p PageRequest) (Page[*AuditEntry], error
 	case f.By != "":
 		list.runs[0].Index, list.runs[0].Prefix = byAccount, string(key("").word(f.By))
 	}
-	return list.part(r.src, p), nil
+	return list.part(r.src, p)
 }
 
 // AuditEntries returns the entries after a number, in the order in which they were written, and the number of the log's last one. Admins only.
-func (r Reader) AuditEntries(after uint64, limit int) (found []*AuditEntry, newest uint64, err error) {
-	if err := r.can(EraseRecords, Object{}); err != nil {
-		return nil, 0, err
+func (r Reader) AuditEntries(after uint64, limit int) (found []*AuditEntry, newest uint64) {
+	if !r.may(EraseRecords) {
+		return nil, 0
 	}
 	last := scanFirst[AuditEntry](r.src, Range{Desc: true})
 	if last == nil {
-		return nil, 0, nil
+		return nil, 0
 	}
-	return scan[AuditEntry](r.src, Range{After: string(key("").num(after)), Limit: limit}), last.N, nil
+	return scan[AuditEntry](r.src, Range{After: string(key("").num(after)), Limit: limit}), last.N
 }
 
 // audits verifies the hash chain of the audit log.

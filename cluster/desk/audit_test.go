@@ -61,9 +61,8 @@ func (l *auditLog) entries() []*desk.AuditEntry {
 	l.Helper()
 	var out []*desk.AuditEntry
 	must(l.T, l.s.View(l.Context(), byNode, func(r desk.Reader) error {
-		found, err := r.AuditLog(desk.AuditFilter{}, desk.PageRequest{Limit: 1000})
-		out = found.Rows
-		return err
+		out = r.AuditLog(desk.AuditFilter{}, desk.PageRequest{Limit: 1000}).Rows
+		return nil
 	}))
 	slices.Reverse(out)
 	return out
@@ -298,11 +297,11 @@ func TestReadingIsNotedOnce(t *testing.T) {
 		{desk.AuditFilter{What: desk.AuditRead, To: l.s.Now()}, 3},
 	} {
 		must(t, l.s.View(t.Context(), byNode, func(r desk.Reader) error {
-			found, err := r.AuditLog(tc.f, desk.PageRequest{})
+			found := r.AuditLog(tc.f, desk.PageRequest{})
 			if len(found.Rows) != tc.want {
 				t.Errorf("%+v finds %d, want %d", tc.f, len(found.Rows), tc.want)
 			}
-			return err
+			return nil
 		}))
 	}
 }

@@ -58,14 +58,14 @@ func TestBounds(t *testing.T) {
 		}
 	}
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		open, err := r.WebSessions("ana")
+		open := r.WebSessions("ana")
 		if len(open) != 200 {
 			t.Errorf("%d browsers are signed in", len(open))
 		}
 		if _, err := r.WebSession(hash(0), s.Now()); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 			t.Errorf("the one that was used longest ago: %v", err)
 		}
-		return err
+		return nil
 	})
 	if err != nil {
 		t.Fatal(err)

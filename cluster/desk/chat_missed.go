@@ -72,11 +72,11 @@ func countMissed(src Source, serves func(department string) bool, limit int) (n 
 
 // CountMissed counts the missed chats of the actor's departments, or of all for an administrator, up to a limit. Urgent ones are left to
 // their contacts.
-func (r Reader) CountMissed(limit int) (int, error) {
-	if err := r.can(ReadMissed, Object{}); err != nil {
-		return 0, err
+func (r Reader) CountMissed(limit int) int {
+	if !r.may(ReadMissed) {
+		return 0
 	}
-	return countMissed(r.src, func(id string) bool { return Can(*r.who, ReadChat, Object{Departments: []string{id}}) }, limit), nil
+	return countMissed(r.src, func(id string) bool { return Can(*r.who, ReadChat, Object{Departments: []string{id}}) }, limit)
 }
 
 // remindOfMissedChats tells somebody who has come on duty how many missed chats there are, on their list and in tickets that nobody
@@ -123,9 +123,9 @@ func (s *state) missedListDue(account string) Reply {
 }
 
 // MissedPage returns a page of the missed chats of a department, oldest first; "" = all that the actor may read.
-func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedChat], err error) {
-	if err := r.can(ReadMissed, Object{}); err != nil {
-		return out, err
+func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedChat]) {
+	if !r.may(ReadMissed) {
+		return out
 	}
 	found := r.waited(Missed, department).part(r.src, p)
 	out.Before, out.After = found.Before, found.After
@@ -139,7 +139,7 @@ func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedCha
 		}
 		out.Rows = append(out.Rows, m)
 	}
-	return out, nil
+	return out
 }
 
 // Question returns the line with which the patron of a chat began to wait: the first one, or the first after the last answer. It is nil if

@@ -110,10 +110,10 @@ func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
 		t.Errorf("afterwards: %s", got)
 	}
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		noted, err := r.AuditLog(desk.AuditFilter{By: "lena"}, desk.PageRequest{Limit: 10})
+		noted := r.AuditLog(desk.AuditFilter{By: "lena"}, desk.PageRequest{Limit: 10})
 		if len(noted.Rows) != 2 || noted.Rows[0].Of != "canned replies" {
 			t.Errorf("the audit log has %d entries: %+v", len(noted.Rows), noted.Rows)
 		}
-		return err
+		return nil
 	}))
 }

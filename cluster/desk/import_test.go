@@ -277,12 +277,12 @@ func TestAuditedImports(t *testing.T) {
 	count := 0
 	audited := func() (out []string) {
 		must(t, f.s.View(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "test"}, func(r desk.Reader) error {
-			found, err := r.AuditLog(desk.AuditFilter{}, desk.PageRequest{Limit: 100})
+			found := r.AuditLog(desk.AuditFilter{}, desk.PageRequest{Limit: 100})
 			for _, a := range found.Rows[:len(found.Rows)-count] {
 				out = append(out, a.By+" "+a.What+" "+a.Of)
 			}
 			count = len(found.Rows)
-			return err
+			return nil
 		}))
 		return out
 	}

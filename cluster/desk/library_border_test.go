@@ -115,7 +115,7 @@ func TestMissedChatsStayAtHome(t *testing.T) {
 	s.refused(staffOf("sam"), &desk.ClaimChat{Chat: chat}, desk.NotFound)
 	for account, want := range map[string]int{"nils": 1, "sam": 0, "eve": 0} {
 		s.view(staffOf(account), func(r desk.Reader) {
-			if got := must1(r.MissedPage("", desk.PageRequest{Limit: 1000})).Rows; len(got) != want {
+			if got := r.MissedPage("", desk.PageRequest{Limit: 1000}).Rows; len(got) != want {
 				t.Errorf("%s sees %d missed chats, want %d", account, len(got), want)
 			}
 		})

@@ -65,9 +65,9 @@ func (s *state) mayAnswer(p *Staff, t *Ticket) bool {
 }
 
 // StaffMail returns whether and by which number a member of staff gets their tickets by e-mail; nil = they don't.
-func (r Reader) StaffMail(account string) (*StaffMail, error) {
-	if err := r.can(OwnAccount, Object{Owner: account}); err != nil {
-		return nil, err
+func (r Reader) StaffMail(account string) *StaffMail {
+	if !r.mayFor(account) {
+		return nil
 	}
-	return load[StaffMail](r.src, staffKey(account)), nil
+	return load[StaffMail](r.src, staffKey(account))
 }

@@ -39,9 +39,7 @@ func (s *staffShop) switchOn() {
 	s.t.Helper()
 	s.do(ana, &desk.SetStaffMail{Account: "ana", On: true})
 	s.view(ana, func(r desk.Reader) {
-		m, err := r.StaffMail("ana")
-		must(s.t, err)
-		s.number = m.Number
+		s.number = r.StaffMail("ana").Number
 	})
 }
 

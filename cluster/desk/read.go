@@ -52,8 +52,14 @@ func View(src Source, actor Actor, f func(Reader) error) error {
 }
 
 // may reports whether the actor may do an action. If not, the View is refused.
-func (r Reader) may(a Action) bool {
-	err := r.can(a, Object{})
+func (r Reader) may(a Action) bool { return r.insist(r.can(a, Object{})) }
+
+// mayFor is may for what belongs to an account.
+func (r Reader) mayFor(account string) bool {
+	return r.insist(r.can(OwnAccount, Object{Owner: account}))
+}
+
+func (r Reader) insist(err error) bool {
 	*r.refused = cmp.Or(*r.refused, err)
 	return err == nil
 }
@@ -416,11 +422,11 @@ func (r Reader) AllSessions() []*Session {
 }
 
 // Devices lists an account's device passwords. Only for nodes and the account itself.
-func (r Reader) Devices(account string) ([]*Device, error) {
-	if err := r.can(OwnAccount, Object{Owner: account}); err != nil {
-		return nil, err
+func (r Reader) Devices(account string) []*Device {
+	if !r.mayFor(account) {
+		return nil
 	}
-	return scan[Device](r.src, Range{Prefix: string(staffKey(account))}), nil
+	return scan[Device](r.src, Range{Prefix: string(staffKey(account))})
 }
 
 // Message returns a message between members of staff by its number.
@@ -443,11 +449,11 @@ func (r Reader) AccountItems(namespace string) []*AccountData {
 }
 
 // Position returns the highest seq that any client of an account has acknowledged.
-func (r Reader) Position(account string) (uint64, error) {
-	if err := r.can(OwnAccount, Object{Owner: account}); err != nil {
-		return 0, err
+func (r Reader) Position(account string) uint64 {
+	if !r.mayFor(account) {
+		return 0
 	}
-	return loadOr(r.src, &position{Account: account}).Seq, nil
+	return loadOr(r.src, &position{Account: account}).Seq
 }
 
 // Handled returns the highest stanza number of a stream that is in the log, and the account that sent it.

@@ -21,11 +21,11 @@ func (r Reader) WebSession(hash string, now Time) (*WebSession, error) {
 }
 
 // WebSessions lists an account's web sessions, including expired ones. Only for nodes and the account itself.
-func (r Reader) WebSessions(account string) ([]*WebSession, error) {
-	if err := r.can(OwnAccount, Object{Owner: account}); err != nil {
-		return nil, err
+func (r Reader) WebSessions(account string) []*WebSession {
+	if !r.mayFor(account) {
+		return nil
 	}
-	return webSessionsOf(r.src, account), nil
+	return webSessionsOf(r.src, account)
 }
 
 // Link returns a one-time link by its hash, even if it was used or has expired. Nodes only.
@@ -34,9 +34,9 @@ func (r Reader) Link(hash string) (*Link, error) {
 }
 
 // Links lists an account's one-time links. Only for those who manage staff.
-func (r Reader) Links(account string) ([]*Link, error) {
-	if err := r.can(ManageStaff, Object{}); err != nil {
-		return nil, err
+func (r Reader) Links(account string) []*Link {
+	if !r.may(ManageStaff) {
+		return nil
 	}
-	return linksOf(r.src, account), nil
+	return linksOf(r.src, account)
 }

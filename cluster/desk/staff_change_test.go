@@ -124,9 +124,9 @@ func (o *owner) settle() {
 func (o *owner) left() string {
 	var out []string
 	o.read(func(r desk.Reader) error {
-		browsers, e1 := r.WebSessions("ana")
-		devices, e2 := r.Devices("ana")
-		links, e3 := r.Links("ana")
+		browsers := r.WebSessions("ana")
+		devices := r.Devices("ana")
+		links := r.Links("ana")
 		status, e4 := r.StaffStatus("ana", o.s.Now())
 		for what, is := range map[string]bool{
 			"here":   slices.ContainsFunc(browsers, func(w *desk.WebSession) bool { return w.Hash == o.here }),
@@ -139,7 +139,7 @@ func (o *owner) left() string {
 				out = append(out, what)
 			}
 		}
-		return errors.Join(e1, e2, e3, e4)
+		return e4
 	})
 	slices.Sort(out)
 	return strings.Join(out, " ")
@@ -149,13 +149,13 @@ func (o *owner) left() string {
 func (o *owner) ways() (text, address string) {
 	o.read(func(r desk.Reader) error {
 		p, e1 := r.StaffMember("ana")
-		devices, e2 := r.Devices("ana")
-		identities, e3 := r.IdentitiesOf("ana")
+		devices := r.Devices("ana")
+		identities := r.IdentitiesOf("ana")
 		text, address = fmt.Sprint(p.Role, p.Email, r.StaffAddress("ana", "").Address), p.Email
 		if w, err := r.WebPassword("ana"); err == nil {
 			text += w.PHC
 		}
-		f, e5 := r.SecondFactor("ana")
+		f := r.SecondFactor("ana")
 		if f != nil {
 			text += fmt.Sprint(f.Secret, f.Recovery)
 		}
@@ -167,7 +167,7 @@ func (o *owner) ways() (text, address string) {
 				text += id.Issuer
 			}
 		}
-		return errors.Join(e1, e2, e3, e5)
+		return e1
 	})
 	return text, address
 }

@@ -269,37 +269,37 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 }
 
 // Identities lists the identities of an issuer. Only for those who manage staff.
-func (r Reader) Identities(issuer string) ([]*Identity, error) {
-	if err := r.can(ManageStaff, Object{}); err != nil {
-		return nil, err
+func (r Reader) Identities(issuer string) []*Identity {
+	if !r.may(ManageStaff) {
+		return nil
 	}
-	return scan[Identity](r.src, Range{Prefix: string(key("").word(issuer))}), nil
+	return scan[Identity](r.src, Range{Prefix: string(key("").word(issuer))})
 }
 
 // IdentitiesOf lists the identities of an account. Only for the account itself and those who manage staff.
-func (r Reader) IdentitiesOf(account string) ([]*Identity, error) {
-	if err := r.can(OwnAccount, Object{Owner: account}); err != nil {
-		return nil, err
+func (r Reader) IdentitiesOf(account string) []*Identity {
+	if !r.mayFor(account) {
+		return nil
 	}
-	return identitiesOf(r.src, account), nil
+	return identitiesOf(r.src, account)
 }
 
 // Admitted reports whether an AdmitIdentity would change nothing. Nodes only.
-func (r Reader) Admitted(x *AdmitIdentity) (bool, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return false, err
+func (r Reader) Admitted(x *AdmitIdentity) bool {
+	if !r.may(RunNode) {
+		return false
 	}
 	id := load[Identity](r.src, identityKey(x.Issuer, x.Subject))
 	if id == nil || id.Missing {
-		return false, nil
+		return false
 	}
 	p := load[Staff](r.src, staffKey(id.Account))
 	if !p.enabled() {
-		return p != nil, nil // by an admin: it stays so
+		return p != nil // by an admin: it stays so
 	}
 	if (x.Name != "" && x.Name != p.Name) || (x.Email != "" && x.Email != p.Email) {
-		return false, nil
+		return false
 	}
 	departments := slices.DeleteFunc(slices.Clone(x.Departments), func(d string) bool { return load[Department](r.src, departmentKey(d)) == nil })
-	return !x.Managed || x.Role == p.Role && (x.OwnDepartments || slices.Equal(departments, p.Departments)), nil
+	return !x.Managed || x.Role == p.Role && (x.OwnDepartments || slices.Equal(departments, p.Departments))
 }

@@ -156,13 +156,13 @@ const (
 
 // GroupsProblem returns whether an issuer seems to be misconfigured, and whose accounts were disabled before that was clear. Only
 // for those who manage staff.
-func (r Reader) GroupsProblem(issuer string, now Time) (t GroupsProblem, disabled []string, err error) {
-	if err := r.can(ManageStaff, Object{}); err != nil {
-		return GroupsOK, nil, err
+func (r Reader) GroupsProblem(issuer string, now Time) (t GroupsProblem, disabled []string) {
+	if !r.may(ManageStaff) {
+		return GroupsOK, nil
 	}
 	last := recentSignIns(r.src, issuer, now)
 	if len(last) == 0 {
-		return GroupsOK, nil, nil
+		return GroupsOK, nil
 	}
 	n := 0
 	if last[0].Ended.unsaid() {
@@ -178,5 +178,5 @@ func (r Reader) GroupsProblem(issuer string, now Time) (t GroupsProblem, disable
 			disabled = append(disabled, i.Account)
 		}
 	}
-	return t, disabled, nil
+	return t, disabled
 }

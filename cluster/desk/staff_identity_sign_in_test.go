@@ -69,11 +69,11 @@ func (p *provider) wants(what, want string, accounts ...string) {
 func (p *provider) trouble(want desk.GroupsProblem, disabled ...string) {
 	p.t.Helper()
 	must(p.t, p.s.View(p.t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		got, who, err := r.GroupsProblem(university, p.s.Now())
+		got, who := r.GroupsProblem(university, p.s.Now())
 		if got != want || !slices.Equal(who, disabled) {
 			p.t.Errorf("trouble %d, disabled %q; want %d, %q", got, who, want, disabled)
 		}
-		return err
+		return nil
 	}))
 }
 

@@ -138,7 +138,7 @@ func TestJoiningIdentities(t *testing.T) {
 	must(t, err)
 	must(t, join("rosa", "1"))
 	must(t, p.s.View(t.Context(), desk.StaffActor("rosa", ""), func(r desk.Reader) error {
-		log, err := r.AuditLog(desk.AuditFilter{}, desk.PageRequest{Limit: 3})
+		log := r.AuditLog(desk.AuditFilter{}, desk.PageRequest{Limit: 3})
 		var got []string
 		for _, a := range log.Rows {
 			got = append(got, a.By+" "+a.Of)
@@ -146,10 +146,10 @@ func TestJoiningIdentities(t *testing.T) {
 		if want := []string{"rosa sign-in of rosa", "rosa sign-in of ana", "ana sign-in of ana"}; !slices.Equal(got, want) {
 			t.Errorf("the log says %q, want %q", got, want)
 		}
-		known, errKnown := r.IdentitiesOf("rosa")
+		known := r.IdentitiesOf("rosa")
 		if len(known) != 1 || known[0].Login != "1@u.example" {
 			t.Errorf("rosa is joined to %+v", known)
 		}
-		return errors.Join(err, errKnown)
+		return nil
 	}))
 }

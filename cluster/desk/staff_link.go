@@ -138,9 +138,9 @@ func (l *Link) change(src Source) ChangeKind {
 }
 
 // DevicesEndedBy lists the devices that end when a password is chosen with a link.
-func (r Reader) DevicesEndedBy(l *Link) ([]*Device, error) {
+func (r Reader) DevicesEndedBy(l *Link) []*Device {
 	if l.change(r.src) != PasswordReset {
-		return nil, nil
+		return nil
 	}
 	return r.Devices(l.Account)
 }

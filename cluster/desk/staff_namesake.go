@@ -184,14 +184,14 @@ func (s *state) listJoinedNamesakes() {
 }
 
 // Namesakes lists the namesakes of an account, or with "" those of all. Only for those who manage staff.
-func (r Reader) Namesakes(account string) ([]*Namesake, error) {
-	if err := r.can(ManageStaff, Object{}); err != nil {
-		return nil, err
+func (r Reader) Namesakes(account string) []*Namesake {
+	if !r.may(ManageStaff) {
+		return nil
 	}
 	if account == "" {
-		return scan[Namesake](r.src, Range{}), nil
+		return scan[Namesake](r.src, Range{})
 	}
-	return scan[Namesake](r.src, Range{Prefix: string(staffKey(account))}), nil
+	return scan[Namesake](r.src, Range{Prefix: string(staffKey(account))})
 }
 
 // JoinedForCertain reports whether an entry of a directory opens an account and is known to be its owner's. Below level 5 none is. Nodes only.

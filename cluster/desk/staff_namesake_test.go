@@ -36,7 +36,7 @@ func deviceFor(account string) *desk.AddDevice {
 func wantsNamesakes(t *testing.T, s *desktest.Store, want string) {
 	t.Helper()
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		all, err := r.Namesakes("")
+		all := r.Namesakes("")
 		var got []string
 		for _, n := range all {
 			got = append(got, n.Account+map[[2]bool]string{{true, false}: " joined", {false, true}: " separated", {}: " waits"}[[2]bool{n.Joined != 0, n.Separated}])
@@ -44,7 +44,7 @@ func wantsNamesakes(t *testing.T, s *desktest.Store, want string) {
 		if strings.Join(got, ", ") != want {
 			t.Errorf("namesakes: %q, want %s", got, want)
 		}
-		return err
+		return nil
 	}))
 }
 
@@ -82,11 +82,11 @@ func TestAccountsThatADirectoryTookOver(t *testing.T) {
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for account, want := range map[string]string{"ana": `true 0 0 0 ""`, "ben": `false 0 0 0 ""`, "maya": `false 0 0 0 ""`, "nia": `false 0 0 2 "nia@u.example"`} {
 			_, noPassword := r.WebPassword(account)
-			devices, errDevices := r.Devices(account)
-			sessions, errSessions := r.WebSessions(account)
-			joined, errJoined := r.IdentitiesOf(account)
+			devices := r.Devices(account)
+			sessions := r.WebSessions(account)
+			joined := r.IdentitiesOf(account)
 			p, err := r.StaffMember(account)
-			must(t, errors.Join(errDevices, errSessions, errJoined, err))
+			must(t, err)
 			if got := fmt.Sprintf("%v %d %d %d %q", noPassword == nil, len(devices), len(sessions), len(joined), p.Email); got != want {
 				t.Errorf("%s: password, devices, sessions, identities and address are %s, want %s", account, got, want)
 			}
@@ -142,11 +142,11 @@ func TestAnAccountThatIsMeantForAnother(t *testing.T) {
 			}
 			must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 				due := r.ChangeNoticesDue(s.Now().Add(time.Hour), 10)
-				links, errLinks := r.Links("sue")
+				links := r.Links("sue")
 				if len(due) > 0 || len(links) > 0 != (c.invited && !c.joined) {
 					t.Errorf("%d mails, %d links", len(due), len(links))
 				}
-				return errLinks
+				return nil
 			}))
 		})
 	}

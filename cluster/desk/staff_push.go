@@ -107,42 +107,42 @@ func (r Reader) PushBrowser(id string) (*PushBrowser, error) {
 
 // PushesFor returns the closed browsers in which a waiting chat is to ring at now: those of people who are at work for its department by the
 // rota and by their own word, but aren't connected. That doesn't put them on duty. Nodes only.
-func (r Reader) PushesFor(number uint64, now Time) ([]*PushBrowser, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
+func (r Reader) PushesFor(number uint64, now Time) []*PushBrowser {
+	if !r.may(RunNode) {
+		return nil
 	}
 	chat := load[Chat](r.src, chatKey(number))
 	if chat == nil || chat.State != Waiting || chat.Practice() || chat.Promise.By != "" {
-		return nil, nil
+		return nil
 	}
 	d := load[Department](r.src, departmentKey(cmp.Or(chat.With, chat.Department)))
 	if d == nil {
-		return nil, nil
+		return nil
 	}
 	return r.pushes(now, func(p *Staff) bool {
 		return !slices.Contains(chat.Declined, p.Account) && overlap(shiftDepartments(r.src, p, now), d.AnsweringDepartments())
-	}), nil
+	})
 }
 
 // PushesForHelp returns the closed browsers that a call for help is to reach at now: those of the contacts and, once everybody is called,
 // of all who are at work by the rota. Who is connected learns of it there. Nodes only.
-func (r Reader) PushesForHelp(number uint64, now Time) ([]*PushBrowser, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
-		return nil, err
+func (r Reader) PushesForHelp(number uint64, now Time) []*PushBrowser {
+	if !r.may(RunNode) {
+		return nil
 	}
 	u, chat := load[UrgentChat](r.src, chatKey(number)), load[Chat](r.src, chatKey(number))
 	if u == nil || chat == nil {
-		return nil, nil
+		return nil
 	}
 	call := helpCall(r.src, u)
 	if !call.Open {
-		return nil, nil
+		return nil
 	}
 	contacts := contactsFor(r.src, chat.Department)
 	return r.pushes(now, func(p *Staff) bool {
 		called := call.All && answersFor(r.src, p, chat.Department) && len(shiftDepartments(r.src, p, now)) > 0
 		return p.Account != u.By && (called || slices.Contains(contacts, p.Account))
-	}), nil
+	})
 }
 
 // pushes returns the closed browsers of those staff whom a condition fits and who aren't connected, unless they are off duty by their own word.

@@ -60,7 +60,7 @@ func (p *pushing) asks() uint64 {
 func (p *pushing) rings(when string, chat uint64, want ...string) {
 	p.t.Helper()
 	must(p.t, p.s.View(p.t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		found, err := r.PushesFor(chat, p.s.Now())
+		found := r.PushesFor(chat, p.s.Now())
 		var got []string
 		for _, b := range found {
 			got = append(got, b.Account)
@@ -68,7 +68,7 @@ func (p *pushing) rings(when string, chat uint64, want ...string) {
 		if !slices.Equal(got, want) {
 			p.t.Errorf("%s it rings for %v, want %v", when, got, want)
 		}
-		return err
+		return nil
 	}))
 }
 

@@ -200,11 +200,11 @@ func (r Reader) RequiredCodes(f *SecondFactor, known bool, now Time) RequiredCod
 }
 
 // SecondFactor returns an account's second factor; nil if it has none. Only for nodes, admins and the account itself.
-func (r Reader) SecondFactor(account string) (*SecondFactor, error) {
-	if err := r.can(OwnAccount, Object{Owner: account}); err != nil {
-		return nil, err
+func (r Reader) SecondFactor(account string) *SecondFactor {
+	if !r.mayFor(account) {
+		return nil
 	}
-	return load[SecondFactor](r.src, staffKey(account)), nil
+	return load[SecondFactor](r.src, staffKey(account))
 }
 
 // The values of SecondFactorSetting.

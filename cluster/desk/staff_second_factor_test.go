@@ -29,8 +29,7 @@ func TestWrongCodes(t *testing.T) {
 	wants := func(known bool, want desk.RequiredCodes) {
 		t.Helper()
 		must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-			f, err := r.SecondFactor("ana")
-			must(t, err)
+			f := r.SecondFactor("ana")
 			if got := r.RequiredCodes(f, known, s.Now()); got != want {
 				t.Errorf("in a known browser %v: %v wanted; want %v", known, got, want)
 			}

@@ -63,9 +63,9 @@ func (x *ReportSignIn) apply(s *state) (Reply, error) {
 }
 
 // SignInReports lists what issuers said at the last sign-ins, newest first. Only for those who manage staff.
-func (r Reader) SignInReports() ([]*SignInReport, error) {
-	if err := r.can(ManageStaff, Object{}); err != nil {
-		return nil, err
+func (r Reader) SignInReports() []*SignInReport {
+	if !r.may(ManageStaff) {
+		return nil
 	}
-	return scan[SignInReport](r.src, Range{Index: byTime, Desc: true}), nil
+	return scan[SignInReport](r.src, Range{Index: byTime, Desc: true})
 }

@@ -19,8 +19,8 @@ func TestSignInReports(t *testing.T) {
 	}
 	list := func(as desk.Actor) (out []*desk.SignInReport, err error) {
 		err = p.s.View(t.Context(), as, func(r desk.Reader) error {
-			out, err = r.SignInReports()
-			return err
+			out = r.SignInReports()
+			return nil
 		})
 		return out, err
 	}

@@ -181,9 +181,9 @@ func (s *state) dropWebSession(w *WebSession) {
 }
 
 // Browser returns the name of a web session's browser; "" if it is unknown. Only for nodes and the session's owner.
-func (r Reader) Browser(w *WebSession) (string, error) {
-	if err := r.can(OwnAccount, Object{Owner: w.Account}); err != nil {
-		return "", err
+func (r Reader) Browser(w *WebSession) string {
+	if !r.mayFor(w.Account) {
+		return ""
 	}
-	return loadOr(r.src, &webBrowser{Hash: w.Hash}).Name, nil
+	return loadOr(r.src, &webBrowser{Hash: w.Hash}).Name
 }

@@ -72,10 +72,10 @@ func (s *shop) expectMissed(want ...uint64) {
 	s.t.Helper()
 	s.view(ana, func(r desk.Reader) {
 		var got []uint64
-		for _, m := range must1(r.MissedPage("", desk.PageRequest{Limit: 1000})).Rows {
+		for _, m := range r.MissedPage("", desk.PageRequest{Limit: 1000}).Rows {
 			got = append(got, m.Number)
 		}
-		if n := must1(r.CountMissed(100)); !slices.Equal(got, want) || n != len(want) {
+		if n := r.CountMissed(100); !slices.Equal(got, want) || n != len(want) {
 			s.t.Errorf("missed chats are %v, counted as %d; want %v", got, n, want)
 		}
 	})
@@ -191,7 +191,7 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	s.expectWaiter(chat, desk.Waiter{Place: desk.InMissed, Since: since})
 	s.view(ana, func(r desk.Reader) {
 		f := r.Figures(desk.FiguresFilter{To: s.Now() + 1, Now: s.Now()})
-		if m := must1(r.MissedPage("", desk.PageRequest{Limit: 1000})).Rows[0]; m.First != "Dune" || f.All.Missed != 0 {
+		if m := r.MissedPage("", desk.PageRequest{Limit: 1000}).Rows[0]; m.First != "Dune" || f.All.Missed != 0 {
 			t.Errorf("the list shows %q, and the figures count %d missed", m.First, f.All.Missed)
 		}
 	})

@@ -72,7 +72,7 @@ func (i Identities) refuseNamesake(ctx context.Context, x *desk.AdmitIdentity) e
 		return ErrLeftGroups
 	}
 	n := desk.Namesake{Account: x.Account, Subject: x.Subject, Issuer: x.Issuer, Login: cmp.Or(x.Login, x.Account), Name: x.Name, Email: x.Email}
-	all, err := desk.Read(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) ([]*desk.Namesake, error) { return r.Namesakes(x.Account) })
+	all, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) []*desk.Namesake { return r.Namesakes(x.Account) })
 	listed := slices.ContainsFunc(all, func(o *desk.Namesake) bool { return *o == n || o.Subject == n.Subject && !o.Waits() })
 	if err == nil && !listed {
 		_, err = i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: &desk.NoteNamesake{Namesake: n}})

@@ -31,14 +31,13 @@ func standings(t *rapid.T, s *desktest.Store) map[string]standing {
 	out := map[string]standing{}
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		all := r.StaffList()
-		var err error
 		for _, p := range all {
 			_, noPassword := r.WebPassword(p.Account) // nor has a disabled account
-			devices, errDevices := r.Devices(p.Account)
-			joined, errJoined := r.IdentitiesOf(p.Account)
-			out[p.Account], err = standing{p, noPassword == nil, len(devices), joined}, errors.Join(err, errDevices, errJoined)
+			devices := r.Devices(p.Account)
+			joined := r.IdentitiesOf(p.Account)
+			out[p.Account] = standing{p, noPassword == nil, len(devices), joined}
 		}
-		return err
+		return nil
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -24,11 +24,10 @@ import (
 type factors struct{ *desktest.Store }
 
 func (x factors) SecondFactor(ctx context.Context, account string, known bool) (f *desk.SecondFactor, wanted desk.RequiredCodes, err error) {
-	err = x.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) (err error) {
-		if f, err = r.SecondFactor(account); err == nil {
-			wanted = r.RequiredCodes(f, known, x.Now())
-		}
-		return err
+	err = x.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
+		f = r.SecondFactor(account)
+		wanted = r.RequiredCodes(f, known, x.Now())
+		return nil
 	})
 	return f, wanted, err
 }

@@ -46,7 +46,7 @@ func (m Manager) DecideNamesake(ctx context.Context, account, subject string, sa
 
 // namesake finds a namesake of an account. Without a subject, those about whom nobody has decided come first.
 func (m Manager) namesake(ctx context.Context, account, subject string) (*desk.Namesake, error) {
-	found, err := read(ctx, m, desk.Reader.Namesakes, account)
+	found, err := desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) []*desk.Namesake { return r.Namesakes(account) })
 	if err != nil {
 		return nil, err
 	}

@@ -179,7 +179,7 @@ type Device struct {
 
 // AddDevice gives somebody a password for a chat program, and returns it with its name.
 func (m Manager) AddDevice(ctx context.Context, owner string, d Device) (Device, error) {
-	existing, err := read(ctx, m, desk.Reader.Devices, owner)
+	existing, err := desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) []*desk.Device { return r.Devices(owner) })
 	if err != nil {
 		return d, err
 	}

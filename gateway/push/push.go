@@ -128,14 +128,13 @@ func (s *Sender) callForHelp(ctx context.Context, e desk.Event) {
 }
 
 // push sends a message about an event to the browsers that to returns for its chat and time.
-func (s *Sender) push(ctx context.Context, e desk.Event, to func(desk.Reader, uint64, desk.Time) ([]*desk.PushBrowser, error), m message) {
+func (s *Sender) push(ctx context.Context, e desk.Event, to func(desk.Reader, uint64, desk.Time) []*desk.PushBrowser, m message) {
 	var browsers []*desk.PushBrowser
 	var key *desk.PushKey
 	err := s.store.View(ctx, s.node, func(r desk.Reader) (err error) {
-		if browsers, err = to(r, e.Chat, e.At); err != nil || len(browsers) == 0 {
-			return err
+		if browsers = to(r, e.Chat, e.At); len(browsers) > 0 {
+			key, err = r.PushKey()
 		}
-		key, err = r.PushKey()
 		return err
 	})
 	if err != nil {

@@ -246,11 +246,10 @@ func TestACallForHelpReachesAClosedBrowser(t *testing.T) {
 	}
 	p.do(desk.StaffActor("ben", ""), &desk.AnswerUrgent{Chat: chat})
 	if err := p.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		left, err := r.PushesForHelp(chat, p.Now())
-		if len(left) > 0 {
+		if len(r.PushesForHelp(chat, p.Now())) > 0 {
 			t.Error("the call goes on after its answer")
 		}
-		return err
+		return nil
 	}); err != nil {
 		t.Fatal(err)
 	}

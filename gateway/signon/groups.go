@@ -106,17 +106,14 @@ func (o *OIDC) GroupsClaim() string { return o.cfg.Groups }
 
 // GroupsProblem returns what an admin has to do about the groups that the provider sends, or "". If no group gives a role, they don't
 // matter.
-func (o *OIDC) GroupsProblem(r desk.Reader, rules Rules, now desk.Time) (string, error) {
+func (o *OIDC) GroupsProblem(r desk.Reader, rules Rules, now desk.Time) string {
 	if len(rules.Roles) == 0 {
-		return "", nil
+		return ""
 	}
 	if !o.SendsGroups() {
-		return fmt.Sprintf("People sign in with their %s, and Google sends no groups. Take groups.roles out of the configuration, and choose each person’s role on the page People.", o.Name()), nil
+		return fmt.Sprintf("People sign in with their %s, and Google sends no groups. Take groups.roles out of the configuration, and choose each person’s role on the page People.", o.Name())
 	}
-	trouble, disabled, err := r.GroupsProblem(o.Issuer(), now)
-	if err != nil {
-		return "", err
-	}
+	trouble, disabled := r.GroupsProblem(o.Issuer(), now)
 	if trouble == desk.GroupsOK {
 		return o.tooManyGroups(r)
 	}
@@ -127,28 +124,27 @@ func (o *OIDC) GroupsProblem(r desk.Reader, rules Rules, now desk.Time) (string,
 	if len(disabled) > 0 {
 		what += fmt.Sprintf(" Disabled meanwhile: %s. An admin can let them in again.", wording.List(disabled))
 	}
-	return what, nil
+	return what
 }
 
 // ManyGroupsRemedy says what to set at the provider for people who are in too many groups.
 const ManyGroupsRemedy = "At the provider, have only “Groups assigned to the application” sent."
 
 // tooManyGroups returns what to do about people who are in so many groups that the provider sends none, or "" if there are none.
-func (o *OIDC) tooManyGroups(r desk.Reader) (string, error) {
-	reports, err := r.SignInReports()
+func (o *OIDC) tooManyGroups(r desk.Reader) string {
 	var who []string
-	for _, a := range reports {
+	for _, a := range r.SignInReports() {
 		if a.TooMany && a.Issuer == o.Issuer() && a.Account != "" {
 			who = append(who, a.Account)
 		}
 	}
-	if len(who) == 0 || err != nil {
-		return "", err
+	if len(who) == 0 {
+		return ""
 	}
 	slices.Sort(who)
 	const named = 3
 	if more := len(who) - named; more > 1 {
 		who = append(who[:named:named], fmt.Sprintf("%d others", more))
 	}
-	return fmt.Sprintf("The %s sends no groups for %s, because there are too many. Their rights here stay as they are, whatever changes at the university. %s", o.Name(), wording.List(who), ManyGroupsRemedy), nil
+	return fmt.Sprintf("The %s sends no groups for %s, because there are too many. Their rights here stay as they are, whatever changes at the university. %s", o.Name(), wording.List(who), ManyGroupsRemedy)
 }

@@ -23,7 +23,7 @@ func Report(ctx context.Context, store desk.Store, node, issuer, account string,
 	}
 	report.Claims, _ = reported(p.Claims, desk.MaxReportedClaims)
 	report.Groups, report.More = reported(p.Groups, desk.MaxReportedGroups)
-	all, err := desk.Read(ctx, store, desk.NodeActor(node), desk.Reader.SignInReports)
+	all, err := desk.Get(ctx, store, desk.NodeActor(node), desk.Reader.SignInReports)
 	known := slices.ContainsFunc(all, func(a *desk.SignInReport) bool {
 		return a.Issuer == issuer && a.Subject == p.Subject && a.Account == account && a.Answer == report.Answer && slices.Equal(a.Groups, report.Groups) &&
 			time.Since(a.At.Std()) < reportAgain

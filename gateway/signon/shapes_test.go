@@ -140,11 +140,11 @@ func TestReport(t *testing.T) {
 		before = after
 	}
 	if err := store.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		all, err := r.SignInReports()
+		all := r.SignInReports()
 		if len(all) != 1 || len(all[0].Groups) != desk.MaxReportedGroups || all[0].More != 101 || all[0].Account != "ana" {
 			t.Errorf("recorded %+v", all)
 		}
-		return err
+		return nil
 	}); err != nil {
 		t.Fatal(err)
 	}

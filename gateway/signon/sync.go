@@ -88,7 +88,7 @@ func (s *Sync) RunOnce(ctx context.Context) error {
 // admit commits what has changed about people. A refusal concerns one person, whom the log names.
 func (s *Sync) admit(ctx context.Context, people []*desk.AdmitIdentity) error {
 	for _, x := range people {
-		same, err := desk.Read(ctx, s.Store, s.actor(), func(r desk.Reader) (bool, error) { return r.Admitted(x) })
+		same, err := desk.Get(ctx, s.Store, s.actor(), func(r desk.Reader) bool { return r.Admitted(x) })
 		if err == nil && !same { // mostly the desk agrees with the directory already
 			_, err = s.identities().Admit(ctx, x)
 		}
@@ -110,7 +110,7 @@ func (s *Sync) dropNamesakes(ctx context.Context, people []*desk.AdmitIdentity) 
 	if err != nil {
 		return err
 	}
-	listed, err := desk.Read(ctx, s.Store, s.actor(), func(r desk.Reader) ([]*desk.Namesake, error) { return r.Namesakes("") })
+	listed, err := desk.Get(ctx, s.Store, s.actor(), func(r desk.Reader) []*desk.Namesake { return r.Namesakes("") })
 	for _, n := range listed {
 		there := slices.ContainsFunc(people, func(x *desk.AdmitIdentity) bool { return x.Subject == n.Subject && x.Account == n.Account })
 		if err == nil && n.Waits() && (!there || known[n.Subject] != nil) {
@@ -146,7 +146,7 @@ func (s *Sync) disableMissing(ctx context.Context, known map[string]*desk.Identi
 
 // known returns the people of a directory whom the desk knows, by subject.
 func (s *Sync) known(ctx context.Context, issuer string) (map[string]*desk.Identity, error) {
-	all, err := desk.Read(ctx, s.Store, s.actor(), func(r desk.Reader) ([]*desk.Identity, error) { return r.Identities(issuer) })
+	all, err := desk.Get(ctx, s.Store, s.actor(), func(r desk.Reader) []*desk.Identity { return r.Identities(issuer) })
 	known := map[string]*desk.Identity{}
 	for _, i := range all {
 		known[i.Subject] = i

@@ -136,11 +136,10 @@ func (c *cast) see(t *testing.T, out *strings.Builder, what string) {
 		n := number(name)
 		switch kind {
 		case "missed":
-			missed, err := r.MissedPage("", desk.PageRequest{Limit: 1000})
-			for _, m := range missed.Rows {
+			for _, m := range r.MissedPage("", desk.PageRequest{Limit: 1000}).Rows {
 				say("%d %s waited %s contact=%v name=%q %q", m.Number, m.Department, m.Waited, m.Contact, m.Name, m.First)
 			}
-			return err
+			return nil
 		case "queue": // who waits, in order, and for how long
 			for _, chat := range r.Chats(desk.ChatFilter{State: desk.Waiting}) {
 				say("%d %s waits %s", chat.Number, chat.Department, c.store.Now().Sub(chat.Since))

@@ -55,8 +55,8 @@ func (d devices) Devices(ctx context.Context, name string) (out []*desk.Device, 
 			return err
 		}
 		ok = !p.Disabled
-		out, err = r.Devices(name)
-		return err
+		out = r.Devices(name)
+		return nil
 	})
 	return out, ok, err
 }

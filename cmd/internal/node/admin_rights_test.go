@@ -58,13 +58,12 @@ func TestEachAdminCommand(t *testing.T) {
 		}
 		noted := func(what, of string) (found int) {
 			err := n.store.View(ctx, adminActor(), func(r desk.Reader) error {
-				log, err := r.AuditLog(desk.AuditFilter{What: what}, desk.PageRequest{})
-				for _, a := range log.Rows {
+				for _, a := range r.AuditLog(desk.AuditFilter{What: what}, desk.PageRequest{}).Rows {
 					if a.Of == of {
 						found++
 					}
 				}
-				return err
+				return nil
 			})
 			if err != nil {
 				t.Fatal(err)

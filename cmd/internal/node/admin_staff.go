@@ -94,11 +94,7 @@ func (n *Node) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
 		if p.Disabled {
 			row.State = "disabled"
 		}
-		devices, err := r.Devices(p.Account)
-		if err != nil {
-			return nil, err
-		}
-		for _, d := range devices {
+		for _, d := range r.Devices(p.Account) {
 			row.Devices = append(row.Devices, d.Name)
 		}
 		address, state := n.libraryAddress(r, p.Account)
@@ -199,7 +195,7 @@ type NamesakeArgs struct {
 }
 
 func (n *Node) listNamesakes(ctx context.Context, _ struct{}) ([]*desk.Namesake, error) {
-	return desk.Read(ctx, n.store, n.actor(), func(r desk.Reader) ([]*desk.Namesake, error) { return r.Namesakes("") })
+	return desk.Get(ctx, n.store, n.actor(), func(r desk.Reader) []*desk.Namesake { return r.Namesakes("") })
 }
 
 func (n *Node) decideNamesake(ctx context.Context, a NamesakeArgs) (string, error) {

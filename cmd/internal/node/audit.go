@@ -93,9 +93,9 @@ const (
 // readAudit returns the next entries of the audit log; none at its end.
 func (n *Node) readAudit(ctx context.Context, a AuditArgs) (out []json.RawMessage, err error) {
 	caughtUp := isClosed(n.store.Ready()) // a node that has just started may lack entries that it has shown before
-	err = n.store.View(ctx, adminActor(), func(r desk.Reader) error {
-		found, newest, err := r.AuditEntries(a.After, auditLines)
-		if err == nil && caughtUp && newest != 0 && newest < a.After {
+	err = n.store.View(ctx, adminActor(), func(r desk.Reader) (err error) {
+		found, newest := r.AuditEntries(a.After, auditLines)
+		if caughtUp && newest != 0 && newest < a.After {
 			return &ctl.Error{Code: AuditEnds, Text: fmt.Sprintf("the audit log ends at entry %d, before entry %d; was the desk restored from a backup?", newest, a.After)}
 		}
 		for i, size := 0, 0; err == nil && i < len(found) && size < auditBytes; i++ {

@@ -129,9 +129,9 @@ func (n *Node) signOnProblems(ctx context.Context, now time.Time) (out []problem
 		return nil
 	}
 	err := n.store.View(ctx, n.actor(), func(r desk.Reader) error {
-		trouble, err := provider.GroupsProblem(r, n.signOnRules(), desk.At(now))
+		trouble := provider.GroupsProblem(r, n.signOnRules(), desk.At(now))
 		out = listed(problem{head: "Signing in at the provider needs you", text: trouble})
-		return err
+		return nil
 	})
 	if err != nil {
 		n.log.Debug("sign-ins at the provider not looked at", "err", err)

@@ -147,13 +147,12 @@ func (f *departmentData) noted(account string) int {
 	f.l.t.Helper()
 	n := 0
 	f.l.read(func(rd desk.Reader) error {
-		found, err := rd.AuditLog(desk.AuditFilter{By: account}, desk.PageRequest{Limit: 100})
-		for _, a := range found.Rows {
+		for _, a := range rd.AuditLog(desk.AuditFilter{By: account}, desk.PageRequest{Limit: 100}).Rows {
 			if a.What == desk.AuditRead || a.What == desk.AuditExported {
 				n++
 			}
 		}
-		return err
+		return nil
 	})
 	return n
 }

@@ -122,8 +122,8 @@ type devices struct{ store desk.Store }
 
 func (d devices) Devices(ctx context.Context, account string) (found []*desk.Device, ok bool, err error) {
 	err = d.store.View(ctx, desk.NodeActor("n0"), func(rd desk.Reader) error {
-		found, err = rd.Devices(account)
-		return err
+		found = rd.Devices(account)
+		return nil
 	})
 	return found, len(found) > 0, err
 }

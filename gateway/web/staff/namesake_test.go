@@ -68,9 +68,8 @@ func (l *library) opens(name, password, account string) page {
 
 func (l *library) subjectOf(account string) (subject string) {
 	l.read(func(r desk.Reader) error {
-		found, err := r.Namesakes(account)
-		subject = found[0].Subject
-		return err
+		subject = r.Namesakes(account)[0].Subject
+		return nil
 	})
 	return subject
 }

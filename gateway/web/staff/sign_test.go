@@ -39,11 +39,11 @@ func TestSignIn(t *testing.T) {
 		t.Fatalf("cookie %+v", c)
 	}
 	l.read(func(rd desk.Reader) error {
-		s, err := rd.WebSessions("ana")
+		s := rd.WebSessions("ana")
 		if len(s) != 1 || s[0].Hash == c.Value || s[0].Hash != account.HashToken(c.Value) {
 			t.Errorf("sessions %+v", s)
 		}
-		return err
+		return nil
 	})
 	v.get("/devices").says(t, http.StatusOK, "Ana Lima", "ana@desk.example")
 	if p := v.get("/sign-in"); p.status != http.StatusSeeOther || p.location() != "/" {

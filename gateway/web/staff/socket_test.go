@@ -379,9 +379,9 @@ func TestPositionsMove(t *testing.T) {
 	b.send(obj{"type": "moved", "seq": r.Seq})
 	v.eventually("the position moves", func() bool {
 		var at uint64
-		v.read(func(rd desk.Reader) (err error) {
-			at, err = rd.Position("ana")
-			return err
+		v.read(func(rd desk.Reader) error {
+			at = rd.Position("ana")
+			return nil
 		})
 		return at == r.Seq
 	})

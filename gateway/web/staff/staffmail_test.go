@@ -39,9 +39,8 @@ func TestAnswersByMail(t *testing.T) {
 	n := l.ticket("Is the library open?", "mara@patron.example")
 	var number uint64
 	l.read(func(r desk.Reader) error {
-		m, err := r.StaffMail("ana")
-		number = m.Number
-		return err
+		number = r.StaffMail("ana").Number
+		return nil
 	})
 	answer := func(id string, proven bool) {
 		l.do("", &desk.IngestStaffMail{Ticket: n, Number: number, Proven: proven, Mail: desk.IngestMail{

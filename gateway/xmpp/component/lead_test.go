@@ -186,8 +186,7 @@ func (h *elections) told(term *steeredTerm, want bool) {
 	}
 	term.until("ping", func(el *element.Element) bool { return el.First().Is(xmpp.NSPing, "ping") })
 	h.await("Ana has read it", func(r desk.Reader) (bool, error) {
-		at, err := r.Position("ana")
-		return at >= reply.Seq, err
+		return r.Position("ana") >= reply.Seq, nil
 	})
 }
 

@@ -57,9 +57,9 @@ func (d *devices) Devices(ctx context.Context, name string) (found []*desk.Devic
 		}
 		d.made[name] = true
 	}
-	err = d.h.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) (err error) {
-		found, err = r.Devices(name)
-		return err
+	err = d.h.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
+		found = r.Devices(name)
+		return nil
 	})
 	return found, true, err
 }

@@ -32,14 +32,10 @@ func (m *member) greet(ctx context.Context, c *client) {
 // deliverMissed sends a client everything that the account's clients haven't acknowledged, with time stamps (XEP-0160). That is
 // the lines of its chats, which of them it has lost, and colleagues' messages.
 func (m *member) deliverMissed(ctx context.Context, c *client) {
-	from, ok := read(ctx, m, func(r desk.Reader) (desk.Cursor, error) {
-		position, err := r.Position(m.account)
-		if err != nil {
-			return desk.Cursor{}, err
-		}
+	from, ok := get(ctx, m, func(r desk.Reader) desk.Cursor {
 		at := r.Cursor()
-		at.Seq = min(at.Seq, position)
-		return at, nil
+		at.Seq = min(at.Seq, r.Position(m.account))
+		return at
 	})
 	if !ok {
 		return

@@ -44,9 +44,8 @@ func (h *testDesk) until(cond func(desk.Reader) bool) {
 func (h *testDesk) position(account string) (n uint64) {
 	h.t.Helper()
 	h.until(func(r desk.Reader) (ok bool) {
-		var err error
-		n, err = r.Position(account)
-		return err == nil
+		n = r.Position(account)
+		return true
 	})
 	return n
 }

@@ -222,7 +222,7 @@ type deviceStream interface {
 
 // endRevoked ends the streams of devices whose passwords the account has revoked.
 func (m *member) endRevoked(ctx context.Context) {
-	devices, ok := read(ctx, m, func(rd desk.Reader) ([]*desk.Device, error) { return rd.Devices(m.account) })
+	devices, ok := get(ctx, m, func(rd desk.Reader) []*desk.Device { return rd.Devices(m.account) })
 	if !ok {
 		return
 	}

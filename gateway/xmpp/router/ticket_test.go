@@ -240,9 +240,8 @@ func TestReadingATicketIsNoted(t *testing.T) {
 	}
 	var noted []*desk.AuditEntry
 	err := h.View(h.ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
-		found, err := r.AuditLog(desk.AuditFilter{What: desk.AuditRead}, desk.PageRequest{})
-		noted = found.Rows
-		return err
+		noted = r.AuditLog(desk.AuditFilter{What: desk.AuditRead}, desk.PageRequest{}).Rows
+		return nil
 	})
 	if err != nil || len(noted) != 1 || noted[0].By != "ben" || noted[0].Owner != "ana" || noted[0].Ref != 1 {
 		t.Errorf("the log has %+v, %v", noted, err)

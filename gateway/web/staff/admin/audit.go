@@ -69,12 +69,12 @@ func (p *Pages) AuditPage(w http.ResponseWriter, r *http.Request, who *session.I
 	f, data := p.auditFilter(r)
 	data.Download = "/audit.csv?" + r.URL.RawQuery
 	return p.Show(w, r, who, "audit", session.Page{Title: "Audit log", Section: "/audit", Data: &data}, func(rd desk.Reader) error {
-		found, err := rd.AuditLog(f, session.PartOf(r))
+		found := rd.AuditLog(f, session.PartOf(r))
 		data.Paging = session.NewPaging(r, "/audit", found, "Newer", "Older")
 		for _, a := range found.Rows {
 			data.Rows = append(data.Rows, p.auditRow(a))
 		}
-		return err
+		return nil
 	})
 }
 
@@ -210,7 +210,7 @@ func (p *Pages) AuditFile(w http.ResponseWriter, r *http.Request, who *session.I
 	rows := [][]string{{"\ufeffEntry", "Time", "Account", "What", "Of", "Number", "Records", "Whose", "How", "Changes", "Since"}}
 	part := desk.PageRequest{Limit: 1000}
 	for len(rows) <= maxAuditRows {
-		found, err := desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) (desk.Page[*desk.AuditEntry], error) { return rd.AuditLog(f, part) })
+		found, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) desk.Page[*desk.AuditEntry] { return rd.AuditLog(f, part) })
 		if err != nil {
 			return err
 		}

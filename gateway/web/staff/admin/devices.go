@@ -4,7 +4,6 @@ package admin
 
 import (
 	"cmp"
-	"errors"
 	"net/http"
 	"slices"
 
@@ -80,47 +79,36 @@ func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session
 	if p.Dock != nil && who.Role >= desk.RoleTrainee { // whom nothing rings for has nothing to set
 		page.Scripts = []string{"alertsettings.js"}
 	}
-	return p.Show(w, r, who, "devices", page, func(rd desk.Reader) error {
-		at, errProvider := p.IdentityAtProvider(rd, who.Account)
-		if at != nil {
+	return p.Show(w, r, who, "devices", page, func(rd desk.Reader) (err error) {
+		if at := p.IdentityAtProvider(rd, who.Account); at != nil {
 			data.Joined = cmp.Or(at.Login, who.Account)
 		}
-		listed, errListed := p.IdentityInDirectory(rd, who.Account)
-		data.Directory, data.Listed = p.Directory() != "", listed
+		data.Directory, data.Listed = p.Directory() != "", p.IdentityInDirectory(rd, who.Account)
 		data.programsData = p.readPrograms(rd, who)
 		lines := rd.FixedLines()
 		data.Lines = lines != nil && lines.On
-		devices, errDevices := rd.Devices(who.Account)
-		mail, errMail := readOwnMail(rd, who)
-		browsers, errBrowsers := p.browsers(rd, who)
-		data.Devices, data.Mail, data.Browsers = devices, mail, browsers
-		return errors.Join(errProvider, errListed, errDevices, errMail, errBrowsers)
+		data.Devices, data.Browsers = rd.Devices(who.Account), p.browsers(rd, who)
+		data.Mail, err = readOwnMail(rd, who)
+		return err
 	})
 }
 
 // browsers lists the browsers in which somebody is signed in, this one first.
-func (p *Pages) browsers(rd desk.Reader, who *session.Identity) (out []browserRow, err error) {
-	sessions, err := rd.WebSessions(who.Account)
-	if err != nil {
-		return nil, err
-	}
+func (p *Pages) browsers(rd desk.Reader, who *session.Identity) (out []browserRow) {
+	sessions := rd.WebSessions(who.Account)
 	slices.SortFunc(sessions, func(a, b *desk.WebSession) int { return cmp.Compare(b.Opened, a.Opened) })
 	for _, s := range sessions {
 		if s.Expires <= p.Now() {
 			continue
 		}
-		name, err := rd.Browser(s)
-		if err != nil {
-			return nil, err
-		}
-		row := browserRow{s, cmp.Or(name, "A browser"), s.Hash == who.Session}
+		row := browserRow{s, cmp.Or(rd.Browser(s), "A browser"), s.Hash == who.Session}
 		if row.Here {
 			out = slices.Insert(out, 0, row)
 		} else {
 			out = append(out, row)
 		}
 	}
-	return out, nil
+	return out
 }
 
 // AddDevice handles POST /devices. There is no redirect, since only this response contains the password.
@@ -176,7 +164,7 @@ func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *sess
 
 // revokeAll revokes all device passwords of the person who is signed in.
 func (p *Pages) revokeAll(r *http.Request, who *session.Identity) error {
-	devices, err := session.Read(p.Service, r, who, desk.Reader.Devices, who.Account)
+	devices, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []*desk.Device { return rd.Devices(who.Account) })
 	if err != nil {
 		return err
 	}
@@ -192,7 +180,7 @@ func (p *Pages) revokeAll(r *http.Request, who *session.Identity) error {
 // EndSessions handles POST /sessions/end: it signs the person out in one other browser, or, without an id, in all others.
 func (p *Pages) EndSessions(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PostFormValue("id")
-	sessions, err := session.Read(p.Service, r, who, desk.Reader.WebSessions, who.Account)
+	sessions, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []*desk.WebSession { return rd.WebSessions(who.Account) })
 	if err != nil {
 		return err
 	}
@@ -224,8 +212,7 @@ func readOwnMail(rd desk.Reader, who *session.Identity) (*ownMail, error) {
 	if err != nil {
 		return nil, err
 	}
-	on, err := rd.StaffMail(who.Account)
-	return &ownMail{On: on != nil, To: member.Email}, err
+	return &ownMail{On: rd.StaffMail(who.Account) != nil, To: member.Email}, nil
 }
 
 // SetOwnMail handles POST /devices/mail: whether the person gets their tickets by e-mail.

@@ -40,11 +40,9 @@ func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identi
 	}
 	if err == nil {
 		err = p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
-			factor, err := rd.SecondFactor(data.Account)
-			if data.SecondStep = factor != nil; err == nil {
-				data.Elsewhere, err = p.signsInElsewhere(rd, data.Account)
-			}
-			return err
+			data.SecondStep = rd.SecondFactor(data.Account) != nil
+			data.Elsewhere = p.signsInElsewhere(rd, data.Account)
+			return nil
 		})
 	}
 	if err != nil {

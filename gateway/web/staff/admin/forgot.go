@@ -115,12 +115,12 @@ func (p *Pages) linkDue(ctx context.Context, account string) (due desk.LinkKind,
 		if err != nil || member.Disabled || member.Email == "" {
 			return err
 		}
-		if elsewhere, err := p.signsInElsewhere(rd, account); err != nil || elsewhere {
-			return err
+		if p.signsInElsewhere(rd, account) {
+			return nil
 		}
-		links, err := rd.Links(account)
-		if err != nil || slices.ContainsFunc(links, func(l *desk.Link) bool { return l.Used == 0 && p.Now().Sub(l.Made) <= resetAgain }) {
-			return err
+		links := rd.Links(account)
+		if slices.ContainsFunc(links, func(l *desk.Link) bool { return l.Used == 0 && p.Now().Sub(l.Made) <= resetAgain }) {
+			return nil
 		}
 		due = desk.LinkReset
 		if _, err = rd.WebPassword(account); session.Refusal(err, desk.NotFound) != nil {
@@ -132,9 +132,9 @@ func (p *Pages) linkDue(ctx context.Context, account string) (due desk.LinkKind,
 }
 
 // signsInElsewhere reports whether an account signs in with a provider or a directory.
-func (p *Pages) signsInElsewhere(rd desk.Reader, account string) (bool, error) {
-	known, err := rd.IdentitiesOf(account)
-	return slices.ContainsFunc(known, func(i *desk.Identity) bool { return !i.Missing && slices.Contains(p.issuers(), i.Issuer) }), err
+func (p *Pages) signsInElsewhere(rd desk.Reader, account string) bool {
+	known := rd.IdentitiesOf(account)
+	return slices.ContainsFunc(known, func(i *desk.Identity) bool { return !i.Missing && slices.Contains(p.issuers(), i.Issuer) })
 }
 
 // issuers returns the provider and the directory with which people can sign in instead of with a password of the desk.

@@ -20,11 +20,8 @@ type joinedRow struct {
 }
 
 // readIdentities reads for somebody's page how the provider and the directory know them.
-func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personData) error {
-	known, err := rd.IdentitiesOf(member.Account)
-	if err != nil {
-		return err
-	}
+func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personData) {
+	known := rd.IdentitiesOf(member.Account)
 	data.Returns = member.Disabled && slices.ContainsFunc(known, func(i *desk.Identity) bool { return i.Missing })
 	for _, i := range known {
 		if provider := p.Provider(); provider != nil && i.Issuer == provider.Issuer() {
@@ -33,11 +30,10 @@ func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personD
 			data.Joined = append(data.Joined, joinedRow{i, session.DirectoryAccount, true})
 		}
 	}
-	data.Namesakes, err = p.namesakes(rd, member.Account)
+	data.Namesakes = p.namesakes(rd, member.Account)
 	if slices.ContainsFunc(data.Namesakes, func(n namesakeRow) bool { return n.Joined != 0 }) { // the page asks about that one
 		data.Joined = slices.DeleteFunc(data.Joined, func(j joinedRow) bool { return j.Directory })
 	}
-	return err
 }
 
 // SeparateIdentity handles POST /people/{account}/separate: an account at the provider, or with "directory" one in the directory, no longer
@@ -47,7 +43,7 @@ func (p *Pages) SeparateIdentity(w http.ResponseWriter, r *http.Request, who *se
 	if r.PostFormValue("directory") != "" {
 		find = p.IdentityInDirectory
 	}
-	at, err := session.Read(p.Service, r, who, find, member.Account)
+	at, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) *desk.Identity { return find(rd, member.Account) })
 	if err != nil {
 		return err
 	}
@@ -68,25 +64,24 @@ type namesakeRow struct {
 const maxNamesakes = 5
 
 // namesakes reads the namesakes of an account, or with "" those of all. Those who can sign in come first.
-func (p *Pages) namesakes(rd desk.Reader, account string) (rows []namesakeRow, err error) {
+func (p *Pages) namesakes(rd desk.Reader, account string) (rows []namesakeRow) {
 	if p.Directory() == "" {
-		return nil, nil
+		return nil
 	}
-	all, err := rd.Namesakes(account)
+	all := rd.Namesakes(account)
 	slices.SortStableFunc(all, func(a, b *desk.Namesake) int { return cmp.Compare(b.Joined, a.Joined) })
 	name := rd.StaffNames()
 	for _, n := range all {
 		rows = append(rows, namesakeRow{n, name(n.Account)})
 	}
-	return rows, err
+	return rows
 }
 
-func (p *Pages) readOpenNamesakes(rd desk.Reader, data *peopleData) error {
-	rows, err := p.namesakes(rd, "")
+func (p *Pages) readOpenNamesakes(rd desk.Reader, data *peopleData) {
+	rows := p.namesakes(rd, "")
 	rows = slices.DeleteFunc(rows, func(n namesakeRow) bool { return n.Separated })
 	shown := min(len(rows), maxNamesakes)
 	data.Namesakes, data.MoreNamesakes = rows[:shown], len(rows)-shown
-	return err
 }
 
 // DecideNamesake handles POST /people/{account}/namesake: with "same", that person of the directory is the account's owner.

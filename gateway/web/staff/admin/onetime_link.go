@@ -54,10 +54,8 @@ func (p *Pages) link(r *http.Request) (*linkData, error) {
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
 		var err error
 		if l, err = rd.Link(hash); err == nil {
+			devices = rd.DevicesEndedBy(l)
 			member, err = rd.StaffMember(l.Account)
-		}
-		if err == nil {
-			devices, err = rd.DevicesEndedBy(l)
 		}
 		return err
 	})

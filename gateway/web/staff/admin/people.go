@@ -3,7 +3,6 @@
 package admin
 
 import (
-	"errors"
 	"net/http"
 	"slices"
 
@@ -77,11 +76,9 @@ func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.
 		views := rd.DepartmentNames()
 		if provider := p.Provider(); provider != nil {
 			data.Provider = provider.Name()
-			data.Problem, err = provider.GroupsProblem(rd, p.Rules(), p.Now())
+			data.Problem = provider.GroupsProblem(rd, p.Rules(), p.Now())
 		}
-		if err := errors.Join(err, p.readOpenNamesakes(rd, &data)); err != nil {
-			return err
-		}
+		p.readOpenNamesakes(rd, &data)
 		if f.Departments == nil && formErr == nil {
 			f.Departments = []string{arrivalDepartment(views)}
 		}
@@ -99,9 +96,7 @@ func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.
 					row.Departments = append(row.Departments, v.Name)
 				}
 			}
-			if row.State, err = p.accountState(rd, member); err != nil {
-				return err
-			}
+			row.State = p.accountState(rd, member)
 			data.People = append(data.People, row)
 		}
 		return nil
@@ -109,20 +104,19 @@ func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.
 }
 
 // accountState says why somebody can't sign in: they are disabled, or haven't used their invitation. Normally it is "".
-func (p *Pages) accountState(rd desk.Reader, member *desk.Staff) (string, error) {
+func (p *Pages) accountState(rd desk.Reader, member *desk.Staff) string {
 	if member.Disabled {
-		return "disabled", nil
+		return "disabled"
 	}
-	links, err := rd.Links(member.Account)
-	for _, l := range links {
+	for _, l := range rd.Links(member.Account) {
 		if l.Kind == desk.LinkInvite && l.Used == 0 {
 			if p.Now() < l.Expires {
-				return "invited", err
+				return "invited"
 			}
-			return "invitation expired", err
+			return "invitation expired"
 		}
 	}
-	return "", err
+	return ""
 }
 
 // readPerson reads the form of a person.

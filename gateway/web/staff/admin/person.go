@@ -4,7 +4,6 @@ package admin
 
 import (
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -56,10 +55,9 @@ func (p *Pages) showPerson(w http.ResponseWriter, r *http.Request, who *session.
 	data.Roles, data.Seen = roles(data.Form.Role), stateOf(member)
 	return p.Show(w, r, who, "person", session.Page{Title: member.Name, Section: "/people", Data: &data, Err: formErr}, func(rd desk.Reader) error {
 		data.Library, data.Departments = p.libraryAccount(rd, account), choicesOf(rd.DepartmentNames(), data.Form.Departments...)
-		state, errState := p.accountState(rd, member)
-		factor, errFactor := rd.SecondFactor(account)
-		data.State, data.SecondStep = state, factor != nil
-		return errors.Join(errState, errFactor, p.readIdentities(rd, member, &data))
+		data.State, data.SecondStep = p.accountState(rd, member), rd.SecondFactor(account) != nil
+		p.readIdentities(rd, member, &data)
+		return nil
 	})
 }
 

@@ -35,11 +35,8 @@ func (p *Pages) SecondStepPage(w http.ResponseWriter, r *http.Request, who *sess
 
 func (p *Pages) showSecondStep(w http.ResponseWriter, r *http.Request, who *session.Identity, data secondStepData, formErr error) error {
 	page := session.Page{Title: "Second step", Section: "/devices", Confirm: "confirm", Data: &data, Err: formErr}
-	return p.Show(w, r, who, "second_step", page, func(rd desk.Reader) error {
-		f, err := rd.SecondFactor(who.Account)
-		if err != nil {
-			return err
-		}
+	return p.Show(w, r, who, "second_step", page, func(rd desk.Reader) (err error) {
+		f := rd.SecondFactor(who.Account)
 		data.On, data.Needed = f, rd.NeedsSecondFactor(who.Role)
 		if data.Form == "" && f != nil && !r.URL.Query().Has("anew") {
 			return nil

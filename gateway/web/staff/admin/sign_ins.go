@@ -43,17 +43,12 @@ type signInRow struct {
 // SignInsPage handles GET /sign-ins.
 func (p *Pages) SignInsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := signInsData{Elsewhere: len(p.issuers()) > 0, Rules: len(p.Rules().Roles) > 0}
-	return p.Show(w, r, who, "sign_ins", session.Page{Title: "Groups at sign-in", Section: "/people", Data: &data}, func(rd desk.Reader) (err error) {
+	return p.Show(w, r, who, "sign_ins", session.Page{Title: "Groups at sign-in", Section: "/people", Data: &data}, func(rd desk.Reader) error {
 		if provider := p.Provider(); provider != nil {
 			data.Provider, data.Claim, data.NoGroups = provider.Name(), provider.GroupsClaim(), !provider.SendsGroups()
-			if data.Problem, err = provider.GroupsProblem(rd, p.Rules(), p.Now()); err != nil {
-				return err
-			}
+			data.Problem = provider.GroupsProblem(rd, p.Rules(), p.Now())
 		}
-		reports, err := rd.SignInReports()
-		if err != nil {
-			return err
-		}
+		reports := rd.SignInReports()
 		data.Groups = p.groupRows(reports, rd.DepartmentNames())
 		for _, g := range slices.Backward(data.Groups) {
 			if data.Example == "" || g.Gives == "" {

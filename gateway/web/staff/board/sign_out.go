@@ -103,14 +103,14 @@ func (b *Board) staysConnected(ctx context.Context, who *session.Identity) (bool
 		return true, nil
 	}
 	return desk.Read(ctx, b.Store, b.Node(), func(r desk.Reader) (bool, error) {
-		browsers, err := r.WebSessions(who.Account)
+		browsers := r.WebSessions(who.Account)
 		signedIn := slices.ContainsFunc(browsers, func(w *desk.WebSession) bool { return w.Hash != who.Session && w.Expires > b.Now() })
 		return slices.ContainsFunc(r.Sessions(who.Account), func(o *desk.Session) bool {
 			if o.FrontEnd == desk.WebFrontEnd {
 				return signedIn && o.Live() && o.Node != b.Config.Node
 			}
 			return o.Live() && o.Show != desk.NoShow && o.Priority >= 0
-		}), err
+		}), nil
 	})
 }
 

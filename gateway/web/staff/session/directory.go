@@ -54,15 +54,15 @@ func (s *Service) JoinDirectory(w http.ResponseWriter, r *http.Request, who *Ide
 }
 
 // IdentityInDirectory returns the entry of the directory that opens an account, or nil.
-func (s *Service) IdentityInDirectory(rd desk.Reader, account string) (*desk.Identity, error) {
+func (s *Service) IdentityInDirectory(rd desk.Reader, account string) *desk.Identity {
 	return identityAt(rd, s.Directory(), account)
 }
 
 // identityAt returns the identity at an issuer that opens an account, or nil.
-func identityAt(rd desk.Reader, issuer, account string) (*desk.Identity, error) {
-	known, err := rd.IdentitiesOf(account)
+func identityAt(rd desk.Reader, issuer, account string) *desk.Identity {
+	known := rd.IdentitiesOf(account)
 	if i := slices.IndexFunc(known, func(i *desk.Identity) bool { return i.Issuer == issuer }); i >= 0 {
-		return known[i], err
+		return known[i]
 	}
-	return nil, err
+	return nil
 }

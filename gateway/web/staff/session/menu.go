@@ -83,15 +83,13 @@ func (s *Service) nav(ctx context.Context, who *Identity, current string) []navG
 const maxCounted = 100
 
 // unreadTickets counts the tickets with something unread for a person.
-func unreadTickets(rd desk.Reader) (int, error) {
-	return len(rd.UnreadTickets(maxCounted)), nil
-}
+func unreadTickets(rd desk.Reader) int { return len(rd.UnreadTickets(maxCounted)) }
 
-func missedChats(rd desk.Reader) (int, error) { return rd.CountMissed(maxCounted) }
+func missedChats(rd desk.Reader) int { return rd.CountMissed(maxCounted) }
 
 // count counts something for the navigation. If that fails the page is shown all the same.
-func (s *Service) count(ctx context.Context, who *Identity, count func(desk.Reader) (int, error)) int {
-	n, err := desk.Read(ctx, s, who.Actor, count)
+func (s *Service) count(ctx context.Context, who *Identity, count func(desk.Reader) int) int {
+	n, err := desk.Get(ctx, s, who.Actor, count)
 	if err != nil {
 		s.Log.DebugContext(ctx, "not counted for the navigation", "err", err)
 	}

@@ -45,16 +45,14 @@ func (s *Service) ProofForm(r *http.Request, who *Identity, c account.Change, fi
 	f.Proof, f.Two = account.ProofFor(c, shown, factor != nil), wanted == desk.TwoCodes
 	f.Link = ProofPath + "?next=" + url.QueryEscape(pageOf(r))
 	err = s.View(r.Context(), s.Node(), func(rd desk.Reader) error {
-		password, errPassword := Optional(rd.WebPassword(who.Account))
-		listed, errDirectory := s.IdentityInDirectory(rd, who.Account)
-		at, errProvider := s.IdentityAtProvider(rd, who.Account)
-		if f.Own = password != nil; f.Own || listed != nil {
+		password, err := Optional(rd.WebPassword(who.Account))
+		if f.Own = password != nil; f.Own || s.IdentityInDirectory(rd, who.Account) != nil {
 			f.Field = field
 		}
-		if at != nil {
+		if s.IdentityAtProvider(rd, who.Account) != nil {
 			f.Provider = s.Provider().Name()
 		}
-		return errors.Join(errPassword, errDirectory, errProvider)
+		return err
 	})
 	return f, err
 }
@@ -192,7 +190,7 @@ func (s *Service) finishProof(w http.ResponseWriter, r *http.Request, who *Ident
 	if who == nil {
 		return s.notSignedIn(w, r, providerSignIn{Next: a.Next}, "You were signed out of this desk in the meantime. Please sign in again.")
 	}
-	at, err := Read(s, r, who, s.IdentityAtProvider, who.Account)
+	at, err := desk.Get(r.Context(), s, who.Actor, func(rd desk.Reader) *desk.Identity { return s.IdentityAtProvider(rd, who.Account) })
 	switch name := s.Provider().Name(); {
 	case err != nil:
 		return err
@@ -209,10 +207,10 @@ func (s *Service) finishProof(w http.ResponseWriter, r *http.Request, who *Ident
 }
 
 // IdentityAtProvider returns the identity at the provider that opens an account, or nil.
-func (s *Service) IdentityAtProvider(rd desk.Reader, account string) (*desk.Identity, error) {
+func (s *Service) IdentityAtProvider(rd desk.Reader, account string) *desk.Identity {
 	provider := s.Provider()
 	if provider == nil {
-		return nil, nil
+		return nil
 	}
 	return identityAt(rd, provider.Issuer(), account)
 }

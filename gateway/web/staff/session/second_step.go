@@ -79,11 +79,11 @@ type secondFactors struct{ s *Service }
 
 // SecondFactor implements account.SecondFactors.
 func (x secondFactors) SecondFactor(ctx context.Context, name string, known bool) (f *desk.SecondFactor, wanted desk.RequiredCodes, err error) {
-	err = x.s.View(ctx, x.s.Node(), func(rd desk.Reader) (err error) {
-		if f, err = rd.SecondFactor(name); f != nil && err == nil {
+	err = x.s.View(ctx, x.s.Node(), func(rd desk.Reader) error {
+		if f = rd.SecondFactor(name); f != nil {
 			wanted = rd.RequiredCodes(f, known, x.s.Now())
 		}
-		return err
+		return nil
 	})
 	return f, wanted, err
 }
@@ -95,15 +95,14 @@ func (x secondFactors) Use(ctx context.Context, c *desk.UseSecondFactor) (desk.R
 
 // mustEnrol reports whether somebody has to set up the second step before anything else. A sign-in at the provider doesn't need it, since
 // the provider asks for more if it wants to, unless a password of the desk opens the account as well.
-func (s *Service) mustEnrol(rd desk.Reader, session *desk.WebSession, p *desk.Staff) (bool, error) {
+func (s *Service) mustEnrol(rd desk.Reader, session *desk.WebSession, p *desk.Staff) bool {
 	if !rd.NeedsSecondFactor(p.Role) {
-		return false, nil
+		return false
 	}
 	if _, err := rd.WebPassword(p.Account); Refusal(err, desk.NotFound) != nil {
-		if listed, err := s.IdentityInDirectory(rd, p.Account); err != nil || session.Provider || listed == nil {
-			return false, err
+		if listed := s.IdentityInDirectory(rd, p.Account); session.Provider || listed == nil {
+			return false
 		}
 	}
-	f, err := rd.SecondFactor(p.Account)
-	return f == nil, err
+	return rd.SecondFactor(p.Account) == nil
 }

@@ -131,7 +131,7 @@ func (s *Service) signedIn(r *http.Request) (*Identity, error) {
 			person, err = rd.StaffMember(session.Account)
 		}
 		if err == nil {
-			enrol, err = s.mustEnrol(rd, session, person)
+			enrol = s.mustEnrol(rd, session, person)
 		}
 		return err
 	})

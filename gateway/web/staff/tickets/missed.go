@@ -39,10 +39,7 @@ func (p *Pages) MissedPage(w http.ResponseWriter, r *http.Request, who *session.
 	}{Department: department, Directory: p.Console.CanLookUp(r.Context(), who.Actor)}
 	return p.Show(w, r, who, "missed", session.Page{Title: "Missed chats", Section: "/missed", Data: &data}, func(rd desk.Reader) error {
 		data.Departments = rd.DepartmentNames()
-		found, err := rd.MissedPage(department, session.PartOf(r))
-		if err != nil {
-			return err
-		}
+		found := rd.MissedPage(department, session.PartOf(r))
 		data.Paging = session.NewPaging(r, "/missed", found, "Earlier", "Later")
 		names := session.DepartmentNames(data.Departments)
 		for _, m := range found.Rows {
