@@ -116,7 +116,7 @@ func readRecords(r desk.Reader, a *desk.MailAccount) (accountRecords, error) {
 	if err == nil {
 		x.changed = v.At
 	}
-	return x, ignoreMissing(err)
+	return x, desk.IgnoreNotFound(err)
 }
 
 // account returns the account that is known if nothing of it has changed. The caller must hold mu.

@@ -230,10 +230,3 @@ func (b *Bridge) readBlob(ctx context.Context, hash string, most int64) ([]byte,
 	defer func() { _ = r.Close() }()
 	return io.ReadAll(io.LimitReader(r, most))
 }
-
-func ignoreMissing(err error) error {
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-		return nil
-	}
-	return err
-}

@@ -54,7 +54,7 @@ func (b *Bridge) queued(ctx context.Context, messageID string, key desk.Key) (kn
 		err := b.view(ctx, func(r desk.Reader) error {
 			_, err := r.Notice(messageID)
 			at, here, known = r.Cursor(), key == desk.Key{} || r.Applied(key), err == nil
-			return ignoreMissing(err)
+			return desk.IgnoreNotFound(err)
 		})
 		if err != nil || here {
 			return known, err

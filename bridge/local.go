@@ -71,7 +71,7 @@ func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (now 
 		return last, nil
 	}
 	is, err := read(ctx, b, func(r desk.Reader) (*desk.MailAccount, error) { return r.MailAccount(desk.ConfiguredMail) })
-	if err = ignoreMissing(err); err != nil {
+	if err = desk.IgnoreNotFound(err); err != nil {
 		return last, err
 	}
 	switch {

@@ -113,7 +113,7 @@ func (b *Bridge) tellOfTicket(r desk.Reader, m *webhook.Message, hook *desk.Webh
 	var chat *desk.Chat
 	if t.Chat != 0 {
 		if chat, err = r.Chat(t.Chat); err != nil {
-			return true, ignoreMissing(err)
+			return true, desk.IgnoreNotFound(err)
 		}
 	}
 	quote, err := mayQuote(r, hook, chat)
@@ -128,7 +128,7 @@ func (b *Bridge) tellOfTicket(r desk.Reader, m *webhook.Message, hook *desk.Webh
 	if err == nil {
 		m.Data.Text = excerpt(entry.Text)
 	}
-	return true, ignoreMissing(err)
+	return true, desk.IgnoreNotFound(err)
 }
 
 // mayQuote reports whether a webhook may get what was written: an admin has chosen it, the patron wants it kept, and nobody may be in danger.
@@ -140,7 +140,7 @@ func mayQuote(r desk.Reader, hook *desk.Webhook, chat *desk.Chat) (bool, error) 
 		return false, nil
 	}
 	_, err := r.Urgent(chat.Number)
-	return err != nil, ignoreMissing(err)
+	return err != nil, desk.IgnoreNotFound(err)
 }
 
 // excerpt returns the beginning of a text.

@@ -95,7 +95,7 @@ func fitting(r desk.Reader, actor desk.Actor, number uint64) ([]string, error) {
 	if l != nil {
 		depts = slices.DeleteFunc(l.Departments, func(id string) bool { return depts != nil && !slices.Contains(depts, id) })
 	}
-	return depts, ignoreMissing(err)
+	return depts, desk.IgnoreHidden(err)
 }
 
 // propose lists the FAQs that fit a question: the shared ones, and those of some libraries.
@@ -166,7 +166,7 @@ type party struct {
 func readTalk(r desk.Reader, number uint64) (out []said, who party, err error) {
 	chat, err := r.Chat(number)
 	if err != nil {
-		if ignoreMissing(err) == nil {
+		if desk.IgnoreHidden(err) == nil {
 			return readLetters(r, number, err)
 		}
 		return nil, who, err
@@ -185,7 +185,7 @@ func readTalk(r desk.Reader, number uint64) (out []said, who party, err error) {
 func readLetters(r desk.Reader, number uint64, missing error) (out []said, who party, err error) {
 	t, err := r.Ticket(number)
 	if err != nil {
-		if ignoreMissing(err) == nil {
+		if desk.IgnoreHidden(err) == nil {
 			err = missing
 		}
 		return nil, who, err

@@ -34,8 +34,8 @@ var replySeed = maphash.MakeSeed()
 // propose lists the canned replies that an account has for a chat or ticket, and that fit a question.
 func (p *replies) propose(r desk.Reader, account string, number uint64, faqs *FAQs, question string) (out []desk.Proposal, err error) {
 	all, err := r.CannedFor(number)
-	if ignoreMissing(err) != nil || len(all) == 0 {
-		return nil, ignoreMissing(err)
+	if desk.IgnoreHidden(err) != nil || len(all) == 0 {
+		return nil, desk.IgnoreHidden(err)
 	}
 	for _, m := range faqs.search(p.index(account, all, faqs), question, faq.Options{}).Matches {
 		if m.Confidence < minFit(faq.Possible, len(out)) {

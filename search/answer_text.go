@@ -33,7 +33,7 @@ func (w *writer) answers(questions []alike, except uint64, have []desk.Proposal)
 			continue
 		}
 		p, err := w.answer(q)
-		if ignoreMissing(err) != nil {
+		if desk.IgnoreHidden(err) != nil {
 			return nil, err
 		}
 		words := tellingWords(w.langs, p.Text)

@@ -82,7 +82,7 @@ func (f *Follower) readFilesOf(ctx context.Context, u unread) error {
 	}
 	of[u.number] = true
 	files, err := desk.Read(ctx, f.store, f.node, func(r desk.Reader) ([]file, error) { return list(r, u) })
-	if ignoreMissing(err) != nil {
+	if desk.IgnoreHidden(err) != nil {
 		return err
 	}
 	var text strings.Builder
@@ -199,7 +199,7 @@ func (b *batch) addLineFile(r desk.Reader, l *desk.Line, d *Doc) (string, error)
 	}
 	file, err := r.LineFile(l.Chat, l.Line)
 	if err != nil || file.Gone() {
-		return "", ignoreMissing(err)
+		return "", desk.IgnoreHidden(err)
 	}
 	return b.addFiles(d)
 }

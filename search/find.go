@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
 	"refdesk/search/query"
 )
 
@@ -81,7 +82,7 @@ func (f *Finder) Find(ctx context.Context, actor desk.Actor, text string, opts O
 	err = f.store.View(ctx, actor, func(r desk.Reader) error {
 		for _, h := range res.Hits {
 			found, err := look(r, h)
-			if ignoreMissing(err) != nil {
+			if desk.IgnoreHidden(err) != nil {
 				return err
 			}
 			if err == nil {
@@ -157,13 +158,7 @@ func zoneOf(r desk.Reader, depts []string) (*time.Location, error) {
 		return time.UTC, nil
 	}
 	d, err := r.Department(all[max(0, slices.IndexFunc(all, func(d desk.DepartmentView) bool { return d.Default }))].ID)
-	if err != nil {
-		return nil, err
-	}
-	if zone, unknown := time.LoadLocation(d.TimeZone); unknown == nil {
-		return zone, nil
-	}
-	return time.UTC, nil
+	return rota.Zone(d), err
 }
 
 // searchable returns the departments whose chats the actor may search; nil means all, an empty list none. Trainees don't search. partner reports
@@ -175,7 +170,7 @@ func searchable(r desk.Reader, actor desk.Actor) (out []string, partner bool, er
 	out = []string{}
 	p, err := r.StaffMember(actor.ID)
 	if err != nil || p.Disabled || p.Role < desk.RoleOperator {
-		return out, false, ignoreMissing(err)
+		return out, false, desk.IgnoreHidden(err)
 	}
 	if p.Role == desk.RoleAdmin {
 		return nil, false, nil

@@ -328,7 +328,7 @@ func (f *Follower) change(ctx context.Context, b *batch, seq uint64) error {
 // read finds the documents of the batch, and those that are gone. Records that can't be found any more are passed over.
 func (b *batch) read(r desk.Reader) error {
 	for number := range b.chats {
-		if err := b.chat(r, number); ignoreMissing(err) != nil {
+		if err := b.chat(r, number); desk.IgnoreHidden(err) != nil {
 			return err
 		}
 	}
@@ -336,7 +336,7 @@ func (b *batch) read(r desk.Reader) error {
 		if b.chats[at[0]] {
 			continue
 		}
-		if err := b.line(r, at[0], at[1]); ignoreMissing(err) != nil {
+		if err := b.line(r, at[0], at[1]); desk.IgnoreHidden(err) != nil {
 			return err
 		}
 	}
@@ -345,24 +345,16 @@ func (b *batch) read(r desk.Reader) error {
 		if err == nil {
 			b.tickets[t.Number] = true
 		}
-		if ignoreMissing(err) != nil {
+		if desk.IgnoreHidden(err) != nil {
 			return err
 		}
 	}
 	for number := range b.tickets {
-		if err := b.ticket(r, number); ignoreMissing(err) != nil {
+		if err := b.ticket(r, number); desk.IgnoreHidden(err) != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// ignoreMissing drops errors that mean that something doesn't exist for the actor.
-func ignoreMissing(err error) error {
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) || errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
-		return nil
-	}
-	return err
 }
 
 // chat adds the documents of a chat and all its lines.
@@ -410,7 +402,7 @@ func isUrgent(r desk.Reader, chat uint64) (bool, error) {
 		return false, nil
 	}
 	_, err := r.Urgent(chat)
-	return err == nil, ignoreMissing(err)
+	return err == nil, desk.IgnoreHidden(err)
 }
 
 // anyRedacted reports whether a word was redacted in a chat. Its files may have that word, too, and nobody knows any more which it was:

@@ -93,7 +93,7 @@ func (l *Learner) take(ctx context.Context, events []desk.Event) error {
 				look = l.inChat
 			}
 			x, err := look(r, e)
-			if ignoreMissing(err) != nil {
+			if desk.IgnoreHidden(err) != nil {
 				return err
 			}
 			if x != nil && x.Entry != 0 {

@@ -55,7 +55,7 @@ func (f *Follower) fill(ctx context.Context, put func([]Doc) error, list func(de
 		b := &batch{}
 		err := f.store.View(ctx, f.node, func(r desk.Reader) error {
 			for _, number := range some {
-				if err := add(b, r, number); ignoreMissing(err) != nil {
+				if err := add(b, r, number); desk.IgnoreHidden(err) != nil {
 					return err
 				}
 			}

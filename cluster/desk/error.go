@@ -56,5 +56,21 @@ func Undecided(err error) bool {
 	return err != nil && (!errors.As(err, &refused) || refused.Code == NoQuorum || refused.Code == Stopping)
 }
 
+// IgnoreNotFound returns nil for an error that only says that there is no such record.
+func IgnoreNotFound(err error) error {
+	if errors.Is(err, &Error{Code: NotFound}) {
+		return nil
+	}
+	return err
+}
+
+// IgnoreHidden is IgnoreNotFound, and returns nil as well if the record isn't for this actor.
+func IgnoreHidden(err error) error {
+	if errors.Is(err, &Error{Code: NotAllowed}) {
+		return nil
+	}
+	return IgnoreNotFound(err)
+}
+
 func refuse(code Code) *Error                 { return &Error{Code: code} }
 func refuseField(c Code, field string) *Error { return &Error{Code: c, Field: field} }

@@ -217,7 +217,7 @@ func (cc *commandContext) sending(chat uint64, held *desk.HeldText) (x desk.Comm
 		for _, l := range lines {
 			sent = sent || l.Kind == desk.FileLine && l.By == cc.me() && l.ID == held.ID && l.Text == a.name && l.At >= held.At
 		}
-		return missing(err)
+		return desk.IgnoreHidden(err)
 	})
 	return x, sent
 }

@@ -83,7 +83,7 @@ func get[T any](cc *commandContext, f func(desk.Reader) T) T {
 func find[T any](cc *commandContext, get func(desk.Reader) (T, error)) T {
 	return read(cc, func(r desk.Reader) (T, error) {
 		v, err := get(r)
-		return v, missing(err)
+		return v, desk.IgnoreHidden(err)
 	})
 }
 
@@ -213,14 +213,6 @@ func (cc *commandContext) unreadable(inv invocation) Answer {
 	return cc.refused(&desk.Error{Code: desk.NotFound, Field: field}, inv.attempt(""))
 }
 
-// missing drops the error that says that nothing readable was found.
-func missing(err error) error {
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) || errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
-		return nil
-	}
-	return err
-}
-
 // sender reads who has sent the input; nil if that fails.
 func (cc *commandContext) sender() *desk.Staff {
 	return read(cc, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(cc.me()) })
@@ -235,7 +227,7 @@ func (cc *commandContext) chat(number uint64) (chat *desk.Chat, d *desk.Departme
 		if chat, err = r.Chat(number); err == nil {
 			d, err = r.Department(chat.Department)
 		}
-		return missing(err)
+		return desk.IgnoreHidden(err)
 	})
 	return chat, d
 }
@@ -259,7 +251,7 @@ func (cc *commandContext) ticket(number uint64) (ticket *desk.Ticket, d *desk.De
 		if ticket, err = r.Ticket(number); err == nil {
 			d, err = r.Department(ticket.Department)
 		}
-		return missing(err)
+		return desk.IgnoreHidden(err)
 	})
 	return ticket, d
 }

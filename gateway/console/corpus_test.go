@@ -64,7 +64,7 @@ func (s *deskStore) held(account string, chat uint64) (h *desk.HeldText) {
 	s.t.Helper()
 	s.read(staff(account), func(r desk.Reader) (err error) {
 		h, err = r.HeldText(chat)
-		return missing(err)
+		return desk.IgnoreHidden(err)
 	})
 	return h
 }

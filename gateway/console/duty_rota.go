@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/wording"
 )
 
@@ -178,16 +179,8 @@ func OwnShifts(r desk.Reader, me string, now desk.Time, most int) string {
 	return "Your shifts: " + strings.Join(out, ", ") + "."
 }
 
-// local converts a time to a department's time zone. The program contains all time zones; for an unknown name it uses UTC.
-func local(d *desk.Department, at desk.Time) time.Time {
-	zone := time.UTC
-	if d != nil {
-		if z, err := time.LoadLocation(d.TimeZone); err == nil {
-			zone = z
-		}
-	}
-	return at.Std().In(zone)
-}
+// local converts a time to a department's time zone.
+func local(d *desk.Department, at desk.Time) time.Time { return at.Std().In(rota.Zone(d)) }
 
 // endAt is clockAt for the end of something: midnight belongs to the day before.
 func endAt(d *desk.Department, at, now desk.Time) string {

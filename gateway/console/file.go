@@ -64,7 +64,7 @@ func (cc *commandContext) chatFiles(chat *desk.Chat) (out []string) {
 			}
 			out = append(out, line)
 		}
-		return missing(err)
+		return desk.IgnoreHidden(err)
 	})
 	return out
 }

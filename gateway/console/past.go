@@ -41,8 +41,8 @@ const maxPast = 5
 // ReadPast reads what the patron of a chat has asked before, as far as the reader may read it.
 func ReadPast(r desk.Reader, chat *desk.Chat) (p Past, err error) {
 	own, err := r.TicketOf(chat.Number)
-	if missing(err) != nil || chat.Email == "" {
-		return p, missing(err)
+	if desk.IgnoreHidden(err) != nil || chat.Email == "" {
+		return p, desk.IgnoreHidden(err)
 	}
 	p.Verified = chat.Verified || own != nil && own.Verified && desk.SameAddress(own.Email, chat.Email)
 	// One more than is shown is enough to know that there is something: the chat itself is among them.

@@ -110,7 +110,7 @@ func (s *snapshot) readPlace(r desk.Reader) error {
 			s.held = held
 		}
 	}
-	return missing(err)
+	return desk.IgnoreHidden(err)
 }
 
 func (s *snapshot) readPeople(r desk.Reader) (err error) {

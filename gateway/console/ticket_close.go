@@ -40,7 +40,7 @@ func (cc *commandContext) unreadQuestions(number uint64) (texts []string, seen d
 	cc.view(func(r desk.Reader) error {
 		ticket, err := r.Ticket(number)
 		if err != nil {
-			return missing(err)
+			return desk.IgnoreHidden(err)
 		}
 		seen = r.Cursor()
 		waits := r.Waits(ticket)
@@ -50,7 +50,7 @@ func (cc *commandContext) unreadQuestions(number uint64) (texts []string, seen d
 		first := slices.MinFunc(waits, func(a, b desk.Wait) int { return cmp.Compare(a.Since, b.Since) })
 		e, err := r.Entry(first.Ticket, first.Entry)
 		if err != nil {
-			return missing(err)
+			return desk.IgnoreHidden(err)
 		}
 		for _, e := range r.News(ticket, e.Seq-1) {
 			if e.From == desk.FromPatron {

@@ -124,7 +124,7 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 		ticket, errTicket := r.Ticket(inv.ticket)
 		d, errDraft := r.Draft(inv.ticket)
 		if err := errors.Join(errTicket, errDraft); err != nil {
-			return missing(err)
+			return desk.IgnoreHidden(err)
 		}
 		for _, e := range r.News(ticket, d.Seen) {
 			newer = append(newer, cmp.Or(EntryText(r, cc.me(), e), "An e-mail to the patron did not arrive."))

@@ -48,7 +48,7 @@ func (v *vocabulary) read(r desk.Reader, me string, now desk.Time) error {
 		v.people = append(v.people, d.ID, foldName(d.Name))
 	}
 	replies, err := r.Canned(me)
-	if missing(err) != nil {
+	if desk.IgnoreHidden(err) != nil {
 		return err
 	}
 	for _, canned := range replies {

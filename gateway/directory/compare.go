@@ -4,7 +4,6 @@ package directory
 
 import (
 	"context"
-	"errors"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -13,11 +12,8 @@ import (
 // File returns the whole directory that Replace would replace, as Encode made it; "" if there is none.
 func (d *Directory) File(ctx context.Context, actor desk.Actor, library string) (string, error) {
 	list, err := desk.Read(ctx, d.store, actor, func(r desk.Reader) (*desk.PatronList, error) { return r.PatronList(library) })
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-		return "", nil
-	}
 	if err != nil {
-		return "", err
+		return "", desk.IgnoreNotFound(err)
 	}
 	return d.read(ctx, list.Hash)
 }

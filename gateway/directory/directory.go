@@ -71,7 +71,7 @@ func (d *Directory) reload(ctx context.Context) {
 // dropStale drops the indexes that aren't of the desk's files, and returns the directories that have had look-ups.
 func (d *Directory) dropStale(ctx context.Context) []*desk.PatronList {
 	lists, err := d.Lists(ctx, d.node)
-	if err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if desk.IgnoreNotFound(err) != nil {
 		return nil // the store is closing
 	}
 	d.load.Lock()

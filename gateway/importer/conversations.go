@@ -201,11 +201,9 @@ func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reade
 		}
 		d, err := r.Department(o.Departments[""])
 		if err == nil { // its earlier system will have written its times in the same zone
-			if zone, unknown := time.LoadLocation(d.TimeZone); unknown == nil {
-				o.Zone = zone
-			}
+			o.Zone = rota.Zone(d)
 		}
-		return ignoreMissing(err)
+		return desk.IgnoreNotFound(err)
 	})
 	if err != nil {
 		return nil, err
@@ -215,12 +213,4 @@ func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reade
 		err = &FileError{err}
 	}
 	return f, err
-}
-
-// ignoreMissing returns nil for NotFound, and any other error as it is.
-func ignoreMissing(err error) error {
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-		return nil
-	}
-	return err
 }

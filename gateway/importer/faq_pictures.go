@@ -69,7 +69,7 @@ func takePictures(answer string) (string, []picture) {
 func (d *Desk) keepPictures(ctx context.Context, all []picture) error {
 	for _, p := range all {
 		f, err := desk.Read(ctx, d.Store, d.Actor, func(r desk.Reader) (*desk.File, error) { return r.File(p.id) })
-		if ignoreMissing(err) != nil {
+		if desk.IgnoreNotFound(err) != nil {
 			return err
 		}
 		if err == nil && !f.Gone() {

@@ -55,7 +55,7 @@ func (d *Desk) Undo(ctx context.Context, kind desk.ImportKind, x Done) (said str
 			p, err := r.StaffMember(account)
 			if err == nil {
 				stay = append(stay, p.Name)
-			} else if ignoreMissing(err) != nil {
+			} else if desk.IgnoreNotFound(err) != nil {
 				return err
 			}
 		}

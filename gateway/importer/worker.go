@@ -185,5 +185,5 @@ func (w *Worker) countLines(ctx context.Context, i *desk.Import, n int) (have in
 		}
 		return err
 	})
-	return have, ignoreMissing(err)
+	return have, desk.IgnoreNotFound(err)
 }

@@ -137,7 +137,7 @@ func (s *Sync) disableMissing(ctx context.Context, known map[string]*desk.Identi
 		err = s.do(ctx, &desk.DisableIdentity{Issuer: i.Issuer, Subject: i.Subject})
 		if errors.Is(err, &desk.Error{Code: desk.Conflict}) {
 			s.Log.Warn("somebody who is not in the directory keeps the account: there is no other admin", "staff", i.Account)
-		} else if err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) { // an admin has just separated them
+		} else if desk.IgnoreNotFound(err) != nil { // an admin has just separated them
 			return fmt.Errorf("disable %s: %w", i.Account, err)
 		}
 	}

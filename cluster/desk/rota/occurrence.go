@@ -57,13 +57,18 @@ func zoneOf(d desk.Department) (*time.Location, error) {
 	return zone, nil
 }
 
-// Today is the date in a department at a moment; in UTC if its time zone is unknown.
-func Today(d desk.Department, now time.Time) desk.Day {
-	if zone, err := zoneOf(d); err == nil {
-		now = now.In(zone)
+// Zone returns a department's time zone. The program contains all zones; without a department, or for an unknown name, it is UTC.
+func Zone(d *desk.Department) *time.Location {
+	if d != nil {
+		if zone, err := zoneOf(*d); err == nil {
+			return zone
+		}
 	}
-	return desk.DayOf(now)
+	return time.UTC
 }
+
+// Today is the date in a department at a moment.
+func Today(d desk.Department, now time.Time) desk.Day { return desk.DayOf(now.In(Zone(&d))) }
 
 // DateOf is a day as a time: its midnight in UTC.
 func DateOf(d desk.Day) time.Time { return time.Unix(int64(d)*86400, 0).UTC() }

@@ -4,7 +4,6 @@ package node
 
 import (
 	"context"
-	"errors"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/peer"
@@ -48,15 +47,10 @@ type devices struct{ n *Node }
 func (d devices) Devices(ctx context.Context, name string) (out []*desk.Device, ok bool, err error) {
 	err = d.n.store.View(ctx, d.n.actor(), func(r desk.Reader) error {
 		p, err := r.StaffMember(name)
-		if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-			return nil
+		if err == nil {
+			out, ok = r.Devices(name), !p.Disabled
 		}
-		if err != nil {
-			return err
-		}
-		ok = !p.Disabled
-		out = r.Devices(name)
-		return nil
+		return desk.IgnoreNotFound(err)
 	})
 	return out, ok, err
 }

@@ -4,7 +4,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -100,7 +99,7 @@ func (n *Node) startErasure(ctx context.Context, a EraseArgs) (JobState, error) 
 	return n.jobs.start(func(ctx context.Context, report progress) (any, func(), error) {
 		for {
 			r, err := n.erasure(ctx, id)
-			if err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) { // a follower reads it a moment later
+			if desk.IgnoreNotFound(err) != nil { // a follower reads it a moment later
 				return nil, nil, err
 			}
 			up, away := r.Waiting()

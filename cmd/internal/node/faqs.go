@@ -4,7 +4,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -74,11 +73,8 @@ type FAQPictureResult struct {
 // faqPicture returns a part of a picture that an answer shows, nothing if it is gone.
 func (n *Node) faqPicture(ctx context.Context, a FAQPictureArgs) (out FAQPictureResult, err error) {
 	f, err := desk.Read(ctx, n.store, adminActor(), func(r desk.Reader) (*desk.File, error) { return r.File(a.ID) })
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) || err == nil && f.Gone() {
-		return out, nil
-	}
-	if err != nil {
-		return out, err
+	if err != nil || f.Gone() {
+		return out, desk.IgnoreNotFound(err)
 	}
 	body, size, err := n.store.Files.Open(ctx, f.Hash)
 	if err != nil {

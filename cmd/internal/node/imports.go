@@ -153,9 +153,8 @@ func (n *Node) undoImport(ctx context.Context, a UndoArgs, report progress) (str
 	}
 	said, err := n.importDesk().Undo(ctx, a.Kind, all[0])
 	if err == nil && a.Kind == desk.ImportedChats {
-		if _, err = n.awaitImport(ctx, all[0].ID, report); errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-			err = nil
-		}
+		_, err = n.awaitImport(ctx, all[0].ID, report)
+		err = desk.IgnoreNotFound(err)
 	}
 	return said, err
 }

@@ -132,10 +132,7 @@ func (n *Node) keyChange(ctx context.Context) (c *desk.KeyChange, authority []by
 	err = n.store.View(ctx, n.actor(), func(r desk.Reader) (err error) {
 		c = r.KeyChange()
 		authority, _, err = r.Authority()
-		if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-			err = nil
-		}
-		return err
+		return desk.IgnoreNotFound(err)
 	})
 	return c, authority, err
 }

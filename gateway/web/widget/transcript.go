@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/wording"
 )
 
@@ -42,10 +42,7 @@ func (s *Service) transcriptText(rd desk.Reader, number uint64) (string, error) 
 	if err != nil {
 		return "", err
 	}
-	zone, err := time.LoadLocation(department.TimeZone)
-	if err != nil {
-		zone = time.UTC
-	}
+	zone := rota.Zone(department)
 	tag := s.server.Pages().Locale(chat.Locale)
 	language := s.server.Pages().Language(tag)
 	say := language.Pages

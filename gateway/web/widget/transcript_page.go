@@ -4,7 +4,6 @@ package widget
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"strconv"
 
@@ -63,11 +62,8 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 // readableTranscript returns the transcript that the chat's patron may read, and the chat's department; "" if the chat is no longer kept.
 func (s *Service) readableTranscript(ctx context.Context, number uint64, tag string) (text, department string, err error) {
 	chat, err := s.readChat(ctx, desk.NodeActor(s.cfg.Node), number)
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) || err == nil && (chat.Masked || chatTag(chat) != tag) {
-		return "", "", nil
-	}
-	if err != nil {
-		return "", "", err
+	if err != nil || chat.Masked || chatTag(chat) != tag {
+		return "", "", desk.IgnoreNotFound(err)
 	}
 	text, err = desk.Read(ctx, s.store, desk.PatronActor(chat.Token), func(rd desk.Reader) (string, error) { return s.transcriptText(rd, number) })
 	return text, chat.Department, err

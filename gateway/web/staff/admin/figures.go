@@ -64,7 +64,7 @@ func (p *Pages) showFigures(w http.ResponseWriter, r *http.Request, who *session
 func (p *Pages) readDepartments(rd desk.Reader, data *figuresData) error {
 	for _, v := range rd.Departments(p.Now()) {
 		available, _, err := rd.AvailableStaff(v.ID, p.Now())
-		if session.IgnoreMissing(err) != nil {
+		if desk.IgnoreHidden(err) != nil {
 			return err
 		}
 		data.Now = append(data.Now, figuresRow{v, len(available), rd.WaitMinutes(v.ID, p.Now())})

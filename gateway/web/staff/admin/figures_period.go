@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -144,9 +145,7 @@ func (p *Pages) figuresZone(rd desk.Reader, department string) *time.Location {
 		department = arrivalDepartment(rd.DepartmentNames())
 	}
 	if d, err := rd.Department(department); err == nil && d.TimeZone != "" {
-		if zone, err := time.LoadLocation(d.TimeZone); err == nil {
-			return zone
-		}
+		return rota.Zone(d)
 	}
 	return p.Config.Zone
 }

@@ -83,7 +83,7 @@ func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Id
 func (p *Pages) MailLinks(ctx context.Context) {
 	for range len(p.asked) {
 		x := <-p.asked
-		if err := session.IgnoreMissing(p.mailLink(ctx, x)); err != nil && ctx.Err() == nil {
+		if err := desk.IgnoreHidden(p.mailLink(ctx, x)); err != nil && ctx.Err() == nil {
 			p.Log.ErrorContext(ctx, "link not mailed", "err", err) // the name may be a password in the wrong field
 		}
 	}

@@ -261,7 +261,7 @@ func (p *Pages) applyImport(w http.ResponseWriter, r *http.Request, who *session
 		return session.OrNoQuorum(err)
 	}
 	if f.File != "" {
-		if _, err := d.Do(r.Context(), &desk.UndoImport{ID: f.ID}); session.IgnoreMissing(err) != nil { // its file isn't needed any more
+		if _, err := d.Do(r.Context(), &desk.UndoImport{ID: f.ID}); desk.IgnoreHidden(err) != nil { // its file isn't needed any more
 			return err
 		}
 		f.File = ""

@@ -11,7 +11,6 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web/staff/session"
 )
 
 // Export collects everything that a desk has about a patron or a library, for handing it over.
@@ -59,7 +58,7 @@ func (x Export) Write(ctx context.Context, actor desk.Actor, email string, w io.
 		}
 	}
 	known, _, err := x.Patrons.LookUp(ctx, actor, email)
-	if err := session.IgnoreMissing(err); err != nil {
+	if err := desk.IgnoreHidden(err); err != nil {
 		return t, err
 	}
 	known = slices.DeleteFunc(known, func(p desk.Patron) bool { return !desk.SameAddress(p.Email, email) })
@@ -108,7 +107,7 @@ func withFiles(read conversationReader) conversationReader {
 					c.attached = append(c.attached, archived{f.Hash, fmt.Sprintf("files/chat-%d-%d-%s", number, f.Line, f.Name)})
 				}
 			}
-			return c, session.IgnoreMissing(err)
+			return c, desk.IgnoreHidden(err)
 		}
 		entries, err := rd.Entries(number, 0, 0)
 		for _, e := range entries {
@@ -116,7 +115,7 @@ func withFiles(read conversationReader) conversationReader {
 				c.attached = append(c.attached, archived{e.Blob, fmt.Sprintf("mails/ticket-%d-%d.eml", number, e.N)})
 			}
 		}
-		return c, session.IgnoreMissing(err)
+		return c, desk.IgnoreHidden(err)
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway/web"
-	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
 
@@ -70,7 +69,7 @@ func (u *updates) openChat(ctx context.Context, chat, after uint64) error {
 // lostChat closes a chat that couldn't be read. If it isn't there for the person, the page is told so.
 func (u *updates) lostChat(ctx context.Context, chat uint64, err error) error {
 	u.closeChat(chat)
-	if session.IgnoreMissing(err) != nil {
+	if desk.IgnoreHidden(err) != nil {
 		return err
 	}
 	return u.client.conn.Write(ctx, serverFrame{Type: "gone", Chat: chat, Text: wording.RefusalSentence(&desk.Error{Code: desk.NotFound})})

@@ -80,7 +80,7 @@ func (u *updates) sendLine(ctx context.Context, e desk.Event) error {
 		return u.client.board.readLine(r, l, u.client.who.Account)
 	})
 	if err != nil {
-		return session.IgnoreMissing(err)
+		return desk.IgnoreHidden(err)
 	}
 	if x.From == string(desk.FromPatron) {
 		u.noteTyping(e.Chat, false)
@@ -97,7 +97,7 @@ func (u *updates) sendRing(ctx context.Context, e desk.Event, late bool) error {
 	}
 	text, heard, err := u.client.board.overview.ring(ctx, e.Chat, u.client.who.Account)
 	if err != nil || text == "" {
-		return session.IgnoreMissing(err)
+		return desk.IgnoreHidden(err)
 	}
 	u.ringing[e.Chat] = true
 	if err := u.client.conn.Write(ctx, serverFrame{Type: "ring", Seq: e.Seq, Chat: e.Chat, Text: text}); err != nil {
@@ -180,7 +180,7 @@ func (u *updates) sendMessage(ctx context.Context, e desk.Event) error {
 		return err
 	})
 	if err != nil || x.Text == "" {
-		return session.IgnoreMissing(err)
+		return desk.IgnoreHidden(err)
 	}
 	return u.client.conn.Write(ctx, x)
 }
@@ -200,7 +200,7 @@ func (u *updates) sendEventText(ctx context.Context, e desk.Event) error {
 		return nil
 	})
 	if err != nil || x.Text == "" {
-		return session.IgnoreMissing(err)
+		return desk.IgnoreHidden(err)
 	}
 	return u.client.conn.Write(ctx, x)
 }

@@ -8,7 +8,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/web/staff/session"
 )
 
 // sendCall rings for a call for help, and stops when somebody has answered. Open calls that the page had missed were sent when
@@ -28,7 +27,7 @@ func (u *updates) sendCall(ctx context.Context, e desk.Event, late bool) error {
 			return text
 		})
 		if err != nil || text == "" {
-			return session.IgnoreMissing(err)
+			return desk.IgnoreHidden(err)
 		}
 		return u.ringForHelp(ctx, e.Seq, e.Chat, text)
 	case desk.HelpAnswered, "settled":

@@ -12,7 +12,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/web/staff/session"
 )
 
 // overview has what the boards of a node show. It is read once for all of them, with the rights of the node, and each board is
@@ -225,7 +224,7 @@ func (v overviewReader) changedChats(numbers map[uint64]bool) error {
 		if err == nil {
 			err = v.put(chat)
 		}
-		if session.IgnoreMissing(err) != nil {
+		if desk.IgnoreHidden(err) != nil {
 			return err
 		}
 	}

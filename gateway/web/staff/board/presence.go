@@ -5,7 +5,6 @@ package board
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -208,7 +207,7 @@ func (s *presence) setShow(ctx context.Context, p *pageSession, show desk.Show) 
 			continue
 		}
 		_, err := s.store.Do(ctx, desk.Request{Actor: p.actor, Command: showCommand(o.ID, show)})
-		if err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) { // it has just ended
+		if desk.IgnoreNotFound(err) != nil { // it has just ended
 			return err
 		}
 	}

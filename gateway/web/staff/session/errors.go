@@ -80,16 +80,8 @@ func Explain(err error, say func(*desk.Error) form.Mistake, codes ...desk.Code) 
 	return err
 }
 
-// IgnoreMissing drops the error that says that nothing readable was found.
-func IgnoreMissing(err error) error {
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) || errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
-		return nil
-	}
-	return err
-}
-
-// Optional is IgnoreMissing for a record and its error: without an error, the record may be nil.
-func Optional[T any](x *T, err error) (*T, error) { return x, IgnoreMissing(err) }
+// Optional is desk.IgnoreHidden for a record and its error: without an error, the record may be nil.
+func Optional[T any](x *T, err error) (*T, error) { return x, desk.IgnoreHidden(err) }
 
 // OrNil returns a record that a Reader has looked for, or nil. Its only errors say that there is none, or none for this reader.
 func OrNil[T any](x *T, err error) *T {

@@ -95,7 +95,7 @@ func (p *Pages) doubtful(r *http.Request, who *session.Identity, n uint64) (doub
 		doubt = err == nil && rd.DoubtfulPatron(t, 0)
 		return err
 	})
-	return doubt, session.IgnoreMissing(err)
+	return doubt, desk.IgnoreHidden(err)
 }
 
 // addresses splits a list of addresses as people type it.
