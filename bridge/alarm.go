@@ -201,7 +201,7 @@ func (b *Bridge) mailAll(ctx context.Context, a webhook.Alarm, mails []string) {
 	defer all.Wait()
 	for _, to := range mails {
 		all.Go(func() {
-			err := b.Send(ctx, Letter{To: to, Subject: m.Title, Text: m.Text})
+			err := b.Send(ctx, desk.Letter{To: to, Subject: m.Title, Text: m.Text})
 			switch {
 			case err == nil && a.Told != nil:
 				a.Told(target.Mail, to)

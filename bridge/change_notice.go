@@ -34,7 +34,7 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) er
 	token := base64.RawURLEncoding.EncodeToString(raw)
 	hash := sha256.Sum256([]byte(token))
 	x := &desk.QueueChangeNotice{Account: n.Account, Changes: uint64(len(n.Changes)), Hash: hex.EncodeToString(hash[:]), Mail: desk.QueueNotice{To: n.To}}
-	l, err := read(ctx, b, func(r desk.Reader) (Letter, error) { return changeLetter(r, n, b.page("/link/not-me/"+token)) })
+	l, err := read(ctx, b, func(r desk.Reader) (desk.Letter, error) { return changeLetter(r, n, b.page("/link/not-me/"+token)) })
 	var m *desk.QueueNotice
 	if err == nil && !b.Captured() {
 		m, err = b.letter(ctx, l)
@@ -52,10 +52,10 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) er
 }
 
 // changeLetter writes the mail of a notice. link is that of "That wasn't me".
-func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (Letter, error) {
+func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (desk.Letter, error) {
 	p, err := r.StaffMember(n.Account)
 	if err != nil {
-		return Letter{}, err
+		return desk.Letter{}, err
 	}
 	library := cmp.Or(r.Setting(desk.NameSetting), "the library")
 	var text strings.Builder
@@ -70,7 +70,7 @@ func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (Letter, err
 	fmt.Fprintf(&text, "\nIf you did this yourself, or know why it was done, you can ignore this e-mail.\n\n"+
 		"If not, somebody else may be using your account. Open this page and press \"That wasn't me\". That signs everybody out of it, "+
 		"and the page tells you how to get back in. The link works for %d days:\n\n%s\n", int(desk.DisownLife.Hours())/24, link)
-	return Letter{To: n.To, Name: p.Name, Subject: "A change to your account at the desk of " + library, Text: text.String()}, nil
+	return desk.Letter{To: n.To, Name: p.Name, Subject: "A change to your account at the desk of " + library, Text: text.String()}, nil
 }
 
 func changeInWords(c desk.AccountChange) string {

@@ -17,18 +17,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Letter is a mail that belongs to no ticket, such as an invitation.
-type Letter struct {
-	To      string
-	Name    string // of who gets it
-	Subject string
-	Text    string
-	ID      string // of what is to go once, made of letters and digits; "" = a new one
-}
-
 // Send sends a letter at once, from any node, and stores nothing: it may hold a secret, such as a one-time link. The error
 // says whether a server accepted it. Without a server the error is ErrCaptured, and the caller must show the letter to its writer.
-func (b *Bridge) Send(ctx context.Context, l Letter) error {
+func (b *Bridge) Send(ctx context.Context, l desk.Letter) error {
 	if b.Captured() {
 		return ErrCaptured
 	}
@@ -56,7 +47,7 @@ func (b *Bridge) Send(ctx context.Context, l Letter) error {
 
 // Queue puts a letter into the outbox and returns when that is committed. It is then sent like every other mail; on a desk
 // without a mail server the outbox page shows it.
-func (b *Bridge) Queue(ctx context.Context, l Letter) error {
+func (b *Bridge) Queue(ctx context.Context, l desk.Letter) error {
 	m, err := b.letter(ctx, l)
 	if err != nil {
 		return err
@@ -67,7 +58,7 @@ func (b *Bridge) Queue(ctx context.Context, l Letter) error {
 }
 
 // letter composes a letter from the desk's usual department.
-func (b *Bridge) letter(ctx context.Context, l Letter) (*desk.QueueNotice, error) {
+func (b *Bridge) letter(ctx context.Context, l desk.Letter) (*desk.QueueNotice, error) {
 	var from, library string
 	err := b.view(ctx, func(r desk.Reader) error {
 		from = b.writesFrom(r, b.defaultDepartment(r))

@@ -23,7 +23,7 @@ const lettersADay = 3
 //
 // Each of the three has a key in the log, which makes the number hold at any time. A key that another letter has taken
 // is skipped.
-func (b *Bridge) QueueOnce(ctx context.Context, l Letter) error {
+func (b *Bridge) QueueOnce(ctx context.Context, l desk.Letter) error {
 	m, err := b.letter(ctx, l)
 	if err != nil {
 		return err

@@ -33,7 +33,7 @@ func (r *rig) letters() map[string]int {
 func TestLettersToStrangers(t *testing.T) {
 	r := newRig(t)
 	send := func(id, to string) error {
-		return r.b.QueueOnce(t.Context(), Letter{ID: id, To: to, Subject: "Your chat", Text: "https://desk.test/transcript/x"})
+		return r.b.QueueOnce(t.Context(), desk.Letter{ID: id, To: to, Subject: "Your chat", Text: "https://desk.test/transcript/x"})
 	}
 	busy := &desk.Error{Code: desk.Busy, Field: "email"}
 	for _, c := range []struct {
@@ -81,7 +81,7 @@ func TestLettersToAStrangerAtOnce(t *testing.T) {
 	var wg sync.WaitGroup
 	for i := range 100 {
 		wg.Go(func() {
-			err := r.b.QueueOnce(t.Context(), Letter{ID: "x" + strconv.Itoa(i%10), To: "noor@example.org", Subject: "Your chat", Text: "x"})
+			err := r.b.QueueOnce(t.Context(), desk.Letter{ID: "x" + strconv.Itoa(i%10), To: "noor@example.org", Subject: "Your chat", Text: "x"})
 			if err != nil && !errors.Is(err, &desk.Error{Code: desk.Busy}) {
 				t.Error(err)
 			}

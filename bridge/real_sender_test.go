@@ -59,7 +59,7 @@ func TestCopiesInSent(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.runs()
-	if err := r.b.Queue(t.Context(), Letter{To: "bob@patron.test", Subject: "Your place at the desk", Text: "https://desk.test/invite/secret"}); err != nil {
+	if err := r.b.Queue(t.Context(), desk.Letter{To: "bob@patron.test", Subject: "Your place at the desk", Text: "https://desk.test/invite/secret"}); err != nil {
 		t.Fatal(err)
 	}
 	r.got("bob", 1)

@@ -76,7 +76,7 @@ func TestReplyIsRefused(t *testing.T) {
 
 func TestLettersNeedAServer(t *testing.T) {
 	r := newRig(t)
-	if err := r.b.Send(t.Context(), Letter{To: "ben@staff.example", Subject: "Welcome", Text: "https://desk.test/invite/x"}); !errors.Is(err, ErrCaptured) {
+	if err := r.b.Send(t.Context(), desk.Letter{To: "ben@staff.example", Subject: "Welcome", Text: "https://desk.test/invite/x"}); !errors.Is(err, ErrCaptured) {
 		t.Errorf("got %v; a letter that nobody sends has to be shown where it was written", err)
 	}
 	if _, captured, err := r.b.MailProblem(t.Context()); err != nil || !captured {
@@ -86,7 +86,7 @@ func TestLettersNeedAServer(t *testing.T) {
 	r.serves(s)
 	s.steps = []step{took("q")}
 	s.steps[0].ask = false
-	if err := r.b.Send(t.Context(), Letter{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
+	if err := r.b.Send(t.Context(), desk.Letter{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
 		t.Fatal(err)
 	}
 	if got := s.all(); len(got) != 1 || !strings.Contains(string(got[0].Body), "Auto-Submitted: auto-generated") || !strings.Contains(string(got[0].Body), "invite/x") {
@@ -113,7 +113,7 @@ func TestLettersNeedAServer(t *testing.T) {
 	if why, _ := how(); why != "the password is wrong" {
 		t.Errorf("letters are said to be kept by %q", why)
 	}
-	if err := r.b.Send(t.Context(), Letter{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
+	if err := r.b.Send(t.Context(), desk.Letter{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
 		t.Errorf("an address with a line break: got %v", err)
 	}
 }
@@ -121,7 +121,7 @@ func TestLettersNeedAServer(t *testing.T) {
 // A queued letter is a record of the desk, whether there is a server or not.
 func TestALetterIsQueuedOnce(t *testing.T) {
 	r := newRig(t)
-	if err := r.b.Queue(t.Context(), Letter{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
+	if err := r.b.Queue(t.Context(), desk.Letter{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
 		t.Fatal(err)
 	}
 	var due []*desk.MailOut
@@ -134,7 +134,7 @@ func TestALetterIsQueuedOnce(t *testing.T) {
 	if len(due) != 1 || due[0].To[0] != "ben@staff.example" || due[0].Purpose != desk.MailNotice {
 		t.Fatalf("queued: %+v", due)
 	}
-	if err := r.b.Queue(t.Context(), Letter{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
+	if err := r.b.Queue(t.Context(), desk.Letter{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
 		t.Errorf("an address with a line break: got %v", err)
 	}
 }

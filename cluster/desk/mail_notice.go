@@ -16,6 +16,15 @@ func (m *MailOut) expires() Time {
 	return m.QueuedAt.Add(noticeLife)
 }
 
+// Letter is a mail that belongs to no ticket, such as an invitation, before the mail service has composed it.
+type Letter struct {
+	To      string // address
+	Name    string // of who gets it
+	Subject string
+	Text    string
+	ID      string // letters and digits; a letter with an ID that was used before isn't sent again; "" = a new one
+}
+
 // QueueNotice puts a mail that belongs to no ticket into the outbox, from which it is sent like every other. The reply's Mail
 // is its number. Only those who manage staff may read it.
 type QueueNotice struct {

@@ -65,8 +65,8 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, m
 }
 
 // letter composes the mail with a link.
-func letter(kind desk.LinkKind, p *desk.Staff, library, link string, holds time.Duration) Notice {
-	n := Notice{Account: p.Account, Name: p.Name, To: p.Email}
+func letter(kind desk.LinkKind, p *desk.Staff, library, link string, holds time.Duration) desk.Letter {
+	n := desk.Letter{Name: p.Name, To: p.Email}
 	if kind == desk.LinkReset {
 		n.Subject = "A new password for the desk of " + library
 		n.Text = "Hello " + p.Name + ",\n\n" +

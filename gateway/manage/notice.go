@@ -9,19 +9,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Notice is a mail to a member of staff that isn't about a ticket.
-type Notice struct {
-	Account string
-	Name    string // of the reader
-	To      string // address
-	Subject string
-	Text    string
-	Once    string // letters and digits; a notice with the same value is sent only once; "" = always
-}
-
-// Mailer queues notices. It returns once the desk has committed the mail, which is then certain to be sent.
+// Mailer queues mails to staff that aren't about a ticket. It returns once the desk has committed the mail, which is then certain to be sent.
 type Mailer interface {
-	Notify(ctx context.Context, n Notice) error
+	Notify(ctx context.Context, l desk.Letter) error
 }
 
 // MailStatus says whether mails to staff get out.

@@ -128,9 +128,8 @@ func dkimKeys(m config.Mail) (keys []outbox.DKIMKey, err error) {
 type mailer struct{ b *bridge.Bridge }
 
 // Notify implements manage.Mailer.
-func (m mailer) Notify(ctx context.Context, x manage.Notice) error {
-	l := bridge.Letter{To: x.To, Name: x.Name, Subject: x.Subject, Text: x.Text, ID: x.Once}
-	if x.Once != "" {
+func (m mailer) Notify(ctx context.Context, l desk.Letter) error {
+	if l.ID != "" {
 		return m.b.QueueOnce(ctx, l)
 	}
 	return m.b.Queue(ctx, l)
@@ -140,11 +139,6 @@ func (m mailer) Notify(ctx context.Context, x manage.Notice) error {
 func (m mailer) post(ctx context.Context) (manage.MailStatus, error) {
 	why, captured, err := m.b.MailProblem(ctx)
 	return manage.MailStatus{None: captured, Problem: why}, err
-}
-
-// Send implements widget.Mailer: it queues a transcript that a patron has sent to an address.
-func (m mailer) Send(ctx context.Context, x widget.Mail) error {
-	return m.b.QueueOnce(ctx, bridge.Letter{ID: x.ID, To: x.To, Subject: x.Subject, Text: x.Text})
 }
 
 // Keep implements widget.FileKeeper: it keeps a file that comes with a question from the library's own form.

@@ -223,7 +223,7 @@ func (n *Node) build() (err error) {
 	n.files = n.newFiles()
 	n.widget = widget.New(widget.Config{
 		Node: n.cfg.Cluster.ID, Demo: n.cfg.HTTP.DemoPage, Titles: n.cfg.HTTP.PageTitles, Limits: widgetLimits(n.cfg), Files: n.files,
-		FAQs: patronFAQs{n.search}, Forms: forms, Links: links[0], OldLinks: links[1:], URL: n.cfg.HTTP.PublicURL, Mailer: mailer{n.mail}, Keeper: mailer{n.mail},
+		FAQs: patronFAQs{n.search}, Forms: forms, Links: links[0], OldLinks: links[1:], URL: n.cfg.HTTP.PublicURL, Mailer: n.mail, Keeper: mailer{n.mail},
 	}, n.web, n.store, n.hints)
 	uploads, err := n.newUploads()
 	if err != nil {

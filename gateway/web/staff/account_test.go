@@ -311,7 +311,7 @@ func TestGuessedPasswords(t *testing.T) {
 		synctest.Wait()
 		stop()
 		<-done
-		if len(l.mails) != 1 || l.mails[0].Account != "rosa" || !strings.Contains(l.mails[0].Text, "nobody got in") {
+		if len(l.mails) != 1 || l.mails[0].To != "rosa@library.example" || !strings.Contains(l.mails[0].Text, "nobody got in") {
 			t.Errorf("mails: %+v", l.mails)
 		}
 	})

@@ -44,7 +44,7 @@ func TestAskingForLinksTellsNothing(t *testing.T) {
 		if store.uses > 0 || len(l.mails) > 0 || len(answers) != 1 {
 			t.Errorf("%s: %d uses of the desk, %d mails, answers %v", path, store.uses, len(l.mails), answers)
 		}
-		if l.pages.admin.MailLinks(t.Context()); len(l.mails) != 1 || l.mails[0].Account != "rosa" {
+		if l.pages.admin.MailLinks(t.Context()); len(l.mails) != 1 || l.mails[0].To != "rosa@library.example" {
 			t.Errorf("%s: mails %+v", path, l.mails)
 		}
 	}

@@ -22,7 +22,6 @@ import (
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/account"
 	"refdesk/gateway/directory"
-	"refdesk/gateway/manage"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/admin"
@@ -43,7 +42,7 @@ type library struct {
 	store  *desktest.Store
 	pages  *Pages
 	frame  *web.Server
-	mails  []manage.Notice
+	mails  []desk.Letter
 	jammed error    // what mailing fails with
 	answer []string // what was answered as a patron: "ID text"
 }
@@ -150,7 +149,7 @@ func (noMailServer) Accounts(r desk.Reader) []*desk.MailAccount { return r.MailA
 // postbox keeps what the staff pages mail.
 type postbox library
 
-func (p *postbox) Notify(_ context.Context, n manage.Notice) error {
+func (p *postbox) Notify(_ context.Context, n desk.Letter) error {
 	if p.jammed == nil {
 		p.mails = append(p.mails, n)
 	}

@@ -146,7 +146,7 @@ func TestDaysWithoutASignIn(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if len(l.mails) != 2 || l.mails[0].Once == "" || l.mails[0].Once != l.mails[1].Once || !strings.Contains(l.mails[0].Text, "16 September 2026") {
+	if len(l.mails) != 2 || l.mails[0].ID == "" || l.mails[0].ID != l.mails[1].ID || !strings.Contains(l.mails[0].Text, "16 September 2026") {
 		t.Errorf("warned by %+v", l.mails)
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -188,9 +187,9 @@ func TestGuessedCodes(t *testing.T) {
 }
 
 // notices takes what the staff pages mail.
-type notices chan manage.Notice
+type notices chan desk.Letter
 
-func (c notices) Notify(_ context.Context, n manage.Notice) error {
+func (c notices) Notify(_ context.Context, n desk.Letter) error {
 	c <- n
 	return nil
 }

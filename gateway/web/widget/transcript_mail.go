@@ -15,19 +15,11 @@ import (
 	"refdesk/gateway/web"
 )
 
-// Mail is a mail to an address that a patron has entered. The address isn't verified, so the text must not contain anything
-// that a patron has written.
-type Mail struct {
-	ID      string // letters and digits; a mail with an ID that was used before is not sent again
-	To      string
-	Subject string
-	Text    string
-}
-
-// Mailer queues mails. It returns after the mail is committed. The error is Invalid if the address is malformed, and Busy if
-// it has got as many mails as are allowed in a day.
+// Mailer queues mails to addresses that patrons have entered. These aren't verified, so the text must not contain anything that a patron
+// has written. It returns after the mail is committed. The error is Invalid if the address is malformed, and Busy if it has got as many
+// mails as are allowed in a day.
 type Mailer interface {
-	Send(ctx context.Context, l Mail) error
+	QueueOnce(ctx context.Context, l desk.Letter) error
 }
 
 // transcriptLife is how long the link in the mail works. The text of the mail says the same.
@@ -53,7 +45,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), s.limits.CommitWithin)
 	defer cancel()
-	err = s.cfg.Mailer.Send(ctx, l)
+	err = s.cfg.Mailer.QueueOnce(ctx, l)
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
 		return &desk.Error{Code: desk.NoQuorum}
@@ -66,19 +58,19 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 }
 
 // transcriptMail composes the mail for a chat. It has the chat's number and a link, and nothing of its messages.
-func (s *Service) transcriptMail(ctx context.Context, number uint64, email string) (Mail, error) {
+func (s *Service) transcriptMail(ctx context.Context, number uint64, email string) (desk.Letter, error) {
 	chat, library, err := s.readChatAndLibrary(ctx, desk.NodeActor(s.cfg.Node), number)
 	if err != nil {
-		return Mail{}, err
+		return desk.Letter{}, err
 	}
 	if chat.NoStore || chat.Masked {
-		return Mail{}, web.NewProblem(http.StatusConflict, web.CodeConflict, "The chat is not kept, so there would be nothing to read.")
+		return desk.Letter{}, web.NewProblem(http.StatusConflict, web.CodeConflict, "The chat is not kept, so there would be nothing to read.")
 	}
 	locale := s.server.Pages().Locale(chat.Locale)
 	say := s.server.Pages().Language(locale).Mail
 	id := strconv.FormatUint(number, 10)
 	link := strings.TrimSuffix(s.server.PatronURL(s.cfg.URL), "/") + transcriptPath + s.cfg.Links.Sign(transcriptPurpose, s.cfg.Now().Add(transcriptLife), id, chatTag(chat), locale)
-	return Mail{
+	return desk.Letter{
 		ID: hex.EncodeToString(s.cfg.Links.MAC("letter", id, chat.Token, strings.ToLower(email))), To: email,
 		Subject: say.Fill("letter.subject", "library", library),
 		Text:    say.Fill("letter.text", "library", library, "number", id, "link", link),

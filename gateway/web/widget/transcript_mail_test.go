@@ -21,11 +21,11 @@ import (
 // postbox keeps the letters that were given to it.
 type postbox struct {
 	mu      sync.Mutex
-	letters []Mail
+	letters []desk.Letter
 	refusal error
 }
 
-func (p *postbox) Send(_ context.Context, l Mail) error {
+func (p *postbox) QueueOnce(_ context.Context, l desk.Letter) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.refusal == nil {
@@ -34,7 +34,7 @@ func (p *postbox) Send(_ context.Context, l Mail) error {
 	return p.refusal
 }
 
-func (p *postbox) last(t testing.TB) Mail {
+func (p *postbox) last(t testing.TB) desk.Letter {
 	t.Helper()
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -12,7 +12,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
-	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -32,8 +31,8 @@ func (p *Pages) MailOwners(ctx context.Context) {
 			p.MailLinks(ctx)
 		case owner = <-p.Accounts.Guessed():
 			p.Log.WarnContext(ctx, "somebody tries passwords", "staff", owner)
-			err = p.mailOwner(ctx, manage.Notice{
-				Account: owner, Subject: "Somebody is trying to sign in as you",
+			err = p.mailOwner(ctx, owner, desk.Letter{
+				Subject: "Somebody is trying to sign in as you",
 				Text: "Today, several wrong passwords were typed for {account}, in a browser that you haven't used before.\n\n" +
 					"If that was you, you can ignore this e-mail. If it wasn't, nobody got in, and each further try has to wait longer. " +
 					"If you use this password anywhere else, please choose a new one here:\n\n{page}\n\n" +
@@ -41,8 +40,8 @@ func (p *Pages) MailOwners(ctx context.Context) {
 			})
 		case owner = <-p.Accounts.CodesGuessed():
 			p.Log.WarnContext(ctx, "somebody who has the password tries codes", "staff", owner)
-			err = p.mailOwner(ctx, manage.Notice{
-				Account: owner, Subject: "Somebody knows your password",
+			err = p.mailOwner(ctx, owner, desk.Letter{
+				Subject: "Somebody knows your password",
 				Text: "Today, somebody typed the right password for {account}, and then several wrong codes.\n\n" +
 					"If that was you, you can ignore this e-mail. If it wasn't, nobody got in, but somebody knows your password. Please choose a new one here. " +
 					"When you sign in, type two codes that your app shows one after the other:\n\n{page}\n",
@@ -57,8 +56,8 @@ func (p *Pages) MailOwners(ctx context.Context) {
 // mailWaitLink mails the link past the wait, at most once an hour. If the mailbox has had its share for the day, an earlier link still works.
 func (p *Pages) mailWaitLink(ctx context.Context, owner string) error {
 	once := sha256.Sum256(fmt.Append(nil, "wait ", owner, " ", p.Config.Now().Truncate(time.Hour).Unix()))
-	err := p.mailOwner(ctx, manage.Notice{
-		Account: owner, Subject: "Sign in without waiting", Once: fmt.Sprintf("%x", once[:16]),
+	err := p.mailOwner(ctx, owner, desk.Letter{
+		Subject: "Sign in without waiting", ID: fmt.Sprintf("%x", once[:16]),
 		Text: "Somebody, hopefully you, had to wait when signing in to {account}, because many wrong passwords came from the same network.\n\n" +
 			"On this page you can sign in at once, with your usual password. The link works for {life}:\n\n{link}\n\n" +
 			"If it wasn't you, you can ignore this e-mail: the link is useless without your password.\n",
@@ -69,16 +68,16 @@ func (p *Pages) mailWaitLink(ctx context.Context, owner string) error {
 	return err
 }
 
-// mailOwner addresses a notice to the owner of its account, fills in the words in braces, and sends it.
-func (p *Pages) mailOwner(ctx context.Context, n manage.Notice) error {
-	member, library, err := p.Manager(p.Node()).Addressee(ctx, n.Account)
+// mailOwner addresses a notice to the owner of an account, fills in the words in braces, and sends it.
+func (p *Pages) mailOwner(ctx context.Context, owner string, n desk.Letter) error {
+	member, library, err := p.Manager(p.Node()).Addressee(ctx, owner)
 	if err != nil || p.deps.Mailer == nil || member.Email == "" || member.Disabled {
 		return err
 	}
-	token := p.Accounts.NewWaitLink(n.Account, p.Config.Now())
+	token := p.Accounts.NewWaitLink(owner, p.Config.Now())
 	n.Name, n.To = member.Name, member.Email
 	n.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
-		"{account}", "your account "+n.Account+" at the desk of "+library, "{page}", p.URL()+"/devices",
+		"{account}", "your account "+owner+" at the desk of "+library, "{page}", p.URL()+"/devices",
 		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(account.WaitLinkLife),
 	).Replace(n.Text)
 	return p.deps.Mailer.Notify(ctx, n)
@@ -97,8 +96,8 @@ func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
 	}
 	day := who.At.Std().In(p.Config.Zone).Format("2 January 2006")
 	once := sha256.Sum256([]byte("idle " + who.Account + " " + day))
-	return p.deps.Mailer.Notify(ctx, manage.Notice{
-		Account: who.Account, Name: who.Name, To: who.Email, Once: hex.EncodeToString(once[:16]),
+	return p.deps.Mailer.Notify(ctx, desk.Letter{
+		Name: who.Name, To: who.Email, ID: hex.EncodeToString(once[:16]),
 		Subject: "Please sign in at the desk of " + library,
 		Text: "Hello " + who.Name + ",\n\n" +
 			"You haven't signed in at the desk of " + library + " with your " + provider.Name() + " for a long time. On " + day +
