@@ -146,21 +146,17 @@ func (b *Bridge) SignInURL(ctx context.Context, by desk.Actor, id, redirect stri
 	return a.client.SignInURL(redirect, state, verifier, cmp.Or(a.User, a.Address))
 }
 
-// PastedRedirect is where a provider's page leads if it can't lead back to the desk. Nobody listens there: people copy the address from their
-// browser, for FinishPasted. Providers accept it from desktop applications.
-const PastedRedirect = "http://localhost"
-
 // FinishPasted finishes a sign-in with the address at which somebody's browser has ended up.
 func (b *Bridge) FinishPasted(ctx context.Context, by desk.Actor, address string) (id string, err error) {
 	at, err := url.Parse(strings.TrimSpace(address))
 	if err != nil || at.Query().Get("state") == "" {
-		return "", &oauth.Error{Why: "that isn't the address to which the sign-in has led; it begins with " + PastedRedirect + "/?", Final: true}
+		return "", &oauth.Error{Why: "that isn't the address to which the sign-in has led; it begins with " + desk.PastedRedirect + "/?", Final: true}
 	}
 	q := at.Query()
 	if why := q.Get("error"); why != "" {
 		return "", &oauth.Error{Why: "the provider did not allow it: " + mailserver.OneLine(why+" "+q.Get("error_description")), Final: true}
 	}
-	return b.FinishSignIn(ctx, by, PastedRedirect, q.Get("state"), q.Get("code"))
+	return b.FinishSignIn(ctx, by, desk.PastedRedirect, q.Get("state"), q.Get("code"))
 }
 
 // FinishSignIn takes what the provider's page has sent back, and returns the account.
@@ -191,7 +187,7 @@ func (b *Bridge) BeginDevice(ctx context.Context, by desk.Actor, id string) (des
 	return desk.MailCode{URL: d.URL, Code: d.UserCode, Handle: handle, Every: d.Every, Expires: d.Expires}, err
 }
 
-// FinishDevice looks once whether the code has been typed; oauth.ErrPending if not yet.
+// FinishDevice looks once whether the code has been typed; desk.ErrMailCodePending if not yet.
 func (b *Bridge) FinishDevice(ctx context.Context, by desk.Actor, handle string) (id string, err error) {
 	begun, err := b.openSignIn(by, handle)
 	if err != nil {

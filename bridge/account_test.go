@@ -67,7 +67,7 @@ func (r *real) device(p *mailtest.Provider) {
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	if _, err := r.b.FinishDevice(r.t.Context(), boss, d.Handle); !errors.Is(err, oauth.ErrPending) {
+	if _, err := r.b.FinishDevice(r.t.Context(), boss, d.Handle); !errors.Is(err, desk.ErrMailCodePending) {
 		r.t.Fatalf("nobody has typed the code: %v", err)
 	}
 	p.TypeCode("desk@desk.test")

@@ -161,7 +161,7 @@ func TestWaysToSignInAtGoogle(t *testing.T) {
 				t.Fatal(err)
 			}
 			if tc.signIn == desk.MailOAuth {
-				page, err := r.b.SignInURL(t.Context(), boss, "help", PastedRedirect)
+				page, err := r.b.SignInURL(t.Context(), boss, "help", desk.PastedRedirect)
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -12,7 +12,6 @@ package oauth
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net"
 	"net/url"
@@ -72,11 +71,8 @@ func (e *Error) Reason() string { return e.Why }
 // Lasting reports whether somebody has to do something about it.
 func (e *Error) Lasting() bool { return e.Final }
 
-// ErrPending means that nobody has typed the code yet.
-var ErrPending = errors.New("nobody has confirmed the code yet")
-
-// ErrSlowDown is an ErrPending after which the pause between two requests has to grow by SlowDown (RFC 8628 §3.5).
-var ErrSlowDown = fmt.Errorf("%w, and the provider was asked too often", ErrPending)
+// ErrSlowDown is a desk.ErrMailCodePending after which the pause between two requests has to grow by SlowDown (RFC 8628 §3.5).
+var ErrSlowDown = fmt.Errorf("%w, and the provider was asked too often", desk.ErrMailCodePending)
 
 // SlowDown is by how much the pause grows after an ErrSlowDown.
 const SlowDown = 5 * time.Second

@@ -45,7 +45,7 @@ func TestWaysToSignIn(t *testing.T) {
 	if err != nil || d.UserCode != "ABCD-EFGH" || d.Every < 5*time.Second {
 		t.Fatalf("%+v %v", d, err)
 	}
-	if _, err := c.DeviceTokens(t.Context(), d.Code); !errors.Is(err, ErrPending) {
+	if _, err := c.DeviceTokens(t.Context(), d.Code); !errors.Is(err, desk.ErrMailCodePending) {
 		t.Errorf("nobody has typed the code: %v", err)
 	}
 	p.TypeCode("desk@desk.test")

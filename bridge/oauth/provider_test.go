@@ -43,11 +43,11 @@ func TestMicrosoftCodeIsRenewedWithoutSecret(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := c.DeviceTokens(t.Context(), d.Code); !errors.Is(err, ErrPending) || errors.Is(err, ErrSlowDown) {
+	if _, err := c.DeviceTokens(t.Context(), d.Code); !errors.Is(err, desk.ErrMailCodePending) || errors.Is(err, ErrSlowDown) {
 		t.Errorf("nobody has typed the code: %v", err)
 	}
 	m.SlowDown(1)
-	if _, err := c.DeviceTokens(t.Context(), d.Code); !errors.Is(err, ErrPending) || !errors.Is(err, ErrSlowDown) {
+	if _, err := c.DeviceTokens(t.Context(), d.Code); !errors.Is(err, desk.ErrMailCodePending) || !errors.Is(err, ErrSlowDown) {
 		t.Errorf("asked too early: %v", err)
 	}
 	m.TypeCode("ana@desk.test")

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
 
 	"golang.org/x/oauth2"
@@ -115,7 +116,7 @@ func refusal(err error) error {
 	passes := slices.ContainsFunc(said.Codes, func(code int) bool { return slices.Contains(passing, code) })
 	switch {
 	case said.Error == "authorization_pending":
-		return ErrPending
+		return desk.ErrMailCodePending
 	case said.Error == "slow_down":
 		return ErrSlowDown
 	case said.Error == "expired_token":

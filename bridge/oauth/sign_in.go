@@ -67,7 +67,7 @@ func (c Client) Device(ctx context.Context) (Device, error) {
 	}, nil
 }
 
-// DeviceTokens asks once whether somebody has typed the code; ErrPending means not yet. Microsoft takes an application for a public client
+// DeviceTokens asks once whether somebody has typed the code; desk.ErrMailCodePending means not yet. Microsoft takes an application for a public client
 // in this flow, even if it has a secret.
 func (c Client) DeviceTokens(ctx context.Context, code string) (Tokens, error) {
 	if c.Provider == desk.ProviderMicrosoft {

@@ -2,7 +2,10 @@
 
 package desk
 
-import "time"
+import (
+	"errors"
+	"time"
+)
 
 // What the mail service and the doors tell each other while somebody sets up an account. None of it is stored as it is.
 
@@ -15,6 +18,13 @@ type MailCode struct {
 	Every             time.Duration // between two questions
 	Expires           time.Time
 }
+
+// ErrMailCodePending means that nobody has typed a MailCode yet.
+var ErrMailCodePending = errors.New("nobody has confirmed the code yet")
+
+// PastedRedirect is where a provider's page leads if it can't lead back to the desk. Nobody listens there: people copy the address from their
+// browser, for FinishPasted. Providers accept it from desktop applications.
+const PastedRedirect = "http://localhost"
 
 // MailboxView is what somebody sees of an account's mailbox before the desk may read it.
 type MailboxView struct {

@@ -87,7 +87,7 @@ func (n *Node) beginMailSignIn(ctx context.Context, a ByID) (desk.MailCode, erro
 	d, err := n.mail.BeginDevice(ctx, adminActor(), a.ID)
 	if errors.Is(err, oauth.ErrNoDevice) {
 		d = desk.MailCode{}
-		d.URL, err = n.mail.SignInURL(ctx, adminActor(), a.ID, bridge.PastedRedirect)
+		d.URL, err = n.mail.SignInURL(ctx, adminActor(), a.ID, desk.PastedRedirect)
 	}
 	return d, manage.ExplainMail(err)
 }
@@ -112,7 +112,7 @@ func (n *Node) finishMailSignIn(ctx context.Context, a desk.MailCode) (MailSigne
 	switch {
 	case errors.Is(err, oauth.ErrSlowDown):
 		return MailSignedIn{Slower: oauth.SlowDown}, nil
-	case errors.Is(err, oauth.ErrPending):
+	case errors.Is(err, desk.ErrMailCodePending):
 		return MailSignedIn{}, nil
 	}
 	return n.mailSignedIn(ctx, id, err)
@@ -150,23 +150,6 @@ type MailboxConfirmed struct {
 
 func (n *Node) confirmMailbox(ctx context.Context, a MailboxConfirmed) (any, error) {
 	return nil, n.manager().ConfirmMailbox(ctx, a.ID, a.Version)
-}
-
-// mailAccounts implements admin.MailAccounts.
-type mailAccounts struct{ *bridge.Bridge }
-
-// PastedURL implements admin.MailAccounts.
-func (m mailAccounts) PastedURL(ctx context.Context, by desk.Actor, id string) (string, error) {
-	return m.SignInURL(ctx, by, id, bridge.PastedRedirect)
-}
-
-// FinishCode implements admin.MailAccounts.
-func (m mailAccounts) FinishCode(ctx context.Context, by desk.Actor, handle string) (string, error) {
-	id, err := m.FinishDevice(ctx, by, handle)
-	if errors.Is(err, oauth.ErrPending) {
-		err = admin.ErrMailCodePending
-	}
-	return id, err
 }
 
 // mailStatus is the status of a mail account in use.

@@ -27,7 +27,7 @@ func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
 		Frame: n.web, Store: n.store, Accounts: accounts, Provider: n.provider.Load, Directory: n.directoryIssuer, Rules: n.signOnRules, Console: n.router.Console(),
 		Board:   board.Deps{Events: n.events, Hints: n.hints, Files: n.files},
 		Tickets: tickets.Deps{Originals: originals{n.store.Files}, Finder: n.search, Signer: n.mail},
-		Admin:   admin.Deps{Connect: n.connect(), ChatURL: n.cfg.HTTP.PublicURL, Mailer: mailer{n.mail}, Captured: n.mail.Captured, MailStatus: mailer{n.mail}.post, Cluster: members{n}, FAQSearch: faqPages{n.search.faqs}, Accounts: mailAccounts{n.mail}, Patrons: n.directory, Files: n.store.Files, Push: n.push, Webhooks: n.mail},
+		Admin:   admin.Deps{Connect: n.connect(), ChatURL: n.cfg.HTTP.PublicURL, Mailer: mailer{n.mail}, Captured: n.mail.Captured, MailStatus: mailer{n.mail}.post, Cluster: members{n}, FAQSearch: faqPages{n.search.faqs}, Accounts: n.mail, Patrons: n.directory, Files: n.store.Files, Push: n.push, Webhooks: n.mail},
 	}
 	deps.Admin.FiguresFetched = func() { n.counts.add(desk.AuditFetched, "") }
 	if n.mail.Captured() {

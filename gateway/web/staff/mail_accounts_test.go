@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -47,10 +46,6 @@ func (p *provider) SignInURL(_ context.Context, _ desk.Actor, id, redirect strin
 	return "https://login.provider.example/?" + url.Values{"state": {id}, "redirect_uri": {redirect}}.Encode(), nil
 }
 
-func (p *provider) PastedURL(ctx context.Context, by desk.Actor, id string) (string, error) {
-	return p.SignInURL(ctx, by, id, "http://localhost")
-}
-
 func (p *provider) FinishPasted(ctx context.Context, by desk.Actor, address string) (string, error) {
 	at, err := url.Parse(address)
 	if err != nil {
@@ -70,9 +65,9 @@ func (p *provider) BeginDevice(_ context.Context, _ desk.Actor, id string) (desk
 	return desk.MailCode{URL: "https://provider.example/device", Code: "ABCD-EFGH", Handle: id}, nil
 }
 
-func (p *provider) FinishCode(_ context.Context, _ desk.Actor, handle string) (string, error) {
+func (p *provider) FinishDevice(_ context.Context, _ desk.Actor, handle string) (string, error) {
 	if !p.typing {
-		return "", admin.ErrMailCodePending
+		return "", desk.ErrMailCodePending
 	}
 	return handle, nil
 }

@@ -96,10 +96,10 @@ func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *s
 	service, ctx, id := p.deps.Accounts, r.Context(), r.PathValue("id")
 	switch handle, address, by := r.PostFormValue("handle"), r.PostFormValue("address"), r.PostFormValue("by"); {
 	case handle != "":
-		if id, err = service.FinishCode(ctx, who.Actor, handle); err == nil {
+		if id, err = service.FinishDevice(ctx, who.Actor, handle); err == nil {
 			return p.signedIn(w, r, who, id)
 		}
-		if errors.Is(err, ErrMailCodePending) {
+		if errors.Is(err, desk.ErrMailCodePending) {
 			data.Code, data.Waits, err = pendingCode(r), true, nil
 		}
 	case address != "":
@@ -109,7 +109,7 @@ func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *s
 	case by == "code":
 		data.Code, err = service.BeginDevice(ctx, who.Actor, id)
 	case by == "address":
-		data.Page, err = service.PastedURL(ctx, who.Actor, id)
+		data.Page, err = service.SignInURL(ctx, who.Actor, id, desk.PastedRedirect)
 	default:
 		var to string
 		if to, err = service.SignInURL(ctx, who.Actor, id, p.mailRedirect()); err == nil {

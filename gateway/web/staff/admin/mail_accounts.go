@@ -5,7 +5,6 @@ package admin
 import (
 	"cmp"
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -25,23 +24,19 @@ type MailAccounts interface {
 	Accounts(r desk.Reader) []*desk.MailAccount
 	// SignInURL returns the URL of the provider's page, which leads back to redirect.
 	SignInURL(ctx context.Context, by desk.Actor, id, redirect string) (string, error)
-	// PastedURL is the provider's page, which leads to an address that people copy from their browser, for FinishPasted.
-	PastedURL(ctx context.Context, by desk.Actor, id string) (string, error)
+	// FinishPasted takes the address that people copy from their browser once it has led to desk.PastedRedirect.
 	FinishPasted(ctx context.Context, by desk.Actor, address string) (id string, err error)
 	// FinishSignIn takes the values that the provider's page has sent back.
 	FinishSignIn(ctx context.Context, by desk.Actor, redirect, state, code string) (id string, err error)
 	BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailCode, error)
-	// FinishCode checks whether the code has been entered; the error is ErrMailCodePending if not.
-	FinishCode(ctx context.Context, by desk.Actor, handle string) (id string, err error)
+	// FinishDevice checks whether the code has been entered; the error is desk.ErrMailCodePending if not.
+	FinishDevice(ctx context.Context, by desk.Actor, handle string) (id string, err error)
 	// ViewMailbox opens the account's mailbox, so that somebody can recognise it.
 	ViewMailbox(ctx context.Context, by desk.Actor, id string) (desk.MailboxView, error)
 	// TestAccount starts a test, and Testing reports whether one is running on this node.
 	TestAccount(ctx context.Context, by desk.Actor, id string) error
 	Testing(id string) bool
 }
-
-// ErrMailCodePending means that nobody has entered the code yet.
-var ErrMailCodePending = errors.New("the code has not been typed yet")
 
 const mailAccountsPath = "/mail-accounts"
 
