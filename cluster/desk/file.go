@@ -73,7 +73,7 @@ func newFile(id, hash, name, kind string, size uint64) (*File, error) {
 	switch {
 	case !fileID(id):
 		return nil, refuseField(Invalid, "file")
-	case !fileHash(hash):
+	case !hexHash(hash):
 		return nil, refuseField(Invalid, "hash")
 	case size > MaxFile:
 		return nil, refuseField(Invalid, "size")
@@ -85,8 +85,6 @@ func newFile(id, hash, name, kind string, size uint64) (*File, error) {
 func fileID(id string) bool {
 	return len(id) >= 22 && len(id) <= 64 && onlyOf(id, letters+digitsOnly+"-_")
 }
-
-func fileHash(h string) bool { return len(h) == 64 && onlyOf(h, digitsOnly+"abcdef") }
 
 // FileName makes a file name safe to show, and to save on any system. It keeps only the last path element; it removes control
 // characters and those that change the direction of writing (which make "gpj.exe" look like "exe.jpg"), replaces characters that

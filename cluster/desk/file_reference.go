@@ -15,7 +15,7 @@ const MaxForgetFiles = 100
 type ForgetFiles struct{ Hashes []string }
 
 func (x *ForgetFiles) apply(s *state) (Reply, error) {
-	if len(x.Hashes) > MaxForgetFiles || slices.ContainsFunc(x.Hashes, func(h string) bool { return !fileHash(h) }) {
+	if len(x.Hashes) > MaxForgetFiles || slices.ContainsFunc(x.Hashes, func(h string) bool { return !hexHash(h) }) {
 		return Reply{}, refuseField(Invalid, "hashes")
 	}
 	s.releaseFiles(x.Hashes...)
@@ -29,7 +29,7 @@ func (s *state) releaseFiles(hashes ...string) {
 	}
 
 	for _, h := range unique(slices.Clone(hashes)) {
-		if fileHash(h) && !FileReferenced(s.tx, h) {
+		if hexHash(h) && !FileReferenced(s.tx, h) {
 			s.emit(Event{Kind: FileGone, Value: h})
 		}
 	}

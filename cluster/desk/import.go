@@ -121,7 +121,7 @@ func (x *SetImport) check() error {
 		return refuseField(Invalid, "import")
 	case !slices.Contains([]ImportKind{ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedReplies}, x.Kind):
 		return refuseField(Invalid, "kind")
-	case !fileHash(x.File):
+	case !hexHash(x.File):
 		return refuseField(Invalid, "file")
 	case len(x.Columns) > importSettings || slices.ContainsFunc(x.Columns, badSetting):
 		return refuseField(Invalid, "columns")

@@ -67,7 +67,7 @@ func (x *SetPatrons) apply(s *state) (Reply, error) {
 	}
 	now := &PatronList{Hash: x.Hash, Count: x.Count, Size: x.Size, At: s.now, By: s.env.Actor.ID, Library: library}
 	switch {
-	case x.Hash != "" && !fileHash(x.Hash):
+	case x.Hash != "" && !hexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
 	case x.Count > MaxPatrons:
 		return Reply{}, refuseField(Invalid, "count")

@@ -24,6 +24,17 @@ func name(s string) bool {
 	return s != "" && len(s) <= 64 && onlyOf(s, lowerLetters+digitsOnly+".-_")
 }
 
+// MakeName makes such an id of any text. Characters that it can't have become dashes.
+func MakeName(s string) string {
+	s = strings.Map(func(r rune) rune {
+		if strings.ContainsRune(lowerLetters+digitsOnly+"._", r) {
+			return r
+		}
+		return '-'
+	}, strings.ToLower(s))
+	return strings.Trim(s[:min(len(s), 64)], "-.")
+}
+
 // Sets of characters, for onlyOf.
 const (
 	lowerLetters = "abcdefghijklmnopqrstuvwxyz"

@@ -308,7 +308,7 @@ func (x *AskQuestion) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NeedsEmail, "email")
 	case get[Department](s, departmentKey(x.Department)) == nil:
 		return Reply{}, refuseField(NotFound, "department")
-	case x.Blob != "" && !fileHash(x.Blob), (x.Blob == "") != (len(x.Files) == 0), len(x.Files) > maxFiles,
+	case x.Blob != "" && !hexHash(x.Blob), (x.Blob == "") != (len(x.Files) == 0), len(x.Files) > maxFiles,
 		slices.ContainsFunc(x.Files, func(f MailFile) bool { return !plain(f.Name, maxSubject) || checkShort(f.Type, "", 200) != nil }):
 		return Reply{}, refuseField(Invalid, "file")
 	}

@@ -36,7 +36,7 @@ var mailWords = words{
 // SetMailAccount stores a mail account. A new one, which has no version, gets its id from its address unless it has one.
 func (m Manager) SetMailAccount(ctx context.Context, service MailAccounts, a desk.MailAccount, typed desk.MailSecrets) (_ *desk.MailAccount, err error) {
 	if a.Address = strings.TrimSpace(a.Address); a.Version == 0 {
-		a.ID = mailID(cmp.Or(a.ID, a.Address))
+		a.ID = desk.MakeName(cmp.Or(a.ID, a.Address))
 	}
 	if a.Departments, err = m.departmentIDs(ctx, "departments", a.Departments); err != nil {
 		return nil, err
@@ -49,16 +49,6 @@ func (m Manager) SetMailAccount(ctx context.Context, service MailAccounts, a des
 		return nil, &Mistake{desk.Conflict, "", "Somebody has changed this account in the meantime. Please reload the page and check it."}
 	}
 	return &a, ExplainMail(err)
-}
-
-func mailID(typed string) string {
-	id := strings.Map(func(r rune) rune {
-		if r >= 'a' && r <= 'z' || r >= '0' && r <= '9' || r == '.' || r == '_' {
-			return r
-		}
-		return '-'
-	}, strings.ToLower(typed))
-	return strings.Trim(id[:min(len(id), 64)], "-.")
 }
 
 // ConfirmMailbox says that the mailbox that somebody has seen at an account's version is the library's, so that the desk may read it.

@@ -97,14 +97,8 @@ func foldGroup(s string) string {
 // accountName turns an outside name into an account name: "Maya.Ortiz@university.example" becomes maya.ortiz. Characters that
 // accounts can't have become dashes.
 func accountName(s string) string {
-	s, _, _ = strings.Cut(strings.ToLower(strings.TrimSpace(s)), "@")
-	s = strings.Map(func(r rune) rune {
-		if r >= 'a' && r <= 'z' || r >= '0' && r <= '9' || r == '.' || r == '_' || r == '-' {
-			return r
-		}
-		return '-'
-	}, s)
-	return strings.Trim(s[:min(len(s), 64)], "-.")
+	s, _, _ = strings.Cut(strings.TrimSpace(s), "@")
+	return desk.MakeName(s)
 }
 
 func oneLine(s string, most int) string {
