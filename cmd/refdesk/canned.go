@@ -22,7 +22,7 @@ func cannedExport(ctx context.Context, in *invocation, name string) error {
 	var all []*desk.Canned
 	for after := ""; ; {
 		var part node.CannedListResult
-		if err := in.call(ctx, "canned list", node.CannedListArgs{After: after}, &part); err != nil {
+		if err := in.call(ctx, "canned list", node.PageArgs{After: after}, &part); err != nil {
 			return err
 		}
 		all = append(all, part.Replies...)

@@ -10,7 +10,6 @@ import (
 	"text/tabwriter"
 
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/node"
 )
 
 // runSettings lists the settings of the desk on this machine, explains one, or changes it.
@@ -46,7 +45,7 @@ func runSettings(ctx context.Context, in *invocation) error {
 
 func settingValue(ctx context.Context, in *invocation, s desk.SettingInfo) (string, error) {
 	var is desk.Setting
-	err := in.call(ctx, "setting get", node.SettingName{Name: s.Name}, &is)
+	err := in.call(ctx, "setting get", desk.Setting{Name: s.Name}, &is)
 	return cmp.Or(s.Format(is.Value), desk.SettingOff), err
 }
 

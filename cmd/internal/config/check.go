@@ -99,7 +99,7 @@ func (c *Config) checkXMPP(v *checker) {
 
 func (c *Config) checkCluster(v *checker) {
 	l := c.Cluster
-	v.want(nodeName.MatchString(l.ID), "cluster.id", "write small letters, digits and hyphens, 32 at most")
+	v.want(IsNodeID(l.ID), "cluster.id", "write small letters, digits and hyphens, 32 at most")
 	v.want(l.Profile == ProfileFast || l.Profile == ProfileSlowDisk, "cluster.profile", "write %q or %q", ProfileFast, ProfileSlowDisk)
 	v.want(l.Reserve >= 16 && l.Reserve <= 1<<20, "cluster.reserve", "write how many MB of the disk stay free, 16 to 1048576")
 	listen(v, "cluster.listen", l.Listen, true)
@@ -117,7 +117,7 @@ func (c *Config) checkCluster(v *checker) {
 	for _, id := range slices.Sorted(maps.Keys(l.Peers)) {
 		p := l.Peers[id]
 		key := "cluster.peers." + id
-		v.want(nodeName.MatchString(id), key, "write the node's id in small letters, digits and hyphens")
+		v.want(IsNodeID(id), key, "write the node's id in small letters, digits and hyphens")
 		listen(v, key+".address", p.Address, false)
 		other, twice := seen[p.Address]
 		v.want(!twice || p.Address == "", key+".address", "is the address of %s too", other)
@@ -191,6 +191,9 @@ func IsHost(s string) bool {
 	}
 	return len(s) <= 253 && hostName.MatchString(s)
 }
+
+// IsNodeID reports whether a node can have the id s.
+func IsNodeID(s string) bool { return nodeName.MatchString(s) }
 
 // isOrigin reports whether s is scheme://host[:port] without a path.
 func isOrigin(s string) bool {

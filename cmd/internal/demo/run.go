@@ -133,7 +133,7 @@ func (p *plan) seed(ctx context.Context) error {
 		return err
 	}
 	s := &seeder{ctx: ctx, dir: p.members[0].data()}
-	s.add("authority of the nodes", "authority set", node.AuthorityArgs{Cert: p.ca.Cert, Key: p.ca.Key})
+	s.add("authority of the nodes", "authority set", p.ca)
 	var settings []desk.Setting
 	var replies []desk.Canned
 	for i, d := range departments() {

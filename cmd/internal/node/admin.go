@@ -197,9 +197,6 @@ func (n *Node) setSetting(ctx context.Context, typed desk.Setting) (string, erro
 // ByID names a mail account or a webhook.
 type ByID struct{ ID string }
 
-// SettingName names a setting of the desk.
-type SettingName struct{ Name string }
-
-func getSetting(r desk.Reader, a SettingName) (desk.Setting, error) {
+func getSetting(r desk.Reader, a desk.Setting) (desk.Setting, error) {
 	return desk.Setting{Name: a.Name, Value: r.Setting(a.Name)}, nil
 }

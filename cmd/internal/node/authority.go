@@ -12,15 +12,12 @@ import (
 	"refdesk/cmd/internal/ctl"
 )
 
-// AuthorityArgs are the arguments of "authority set": certificate and key, PEM.
-type AuthorityArgs struct{ Cert, Key []byte }
-
 // setAuthority stores the authority that signs the certificates of the desk's nodes.
-func (n *Node) setAuthority(ctx context.Context, a AuthorityArgs) (any, error) {
-	if _, err := peer.LoadAuthority(Pair(a)); err != nil {
+func (n *Node) setAuthority(ctx context.Context, a Pair) (any, error) {
+	if _, err := peer.LoadAuthority(a); err != nil {
 		return nil, err
 	}
-	return nil, n.doAsAdmin(ctx, sealAuthority(n.keys.key, Pair(a)))
+	return nil, n.doAsAdmin(ctx, sealAuthority(n.keys.key, a))
 }
 
 const authorityPurpose = "refdesk node authority"

@@ -13,8 +13,8 @@ import (
 	"refdesk/gateway/importer"
 )
 
-// FAQListArgs are the arguments of "faq list".
-type FAQListArgs struct{ After string } // a slug; "" = from the beginning
+// PageArgs are the arguments of "faq list" and "canned list".
+type PageArgs struct{ After string } // a slug or a name; "" = from the beginning
 
 // FAQListResult is a page of the FAQs, sorted by slug. More says that others follow.
 type FAQListResult struct {
@@ -31,7 +31,7 @@ func (n *Node) addFAQ(ctx context.Context, q desk.FAQ) (any, error) {
 }
 
 // listFAQs returns a page of the FAQs.
-func (n *Node) listFAQs(ctx context.Context, a FAQListArgs) (FAQListResult, error) {
+func (n *Node) listFAQs(ctx context.Context, a PageArgs) (FAQListResult, error) {
 	found, err := desk.Get(ctx, n.store, adminActor(), func(r desk.Reader) []*desk.FAQ { return r.FAQsAfter(a.After, faqListBytes/(8<<10)+1) })
 	page, more := firstPage(found, func(q *desk.FAQ) int { return len(q.Answer) + 8<<10 })
 	out := FAQListResult{FAQs: []desk.FAQ{}, More: more}
@@ -93,7 +93,7 @@ func (n *Node) faqPicture(ctx context.Context, a FAQPictureArgs) (out FAQPicture
 func ExportFAQs(ctx context.Context, dir string) (all []desk.FAQ, err error) {
 	for after, more := "", true; more; {
 		var part FAQListResult
-		if err := ctl.Call(ctx, dir, "faq list", FAQListArgs{After: after}, &part); err != nil {
+		if err := ctl.Call(ctx, dir, "faq list", PageArgs{After: after}, &part); err != nil {
 			return nil, err
 		}
 		all = append(all, part.FAQs...)
@@ -121,9 +121,6 @@ func readPicture(ctx context.Context, dir, id string) (content []byte, err error
 	return content, nil
 }
 
-// CannedListArgs are the arguments of "canned list".
-type CannedListArgs struct{ After string } // a name; "" = from the beginning
-
 // CannedListResult is a page of the shared replies, sorted by name. More says that others follow.
 type CannedListResult struct {
 	Replies []*desk.Canned
@@ -131,7 +128,7 @@ type CannedListResult struct {
 }
 
 // listCanned returns a page of the shared replies.
-func (n *Node) listCanned(ctx context.Context, a CannedListArgs) (r CannedListResult, err error) {
+func (n *Node) listCanned(ctx context.Context, a PageArgs) (r CannedListResult, err error) {
 	all, err := desk.Read(ctx, n.store, adminActor(), func(r desk.Reader) ([]*desk.Canned, error) { return r.Canned("") })
 	all = slices.DeleteFunc(slices.Clone(all), func(k *desk.Canned) bool { return k.Name <= a.After })
 	r.Replies, r.More = firstPage(all, func(k *desk.Canned) int { return len(k.Text) + len(k.Name) })

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"log/slog"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"time"
 
@@ -34,8 +33,6 @@ var (
 	ErrJoinRefused = peer.ErrJoinRefused
 )
 
-var nodeID = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,31}$`)
-
 // admit answers a machine that wants to become a node.
 func (n *Node) admit(ctx context.Context, q peer.JoinRequest) (peer.JoinReply, error) {
 	select {
@@ -43,7 +40,7 @@ func (n *Node) admit(ctx context.Context, q peer.JoinRequest) (peer.JoinReply, e
 	case <-ctx.Done():
 		return peer.JoinReply{}, errors.New("the node that was asked is just starting; try again")
 	}
-	if !nodeID.MatchString(q.Node) {
+	if !config.IsNodeID(q.Node) {
 		return peer.JoinReply{}, errors.New("a node's id is made of small letters, digits and hyphens, 32 at most")
 	}
 	a, ca, err := n.authority(ctx)

@@ -189,7 +189,7 @@ func (o InitOptions) addAdmin(ctx context.Context, dir string, authority node.Pa
 	if err := node.WaitReady(ctx, dir); err != nil {
 		return "", err
 	}
-	if err := ctl.Call(ctx, dir, "authority set", node.AuthorityArgs{Cert: authority.Cert, Key: authority.Key}, nil); err != nil {
+	if err := ctl.Call(ctx, dir, "authority set", authority, nil); err != nil {
 		return "", err
 	}
 	for _, s := range NewDesk() {
