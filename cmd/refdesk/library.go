@@ -207,9 +207,5 @@ func libraryRemove(ctx context.Context, in *invocation) (err error) {
 			return err
 		}
 	}
-	if err := in.call(ctx, "library remove", a, nil); err != nil {
-		return err
-	}
-	fmt.Fprintf(in.stdout, "%s is no longer a separate library. Its departments stay, with their chats and tickets.\n", a.ID)
-	return nil
+	return in.do(ctx, "library remove", a, a.ID+" is no longer a separate library. Its departments stay, with their chats and tickets.")
 }

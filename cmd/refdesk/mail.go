@@ -212,11 +212,7 @@ func mailConfirm(ctx context.Context, in *invocation, id string) error {
 	if !in.saysYes("The desk will make tickets of new e-mails in this mailbox. Is it the library's?") {
 		return fmt.Errorf("the desk reads nothing there yet; if it is the library's mailbox after all, run refdesk mail confirm %s", id)
 	}
-	if err := in.call(ctx, "mail confirm", node.MailboxConfirmed{ID: id, Version: view.Version}, nil); err != nil {
-		return err
-	}
-	fmt.Fprintf(in.stdout, "Confirmed. Next: refdesk mail test %s\n", id)
-	return nil
+	return in.do(ctx, "mail confirm", node.MailboxConfirmed{ID: id, Version: view.Version}, "Confirmed. Next: refdesk mail test "+id)
 }
 
 // longestTest limits the wait for a test of a mail account.
@@ -264,9 +260,5 @@ func tellTest(w io.Writer, a node.MailResult) error {
 }
 
 func mailRemove(ctx context.Context, in *invocation, id string) error {
-	if err := in.call(ctx, "mail remove", node.ByID{ID: id}, nil); err != nil {
-		return err
-	}
-	fmt.Fprintf(in.stdout, "The mail account %s is gone; the mailbox itself stays as it is.\n", id)
-	return nil
+	return in.do(ctx, "mail remove", node.ByID{ID: id}, "The mail account "+id+" is gone; the mailbox itself stays as it is.")
 }

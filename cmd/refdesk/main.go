@@ -50,6 +50,15 @@ func (in *invocation) call(ctx context.Context, cmd string, args, result any) er
 	return ctl.Call(ctx, in.dir, cmd, args, result)
 }
 
+// do sends a command that has no result, and prints the line said if it succeeds.
+func (in *invocation) do(ctx context.Context, cmd string, args any, said string) error {
+	if err := in.call(ctx, cmd, args, nil); err != nil {
+		return err
+	}
+	fmt.Fprintln(in.stdout, said)
+	return nil
+}
+
 func (in *invocation) printJSON(v any) error { return json.NewEncoder(in.stdout).Encode(v) }
 
 // table begins a table with its heading. Tabs separate the cells.

@@ -85,9 +85,5 @@ func patronsClear(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, whatIs); err != nil {
 		return err
 	}
-	if err := in.call(ctx, "patrons clear", node.PatronsArgs{Library: *library}, nil); err != nil {
-		return err
-	}
-	fmt.Fprintln(in.stdout, "The patron directory is empty, on every node that runs. Backups made before still have it.")
-	return nil
+	return in.do(ctx, "patrons clear", node.PatronsArgs{Library: *library}, "The patron directory is empty, on every node that runs. Backups made before still have it.")
 }

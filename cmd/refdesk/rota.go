@@ -131,9 +131,5 @@ func rotaClear(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
-	if err := in.call(ctx, "rota set", rotaArgs(r.Rota, nil), nil); err != nil {
-		return err
-	}
-	fmt.Fprintf(in.stdout, "%s has no rota any more: everybody is on duty while it is open.\n", r.Department.Name)
-	return nil
+	return in.do(ctx, "rota set", rotaArgs(r.Rota, nil), r.Department.Name+" has no rota any more: everybody is on duty while it is open.")
 }

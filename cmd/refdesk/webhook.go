@@ -90,9 +90,5 @@ func webhookTest(ctx context.Context, in *invocation, id string) error {
 }
 
 func webhookRemove(ctx context.Context, in *invocation, id string) error {
-	if err := in.call(ctx, "webhook remove", node.ByID{ID: id}, nil); err != nil {
-		return err
-	}
-	fmt.Fprintf(in.stdout, "The webhook %s is gone.\n", id)
-	return nil
+	return in.do(ctx, "webhook remove", node.ByID{ID: id}, "The webhook "+id+" is gone.")
 }
