@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"refdesk/cluster/desk"
-
 	"github.com/RoaringBitmap/roaring/v2"
+
+	"refdesk/cluster/desk"
 )
 
 // facetColumn says which values of a key each document of a segment has, as one number: that of a set. The lines of a chat, and many

@@ -14,9 +14,9 @@ import (
 	"time"
 	"unicode"
 
-	"refdesk/cluster/egress"
-
 	"github.com/emersion/go-sasl"
+
+	"refdesk/cluster/egress"
 )
 
 // How a connection is encrypted.

@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
-
 	"github.com/emersion/go-imap/v2"
+
+	"refdesk/cluster/testenv"
 )
 
 // StandIn imitates a mail provider: IMAP with TLS from the first byte and submission with STARTTLS, on loopback, with mailboxes in

@@ -17,10 +17,10 @@ import (
 	"net/url"
 	"time"
 
+	"golang.org/x/oauth2"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
-
-	"golang.org/x/oauth2"
 )
 
 // Client is the desk as it is registered at a provider.

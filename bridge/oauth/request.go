@@ -15,10 +15,10 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/oauth2"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
-
-	"golang.org/x/oauth2"
 )
 
 // requestTime bounds one request.

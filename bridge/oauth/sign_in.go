@@ -6,10 +6,10 @@ import (
 	"context"
 	"time"
 
-	"refdesk/cluster/desk"
-
 	"golang.org/x/oauth2"
 	"golang.org/x/oauth2/clientcredentials"
+
+	"refdesk/cluster/desk"
 )
 
 // NewVerifier makes the secret of one sign-in (PKCE, RFC 7636).

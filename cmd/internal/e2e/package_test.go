@@ -17,9 +17,8 @@ import (
 	"testing"
 
 	"refdesk/cluster/testenv"
-	"refdesk/gateway/xmpp/xmpptest"
-
 	"refdesk/cmd/internal/earlier"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // packaging is where the service and the packages are described.

@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 
 	"golang.org/x/sys/unix"
+
 	"refdesk/cluster/disk"
 )
 

@@ -11,9 +11,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web"
-
 	"refdesk/cluster/lifetime"
+	"refdesk/gateway/web"
 )
 
 // sendTime is how long sending a file to a slow client may take.

@@ -15,9 +15,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web"
-
 	"refdesk/cluster/lifetime"
+	"refdesk/gateway/web"
 )
 
 // maxWait is the longest long poll.

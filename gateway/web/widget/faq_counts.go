@@ -11,7 +11,6 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
-
 	"refdesk/cluster/lifetime"
 )
 

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-
 	"refdesk/cluster/lifetime"
 )
 

@@ -9,12 +9,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/coder/websocket"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 	"refdesk/gateway/console"
-
-	"github.com/coder/websocket"
 )
 
 // Limits of what is kept for one board.

@@ -13,6 +13,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/coder/websocket"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/web"
@@ -20,8 +22,6 @@ import (
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
-
-	"github.com/coder/websocket"
 )
 
 // Limits of a socket.
