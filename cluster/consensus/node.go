@@ -168,6 +168,9 @@ func (n *Node) transport(conf *raft.Config) raft.Transport {
 	return t
 }
 
+// Commands returns how many commands this node has applied since its start.
+func (n *Node) Commands() uint64 { return n.entries.Load() }
+
 // noteSeq reads the seq of the last event in the records.
 func (n *Node) noteSeq(view func(context.Context, func(desk.Source) error) error) error {
 	return view(context.Background(), func(src desk.Source) error {

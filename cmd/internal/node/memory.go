@@ -13,19 +13,20 @@ import (
 )
 
 // Go collects garbage when the heap has doubled. After a busy hour, a calm desk would take long to allocate that much, and keep the memory
-// until then. Returning it at once leaves a desk that 2,000 patrons have used with a sixth less.
+// until then.
 const (
 	memoryEvery = time.Second
 	calmBytes   = 1 << 20 // a calm desk allocates no more than this within memoryEvery
 	worthBytes  = 8 << 20 // a collection isn't worth it when less was allocated since the last one
 )
 
-// returnMemory returns unused memory to the system whenever the desk becomes calm, until ctx ends. release lets go of caches.
-func returnMemory(ctx context.Context, release func() error) error {
-	var before, returned uint64
+// returnMemory returns unused memory to the system whenever the desk becomes calm, until ctx ends. release lets go of caches. A desk
+// that applies commands isn't calm, however little it allocates: collecting a large heap twice would hold messages up.
+func returnMemory(ctx context.Context, commands func() uint64, release func() error) error {
+	var before, applied, returned uint64
 	for lifetime.Sleep(ctx, memoryEvery) {
 		allocated, live := heap()
-		if allocated-before <= calmBytes && allocated-returned >= max(worthBytes, live/4) && !working() {
+		if commands() == applied && allocated-before <= calmBytes && allocated-returned >= max(worthBytes, live/4) && !working() {
 			if err := release(); err != nil {
 				return err
 			}
@@ -34,7 +35,7 @@ func returnMemory(ctx context.Context, release func() error) error {
 			_ = releaseProgram() // a system that doesn't tell has the pages stay
 			returned = allocated
 		}
-		before = allocated
+		before, applied = allocated, commands()
 	}
 	return nil
 }

@@ -4,10 +4,12 @@ package node
 
 import (
 	"context"
+	"io"
 	"runtime"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"refdesk/cluster/lifetime"
@@ -33,12 +35,27 @@ func TestReturnsMemory(t *testing.T) {
 	var running sync.WaitGroup
 	defer running.Wait()
 	defer cancel()
-	running.Go(func() { _ = returnMemory(ctx, func() error { return nil }) })
+	running.Go(func() { _ = returnMemory(ctx, func() uint64 { return 0 }, func() error { return nil }) })
 	for held() > busy-2*worthBytes {
 		if !lifetime.Sleep(ctx, 10*time.Millisecond) { // between two looks; ctx limits the wait
 			t.Fatalf("of %d bytes %d are still there", busy, held())
 		}
 	}
+}
+
+func TestNoMemoryIsReturnedWhileCommandsCome(t *testing.T) {
+	runtime.KeepAlive(make([]byte, 2*worthBytes))
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		const shift = time.Minute
+		commands := func() uint64 { return uint64(min(time.Since(began), shift)) }
+		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+		defer cancel()
+		err := returnMemory(ctx, commands, func() error { return io.EOF })
+		if err != io.EOF || time.Since(began) <= shift {
+			t.Errorf("it ended after %s with %v", time.Since(began), err)
+		}
+	})
 }
 
 func TestWorkWithoutAllocatingIsNoCalm(t *testing.T) {
