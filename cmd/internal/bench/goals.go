@@ -67,6 +67,7 @@ func (t *table) list() []goal {
 		{"memory of an idle XMPP session, to the best peer's", oneNode, false, to("per staff", t.best("per staff", slices.Min)), 0.9, false},
 		{"idle patron, KiB", oneNode, false, plain("per patron"), 35, false},
 		{"acknowledged and missing after kill -9", oneNode, true, func(desk string) float64 { return t.sum(desk, "killed missing") }, 0, false},
+		{"after a shift, to before: memory", oneNode, false, plain("left memory"), 1.3, false},
 		asBefore(fmt.Sprintf("one way at %d/s, p50", calmRate), "calm p50"),
 		asBefore(fmt.Sprintf("one way at %d/s, p50", mustRate), "busy p50"),
 		asBefore(fmt.Sprintf("CPU per message at %d/s", calmRate), "calm cpu"),

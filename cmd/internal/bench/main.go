@@ -90,12 +90,7 @@ func run() (err error) {
 		}
 		for _, s := range chosen {
 			if d, ok := s.(*desk); ok && strings.Contains(*parts, "shift") && s.takes("shift", round) {
-				t.record(s, "shift", func() (figures, error) {
-					if time.Since(t.began) > beginsBy {
-						return nil, errors.New("no time is left for it")
-					}
-					return d.shift(sc)
-				})
+				t.record(s, "shift", func() (figures, error) { return d.shift(sc) })
 			}
 		}
 	}

@@ -21,11 +21,8 @@ const (
 	staffQuiet  = 4 * time.Second
 )
 
-// Limits of a shift, which may find a desk too slow for it.
-const (
-	comeWithin = 2 * time.Minute
-	beginsBy   = 13 * time.Minute // of the whole run
-)
+// comeWithin limits how long the people of a shift may take to come; a desk may be too slow for it.
+const comeWithin = 2 * time.Minute
 
 // shift measures a desk on its busiest day, with everybody spread over its nodes: patrons' lines come at a steady rate while the
 // others wait, read and look at their boards. Then all leave.
@@ -128,6 +125,7 @@ func keepAsking(patrons []*patron, pages []*socket) (rest func()) {
 
 // holds returns the memory of all nodes in KiB, and the number of their goroutines.
 func (d *desk) holds() (memory, goroutines int, err error) {
+	memory = resident(d.pids()) // first, because asking for metrics takes some
 	for i := range d.demo.Nodes {
 		n, err := goroutinesOf(d.at(i))
 		if err != nil {
@@ -135,7 +133,7 @@ func (d *desk) holds() (memory, goroutines int, err error) {
 		}
 		goroutines += n
 	}
-	return resident(d.pids()), goroutines, nil
+	return memory, goroutines, nil
 }
 
 func goroutinesOf(on demo.Member) (int, error) {
