@@ -4,9 +4,14 @@ package e2e
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
 	"syscall"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -17,9 +22,7 @@ func TestLineLostWithTheLeader(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s, ana, leader := chatOnLibraryServer(t, server(t))
 			r, bot, chat, p := s.running, s.bot, s.chat, s.patron
-			if err := syscall.Kill(r.Nodes[leader].PID, syscall.SIGSTOP); err != nil {
-				t.Fatal(err)
-			}
+			stopThreads(t, r.Nodes[leader].PID)
 			ana.Say(chat, "It is due on Friday.")
 			ana.Ask(xmpptest.LibraryDomain, "<ping xmlns='urn:xmpp:ping'/>") // so the server has passed the line on
 			r.kill(leader)
@@ -32,6 +35,21 @@ func TestLineLostWithTheLeader(t *testing.T) {
 			}
 		})
 	}
+}
+
+// stopThreads sends SIGSTOP, and waits until it has taken effect. One thread gets the signal; until that one runs, the others work on.
+func stopThreads(t *testing.T, pid int) {
+	t.Helper()
+	if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
+		t.Fatal(err)
+	}
+	testenv.Eventually(t, "all threads have stopped", func() bool {
+		threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/status", pid))
+		return !slices.ContainsFunc(threads, func(file string) bool {
+			status, _ := os.ReadFile(file)
+			return !strings.Contains(string(status), "State:\tT")
+		})
+	})
 }
 
 // chatOnLibraryServer starts three nodes that are linked to a server, where Ana has asked a patron "Which book?".
@@ -63,19 +81,15 @@ func chatOnLibraryServer(t *testing.T, lib *xmpptest.Library) (_ *shift, _ *xmpp
 // A leader that was only paused finds the line when it goes on. By then its writer has sent it again.
 func TestLineLateWithAPausedLeader(t *testing.T) {
 	s, ana, leader := chatOnLibraryServer(t, prosody(t))
-	signal := func(sig syscall.Signal) {
-		t.Helper()
-		if err := syscall.Kill(s.Nodes[leader].PID, sig); err != nil {
-			t.Fatal(err)
-		}
-	}
-	signal(syscall.SIGSTOP)
+	stopThreads(t, s.Nodes[leader].PID)
 	ana.Say(s.chat, "It is due on Friday.")
 	ana.WaitMessage(s.chat, "«Which book?» If you wrote anything after it")
 	ana.WaitMessage(s.chat, "Line 1 is chat "+s.patron.chat)
 	ana.Ask(s.bot, "<ping xmlns='urn:xmpp:ping'/>")
 	s.answers("It is due on Friday.")
-	signal(syscall.SIGCONT)
+	if err := syscall.Kill(s.Nodes[leader].PID, syscall.SIGCONT); err != nil {
+		t.Fatal(err)
+	}
 	s.until("the old leader follows", func() error {
 		if now := s.status(leader).Leader; now == "" || now == s.Nodes[leader].ID {
 			return fmt.Errorf("for it, %q leads", now)
