@@ -155,9 +155,9 @@ func (b *Bridge) backupAlarm(ctx context.Context) {
 
 // failedBackup makes the alarm about the nightly backup; nil if all is well.
 func (b *Bridge) failedBackup(r desk.Reader) (*webhook.Alarm, error) {
-	x := r.BackupStatus()
-	if x.Problem == "" {
-		return nil, nil
+	x, err := r.BackupStatus()
+	if err != nil || x.Problem == "" {
+		return nil, err
 	}
 	return &webhook.Alarm{Kind: "backup", Head: "The desk’s backup needs you", Said: BackupTrouble(x.Problem), Board: b.page("/nodes")}, nil
 }

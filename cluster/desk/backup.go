@@ -67,9 +67,9 @@ func (x *ReportBackup) apply(s *state) (Reply, error) {
 }
 
 // BackupStatus returns the state of the nightly backups, the zero value before the first one. Only for those who manage the desk.
-func (r Reader) BackupStatus() BackupStatus {
-	if !r.may(ManageDesk) {
-		return BackupStatus{}
+func (r Reader) BackupStatus() (BackupStatus, error) {
+	if err := r.can(ManageDesk, Object{}); err != nil {
+		return BackupStatus{}, err
 	}
-	return *loadOr(r.src, &BackupStatus{})
+	return *loadOr(r.src, &BackupStatus{}), nil
 }

@@ -27,9 +27,9 @@ func TestNightlyBackups(t *testing.T) {
 	}
 	standing := func() (b desk.BackupStatus) {
 		t.Helper()
-		must(t, s.View(t.Context(), desk.StaffActor("rosa", "s"), func(r desk.Reader) error {
-			b = r.BackupStatus()
-			return nil
+		must(t, s.View(t.Context(), desk.StaffActor("rosa", "s"), func(r desk.Reader) (err error) {
+			b, err = r.BackupStatus()
+			return err
 		}))
 		return b
 	}

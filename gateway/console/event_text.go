@@ -33,8 +33,8 @@ func mailProblemText(v eventView) string {
 
 // backupProblemText tells those who manage the desk that its nightly backup fails.
 func backupProblemText(v eventView) string {
-	b := v.r.BackupStatus()
-	if b.Problem == "" {
+	b, err := v.r.BackupStatus()
+	if err != nil || b.Problem == "" {
 		return "" // it works again
 	}
 	return "The desk's nightly backup has a problem: " + b.Problem + ". The page Nodes says more."

@@ -92,8 +92,10 @@ func (n *Node) backupProblems(ctx context.Context, members []membership.Member, 
 // backups returns the state of the desk's backups, and whether there should be one every night: the desk makes them, or somebody's timer
 // does.
 func (n *Node) backups(ctx context.Context) (b desk.BackupStatus, watched bool, err error) {
-	err = n.store.View(ctx, n.actor(), func(r desk.Reader) error {
-		b = r.BackupStatus()
+	err = n.store.View(ctx, n.actor(), func(r desk.Reader) (err error) {
+		if b, err = r.BackupStatus(); err != nil {
+			return err
+		}
 		watched = r.Setting(desk.BackupWatchSetting) != "" || n.file().Backup.Dir != ""
 		return nil
 	})
