@@ -64,14 +64,17 @@ func (l *Learner) Run(ctx context.Context) {
 
 // follow reads what staff have written since a cursor.
 func (l *Learner) follow(ctx context.Context, from desk.Cursor) error {
+	var newest desk.Cursor // at the end of the last pause
 	for b, err := range l.store.Follow(ctx, l.node, desk.TopicAll(), from) {
 		if err == nil {
 			err = l.take(ctx, b.Events)
 		}
+		if err == nil && b.Cursor.Seq >= newest.Seq && lifetime.Sleep(ctx, learnEvery) {
+			newest, err = desk.Get(ctx, l.store, l.node, desk.Reader.Cursor)
+		}
 		if err != nil {
 			return err
 		}
-		lifetime.Sleep(ctx, learnEvery)
 	}
 	return ctx.Err()
 }

@@ -5,9 +5,11 @@ package search
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"slices"
 	"testing"
+	"testing/synctest"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
@@ -86,4 +88,43 @@ func TestLearnerProposesWhatAnFAQAnswered(t *testing.T) {
 	ticket := do(ana, &desk.OpenTicket{Department: "reference", Email: "a@example.org", Text: "are you there on Sunday?"}).Ticket
 	do(ana, &desk.ReplyTicket{Ticket: ticket, State: desk.TicketPending, Text: "Please look at https://desk.example/faq/hours."})
 	proposed("hours: are you there on Sunday?", "renew: can i keep it longer?")
+}
+
+// TestLearnerKeepsUp has a crowd write more than fits into many batches: all of it is read after one pause.
+func TestLearnerKeepsUp(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		store := desktest.NewStore()
+		do := func(a desk.Actor, c desk.Command) desk.Reply {
+			reply, err := store.Do(t.Context(), desk.Request{Actor: a, Command: c})
+			if err != nil {
+				t.Fatalf("%s: %v", desk.CommandName(c), err)
+			}
+			return reply
+		}
+		if err := errors.Join(store.Library(), store.Connect("ana")); err != nil {
+			t.Fatal(err)
+		}
+		ana, lena := desk.StaffActor("ana", ""), desk.StaffActor("lena", "")
+		do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "hours", Question: "When are you open?", Answer: "From 9 to 5.", State: desk.FAQPublished}})
+		faqs, log := NewFAQs(nil), slog.New(slog.DiscardHandler)
+		if err := NewFollower(&Index{}, faqs, store, "n0", log).readFAQs(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		chat := do(desk.PatronActor("p"), &desk.OpenChat{ID: "1", Department: "reference", Question: "are you there on Sunday?"}).Chat
+		do(ana, &desk.ClaimChat{Chat: chat})
+		for i := range 500 {
+			do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "draft", Question: "Why?", Answer: fmt.Sprint("Because of ", i), State: desk.FAQDraft}})
+		}
+		do(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Please look at https://desk.example/faq/hours."})
+
+		ctx, cancel := context.WithTimeout(t.Context(), learnEvery*3/2)
+		defer cancel()
+		if err := NewLearner(faqs, store, "n0", log).follow(ctx, desk.Cursor{}); !errors.Is(err, context.DeadlineExceeded) {
+			t.Fatal(err)
+		}
+		got, err := desk.Get(t.Context(), store, lena, func(r desk.Reader) int { return len(r.ProposedWordings(desk.WordingFilter{})) })
+		if got != 1 || err != nil {
+			t.Errorf("%d questions are proposed (%v), want 1", got, err)
+		}
+	})
 }
