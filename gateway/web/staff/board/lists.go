@@ -150,13 +150,6 @@ func (o *overview) boardOf(me self, now desk.Time) (*board, error) {
 			chats[e.chat.Owner]++
 		}
 	}
-	longest := func(x, y *row) int {
-		return cmp.Or(dangerFirst(x, y), desk.LongestWait(x.Waits, y.Waits))
-	}
-	slices.SortStableFunc(b.Waiting, dangerFirst)
-	slices.SortStableFunc(b.Mine, longest)
-	slices.SortStableFunc(b.Others, longest)
-	b.Total.Others, b.Others = len(b.Others), b.Others[:min(len(b.Others), maxRows)]
 	for _, e := range o.toTag[me.Account] {
 		if !desk.CanRead(who, e.chat.State, e.object) {
 			continue
@@ -168,17 +161,6 @@ func (o *overview) boardOf(me self, now desk.Time) (*board, error) {
 	b.Departments = o.figures
 	b.Colleagues, b.Total.Colleagues = o.colleaguesOf(me.Account, chats)
 	return b, nil
-}
-
-// dangerFirst puts those who may be in danger, and wait for an answer, before all others.
-func dangerFirst(x, y *row) int {
-	rank := func(r *row) int {
-		if r.Danger && r.Waits != 0 {
-			return 0
-		}
-		return 1
-	}
-	return rank(x) - rank(y)
 }
 
 // place puts a waiting or claimed chat into the right list for the reader.
@@ -198,7 +180,9 @@ func (b *board) place(e *entry, me string) {
 	case chat.Offer.To == me:
 		b.Offered = append(b.Offered, e.offered)
 	default:
-		b.Others = append(b.Others, e.asked)
+		if b.Total.Others++; b.Total.Others <= maxRows {
+			b.Others = append(b.Others, e.asked)
+		}
 	}
 }
 

@@ -30,7 +30,7 @@ type overview struct {
 
 // contents is what an overview has read.
 type contents struct {
-	queue       []*entry // waiting and claimed chats, the longest waiting first
+	queue       []*entry // waiting and claimed chats, byNeed
 	toTag       map[string][]*entry
 	chats       map[uint64]*entry // those of both lists
 	missed      missed
@@ -249,7 +249,7 @@ func (v overviewReader) put(chat *desk.Chat) error {
 	if tag {
 		o.toTag[chat.Owner] = insert(o.toTag[chat.Owner], e, byNumber)
 	} else {
-		o.queue = insert(o.queue, e, byAge)
+		o.queue = insert(o.queue, e, byNeed)
 	}
 	return nil
 }
@@ -265,13 +265,28 @@ func (o *overview) remove(n uint64) {
 	if e.chat.State == desk.Closed {
 		o.toTag[e.chat.Owner] = without(o.toTag[e.chat.Owner], e, byNumber)
 	} else {
-		o.queue = without(o.queue, e, byAge)
+		o.queue = without(o.queue, e, byNeed)
 	}
 }
 
 func byNumber(a, b *entry) int { return cmp.Compare(a.chat.Number, b.chat.Number) }
 
-func byAge(a, b *entry) int { return cmp.Or(cmp.Compare(a.chat.Queued, b.chat.Queued), byNumber(a, b)) }
+// byNeed is the order of the lists: first those who may be in danger and wait for an answer, then those who have waited longest, in the
+// queue or, once claimed, for an answer.
+func byNeed(a, b *entry) int {
+	need := func(e *entry) (rank int, waits desk.Time) {
+		if e.asked.Danger && e.asked.Waits != 0 {
+			rank--
+		}
+		if e.chat.State == desk.Claimed {
+			waits = e.asked.Waits
+		}
+		return rank, waits
+	}
+	rankA, waitsA := need(a)
+	rankB, waitsB := need(b)
+	return cmp.Or(rankA-rankB, desk.LongestWait(waitsA, waitsB), cmp.Compare(a.chat.Queued, b.chat.Queued), byNumber(a, b))
+}
 
 func insert(list []*entry, e *entry, order func(a, b *entry) int) []*entry {
 	i, _ := slices.BinarySearchFunc(list, e, order)

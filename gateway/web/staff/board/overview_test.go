@@ -107,3 +107,30 @@ func (s *script) tell(t *rapid.T) {
 		t.Fatal(err)
 	}
 }
+
+func TestListsAreInTheOrderOfNeed(t *testing.T) {
+	var queue []*entry
+	for number, x := range []struct {
+		state         desk.ChatState
+		queued, waits desk.Time
+		danger        bool
+	}{
+		{desk.Waiting, 20, 20, false},
+		{desk.Waiting, 10, 40, false}, // back in the queue, where it keeps its place
+		{desk.Waiting, 30, 30, true},
+		{desk.Claimed, 1, 0, true}, // answered
+		{desk.Claimed, 2, 60, false},
+		{desk.Claimed, 3, 50, false},
+		{desk.Claimed, 4, 70, true},
+	} {
+		chat := &desk.Chat{Number: uint64(number), State: x.state, Queued: x.queued}
+		queue = insert(queue, &entry{chat: chat, asked: &row{Waits: x.waits, Danger: x.danger}}, byNeed)
+	}
+	got := map[desk.ChatState][]uint64{}
+	for _, e := range queue {
+		got[e.chat.State] = append(got[e.chat.State], e.chat.Number)
+	}
+	if diff := cmp.Diff(map[desk.ChatState][]uint64{desk.Waiting: {2, 1, 0}, desk.Claimed: {6, 5, 4, 3}}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
