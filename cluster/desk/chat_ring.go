@@ -46,9 +46,11 @@ func (s *state) ring(chat *Chat) Reply { return s.ringFirst(chat, "") }
 func (s *state) ringFirst(chat *Chat, account string) Reply {
 	chat.Rings, chat.Step, chat.Rung, chat.Heard, chat.Declined = 0, 0, nil, nil, nil
 	chat.Unattended = false
-	if account == "" {
-		defer s.updateUnattendedChat(chat, map[string]bool{})
-	}
+	defer func() {
+		if account == "" && len(chat.Rung) == 0 { // otherwise somebody is on duty
+			s.updateUnattendedChat(chat, map[string]bool{})
+		}
+	}()
 	s.stopTimers(chat.Number, DueRing, DueRingAck)
 	put(s, chat)
 	if chat.Practice() {
