@@ -15,8 +15,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/web/webtest"
 )
 
 // busy opens chats that are Ana's, and returns their numbers. The first one has many lines.
@@ -114,7 +114,7 @@ const inSight = `["#pane-text", "#pane-send"].every((q) => { const r = $(q).getB
 func TestBrowserOnAPhone(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
 	chats := busy(v)
-	relay := webtest.NewRelay(t, v.srv.Listener.Addr().String())
+	relay := testenv.NewRelay(t, v.srv.Listener.Addr().String())
 	v.srv.URL = "http://" + relay.Addr
 	s := newScreen(t, v)
 	s.Do(chromedp.EmulateViewport(390, 844, chromedp.EmulateTouch, chromedp.EmulateMobile))

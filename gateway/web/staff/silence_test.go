@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/web/webtest"
 )
 
 // TestBrowserNodeFallsSilent pulls the cable of a staff page's node, behind an address that leads to another one from then on: no connection
@@ -19,7 +19,7 @@ func TestBrowserNodeFallsSilent(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
 	n := v.ask("p1", "Mia", "Hello?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
-	relay := webtest.NewRelay(t, v.srv.Listener.Addr().String())
+	relay := testenv.NewRelay(t, v.srv.Listener.Addr().String())
 	v.srv.URL = "http://" + relay.Addr
 	s := newScreen(t, v)
 	s.signIn("ana")

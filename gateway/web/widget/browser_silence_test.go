@@ -10,14 +10,14 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web/webtest"
+	"refdesk/cluster/testenv"
 )
 
 // TestBrowserNodeFallsSilent pulls the cable of the page's node: no connection is closed, and the page goes on with another node all the same.
 func TestBrowserNodeFallsSilent(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{nodes: 2})
-	relay := webtest.NewRelay(t, strings.TrimPrefix(h.urls[0], "http://"))
+	relay := testenv.NewRelay(t, strings.TrimPrefix(h.urls[0], "http://"))
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate("http://" + relay.Addr + "/chat/reference"))
 	b.ask("Hello")

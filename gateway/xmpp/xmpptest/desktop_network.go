@@ -3,12 +3,9 @@
 package xmpptest
 
 import (
-	"io"
 	"net"
 	"os"
 	"runtime"
-	"sync"
-	"testing"
 
 	"golang.org/x/sys/unix"
 
@@ -37,32 +34,7 @@ func (d *Desktop) alone(ports map[string]string, start func()) {
 	for port, to := range ports {
 		l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", port))
 		check(d.tb, err)
-		forward(d.tb, l, to)
+		testenv.RelayFrom(d.tb, l, to)
 	}
 	start()
-}
-
-// forward forwards connections to an address until the test ends.
-func forward(tb testing.TB, l net.Listener, to string) {
-	var work sync.WaitGroup
-	work.Go(func() {
-		for {
-			from, err := l.Accept()
-			if err != nil {
-				return
-			}
-			server, err := net.Dial("tcp", to)
-			if err != nil {
-				from.Close()
-				continue
-			}
-			end := func() { from.Close(); server.Close() }
-			work.Go(func() { defer end(); _, _ = io.Copy(server, from) })
-			work.Go(func() { defer end(); _, _ = io.Copy(from, server) })
-		}
-	})
-	tb.Cleanup(func() {
-		l.Close()
-		work.Wait() // the programs at the other ends are gone
-	})
 }

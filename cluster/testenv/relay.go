@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package webtest
+package testenv
 
 import (
 	"context"
@@ -10,10 +10,10 @@ import (
 	"testing"
 )
 
-// Relay is a proxy between browsers and a server on this machine, like a network that can fail silently. It is closed when the
+// Relay is a proxy between clients and a server on this machine, like a network that can fail silently. It is closed when the
 // test ends.
 type Relay struct {
-	Addr string // where browsers connect
+	Addr string // where clients connect
 
 	work     sync.WaitGroup
 	silences atomic.Int64 // a connection works as long as this is what it was at its beginning
@@ -26,6 +26,11 @@ func NewRelay(t testing.TB, to string) *Relay {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return RelayFrom(t, l, to)
+}
+
+// RelayFrom is NewRelay for the connections of a listener.
+func RelayFrom(t testing.TB, l net.Listener, to string) *Relay {
 	r := &Relay{Addr: l.Addr().String()}
 	ctx, end := context.WithCancel(context.Background())
 	context.AfterFunc(ctx, func() { _ = l.Close() })
