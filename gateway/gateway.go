@@ -39,7 +39,6 @@ type Dispatcher struct {
 	at            desk.Cursor
 	subscriptions map[Subscriber]*subscription
 	overseers     map[Subscriber]bool // these get all events
-	matching      []desk.Event        // reused: the events of a batch that concern one subscriber
 }
 
 type subscription struct {
@@ -137,15 +136,16 @@ func (d *Dispatcher) dispatch(ctx context.Context, b desk.Batch) {
 			s.HandleEvents(b.Events)
 		}
 	}
+	var matching []desk.Event // reused: those that concern one subscriber
 	for s, sub := range d.subscriptions {
-		d.matching = d.matching[:0]
+		matching = matching[:0]
 		for i := range b.Events {
 			if sub.matches(&b.Events[i]) {
-				d.matching = append(d.matching, b.Events[i])
+				matching = append(matching, b.Events[i])
 			}
 		}
-		if len(d.matching) > 0 {
-			s.HandleEvents(d.matching)
+		if len(matching) > 0 {
+			s.HandleEvents(matching)
 		}
 	}
 }

@@ -24,6 +24,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/limit"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
@@ -214,6 +215,7 @@ func (s *Service) limitNetwork(r *http.Request, rate *limit.Buckets, key, detail
 func (s *Service) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+	danger.InText("") // reads its phrases, which no patron's line should wait for
 	var others sync.WaitGroup
 	others.Go(func() { s.runFAQCounts(ctx) })
 	others.Go(func() { s.presence.run(ctx) })

@@ -101,6 +101,9 @@ func (r *Router) leave(m *member) {
 	if last {
 		delete(r.members, m.account)
 	}
+	if len(r.members) == 0 {
+		r.presence.bySeq.Purge() // nobody is left to ask
+	}
 	r.mu.Unlock()
 	if !last {
 		return
