@@ -31,7 +31,7 @@ func (d *desk) shift(sc scale) (figures, error) {
 		return nil, err
 	}
 	defer d.stop()
-	time.Sleep(sc.settle)
+	time.Sleep(sc.vacant) // as long as afterwards: a node at rest goes on touching pages of its program
 	f, m := figures{}, newMeter()
 	memory, goroutines, err := d.holds()
 	if err != nil {
