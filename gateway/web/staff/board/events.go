@@ -24,8 +24,19 @@ const (
 	maxMissed = 2000 // events that are sent after a broken connection; beyond it the page starts afresh
 )
 
-// othersFresh is how often a board looks whose turn it is in colleagues' chats. Their lines aren't among the person's events.
-const othersFresh = 2 * time.Second
+// othersFresh is how often a board looks whose turn it is in colleagues' chats, whose lines aren't among the person's events. For every
+// manyOthers of these chats it waits that much longer.
+const (
+	othersFresh = 2 * time.Second
+	manyOthers  = 500
+)
+
+// nextLook returns the time until a board's next look at so many chats. Boards look at the same moment, so that what has changed is read
+// in one go, and is still in the processor's cache for the last of them.
+func nextLook(now time.Time, others int) time.Duration {
+	every := othersFresh * time.Duration(1+others/manyOthers)
+	return now.Truncate(every).Add(every).Sub(now)
+}
 
 // updates sends one page what happens on the desk. run is a single goroutine, so that events are sent in order.
 type updates struct {
@@ -178,7 +189,7 @@ func (u *updates) missed(ctx context.Context, after, at desk.Cursor) (out []desk
 func (u *updates) follow(ctx context.Context) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
-	others := time.NewTicker(othersFresh)
+	others := time.NewTimer(nextLook(time.Now(), u.board.Total.Others))
 	defer others.Stop()
 	for {
 		events, over := u.takeEvents()
@@ -211,6 +222,7 @@ func (u *updates) follow(ctx context.Context) {
 		case <-u.wake:
 		case <-timer.C:
 		case <-others.C:
+			others.Reset(nextLook(time.Now(), u.board.Total.Others))
 			u.dirty = u.dirty || u.board.Total.Others+len(u.board.Offered) > 0 && u.client.board.overview.tracker.seq() > u.boardSeq
 		case <-ctx.Done():
 			u.client.conn.Close(websocket.StatusGoingAway, "")
