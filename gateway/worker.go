@@ -2,7 +2,10 @@
 
 package gateway
 
-import "sync"
+import (
+	"runtime"
+	"sync"
+)
 
 // Worker runs a function whenever there is work for it, such as queued data to write. Its goroutine exists only while there is
 // something to do: most connections idle most of the time, and a waiting goroutine takes more memory than all the rest of a
@@ -36,7 +39,14 @@ func (w *Worker) Wake() {
 	}
 }
 
+// growStack gives a new goroutine the 16 KB that reading the desk takes. Left to Go, its stack would double several times deep in a
+// call, where copying it costs a twentieth of a message's processor time.
+//
+//go:noinline
+func growStack() { runtime.KeepAlive(new([10 << 10]byte)) }
+
 func (w *Worker) run() {
+	growStack()
 	for w.next() {
 		w.work()
 	}
