@@ -78,7 +78,7 @@ func (p *plan) wait(ctx context.Context, cmd *exec.Cmd, m member) error {
 		return nil
 	}
 	said, readErr := os.ReadFile(filepath.Join(m.dir, "node.log"))
-	if readErr != nil {
+	if readErr != nil || len(said) == 0 {
 		return fmt.Errorf("node %s: %w", m.id, err)
 	}
 	lines := bytes.Split(bytes.TrimSpace(said), []byte("\n"))
