@@ -89,6 +89,9 @@ func TestBrowserBan(t *testing.T) {
 	}
 	const stored = `frame.contentWindow.localStorage.length`
 	b := visit(newBrowser(t))
+	b.until(`$("#start") && !$("#start").hidden`)
+	// The ban overtakes the chat's status, from which the page learns that its clock differs from the desk's.
+	b.run(`((w, fetch) => (w.fetch = (url, o) => (/\/chats\/\d+$/.test(url) ? new Promise(() => {}) : fetch(url, o)), true))(frame.contentWindow, frame.contentWindow.fetch)`)
 	b.ask("You are all useless")
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})

@@ -41,7 +41,7 @@ export class ChatModel {
   rated = 0;
   writableUntil = ""; // until then a message reopens the closed chat
   stillThereUntil = "";
-  clockSkew = 0; // how far the desk's clock is ahead of this one, in milliseconds
+  clockSkew: number | undefined; // how far the desk's clock is ahead of this one, in milliseconds, once the status has said it
   ticket = 0;
   contactWanted = false;
   messages: Message[] = [];
@@ -75,9 +75,10 @@ export class ChatModel {
     this.clockSkew = Date.parse(now) - Date.now();
   }
 
-  /** Returns the milliseconds until a time by the desk's clock, 0 if there is none. */
-  msUntil(moment: string): number {
-    return moment ? Date.parse(moment) - Date.now() - this.clockSkew : 0;
+  /** Returns the milliseconds until a time by the desk's clock, 0 if there is none. While that clock is unknown, it counts from a time that it has shown lately. */
+  msUntil(moment: string, lately?: string): number {
+    const now = lately && this.clockSkew === undefined ? Date.parse(lately) : Date.now() + (this.clockSkew ?? 0);
+    return moment ? Date.parse(moment) - now : 0;
   }
 
   /** Adds an own message that is being sent. */

@@ -244,7 +244,7 @@ export class ChatView {
       // The status says who answers.
       if (news && news.from !== "patron" && e.kind !== "claimed" && this.attention.isNews(e.seq)) this.announcer.say(spoken(news));
       if (e.kind === "contact_wanted") this.contactForm.reset();
-      if (e.kind === "closed" && e.ban_mark) banMarks({ [e.ban_mark]: Date.now() + this.model.msUntil(e.until ?? "") });
+      if (e.kind === "closed" && e.ban_mark) banMarks({ [e.ban_mark]: Date.now() + this.model.msUntil(e.until ?? "", e.at) });
       if (e.kind === "wait" && e.late) this.course.keepsWaiting = false;
     }
     this.render();
