@@ -66,6 +66,7 @@ func (h *testDesk) openIn(locale, question string) (chat, token string, n uint64
 		"id": "q1", "token": token, "department": "reference", "question": question, "locale": locale,
 	}).decode(h.t, &o)
 	n, _ = strconv.ParseUint(o.Chat, 10, 64)
+	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, n) // later, it would count as the patron's return
 	return o.Chat, token, n
 }
 

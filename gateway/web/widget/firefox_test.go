@@ -71,8 +71,8 @@ func (b fox) open(page string) {
 
 func (b fox) ask(question string) {
 	b.t.Helper()
-	b.inChat(`$("#question").value = ` + strconv.Quote(question) + `, $("#start-button").click(), true`)
-	b.inChat(`$('[data-tick="sent"]')`)
+	// A frame that is slow to answer is loaded again, without what was typed into it.
+	b.inChat(`$("#start-button").checkVisibility() && ($("#question").value = ` + strconv.Quote(question) + `, $("#start-button").click()), $('[data-tick="sent"]')`)
 }
 
 // follow clicks a link to a site, and waits until the chat has arrived there.
