@@ -71,8 +71,9 @@ func (b fox) open(page string) {
 
 func (b fox) ask(question string) {
 	b.t.Helper()
-	// A frame that is slow to answer is loaded again, without what was typed into it.
-	b.inChat(`$("#start-button").checkVisibility() && ($("#question").value = ` + strconv.Quote(question) + `, $("#start-button").click()), $('[data-tick="sent"]')`)
+	q := strconv.Quote(question)
+	// A frame that is slow to answer is loaded again, without what was typed into it. Each of its documents is asked once.
+	b.inChat(`!$("#start").hidden && window.asked !== ` + q + ` && (window.asked = $("#question").value = ` + q + `, $("#start-button").click()), $('[data-tick="sent"]')`)
 }
 
 // follow clicks a link to a site, and waits until the chat has arrived there.
