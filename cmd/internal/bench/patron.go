@@ -8,6 +8,7 @@ import (
 	"crypto/rand"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -105,7 +106,7 @@ func (p *patron) history(base string, found func(int)) error {
 	req.Header.Set("Authorization", "Bearer "+p.token)
 	status, data, err := answer(http.DefaultClient.Do(req))
 	if err != nil || status != http.StatusOK {
-		return fmt.Errorf("history of chat %s: %d %s %w", p.chat, status, http.StatusText(status), err)
+		return errors.Join(fmt.Errorf("history of chat %s: %d %s", p.chat, status, http.StatusText(status)), err)
 	}
 	numbers(data, found)
 	return nil
