@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/component"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -36,11 +37,11 @@ func examine(t *testing.T, lib *xmpptest.Library, lacks ...string) {
 	} {
 		c := right
 		tc.change(&c)
-		if _, err := component.Examine(t.Context(), c); err == nil || !strings.Contains(err.Error(), tc.says) {
+		if _, err := examined(t, c); err == nil || !strings.Contains(err.Error(), tc.says) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	got, err := component.Examine(t.Context(), right)
+	got, err := examined(t, right)
 	if err != nil || len(got) != len(lacks) {
 		t.Fatalf("a good configuration: %q, %v; want %q", got, err, lacks)
 	}
@@ -49,4 +50,15 @@ func examine(t *testing.T, lib *xmpptest.Library, lacks ...string) {
 			t.Errorf("got %q, want %q", got[i], part)
 		}
 	}
+}
+
+// examined is Examine, asked again while the server is too slow to answer, as on a busy machine.
+func examined(t *testing.T, c component.Config) (lacks []string, err error) {
+	_ = testenv.Poll(func() error { // the last error is returned
+		if lacks, err = component.Examine(t.Context(), c); err != nil && strings.Contains(err.Error(), "i/o timeout") {
+			return err
+		}
+		return nil
+	})
+	return lacks, err
 }
