@@ -87,7 +87,7 @@ func (t *throttle) begin(ctx context.Context, s source) (*attempt, error) {
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	a := &attempt{t: t, f: f}
+	a := &attempt{t: t, of: s, f: f}
 	t.mu.Lock()
 	wait := time.Until(f.next)
 	t.mu.Unlock()
@@ -138,12 +138,20 @@ func pause(ctx context.Context, d time.Duration) error {
 
 // attempt is a sign-in that may be tried.
 type attempt struct {
-	t *throttle
-	f *failures
+	t  *throttle
+	of source
+	f  *failures
 }
 
-// end lets the next attempt begin.
-func (a *attempt) end() { <-a.f.turn }
+// end lets the next attempt begin. A source without failures is forgotten, so that it doesn't push out one that has some.
+func (a *attempt) end() {
+	a.t.mu.Lock()
+	defer a.t.mu.Unlock()
+	<-a.f.turn
+	if kept, _ := a.t.failures.Peek(a.of); kept == a.f && a.f.n == 0 && a.f.waiting == 0 {
+		a.t.failures.Remove(a.of)
+	}
+}
 
 // failed counts a wrong name or password.
 func (a *attempt) failed() {

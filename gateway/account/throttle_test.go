@@ -153,6 +153,24 @@ func TestThrottleMemoryIsBounded(t *testing.T) {
 	}
 }
 
+func TestSignInsPushNoFailuresOut(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		th := newThrottle(time.Second)
+		for range freeFailures {
+			try(t, th, anaAtWork, false)
+		}
+		for i := range throttleMemory {
+			try(t, th, source{"ben", fmt.Sprint("browser", i)}, true)
+		}
+		if n := th.failures.Len(); n != 1 {
+			t.Errorf("%d sources are kept, and one has failed", n)
+		}
+		if w, _ := try(t, th, anaAtWork, false); w != firstDelay {
+			t.Errorf("after three failures, an attempt waited %v", w)
+		}
+	})
+}
+
 func TestPlainCacheIsBounded(t *testing.T) {
 	c := newPlainCache()
 	for i := range cacheSize + 10 {
