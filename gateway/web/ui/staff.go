@@ -6,53 +6,39 @@ import (
 	"fmt"
 	"html/template"
 	"io"
-	"io/fs"
-	"path"
-	"strings"
-	"sync"
 )
 
 const staffDir = "templates/staff"
 
-// staffPage returns a staff page, which is parsed when it is first used: each contains the layout and all shared parts, and
-// together they would take half of a fresh node's memory.
-type staffPage func() (*template.Template, error)
-
-// staffTemplates finds the staff's pages. Each defines the "main" of the layout. Parts that several pages share are in the
-// layout or in files that end with .part.html.
-func (p *Pages) staffTemplates() (map[string]staffPage, error) {
-	base, err := template.New("").Funcs(template.FuncMap{"asset": p.asset, "dict": dict, "invalid": invalid}).ParseFS(files, staffDir+"/layout.html", staffDir+"/*.part.html")
-	if err != nil {
-		return nil, fmt.Errorf("parse the staff's layout: %w", err)
-	}
-	names, err := fs.Glob(files, staffDir+"/*.html")
-	if err != nil {
-		return nil, fmt.Errorf("list the staff's pages: %w", err)
-	}
-	pages := make(map[string]staffPage)
-	for _, name := range names {
-		short := strings.TrimSuffix(path.Base(name), ".html")
-		if short == "layout" || strings.HasSuffix(short, ".part") {
-			continue
-		}
-		pages[short] = sync.OnceValues(func() (*template.Template, error) {
-			t, err := base.Clone()
-			if err != nil {
-				return nil, err
-			}
-			return t.ParseFS(files, name)
-		})
-	}
-	return pages, nil
+// staffLayout parses the layout of the staff's pages, and the parts that several pages share: files that end with .part.html.
+func (p *Pages) staffLayout() (*template.Template, error) {
+	funcs := template.FuncMap{"asset": p.asset, "dict": dict, "invalid": invalid}
+	return template.New("").Funcs(funcs).ParseFS(files, staffDir+"/layout.html", staffDir+"/*.part.html")
 }
+
+// staffPage returns the layout with the "main" that a page defines. Pages are parsed when they are used: each has a copy of the layout and
+// of all shared parts, and together they would take half of a fresh node's memory.
+func (p *Pages) staffPage(name string) (*template.Template, error) {
+	if t, ok := p.staff.Load(name); ok {
+		return t.(*template.Template), nil
+	}
+	t, err := p.layout.Clone()
+	if err != nil {
+		return nil, err
+	}
+	if t, err = t.ParseFS(files, staffDir+"/"+name+".html"); err != nil {
+		return nil, err
+	}
+	p.staff.Store(name, t)
+	return t, nil
+}
+
+// ReleaseMemory lets go of the staff's pages that have been parsed.
+func (p *Pages) ReleaseMemory() { p.staff.Clear() }
 
 // Staff renders a staff page in the layout. Its name is that of the file without ".html".
 func (p *Pages) Staff(w io.Writer, name string, data any) error {
-	page, ok := p.latest().staff[name]
-	if !ok {
-		return fmt.Errorf("render page: no staff page %q", name)
-	}
-	t, err := page()
+	t, err := p.latest().staffPage(name)
 	if err != nil {
 		return fmt.Errorf("parse the staff's page %s: %w", name, err)
 	}

@@ -32,10 +32,11 @@ import (
 	"refdesk/cluster/desk/locale"
 )
 
-// Pages renders the templates. It doesn't change after it is made, and is safe for concurrent use.
+// Pages renders the templates. It is safe for concurrent use.
 type Pages struct {
 	templates *template.Template
-	staff     map[string]staffPage // by name
+	layout    *template.Template // of the staff's pages
+	staff     sync.Map           // name → *template.Template, see staffPage
 	languages *locale.Set
 	markdown  renderer
 	assets    map[string]asset  // by URL path
@@ -61,8 +62,8 @@ func parse() (*Pages, error) {
 	if err != nil {
 		return nil, fmt.Errorf("parse page templates: %w", err)
 	}
-	if p.staff, err = p.staffTemplates(); err != nil {
-		return nil, err
+	if p.layout, err = p.staffLayout(); err != nil {
+		return nil, fmt.Errorf("parse the staff's layout: %w", err)
 	}
 	return p, nil
 }

@@ -6,9 +6,11 @@ import (
 	"bytes"
 	"compress/gzip"
 	"io"
+	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"path"
 	"regexp"
 	"strings"
 	"testing"
@@ -191,14 +193,45 @@ func TestSizeBudgets(t *testing.T) {
 }
 
 func TestStaffPagesParse(t *testing.T) {
-	p, err := New()
-	if err != nil || len(p.staff) == 0 {
-		t.Fatal(len(p.staff), err)
+	p := newPages(t)
+	names, err := fs.Glob(files, staffDir+"/*.html")
+	if err != nil || len(names) == 0 {
+		t.Fatal(names, err)
 	}
-	for name, page := range p.staff {
-		if _, err := page(); err != nil {
+	for _, name := range names {
+		if _, err := p.staffPage(strings.TrimSuffix(path.Base(name), ".html")); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
+	}
+	if err := p.Staff(io.Discard, "nowhere", nil); err == nil {
+		t.Error("a page that doesn't exist is rendered")
+	}
+}
+
+func TestStaffPagesAreKeptUntilMemoryIsReleased(t *testing.T) {
+	p, err := parse()
+	if err != nil {
+		t.Fatal(err)
+	}
+	first, _ := p.staffPage("board")
+	if again, _ := p.staffPage("board"); first == nil || again != first {
+		t.Error("a page is parsed each time")
+	}
+	p.ReleaseMemory()
+	if anew, err := p.staffPage("board"); err != nil || anew == first {
+		t.Errorf("the page is still kept, or doesn't come back: %v", err)
+	}
+}
+
+// BenchmarkParseStaffPage measures what the first view of a page takes in addition. Without data, rendering ends soon after escaping.
+func BenchmarkParseStaffPage(b *testing.B) {
+	p, err := parse()
+	if err != nil {
+		b.Fatal(err)
+	}
+	for b.Loop() {
+		p.ReleaseMemory()
+		_ = p.Staff(io.Discard, "board", 0)
 	}
 }
 
