@@ -33,13 +33,13 @@ const pageSize = 4096
 func writePragmas() []string {
 	return []string{
 		"PRAGMA busy_timeout=5000", "PRAGMA journal_mode=WAL", "PRAGMA synchronous=NORMAL", "PRAGMA foreign_keys=OFF", "PRAGMA secure_delete=ON",
-		"PRAGMA wal_autocheckpoint=0", "PRAGMA cache_size=-8192", "PRAGMA temp_store=MEMORY",
+		"PRAGMA wal_autocheckpoint=0", "PRAGMA cache_size=-4096", "PRAGMA temp_store=MEMORY",
 	}
 }
 
-// readPragmas sets up a reading connection.
+// readPragmas sets up a reading connection. Its cache is small, because SQLite empties it after each commit of the writer.
 func readPragmas() []string {
-	return []string{"PRAGMA busy_timeout=5000", "PRAGMA query_only=ON", "PRAGMA cache_size=-1024", "PRAGMA temp_store=MEMORY"}
+	return []string{"PRAGMA busy_timeout=5000", "PRAGMA query_only=ON", "PRAGMA cache_size=-256", "PRAGMA temp_store=MEMORY"}
 }
 
 func openConn(path string, pragmas []string) (*conn, error) {

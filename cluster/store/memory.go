@@ -4,7 +4,7 @@ package store
 
 import "errors"
 
-// ReleaseMemory gives back what is cached: the records, the writer's pages (up to 8 MB) and prepared statements, and the idle readers
+// ReleaseMemory gives back what is cached: the records, the writer's pages (up to 4 MB) and prepared statements, and the idle readers
 // with theirs. All of it comes back as it is needed.
 func (s *Store) ReleaseMemory() error {
 	s.swap.RLock()
