@@ -121,8 +121,14 @@ func (c *Chat) entries() []Entry {
 		{byState, string(key("").word(string(c.List())).word(c.Department).num(uint64(c.Queued)))},
 	}
 	if c.State == Claimed {
-		for _, a := range append([]string{c.Owner}, c.Joined...) {
+		writers := append([]string{c.Owner}, c.Joined...)
+		for _, a := range writers {
 			out = append(out, Entry{byOwner, string(key("").word(a).num(c.Number))})
+		}
+		for _, a := range unique(append([]string{c.Offer.To}, c.Watching...)) {
+			if a != "" && !slices.Contains(writers, a) {
+				out = append(out, Entry{byGuest, string(key("").word(a).num(c.Number))})
+			}
 		}
 	}
 	if c.ToTag && c.State == Closed {

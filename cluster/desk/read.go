@@ -25,9 +25,10 @@ type DepartmentView struct {
 
 // ChatFilter selects chats. Zero fields match everything.
 type ChatFilter struct {
-	State      ChatState // required unless Owner is set
+	State      ChatState // required unless Owner or Party is set
 	Department string
 	Owner      string // owned or joined; only claimed chats
+	Party      string // only for Chats: like Owner, and those that this account watches or is offered
 	Excluding  string // only for ChatPage: skip chats that this account owns, has joined or is offered
 	ToTag      string // only for ChatPage: ended chats that this account has to tag
 }
@@ -233,9 +234,12 @@ func (r Reader) QueuePosition(number uint64) (int, error) {
 // Chats lists chats, longest waiting first.
 func (r Reader) Chats(f ChatFilter) []*Chat {
 	var found []*Chat
-	if f.Owner != "" {
+	switch {
+	case f.Party != "":
+		found = append(chatsOf(r.src, f.Party), scan[Chat](r.src, Range{Index: byGuest, Prefix: string(staffKey(f.Party))})...)
+	case f.Owner != "":
 		found = chatsOf(r.src, f.Owner)
-	} else {
+	default:
 		found = r.queue(f.State, f.Department)
 	}
 	var out []*Chat

@@ -19,7 +19,7 @@ type record interface {
 }
 
 // indexEntries returns the rows that a record has in the indexes of its table. Only records of tables with indexes have the method entries.
-func indexEntries(r record) []Entry {
+func indexEntries(r any) []Entry {
 	if indexed, ok := r.(interface{ entries() []Entry }); ok {
 		return indexed.entries()
 	}
@@ -59,6 +59,7 @@ const (
 	byToken      Index = "token"      // token hash
 	byState      Index = "state"      // state, department, time queued
 	byOwner      Index = "owner"      // account of owner or joined
+	byGuest      Index = "guest"      // account that watches a claimed chat or is offered it, and hasn't joined it
 	byEmail      Index = "email"      // address in lower case, number
 	byMessage    Index = "message"    // Message-ID
 	byToTag      Index = "totag"      // owner of a closed chat without a tag, chat number

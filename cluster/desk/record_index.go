@@ -18,14 +18,12 @@ var structTypes = sync.OnceValue(func() map[Table]reflect.Type {
 })
 
 // Decode decodes a record of a table and returns a pointer to it.
-func Decode(t Table, data []byte) (any, error) { return decodeRecord(t, data) }
-
-func decodeRecord(t Table, data []byte) (record, error) {
+func Decode(t Table, data []byte) (any, error) {
 	kind := structTypes()[t]
 	if kind == nil {
 		return nil, fmt.Errorf("desk: there is no table %s", t)
 	}
-	r, _ := reflect.New(kind).Interface().(record)
+	r := reflect.New(kind).Interface()
 	if err := decode(data, r); err != nil {
 		return nil, fmt.Errorf("a record of the table %s: %w", t, err)
 	}
@@ -35,7 +33,7 @@ func decodeRecord(t Table, data []byte) (record, error) {
 // Entries returns the index rows of an encoded record. Stores need it only to fill an index that is newer than the record;
 // otherwise Apply tells them which rows change.
 func Entries(t Table, data []byte) ([]Entry, error) {
-	r, err := decodeRecord(t, data)
+	r, err := Decode(t, data)
 	if err != nil {
 		return nil, err
 	}

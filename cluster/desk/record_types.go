@@ -105,7 +105,7 @@ var recordTypes = []recordType{
 		holds: "whether staff are online, and their status texts", until: "the connection ends", why: "colleagues see it",
 	},
 	{
-		zero: &Chat{}, indexes: []Index{byToken, byState, byOwner, byNode, byToTag, byEnd, byEmail, byTexts}, expire: (*state).expireConversations,
+		zero: &Chat{}, indexes: []Index{byToken, byState, byOwner, byGuest, byNode, byToTag, byEnd, byEmail, byTexts}, expire: (*state).expireConversations,
 		holds: "names, addresses and closing fields of a chat; after that, only its times, tags and rating", until: untilTerm,
 		why: "staff can answer later; the figures count it for good", patrons: KeptChats,
 	},

@@ -74,11 +74,8 @@ func (m *member) chatContact(r desk.Reader, chat *desk.Chat) (contact, error) {
 
 // conversations returns the temporary contacts of the account: chats and tickets.
 func (m *member) conversations(r desk.Reader) (out []contact, err error) {
-	chats := r.ClosedChats(m.account, m.r.now().Add(-keepClosed), maxClosed)
-	for _, state := range []desk.ChatState{desk.Waiting, desk.Claimed} {
-		chats = append(chats, r.Chats(desk.ChatFilter{State: state})...)
-	}
-	for _, chat := range chats {
+	closed := r.ClosedChats(m.account, m.r.now().Add(-keepClosed), maxClosed)
+	for _, chat := range slices.Concat(closed, r.Chats(desk.ChatFilter{State: desk.Waiting}), r.Chats(desk.ChatFilter{Party: m.account})) {
 		k, err := m.chatContact(r, chat)
 		if err != nil {
 			return nil, err

@@ -81,7 +81,7 @@ func (b *Board) SignOut(w http.ResponseWriter, r *http.Request, who *session.Ide
 // ownChats lists somebody's open chats, the earliest claimed first, and the urgent ones in which they help. Practice chats don't count.
 func (b *Board) ownChats(ctx context.Context, who *session.Identity) (chats, helping []*desk.Chat, err error) {
 	err = b.View(ctx, who.Actor, func(r desk.Reader) error {
-		for _, chat := range r.Chats(desk.ChatFilter{State: desk.Claimed}) {
+		for _, chat := range r.Chats(desk.ChatFilter{Party: who.Account}) {
 			if chat.Owner == who.Account && !chat.Practice() {
 				chats = append(chats, chat)
 			} else if slices.Contains(chat.Helpers(), who.Account) && session.OrNil(r.Urgent(chat.Number)) != nil {
