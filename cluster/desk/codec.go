@@ -313,11 +313,10 @@ func (s *shape) readSlice(r *reader, v reflect.Value) {
 		r.fail()
 		return
 	}
-	if n == 0 {
-		v.SetZero()
-		return
-	}
-	v.Set(reflect.MakeSlice(v.Type(), int(n), int(n)))
+	v.SetZero()
+	v.Grow(int(n))
+	v.SetLen(int(n))
+	v.SetCap(int(n)) // or two appends to copies of a record would write to the same place
 	for i := 0; i < int(n) && r.err == nil; i++ {
 		s.elem.read(r, v.Index(i))
 	}
