@@ -37,9 +37,18 @@ func (n *notifier) add(l *chatConn) (stop func()) {
 		defer n.mu.Unlock()
 		n.conns[chat] = slices.DeleteFunc(n.conns[chat], func(o *chatConn) bool { return o == l })
 		if len(n.conns[chat]) == 0 {
-			delete(n.conns, chat)
+			n.conns = without(n.conns, chat)
 		}
 	}
+}
+
+// without deletes a chat from a map. Go never shrinks a map, so one that has become empty is replaced.
+func without[V any](chats map[uint64]V, chat uint64) map[uint64]V {
+	delete(chats, chat)
+	if len(chats) == 0 {
+		return map[uint64]V{}
+	}
+	return chats
 }
 
 // wakeAll wakes every socket, since events may have been missed.

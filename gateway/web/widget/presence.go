@@ -250,7 +250,7 @@ func (t *presenceTracker) update(x *patronPresence) {
 	if wait > 0 {
 		x.timer.Reset(wait)
 	} else if x.streams == 0 && !x.attached && t.patrons[x.patron.chat] == x {
-		delete(t.patrons, x.patron.chat)
+		t.patrons = without(t.patrons, x.patron.chat)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
@@ -102,7 +103,7 @@ func (r *Router) leave(m *member) {
 		delete(r.members, m.account)
 	}
 	if len(r.members) == 0 {
-		r.presence.bySeq.Purge() // nobody is left to ask
+		r.presence.forget()
 	}
 	r.mu.Unlock()
 	if !last {
@@ -158,10 +159,7 @@ func (m *member) await(ctx context.Context, job func(context.Context)) {
 		defer close(done)
 		job(work)
 	})
-	select {
-	case <-done:
-	case <-ctx.Done():
-	}
+	lifetime.Wait(ctx, done)
 }
 
 func (m *member) add(c *client) {

@@ -85,6 +85,14 @@ func (p *presenceCache) note(s *desk.Session) string {
 	return p.shown[s.ID]
 }
 
+// forget empties the cache, for when nobody is connected here.
+func (p *presenceCache) forget() {
+	p.bySeq.Purge()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.shown = map[string]string{}
+}
+
 // prune drops sessions that ended unnoticed while nobody was connected here. open has all existing sessions.
 func (p *presenceCache) prune(open []*desk.Session) {
 	p.mu.Lock()
