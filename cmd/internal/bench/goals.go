@@ -51,12 +51,9 @@ func (t *table) list() []goal {
 	to := func(figure string, other float64) func(string) float64 {
 		return func(desk string) float64 { return t.median(desk, figure) / other }
 	}
-	asBefore := func(title, figure string) goal {
-		return goal{title + ", to " + lastRelease + "'s", oneNode, false, to(figure, t.median(lastRelease, figure)), 1.1, false}
-	}
 	const prosody = "Prosody SQLite"
 	people := fmt.Sprintf("a shift of %s patrons, %d XMPP sessions, %d staff pages, %d lines/s", number(float64(t.sc.crowd), 0), t.sc.open, t.sc.open, shiftRate)
-	return []goal{
+	return slices.Concat(t.asBefore(oneNode, lastRelease, ""), t.asBefore(threeNodes, lastOnThree, "followers "), []goal{
 		{fmt.Sprintf("CPU per message at %d/s, to %s's", calmRate, prosody), oneNode, false, to("calm cpu", t.median(prosody, "calm cpu")), 0.5, false},
 		// No peer comes to the rate, and each of its messages costs least when it is full.
 		{fmt.Sprintf("CPU per message at %d/s, to the best peer's at saturation", mustRate), oneNode, false, to("busy cpu", t.best("flood cpu", slices.Min)), 0.5, false},
@@ -68,14 +65,6 @@ func (t *table) list() []goal {
 		{"idle patron, KiB", oneNode, false, plain("per patron"), 35, false},
 		{"acknowledged and missing after kill -9", oneNode, true, func(desk string) float64 { return t.sum(desk, "killed missing") }, 0, false},
 		{"after a shift, to before: memory", oneNode, false, plain("left memory"), 1.3, false},
-		asBefore(fmt.Sprintf("one way at %d/s, p50", calmRate), "calm p50"),
-		asBefore(fmt.Sprintf("one way at %d/s, p50", mustRate), "busy p50"),
-		asBefore(fmt.Sprintf("CPU per message at %d/s", calmRate), "calm cpu"),
-		asBefore(fmt.Sprintf("CPU per message at %d/s", mustRate), "busy cpu"),
-		asBefore("CPU per message at saturation", "flood cpu"),
-		asBefore("CPU per sign-in", "login cpu"),
-		asBefore("CPU in a shift", "shift cpu"),
-		asBefore("memory of a fresh node", "rss"),
 
 		{people + ", % of a core", threeNodes, false, plain("shift cpu"), 25, false},
 		{"the same: 99 % acknowledged within ms", threeNodes, false, plain("shift acked p99"), 15, false},
@@ -88,7 +77,25 @@ func (t *table) list() []goal {
 		{fmt.Sprintf("one way at %d/s on followers, p99, ms", mustRate), threeNodes, true, plain("followers busy p99"), 100, false},
 		{"all back after a cut, s", threeNodes, false, plain("storm"), 2.1, false},
 		{"acknowledged and missing after kill -9 of all", threeNodes, true, func(desk string) float64 { return t.sum(desk, "killed missing") }, 0, false},
+	})
+}
+
+// asBefore returns the goals that a desk is at most a tenth worse than one of the last release. Messages are those of one side.
+func (t *table) asBefore(desk, release, side string) (out []goal) {
+	for _, g := range []struct{ title, figure string }{
+		{fmt.Sprintf("one way at %d/s, p50", calmRate), side + "calm p50"},
+		{fmt.Sprintf("one way at %d/s, p50", mustRate), side + "busy p50"},
+		{fmt.Sprintf("CPU per message at %d/s", calmRate), side + "calm cpu"},
+		{fmt.Sprintf("CPU per message at %d/s", mustRate), side + "busy cpu"},
+		{"CPU per message at saturation", side + "flood cpu"},
+		{"CPU per sign-in", "login cpu"},
+		{"CPU in a shift", "shift cpu"},
+		{"memory of a fresh node", "rss"},
+	} {
+		of := func(desk string) float64 { return t.median(desk, g.figure) / t.median(release, g.figure) }
+		out = append(out, goal{g.title + ", to " + lastRelease + "'s", desk, false, of, 1.1, false})
 	}
+	return out
 }
 
 // goals prints each goal that was measured, and whether it is reached.

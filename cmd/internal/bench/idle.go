@@ -13,25 +13,36 @@ func idle(s server, sc scale) (figures, error) {
 		return nil, err
 	}
 	defer s.stop()
-	time.Sleep(sc.settle)
 	f := figures{}
 	if d, ok := s.(*desk); ok {
 		return f, d.idle(sc, f)
 	}
-	before := resident(s.pids())
+	before := atRest(s, sc)
 	m := newMeter()
 	all, err := signInAll(s, 0, sc.staff, m)
 	if err != nil {
 		return nil, err
 	}
-	time.Sleep(sc.settle)
-	f["per staff"] = float64(resident(s.pids())-before) / float64(sc.staff)
+	f["per staff"] = float64(atRest(s, sc)-before) / float64(sc.staff)
 	stormed := sc.stormed + sc.stormedStaff
 	more, err := signInAll(s, sc.staff, max(sc.staff, stormed), m)
 	if err != nil {
 		return nil, err
 	}
-	return f, storm(s, leave(append(all, more...), stormed), nil, m, f)
+	return f, storm(s, sc, leave(append(all, more...), stormed), nil, m, f)
+}
+
+// atRest waits until a server has used less than a tenth of a core for a while, and returns its memory. One that never rests is measured
+// when the patience ends.
+func atRest(s server, sc scale) int {
+	for end := time.Now().Add(patience); time.Now().Before(end); {
+		before := sum(processors(s.pids()))
+		time.Sleep(sc.settle)
+		if sum(processors(s.pids()))-before < sc.settle/10 {
+			break
+		}
+	}
+	return resident(s.pids())
 }
 
 // signIn signs staff client number i in. Five or more share an account, each with a resource of its own.
@@ -54,7 +65,6 @@ func leave(all []*client, n int) []*client {
 	for _, c := range all[min(n, len(all)):] {
 		c.close()
 	}
-	time.Sleep(500 * time.Millisecond)
 	return all[:min(n, len(all))]
 }
 
@@ -72,28 +82,26 @@ func (d *desk) idle(sc scale, f figures) error {
 	for _, p := range passing {
 		p.cut()
 	}
-	time.Sleep(sc.settle)
-	before := resident(d.pids())
+	before := atRest(d, sc)
 	patrons, err := d.attend(sc.patrons, owners, d.at, m)
 	if err != nil {
 		return err
 	}
 	d.patrons = append(d.patrons, patrons...)
-	time.Sleep(sc.settle)
-	after := resident(d.pids())
+	after := atRest(d, sc)
 	f["per patron"] = float64(after-before) / float64(sc.patrons)
 	staff, err := signInAll(d, 0, sc.staff, m)
 	if err != nil {
 		return err
 	}
-	time.Sleep(sc.settle)
-	f["per staff"] = float64(resident(d.pids())-after) / float64(sc.staff)
-	return storm(d, leave(staff, sc.stormedStaff), patrons[:sc.stormed], m, f)
+	f["per staff"] = float64(atRest(d, sc)-after) / float64(sc.staff)
+	return storm(d, sc, leave(staff, sc.stormedStaff), patrons[:sc.stormed], m, f)
 }
 
 // storm cuts all connections at once and lets everybody reconnect, as many at a time as there are people, under another resource:
 // ejabberd makes a client wait that takes the name of one whose session might be resumed.
-func storm(s server, staff []*client, patrons []*patron, m *meter, f figures) error {
+func storm(s server, sc scale, staff []*client, patrons []*patron, m *meter, f figures) error {
+	atRest(s, sc)
 	for _, c := range staff {
 		c.cut()
 	}

@@ -63,7 +63,7 @@ func run() (err error) {
 		return err
 	}
 	if *sync {
-		d := newDesk(dir, *bin, threeNodes, 3)
+		d := (&desk{title: threeNodes, nodes: 3}).in(dir, *bin)
 		if err := d.prepare(); err != nil {
 			return err
 		}
@@ -107,9 +107,10 @@ const (
 	threeNodes = "three nodes"
 )
 
-// Desks of one node with an earlier release are named after its commit.
+// Desks with an earlier release are named after its commit, and have one node unless they say otherwise.
 var (
 	lastRelease = earlier.ThirdRelease[:7]  // nothing is to become worse than it
+	lastOnThree = lastRelease + " on three" // nor is a desk of three nodes
 	baseline    = earlier.SecondRelease[:7] // two goals ask for a gain on it
 )
 
@@ -120,17 +121,20 @@ func servers(dir, bin, only string) ([]server, error) {
 		return nil, err
 	}
 	list, missing := peers(dir, cert, key, both)
-	desks := []server{newDesk(dir, bin, oneNode, 1)}
-	for _, commit := range []string{earlier.ThirdRelease, earlier.SecondRelease} {
-		if !earlier.Known(".", commit) {
-			missing = append(missing, commit[:7]+" (the repository's history doesn't reach back to it)")
+	var desks []server
+	for _, d := range []*desk{
+		{title: oneNode, nodes: 1},
+		{title: lastRelease, nodes: 1, commit: earlier.ThirdRelease},
+		{title: baseline, nodes: 1, commit: earlier.SecondRelease},
+		{title: threeNodes, nodes: 3},
+		{title: lastOnThree, nodes: 3, commit: earlier.ThirdRelease},
+	} {
+		if d.commit != "" && !earlier.Known(".", d.commit) {
+			missing = append(missing, d.title+" (the repository's history doesn't reach back to it)")
 			continue
 		}
-		before := newDesk(dir, "", commit[:7], 1)
-		before.commit = commit
-		desks = append(desks, before)
+		desks = append(desks, d.in(dir, bin))
 	}
-	desks = append(desks, newDesk(dir, bin, threeNodes, 3))
 	for _, m := range missing {
 		fmt.Fprintln(os.Stderr, "left out:", m)
 	}

@@ -41,8 +41,10 @@ type desk struct {
 	pages   []*socket
 }
 
-func newDesk(dir, bin, title string, nodes int) *desk {
-	return &desk{title: title, nodes: nodes, bin: bin, dir: filepath.Join(dir, strings.ReplaceAll(title, " ", "-"))}
+// in gives the desk a folder below dir, and the program to run unless it is a release's.
+func (d *desk) in(dir, bin string) *desk {
+	d.dir, d.bin = filepath.Join(dir, strings.ReplaceAll(d.title, " ", "-")), bin
+	return d
 }
 
 func (d *desk) name() string       { return d.title }

@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"syscall"
 	"time"
+
+	"refdesk/cluster/lifetime"
 )
 
 // How much is put on a server.
@@ -93,10 +95,8 @@ func (c *child) answers(addr string) error {
 		if err == nil {
 			return conn.Close()
 		}
-		select {
-		case <-c.done:
+		if lifetime.Closed(c.done) {
 			return errors.New("it ended at once")
-		default:
 		}
 	}
 	return fmt.Errorf("nothing listens on %s", addr)

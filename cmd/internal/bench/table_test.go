@@ -23,7 +23,7 @@ func TestTablesHaveTheirPlace(t *testing.T) {
 		oneNode: {"calm cpu": 1.5, "calm p50": 1, "calm p99": 2}, baseline: {"calm p99": 4}, lastRelease: {"calm cpu": 1.2},
 		"Prosody SQLite": {"calm cpu": 3}, "Prosody": {"calm cpu": 1},
 	} {
-		var s server = newDesk("", "", name, 1)
+		var s server = &desk{title: name, nodes: 1}
 		if strings.HasPrefix(name, "Prosody") {
 			s = prosody("", "", "", name != "Prosody")
 		}
