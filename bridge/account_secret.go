@@ -4,7 +4,6 @@ package bridge
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"refdesk/bridge/oauth"
@@ -32,7 +31,7 @@ func (s *mailAccounts) secret(ctx context.Context, account string) (a *desk.Mail
 		return err
 	})
 	switch {
-	case a != nil && errors.Is(err, &desk.Error{Code: desk.NotFound}):
+	case a != nil && desk.IsNotFound(err):
 		return a, x, 0, nil
 	case err != nil:
 	case len(kept.Sealed) == 0:

@@ -42,7 +42,7 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) er
 	switch {
 	case m != nil:
 		x.Mail = *m
-	case errors.Is(err, &desk.Error{Code: desk.Invalid}), errors.Is(err, &desk.Error{Code: desk.NotFound}):
+	case errors.Is(err, &desk.Error{Code: desk.Invalid}), desk.IsNotFound(err):
 		b.warn(ctx, "a mail to staff can't be written", err, "account", n.Account)
 	case err != nil:
 		return err

@@ -39,7 +39,7 @@ func (b *Bridge) writeStaffNotice(ctx context.Context, n *desk.StaffNotice) erro
 		return err
 	})
 	if err != nil || len(x.Body) > desk.MaxMail {
-		if !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+		if !desk.IsNotFound(err) {
 			b.warn(ctx, "a mail to staff can't be written", err, "ticket", n.Ticket, "account", n.Account)
 		}
 		x.Body = nil // the desk forgets it

@@ -155,7 +155,7 @@ func (w *webhooks) serve(ctx context.Context, term uint64, hook *desk.Webhook, g
 		}
 		report := &desk.ReportWebhook{Webhook: due.Webhook, Seq: due.Seq, Term: term}
 		switch {
-		case errors.Is(err, &desk.Error{Code: desk.NotFound}), err == nil && message == nil: // it was erased, or is nobody's business
+		case desk.IsNotFound(err), err == nil && message == nil: // it was erased, or is nobody's business
 			report.Skipped = true
 		case err != nil:
 			w.b.warn(ctx, "read what a webhook is to be told", err, "webhook", hook.ID)
@@ -196,7 +196,7 @@ func (w *webhooks) report(ctx context.Context, x *desk.ReportWebhook) bool {
 			return true
 		case errors.Is(err, &desk.Error{Code: desk.Conflict}) || ctx.Err() != nil: // another leads
 			return false
-		case errors.Is(err, &desk.Error{Code: desk.NotFound}): // its term was over meanwhile
+		case desk.IsNotFound(err): // its term was over meanwhile
 			return true
 		}
 		w.b.warn(ctx, "report what a webhook answered", err)

@@ -3,6 +3,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -117,9 +118,7 @@ func (c *Config) check() error {
 	if c.lapse == nil {
 		c.lapse = func() time.Duration { return joinLapse }
 	}
-	if c.Reserve == 0 {
-		c.Reserve = DefaultReserve
-	}
+	c.Reserve = cmp.Or(c.Reserve, DefaultReserve)
 	if c.free == nil {
 		c.free = disk.Free
 	}

@@ -3,6 +3,7 @@
 package search
 
 import (
+	"cmp"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -55,9 +56,7 @@ func (o Options) withDefaults() Options {
 	if o.Now.IsZero() {
 		o.Now = time.Now()
 	}
-	if o.Zone == nil {
-		o.Zone = time.UTC
-	}
+	o.Zone = cmp.Or(o.Zone, time.UTC)
 	return o
 }
 

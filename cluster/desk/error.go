@@ -56,9 +56,12 @@ func Undecided(err error) bool {
 	return err != nil && (!errors.As(err, &refused) || refused.Code == NoQuorum || refused.Code == Stopping)
 }
 
-// IgnoreNotFound returns nil for an error that only says that there is no such record.
+// IsNotFound reports whether an error only says that there is no such record.
+func IsNotFound(err error) bool { return errors.Is(err, &Error{Code: NotFound}) }
+
+// IgnoreNotFound returns nil for such an error.
 func IgnoreNotFound(err error) error {
-	if errors.Is(err, &Error{Code: NotFound}) {
+	if IsNotFound(err) {
 		return nil
 	}
 	return err

@@ -68,14 +68,7 @@ func (l *Lifetime) end(err error, say func()) {
 func (l *Lifetime) Failed() <-chan struct{} { return l.failed }
 
 // HasFailed reports whether Fail or End was called.
-func (l *Lifetime) HasFailed() bool {
-	select {
-	case <-l.failed:
-		return true
-	default:
-		return false
-	}
-}
+func (l *Lifetime) HasFailed() bool { return Closed(l.failed) }
 
 // Err returns the error of Fail or End. It may be called once Failed is closed.
 func (l *Lifetime) Err() error { return l.err }
@@ -93,6 +86,16 @@ func Wait[T any](ctx context.Context, ch <-chan T) bool {
 	case <-ch:
 		return true
 	case <-ctx.Done():
+		return false
+	}
+}
+
+// Closed reports whether a channel on which nothing is ever sent has been closed.
+func Closed(ch <-chan struct{}) bool {
+	select {
+	case <-ch:
+		return true
+	default:
 		return false
 	}
 }

@@ -191,9 +191,7 @@ func (m *Members) announceUp() {
 				return
 			}
 		}
-		select {
-		case <-m.up:
-		default:
+		if !lifetime.Closed(m.up) {
 			if !m.cfg.BeforeReady() {
 				return
 			}

@@ -19,6 +19,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"refdesk/cluster/lifetime"
 )
 
 // duringWork is the least GOMAXPROCS during long work.
@@ -72,17 +74,13 @@ func Adapt(ctx context.Context) error {
 	tick := time.NewTicker(measureEvery)
 	defer tick.Stop()
 	began, used := time.Now(), processorTime()
-	for isCalm := false; ; {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return nil
-		}
+	for isCalm := false; lifetime.Wait(ctx, tick.C); {
 		now, total := time.Now(), processorTime()
 		isCalm = staysCalm(isCalm, float64(total-used)/float64(now.Sub(began)))
 		setCalm(isCalm)
 		began, used = now, total
 	}
+	return nil
 }
 
 // staysCalm reports whether a desk that uses this share of one processor is calm, given whether it was before.

@@ -15,6 +15,7 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 
 	"refdesk/cluster/disk"
+	"refdesk/cluster/lifetime"
 )
 
 // SQLite by itself checkpoints within a commit: it copies the write-ahead log into the database and syncs all of it at once.
@@ -46,12 +47,7 @@ func (s *Store) wrote() {
 
 // checkpointLoop runs a checkpoint whenever the write-ahead log has become long. If one fails, so does the next transaction.
 func (s *Store) checkpointLoop(ctx context.Context) {
-	for {
-		select {
-		case <-s.due:
-		case <-ctx.Done():
-			return
-		}
+	for lifetime.Wait(ctx, s.due) {
 		if err := s.checkpoint(ctx, keptLog); err != nil && !errors.Is(err, context.Canceled) {
 			s.mu.Lock()
 			s.checkpointErr = err
@@ -168,9 +164,7 @@ func (s *Store) TruncateLog(ctx context.Context) error {
 		if done || err != nil {
 			return err
 		}
-		select {
-		case <-time.After(truncateRetry):
-		case <-ctx.Done():
+		if !lifetime.Sleep(ctx, truncateRetry) {
 			return errors.Join(fmt.Errorf("empty %s-wal: somebody reads an old state for too long", s.path), ctx.Err())
 		}
 	}

@@ -4,6 +4,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"database/sql/driver"
 	"errors"
 	"iter"
@@ -24,9 +25,7 @@ type source struct {
 
 // Fail keeps the first error.
 func (s *source) Fail(err error) {
-	if s.err == nil {
-		s.err = err
-	}
+	s.err = cmp.Or(s.err, err)
 }
 
 // Err returns the first error.

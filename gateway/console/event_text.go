@@ -3,7 +3,6 @@
 package console
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,7 +16,7 @@ func mailProblemText(v eventView) string {
 	name := "the desk"
 	if a, err := v.r.MailAccount(v.e.Value); err == nil {
 		name = a.Address
-	} else if v.e.Value != desk.ConfiguredMail || !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	} else if v.e.Value != desk.ConfiguredMail || !desk.IsNotFound(err) {
 		return "" // it is gone, or not the reader's to look after
 	}
 	if v.e.N > 0 {

@@ -85,7 +85,7 @@ func (c *Console) CanLookUp(ctx context.Context, actor desk.Actor) bool {
 		return false
 	}
 	_, _, err := c.opts.Directory.LookUp(ctx, actor, "") // it refuses an empty text only if it has somebody to find
-	return !errors.Is(err, &desk.Error{Code: desk.NotFound}) && !errors.Is(err, &desk.Error{Code: desk.NotAllowed})
+	return !desk.IsNotFound(err) && !errors.Is(err, &desk.Error{Code: desk.NotAllowed})
 }
 
 // LookUp finds patrons in the directory: those that match best, and how many do. Trouble says in a sentence why nobody could be looked up.

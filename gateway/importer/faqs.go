@@ -4,7 +4,6 @@ package importer
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -34,7 +33,7 @@ func readFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 			var pictures []picture
 			q.Answer, pictures = takePictures(q.Answer)
 			old, err := r.FAQ(q.Slug)
-			isNew := errors.Is(err, &desk.Error{Code: desk.NotFound})
+			isNew := desk.IsNotFound(err)
 			switch {
 			case err != nil && !isNew:
 				return err

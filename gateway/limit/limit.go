@@ -5,6 +5,7 @@
 package limit
 
 import (
+	"maps"
 	"net/netip"
 	"sync"
 	"time"
@@ -85,11 +86,7 @@ func (b *Buckets) sweep(now time.Time) {
 		return
 	}
 	b.swept = now
-	for k, l := range b.m {
-		if l.TokensAt(now) >= float64(l.Burst()) {
-			delete(b.m, k)
-		}
-	}
+	maps.DeleteFunc(b.m, func(_ string, l *rate.Limiter) bool { return l.TokensAt(now) >= float64(l.Burst()) })
 }
 
 // Slots limits how much each key holds at the same time, such as a network's open sockets. It is safe for concurrent use.

@@ -49,7 +49,7 @@ func (s *Sender) Key(ctx context.Context) (string, error) {
 		}
 		return key.Public, nil
 	}
-	if key, err := desk.Read(ctx, s.store, s.node, read); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if key, err := desk.Read(ctx, s.store, s.node, read); !desk.IsNotFound(err) {
 		return key, err
 	}
 	private, public, err := webpush.GenerateVAPIDKeys()

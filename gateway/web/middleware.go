@@ -10,6 +10,8 @@ import (
 	"net/http"
 	"runtime/debug"
 	"time"
+
+	"refdesk/cluster/lifetime"
 )
 
 // Handler returns the handler of all requests.
@@ -63,17 +65,7 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request) error {
 }
 
 // isOpen reports whether the node is ready for requests (Config.Open).
-func (s *Server) isOpen() bool {
-	if s.cfg.Open == nil {
-		return true
-	}
-	select {
-	case <-s.cfg.Open:
-		return true
-	default:
-		return false
-	}
-}
+func (s *Server) isOpen() bool { return s.cfg.Open == nil || lifetime.Closed(s.cfg.Open) }
 
 // responseWriter records status and size of an answer, for logRequest and recoverPanic.
 type responseWriter struct {
@@ -90,9 +82,7 @@ func (a *responseWriter) WriteHeader(status int) {
 }
 
 func (a *responseWriter) Write(b []byte) (int, error) {
-	if a.status == 0 {
-		a.status = http.StatusOK
-	}
+	a.status = cmp.Or(a.status, http.StatusOK)
 	n, err := a.ResponseWriter.Write(b)
 	a.bytes += int64(n)
 	return n, err

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 )
 
 // Store is a desk.Store on one Memory: commands are applied at once, in the order of their calls. Tests of front
@@ -145,9 +146,7 @@ func (s *Store) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, 
 			if len(b.Events) > 0 {
 				continue
 			}
-			select {
-			case <-changed:
-			case <-ctx.Done():
+			if !lifetime.Wait(ctx, changed) {
 				yield(desk.Batch{}, ctx.Err())
 				return
 			}
@@ -165,9 +164,7 @@ func (s *Store) WaitApplied(ctx context.Context, seq uint64) error {
 		if c.Seq >= seq {
 			return nil
 		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
+		if !lifetime.Wait(ctx, changed) {
 			return ctx.Err()
 		}
 	}

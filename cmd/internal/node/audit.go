@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/ctl"
 )
 
@@ -92,7 +93,7 @@ const (
 
 // readAudit returns the next entries of the audit log; none at its end.
 func (n *Node) readAudit(ctx context.Context, a AuditArgs) (out []json.RawMessage, err error) {
-	caughtUp := isClosed(n.store.Ready()) // a node that has just started may lack entries that it has shown before
+	caughtUp := lifetime.Closed(n.store.Ready()) // a node that has just started may lack entries that it has shown before
 	err = n.store.View(ctx, adminActor(), func(r desk.Reader) (err error) {
 		found, newest := r.AuditEntries(a.After, auditLines)
 		if caughtUp && newest != 0 && newest < a.After {

@@ -46,7 +46,7 @@ func (n *Node) readAuthority(ctx context.Context) (cert, sealed []byte, err erro
 		cert, sealed, err = r.Authority()
 		return err
 	})
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if desk.IsNotFound(err) {
 		err = &ctl.Error{Code: noAuthority, Text: "this desk has no authority of its own that could sign a node's certificate (refdesk init makes one); its nodes are listed in its configuration"}
 	}
 	return cert, sealed, err

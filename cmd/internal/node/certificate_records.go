@@ -62,7 +62,7 @@ func (s *certificateRecords) Load(ctx context.Context, name string) ([]byte, err
 // item reads a sealed item; fs.ErrNotExist if there is none.
 func (s *certificateRecords) item(ctx context.Context, name string) (*desk.CertificateItem, error) {
 	x, err := desk.Read(ctx, s.store, s.by, func(r desk.Reader) (*desk.CertificateItem, error) { return r.CertificateItem(name) })
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if desk.IsNotFound(err) {
 		err = fs.ErrNotExist
 	}
 	return x, err

@@ -119,7 +119,7 @@ func peekAuthority(cfg config.Config) (ca, sealed []byte, err error) {
 		ca, sealed, err = r.Authority()
 		return err
 	})
-	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if errors.Is(err, fs.ErrNotExist) || desk.IsNotFound(err) {
 		return nil, nil, nil
 	}
 	return ca, sealed, err

@@ -15,6 +15,7 @@ import (
 	"refdesk/cluster"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/disk"
+	"refdesk/cluster/lifetime"
 	"refdesk/cluster/peer"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
@@ -35,9 +36,7 @@ var (
 
 // admit answers a machine that wants to become a node.
 func (n *Node) admit(ctx context.Context, q peer.JoinRequest) (peer.JoinReply, error) {
-	select {
-	case <-n.built:
-	case <-ctx.Done():
+	if !lifetime.Wait(ctx, n.built) {
 		return peer.JoinReply{}, errors.New("the node that was asked is just starting; try again")
 	}
 	if !config.IsNodeID(q.Node) {

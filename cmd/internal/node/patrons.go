@@ -34,7 +34,7 @@ func (n *Node) clearPatrons(ctx context.Context, a PatronsArgs) (any, error) {
 		return nil, n.directory.Clear(ctx, adminActor(), strings.ToLower(a.Library))
 	}
 	lists, err := n.directory.Lists(ctx, adminActor())
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if desk.IsNotFound(err) {
 		return nil, nil
 	}
 	for _, list := range lists {

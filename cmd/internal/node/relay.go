@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/wire"
 	"refdesk/gateway/xmpp/router"
@@ -47,13 +48,4 @@ func (n *Node) answerStanza(ctx context.Context, from string, s wire.Stanza) fun
 }
 
 // isBuilt reports whether the services exist.
-func (n *Node) isBuilt() bool { return isClosed(n.built) }
-
-func isClosed(c <-chan struct{}) bool {
-	select {
-	case <-c:
-		return true
-	default:
-		return false
-	}
-}
+func (n *Node) isBuilt() bool { return lifetime.Closed(n.built) }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/gateway/wording"
@@ -42,7 +43,7 @@ func (n *Node) reloadFile(ctx context.Context, _ struct{}) (Reloaded, error) {
 		n.noteReload("The last reload was refused, and the node goes on as it was: ", err)
 		return Reloaded{}, err
 	}
-	if !isClosed(n.opened) {
+	if !lifetime.Closed(n.opened) {
 		return Reloaded{}, &ctl.Error{Code: "not-ready", Text: "the file is in order, but the node can't apply it yet: " + n.waitsFor(ctx)}
 	}
 	r, err := n.takeOver(ctx, cfg)

@@ -22,7 +22,7 @@ const sendTime = 10 * time.Minute
 func (s *Service) writeFile(w http.ResponseWriter, r *http.Request) error {
 	f, err := s.findFile(r.Context(), r.PathValue("id"))
 	switch {
-	case errors.Is(err, &desk.Error{Code: desk.NotFound}):
+	case desk.IsNotFound(err):
 		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "There is no file at this address. Was all of the link copied?")
 	case err != nil:
 		return err
@@ -75,7 +75,7 @@ func (s *Service) findFile(ctx context.Context, id string) (*desk.File, error) {
 	defer cancel()
 	for {
 		f, err := desk.Read(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (*desk.File, error) { return rd.File(id) })
-		if !errors.Is(err, &desk.Error{Code: desk.NotFound}) || !lifetime.Sleep(waiting, lagPoll) {
+		if !desk.IsNotFound(err) || !lifetime.Sleep(waiting, lagPoll) {
 			return f, err
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/hex"
-	"errors"
 	"net/http"
 	"strconv"
 	"strings"
@@ -108,7 +107,7 @@ func (s *Service) admit(ctx context.Context, chat, token string) (patron, error)
 	}
 	p := patron{chat: number, hash: hash, since: time.Now()}
 	_, err = s.readChat(ctx, p.actor(), number)
-	if !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if !desk.IsNotFound(err) {
 		return p, err
 	}
 	// To a patron without access the chat doesn't exist. Whether it does decides between 403 and 404.

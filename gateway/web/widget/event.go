@@ -4,7 +4,6 @@ package widget
 
 import (
 	"cmp"
-	"errors"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -149,7 +148,7 @@ func setWaitText(rd desk.Reader, pages *ui.Pages, e desk.Event, out *Event) erro
 func translateRedacted(rd desk.Reader, e desk.Event) (Event, error) {
 	out := Event{Seq: e.Seq, At: e.At.Std(), Kind: kindRetracted, Of: e.Ref}
 	l, err := rd.Line(e.Chat, e.Line)
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if desk.IsNotFound(err) {
 		return out, nil
 	}
 	if err == nil && !l.Removed() {
@@ -164,7 +163,7 @@ func translateRedacted(rd desk.Reader, e desk.Event) (Event, error) {
 // translateLine returns the event of a line with its text. If the line was deleted the event says so.
 func (s *Service) translateLine(rd desk.Reader, e desk.Event) (Event, error) {
 	l, err := rd.Line(e.Chat, e.Line)
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if desk.IsNotFound(err) {
 		return Event{Seq: e.Seq, At: e.At.Std(), Kind: kindRetracted, Of: e.Seq}, nil
 	}
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -122,9 +123,7 @@ func (st *stream) resume(ctx context.Context, el *element.Element) error {
 			}
 		}
 		old.Close(Conflict)
-		select {
-		case <-old.ended:
-		case <-ctx.Done():
+		if !lifetime.Wait(ctx, old.ended) {
 			return newStreamError(SystemShutdown, "")
 		}
 	}

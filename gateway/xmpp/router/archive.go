@@ -79,7 +79,7 @@ func (m *member) readArchive(r desk.Reader, f desk.ArchiveFilter) (page xmpp.Arc
 	}
 	for page.More = true; page.More && page.Empty(); {
 		events, more, err := r.Archive(f)
-		if isNotFound(err) { // of a chat of others there is nothing
+		if desk.IsNotFound(err) { // of a chat of others there is nothing
 			return xmpp.ArchivePage{}, nil
 		}
 		if err != nil {

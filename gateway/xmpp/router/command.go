@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -46,7 +47,7 @@ func (q request) begin(ctx context.Context, node string) {
 		return
 	}
 	fields, err := q.r.console.Form(ctx, q.actor, placeOf(q.target), node)
-	if isNotFound(err) {
+	if desk.IsNotFound(err) {
 		q.fail(q.iq, xmpp.ItemNotFound, "that can't be done here now")
 		return
 	}
@@ -69,7 +70,7 @@ func (q request) submit(ctx context.Context, f form) {
 	values := formValues(q.query.Child(xmpp.NSForm, "x"))
 	a, _, ok := q.runConsole(ctx, q.iq, f.place, q.num, func(in console.Input) (console.Answer, error) {
 		a, err := q.r.console.Submit(ctx, in, f.name, values)
-		if isNotFound(err) {
+		if desk.IsNotFound(err) {
 			return console.Answer{Text: "That can't be done here now."}, nil
 		}
 		return a, err

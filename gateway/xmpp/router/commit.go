@@ -50,11 +50,9 @@ func (c *client) commit(ctx context.Context, el *element.Element, key desk.Key, 
 	return refused, ok
 }
 
-func isNotFound(err error) bool { return errors.Is(err, &desk.Error{Code: desk.NotFound}) }
-
 // optional turns a NotFound error into a nil record.
 func optional[T any](record *T, err error) (*T, error) {
-	if isNotFound(err) {
+	if desk.IsNotFound(err) {
 		return nil, nil
 	}
 	return record, err

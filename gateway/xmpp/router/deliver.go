@@ -142,7 +142,7 @@ func (m *member) eventText(ctx context.Context, e desk.Event) (text, from string
 				}
 			}
 			called := e.Kind == desk.UrgencyChanged || console.LostOffline(m.account, e) || takesOver(e, m.account) // also who may not read the chat
-			if err != nil && (e.Ticket == 0 && !called || !isNotFound(err)) {
+			if err != nil && (e.Ticket == 0 && !called || !desk.IsNotFound(err)) {
 				return "", err
 			}
 		}

@@ -66,7 +66,7 @@ func (r *Router) Bind(ctx context.Context, s c2s.Stream) error {
 
 // bindError returns the answer to a client whose session could not be opened.
 func bindError(err error) error {
-	if errors.Is(err, &desk.Error{Code: desk.NotAllowed}) || isNotFound(err) {
+	if errors.Is(err, &desk.Error{Code: desk.NotAllowed}) || desk.IsNotFound(err) {
 		return &xmpp.StanzaError{Condition: xmpp.NotAllowed, Text: "this account may not sign in"}
 	}
 	return err

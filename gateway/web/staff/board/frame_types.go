@@ -4,7 +4,6 @@ package board
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 
@@ -92,7 +91,7 @@ func (c *client) show(ctx context.Context, f clientFrame) error {
 	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitWithin)
 	defer cancel()
 	err := session.OrNoQuorum(c.board.presence.setShow(ctx, c.session, show))
-	if errors.Is(err, &desk.Error{Code: desk.NotFound}) { // the desk has ended the session: the page begins anew
+	if desk.IsNotFound(err) { // the desk has ended the session: the page begins anew
 		c.board.presence.forget(c.session)
 		c.conn.Close(websocket.StatusTryAgainLater, "session")
 	}

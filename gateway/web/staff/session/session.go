@@ -5,7 +5,6 @@ package session
 import (
 	"context"
 	"encoding/base64"
-	"errors"
 	"net"
 	"net/http"
 	"net/netip"
@@ -136,7 +135,7 @@ func (s *Service) signedIn(r *http.Request) (*Identity, error) {
 		return err
 	})
 	switch {
-	case errors.Is(err, &desk.Error{Code: desk.NotFound}):
+	case desk.IsNotFound(err):
 		return nil, nil
 	case err != nil:
 		return nil, err
