@@ -24,9 +24,7 @@ type source struct {
 }
 
 // Fail keeps the first error.
-func (s *source) Fail(err error) {
-	s.err = cmp.Or(s.err, err)
-}
+func (s *source) Fail(err error) { s.err = cmp.Or(s.err, err) }
 
 // Err returns the first error.
 func (s *source) Err() error { return s.err }

@@ -32,17 +32,17 @@ func idle(s server, sc scale) (figures, error) {
 	return f, storm(s, sc, leave(append(all, more...), stormed), nil, m, f)
 }
 
-// atRest waits until a server has used less than a tenth of a core for a while, and returns its memory. One that never rests is measured
-// when the patience ends.
+// atRest waits until a server has used less than a tenth of a core for a while, long enough to collect its garbage. One that never rests is
+// measured when the patience ends. It returns the memory without the pages of files, which come and go whoever is connected.
 func atRest(s server, sc scale) int {
 	for end := time.Now().Add(patience); time.Now().Before(end); {
 		before := sum(processors(s.pids()))
-		time.Sleep(sc.settle)
-		if sum(processors(s.pids()))-before < sc.settle/10 {
+		time.Sleep(2 * sc.settle)
+		if sum(processors(s.pids()))-before < 2*sc.settle/10 {
 			break
 		}
 	}
-	return resident(s.pids())
+	return memoryOf(s.pids(), "RssAnon:")
 }
 
 // signIn signs staff client number i in. Five or more share an account, each with a resource of its own.

@@ -45,10 +45,13 @@ func sum[T time.Duration | float64](list []T) (all T) {
 }
 
 // resident returns the memory of all processes together, in KiB.
-func resident(pids []int) (all int) {
+func resident(pids []int) int { return memoryOf(pids, "VmRSS:") }
+
+// memoryOf returns one kind of it, as proc_pid_status(5) names them.
+func memoryOf(pids []int, kind string) (all int) {
 	for _, pid := range pids {
 		data, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-		_, rest, _ := bytes.Cut(data, []byte("VmRSS:"))
+		_, rest, _ := bytes.Cut(data, []byte(kind))
 		if f := bytes.Fields(rest); len(f) > 0 {
 			kib, _ := strconv.Atoi(string(f[0]))
 			all += kib
