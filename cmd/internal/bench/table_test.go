@@ -21,6 +21,7 @@ func TestTablesHaveTheirPlace(t *testing.T) {
 	results := newTable(quick())
 	for name, f := range map[string]figures{
 		oneNode: {"calm cpu": 1.5, "calm p50": 1, "calm p99": 2}, baseline: {"calm p99": 4}, lastRelease: {"calm cpu": 1.2},
+		threeNodes: {"followers calm cpu": 3, "leader calm cpu": 9}, lastOnThree: {"followers calm cpu": 4, "leader calm cpu": 1},
 		"Prosody SQLite": {"calm cpu": 3}, "Prosody": {"calm cpu": 1},
 	} {
 		var s server = &desk{title: name, nodes: 1}
@@ -40,6 +41,7 @@ func TestTablesHaveTheirPlace(t *testing.T) {
 		"| one node | CPU per message at 50/s, to Prosody SQLite's | 0.50 | ≤ 0.5 | reached |\n",
 		"| one node | one way at 50/s, p99, to 16f7b82's | 0.50 | ≤ 0.67 | reached |\n",
 		"| one node | CPU per message at 50/s, to 509f87d's | 1.25 | ≤ 1.1 | not reached |\n",
+		"| three nodes | CPU per message at 50/s, to 509f87d's | 0.75 | ≤ 1.1 | reached |\n",
 	} {
 		if !strings.Contains(string(got), want) {
 			t.Errorf("%q is missing", want)
