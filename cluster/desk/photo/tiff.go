@@ -152,12 +152,12 @@ func (x *eraser) run() error {
 	if err != nil {
 		return damaged(err)
 	}
-	for todo := []int64{first}; len(todo) > 0; {
-		if len(todo) > maxDirectories {
+	for pending := []int64{first}; len(pending) > 0; {
+		if len(pending) > maxDirectories {
 			return ErrDamaged
 		}
-		at := todo[0]
-		todo = todo[1:]
+		at := pending[0]
+		pending = pending[1:]
 		if at == 0 || slices.Contains(x.seen, at) {
 			continue
 		}
@@ -175,7 +175,7 @@ func (x *eraser) run() error {
 		if err != nil {
 			return err
 		}
-		todo = append(append(todo, further...), d.next)
+		pending = append(append(pending, further...), d.next)
 	}
 	return nil
 }

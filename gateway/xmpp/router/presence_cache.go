@@ -93,7 +93,7 @@ func (p *presenceCache) forget() {
 	p.shown = map[string]string{}
 }
 
-// prune drops sessions that ended unnoticed while nobody was connected here. open has all existing sessions.
+// prune drops sessions that ended unnoticed, while no client here was available. open has all existing sessions.
 func (p *presenceCache) prune(open []*desk.Session) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
