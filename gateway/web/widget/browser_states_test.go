@@ -363,6 +363,23 @@ func (b *browser) is(expr string) bool {
 	return ok
 }
 
+// On a slow device, the frame may hear that it is shown only when the patron is filling in the form.
+func TestBrowserFieldKeepsTheFocus(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{demo: true})
+	b := newBrowser(t)
+	b.Do(chromedp.Navigate(h.urls[0] + "/"))
+	b.until(`button`)
+	b.run(`button.click()`)
+	b.until(`frame && $("#question") && d.activeElement === $("#question")`)
+	b.run(`$("#name").focus(), frame.contentWindow.addEventListener("message", (m) => (window.heard ||= m.data.late)),
+		frame.contentWindow.postMessage({refdesk: 1, type: "shown", focus: true, late: true}, "*")`)
+	b.until(`window.heard`)
+	if !b.is(`d.activeElement === $("#name")`) {
+		t.Error("the name's field has lost the focus")
+	}
+}
+
 // TestBrowserKeyboard asks, sends and closes with keys alone.
 func TestBrowserKeyboard(t *testing.T) {
 	t.Parallel()

@@ -130,7 +130,7 @@ host.onArrival = (code, from) => void arrive(code, from);
 host.onSpent = () => void handover.offer();
 host.onVisibility = (shown, focus) => {
   view?.visibilityChanged();
-  if (shown && focus) (view ?? startForm).focus();
+  if (shown && focus && !startForm.focused) (view ?? startForm).focus(); // on a slow device, the patron may be typing their name by now
 };
 document.addEventListener("keydown", (e) => {
   if (e.key === "Escape" && host.framed) host.send({ type: "close" });
