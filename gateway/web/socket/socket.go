@@ -11,6 +11,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"net"
 	"net/http"
 	"strings"
 	"time"
@@ -36,8 +37,11 @@ type Protocol[F any] struct {
 }
 
 // Conn is one client's connection. One goroutine at a time may read; any number may write.
+//
+// Drop is what ends a read or write. Given a context, the library would register with it for each frame, which takes a tenth of a ping's time.
 type Conn[F any] struct {
 	ws       *websocket.Conn
+	raw      net.Conn
 	protocol Protocol[F]
 }
 
@@ -52,14 +56,15 @@ func CheckHandshake(r *http.Request) error {
 // Accept completes a handshake; the caller has checked its Origin. If that fails, or the client doesn't speak the protocol, it has its answer
 // already and ok is false. Otherwise the caller must finally call Drop.
 func Accept[F any](w http.ResponseWriter, r *http.Request, p Protocol[F]) (c *Conn[F], ok bool) {
-	ws, err := websocket.Accept(w, r, &websocket.AcceptOptions{
+	h := &hijacker{ResponseWriter: w}
+	ws, err := websocket.Accept(h, r, &websocket.AcceptOptions{
 		Subprotocols: []string{p.Name}, InsecureSkipVerify: true, CompressionMode: websocket.CompressionDisabled,
 	})
 	if err != nil {
 		return nil, false
 	}
 	ws.SetReadLimit(p.MaxFrame)
-	c = &Conn[F]{ws: ws, protocol: p}
+	c = &Conn[F]{ws: ws, raw: h.conn, protocol: p}
 	if ws.Subprotocol() != p.Name {
 		c.Close(websocket.StatusPolicyViolation, "the subprotocol is "+p.Name)
 		return nil, false
@@ -69,24 +74,27 @@ func Accept[F any](w http.ResponseWriter, r *http.Request, p Protocol[F]) (c *Co
 
 // First reads the first frame. If none arrives in time it calls late, which has to end the connection, and then returns.
 func (c *Conn[F]) First(ctx context.Context, within time.Duration, late func()) (F, error) {
-	// A read that is cut off by its context closes the connection without a word, so the time is kept apart.
+	defer context.AfterFunc(ctx, c.Drop)()
 	done := make(chan struct{})
 	timer := time.AfterFunc(within, func() {
 		defer close(done)
 		late()
 	})
-	f, err := c.read(ctx)
+	f, err := c.read()
 	if !timer.Stop() {
 		<-done
 	}
 	return f, err
 }
 
-// Listen reads frames until the client leaves. It reads the next frame after take has returned, which keeps the frames in order. If take
-// returns an error, refuse tells the client, with the frame's id. A malformed frame is refused without one, and closes the connection.
+// Listen reads frames until the client leaves or ctx ends, and then drops the connection. It reads the next frame after take has returned,
+// which keeps the frames in order. If take returns an error, refuse tells the client, with the frame's id. A malformed frame is refused
+// without one, and closes the connection.
 func (c *Conn[F]) Listen(ctx context.Context, take func(context.Context, F) error, refuse func(ctx context.Context, id string, err error) error) {
+	defer c.Drop()
+	defer context.AfterFunc(ctx, c.Drop)()
 	for {
-		f, err := c.read(ctx)
+		f, err := c.read()
 		if p, ok := errors.AsType[*web.Problem](err); ok {
 			_ = refuse(ctx, "", err)
 			c.Close(websocket.StatusInvalidFramePayloadData, p.Code)
@@ -101,8 +109,8 @@ func (c *Conn[F]) Listen(ctx context.Context, take func(context.Context, F) erro
 }
 
 // read reads one frame. A *web.Problem means that the frame is malformed.
-func (c *Conn[F]) read(ctx context.Context) (F, error) {
-	kind, data, err := c.ws.Read(ctx)
+func (c *Conn[F]) read() (F, error) {
+	kind, data, err := c.ws.Read(context.Background())
 	if err != nil {
 		var none F
 		return none, err
@@ -113,20 +121,21 @@ func (c *Conn[F]) read(ctx context.Context) (F, error) {
 // Write sends a value as JSON. A client that doesn't accept it in time is disconnected.
 func (c *Conn[F]) Write(ctx context.Context, frame any) error {
 	data, err := json.Marshal(frame)
-	if err != nil {
+	if err := errors.Join(err, ctx.Err()); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, writeTime)
-	defer cancel()
-	return c.ws.Write(ctx, websocket.MessageText, data)
+	defer time.AfterFunc(writeTime, c.Drop).Stop()
+	return c.ws.Write(context.Background(), websocket.MessageText, data)
 }
 
 // Close sends a close frame with a reason, and waits up to a second for the other side.
 func (c *Conn[F]) Close(code websocket.StatusCode, reason string) {
-	timer := time.AfterFunc(closeTime, c.Drop)
-	defer timer.Stop()
+	defer time.AfterFunc(closeTime, c.Drop).Stop()
 	_ = c.ws.Close(code, reason)
 }
 
 // Drop ends the connection at once.
-func (c *Conn[F]) Drop() { _ = c.ws.CloseNow() }
+func (c *Conn[F]) Drop() {
+	_ = c.raw.Close() // by itself, CloseNow waits for a Close that has begun
+	_ = c.ws.CloseNow()
+}

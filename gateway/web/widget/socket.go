@@ -50,6 +50,9 @@ func decodeFrame(kind websocket.MessageType, data []byte) (f clientFrame, err er
 	if kind != websocket.MessageText {
 		return f, web.BadRequest("Frames are text.")
 	}
+	if string(data) == `{"type":"ping"}` { // most frames are
+		return clientFrame{Type: "ping"}, nil
+	}
 	return f, decode(data, &f)
 }
 
@@ -76,7 +79,7 @@ func (s *Service) socket(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	conn, ok := socket.Accept(web.SmallBuffers(w), r, protocol)
+	conn, ok := socket.Accept(w, r, protocol)
 	if !ok {
 		release()
 		return nil // Accept has answered
