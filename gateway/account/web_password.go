@@ -8,11 +8,14 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"runtime"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/crypto/argon2"
 	"golang.org/x/text/secure/precis"
+
+	"refdesk/cluster/processors"
 )
 
 // People choose web passwords themselves, so they are hashed with Argon2id (RFC 9106), at 19 MiB, two passes, one lane: the
@@ -93,8 +96,11 @@ func matches(password, hash string) bool {
 	return subtle.ConstantTimeCompare(derive(p, salt), want) == 1 && ok
 }
 
-// derive computes the key of a password, which keeps a processor busy for a while.
+// derive computes the key of a password, which keeps a processor busy for a while. Its memory is collected at once, for the next one to use:
+// Go lets the heap grow to twice what it last found in use, and a morning's sign-ins would take hundreds of megabytes.
 func derive(password string, salt []byte) []byte {
+	defer processors.LongWork()()
+	defer runtime.GC()
 	return argon2.IDKey([]byte(password), salt, argonTime, argonMemory, argonLanes, argonKey)
 }
 

@@ -4,6 +4,8 @@ package account
 
 import (
 	"errors"
+	"runtime"
+	"runtime/metrics"
 	"strings"
 	"testing"
 )
@@ -26,5 +28,19 @@ func TestPasswordsThatAreRefused(t *testing.T) {
 		if _, err := HashWebPassword(password); err != nil {
 			t.Errorf("%q: %v", password, err)
 		}
+	}
+}
+
+func TestHashLeavesNoGarbage(t *testing.T) { // not parallel: it measures the whole heap
+	heap := func() int64 {
+		s := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
+		metrics.Read(s)
+		return int64(s[0].Value.Uint64())
+	}
+	runtime.GC()
+	before := heap()
+	matches("a long enough password", "")
+	if left := heap() - before; left > argonMemory<<10/2 {
+		t.Errorf("a hash leaves %d bytes in the heap", left)
 	}
 }
