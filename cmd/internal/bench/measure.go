@@ -27,7 +27,7 @@ type scale struct {
 
 func full() scale {
 	return scale{
-		budget: 40 * time.Minute,
+		budget: 60 * time.Minute,
 		rounds: 3, wide: 1, calm: 5 * time.Second, busy: 3 * time.Second, flood: 4 * time.Second, logins: 400,
 		patrons: 1000, staff: 1000, stormed: 1000, stormedStaff: 200, settle: 3 * time.Second,
 		crowd: 2000, open: 50, shift: 30 * time.Second, vacant: 45 * time.Second,

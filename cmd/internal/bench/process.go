@@ -10,31 +10,21 @@ import (
 	"os/exec"
 	"runtime"
 	"strconv"
-	"syscall"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
-// processors returns the processor time that each process has used so far, in user and system mode (proc_pid_stat(5)).
+// processors returns the processor time that each process has used so far. /proc/PID/stat would round it to 10 ms, which is a third of what
+// an idle node takes while it is watched.
 func processors(pids []int) []time.Duration {
 	out := make([]time.Duration, len(pids))
 	for i, pid := range pids {
-		stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid)) // one that has ended counts nothing
-		out[i] = processorTime(stat)
+		var used unix.Timespec
+		_ = unix.ClockGettime(int32(^pid<<3|2), &used) // the clock that clock_getcpuclockid(3) names; a process that has ended counts nothing
+		out[i] = time.Duration(used.Nano())
 	}
 	return out
-}
-
-// tick is the time unit of /proc/PID/stat on Linux, whatever the kernel's own.
-const tick = 10 * time.Millisecond
-
-func processorTime(stat []byte) time.Duration {
-	fields := bytes.Fields(stat[bytes.LastIndexByte(stat, ')')+1:]) // the name may hold anything
-	if len(fields) < 13 {
-		return 0
-	}
-	user, _ := strconv.Atoi(string(fields[11]))
-	system, _ := strconv.Atoi(string(fields[12]))
-	return time.Duration(user+system) * tick
 }
 
 func sum[T time.Duration | float64](list []T) (all T) {
@@ -65,14 +55,8 @@ func memoryOf(pids []int, kind string) (all int) {
 func startAsService(cmd *exec.Cmd) error {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
-	set := func(slack time.Duration) error {
-		if _, _, errno := syscall.Syscall(syscall.SYS_PRCTL, syscall.PR_SET_TIMERSLACK, uintptr(slack), 0); errno != 0 {
-			return fmt.Errorf("set the slack of timers: %w", errno)
-		}
-		return nil
+	if err := unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(time.Millisecond), 0, 0, 0); err != nil {
+		return fmt.Errorf("set the slack of timers: %w", err)
 	}
-	if err := set(time.Millisecond); err != nil {
-		return err
-	}
-	return errors.Join(cmd.Start(), set(0)) // 0 is the thread's own
+	return errors.Join(cmd.Start(), unix.Prctl(unix.PR_SET_TIMERSLACK, 0, 0, 0, 0)) // 0 is the thread's own
 }

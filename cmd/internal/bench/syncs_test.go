@@ -3,8 +3,11 @@
 package main
 
 import (
+	"os"
 	"testing"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 func TestCallsIn(t *testing.T) {
@@ -19,10 +22,19 @@ func TestCallsIn(t *testing.T) {
 	}
 }
 
+// A process's clock agrees with what the process is told about itself, and one that doesn't exist has used nothing.
 func TestProcessorTime(t *testing.T) {
-	const stat = "12 (a) b) S 1 1 1 0 -1 4 100 0 0 0 150 50 0 0 20 0 1 0 100 1 1"
-	if d := processorTime([]byte(stat)); d != 2*time.Second {
-		t.Errorf("%s, want 2 s", d)
+	own := func() time.Duration {
+		var used unix.Timespec
+		if err := unix.ClockGettime(unix.CLOCK_PROCESS_CPUTIME_ID, &used); err != nil {
+			t.Fatal(err)
+		}
+		return time.Duration(used.Nano())
+	}
+	const noProcess = 1<<22 + 1 // beyond the highest pid
+	before, got, after := own(), processors([]int{os.Getpid(), noProcess}), own()
+	if got[0] < before || got[0] > after || got[1] != 0 {
+		t.Errorf("%v, want between %s and %s, and 0", got, before, after)
 	}
 }
 
