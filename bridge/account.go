@@ -62,7 +62,7 @@ func (s *mailAccounts) follow(ctx context.Context) error {
 		if err := s.read(ctx); err != nil {
 			s.b.cfg.Log.DebugContext(ctx, "mail accounts not read", "err", err)
 		}
-		lifetime.Sleep(ctx, readEvery)
+		lifetime.Every(ctx, readEvery)
 	}
 	return nil
 }

@@ -57,7 +57,7 @@ func (s *mailAccounts) lead(ctx context.Context) {
 		s.mu.Lock()
 		s.mailboxes = boxes
 		s.mu.Unlock()
-		lifetime.Sleep(ctx, readEvery)
+		lifetime.Every(ctx, readEvery)
 	}
 }
 

@@ -51,12 +51,11 @@ func (s *sender) run(ctx context.Context) {
 	defer s.end(ctx)
 	defer s.beside.Wait()
 	s.beside.Go(func() { s.follow(ctx) })
-	tick := time.Tick(sendEvery)
 	for {
 		s.pass(ctx)
 		select {
 		case <-s.wake:
-		case <-tick:
+		case <-lifetime.Tick(sendEvery):
 		case then := <-s.back:
 			then(ctx)
 		case <-ctx.Done():

@@ -40,7 +40,7 @@ func (n *Node) watchReserve() {
 	}
 	for {
 		n.CheckReserve()
-		if !lifetime.Sleep(n.ctx, reserveEvery) {
+		if !lifetime.Every(n.ctx, reserveEvery) {
 			return
 		}
 	}

@@ -80,6 +80,16 @@ func Sleep(ctx context.Context, d time.Duration) bool {
 	return Wait(ctx, timer.C)
 }
 
+// Tick returns a channel that receives once, when the clock next shows a whole multiple of d. What is done regularly waits for this, so that it
+// all happens at the same moments: waking an idle process costs more than most of that work.
+func Tick(d time.Duration) <-chan time.Time {
+	now := time.Now()
+	return time.After(now.Truncate(d).Add(d).Sub(now))
+}
+
+// Every waits for the next Tick, and returns false if ctx ends earlier.
+func Every(ctx context.Context, d time.Duration) bool { return Wait(ctx, Tick(d)) }
+
 // Wait receives from a channel, such as a Flag or a ticker's, and returns false if ctx ends earlier.
 func Wait[T any](ctx context.Context, ch <-chan T) bool {
 	select {

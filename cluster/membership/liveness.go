@@ -25,14 +25,12 @@ const pingKind = "ping"
 
 // ping sends this node's status to the others.
 func (m *Members) ping() {
-	tick := time.NewTicker(pingEvery)
-	defer tick.Stop()
 	for {
 		if err := m.port.Hint(wire.Hint{Kind: pingKind, Data: m.ownStatus().append(nil)}); err != nil {
 			m.log.Warn("tell the other nodes", "err", err)
 		}
 		m.heard.tick(time.Now())
-		if !lifetime.Wait(m.ctx, tick.C) {
+		if !lifetime.Every(m.ctx, pingEvery) {
 			return
 		}
 	}
@@ -160,7 +158,7 @@ func (m *Members) watchNodes(l *consensus.Leadership) {
 	if m.port == nil {
 		return
 	}
-	for lifetime.Sleep(l.Context(), pingEvery/2) {
+	for lifetime.Every(l.Context(), pingEvery/2) {
 		var nodes []*desk.Node
 		var most time.Duration
 		err := m.node.View(l.Context(), m.node.Self(), func(r desk.Reader) error {

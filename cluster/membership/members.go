@@ -176,8 +176,6 @@ func (m *Members) addressBook() (addressBook, error) {
 // watchMembers updates the connections to the other nodes when the records change.
 func (m *Members) watchMembers() {
 	warned := false // that this node is being removed
-	tick := time.NewTicker(time.Second)
-	defer tick.Stop()
 	for {
 		b, err := m.addressBook()
 		switch {
@@ -203,7 +201,7 @@ func (m *Members) watchMembers() {
 		}
 		select {
 		case <-m.changed:
-		case <-tick.C: // what raft decides isn't in the records
+		case <-lifetime.Tick(time.Second): // what raft decides isn't in the records
 		case <-m.ctx.Done():
 			return
 		}

@@ -27,7 +27,7 @@ const (
 // node knows a higher one.
 func (m *Members) reconcileMembers(l *consensus.Leadership) {
 	m.node.FinishRecovery(l)
-	for ok := true; ok; ok = lifetime.Sleep(l.Context(), reconcileEvery) {
+	for ok := true; ok; ok = lifetime.Every(l.Context(), reconcileEvery) {
 		nodes, gone, err := m.node.Recorded(l.Context())
 		if err == nil {
 			m.raiseLevel(l, nodes)

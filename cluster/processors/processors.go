@@ -5,8 +5,8 @@
 //   - One while the desk is calm. With more, Go keeps waking threads that find nothing to do. This saves a seventh of the processor time that a
 //     desk of three nodes takes while 2,000 patrons chat, and messages are as quick.
 //   - Go's default while it is busy.
-//   - At least four during long work, such as a backup or an erasure. Go lets a goroutine run for 10 ms before another gets its turn, and a
-//     message passes through several. If long work keeps both processors of a small machine busy, the message waits 10 ms each time.
+//   - At least four during work that takes longer than a message: a backup, an erasure, a password's hash, a change of the search index. Go
+//     lets a goroutine run for 10 ms before another gets its turn, and a message passes through several, so it would wait 10 ms each time.
 //     With more threads than processors the system decides, and it prefers those that have slept. This halves the longest wait.
 //
 // If the environment sets GOMAXPROCS, nothing is changed.
@@ -34,7 +34,7 @@ const (
 )
 
 // measureEvery is how often the use is measured, and so how soon a desk that becomes busy gets all processors.
-const measureEvery = 200 * time.Millisecond
+const measureEvery = 250 * time.Millisecond
 
 var (
 	mu    sync.Mutex
@@ -71,10 +71,8 @@ func LongWork() (end func()) {
 // Adapt measures how busy the process is, and adjusts GOMAXPROCS, until ctx ends.
 func Adapt(ctx context.Context) error {
 	defer setCalm(false)
-	tick := time.NewTicker(measureEvery)
-	defer tick.Stop()
 	began, used := time.Now(), processorTime()
-	for isCalm := false; lifetime.Wait(ctx, tick.C); {
+	for isCalm := false; lifetime.Every(ctx, measureEvery); {
 		now, total := time.Now(), processorTime()
 		isCalm = staysCalm(isCalm, float64(total-used)/float64(now.Sub(began)))
 		setCalm(isCalm)

@@ -212,15 +212,13 @@ const newKeyEvery = time.Hour
 
 // Watch stops the node if a write hangs, and changes the log's key regularly, until ctx ends.
 func (w *Log) Watch(ctx context.Context) {
-	tick := time.NewTicker(hangs / 10)
-	defer tick.Stop()
 	var h hangWatch
 	for since := time.Now(); ; {
 		if time.Since(since) > newKeyEvery {
 			w.NewKey()
 			since = time.Now()
 		}
-		if !lifetime.Wait(ctx, tick.C) {
+		if !lifetime.Every(ctx, hangs/10) {
 			return
 		}
 		if h.hung(w.now(), time.Duration(w.since.Load())) {

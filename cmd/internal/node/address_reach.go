@@ -97,7 +97,7 @@ func (r *reach) status(address string) *AddressStatus {
 func (n *Node) watchAddress(ctx context.Context) error {
 	var address string
 	next := time.Now().Add(reachAfter)
-	for lifetime.Sleep(ctx, time.Second) {
+	for lifetime.Every(ctx, time.Second) {
 		if is := n.web.Shared().Patrons; is != address {
 			address, next = is, time.Now().Add(reachAfter)
 		}

@@ -152,7 +152,7 @@ func sameFile(a, b os.FileInfo) bool {
 func (c *certificate) follow(ctx context.Context) error {
 	for {
 		c.look(time.Now())
-		if !lifetime.Sleep(ctx, certificateLook) {
+		if !lifetime.Every(ctx, certificateLook) {
 			return nil
 		}
 	}

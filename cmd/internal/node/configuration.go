@@ -6,6 +6,7 @@ import (
 	"context"
 	"time"
 
+	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/config"
 )
 
@@ -35,8 +36,6 @@ const passwordEvery = 2 * time.Second
 
 // followConfiguration applies each configuration that is read while the node runs.
 func (n *Node) followConfiguration(ctx context.Context) error {
-	look := time.NewTicker(passwordEvery)
-	defer look.Stop()
 	passwords := passwordsChanged(n.file().Mail)
 	again := time.NewTimer(0)
 	defer again.Stop()
@@ -63,7 +62,7 @@ func (n *Node) followConfiguration(ctx context.Context) error {
 		case q := <-n.reloads:
 			r, err := take(q.cfg)
 			q.done <- reloadAnswer{r, err}
-		case <-look.C:
+		case <-lifetime.Tick(passwordEvery):
 			last := passwordsChanged(n.file().Mail)
 			if last.Equal(passwords) {
 				continue

@@ -24,7 +24,7 @@ const (
 // that applies commands isn't calm, however little it allocates: collecting a large heap twice would hold messages up.
 func returnMemory(ctx context.Context, commands func() uint64, release func() error) error {
 	var before, applied, returned uint64
-	for lifetime.Sleep(ctx, memoryEvery) {
+	for lifetime.Every(ctx, memoryEvery) {
 		allocated, live := heap()
 		if commands() == applied && allocated-before <= calmBytes && allocated-returned >= max(worthBytes, live/4) && !working() {
 			if err := release(); err != nil {

@@ -35,7 +35,7 @@ const (
 func (n *Node) backUpNightly(ctx context.Context) error {
 	opened := time.Now()
 	var tried *config.Config // with which this node has made a backup last, or failed to
-	for lifetime.Sleep(ctx, nightlyLook) {
+	for lifetime.Every(ctx, nightlyLook) {
 		file := n.newest.Load()
 		wanted := file.Backup
 		if n.lookAtBackupDir(wanted.Dir) {

@@ -42,7 +42,7 @@ func (w *majorityWatch) note(now time.Time, quorum bool) (news bool, away time.D
 // button. It logs when the desk loses its majority and when it regains it; of the nodes that are left, the first one by id raises the alarm for that.
 func (n *Node) watchNodes(ctx context.Context) error {
 	var majority majorityWatch
-	for lifetime.Sleep(ctx, nodesEvery) {
+	for lifetime.Every(ctx, nodesEvery) {
 		n.updateNodeURLs()
 		n.updateSites()
 		n.shareLink()
@@ -114,7 +114,7 @@ func (w problemWatch) note(now time.Time, list []problem) (news []problem) {
 // leader doesn't repeat what the last one has told.
 func (n *Node) watchProblems(ctx context.Context) error {
 	w := problemWatch{}
-	for lifetime.Sleep(ctx, problemsEvery) {
+	for lifetime.Every(ctx, problemsEvery) {
 		s, _ := n.status(ctx, struct{}{}) // it says in the result what it couldn't read
 		if ctx.Err() != nil {
 			break

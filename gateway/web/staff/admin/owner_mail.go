@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/account"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -19,15 +20,13 @@ import (
 // MailOwners sends what people who aren't signed in cause, until ctx ends: the links that they ask for, and warnings that somebody is
 // guessing a password or codes (account.Service.Guessed and CodesGuessed).
 func (p *Pages) MailOwners(ctx context.Context) {
-	tick := time.NewTicker(linkEvery)
-	defer tick.Stop()
 	for {
 		var owner string
 		var err error
 		select {
 		case <-ctx.Done():
 			return
-		case <-tick.C:
+		case <-lifetime.Tick(linkEvery):
 			p.MailLinks(ctx)
 		case owner = <-p.Accounts.Guessed():
 			p.Log.WarnContext(ctx, "somebody tries passwords", "staff", owner)

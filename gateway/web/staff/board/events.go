@@ -31,11 +31,10 @@ const (
 	manyOthers  = 500
 )
 
-// nextLook returns the time until a board's next look at so many chats. Boards look at the same moment, so that what has changed is read
-// in one go, and is still in the processor's cache for the last of them.
-func nextLook(now time.Time, others int) time.Duration {
-	every := othersFresh * time.Duration(1+others/manyOthers)
-	return now.Truncate(every).Add(every).Sub(now)
+// nextLook tells when a board looks at so many chats again. Boards look at the same moment, so that what has changed is read in one go, and is
+// still in the processor's cache for the last of them.
+func nextLook(others int) <-chan time.Time {
+	return lifetime.Tick(othersFresh * time.Duration(1+others/manyOthers))
 }
 
 // updates sends one page what happens on the desk. run is a single goroutine, so that events are sent in order.
@@ -189,8 +188,7 @@ func (u *updates) missed(ctx context.Context, after, at desk.Cursor) (out []desk
 func (u *updates) follow(ctx context.Context) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
-	others := time.NewTimer(nextLook(time.Now(), u.board.Total.Others))
-	defer others.Stop()
+	others := nextLook(u.board.Total.Others)
 	for {
 		events, over := u.takeEvents()
 		if over {
@@ -221,8 +219,8 @@ func (u *updates) follow(ctx context.Context) {
 		select {
 		case <-u.wake:
 		case <-timer.C:
-		case <-others.C:
-			others.Reset(nextLook(time.Now(), u.board.Total.Others))
+		case <-others:
+			others = nextLook(u.board.Total.Others)
 			u.dirty = u.dirty || u.board.Total.Others+len(u.board.Offered) > 0 && u.client.board.overview.tracker.seq() > u.boardSeq
 		case <-ctx.Done():
 			u.client.conn.Close(websocket.StatusGoingAway, "")
