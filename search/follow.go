@@ -170,8 +170,8 @@ const (
 func (f *Follower) follow(ctx context.Context, from desk.Cursor) error {
 	var waiting []desk.Event
 	imported := 0 // lines that came with them
-	var work processors.Work // even a small change takes longer than a message, which shouldn't wait for it
-	defer work.Set(false)
+	var behind processors.Work
+	defer behind.Set(false)
 	for b, err := range f.store.Follow(ctx, f.node, desk.TopicAll(), from) {
 		if err != nil {
 			return err
@@ -186,13 +186,12 @@ func (f *Follower) follow(ctx context.Context, from desk.Cursor) error {
 		if more && len(waiting)+imported < maxEvents {
 			continue // they come at once
 		}
-		work.Set(true)
 		if err := f.take(ctx, desk.Batch{Cursor: b.Cursor, Events: waiting}); err != nil {
 			return err
 		}
 		waiting, imported = nil, 0
 		f.tell()
-		if work.Set(more); !more {
+		if behind.Set(more); !more {
 			f.pause(ctx, b.Cursor)
 		}
 	}
@@ -302,6 +301,7 @@ func (b *batch) forget(e desk.Event) {
 
 // take indexes a batch of events.
 func (f *Follower) take(ctx context.Context, events desk.Batch) error {
+	defer processors.ShortWork()()
 	f.docs.Lock()
 	defer f.docs.Unlock()
 	b := gather(events.Events)

@@ -26,7 +26,7 @@ var useGentleMerges = sync.OnceFunc(func() { scorch.RegisterSegmentPlugin(gentle
 func (g gentleMerges) MergeUsing(
 	segments []segment.Segment, drops []*roaring.Bitmap, path string, closed chan struct{}, s segment.StatsReporter, config map[string]any,
 ) ([][]uint64, uint64, error) {
-	defer processors.LongWork()()
+	defer processors.ShortWork()()
 	ctx, end := context.WithCancel(context.Background())
 	var beside sync.WaitGroup
 	beside.Go(func() { disk.WriteBehind(ctx, path) })

@@ -4,9 +4,9 @@
 //
 //   - One while the desk is calm. With more, Go keeps waking threads that find nothing to do. This saves a seventh of the processor time that a
 //     desk of three nodes takes while 2,000 patrons chat, and messages are as quick.
-//   - Go's default while it is busy.
-//   - At least four during work that takes longer than a message: a backup, an erasure, a password's hash, a change of the search index. Go
-//     lets a goroutine run for 10 ms before another gets its turn, and a message passes through several, so it would wait 10 ms each time.
+//   - Go's default while it is busy, and during short work, such as a change of the search index.
+//   - At least four during long work, such as a backup or an erasure. Go lets a goroutine run for 10 ms before another gets its turn, and a
+//     message passes through several. If long work keeps both processors of a small machine busy, the message waits 10 ms each time.
 //     With more threads than processors the system decides, and it prefers those that have slept. This halves the longest wait.
 //
 // If the environment sets GOMAXPROCS, nothing is changed.
@@ -39,6 +39,7 @@ const measureEvery = 250 * time.Millisecond
 var (
 	mu    sync.Mutex
 	works int  // the number of long tasks that are running
+	short int  // and of short ones
 	calm  bool // the latest finding of Adapt
 	set   int  // the latest value of GOMAXPROCS; 0 = Go's default
 )
@@ -68,6 +69,18 @@ func LongWork() (end func()) {
 	return func() { w.Set(false) }
 }
 
+// ShortWork is LongWork for what takes milliseconds and comes often. Messages would wait for it on a calm desk, but a busy one is left as it is.
+func ShortWork() (end func()) {
+	add := func(n int) {
+		mu.Lock()
+		defer mu.Unlock()
+		short += n
+		adjust()
+	}
+	add(1)
+	return func() { add(-1) }
+}
+
 // Adapt measures how busy the process is, and adjusts GOMAXPROCS, until ctx ends.
 func Adapt(ctx context.Context) error {
 	defer setCalm(false)
@@ -92,10 +105,8 @@ func staysCalm(before bool, use float64) bool {
 func setCalm(isCalm bool) {
 	mu.Lock()
 	defer mu.Unlock()
-	if calm != isCalm {
-		calm = isCalm
-		adjust()
-	}
+	calm = isCalm
+	adjust()
 }
 
 // adjust changes GOMAXPROCS only when needed, because that stops all goroutines for a moment.
@@ -106,7 +117,7 @@ func adjust() {
 		return
 	case works > 0:
 		want = duringWork
-	case calm:
+	case calm && short == 0:
 		want = 1
 	}
 	if want == set {

@@ -19,6 +19,10 @@ func TestProcessors(t *testing.T) {
 	var first Work
 	setCalm(true)
 	want("a calm desk", 1)
+	done := ShortWork()
+	want("short work", usual)
+	done()
+	want("after short work", 1)
 	first.Set(true)
 	first.Set(true)
 	want("long work begins", max(usual, duringWork))
