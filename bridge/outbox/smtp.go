@@ -219,8 +219,7 @@ func (s *conversation) begin() error {
 		}
 	}
 	err := s.c.Mail(s.from, options)
-	var said *smtp.SMTPError
-	if errors.As(err, &said) && said.Code/100 == 5 && said.Code != 552 && said.EnhancedCode != tooLarge && blamed(said) == theMail {
+	if said, ok := errors.AsType[*smtp.SMTPError](err); ok && said.Code/100 == 5 && said.Code != 552 && said.EnhancedCode != tooLarge && blamed(said) == theMail {
 		// Nothing but the sender has been named yet.
 		return &smtp.SMTPError{Code: said.Code, EnhancedCode: smtp.EnhancedCode{5, 1, 8}, Message: said.Message}
 	}
@@ -240,8 +239,8 @@ func (s *conversation) to(addr string) (*Refusal, *smtp.SMTPError, error) {
 		return &Refusal{Address: addr, Why: "this is no address", Hard: true}, nil, nil
 	}
 	err := s.c.Rcpt(addr, options)
-	var said *smtp.SMTPError
-	if err == nil || !errors.As(err, &said) || blamed(said) != theMail {
+	said, ok := errors.AsType[*smtp.SMTPError](err)
+	if !ok || blamed(said) != theMail {
 		return nil, nil, err
 	}
 	hard := said.EnhancedCode[0] == 5 && said.EnhancedCode[1] == 1 || said.Code == 550 && said.EnhancedCode[0] <= 0

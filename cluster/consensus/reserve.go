@@ -38,11 +38,8 @@ func (n *Node) watchReserve() {
 	if n.cfg.Reserve < 0 {
 		return
 	}
-	for {
+	for ok := true; ok; ok = lifetime.Every(n.ctx, reserveEvery) {
 		n.CheckReserve()
-		if !lifetime.Every(n.ctx, reserveEvery) {
-			return
-		}
 	}
 }
 

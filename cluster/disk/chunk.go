@@ -56,16 +56,14 @@ const behindEvery = 10 * time.Millisecond
 func WriteBehind(ctx context.Context, path string) { writeBehind(ctx, path, syncChunk) }
 
 func writeBehind(ctx context.Context, path string, sync func(ctx context.Context, f *os.File, at int64)) {
-	look := time.NewTicker(behindEvery)
-	defer look.Stop()
 	f, err := os.Open(path)
 	for ; err != nil; f, err = os.Open(path) { // it isn't there yet
-		if !lifetime.Wait(ctx, look.C) {
+		if !lifetime.Every(ctx, behindEvery) {
 			return
 		}
 	}
 	defer f.Close()
-	for at := int64(0); lifetime.Wait(ctx, look.C); {
+	for at := int64(0); lifetime.Every(ctx, behindEvery); {
 		for info, err := f.Stat(); err == nil && info.Size()-at >= chunk && ctx.Err() == nil; at += chunk {
 			sync(ctx, f, at)
 		}

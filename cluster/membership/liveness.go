@@ -25,14 +25,11 @@ const pingKind = "ping"
 
 // ping sends this node's status to the others.
 func (m *Members) ping() {
-	for {
+	for ok := true; ok; ok = lifetime.Every(m.ctx, pingEvery) {
 		if err := m.port.Hint(wire.Hint{Kind: pingKind, Data: m.ownStatus().append(nil)}); err != nil {
 			m.log.Warn("tell the other nodes", "err", err)
 		}
 		m.heard.tick(time.Now())
-		if !lifetime.Every(m.ctx, pingEvery) {
-			return
-		}
 	}
 }
 

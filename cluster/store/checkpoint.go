@@ -195,8 +195,7 @@ func (s *Store) tryTruncateLog(ctx context.Context, long bool) (bool, error) {
 	if err = s.readers.endIdle(); err == nil {
 		busy, err = number(c, "PRAGMA wal_checkpoint(TRUNCATE)")
 	}
-	var lite *sqlite.Error
-	if errors.As(err, &lite) && lite.Code()&0xff == sqlite3.SQLITE_BUSY {
+	if lite, ok := errors.AsType[*sqlite.Error](err); ok && lite.Code()&0xff == sqlite3.SQLITE_BUSY {
 		busy, err = 1, nil
 	}
 	if err := errors.Join(err, c.close()); err != nil {
