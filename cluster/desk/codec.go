@@ -89,6 +89,9 @@ type field struct {
 
 var shapes sync.Map // reflect.Type → *shape
 
+// ReleaseMemory forgets how each type is encoded; it is worked out again when needed. What a busy desk has learnt lies scattered over its heap.
+func ReleaseMemory() { shapes.Clear() }
+
 func shapeOf(t reflect.Type) *shape {
 	if s, ok := shapes.Load(t); ok {
 		return s.(*shape)

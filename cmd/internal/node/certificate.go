@@ -150,12 +150,10 @@ func sameFile(a, b os.FileInfo) bool {
 
 // follow checks the files for changes until ctx ends.
 func (c *certificate) follow(ctx context.Context) error {
-	for {
+	for ok := true; ok; ok = lifetime.Every(ctx, certificateLook) {
 		c.look(time.Now())
-		if !lifetime.Every(ctx, certificateLook) {
-			return nil
-		}
 	}
+	return nil
 }
 
 // look loads a new certificate if there is one. While the files can't be used it keeps the old one. What is wrong with it goes to the log.

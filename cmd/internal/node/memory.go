@@ -9,6 +9,7 @@ import (
 	"runtime/metrics"
 	"time"
 
+	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 )
 
@@ -58,6 +59,7 @@ func working() bool {
 
 // releaseCaches lets go of what the node can read again.
 func (n *Node) releaseCaches() error {
+	desk.ReleaseMemory()
 	n.pages.ReleaseMemory()
 	return n.store.ReleaseMemory()
 }
