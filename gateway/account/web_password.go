@@ -97,7 +97,7 @@ func matches(password, hash string) bool {
 }
 
 // derive computes the key of a password, which keeps a processor busy for a while. Its memory is collected at once, for the next one to use:
-// Go lets the heap grow to twice what it last found in use, and a morning's sign-ins would take hundreds of megabytes.
+// Go lets the heap grow to twice what it last found in use, so each hash under way would count twice.
 func derive(password string, salt []byte) []byte {
 	defer processors.LongWork()()
 	defer runtime.GC()
