@@ -13,8 +13,7 @@ import (
 // chunk is how many bytes of a file go to the disk at a time.
 const chunk = 1 << 20
 
-// SyncInChunks makes a file durable. After each chunk it pauses for as long as that took, so that other syncs get their turn.
-// When ctx ends it syncs the rest at once.
+// SyncInChunks makes a file durable. It pauses after each chunk, so that other syncs get their turn. When ctx ends it syncs the rest at once.
 func SyncInChunks(ctx context.Context, f *os.File) error {
 	info, err := f.Stat()
 	if err != nil {
@@ -26,10 +25,12 @@ func SyncInChunks(ctx context.Context, f *os.File) error {
 	return f.Sync()
 }
 
+// syncChunk writes a chunk and pauses. A disk that is done at once has only cached it, and the next sync of any file waits for that cache.
 func syncChunk(ctx context.Context, f *os.File, at int64) {
 	began := time.Now()
 	syncRange(f, at, chunk)
-	lifetime.Sleep(ctx, time.Since(began))
+	took := time.Since(began)
+	lifetime.Sleep(ctx, min(8*took, took+8*time.Millisecond))
 }
 
 // Writer writes a long new file to the disk chunk by chunk, as SyncInChunks does, so that little is left for the sync at its end.

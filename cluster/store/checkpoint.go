@@ -26,8 +26,8 @@ const (
 	checkpointRest  = 1 << 20 / pageSize  // the most pages that the writer may have to wait for
 
 	// A file system frees a large file slowly, here 64 MB in 20 ms. So the write-ahead log is cut in pieces, and kept at a length that it
-	// usually needs.
-	keptLog   = 16 << 20
+	// usually needs, with room for what is written during a checkpoint.
+	keptLog   = 32 << 20
 	cutAtOnce = 4 << 20
 	logHeader = 32            // bytes, as SQLite's file format has it
 	logFrame  = pageSize + 24 // one page in the log
