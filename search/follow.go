@@ -156,12 +156,12 @@ func (f *Follower) cursor(ctx context.Context) (desk.Cursor, error) {
 }
 
 // Each change of the index costs several syncs, as many as the log needs for all messages that come in the meantime, and a
-// segment that has to be merged later. So the next waits until enough has come for one, which is a few seconds at most; whoever searches
+// segment that has to be merged later. So the next waits until enough has come for one, which is ten seconds at most; whoever searches
 // doesn't wait for it (CatchUp). With more at once messages would have to wait for it. Whoever is far behind takes many batches of events
 // at once.
 const (
 	minGatherTime = 400 * time.Millisecond // at least
-	maxGatherTime = 2 * time.Second
+	maxGatherTime = 10 * time.Second
 	enoughEvents  = 200  // events
 	maxEvents     = 2048 // in one change
 )
