@@ -28,7 +28,7 @@ type scale struct {
 func full() scale {
 	return scale{
 		budget: 60 * time.Minute,
-		rounds: 3, wide: 1, calm: 5 * time.Second, busy: 3 * time.Second, flood: 4 * time.Second, logins: 400,
+		rounds: 3, wide: 1, calm: 14 * time.Second, busy: 3 * time.Second, flood: 4 * time.Second, logins: 400,
 		patrons: 1000, staff: 1000, stormed: 1000, stormedStaff: 200, settle: 3 * time.Second,
 		crowd: 2000, open: 50, shift: 30 * time.Second, vacant: 45 * time.Second,
 	}
@@ -90,7 +90,7 @@ func speed(s server, sc scale, part func(string) bool) (f figures, err error) {
 		if name != "" {
 			name += " "
 		}
-		if err := messages(m, lanes[side], s.pids(), sc, name, f); err != nil {
+		if err := messages(s, m, lanes[side], sc, name, f); err != nil {
 			return nil, err
 		}
 	}
@@ -106,13 +106,13 @@ func speed(s server, sc scale, part func(string) bool) (f figures, err error) {
 }
 
 // messages runs the three phases from one side.
-func messages(m *meter, lanes []*lane, pids []int, sc scale, name string, f figures) error {
-	calm, err := m.steady(lanes[:25], calmRate, sc.calm, pids)
+func messages(s server, m *meter, lanes []*lane, sc scale, name string, f figures) error {
+	calm, err := m.steady(lanes[:25], calmRate, sc.calm, s.pids())
 	if err != nil {
 		return err
 	}
 	f.load(name+"calm", calm)
-	flood, err := m.flood(lanes, sc.flood, pids)
+	flood, err := m.flood(lanes, sc.flood, s.pids())
 	if err != nil {
 		return err
 	}
@@ -120,12 +120,12 @@ func messages(m *meter, lanes []*lane, pids []int, sc scale, name string, f figu
 	if flood.rate < mustRate*1.1 {
 		return nil // it would only pile up
 	}
-	busy, err := m.steady(lanes, mustRate, sc.busy, pids)
-	if err != nil {
-		return err
+	atRest(s, sc) // followers and search indexes go on with the flood for a while
+	busy, err := m.steady(lanes, mustRate, sc.busy, s.pids())
+	if err == nil {
+		f.load(name+"busy", busy)
 	}
-	f.load(name+"busy", busy)
-	return nil
+	return err
 }
 
 // logins signs people in and out again and again.
