@@ -98,7 +98,9 @@ func (f *followed) caughtUp() {
 	}); err != nil {
 		f.t.Fatal(err)
 	}
-	testenv.Eventually(f.t, "the index has caught up", func() bool { return f.index.Applied() >= at.Seq })
+	if f.follower.CatchUp(ctx); f.index.Applied() < at.Seq {
+		f.t.Fatalf("the index is at %d of %d", f.index.Applied(), at.Seq)
+	}
 }
 
 // find lists the numbers of the chats and tickets that an account finds.
@@ -338,6 +340,40 @@ func TestWhatWasJustDoneIsFound(t *testing.T) {
 		if err != nil || len(page.Hits) != 1 {
 			t.Errorf("%s: %+v, %v", word, page.Hits, err)
 		}
+	}
+}
+
+// What nobody searches for is indexed too, so that the first search of the day has little to wait for.
+func TestIndexFollowsUnasked(t *testing.T) {
+	t.Parallel()
+	f := follow(t)
+	f.chat()
+	at, err := f.follower.cursor(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	testenv.Eventually(t, "the index has the chat", func() bool { return f.index.Applied() >= at.Seq })
+}
+
+// A patron's question doesn't wait for the index, so a changed FAQ must not be held back with the chats.
+func TestFAQsAreDueAtOnce(t *testing.T) {
+	t.Parallel()
+	f := follow(t)
+	due := func(change func()) bool {
+		at, err := f.follower.cursor(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		change()
+		return f.follower.due(t.Context(), at)
+	}
+	if due(f.chat) {
+		t.Error("a chat is due at once")
+	}
+	if !due(func() {
+		f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "borrow", Question: "How many books can I borrow?", Answer: "Twenty.", State: desk.FAQPublished}})
+	}) {
+		t.Error("an FAQ has to wait")
 	}
 }
 
