@@ -194,7 +194,7 @@ func TestMissedChat(t *testing.T) {
 // A patron asks, closes the page, and gets the answer that is written afterwards by mail. Their reply comes back to who wrote it.
 func TestAnswerAfterThePatronLeft(t *testing.T) {
 	t.Parallel()
-	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_polled=2s", "--set", "clocks.patron_gone=2s",
+	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_gone=2s",
 		"--set", "clocks.mail_hold=8s") // both lines go in one mail
 	r := m.running
 	bot := "desk@" + r.ChatDomain
