@@ -4,12 +4,15 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
 	"strconv"
+	"sync"
 	"time"
 
+	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/demo"
 )
 
@@ -98,17 +101,10 @@ func ratio(after, before int) float64 { return float64(after) / float64(before) 
 
 // keepAsking has the pages ask their nodes, as long as rest isn't called.
 func keepAsking(patrons []*patron, pages []*socket) (rest func()) {
-	stop, done := make(chan struct{}), make(chan struct{})
-	go func() {
-		defer close(done)
-		tick := time.NewTicker(20 * time.Millisecond)
-		defer tick.Stop()
-		for {
-			select {
-			case <-stop:
-				return
-			case <-tick.C:
-			}
+	ctx, stop := context.WithCancel(context.Background())
+	var asking sync.WaitGroup
+	asking.Go(func() {
+		for lifetime.Every(ctx, 20*time.Millisecond) {
 			for _, p := range patrons {
 				p.pingIfDue(patronQuiet, patronCalm)
 			}
@@ -116,10 +112,10 @@ func keepAsking(patrons []*patron, pages []*socket) (rest func()) {
 				p.pingIfDue(staffQuiet, staffQuiet)
 			}
 		}
-	}()
+	})
 	return func() {
-		close(stop)
-		<-done
+		stop()
+		asking.Wait()
 	}
 }
 
