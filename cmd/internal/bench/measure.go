@@ -122,10 +122,11 @@ func messages(s server, m *meter, lanes []*lane, sc scale, name string, f figure
 	}
 	atRest(s, sc) // followers and search indexes go on with the flood for a while
 	busy, err := m.steady(lanes, mustRate, sc.busy, s.pids())
-	if err == nil {
-		f.load(name+"busy", busy)
+	if err != nil {
+		return err
 	}
-	return err
+	f.load(name+"busy", busy)
+	return nil
 }
 
 // logins signs people in and out again and again.
