@@ -141,6 +141,8 @@ type running struct {
 	took    time.Duration // from the start of the process to its line
 	own     map[string]*exec.Cmd
 	log     *lockedFile
+
+	stuck func() // if set, until calls it while a wait lasts unusually long
 }
 
 // start runs `refdesk demo` with n nodes on free ports in a new directory and waits for its line. Everything it started
@@ -297,7 +299,15 @@ func (r *running) ready(i int) {
 // until waits until cond returns no error.
 func (r *running) until(what string, cond func() error) {
 	r.t.Helper()
-	if err := poll(cond); err != nil {
+	began := time.Now()
+	err := poll(func() error {
+		err := cond()
+		if err != nil && r.stuck != nil && time.Since(began) > patience/10 {
+			r.stuck()
+		}
+		return err
+	})
+	if err != nil {
 		r.t.Fatalf("waited for: %s; instead: %v", what, err)
 	}
 }
