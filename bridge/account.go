@@ -151,32 +151,19 @@ func (s *mailAccounts) list() []*mailAccount {
 
 // ofDepartment returns the account that handles a department's e-mail.
 func (s *mailAccounts) ofDepartment(id string) *mailAccount {
-	return s.sender(func(a *mailAccount) bool { return slices.Contains(a.Departments, id) })
+	return s.sender(func(a *desk.MailAccount) bool { return slices.Contains(a.Departments, id) })
 }
 
 // from returns the account that e-mails from an address leave by.
 func (s *mailAccounts) from(address string) *mailAccount {
-	return s.sender(func(a *mailAccount) bool { return strings.EqualFold(a.Address, address) })
+	return s.sender(func(a *desk.MailAccount) bool { return strings.EqualFold(a.Address, address) })
 }
 
-// sender returns the account that is meant, or else the one for everybody: that of the configuration, the first one without departments, or
-// the first. If all are off, e-mails wait for one of them.
-func (s *mailAccounts) sender(meant func(*mailAccount) bool) *mailAccount {
+// sender returns the account that sends, as desk.MailSender chooses it.
+func (s *mailAccounts) sender(meant func(*desk.MailAccount) bool) *mailAccount {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, off := range []bool{false, true} {
-		for _, is := range []func(*mailAccount) bool{
-			meant,
-			func(a *mailAccount) bool { return a.ID == desk.ConfiguredMail },
-			func(a *mailAccount) bool { return len(a.Departments) == 0 },
-			func(*mailAccount) bool { return true },
-		} {
-			if i := slices.IndexFunc(s.all, func(a *mailAccount) bool { return a.Server != "" && a.Off == off && is(a) }); i >= 0 {
-				return s.all[i]
-			}
-		}
-	}
-	return s.capture
+	return cmp.Or(desk.MailSender(s.all, meant), s.capture)
 }
 
 // plus reports whether e-mail for an address of the desk's arrives if its name is followed by a plus and more. It is read from the records, as

@@ -62,6 +62,26 @@ func (a *MailAccount) MailboxUser() string {
 // Name returns what people call the account.
 func (a *MailAccount) Name() string { return cmp.Or(a.Address, "the desk") }
 
+func (a *MailAccount) record() *MailAccount { return a }
+
+// MailSender returns the account by which an e-mail leaves: the one that is meant, or else the one for everybody, which is that of the
+// configuration, the first one without departments, or the first. If all are off, e-mails wait for one of them. Nil means that none has a server.
+func MailSender[A interface{ record() *MailAccount }](all []A, meant func(*MailAccount) bool) (sender A) {
+	for _, off := range []bool{false, true} {
+		for _, is := range []func(*MailAccount) bool{
+			meant,
+			func(a *MailAccount) bool { return a.ID == ConfiguredMail },
+			func(a *MailAccount) bool { return len(a.Departments) == 0 },
+			func(*MailAccount) bool { return true },
+		} {
+			if i := slices.IndexFunc(all, func(x A) bool { a := x.record(); return a.Server != "" && a.Off == off && is(a) }); i >= 0 {
+				return all[i]
+			}
+		}
+	}
+	return sender
+}
+
 // Unconfirmed reports whether the mailbox mustn't be read yet: a person signs in for it, and the address may turn out to be another name of
 // their private mailbox. Somebody who has seen its newest subjects confirms that it is the library's (ConfirmMailbox).
 func (a *MailAccount) Unconfirmed() bool {

@@ -183,6 +183,21 @@ func TestConfiguredMailAccount(t *testing.T) {
 	})
 }
 
+// Of several accounts without departments, the list shows the one that sends.
+func TestOneMailAccountIsForEverybodyElse(t *testing.T) {
+	l := newLibrary(t)
+	for _, a := range []desk.MailAccount{{ID: "a", Off: true}, {ID: "b"}, {ID: "c"}} {
+		a.Address, a.Server, a.SignIn = a.ID+"@library.example", "mail.library.example:587", desk.MailPassword
+		l.admin(&desk.SetMailAccount{Account: a})
+	}
+	text := l.as("rosa").get("/mail-accounts").text()
+	_, second, _ := strings.Cut(text, "b@library.example")
+	second, _, _ = strings.Cut(second, "c@library.example")
+	if strings.Count(text, "everybody else") != 1 || !strings.Contains(second, "everybody else") {
+		t.Errorf("the page says %s", text)
+	}
+}
+
 // Before a mailbox is read for which a person signs in, somebody looks whose it is.
 func TestConfirmMailbox(t *testing.T) {
 	var l *library

@@ -60,18 +60,16 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 		all := p.deps.Accounts.Accounts(rd)
 		data.Staff = rd.Setting(desk.StaffMailSetting) == desk.SettingOn
 		name := session.DepartmentNames(rd.DepartmentNames())
+		general := desk.MailSender(all, func(*desk.MailAccount) bool { return false })
 		for _, a := range all {
-			row := mailRow{ID: a.ID, Address: mailName(a), For: "everybody else"}
 			var names []string
 			for _, d := range a.Departments {
 				names = append(names, name(d))
 			}
-			switch {
-			case len(names) > 0:
-				row.For = strings.Join(names, ", ")
-			case a.ID != all[0].ID && all[0].ID == desk.ConfiguredMail:
-				row.For = "nobody yet: tick a department"
+			if a == general {
+				names = append(names, "everybody else")
 			}
+			row := mailRow{ID: a.ID, Address: mailName(a), For: cmp.Or(strings.Join(names, ", "), "nobody yet: tick a department")}
 			f := p.mailState(rd, a, &row)
 			data.Checked = data.Checked || f.AuthServID != ""
 			data.Rows = append(data.Rows, row)
