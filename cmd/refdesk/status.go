@@ -23,6 +23,8 @@ func runStatus(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
+	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // the node itself gives up sooner
+	defer cancel()
 	var s node.StatusResult
 	switch err := in.call(ctx, "status", nil, &s); {
 	case errors.Is(err, ctl.ErrNotRunning):

@@ -53,19 +53,20 @@ func Call(ctx context.Context, dir, cmd string, args, result any) error {
 }
 
 func exchange(ctx context.Context, c net.Conn, cmd string, q []byte, result any) error {
-	limit := time.Now().Add(readTime + workTime + writeTime)
-	if t, ok := ctx.Deadline(); ok && t.Before(limit) {
-		limit = t
-	}
-	c.SetDeadline(limit)
+	ctx, cancel := context.WithTimeout(ctx, readTime+workTime+writeTime)
+	defer cancel()
 	stop := context.AfterFunc(ctx, func() { c.SetDeadline(time.Unix(1, 0)) })
 	defer stop()
-	if _, err := c.Write(q); err != nil {
-		return errors.Join(ctx.Err(), fmt.Errorf("send %s: %w", cmd, err))
+	var line []byte
+	_, err := c.Write(q)
+	if err == nil {
+		line, err = readLine(c, maxResponse)
 	}
-	line, err := readLine(c, maxResponse)
+	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return errSilent
+	}
 	if err != nil {
-		return errors.Join(ctx.Err(), fmt.Errorf("answer to %s: %w", cmd, err))
+		return errors.Join(ctx.Err(), fmt.Errorf("ask for %s: %w", cmd, err))
 	}
 	var r response
 	if err := json.Unmarshal(line, &r); err != nil {

@@ -43,6 +43,9 @@ var ErrNotRunning = errors.New("no desk is running there; start it, or name the 
 // errForbidden reports that the data directory belongs to another user.
 var errForbidden = errors.New("that desk belongs to another user; put sudo in front, or run this as its owner")
 
+// errSilent reports that the node's process is there, but stopped or stuck.
+var errSilent = errors.New("the node is running, but hasn't answered in time; if it stays like that, restart it")
+
 // Error is the error of a handler, as the caller receives it.
 type Error struct {
 	Code string // stable, "" when there is none

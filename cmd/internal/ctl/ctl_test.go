@@ -186,6 +186,26 @@ func TestCallerGivesUp(t *testing.T) {
 	}
 }
 
+// A process that is stopped still has its socket, and the system takes connections for it.
+func TestSilentNode(t *testing.T) {
+	dir := t.TempDir()
+	l, err := net.Listen("unix", filepath.Join(dir, Name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	c, err := net.Dial("unix", l.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond) // nobody ever answers
+	defer cancel()
+	if err := exchange(ctx, c, "status", []byte("{}\n"), nil); !errors.Is(err, errSilent) {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestManyAtOnce(t *testing.T) {
 	dir := t.TempDir()
 	start(t, dir, nil)
