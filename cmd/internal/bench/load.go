@@ -4,10 +4,12 @@ package main
 
 import (
 	"cmp"
-	"errors"
+	"context"
 	"fmt"
 	"sync"
 	"time"
+
+	"refdesk/cluster/lifetime"
 )
 
 // drainTime is how long a phase waits for its last messages; those that haven't come by then count as not delivered.
@@ -51,36 +53,28 @@ func (m *meter) steady(lanes []*lane, rate int, d time.Duration, pids []int) (lo
 
 // flood sends on each lane as soon as its last message is acknowledged and received.
 func (m *meter) flood(lanes []*lane, d time.Duration, pids []int) (load, error) {
-	return m.phase(pids, func() error {
-		end := time.Now().Add(d)
-		errs := make([]error, len(lanes))
-		var all sync.WaitGroup
-		for i, l := range lanes {
-			all.Go(func() { errs[i] = m.pump(l, end) })
-		}
-		all.Wait()
-		return errors.Join(errs...)
-	})
+	ctx, cancel := context.WithTimeout(context.Background(), d+drainTime)
+	defer cancel()
+	return m.phase(pids, func() error { return m.pump(ctx, lanes, time.Now().Add(d)) })
 }
 
-func (m *meter) pump(l *lane, end time.Time) error {
-	select { // what an earlier phase has left
-	case <-l.free:
-	default:
-	}
-	limit := time.NewTimer(time.Until(end) + drainTime)
-	defer limit.Stop()
-	for time.Now().Before(end) {
-		if err := m.post(l); err != nil {
-			return err
+// pump is the sending of a flood. It gives up the last answers when ctx ends.
+func (m *meter) pump(ctx context.Context, lanes []*lane, end time.Time) error {
+	return each(len(lanes), len(lanes), func(i int) error {
+		select { // what an earlier phase has left
+		case <-lanes[i].free:
+		default:
 		}
-		select {
-		case <-l.free:
-		case <-limit.C:
-			return fmt.Errorf("a message was not answered within %s", drainTime)
+		for time.Now().Before(end) {
+			if err := m.post(lanes[i]); err != nil {
+				return err
+			}
+			if !lifetime.Wait(ctx, lanes[i].free) {
+				return fmt.Errorf("a message was not answered within %s", drainTime)
+			}
 		}
-	}
-	return nil
+		return nil
+	})
 }
 
 // phase calls f, and reports on the messages that it has sent. The rate is that of the receipts while f ran.

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"sync"
 	"time"
@@ -159,25 +160,12 @@ func logins(s server, sc scale, m *meter, f figures) error {
 // killed kills the whole server while it is flooded, starts it again, and counts acknowledged messages that it has lost.
 func killed(s server, m *meter, lanes []*lane, sc scale, f figures) error {
 	first := int(m.next.Load()) + 1
-	stop := make(chan struct{})
+	ctx, stop := context.WithCancel(context.Background())
 	var pumps sync.WaitGroup
-	for _, l := range lanes {
-		pumps.Go(func() {
-			for {
-				if m.post(l) != nil {
-					return
-				}
-				select {
-				case <-l.free:
-				case <-stop:
-					return
-				}
-			}
-		})
-	}
+	pumps.Go(func() { _ = m.pump(ctx, lanes, time.Now().Add(sc.flood+drainTime)) }) // it fails with the server
 	time.Sleep(sc.flood)
 	err := s.kill()
-	close(stop)
+	stop()
 	pumps.Wait()
 	if err != nil {
 		return err

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"sync/atomic"
 	"time"
+
+	"refdesk/cluster/lifetime"
 )
 
 // meter records when each message was sent, acknowledged and received. A message carries its number in its text.
@@ -28,10 +30,10 @@ type timing struct {
 // lane is a sender with one message under way at a time, or with many if it doesn't have to wait.
 type lane struct {
 	send func(number int) error
-	free chan struct{} // a message has been acknowledged and received
+	free lifetime.Flag // a message has been acknowledged and received
 }
 
-func newLane(send func(int) error) *lane { return &lane{send: send, free: make(chan struct{}, 1)} }
+func newLane(send func(int) error) *lane { return &lane{send: send, free: lifetime.NewFlag()} }
 
 const maxMessages = 1 << 18
 
@@ -62,10 +64,7 @@ func (m *meter) mark(n int, field func(*timing) *atomic.Int64) {
 	}
 	x := &m.notes[n]
 	if field(x).CompareAndSwap(0, m.now()) && x.left.Add(-1) == 0 {
-		select {
-		case x.lane.free <- struct{}{}:
-		default:
-		}
+		x.lane.free.Set()
 	}
 }
 
