@@ -131,12 +131,8 @@ func (c *Config) check() error {
 		return errors.New("a node of several needs a port to the others and a certificate")
 	}
 	c.Peers, c.Joined = maps.Clone(c.Peers), maps.Clone(c.Joined)
-	if c.Address == "" {
-		c.Address = c.Peers[c.ID]
-	}
-	if c.Log == nil {
-		c.Log = slog.New(slog.DiscardHandler)
-	}
+	c.Address = cmp.Or(c.Address, c.Peers[c.ID])
+	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
 	if c.Now == nil {
 		c.Now = time.Now
 	}

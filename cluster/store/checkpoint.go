@@ -38,10 +38,7 @@ func (s *Store) wrote() {
 	pages, _, _ := s.write.c.(sqlite.DBStatus).Status(sqlite.DBStatusCacheWrite, true) // it only fails for unknown counters
 	if s.pages += pages; s.pages >= checkpointAfter {
 		s.pages = 0
-		select {
-		case s.due <- struct{}{}:
-		default:
-		}
+		s.due.Set()
 	}
 }
 

@@ -21,6 +21,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/disk"
+	"refdesk/cluster/lifetime"
 )
 
 // File is the name of the database within the data directory.
@@ -51,7 +52,7 @@ type Store struct {
 
 	writing       sync.Mutex // held from Begin to Commit or Rollback
 	pages         int        // written since the last checkpoint was due
-	due           chan struct{}
+	due           lifetime.Flag
 	checkpointErr error // of the checkpoint that failed; guarded by mu
 	// file and log are the database and its write-ahead log, to be synced. They are open as long as SQLite has them: it would
 	// lose its locks on a file that this process closes (POSIX, fcntl).
@@ -69,7 +70,7 @@ func Open(dir string) (_ *Store, err error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Store{dir: dir, path: filepath.Join(dir, File), lock: lock, due: make(chan struct{}, 1), end: func() {}}
+	s := &Store{dir: dir, path: filepath.Join(dir, File), lock: lock, due: lifetime.NewFlag(), end: func() {}}
 	defer func() {
 		if err != nil {
 			s.closeConns()

@@ -41,8 +41,7 @@ func (n *Node) getRota(ctx context.Context, a RotaArgs) (out RotaResult, err err
 		if err != nil {
 			return err
 		}
-		out.Department, out.Rota = *d, *all
-		out.Staff = r.StaffList()
+		out = RotaResult{Department: *d, Rota: *all, Staff: r.StaffList()}
 		return nil
 	})
 	return out, err

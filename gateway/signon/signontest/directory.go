@@ -15,6 +15,7 @@ import (
 	"github.com/go-ldap/ldap/v3"
 
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/lifetime"
 	"refdesk/cluster/testenv"
 )
 
@@ -98,10 +99,8 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 	}
 	t.Cleanup(d.Stop)
 	testenv.Eventually(t, "slapd listens", func() bool { // it says nothing when it does
-		select {
-		case <-ended:
+		if lifetime.Closed(ended) {
 			t.Fatalf("slapd has ended: %s", log.String())
-		default:
 		}
 		d.Conn, err = ldap.DialURL("ldap://" + plain)
 		return err == nil
