@@ -36,7 +36,7 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, m
 	if p.Disabled {
 		return x, invalid("account", p.Name+" may not sign in. Let them in again first.")
 	}
-	post, err := m.Post(ctx)
+	post, err := m.CheckMail(ctx)
 	if err != nil {
 		return x, err
 	}

@@ -20,8 +20,8 @@ type MailStatus struct {
 	Problem string // what prevents it, in one line; "" = nothing known
 }
 
-// Post returns whether mails to staff get out.
-func (m Manager) Post(ctx context.Context) (MailStatus, error) {
+// CheckMail returns whether mails to staff get out.
+func (m Manager) CheckMail(ctx context.Context) (MailStatus, error) {
 	if m.Mailer == nil || m.MailStatus == nil {
 		return MailStatus{None: m.Mailer == nil}, nil
 	}

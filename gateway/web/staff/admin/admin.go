@@ -87,7 +87,7 @@ func (p *Pages) removed(w http.ResponseWriter, r *http.Request, page, done strin
 }
 
 func (p *Pages) mailStatus(ctx context.Context) (manage.MailStatus, error) {
-	return p.Manager(p.Node()).Post(ctx)
+	return p.Manager(p.Node()).CheckMail(ctx)
 }
 
 // takeTurn waits for work that one request does at a time. done lets the next one begin.
