@@ -258,7 +258,7 @@ func TestEachCommandIsAudited(t *testing.T) {
 	}
 	for _, c := range desk.Commands() {
 		if known[desk.CommandName(c)] == "" {
-			t.Errorf("%s writes no entry to the audit log in this test, and stands under no reason", desk.CommandName(c))
+			t.Errorf("%s writes no entry to the audit log: have it write one and add it to this test, or list it in unaudited with the reason", desk.CommandName(c))
 		}
 	}
 }

@@ -107,7 +107,7 @@ func TestSettings(t *testing.T) {
 	for _, s := range desk.Settings() {
 		page, known := pages[s.Page]
 		if !known {
-			t.Errorf("%s: what is the page %s called?", s.Name, s.Page)
+			t.Errorf("%s: add the name of the page %s to the list in this test", s.Name, s.Page)
 		}
 		usual := s.Usual
 		if usual == "" {
