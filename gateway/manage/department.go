@@ -73,7 +73,7 @@ func (m Manager) departmentIDs(ctx context.Context, field string, typed []string
 
 // AddDepartment adds a department; without a short name it gets one from its name. The first one is where patrons arrive.
 func (m Manager) AddDepartment(ctx context.Context, d desk.Department) (*desk.Department, error) {
-	d.ID = cmp.Or(shortName(d.ID), faqfile.Slug(d.Name))
+	d.ID = cmp.Or(newName(d.ID), faqfile.Slug(d.Name))
 	all, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.DepartmentNames)
 	switch {
 	case err != nil:

@@ -26,6 +26,8 @@ var libraryWords = words{
 	"contacts":    "Please choose at most 20 contacts.",
 }
 
+var errLibraryExists = &Mistake{desk.Exists, "name", "There is a library with that name already."}
+
 // AddLibrary adds a library to those that share the desk. Its short name is made of its name.
 func (m Manager) AddLibrary(ctx context.Context, name string, departments []string) (*desk.Library, error) {
 	id := faqfile.Slug(name)
@@ -34,7 +36,7 @@ func (m Manager) AddLibrary(ctx context.Context, name string, departments []stri
 	case id == "":
 		return nil, invalid("name", "Please write a name with letters or digits, of at most 200 characters.")
 	case err == nil:
-		return nil, &Mistake{desk.Exists, "name", "There is a library with that name already."}
+		return nil, errLibraryExists
 	case !is(err, desk.NotFound):
 		return nil, err
 	}
@@ -44,6 +46,11 @@ func (m Manager) AddLibrary(ctx context.Context, name string, departments []stri
 // SetLibrary stores a library.
 func (m Manager) SetLibrary(ctx context.Context, l desk.Library) (_ *desk.Library, err error) {
 	l.ID, l.Name = shortName(l.ID), wording.OneLine(l.Name)
+	all, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.Libraries)
+	all = slices.DeleteFunc(all, func(x *desk.Library) bool { return x.Left != 0 || !strings.EqualFold(x.Name, l.Name) })
+	if err != nil || len(all) > 0 && !slices.ContainsFunc(all, func(x *desk.Library) bool { return x.ID == l.ID }) { // who has the name keeps it
+		return nil, cmp.Or[error](err, errLibraryExists)
+	}
 	color, _ := desk.SettingNamed(desk.ColorSetting) // both take the place of the desk's, and are off while that counts
 	helpline, _ := desk.SettingNamed(desk.HelplineSetting)
 	if l.Color, err = parse(color, "color", l.Color); err != nil {

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -27,11 +28,14 @@ var mailWords = words{
 	"id":                 wholeAddress,
 	"address":            wholeAddress,
 	"server":             "Please type the server for sending, with its port: mail.library.example:587.",
+	"imap":               "Please type the server for reading, with its port: mail.library.example:993.",
 	"client":             "Please type the client ID that the provider gave this desk.",
 	"imap_password":      "A server has changed, so please type the password for reading again. The old one is never sent to a new server.",
 	"password":           "The server has changed, so please type the password again. The old one is never sent to a new server.",
 	"client_secret":      "The server or the provider has changed, so please type the client secret again. The old one is never sent to a new address.",
 }
+
+var hostAndPort = regexp.MustCompile(`^([^\s:/@]+|\[[^\s\]]+\]):\w+$`)
 
 // SetMailAccount stores a mail account. A new one, which has no version, gets its id from its address unless it has one.
 func (m Manager) SetMailAccount(ctx context.Context, service MailAccounts, a desk.MailAccount, typed desk.MailSecrets) (_ *desk.MailAccount, err error) {
@@ -42,7 +46,13 @@ func (m Manager) SetMailAccount(ctx context.Context, service MailAccounts, a des
 		return nil, err
 	}
 	slices.Sort(a.Departments)
-	a.Complete()
+	a.Server, a.IMAP = strings.TrimSpace(a.Server), strings.TrimSpace(a.IMAP)
+	switch a.Complete(); {
+	case a.Server != "" && !hostAndPort.MatchString(a.Server):
+		return nil, mailWords.invalid("server")
+	case a.IMAP != "" && !hostAndPort.MatchString(a.IMAP):
+		return nil, mailWords.invalid("imap")
+	}
 	typed.Client = strings.TrimSpace(typed.Client)
 	err = service.SetAccount(ctx, m.Actor, a, typed)
 	if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "account"}) {

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -51,6 +52,11 @@ var personWords = words{
 // shortName returns an account, or the short name of a department or a library, as the desk keeps it.
 func shortName(typed string) string { return strings.ToLower(strings.TrimSpace(typed)) }
 
+// newName is shortName for something new. It drops a name of dots alone, because no address of a page can end in one.
+func newName(typed string) string { return shortName(onlyDots.ReplaceAllString(typed, "")) }
+
+var onlyDots = regexp.MustCompile(`^[\s.]*$`)
+
 // Staff finds a member of staff by their account, in any letter case.
 func (m Manager) Staff(ctx context.Context, typed string) (*desk.Staff, error) {
 	p, err := read(ctx, m, desk.Reader.StaffMember, shortName(typed))
@@ -62,7 +68,7 @@ func (m Manager) Staff(ctx context.Context, typed string) (*desk.Staff, error) {
 
 // AddStaff adds a member of staff. They can't sign in until they are invited.
 func (m Manager) AddStaff(ctx context.Context, typed Person) (*desk.Staff, error) {
-	p := &desk.Staff{Account: shortName(typed.Account)}
+	p := &desk.Staff{Account: newName(typed.Account)}
 	if err := m.fillStaff(ctx, p, typed); err != nil {
 		return nil, err
 	}

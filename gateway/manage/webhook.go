@@ -22,7 +22,10 @@ func (m Manager) AddWebhook(ctx context.Context, service Webhooks, x desk.NewWeb
 	if len(x.Types) == 0 {
 		return "", "", invalid("types", "Tick at least one event for the webhook.")
 	}
-	if x.ID = shortName(x.ID); x.Department != "" {
+	for i, t := range x.Types {
+		x.Types[i] = desk.WebhookType(shortName(string(t)))
+	}
+	if x.ID, x.Kind = newName(x.ID), desk.WebhookKind(shortName(string(x.Kind))); x.Department != "" {
 		d, err := m.Department(ctx, x.Department)
 		if err != nil {
 			return "", "", err

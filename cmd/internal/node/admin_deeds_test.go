@@ -17,6 +17,9 @@ import (
 // TestCommandLineDoesAsThePages: it tidies what the pages tidy, and refuses what they refuse, with the same sentence.
 func TestCommandLineDoesAsThePages(t *testing.T) {
 	newest(t, config.Default(), func(ctx context.Context, _ *Node, cfg config.Config) {
+		mailbox := func(server, imap string) MailArgs {
+			return MailArgs{MailAccount: desk.MailAccount{Address: "help@library.example", SignIn: desk.MailPassword, Server: server, IMAP: imap}, Password: "secret"}
+		}
 		for _, step := range []struct {
 			command string
 			args    any
@@ -26,6 +29,8 @@ func TestCommandLineDoesAsThePages(t *testing.T) {
 			{"department add", desk.Department{ID: "maps", Name: "Maps", TimeZone: "UTC"}, "with that short name already"},
 			{"department add", desk.Department{ID: "mars", Name: "Mars", TimeZone: "Mars/Olympus"}, "no time zone of that name"},
 			{"department add", desk.Department{ID: "here", Name: "Here", TimeZone: "Local"}, "no time zone of that name"},
+			{"department add", desk.Department{ID: "..", Name: "..", TimeZone: "UTC"}, "A short name has"},
+			{"staff add", StaffArgs{Account: " .. "}, "An account has"},
 			{"staff add", StaffArgs{Account: "nia", Email: "nowhere"}, "has an @"},
 			{"staff add", StaffArgs{Account: "nia", Departments: []string{"cellar"}}, "no department cellar; refdesk dept list shows them"},
 			{"staff add", StaffArgs{Account: "Nia.B", Role: "Lead", Departments: []string{"maps and Atlases", "#maps"}}, ""},
@@ -39,6 +44,10 @@ func TestCommandLineDoesAsThePages(t *testing.T) {
 			{"setting set", desk.Setting{Name: desk.UrgentContactsSetting, Value: "nia.b nobody"}, "the account nobody"},
 			{"setting set", desk.Setting{Name: "desk.id", Value: "mine"}, "no such setting"},
 			{"webhook add", desk.NewWebhook{Kind: desk.WebhookProgram, URL: "https://hooks.example/a", Types: []desk.WebhookType{"lunch"}}, "There are chat.waiting"},
+			{"webhook add", desk.NewWebhook{Kind: "Ntfy", URL: "https://hooks.example/a", Types: []desk.WebhookType{"Chat.Waiting"}}, ""},
+			{"mail add", mailbox("smtp://mail.library.example:587", ""), "server for sending, with its port"},
+			{"mail add", mailbox("mail.library.example", ""), "server for sending, with its port"},
+			{"mail add", mailbox("[::1]:587", "mail.library.example"), "server for reading, with its port"},
 			{"mail remove", ByID{ID: "nothing"}, "no such mail account; refdesk mail list"},
 			{"erase", EraseArgs{Chat: 1, Email: "ada@patron.example"}, "either a person or a number"},
 		} {
@@ -54,6 +63,12 @@ func TestCommandLineDoesAsThePages(t *testing.T) {
 		}
 		if north.Helpline != "" || north.Color != "#7a1f3d" || !slices.Equal(maps.Hours, []desk.Opening{{Weekday: 3, From: 540, To: 780}}) {
 			t.Errorf("untidy: %+v, %+v", north, maps.Hours)
+		}
+		if err := ctl.Call(ctx, cfg.Desk.Dir, "library set", desk.Library{ID: "south", Name: " north"}, nil); ctl.Code(err) != string(desk.Exists) {
+			t.Errorf("a second library of the same name: %v", err)
+		}
+		if err := ctl.Call(ctx, cfg.Desk.Dir, "library set", north, nil); err != nil {
+			t.Errorf("a library can't keep its name: %v", err)
 		}
 		var people []StaffResult
 		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff list", nil, &people); err != nil {
