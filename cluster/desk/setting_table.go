@@ -227,6 +227,15 @@ func (s SettingInfo) seconds(value string) string {
 	return strconv.FormatInt(int64(d/time.Second), 10)
 }
 
+// Seconds reads a time in another field as the settings do: 90, 90s or 1m30s; "" is 0. Anything else gives more than the desk takes.
+func Seconds(typed string) uint64 {
+	n, err := strconv.ParseUint(SettingInfo{Kind: SecondsKind, Usual: "0"}.Format(strings.ToLower(strings.TrimSpace(typed))), 10, 31)
+	if err != nil {
+		return 1 << 31
+	}
+	return n
+}
+
 // Format returns a stored value as people type it: "" if the setting is off.
 func (s SettingInfo) Format(value string) string { return cmp.Or(s.seconds(value), value, s.Usual) }
 

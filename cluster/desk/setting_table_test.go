@@ -48,6 +48,9 @@ func TestTableOfSettings(t *testing.T) {
 		if s.Does == "" || s.Kind == "" || s.Kind == desk.TextKind && s.Example == "" || s.Page != "" && (s.Set == "" || s.Unset == "") {
 			t.Errorf("%s lacks its sentence, its kind, an example, or what its page says afterwards", s.Name)
 		}
+		if s.Kind == desk.SwitchKind && s.Usual != "" {
+			t.Errorf("%s couldn't be switched off, because off is stored as nothing; name the switch for the opposite", s.Name)
+		}
 		if _, ok := s.Parse(cmp.Or(s.Example, s.Usual)); !ok {
 			t.Errorf("%s refuses its own example", s.Name)
 		}
@@ -60,6 +63,14 @@ func TestTableOfSettings(t *testing.T) {
 	deadline, _ := desk.SettingNamed(desk.DeadlineSetting)
 	if usual := desk.Clocks(); deadline.Usual != strconv.Itoa(int(clockDefault(usual, desk.ClockClaimDeadline)/time.Second)) {
 		t.Errorf("the usual deadline is %s, its clock's is another", deadline.Usual)
+	}
+}
+
+func TestSeconds(t *testing.T) {
+	for typed, want := range map[string]uint64{"": 0, "0": 0, "0s": 0, "90": 90, " 90S ": 90, "1m30s": 90, "soon": 1 << 31, "-5s": 1 << 31, "99999999999": 1 << 31} {
+		if got := desk.Seconds(typed); got != want {
+			t.Errorf("%q is %d, want %d", typed, got, want)
+		}
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"os"
 	"strings"
 
+	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/setup"
 )
 
@@ -28,6 +29,12 @@ func (in *invocation) parse() error {
 	}
 	in.args = in.flags.Args()
 	return nil
+}
+
+// applyFlags sets the flags that were given once more. A command that changes a record reads it into their variables before.
+func (in *invocation) applyFlags() {
+	in.args = in.given
+	_, _ = in.arguments(len(in.given), tooMuch) // it has gone well before
 }
 
 // usageError is a mistake on the command line, for which refdesk exits with 2.
@@ -73,6 +80,12 @@ func oneName(in *invocation) (string, error) {
 	return in.argument(in.verb+" takes one name; what is %q?", in.verb+" takes one name")
 }
 
+// listedID reads the argument that names a mail account or a webhook, in any letter case.
+func listedID(in *invocation) (string, error) {
+	id, err := in.argument(tooMuch, "say which one; refdesk "+in.flags.Name()+" list shows them")
+	return strings.ToLower(strings.TrimSpace(id)), err
+}
+
 // fileName reads the argument that names a file, and returns "" without one.
 func fileName(in *invocation) (string, error) {
 	names, err := in.arguments(1, "one file at a time; unexpected argument %q")
@@ -102,6 +115,32 @@ func (in *invocation) configFile(usage string) *string {
 func (in *invocation) listFlag(list *[]string, name, usage string) {
 	in.flags.Func(name, usage, func(s string) error {
 		*list = append(*list, s)
+		return nil
+	})
+}
+
+// commasFlag defines a flag for a list with commas. Once it is given, the list isn't nil.
+func (in *invocation) commasFlag(list *[]string, name, usage string) {
+	in.flags.Func(name, usage, func(s string) error {
+		*list = append([]string{}, commas(s)...)
+		return nil
+	})
+}
+
+// commas splits a list.
+func commas(s string) (out []string) {
+	for w := range strings.SplitSeq(s, ",") {
+		if w = strings.TrimSpace(w); w != "" {
+			out = append(out, w)
+		}
+	}
+	return out
+}
+
+// secondsFlag defines a flag for a time, which the desk checks.
+func (in *invocation) secondsFlag(seconds *uint64, name, usage string) {
+	in.flags.Func(name, usage, func(s string) error {
+		*seconds = desk.Seconds(s)
 		return nil
 	})
 }

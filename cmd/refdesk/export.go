@@ -30,10 +30,14 @@ func runExport(ctx context.Context, in *invocation) error {
 	if r.Chats+r.Tickets+r.Directory == 0 {
 		return errors.New("the desk has no chat and no ticket with that address, and the patron directory doesn't know it")
 	}
+	fmt.Fprintf(in.stdout, "%s, and %s of the patron directory. Others may be named in them: look through it first.\n", archived(in, names[0], r), wording.CountPlain(r.Directory, "row"))
+	return nil
+}
+
+// archived warns of the files that an archive lacks, and returns what it has.
+func archived(in *invocation, archive string, r node.PersonResult) string {
 	for _, name := range r.Missing {
 		fmt.Fprintf(in.stderr, "no node has %s; it is not in the archive\n", name)
 	}
-	fmt.Fprintf(in.stdout, "%s has %s, %s and %s, and %s of the patron directory. Others may be named in them: look through it first.\n",
-		names[0], wording.CountPlain(r.Chats, "chat"), wording.CountPlain(r.Tickets, "ticket"), wording.CountPlain(r.Files, "file"), wording.CountPlain(r.Directory, "row"))
-	return nil
+	return fmt.Sprintf("%s has %s, %s and %s", archive, wording.CountPlain(r.Chats, "chat"), wording.CountPlain(r.Tickets, "ticket"), wording.CountPlain(r.Files, "file"))
 }

@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/csv"
-	"flag"
 	"io"
 	"os/exec"
 	"regexp"
@@ -225,16 +224,22 @@ func TestFormerNamesWorkUnlisted(t *testing.T) {
 		in := newInvocation(c, []string{"north", "--" + tc.former, tc.value, "-h"}, io.Discard, io.Discard)
 		_ = c.run(t.Context(), in)
 		given := ""
-		in.flags.Visit(func(f *flag.Flag) {
-			if f.Name == tc.name {
-				given = f.Value.String()
-			}
-		})
-		if given != tc.value {
+		in.flags.Lookup(tc.name).Value = setter(func(s string) { given = s })
+		if in.args = in.given[1:3]; in.parse() != nil || given != tc.value {
 			t.Errorf("--%s %s has set --%s to %q", tc.former, tc.value, tc.name, given)
 		}
 		if said := helpFor(t, strings.Fields("help "+tc.command)...); strings.Contains(said, tc.former) || !strings.Contains(said, "--"+tc.name) {
 			t.Errorf("help %s:\n%s", tc.command, said)
 		}
 	}
+}
+
+// setter is a flag's value that passes on what it is set to.
+type setter func(string)
+
+func (setter) String() string { return "" }
+
+func (f setter) Set(s string) error {
+	f(s)
+	return nil
 }

@@ -5,7 +5,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"flag"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,17 +18,17 @@ import (
 
 // librarySet creates a library, or changes what the flags name.
 func librarySet(ctx context.Context, in *invocation) error {
-	var (
-		name        = in.flags.String("name", "", "name, as patrons read it (default: the short name)")
-		departments = in.flags.String("departments", "", "its departments, separated by commas (default: the one with the same short name)")
-		card        = in.flags.String("card", "", "`FILE` in Markdown with what staff need to know to answer its patrons: hours, fees, whom to call (-: standard input)")
-		color       = in.flags.String("color", "", "colour of its pages, such as #7a1f3d (default: the desk's)")
-		website     = in.flags.String("url", "", "address of its website")
-		helpline    = in.flags.String("helpline", "", "one line that tells its patrons where to turn when they are in danger (default: the desk's)")
-		contacts    = in.flags.String("contacts", "", "accounts of its own that are called when a patron may be in danger, separated by commas (default: its leads)")
-		names       = in.flags.Bool("name-partners", false, "show patrons a partner's library after the name: Ana (North Library)")
-		ringHelpers = in.flags.Duration("ring-helpers", 0, "how long a chat rings at its own library before it rings for the helpers too, such as 30s (0: same as the whole desk)")
-	)
+	var l desk.Library
+	f := in.flags
+	f.StringVar(&l.Name, "name", "", "name, as patrons read it (default: the short name)")
+	in.commasFlag(&l.Departments, "departments", "its `DEPARTMENTS`, separated by commas (default: the one with the same short name)")
+	f.StringVar(&l.Card, "card", "", "`FILE` in Markdown with what staff need to know to answer its patrons: hours, fees, whom to call (-: standard input)")
+	f.StringVar(&l.Color, "color", "", "colour of its pages, such as #7a1f3d (default: the desk's)")
+	f.StringVar(&l.URL, "url", "", "address of its website")
+	f.StringVar(&l.Helpline, "helpline", "", "one line that tells its patrons where to turn when they are in danger (default: the desk's)")
+	in.commasFlag(&l.Contacts, "contacts", "`ACCOUNTS` of its own that are called when a patron may be in danger, separated by commas (default: its leads)")
+	f.BoolVar(&l.NamesPartners, "name-partners", false, "show patrons a partner's library after the name: Ana (North Library)")
+	in.secondsFlag(&l.RingBackup, "ring-helpers", "for how many `SECONDS` a chat rings at its own library before it rings for the helpers too (0: same as the whole desk)")
 	id, err := oneName(in)
 	if err != nil {
 		return err
@@ -38,37 +37,18 @@ func librarySet(ctx context.Context, in *invocation) error {
 	if err := in.call(ctx, "library list", nil, &all); err != nil {
 		return err
 	}
-	l := desk.Library{ID: id, Name: id, Departments: []string{id}}
+	cardFile := l.Card
+	l = desk.Library{ID: id, Name: id, Departments: []string{id}}
 	i := slices.IndexFunc(all, func(l desk.Library) bool { return strings.EqualFold(l.ID, id) })
 	if i >= 0 {
 		l = all[i]
 	}
 	had := l.Departments
 	l.Left = 0
-	in.flags.Visit(func(f *flag.Flag) {
-		switch f.Name {
-		case "name":
-			l.Name = *name
-		case "departments":
-			l.Departments = commas(*departments)
-		case "card":
-			l.Card, err = readCard(*card)
-		case "color":
-			l.Color = *color
-		case "url":
-			l.URL = *website
-		case "helpline":
-			l.Helpline = *helpline
-		case "contacts":
-			l.Contacts = commas(*contacts)
-		case "name-partners":
-			l.NamesPartners = *names
-		case "ring-helpers":
-			l.RingBackup = uint64(max(*ringHelpers, 0).Seconds())
+	if in.applyFlags(); cardFile != "" {
+		if l.Card, err = readCard(cardFile); err != nil {
+			return err
 		}
-	})
-	if err != nil {
-		return err
 	}
 	if err := in.call(ctx, "library set", l, &l); err != nil {
 		return err
@@ -130,19 +110,12 @@ func libraryExport(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
-	for _, name := range r.Missing {
-		fmt.Fprintf(in.stderr, "no node has %s; it is not in the archive\n", name)
-	}
-	fmt.Fprintf(in.stdout, "%s has %s, %s and %s, and the library's FAQs, replies, people and card.\n",
-		names[1], wording.CountPlain(r.Chats, "chat"), wording.CountPlain(r.Tickets, "ticket"), wording.CountPlain(r.Files, "file"))
+	fmt.Fprintf(in.stdout, "%s, and the library's FAQs, replies, people and card.\n", archived(in, names[1], r))
 	return nil
 }
 
-// readCard reads a library's card; an empty name removes it.
+// readCard reads a library's card.
 func readCard(name string) (string, error) {
-	if name == "" {
-		return "", nil
-	}
 	data, err := readUpTo(name, 4*desk.MaxCard+1)
 	if err != nil {
 		return "", err

@@ -27,11 +27,6 @@ func mailParse(_ context.Context, in *invocation) error {
 	return node.ParseMail(os.Stdin, in.stdout)
 }
 
-// mailAccount reads the one argument that names an account.
-func mailAccount(in *invocation) (string, error) {
-	return in.argument(tooMuch, "name the account; refdesk mail list shows them")
-}
-
 func mailList(ctx context.Context, in *invocation) error {
 	asJSON := in.flags.Bool("json", false, "print JSON")
 	if _, err := in.arguments(0, tooMuch); err != nil {

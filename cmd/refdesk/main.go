@@ -30,15 +30,16 @@ import (
 type invocation struct {
 	verb     string // the last word of the command's name
 	flags    *flag.FlagSet
-	args     []string
-	dir      string // data directory of the node that the command talks to; see withDir
+	given    []string // the words after that name
+	args     []string // those of them that are still to be parsed
+	dir      string   // data directory of the node that the command talks to; see withDir
 	stdout   io.Writer
 	stderr   io.Writer
 	progress progress
 }
 
 func newInvocation(c command, args []string, stdout, stderr io.Writer) *invocation {
-	in := &invocation{verb: c.word(), args: args, stdout: stdout, stderr: stderr, progress: newProgress(stderr)}
+	in := &invocation{verb: c.word(), given: args, args: args, stdout: stdout, stderr: stderr, progress: newProgress(stderr)}
 	in.flags = flag.NewFlagSet(cmp.Or(c.parent(), c.name), flag.ContinueOnError)
 	in.flags.SetOutput(io.Discard)
 	in.flags.Usage = func() {}

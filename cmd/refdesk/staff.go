@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -26,12 +27,12 @@ func staffSet(ctx context.Context, in *invocation) error {
 	in.flags.StringVar(&a.Name, "name", "", "full name, as colleagues read it")
 	in.flags.StringVar(&a.PublicName, "public-name", "", "name that patrons read")
 	in.flags.StringVar(&a.Role, "role", "", "viewer, trainee, operator, lead or admin")
-	in.flags.StringVar(&a.Email, "email", "", "address, for invitations")
-	in.flags.BoolVar(&a.Enable, "enable", false, "let somebody who is disabled in again")
-	in.flags.Func("departments", "`DEPARTMENTS` whose chats ring for them, separated by commas (\"\": none)", func(s string) error {
-		a.Departments = append([]string{}, commas(s)...)
+	in.flags.Func("email", "`ADDRESS` for invitations and links to a new password (\"\": none)", func(s string) error {
+		a.Email, a.NoEmail = s, s == ""
 		return nil
 	})
+	in.flags.BoolVar(&a.Enable, "enable", false, "let somebody who is disabled in again")
+	in.commasFlag(&a.Departments, "departments", "`DEPARTMENTS` whose chats ring for them, separated by commas (\"\": none)")
 	var err error
 	if a.Account, err = oneName(in); err != nil {
 		return err
@@ -40,13 +41,9 @@ func staffSet(ctx context.Context, in *invocation) error {
 	if err := in.call(ctx, "staff set", a, &p); err != nil {
 		return err
 	}
-	where := "no department, so no chats ring for them"
-	if len(p.Departments) > 0 {
-		where = wording.List(p.Departments)
-	}
-	fmt.Fprintf(in.stdout, "%s (%s, %s) is in %s.\n", p.Name, p.Account, p.Role, where)
+	fmt.Fprintf(in.stdout, "%s (%s, %s) is in %s.\n", p.Name, p.Account, p.Role, cmp.Or(wording.List(p.Departments), "no department, so no chats ring for them"))
 	if a.Role != "" {
-		warnOfNoAdmin(ctx, in, p.Account)
+		warnOfNoAdmin(ctx, in)
 	}
 	return nil
 }
@@ -62,9 +59,7 @@ func staffAdd(ctx context.Context, in *invocation) error {
 	if a.Account, err = oneName(in); err != nil {
 		return err
 	}
-	if *departments != "" {
-		a.Departments = commas(*departments)
-	}
+	a.Departments = commas(*departments)
 	var d node.DeviceResult
 	if err := in.call(ctx, "staff add", a, &d); err != nil {
 		return err
@@ -72,18 +67,16 @@ func staffAdd(ctx context.Context, in *invocation) error {
 	if a.Account = d.Account; d.Unconnected {
 		defer fmt.Fprintf(in.stdout, "If %s is their account on the library's XMPP server, chats can ring there: refdesk staff address %s --usual\n", d.Address, a.Account)
 	}
-	if d.Password == "" && d.Unconnected {
+	switch {
+	case d.Password != "": // scripts read it from this sentence, so its words stay
+		fmt.Fprintf(in.stdout, "%s is added. Log in with any XMPP client as %s, device password %s (shown once).\n", a.Account, d.JID, d.Password)
+		if d.Address != "" && !d.Unconnected {
+			fmt.Fprintf(in.stdout, "Or with the account %s on the library's own server: accept the contact request of %s there.\n", d.Address, d.Bot)
+		}
+	case d.Unconnected:
 		fmt.Fprintf(in.stdout, "%s is added.\n", a.Account)
-		return nil
-	}
-	if d.Password == "" {
+	default:
 		fmt.Fprintf(in.stdout, "%s is added. Chats ring for %s on the library's XMPP server, once they accept the contact request of %s.\n", a.Account, d.Address, d.Bot)
-		return nil
-	}
-	// Scripts read the password from this sentence, so its words stay.
-	fmt.Fprintf(in.stdout, "%s is added. Log in with any XMPP client as %s, device password %s (shown once).\n", a.Account, d.JID, d.Password)
-	if d.Address != "" && !d.Unconnected {
-		fmt.Fprintf(in.stdout, "Or with the account %s on the library's own server: accept the contact request of %s there.\n", d.Address, d.Bot)
 	}
 	return nil
 }
@@ -142,7 +135,7 @@ func staffAddress(ctx context.Context, in *invocation) error {
 // staffInvite sends somebody a one-time link to a page where they choose a password and set up their client.
 func staffInvite(ctx context.Context, in *invocation) error {
 	var a node.InviteArgs
-	in.flags.StringVar(&a.Email, "email", "", "address to send it to (default: the account's)")
+	in.flags.StringVar(&a.Email, "email", "", "the person's own address, which the account keeps from then on (default: the one it has)")
 	in.flags.BoolVar(&a.Reset, "reset", false, "the person has forgotten their password")
 	in.flags.BoolVar(&a.Show, "show", false, "print the link for you to pass on, instead of e-mailing it")
 	var err error
@@ -152,6 +145,9 @@ func staffInvite(ctx context.Context, in *invocation) error {
 	var r node.InviteResult
 	if err := in.call(ctx, "staff invite", a, &r); err != nil {
 		return err
+	}
+	if a.Email != "" {
+		fmt.Fprintf(in.stderr, "%s is %s's address from now on; links to a new password go there, too.\n", a.Email, a.Account)
 	}
 	switch {
 	case a.Show:
@@ -200,16 +196,16 @@ func staffDisable(ctx context.Context, in *invocation, account string) error {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "%s is disabled; their sessions have ended and their chats wait again.\n", account)
-	warnOfNoAdmin(ctx, in, account)
+	warnOfNoAdmin(ctx, in)
 	return nil
 }
 
 // warnOfNoAdmin warns if a change to an account has left the desk without an admin. That is allowed: this command line can undo it.
-func warnOfNoAdmin(ctx context.Context, in *invocation, account string) {
+func warnOfNoAdmin(ctx context.Context, in *invocation) {
 	var all []node.StaffResult
 	err := in.call(ctx, "staff list", nil, &all)
 	if err == nil && !slices.ContainsFunc(all, func(p node.StaffResult) bool { return p.Role == desk.RoleAdmin.String() && p.State != "disabled" }) {
-		fmt.Fprintf(in.stderr, "The desk has no admin, so nobody can manage it on its pages. To change that: refdesk staff set %s --enable --role admin\n", account)
+		fmt.Fprintln(in.stderr, "The desk has no admin, so nobody can manage it on its pages. To change that: refdesk staff set ACCOUNT --enable --role admin")
 	}
 }
 

@@ -34,7 +34,7 @@ func webhookAdd(ctx context.Context, in *invocation) error {
 		a.Types = append(a.Types, desk.WebhookType(t))
 	}
 	if len(a.Types) == 0 {
-		if a.Types = desk.WebhookTypes(); a.Kind != desk.WebhookProgram {
+		if a.Types = desk.WebhookTypes(); !strings.EqualFold(string(a.Kind), string(desk.WebhookProgram)) {
 			a.Types = []desk.WebhookType{desk.WebhookAlarm}
 		}
 	}
@@ -67,11 +67,6 @@ func webhookList(ctx context.Context, in *invocation) error {
 		}
 		return fmt.Sprintf("%s\t%s\t%s\t%s\t%d\t%s", x.ID, x.Kind, x.Host, strings.Join(x.Events, " "), x.Waiting, answer)
 	})
-}
-
-// webhookName reads the one argument that names a webhook.
-func webhookName(in *invocation) (string, error) {
-	return in.argument(tooMuch, "name the webhook; refdesk webhook list shows them")
 }
 
 func webhookTest(ctx context.Context, in *invocation, id string) error {

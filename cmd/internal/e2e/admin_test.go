@@ -47,7 +47,18 @@ func TestAdministration(t *testing.T) {
 	refuses("short name already", 1, "dept", "add", "maps")
 	says("Map Room (maps) is open: sat 10:00-12:00, Europe/Dublin", "dept", "set", "maps", "--hours", "sat 10-12")
 	says("Map Room (maps)", "dept", "set", "maps", "--deadline", "90s")
+	says("Map Room (maps) is open: sat 10:00-12:00, Europe/Dublin", "dept", "set", "Maps", "--deadline", "90")
 	refuses("deadline", 1, "dept", "set", "maps", "--deadline", "2h")
+	refuses("deadline", 1, "dept", "set", "maps", "--deadline", "soon")
+	warns := func(want string, args ...string) {
+		t.Helper()
+		if code, _, errs := refdesk(t, append(args, "--dir", r.Dir)...); code != 0 || !strings.Contains(errs, want) { // the demo's own directory will do
+			t.Errorf("refdesk %q: exit %d, %q; want %q", args, code, errs, want)
+		}
+	}
+	says("Map Room", "dept", "set", "maps", "--default")
+	warns("Give another department --default", "dept", "set", "maps", "--default=false")
+	says("(reference)", "dept", "set", "reference", "--default")
 	refuses("no span of hours", 2, "dept", "set", "maps", "--hours", "sat 10")
 	refuses("no department nowhere", 1, "dept", "set", "nowhere", "--name", "X")
 	if list := says("", "settings"); !regexp.MustCompile(`staff\.mail +off`).MatchString(list) {
@@ -69,6 +80,17 @@ func TestAdministration(t *testing.T) {
 		t.Errorf("the invitation's page: %.300q", page)
 	}
 	refuses("no member of staff", 1, "staff", "invite", "nobody")
+	warns("cy@library.test is cy's address from now on", "staff", "invite", "cy", "--email", "cy@library.test")
+	says("is in maps", "staff", "set", "cy", "--role", "trainee")
+	says("on its way to cy@library.test", "staff", "invite", "cy")
+	says("is in maps", "staff", "set", "cy", "--email", "")
+	says("has no address", "staff", "invite", "cy")
+
+	says("webhook test phone", "webhook", "add", "http://127.0.0.1:9/desk", "--kind", "Ntfy", "--id", "Phone")
+	if list := says("phone", "webhook", "list"); strings.Contains(list, "chat.waiting") {
+		t.Errorf("a channel gets more than alarms: %q", list)
+	}
+	says("The webhook phone is gone", "webhook", "remove", "PHONE")
 
 	file := filepath.Join(t.TempDir(), "faqs.txt")
 	says("FAQs are in", "faq", "export", file)

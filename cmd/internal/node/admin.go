@@ -76,7 +76,7 @@ func (n *Node) handlers() map[string]ctl.Handler {
 		"mail pasted":     handle(n.finishMailPasted),
 		"mail view":       handle(n.viewMailbox),
 		"mail confirm":    handle(n.confirmMailbox),
-		"webhook list":    handle(n.listWebhooks),
+		"webhook list":    view(n, listWebhooks),
 		"webhook add":     handle(n.addWebhook),
 		"webhook test":    handle(n.testWebhook),
 		"webhook remove":  handle(n.removeWebhook),

@@ -22,6 +22,7 @@ type StaffArgs struct {
 	Role        string   // default: operator
 	Departments []string // default: the desk's default department
 	Email       string   // where invitations go
+	NoEmail     bool     // remove that address
 	NoDevice    bool     // make no device password
 	Enable      bool     // let somebody who is disabled in again
 }
@@ -110,6 +111,9 @@ func (n *Node) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
 func (n *Node) setStaff(ctx context.Context, a StaffArgs) (StaffResult, error) {
 	p, err := n.manager().ChangeStaff(ctx, a.Account, func(p *manage.Person) {
 		p.Name, p.PublicName, p.Email, p.Role = cmp.Or(a.Name, p.Name), cmp.Or(a.PublicName, p.PublicName), cmp.Or(a.Email, p.Email), cmp.Or(a.Role, p.Role)
+		if a.NoEmail {
+			p.Email = ""
+		}
 		if p.Disabled = p.Disabled && !a.Enable; a.Departments != nil {
 			p.Departments = a.Departments
 		}

@@ -28,7 +28,7 @@ type PersonResult struct {
 }
 
 func (n *Node) exportPerson(_ context.Context, a PersonArgs) (JobState, error) {
-	return n.export("person", a.Email, admin.Export.Write)
+	return n.export("person", strings.TrimSpace(a.Email), admin.Export.Write)
 }
 
 func (n *Node) exportLibrary(_ context.Context, id string) (JobState, error) {

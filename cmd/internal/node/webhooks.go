@@ -43,13 +43,12 @@ func webhookResult(w desk.WebhookView) WebhookResult {
 	return x
 }
 
-func (n *Node) listWebhooks(ctx context.Context, _ struct{}) ([]WebhookResult, error) {
+func listWebhooks(r desk.Reader, _ struct{}) ([]WebhookResult, error) {
 	out := []WebhookResult{}
-	all, err := desk.Get(ctx, n.store, adminActor(), desk.Reader.Webhooks)
-	for _, w := range all {
+	for _, w := range r.Webhooks() {
 		out = append(out, webhookResult(w))
 	}
-	return out, err
+	return out, nil
 }
 
 func (n *Node) addWebhook(ctx context.Context, x desk.NewWebhook) (WebhookResult, error) {

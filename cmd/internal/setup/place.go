@@ -22,10 +22,12 @@ func DataDir() string {
 	return filepath.Join(ServiceDir, dataDir)
 }
 
-// DataIn returns the data directory in a directory that Init or Join has made. Any other directory is taken as it is.
+// DataIn returns the data directory in a directory that Init or Join has made, or that of a demo's first node. Any other directory is taken as it is.
 func DataIn(dir string) string {
-	if !exists(dir, node.KeyFile) && exists(dir, dataDir, node.KeyFile) {
-		return filepath.Join(dir, dataDir)
+	for _, below := range []string{filepath.Join("n0", dataDir), "", dataDir} { // a demo has the key beside its nodes, too
+		if exists(dir, below, node.KeyFile) {
+			return filepath.Join(dir, below)
+		}
 	}
 	return dir
 }

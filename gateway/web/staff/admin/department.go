@@ -98,7 +98,7 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	if formErr != nil {
 		return formErr
 	}
-	x.Retention, x.Deadline = typedNumber(data.Retention), typedNumber(data.Deadline)
+	x.Retention, x.Deadline = typedNumber(data.Retention), desk.Seconds(data.Deadline)
 	_, err := p.manage(r, who).SetDepartment(r.Context(), *x, &data.Special)
 	return err
 }

@@ -147,7 +147,7 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 		l.Name, l.Departments = form.Field(r, "name"), r.PostForm["departments"]
 	}
 	l.Card, l.Color, l.URL = form.Text(r.PostFormValue("card")), r.PostFormValue("color"), form.Field(r, "url")
-	l.Helpline, l.RingBackup = form.Field(r, "helpline"), typedNumber(data.Ring)
+	l.Helpline, l.RingBackup = form.Field(r, "helpline"), desk.Seconds(data.Ring)
 	l.Contacts, l.Synonyms, l.NamesPartners = r.PostForm["contacts"], form.Text(r.PostFormValue("synonyms")), r.PostFormValue("names") != ""
 	if r.PostFormValue("own") != "" {
 		l.Color = ""
