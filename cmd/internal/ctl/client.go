@@ -55,8 +55,7 @@ func Call(ctx context.Context, dir, cmd string, args, result any) error {
 func exchange(ctx context.Context, c net.Conn, cmd string, q []byte, result any) error {
 	ctx, cancel := context.WithTimeout(ctx, readTime+workTime+writeTime)
 	defer cancel()
-	stop := context.AfterFunc(ctx, func() { c.SetDeadline(time.Unix(1, 0)) })
-	defer stop()
+	defer context.AfterFunc(ctx, func() { c.SetDeadline(time.Unix(1, 0)) })()
 	var line []byte
 	_, err := c.Write(q)
 	if err == nil {
