@@ -29,8 +29,12 @@ func SyncInChunks(ctx context.Context, f *os.File) error {
 func syncChunk(ctx context.Context, f *os.File, at int64) {
 	began := time.Now()
 	syncRange(f, at, chunk)
-	took := time.Since(began)
-	lifetime.Sleep(ctx, min(8*took, took+8*time.Millisecond))
+	lifetime.Sleep(ctx, pauseAfter(time.Since(began)))
+}
+
+// pauseAfter is 0 for a chunk that had nothing to write: the shortest sleep takes about a millisecond, and a database has hundreds of those.
+func pauseAfter(took time.Duration) time.Duration {
+	return min(8*took, took+8*time.Millisecond).Round(time.Millisecond)
 }
 
 // Writer writes a long new file to the disk chunk by chunk, as SyncInChunks does, so that little is left for the sync at its end.

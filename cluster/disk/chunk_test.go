@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 )
 
 // What is written in chunks, and synced in chunks, is all there; after its context has ended, too.
@@ -37,6 +38,16 @@ func TestChunks(t *testing.T) {
 		}
 		if _, err := w.Write(piece); !errors.Is(err, fs.ErrClosed) {
 			t.Errorf("%s: the file is closed, but Write says %v", name, err)
+		}
+	}
+}
+
+func TestPauses(t *testing.T) {
+	for took, want := range map[time.Duration]time.Duration{
+		20 * time.Microsecond: 0, 250 * time.Microsecond: 2 * time.Millisecond, time.Millisecond: 8 * time.Millisecond, 30 * time.Millisecond: 38 * time.Millisecond,
+	} {
+		if got := pauseAfter(took); got != want {
+			t.Errorf("after %s the pause is %s, want %s", took, got, want)
 		}
 	}
 }
