@@ -114,7 +114,11 @@ func (d *Dovecot) Stop() {
 		_, err := os.Stat(file)
 		return err != nil
 	})
-	_ = syscall.Kill(-group, syscall.SIGKILL) // what is left of it, if anything is
+	_ = syscall.Kill(-group, syscall.SIGKILL)                             // what is left of it, if anything is
+	testenv.Eventually(d.t, "dovecot's sockets are closed", func() bool { // or the next one takes itself for the second
+		open, _ := os.ReadFile("/proc/net/unix") // a system without that list doesn't wait
+		return !strings.Contains(string(open), d.Dir+"/")
+	})
 }
 
 // Start starts it again after Stop.

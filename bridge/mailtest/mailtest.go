@@ -77,10 +77,7 @@ func folder(t testing.TB) string {
 
 // logs shows what the servers wrote, when a test has failed.
 func logs(t testing.TB, dir string) {
-	names, err := filepath.Glob(filepath.Join(dir, "*.log"))
-	if err != nil {
-		return
-	}
+	names, _ := filepath.Glob(filepath.Join(dir, "*.log")) // it only fails for a bad pattern
 	for _, n := range names {
 		if data, err := os.ReadFile(n); err == nil {
 			t.Logf("%s:\n%s", filepath.Base(n), data[max(0, len(data)-8000):])
@@ -91,9 +88,7 @@ func logs(t testing.TB, dir string) {
 // FreePort picks a port that nothing listens on.
 func FreePort(t testing.TB) int {
 	t.Helper()
-	addr, err := netip.ParseAddrPort(desktest.FreeAddr(t))
-	check(t, err)
-	return int(addr.Port())
+	return int(netip.MustParseAddrPort(desktest.FreeAddr(t)).Port())
 }
 
 // write writes a file of a server's configuration.
