@@ -85,6 +85,7 @@ func TestBrowserBan(t *testing.T) {
 		b.Do(chromedp.Navigate(page))
 		b.until(`button`)
 		b.run(`button.click()`)
+		b.until(`$("#close") && !$("#close").hidden`) // the frame has answered the button, which doesn't load it again then
 		return b
 	}
 	const stored = `frame.contentWindow.localStorage.length`

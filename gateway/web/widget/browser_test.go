@@ -73,8 +73,8 @@ func (b *browser) write(field, text string) {
 // ask fills in the question and starts.
 func (b *browser) ask(question string) {
 	b.t.Helper()
-	b.until(`$("#start") && !$("#start").hidden`)
-	b.run(`$("#question").value = ` + strconv.Quote(question) + `, $("#start").requestSubmit()`)
+	// In one step, because the button loads a frame again that is slow to answer.
+	b.until(`$("#start") && !$("#start").hidden && ($("#question").value = ` + strconv.Quote(question) + `, $("#start").requestSubmit(), true)`)
 	b.until(`$("#app").dataset.phase === "waiting" && $("#pre").hidden`)
 }
 

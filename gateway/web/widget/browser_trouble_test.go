@@ -129,6 +129,7 @@ func TestBrowserDepartmentIsGone(t *testing.T) {
 		t.Errorf("the chat waits in %s", got)
 	}
 	shown := slices.DeleteFunc(slices.Clone(console()), func(s string) bool { return strings.Contains(s, "The line may be slow") })
+	shown = slices.Compact(shown) // a frame that is slow to answer is loaded again
 	if len(shown) != 1 || !strings.Contains(shown[0], `there is no department "gone"`) {
 		t.Errorf("the console shows %q", shown)
 	}
