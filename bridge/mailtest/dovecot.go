@@ -115,7 +115,7 @@ func (d *Dovecot) Stop() {
 		return err != nil
 	})
 	_ = syscall.Kill(-group, syscall.SIGKILL)                             // what is left of it, if anything is
-	testenv.Eventually(d.t, "dovecot's sockets are closed", func() bool { // or the next one takes itself for the second
+	testenv.Eventually(d.t, "dovecot's sockets are closed", func() bool { // or the next one finds them in use, and ends
 		open, _ := os.ReadFile("/proc/net/unix") // a system without that list doesn't wait
 		return !strings.Contains(string(open), d.Dir+"/")
 	})

@@ -31,7 +31,7 @@ func (in *invocation) parse() error {
 	return nil
 }
 
-// applyFlags sets the flags that were given once more. A command that changes a record reads it into their variables before.
+// applyFlags parses the command line again. A command calls it after reading a record into the flags' variables, so only what was given changes.
 func (in *invocation) applyFlags() {
 	in.args = in.given
 	_, _ = in.arguments(len(in.given), tooMuch) // it has gone well before
