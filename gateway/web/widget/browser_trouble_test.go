@@ -114,6 +114,23 @@ func TestBrowserBlockedFrame(t *testing.T) {
 	}
 }
 
+// TestBrowserSlowPicture opens a chat page whose picture never comes. The page answers the button all the same, which therefore doesn't
+// load it again under the patron's hands.
+func TestBrowserSlowPicture(t *testing.T) {
+	t.Parallel()
+	site := newWebsite(t, false)
+	site.pages["/"] = plainPage + `<script src="/widget.js"></script>`
+	b := newBrowser(t)
+	b.Inject(`if (parent !== window) addEventListener("DOMContentLoaded", () => document.body.append(Object.assign(new Image(), { src: "` + neverLoads + `" })))`)
+	b.Do(chromedp.Navigate(site.url))
+	b.run(`button.click()`)
+	b.until(`$("#close") && !$("#close").hidden && frame.checkVisibility()`)
+	b.ask("Where are the maps?")
+	if b.is(`d.readyState === "complete"`) {
+		t.Error("the page has not waited for the picture")
+	}
+}
+
 // TestBrowserDepartmentIsGone has a button for a department that doesn't exist: patrons reach the default one, and the console says only that.
 func TestBrowserDepartmentIsGone(t *testing.T) {
 	t.Parallel()

@@ -29,11 +29,18 @@ type website struct {
 	embedder string            // its Cross-Origin-Embedder-Policy
 }
 
+// neverLoads is a path at which a website doesn't answer.
+const neverLoads = "/never.png"
+
 // newWebsite starts a website and its desk. If apart is false both have the same origin, so that tests can look into the chat.
 func newWebsite(t *testing.T, apart bool) *website {
 	t.Helper()
 	site := &website{pages: map[string]string{}}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == neverLoads {
+			<-r.Context().Done()
+			return
+		}
 		page, ok := site.pages[r.URL.Path]
 		if !ok {
 			data, err := os.ReadFile(filepath.Join("testdata/sites", filepath.Base(r.URL.Path)+".html"))

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Messages to and from the library's page around the frame. That page must send the first one, from an origin that the
-// desk lists, and answers go to that origin only. Its messages are untrusted: of its address only origin, path and the parameters that an
-// admin has named are kept.
+// Messages to and from the library's page around the frame. That page learns only that the chat is listening until it has said hello from
+// an origin that the desk lists, and answers go to that origin only. Its messages are untrusted: of its address only origin, path and the
+// parameters that an admin has named are kept.
 
 import { listed } from "../shared/sites";
 import { setup } from "./texts";
 
 export type HostMessage =
+  | { type: "listening" } // asks for a hello, which would otherwise wait for the last picture to load
   | { type: "ready"; sites?: string[] } // the library's own, to which a chat can go along
   | { type: "close" }
   | { type: "unread"; n: number }
@@ -42,7 +43,7 @@ export class HostPage {
         if (typeof said.title === "string") this.pageTitle = said.title.slice(0, 200);
         this.fields = fieldsOf(said.fields);
       }
-      if (said.type === "hello") {
+      if (said.type === "hello" && !this.framed) {
         this.origin = m.origin;
         this.send({ type: "ready", sites: setup.websites ?? [] });
         this.onHello();
@@ -52,6 +53,7 @@ export class HostPage {
       } else if (said.type === "arrive") this.onArrival(said.code, said.from);
       else if (said.type === "spent") this.onSpent();
     });
+    window.parent.postMessage({ refdesk: 1, type: "listening" }, "*");
   }
 
   get framed(): boolean {

@@ -77,6 +77,8 @@ export function attach(me: Button, pressed: boolean): void {
   };
   const keep = () => running && remember(memory, { department, open }, true, sites);
 
+  /** The frame may hold a page of the browser's own, which says that nothing answers or that it is blocked. So the greeting says nothing. */
+  const greet = () => frame.contentWindow?.postMessage({ refdesk: 1, type: "hello" }, "*");
   const reload = () => {
     if (!ready && frame.isConnected) frame.src = page() + "&embed=1";
   };
@@ -156,6 +158,8 @@ export function attach(me: Button, pressed: boolean): void {
   };
   const hear = (said: HostMessage) => {
     switch (said.type) {
+      case "listening":
+        return greet();
       case "ready":
         ready = true;
         sites = said.sites ?? [];
@@ -190,8 +194,7 @@ export function attach(me: Button, pressed: boolean): void {
   };
 
   frame.addEventListener("load", () => {
-    // This may be a page of the browser's own, which says that nothing answers or that the frame is blocked. So the greeting says nothing.
-    frame.contentWindow?.postMessage({ refdesk: 1, type: "hello" }, "*");
+    greet(); // chat pages of earlier releases don't ask for it
     setTimeout(reload, answerMs * 2 ** loads++);
   });
   button.addEventListener("click", () => show(!open, true));
