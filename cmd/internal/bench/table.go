@@ -189,7 +189,7 @@ func (t *table) tables(w io.Writer) {
 	line(cells...)
 	tw.Flush()
 	t.goals(w)
-	fmt.Fprintf(w, "\nOne run of %.0f minutes; medians of %d rounds.\n", time.Since(t.began).Minutes(), len(t.seen[oneNode]["calm p50"]))
+	fmt.Fprintf(w, "\nOne run of %.0f minutes; medians of %d rounds.\n", time.Since(t.began).Minutes(), t.sc.rounds)
 }
 
 const (
