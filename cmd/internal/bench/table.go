@@ -189,7 +189,7 @@ func (t *table) tables(w io.Writer) {
 	line(cells...)
 	tw.Flush()
 	t.goals(w)
-	fmt.Fprintf(w, "\nOne run of %.0f minutes; medians of %d rounds.\n", time.Since(t.began).Minutes(), t.sc.rounds)
+	fmt.Fprintf(w, "\nOne run of %.0f minutes; medians of %d rounds.\n", time.Since(t.began).Minutes(), max(len(t.seen[oneNode]["idle cpu"]), len(t.seen[threeNodes]["idle cpu"])))
 }
 
 const (
