@@ -14,6 +14,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -75,16 +76,16 @@ func run() (err error) {
 			return fmt.Errorf("prepare %s: %w", s.name(), err)
 		}
 	}
-	for round := range max(sc.rounds, sc.wide) {
+	for round := range sc.rounds {
 		for _, s := range chosen {
 			if time.Since(t.began) > sc.budget {
 				break // the rounds before have the servers all alike
 			}
 			part := func(name string) bool { return strings.Contains(*parts, name) && s.takes(name, round) }
-			if round < sc.rounds && (part("messages") || part("logins") || part("kill")) {
+			if part("messages") || part("logins") || part("kill") {
 				t.record(s, "speed", func() (figures, error) { return speed(s, sc, part) })
 			}
-			if round < sc.wide && part("crowd") {
+			if round == 0 && part("crowd") {
 				t.record(s, "crowd", func() (figures, error) { return idle(s, sc) })
 			}
 		}
@@ -93,6 +94,7 @@ func run() (err error) {
 				t.record(s, "shift", func() (figures, error) { return d.shift(sc) })
 			}
 		}
+		slices.Reverse(chosen) // so that no server always follows the same one
 	}
 	t.print(os.Stdout)
 	if *write != "" {
@@ -138,22 +140,14 @@ func servers(dir, bin, only string) ([]server, error) {
 	for _, m := range missing {
 		fmt.Fprintln(os.Stderr, "left out:", m)
 	}
-	list = append(desks, list...)
-	if only == "" {
-		return list, nil
-	}
-	var out []server
-	for _, s := range list {
-		for _, name := range strings.Split(only, ",") {
-			if strings.EqualFold(s.name(), strings.TrimSpace(name)) {
-				out = append(out, s)
-			}
-		}
-	}
-	if out == nil {
+	list = slices.DeleteFunc(append(desks, list...), func(s server) bool {
+		named := func(name string) bool { return strings.EqualFold(s.name(), strings.TrimSpace(name)) }
+		return only != "" && !slices.ContainsFunc(strings.Split(only, ","), named)
+	})
+	if len(list) == 0 {
 		return nil, fmt.Errorf("nothing is called %q here", only)
 	}
-	return out, nil
+	return list, nil
 }
 
 // certificate creates a certificate for the peers, of the same kind as the demo's for refdesk.

@@ -12,7 +12,7 @@ import (
 // scale says how long and how much to measure.
 type scale struct {
 	budget            time.Duration // no round begins later than this
-	rounds, wide      int           // visits for speed, and for memory and storm
+	rounds            int
 	calm, busy, flood time.Duration
 	logins            int
 	patrons, staff    int // idle ones
@@ -26,10 +26,13 @@ type scale struct {
 	vacant time.Duration // from the end of a shift until what it has left is measured
 }
 
+// fullRound reports whether all servers take part in a round. The others only compare the desks with the last release.
+func fullRound(round int) bool { return round%3 == 0 }
+
 func full() scale {
 	return scale{
-		budget: 60 * time.Minute,
-		rounds: 3, wide: 1, calm: 14 * time.Second, busy: 3 * time.Second, flood: 4 * time.Second, logins: 400,
+		budget: 90 * time.Minute,
+		rounds: 9, calm: 14 * time.Second, busy: 3 * time.Second, flood: 4 * time.Second, logins: 400,
 		patrons: 1000, staff: 1000, stormed: 1000, stormedStaff: 200, settle: 3 * time.Second,
 		crowd: 2000, open: 50, shift: 30 * time.Second, vacant: 45 * time.Second,
 	}
@@ -38,7 +41,7 @@ func full() scale {
 func quick() scale {
 	return scale{
 		budget: 3 * time.Minute,
-		rounds: 1, wide: 1, calm: time.Second, busy: time.Second, flood: time.Second, logins: 50,
+		rounds: 1, calm: time.Second, busy: time.Second, flood: time.Second, logins: 50,
 		patrons: 100, staff: 100, stormed: 100, stormedStaff: 20, settle: 500 * time.Millisecond,
 		crowd: 200, open: 10, shift: 5 * time.Second, vacant: 5 * time.Second,
 	}

@@ -42,7 +42,7 @@ func (p *xmppPeer) reach(int) (string, string) { return loopback(p.port), peerDo
 // takes reports whether to measure a part in a round. The speed of a server that doesn't sync is only a limit to look at, and one round
 // shows it.
 func (p *xmppPeer) takes(part string, round int) bool {
-	return part != "shift" && (p.syncs || round == 0 && (part == "messages" || part == "kill"))
+	return part != "shift" && (p.syncs && fullRound(round) || round == 0 && (part == "messages" || part == "kill"))
 }
 
 // prepare registers the accounts, as new users do (XEP-0077).

@@ -53,7 +53,10 @@ func (d *desk) people() []*account { return d.who }
 
 // takes reports whether to measure a part in a round. A shift takes three minutes, so three nodes have only one.
 func (d *desk) takes(part string, round int) bool {
-	return part == "messages" || d.name() != baseline && (part != "shift" || round == 0 || d.nodes == 1)
+	if d.name() == baseline {
+		return part == "messages" && fullRound(round)
+	}
+	return part == "messages" || part == "logins" || fullRound(round) && (part != "shift" || round == 0 || d.nodes == 1)
 }
 
 // sides: everybody on the only node or the leader, or patrons on one follower and staff on the other.
