@@ -26,7 +26,7 @@ type scale struct {
 	vacant time.Duration // from the end of a shift until what it has left is measured
 }
 
-// fullRound reports whether all servers take part in a round. The others only compare the desks with the last release.
+// fullRound reports whether a round does more than compare the desks with the last release.
 func fullRound(round int) bool { return round%3 == 0 }
 
 func full() scale {
