@@ -99,7 +99,7 @@ func upgradedLibrary(t testing.TB, store *desktest.Store, edit ...func(*session.
 	deps := Deps{Frame: l.frame, Store: l.store, Accounts: accounts}
 	deps.Tickets.Replier, deps.Admin.Mailer = (*postbox)(l), (*postbox)(l)
 	deps.Admin.Connect = admin.Connect{Domain: "desk.example", Bot: "desk@chat.desk.example", Host: "xmpp.desk.example", Port: 5222, TLS: 5223}
-	deps.Admin.Webhooks = &hooks{l: &l}
+	deps.Admin.Webhooks, deps.Admin.Push = &hooks{l: &l}, &pushes{store: l.store}
 	deps.Admin.Cluster, deps.Admin.FAQSearch, deps.Admin.Accounts = noNodes{}, noFindings{}, noMailServer{&provider{l: &l}}
 	deps.Admin.Captured, deps.Admin.FiguresFetched = func() bool { return deps.Tickets.Replier != nil }, func() {}
 	kept := new(desktest.Blobs)

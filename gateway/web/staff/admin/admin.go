@@ -36,7 +36,7 @@ type Deps struct {
 	Patrons   Patrons
 	Files     desk.Blobs
 	Uploads   *files.Service // receives the pictures of FAQs
-	Push      Push           // may be nil
+	Push      Push
 	Webhooks  manage.Webhooks
 }
 

@@ -27,8 +27,7 @@ type devicesData struct {
 	Browsers []browserRow
 	Mail     *ownMail // tickets by e-mail; nil = the desk has none
 	Lines    bool     // their chats appear on fixed lines
-	Push     bool     // chats can ring in closed browsers
-	PushKey  string
+	PushKey  string   // "" unless chats may ring in closed browsers
 
 	Directory bool           // the desk has one
 	Listed    *desk.Identity // its entry that opens this account
@@ -71,10 +70,9 @@ func (p *Pages) showDevices(w http.ResponseWriter, r *http.Request, who *session
 		data.Provider = provider.Name()
 	}
 	var err error
-	if data.PushKey, err = p.pushKey(r.Context()); err != nil {
+	if data.PushKey, err = p.deps.Push.Key(r.Context()); err != nil {
 		return err
 	}
-	data.Push = p.deps.Push != nil
 	page := session.Page{Title: "Your account", Section: "/devices", Confirm: "old", Data: &data, Err: formErr}
 	if p.Dock != nil && who.Role >= desk.RoleTrainee { // whom nothing rings for has nothing to set
 		page.Scripts = []string{"alertsettings.js"}

@@ -22,23 +22,14 @@ type Push interface {
 	Forget(ctx context.Context, endpoint string) error
 }
 
-// pushKey returns the key for closed browsers that ring, or "" if there are none.
-func (p *Pages) pushKey(ctx context.Context) (string, error) {
-	if p.deps.Push == nil {
-		return "", nil
-	}
-	return p.deps.Push.Key(ctx)
-}
-
 // SetPush handles POST /devices/push: the page's script says that chats may ring in this browser while it is closed, or no longer.
 func (p *Pages) SetPush(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	key, err := p.pushKey(r.Context())
+	key, err := p.deps.Push.Key(r.Context())
 	if err != nil {
 		return err
 	}
 	b := push.Browser{Endpoint: r.PostFormValue("endpoint"), P256dh: r.PostFormValue("p256dh"), Auth: r.PostFormValue("auth")}
 	switch {
-	case p.deps.Push == nil:
 	case r.PostFormValue("on") == "":
 		err = p.deps.Push.Forget(r.Context(), b.Endpoint)
 	case key == "":
