@@ -19,15 +19,22 @@ const (
 	memoryEvery = time.Second
 	calmBytes   = 1 << 20 // a calm desk allocates no more than this within memoryEvery
 	worthBytes  = 8 << 20 // a collection isn't worth it when less was allocated since the last one
+	settledAt   = 10      // except after so many calm looks in a row, because background work goes on for some seconds after the last command
 )
 
 // returnMemory returns unused memory to the system whenever the desk becomes calm, until ctx ends. release lets go of caches. A desk
 // that applies commands isn't calm, however little it allocates: collecting a large heap twice would hold messages up.
 func returnMemory(ctx context.Context, commands func() uint64, release func() error) error {
-	var before, applied, returned uint64
+	var before, applied, returned, calm uint64
 	for lifetime.Every(ctx, memoryEvery) {
 		allocated, live := heap()
-		if commands() == applied && allocated-before <= calmBytes && allocated-returned >= max(worthBytes, live/4) && !working() {
+		worth := allocated-returned >= max(worthBytes, live/4) || calm == settledAt && allocated-returned >= max(calmBytes, live/4)
+		switch {
+		case allocated-before > calmBytes:
+			calm = 0
+		case !worth:
+			calm++
+		case commands() == applied && !working():
 			if err := release(); err != nil {
 				return err
 			}

@@ -72,3 +72,26 @@ func TestWorkWithoutAllocatingIsNoCalm(t *testing.T) {
 	done.Store(true)
 	hashing.Wait()
 }
+
+func TestWhatTrailsTheWorkIsReturnedOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		garbage := func(size uint64) { runtime.KeepAlive(make([]byte, size)) }
+		runtime.GC()
+		_, live := heap()
+		garbage(max(worthBytes, live))
+		releases, trailed := 0, false
+		commands := func() uint64 {
+			if _, live := heap(); releases == 1 && !trailed {
+				garbage(max(2*calmBytes, live/2))
+				trailed = true
+			}
+			return 0
+		}
+		_ = returnMemory(ctx, commands, func() error { releases++; return nil })
+		if releases != 2 {
+			t.Errorf("memory was returned %d times", releases)
+		}
+	})
+}
