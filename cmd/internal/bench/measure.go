@@ -31,7 +31,7 @@ func fullRound(round int) bool { return round%3 == 0 }
 
 func full() scale {
 	return scale{
-		budget: 90 * time.Minute,
+		budget: 2 * time.Hour,
 		rounds: 9, calm: 14 * time.Second, busy: 3 * time.Second, flood: 4 * time.Second, logins: 400,
 		patrons: 1000, staff: 1000, stormed: 1000, stormedStaff: 200, settle: 3 * time.Second,
 		crowd: 2000, open: 50, shift: 30 * time.Second, vacant: 45 * time.Second,

@@ -17,7 +17,7 @@ func TestRounds(t *testing.T) {
 		{&desk{title: threeNodes, nodes: 3}, "messages", all},
 		{&desk{title: lastOnThree, nodes: 3}, "logins", all},
 		{&desk{title: threeNodes, nodes: 3}, "kill", spread},
-		{&desk{title: threeNodes, nodes: 3}, "shift", first},
+		{&desk{title: threeNodes, nodes: 3}, "shift", spread},
 		{&desk{title: oneNode, nodes: 1}, "shift", spread},
 		{&desk{title: baseline, nodes: 1}, "messages", spread},
 		{&desk{title: baseline, nodes: 1}, "logins", nil},

@@ -51,12 +51,12 @@ func (d *desk) name() string       { return d.title }
 func (d *desk) run() string        { return filepath.Join(d.dir, "run") }
 func (d *desk) people() []*account { return d.who }
 
-// takes reports whether to measure a part in a round. A shift takes three minutes, so three nodes have only one.
+// takes reports whether to measure a part in a round.
 func (d *desk) takes(part string, round int) bool {
 	if d.name() == baseline {
 		return part == "messages" && fullRound(round)
 	}
-	return part == "messages" || part == "logins" || fullRound(round) && (part != "shift" || round == 0 || d.nodes == 1)
+	return part == "messages" || part == "logins" || fullRound(round)
 }
 
 // sides: everybody on the only node or the leader, or patrons on one follower and staff on the other.
