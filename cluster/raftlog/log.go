@@ -5,6 +5,7 @@
 package raftlog
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/fs"
+	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
@@ -54,12 +56,13 @@ func Open(o Options, fail func(error)) (*Log, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the directory of the log: %w; change the owner of %s", err, o.Dir)
 	}
-	files := o.Files
-	if files == nil {
-		files = fs.New()
-	}
-	w, err := wal.Open(dir, wal.WithLogger(NewLogger(o.Log)), wal.WithSegmentSize(o.Segment), wal.WithSegmentFiler(segment.NewFiler(dir, files)))
+	files := cmp.Or[types.VFS](o.Files, fs.New())
+	r, meta := rotation{segment.NewFiler(dir, files), NewLogger(o.Log), o.Log, dir, files, fail}, &metadb.BoltMetaDB{}
+	w, err := wal.Open(dir, wal.WithLogger(r), wal.WithSegmentSize(o.Segment), wal.WithSegmentFiler(r), wal.WithMetaStore(meta))
 	if err != nil {
+		if err = errors.Join(err, meta.Close()); disk.IsFull(err) { // raft-wal leaves it locked
+			return nil, explain(dir, "open the log", err)
+		}
 		return nil, fmt.Errorf("the log in %s can't be read: %w; restore a backup, or join the desk again with an empty directory", dir, err)
 	}
 	last, err := w.LastIndex()
@@ -92,16 +95,19 @@ func (w *Log) write(what string, f func() error) error {
 	w.since.Store(int64(w.now()))
 	err := f()
 	w.since.Store(0)
-	switch {
-	case err == nil, errors.Is(err, wal.ErrClosed):
-		return err
-	case disk.IsFull(err):
-		err = fmt.Errorf("the disk that holds %s is full: %s: %w; make room, then start again", w.dir, what, err)
-	default:
-		err = fmt.Errorf("%s in %s: %w; look at the disk, then start again", what, w.dir, err)
+	if err != nil && !errors.Is(err, wal.ErrClosed) {
+		err = explain(w.dir, what, err)
+		w.fail(err)
 	}
-	w.fail(err)
 	return err
+}
+
+// explain adds what to do about a write that has failed.
+func explain(dir, what string, err error) error {
+	if disk.IsFull(err) {
+		return fmt.Errorf("the disk that holds %s is full: %s: %w; make room, then start again", dir, what, err)
+	}
+	return fmt.Errorf("%s in %s: %w; look at the disk, then start again", what, dir, err)
 }
 
 // StoreLog writes one entry.
