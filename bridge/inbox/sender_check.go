@@ -17,7 +17,6 @@ import (
 	"github.com/emersion/go-msgauth/authres"
 	"github.com/emersion/go-msgauth/dkim"
 	"github.com/emersion/go-msgauth/dmarc"
-	"golang.org/x/net/publicsuffix"
 
 	"refdesk/bridge/mail"
 )
@@ -82,7 +81,7 @@ func (d *Inbox) ownServer(ctx context.Context, peer netip.Addr) (bool, error) {
 	}
 	// Anybody may claim any name for their address, so the name has to lead back to it.
 	for _, name := range names[:min(len(names), 5)] {
-		if slices.ContainsFunc(all, func(mx *net.MX) bool { return sameOrganisation(name, mx.Host) }) && d.hasAddress(ctx, name, peer) {
+		if slices.ContainsFunc(all, func(mx *net.MX) bool { return mail.SameOrganisation(name, mx.Host) }) && d.hasAddress(ctx, name, peer) {
 			return true, nil
 		}
 	}
@@ -101,21 +100,6 @@ func (d *Inbox) hasAddress(ctx context.Context, host string, peer netip.Addr) bo
 func notFound(err error) bool {
 	e, ok := errors.AsType[*net.DNSError](err)
 	return ok && e.IsNotFound
-}
-
-// sameOrganisation reports whether two names are under the same registered domain (RFC 7489 §3.2).
-func sameOrganisation(a, b string) bool {
-	a, b = organisation(a), organisation(b)
-	return a != "" && a == b
-}
-
-// organisation is the registered domain that a name is under.
-func organisation(name string) string {
-	d, err := publicsuffix.EffectiveTLDPlusOne(strings.ToLower(strings.TrimSuffix(name, ".")))
-	if err != nil {
-		return ""
-	}
-	return d
 }
 
 // senderCheck gathers what speaks for the domain in From.
@@ -189,7 +173,7 @@ func (c *senderCheck) checkDMARC(ctx context.Context) {
 func (c *senderCheck) policy(ctx context.Context) (*dmarc.Record, error) {
 	lookup := &dmarc.LookupOptions{LookupTXT: func(name string) ([]string, error) { return c.dns.LookupTXT(ctx, name) }}
 	record, err := dmarc.LookupWithOptions(c.from, lookup)
-	if org := organisation(c.from); errors.Is(err, dmarc.ErrNoPolicy) && org != "" && org != c.from {
+	if org := mail.Organisation(c.from); errors.Is(err, dmarc.ErrNoPolicy) && org != c.from {
 		return dmarc.LookupWithOptions(org, lookup)
 	}
 	return record, err
@@ -197,7 +181,7 @@ func (c *senderCheck) policy(ctx context.Context) (*dmarc.Record, error) {
 
 // aligned reports whether a domain that was checked speaks for the one in From.
 func (c *senderCheck) aligned(domain string, mode dmarc.AlignmentMode) bool {
-	return domain != "" && (domain == c.from || mode != dmarc.AlignmentStrict && sameOrganisation(domain, c.from))
+	return domain != "" && (domain == c.from || mode != dmarc.AlignmentStrict && mail.SameOrganisation(domain, c.from))
 }
 
 var notOfHost = regexp.MustCompile(`[^a-zA-Z0-9._-]`)

@@ -3,9 +3,12 @@
 package mail
 
 import (
+	"cmp"
 	"net/mail"
 	"strings"
 	"time"
+
+	"golang.org/x/net/publicsuffix"
 )
 
 const mostAddresses = 1000
@@ -151,19 +154,18 @@ func sensible(t time.Time) time.Time {
 	return t
 }
 
-// SameSite reports whether an address belongs to the organisation of a domain: both end in the same name that somebody registered, as
-// far as one can tell without the list of public suffixes.
+// SameSite reports whether an address belongs to the organisation of a domain.
 func (a Address) SameSite(domain string) bool {
 	_, of := a.split()
-	return of != "" && registered(of) == registered(strings.ToLower(domain))
+	return SameOrganisation(of, domain)
 }
 
-// registered is the end of a domain that was given to one owner, such as library.org or library.ac.uk.
-func registered(domain string) string {
-	labels := strings.Split(strings.Trim(domain, "."), ".")
-	n := 2
-	if len(labels) > 2 && registry(strings.Join(labels[len(labels)-2:], ".")) {
-		n = 3
-	}
-	return strings.Join(labels[max(0, len(labels)-n):], ".")
+// SameOrganisation reports whether two domains have one owner.
+func SameOrganisation(a, b string) bool { return a != "" && Organisation(a) == Organisation(b) }
+
+// Organisation returns the end of a domain that was given to one owner (RFC 7489 §3.2), such as library.ac.uk. A public suffix is its own.
+func Organisation(domain string) string {
+	domain = strings.ToLower(strings.Trim(domain, "."))
+	registered, _ := publicsuffix.EffectiveTLDPlusOne(domain)
+	return cmp.Or(registered, domain)
 }

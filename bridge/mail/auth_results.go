@@ -275,19 +275,8 @@ func (a AuthResults) judge(from string) desk.AuthState {
 }
 
 // sameDomain is strict alignment, and the relaxed one downwards: a signature of example.org speaks for mail.example.org.
-// The other way needs the list of public suffixes; without it, "org" must not speak for everyone, hence the dot.
 func sameDomain(signer, from string) bool {
 	signer, from = strings.ToLower(strings.Trim(signer, ".")), strings.ToLower(strings.Trim(from, "."))
 	signer = signer[strings.LastIndexByte(signer, '@')+1:]
-	return signer == from || strings.HasSuffix(from, "."+signer) && strings.Contains(signer, ".") && !registry(signer)
-}
-
-// registry knows the second-level domains under which names are given to strangers, such as co.uk.
-func registry(domain string) bool {
-	second, top, _ := strings.Cut(domain, ".")
-	switch second {
-	case "co", "com", "org", "net", "ac", "edu", "gov", "gob", "gouv", "or", "ne", "go", "nom", "sch", "ltd", "plc", "me", "id", "info", "asso":
-		return len(top) == 2 && !strings.Contains(top, ".")
-	}
-	return false
+	return signer == from || strings.HasSuffix(from, "."+signer) && SameOrganisation(signer, from)
 }

@@ -11,8 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/net/publicsuffix"
-
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 )
@@ -121,7 +119,7 @@ func signature(m *mail.Message, d string) (signed bool, signer string) {
 			if name != "d" {
 				continue
 			}
-			if organisation(value) == organisation(d) {
+			if mail.SameOrganisation(value, d) {
 				return true, ""
 			}
 			signer = strings.ToLower(value)
@@ -130,18 +128,9 @@ func signature(m *mail.Message, d string) (signed bool, signer string) {
 	return false, signer
 }
 
-// organisation is the domain that DMARC compares.
-func organisation(d string) string {
-	d = strings.ToLower(strings.Trim(d, "."))
-	if o, err := publicsuffix.EffectiveTLDPlusOne(d); err == nil {
-		return o
-	}
-	return d
-}
-
 // dmarc is what a domain wants done with mail that nobody vouches for: "none", "quarantine", "reject"; "" = it has no record.
 func dmarc(ctx context.Context, dns Resolver, d string) (string, error) {
-	for _, name := range []string{d, organisation(d)} {
+	for _, name := range []string{d, mail.Organisation(d)} {
 		found, err := records(ctx, dns, "_dmarc."+name, "v=DMARC1")
 		if err != nil {
 			return "", err

@@ -205,7 +205,7 @@ func verdicts(m *mail.Message) (name string, hosts []string) {
 			if by == nil {
 				continue
 			}
-			if host := organisation(by[1]); !slices.Contains(hosts, host) && len(hosts) < 10 {
+			if host := mail.Organisation(by[1]); !slices.Contains(hosts, host) && len(hosts) < 10 {
 				hosts = append(hosts, host)
 			}
 		case "authentication-results":
