@@ -14,6 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
+	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node"
 )
 
@@ -128,8 +129,8 @@ func secretIn(file string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	line, _, _ := strings.Cut(text, "\n")
-	if line = strings.TrimSuffix(line, "\r"); line == "" {
+	line := config.Secret([]byte(text))
+	if line == "" {
 		return "", fmt.Errorf("read the secret: the first line of %s is empty", file)
 	}
 	return line, nil

@@ -3,6 +3,7 @@
 package node
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -50,7 +51,7 @@ func componentSecret(x config.Component) (string, error) {
 		return x.Secret, nil
 	}
 	data, err := os.ReadFile(x.SecretFile)
-	secret := strings.TrimSpace(string(data))
+	secret := strings.TrimSpace(config.Secret(bytes.TrimSpace(data)))
 	if err == nil && secret == "" {
 		err = errors.New("the file is empty")
 	}

@@ -71,8 +71,8 @@ func localMail(cfg config.Config) (l bridge.Local, err error) {
 	m, a := cfg.Mail, &l.Account
 	l.FromName = m.FromName
 	l.DKIM, err = dkimKeys(m)
-	a.Password, errP = mailPassword("mail.password_file", m.PasswordFile)
-	a.IMAPPassword, errI = mailPassword("mail.imap_password_file", m.IMAPPasswordFile)
+	a.Password, errP = config.ReadSecret("mail.password_file", m.PasswordFile)
+	a.IMAPPassword, errI = config.ReadSecret("mail.imap_password_file", m.IMAPPasswordFile)
 	a.Server, a.TLS, a.User = m.Server, mailserver.Mode(m.TLS, m.Server), m.User
 	if m.IMAP != "" {
 		a.IMAP, a.IMAPTLS, a.IMAPUser, a.Folder = m.IMAP, mailserver.Mode(m.TLS, m.IMAP), m.IMAPUser, m.IMAPFolder
@@ -87,19 +87,6 @@ func (n *Node) changeMail(ctx context.Context, cfg config.Config) error {
 		return err
 	}
 	return n.mail.Change(ctx, own)
-}
-
-// mailPassword returns the first line of a password file. An empty one is no mistake yet: the mail server will say so.
-func mailPassword(key, file string) (string, error) {
-	if file == "" {
-		return "", nil
-	}
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return "", fmt.Errorf("read the password (%s): %w; put it there, or take the server out of the configuration", key, err)
-	}
-	line, _, _ := strings.Cut(string(text), "\n")
-	return strings.TrimSuffix(line, "\r"), nil
 }
 
 // passwordsChanged returns when the password files of the mail servers were last written.

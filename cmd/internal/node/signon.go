@@ -8,7 +8,6 @@ import (
 	"crypto/x509"
 	"fmt"
 	"os"
-	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -30,7 +29,8 @@ func (n *Node) newProvider(o config.OIDC) *signon.OIDC {
 		return nil
 	}
 	return signon.NewOIDC(signon.OIDCConfig{
-		Issuer: o.Issuer, Name: o.Name, ClientID: o.ClientID, ClientSecret: secretIn(o.SecretFile), Scopes: o.Scopes, Account: o.Account, Groups: o.Groups,
+		Issuer: o.Issuer, Name: o.Name, ClientID: o.ClientID, ClientSecret: secretIn("oidc.secret_file", o.SecretFile),
+		Scopes: o.Scopes, Account: o.Account, Groups: o.Groups,
 		Domain: o.Domain, Redirect: n.staffURL() + session.CallbackPath,
 	})
 }
@@ -41,7 +41,7 @@ func newDirectory(l config.LDAP, groups config.Groups) (*signon.LDAP, error) {
 		return nil, nil
 	}
 	c := signon.LDAPConfig{
-		URL: l.URL, Plain: l.PlainOK, User: l.User, Password: secretIn(l.PasswordFile), Base: l.Base, Filter: l.Filter,
+		URL: l.URL, Plain: l.PlainOK, User: l.User, Password: secretIn("ldap.password_file", l.PasswordFile), Base: l.Base, Filter: l.Filter,
 		Account: l.Account, Name: l.Name, Email: l.Email, Groups: l.Groups, Subject: l.Subject,
 	}
 	if l.Nested {
@@ -62,17 +62,8 @@ func newDirectory(l config.LDAP, groups config.Groups) (*signon.LDAP, error) {
 }
 
 // secretIn returns a function that reads a secret from its file each time it is needed.
-func secretIn(file string) func() (string, error) {
-	return func() (string, error) {
-		if file == "" {
-			return "", nil
-		}
-		b, err := os.ReadFile(file)
-		if err != nil {
-			return "", fmt.Errorf("read a secret: %w", err)
-		}
-		return strings.TrimRight(string(b), "\r\n"), nil
-	}
+func secretIn(key, file string) func() (string, error) {
+	return func() (string, error) { return config.ReadSecret(key, file) }
 }
 
 // directoryGate returns what lets the people of the directory in.
