@@ -9,6 +9,8 @@ import (
 	"net"
 	"net/http"
 	"net/netip"
+	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -78,4 +80,20 @@ func RetryAfter(value string, now time.Time) time.Duration {
 		return min(max(at.Sub(now), 0), time.Hour)
 	}
 	return 0
+}
+
+var hostAndPort = regexp.MustCompile(`^([\pL\pN_.-]+|\[[^\s\]]+\]):[\w-]+$`)
+
+// IsServer reports whether an address names a server and its port, as in mail.example:587.
+func IsServer(address string) bool {
+	return hostAndPort.MatchString(address) && !strings.HasSuffix(address, ":0")
+}
+
+// HostOf returns the host of a URL, or "" if it has none.
+func HostOf(address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return ""
+	}
+	return u.Hostname()
 }

@@ -6,11 +6,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/egress"
 	"refdesk/gateway/wording"
 )
 
@@ -35,8 +35,6 @@ var mailWords = words{
 	"client_secret":      "The server or the provider has changed, so please type the client secret again. The old one is never sent to a new address.",
 }
 
-var hostAndPort = regexp.MustCompile(`^([^\s:/@]+|\[[^\s\]]+\]):\w+$`)
-
 // SetMailAccount stores a mail account. A new one, which has no version, gets its id from its address unless it has one.
 func (m Manager) SetMailAccount(ctx context.Context, service MailAccounts, a desk.MailAccount, typed desk.MailSecrets) (_ *desk.MailAccount, err error) {
 	if a.Address = strings.TrimSpace(a.Address); a.Version == 0 {
@@ -48,9 +46,9 @@ func (m Manager) SetMailAccount(ctx context.Context, service MailAccounts, a des
 	slices.Sort(a.Departments)
 	a.Server, a.IMAP = strings.TrimSpace(a.Server), strings.TrimSpace(a.IMAP)
 	switch a.Complete(); {
-	case a.Server != "" && !hostAndPort.MatchString(a.Server):
+	case a.Server != "" && !egress.IsServer(a.Server):
 		return nil, mailWords.invalid("server")
-	case a.IMAP != "" && !hostAndPort.MatchString(a.IMAP):
+	case a.IMAP != "" && !egress.IsServer(a.IMAP):
 		return nil, mailWords.invalid("imap")
 	}
 	typed.Client = strings.TrimSpace(typed.Client)

@@ -4,10 +4,10 @@ package manage
 
 import (
 	"context"
-	"net/url"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/egress"
 )
 
 // SetSetting changes one of desk.Settings, and returns its value as people type it: "" if it is off.
@@ -18,7 +18,7 @@ func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, typed strin
 	}
 	switch s.Name {
 	case desk.AddressSetting:
-		if value != "" && hostOf(value) == hostOf(m.URL) {
+		if value != "" && egress.HostOf(value) == egress.HostOf(m.URL) {
 			return "", invalid("value", "The staff pages have that name. Write the one that patrons see.")
 		}
 	case desk.GroupSetting:
@@ -48,12 +48,4 @@ func parse(s desk.SettingInfo, field, typed string) (string, error) {
 		return "", invalid(field, "That is too long. Please write "+s.Bounds()+".")
 	}
 	return "", invalid(field, "That can't be used here. Please write "+s.Bounds()+".")
-}
-
-func hostOf(address string) string {
-	u, err := url.Parse(address)
-	if err != nil {
-		return ""
-	}
-	return u.Hostname()
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/go-ldap/ldap/v3"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/egress"
 	"refdesk/gateway/account"
 )
 
@@ -76,11 +77,7 @@ func (l *LDAP) connect(ctx context.Context) (c *ldap.Conn, end func(), err error
 	if l.cfg.TLS != nil {
 		config = l.cfg.TLS.Clone()
 	}
-	host, _, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(l.cfg.URL, "ldaps://"), "ldap://"), "/")
-	if h, _, err := net.SplitHostPort(host); err == nil {
-		host = h
-	}
-	config.ServerName = cmp.Or(config.ServerName, strings.Trim(host, "[]"))
+	config.ServerName = cmp.Or(config.ServerName, egress.HostOf(l.cfg.URL))
 	if c, err = ldap.DialURL(l.cfg.URL, ldap.DialWithDialer(dialer), ldap.DialWithTLSConfig(config)); err != nil {
 		return nil, nil, fmt.Errorf("connect to the directory %s: %w", l.cfg.URL, err)
 	}

@@ -10,6 +10,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/egress"
 )
 
 // hostKind says who a host name is for.
@@ -53,6 +55,12 @@ func hostName(s string) string {
 	}
 	s = strings.TrimSuffix(strings.TrimPrefix(s, "["), "]")
 	return strings.ToLower(strings.TrimSuffix(s, "."))
+}
+
+// IsLocalhost reports whether browsers take a host for their own machine, as they do all names below localhost (RFC 6761).
+func IsLocalhost(host string) bool {
+	host = hostName(host)
+	return egress.IsLoopback(host) || strings.HasSuffix(host, ".localhost")
 }
 
 // originTable returns the origins whose pages may call the API and open its sockets: the listed sites, the desk's nodes, and

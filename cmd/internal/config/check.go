@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"refdesk/cluster/egress"
 )
 
 // check returns every mistake in c that decoding can't find, without line numbers.
@@ -176,12 +178,7 @@ func networks(v *checker, key string, list []string) {
 // loopback reports whether an address can be reached from this machine alone; "" (off) can't be reached at all.
 func loopback(addr string) bool {
 	host, _, err := net.SplitHostPort(addr)
-	return err != nil || loopbackHost(host)
-}
-
-func loopbackHost(host string) bool {
-	ip, _ := listenIP(host)
-	return ip.IsLoopback()
+	return err != nil || egress.IsLoopback(host)
 }
 
 // IsHost reports whether s is a host name in small letters, or an IP address.

@@ -4,8 +4,9 @@ package config
 
 import (
 	"cmp"
-	"net"
 	"strings"
+
+	"refdesk/cluster/egress"
 )
 
 // Mail configures how e-mail leaves the desk and comes in.
@@ -63,9 +64,5 @@ func (c *Config) checkMail(v *checker) {
 
 // server checks the host:port of somebody else's server.
 func server(v *checker, key, addr string) {
-	if addr == "" {
-		return
-	}
-	host, port, err := net.SplitHostPort(addr)
-	v.want(err == nil && IsHost(host) && port != "" && port != "0", key, "%q is no server; write host:port, such as mail.example:587", addr)
+	v.want(addr == "" || egress.IsServer(addr), key, "%q is no server; write host:port, such as mail.example:587", addr)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/egress"
 )
 
 // OIDC configures an OpenID Connect provider at which staff sign in.
@@ -91,7 +92,7 @@ func (g Groups) DepartmentsByGroup() map[string]string {
 func (c *Config) checkSignOn(v *checker) {
 	o, l, g := c.OIDC, c.LDAP, c.Groups
 	u, err := url.Parse(o.Issuer)
-	v.want(o.Issuer == "" || err == nil && (u.Scheme == "https" || u.Scheme == "http" && loopbackHost(u.Hostname())) && u.Host != "", "oidc.issuer",
+	v.want(o.Issuer == "" || err == nil && (u.Scheme == "https" || u.Scheme == "http" && egress.IsLoopback(u.Hostname())) && u.Host != "", "oidc.issuer",
 		"write the provider's address as it names itself, such as https://login.university.example")
 	v.want(o.Issuer == "" || o.ClientID != "", "oidc.client_id", "write what the provider calls this desk")
 	v.want(o.Issuer == "" || o.Name != "", "oidc.name", "write what people call their accounts there")

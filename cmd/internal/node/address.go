@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/egress"
 	"refdesk/gateway/web"
 )
 
@@ -57,15 +58,6 @@ func (n *Node) nodeURLs() []string {
 	return out
 }
 
-// hostOf returns the host name in a URL, or "".
-func hostOf(address string) string {
-	u, err := url.Parse(address)
-	if err != nil {
-		return ""
-	}
-	return u.Hostname()
-}
-
 // sharedAddress returns the desk's address with those of its staff pages and files, which have host names of their own. All nodes' files
 // have the same names for these. Names that were made of one node's address, as init does, are made of the desk's instead.
 func sharedAddress(address, staffHost, filesHost string, nodes []*desk.Node) (x web.Shared) {
@@ -75,7 +67,7 @@ func sharedAddress(address, staffHost, filesHost string, nodes []*desk.Node) (x 
 	}
 	beside := func(part, host string) string {
 		own, ok := strings.CutPrefix(host, part+".")
-		if ok && slices.ContainsFunc(nodes, func(n *desk.Node) bool { return hostOf(n.URL) == own }) {
+		if ok && slices.ContainsFunc(nodes, func(n *desk.Node) bool { return egress.HostOf(n.URL) == own }) {
 			host = part + "." + u.Hostname()
 		}
 		if port := u.Port(); port != "" {

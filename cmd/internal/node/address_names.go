@@ -53,7 +53,7 @@ func LookUpNames(ctx context.Context, dns Resolver, hosts ...string) []Name {
 // (RFC 6761).
 func hostsOf(urls ...string) (out []string) {
 	for _, s := range urls {
-		host := hostOf(s)
+		host := egress.HostOf(s)
 		last := host[strings.LastIndex(host, ".")+1:]
 		if !net.ParseIP(host).IsLoopback() && !slices.Contains([]string{"", "localhost", "example", "test", "invalid"}, last) {
 			out = append(out, host)

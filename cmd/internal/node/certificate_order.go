@@ -30,6 +30,7 @@ import (
 	"go.uber.org/zap"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/egress"
 	"refdesk/cluster/lifetime"
 	"refdesk/cluster/membership"
 	"refdesk/cmd/internal/config"
@@ -306,7 +307,7 @@ func (n *Node) certificateNames() []string {
 	if n.cfg.HTTP.TLSListen != "" {
 		shared := n.web.Shared()
 		for _, s := range append(slices.Clone(n.web.Nodes()), shared.Staff, shared.Files) {
-			if host := hostOf(s); host != "" && net.ParseIP(host) == nil {
+			if host := egress.HostOf(s); host != "" && net.ParseIP(host) == nil {
 				out = append(out, host)
 			}
 		}

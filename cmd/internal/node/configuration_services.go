@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/cluster/egress"
 	"refdesk/cmd/internal/config"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/widget"
@@ -76,7 +77,7 @@ func (n *Node) nodesChanged() {
 func (n *Node) patronHosts() []string {
 	var out []string
 	for _, s := range n.nodeURLs() {
-		out = append(out, hostOf(s))
+		out = append(out, egress.HostOf(s))
 	}
 	if host, _, err := net.SplitHostPort(n.cfg.HTTP.Listen); err == nil {
 		if ip, err := netip.ParseAddr(host); err == nil && ip.IsLoopback() {

@@ -15,6 +15,7 @@ import (
 	"refdesk/cluster"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/disk"
+	"refdesk/cluster/egress"
 	"refdesk/cluster/lifetime"
 	"refdesk/cluster/peer"
 	"refdesk/cmd/internal/config"
@@ -192,7 +193,7 @@ func ServerHosts(cfg config.Config, own string) []string {
 	d := cfg.Desk.Domain
 	out := []string{d, cfg.ChatDomain(), "rooms." + d, cfg.HTTP.StaffHost, cfg.HTTP.FilesHost}
 	for _, s := range []string{cfg.HTTP.PublicURL, own} {
-		if host := hostOf(s); host != "" {
+		if host := egress.HostOf(s); host != "" {
 			out = append(out, host)
 		}
 	}

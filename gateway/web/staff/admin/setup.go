@@ -4,7 +4,6 @@ package admin
 
 import (
 	"cmp"
-	"net"
 	"net/http"
 	"net/url"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -136,10 +136,10 @@ func (p *Pages) nameTask(name string) task {
 	t := task{Name: "The library’s name and address", Topic: TopicAddress}
 	address := p.Frame.PatronURL(p.deps.ChatURL)
 	u, err := url.Parse(address)
-	switch here := err != nil || u.Hostname() == "localhost" || strings.HasSuffix(u.Hostname(), ".localhost") || net.ParseIP(u.Hostname()).IsLoopback(); {
+	switch {
 	case name == "" || name == "Library":
 		t.Text, t.Lines = "Patrons read only “Library”. Write your library’s name.", "[desk]\nname = \"Willowmere Library\""
-	case here:
+	case err != nil || web.IsLocalhost(u.Host):
 		t.Text = "Patrons can’t reach " + address + " from other machines. Write the addresses that lead here."
 		t.Lines = "[http]\npublic_url = \"https://desk.library.example\"\nstaff_host = \"staff.desk.library.example\"\nfiles_host = \"files.desk.library.example\""
 		t.Start = true

@@ -5,16 +5,14 @@ package session
 import (
 	"context"
 	"encoding/base64"
-	"net"
 	"net/http"
-	"net/netip"
 	"slices"
-	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway/account"
+	"refdesk/gateway/web"
 )
 
 // Identity is the member of staff who is signed in.
@@ -101,18 +99,7 @@ func (s *Service) takeCookie(w http.ResponseWriter, r *http.Request, name string
 
 // plainLoopback reports whether a request came over plain HTTP from this machine to a name of this machine.
 func (s *Service) plainLoopback(r *http.Request) bool {
-	if s.Frame.Encrypted(r) {
-		return false
-	}
-	host := r.Host
-	if h, _, err := net.SplitHostPort(host); err == nil {
-		host = h
-	}
-	host = strings.ToLower(strings.TrimSuffix(strings.Trim(host, "[]"), "."))
-	if a, err := netip.ParseAddr(host); err == nil {
-		return a.IsLoopback() && s.Frame.Address(r).IsLoopback()
-	}
-	return (host == "localhost" || strings.HasSuffix(host, ".localhost")) && s.Frame.Address(r).IsLoopback()
+	return !s.Frame.Encrypted(r) && web.IsLocalhost(r.Host) && s.Frame.Address(r).IsLoopback()
 }
 
 // signedIn returns who sent a request, or nil if nobody is signed in.
