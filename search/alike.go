@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"refdesk/cluster/desk"
 	"refdesk/search/analysis"
 	"refdesk/search/faq"
 	"refdesk/search/meaning"
@@ -38,7 +39,7 @@ func (x *Index) alike(ctx context.Context, text string, depts []string) (out []a
 		for f := range x.nearest(r, askedFor(l, text), depts).drain {
 			s := r.segs[f.at]
 			asked := s.stored(f.doc).text
-			entries = append(entries, faq.Entry{ID: strconv.Itoa(len(near)), Question: analysis.Cut(asked, maxAlikeText), Language: l.Code})
+			entries = append(entries, faq.Entry{ID: strconv.Itoa(len(near)), Question: desk.CutBytes(asked, maxAlikeText), Language: l.Code})
 			if near = append(near, alike{id: s.id(f.doc), chat: uint64(s.cols.chats[f.doc])}); len(near) == maxAlike {
 				break
 			}

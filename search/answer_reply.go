@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
-	"refdesk/search/analysis"
 	"refdesk/search/faq"
 )
 
@@ -56,7 +55,7 @@ func (p *replies) index(account string, all []*desk.Canned, faqs *FAQs) *faq.Ind
 	entries := make([]faq.Entry, len(all))
 	for i, k := range all {
 		_, _ = h.WriteString(k.Name + "\x00" + k.Text + "\x00")
-		entries[i] = faq.Entry{ID: k.Name, Question: k.Name, Answer: analysis.Cut(k.Text, maxReplyText)}
+		entries[i] = faq.Entry{ID: k.Name, Question: k.Name, Answer: desk.CutBytes(k.Text, maxReplyText)}
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -23,7 +23,7 @@ const maxMarked = 32 << 10
 
 // excerpt returns the piece of about size characters with the most different terms of those that were asked for.
 func excerpt(languages []*analysis.Language, asked map[string]bool, text string, size int) desk.Excerpt {
-	head := analysis.Cut(text, maxMarked)
+	head := desk.CutBytes(text, maxMarked)
 	var found []match
 	add := func(start, end int, term string) {
 		if m := (match{desk.Mark{Start: start, End: end}, term}); asked[term] && !slices.Contains(found, m) {

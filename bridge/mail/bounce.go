@@ -47,7 +47,7 @@ var (
 // undeliverable finds the bounces that carry no machine-readable report, by who sends them and by what they say. Neither
 // is enough alone: a postmaster is a person too, and people forward bounces.
 func undeliverable(m *Message, own Own) (Verdict, bool) {
-	text := cutBytes(m.Text, 32<<10) // what a mail server wrote, without the mail that it gives back
+	text := desk.CutBytes(m.Text, 32<<10) // what a mail server wrote, without the mail that it gives back
 	v := Verdict{Kind: desk.MailBounce, Out: bouncedOut(m, own), ReturnedID: returnedID(m)}
 	if cloud, ok := cloudReport(text); ok && !human(m) {
 		return cloud, true

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/desk"
 )
 
 // inBrackets are what programs add to a text that they quote: where links lead, and the names of pictures.
@@ -147,6 +149,6 @@ func (k known) mail(lines []line) bool {
 
 // newestMail is what a text says above the mails that it quotes, as letters.
 func newestMail(t string) string {
-	lines := textLines(cutBytes(t, comparedBytes))
+	lines := textLines(desk.CutBytes(t, comparedBytes))
 	return lettersOf(joined(lines[:quotedMails(lines, 0)[0].to]))
 }

@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"io"
 	"strings"
+
+	"refdesk/cluster/desk"
 )
 
 // leaf handles a part without parts: text that is shown, a report, or an attachment.
@@ -52,7 +54,7 @@ func (w *parser) text(p place, ct media, encoding string, r io.Reader) {
 	if w.textSize+len(text) > 2*room || len(text) > room {
 		w.m.problem(ProblemText)
 		left := min(room, max(0, 2*room-w.textSize))
-		text = cutBytes(text, left)
+		text = desk.CutBytes(text, left)
 	}
 	w.textSize += len(text)
 	if ct.value == "text/plain" && strings.EqualFold(ct.params["format"], "flowed") {

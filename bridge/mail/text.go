@@ -35,14 +35,6 @@ func clip(s string, most int) string {
 	return s
 }
 
-// cutBytes shortens a text to a number of bytes, between two characters.
-func cutBytes(s string, most int) string {
-	if len(s) <= most {
-		return s
-	}
-	return strings.ToValidUTF8(s[:most], "")
-}
-
 // oneLine makes a value fit for one line of a page or a header: blanks single, no controls, and none of the characters that make text read in
 // another order than it is written (UAX #9 §2).
 func oneLine(s string) string {

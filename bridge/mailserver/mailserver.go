@@ -16,6 +16,7 @@ import (
 
 	"github.com/emersion/go-sasl"
 
+	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
 )
 
@@ -142,5 +143,5 @@ func Lasting(err error) bool {
 func OneLine(s string) string {
 	apart := func(r rune) bool { return r < ' ' || r == 0x7f || unicode.IsSpace(r) }
 	s = strings.Join(strings.FieldsFunc(strings.ToValidUTF8(s, "?"), apart), " ")
-	return strings.ToValidUTF8(s[:min(len(s), 900)], "")
+	return desk.CutBytes(s, 900)
 }

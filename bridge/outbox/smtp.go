@@ -14,6 +14,7 @@ import (
 	"github.com/emersion/go-smtp"
 
 	"refdesk/bridge/mailserver"
+	"refdesk/cluster/desk"
 )
 
 // mailsPerConnection is how many mails go over one connection.
@@ -252,8 +253,7 @@ func queueID(status string) string {
 	if _, id, ok := strings.Cut(status, "queued as "); ok {
 		status = id
 	}
-	s := mailserver.OneLine(status)
-	return strings.ToValidUTF8(s[:min(len(s), 200)], "")
+	return desk.CutBytes(mailserver.OneLine(status), 200)
 }
 
 func ascii(s string) bool {

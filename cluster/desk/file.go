@@ -109,7 +109,7 @@ func FileName(name string) string {
 		if i := strings.LastIndexByte(name, '.'); i >= 0 && len(name)-i <= 16 {
 			ending = name[i:]
 		}
-		name = strings.TrimRight(cut(name, maxFileName-len(ending)), ". ") + ending
+		name = strings.TrimRight(CutBytes(name, maxFileName-len(ending)), ". ") + ending
 	}
 	if name == "" {
 		return "file"

@@ -37,7 +37,7 @@ const maxOthers = 4
 // tidyOthers drops the other addresses that are malformed or too many, and cleans the rest.
 func tidyOthers(all []OtherAddress) (out []OtherAddress) {
 	for _, o := range all {
-		if o.Name = cut(cleanLine(o.Name), 200); address(o.Email) != "" && plain(string(o.Kind), 16) {
+		if o.Name = CutBytes(cleanLine(o.Name), 200); address(o.Email) != "" && plain(string(o.Kind), 16) {
 			out = append(out, o)
 		}
 	}

@@ -4,7 +4,6 @@ package desk
 
 import (
 	"slices"
-	"unicode/utf8"
 )
 
 // MailKind is the kind of an incoming mail, as the mail front end classified it.
@@ -133,29 +132,29 @@ func (x *IngestMail) refers() []string { return []string{x.Blob} }
 // sends is refused. Front ends call it before they propose. A wrong Department, Group or DedupeKey is the front end's own fault and stays.
 func (x *IngestMail) Tidy() {
 	text := cleanText(x.Text)
-	x.Text = cut(text, MaxBody)
+	x.Text = CutBytes(text, MaxBody)
 	x.Truncated = x.Truncated || len(x.Text) < len(text)
-	x.Subject, x.FromName = cut(cleanLine(x.Subject), maxSubject), cut(cleanLine(x.FromName), 200)
-	x.Locale = cut(cleanLine(x.Locale), 35)
+	x.Subject, x.FromName = CutBytes(cleanLine(x.Subject), maxSubject), CutBytes(cleanLine(x.FromName), 200)
+	x.Locale = CutBytes(cleanLine(x.Locale), 35)
 	x.From, x.ReturnPath = address(x.From), address(x.ReturnPath)
 	x.Cc = firstN(addresses(x.Cc), MaxCc)
 	x.Others = tidyOthers(x.Others)
 	if !plain(x.MessageID, maxMessageID) {
 		x.MessageID = ""
 	}
-	x.BodyHash = cut(cleanLine(x.BodyHash), 64)
+	x.BodyHash = CutBytes(cleanLine(x.BodyHash), 64)
 	x.Files = firstN(slices.Clone(x.Files), maxFiles)
 	for i := range x.Files {
-		x.Files[i].Name, x.Files[i].Type = cut(cleanLine(x.Files[i].Name), 120), cut(cleanLine(x.Files[i].Type), 80)
+		x.Files[i].Name, x.Files[i].Type = CutBytes(cleanLine(x.Files[i].Name), 120), CutBytes(cleanLine(x.Files[i].Type), 80)
 	}
 	x.Candidates = firstN(slices.DeleteFunc(slices.Clone(x.Candidates), MailCandidate.malformed), maxCandidates)
 	x.Reports = firstN(slices.Clone(x.Reports), maxReports)
 	for i := range x.Reports {
-		x.Reports[i].Address, x.Reports[i].Status = address(x.Reports[i].Address), cut(cleanLine(x.Reports[i].Status), 16)
+		x.Reports[i].Address, x.Reports[i].Status = address(x.Reports[i].Address), CutBytes(cleanLine(x.Reports[i].Status), 16)
 	}
 	x.Problems = firstN(slices.Clone(x.Problems), 20)
 	for i := range x.Problems {
-		x.Problems[i] = cut(cleanLine(x.Problems[i]), 40)
+		x.Problems[i] = CutBytes(cleanLine(x.Problems[i]), 40)
 	}
 }
 
@@ -172,17 +171,6 @@ func address(a string) string {
 // addresses returns those of some texts that could be e-mail addresses.
 func addresses(list []string) []string {
 	return slices.DeleteFunc(slices.Clone(list), func(a string) bool { return !ValidEmail(a) })
-}
-
-// cut shortens a text to at most n bytes without splitting a character.
-func cut(s string, n int) string {
-	if len(s) <= n {
-		return s
-	}
-	for n > 0 && !utf8.RuneStart(s[n]) {
-		n--
-	}
-	return s[:n]
 }
 
 func (x *IngestMail) check() error {

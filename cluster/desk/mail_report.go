@@ -147,7 +147,7 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard 
 		t.setState(TicketOpen, s.now)
 	}
 	reply := s.addEntry(t, TicketEntry{
-		Kind: EntrySystem, From: FromSystem, What: what, Text: cut(strings.TrimSpace(strings.Join(to, ", ")+"\n"+why), MaxBody), Ref: m.ID,
+		Kind: EntrySystem, From: FromSystem, What: what, Text: CutBytes(strings.TrimSpace(strings.Join(to, ", ")+"\n"+why), MaxBody), Ref: m.ID,
 	})
 	h := get[Chat](s, chatKey(t.Chat))
 	if hard && h != nil && contains(t.Failed, t.Email) && s.now.Sub(m.QueuedAt) < askAgain {

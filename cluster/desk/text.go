@@ -88,3 +88,14 @@ func cleanLine(s string) string { return strings.Join(strings.Fields(cleanText(s
 
 // StanzaID returns the Key.ID for a stanza's number. It has a fixed width, so that ids sort by number.
 func StanzaID(n uint32) string { return fmt.Sprintf("%010d", n) }
+
+// CutBytes shortens a text to at most n bytes without splitting a character.
+func CutBytes(s string, n int) string {
+	if len(s) <= n {
+		return s
+	}
+	for n > 0 && !utf8.RuneStart(s[n]) {
+		n--
+	}
+	return s[:n]
+}

@@ -221,7 +221,7 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	to := firstN(addresses(x.To), maxNamed)
-	also := cut(cleanLine(x.Also), maxAlso)
+	also := CutBytes(cleanLine(x.Also), maxAlso)
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
 		return Reply{}, err

@@ -116,7 +116,7 @@ func (s *state) addWords(chat *Chat, t *Ticket, x exchange) {
 	}
 	e := TicketEntry{Kind: EntryPublic, From: FromPatron, Ref: chat.Number}
 	if chat.NoStore { // its lines will be gone
-		e.Text = cut(textOf(words), MaxBody)
+		e.Text = CutBytes(textOf(words), MaxBody)
 	}
 	put(s, m)
 	s.noticeStaff(t, StaffReplied, s.addEntry(t, e).Entry)

@@ -110,7 +110,7 @@ const maxShown = 3000
 
 // listAnswers lists proposed answers to a question, or shows the one whose number was typed. A number shows one.
 func listAnswers(cc *commandContext, inv invocation) Answer {
-	question := cutBytes(wording.OneLine(inv.rest), 4*desk.MaxText)
+	question := desk.CutBytes(wording.OneLine(inv.rest), 4*desk.MaxText)
 	if inv.number() == 0 && question == "" {
 		return cc.tell("Which question? Add a chat's number or a few words, such as: answers renew online.")
 	}

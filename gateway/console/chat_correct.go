@@ -43,7 +43,7 @@ func (cc *commandContext) original(ids []string) (o original) {
 	}
 	for _, id := range ids {
 		if o.line == nil && (o.here || cc.in.Wrote != nil && cc.in.Wrote(chat, id)) {
-			return original{id: cutBytes(id, 256), here: true}
+			return original{id: desk.CutBytes(id, 256), here: true}
 		}
 	}
 	return o

@@ -85,7 +85,7 @@ func (cc *commandContext) holding(text, why string) *desk.HoldText {
 }
 
 // lineID returns the stanza's own id, for the line that it becomes.
-func (cc *commandContext) lineID() string { return cutBytes(cc.in.ID, 256) }
+func (cc *commandContext) lineID() string { return desk.CutBytes(cc.in.ID, 256) }
 
 // notSent adds to the answer about a held text what that text is, and how to send it as it is.
 func (cc *commandContext) notSent(a Answer, text, label string) Answer {

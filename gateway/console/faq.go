@@ -102,7 +102,7 @@ func (cc *commandContext) searchFAQs(inv invocation) Answer {
 }
 
 func (cc *commandContext) findFAQs(inv invocation) (hits []desk.FAQHit) {
-	text, lang := cutBytes(wording.OneLine(inv.rest), 400), ""
+	text, lang := desk.CutBytes(wording.OneLine(inv.rest), 400), ""
 	if chat, _ := cc.chat(inv.chat); chat != nil {
 		lang = chat.Locale
 	}

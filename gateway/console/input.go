@@ -91,8 +91,3 @@ func cleaned(body string) string { return lineEnds.Replace(strings.ToValidUTF8(b
 
 // typed returns a word or name that somebody typed, for use in an answer.
 func typed(s string) string { return wording.Cut(wording.OneLine(s), 40) }
-
-// cutBytes shortens a text to at most most bytes, without cutting a character in half.
-func cutBytes(s string, most int) string {
-	return strings.ToValidUTF8(s[:min(len(s), most)], "")
-}

@@ -23,7 +23,7 @@ func findAnything(cc *commandContext, inv invocation) Answer {
 		return cc.tell("What should I look for?").next(cc.ask("Search", "find", 0, "WORDS"))
 	}
 	var found desk.Findings
-	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, cutBytes(query, 1000), desk.FindOptions{Limit: maxHits})
+	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, desk.CutBytes(query, 1000), desk.FindOptions{Limit: maxHits})
 	remarks := wording.Cut(strings.Join(append(found.Remarks, ""), " "), 1000)
 	l := &numberedList{kind: menuList}
 	var counts []string

@@ -3,15 +3,13 @@
 package xmpp
 
 import (
-	"strings"
-
+	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp/element"
 )
 
 // StoredID returns the id of a message, as much of it as the desk stores.
 func StoredID(message *element.Element) string {
-	id := message.Attr("id")
-	return strings.ToValidUTF8(id[:min(len(id), 256)], "")
+	return desk.CutBytes(message.Attr("id"), 256)
 }
 
 // WithoutBody returns a copy of a message as the desk stores it. The text goes into a separate field, and an empty element stays in its place.

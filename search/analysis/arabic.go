@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 
+	"refdesk/cluster/desk"
+
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -44,5 +46,5 @@ func arabicTerm(raw string) string {
 			break
 		}
 	}
-	return Cut(w, maxTerm)
+	return desk.CutBytes(w, maxTerm)
 }

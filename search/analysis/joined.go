@@ -5,6 +5,8 @@ package analysis
 import (
 	"regexp"
 	"strings"
+
+	"refdesk/cluster/desk"
 )
 
 // particles are written apart from the verb before them: log in, check out.
@@ -32,7 +34,7 @@ func (l *Language) Joined(text string, a, b Token) (term string, ok bool) {
 	}
 	between := text[a.End:b.Start]
 	if len(between) > 1 && Unbroken(between) == "" {
-		return l.Stem(Cut(a.Word+b.Word, maxTerm)), true
+		return l.Stem(desk.CutBytes(a.Word+b.Word, maxTerm)), true
 	}
 	if len(a.Word)+len(b.Word) > maxJoined {
 		return "", false

@@ -7,6 +7,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"refdesk/cluster/desk"
+
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -122,7 +124,7 @@ func (c *cutter) flush() {
 	default:
 		word := Fold(raw)
 		stop := c.l.stops[word]
-		word = Cut(c.l.bare(word), maxTerm)
+		word = desk.CutBytes(c.l.bare(word), maxTerm)
 		c.add(Latin, c.l.Stem(word), word, stop || c.l.stops[word])
 	}
 }
@@ -183,16 +185,8 @@ func Fold(s string) string {
 // unfolded has the replacements of letters that compatibility decomposition leaves whole.
 var unfolded = map[rune]string{'ß': "ss", 'æ': "ae", 'œ': "oe", 'ø': "o", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i", 'ς': "σ"}
 
-// Cut shortens a text to so many bytes without splitting a character.
-func Cut(text string, most int) string {
-	if len(text) <= most {
-		return text
-	}
-	return strings.ToValidUTF8(text[:most], "")
-}
-
 // Clip limits the length of a value that is indexed whole, such as a tag.
-func Clip(s string) string { return Cut(strings.ToValidUTF8(s, "\ufffd"), maxTerm) }
+func Clip(s string) string { return desk.CutBytes(strings.ToValidUTF8(s, "\ufffd"), maxTerm) }
 
 // MarkScripts marks the scripts that a text contains.
 func MarkScripts(text string, seen *[Scripts]bool) {

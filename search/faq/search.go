@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"slices"
 
+	"refdesk/cluster/desk"
 	"refdesk/search/analysis"
 )
 
@@ -42,7 +43,7 @@ func (o *Options) finds(library string) bool {
 
 // Search ranks the FAQs for a question.
 func (x *Index) Search(text string, o Options) Answer {
-	text = analysis.Cut(text, MaxText)
+	text = desk.CutBytes(text, MaxText)
 	l, clear := analysis.GuessLanguage(x.languages, text)
 	read := []string{o.Language, x.languages[0].Code}
 	if clear {

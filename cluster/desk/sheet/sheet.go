@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk"
 )
 
 // Names are the headings that a column may have, by what it holds. They stand as Key writes them, with a space between. Columns with those
@@ -330,12 +332,7 @@ func (r Row) Text(what string) string {
 }
 
 // beginning is as much of a cell as is read.
-func beginning(cell string) string {
-	if len(cell) > maxCell {
-		return strings.ToValidUTF8(cell[:maxCell], "")
-	}
-	return cell
-}
+func beginning(cell string) string { return desk.CutBytes(cell, maxCell) }
 
 // Cell is Text on one line, without characters that can't be seen.
 func (r Row) Cell(what string) string { return Clean(r.Text(what)) }

@@ -82,7 +82,7 @@ func (f *File) read(p place) *conversation {
 		}
 	}
 	if c.ticket {
-		c.Subject = cut(sheet.Clean(cmp.Or(question, c.said[0].text)), 200)
+		c.Subject = desk.CutBytes(sheet.Clean(cmp.Or(question, c.said[0].text)), 200)
 		c.State, _ = ticketState(row.Cell("state"))
 	}
 	if !c.ticket || c.State == desk.TicketClosed {
@@ -136,7 +136,7 @@ func seconds(cell string) (time.Duration, bool) {
 
 func tags(cell string) (out []string) {
 	for tag := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(",;|\n", r) }) {
-		if tag = cut(sheet.Clean(tag), 64); tag != "" && len(out) < 20 {
+		if tag = desk.CutBytes(sheet.Clean(tag), 64); tag != "" && len(out) < 20 {
 			out = append(out, tag)
 		}
 	}
@@ -202,6 +202,3 @@ func plain(text string) string {
 		return r
 	}, html.UnescapeString(text)))
 }
-
-// cut shortens a line to so many bytes.
-func cut(s string, most int) string { return strings.ToValidUTF8(s[:min(len(s), most)], "") }

@@ -87,7 +87,7 @@ func says(cell string, yes bool) bool {
 func (c *conversation) name(s said, l *desk.ImportedLine) {
 	switch {
 	case l.From == desk.FromPatron && c.Name == "":
-		c.Name = cut(s.who, 200)
+		c.Name = desk.CutBytes(s.who, 200)
 		if c.Email == "" && address.MatchString(s.who) {
 			c.Email = s.who
 		}

@@ -204,7 +204,7 @@ func (f *File) member(name string) string {
 			return p.Account
 		}
 	}
-	if name = cut(sheet.Clean(name), 150); strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789.-_") == "" {
+	if name = desk.CutBytes(sheet.Clean(name), 150); strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789.-_") == "" {
 		return name + " (earlier)"
 	}
 	return name

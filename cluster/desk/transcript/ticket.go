@@ -58,7 +58,7 @@ func (c *conversation) readPatron(row sheet.Row) (contact string) {
 			c.Name = ""
 		}
 	}
-	c.Name = cut(cmp.Or(c.Name, name), 200)
+	c.Name = desk.CutBytes(cmp.Or(c.Name, name), 200)
 	if len(all) > 0 {
 		c.Email, all = all[0], all[1:]
 	}
