@@ -154,28 +154,9 @@ func (g *grammar) nearest(word string) string {
 		return ""
 	}
 	for i := range g.table {
-		if name := g.table[i].name; oneTypo(word, name) {
+		if name := g.table[i].name; wording.OneTypo([]rune(word), []rune(name)) {
 			return name
 		}
 	}
 	return ""
-}
-
-// oneTypo reports whether a and b differ by one letter that was added, left out or replaced, or by two neighbours that were
-// swapped.
-func oneTypo(a, b string) bool {
-	i := 0
-	for i < len(a) && i < len(b) && a[i] == b[i] {
-		i++
-	}
-	a, b = a[i:], b[i:]
-	switch {
-	case len(a) == len(b) && len(a) > 0:
-		return a[1:] == b[1:] || len(a) > 1 && a[0] == b[1] && a[1] == b[0] && a[2:] == b[2:]
-	case len(a) == len(b)+1:
-		return a[1:] == b
-	case len(a)+1 == len(b):
-		return a == b[1:]
-	}
-	return false
 }

@@ -113,22 +113,3 @@ func TestTheListsAreBounded(t *testing.T) {
 		t.Error("a list outlives its time")
 	}
 }
-
-func TestOneTypo(t *testing.T) {
-	for _, c := range []struct {
-		a, b string
-		want bool
-	}{
-		{"clsoe", "close", true},
-		{"clos", "close", true},
-		{"closse", "close", true},
-		{"clase", "close", true},
-		{"close", "close", false},
-		{"cls", "close", false},
-		{"", "close", false},
-	} {
-		if got := oneTypo(c.a, c.b); got != c.want {
-			t.Errorf("%s %s: %t", c.a, c.b, got)
-		}
-	}
-}

@@ -13,6 +13,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/wording"
 )
 
 // index searches a file. It holds the text of the file once and otherwise little more than numbers: 200,000 people take about
@@ -223,7 +224,7 @@ func (x *index) markTypos(fits []uint8, word string) {
 	}
 	asked := []rune(word)
 	for i, w := range x.words {
-		if d := len(w) - len(word); d <= 4 && d >= -4 && oneTypoApart(asked, w) {
+		if d := len(w) - len(word); d <= 4 && d >= -4 && wording.OneTypo(asked, []rune(w)) {
 			x.mark(fits, i, typoFits)
 		}
 	}
@@ -237,26 +238,6 @@ func (x *index) mark(fits []uint8, word int, score uint8) {
 		}
 		fits[p&^lastName] = max(fits[p&^lastName], s)
 	}
-}
-
-// oneTypoApart reports whether two words differ by one letter that was replaced, added or left out, or by two that were
-// swapped.
-func oneTypoApart(a []rune, word string) bool {
-	var letters [64]rune
-	b := letters[:0]
-	for _, r := range word {
-		if len(b) == cap(b) {
-			return false
-		}
-		b = append(b, r)
-	}
-	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
-		a, b = a[1:], b[1:]
-	}
-	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
-		a, b = a[:len(a)-1], b[:len(b)-1]
-	}
-	return len(a) <= 1 && len(b) <= 1 || len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
 }
 
 // words splits a name into folded words. Apostrophes don't separate words: O'Brien is obrien.

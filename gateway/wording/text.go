@@ -89,3 +89,14 @@ func Action(text, by string) string {
 	}
 	return text
 }
+
+// OneTypo reports whether two words differ by one letter that was replaced, added or left out, or by two neighbours that were swapped.
+func OneTypo(a, b []rune) bool {
+	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	return max(len(a), len(b)) == 1 || len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
+}

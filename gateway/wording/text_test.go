@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package wording
+
+import "testing"
+
+func TestOneTypo(t *testing.T) {
+	for _, c := range []struct {
+		a, b string
+		want bool
+	}{
+		{"clsoe", "close", true},
+		{"clos", "close", true},
+		{"closse", "close", true},
+		{"clöse", "close", true},
+		{"clase", "close", true},
+		{"close", "close", false},
+		{"cls", "close", false},
+		{"", "close", false},
+	} {
+		if got := OneTypo([]rune(c.a), []rune(c.b)); got != c.want {
+			t.Errorf("%s %s: %t", c.a, c.b, got)
+		}
+	}
+}
