@@ -4,9 +4,9 @@ package files
 
 import (
 	"cmp"
-	"fmt"
 	"mime"
 	"net/http"
+	"net/url"
 	"path"
 	"slices"
 	"strings"
@@ -65,21 +65,7 @@ func disposition(what, name string) string {
 	}, name)
 	out := what + `; filename="` + plain + `"`
 	if plain != name {
-		out += "; filename*=UTF-8''" + encodeExtValue(name)
+		out += "; filename*=UTF-8''" + strings.ReplaceAll(url.QueryEscape(name), "+", "%20")
 	}
 	return out
-}
-
-// encodeExtValue percent-encodes a value as RFC 8187 §3.2.1 has it: everything except attr-char.
-func encodeExtValue(s string) string {
-	var b strings.Builder
-	for _, c := range []byte(s) {
-		switch {
-		case c >= '0' && c <= '9', c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', strings.IndexByte("!#$&+-.^_`|~", c) >= 0:
-			b.WriteByte(c)
-		default:
-			fmt.Fprintf(&b, "%%%02X", c)
-		}
-	}
-	return b.String()
 }
