@@ -47,17 +47,16 @@ func (k *cache) learn(at row, data []byte, ok bool) {
 // change caches a record as it is after the transaction.
 func (k *cache) change(at row, data []byte, ok bool) {
 	k.scans.forget(at.table)
-	c := k.rows[at]
-	if c == nil {
-		c = &cached{}
-		k.rows[at] = c
+	if k.rows[at] == nil {
+		k.learn(at, nil, false)
 	}
+	c := k.rows[at]
 	if !c.dirty {
 		c.dirty = true
 		k.dirty = append(k.dirty, at)
 	}
+	k.size += len(data) - len(c.data)
 	c.data, c.ok = slices.Clone(data), ok
-	k.size += len(at.key) + len(data) + rowOverhead
 }
 
 // trim clears the cache when it has become too large. No row may be dirty then.

@@ -96,8 +96,12 @@ func (h *shared) put(at row, v version) {
 		clear(h.rows)
 		h.size = 0
 	}
+	old, known := h.rows[at]
+	if !known {
+		h.size += len(at.key) + rowOverhead
+	}
+	h.size += len(v.data) - len(old.data)
 	h.rows[at] = v
-	h.size += len(at.key) + len(v.data) + rowOverhead
 }
 
 // forget empties the cache.
