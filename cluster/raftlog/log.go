@@ -66,7 +66,7 @@ func Open(o Options, fail func(error)) (*Log, error) {
 		return nil, fmt.Errorf("the log in %s can't be read: %w; restore a backup, or join the desk again with an empty directory", dir, err)
 	}
 	last, err := w.LastIndex()
-	if err != nil {
+	if err = errors.Join(err, disk.SyncDir(dir)); err != nil { // raft-wal doesn't sync the name of a file that an earlier run has made
 		return nil, errors.Join(fmt.Errorf("the log in %s: %w", dir, err), w.Close())
 	}
 	keys, err := seal.OpenEpochs(filepath.Join(o.Dir, "epochs"), o.Key, last, o.Older...)

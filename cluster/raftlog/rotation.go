@@ -47,7 +47,8 @@ func (r rotation) RecoverTail(info types.SegmentInfo) (types.SegmentWriter, erro
 	if !sealed {
 		return tail, err
 	}
-	r.log.Warn("the node had stopped while it closed a file of its log; the file is opened again", "sound up to entry", tail.LastIndex())
+	r.log.Warn("the node had stopped while it closed a file of its log; if its last write was cut short or damaged, that is dropped",
+		"sound up to entry", tail.LastIndex())
 	if err := errors.Join(tail.Close(), r.unseal(info, size)); err != nil {
 		return nil, err
 	}
@@ -81,7 +82,8 @@ func (r rotation) unseal(info types.SegmentInfo, size uint64) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(copied.Append(entries), copied.Close()); err != nil {
+	last := max(len(entries)-1, 0) // in a batch of its own, because raft-wal drops a damaged last batch without a word
+	if err := errors.Join(copied.Append(entries[:last]), copied.Append(entries[last:]), copied.Close()); err != nil {
 		return err
 	}
 	return errors.Join(os.Rename(filepath.Join(dir, name), filepath.Join(r.dir, name)), disk.SyncDir(r.dir))

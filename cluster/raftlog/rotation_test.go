@@ -19,7 +19,10 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 )
 
-const smallSegment = 2048
+const (
+	smallSegment = 2048
+	firstFile    = "00000000000000000001-0000000000000000.wal"
+)
 
 func must(t *testing.T, err error) {
 	t.Helper()
@@ -91,7 +94,7 @@ func TestStopWhileAFileIsSealed(t *testing.T) {
 				must(t, err)
 				return data
 			}
-			const file, list = "00000000000000000001-0000000000000000.wal", "wal-meta.db"
+			const file, list = firstFile, "wal-meta.db"
 			w := openSmall(t, dir, nil, func(error) {})
 			for i := range c.last {
 				must(t, w.StoreLog(entryAt(i+1)))
@@ -156,4 +159,30 @@ func TestNoRoomForTheNextFile(t *testing.T) {
 		t.Errorf("a start on the full disk: %v", err)
 	}
 	continues(t, dir, 3, last)
+}
+
+// Damage in the copy of a sealed file is reported as in any other file, and doesn't empty the log.
+func TestDamageInAnUnsealedFileIsFound(t *testing.T) {
+	dir, files := t.TempDir(), &fullDisk{VFS: fs.New()}
+	w := openSmall(t, dir, files, func(error) {})
+	files.full.Store(true)
+	var last uint64
+	for w.StoreLog(&raft.Log{Index: last + 1, Term: 1, Type: raft.LogBarrier, Data: make([]byte, 300)}) == nil {
+		last++
+	}
+	must(t, errors.Join(w.DeleteRange(1, 1), w.Close(false)))
+	w = openSmall(t, dir, nil, func(error) {})
+	var stored raft.Log
+	must(t, errors.Join(w.Check(0), w.WAL.GetLog(2, &stored), w.Close(false)))
+
+	file := filepath.Join(dir, "log", firstFile)
+	data, err := os.ReadFile(file)
+	must(t, err)
+	data[bytes.Index(data, stored.Data)+100] ^= 1
+	must(t, os.WriteFile(file, data, 0o600))
+	w = openSmall(t, dir, nil, func(error) {})
+	if err := w.Check(0); err == nil || !strings.Contains(err.Error(), "damaged: entry 2") {
+		t.Errorf("the check says %v", err)
+	}
+	must(t, w.Close(false))
 }
