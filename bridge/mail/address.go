@@ -157,7 +157,15 @@ func sensible(t time.Time) time.Time {
 // SameSite reports whether an address belongs to the organisation of a domain.
 func (a Address) SameSite(domain string) bool {
 	_, of := a.split()
-	return SameOrganisation(of, domain)
+	return sameSite(of, domain)
+}
+
+// likelyOwn finds a name below a domain that is likely given out to strangers. The list of public suffixes lacks some, such as gov.si.
+var likelyOwn = pattern(`(?i)[^.]+\.((com?|org?|net?|ac|edu|go[vb]?|gouv|nom|sch|ltd|plc|me|id|info|asso)\.[a-z]{2}|(lib|k12)\.[a-z]{2}\.us|(act|nsw|nt)\.gov\.au)$`)
+
+// sameSite is SameOrganisation for deciding whom to trust: in doubt, two domains are strangers.
+func sameSite(a, b string) bool {
+	return SameOrganisation(a, b) && strings.EqualFold(likelyOwn().FindString(a), likelyOwn().FindString(b))
 }
 
 // SameOrganisation reports whether two domains have one owner.

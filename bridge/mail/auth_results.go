@@ -278,5 +278,5 @@ func (a AuthResults) judge(from string) desk.AuthState {
 func sameDomain(signer, from string) bool {
 	signer, from = strings.ToLower(strings.Trim(signer, ".")), strings.ToLower(strings.Trim(from, "."))
 	signer = signer[strings.LastIndexByte(signer, '@')+1:]
-	return signer == from || strings.HasSuffix(from, "."+signer) && SameOrganisation(signer, from)
+	return signer == from || strings.HasSuffix(from, "."+signer) && sameSite(signer, from)
 }

@@ -19,6 +19,11 @@ func TestWhoseADomainIs(t *testing.T) {
 		{"willow.lib.ny.us", "school.k12.ny.us", false, false},
 		{"lib.ny.us", "willow.lib.ny.us", false, false},
 		{"willow.on.ca", "shop.on.ca", false, false},
+		{"willow.gov.si", "harbour.gov.si", false, false},
+		{"gov.si", "harbour.gov.si", false, false},
+		{"willow.gov.si", "www.willow.gov.si", true, true},
+		{"willow.lib.wv.us", "harbour.lib.wv.us", false, false},
+		{"willow.nsw.gov.au", "harbour.nsw.gov.au", false, false},
 		{"localhost", "localhost", true, true},
 		{"", "library.example", false, false},
 	} {
