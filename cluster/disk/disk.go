@@ -27,7 +27,7 @@ func SyncDir(dir string) error {
 
 // WriteFile replaces a file as a whole. When it returns, the new one stays after a power cut.
 func WriteFile(name string, data []byte, mode os.FileMode) error {
-	if err := renameio.WriteFile(name, data, mode); err != nil {
+	if err := renameio.WriteFile(name, data, mode, renameio.WithTempDir(filepath.Dir(name))); err != nil {
 		return err
 	}
 	return SyncDir(filepath.Dir(name))

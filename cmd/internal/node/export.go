@@ -91,7 +91,7 @@ func takeArchive(file, target string) error {
 		return err
 	}
 	defer func() { _ = from.Close() }()
-	to, err := renameio.NewPendingFile(target, renameio.WithStaticPermissions(0o600))
+	to, err := renameio.NewPendingFile(target, renameio.WithStaticPermissions(0o600), renameio.WithTempDir(filepath.Dir(target)))
 	if err != nil {
 		return fmt.Errorf("write the archive: %w", err)
 	}
