@@ -73,6 +73,9 @@ func TestReserveOnOneNode(t *testing.T) {
 	if _, err := c.Do(context.Background(), desk.Request{Actor: desk.NodeActor("n0"), Command: signIn}); !consensus.HasCode(err, desk.NotAllowed) {
 		t.Errorf("a sign-in isn't looked at: %v", err)
 	}
+	if _, err := c.Do(context.Background(), desk.Request{Actor: admin(), Command: &desk.DisableStaff{Account: "nobody"}}); !desk.IsNotFound(err) {
+		t.Errorf("disabling somebody isn't looked at: %v", err)
+	}
 	if !d.has("n0", "before") || d.has("n0", "during") {
 		t.Error("what is there can't be read")
 	}

@@ -89,7 +89,7 @@ func (r *diskReserve) lastOffer() time.Time { return time.Unix(0, r.offered.Load
 
 // blockedByReserve returns whether a command is refused because the leader's disk is full, and whether it has to wait because another node
 // is about to lead. Commands about nodes and the sign-ins of staff are always accepted: otherwise no front end starts, and people
-// couldn't even read. So are commands that remove things, because they make room.
+// couldn't even read. So are commands that remove things, because they make room, and shutting somebody out, which can't wait.
 func (n *Node) blockedByReserve(command desk.Command) (refuse, wait bool) {
 	if !n.reserve.full.Load() {
 		return false, false
@@ -97,7 +97,7 @@ func (n *Node) blockedByReserve(command desk.Command) (refuse, wait bool) {
 	switch command.(type) {
 	case *desk.NodeUp, *desk.NodeDown, *desk.Expire,
 		*desk.OpenWebSession, *desk.TouchWebSession, *desk.CloseWebSession, *desk.OpenSession, *desk.SetShow, *desk.CloseSession,
-		*desk.Erase, *desk.ContinueErasure, *desk.ConfirmErasure, *desk.ForgetFiles:
+		*desk.Erase, *desk.ContinueErasure, *desk.ConfirmErasure, *desk.ForgetFiles, *desk.DisableStaff:
 		return false, false
 	}
 	return true, n.port != nil && time.Since(n.reserve.lastOffer()) < HandOverTime

@@ -99,7 +99,11 @@ func (s *Store) explain(err error) error {
 	case !errors.As(err, &lite):
 		return fmt.Errorf("%s: %w", s.path, err)
 	}
-	switch lite.Code() & 0xff {
+	code := lite.Code() & 0xff
+	if lite.Code() == sqlite3.SQLITE_IOERR_SHMSIZE { // the first file that a start has to enlarge
+		code = sqlite3.SQLITE_FULL
+	}
+	switch code {
 	case sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB:
 		return fmt.Errorf("%s is damaged: %w; restore a backup, or join the desk again with an empty directory", s.path, err)
 	case sqlite3.SQLITE_FULL:

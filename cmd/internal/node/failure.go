@@ -45,6 +45,9 @@ func ForgetFailure(dir string) {
 
 // LastFailure returns that note, or "".
 func LastFailure(dir string) string {
-	text, _ := os.ReadFile(filepath.Join(dir, failureFile)) // mostly there is none
+	text, err := os.ReadFile(filepath.Join(dir, failureFile)) // mostly there is none
+	if err == nil && len(text) == 0 {
+		return "The node has failed, and couldn't write down why. Its disk is probably full."
+	}
 	return string(text)
 }
