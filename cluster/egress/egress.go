@@ -84,9 +84,10 @@ func RetryAfter(value string, now time.Time) time.Duration {
 
 var hostAndPort = regexp.MustCompile(`^([\pL\pN_.-]+|\[[^\s\]]+\]):[\w-]+$`)
 
-// IsServer reports whether an address names a server and its port, as in mail.example:587.
+// IsServer reports whether an address names a server and its port, by number or by name, as in mail.example:587.
 func IsServer(address string) bool {
-	return hostAndPort.MatchString(address) && !strings.HasSuffix(address, ":0")
+	port, err := strconv.Atoi(address[strings.LastIndexByte(address, ':')+1:])
+	return hostAndPort.MatchString(address) && (err != nil || port > 0 && port < 1<<16)
 }
 
 // HostOf returns the host of a URL, or "" if it has none.

@@ -10,7 +10,7 @@ func TestIsServer(t *testing.T) {
 			t.Errorf("%q is refused", s)
 		}
 	}
-	for _, s := range []string{"", "mail.example", "mail.example:", ":25", "mail.example:0", "smtp://mail.example:25", "mail,example:25", "a@mail.example:25", "2001:db8::7"} {
+	for _, s := range []string{"", "mail.example", "mail.example:", ":25", "mail.example:0", "mail.example:65536", "smtp://mail.example:25", "mail,example:25", "a@mail.example:25", "2001:db8::7"} {
 		if IsServer(s) {
 			t.Errorf("%q is accepted", s)
 		}

@@ -11,6 +11,7 @@ import (
 	"os"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
@@ -130,8 +131,8 @@ func secretIn(file string) (string, error) {
 		return "", err
 	}
 	line := config.Secret([]byte(text))
-	if line == "" {
-		return "", fmt.Errorf("read the secret: the first line of %s is empty", file)
+	if line == "" || !utf8.ValidString(line) {
+		return "", fmt.Errorf("read the secret: the first line of %s is empty, or isn't saved as UTF-8", file)
 	}
 	return line, nil
 }

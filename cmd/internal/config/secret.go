@@ -6,11 +6,15 @@ import (
 	"fmt"
 	"os"
 	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Secret returns the password in a file's content: its first line, without the marks that editors put before and after that.
 func Secret(content []byte) string {
-	line, _, _ := strings.Cut(strings.TrimPrefix(string(content), "\ufeff"), "\n")
+	content, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), content) // PowerShell writes UTF-16
+	line, _, _ := strings.Cut(string(content), "\n")
 	return strings.TrimRight(line, "\r")
 }
 

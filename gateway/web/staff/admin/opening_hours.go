@@ -74,7 +74,7 @@ func readHours(r *http.Request) (rows []day, open []desk.Opening, formErr error)
 			}
 			a, b, err := rota.ParseTimes(h.From, h.To)
 			if err != nil || b > 24*60 { // the next day has a row of its own
-				formErr = form.Wrong(wd.String()+": hours are typed like 9:00 to 17:30, and 24:00 is midnight.", "hours").Err()
+				formErr = form.Wrong(wd.String()+": hours are typed like 9:00 to 17:30, and 24:00 is midnight. Later hours go into the next day, from 0:00.", "hours").Err()
 				continue
 			}
 			open = append(open, desk.Opening{Weekday: uint8(wd), From: a, To: b})
