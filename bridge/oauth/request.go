@@ -17,6 +17,7 @@ import (
 
 	"golang.org/x/oauth2"
 
+	"refdesk/bridge/mailserver"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
 )
@@ -111,7 +112,7 @@ func refusal(err error) error {
 		if at, ok := errors.AsType[*url.Error](err); ok {
 			err = at.Err
 		}
-		return &Error{Why: "the provider's sign-in can't be reached: " + oneLine(err.Error())}
+		return &Error{Why: "the provider's sign-in can't be reached: " + mailserver.OneLine(err.Error())}
 	}
 	passes := slices.ContainsFunc(said.Codes, func(code int) bool { return slices.Contains(passing, code) })
 	switch {
@@ -135,7 +136,7 @@ func (a answer) words() string {
 	first, _, _ := strings.Cut(strings.TrimSpace(a.Description), "\n")
 	first, _, _ = strings.Cut(first, " Trace ID:")
 	why := cmp.Or(a.Error, strconv.Itoa(a.Status)+" "+http.StatusText(a.Status))
-	if first = oneLine(first); first != "" {
+	if first = mailserver.OneLine(first); first != "" {
 		why += " (" + first + ")"
 	}
 	switch {
@@ -145,13 +146,4 @@ func (a answer) words() string {
 		why += ". Ask an administrator of Google Workspace to allow the service account's client ID for the scope " + googleScope + " (domain-wide delegation)"
 	}
 	return why
-}
-
-// oneLine shortens what a provider said to one line.
-func oneLine(s string) string {
-	s = strings.Join(strings.Fields(strings.ToValidUTF8(s, "?")), " ")
-	if len(s) > 500 {
-		s = strings.ToValidUTF8(s[:500], "") + "…"
-	}
-	return s
 }

@@ -38,6 +38,14 @@ func At(t time.Time) Time { return Time(t.UnixMilli()) }
 // Std converts t to a time.Time in UTC.
 func (t Time) Std() time.Time { return time.UnixMilli(int64(t)).UTC() }
 
+// OrNil is Std for a field that is left out if there is no time.
+func (t Time) OrNil() *time.Time {
+	if t == 0 {
+		return nil
+	}
+	return new(t.Std())
+}
+
 // Add returns t+d.
 func (t Time) Add(d time.Duration) Time { return t + Time(d/time.Millisecond) }
 

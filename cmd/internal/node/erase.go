@@ -146,18 +146,11 @@ func listErasures(r desk.Reader, _ struct{}) ([]ErasureResult, error) {
 
 func erasureResult(e *desk.Erasure, nodes []*desk.Node) ErasureResult {
 	r := ErasureResult{
-		ID: e.ID, Kind: string(e.Kind), Number: e.Number, By: e.By, At: e.At.Std(), Gone: moment(e.Done), EraseTally: EraseTally(e.Tally),
+		ID: e.ID, Kind: string(e.Kind), Number: e.Number, By: e.By, At: e.At.Std(), Gone: e.Done.OrNil(), EraseTally: EraseTally(e.Tally),
 		Staff: append([]string{}, e.Staff...), Nodes: []ErasedNode{},
 	}
 	for _, s := range e.Progress(nodes) {
-		r.Nodes = append(r.Nodes, ErasedNode{ID: s.ID, Done: moment(s.Done), AwaySince: moment(s.Away)})
+		r.Nodes = append(r.Nodes, ErasedNode{ID: s.ID, Done: s.Done.OrNil(), AwaySince: s.Away.OrNil()})
 	}
 	return r
-}
-
-func moment(t desk.Time) *time.Time {
-	if t == 0 {
-		return nil
-	}
-	return new(t.Std())
 }

@@ -185,10 +185,10 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 	c := rd.Cursor()
 	v := chatStatus{
 		Chat: strconv.FormatUint(chat.Number, 10), Department: chat.Department, State: string(chat.State),
-		Opened: chat.Opened.Std(), Promised: optionalTime(chat.Promise.Until), Now: now, Seq: c.Seq, Epoch: c.Epoch,
+		Opened: chat.Opened.Std(), Promised: chat.Promise.Until.OrNil(), Now: now, Seq: c.Seq, Epoch: c.Epoch,
 	}
 	if chat.ContactUntil > desk.At(now) {
-		v.Contact = optionalTime(chat.ContactUntil)
+		v.Contact = chat.ContactUntil.OrNil()
 	}
 	if over := chat.Left() || chat.EndTime() != 0; over || chat.State == desk.Waiting {
 		if v.Danger, err = danger.InChat(rd, chat); err != nil {
@@ -219,15 +219,7 @@ func closing(rd desk.Reader, chat *desk.Chat) (by string, writable *time.Time, e
 		by = rd.PublicName(chat.ClosedBy)
 	}
 	until, err := rd.WritableUntil(chat.Number)
-	return by, optionalTime(until), err
-}
-
-// optionalTime returns a time for a field that is left out if there is none.
-func optionalTime(t desk.Time) *time.Time {
-	if t == 0 {
-		return nil
-	}
-	return new(t.Std())
+	return by, until.OrNil(), err
 }
 
 // ticketOf returns the number under which a chat goes on by mail, 0 if it doesn't. It reads as the node, since patrons may not read tickets

@@ -45,7 +45,7 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 		for _, f := range rd.Departments(now) {
 			v := departmentView{
 				ID: f.ID, Name: f.PatronName, State: string(f.State), Unattended: f.Unattended, Waiting: f.Waiting, Notice: f.Notice,
-				NextOpen: optionalTime(f.NextOpen), Helpline: rd.Helpline(f.ID), Fields: parseFields(rd.Setting(desk.FieldsSetting + f.ID)),
+				NextOpen: f.NextOpen.OrNil(), Helpline: rd.Helpline(f.ID), Fields: parseFields(rd.Setting(desk.FieldsSetting + f.ID)),
 				staffName: f.Name, isDefault: f.Default,
 			}
 			if f.State != desk.StateClosed {
