@@ -4,7 +4,6 @@ package node
 
 import (
 	"context"
-	"net"
 	"net/netip"
 	"slices"
 	"strings"
@@ -79,10 +78,8 @@ func (n *Node) patronHosts() []string {
 	for _, s := range n.nodeURLs() {
 		out = append(out, egress.HostOf(s))
 	}
-	if host, _, err := net.SplitHostPort(n.cfg.HTTP.Listen); err == nil {
-		if ip, err := netip.ParseAddr(host); err == nil && ip.IsLoopback() {
-			out = append(out, "localhost", "127.0.0.1", "::1")
-		}
+	if at, err := netip.ParseAddrPort(n.cfg.HTTP.Listen); err == nil && at.Addr().IsLoopback() {
+		out = append(out, "localhost", "127.0.0.1", "::1")
 	}
 	slices.Sort(out)
 	return slices.Compact(out)

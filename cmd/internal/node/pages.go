@@ -71,11 +71,9 @@ func (n *Node) connect() admin.Connect {
 	return c
 }
 
+// portOf returns the port of a listener, or 0 if it is off.
 func portOf(addr string) int {
-	_, port, err := net.SplitHostPort(addr)
-	if err != nil {
-		return 0
-	}
+	_, port, _ := net.SplitHostPort(addr)
 	p, _ := strconv.Atoi(port)
 	return p
 }
