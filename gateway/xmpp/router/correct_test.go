@@ -139,22 +139,23 @@ func TestWhatIsTakenBackGoesWhereverItIsShown(t *testing.T) {
 			t.Errorf("in place of %s, %s gets %s", id, who, msg)
 		}
 	}
-	copied := func() *element.Element {
+	copied := func(part string) *element.Element {
 		for {
 			msg := phone.Next().Child(xmpp.NSCarbons, "sent").Child(xmpp.NSForward, "forwarded").Child(xmpp.NSClient, "message")
-			if body := xmpp.Body(msg); strings.Contains(body, "[redacted]") {
+			if strings.Contains(xmpp.Body(msg), part) {
 				return msg
 			}
 		}
 	}
+	copied("Card 1234") // a copy that is made after the redaction would be redacted itself
 
 	ana.sends(c1, "m2", "<body>!redact 1234</body>")
-	changes("the phone", copied(), "m1", false)
+	changes("the phone", copied("[redacted]"), "m1", false)
 	changes("Ben", ben.receive(c1, "Card [redacted] of"), line, false)
 	changes("Lena", lena.receive(c1, "Hello?"), intro, false)
 
 	ana.sends(c1, "m3", retraction("m1"))
-	changes("the phone", copied(), "m1", true)
+	changes("the phone", copied("[redacted]"), "m1", true)
 	changes("Ben", ben.receive(c1, "[redacted]"), line, true)
 	if msg := lena.receive(c1, "Hello?"); strings.Contains(msg.String(), "another patron") {
 		t.Errorf("Lena gets %s", msg)
