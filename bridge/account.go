@@ -202,9 +202,12 @@ func (a *mailAccount) smtp() outbox.Config {
 	return c
 }
 
-// imap returns the mailbox that the desk reads. It has no address as long as there is none, or nobody has recognised it as the library's.
+// hasMailbox reports whether the desk reads a mailbox for the account: there is one, and somebody has recognised it as the library's.
+func (a *mailAccount) hasMailbox() bool { return a.IMAP != "" && !a.Unconfirmed() }
+
+// imap returns the mailbox that the desk reads. It has no address if there is none.
 func (a *mailAccount) imap() inbox.IMAPConfig {
-	if a.Unconfirmed() {
+	if !a.hasMailbox() {
 		return inbox.IMAPConfig{}
 	}
 	return a.mailbox()

@@ -72,8 +72,8 @@ func (s *mailAccounts) start(ctx context.Context, a *mailAccount, earlier *runni
 		r.reported = earlier.reported
 	}
 	r.over.Go(func() { a.keep(ctx) })
-	if c := a.imap(); c.Address != "" {
-		r.mailbox = inbox.NewMailbox(c, a.inbox())
+	if a.hasMailbox() {
+		r.mailbox = inbox.NewMailbox(a.mailbox(), a.inbox())
 		r.over.Go(func() { r.mailbox.Run(ctx) })
 	}
 	return r
@@ -178,10 +178,13 @@ func (a *mailAccount) note(why string, lasting bool) {
 	a.sending.why, a.sending.lasting, a.sent = why, lasting, why == ""
 }
 
-// mailboxOf returns the mailbox in which e-mails from an address may be looked for; nil = there is none.
-func (b *Bridge) mailboxOf(from string) *inbox.Mailbox {
+// mailboxOf returns the mailbox in which e-mails from an address may be looked for. It fails until the leader has opened it.
+func (b *Bridge) mailboxOf(from string) (*inbox.Mailbox, error) {
 	a := b.accounts.from(from)
 	b.accounts.mu.Lock()
 	defer b.accounts.mu.Unlock()
-	return b.accounts.mailboxes[a.ID]
+	if box := b.accounts.mailboxes[a.ID]; box != nil {
+		return box, nil
+	}
+	return nil, errors.New("the mailbox isn't read")
 }

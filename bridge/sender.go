@@ -165,16 +165,10 @@ func (s *sender) takeOver(ctx context.Context) {
 // searchSent settles a mail that may have arrived: the mailbox's Sent folder or a copy to ourselves tells. Nothing found
 // after a while, it goes once more, with the same bytes and the same Message-ID.
 func (s *sender) searchSent(ctx context.Context, m *desk.MailOut) {
-	box := s.b.mailboxOf(m.From)
-	since, known := s.searching[m.ID]
-	switch {
-	case !known:
-		since = time.Now()
-		s.searching[m.ID] = since
-	case time.Since(since) >= searchSentFor:
-		box = nil
+	if _, known := s.searching[m.ID]; !known {
+		s.searching[m.ID] = time.Now()
 	}
-	if box == nil {
+	if !s.account(m).hasMailbox() || time.Since(s.searching[m.ID]) >= searchSentFor {
 		delete(s.searching, m.ID)
 		if s.claim(ctx, m.ID, true) == desk.OutClaimed { // the desk allows that a few times; then staff decide
 			s.send(ctx, m)
@@ -182,7 +176,14 @@ func (s *sender) searchSent(ctx context.Context, m *desk.MailOut) {
 		return
 	}
 	s.background(m.ID, func() func(context.Context) {
-		found, err := box.Sent(ctx, m.MessageID)
+		found := false
+		box, err := s.b.mailboxOf(m.From)
+		if err == nil {
+			found, err = box.Sent(ctx, m.MessageID)
+		}
+		if !found {
+			lifetime.Sleep(ctx, sendEvery) // the next look follows as soon as this one ends
+		}
 		return func(ctx context.Context) {
 			if err != nil {
 				s.b.warn(ctx, "look for a mail in the mailbox", err, "mail", m.ID)

@@ -4,7 +4,6 @@ package bridge
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"refdesk/bridge/mailserver"
@@ -15,16 +14,13 @@ import (
 // copyPauses are the pauses between the tries to put a copy of a sent mail into the mailbox.
 var copyPauses = []time.Duration{5 * time.Second, time.Minute, 10 * time.Minute}
 
-// errNoMailbox is an account whose mailbox isn't read at the moment.
-var errNoMailbox = errors.New("the mailbox isn't read")
-
 // copyOf is the number of what runs for the copy of a mail.
 func copyOf(id uint64) uint64 { return id | 1<<63 }
 
 // saveSent puts a copy of a ticket's mail into the folder for sent mail. No mail waits for it. Notices may hold one-time links, and mails
 // to staff their own tokens, which are for nobody else who reads the mailbox.
 func (s *sender) saveSent(ctx context.Context, m *desk.MailOut) {
-	if s.b.mailboxOf(m.From) == nil || s.over || m.Purpose == desk.MailNotice || m.Purpose == desk.MailStaff || !s.b.savesSent(m.From) {
+	if !s.account(m).hasMailbox() || s.over || m.Purpose == desk.MailNotice || m.Purpose == desk.MailStaff || !s.b.savesSent(m.From) {
 		return
 	}
 	at := s.b.cfg.Now()
@@ -58,9 +54,9 @@ func tryCopy(ctx context.Context, keep func(again bool) error) error {
 
 // keepCopy puts the copy into the mailbox. After a failure it may be there already.
 func (b *Bridge) keepCopy(ctx context.Context, m *desk.MailOut, at time.Time, again bool) error {
-	box := b.mailboxOf(m.From)
-	if box == nil {
-		return errNoMailbox
+	box, err := b.mailboxOf(m.From)
+	if err != nil {
+		return err
 	}
 	if again {
 		if there, err := box.Sent(ctx, m.MessageID); there || err != nil {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"refdesk/bridge/outbox"
@@ -304,6 +305,38 @@ func TestUnsure(t *testing.T) {
 	if got := s.all(); len(got) != 2 || !bytes.Equal(got[0].Body, got[1].Body) || !r.desk.Mails(ticket)[0].Resent {
 		t.Errorf("%d mails; want the same one twice, and the record says so", len(got))
 	}
+}
+
+// TestUnsureWaitsForTheMailbox: a mailbox that isn't open yet, as at the start of a term, is asked every second. The mail goes once more
+// only when the time for searching is over.
+func TestUnsureWaitsForTheMailbox(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t)
+		r.cfg.Account.Server, r.cfg.Account.IMAP = "127.0.0.1:1", "127.0.0.1:1" // neither is dialled
+		r.make()
+		s := r.script(step{ask: true, took: true, err: &outbox.Error{Kind: outbox.Unsure, Why: "EOF"}})
+		r.desk.Ask("Alice", "alice@patron.test", "?")
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		const mostClaims = int(searchSentFor/sendEvery) + 3 // one for each look, and those of the two sendings
+		claims := 0
+		r.desk.After(func(c desk.Command) error {
+			switch c.(type) {
+			case *desk.ClaimMail:
+				if claims++; claims > mostClaims {
+					stop()
+				}
+			case *desk.MailSent:
+				stop()
+			}
+			return nil
+		})
+		began := time.Now()
+		lead(t, r, func(term uint64) { newSender(r.b, term).run(ctx) })
+		if took := time.Since(began); took < searchSentFor || len(s.all()) != 2 || claims > mostClaims {
+			t.Errorf("sent %d times within %s, with %d claims; want twice, %s apart", len(s.all()), took, claims, searchSentFor)
+		}
+	})
 }
 
 // TestReportsWait: what happened is told when the log is there again, and isn't done twice meanwhile.
