@@ -9,6 +9,7 @@ import (
 
 func TestProcessors(t *testing.T) {
 	t.Setenv("GOMAXPROCS", "")
+	runtime.SetDefaultGOMAXPROCS() // the tests may have been started with another
 	usual := runtime.GOMAXPROCS(0)
 	want := func(when string, n int) {
 		t.Helper()
