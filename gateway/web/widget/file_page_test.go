@@ -12,6 +12,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -36,10 +37,11 @@ type heldBlobs struct{ h *testDesk }
 
 func (x heldBlobs) Put(ctx context.Context, r io.Reader, limit int64) (string, int64, error) {
 	if hold := x.h.hold.Load(); hold != nil {
+		x.h.held.Add(1)
+		defer x.h.held.Add(-1)
 		select {
 		case <-*hold:
 		case <-ctx.Done():
-			x.h.dropped <- struct{}{}
 			return "", 0, ctx.Err()
 		}
 	}
@@ -97,9 +99,10 @@ func TestBrowserFiles(t *testing.T) {
 	h.hold.Store(new(make(chan struct{})))
 	b.pick("regretted.txt", "oh no")
 	b.until(`$("progress")`)
+	testenv.Eventually(t, "the upload reaches the desk", func() bool { return h.held.Load() == 1 })
 	b.run(`$(".file button").click()`)
 	b.until(`!$("progress") && d.activeElement === $("#text")`)
-	<-h.dropped
+	testenv.Eventually(t, "the desk drops the upload", func() bool { return h.held.Load() == 0 })
 	close(*h.hold.Swap(nil))
 
 	// The node goes. The page sends by the other, and its files are read there.

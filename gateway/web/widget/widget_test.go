@@ -37,7 +37,7 @@ type testDesk struct {
 	hints    *localHints
 	blobs    *desktest.Blobs
 	hold     *atomic.Pointer[chan struct{}] // uploads wait until it is closed
-	dropped  chan struct{}                  // gets a value when one that waits is broken off
+	held     *atomic.Int32                  // how many of them wait
 	post     *postbox
 	services []*Service
 	urls     []string
@@ -61,7 +61,7 @@ type options struct {
 
 func newTestDesk(t testing.TB, o options) *testDesk {
 	t.Helper()
-	h := &testDesk{t: t, store: desktest.NewStore(), hints: &localHints{}, post: &postbox{}, blobs: new(desktest.Blobs), hold: &atomic.Pointer[chan struct{}]{}, dropped: make(chan struct{}, 1), contract: readContract(t)}
+	h := &testDesk{t: t, store: desktest.NewStore(), hints: &localHints{}, post: &postbox{}, blobs: new(desktest.Blobs), hold: &atomic.Pointer[chan struct{}]{}, held: &atomic.Int32{}, contract: readContract(t)}
 	if err := h.store.Library(); err != nil {
 		t.Fatal(err)
 	}
