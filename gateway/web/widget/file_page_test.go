@@ -124,6 +124,27 @@ func TestBrowserFiles(t *testing.T) {
 	}
 }
 
+// TestBrowserFileTakenBackBetweenTries: a file that is taken back while the page waits to try again doesn't hold up the next one.
+func TestBrowserFileTakenBackBetweenTries(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	b := newBrowser(t)
+	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
+	b.ask("Hello")
+	b.run(`(() => {
+		const send = XMLHttpRequest.prototype.send;
+		XMLHttpRequest.prototype.send = function () { // the first try gets no answer
+			XMLHttpRequest.prototype.send = send;
+			this.dispatchEvent(new ProgressEvent("loadend"));
+			setTimeout(() => ($(".file button").click(), (window.takenBack = true)));
+		};
+	})()`)
+	b.pick("regretted.txt", "oh no")
+	b.until(`window.takenBack`)
+	b.pick("next.txt", "better")
+	b.until(`d.querySelectorAll(".line.patron a.file").length === 1 && $(".line.patron a.file").textContent.includes("next.txt") && !$("progress")`)
+}
+
 // TestBrowserFileRefused has the desk refuse a large file before it has read it: the page says so at once.
 func TestBrowserFileRefused(t *testing.T) {
 	t.Parallel()

@@ -101,6 +101,7 @@ export async function uploadFile<T>(
 function post<T>(url: string, file: File, id: string, headers: Record<string, string>, progress: (part: number) => void, signal: AbortSignal): Promise<Outcome<T>> {
   return new Promise((resolve) => {
     const x = new XMLHttpRequest();
+    if (signal.aborted) return resolve(outcome<T>(x)); // a request that was never sent has no loadend
     const stop = () => x.abort();
     let stalled = 0;
     const moved = () => {
@@ -119,7 +120,6 @@ function post<T>(url: string, file: File, id: string, headers: Record<string, st
     const form = new FormData();
     form.append("id", id);
     form.append("file", file);
-    if (signal.aborted) return stop();
     moved();
     x.send(form);
   });
