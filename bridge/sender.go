@@ -181,17 +181,16 @@ func (s *sender) searchSent(ctx context.Context, m *desk.MailOut) {
 		if err == nil {
 			found, err = box.Sent(ctx, m.MessageID)
 		}
+		if err != nil {
+			s.b.warn(ctx, "look for a mail in the mailbox", err, "mail", m.ID)
+		}
 		if !found {
 			lifetime.Sleep(ctx, sendEvery) // the next look follows as soon as this one ends
+			return func(context.Context) {}
 		}
 		return func(ctx context.Context) {
-			if err != nil {
-				s.b.warn(ctx, "look for a mail in the mailbox", err, "mail", m.ID)
-			}
-			if found {
-				delete(s.searching, m.ID)
-				s.report(ctx, m.ID, &desk.MailSent{ID: m.ID, Term: s.term, QueueID: "found in the mailbox"})
-			}
+			delete(s.searching, m.ID)
+			s.report(ctx, m.ID, &desk.MailSent{ID: m.ID, Term: s.term, QueueID: "found in the mailbox"})
 		}
 	})
 }
