@@ -303,7 +303,12 @@ func TestTroubleIsTold(t *testing.T) {
 	}
 	want := map[string]bool{"is at a standstill: nobody has signed in yet": true, "ends in 7 days": true}
 	for len(want) > 0 {
-		text := <-told
+		var text string
+		select {
+		case text = <-told:
+		case <-time.After(testenv.Patience):
+			t.Fatalf("nobody is told %v", want)
+		}
 		for part := range want {
 			if strings.Contains(text, part) && strings.Contains(text, "https://staff.desk.test/mail-accounts") {
 				delete(want, part)

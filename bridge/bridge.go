@@ -165,6 +165,7 @@ func (b *Bridge) lead(ctx context.Context, term uint64) error {
 		b.warn(ctx, "read the mail accounts", err)
 		lifetime.Sleep(ctx, readEvery)
 	}
+	b.webhooks.configure(ctx) // first: an alarm that overlaps with it is too early for the records, and too late for the notifier
 	wg.Go(func() { b.accounts.lead(ctx) })
 	wg.Go(func() { b.webhooks.lead(ctx, term) })
 	wg.Go(func() { newSender(b, term).run(ctx) })

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
@@ -195,6 +196,35 @@ func TestWebhookIntoTheLibrarysNetwork(t *testing.T) {
 			t.Errorf("%+v: %v", x, err)
 		}
 	}
+}
+
+// TestTargetsComeBeforeAlarms: however long the records take to get the targets of the configuration, a new leader raises no alarm before.
+func TestTargetsComeBeforeAlarms(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t)
+		r.cfg.Alarms = []target.Target{{Kind: target.Hook, URL: "http://127.0.0.1:9"}}
+		r.make()
+		a := desk.MailAccount{ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SecretEnds: desk.At(r.desk.Now().Add(time.Hour)), SignIn: desk.MailPassword}
+		if err := r.b.SetAccount(t.Context(), boss, a, desk.MailSecrets{Password: "secret"}); err != nil {
+			t.Fatal(err)
+		}
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		r.desk.Before(func(c desk.Command) error {
+			switch c.(type) {
+			case *desk.ConfigureWebhooks:
+				<-time.After(time.Minute)
+			case *desk.ReportMailAccount:
+				if !r.b.webhooks.ready.Load() {
+					t.Error("the end of the secret is reported before the records have the target")
+				}
+				stop()
+				return ctx.Err() // so that nothing is sent
+			}
+			return nil
+		})
+		lead(t, r, func(term uint64) { _ = r.b.lead(ctx, term) })
+	})
 }
 
 // TestConfiguredAlarmsGoTheSameWay: a target of the configuration gets what it got before webhooks had records, and stands among them.
