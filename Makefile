@@ -126,7 +126,7 @@ test: go clients
 	@$(GO) test -vet=off -p $(ATONCE) -parallel $(ATONCE) -shuffle=on -timeout $(TIMEOUT) -json $(LONGEST) ./... | $(GO) run ./cmd/internal/house/tally
 
 # The overlay is in GOFLAGS for the programs that tests build. Everything is compiled anew with it, once: the day is read when they run.
-other-day: go
+other-day: go clients
 	@PATH="$$($(GO) env GOROOT)/bin:$$PATH" .ci/shifted-clock bin/shifted-clock
 	@set -e; now=$$(date +%s); then=$(if $(DAY),$$(date -d "$(DAY)" +%s),$$((now + 86400 + $$(od -An -N4 -tu4 /dev/urandom) % 31536000))); \
 	echo "make other-day DAY=\"$$(date -d @$$then '+%F %T %z' 2>/dev/null || date -r $$then '+%F %T %z')\""; \
@@ -139,7 +139,7 @@ STARTERS := chromedp|refdesk/(cluster|cmd/internal/node|bridge/mailtest|gateway/
 quick: go
 	@$(GO) test -vet=off -p $(ATONCE) -json ./search $$($(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | grep -vE '$(STARTERS)' | cut -d' ' -f1) | $(GO) run ./cmd/internal/house/tally
 
-test-race: go
+test-race: go clients
 	@command -v gcc >/dev/null || { echo "make test-race needs a C compiler for the race detector: apt-get install gcc libc6-dev" >&2; exit 1; }
 	@CGO_ENABLED=1 $(GO) test -race -shuffle=on -timeout 30m -json $(RACE) | $(GO) run ./cmd/internal/house/tally
 
