@@ -188,3 +188,30 @@ func TestBrowserNobodyIsLured(t *testing.T) {
 	b.follow("#vendor", c.vendor)
 	b.inChat(own)
 }
+
+// TestBrowserChatArrivesOnASlowDevice has a chat page that answers just when the button has begun to load it again. The code, which works
+// once, has to go to the page that stays.
+func TestBrowserChatArrivesOnASlowDevice(t *testing.T) {
+	t.Parallel()
+	c := newCampus(t)
+	b := newBrowser(t)
+	b.askOn(c.www, "Where are the maps?")
+	b.Inject(`if (parent === window) {
+		const later = setTimeout, waits = [];
+		window.setTimeout = (f, ms) => ms >= 4000 ? void waits.push(f) : later(f, ms);
+		window.pages = 0;
+		addEventListener("message", (m) => {
+			if (m.data.type === "ready" && ++pages === 1) waits.splice(0).forEach((f) => f());
+			if (m.data.type === "arrived") window.first ??= {page: pages, ok: m.data.ok};
+		});
+	}`)
+	b.follow("#record", c.vendor)
+	b.until(`window.first`)
+	if !b.is(`first.page > 1`) {
+		t.Fatal("the code went to the page that was given up")
+	}
+	if !b.is(`first.ok`) {
+		t.Fatal("the code was used up when the page came that stays")
+	}
+	b.inChat(`$("#log").textContent.includes("Where are the maps?")`)
+}

@@ -7,7 +7,8 @@ import type { HostPage } from "./hostpage";
 import type { ChatStorage, SavedChat } from "./savedchat";
 
 const renewMs = 20_000; // a code works for a minute, which leaves the next page time to load
-const answerMs = 8000;
+const offerMs = 8000;
+const takeMs = 60_000; // a code works once, so there is no second try
 
 /** What the desk says beside a code. */
 export interface Offer {
@@ -33,7 +34,7 @@ export class Handover {
   async offer(): Promise<Offer | null> {
     const saved = this.storage.chat;
     if (!saved?.chat || !this.host.framed) return null;
-    const offer = await post<Offer>("/" + saved.chat, { site: this.host.origin, read: saved.read }, saved.opening.token);
+    const offer = await post<Offer>("/" + saved.chat, { site: this.host.origin, read: saved.read }, offerMs, saved.opening.token);
     if (!offer || this.storage.chat?.chat !== saved.chat) return null;
     this.host.send({ type: "code", code: offer.code ?? "" });
     this.onOffer(offer);
@@ -42,13 +43,13 @@ export class Handover {
 
   /** Uses up a code, and returns its chat; null if the desk refuses it. */
   async take(code: unknown, from: unknown): Promise<SavedChat | null> {
-    const got = await post<Omit<SavedChat, "nodes" | "unsent">>("", { code, from });
+    const got = await post<Omit<SavedChat, "nodes" | "unsent">>("", { code, from }, takeMs);
     return got && { ...got, nodes: [], unsent: [] };
   }
 }
 
 /** Asks the node that this page came from, since it answers only its own pages. */
-async function post<T>(path: string, body: unknown, token?: string): Promise<T | null> {
+async function post<T>(path: string, body: unknown, answerMs: number, token?: string): Promise<T | null> {
   const late = new AbortController();
   setTimeout(() => late.abort(), answerMs);
   try {

@@ -15,6 +15,7 @@ declare const __PANEL_TEXTS__: Languages<typeof texts>;
 const languages = __PANEL_TEXTS__;
 
 const answerMs = 4000;
+const loadMs = 16_000; // for the chat page, on a slow line
 const retryMs = 1000;
 const blankMs = 3000; // for which an open panel may show nothing
 const rememberMs = 20_000;
@@ -46,7 +47,8 @@ export function attach(me: Button, pressed: boolean): void {
   let open = false;
   let running = recalled ? true : undefined; // whether there is a chat; undefined until the chat page has said it
   let unread = 0;
-  let loads = 0; // of the frame
+  let reloads = 0; // of the frame
+  let overdue = 0; // the timer of the next one
   let blind = false; // the site's Content-Security-Policy forbids to ask the desk
   let told = "";
   let sites: string[] = [];
@@ -79,15 +81,33 @@ export function attach(me: Button, pressed: boolean): void {
 
   /** The frame may hold a page of the browser's own, which says that nothing answers or that it is blocked. So the greeting says nothing. */
   const greet = () => frame.contentWindow?.postMessage({ refdesk: 1, type: "hello" }, "*");
+  const reloadAfter = (ms: number) => {
+    clearTimeout(overdue);
+    overdue = window.setTimeout(reload, ms * 2 ** reloads);
+  };
+  const load = () => {
+    frame.src = page() + "&embed=1";
+    reloadAfter(loadMs);
+  };
+  /**
+   * Gives up a page that hasn't answered. Taking the frame out ends it at once. Otherwise it would live until the next one has come, and
+   * could still take the patron's question, or a hand-over code, with it.
+   */
   const reload = () => {
-    if (!ready && frame.isConnected) frame.src = page() + "&embed=1";
+    if (ready || !frame.isConnected) return;
+    const focused = root.activeElement === frame;
+    reloads++;
+    frame.remove();
+    load();
+    box.prepend(frame);
+    if (focused) frame.focus();
   };
   /** Goes back from a chat of another department, which is over, to the button's own. */
   const turnToOwn = () => {
     if (department === own) return;
     department = own;
     ready = false;
-    reload();
+    load();
   };
   /**
    * Asks the desk whether this site may frame the chat: for one that isn't listed the browser would show a broken frame. While nothing
@@ -195,7 +215,7 @@ export function attach(me: Button, pressed: boolean): void {
 
   frame.addEventListener("load", () => {
     greet(); // chat pages of earlier releases don't ask for it
-    setTimeout(reload, answerMs * 2 ** loads++);
+    reloadAfter(answerMs);
   });
   button.addEventListener("click", () => show(!open, true));
   box.addEventListener("cancel", () => show(false, true));
@@ -228,8 +248,8 @@ export function attach(me: Button, pressed: boolean): void {
     () => tell("spent"),
   );
 
+  load(); // first, since a frame without an address reports that it has loaded
   box.append(frame);
-  reload();
   void watch();
   // On a new page an open chat stands beside it again. It doesn't cover what somebody has just asked for.
   const returned = performance.getEntriesByType("navigation").some((n) => (n as PerformanceNavigationTiming).type === "reload");
