@@ -30,15 +30,8 @@ func TestTheConfiguredAccountChanges(t *testing.T) {
 		t.Error("a mail has left a desk without a server")
 	}
 
-	nobody, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := nobody.Close(); err != nil {
-		t.Fatal(err)
-	}
 	now := Local{FromName: "Town Library", Account: LocalAccount{MailAccount: desk.MailAccount{
-		Server: l.Addr().String(), TLS: mailserver.NoTLS, IMAP: nobody.Addr().String(), IMAPTLS: mailserver.NoTLS, IMAPUser: "desk",
+		Server: l.Addr().String(), TLS: mailserver.NoTLS, IMAP: testenv.FreeAddr(t), IMAPTLS: mailserver.NoTLS, IMAPUser: "desk",
 	}}}
 	if err := a.b.Change(t.Context(), now); err != nil {
 		t.Fatal(err)

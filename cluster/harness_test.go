@@ -18,7 +18,6 @@ import (
 	"go.uber.org/goleak"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/testenv"
 )
@@ -68,7 +67,7 @@ func newDesk(t testing.TB, n int, tune func(*Config)) *testDesk {
 		if n == 1 {
 			break
 		}
-		l, err := net.Listen("tcp", desktest.FreeAddr(t))
+		l, err := net.Listen("tcp", testenv.FreeAddr(t))
 		if err != nil {
 			t.Fatal(err)
 		}

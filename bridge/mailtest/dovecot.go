@@ -38,7 +38,7 @@ type Dovecot struct {
 func StartDovecot(t testing.TB, settings ...string) *Dovecot {
 	t.Helper()
 	needServer(t, "dovecot", "/usr/lib/dovecot/lmtp", "/usr/lib/dovecot/imap") // from dovecot-lmtpd and dovecot-imapd
-	d := &Dovecot{t: t, Dir: folder(t), IMAP: FreePort(t), LMTP: FreePort(t)}
+	d := &Dovecot{t: t, Dir: folder(t), IMAP: testenv.Ports(t, 1), LMTP: testenv.Ports(t, 1)}
 	d.AuthSocket, d.conf = filepath.Join(d.Dir, "run", "auth-postfix"), filepath.Join(d.Dir, "dovecot.conf")
 	cert := testenv.NewCertificate(t, "localhost")
 	d.Cert, d.Key, d.Trust = filepath.Join(d.Dir, "cert.pem"), filepath.Join(d.Dir, "key.pem"), cert.Client("")

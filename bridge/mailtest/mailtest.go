@@ -11,14 +11,12 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/netip"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
 	"time"
 
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/testenv"
 )
 
@@ -83,12 +81,6 @@ func logs(t testing.TB, dir string) {
 			t.Logf("%s:\n%s", filepath.Base(n), data[max(0, len(data)-8000):])
 		}
 	}
-}
-
-// FreePort picks a port that nothing listens on.
-func FreePort(t testing.TB) int {
-	t.Helper()
-	return int(netip.MustParseAddrPort(desktest.FreeAddr(t)).Port())
 }
 
 // write writes a file of a server's configuration.

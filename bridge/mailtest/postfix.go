@@ -28,7 +28,7 @@ type Postfix struct {
 func StartPostfix(t testing.TB, d *Dovecot, desk string, settings ...string) *Postfix {
 	t.Helper()
 	needServer(t, "postfix")
-	p := &Postfix{t: t, Dir: folder(t), MX: FreePort(t), Submission: FreePort(t)}
+	p := &Postfix{t: t, Dir: folder(t), MX: testenv.Ports(t, 1), Submission: testenv.Ports(t, 1)}
 	p.conf = filepath.Join(p.Dir, "conf")
 	for _, dir := range []string{"spool", "data"} {
 		check(t, os.Mkdir(filepath.Join(p.Dir, dir), 0o755))

@@ -20,6 +20,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"refdesk/bridge/mailserver"
+	"refdesk/cluster/testenv"
 )
 
 // server is a mail server that says what the test wants: the answer to a command is found by its beginning.
@@ -354,12 +355,7 @@ func TestNothingGoesInTheClear(t *testing.T) {
 }
 
 func TestServerDown(t *testing.T) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_ = l.Close()
-	_, err = (&Way{Config: Config{Server: mailserver.Server{Address: l.Addr().String(), TLS: mailserver.NoTLS}}}).Connection().Send(t.Context(), letter, Hooks{})
+	_, err := (&Way{Config: Config{Server: mailserver.Server{Address: testenv.FreeAddr(t), TLS: mailserver.NoTLS}}}).Connection().Send(t.Context(), letter, Hooks{})
 	var e *Error
 	if !errors.As(err, &e) || e.Kind != Account || e.Lasting {
 		t.Errorf("got %v, want a fault of the account that passes", err)

@@ -20,7 +20,6 @@ import (
 	"go.uber.org/goleak"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/testenv"
 	"refdesk/cluster/wire"
 )
@@ -75,7 +74,7 @@ func startWith(t testing.TB, hello time.Duration, set func(*Config)) *net3 {
 	}
 	listeners := map[string]net.Listener{}
 	for _, id := range []string{"n0", "n1", "n2"} {
-		l, err := net.Listen("tcp", desktest.FreeAddr(t))
+		l, err := net.Listen("tcp", testenv.FreeAddr(t))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -72,7 +72,7 @@ func newWorld(t testing.TB, n int, seed uint64, tune func(*raft.Config)) *world 
 	}
 	for i := range n {
 		id := fmt.Sprint("n", i)
-		x := &node{id: id, dir: filepath.Join(w.dir, id), addr: desktest.FreeAddr(t), peers: map[string]string{}, disk: newDisk()}
+		x := &node{id: id, dir: filepath.Join(w.dir, id), addr: testenv.FreeAddr(t), peers: map[string]string{}, disk: newDisk()}
 		pair, err := a.Node(id, time.Now())
 		if err != nil {
 			t.Fatal(err)

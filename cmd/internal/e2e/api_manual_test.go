@@ -68,7 +68,7 @@ func TestExamplesOfTheAPI(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	listener := strconv.Itoa(freePorts(t, 1))
+	listener := strconv.Itoa(testenv.Ports(t, 1))
 	own := strings.NewReplacer("localhost:8080", "localhost:"+at.Port(), "/figures/SECRET", figuresAddress(t, r), "9000", listener)
 	script := "set -e\n" + answerLine.ReplaceAllStringFunc(strings.Join(apiExamples(t, "sh"), "\n"), func(line string) string {
 		return fmt.Sprintf("printf '\\n%%s\\n' '%s%s'", said, strings.TrimPrefix(line, "#   "))

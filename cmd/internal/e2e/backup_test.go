@@ -153,7 +153,7 @@ func restored(t *testing.T, r *running, saved, key string) (url, home string) {
 	if code, _, errs := refdesk(t, "restore", saved, home, "--key", key); code != 1 || !strings.Contains(errs, "is not empty") {
 		t.Errorf("restore over it: exit %d, %s", code, errs)
 	}
-	base := freePorts(t, 1)
+	base := testenv.Ports(t, 5)
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	config := filepath.Join(dir, "refdesk.toml")
 	url = "http://" + addr(0)

@@ -60,7 +60,7 @@ func TestTroubleIsOneSentence(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer taken.Close()
-	base := freePorts(t, 1)
+	base := testenv.Ports(t, 5)
 	port := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	demo := func(flags ...string) []string {
 		args := []string{"demo", "--http", port(0), "--https", port(1), "--xmpp", port(2), "--xmpps", port(3), "--smtp", port(4), "--dir", filepath.Join(t.TempDir(), "d")}
@@ -128,7 +128,7 @@ func TestDirectoryIsKept(t *testing.T) {
 	r := start(t, 1)
 	first := r.desk
 	flags := slices.Clone(r.flags)
-	base := freePorts(t, 1)
+	base := testenv.Ports(t, 5)
 	for i, f := range []string{"--http", "--https", "--xmpp", "--xmpps", "--smtp"} {
 		flags[slices.Index(flags, f)+1] = net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i))
 	}

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -23,7 +24,7 @@ import (
 func TestClients(t *testing.T) {
 	t.Parallel()
 	clients := wantedClients(t, func(c client) bool { return c.server == nil })
-	site := freeAddr()
+	site := testenv.FreeAddr(t)
 	r := start(t, 1, "--staff", strconv.Itoa(len(clients)), "--set", "http.sites=http://"+site)
 	r.ready(0)
 	colleague := xmpptest.StartSlixmpp(t, r.login("lena", 0))
@@ -64,7 +65,7 @@ func TestClientsOfALibrary(t *testing.T) {
 			r.words("staff", "address", "--everybody", "--dir", r.data(0))
 			s := &shift{running: r, client: c, login: lib.Login(elsewhereStaff[0]), cells: map[step]string{}}
 			if c.browser {
-				s.login.Addr, s.login.Host, s.login.Site = lib.Web, "127.0.0.1", freeAddr()
+				s.login.Addr, s.login.Host, s.login.Site = lib.Web, "127.0.0.1", testenv.FreeAddr(t)
 			}
 			s.starts = lib.Login(elsewhereStaff[0])
 			s.work()

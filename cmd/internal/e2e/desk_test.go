@@ -10,7 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"os"
@@ -155,12 +154,15 @@ func start(t testing.TB, n int, flags ...string) *running {
 // startProgram does the same with another program than the one under test.
 func startProgram(t testing.TB, program string, n int, flags ...string) *running {
 	t.Helper()
-	base := freePorts(t, n)
-	dir := t.TempDir()
+	base := testenv.Ports(t, 10*n) // each node's are ten higher than those of the one before
+	dir := filepath.Join(t.TempDir(), "desk")
+	if n > 1 {
+		choosePeers(t, dir, n)
+	}
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	r := &running{t: t, program: program, own: map[string]*exec.Cmd{}, log: &lockedFile{}}
 	r.flags = append([]string{
-		"demo", "--dir", filepath.Join(dir, "desk"), "--nodes", strconv.Itoa(n), "--http", addr(0), "--https", addr(1),
+		"demo", "--dir", dir, "--nodes", strconv.Itoa(n), "--http", addr(0), "--https", addr(1),
 		"--xmpp", addr(2), "--xmpps", addr(3), "--smtp", addr(4), "--json",
 	}, flags...)
 	t.Cleanup(func() {
@@ -343,59 +345,16 @@ func (l *lockedFile) tail() string {
 	return string(l.b[max(0, len(l.b)-8000):])
 }
 
-// taken holds the ports that freePorts has returned, in tens: tests that run at the same time must not share them.
-var taken struct {
-	sync.Mutex
-	tens map[int]bool
-}
-
-// freePorts returns a base so that base+0…4 are free, and for each further node the same ten higher. They lie below the
-// ports that the system hands out by itself.
-func freePorts(t testing.TB, nodes int) int {
+// choosePeers gives a demo's nodes their addresses for each other. The demo would ask the system, which may give the same ports to another
+// test before the nodes have started, or while one is down.
+func choosePeers(t testing.TB, dir string, nodes int) {
 	t.Helper()
-	base := pickPorts(nodes)
-	if base == 0 {
-		t.Fatal("no free ports")
+	var peers []string
+	for range nodes {
+		peers = append(peers, testenv.FreeAddr(t))
 	}
-	return base
-}
-
-// freeAddr returns a loopback address that nothing listens at.
-func freeAddr() string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(pickPorts(1))) }
-
-// pickPorts returns 0 when nothing is free.
-func pickPorts(nodes int) int {
-	taken.Lock()
-	defer taken.Unlock()
-	if taken.tens == nil {
-		taken.tens = map[int]bool{}
+	saved, err := json.Marshal(map[string]any{"domain": "localhost", "nodes": nodes, "peers": peers})
+	if err := errors.Join(err, os.Mkdir(dir, 0o700), os.WriteFile(filepath.Join(dir, "demo.json"), saved, 0o600)); err != nil {
+		t.Fatal(err)
 	}
-	for range 200 {
-		ten := 1000 + rand.IntN(2200)
-		free := allFree(10*ten, nodes)
-		for n := range nodes {
-			free = free && !taken.tens[ten+n]
-		}
-		if !free {
-			continue
-		}
-		for n := range nodes {
-			taken.tens[ten+n] = true
-		}
-		return 10 * ten
-	}
-	return 0
-}
-
-func allFree(base, nodes int) bool {
-	for n := range nodes {
-		for i := range 5 {
-			l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(base+10*n+i)))
-			if err != nil {
-				return false
-			}
-			l.Close()
-		}
-	}
-	return true
 }

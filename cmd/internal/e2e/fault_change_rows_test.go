@@ -28,7 +28,7 @@ func changeFaults() []fault {
 		joinFault(),
 		{name: "rolling upgrade", nodes: 3, round: func(x *trial) { x.upgrade() }},
 		{
-			name: "1 to 3 to 5 to 3 nodes", nodes: 1, flags: []string{"--set", "cluster.listen=" + freeAddr()}, lacking: growth,
+			name: "1 to 3 to 5 to 3 nodes", nodes: 1, grows: true, lacking: growth,
 			round: func(x *trial) {
 				for len(x.nodes) < 5 {
 					x.join(fmt.Sprintf("m%d-%d", x.n, len(x.nodes)))
@@ -91,7 +91,7 @@ func (x *trial) upgrade() {
 // join creates a node with the command line, starts it, and waits until it votes.
 func (x *trial) join(id string) {
 	x.t.Helper()
-	base := freePorts(x.t, 1)
+	base := testenv.Ports(x.t, 5)
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	dir := filepath.Join(x.t.TempDir(), id)
 	token := strings.TrimSpace(x.words("token", "--dir", x.nodes[0].dir))

@@ -28,7 +28,7 @@ type newcomer struct {
 
 func (x *trial) newcomer(id string) newcomer {
 	x.t.Helper()
-	base := freePorts(x.t, 1)
+	base := testenv.Ports(x.t, 5)
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	dir := filepath.Join(x.t.TempDir(), id)
 	token := strings.TrimSpace(x.words("token", "--dir", x.nodes[0].dir))
@@ -88,7 +88,7 @@ func (w *watched) Write(p []byte) (int, error) {
 // end with a node that votes.
 func joinFault() fault {
 	return fault{
-		name: "join killed at each step", nodes: 1, flags: []string{"--set", "cluster.listen=" + freeAddr()}, lacking: growth,
+		name: "join killed at each step", nodes: 1, grows: true, lacking: growth,
 		round: func(x *trial) {
 			for i, moment := range joinMoments() {
 				n := x.newcomer(fmt.Sprintf("j%d-%d", x.n, i))

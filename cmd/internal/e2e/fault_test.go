@@ -14,6 +14,8 @@ import (
 	"testing"
 	"text/tabwriter"
 	"time"
+
+	"refdesk/cluster/testenv"
 )
 
 // fault is one row of the matrix: what happens to a desk in each round, while patrons and staff write.
@@ -29,6 +31,7 @@ type fault struct {
 	patient  time.Duration           // with one line, where figures count; 0 = half a minute
 	most     time.Duration           // from the fault to the next acknowledged line, where figures count; 0 = not bounded
 	flags    []string                // of the demo
+	grows    bool                    // its one node listens for others
 	lacking  func(testing.TB) string // what the product has to have first; "" = nothing
 	round    func(x *trial)
 }
@@ -144,6 +147,10 @@ func (f fault) run(t *testing.T, built *variants, s selection) result {
 	if f.program != nil {
 		program = f.program(built, t)
 	}
+	flags := f.flags
+	if f.grows {
+		flags = append([]string{"--set", "cluster.listen=" + testenv.FreeAddr(t)}, flags...)
+	}
 	g := newRig(t, f.nodes, program, f.hosts, func(g *rig) {
 		if f.disk == "" {
 			return
@@ -151,7 +158,7 @@ func (f fault) run(t *testing.T, built *variants, s selection) result {
 		for _, p := range g.nodes {
 			p.volume = newVolume(t, filepath.Join(p.dir, f.disk))
 		}
-	}, f.flags...)
+	}, flags...)
 	patient := patience
 	if s.figures {
 		patient = cmp.Or(f.patient, 30*time.Second)

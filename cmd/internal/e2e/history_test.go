@@ -112,10 +112,3 @@ func TestParseDesk(t *testing.T) {
 		t.Error("one node was taken for three")
 	}
 }
-
-func TestFreePorts(t *testing.T) {
-	base := freePorts(t, 3)
-	if base%10 != 0 || base < 10000 || base+24 > 32767 {
-		t.Errorf("got %d", base)
-	}
-}

@@ -129,7 +129,7 @@ type machine struct {
 
 func (m *manual) machine(id string) *machine {
 	m.t.Helper()
-	base := freePorts(m.t, 1)
+	base := testenv.Ports(m.t, 5)
 	at := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	x := &machine{m: m, id: id, root: filepath.Join(m.dir, id), http: at(0), xmpp: at(1), cluster: at(2)}
 	x.words = []string{

@@ -67,13 +67,13 @@ func (r *running) status(i int) deskStatus {
 // startGrowable returns a demo of one node whose port to other nodes is open.
 func startGrowable(t testing.TB) *running {
 	t.Helper()
-	return start(t, 1, append(generous(), "--set", "cluster.listen="+freeAddr())...)
+	return start(t, 1, append(generous(), "--set", "cluster.listen="+testenv.FreeAddr(t))...)
 }
 
 // join makes a node of a new machine by the command line, starts it, and waits until it votes.
 func (r *running) join(id string) {
 	r.t.Helper()
-	base := freePorts(r.t, 1)
+	base := testenv.Ports(r.t, 5)
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	dir := filepath.Join(r.t.TempDir(), id)
 	token := strings.TrimSpace(r.words("token", "--dir", r.data(0)))

@@ -20,7 +20,7 @@ var firstSteps = regexp.MustCompile(`(?s)1\. .*?(http://\S+)\s+Sign in as (\S+) 
 // Whoever does what the demo prints, step by step, has asked and answered a question at the end.
 func TestNewcomer(t *testing.T) {
 	t.Parallel()
-	base := freePorts(t, 1)
+	base := testenv.Ports(t, 5)
 	cmd := testenv.Command(binary(t), "demo", "--dir", filepath.Join(t.TempDir(), "desk"), "--http", addressAt(base), "--https", addressAt(base+1),
 		"--xmpp", addressAt(base+2), "--xmpps", addressAt(base+3), "--smtp", addressAt(base+4))
 	var said lockedFile

@@ -37,7 +37,7 @@ func TestServiceDirectory(t *testing.T) {
 	if out, err := testenv.Command("sh", "-c", `chmod 755 "$0" && install -m 755 "$1" "$2"`, lib, binary(t), program).CombinedOutput(); err != nil {
 		t.Fatalf("%v, %s", err, out)
 	}
-	base := freePorts(t, 1)
+	base := testenv.Ports(t, 5)
 	port := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	as := func(user uint32, in string, args ...string) *exec.Cmd {
 		cmd := testenv.Command(program, args...)

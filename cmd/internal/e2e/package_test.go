@@ -64,7 +64,7 @@ func TestInstalled(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := system{t: t, root: root, program: "/opt/desk/bin/refdesk"}
-	base := freePorts(t, 1)
+	base := testenv.Ports(t, 5)
 	s.says("The desk is made", s.program, "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
 	s.serve(s.command(s.program, "serve"), addressAt(base))
 }
@@ -154,7 +154,7 @@ func TestPackage(t *testing.T) {
 	install := []string{"apt-get", "install", "--yes", "--reinstall", "--no-install-recommends", "/refdesk.deb"}
 	s.says("make a desk with refdesk init", install...)
 
-	base := freePorts(t, 1)
+	base := testenv.Ports(t, 5)
 	s.says("The desk is made", "refdesk", "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
 	s.serve(s.service("refdesk.service"), addressAt(base))
 	s.answers(addressAt(base), addressAt(base+1))

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"refdesk/bridge/mailtest"
+	"refdesk/cluster/testenv"
 )
 
 // balancer is a program that spreads requests over the nodes, with the file that the documentation has for it.
@@ -66,9 +67,9 @@ func (b balancer) leadsToWhoIsReady(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	at, folder := freeAddr(), t.TempDir()
+	at, folder := testenv.FreeAddr(t), t.TempDir()
 	file := filepath.Join(folder, b.file)
-	changed := strings.NewReplacer("n0.desk.example:8080", node(0), "n1.desk.example:8080", node(1), "n2.desk.example:8080", freeAddr()).Replace(string(text))
+	changed := strings.NewReplacer("n0.desk.example:8080", node(0), "n1.desk.example:8080", node(1), "n2.desk.example:8080", testenv.FreeAddr(t)).Replace(string(text))
 	changed = b.change(changed, at)
 	if err := os.WriteFile(file, []byte(changed), 0o600); err != nil {
 		t.Fatal(err)

@@ -120,7 +120,7 @@ func runServer(t *testing.T, folder, program string, args ...string) {
 // said what is missing in the configuration, and chats have their files, streams and sockets.
 func TestBehindAProxy(t *testing.T) {
 	t.Parallel()
-	base := freePorts(t, 1)
+	base := testenv.Ports(t, 5)
 	dir := filepath.Join(t.TempDir(), "desk")
 	file := filepath.Join(dir, "refdesk.toml")
 	call := func(args ...string) string {
@@ -156,7 +156,7 @@ func TestBehindAProxy(t *testing.T) {
 		t.Run(p.program, func(t *testing.T) {
 			mailtest.Need(t, p.program)
 			c := p.start(t, proxied{
-				https: freeAddr(), http: freeAddr(), desk: addressAt(base),
+				https: testenv.FreeAddr(t), http: testenv.FreeAddr(t), desk: addressAt(base),
 				cert: filepath.Join(dir, "door.pem"), key: filepath.Join(dir, "door.key"),
 			}, filepath.Join(dir, "ca.pem"))
 			link := webAddress.FindString(call("staff", "invite", "admin", "--reset", "--dir", dir))

@@ -5,7 +5,6 @@ package node
 import (
 	"context"
 	"maps"
-	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,6 +13,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/gateway/directory"
@@ -101,13 +101,8 @@ func newest(t *testing.T, cfg config.Config, f func(context.Context, *Node, conf
 
 // TestStaffAddressCommand connects people with their accounts on the library's own XMPP server, which isn't there at the moment.
 func TestStaffAddressCommand(t *testing.T) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_ = l.Close() // nobody answers there
 	cfg := config.Default()
-	cfg.XMPP.Component = config.Component{Server: l.Addr().String(), Domain: "desk.library.example", Secret: "x", StaffDomain: "library.example"}
+	cfg.XMPP.Component = config.Component{Server: testenv.FreeAddr(t), Domain: "desk.library.example", Secret: "x", StaffDomain: "library.example"}
 	newest(t, cfg, func(ctx context.Context, n *Node, cfg config.Config) {
 		if err := n.doAsAdmin(ctx, &desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference"}}); err != nil {
 			t.Fatal(err)

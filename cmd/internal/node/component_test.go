@@ -14,7 +14,6 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/testenv"
 	"refdesk/cluster/wire"
 	"refdesk/cmd/internal/config"
@@ -113,7 +112,7 @@ func TestCheckLeavesTheLinkAlone(t *testing.T) {
 			"as the link is":       {same, letsIn + "] <nil>"},
 			"another secret":       {func(c *config.Component) { c.Secret = "wrong" }, "another domain, staff_domain or secret"},
 			"other accounts there": {func(c *config.Component) { c.StaffDomain = "other.example" }, "another domain, staff_domain or secret"},
-			"a port without one":   {func(c *config.Component) { c.Server = desktest.FreeAddr(t) }, "doesn't answer"},
+			"a port without one":   {func(c *config.Component) { c.Server = testenv.FreeAddr(t) }, "doesn't answer"},
 			"another way there":    {func(c *config.Component) { c.Server = libraryServer(t, &links) }, letsIn + "] <nil>"},
 		} {
 			data, _ := json.Marshal(held)

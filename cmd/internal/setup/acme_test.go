@@ -23,7 +23,6 @@ import (
 
 	"golang.org/x/net/dns/dnsmessage"
 
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
@@ -94,7 +93,7 @@ func answerName(c net.Conn) error {
 // the file of who signed its own certificate. With accounts, which are keys by their IDs, it serves nobody else.
 func startAuthority(t *testing.T, http, https string, accounts map[string]string) (directory, ca string) {
 	t.Helper()
-	dir, addr := t.TempDir(), desktest.FreeAddr(t)
+	dir, addr := t.TempDir(), testenv.FreeAddr(t)
 	out, err := testenv.CommandContext(t.Context(), "go", "tool", "-modfile=../../../.tools/go.mod", "-n", "pebble").Output()
 	if err != nil {
 		t.Fatal(err)
@@ -171,10 +170,10 @@ func shown(addr, name string) (*x509.Certificate, error) {
 // A desk gets its certificate by itself: for XMPP by the port of HTTP, for the web by that of HTTPS. What is in the way is told, the old
 // certificate stays until then, and a node that joins shows the same one.
 func TestCertificateFromAnAuthority(t *testing.T) {
-	http, https, xmpps := desktest.FreeAddr(t), desktest.FreeAddr(t), desktest.FreeAddr(t)
+	http, https, xmpps := testenv.FreeAddr(t), testenv.FreeAddr(t), testenv.FreeAddr(t)
 	directory, ca := startAuthority(t, http, https, nil)
 	o := options(filepath.Join(t.TempDir(), "desk"))
-	o.Domain, o.URL, o.HTTP, o.Cluster = "library.test", "https://desk.test", http, desktest.FreeAddr(t)
+	o.Domain, o.URL, o.HTTP, o.Cluster = "library.test", "https://desk.test", http, testenv.FreeAddr(t)
 	o.Set = []string{"xmpp.tls_listen=" + xmpps, "http.staff_host=staff.wrong.test", "tls.acme.email=it@library.test", "tls.acme.directory=" + directory, "tls.acme.ca=" + ca}
 	_, file, err := Init(t.Context(), o)
 	if err != nil {
@@ -243,8 +242,8 @@ func TestCertificateFromAnAuthority(t *testing.T) {
 	if err := ctl.Call(t.Context(), cfg.Desk.Dir, "join token", nil, &token); err != nil {
 		t.Fatal(err)
 	}
-	own := desktest.FreeAddr(t)
-	j := JoinOptions{Token: token.Token, Dir: filepath.Join(t.TempDir(), "n1"), ID: "n1", Cluster: desktest.FreeAddr(t), HTTP: "127.0.0.1:0", Tell: t.Output(), Set: []string{"http.tls_listen=" + own}}
+	own := testenv.FreeAddr(t)
+	j := JoinOptions{Token: token.Token, Dir: filepath.Join(t.TempDir(), "n1"), ID: "n1", Cluster: testenv.FreeAddr(t), HTTP: "127.0.0.1:0", Tell: t.Output(), Set: []string{"http.tls_listen=" + own}}
 	j.Address = j.Cluster
 	r, err := Join(t.Context(), j)
 	if err != nil {
@@ -263,8 +262,8 @@ func TestCertificateFromAnAuthority(t *testing.T) {
 
 // A university's authority wants to know the library's account, and checks names at the port of HTTP.
 func TestAuthorityWithAccounts(t *testing.T) {
-	http, xmpps, key := desktest.FreeAddr(t), desktest.FreeAddr(t), bytes.Repeat([]byte{0xfb}, 32)
-	directory, ca := startAuthority(t, http, desktest.FreeAddr(t), map[string]string{"library": base64.RawURLEncoding.EncodeToString(key)})
+	http, xmpps, key := testenv.FreeAddr(t), testenv.FreeAddr(t), bytes.Repeat([]byte{0xfb}, 32)
+	directory, ca := startAuthority(t, http, testenv.FreeAddr(t), map[string]string{"library": base64.RawURLEncoding.EncodeToString(key)})
 	o := options(filepath.Join(t.TempDir(), "desk"))
 	o.Domain, o.URL, o.HTTP = "library.test", "https://desk.test", http
 	o.Set = []string{"xmpp.tls_listen=" + xmpps, "tls.acme.email=it@library.test", "tls.acme.directory=" + directory, "tls.acme.ca=" + ca}

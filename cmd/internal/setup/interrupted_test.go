@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node"
 )
@@ -19,7 +19,7 @@ import (
 // meanwhile: it has one vote and takes commands.
 func TestInterruptedJoin(t *testing.T) {
 	o := options(filepath.Join(t.TempDir(), "desk"))
-	o.Cluster = desktest.FreeAddr(t)
+	o.Cluster = testenv.FreeAddr(t)
 	_, file, err := Init(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
@@ -36,7 +36,7 @@ func TestInterruptedJoin(t *testing.T) {
 		return r
 	}
 	machine := func(id string) JoinOptions {
-		j := JoinOptions{Token: order().Token, Dir: filepath.Join(t.TempDir(), id), ID: id, Cluster: desktest.FreeAddr(t), HTTP: "127.0.0.1:0", Tell: io.Discard}
+		j := JoinOptions{Token: order().Token, Dir: filepath.Join(t.TempDir(), id), ID: id, Cluster: testenv.FreeAddr(t), HTTP: "127.0.0.1:0", Tell: io.Discard}
 		j.Address = j.Cluster
 		return j
 	}
@@ -75,7 +75,7 @@ func TestInterruptedJoin(t *testing.T) {
 // What an administrator gets wrong on the way is a sentence, and costs neither the token nor the directory.
 func TestJoinGoesOnAfterAMistake(t *testing.T) {
 	o := options(filepath.Join(t.TempDir(), "desk"))
-	o.Cluster = desktest.FreeAddr(t)
+	o.Cluster = testenv.FreeAddr(t)
 	_, file, err := Init(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
@@ -89,7 +89,7 @@ func TestJoinGoesOnAfterAMistake(t *testing.T) {
 	if _, err := Join(t.Context(), j); err == nil || !strings.Contains(err.Error(), "is in use") {
 		t.Errorf("a port in use: %v", err)
 	}
-	j.Cluster, j.ID = desktest.FreeAddr(t), "n0"
+	j.Cluster, j.ID = testenv.FreeAddr(t), "n0"
 	if _, err := Join(t.Context(), j); err == nil || !strings.Contains(err.Error(), "choose another id") {
 		t.Errorf("the id of another node: %v", err)
 	}

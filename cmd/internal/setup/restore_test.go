@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node"
@@ -26,7 +26,7 @@ func quiet(string, int64, int64) {}
 // certificates open nothing there, even where its configuration is kept.
 func TestARestoredDeskGrows(t *testing.T) {
 	o := options(filepath.Join(t.TempDir(), "old"))
-	o.Cluster, o.Name = desktest.FreeAddr(t), "Willowmere Library"
+	o.Cluster, o.Name = testenv.FreeAddr(t), "Willowmere Library"
 	o.Set = []string{"mail.server=smtp.library.example:587", "mail.user=refdesk", "mail.password_file=password", "clocks.transfer=7s"}
 	_, file, err := Init(t.Context(), o)
 	if err != nil {
@@ -80,7 +80,7 @@ func TestARestoredDeskGrows(t *testing.T) {
 			if err := ctl.Call(t.Context(), cfg.Desk.Dir, "join token", nil, &token); err != nil {
 				t.Fatal(err)
 			}
-			at := desktest.FreeAddr(t)
+			at := testenv.FreeAddr(t)
 			j, err := Join(t.Context(), JoinOptions{Token: token.Token, Dir: filepath.Join(t.TempDir(), "n1"), ID: "n1", Cluster: at, HTTP: "127.0.0.1:0", Tell: io.Discard})
 			if err != nil || j.Nodes != 2 {
 				t.Errorf("another node: %+v, %v", j, err)

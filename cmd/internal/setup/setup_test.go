@@ -13,7 +13,6 @@ import (
 	"sync"
 	"testing"
 
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
@@ -150,7 +149,7 @@ func TestOwnCertificateIsKept(t *testing.T) {
 
 func TestJoin(t *testing.T) {
 	o := options(filepath.Join(t.TempDir(), "desk"))
-	o.Cluster = desktest.FreeAddr(t)
+	o.Cluster = testenv.FreeAddr(t)
 	_, file, err := Init(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
@@ -163,7 +162,7 @@ func TestJoin(t *testing.T) {
 	}
 	join := func(change func(*JoinOptions)) (Joined, error) {
 		j := JoinOptions{Token: token.Token, Dir: filepath.Join(filepath.Dir(o.Dir), "second"), ID: "n1", Cluster: "127.0.0.1:0", Address: "127.0.0.1:1", HTTP: "127.0.0.1:0", Tell: io.Discard}
-		j.Cluster = desktest.FreeAddr(t)
+		j.Cluster = testenv.FreeAddr(t)
 		j.Address = j.Cluster
 		change(&j)
 		return Join(ctx, j)

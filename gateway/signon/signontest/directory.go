@@ -14,7 +14,6 @@ import (
 
 	"github.com/go-ldap/ldap/v3"
 
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/lifetime"
 	"refdesk/cluster/testenv"
 )
@@ -79,7 +78,7 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 		"TLSCertificateKeyFile " + write("key.pem", string(made.KeyPEM)),
 		"database mdb", "maxsize 104857600", `suffix "` + Suffix + `"`, `rootdn "` + Admin + `"`, "rootpw " + AdminPassword, "directory " + filepath.Join(dir, "db"),
 	}, database, []string{""}), "\n"))
-	plain, secure := desktest.FreeAddr(t), desktest.FreeAddr(t)
+	plain, secure := testenv.FreeAddr(t), testenv.FreeAddr(t)
 	cmd := testenv.CommandContext(t.Context(), path, "-h", "ldap://"+plain+" ldaps://"+secure, "-f", conf, "-d", "stats")
 	var log strings.Builder
 	cmd.Stderr = &log

@@ -3,7 +3,6 @@
 package component_test
 
 import (
-	"net"
 	"strings"
 	"testing"
 
@@ -20,11 +19,7 @@ func examine(t *testing.T, lib *xmpptest.Library, lacks ...string) {
 		Server: func() string { return lib.Component }, Domain: xmpptest.ComponentDomain, StaffDomain: xmpptest.LibraryDomain,
 		Secret: func() (string, error) { return xmpptest.ComponentSecret, nil },
 	}
-	silent, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_ = silent.Close()
+	silent := testenv.FreeAddr(t)
 	for name, tc := range map[string]struct {
 		change func(*component.Config)
 		says   string
@@ -32,7 +27,7 @@ func examine(t *testing.T, lib *xmpptest.Library, lacks ...string) {
 		"no component":         {func(c *component.Config) { c.Domain = "other.library.example" }, "component"},
 		"another secret":       {func(c *component.Config) { c.Secret = func() (string, error) { return "x", nil } }, "another secret for desk.library.example"},
 		"the port for clients": {func(c *component.Config) { c.Server = func() string { return lib.Clients } }, "staff's clients have another one (this one speaks jabber:client)"},
-		"nothing there":        {func(c *component.Config) { c.Server = silent.Addr().String }, "doesn't answer; see whether the server runs"},
+		"nothing there":        {func(c *component.Config) { c.Server = func() string { return silent } }, "doesn't answer; see whether the server runs"},
 		"other accounts":       {func(c *component.Config) { c.StaffDomain = "elsewhere.example" }, "has no accounts at elsewhere.example"},
 	} {
 		c := right

@@ -14,7 +14,6 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/webtest"
 )
@@ -140,7 +139,7 @@ func Documented(tb testing.TB, language string, n int) string {
 
 func newLibrary(tb testing.TB) *Library {
 	tb.Helper()
-	l := &Library{folder: newFolder(tb), Clients: desktest.FreeAddr(tb), Web: desktest.FreeAddr(tb), Component: desktest.FreeAddr(tb)}
+	l := &Library{folder: newFolder(tb), Clients: testenv.FreeAddr(tb), Web: testenv.FreeAddr(tb), Component: testenv.FreeAddr(tb)}
 	cert := testenv.NewCertificate(tb, LibraryDomain)
 	l.client = cert.Client(LibraryDomain)
 	l.CA = l.write("ca.pem", string(cert.PEM))

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package demo
+
+import (
+	"slices"
+	"testing"
+)
+
+// Raft's log holds the nodes' addresses, so a second start has to find the same ones.
+func TestNodesKeepAddressesOfTheirOwn(t *testing.T) {
+	o := Defaults()
+	o.Dir, o.Nodes = t.TempDir(), 3
+	addresses := func() (all []string) {
+		p, err := prepare(o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i := range o.Nodes {
+			all = append(all, p.config(i).Cluster.Listen)
+		}
+		return all
+	}
+	first, second := addresses(), addresses()
+	if len(slices.Compact(slices.Sorted(slices.Values(first)))) != o.Nodes || !slices.Equal(first, second) {
+		t.Errorf("at the first start %q, at the second %q", first, second)
+	}
+}
