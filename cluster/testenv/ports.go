@@ -10,11 +10,11 @@ import (
 )
 
 // Ports returns the first of n ports in a row that are the test's own until it ends, even while nothing listens at them. They lie below
-// those that the system hands out, and the test holds the UDP ports of the same numbers, which tells tests in other processes to keep off.
+// those that the system hands out, and for each the test holds a UDP port further down, which tells tests in other processes to keep off.
 func Ports(tb testing.TB, n int) int {
 	tb.Helper()
 	for range 1000 {
-		if first := 10000 + rand.IntN(22000); reserve(tb, first, n) {
+		if first := 21000 + rand.IntN(10900); reserve(tb, first, n) {
 			return first
 		}
 	}
@@ -27,13 +27,13 @@ func FreeAddr(tb testing.TB) string { return "127.0.0.1:" + strconv.Itoa(Ports(t
 
 func reserve(tb testing.TB, first, n int) bool {
 	for port := first; port < first+n; port++ {
-		addr := "127.0.0.1:" + strconv.Itoa(port)
-		held, err := net.ListenPacket("udp", addr)
+		// Not the same number, which a server may need for HTTP/3.
+		held, err := net.ListenPacket("udp", "127.0.0.1:"+strconv.Itoa(port-11000))
 		if err != nil {
 			return false
 		}
 		tb.Cleanup(func() { _ = held.Close() })
-		l, err := net.Listen("tcp", addr)
+		l, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(port))
 		if err != nil {
 			return false
 		}
