@@ -24,7 +24,7 @@ const (
 
 // returnMemory returns unused memory to the system whenever the desk becomes calm, until ctx ends. release lets go of caches. A desk
 // that applies commands isn't calm, however little it allocates: collecting a large heap twice would hold messages up.
-func returnMemory(ctx context.Context, commands func() uint64, release func() error) error {
+func returnMemory(ctx context.Context, commands func() uint64, working func() bool, release func() error) error {
 	var before, applied, returned, calm uint64
 	for lifetime.Every(ctx, memoryEvery) {
 		allocated, live := heap()

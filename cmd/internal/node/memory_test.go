@@ -35,13 +35,16 @@ func TestReturnsMemory(t *testing.T) {
 	var running sync.WaitGroup
 	defer running.Wait()
 	defer cancel()
-	running.Go(func() { _ = returnMemory(ctx, func() uint64 { return 0 }, func() error { return nil }) })
+	running.Go(func() { _ = returnMemory(ctx, func() uint64 { return 0 }, working, func() error { return nil }) })
 	for held() > busy-2*worthBytes {
 		if !lifetime.Sleep(ctx, 10*time.Millisecond) { // between two looks; ctx limits the wait
 			t.Fatalf("of %d bytes %d are still there", busy, held())
 		}
 	}
 }
+
+// notWorking is for tests with a clock of their own, whose whole minute can pass while some goroutine waits for a processor.
+func notWorking() bool { return false }
 
 func TestNoMemoryIsReturnedWhileCommandsCome(t *testing.T) {
 	runtime.KeepAlive(make([]byte, 2*worthBytes))
@@ -51,7 +54,7 @@ func TestNoMemoryIsReturnedWhileCommandsCome(t *testing.T) {
 		commands := func() uint64 { return uint64(min(time.Since(began), shift)) }
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 		defer cancel()
-		err := returnMemory(ctx, commands, func() error { return io.EOF })
+		err := returnMemory(ctx, commands, notWorking, func() error { return io.EOF })
 		if err != io.EOF || time.Since(began) <= shift {
 			t.Errorf("it ended after %s with %v", time.Since(began), err)
 		}
@@ -89,7 +92,7 @@ func TestWhatTrailsTheWorkIsReturnedOnce(t *testing.T) {
 			}
 			return 0
 		}
-		_ = returnMemory(ctx, commands, func() error { releases++; return nil })
+		_ = returnMemory(ctx, commands, notWorking, func() error { releases++; return nil })
 		if releases != 2 {
 			t.Errorf("memory was returned %d times", releases)
 		}
