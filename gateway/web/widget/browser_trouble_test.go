@@ -131,6 +131,37 @@ func TestBrowserSlowPicture(t *testing.T) {
 	}
 }
 
+// TestBrowserPanelHangs gets no answer to the first request for panel.js. The button asks again.
+func TestBrowserPanelHangs(t *testing.T) {
+	t.Parallel()
+	site := newWebsite(t, false)
+	site.pages["/"] = plainPage + `<script type="importmap">{"imports": {"/panel.js": "` + neverLoads + `"}}</script>
+		<script>const later = setTimeout; window.setTimeout = (f, ms) => later(f, ms === 20000 ? 0 : ms)</script><script src="/widget.js"></script>`
+	b := newBrowser(t)
+	b.Do(chromedp.Navigate(site.url))
+	b.run(`button.click()`)
+	b.ask("Where are the maps?")
+}
+
+// TestBrowserLateChat has a chat page that answers when the patron, on a phone, has begun to type into the website's search.
+func TestBrowserLateChat(t *testing.T) {
+	t.Parallel()
+	site := newWebsite(t, false)
+	site.pages["/"] = plainPage + `<input id="search" aria-label="Search">
+		<script>addEventListener("message", (m) => window.through || m.stopImmediatePropagation())</script><script src="/widget.js"></script>`
+	b := newBrowser(t)
+	b.Do(chromedp.EmulateViewport(360, 740), chromedp.Navigate(site.url))
+	b.run(`button.click()`)
+	b.until(`host.shadowRoot.querySelector("dialog a")?.checkVisibility()`)
+	b.run(`search.focus(), window.through = true`)
+	b.until(`!host.shadowRoot.querySelector("dialog a")`)
+	if !b.is(`document.activeElement === search && !frame.checkVisibility()`) {
+		t.Fatal("the chat has taken the screen or the keyboard")
+	}
+	b.run(`button.click()`)
+	b.until(`frame.checkVisibility() && d.activeElement === $("#question")`)
+}
+
 // TestBrowserDepartmentIsGone has a button for a department that doesn't exist: patrons reach the default one, and the console says only that.
 func TestBrowserDepartmentIsGone(t *testing.T) {
 	t.Parallel()

@@ -16,8 +16,8 @@ dialog::backdrop{background:#fbfaf7}
 iframe{display:block;inline-size:100%;block-size:100%;border:0;color-scheme:normal}
 dialog.link{block-size:auto;padding:1em 1.25em}
 .link p{margin:0}
-.link a{display:block;margin-top:.4em;padding-block:.4em;color:#1d5c63;font-weight:600}
-@media (prefers-color-scheme:dark){dialog,dialog::backdrop{background:#14191b;color:#e7ebea}.link a{color:#7fc8c3}}
+.link a{display:block;margin:.4em -.4em 0;padding:.4em;color:#1d5c63;font-weight:600}
+@media (prefers-color-scheme:dark){dialog,dialog::backdrop{background:#14191b;color:#e7ebea}dialog{box-shadow:0 0 0 1px #4a5659}.link a{color:#7fc8c3}}
 @media (forced-colors:active){dialog{border:2px solid ButtonText}}`;
 
 // With less than this, in px, the dialog fills the window.

@@ -15,7 +15,8 @@ declare const __PANEL_TEXTS__: Languages<typeof texts>;
 const languages = __PANEL_TEXTS__;
 
 const answerMs = 4000;
-const loadMs = 16_000; // for the chat page, on a slow line
+const loadMs = 30_000; // for the chat page, on a slow line
+const backoff = 1.15; // gentle, so that many tries fall within the minute for which a hand-over code works
 const retryMs = 1000;
 const blankMs = 3000; // for which an open panel may show nothing
 const rememberMs = 20_000;
@@ -83,7 +84,7 @@ export function attach(me: Button, pressed: boolean): void {
   const greet = () => frame.contentWindow?.postMessage({ refdesk: 1, type: "hello" }, "*");
   const reloadAfter = (ms: number) => {
     clearTimeout(overdue);
-    overdue = window.setTimeout(reload, ms * 2 ** reloads);
+    overdue = window.setTimeout(reload, ms * backoff ** reloads);
   };
   const load = () => {
     frame.src = page() + "&embed=1";
@@ -183,6 +184,8 @@ export function attach(me: Button, pressed: boolean): void {
       case "ready":
         ready = true;
         sites = said.sites ?? [];
+        // A late chat doesn't cover a field that the patron has turned to meanwhile.
+        if (open && note.isConnected && dialog.isTight() && document.activeElement?.matches(":read-write")) show(false, false);
         offerWindow(false);
         arrange();
         if (arriving) tell("arrive", { code: arriving.code, from: /^\w+:\/\/[^/]+/.exec(document.referrer)?.[0] });

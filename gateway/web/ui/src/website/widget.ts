@@ -17,6 +17,7 @@ const names = __BUTTON_NAMES__;
 
 const settleMs = 250;
 const retryMs = 1000;
+const loadMs = 20_000;
 
 /** What a library can choose: as data- attributes of the script, or for all buttons in the object `refdesk` of its page. */
 export type Setting = "department" | "name" | "color" | "side" | "locale" | "offset" | "fields" | "url";
@@ -170,7 +171,8 @@ function start(script: Script): void {
         let panel: typeof import("./panel") | undefined;
         while (!panel) {
           try {
-            panel = (await import(`${origin}/panel.js${tries ? "?" + tries : ""}`)) as typeof import("./panel");
+            const late = new Promise((_, fail) => setTimeout(fail, loadMs * (tries + 1)));
+            panel = (await Promise.race([import(`${origin}/panel.js${tries ? "?" + tries : ""}`), late])) as typeof import("./panel");
           } catch (failure) {
             // Nothing answers, or not yet. Browsers remember a failure by the address.
             await new Promise((again) => setTimeout(again, Math.min(retryMs * 2 ** tries++, 30000)));
