@@ -395,7 +395,9 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 	behind.run("nightly backup", n.backUpNightly)
 	behind.run("address", n.watchAddress)
 	behind.run("processors", processors.Adapt)
-	behind.run("memory", func(ctx context.Context) error { return returnMemory(ctx, n.store.Consensus.Commands, working, n.releaseCaches) })
+	behind.run("memory", func(ctx context.Context) error {
+		return returnMemory(ctx, n.store.Consensus.Commands, working, n.releaseCaches)
+	})
 	close(n.opened)
 	services := newGroup(ctx, stop)
 	if n.streams != nil {
