@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -91,10 +92,7 @@ func (d *desk) prepare() (err error) {
 		}
 	}
 	for try := 0; ; try++ {
-		if d.base, err = freePort(); err != nil {
-			return err
-		}
-		d.base = 10000 + d.base%20000
+		d.base = 10000 + rand.IntN(10000) // below the ports of tests, and those that the system hands out
 		if err = d.launch(); err == nil {
 			break
 		}
