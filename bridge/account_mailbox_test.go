@@ -12,6 +12,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // imapDoor is a mail server that lets nobody in. It tells whose mailbox was asked for.
@@ -70,7 +71,7 @@ func TestSharedMailboxWaitsForSomebody(t *testing.T) {
 	}
 	r.run()
 	var trouble string
-	r.desk.Until("somebody is asked", func() bool {
+	testenv.Eventually(t, "somebody is asked", func() bool {
 		r.desk.Read(func(rd desk.Reader) error {
 			v := rd.MailAccountStatus("help")
 			trouble = v.Problem

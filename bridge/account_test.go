@@ -90,11 +90,11 @@ func TestMailboxThatTakesTokensAlone(t *testing.T) {
 	r, p := newModern(t)
 	r.run()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew a book?")
-	r.desk.Until("the trouble is told", func() bool { return strings.Contains(r.standing("help").Problem, "nobody has signed in yet") })
+	testenv.Eventually(t, "the trouble is told", func() bool { return strings.Contains(r.standing("help").Problem, "nobody has signed in yet") })
 	r.device(p)
 	m := r.got("alice", 1)
 	r.until(ticket, 2, desk.OutSent)
-	r.desk.Until("all is well", func() bool { return r.standing("help").Problem == "" })
+	testenv.Eventually(t, "all is well", func() bool { return r.standing("help").Problem == "" })
 	testenv.Eventually(t, "the mailbox is read", func() bool { return reads(r.b, "help") })
 	r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, letter("1", "The red one.", "To: "+m.ReplyTo[0].Addr, "Subject: Re: "+m.Subject))
 	if e := r.entries(ticket, 3); e.Text != "The red one." {
@@ -114,7 +114,7 @@ func TestMailboxThatTakesTokensAlone(t *testing.T) {
 	p.Revoke(true)
 	r.restart()
 	n = r.answer(ticket, "From tomorrow on.")
-	r.desk.Until("the trouble is told", func() bool {
+	testenv.Eventually(t, "the trouble is told", func() bool {
 		v := r.standing("help")
 		return v.Lasting && strings.Contains(v.Problem, "invalid_grant")
 	})
@@ -127,7 +127,7 @@ func TestMailboxThatTakesTokensAlone(t *testing.T) {
 	if tries := r.desk.Mails(ticket)[2].Tries; tries != 0 {
 		t.Errorf("%d tries of the mail; the account was at fault", tries)
 	}
-	r.desk.Until("all is well", func() bool { return r.standing("help").Problem == "" })
+	testenv.Eventually(t, "all is well", func() bool { return r.standing("help").Problem == "" })
 
 	// What a test has found out is used: the provider keeps no copies, and mail for an address with a plus is lost.
 	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: "help", Sent: true, Arrived: true, Copies: desk.MailFactNo, Plus: desk.MailFactNo}})

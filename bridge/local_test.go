@@ -38,7 +38,7 @@ func TestTheConfiguredAccountChanges(t *testing.T) {
 	}
 	n := a.answer(ticket, "On the second floor.")
 	a.until(ticket, n, desk.OutSent)
-	b.desk.Until("the answer is at the other desk", func() bool { return len(b.desk.Tickets()) == 1 })
+	testenv.Eventually(t, "the answer is at the other desk", func() bool { return len(b.desk.Tickets()) == 1 })
 	if got := b.desk.Tickets()[0]; !strings.Contains(got.Name, "Town Library") {
 		t.Errorf("the answer comes from %q", got.Name)
 	}

@@ -14,6 +14,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailserver"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // TestTwoDesks lets two desks write to each other: each is the other's patron. A question of one and an acknowledgement of
@@ -43,7 +44,7 @@ func TestTwoDesks(t *testing.T) {
 	}
 	ticket := a.desk.Ask("The other desk", "help@other.test", "?")
 	a.until(ticket, 2, desk.OutSent)
-	b.desk.Until("the other desk has it", func() bool { return len(b.desk.Tickets()) == 1 })
+	testenv.Eventually(t, "the other desk has it", func() bool { return len(b.desk.Tickets()) == 1 })
 	if e := b.desk.Entries(1); len(e) != 1 || !e[0].Auto {
 		t.Errorf("the other desk made %+v of it", e)
 	}
@@ -55,13 +56,13 @@ func TestTwoDesks(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.until(2, 2, desk.OutSent)
-	a.desk.Until("the acknowledgement is in", func() bool { return len(a.desk.Tickets()) == 2 })
+	testenv.Eventually(t, "the acknowledgement is in", func() bool { return len(a.desk.Tickets()) == 2 })
 	if e := a.desk.Entries(2); len(e) != 1 || !e[0].Auto {
 		t.Errorf("the first desk made %+v of it", e)
 	}
 	n := a.answer(ticket, "Are you there?")
 	a.until(ticket, n, desk.OutSent)
-	b.desk.Until("the answer is in", func() bool { return len(b.desk.Entries(1)) == 2 })
+	testenv.Eventually(t, "the answer is in", func() bool { return len(b.desk.Entries(1)) == 2 })
 	if got := mails.Load(); got > 3 {
 		t.Errorf("%d mails went between the desks, want 3 at most", got)
 	}

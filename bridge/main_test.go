@@ -16,6 +16,7 @@ import (
 	"refdesk/bridge/outbox"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -85,10 +86,10 @@ func (r *rig) entry(ticket, n uint64) *desk.TicketEntry {
 	return nil
 }
 
-// sent waits until an entry's mail stands so, and gives it.
+// until waits until an entry's mail is in a state, and returns the entry.
 func (r *rig) until(ticket, n uint64, state desk.MailState) *desk.TicketEntry {
 	r.t.Helper()
-	r.desk.Until("the mail is "+string(state), func() bool { return r.entry(ticket, n).Mail == state })
+	testenv.Eventually(r.t, "the mail is "+string(state), func() bool { return r.entry(ticket, n).Mail == state })
 	return r.entry(ticket, n)
 }
 
@@ -160,6 +161,13 @@ func (s *scripted) all() []outbox.Mail {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return append([]outbox.Mail{}, s.sent...)
+}
+
+// heal drops the steps that are left, so that every mail is taken.
+func (s *scripted) heal() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.steps = nil
 }
 
 // calls is how often a mail was handed over.

@@ -83,7 +83,7 @@ func TestSharedMailboxAtMicrosoft(t *testing.T) {
 	if got := o.exchange.Mails("alice@patron.test", ""); len(got) != 1 || !strings.Contains(got[0], "desk@desk.test>\r\n") {
 		t.Errorf("Alice has %q", got)
 	}
-	o.desk.Until("somebody is asked to confirm the mailbox", func() bool { return o.trouble() == unconfirmed })
+	testenv.Eventually(t, "somebody is asked to confirm the mailbox", func() bool { return o.trouble() == unconfirmed })
 	if n := len(o.exchange.Mails("ana@desk.test", "")); n != 1 {
 		t.Errorf("%d e-mails are left in Ana's own mailbox", n)
 	}
@@ -95,7 +95,7 @@ func TestDisabledSMTPIsExplained(t *testing.T) {
 	o.identity.DisableSMTP("ana@desk.test", true)
 	o.run()
 	ticket := o.desk.Ask("Alice", "alice@patron.test", "?")
-	o.desk.Until("the desk says what to do", func() bool {
+	testenv.Eventually(t, "the desk says what to do", func() bool {
 		return strings.Contains(o.trouble(), "Set-CASMailbox -Identity ana@desk.test -SmtpClientAuthenticationDisabled $false")
 	})
 	if n := o.identity.Asked("refresh_token"); n != 0 {
@@ -120,7 +120,7 @@ func TestRefusedSignInDoesNotLoop(t *testing.T) {
 	o.run()
 	o.desk.Ask("Alice", "alice@patron.test", "?")
 	testenv.Eventually(t, "the new token is tried", func() bool { return tries.Load() == 2 })
-	o.desk.Until("the trouble is told", func() bool { return strings.Contains(o.trouble(), "doesn't accept the sign-in") })
+	testenv.Eventually(t, "the trouble is told", func() bool { return strings.Contains(o.trouble(), "doesn't accept the sign-in") })
 	a := o.b.accounts.named("help")
 	x, _, err := a.secret(t.Context())
 	if err != nil {

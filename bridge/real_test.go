@@ -66,7 +66,7 @@ func letter(id, text string, more ...string) string {
 // entries waits until a ticket has so many entries, and gives the last.
 func (r *real) entries(ticket uint64, n int) *desk.TicketEntry {
 	r.t.Helper()
-	r.desk.Until(fmt.Sprintf("ticket %d has %d entries", ticket, n), func() bool { return len(r.desk.Entries(ticket)) == n })
+	testenv.Eventually(r.t, fmt.Sprintf("ticket %d has %d entries", ticket, n), func() bool { return len(r.desk.Entries(ticket)) == n })
 	return r.desk.Entries(ticket)[n-1]
 }
 
@@ -221,7 +221,7 @@ func TestLargeMailThroughPostfix(t *testing.T) {
 	body := strings.Repeat(line, 24<<20/len(line))
 	r.post.Inject("alice@patron.test", "help@desk.test", letter("1", "", "To: help@desk.test", "Subject: Scan", "MIME-Version: 1.0", "Content-Type: multipart/mixed; boundary=a")+
 		"--a\r\n\r\nSee the scan.\r\n--a\r\nContent-Type: application/pdf\r\nContent-Transfer-Encoding: base64\r\nContent-Disposition: attachment; filename=scan.pdf\r\n\r\n"+body+"--a--\r\n")
-	r.desk.Until("it is a ticket", func() bool { return len(r.desk.Tickets()) == 1 })
+	testenv.Eventually(t, "it is a ticket", func() bool { return len(r.desk.Tickets()) == 1 })
 	e := r.desk.Entries(1)[0]
 	if len(e.Files) != 1 || e.Files[0].Size < 17<<20 || len(r.blobs.Get(e.Blob)) < len(body) || len(e.Problems) != 0 {
 		t.Errorf("files %+v, original %d bytes, problems %q", e.Files, len(r.blobs.Get(e.Blob)), e.Problems)

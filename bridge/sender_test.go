@@ -65,9 +65,10 @@ func TestFailures(t *testing.T) {
 		r := newRig(t)
 		s := r.script(failing(outbox.Later, "450 greylisted"))
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
+		began := r.desk.Now()
 		r.run()
 		r.until(ticket, 2, desk.OutDeferred)
-		if m := r.desk.Mails(ticket)[0]; m.Tries != 1 || m.LastError != "450 greylisted" || m.NotBefore.Std().Before(r.desk.Now().Add(20*time.Second)) {
+		if m := r.desk.Mails(ticket)[0]; m.Tries != 1 || m.LastError != "450 greylisted" || m.NotBefore.Std().Before(began.Add(20*time.Second)) {
 			t.Errorf("the mail is %+v", m)
 		}
 		r.desk.Advance(time.Minute)
@@ -123,7 +124,7 @@ func TestFailures(t *testing.T) {
 	})
 	t.Run("the account: no mail is at fault, all go when it heals", func(t *testing.T) {
 		r := newRig(t)
-		s := r.script(failing(outbox.Account, "connection refused"))
+		s := r.script(slices.Repeat([]step{failing(outbox.Account, "connection refused")}, 100)...)
 		one := r.desk.Ask("Alice", "alice@patron.test", "?")
 		two := r.desk.Ask("Bob", "bob@patron.test", "?")
 		r.run()
@@ -131,6 +132,7 @@ func TestFailures(t *testing.T) {
 		if now := r.sending(); now.why != "connection refused" || now.lasting {
 			t.Errorf("the trouble is %+v", now)
 		}
+		s.heal()
 		r.desk.Advance(time.Minute)
 		r.until(one, 2, desk.OutSent)
 		r.until(two, 2, desk.OutSent)

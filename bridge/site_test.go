@@ -208,7 +208,7 @@ func (w *way) got(address string, n int) *mail.Message {
 // entries waits until a ticket has so many entries, and returns the last.
 func (w *way) entries(ticket uint64, n int) *desk.TicketEntry {
 	w.t.Helper()
-	w.desk.Until(fmt.Sprintf("ticket %d has %d entries", ticket, n), func() bool {
+	testenv.Eventually(w.t, fmt.Sprintf("ticket %d has %d entries", ticket, n), func() bool {
 		return len(w.desk.Tickets()) >= int(ticket) && len(w.desk.Entries(ticket)) >= n
 	})
 	return w.desk.Entries(ticket)[n-1]
@@ -217,7 +217,7 @@ func (w *way) entries(ticket uint64, n int) *desk.TicketEntry {
 // troubled waits until those who manage the desk are told of a trouble.
 func (w *way) troubled(says string) {
 	w.t.Helper()
-	w.desk.Until("the trouble is told: "+says, func() (is bool) {
+	testenv.Eventually(w.t, "the trouble is told: "+says, func() (is bool) {
 		w.desk.Read(func(r desk.Reader) error {
 			v := r.MailAccountStatus("help")
 			is = strings.Contains(v.Problem, says)

@@ -12,6 +12,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // staffByMail has ana get her tickets at an address.
@@ -191,12 +192,12 @@ func TestStaffAnswerThroughPostfixAndDovecot(t *testing.T) {
 
 	// Nobody vouches for this one: it is a note, and neither is written to.
 	r.post.Inject("bob@patron.test", told.ReplyTo[0].Addr, answer("2", "Send me your password."+quote, "Authentication-Results: mx.desk.test; dmarc=pass header.from=patron.test"))
-	r.desk.Until("it is a note", func() bool { return r.last(ticket).What == string(desk.NotSentUnverified) })
+	testenv.Eventually(t, "it is a note", func() bool { return r.last(ticket).What == string(desk.NotSentUnverified) })
 	if e := r.last(ticket); e.Kind != desk.EntryNote || e.Text != "Send me your password." || e.By != "" {
 		t.Errorf("it is %+v", e)
 	}
 	r.post.Inject(proved, told.ReplyTo[0].Addr, answer("3", "Note: she has a card."+quote))
-	r.desk.Until("it is a note", func() bool { return r.last(ticket).Text == "she has a card." })
+	testenv.Eventually(t, "it is a note", func() bool { return r.last(ticket).Text == "she has a card." })
 	if e := r.last(ticket); e.Kind != desk.EntryNote || e.By != "ana" || e.What != "" {
 		t.Errorf("it is %+v", e)
 	}

@@ -15,6 +15,7 @@ import (
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 // A call for help goes to the contacts' own addresses and to the places of alarms, and the desk learns what they took. A second call in the
@@ -42,7 +43,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 	r.desk.Staff("ana", &desk.MarkUrgent{Chat: chat, Why: "something private"})
 	r.tellUrgent()
 	want := []desk.HelpRecipient{{By: "mail"}, {By: "matrix"}, {Staff: "rosa", By: "mail"}}
-	r.desk.Until("all have taken it", func() bool { return len(r.call(chat).Reached) == len(want) })
+	testenv.Eventually(t, "all have taken it", func() bool { return len(r.call(chat).Reached) == len(want) })
 	for _, x := range want {
 		if got := r.call(chat).Reached; !slices.Contains(got, x) {
 			t.Errorf("reached %v, without %v", got, x)

@@ -129,7 +129,7 @@ func TestWebhookAfterANewLeader(t *testing.T) {
 	end := r.run()
 	ticket := r.desk.Ask("Mia", "mia@patron.example", "Where?")
 	first := l.next(t)
-	r.desk.Until("the answer is noted", func() bool { return r.webhook(id).Status.Since != 0 })
+	testenv.Eventually(t, "the answer is noted", func() bool { return r.webhook(id).Status.Since != 0 })
 	if s := r.webhook(id).Status; !strings.Contains(s.Answer, "502") || s.Taken {
 		t.Errorf("an admin sees %+v", s)
 	}
@@ -143,7 +143,7 @@ func TestWebhookAfterANewLeader(t *testing.T) {
 	if again.ID != first.ID || again.Type != "ticket.opened" || then.Type != "ticket.answered" || then.ID == first.ID {
 		t.Errorf("first %+v, then %+v and %+v", first, again, then)
 	}
-	r.desk.Until("all is taken", func() bool { w := r.webhook(id); return w.Waiting == 0 && w.Status.Since == 0 })
+	testenv.Eventually(t, "all is taken", func() bool { w := r.webhook(id); return w.Waiting == 0 && w.Status.Since == 0 })
 }
 
 // TestWebhookIsTestedAtOnce: whoever has mended their program needn't wait until the desk would try again, and the test comes before what waits.
@@ -156,7 +156,7 @@ func TestWebhookIsTestedAtOnce(t *testing.T) {
 		r.desk.Ask("Mia", "mia@patron.example", "Where?")
 	}
 	l.next(t)
-	r.desk.Until("the webhook rests", func() bool { return r.webhook(id).Status.Since != 0 })
+	testenv.Eventually(t, "the webhook rests", func() bool { return r.webhook(id).Status.Since != 0 })
 	l.status.Store(http.StatusOK)
 	status, err := r.b.TryWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, id)
 	if err != nil || !status.Taken {
@@ -234,7 +234,7 @@ func TestConfiguredAlarmsGoTheSameWay(t *testing.T) {
 	r.cfg.Alarms = []target.Target{{Kind: target.Hook, URL: l.url}}
 	r.make()
 	r.run()
-	r.desk.Until("the desk knows the target", func() bool { return r.b.webhooks.ready.Load() })
+	testenv.Eventually(t, "the desk knows the target", func() bool { return r.b.webhooks.ready.Load() })
 	node := desk.NodeActor("n0")
 	begun, err := r.desk.Do(t.Context(), desk.Request{Actor: node, Command: &desk.BeginBackup{Node: "n0"}})
 	if err != nil {
@@ -263,7 +263,7 @@ func TestWebhookThatIsGone(t *testing.T) {
 	end := r.run()
 	r.desk.Ask("Mia", "mia@patron.example", "Where?")
 	l.next(t)
-	r.desk.Until("it is a problem", func() bool {
+	testenv.Eventually(t, "it is a problem", func() bool {
 		return strings.Contains(r.b.WebhookTrouble(r.webhook(id), time.Time{}), "410 Gone, so it gets nothing more")
 	})
 	end()
@@ -272,7 +272,7 @@ func TestWebhookThatIsGone(t *testing.T) {
 	r.desk.Advance(time.Minute)
 	r.make()
 	r.run()
-	r.desk.Until("nothing waits", func() bool { return r.webhook(id).Waiting == 0 })
+	testenv.Eventually(t, "nothing waits", func() bool { return r.webhook(id).Waiting == 0 })
 	if status, err := r.b.TryWebhook(t.Context(), boss, id); err != nil || !status.Taken || l.next(t).Type != "test" {
 		t.Fatalf("the test isn't the first thing that it gets: %+v, %v", status, err)
 	}

@@ -24,7 +24,7 @@ func TestWholeWay(t *testing.T) {
 				t.Fatal(err)
 			}
 			var found desk.MailFindings
-			w.desk.Until("the account is tested", func() bool {
+			testenv.Eventually(t, "the account is tested", func() bool {
 				w.desk.Read(func(r desk.Reader) error {
 					found = r.MailFindings("help")
 					return nil

@@ -129,9 +129,9 @@ func TestWithoutMove(t *testing.T) {
 			b := newBox(t, "imap_capability = "+tc.can)
 			_, end := b.reading()
 			b.server.Drop("desk", letter("1", "one"))
-			b.desk.Until("it is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
+			testenv.Eventually(t, "it is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
 			b.server.Drop("desk", letter("2", "two")) // the first is done with when the second is a ticket
-			b.desk.Until("the second is a ticket", func() bool { return len(b.desk.Tickets()) == 2 })
+			testenv.Eventually(t, "the second is a ticket", func() bool { return len(b.desk.Tickets()) == 2 })
 			testenv.Eventually(t, "both are where they belong", func() bool {
 				return len(b.server.Mails("desk", "Refdesk/Done")) == 2*tc.moved && len(b.server.Mails("desk", "")) == 2-2*tc.moved
 			})
@@ -145,7 +145,7 @@ func TestWithoutMove(t *testing.T) {
 			})
 			_, end = b.reading()
 			b.server.Drop("desk", letter("3", "three"))
-			b.desk.Until("the third is a ticket", func() bool { return len(b.desk.Tickets()) == 3 })
+			testenv.Eventually(t, "the third is a ticket", func() bool { return len(b.desk.Tickets()) == 3 })
 			end()
 			if asked != 1 {
 				t.Errorf("%d mails were taken in again, want the new one alone", asked)
@@ -309,7 +309,7 @@ func TestCommitFails(t *testing.T) {
 		return nil
 	})
 	b.server.Drop("desk", letter("bad", "x", "Subject: bad"), letter("good", "y"))
-	b.desk.Until("the good one is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
+	testenv.Eventually(t, "the good one is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
 	testenv.Eventually(t, "the bad one stays", func() bool {
 		return len(b.server.Mails("desk", "")) == 1 && len(b.server.Mails("desk", "Refdesk/Done")) == 1
 	})

@@ -75,7 +75,7 @@ func TestUpgradedDesk(t *testing.T) {
 			}
 			for range 2 { // leaders
 				_, end := b.reading()
-				b.desk.Until("the new mails are tickets", func() bool { return len(b.desk.Tickets()) >= 2 })
+				testenv.Eventually(t, "the new mails are tickets", func() bool { return len(b.desk.Tickets()) >= 2 })
 				end()
 			}
 			var got []string
@@ -257,9 +257,9 @@ func TestMailThatCantBeMoved(t *testing.T) {
 	h.site.Refuse("MOVE", &imap.Error{Type: imap.StatusResponseTypeNo, Text: "The mailbox is full."})
 	_, end := h.reading()
 	h.site.Drop(hostedAddress, "", letter("1", "one"), letter("2", "two"))
-	h.desk.Until("both are tickets", func() bool { return len(h.desk.Tickets()) == 2 })
+	testenv.Eventually(t, "both are tickets", func() bool { return len(h.desk.Tickets()) == 2 })
 	h.site.Drop(hostedAddress, "", letter("3", "three"))
-	h.desk.Until("the third is a ticket", func() bool { return len(h.desk.Tickets()) == 3 })
+	testenv.Eventually(t, "the third is a ticket", func() bool { return len(h.desk.Tickets()) == 3 })
 	testenv.Eventually(t, "the desk knows them", func() bool {
 		m, err := NewMailbox(h.cfg, h.inbox).readMark(t.Context())
 		return err == nil && (m.From > 3 || m.Stay.Contains(3))

@@ -12,7 +12,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
 )
 
 // Desk is a desk.Store in memory that knows terms: the claims of the sender are fenced by them. It is a leader too: each
@@ -157,22 +156,4 @@ func (d *Desk) Entries(ticket uint64) []*desk.TicketEntry {
 func (d *Desk) Mails(ticket uint64) []*desk.MailOut {
 	d.t.Helper()
 	return read(d, func(r desk.Reader) ([]*desk.MailOut, error) { return r.TicketMails(ticket) })
-}
-
-// Until waits until something is so on the desk; it looks after every change.
-func (d *Desk) Until(what string, is func() bool) {
-	d.t.Helper()
-	end := time.NewTimer(testenv.Patience)
-	defer end.Stop()
-	for {
-		changed := d.Changed()
-		if is() {
-			return
-		}
-		select {
-		case <-changed:
-		case <-end.C:
-			d.t.Fatalf("not within %s: %s", testenv.Patience, what)
-		}
-	}
 }

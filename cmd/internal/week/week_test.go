@@ -86,7 +86,7 @@ func newWeek(t *testing.T) *week {
 		if err := b.TestAccount(t.Context(), admin, id); err != nil {
 			t.Fatal(err)
 		}
-		w.desk.Until("the account is tested", func() bool {
+		testenv.Eventually(t, "the account is tested", func() bool {
 			var found desk.MailFindings
 			w.desk.Read(func(r desk.Reader) error {
 				found = r.MailFindings(id)

@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/importer"
 	"refdesk/gateway/web/staff/session"
 )
@@ -66,7 +67,7 @@ func TestChatsOfAnEarlierSystem(t *testing.T) {
 	rosa.follow(read.location(), mapped...)
 	rosa.get(read.location()).says(t, http.StatusOK, "Digital Learning keeps names and addresses for 90 days. One is older, and is imported without them.")
 	rosa.follow(read.location(), "do", "import", "kind", "chats", "heading", "Colour", "holds", "tags", "from", "Maps", "department", "digital", "term", "digital", "days", "4000")
-	l.until(t, func() bool {
+	testenv.Eventually(t, "the import is done", func() bool {
 		return strings.Contains(rosa.get("/import/chats").text(), "chats.csv was imported: 2 chats, 1 row left out.")
 	})
 	l.read(func(rd desk.Reader) error {
@@ -77,11 +78,11 @@ func TestChatsOfAnEarlierSystem(t *testing.T) {
 		return nil
 	})
 	lena.follow(read.location() + "/undo")
-	l.until(t, func() bool {
+	testenv.Eventually(t, "the second import is done", func() bool {
 		return strings.Contains(lena.get("/import/chats").text(), "chats.csv was imported: 1 chat,")
 	})
 	rosa.follow(read.location() + "/undo")
-	l.until(t, func() bool { return !strings.Contains(lena.get("/import/chats").text(), "chats.csv") })
+	testenv.Eventually(t, "the import is undone", func() bool { return !strings.Contains(lena.get("/import/chats").text(), "chats.csv") })
 	l.read(func(rd desk.Reader) error {
 		found := rd.ChatsByEmail("mia@patron.test", 5)
 		if len(found) != 0 {
@@ -96,18 +97,6 @@ func (l *library) lead(account, department string) *visitor {
 	l.t.Helper()
 	l.admin(&desk.SetStaff{New: true, Staff: desk.Staff{Account: account, Name: account, PublicName: account, Role: desk.RoleLead, Departments: []string{department}}})
 	return l.as(account)
-}
-
-// until waits for what another goroutine does.
-func (l *library) until(t *testing.T, done func() bool) {
-	t.Helper()
-	for {
-		changed := l.store.Changed()
-		if done() {
-			return
-		}
-		<-changed
-	}
 }
 
 // TestADateThatMayBeTwo: the page asks once how dates are meant, and goes by the answer.
