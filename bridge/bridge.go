@@ -33,12 +33,6 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// Leader runs what only one node may do.
-type Leader interface {
-	// Lead runs f whenever this node leads, until ctx ends. The context of f ends with the term.
-	Lead(ctx context.Context, f func(ctx context.Context, term uint64) error) error
-}
-
 // Config says who sends mail, and through which servers.
 type Config struct {
 	Node   string
@@ -83,7 +77,7 @@ type Bridge struct {
 	derivedKeys
 	cfg           Config
 	store         desk.Store
-	leader        Leader
+	leader        desk.Leader
 	blobs         desk.Blobs
 	notifier      *webhook.Notifier
 	webhooks      *webhooks
@@ -96,7 +90,7 @@ type Bridge struct {
 }
 
 // New makes a Bridge. The caller must call Run.
-func New(cfg Config, store desk.Store, leader Leader, blobs desk.Blobs) (*Bridge, error) {
+func New(cfg Config, store desk.Store, leader desk.Leader, blobs desk.Blobs) (*Bridge, error) {
 	keys, err := deriveKeys(cfg.DeskKeys)
 	if err != nil {
 		return nil, err
@@ -159,7 +153,7 @@ func (b *Bridge) Run(ctx context.Context) error {
 }
 
 // lead runs what only the leader does, for one term.
-func (b *Bridge) lead(ctx context.Context, term uint64) error {
+func (b *Bridge) lead(ctx context.Context, term desk.Term) error {
 	var wg sync.WaitGroup
 	for err := b.accounts.read(ctx); err != nil && ctx.Err() == nil; err = b.accounts.read(ctx) { // nothing is sent by another account than its own
 		b.warn(ctx, "read the mail accounts", err)
@@ -167,8 +161,8 @@ func (b *Bridge) lead(ctx context.Context, term uint64) error {
 	}
 	b.webhooks.configure(ctx) // first: an alarm that overlaps with it is too early for the records, and too late for the notifier
 	wg.Go(func() { b.accounts.lead(ctx) })
-	wg.Go(func() { b.webhooks.lead(ctx, term) })
-	wg.Go(func() { newSender(b, term).run(ctx) })
+	wg.Go(func() { b.webhooks.lead(ctx, term.Number) })
+	wg.Go(func() { newSender(b, term.Number).run(ctx) })
 	wg.Wait()
 	return nil
 }

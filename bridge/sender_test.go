@@ -268,13 +268,13 @@ func TestOldLeaderSendsNothing(t *testing.T) {
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.b.composeWanted(t.Context())
 	m := r.desk.Mails(ticket)[0]
-	lead(t, r, func(term uint64) {
-		old := newSender(r.b, term)
+	lead(t, r, func(term desk.Term) {
+		old := newSender(r.b, term.Number)
 		defer old.end(t.Context())
 		if old.claim(t.Context(), m.ID, false) != desk.OutClaimed {
 			t.Fatal("not claimed")
 		}
-		lead(t, r, func(uint64) {}) // another is elected
+		lead(t, r, func(desk.Term) {}) // another is elected
 		old.send(t.Context(), m)
 	})
 	if n := len(s.all()); n != 0 {
@@ -285,10 +285,10 @@ func TestOldLeaderSendsNothing(t *testing.T) {
 }
 
 // lead runs f in a term of its own.
-func lead(t *testing.T, r *rig, f func(term uint64)) {
+func lead(t *testing.T, r *rig, f func(term desk.Term)) {
 	t.Helper()
 	over := errors.New("over")
-	err := r.desk.Lead(t.Context(), func(_ context.Context, term uint64) error {
+	err := r.desk.Lead(t.Context(), func(_ context.Context, term desk.Term) error {
 		f(term)
 		return over
 	})
@@ -334,7 +334,7 @@ func TestUnsureWaitsForTheMailbox(t *testing.T) {
 			return nil
 		})
 		began := time.Now()
-		lead(t, r, func(term uint64) { newSender(r.b, term).run(ctx) })
+		lead(t, r, func(term desk.Term) { newSender(r.b, term.Number).run(ctx) })
 		if took := time.Since(began); took < searchSentFor || len(s.all()) != 2 || claims > mostClaims {
 			t.Errorf("sent %d times within %s, with %d claims; want twice, %s apart", len(s.all()), took, claims, searchSentFor)
 		}

@@ -223,7 +223,7 @@ func TestTargetsComeBeforeAlarms(t *testing.T) {
 			}
 			return nil
 		})
-		lead(t, r, func(term uint64) { _ = r.b.lead(ctx, term) })
+		lead(t, r, func(term desk.Term) { _ = r.b.lead(ctx, term) })
 	})
 }
 

@@ -292,7 +292,7 @@ func (c *Cluster) release() error {
 }
 
 // Lead calls f whenever this node becomes the leader, until ctx ends; see consensus.Node.Lead.
-func (c *Cluster) Lead(ctx context.Context, f func(ctx context.Context, term uint64) error) error {
+func (c *Cluster) Lead(ctx context.Context, f func(ctx context.Context, term desk.Term) error) error {
 	return c.Consensus.Lead(ctx, f)
 }
 

@@ -130,10 +130,10 @@ func TestLead(t *testing.T) {
 	var wg sync.WaitGroup
 	for id, c := range d.nodes {
 		wg.Go(func() {
-			err := c.Lead(ctx, func(ctx context.Context, term uint64) error {
-				turns <- turn{id, term}
+			err := c.Lead(ctx, func(ctx context.Context, term desk.Term) error {
+				turns <- turn{id, term.Number}
 				<-ctx.Done()
-				ended <- turn{id, term}
+				ended <- turn{id, term.Number}
 				return ctx.Err()
 			})
 			if !errors.Is(err, context.Canceled) && !consensus.HasCode(err, desk.Stopping) {

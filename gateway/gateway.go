@@ -104,7 +104,7 @@ func (d *Dispatcher) departments(ctx context.Context, account string) ([]string,
 
 // Run follows the desk until ctx ends. Events from before it started are not dispatched.
 func (d *Dispatcher) Run(ctx context.Context) error {
-	return Watch(ctx, d.store, d.node, d.begin, func(b desk.Batch) { d.dispatch(ctx, b) })
+	return desk.Watch(ctx, d.store, d.node, nil, d.begin, func(b desk.Batch) { d.dispatch(ctx, b) })
 }
 
 // begin sets the cursor from which events follow, and tells the subscribers if some before it were missed.

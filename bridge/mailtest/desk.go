@@ -73,7 +73,7 @@ func (d *Desk) After(f func(desk.Command) error) {
 }
 
 // Lead runs f in a new term until ctx ends.
-func (d *Desk) Lead(ctx context.Context, f func(context.Context, uint64) error) error {
+func (d *Desk) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
 	if err := f(ctx, d.Store.BeginTerm()); err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ import (
 
 // Leadership is a term in which this node leads and accepts commands.
 type Leadership struct {
-	term  uint64
+	term  desk.Term
 	ctx   context.Context // ends with the leadership
 	clock clock
 }
@@ -76,7 +76,11 @@ func (n *Node) becomeLeader() (*Leadership, context.CancelFunc, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	l := &Leadership{term: term}
+	start, err := Get(n.ctx, n, desk.CurrentCursor)
+	if err != nil {
+		return nil, nil, err
+	}
+	l := &Leadership{term: desk.Term{Number: term, Start: start}}
 	now := desk.At(n.cfg.Now()).Add(n.host.ClockOffset())
 	if last > now.Add(time.Second) {
 		n.log.Warn("the desk's clock is ahead of this node's; it goes on from there", "ahead", last.Sub(now).String())
@@ -112,7 +116,7 @@ func (n *Node) barrier() (uint64, error) {
 
 // startLeading starts a leadership. The returned function ends it and waits until its work has stopped.
 func (n *Node) startLeading(l *Leadership, stop context.CancelFunc) (end func()) {
-	n.log.Info("this node leads", "term", l.term)
+	n.log.Info("this node leads", "term", l.term.Number)
 	n.leadership.Store(l)
 	n.leaderChanges.Tell()
 	var work sync.WaitGroup
@@ -125,7 +129,7 @@ func (n *Node) startLeading(l *Leadership, stop context.CancelFunc) (end func())
 		stop()
 		n.leaderChanges.Tell()
 		work.Wait()
-		n.log.Info("this node leads no more", "term", l.term)
+		n.log.Info("this node leads no more", "term", l.term.Number)
 	}
 }
 
@@ -156,8 +160,8 @@ func (n *Node) TimeoutFactor() int { return int(n.elections.factor.Load()) }
 // Lead calls f whenever this node becomes the leader, until ctx ends. f's context ends with the term; f should return then, and
 // isn't called again before it has. If f returns early, it isn't called again in that term. Lead returns the error of ctx, or the
 // first error of f that isn't caused by the end of its term.
-func (n *Node) Lead(ctx context.Context, f func(ctx context.Context, term uint64) error) error {
-	var served uint64
+func (n *Node) Lead(ctx context.Context, f func(ctx context.Context, term desk.Term) error) error {
+	var served desk.Term
 	for {
 		changed := n.leaderChanges.Next()
 		if l := n.leadership.Load(); l != nil && l.term != served {
@@ -177,7 +181,7 @@ func (n *Node) Lead(ctx context.Context, f func(ctx context.Context, term uint64
 	}
 }
 
-func (n *Node) during(ctx context.Context, l *Leadership, f func(ctx context.Context, term uint64) error) error {
+func (n *Node) during(ctx context.Context, l *Leadership, f func(ctx context.Context, term desk.Term) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(l.ctx, cancel)()

@@ -126,6 +126,18 @@ type Store interface {
 	WaitApplied(ctx context.Context, seq uint64) error
 }
 
+// Leader runs what only one node may do.
+type Leader interface {
+	// Lead runs f whenever this node leads, until ctx ends. The context of f ends with the term.
+	Lead(ctx context.Context, f func(ctx context.Context, term Term) error) error
+}
+
+// Term is the time for which one node leads.
+type Term struct {
+	Number uint64
+	Start  Cursor // before its first event: overdue timers fire at once, often before a front end has begun to follow
+}
+
 // Viewer is the part of a Store that reads.
 type Viewer interface {
 	// View calls f with one consistent state of this node, limited to what the actor may read. The Reader must not be used after f

@@ -25,7 +25,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
-	"refdesk/gateway"
 	"refdesk/gateway/wording"
 )
 
@@ -47,17 +46,11 @@ type Config struct {
 	Near bool
 }
 
-// Leader runs what only one node may do.
-type Leader interface {
-	// Lead runs f whenever this node leads, until ctx ends. The context of f ends with the term.
-	Lead(ctx context.Context, f func(ctx context.Context, term uint64) error) error
-}
-
 // Sender sends rings to closed browsers, and keeps which of them want any.
 type Sender struct {
 	cfg    Config
 	store  desk.Store
-	leader Leader
+	leader desk.Leader
 	node   desk.Actor
 	client *http.Client
 
@@ -67,7 +60,7 @@ type Sender struct {
 }
 
 // New returns a sender. The caller must call Run.
-func New(cfg Config, store desk.Store, leader Leader) *Sender {
+func New(cfg Config, store desk.Store, leader desk.Leader) *Sender {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	return &Sender{
 		cfg: cfg, store: store, leader: leader, node: desk.NodeActor(cfg.Node),
@@ -80,8 +73,8 @@ func New(cfg Config, store desk.Store, leader Leader) *Sender {
 func (s *Sender) Run(ctx context.Context) error {
 	defer s.client.CloseIdleConnections()
 	defer s.work.Wait()
-	err := s.leader.Lead(ctx, func(ctx context.Context, _ uint64) error {
-		return gateway.Watch(ctx, s.store, s.node, func(desk.Cursor, bool) {}, func(b desk.Batch) {
+	err := s.leader.Lead(ctx, func(ctx context.Context, _ desk.Term) error {
+		return desk.Watch(ctx, s.store, s.node, nil, func(desk.Cursor, bool) {}, func(b desk.Batch) {
 			for _, e := range b.Events {
 				switch {
 				case e.Kind == desk.ChatRang:

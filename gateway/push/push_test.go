@@ -135,8 +135,8 @@ func (s *service) signer(r *http.Request) string {
 // leading is a node that always leads.
 type leading struct{}
 
-func (leading) Lead(ctx context.Context, f func(context.Context, uint64) error) error {
-	return f(ctx, 1)
+func (leading) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
+	return f(ctx, desk.Term{Number: 1})
 }
 
 // pushed is a desk whose sender runs. Ana is connected; Ben isn't.

@@ -36,11 +36,11 @@ func NewLiveStore(now func() time.Time) *Store {
 }
 
 // BeginTerm begins a new term and returns it.
-func (s *Store) BeginTerm() uint64 {
+func (s *Store) BeginTerm() desk.Term {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.Term++
-	return s.Term
+	return desk.Term{Number: s.Term, Start: desk.CurrentCursor(s.state)}
 }
 
 // NewStore returns a store of an empty desk whose clock stands at a fixed moment.

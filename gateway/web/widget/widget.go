@@ -23,7 +23,6 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway"
 	"refdesk/gateway/danger"
 	"refdesk/gateway/limit"
 	"refdesk/gateway/web"
@@ -221,7 +220,7 @@ func (s *Service) Run(ctx context.Context) error {
 	others.Go(func() { s.presence.run(ctx) })
 	others.Go(func() { s.runBans(ctx) })
 	others.Go(func() { s.notifier.forwardHints(ctx, s.hints) })
-	err := gateway.Watch(ctx, s.store, desk.NodeActor(s.cfg.Node), s.notifier.wakeAll, s.notifier.wakeConcerned)
+	err := desk.Watch(ctx, s.store, desk.NodeActor(s.cfg.Node), nil, s.notifier.wakeAll, s.notifier.wakeConcerned)
 	cancel()
 	others.Wait()
 	return err

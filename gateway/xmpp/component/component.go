@@ -36,18 +36,12 @@ type Config struct {
 	SubscriptionPause time.Duration // between the requests that ejabberd takes at once; 0 = 61 s
 }
 
-// Leader runs what only one node may do.
-type Leader interface {
-	// Lead runs f whenever this node leads, until ctx ends. The context of f ends with the term.
-	Lead(ctx context.Context, f func(ctx context.Context, term uint64) error) error
-}
-
 // Link is the connection to the library's XMPP server.
 type Link struct {
 	cfg     Config
 	domains xmpp.Domains
 	store   desk.Store
-	leader  Leader
+	leader  desk.Leader
 	handler c2s.Handler
 	node    desk.Actor
 	log     *slog.Logger
@@ -68,7 +62,7 @@ type Status struct {
 }
 
 // New returns a link. The caller must call Run.
-func New(cfg Config, store desk.Store, leader Leader, handler c2s.Handler) *Link {
+func New(cfg Config, store desk.Store, leader desk.Leader, handler c2s.Handler) *Link {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	cfg.AwakeTime, cfg.SubscriptionPause = cmp.Or(cfg.AwakeTime, awakeTime), cmp.Or(cfg.SubscriptionPause, countedPause)
 	return &Link{
@@ -79,8 +73,8 @@ func New(cfg Config, store desk.Store, leader Leader, handler c2s.Handler) *Link
 
 // Run maintains the link whenever this node leads, until ctx ends.
 func (l *Link) Run(ctx context.Context) error {
-	err := l.leader.Lead(ctx, func(ctx context.Context, term uint64) error {
-		l.lead(ctx, term)
+	err := l.leader.Lead(ctx, func(ctx context.Context, term desk.Term) error {
+		l.lead(ctx, term.Number)
 		return nil
 	})
 	if ctx.Err() != nil || errors.Is(err, &desk.Error{Code: desk.Stopping}) {

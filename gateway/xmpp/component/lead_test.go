@@ -36,13 +36,13 @@ type steeredTerm struct {
 	over   chan struct{}
 }
 
-// Lead implements component.Leader.
-func (n *steered) Lead(ctx context.Context, f func(context.Context, uint64) error) error {
+// Lead implements desk.Leader.
+func (n *steered) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
 	for {
 		select {
 		case term := <-n.terms:
 			stop := context.AfterFunc(ctx, term.lose)
-			err := f(term.ctx, term.number)
+			err := f(term.ctx, desk.Term{Number: term.number})
 			stop()
 			close(term.over)
 			if err != nil {
@@ -115,7 +115,7 @@ func newElections(t *testing.T) *elections {
 // elect makes a node the leader, and accepts its link.
 func (h *elections) elect(node int) *steeredTerm {
 	h.t.Helper()
-	term := &steeredTerm{scripted: &scripted{t: h.t, l: h.server.l}, number: h.BeginTerm(), over: make(chan struct{})}
+	term := &steeredTerm{scripted: &scripted{t: h.t, l: h.server.l}, number: h.BeginTerm().Number, over: make(chan struct{})}
 	term.ctx, term.lose = context.WithCancel(context.Background())
 	h.nodes[node].terms <- term
 	term.accept()

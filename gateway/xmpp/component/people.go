@@ -8,7 +8,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
-	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
 )
 
@@ -28,7 +27,7 @@ func Address(x desk.StaffAddress, staffDomain string) string {
 // watchPeople keeps the people in line with the desk's records until ctx ends.
 func (t *term) watchPeople(ctx context.Context) {
 	for ctx.Err() == nil {
-		err := gateway.Watch(ctx, t.store, t.node,
+		err := desk.Watch(ctx, t.store, t.node, nil,
 			func(desk.Cursor, bool) { t.readPeople(ctx) },
 			func(b desk.Batch) {
 				if slices.ContainsFunc(b.Events, changesPeople) {

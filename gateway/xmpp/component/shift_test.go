@@ -38,9 +38,9 @@ const (
 // lead is a desk whose only node leads.
 type lead struct{}
 
-// Lead implements component.Leader.
-func (lead) Lead(ctx context.Context, f func(context.Context, uint64) error) error {
-	if err := f(ctx, 1); err != nil {
+// Lead implements desk.Leader.
+func (lead) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
+	if err := f(ctx, desk.Term{Number: 1}); err != nil {
 		return err
 	}
 	<-ctx.Done()
@@ -77,7 +77,7 @@ func newLinked(t testing.TB, lib *xmpptest.Library) *linked {
 }
 
 // startNode starts a node, which runs until the test ends. stop ends its link before.
-func (h *linked) startNode(id string, store desk.Store, leader component.Leader, change ...func(*component.Config)) (l *component.Link, stop func()) {
+func (h *linked) startNode(id string, store desk.Store, leader desk.Leader, change ...func(*component.Config)) (l *component.Link, stop func()) {
 	h.t.Helper()
 	events := gateway.New(id, store, nil)
 	r, err := router.New(router.Config{
