@@ -162,7 +162,7 @@ func (b *Bridge) lead(ctx context.Context, term desk.Term) error {
 	b.webhooks.configure(ctx) // first: an alarm that overlaps with it is too early for the records, and too late for the notifier
 	wg.Go(func() { b.accounts.lead(ctx) })
 	wg.Go(func() { b.webhooks.lead(ctx, term.Number) })
-	wg.Go(func() { newSender(b, term.Number).run(ctx) })
+	wg.Go(func() { newSender(b, term.Number).run(ctx, term.Start) })
 	wg.Wait()
 	return nil
 }

@@ -46,11 +46,11 @@ func newSender(b *Bridge, term uint64) *sender {
 	}
 }
 
-// run sends until the term ends.
-func (s *sender) run(ctx context.Context) {
+// run sends until the term ends, which began at start.
+func (s *sender) run(ctx context.Context, start desk.Cursor) {
 	defer s.end(ctx)
 	defer s.beside.Wait()
-	s.beside.Go(func() { s.follow(ctx) })
+	s.beside.Go(func() { s.follow(ctx, start) })
 	for {
 		s.pass(ctx)
 		select {
@@ -64,42 +64,36 @@ func (s *sender) run(ctx context.Context) {
 	}
 }
 
-// follow wakes the sender when a mail is wanted or queued.
-func (s *sender) follow(ctx context.Context) {
+// follow wakes the sender and the webhooks when there is work for them, and tells the alarms after a cursor.
+func (s *sender) follow(ctx context.Context, at desk.Cursor) {
 	for ctx.Err() == nil {
-		if err := s.events(ctx); err != nil {
+		err := desk.Watch(ctx, s.b.store, s.b.node(), &at, func(desk.Cursor, bool) {}, func(b desk.Batch) {
+			for _, e := range b.Events {
+				s.handle(ctx, e)
+			}
+			at = b.Cursor
+		})
+		if err != nil {
 			s.b.warn(ctx, "follow the mails", err)
 			lifetime.Sleep(ctx, sendEvery)
 		}
 	}
 }
 
-func (s *sender) events(ctx context.Context) error {
-	at, err := desk.Get(ctx, s.b.store, s.b.node(), desk.Reader.Cursor)
-	if err != nil {
-		return err
+func (s *sender) handle(ctx context.Context, e desk.Event) {
+	if desk.TellsWebhooks(&e) {
+		s.b.webhooks.wake.Set()
 	}
-	for batch, err := range s.b.store.Follow(ctx, s.b.node(), desk.TopicAll(), at) {
-		if err != nil {
-			return err
-		}
-		for _, e := range batch.Events {
-			if desk.TellsWebhooks(&e) {
-				s.b.webhooks.wake.Set()
-			}
-			switch e.Kind {
-			case desk.MailQueued, desk.MailStateChanged:
-				s.wake.Set()
-			case desk.AlarmRaised:
-				s.beside.Go(func() { s.b.alarm(ctx, e) })
-			case desk.UrgencyChanged:
-				s.beside.Go(func() { s.b.urgent(ctx, e) })
-			case desk.BackupProblem:
-				s.beside.Go(func() { s.b.backupAlarm(ctx) })
-			}
-		}
+	switch e.Kind {
+	case desk.MailQueued, desk.MailStateChanged:
+		s.wake.Set()
+	case desk.AlarmRaised:
+		s.beside.Go(func() { s.b.alarm(ctx, e) })
+	case desk.UrgencyChanged:
+		s.beside.Go(func() { s.b.urgent(ctx, e) })
+	case desk.BackupProblem:
+		s.beside.Go(func() { s.b.backupAlarm(ctx) })
 	}
-	return nil
 }
 
 // pass does everything that can be done now.

@@ -334,7 +334,7 @@ func TestUnsureWaitsForTheMailbox(t *testing.T) {
 			return nil
 		})
 		began := time.Now()
-		lead(t, r, func(term desk.Term) { newSender(r.b, term.Number).run(ctx) })
+		lead(t, r, func(term desk.Term) { newSender(r.b, term.Number).run(ctx, term.Start) })
 		if took := time.Since(began); took < searchSentFor || len(s.all()) != 2 || claims > mostClaims {
 			t.Errorf("sent %d times within %s, with %d claims; want twice, %s apart", len(s.all()), took, claims, searchSentFor)
 		}

@@ -3,12 +3,14 @@
 package bridge
 
 import (
+	"context"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -70,6 +72,32 @@ func TestCallsForHelpGoOut(t *testing.T) {
 		t.Errorf("%d mails went out", len(all))
 	} else if last := string(all[5].Body); !strings.Contains(last, "Nobody has answered yet.") {
 		t.Errorf("sent %s", last)
+	}
+}
+
+// A new leader fires overdue timers at once, so what they raise may be in the log before its bridge follows the events.
+func TestACallForHelpAtTheStartOfATerm(t *testing.T) {
+	r := newRig(t)
+	r.cfg.Alarms = []target.Target{{Kind: target.Mail, Address: "desk@staff.example"}}
+	r.make()
+	s := &scripted{steps: []step{{took: true}}}
+	r.serves(s)
+	chat := r.claimed()
+	r.desk.Staff("ana", &desk.MarkUrgent{Chat: chat}) // the last leader has told of this
+	term := r.desk.BeginTerm()
+	r.desk.Advance(31 * time.Second)
+	r.fire()
+
+	ctx, stop := context.WithCancel(t.Context())
+	var led sync.WaitGroup
+	defer led.Wait()
+	defer stop()
+	led.Go(func() { _ = r.b.lead(ctx, term) })
+	testenv.Eventually(t, "the call is mailed", func() bool { return len(r.call(chat).Reached) > 0 })
+	stop()
+	led.Wait()
+	if all := s.all(); len(all) != 1 || !strings.Contains(string(all[0].Body), "Nobody has answered yet.") {
+		t.Errorf("%d mails went out, want the repeated call alone: %s", len(all), all[0].Body)
 	}
 }
 

@@ -154,6 +154,27 @@ func TestLead(t *testing.T) {
 	wg.Wait()
 }
 
+// However late a front end asks, it learns where the term began.
+func TestATermKnowsItsStart(t *testing.T) {
+	t.Parallel()
+	d := started(t, 1, nil)
+	before := d.do("n0", setting("before", "x")).Seq
+	d.kill("n0")
+	c := d.open("n0")
+	d.ready()
+	during := d.do("n0", setting("during", "x")).Seq
+	over := errors.New("over")
+	err := c.Lead(t.Context(), func(_ context.Context, term desk.Term) error {
+		if term.Start.Seq < before || term.Start.Seq >= during {
+			t.Errorf("the term starts after event %d; %d came before it, and %d during it", term.Start.Seq, before, during)
+		}
+		return over
+	})
+	if !errors.Is(err, over) {
+		t.Error(err)
+	}
+}
+
 // Stamps never go back, whatever the wall clock of the next leader says.
 func TestStampsNeverGoBack(t *testing.T) {
 	t.Parallel()

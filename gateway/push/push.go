@@ -73,8 +73,8 @@ func New(cfg Config, store desk.Store, leader desk.Leader) *Sender {
 func (s *Sender) Run(ctx context.Context) error {
 	defer s.client.CloseIdleConnections()
 	defer s.work.Wait()
-	err := s.leader.Lead(ctx, func(ctx context.Context, _ desk.Term) error {
-		return desk.Watch(ctx, s.store, s.node, nil, func(desk.Cursor, bool) {}, func(b desk.Batch) {
+	err := s.leader.Lead(ctx, func(ctx context.Context, term desk.Term) error {
+		return desk.Watch(ctx, s.store, s.node, &term.Start, func(desk.Cursor, bool) {}, func(b desk.Batch) {
 			for _, e := range b.Events {
 				switch {
 				case e.Kind == desk.ChatRang:

@@ -25,6 +25,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/cluster/egress"
 )
 
@@ -132,11 +133,11 @@ func (s *service) signer(r *http.Request) string {
 	return key
 }
 
-// leading is a node that always leads.
-type leading struct{}
+// leading is a node that leads in one term.
+type leading desk.Term
 
-func (leading) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
-	return f(ctx, desk.Term{Number: 1})
+func (l leading) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
+	return f(ctx, desk.Term(l))
 }
 
 // pushed is a desk whose sender runs. Ana is connected; Ben isn't.
@@ -183,14 +184,12 @@ func (p *pushed) on() string {
 	return key
 }
 
-// run runs the sender until the test ends, and waits until it follows the desk.
-func (p *pushed) run() {
+// run runs the sender in a term, until the test ends.
+func (p *pushed) run(term desk.Term) {
 	ctx, stop := context.WithCancel(context.Background())
 	over := make(chan error, 1)
-	begun := make(chan struct{})
-	p.s.store = following{p.Store, begun}
+	p.s.leader = leading(term)
 	go func() { over <- p.s.Run(ctx) }()
-	<-begun
 	p.t.Cleanup(func() {
 		stop()
 		if err := <-over; err != nil {
@@ -210,7 +209,7 @@ func TestAClosedBrowserIsRungWithoutWordsOfThePatron(t *testing.T) {
 	if err := p.s.Allow(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
 		t.Fatal(err)
 	}
-	p.run()
+	p.run(p.BeginTerm())
 	p.asks("p1")
 	got := <-service.got
 	if want := `{"title":"Chat 1 is waiting","body":"Reference","tag":"refdesk-1"}`; got.text != want || got.public != key {
@@ -226,6 +225,27 @@ func TestAClosedBrowserIsRungWithoutWordsOfThePatron(t *testing.T) {
 	}
 }
 
+// A chat rings as soon as a node leads, before its sender follows the events. One that rang for the leader before isn't sent again.
+func TestARingAtTheStartOfATerm(t *testing.T) {
+	p, service := newPushed(t, true), newService(t)
+	p.on()
+	if err := p.s.Allow(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
+		t.Fatal(err)
+	}
+	p.asks("p1")
+	term := p.BeginTerm()
+	p.asks("p2")
+	p.run(term)
+	select {
+	case got := <-service.got:
+		if !strings.Contains(got.text, "Chat 2 is waiting") {
+			t.Errorf("the browser reads %s", got.text)
+		}
+	case <-time.After(testenv.Patience):
+		t.Fatal("the browser isn't rung")
+	}
+}
+
 // Ana, the only one who is connected, calls for help. Ben is a contact, and no page of his is open.
 func TestACallForHelpReachesAClosedBrowser(t *testing.T) {
 	p, service := newPushed(t, true), newService(t)
@@ -238,7 +258,7 @@ func TestACallForHelpReachesAClosedBrowser(t *testing.T) {
 	}
 	chat := p.asks("p1")
 	p.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: chat})
-	p.run()
+	p.run(p.BeginTerm())
 	p.do(desk.StaffActor("ana", ""), &desk.MarkUrgent{Chat: chat, Why: "They say that they hurt themselves."})
 	want := `{"title":"Help is needed in chat 1","body":"Somebody may be in danger. Please answer the call.","tag":"refdesk-help-1"}`
 	if got := <-service.got; got.text != want {
@@ -262,7 +282,7 @@ func TestABrowserThatIsGoneIsForgotten(t *testing.T) {
 	if err := p.s.Allow(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
 		t.Fatal(err)
 	}
-	p.run()
+	p.run(p.BeginTerm())
 	p.asks("p1")
 	<-service.got
 	for known := true; known; {
