@@ -7,8 +7,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
@@ -87,7 +89,7 @@ func (m Manager) AddDepartment(ctx context.Context, d desk.Department) (*desk.De
 
 // SetDepartment stores a department, with its holidays and special days unless these are nil, and works out when it is open.
 func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *string) (_ *desk.Department, err error) {
-	d.Name, d.TimeZone, d.Hours = wording.OneLine(d.Name), cmp.Or(strings.TrimSpace(d.TimeZone), "UTC"), joinHours(d.Hours)
+	d.Name, d.TimeZone, d.Hours = wording.OneLine(d.Name), zoneName(d.TimeZone), joinHours(d.Hours)
 	d.PublicName = wording.OneLine(d.PublicName)
 	if _, err := rota.Expand(d, nil, nil, m.Now()); err != nil || d.TimeZone == "Local" { // which may be another on each node
 		return nil, departmentWords.invalid("time_zone")
@@ -123,6 +125,20 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 	}
 	return &d, err
 }
+
+// zoneName returns the name of a time zone that was typed in another letter case, or with spaces. Go can't list its zones, so this tries
+// the usual spellings: a few, such as America/Port-au-Prince, have to be typed as they are.
+func zoneName(typed string) string {
+	typed = cmp.Or(strings.Join(strings.Fields(typed), "_"), "UTC")
+	for _, name := range []string{typed, zoneWord.ReplaceAllStringFunc(strings.ToLower(typed), wording.Capital), strings.ToUpper(typed)} {
+		if _, err := time.LoadLocation(name); err == nil {
+			return name
+		}
+	}
+	return typed
+}
+
+var zoneWord = regexp.MustCompile(`[a-z]+`)
 
 // joinHours sorts opening hours, and makes one span of those that overlap.
 func joinHours(typed []desk.Opening) (out []desk.Opening) {

@@ -13,17 +13,34 @@ import (
 	"refdesk/cluster/testenv"
 )
 
+func newManager(t *testing.T, level uint64) Manager {
+	store := desktest.NewStore()
+	if err := errors.Join(store.Library(), store.Admin(&desk.RaiseLevel{Level: level})); err != nil {
+		t.Fatal(err)
+	}
+	return Manager{
+		Store: store, Actor: desk.Actor{Kind: desk.AdminKind}, Node: desk.NodeActor("test"), Within: testenv.Patience,
+		Key: desk.Key{Kind: desk.KeyAdmin, Principal: "test"}, Now: func() time.Time { return store.Now().Std() },
+	}
+}
+
+func TestTimeZonesAsPeopleTypeThem(t *testing.T) {
+	for typed, want := range map[string]string{
+		"": "UTC", "utc": "UTC", " Europe/Dublin ": "Europe/Dublin", "europe/dublin": "Europe/Dublin", "EUROPE/DUBLIN": "Europe/Dublin",
+		"america/new york": "America/New_York", "America/Port-au-Prince": "America/Port-au-Prince",
+		"Local": "", "local": "", "Dublin": "", "../utc": "",
+	} {
+		d, err := newManager(t, desk.Level).AddDepartment(t.Context(), desk.Department{Name: "Youth", TimeZone: typed})
+		if want == "" && !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "time_zone"}) || want != "" && (err != nil || d.TimeZone != want) {
+			t.Errorf("%q gives %+v, %v; want %q", typed, d, err, want)
+		}
+	}
+}
+
 // Whoever gives a name for patrons before the desk can keep one is told so.
 func TestPublicNameWaitsForUpgrade(t *testing.T) {
 	for level, want := range map[uint64]string{4: "", 5: "Ask the library"} {
-		store := desktest.NewStore()
-		if err := errors.Join(store.Library(), store.Admin(&desk.RaiseLevel{Level: level})); err != nil {
-			t.Fatal(err)
-		}
-		m := Manager{
-			Store: store, Actor: desk.Actor{Kind: desk.AdminKind}, Node: desk.NodeActor("test"), Within: testenv.Patience,
-			Key: desk.Key{Kind: desk.KeyAdmin, Principal: "test"}, Now: func() time.Time { return store.Now().Std() },
-		}
+		m := newManager(t, level)
 		_, err := m.AddDepartment(t.Context(), desk.Department{Name: "Youth", PublicName: "Ask the library"})
 		mistake, told := errors.AsType[*Mistake](err)
 		if told != (want == "") || told && !strings.Contains(mistake.Error(), "upgraded") || !told && err != nil {
