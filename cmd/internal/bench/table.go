@@ -189,7 +189,13 @@ func (t *table) tables(w io.Writer) {
 	line(cells...)
 	tw.Flush()
 	t.goals(w)
-	fmt.Fprintf(w, "\nOne run of %.0f minutes; medians of %d rounds.\n", time.Since(t.began).Minutes(), max(len(t.seen[oneNode]["idle cpu"]), len(t.seen[threeNodes]["idle cpu"])))
+	rounds := 0
+	for _, figures := range t.seen {
+		for _, values := range figures {
+			rounds = max(rounds, len(values))
+		}
+	}
+	fmt.Fprintf(w, "\nOne run of %.0f minutes; medians of %d rounds.\n", time.Since(t.began).Minutes(), rounds)
 }
 
 const (
