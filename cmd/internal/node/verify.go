@@ -60,6 +60,21 @@ func (r *VerifyResult) damage(format string, args ...any) {
 	r.object(format, args...)
 }
 
+// compare adds the nodes' digests, of which this node's comes first. It has none if the desk couldn't commit a new check.
+func (r *VerifyResult) compare(said []consensus.NodeDigest) {
+	for _, w := range said {
+		r.Nodes = append(r.Nodes, NodeDigest{ID: w.ID, Applied: w.Applied, Digest: hex.EncodeToString(w.Digest)})
+		if len(w.Digest) == 0 && w.ID == r.Of {
+			r.object("the nodes weren't compared, because the desk can't confirm anything just now; refdesk status says why")
+		} else if len(w.Digest) == 0 {
+			r.object("%s doesn't say what its records are; verify again when it is up", w.ID)
+		}
+	}
+	for _, id := range consensus.Differing(said) {
+		r.object("%s has different records from %s", id, said[0].ID)
+	}
+}
+
 // prove adds the result of checking the records.
 func (r *VerifyResult) prove(p *desk.VerifyReport) {
 	r.Epoch, r.Seq, r.Digest = p.Epoch, p.Seq, hex.EncodeToString(p.Digest)
@@ -81,15 +96,7 @@ func (n *Node) verify(ctx context.Context, a VerifyArgs, report progress) (*Veri
 	if err != nil {
 		return r, err
 	}
-	for _, w := range said {
-		r.Nodes = append(r.Nodes, NodeDigest{ID: w.ID, Applied: w.Applied, Digest: hex.EncodeToString(w.Digest)})
-		if len(w.Digest) == 0 {
-			r.object("%s doesn't say what its records are; verify again when it is up", w.ID)
-		}
-	}
-	for _, id := range consensus.Differing(said) {
-		r.object("%s has different records from %s", id, said[0].ID)
-	}
+	r.compare(said)
 	report("look through the records", 0, 0)
 	p, err := n.store.Verify(ctx)
 	if err != nil {
