@@ -312,31 +312,52 @@ func TestEnvelopeIsTraced(t *testing.T) {
 	}
 }
 
-// forgetful takes files and keeps none.
-type forgetful struct{ desk.Blobs }
+// gauge notes the most memory in use. It collects the garbage first, so that the collector's own pace doesn't count.
+type gauge struct {
+	desk.Blobs
+	most uint64
+}
 
-func (forgetful) Put(_ context.Context, r io.Reader, _ int64) (hash string, size int64, err error) {
+func (g *gauge) look() {
+	var m runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&m)
+	g.most = max(g.most, m.HeapAlloc)
+}
+
+// Read looks at the end of what was read before it.
+func (g *gauge) Read([]byte) (int, error) {
+	g.look()
+	return 0, io.EOF
+}
+
+// Put looks while a file is stored, and keeps nothing of it.
+func (g *gauge) Put(_ context.Context, r io.Reader, _ int64) (hash string, size int64, err error) {
+	g.look()
 	sum := sha256.New()
-	size, err = io.Copy(sum, r)
+	size, err = io.Copy(sum, io.MultiReader(r, g))
 	return hex.EncodeToString(sum.Sum(nil)), size, err
 }
 
 // TestLargeMail: 40 MB pass through a file, not through memory.
 func TestLargeMail(t *testing.T) {
-	r := newRig(t)
-	r.inbox.blobs = forgetful{} // the tests' blobs are memory
+	r, g := newRig(t), &gauge{}
+	r.inbox.blobs = g // the tests' own blobs are memory
 	line := strings.Repeat("QUJD", 19) + "\r\n"
 	body := strings.Repeat(line, 40_000_000/len(line))
 	m := letter("1", "", "MIME-Version: 1.0", "Content-Type: multipart/mixed; boundary=a") +
 		"--a\r\n\r\nSee the scan.\r\n--a\r\nContent-Type: application/pdf\r\nContent-Transfer-Encoding: base64\r\nContent-Disposition: attachment; filename=scan.pdf\r\n\r\n" + body + "--a--\r\n"
-	var before, after runtime.MemStats
-	runtime.GC()
-	runtime.ReadMemStats(&before)
-	e := r.entry(r.take(m))
-	runtime.ReadMemStats(&after)
-	if grown := (int64(after.HeapSys) - int64(before.HeapSys)) >> 20; grown > 64 {
-		t.Errorf("the heap has grown by %d MiB, want 64 at most", grown)
+	g.look()
+	before := g.most
+	reply, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "smtp"}, io.MultiReader(strings.NewReader(m), g))
+	runtime.KeepAlive(m)
+	if err != nil {
+		t.Fatal(err)
 	}
+	if grown := (g.most - before) >> 20; grown > 16 {
+		t.Errorf("%d MiB more were in use, want 16 at most", grown)
+	}
+	e := r.entry(reply)
 	if len(e.Files) != 1 || e.Files[0].Name != "scan.pdf" || e.Files[0].Size < 29_000_000 || !strings.Contains(e.Text, "See the scan.") {
 		t.Errorf("got %q and %+v", e.Text, e.Files)
 	}

@@ -378,17 +378,39 @@ type repeat string
 
 func (r repeat) Read(p []byte) (int, error) { return copy(p, r), nil }
 
-func TestMemoryIsBounded(t *testing.T) {
-	var before, after runtime.MemStats
+// gauge passes a mail on, and notes the most memory in use after each MiB. It collects the garbage first, so that the collector's own pace
+// doesn't count.
+type gauge struct {
+	io.Reader
+	unseen int
+	most   uint64
+}
+
+func (g *gauge) look() {
+	var m runtime.MemStats
 	runtime.GC()
-	runtime.ReadMemStats(&before)
-	m := Parse(context.Background(), bigMail(15<<20))
-	runtime.ReadMemStats(&after)
+	runtime.ReadMemStats(&m)
+	g.most, g.unseen = max(g.most, m.HeapAlloc), 0
+}
+
+func (g *gauge) Read(p []byte) (int, error) {
+	n, err := g.Reader.Read(p)
+	if g.unseen += n; g.unseen > 1<<20 {
+		g.look()
+	}
+	return n, err
+}
+
+func TestMemoryIsBounded(t *testing.T) {
+	g := &gauge{Reader: bigMail(15 << 20)}
+	g.look()
+	before := g.most
+	m := Parse(t.Context(), g)
 	if m.Text != "See the file." || m.Attachments[0].Size < 10<<20 {
 		t.Fatalf("text %q, attachments %+v", m.Text, m.Attachments)
 	}
-	if kept := int64(after.HeapAlloc) - int64(before.HeapAlloc); kept > 16<<20 {
-		t.Errorf("%d MiB more on the heap", kept>>20)
+	if grown := (g.most - before) >> 20; grown > 4 {
+		t.Errorf("%d MiB more were in use, want 4 at most", grown)
 	}
 }
 
