@@ -137,13 +137,7 @@ func (b *Bridge) Run(ctx context.Context) error {
 	}
 	part("mail accounts", b.accounts.follow)
 	part("tests of mail accounts", b.accounts.test)
-	part("mail", func(ctx context.Context) error {
-		err := b.leader.Lead(ctx, b.lead)
-		if errors.Is(err, &desk.Error{Code: desk.Stopping}) {
-			return nil // the desk is being left; ctx ends soon
-		}
-		return err
-	})
+	part("mail", func(ctx context.Context) error { return b.leader.Lead(ctx, b.lead) })
 	<-ctx.Done()
 	wg.Wait()
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {

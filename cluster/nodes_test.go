@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 )
@@ -136,7 +135,7 @@ func TestLead(t *testing.T) {
 				ended <- turn{id, term.Number}
 				return ctx.Err()
 			})
-			if !errors.Is(err, context.Canceled) && !consensus.HasCode(err, desk.Stopping) {
+			if err != nil {
 				t.Errorf("Lead on %s ended with %v", id, err)
 			}
 		})

@@ -78,7 +78,7 @@ func (d *Desk) Lead(ctx context.Context, f func(context.Context, desk.Term) erro
 		return err
 	}
 	<-ctx.Done()
-	return ctx.Err()
+	return nil
 }
 
 // Do applies a command in the present term.

@@ -158,15 +158,15 @@ func (n *Node) Resign(ctx context.Context) error {
 func (n *Node) TimeoutFactor() int { return int(n.elections.factor.Load()) }
 
 // Lead calls f whenever this node becomes the leader, until ctx ends. f's context ends with the term; f should return then, and
-// isn't called again before it has. If f returns early, it isn't called again in that term. Lead returns the error of ctx, or the
-// first error of f that isn't caused by the end of its term.
+// isn't called again before it has. If f returns early, it isn't called again in that term. Lead returns the first error of f that
+// isn't caused by the end of its term, or nil when ctx ends or the node stops.
 func (n *Node) Lead(ctx context.Context, f func(ctx context.Context, term desk.Term) error) error {
 	var served desk.Term
 	for {
 		changed := n.leaderChanges.Next()
 		if l := n.leadership.Load(); l != nil && l.term != served {
 			served = l.term
-			if err := n.during(ctx, l, f); err != nil {
+			if err := n.during(ctx, l, f); err != nil && ctx.Err() == nil && !HasCode(err, desk.Stopping) {
 				return err
 			}
 			continue
@@ -174,9 +174,9 @@ func (n *Node) Lead(ctx context.Context, f func(ctx context.Context, term desk.T
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return ctx.Err()
+			return nil
 		case <-n.ctx.Done():
-			return Stopping()
+			return nil
 		}
 	}
 }

@@ -128,7 +128,7 @@ type Store interface {
 
 // Leader runs what only one node may do.
 type Leader interface {
-	// Lead runs f whenever this node leads, until ctx ends. The context of f ends with the term.
+	// Lead runs f whenever this node leads, until ctx ends or the node stops; then it returns nil. The context of f ends with the term.
 	Lead(ctx context.Context, f func(ctx context.Context, term Term) error) error
 }
 

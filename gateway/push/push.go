@@ -73,7 +73,7 @@ func New(cfg Config, store desk.Store, leader desk.Leader) *Sender {
 func (s *Sender) Run(ctx context.Context) error {
 	defer s.client.CloseIdleConnections()
 	defer s.work.Wait()
-	err := s.leader.Lead(ctx, func(ctx context.Context, term desk.Term) error {
+	return s.leader.Lead(ctx, func(ctx context.Context, term desk.Term) error {
 		return desk.Watch(ctx, s.store, s.node, &term.Start, func(desk.Cursor, bool) {}, func(b desk.Batch) {
 			for _, e := range b.Events {
 				switch {
@@ -85,10 +85,6 @@ func (s *Sender) Run(ctx context.Context) error {
 			}
 		})
 	})
-	if ctx.Err() != nil || errors.Is(err, &desk.Error{Code: desk.Stopping}) {
-		return nil
-	}
-	return err
 }
 
 // message is what the service worker of the staff pages gets.

@@ -417,9 +417,5 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 
 // whileLeading calls run whenever this node becomes the leader, until ctx ends.
 func (n *Node) whileLeading(ctx context.Context, run func(context.Context) error) error {
-	err := n.store.Lead(ctx, func(ctx context.Context, _ desk.Term) error { return run(ctx) })
-	if errors.Is(err, &desk.Error{Code: desk.Stopping}) {
-		return nil // the desk is being left; ctx ends soon
-	}
-	return err
+	return n.store.Lead(ctx, func(ctx context.Context, _ desk.Term) error { return run(ctx) })
 }

@@ -10,7 +10,6 @@ package component
 import (
 	"cmp"
 	"context"
-	"errors"
 	"log/slog"
 	"sync"
 	"time"
@@ -73,14 +72,10 @@ func New(cfg Config, store desk.Store, leader desk.Leader, handler c2s.Handler) 
 
 // Run maintains the link whenever this node leads, until ctx ends.
 func (l *Link) Run(ctx context.Context) error {
-	err := l.leader.Lead(ctx, func(ctx context.Context, term desk.Term) error {
+	return l.leader.Lead(ctx, func(ctx context.Context, term desk.Term) error {
 		l.lead(ctx, term.Number)
 		return nil
 	})
-	if ctx.Err() != nil || errors.Is(err, &desk.Error{Code: desk.Stopping}) {
-		return nil
-	}
-	return err
 }
 
 // Status returns the state of the link.

@@ -49,7 +49,7 @@ func (n *steered) Lead(ctx context.Context, f func(context.Context, desk.Term) e
 				return err
 			}
 		case <-ctx.Done():
-			return ctx.Err()
+			return nil
 		}
 	}
 }

@@ -44,7 +44,7 @@ func (lead) Lead(ctx context.Context, f func(context.Context, desk.Term) error) 
 		return err
 	}
 	<-ctx.Done()
-	return ctx.Err()
+	return nil
 }
 
 // linked is a desk whose staff are on a library's own server.
