@@ -11,28 +11,21 @@ import (
 // returns nil. It calls begin with the cursor that it starts from. If events were missed, because the desk was restored or this node was
 // away for too long, it starts again from now on, and calls begin with missed set. next gets each batch that follows.
 func Watch(ctx context.Context, store Store, node Actor, after *Cursor, begin func(at Cursor, missed bool), next func(Batch)) error {
-	err := watch(ctx, store, node, after, begin, next)
-	if ctx.Err() != nil {
-		return nil
-	}
-	return err
-}
-
-func watch(ctx context.Context, store Store, node Actor, after *Cursor, begin func(Cursor, bool), next func(Batch)) error {
 	for missed := false; ; missed = true {
 		from, err := Get(ctx, store, node, Reader.Cursor)
-		if err != nil {
-			return err
-		}
 		if after != nil && !missed {
 			from = *after
 		}
-		begin(from, missed)
-		for b, ferr := range store.Follow(ctx, node, TopicAll(), from) {
-			if err = ferr; err != nil {
-				break
+		if err == nil {
+			begin(from, missed)
+			for b, ferr := range store.Follow(ctx, node, TopicAll(), from) {
+				if err = ferr; err == nil {
+					next(b)
+				}
 			}
-			next(b)
+		}
+		if ctx.Err() != nil {
+			return nil
 		}
 		if !errors.Is(err, &Error{Code: TooOld}) {
 			return err

@@ -25,8 +25,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
 	"refdesk/cluster/egress"
+	"refdesk/cluster/testenv"
 )
 
 // service is a push service of our own, with one browser behind it.
