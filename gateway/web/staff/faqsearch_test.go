@@ -47,13 +47,13 @@ func TestSynonyms(t *testing.T) {
 		})
 	}
 	p := v.get("/synonyms")
-	was := p.value("was")
-	v.post("/synonyms", "was", was, "text", "ILL = document delivery\n\nlonely\n# note\nalone").
+	was := p.value("seen")
+	v.post("/synonyms", "seen", was, "text", "ILL = document delivery\n\nlonely\n# note\nalone").
 		says(t, http.StatusUnprocessableEntity, "line 3 (“lonely”) and line 5 (“alone”)", "ILL = document delivery")
 	kept("")
-	v.follow("/synonyms", "was", was, "text", "ILL = document delivery\r\n").says(t, http.StatusOK, "The synonyms were saved", "ILL = document delivery")
+	v.follow("/synonyms", "seen", was, "text", "ILL = document delivery\r\n").says(t, http.StatusOK, "The synonyms were saved", "ILL = document delivery")
 	kept("ILL = document delivery")
-	v.post("/synonyms", "was", was, "text", "a = b").says(t, http.StatusConflict, "changed the synonyms in the meantime", "a = b")
+	v.post("/synonyms", "seen", was, "text", "a = b").says(t, http.StatusConflict, "changed the synonyms in the meantime", "a = b")
 	v.post("/synonyms", "text", strings.Repeat("a = b\n", desk.MaxSynonyms/6+1)).says(t, http.StatusRequestEntityTooLarge, "too long")
 	kept("ILL = document delivery")
 	v.follow("/synonyms", "text", "").says(t, http.StatusOK, "The synonyms were saved")

@@ -225,6 +225,36 @@ func TestFormOfAPersonThatStoodOpen(t *testing.T) {
 	v.follow("/people/ana", "seen", late.value("seen"), "name", "Ana Costa", "role", "viewer").says(t, http.StatusOK, "Ana Costa was changed")
 }
 
+// TestFormsThatStoodOpen warn before they undo what somebody has changed meanwhile, and keep what was typed.
+func TestFormsThatStoodOpen(t *testing.T) {
+	l := newLibrary(t)
+	l.admin(&desk.RaiseLevel{Level: desk.Level})
+	v := l.as("rosa")
+	v.follow("/libraries", "name", "Harbour", "departments", "digital")
+	for _, c := range []struct {
+		path, field string
+		rest        []string
+	}{
+		{"/departments/reference", "notice", []string{"name", "Reference", "zone", "UTC"}},
+		{"/departments/reference", "special", []string{"name", "Reference", "zone", "UTC"}},
+		{"/libraries/harbour", "card", []string{"name", "Harbour", "departments", "digital"}},
+	} {
+		save := func(seen, text string) page {
+			return v.post(c.path, append([]string{"seen", seen, c.field, text}, c.rest...)...)
+		}
+		const first, second = "2030-12-24 closed", "2030-12-31 closed"
+		seen := v.get(c.path).value("seen")
+		if p := save(seen, first); seen == "" || p.status != http.StatusSeeOther {
+			t.Fatalf("%s with %q: %d %s", c.path, seen, p.status, p.text())
+		}
+		late := save(seen, second)
+		late.says(t, http.StatusConflict, "in the meantime", second)
+		v.get(c.path).says(t, http.StatusOK, first)
+		save(late.value("seen"), second)
+		v.get(c.path).says(t, http.StatusOK, second)
+	}
+}
+
 // TestColleaguesAreAddedOnOwnPage: another library's page takes nobody, not even into the lead's own departments.
 func TestColleaguesAreAddedOnOwnPage(t *testing.T) {
 	l := newLibrary(t)

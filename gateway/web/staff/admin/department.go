@@ -3,6 +3,7 @@
 package admin
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ import (
 type departmentData struct {
 	form.Mistake
 	*desk.Department
+	Seen       string // see form.Fingerprint
 	Tags       string // one per line
 	Days       []day
 	AnsweredBy []form.Choice
@@ -50,7 +52,7 @@ func (p *Pages) showDepartment(w http.ResponseWriter, r *http.Request, who *sess
 		if rd.IsPartner(x.ID) {
 			return session.PageNotFound()
 		}
-		if formErr == nil {
+		if data.Seen = departmentFingerprint(rd, x.ID); formErr == nil {
 			data.Special, data.Coming = rd.SpecialHours(x.ID), rota.Coming(*x, rota.SpecialOf(rd, x.ID), p.Config.Now())
 		}
 		data.AnsweredBy = choicesOf(rd.DepartmentNames(), x.AnsweredBy...)
@@ -62,6 +64,11 @@ func (p *Pages) showDepartment(w http.ResponseWriter, r *http.Request, who *sess
 		data.Backups, data.MorePeople = append(data.Backups, people.Choices(x.Backups...)...), people.More
 		return nil
 	})
+}
+
+func departmentFingerprint(rd desk.Reader, id string) string {
+	stored, _ := rd.Department(id) // nil if it is gone, which is a change too
+	return form.Fingerprint(stored, rd.SpecialHours(id))
 }
 
 // SetDepartment handles POST /departments/{id}.
@@ -95,11 +102,15 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 			x.Backups = append(x.Backups, other)
 		}
 	}
-	if formErr != nil {
-		return formErr
+	now, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) string { return departmentFingerprint(rd, x.ID) })
+	if form.Outdated(r, now) {
+		formErr = form.Overtaken("this department")
+	}
+	if err := cmp.Or(err, formErr); err != nil {
+		return err
 	}
 	x.Retention, x.Deadline = typedNumber(data.Retention), desk.Seconds(data.Deadline)
-	_, err := p.manage(r, who).SetDepartment(r.Context(), *x, &data.Special)
+	_, err = p.manage(r, who).SetDepartment(r.Context(), *x, &data.Special)
 	return err
 }
 

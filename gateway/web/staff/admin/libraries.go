@@ -34,6 +34,7 @@ type librariesData struct {
 type libraryData struct {
 	form.Mistake
 	desk.Library
+	Seen        string // see form.Fingerprint
 	Ring        string // RingBackup as typed
 	Departments []form.Choice
 	Confirmed   session.Moment
@@ -114,7 +115,7 @@ func (p *Pages) AddLibrary(w http.ResponseWriter, r *http.Request, who *session.
 
 // LibraryPage handles GET /libraries/{id}.
 func (p *Pages) LibraryPage(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
-	return p.showLibrary(w, r, who, libraryData{Library: *l, Ring: decimal(l.RingBackup)}, nil)
+	return p.showLibrary(w, r, who, libraryData{Library: *l, Seen: form.Fingerprint(l), Ring: decimal(l.RingBackup)}, nil)
 }
 
 // OwnLibrary reads the library in a page's path, for its leads and the administrators.
@@ -141,7 +142,7 @@ func (p *Pages) showLibrary(w http.ResponseWriter, r *http.Request, who *session
 
 // SetLibrary handles POST /libraries/{id}.
 func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.Identity, old *desk.Library) error {
-	data := libraryData{Library: *old, Ring: strings.TrimSpace(r.PostFormValue("ring"))}
+	data := libraryData{Library: *old, Seen: form.Fingerprint(old), Ring: strings.TrimSpace(r.PostFormValue("ring"))}
 	l := &data.Library
 	if who.Admin() {
 		l.Name, l.Departments = form.Field(r, "name"), r.PostForm["departments"]
@@ -151,6 +152,9 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 	l.Contacts, l.Synonyms, l.NamesPartners = r.PostForm["contacts"], form.Text(r.PostFormValue("synonyms")), r.PostFormValue("names") != ""
 	if r.PostFormValue("own") != "" {
 		l.Color = ""
+	}
+	if form.Outdated(r, data.Seen) {
+		return p.showLibrary(w, r, who, data, form.Overtaken("this library"))
 	}
 	if unpaired := p.deps.FAQSearch.Unpaired(l.Synonyms); len(unpaired) > 0 {
 		return p.showLibrary(w, r, who, data, form.Wrong(unpairedText(l.Synonyms, unpaired), "synonyms").Err())

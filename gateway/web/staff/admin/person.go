@@ -3,8 +3,6 @@
 package admin
 
 import (
-	"crypto/sha256"
-	"fmt"
 	"net/http"
 	"net/url"
 
@@ -17,7 +15,7 @@ import (
 type personData struct {
 	form.Mistake
 	*desk.Staff                // as stored
-	Seen        string         // see stateOf
+	Seen        string         // see form.Fingerprint
 	Form        *manage.Person // as typed; nil: as stored
 	Roles       []form.Choice
 	Departments []form.Choice
@@ -52,7 +50,7 @@ func (p *Pages) showPerson(w http.ResponseWriter, r *http.Request, who *session.
 	if data.Form == nil {
 		data.Form = new(manage.PersonOf(member))
 	}
-	data.Roles, data.Seen = roles(data.Form.Role), stateOf(member)
+	data.Roles, data.Seen = roles(data.Form.Role), form.Fingerprint(member)
 	return p.Show(w, r, who, "person", session.Page{Title: member.Name, Section: "/people", Data: &data, Err: formErr}, func(rd desk.Reader) error {
 		data.Library, data.Departments = p.libraryAccount(rd, account), choicesOf(rd.DepartmentNames(), data.Form.Departments...)
 		data.State, data.SecondStep = p.accountState(rd, member), rd.SecondFactor(account) != nil
@@ -60,9 +58,6 @@ func (p *Pages) showPerson(w http.ResponseWriter, r *http.Request, who *session.
 		return nil
 	})
 }
-
-// stateOf returns what a form keeps of a person, so that one that stood open doesn't bring back an earlier role.
-func stateOf(p *desk.Staff) string { return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, *p))) }
 
 // Person reads the member of staff in a page's path.
 func (p *Pages) Person(r *http.Request, who *session.Identity) (*desk.Staff, error) {
@@ -72,7 +67,7 @@ func (p *Pages) Person(r *http.Request, who *session.Identity) (*desk.Staff, err
 // SetPerson handles POST /people/{account}. It also enables somebody who was disabled.
 func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff) error {
 	f := readPerson(r)
-	if seen := r.PostFormValue("seen"); seen != "" && seen != stateOf(member) {
+	if form.Outdated(r, form.Fingerprint(member)) { // what was typed goes, so that no second click brings back an earlier role
 		return p.showPerson(w, r, who, member.Account, personData{}, form.Late(member.Name+" has been changed since you opened the page. Here is the current version.", "").Err())
 	}
 	changed, err := p.manage(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f })

@@ -3,8 +3,6 @@
 package admin
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"net/http"
 	"strings"
@@ -28,7 +26,7 @@ type synonymsData struct {
 	form.Mistake
 	Text string
 	May  bool   // the reader may change it
-	Was  string // version that the form started from, so that later changes aren't overwritten
+	Seen string // see form.Fingerprint
 }
 
 // SynonymsPage handles GET /synonyms.
@@ -38,16 +36,11 @@ func (p *Pages) SynonymsPage(w http.ResponseWriter, r *http.Request, who *sessio
 }
 
 func (p *Pages) showSynonyms(w http.ResponseWriter, r *http.Request, who *session.Identity, kept, text string, formErr error) error {
-	data := synonymsData{Text: text, Was: fingerprint(kept)}
+	data := synonymsData{Text: text, Seen: form.Fingerprint(kept)}
 	return p.Show(w, r, who, "synonyms", session.Page{Title: "Synonyms", Section: "/faqs", Data: &data, Err: formErr}, func(rd desk.Reader) error {
 		data.May = rd.CanShared(desk.WriteFAQ)
 		return nil
 	})
-}
-
-func fingerprint(text string) string {
-	h := sha256.Sum256([]byte(text))
-	return hex.EncodeToString(h[:8])
 }
 
 // SetSynonyms handles POST /synonyms.
@@ -58,9 +51,9 @@ func (p *Pages) SetSynonyms(w http.ResponseWriter, r *http.Request, who *session
 	}
 	text := form.Text(r.PostFormValue("text"))
 	unpaired := p.deps.FAQSearch.Unpaired(text)
-	switch was := r.PostFormValue("was"); {
-	case was != "" && was != fingerprint(kept):
-		err = form.Late("Somebody has changed the synonyms in the meantime. Your words are still here: look at the list in another tab, then save again to replace it.", "text").Err()
+	switch {
+	case form.Outdated(r, form.Fingerprint(kept)):
+		err = form.Overtaken("the synonyms")
 	case len(unpaired) > 0:
 		err = form.Wrong(unpairedText(text, unpaired), "text").Err()
 	default:

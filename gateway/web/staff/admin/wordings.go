@@ -55,7 +55,7 @@ type undoRow struct {
 func newRow(source desk.WordingSource, back, text string) wordingRow {
 	id := strconv.FormatUint(source.Number, 10)
 	if source.Number == 0 {
-		id = fingerprint(source.Query)
+		id = form.Fingerprint(source.Query)
 	}
 	return wordingRow{WordingSource: source, ID: id, Key: rand.Text(), Back: back, Text: text}
 }

@@ -4,6 +4,8 @@
 package form
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"mime"
 	"net/http"
 	"slices"
@@ -123,3 +125,14 @@ func Choices(chosen string, pairs ...string) (out []Choice) {
 
 // Field returns the value of a single-line field.
 func Field(r *http.Request, name string) string { return Line(r.PostFormValue(name)) }
+
+// Fingerprint returns what a form keeps, in its field "seen", of the records that it replaces.
+func Fingerprint(records ...any) string {
+	return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, records...)))
+}
+
+// Outdated reports whether the records have changed since a form was shown, so that saving it would undo somebody's work.
+func Outdated(r *http.Request, fingerprint string) bool {
+	seen := r.PostFormValue("seen")
+	return seen != "" && seen != fingerprint
+}

@@ -25,6 +25,11 @@ func Late(text, field string) Mistake {
 	return Mistake{Error: text, Field: field, status: http.StatusConflict}
 }
 
+// Overtaken returns the mistake of an outdated form that is shown again as it was typed.
+func Overtaken(what string) error {
+	return Late("Somebody has changed "+what+" in the meantime. What you typed is still here: look at the page in another tab, then save again to replace it.", "").Err()
+}
+
 // TooOften returns the mistake that something was tried too often.
 func TooOften(text string) Mistake {
 	return Mistake{Error: text, status: http.StatusTooManyRequests}
