@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -15,13 +16,14 @@ import (
 // deptSet creates a department, or changes what the flags name.
 func deptSet(ctx context.Context, in *invocation) error {
 	var d desk.Department
-	f := in.flags
+	f, overnight := in.flags, false
 	f.StringVar(&d.Name, "name", "", "its name")
 	f.StringVar(&d.PublicName, "public-name", "", "its name for patrons, if that is another")
 	f.StringVar(&d.TimeZone, "time-zone", "UTC", "time zone of its hours, such as Europe/Dublin")
 	f.Func("hours", "opening `HOURS`, such as \"mon-fri 9:00-17:00, sat 10:00-13:00\", always or never; 9:00-5:00 goes on past midnight (default: never)",
 		func(s string) (err error) {
 			d.Hours, err = rota.ParseHours(s)
+			overnight = slices.ContainsFunc(d.Hours, func(o desk.Opening) bool { return o.From == 0 && o.To < 12*60 })
 			return err
 		})
 	in.commasFlag(&d.Tags, "tags", "`TAGS` to choose from, separated by commas (none: any tag is allowed)")
@@ -45,6 +47,9 @@ func deptSet(ctx context.Context, in *invocation) error {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "%s (%s) is open: %s, %s.\n", d.Name, d.ID, rota.FormatHours(d.Hours), d.TimeZone)
+	if overnight {
+		fmt.Fprintln(in.stderr, "These hours go on past midnight. If you meant the afternoon, give them again: 9-17 or 9-5pm.")
+	}
 	if wasDefault && !d.Default {
 		fmt.Fprintln(in.stderr, "Give another department --default: patrons who choose none need one, and so do people who are added without one.")
 	}

@@ -46,7 +46,7 @@ func runVerify(ctx context.Context, in *invocation) error {
 	case r.Erased:
 		return fmt.Errorf("the word is still there; places: %d", n)
 	default:
-		return fmt.Errorf("%s has failed the check; objections: %d", r.Of, n)
+		return fmt.Errorf("the check has failed; objections: %d", n)
 	}
 }
 

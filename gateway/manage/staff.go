@@ -101,7 +101,7 @@ func (m Manager) ChangeStaff(ctx context.Context, account string, edit func(*Per
 
 // fillStaff tidies what was typed into a record, and checks what the desk doesn't. An address that stays as it is isn't checked again.
 func (m Manager) fillStaff(ctx context.Context, p *desk.Staff, typed Person) (err error) {
-	email := strings.TrimSpace(typed.Email)
+	email := strings.TrimPrefix(strings.TrimSpace(typed.Email), "mailto:") // as it is copied from a link
 	limit, err := strconv.ParseUint(cmp.Or(strings.TrimSpace(typed.Limit), "0"), 10, 64)
 	p.Role = desk.ParseRole(shortName(typed.Role))
 	switch {

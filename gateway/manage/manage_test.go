@@ -37,6 +37,13 @@ func TestTimeZonesAsPeopleTypeThem(t *testing.T) {
 	}
 }
 
+func TestAnAddressCopiedFromALink(t *testing.T) {
+	p, err := newManager(t, desk.Level).AddStaff(t.Context(), Person{Account: "nia", Name: "Nia", Role: "operator", Email: " mailto:nia@library.example"})
+	if err != nil || p.Email != "nia@library.example" {
+		t.Errorf("%+v, %v", p, err)
+	}
+}
+
 // Whoever gives a name for patrons before the desk can keep one is told so.
 func TestPublicNameWaitsForUpgrade(t *testing.T) {
 	for level, want := range map[uint64]string{4: "", 5: "Ask the library"} {
