@@ -72,12 +72,9 @@ func (n *Node) becomeLeader() (*Leadership, context.CancelFunc, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	last, err := Get(n.ctx, n, desk.LastStamp)
-	if err != nil {
-		return nil, nil, err
-	}
-	start, err := Get(n.ctx, n, desk.CurrentCursor)
-	if err != nil {
+	last, errLast := Get(n.ctx, n, desk.LastStamp)
+	start, errStart := Get(n.ctx, n, desk.CurrentCursor)
+	if err := errors.Join(errLast, errStart); err != nil {
 		return nil, nil, err
 	}
 	l := &Leadership{term: desk.Term{Number: term, Start: start}}
