@@ -43,8 +43,8 @@ func process(dir string) {
 }
 
 // A node that is killed in the middle of writing has everything it acknowledged when it starts again, once.
+// It runs alone: while a program is being started, it holds the ports that other tests close and open again.
 func TestKilledProcess(t *testing.T) {
-	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "n0")
 	acked := map[string]bool{}
 	for round := range 4 {

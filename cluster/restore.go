@@ -13,7 +13,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"syscall"
 
 	"refdesk/cluster/backup"
 	"refdesk/cluster/blob"
@@ -54,7 +53,7 @@ func Restore(ctx context.Context, from *backup.Backup, dir string, key []byte, w
 	if err := r.begin(); err != nil {
 		return "", err
 	}
-	defer func() { err = errors.Join(err, r.lock.Close()) }()
+	defer func() { err = errors.Join(err, disk.Unlock(r.lock)) }()
 	for _, s := range []struct {
 		what string
 		do   func(context.Context) error
@@ -108,11 +107,11 @@ func (r *restore) begin() error {
 	if r.lock, err = os.Open(r.work("")); err != nil {
 		return fmt.Errorf("make the directory: %w", err)
 	}
-	if err := syscall.Flock(int(r.lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
+	if err := disk.Lock(r.lock); err != nil {
 		return errors.Join(fmt.Errorf("another restore into %s is under way; wait for it", r.dir), r.lock.Close())
 	}
 	if err := errors.Join(r.clear(), disk.SyncDir(r.dir)); err != nil {
-		return errors.Join(fmt.Errorf("remove what an interrupted restore left: %w", err), r.lock.Close())
+		return errors.Join(fmt.Errorf("remove what an interrupted restore left: %w", err), disk.Unlock(r.lock))
 	}
 	return nil
 }

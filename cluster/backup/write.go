@@ -104,13 +104,13 @@ func begin(dir string) (partial string, release func(), err error) {
 	if err != nil {
 		return "", nil, fmt.Errorf("make the place of the backup: %w", err)
 	}
-	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
+	if err := disk.Lock(f); err != nil {
 		return "", nil, errors.Join(fmt.Errorf("another backup is being written to %s; wait for it", dir), f.Close())
 	}
 	if err := disk.Empty(partial); err != nil {
-		return "", nil, errors.Join(fmt.Errorf("remove what an interrupted backup left: %w", err), f.Close())
+		return "", nil, errors.Join(fmt.Errorf("remove what an interrupted backup left: %w", err), disk.Unlock(f))
 	}
-	return partial, func() { f.Close() }, nil
+	return partial, func() { _ = disk.Unlock(f) }, nil
 }
 
 // size returns the number of bytes to read.

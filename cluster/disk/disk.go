@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package disk offers what Go's library lacks: it makes directories durable, writes large files in chunks, and tells how much room is left.
+// Package disk offers what Go's library lacks: it makes directories durable, locks them, writes large files in chunks, and tells how much room is left.
 package disk
 
 import (
@@ -52,4 +52,12 @@ func Empty(dir string) error {
 		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
 	}
 	return err
+}
+
+// Lock locks an open file or directory until Unlock, or until the process ends, however it does. If another has it, the error is EWOULDBLOCK.
+func Lock(f *os.File) error { return syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) }
+
+// Unlock unlocks and closes a file. Closing isn't enough: a program that is just being started shares all open files, and their locks.
+func Unlock(f *os.File) error {
+	return errors.Join(syscall.Flock(int(f.Fd()), syscall.LOCK_UN), f.Close())
 }

@@ -12,17 +12,19 @@ import (
 	"strings"
 	"syscall"
 
+	"refdesk/cluster/disk"
+
 	"modernc.org/sqlite"
 	sqlite3 "modernc.org/sqlite/lib"
 )
 
-// takeLock locks the directory for this process. The lock ends with the process, even if it is killed.
+// takeLock locks the directory for this process.
 func takeLock(dir string) (*os.File, error) {
 	f, err := os.OpenFile(filepath.Join(dir, "lock"), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
 		return nil, fmt.Errorf("the data directory can't be written: %w; change its owner, or choose another", err)
 	}
-	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
+	if err := disk.Lock(f); err != nil {
 		defer f.Close()
 		if errors.Is(err, syscall.EWOULDBLOCK) {
 			pid, _ := io.ReadAll(io.LimitReader(f, 20))
@@ -36,8 +38,7 @@ func takeLock(dir string) (*os.File, error) {
 		_, err = f.WriteAt(fmt.Appendf(nil, "%d\n", os.Getpid()), 0)
 	}
 	if err != nil {
-		f.Close()
-		return nil, fmt.Errorf("the data directory can't be written: %w", err)
+		return nil, errors.Join(fmt.Errorf("the data directory can't be written: %w", err), disk.Unlock(f))
 	}
 	return f, nil
 }

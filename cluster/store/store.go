@@ -74,7 +74,7 @@ func Open(dir string) (_ *Store, err error) {
 	defer func() {
 		if err != nil {
 			s.closeConns()
-			lock.Close()
+			_ = disk.Unlock(lock)
 		}
 	}()
 	unclean, err := s.markInUse()
@@ -179,7 +179,7 @@ func (s *Store) Close() error {
 	if err == nil {
 		err = os.WriteFile(s.cleanPath(), nil, 0o600)
 	}
-	return errors.Join(err, s.lock.Close())
+	return errors.Join(err, disk.Unlock(s.lock))
 }
 
 // openConns opens the connection for writing, brings the tables up to date, and reads how much is applied.

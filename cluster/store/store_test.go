@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 
 	"go.uber.org/goleak"
@@ -289,6 +290,18 @@ func TestDirectoryInUse(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
+	open(t, dir)
+}
+
+// A program that is being started has copies of all open files for a moment, and so shares their locks.
+func TestCloseUnlocksWhileAProgramStarts(t *testing.T) {
+	dir := t.TempDir()
+	s := open(t, dir)
+	shared, err := syscall.Dup(int(s.lock.Fd()))
+	if err := errors.Join(err, s.Close()); err != nil {
+		t.Fatal(err)
+	}
+	defer syscall.Close(shared)
 	open(t, dir)
 }
 

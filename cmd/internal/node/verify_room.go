@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"refdesk/cluster/disk"
 )
 
 // verifyName is the beginning of the names of directories into which backups are unpacked to be checked.
@@ -25,7 +27,7 @@ func verifyRoom(tmp string) (dir string, done func() error, err error) {
 	}
 	lock, err := os.Open(dir)
 	if err == nil {
-		err = syscall.Flock(int(lock.Fd()), syscall.LOCK_EX) // ends with the process, even if it is killed
+		err = disk.Lock(lock)
 	}
 	if err != nil {
 		return "", nil, errors.Join(fmt.Errorf("take the database out: %w", err), os.RemoveAll(dir))
@@ -52,7 +54,7 @@ func removeUnused(dir string) error {
 	}
 	defer func() { _ = f.Close() }()
 	info, err := f.Stat()
-	if err != nil || time.Since(info.ModTime()) < time.Minute || syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) != nil {
+	if err != nil || time.Since(info.ModTime()) < time.Minute || disk.Lock(f) != nil {
 		return nil
 	}
 	if err = os.RemoveAll(dir); errors.Is(err, fs.ErrPermission) {

@@ -8,7 +8,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"syscall"
+
+	"refdesk/cluster/disk"
 )
 
 // makingName is the directory in which a new desk is created if its own directory existed before.
@@ -39,7 +40,7 @@ func beginMaking(to string) (*making, error) {
 		return nil, fmt.Errorf("look into %s: %w; choose another directory", to, err)
 	}
 	m := &making{dir: filepath.Join(to, makingName), to: to, lock: lock}
-	if err := syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
+	if err := disk.Lock(lock); err != nil {
 		return nil, errors.Join(fmt.Errorf("a desk is being made in %s already; wait for it, or choose another directory", to), lock.Close())
 	}
 	err = m.clear()
@@ -52,7 +53,7 @@ func beginMaking(to string) (*making, error) {
 		}
 	}
 	if err != nil {
-		return nil, errors.Join(err, lock.Close())
+		return nil, errors.Join(err, disk.Unlock(lock))
 	}
 	return m, nil
 }
@@ -103,7 +104,7 @@ func (m *making) finish() error {
 // end removes what hasn't been moved into its place.
 func (m *making) end() {
 	if m.lock != nil {
-		defer m.lock.Close()
+		defer disk.Unlock(m.lock)
 		_ = m.clear()
 	}
 	_ = os.RemoveAll(m.dir)
