@@ -5,6 +5,7 @@ package bridge
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -75,12 +76,9 @@ func (k *keeper) judged(server serverUse, token string, accepted bool) {
 func (k *keeper) wantsEarly(token string) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	for _, v := range k.servers {
-		if k.keeps.Load() && v.refused == token && (v.accepted == token || !v.replaced) {
-			return true
-		}
-	}
-	return false
+	return k.keeps.Load() && slices.ContainsFunc(k.servers[:], func(v verdict) bool {
+		return v.refused == token && (v.accepted == token || !v.replaced)
+	})
 }
 
 // replaced notes that a token was replaced.

@@ -139,10 +139,8 @@ func (x *MailDeferred) apply(s *state) (Reply, error) {
 	if err := checkShort(x.Why, "why", maxWhy); err != nil {
 		return Reply{}, err
 	}
-	for _, a := range x.To {
-		if !contains(m.To, a) {
-			return Reply{}, refuseField(Invalid, "to")
-		}
+	if slices.ContainsFunc(x.To, func(a string) bool { return !contains(m.To, a) }) {
+		return Reply{}, refuseField(Invalid, "to")
 	}
 	if len(x.To) > 0 {
 		m.To = x.To

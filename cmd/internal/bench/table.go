@@ -19,11 +19,12 @@ import (
 
 // table gathers the figures of all rounds.
 type table struct {
-	sc    scale
-	began time.Time
-	order []server
-	seen  map[string]map[string][]float64 // by server, by figure
-	wrong []string
+	sc     scale
+	began  time.Time
+	order  []server
+	seen   map[string]map[string][]float64 // by server, by figure
+	wrong  []string
+	rounds int // of the figure that has most
 }
 
 func newTable(sc scale) *table {
@@ -44,6 +45,7 @@ func (t *table) record(s server, part string, measure func() (figures, error)) {
 	}
 	for k, v := range f {
 		t.seen[name][k] = append(t.seen[name][k], v)
+		t.rounds = max(t.rounds, len(t.seen[name][k]))
 	}
 	fmt.Fprintf(os.Stderr, "%s %s: %.0f s %v\n", name, part, time.Since(began).Seconds(), err)
 }
@@ -189,13 +191,7 @@ func (t *table) tables(w io.Writer) {
 	line(cells...)
 	tw.Flush()
 	t.goals(w)
-	rounds := 0
-	for _, figures := range t.seen {
-		for _, values := range figures {
-			rounds = max(rounds, len(values))
-		}
-	}
-	fmt.Fprintf(w, "\nOne run of %.0f minutes; medians of %d rounds.\n", time.Since(t.began).Minutes(), rounds)
+	fmt.Fprintf(w, "\nOne run of %.0f minutes; medians of %d rounds.\n", time.Since(t.began).Minutes(), t.rounds)
 }
 
 const (
