@@ -239,18 +239,21 @@ func TestFormsThatStoodOpen(t *testing.T) {
 		{"/departments/reference", "special", []string{"name", "Reference", "zone", "UTC"}},
 		{"/libraries/harbour", "card", []string{"name", "Harbour", "departments", "digital"}},
 	} {
-		save := func(seen, text string) page {
-			return v.post(c.path, append([]string{"seen", seen, c.field, text}, c.rest...)...)
+		save := func(from page, text string) page {
+			return v.post(c.path, append([]string{"key", from.value("key"), "seen", from.value("seen"), c.field, text}, c.rest...)...)
 		}
 		const first, second = "2030-12-24 closed", "2030-12-31 closed"
-		seen := v.get(c.path).value("seen")
-		if p := save(seen, first); seen == "" || p.status != http.StatusSeeOther {
-			t.Fatalf("%s with %q: %d %s", c.path, seen, p.status, p.text())
+		one, other := v.get(c.path), v.get(c.path)
+		if p := save(one, first); p.status != http.StatusSeeOther {
+			t.Fatalf("%s: %d %s", c.path, p.status, p.text())
 		}
-		late := save(seen, second)
+		if strings.Contains(save(one, first).text(), "Somebody has changed") {
+			t.Errorf("%s takes a double click for somebody else's change", c.path)
+		}
+		late := save(other, second)
 		late.says(t, http.StatusConflict, "in the meantime", second)
 		v.get(c.path).says(t, http.StatusOK, first)
-		save(late.value("seen"), second)
+		save(late, second)
 		v.get(c.path).says(t, http.StatusOK, second)
 	}
 }

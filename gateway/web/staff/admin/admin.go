@@ -70,6 +70,14 @@ func (p *Pages) manage(r *http.Request, who *session.Identity) manage.Manager {
 	return m
 }
 
+// outdated reports whether records have changed since a form was shown, so that saving it would undo somebody's work. A form that is sent
+// twice has changed them itself.
+func (p *Pages) outdated(r *http.Request, who *session.Identity, fingerprint string) bool {
+	again, _ := desk.Get(r.Context(), p, p.Node(), func(rd desk.Reader) bool { return rd.Applied(who.Key(r.PostFormValue("key"))) })
+	seen := r.PostFormValue("seen")
+	return seen != "" && seen != fingerprint && !again
+}
+
 // outcome redirects to a page, with the sentence for a deed that was done, or with the mistake that kept it from being done.
 func (p *Pages) outcome(w http.ResponseWriter, r *http.Request, page, done string, err error) error {
 	if err != nil {

@@ -103,7 +103,7 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 		}
 	}
 	now, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) string { return departmentFingerprint(rd, x.ID) })
-	if form.Outdated(r, now) {
+	if p.outdated(r, who, now) {
 		formErr = form.Overtaken("this department")
 	}
 	if err := cmp.Or(err, formErr); err != nil {

@@ -153,7 +153,7 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 	if r.PostFormValue("own") != "" {
 		l.Color = ""
 	}
-	if form.Outdated(r, data.Seen) {
+	if p.outdated(r, who, data.Seen) {
 		return p.showLibrary(w, r, who, data, form.Overtaken("this library"))
 	}
 	if unpaired := p.deps.FAQSearch.Unpaired(l.Synonyms); len(unpaired) > 0 {

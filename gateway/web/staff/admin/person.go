@@ -67,7 +67,7 @@ func (p *Pages) Person(r *http.Request, who *session.Identity) (*desk.Staff, err
 // SetPerson handles POST /people/{account}. It also enables somebody who was disabled.
 func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff) error {
 	f := readPerson(r)
-	if form.Outdated(r, form.Fingerprint(member)) { // what was typed goes, so that no second click brings back an earlier role
+	if p.outdated(r, who, form.Fingerprint(member)) { // what was typed goes, so that no second click brings back an earlier role
 		return p.showPerson(w, r, who, member.Account, personData{}, form.Late(member.Name+" has been changed since you opened the page. Here is the current version.", "").Err())
 	}
 	changed, err := p.manage(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f })

@@ -52,7 +52,7 @@ func (p *Pages) SetSynonyms(w http.ResponseWriter, r *http.Request, who *session
 	text := form.Text(r.PostFormValue("text"))
 	unpaired := p.deps.FAQSearch.Unpaired(text)
 	switch {
-	case form.Outdated(r, form.Fingerprint(kept)):
+	case p.outdated(r, who, form.Fingerprint(kept)):
 		err = form.Overtaken("the synonyms")
 	case len(unpaired) > 0:
 		err = form.Wrong(unpairedText(text, unpaired), "text").Err()

@@ -130,9 +130,3 @@ func Field(r *http.Request, name string) string { return Line(r.PostFormValue(na
 func Fingerprint(records ...any) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, records...)))
 }
-
-// Outdated reports whether the records have changed since a form was shown, so that saving it would undo somebody's work.
-func Outdated(r *http.Request, fingerprint string) bool {
-	seen := r.PostFormValue("seen")
-	return seen != "" && seen != fingerprint
-}
