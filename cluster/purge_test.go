@@ -5,6 +5,7 @@ package cluster
 import (
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -15,12 +16,48 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/store"
+	"refdesk/cluster/testenv"
 )
 
 // What is redacted stands on no node's disk soon after, and the desk goes on.
 func TestErasedWordIsGone(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	erasedWordIsGone(t, false)
+}
+
+// A node that is behind when the others purge their logs gets a copy, and never sees the event of the redaction.
+func TestErasedWordIsGoneAfterACopy(t *testing.T) {
+	t.Parallel()
+	erasedWordIsGone(t, true)
+}
+
+// deafPort is a node's port at which nothing arrives while it is deaf.
+type deafPort struct {
+	net.Listener
+	deaf *atomic.Bool
+}
+
+type deafConn struct {
+	net.Conn
+	deaf *atomic.Bool
+}
+
+func (p deafPort) Accept() (net.Conn, error) {
+	c, err := p.Listener.Accept()
+	return deafConn{c, p.deaf}, err
+}
+
+func (c deafConn) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	if c.deaf.Load() {
+		return 0, net.ErrClosed
+	}
+	return n, err
+}
+
+func erasedWordIsGone(t *testing.T, oneIsAway bool) {
+	deaf := map[string]*atomic.Bool{"n0": {}, "n1": {}, "n2": {}}
+	d := started(t, 3, func(c *Config) { c.Listener = deafPort{c.Listener, deaf[c.ID]} })
 	leader := d.leader()
 	d.do(leader, reference())
 	word := "Xylophonist"
@@ -49,10 +86,27 @@ func TestErasedWordIsGone(t *testing.T) {
 		}
 	}
 	d.do(leader, desk.Request{Actor: ana, Command: &desk.ClaimChat{Chat: chat}})
+	gone := func(id string) {
+		err := testenv.Poll(func() error {
+			if places := holds(id); len(places) > 0 {
+				return fmt.Errorf("%s still has the word in %q", id, places)
+			}
+			return nil
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	away := d.other(leader)
+	deaf[away].Store(oneIsAway)
 	d.do(leader, desk.Request{Actor: ana, Command: &desk.RedactLine{Chat: chat, Word: word}})
 	for _, id := range d.ids {
-		d.until("the word is gone from "+id, func() bool { return len(holds(id)) == 0 })
+		if id != away {
+			gone(id)
+		}
 	}
+	deaf[away].Store(false)
+	gone(away)
 	d.do(leader, setting("after", "x"))
 	d.agree()
 	for _, id := range d.ids {

@@ -24,8 +24,7 @@ func (n *Node) Purge(ctx context.Context) error {
 	defer cancel()
 	n.purging.Lock()
 	defer n.purging.Unlock()
-	n.wal.NewKey()
-	until := n.raft.LastIndex()
+	until := max(n.wal.NewKey(), n.raft.LastIndex()) // one entry that stays would keep the old key, and all that it opens
 	if _, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: &desk.Expire{}}); err != nil { // there has to be something new for a snapshot
 		return fmt.Errorf("purge the log: %w", err)
 	}

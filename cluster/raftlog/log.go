@@ -234,8 +234,9 @@ func (w *Log) Watch(ctx context.Context) {
 	}
 }
 
-// NewKey encrypts the following entries with a new key, so that the previous keys can be destroyed when the log is truncated.
-func (w *Log) NewKey() { w.keys.Rotate() }
+// NewKey encrypts the following entries with a new key, so that the previous keys can be destroyed when the log is truncated. It
+// returns the last index that needs them, whose entry may still be on its way to the disk.
+func (w *Log) NewKey() uint64 { return w.keys.Rotate() }
 
 // Keys returns how many keys the log's entries need.
 func (w *Log) Keys() int { return w.keys.Count() }

@@ -164,3 +164,18 @@ func BenchmarkAppend(b *testing.B) {
 		}
 	}
 }
+
+// An entry that is being written isn't in the log yet, but it needs the old key. A purge has to wait for it too.
+func TestNewKeyCountsAnEntryOnItsWay(t *testing.T) {
+	w, _ := openTest(t)
+	err := w.StoreLog(&raft.Log{Index: 1, Term: 1, Data: []byte("erased")})
+	onItsWay, errSeal := w.keys.Seal(&raft.Log{Index: 2, Term: 1, Data: []byte("later")})
+	until := w.NewKey()
+	if err := errors.Join(err, errSeal, w.WAL.StoreLog(onItsWay), w.StoreLog(&raft.Log{Index: 3, Term: 1}), w.DeleteRange(1, until)); err != nil {
+		t.Fatal(err)
+	}
+	var l raft.Log
+	if err := w.Read(1, &l); !errors.Is(err, raft.ErrLogNotFound) {
+		t.Errorf("after a cut at %d, entry 1 reads %q, %v", until, l.Data, err)
+	}
+}

@@ -321,13 +321,17 @@ func (e *Epochs) writeKey(id uint64, key []byte) error {
 	return nil
 }
 
-// Rotate makes the next entry start a new epoch, unless the current one has no entries yet.
-func (e *Epochs) Rotate() {
+// Rotate makes the next entry start a new epoch, unless the current one has no entries yet. It returns the highest index sealed so far.
+func (e *Epochs) Rotate() (high uint64) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.current != nil && e.current.used > 0 {
 		e.current = nil
 	}
+	for _, k := range e.byID {
+		high = max(high, k.high)
+	}
+	return high
 }
 
 // Trim destroys the keys that no entry from first on needs. Older entries that are still on the disk can't be read afterwards.
