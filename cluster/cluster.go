@@ -205,6 +205,7 @@ func (h host) Refused() { h.c.leftOver.Set() }
 
 func (h host) Replaced() {
 	h.c.Members.Replaced()
+	h.c.erased.Set() // a copy comes without the events that Applied looks for
 	h.c.Files.RecordsChanged()
 }
 

@@ -3,12 +3,14 @@
 package cluster
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -57,7 +59,15 @@ func (c deafConn) Read(p []byte) (int, error) {
 
 func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 	deaf := map[string]*atomic.Bool{"n0": {}, "n1": {}, "n2": {}}
-	d := started(t, 3, func(c *Config) { c.Listener = deafPort{c.Listener, deaf[c.ID]} })
+	var forgot sync.Map // the nodes that have cleared their front ends' files, such as the search index
+	d := started(t, 3, func(c *Config) {
+		id := c.ID
+		c.Listener = deafPort{c.Listener, deaf[id]}
+		c.Forget = func(context.Context) error {
+			forgot.Store(id, true)
+			return nil
+		}
+	})
 	leader := d.leader()
 	d.do(leader, reference())
 	word := "Xylophonist"
@@ -90,6 +100,9 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 		err := testenv.Poll(func() error {
 			if places := holds(id); len(places) > 0 {
 				return fmt.Errorf("%s still has the word in %q", id, places)
+			}
+			if _, done := forgot.Load(id); !done {
+				return fmt.Errorf("%s hasn't cleared the files of its front ends", id)
 			}
 			return nil
 		})
