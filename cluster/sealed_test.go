@@ -223,8 +223,8 @@ func TestKeysGoWithTheLog(t *testing.T) {
 	if err := c.Consensus.Purge(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if n := c.wal.Keys(); n > 1 { // one, if something was written since
-		t.Errorf("%d keys are left", n)
+	if keys, err := filepath.Glob(filepath.Join(c.cfg.Dir, "epochs", "*.key")); err != nil || len(keys) > 1 { // one, if something was written since
+		t.Errorf("these keys are left: %q, %v", keys, err)
 	}
 	var l raft.Log
 	if err := c.wal.GetLog(old, &l); !errors.Is(err, raft.ErrLogNotFound) || c.life.HasFailed() {

@@ -36,8 +36,9 @@ type Log struct {
 	keys  *seal.Epochs
 	dir   string
 	fail  func(error)
-	start time.Time    // of the monotonic clock that measures writes
-	since atomic.Int64 // when the current write began, by that clock; 0 = none
+	start time.Time     // of the monotonic clock that measures writes
+	since atomic.Int64  // when the current write began, by that clock; 0 = none
+	keyed time.Duration // when StoreLogs last changed the key, by that clock
 }
 
 // Options says where the log is stored and how.
@@ -116,6 +117,10 @@ func (w *Log) StoreLog(l *raft.Log) error { return w.StoreLogs([]*raft.Log{l}) }
 // StoreLogs writes entries, with one sync for all.
 func (w *Log) StoreLogs(logs []*raft.Log) error {
 	return w.write("write the log", func() error {
+		if w.now()-w.keyed > newKeyEvery { // here, and not by a timer: a cut of the whole log spares only the current key
+			w.NewKey()
+			w.keyed = w.now()
+		}
 		sealed := make([]*raft.Log, len(logs))
 		for i, l := range logs {
 			var err error
@@ -216,17 +221,10 @@ func (w *Log) GetLog(index uint64, l *raft.Log) error {
 // newKeyEvery is how long the same key is used for new log entries.
 const newKeyEvery = time.Hour
 
-// Watch stops the node if a write hangs, and changes the log's key regularly, until ctx ends.
+// Watch stops the node if a write hangs, until ctx ends.
 func (w *Log) Watch(ctx context.Context) {
 	var h hangWatch
-	for since := time.Now(); ; {
-		if time.Since(since) > newKeyEvery {
-			w.NewKey()
-			since = time.Now()
-		}
-		if !lifetime.Every(ctx, hangs/10) {
-			return
-		}
+	for lifetime.Every(ctx, hangs/10) {
 		if h.hung(w.now(), time.Duration(w.since.Load())) {
 			w.fail(fmt.Errorf("a write to the log in %s has not ended within %s; look at the disk, then start again", w.dir, hangs))
 			return
@@ -237,9 +235,6 @@ func (w *Log) Watch(ctx context.Context) {
 // NewKey encrypts the following entries with a new key, so that the previous keys can be destroyed when the log is truncated. It
 // returns the last index that needs them, whose entry may still be on its way to the disk.
 func (w *Log) NewKey() uint64 { return w.keys.Rotate() }
-
-// Keys returns how many keys the log's entries need.
-func (w *Log) Keys() int { return w.keys.Count() }
 
 // Dir returns the directory of the log's files.
 func (w *Log) Dir() string { return w.dir }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
@@ -177,5 +178,20 @@ func TestNewKeyCountsAnEntryOnItsWay(t *testing.T) {
 	var l raft.Log
 	if err := w.Read(1, &l); !errors.Is(err, raft.ErrLogNotFound) {
 		t.Errorf("after a cut at %d, entry 1 reads %q, %v", until, l.Data, err)
+	}
+}
+
+func TestAKeyServesForAnHour(t *testing.T) {
+	w, _ := openTest(t)
+	for i, step := range []struct {
+		after time.Duration
+		keys  int
+	}{{0, 1}, {newKeyEvery / 2, 1}, {newKeyEvery, 2}, {newKeyEvery / 2, 2}} {
+		w.start = w.start.Add(-step.after)
+		err := w.StoreLog(&raft.Log{Index: uint64(i + 1), Term: 1})
+		keys, errKeys := filepath.Glob(filepath.Join(w.Dir(), "..", "epochs", "*.key"))
+		if err := errors.Join(err, errKeys); err != nil || len(keys) != step.keys {
+			t.Errorf("entry %d: %d keys, want %d; %v", i+1, len(keys), step.keys, err)
+		}
 	}
 }

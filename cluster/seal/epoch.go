@@ -371,13 +371,6 @@ func (e *Epochs) destroy(name string) error {
 	return errors.Join(os.Remove(e.path(name)), disk.SyncDir(e.dir))
 }
 
-// Count returns the number of keys.
-func (e *Epochs) Count() int {
-	e.mu.RLock()
-	defer e.mu.RUnlock()
-	return len(e.byID)
-}
-
 // Close records that the log was closed cleanly, with these bounds.
 func (e *Epochs) Close(first, last uint64) error {
 	e.mu.Lock()

@@ -111,8 +111,8 @@ func TestEpochs(t *testing.T) {
 			e.Rotate() // one without entries goes on
 		}
 	}
-	if e.Count() != 3 {
-		t.Fatalf("%d keys", e.Count())
+	if len(e.byID) != 3 {
+		t.Fatalf("%d keys", len(e.byID))
 	}
 	if err := e.Close(1, 9); err != nil {
 		t.Fatal(err)
@@ -249,7 +249,7 @@ func TestOpenEpochsRefuses(t *testing.T) {
 	if err := os.WriteFile(keys[0], make([]byte, keyFileSize), 0o600); err != nil { // wiped, and then interrupted
 		t.Fatal(err)
 	}
-	if e = epochs(t, dir, 1); e.Count() != 0 {
+	if e = epochs(t, dir, 1); len(e.byID) != 0 {
 		t.Error("a destroyed key lives")
 	}
 }
