@@ -24,7 +24,8 @@ func (n *Node) Purge(ctx context.Context) error {
 	defer cancel()
 	n.purging.Lock()
 	defer n.purging.Unlock()
-	until := max(n.wal.NewKey(), n.raft.LastIndex()) // one entry that stays would keep the old key, and all that it opens
+	// A single entry that stays in the log would keep the old key, and with it all that the key opens.
+	until := max(n.wal.NewKey(), n.raft.LastIndex())
 	if _, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: &desk.Expire{}}); err != nil { // there has to be something new for a snapshot
 		return fmt.Errorf("purge the log: %w", err)
 	}
