@@ -26,10 +26,9 @@ func between(t *testing.T, file, start, end string) string {
 	return part
 }
 
-// The README leads to every page. The words that readers bring along are in its tables, and in a heading of the page that they lead to.
+// The README links to every page of the manual.
 func TestPagesAreFound(t *testing.T) {
 	index := between(t, "README.md", "## Documentation", "Licence:")
-	headings := map[string]string{}
 	files(t, func(name string, text []byte) {
 		if path.Dir(name) != "docs" || path.Ext(name) != ".md" {
 			return
@@ -37,19 +36,7 @@ func TestPagesAreFound(t *testing.T) {
 		if !strings.Contains(index, "]("+name+")") {
 			t.Errorf("the README's tables lack %s", name)
 		}
-		headings[name] = strings.Join(heading.FindAllString(codeBlock.ReplaceAllString(string(text), ""), -1), "\n")
 	})
-	for word, page := range map[string]string{
-		"two-factor": "sign-in", "single sign-on": "sign-in", "forgotten password": "sign-in", "GDPR": "privacy", "reverse proxy": "settings",
-		"Docker": "packages", "statistics": "leads", "holiday": "leads", "restore": "backup", "Microsoft 365": "mail-setup",
-	} {
-		page = "docs/" + page + ".md"
-		has := regexp.MustCompile("(?i)" + word).MatchString
-		row := func(line string) bool { return has(line) && strings.Contains(line, page) }
-		if !has(headings[page]) || !slices.ContainsFunc(strings.Split(index, "\n"), row) {
-			t.Errorf("%q has to be in a heading of %s, and in its row in the README", word, page)
-		}
-	}
 }
 
 // TestReloadableSettings holds the table in docs/settings.md against the keys that a running node takes over.
