@@ -27,3 +27,13 @@ func NeedRealClock(t testing.TB) {
 		t.Skip("it needs the real clock")
 	}
 }
+
+// Integration marks a test that needs more than Go: a browser, a third-party client or server,
+// root, or the git history. It skips the test under -short, which `make test` passes.
+// `make test-integration` runs it.
+func Integration(t testing.TB) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("integration test")
+	}
+}
