@@ -87,7 +87,7 @@ package desk
 //	   chats and tickets stay in their library, and go to its partners only; a group of libraries that all help each other
 //	   a library's own contacts, synonyms and patron directory; one that is removed stays closed; leads disable their colleagues
 //	   masking spares numbers that identify nobody; imported tickets keep who gets copies
-const Level = level5
+const Level = level6
 
 // Names of the levels, for what Apply does only from a level on. A level can grow until it is released.
 const (
@@ -95,6 +95,7 @@ const (
 	level3 = 3
 	level4 = 4
 	level5 = 5
+	level6 = 6
 )
 
 // RaiseLevel raises the desk's feature level once every node knows the new one. A program that doesn't know it must stop.

@@ -9,7 +9,7 @@ import (
 )
 
 // nextRelease is the version of a program that was built from no release.
-const nextRelease = "0.4.0-dev"
+const nextRelease = "0.5.0-dev"
 
 // Version is the release of this program, or the next release with the commit that the program was built from.
 var Version = versionOf(debug.ReadBuildInfo())
