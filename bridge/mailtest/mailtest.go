@@ -23,6 +23,7 @@ import (
 // Need skips the test unless all programs are there; with CI=true it fails.
 func Need(t testing.TB, programs ...string) {
 	t.Helper()
+	testenv.Integration(t)
 	testenv.NeedRealClock(t)
 	for _, p := range programs {
 		if find(p) == "" {

@@ -112,6 +112,8 @@ func TestTranslationsMeet(t *testing.T) {
 }
 
 func TestScriptsAreSound(t *testing.T) {
+	testenv.Integration(t)
+
 	scripts, err := filepath.Glob("distil/*.py")
 	if err != nil || len(scripts) == 0 {
 		t.Fatal(scripts, err)

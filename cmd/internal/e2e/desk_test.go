@@ -103,7 +103,7 @@ var program = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	bin := filepath.Join(dir, "refdesk")
-	if out, err := testenv.Command("go", "build", "-o", bin, "refdesk/cmd/refdesk").CombinedOutput(); err != nil {
+	if out, err := testenv.Command("go", "build", "-ldflags=-s -w", "-o", bin, "refdesk/cmd/refdesk").CombinedOutput(); err != nil {
 		return "", errors.Join(fmt.Errorf("build refdesk: %w\n%s", err, out), os.RemoveAll(dir))
 	}
 	built = dir

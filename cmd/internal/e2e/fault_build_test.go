@@ -72,6 +72,7 @@ func writeOverlay(t testing.TB, dir, name string, edits []edit) {
 // overlaid builds a variant with the overlay.json that write puts into a folder.
 func (v *variants) overlaid(t testing.TB, name string, write func(dir string)) string {
 	t.Helper()
+	testenv.Integration(t)
 	testenv.NeedRealClock(t) // a build takes one overlay
 	out := binary(t) + "-" + name
 	v.mu.Lock()
@@ -81,7 +82,7 @@ func (v *variants) overlaid(t testing.TB, name string, write func(dir string)) s
 	}
 	dir := t.TempDir()
 	write(dir)
-	cmd := testenv.Command("go", "build", "-overlay", filepath.Join(dir, "overlay.json"), "-o", out, "refdesk/cmd/refdesk")
+	cmd := testenv.Command("go", "build", "-ldflags=-s -w", "-overlay", filepath.Join(dir, "overlay.json"), "-o", out, "refdesk/cmd/refdesk")
 	if said, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build variant %s: %v\n%s", name, err, said)
 	}

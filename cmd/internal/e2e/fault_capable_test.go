@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // moduleRoot is the path from this package to go.mod.
@@ -19,6 +21,8 @@ const moduleRoot = "../../.."
 func capable(t testing.TB, names ...string) {
 	t.Helper()
 	for _, name := range names {
+		testenv.Integration(t)
+
 		why := lacks(name)
 		if why == "" {
 			continue

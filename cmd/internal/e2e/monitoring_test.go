@@ -186,6 +186,8 @@ func expressions(t *testing.T) (out []string) {
 // Prometheus takes the files as they are, and the alerts go off when they should.
 func TestPrometheusTakesTheFiles(t *testing.T) {
 	t.Parallel()
+	testenv.Integration(t)
+
 	promtool, err := exec.LookPath("promtool")
 	if err != nil {
 		testenv.Missing(t, "promtool is missing: .ci/clients gets it")

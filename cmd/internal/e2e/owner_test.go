@@ -25,6 +25,8 @@ const serviceUser = 52901
 // commands find it without being told where it is.
 func TestServiceDirectory(t *testing.T) {
 	t.Parallel()
+	testenv.Integration(t)
+
 	if os.Getuid() != 0 {
 		t.Skip("only root can be another user")
 	}

@@ -35,6 +35,8 @@ var devicePassword = regexp.MustCompile(`device password (\S+)`)
 // What `make install` puts somewhere runs there, with nothing else of the system: that is all an image has.
 func TestInstalled(t *testing.T) {
 	t.Parallel()
+	testenv.Integration(t)
+
 	if os.Getuid() != 0 {
 		t.Skip("only root can make a directory the whole system")
 	}
@@ -121,6 +123,8 @@ func (s system) serve(node *exec.Cmd, web string) {
 // The services may do what a node and its backup need, and nothing else on the machine.
 func TestServiceIsConfined(t *testing.T) {
 	t.Parallel()
+	testenv.Integration(t)
+
 	if _, err := exec.LookPath("systemd-analyze"); err != nil {
 		t.Skip("there is no systemd-analyze")
 	}

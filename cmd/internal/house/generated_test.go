@@ -18,6 +18,8 @@ import (
 // What generators write is committed, so that building needs no generator. Here each runs again, in a copy of its
 // folder beside what generators need, and has to write the same bytes.
 func TestGeneratedFilesAreFresh(t *testing.T) {
+	testenv.Integration(t)
+
 	top := root(t)
 	var folders []string
 	files(t, func(name string, text []byte) {

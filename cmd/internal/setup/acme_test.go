@@ -93,6 +93,8 @@ func answerName(c net.Conn) error {
 // the file of who signed its own certificate. With accounts, which are keys by their IDs, it serves nobody else.
 func startAuthority(t *testing.T, http, https string, accounts map[string]string) (directory, ca string) {
 	t.Helper()
+	testenv.Integration(t)
+
 	dir, addr := t.TempDir(), testenv.FreeAddr(t)
 	out, err := testenv.CommandContext(t.Context(), "go", "tool", "-modfile=../../../.tools/go.mod", "-n", "pebble").Output()
 	if err != nil {

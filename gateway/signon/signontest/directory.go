@@ -48,6 +48,7 @@ func StartDirectory(t testing.TB) *Directory {
 // startDirectory starts a server with further lines in its configuration: a schema, and settings of the database.
 func startDirectory(t testing.TB, schema []string, database ...string) *Directory {
 	t.Helper()
+	testenv.Integration(t)
 	testenv.NeedRealClock(t)
 	path, err := exec.LookPath("slapd")
 	if err != nil {

@@ -12,6 +12,8 @@ import (
 
 // TestSourceTree runs the test of what `make dev` serves, which needs a build of its own.
 func TestSourceTree(t *testing.T) {
+	testenv.Integration(t)
+
 	reads(t, "development.go", "development_test.go", "src", "templates", "../../../cluster/desk/locale")
 	out, err := testenv.CommandContext(t.Context(), "go", "test", "-tags", "dev", "-run", "^TestDevelopment$", ".").CombinedOutput()
 	if err != nil {

@@ -31,6 +31,8 @@ func reads(t *testing.T, names ...string) {
 
 // TestTypes has tsc check the scripts, strictly, together with the samples of what the server sends (samples.ts).
 func TestTypes(t *testing.T) {
+	testenv.Integration(t)
+
 	const compiler = "node_modules/typescript/bin/tsc"
 	reads(t, "src", "../../../cluster/desk/locale", "tsconfig.json", "package-lock.json")
 	node, err := exec.LookPath("node")

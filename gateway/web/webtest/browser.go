@@ -99,6 +99,7 @@ func closeTab(ctx context.Context, cancel func()) {
 // Start opens a tab: in the package's shared Chromium (see Main), or else in the test's own.
 func Start(t testing.TB) *Browser {
 	t.Helper()
+	testenv.Integration(t)
 	testenv.NeedRealClock(t)
 	path := ""
 	for _, name := range []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome"} {
@@ -308,6 +309,8 @@ func (b *Browser) look(state string, in []scheme, rules string, then []func(sche
 // Axe returns the script of axe-core, which npm ci installs next to the pages.
 func Axe(t testing.TB) string {
 	t.Helper()
+	testenv.Integration(t)
+
 	axe, err := os.ReadFile(filepath.Join(Root(t), "gateway/web/ui/node_modules/axe-core/axe.min.js"))
 	if err != nil {
 		testenv.Missing(t, "axe-core is not installed: npm ci in gateway/web/ui")

@@ -41,6 +41,7 @@ user_pref("dom.ipc.processPrelaunch.enabled", false);
 // StartFirefox starts a Firefox that ends with the test.
 func StartFirefox(t testing.TB) *Firefox {
 	t.Helper()
+	testenv.Integration(t)
 	testenv.NeedRealClock(t)
 	path, err := exec.LookPath("firefox-esr")
 	if err != nil {

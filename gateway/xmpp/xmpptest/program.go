@@ -21,6 +21,7 @@ import (
 // need skips the test, or fails it if CI=true, unless something is installed.
 func need(tb testing.TB, name string, installed bool) {
 	tb.Helper()
+	testenv.Integration(tb)
 	testenv.NeedRealClock(tb)
 	if !installed {
 		testenv.Missing(tb, name+" is not installed")
