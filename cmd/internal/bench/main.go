@@ -18,7 +18,7 @@ import (
 	"strings"
 	"time"
 
-	"refdesk/cmd/internal/earlier"
+	"refdesk/cmd/internal/compat"
 	"refdesk/cmd/internal/node"
 )
 
@@ -111,9 +111,9 @@ const (
 
 // Desks with an earlier release are named after its commit, and have one node unless they say otherwise.
 var (
-	lastRelease = earlier.ThirdRelease[:7]  // nothing is to become worse than it
+	lastRelease = compat.LastRelease[:7]    // nothing is to become worse than it
 	lastOnThree = lastRelease + " on three" // nor is a desk of three nodes
-	baseline    = earlier.SecondRelease[:7] // two goals ask for a gain on it
+	baseline    = compat.SecondRelease[:7]  // two goals ask for a gain on it
 )
 
 // servers returns what is to be measured: refdesk first.
@@ -126,12 +126,12 @@ func servers(dir, bin, only string) ([]server, error) {
 	var desks []server
 	for _, d := range []*desk{
 		{title: oneNode, nodes: 1},
-		{title: lastRelease, nodes: 1, commit: earlier.ThirdRelease},
-		{title: baseline, nodes: 1, commit: earlier.SecondRelease},
+		{title: lastRelease, nodes: 1, commit: compat.LastRelease},
+		{title: baseline, nodes: 1, commit: compat.SecondRelease},
 		{title: threeNodes, nodes: 3},
-		{title: lastOnThree, nodes: 3, commit: earlier.ThirdRelease},
+		{title: lastOnThree, nodes: 3, commit: compat.LastRelease},
 	} {
-		if d.commit != "" && !earlier.Known(".", d.commit) {
+		if d.commit != "" && !compat.HasCommit(".", d.commit) {
 			missing = append(missing, d.title+" (the repository's history doesn't reach back to it)")
 			continue
 		}

@@ -18,9 +18,9 @@ import (
 	"syscall"
 	"time"
 
+	"refdesk/cmd/internal/compat"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/demo"
-	"refdesk/cmd/internal/earlier"
 	"refdesk/cmd/internal/node"
 )
 
@@ -87,7 +87,7 @@ func (d *desk) prepare() (err error) {
 		if err := os.MkdirAll(d.dir, 0o700); err != nil {
 			return err
 		}
-		if d.bin, err = earlier.Build(".", d.commit, d.dir); err != nil {
+		if d.bin, err = compat.Build(".", d.commit); err != nil {
 			return err
 		}
 	}

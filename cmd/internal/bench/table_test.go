@@ -40,8 +40,8 @@ func TestTablesHaveTheirPlace(t *testing.T) {
 	for _, want := range []string{
 		"| one node | CPU per message at 50/s, to Prosody SQLite's | 0.50 | ≤ 0.5 | reached |\n",
 		"| one node | one way at 50/s, p99, to 16f7b82's | 0.50 | ≤ 0.67 | reached |\n",
-		"| one node | CPU per message at 50/s, to 509f87d's | 1.25 | ≤ 1.1 | not reached |\n",
-		"| three nodes | CPU per message at 50/s, to 509f87d's | 0.75 | ≤ 1.1 | reached |\n",
+		"| one node | CPU per message at 50/s, to a891815's | 1.25 | ≤ 1.1 | not reached |\n",
+		"| three nodes | CPU per message at 50/s, to a891815's | 0.75 | ≤ 1.1 | reached |\n",
 	} {
 		if !strings.Contains(string(got), want) {
 			t.Errorf("%q is missing", want)

@@ -4,11 +4,11 @@ package e2e
 
 import (
 	"fmt"
-	"path/filepath"
 	"testing"
 
 	domain "refdesk/cluster/desk"
-	"refdesk/cmd/internal/earlier"
+	"refdesk/cluster/testenv"
+	"refdesk/cmd/internal/compat"
 )
 
 // earliest is the first commit from whose desks every later program has to be able to upgrade, one node after the other.
@@ -16,33 +16,28 @@ const earliest = "a3f27af991e21d6a84608d68035990372f0d5500"
 
 // history returns what is missing to build an earlier program from the project's history, or "".
 func history(testing.TB) string {
-	if !earlier.Known(moduleRoot, earliest) {
+	if !compat.HasCommit(moduleRoot, earliest) {
 		return "the project's history in git, with " + earliest[:7]
 	}
 	return ""
 }
 
 // first returns the program of the earliest commit.
-func (v *variants) first(t testing.TB) string { return v.earlier(t, earliest) }
+func (*variants) first(t testing.TB) string { return releaseBinary(t, earliest) }
 
-// earlier returns the program of an earlier commit, as it was.
-func (v *variants) earlier(t testing.TB, commit string) string {
+// releaseBinary returns the path of the cached refdesk binary of an earlier commit.
+func releaseBinary(t testing.TB, commit string) string {
 	t.Helper()
-	plain := binary(t)
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	if path := v.built[commit]; path != "" {
-		return path
+	testenv.Integration(t)
+	if !compat.HasCommit(moduleRoot, commit) {
+		t.Skipf("needs commit %.7s in the git history", commit)
 	}
-	out, err := earlier.Build(moduleRoot, commit, filepath.Dir(plain))
+
+	path, err := compat.Build(moduleRoot, commit)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if v.built == nil {
-		v.built = map[string]string{}
-	}
-	v.built[commit] = out
-	return out
+	return path
 }
 
 // upgradeFromEarliest replaces the earliest program with this one, node by node. On the way one node goes back to the old one and comes

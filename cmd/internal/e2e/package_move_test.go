@@ -12,7 +12,7 @@ import (
 
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
-	"refdesk/cmd/internal/earlier"
+	"refdesk/cmd/internal/compat"
 )
 
 // printedLine is a line that the package tells to type, without its comment.
@@ -32,9 +32,8 @@ func TestPackageTakesOver(t *testing.T) {
 		t.Skip("it takes " + lacking)
 	}
 	base := newDebian(t, "systemd-sysv")
-	programs := new(variants)
-	first := programs.earlier(t, earlier.FirstRelease)
-	manual, err := testenv.Command("git", "-C", moduleRoot, "show", earlier.FirstRelease+":"+manualFile).Output()
+	first := releaseBinary(t, compat.FirstRelease)
+	manual, err := testenv.Command("git", "-C", moduleRoot, "show", compat.FirstRelease+":"+manualFile).Output()
 	unit := unitOfTheManual.FindSubmatch(manual)
 	if err != nil || unit == nil {
 		t.Fatalf("the first manual has no service: %v", err)
@@ -44,8 +43,11 @@ func TestPackageTakesOver(t *testing.T) {
 	t.Run("by the first manual", func(t *testing.T) { takesOver(t, boot(t, base), first, file, byHand) })
 	t.Run("in places of its own", func(t *testing.T) { takesOverElsewhere(t, boot(t, base), first, file, byHand) })
 	t.Run("interrupted", func(t *testing.T) { takesOverInParts(t, boot(t, base), first, file, byHand) })
-	second := programs.earlier(t, earlier.SecondRelease)
-	source := filepath.Join(filepath.Dir(second), earlier.SecondRelease)
+	second := releaseBinary(t, compat.SecondRelease)
+	source, err := compat.Unpack(moduleRoot, compat.SecondRelease, t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
 	t.Run("from the second release without its package", func(t *testing.T) {
 		s := boot(t, base)
 		if out, err := testenv.Command(filepath.Join(source, "cmd/internal/packaging/install.sh"), second, "/usr/local", s.root).CombinedOutput(); err != nil {

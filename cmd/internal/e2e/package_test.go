@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/testenv"
-	"refdesk/cmd/internal/earlier"
+	"refdesk/cmd/internal/compat"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -41,7 +41,7 @@ func TestInstalled(t *testing.T) {
 		t.Skip("only root can make a directory the whole system")
 	}
 	root, program := t.TempDir(), filepath.Join(t.TempDir(), "refdesk")
-	if err := earlier.Compile(moduleRoot, "./cmd/refdesk", program); err != nil { // as `make build` does it: without a C library
+	if err := compat.Compile(moduleRoot, "./cmd/refdesk", program); err != nil { // as `make build` does it: without a C library
 		t.Fatal(err)
 	}
 	if out, err := testenv.Command(filepath.Join(packaging, "install.sh"), program, "/opt/desk", root).CombinedOutput(); err != nil {

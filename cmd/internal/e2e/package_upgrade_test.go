@@ -13,7 +13,7 @@ import (
 
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
-	"refdesk/cmd/internal/earlier"
+	"refdesk/cmd/internal/compat"
 )
 
 // TestPackageUpgrades unpacks the package over the released program, by which three nodes serve. They go on with it until each is started
@@ -26,9 +26,16 @@ func TestPackageUpgrades(t *testing.T) {
 	if lacking := history(t); lacking != "" {
 		t.Skip("it takes " + lacking)
 	}
+
+	for _, commit := range []string{compat.FirstRelease, compat.LastRelease} {
+		t.Run(commit[:7], func(t *testing.T) { upgradeNodesWithPackage(t, commit, file) })
+	}
+}
+
+func upgradeNodesWithPackage(t *testing.T, commit, file string) {
 	root := t.TempDir()
 	program := filepath.Join(root, "usr/bin/refdesk")
-	before, err := os.ReadFile(new(variants).earlier(t, earlier.FirstRelease))
+	before, err := os.ReadFile(releaseBinary(t, commit))
 	if err == nil {
 		err = errors.Join(os.MkdirAll(filepath.Dir(program), 0o700), os.WriteFile(program, before, 0o700))
 	}

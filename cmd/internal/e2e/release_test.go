@@ -13,7 +13,7 @@ import (
 
 	domain "refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
-	"refdesk/cmd/internal/earlier"
+	"refdesk/cmd/internal/compat"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -21,14 +21,11 @@ import (
 // before still opens, and one of the desk as it is becomes a new one.
 func TestDeskOfARelease(t *testing.T) {
 	t.Parallel()
-	programs := new(variants)
-	for _, commit := range earlier.Releases() {
-		t.Run(commit[:7], func(t *testing.T) {
+	testenv.Integration(t)
+	for _, release := range compat.Releases() {
+		t.Run(release.Commit[:7], func(t *testing.T) {
 			t.Parallel()
-			if !earlier.Known(moduleRoot, commit) {
-				t.Skipf("it takes the project's history in git, with %.7s", commit)
-			}
-			r := startProgram(t, programs.earlier(t, commit), 1)
+			r := startProgram(t, releaseBinary(t, release.Commit), 1)
 			first := r.Nodes[0]
 			phone := newWriter(t, r.desk, "ana", "1", 0)
 			phone.signIn(t)

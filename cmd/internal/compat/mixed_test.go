@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package earlier
+package compat
 
 import (
-	"bytes"
-	"encoding/hex"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -17,42 +13,46 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
 )
 
 // entry is a command in a log, and what this program made of it.
-type entry struct{ encoded, said, command string }
+type entry struct {
+	Data            []byte
+	byNode          bool
+	result, command string
+}
 
 // While a desk is upgraded, nodes of two programs apply the same log: at the older one's feature level they have the same records after
 // every command, and give the same answers.
 func TestMixedNodesAgree(t *testing.T) {
-	for commit, level := range map[string]uint64{FirstRelease: 2, SecondRelease: 3, ThirdRelease: 4} {
-		t.Run(commit[:7], func(t *testing.T) {
-			t.Parallel()
-			if !Known(repository, commit) {
-				t.Skipf("it takes the project's history in git, with %.7s", commit)
+	forEachRelease(t, func(t *testing.T, release Release, p probe) {
+		draw := rapid.Custom(func(t *rapid.T) []entry { return drawLog(t, release.Level) })
+		for seed := range 300 {
+			log := draw.Example(seed)
+			var results []struct {
+				Reply  []byte
+				Writes map[struct{ Table, Key string }][]byte
 			}
-			logs := make([][]entry, 300)
-			draw := rapid.Custom(func(t *rapid.T) []entry { return drawLog(t, level) })
-			var all strings.Builder
-			for i := range logs {
-				logs[i] = draw.Example(i)
-				for _, e := range logs[i] {
-					all.WriteString(e.encoded + "\n")
+			p.call(t, "replay", log, &results)
+
+			state := desktest.NewMemory()
+			for i, e := range log {
+				for row, data := range results[i].Writes {
+					state.Put(desk.Table(row.Table), row.Key, data, nil, nil)
 				}
-				all.WriteString("\n")
-			}
-			said := strings.Split(applied(t, commit, all.String()), "\n")
-			for _, log := range logs {
-				for i, e := range log {
-					if said[i] != e.said {
-						t.Fatalf("%.7s and this program part at command %d:\n%s\n%s\nafter %s", commit, i, said[i], e.said, commands(log[:i+1]))
-					}
+				reply, refusal, err := desk.DecodeReply(results[i].Reply)
+				if err != nil {
+					t.Fatal(err)
 				}
-				said = said[len(log):]
+				if e.byNode {
+					reply = desk.Reply{Value: reply.Value}
+				}
+				if want := fmt.Sprintf("%x %+v %v", desk.Digest(state), reply, refusal); e.result != want {
+					t.Fatalf("got %s, want %s, after %s", e.result, want, commands(log[:i+1]))
+				}
 			}
-		})
-	}
+		}
+	})
 }
 
 // commands returns the last commands of a log, each on a line.
@@ -83,7 +83,7 @@ func drawLog(t *rapid.T, level uint64) (log []entry) {
 		if env.Actor.Kind == desk.NodeKind { // of its own commands a node reads nothing else
 			reply = desk.Reply{Value: reply.Value}
 		}
-		log = append(log, entry{hex.EncodeToString(data), fmt.Sprintf("%x %+v %v", digest, reply, err), fmt.Sprintf("%v %s %+v", env.Stamp, env.Actor.ID, env.Command)})
+		log = append(log, entry{data, env.Actor.Kind == desk.NodeKind, fmt.Sprintf("%x %+v %v", digest, reply, err), fmt.Sprintf("%v %s %+v", env.Stamp, env.Actor.ID, env.Command)})
 	}
 	for _, env := range desktest.LibraryLog() {
 		step(env)
@@ -128,30 +128,4 @@ func shift() (all []desk.Request) {
 		desk.Request{Actor: ana, Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Yes."}},
 		desk.Request{Actor: ana, Command: &desk.ClaimChat{Chat: 2}},
 	)
-}
-
-// applied has a program of a commit apply logs, and returns what it says of each command.
-func applied(t *testing.T, commit, logs string) string {
-	t.Helper()
-	dir := t.TempDir()
-	source, err := Unpack(repository, commit, dir)
-	if err != nil {
-		t.Fatal(err)
-	}
-	file := filepath.Join(source, "cmd", "applied", "main.go")
-	if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(read(t, "testdata/applied.go.txt")), 0o600)); err != nil {
-		t.Fatal(err)
-	}
-	program := filepath.Join(dir, "applied")
-	if err := Compile(source, "./cmd/applied", program); err != nil {
-		t.Fatal(err)
-	}
-	var said bytes.Buffer
-	cmd := testenv.Command(program)
-	cmd.Stdin, cmd.Stderr = strings.NewReader(logs), &said
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("apply the logs: %v, %s", err, &said)
-	}
-	return string(out)
 }

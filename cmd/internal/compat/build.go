@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package compat
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+// Build returns the path of the refdesk binary of a commit, given by its full hash. The binary is
+// compiled on first use and kept in the user's cache directory, so callers must not modify it.
+func Build(repository, commit string) (string, error) {
+	return cached(commit, func(workDir, binary string) error {
+		source, err := Unpack(repository, commit, workDir)
+		if err != nil {
+			return err
+		}
+		return Compile(source, "./cmd/refdesk", binary)
+	})
+}
+
+// cached returns the path of the cached binary for key, calling build if there is none. The key
+// must identify all inputs of the build. Concurrent callers may each build, but the rename is
+// atomic, so none sees a partial file.
+func cached(key string, build func(workDir, binary string) error) (string, error) {
+	cacheDir, err := os.UserCacheDir()
+	if err != nil {
+		return "", err
+	}
+	dir := filepath.Join(cacheDir, "refdesk-releases")
+	path := filepath.Join(dir, key)
+	if _, err := os.Stat(path); err == nil {
+		return path, nil
+	}
+
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return "", err
+	}
+	workDir, err := os.MkdirTemp(dir, "build-")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(workDir)
+
+	binary := filepath.Join(workDir, "binary")
+	if err := build(workDir, binary); err != nil {
+		return "", fmt.Errorf("build %s: %w", key, err)
+	}
+	return path, os.Rename(binary, path)
+}
+
+// Unpack extracts the source of a commit below dir, ready to compile, and returns its path.
+func Unpack(repository, commit, dir string) (string, error) {
+	source, err := filepath.Abs(filepath.Join(dir, commit))
+	if err != nil {
+		return "", err
+	}
+	if err := os.MkdirAll(source, 0o755); err != nil {
+		return "", err
+	}
+
+	archive := source + ".tar"
+	if err := run("git", "-C", repository, "archive", "-o", archive, commit); err != nil {
+		return "", err
+	}
+	if err := run("tar", "-xf", archive, "-C", source); err != nil {
+		return "", err
+	}
+	return source, substituteRaft(source)
+}
+
+// substituteRaft replaces hashicorp/raft v1.8.0, which releases up to 0.4.0 require, with the
+// version that the project uses. It edits go.mod before any module is resolved, so v1.8.0 is
+// never downloaded.
+func substituteRaft(source string) error {
+	goMod, err := os.ReadFile(filepath.Join(source, "go.mod"))
+	if err != nil {
+		return err
+	}
+	if !bytes.Contains(goMod, []byte("github.com/hashicorp/raft v1.8.0")) {
+		return nil
+	}
+
+	err = run("go", "-C", source, "mod", "edit",
+		"-require=github.com/hashicorp/raft@v1.7.3",
+		"-require=github.com/hashicorp/go-metrics@v0.5.4")
+	if err != nil {
+		return err
+	}
+
+	// Loading the packages adds the missing checksums to go.sum.
+	return run("go", "-C", source, "list", "-mod=mod", "-deps", "./cmd/refdesk")
+}
+
+// Compile builds a main package of a source tree, such as ./cmd/refdesk, as a static binary.
+func Compile(source, pkg, binary string) error {
+	return run("go", "-C", source, "build", "-trimpath", "-o", binary, pkg)
+}
+
+// run runs a build step. It replaces the caller's GOFLAGS, because flags such as -race or -overlay
+// must not affect a cached binary. An empty value would fall back to what `go env -w` has set.
+func run(argv ...string) error {
+	cmd := exec.Command(argv[0], argv[1:]...)
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=-buildvcs=false")
+
+	if output, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w\n%s", strings.Join(argv, " "), err, output)
+	}
+	return nil
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package compat builds earlier releases from the git history, for upgrade tests and benchmarks.
+// Its tests check that the current code reads what each release stored and applies a Raft log
+// exactly as that release does.
+package compat
+
+import "os/exec"
+
+// The commits of the releases.
+const (
+	FirstRelease  = "f1c5fae09c8320ffabf85e7bb178921fe276469a" // 0.1.0
+	SecondRelease = "16f7b8211e611b5f5ed81e2281bb6fc03a19aac5" // 0.2.0
+	ThirdRelease  = "509f87d764c1a9033cbc70a6938f4a45b3e2a4bd" // 0.3.0
+	FourthRelease = "a89181528610e6792412a1b0f26bf3531a772d82" // 0.4.0
+
+	LastRelease = FourthRelease
+)
+
+// Release is a version from which desks must be able to upgrade.
+type Release struct {
+	Commit string
+	Level  uint64 // the highest feature level it supports
+}
+
+// Releases returns all releases, oldest first.
+func Releases() []Release {
+	return []Release{
+		{FirstRelease, 2},
+		{SecondRelease, 3},
+		{ThirdRelease, 4},
+		{FourthRelease, 5},
+	}
+}
+
+// HasCommit reports whether the repository's history contains commit. Shallow clones and source
+// archives lack the releases.
+func HasCommit(repository, commit string) bool {
+	return exec.Command("git", "-C", repository, "cat-file", "-e", commit+"^{commit}").Run() == nil
+}

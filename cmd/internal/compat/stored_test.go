@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package compat
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/store"
+)
+
+// storedRecord is a record as a release had it in memory when storing it.
+type storedRecord struct {
+	Table, Key string
+	Fields     []byte // gob-encoded, so fields are matched by name
+}
+
+// TestStoredRecords has each release store records of every type. The current code must read all
+// their fields, find them through every index, compute the same digest and raise the level.
+func TestStoredRecords(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, release Release, p probe) {
+		dir := t.TempDir()
+		var records []storedRecord
+		p.call(t, "store", dir, &records)
+
+		s, err := store.Open(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.Close()
+
+		err = s.View(t.Context(), func(src desk.Source) error {
+			if got := desk.FeatureLevel(src); got != release.Level {
+				t.Errorf("feature level: got %d, want %d", got, release.Level)
+			}
+			compareRecords(t, src, records, renamedSince(release.Commit))
+			compareIndexes(t, src)
+			return compareDigest(src)
+		})
+		if err != nil {
+			t.Error(err)
+		}
+
+		if err := raiseLevel(s); err != nil {
+			t.Errorf("raise the level: %v", err)
+		}
+		if err := s.View(t.Context(), compareDigest); err != nil {
+			t.Errorf("after raising the level: %v", err)
+		}
+	})
+}
+
+var compareUnexported = cmp.Exporter(func(reflect.Type) bool { return true })
+
+// compareRecords checks that src contains exactly the given records.
+func compareRecords(t *testing.T, src desk.Source, records []storedRecord, renamed fieldNames) {
+	last := map[string]storedRecord{}
+	for _, r := range records {
+		last[r.Table+" "+r.Key] = r // a later record with the same key overwrites an earlier one
+	}
+
+	tables := map[desk.Table]int{}
+	for _, r := range last {
+		table := desk.Table(r.Table)
+		data, ok := src.Get(table, r.Key)
+		if !ok {
+			t.Errorf("%s %x is missing", r.Table, r.Key)
+			continue
+		}
+		got, err := desk.Decode(table, data)
+		if err != nil {
+			t.Error(err)
+			continue
+		}
+		tables[table]++
+
+		want, err := decodeFields(r.Fields, reflect.TypeOf(got).Elem(), renamed)
+		if err != nil {
+			t.Errorf("%s has a field whose type changed: %v", r.Table, err)
+		}
+		if diff := cmp.Diff(want, got, compareUnexported, cmp.FilterPath(isTransient, cmp.Ignore())); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", r.Table, diff)
+		}
+	}
+
+	for _, x := range desk.Tables() {
+		n := 0
+		for range src.Scan(x.Table, desk.Range{}) {
+			n++
+		}
+		if n != tables[x.Table] {
+			t.Errorf("%s: got %d records, want %d", x.Table, n, tables[x.Table])
+		}
+	}
+	t.Logf("%d records of %d tables", len(last), len(tables))
+}
+
+// fieldNames maps the current field names of each record type to those in a release.
+type fieldNames map[reflect.Type]map[string]string
+
+// renamedSince returns the fields that a release knows by other names.
+func renamedSince(commit string) fieldNames {
+	if commit != FirstRelease && commit != SecondRelease {
+		return nil
+	}
+	return fieldNames{
+		reflect.TypeFor[desk.Session]():           {"FrontEnd": "Door"},
+		reflect.TypeFor[desk.MailAccount]():       {"Version": "Edition"},
+		reflect.TypeFor[desk.MailSecret]():        {"Version": "Edition"},
+		reflect.TypeFor[desk.Rota]():              {"Version": "Edition"},
+		reflect.TypeFor[desk.MailAccountStatus](): {"Problem": "Trouble"},
+		reflect.TypeFor[desk.BackupStatus]():      {"Problem": "Trouble"},
+		reflect.TypeFor[desk.MailFindings]():      {"Sent": "Out", "Arrived": "Back", "AuthServID": "Verdicts"},
+	}
+}
+
+// decodeFields decodes the gob encoding of a release's record into the current record type.
+func decodeFields(data []byte, record reflect.Type, renamed fieldNames) (any, error) {
+	x := reflect.New(record)
+	names, ok := renamed[record]
+	if !ok {
+		return x.Interface(), gob.NewDecoder(bytes.NewReader(data)).Decode(x.Interface())
+	}
+
+	fields := reflect.VisibleFields(record)
+	for i := range fields {
+		if name, ok := names[fields[i].Name]; ok {
+			fields[i].Name = name
+		}
+	}
+
+	old := reflect.New(reflect.StructOf(fields))
+	err := gob.NewDecoder(bytes.NewReader(data)).Decode(old.Interface())
+	for i := range fields {
+		x.Elem().Field(i).Set(old.Elem().Field(i))
+	}
+	return x.Interface(), err
+}
+
+// isTransient reports whether p is a field that the codec skips.
+func isTransient(p cmp.Path) bool {
+	f, ok := p.Last().(cmp.StructField)
+	if !ok {
+		return false
+	}
+	x, _ := p.Index(-2).Type().FieldByName(f.Name())
+	return x.Tag.Get("desk") == "-"
+}
+
+// compareIndexes compares the stored index rows with those that the current code derives.
+func compareIndexes(t *testing.T, src desk.Source) {
+	for _, x := range desk.Tables() {
+		want := map[desk.Index][]string{}
+		for _, data := range src.Scan(x.Table, desk.Range{}) {
+			rows, err := desk.Entries(x.Table, data)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, e := range rows {
+				want[e.Index] = append(want[e.Index], fmt.Sprintf("%x: %x", e.Value, data))
+			}
+		}
+
+		for _, index := range x.Indexes {
+			var got []string
+			for value, data := range src.Scan(x.Table, desk.Range{Index: index}) {
+				got = append(got, fmt.Sprintf("%x: %x", value, data))
+			}
+			slices.Sort(got)
+			slices.Sort(want[index])
+			if diff := cmp.Diff(want[index], got); diff != "" {
+				t.Errorf("index %s of %s (-want +got):\n%s", index, x.Table, diff)
+			}
+		}
+	}
+}
+
+// compareDigest recomputes the digest and compares it with the stored one.
+func compareDigest(src desk.Source) error {
+	report, err := desk.Verify(src)
+	if err != nil {
+		return err
+	}
+	if want := desk.Digest(src); !bytes.Equal(report.Digest, want) {
+		return fmt.Errorf("recomputed digest: got %x, want %x", report.Digest, want)
+	}
+	return nil
+}
+
+// raiseLevel does what the leader does once every node has been upgraded.
+func raiseLevel(s *store.Store) error {
+	tx, err := s.Begin()
+	if err != nil {
+		return err
+	}
+	defer tx.Rollback()
+
+	request := desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.RaiseLevel{Level: desk.Level}}
+	if _, _, err := desk.Apply(tx, desk.Envelope{Request: request}); err != nil {
+		return err
+	}
+	if got := desk.FeatureLevel(tx); got != desk.Level {
+		return fmt.Errorf("got level %d, want %d", got, desk.Level)
+	}
+	return tx.Commit()
+}
