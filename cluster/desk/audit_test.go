@@ -126,7 +126,7 @@ var unaudited = map[string][]desk.Command{
 	},
 	"an entry tells when it was begun": {
 		&desk.ConfirmErasure{}, &desk.ReserveImport{}, &desk.ImportConversation{}, &desk.EndImport{}, &desk.ContinueUndo{}, &desk.ConfirmDeskKey{},
-		&desk.ShareFile{}, &desk.SetImport{},
+		&desk.ShareFile{}, &desk.SetImport{}, &desk.ResealSecret{},
 	},
 	"nodes keep the desk running, and nobody gets to read more": {
 		&desk.FireTimer{}, &desk.NodeUp{}, &desk.NodeDown{}, &desk.OpenLibraryLink{}, &desk.CloseLibraryLink{}, &desk.CheckDigest{}, &desk.Expire{}, &desk.ForgetFiles{}, &desk.RaiseLevel{}, &desk.SetAuthority{},

@@ -87,6 +87,8 @@ func commandList() []commandsOf {
 		}},
 		{level5, ManageStaff, []Command{&DecideNamesake{}}},
 		{level5, RunNode, []Command{&AddAuditCounts{}, &QueueChangeNotice{}, &DisownChanges{}, &NoteNamesake{}}},
+
+		{level6, RunNode, []Command{&ResealSecret{}}},
 	}
 }
 

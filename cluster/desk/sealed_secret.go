@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "bytes"
+
+// SecretKind identifies a record field that is encrypted with a key derived from the desk key.
+type SecretKind string
+
+// The kinds of sealed secrets. Their values are stored in the log.
+const (
+	SecretMailAccount  SecretKind = "mail-account"
+	SecretWebhook      SecretKind = "webhook"
+	SecretSecondFactor SecretKind = "second-factor"
+	SecretCertificate  SecretKind = "certificate"
+	SecretPushKey      SecretKind = "push-key"
+	SecretPushBrowser  SecretKind = "push-browser"
+)
+
+// AdditionalData returns the AEAD additional data that binds a secret to the record with this ID.
+func (k SecretKind) AdditionalData(id string) string {
+	switch k {
+	case SecretMailAccount:
+		return "secret of " + id
+	case SecretWebhook:
+		return "webhook " + id
+	case SecretPushKey:
+		return "key for push services"
+	default:
+		return id
+	}
+}
+
+// SealedSecret is the ciphertext that one record holds.
+type SealedSecret struct {
+	Kind   SecretKind
+	ID     string // of the record; empty for SecretPushKey
+	Sealed []byte
+}
+
+// SealedSecrets lists the secrets to reseal after a key change. The cluster CA's key is not among
+// them, because a key change replaces it. Nodes only.
+func (r Reader) SealedSecrets() []SealedSecret {
+	var secrets []SealedSecret
+	collect := func(kind SecretKind, id string, sealed []byte) {
+		if len(sealed) > 0 {
+			secrets = append(secrets, SealedSecret{Kind: kind, ID: id, Sealed: sealed})
+		}
+	}
+
+	for _, x := range scanFor[MailSecret](r, RunNode, Range{}) {
+		collect(SecretMailAccount, x.Account, x.Sealed)
+	}
+	for _, x := range scanFor[Webhook](r, RunNode, Range{}) {
+		collect(SecretWebhook, x.ID, x.Sealed)
+	}
+	for _, x := range scanFor[SecondFactor](r, RunNode, Range{}) {
+		collect(SecretSecondFactor, x.Account, x.Secret)
+	}
+	for _, x := range scanFor[CertificateItem](r, RunNode, Range{}) {
+		collect(SecretCertificate, x.Name, x.Sealed)
+	}
+	for _, x := range scanFor[PushKey](r, RunNode, Range{}) {
+		collect(SecretPushKey, "", x.Sealed)
+	}
+	for _, x := range scanFor[PushBrowser](r, RunNode, Range{}) {
+		collect(SecretPushBrowser, x.ID, x.Sealed)
+	}
+
+	return secrets
+}
+
+// CanReseal reports whether the feature level allows ResealSecret. Below that level a node may run
+// a release that opens secrets only with the desk's first key.
+func (r Reader) CanReseal() bool {
+	return FeatureLevel(r.src) >= RequiredLevel(&ResealSecret{})
+}
+
+// ResealSecret replaces a ciphertext with another encryption of the same plaintext. It is a
+// compare-and-swap: it does nothing if the secret was changed or removed since Old was read.
+// Versions and timestamps stay as they are, and no event is emitted.
+type ResealSecret struct {
+	Kind SecretKind
+	ID   string
+	Old  []byte
+	New  []byte
+}
+
+func (x *ResealSecret) apply(s *state) (Reply, error) {
+	// An equal length keeps the ciphertext within its record's size limit.
+	if len(x.New) != len(x.Old) {
+		return Reply{}, refuseField(Invalid, "secret")
+	}
+
+	switch x.Kind {
+	case SecretMailAccount:
+		swapSealed(s, x, &MailSecret{Account: x.ID}, func(r *MailSecret) *[]byte { return &r.Sealed })
+	case SecretWebhook:
+		swapSealed(s, x, &Webhook{ID: x.ID}, func(r *Webhook) *[]byte { return &r.Sealed })
+	case SecretSecondFactor:
+		swapSealed(s, x, &SecondFactor{Account: x.ID}, func(r *SecondFactor) *[]byte { return &r.Secret })
+	case SecretCertificate:
+		swapSealed(s, x, &CertificateItem{Name: x.ID}, func(r *CertificateItem) *[]byte { return &r.Sealed })
+	case SecretPushKey:
+		swapSealed(s, x, &PushKey{}, func(r *PushKey) *[]byte { return &r.Sealed })
+	case SecretPushBrowser:
+		swapSealed(s, x, &PushBrowser{ID: x.ID}, func(r *PushBrowser) *[]byte { return &r.Sealed })
+	default:
+		return Reply{}, refuseField(Invalid, "kind")
+	}
+
+	return Reply{}, nil
+}
+
+// swapSealed applies x to one field of the stored record that has the same key as probe.
+func swapSealed[T any, P pointer[T]](s *state, x *ResealSecret, probe P, field func(P) *[]byte) {
+	stored := get[T, P](s, probe.key())
+	if stored == nil || !bytes.Equal(*field(stored), x.Old) {
+		return
+	}
+
+	*field(stored) = x.New
+	put(s, stored)
+}
