@@ -24,7 +24,7 @@ const (
 	CodeDigits = 6
 	maxCodes   = 5                // of a chat
 	maxWrong   = 5                // of a code
-	codeLife   = 30 * time.Minute // a mail can take a while
+	CodeLife   = 30 * time.Minute // a mail can take a while
 )
 
 // CodeHash returns the hash under which the desk keeps a code for a chat.
@@ -66,7 +66,7 @@ func (x *SendAddressCode) apply(s *state) (Reply, error) {
 	if chat.Email != x.Email {
 		return Reply{}, &Error{Code: Conflict, Field: "email", Chat: chat.Number}
 	}
-	chat.Code = AddressCode{Hash: x.Hash, Until: s.now.Add(codeLife), Sent: chat.Code.Sent + 1}
+	chat.Code = AddressCode{Hash: x.Hash, Until: s.now.Add(CodeLife), Sent: chat.Code.Sent + 1}
 	reply := s.addLine(chat, Line{From: FromSystem, Kind: TextLine, Text: x.Text})
 	put(s, chat)
 	return reply, nil

@@ -12,4 +12,12 @@ func (s *state) has(f feature) bool { return f.enabledAt(s.meta.Level) }
 func (f feature) enabledAt(level uint64) bool { return level >= uint64(f) }
 
 // Level 6 is not released yet, so new features go here.
-const ()
+const (
+	// featureDeliveryStates lets staff resend captured mail, keeps expired mail from alerting them,
+	// and clears a failed address once a server accepts mail for it.
+	featureDeliveryStates feature = level6
+
+	// featureKeepTypedServers keeps a mail server that was entered on a page restricted to public
+	// addresses when the CLI changes another field of its account.
+	featureKeepTypedServers feature = level6
+)

@@ -18,6 +18,9 @@ func (a *MailAccount) servers() []string {
 
 // typedServers returns those servers of a new or changed account that count as typed on a page.
 func (s *state) typedServers(a *MailAccount) []string {
+	if s.has(featureKeepTypedServers) && s.staffActor() == "" && len(a.Typed) > 0 {
+		return slices.DeleteFunc(a.servers(), func(server string) bool { return !slices.Contains(a.Typed, server) })
+	}
 	if s.meta.Level < level5 || s.staffActor() == "" {
 		return nil
 	}

@@ -23,6 +23,10 @@ type Letter struct {
 	Subject string
 	Text    string
 	ID      string // letters and digits; a letter with an ID that was used before isn't sent again; "" = a new one
+
+	// Deadline is when the link or code in the letter stops working. If the letter is still queued
+	// then, it expires. 0 = the default, see MailOut.Stale.
+	Deadline Time
 }
 
 // QueueNotice puts a mail that belongs to no ticket into the outbox, from which it is sent like every other. The reply's Mail
@@ -33,6 +37,7 @@ type QueueNotice struct {
 	MessageID string
 	Date      Time
 	Body      []byte // RFC 5322, whole, with CRLF
+	Deadline  Time   `since:"6"` // see Letter.Deadline
 }
 
 func (x *QueueNotice) apply(s *state) (Reply, error) {
@@ -46,7 +51,10 @@ func (x *QueueNotice) apply(s *state) (Reply, error) {
 	case len(x.Body) == 0 || len(x.Body) > MaxMail:
 		return Reply{}, refuseField(Invalid, "body")
 	}
-	m := s.queueMail(MailOut{Purpose: MailNotice, From: x.From, To: []string{x.To}, MessageID: x.MessageID, Date: x.Date, Body: x.Body})
+	m := s.queueMail(MailOut{
+		Purpose: MailNotice, From: x.From, To: []string{x.To}, MessageID: x.MessageID,
+		Date: x.Date, Body: x.Body, Deadline: x.Deadline,
+	})
 	return m.reply().and(s.emit(Event{Kind: MailQueued, Ref: m.ID})), nil
 }
 

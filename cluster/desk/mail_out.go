@@ -26,6 +26,7 @@ type MailOut struct {
 	Seen      uint64 `since:"4"` // of a mail to staff: seq up to which it tells of its ticket
 	LastError string
 	Named     []string `text:"name" since:"5"` // of a mail to staff: whom it names as the recipients of an answer
+	Deadline  Time     `since:"6"`             // see Letter.Deadline
 }
 
 // MaxMail is the largest mail that a record holds, in bytes; a larger one is a blob.

@@ -111,6 +111,10 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 	}
 	m.QueueID, m.SentAt, m.LastError = x.QueueID, s.now, ""
 	s.noteMail(false)
+	if s.has(featureDeliveryStates) {
+		s.clearFailedAddresses(m, x.Refused)
+	}
+
 	reply := s.setMailState(m, OutSent)
 	if len(x.Refused) > 0 {
 		s.mailUndelivered(m, mailFailed, x.Why, x.Refused, false)
@@ -171,6 +175,10 @@ func (x *MailFailed) apply(s *state) (Reply, error) {
 	m.LastError = x.Why
 	m.Tries++
 	reply := s.setMailState(m, OutFailed)
+	if s.has(featureDeliveryStates) && m.Delivery() == OutExpired {
+		return reply, nil // the entry shows it, and staff have nothing to do
+	}
+
 	s.mailUndelivered(m, mailFailed, x.Why, m.To, x.Hard)
 	return reply, nil
 }

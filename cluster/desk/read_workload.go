@@ -7,6 +7,8 @@ type Workload struct {
 	Queues []Queue // of all departments, by id
 	Mails  int     // mails still to be sent, at most MaxCountedMails
 	Oldest Time    // when the oldest of these mails was queued; 0 = there are none
+
+	TicketMails int // how many of Mails are replies and acknowledgements to patrons
 }
 
 // Queue counts the chats that are waiting in a department.
@@ -37,6 +39,9 @@ func (r Reader) Workload() Workload {
 	for _, index := range []Index{byTime, byState} {
 		mails := scan[MailOut](r.src, Range{Index: index, Limit: MaxCountedMails - w.Mails})
 		for _, m := range mails {
+			if m.Entry != 0 {
+				w.TicketMails++
+			}
 			if w.Oldest == 0 || m.QueuedAt < w.Oldest {
 				w.Oldest = m.QueuedAt
 			}

@@ -270,7 +270,7 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	switch {
-	case e.Mail != OutFailed && e.Mail != OutUndone && e.Mail != OutDoubtful:
+	case !canResend(s.tx, e, s.meta.Level):
 		return Reply{}, refuseField(Conflict, "entry")
 	case len(s.resendTo(t, e)) == 0:
 		return Reply{}, refuse(NeedsEmail)

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+	"time"
+)
+
+// States that Delivery reports in addition to the stored ones.
+const (
+	OutCaptured MailState = "captured" // stored as sent, but no server ever got it
+	OutExpired  MailState = "expired"  // stored as failed: it was still queued at its deadline
+)
+
+// CapturedQueueID is the QueueID of a message that was stored as sent without a mail server. The
+// demo does that, and so did every desk without a mail account up to version 0.4.0.
+const CapturedQueueID = "outbox"
+
+// MailExpiredReason is MailFailed.Why for a message that has passed its deadline. It is stored,
+// so it must not change.
+const MailExpiredReason = "expired before it could be sent"
+
+// How long automatic messages are worth sending, unless they have a deadline of their own.
+const (
+	ackQueueTTL    = 24 * time.Hour
+	noticeQueueTTL = 72 * time.Hour
+)
+
+// Stale reports whether it is too late to send the message. Replies by staff never become stale.
+func (m *MailOut) Stale(now Time) bool {
+	switch {
+	case m.Purpose == MailAnswer:
+		return false
+	case m.Deadline != 0:
+		return now >= m.Deadline
+	case m.Purpose == MailAck:
+		return now.Sub(m.QueuedAt) >= ackQueueTTL
+	}
+	return now.Sub(m.QueuedAt) >= noticeQueueTTL
+}
+
+// Delivery returns the state to show to people. Unlike State, it is never OutSent for a captured
+// message.
+func (m *MailOut) Delivery() MailState {
+	switch {
+	case m.State == OutSent && m.QueueID == CapturedQueueID:
+		return OutCaptured
+	case m.State == OutFailed && m.LastError == MailExpiredReason:
+		return OutExpired
+	}
+	return m.State
+}
+
+// Delivery is MailOut.Delivery for the message of a ticket entry.
+func (r Reader) Delivery(e *TicketEntry) MailState { return deliveryOf(r.src, e) }
+
+func deliveryOf(src Source, e *TicketEntry) MailState {
+	if e.Mail != OutSent && e.Mail != OutFailed {
+		return e.Mail
+	}
+	if m := load[MailOut](src, key("").num(e.MailID)); m != nil {
+		return m.Delivery()
+	}
+	return e.Mail
+}
+
+// CanResend reports whether the state of an entry's message allows ResendEntry.
+func (r Reader) CanResend(e *TicketEntry) bool { return canResend(r.src, e, FeatureLevel(r.src)) }
+
+func canResend(src Source, e *TicketEntry, level uint64) bool {
+	if e.Mail == OutFailed || e.Mail == OutUndone || e.Mail == OutDoubtful {
+		return true
+	}
+	return featureDeliveryStates.enabledAt(level) && deliveryOf(src, e) == OutCaptured
+}
+
+// clearFailedAddresses removes the recipients that a server has accepted from Ticket.Failed. A
+// later bounce adds them again.
+func (s *state) clearFailedAddresses(m *MailOut, refused []string) {
+	t := s.resolveTicket(m.Ticket)
+	if t == nil || len(t.Failed) == 0 || m.Purpose == MailStaff {
+		return
+	}
+
+	t.Failed = slices.DeleteFunc(slices.Clone(t.Failed), func(address string) bool {
+		return contains(m.To, address) && !contains(refused, address)
+	})
+	put(s, t)
+}
+
+// Undeliverable returns the failed addresses of a ticket that staff still have to deal with. An
+// address that was corrected or removed is left out once a message to the patron has been sent.
+func (r Reader) Undeliverable(t *Ticket) []string {
+	if len(t.Failed) == 0 {
+		return nil
+	}
+
+	reached := slices.ContainsFunc(r.Thread(t, PageRequest{Limit: maxNewEntries}).Rows, func(e *TicketEntry) bool {
+		return contains(e.Recipients, t.Email) && r.Delivery(e) == OutSent
+	})
+	return slices.DeleteFunc(slices.Clone(t.Failed), func(address string) bool {
+		return reached && !t.HasParticipant(address)
+	})
+}
+
+// Quoting reports whether the ticket's department wants replies to quote the patron's question,
+// and whether they may. An unverified address could be a stranger's, so it gets no quotation.
+func (r Reader) Quoting(t *Ticket) (wanted, allowed bool) {
+	d := load[Department](r.src, departmentKey(t.Department))
+	return d == nil || !d.NoQuote, t.Verified
+}
+
+// MailFailures counts the messages queued since a time that were given up or captured, among the
+// newest MaxCountedMails. Nodes only.
+func (r Reader) MailFailures(since Time) (n int) {
+	for _, m := range scanFor[MailOut](r, RunNode, Range{Desc: true, Limit: MaxCountedMails}) {
+		failed := m.State == OutFailed || m.State == OutDoubtful || m.Delivery() == OutCaptured
+		if failed && m.QueuedAt >= since {
+			n++
+		}
+	}
+	return n
+}
