@@ -18,7 +18,7 @@ type mailSecret struct {
 	Tokens       oauth.Tokens `json:"tokens,omitzero"`
 }
 
-func forSecret(account string) string { return "secret of " + account }
+func forSecret(account string) string { return desk.SecretMailAccount.AdditionalData(account) }
 
 // secret reads what an account signs in with, and its version; 0 if it has nothing yet. The account is as it was when the secret was typed,
 // so that nobody sends it to an address that it had before or has since.

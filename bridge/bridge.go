@@ -12,6 +12,7 @@ package bridge
 import (
 	"cmp"
 	"context"
+	"crypto/cipher"
 	"crypto/tls"
 	"errors"
 	"fmt"
@@ -47,6 +48,12 @@ type Config struct {
 	FileURL func(*desk.File) string
 	// DeskKeys are the desk's secret and those before it; the mail keys are made of them.
 	DeskKeys []mail.Key
+	// KeyExpired reports whether the tokens of one of DeskKeys are no longer accepted; nil = never.
+	KeyExpired func(id byte, now time.Time) bool
+	// SecretBox encrypts the stored secrets of mail accounts and webhooks, and SignInBox the state
+	// of an OAuth sign-in. Both must generate their own nonces. The default is a cipher derived from
+	// the last of DeskKeys.
+	SecretBox, SignInBox cipher.AEAD
 
 	Listen   net.Listener // nil = no mail comes over SMTP or LMTP
 	LMTP     bool         // speak LMTP there
@@ -91,12 +98,12 @@ type Bridge struct {
 
 // New makes a Bridge. The caller must call Run.
 func New(cfg Config, store desk.Store, leader desk.Leader, blobs desk.Blobs) (*Bridge, error) {
-	keys, err := deriveKeys(cfg.DeskKeys)
-	if err != nil {
-		return nil, err
-	}
 	if cfg.Now == nil {
 		cfg.Now = time.Now
+	}
+	keys, err := deriveKeys(cfg)
+	if err != nil {
+		return nil, err
 	}
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	client := webhook.NewClient(cfg.inner)

@@ -3,6 +3,7 @@
 package bridge
 
 import (
+	"cmp"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/hkdf"
@@ -33,21 +34,26 @@ func Keys(desk ...mail.Key) (mail.Keyring, error) {
 	return ring, nil
 }
 
-// derivedKeys are what the bridge makes of the desk's keys. All but the first come from the oldest one, so that they stay when the desk gets
-// a new key.
+// derivedKeys are the keys and ciphers of a Bridge. instance and mailboxKey derive from the oldest
+// desk key, so that they survive a key change.
 type derivedKeys struct {
 	keys       mail.Keyring
 	instance   string      // the desk's name for itself in its mails; it gives nothing away of the key
 	mailboxKey []byte      // see mailboxID
 	box        cipher.AEAD // seals the secrets of mail accounts and webhooks
+	signInBox  cipher.AEAD
 }
 
-func deriveKeys(deskKeys []mail.Key) (derivedKeys, error) {
-	ring, err := Keys(deskKeys...)
+func deriveKeys(cfg Config) (derivedKeys, error) {
+	ring, err := Keys(cfg.DeskKeys...)
 	if err != nil {
 		return derivedKeys{}, err
 	}
-	oldest := deskKeys[len(deskKeys)-1].Secret
+	if cfg.KeyExpired != nil {
+		ring = ring.WithExpiry(func(id byte) bool { return cfg.KeyExpired(id, cfg.Now()) })
+	}
+
+	oldest := cfg.DeskKeys[len(cfg.DeskKeys)-1].Secret
 	instance, errI := hkdf.Key(sha256.New, oldest, nil, "refdesk mail instance", 8)
 	mailboxKey, errM := hkdf.Key(sha256.New, oldest, nil, "refdesk mailboxes", 32)
 	boxKey, errB := hkdf.Key(sha256.New, oldest, nil, "refdesk mail accounts", 32)
@@ -55,8 +61,22 @@ func deriveKeys(deskKeys []mail.Key) (derivedKeys, error) {
 	if err := errors.Join(errI, errM, errB, err); err != nil {
 		return derivedKeys{}, fmt.Errorf("derive the mail keys: %w", err)
 	}
-	box, err := cipher.NewGCMWithRandomNonce(block)
-	return derivedKeys{ring, hex.EncodeToString(instance), mailboxKey, box}, err
+
+	defaultBox, err := cipher.NewGCMWithRandomNonce(block)
+	return derivedKeys{
+		keys:       ring,
+		instance:   hex.EncodeToString(instance),
+		mailboxKey: mailboxKey,
+		box:        cmp.Or(cfg.SecretBox, defaultBox),
+		signInBox:  cmp.Or(cfg.SignInBox, defaultBox),
+	}, err
+}
+
+func (k derivedKeys) boxFor(purpose string) cipher.AEAD {
+	if purpose == forSignIn {
+		return k.signInBox
+	}
+	return k.box
 }
 
 // seal encrypts something for one purpose.
@@ -65,12 +85,12 @@ func (k derivedKeys) seal(purpose string, v any) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return k.box.Seal(nil, nil, text, []byte(purpose)), nil
+	return k.boxFor(purpose).Seal(nil, nil, text, []byte(purpose)), nil
 }
 
 // open decrypts what was sealed for the same purpose.
 func (k derivedKeys) open(purpose string, sealed []byte, v any) error {
-	text, err := k.box.Open(nil, nil, sealed, []byte(purpose))
+	text, err := k.boxFor(purpose).Open(nil, nil, sealed, []byte(purpose))
 	if err != nil {
 		return errors.New("it was sealed with another desk's key")
 	}

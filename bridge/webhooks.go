@@ -213,7 +213,7 @@ func (w *webhooks) send(ctx context.Context, hook *desk.Webhook, m webhook.Messa
 }
 
 // forWebhook is the purpose for which a webhook's address is sealed.
-func forWebhook(id string) string { return "webhook " + id }
+func forWebhook(id string) string { return desk.SecretWebhook.AdditionalData(id) }
 
 // tellNow sends an alarm to the webhooks of admins without the log, because the desk may have lost its majority. Those of the configuration
 // hear of it from the notifier.

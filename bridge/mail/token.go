@@ -15,14 +15,24 @@ import (
 )
 
 // Key is a secret that tokens are made with. Its ID is the first character of every token, so that keys can be changed
-// while answers to old mail still arrive; whoever holds the keys drops one two years after it was followed by another.
+// while answers to old mail still arrive. See Keyring.WithExpiry for retiring one.
 type Key struct {
 	ID     byte // a–z
 	Secret []byte
 }
 
 // Keyring holds the keys; the first one signs, all verify. The zero Keyring verifies nothing.
-type Keyring struct{ keys []Key }
+type Keyring struct {
+	keys    []Key
+	expired func(id byte) bool // may be nil
+}
+
+// WithExpiry returns a copy of r that rejects the tokens of a key once expired reports true for its
+// ID. The function is called for each token, and must be safe for concurrent use.
+func (r Keyring) WithExpiry(expired func(id byte) bool) Keyring {
+	r.expired = expired
+	return r
+}
 
 // NewKeyring checks the keys.
 func NewKeyring(keys ...Key) (Keyring, error) {
@@ -41,7 +51,7 @@ func NewKeyring(keys ...Key) (Keyring, error) {
 	if len(keys) == 0 {
 		return Keyring{}, errors.New("mail keys: there are none")
 	}
-	return Keyring{slices.Clone(keys)}, nil
+	return Keyring{keys: slices.Clone(keys)}, nil
 }
 
 // purpose keeps a token of one kind from passing for one of another.
@@ -78,7 +88,8 @@ func (r Keyring) verify(token string, p purpose, domain string, numbers ...uint6
 	token = strings.ToLower(token)
 	for _, k := range r.keys {
 		if token != "" && token[0] == k.ID {
-			return hmac.Equal([]byte(token), []byte(mac(k, p, domain, numbers...)))
+			expired := r.expired != nil && r.expired(k.ID)
+			return !expired && hmac.Equal([]byte(token), []byte(mac(k, p, domain, numbers...)))
 		}
 	}
 	return false

@@ -15,14 +15,24 @@ func runRekey(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	old, err := node.ChangeKey(ctx, in.dir, in.progress.tell)
+	old, resealed, err := node.ChangeKey(ctx, in.dir, in.progress.tell)
 	in.progress.end()
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(in.stdout, `The desk has a new key, and its nodes have new certificates. The old ones can't open anything that is made from now on.
-Put a copy of %s where the desk's key is kept, such as the library's password safe: backups from now on open with it alone.
+
+	fmt.Fprintln(in.stdout, "The desk has a new key, and its nodes have new certificates.")
+	if resealed {
+		fmt.Fprintln(in.stdout, "Stored secrets are now encrypted with the new key.")
+	} else {
+		fmt.Fprintln(in.stdout, "The old key still opens stored secrets, including new ones. They will be re-encrypted",
+			"automatically once all nodes run this release and none is on hold; see refdesk status.")
+	}
+
+	fmt.Fprintf(in.stdout, `Put a copy of %s where the desk's key is kept, such as the library's password safe: backups from now on open with it alone.
 Keep the old key there too, as long as you keep backups from before. It is in %s.
+If the old key was stolen along with a disk or a backup, also replace mail passwords, webhooks and two-factor secrets.
+The manual has the full list: trouble.md, "Somebody may have the desk's key".
 `, filepath.Join(in.dir, node.KeyFile), old)
 	return nil
 }

@@ -10,7 +10,6 @@ package account
 
 import (
 	"context"
-	"crypto/aes"
 	"crypto/cipher"
 	"crypto/sha256"
 	"errors"
@@ -41,6 +40,9 @@ type Config struct {
 	Secret []byte
 	// Passes signs the tokens of NewPass; it must be the same on all nodes. nil: it is derived from Secret.
 	Passes []byte
+	// SecretBox encrypts stored second factors, and FormBox what forms and cookies carry. Both must
+	// generate their own nonces. The default is NewCipher(Secret).
+	SecretBox, FormBox cipher.AEAD
 	// PlainOnly turns SCRAM off, and lets the passwords of the Directory sign XMPP clients in.
 	PlainOnly bool
 	Directory Directory    // nil: there is none
@@ -76,7 +78,6 @@ type Service struct {
 	cache   *plainCache
 	hashing hashing
 	log     *slog.Logger
-	box     cipher.AEAD // for the secrets of accounts, and for what forms carry
 
 	codeGuesses *guesses
 }
@@ -99,16 +100,15 @@ func New(cfg Config, store Store) (*Service, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	block, err := aes.NewCipher(macOf(cfg.Secret, "second factors", ""))
-	if err != nil {
-		return nil, err
+	if cfg.SecretBox == nil {
+		cfg.SecretBox = NewCipher(cfg.Secret)
 	}
-	box, err := cipher.NewGCMWithRandomNonce(block)
-	if err != nil {
-		return nil, err
+	if cfg.FormBox == nil {
+		cfg.FormBox = NewCipher(cfg.Secret)
 	}
+
 	return &Service{
-		cfg: cfg, store: store, log: cfg.Log, box: box, cache: newPlainCache(), guesses: newGuesses(), codeGuesses: newGuesses(),
+		cfg: cfg, store: store, log: cfg.Log, cache: newPlainCache(), guesses: newGuesses(), codeGuesses: newGuesses(),
 		devices: newThrottle(maxDeviceDelay), web: newThrottle(maxWebDelay), tries: limit.NewBuckets(tryEvery, tryBurst),
 	}, nil
 }

@@ -51,12 +51,12 @@ func ProofFor(c Change, shown Shown, secondStep bool) Proof {
 // Seal encrypts what a form or a cookie carries from one page to the next. It opens for the same holder, such as a web session, until a
 // time.
 func (s *Service) Seal(holder, text string, until time.Time) string {
-	return s.sealSecret("form of "+holder, strconv.FormatInt(until.Unix(), 10)+" "+text)
+	return sealText(s.cfg.FormBox, "form of "+holder, strconv.FormatInt(until.Unix(), 10)+" "+text)
 }
 
 // Open returns what Seal has encrypted, or "" if it has expired, is somebody else's or is damaged.
 func (s *Service) Open(holder, sealed string, now time.Time) string {
-	opened, _ := s.openSecret("form of "+holder, sealed)
+	opened, _ := openText(s.cfg.FormBox, "form of "+holder, sealed)
 	end, text, _ := strings.Cut(opened, " ")
 	if until, err := strconv.ParseInt(end, 10, 64); err != nil || now.Unix() >= until {
 		return ""

@@ -234,17 +234,13 @@ func (s *Service) CheckPass(pass string, now time.Time) string {
 }
 
 func (s *Service) sealSecret(account, secret string) string {
-	return base64.RawURLEncoding.EncodeToString(s.box.Seal(nil, nil, []byte(secret), []byte(account)))
+	return sealText(s.cfg.SecretBox, desk.SecretSecondFactor.AdditionalData(account), secret)
 }
 
 func (s *Service) openSecret(account, sealed string) (string, error) {
-	raw, err := base64.RawURLEncoding.DecodeString(sealed)
-	if err != nil {
-		return "", errors.New("the secret of a second factor is damaged")
+	secret, ok := openText(s.cfg.SecretBox, desk.SecretSecondFactor.AdditionalData(account), sealed)
+	if !ok {
+		return "", errors.New("the secret of a second factor is damaged, or desk.key is not this desk's")
 	}
-	secret, err := s.box.Open(nil, nil, raw, []byte(account))
-	if err != nil {
-		return "", errors.New("the secret of a second factor can't be opened: desk.key is not this desk's")
-	}
-	return string(secret), nil
+	return secret, nil
 }

@@ -30,9 +30,6 @@ type Browser struct {
 // ErrBrowser is returned for a browser that can't be reached as it says.
 var ErrBrowser = errors.New("the desk can't send anything to this browser")
 
-// keyPurpose seals the desk's private key for push services.
-const keyPurpose = "key for push services"
-
 // maxEndpoint limits the address of a browser, in bytes.
 const maxEndpoint = 1500
 
@@ -56,7 +53,8 @@ func (s *Sender) Key(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	reply, err := s.store.Do(ctx, desk.Request{Actor: s.node, Command: &desk.SetPushKey{Public: public, Sealed: s.seal(keyPurpose, []byte(private))}})
+	sealed := s.seal(desk.SecretPushKey.AdditionalData(""), []byte(private))
+	reply, err := s.store.Do(ctx, desk.Request{Actor: s.node, Command: &desk.SetPushKey{Public: public, Sealed: sealed}})
 	if err != nil {
 		return "", err
 	}

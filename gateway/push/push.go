@@ -149,7 +149,7 @@ func (s *Sender) send(ctx context.Context, key *desk.PushKey, b *desk.PushBrowse
 	if err != nil {
 		return err
 	}
-	private, err := s.open(keyPurpose, key.Sealed)
+	private, err := s.open(desk.SecretPushKey.AdditionalData(""), key.Sealed)
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ func TestNewKey(t *testing.T) {
 
 	said := r.words("rekey", "--dir", r.data(1))
 	old := regexp.MustCompile(`It is in (\S+)\.\n`).FindStringSubmatch(said)
-	if old == nil {
+	if old == nil || !strings.Contains(said, "now encrypted with the new key") {
 		t.Fatalf("refdesk rekey says %q", said)
 	}
 	for i := range r.Nodes {

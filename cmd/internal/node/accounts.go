@@ -22,11 +22,15 @@ var (
 	LoadAuthority = peer.LoadAuthority
 )
 
+// accountPurpose derives the secret of the account service.
+const accountPurpose = "refdesk invented salts"
+
 // newAccounts makes the service that checks sign-ins.
 func (n *Node) newAccounts() (*account.Service, error) {
 	c := account.Config{
 		Domain: n.cfg.Desk.Domain, PlainOnly: n.cfg.LDAP.XMPP, Log: n.log,
-		Secret: derive(n.keys.oldest(), "refdesk invented salts"), Passes: derive(n.keys.key, "refdesk half a sign-in"),
+		Secret: derive(n.keys.oldest(), accountPurpose), Passes: derive(n.keys.key, "refdesk half a sign-in"),
+		SecretBox: n.sealing.box(desk.SecretSecondFactor), FormBox: n.sealing.formBox(desk.SecretSecondFactor),
 	}
 	c.Refused = func(name string) { n.counts.add(desk.AuditRefused, name) }
 	directory, err := newDirectory(n.cfg.LDAP, n.cfg.Groups)

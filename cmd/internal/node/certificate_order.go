@@ -107,7 +107,7 @@ func (n *Node) openOrders() error {
 	if n.certificate == nil {
 		return nil
 	}
-	records := newCertificateRecords(n.store, n.actor(), n.keys)
+	records := newCertificateRecords(n.store, n.actor(), n.sealing)
 	o := &orders{signer: n.around.Signer, sockets: n.sockets, records: records, deskKey: keyHash(n.keys.key), nodes: n.store.Members.List, awaits: n.awaits}
 	o.now.Store(&ordered{})
 	if err := o.change(n.cfg.TLS.ACME); err != nil {

@@ -29,7 +29,7 @@ import (
 // testOrders returns those of a node that has only its records.
 func testOrders(t *testing.T, s *desktest.Store, node string) *orders {
 	t.Helper()
-	records := newCertificateRecords(s, desk.NodeActor(node), keyring{key: make([]byte, keySize)})
+	records := newCertificateRecords(s, desk.NodeActor(node), newSealing(keyring{key: make([]byte, keySize)}))
 	l, err := listen(config.Config{HTTP: config.HTTP{Listen: "127.0.0.1:0"}})
 	if err != nil {
 		t.Fatal(err)

@@ -33,10 +33,9 @@ type certificateRecords struct {
 
 var _ certmagic.Storage = (*certificateRecords)(nil)
 
-// newCertificateRecords returns storage that is sealed with a key derived from the desk's oldest one: it stays readable when the desk gets
-// a new key.
-func newCertificateRecords(store desk.Store, by desk.Actor, keys keyring) *certificateRecords {
-	box := sealer(keys.oldest(), "refdesk certificate of the desk")
+// newCertificateRecords returns storage that encrypts its items.
+func newCertificateRecords(store desk.Store, by desk.Actor, keys *sealing) *certificateRecords {
+	box := keys.box(desk.SecretCertificate)
 	return &certificateRecords{store: store, by: by, box: box, locks: map[string]string{}}
 }
 

@@ -172,6 +172,9 @@ type KeyChangeState struct {
 	Have  []string
 	Using []string
 	Over  bool
+
+	// Resealed reports, once the change is over, that no stored secret uses an old key.
+	Resealed bool
 }
 
 // KeyChangeArgs names a change by the hash of its key.
@@ -235,16 +238,22 @@ func (n *Node) makeKey(authority bool) (*newKey, error) {
 	return next, next.save(n.cfg.Desk.Dir)
 }
 
-// keyChangeState returns the progress of a change.
+// keyChangeState returns the progress of a change. It reseals the stored secrets before it reports
+// the end, so that "refdesk rekey" doesn't return while the old key still opens them.
 func (n *Node) keyChangeState(ctx context.Context, a KeyChangeArgs) (KeyChangeState, error) {
 	c, _, err := n.keyChange(ctx)
 	if err != nil {
 		return KeyChangeState{}, err
 	}
-	if c == nil || c.Hash != a.Hash {
-		return KeyChangeState{Hash: a.Hash, Over: n.keys.hasUsed(a.Hash)}, nil // a follower may not have applied its beginning yet
+	if c != nil && c.Hash == a.Hash {
+		return stateOf(c), nil
 	}
-	return stateOf(c), nil
+	if !n.keys.hasUsed(a.Hash) { // a follower may not have applied the start of the change yet
+		return KeyChangeState{Hash: a.Hash}, nil
+	}
+
+	resealed, err := n.resealSecrets(ctx)
+	return KeyChangeState{Hash: a.Hash, Over: true, Resealed: resealed}, err
 }
 
 func stateOf(c *desk.KeyChange) KeyChangeState {
@@ -255,21 +264,21 @@ func stateOf(c *desk.KeyChange) KeyChangeState {
 }
 
 // ChangeKey gives the desk that runs on dir a new key, and waits until all nodes use it. The node on dir starts again meanwhile. It returns
-// the file with the old key.
-func ChangeKey(ctx context.Context, dir string, report Progress) (old string, err error) {
+// the file with the old key, and whether the stored secrets were resealed.
+func ChangeKey(ctx context.Context, dir string, report Progress) (old string, resealed bool, err error) {
 	var s KeyChangeState
 	if err := ctl.Call(ctx, dir, "key change", nil, &s); err != nil {
-		return "", err
+		return "", false, err
 	}
 	heard := time.Now()
 	for !s.Over {
 		if !lifetime.Sleep(ctx, pollEvery) {
-			return "", fmt.Errorf("the change goes on without this program; refdesk status says how far it is (%w)", ctx.Err())
+			return "", false, fmt.Errorf("the change goes on without this program; refdesk status says how far it is (%w)", ctx.Err())
 		}
 		var next KeyChangeState
 		err := ctl.Call(ctx, dir, "key change state", KeyChangeArgs{Hash: s.Hash}, &next)
 		if err != nil && time.Since(heard) > keyPatience {
-			return "", fmt.Errorf("the node has not come back; look at its log: %w", err)
+			return "", false, fmt.Errorf("the node has not come back; look at its log: %w", err)
 		}
 		if err != nil {
 			continue
@@ -281,7 +290,7 @@ func ChangeKey(ctx context.Context, dir string, report Progress) (old string, er
 			report("start the nodes again with it, one after the other", int64(len(s.Using)), int64(len(s.Nodes)))
 		}
 	}
-	return oldKeyFile(dir), nil
+	return oldKeyFile(dir), s.Resealed, nil
 }
 
 // keyPatience limits how long a node may take to come back with the new key.

@@ -50,8 +50,8 @@ type newKey struct {
 	Use       bool // this node is to work with it from its next start on
 }
 
-// oldest returns the first key that the desk had. What can't be made anew when the key changes hangs on it: the secrets that lie sealed in
-// the records, ids that clients remember, and the salts of accounts that don't exist.
+// oldest returns the desk's first key. Values that must survive a key change derive from it: IDs
+// that clients remember, hashes of recovery codes, and the salts of accounts that don't exist.
 func (k keyring) oldest() []byte {
 	if len(k.older) == 0 {
 		return k.key

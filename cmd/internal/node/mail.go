@@ -54,7 +54,9 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 	c := bridge.Config{
 		Shared: applied[mailAccountValue].Value != "",
 		Node:   cfg.Cluster.ID, Domain: cfg.MailDomain(), Local: own, DeskKeys: mailKeys(n.keys),
-		Alarms: alarms, Board: func() string { return n.web.StaffURL(n.staffURL()) + "/board" },
+		SecretBox: n.sealing.box(desk.SecretMailAccount), SignInBox: n.sealing.formBox(desk.SecretMailAccount),
+		KeyExpired: n.sealing.mailKeyExpired,
+		Alarms:     alarms, Board: func() string { return n.web.StaffURL(n.staffURL()) + "/board" },
 		InnerNetworks: func() []netip.Prefix { return prefixes(n.file().Alarm.Networks) },
 		FileURL:       func(f *desk.File) string { return web.FileURL(n.web.FilesURL(n.filesURL()), f.ID, f.Name) },
 		Listen:        socket, LMTP: m.LMTP, MaxSize: int64(m.MaxSize) << 20, Log: n.log, NoAccounts: !m.Accounts, DNS: net.DefaultResolver,

@@ -81,6 +81,8 @@ type Node struct {
 	keyMu       sync.Mutex
 	keys        keyring       // its next key is guarded by keyMu once the node runs
 	keyNews     lifetime.Flag // something has happened with the desk's key
+	sealing     *sealing
+	resealMu    sync.Mutex    // serializes resealSecrets
 	started     time.Time     // when this program began
 	built       chan struct{} // closed when the services above exist
 	opened      chan struct{} // closed when they may be used
@@ -137,6 +139,10 @@ func open(cfg config.Config, around Options, log *slog.Logger) (_ *Node, err err
 	}
 	n.hints = newHints()
 	if err := errors.Join(n.join(), n.knowsSites()); err != nil {
+		return nil, err
+	}
+	n.sealing = newSealing(n.keys)
+	if err := n.store.View(context.Background(), n.actor(), n.sealing.refresh); err != nil {
 		return nil, err
 	}
 	if err := n.openOrders(); err != nil {
@@ -218,12 +224,14 @@ func (n *Node) build() (err error) {
 	if n.web, err = web.New(n.webConfig()); err != nil {
 		return err
 	}
-	forms, links := derive(n.keys.key, "refdesk patrons' forms"), n.linkKeys()
+	forms := derive(n.keys.key, "refdesk patrons' forms")
+	links := derive(n.keys.key, linkPurpose)
 	ids := derive(n.keys.oldest(), "refdesk ids in XMPP archives")
 	n.files = n.newFiles()
 	n.widget = widget.New(widget.Config{
 		Node: n.cfg.Cluster.ID, Demo: n.cfg.HTTP.DemoPage, Titles: n.cfg.HTTP.PageTitles, Limits: widgetLimits(n.cfg), Files: n.files,
-		FAQs: patronFAQs{n.search}, Forms: forms, Links: links[0], OldLinks: links[1:], URL: n.cfg.HTTP.PublicURL, Mailer: n.mail, Keeper: mailer{n.mail},
+		FAQs: patronFAQs{n.search}, Forms: forms, Links: links, OldLinks: n.sealing.oldLinkKeys,
+		URL: n.cfg.HTTP.PublicURL, Mailer: n.mail, Keeper: mailer{n.mail},
 	}, n.web, n.store, n.hints)
 	uploads, err := n.newUploads()
 	if err != nil {
@@ -254,14 +262,6 @@ func (n *Node) build() (err error) {
 		n.serveWebSockets()
 	}
 	return err
-}
-
-// linkKeys returns the keys that sign links to transcripts: the first one for new links, the others for those that are still out there.
-func (n *Node) linkKeys() (out []web.SigningKey) {
-	for _, key := range n.keys.all() {
-		out = append(out, derive(key, "refdesk links to transcripts"))
-	}
-	return out
 }
 
 // stopTime limits how long the tasks behind the services may take to stop, once the services are closed.
@@ -387,6 +387,7 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 	behind.run("people who don't sign in any more", n.disableIdle)
 	behind.run("counts for the audit log", n.counts.run)
 	behind.run("new key", n.followKeys)
+	behind.run("resealing", n.keepSecretsResealed)
 	behind.run("configuration", n.followConfiguration)
 	behind.run("signals", n.followHangups)
 	behind.run("problems", n.watchProblems)

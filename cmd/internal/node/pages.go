@@ -36,9 +36,9 @@ func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
 	return staff.New(session.Config{Node: n.cfg.Cluster.ID, URL: n.staffURL(), Demo: n.cfg.HTTP.DemoPage}, deps)
 }
 
-// newPush creates what has chats ring in closed browsers. Its secrets are sealed with a key derived from the desk's oldest one.
+// newPush creates what has chats ring in closed browsers.
 func (n *Node) newPush() *push.Sender {
-	box := sealer(n.keys.oldest(), "refdesk push services")
+	box := n.sealing.box(desk.SecretPushKey)
 	contact := "https://" + n.cfg.HTTP.StaffHost
 	return push.New(push.Config{Node: n.cfg.Cluster.ID, Contact: contact, Box: box, Log: n.log}, n.store, n.store)
 }

@@ -25,12 +25,7 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	h.Set("Cache-Control", "no-store")
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("X-Robots-Tag", "noindex, nofollow, noarchive")
-	until, f, ok := s.cfg.Links.Verify(transcriptPurpose, r.PathValue("pass"), 3)
-	for _, old := range s.cfg.OldLinks {
-		if !ok {
-			until, f, ok = old.Verify(transcriptPurpose, r.PathValue("pass"), 3)
-		}
-	}
+	until, f, ok := s.cfg.verifyTranscriptLink(r.PathValue("pass"))
 	if !ok {
 		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "This address is incomplete. Please copy it from the e-mail again, from http to the last letter.")
 	}

@@ -103,8 +103,8 @@ type Config struct {
 	FAQs   FAQs           // the search over FAQs
 	Forms  []byte         // the key that signs forms, the same on every node
 	Links  web.SigningKey // signs the links to transcripts, and encrypts hand-over codes
-	// OldLinks are earlier keys, whose links still work.
-	OldLinks []web.SigningKey
+	// OldLinks returns the earlier keys, whose links work until they expire. It may be nil.
+	OldLinks func() []RetiredKey
 	URL      string           // base of those links, such as "https://chat.desk.example"
 	Mailer   Mailer           // sends those links
 	Keeper   FileKeeper       // keeps files that come with questions; nil: none are taken
