@@ -290,6 +290,14 @@ func (r Reader) ChatAndLine(chat, line uint64) (*Chat, *Line, error) {
 	return c, l, err
 }
 
+// OwnChat returns the newest chat of the patron who is reading, or nil if there is none.
+func (r Reader) OwnChat() *Chat {
+	if r.who.Kind != PatronKind {
+		return nil
+	}
+	return lastChatOf(r.src, r.who.ID)
+}
+
 // Lines returns the lines of a chat after a line, at most limit (0 = all). Patrons don't get notes.
 func (r Reader) Lines(chat, after uint64, limit int) ([]*Line, error) {
 	if _, lines, err := r.chat(chat); !lines {
