@@ -49,6 +49,8 @@ func TestFiguresOverTime(t *testing.T) {
 	v.get("/figures?from=2026-01-01&to=2026-12-31").says(t, http.StatusOK, "By month", "September 2026")
 	v.get("/figures?from=2025-01-01&to=2025-01-31").says(t, http.StatusOK, "No chat and no ticket began in this time")
 	v.get("/figures?from=1900-01-01&to=2026-12-31").says(t, http.StatusOK, "10 years at most", "September 2026")
+	v.get("/figures?from=2026-12-31&to=1900-01-01").says(t, http.StatusOK, "10 years at most", "September 2026")
+	v.get("/figures?from=9999-12-31&to=0001-01-01").says(t, http.StatusOK, "10 years at most")
 	v.get("/figures?from=soon").says(t, http.StatusOK, "That isn't a date")
 	p := v.get("/figures.csv?from=2026-09-01&to=2026-09-30")
 	for _, want := range []string{"\nAll,2026-09-01 to 2026-09-30,1,0,", "\nDay,Mon 7 Sep,1,0,", "\nDepartment,'=1+1,1,0,", "\nREAD score,2,1,"} {

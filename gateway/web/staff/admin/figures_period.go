@@ -106,10 +106,10 @@ func (p *Pages) readPeriod(r *http.Request, actor desk.Actor) (x period, f desk.
 	}
 	to := day("to", today)
 	from := day("from", to.AddDate(0, 0, -29))
-	switch {
-	case from.After(to):
+	if from.After(to) {
 		from, to = to, from
-	case from.Before(to.AddDate(-maxYears, 0, 0)):
+	}
+	if from.Before(to.AddDate(-maxYears, 0, 0)) {
 		from = to.AddDate(-maxYears, 0, 1)
 		x.Wrong = fmt.Sprintf("Figures cover %d years at most, so these start later.", maxYears)
 	}
