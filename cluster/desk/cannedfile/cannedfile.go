@@ -119,7 +119,7 @@ func Write(w io.Writer, replies []*desk.Canned) error {
 		if canned.Owner != "" {
 			owner = "me"
 		}
-		_ = out.Write([]string{canned.Name, sheet.Plain(canned.Text), owner})
+		_ = out.Write([]string{sheet.Plain(canned.Name), sheet.Plain(canned.Text), owner})
 	}
 	out.Flush()
 	return out.Error()

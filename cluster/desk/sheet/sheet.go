@@ -13,7 +13,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 )
@@ -320,9 +319,7 @@ func (r Row) Text(what string) string {
 	for _, i := range r.at[what] {
 		if i < len(r.cells) {
 			s := strings.TrimSpace(strings.ReplaceAll(unquoteFormula(beginning(r.cells[i])), "\v", "\n"))
-			if bare, ok := strings.CutPrefix(s, "'"); ok && Plain(bare) != bare {
-				s = bare
-			}
+			s = unescapeFormulas(s)
 			if s != "" {
 				return s
 			}
@@ -347,14 +344,6 @@ func Shortened(cell string) bool {
 func unquoteFormula(cell string) string {
 	if inner, ok := strings.CutPrefix(strings.TrimSpace(cell), `="`); ok {
 		return strings.TrimSuffix(inner, `"`)
-	}
-	return cell
-}
-
-// Plain keeps a spreadsheet from taking what people wrote for a formula. Reading takes the mark away again.
-func Plain(cell string) string {
-	if start, _ := utf8.DecodeRuneInString(strings.TrimSpace(cell)); strings.ContainsRune("=+-@＝＋－＠", start) {
-		return "'" + cell
 	}
 	return cell
 }
