@@ -146,3 +146,21 @@ func TestVainSearchesStayWithTheLibrary(t *testing.T) {
 		t.Errorf("after a search on the whole desk's page Emil sees %q", got)
 	}
 }
+
+func TestFAQDraftsStayInTheirLibrary(t *testing.T) {
+	s := newConsortium(t)
+	draft := renewal("north-renew", "north")
+	draft.FAQ.State = desk.FAQDraft
+	s.do(staffOf("nora"), draft)
+
+	for actor, want := range map[desk.Actor]bool{
+		staffOf("nora"): true, staffOf("nils"): true, {Kind: desk.AdminKind}: true, staffOf("sue"): false, {}: false,
+	} {
+		s.view(actor, func(r desk.Reader) {
+			_, err := r.FAQ("north-renew")
+			if listed := len(r.FAQs()) > 0; listed != want || (err == nil) != want {
+				t.Errorf("%v: listed = %t, err = %v; want readable = %t", actor, listed, err, want)
+			}
+		})
+	}
+}

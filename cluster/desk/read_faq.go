@@ -8,8 +8,27 @@ import (
 	"slices"
 )
 
+// readsFAQ reports whether the actor may read an FAQ. A library's drafts are for its own staff.
 func (r Reader) readsFAQ(faq *FAQ) bool {
-	return faq.State == FAQPublished || Can(*r.who, ReadDirectory, Object{})
+	switch {
+	case faq.State == FAQPublished:
+		return true
+	case !Can(*r.who, ReadDirectory, Object{}):
+		return false
+	case faq.Library == "", r.who.Kind != StaffKind:
+		return true
+	}
+	return faq.For(r.FAQLibraries(0)) || r.WritesFAQs(faq.Library)
+}
+
+// FAQLibrary returns the library whose FAQ has a slug, even if that is a draft that the actor may
+// not read: all libraries share one namespace of slugs. Staff only.
+func (r Reader) FAQLibrary(slug string) (library string, exists bool) {
+	faq, err := oneFor[FAQ](r, ReadDirectory, faqKey(slug), "faq")
+	if err != nil {
+		return "", false
+	}
+	return faq.Library, true
 }
 
 // FAQs lists all FAQs, sorted by slug. Only staff get unpublished ones.

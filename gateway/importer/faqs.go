@@ -85,17 +85,14 @@ func (l *faqLibraries) place(r desk.Reader, q *desk.FAQ) error {
 		return fmt.Errorf("«%.80s» is for the library «%.80s», which the desk doesn't have", q.Question, q.Library)
 	}
 	q.Library = library
-	old, err := r.FAQ(q.Slug)
-	if err != nil {
-		old = nil
-	}
+	owner, exists := r.FAQLibrary(q.Slug)
 	if library == "" {
 		q.Library = l.own
-		if old != nil && r.WritesFAQs(old.Library) {
-			q.Library = old.Library
+		if exists && r.WritesFAQs(owner) {
+			q.Library = owner
 		}
 	}
-	if old != nil && old.Library != q.Library && q.Library != "" {
+	if exists && owner != q.Library && q.Library != "" {
 		q.Slug = faqfile.SlugFor(q.Library, q.Slug)
 	}
 	return nil
