@@ -70,7 +70,7 @@ func (b *Bridge) letter(ctx context.Context, l desk.Letter) (*desk.QueueNotice, 
 	}
 	now := b.cfg.Now()
 	id := cmp.Or(l.ID, strings.ToLower(rand.Text()))
-	m := &desk.QueueNotice{To: l.To, From: from, MessageID: "<" + id + "@" + b.cfg.Domain + ">", Date: desk.At(now)}
+	m := &desk.QueueNotice{Chat: l.Chat, To: l.To, From: from, MessageID: "<" + id + "@" + b.cfg.Domain + ">", Date: desk.At(now)}
 	m.Body, err = mail.Compose(mail.Draft{
 		From: mail.Address{Name: library, Addr: from}, To: []mail.Address{{Name: l.Name, Addr: l.To}}, Subject: l.Subject,
 		Date: now, MessageID: m.MessageID, Text: l.Text, Purpose: mail.Notification, Instance: b.instance,

@@ -211,6 +211,8 @@ func (s *state) chat(number uint64, action Action) (*Chat, error) {
 		return nil, refuseField(NotFound, "chat")
 	case !allowed:
 		return nil, refuse(NotAllowed)
+	case action == AnnotateChat && chat.Erased() && s.has(featureOwnership):
+		return nil, refuseErased()
 	}
 	return chat, nil
 }

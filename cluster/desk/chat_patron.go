@@ -172,6 +172,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 		return Reply{}, &Error{Code: Over, At: chat.ClosedAt, Chat: chat.Number}
 	}
 	same := (x.Name == "" || x.Name == chat.Name) && (x.Email == "" || x.Email == chat.Email) && s.meta.Level >= level3
+	previous := chat.Email
 	chat.Name = cmp.Or(x.Name, chat.Name)
 	if x.Email != "" {
 		chat.setEmail(x.Email)
@@ -187,7 +188,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 		reply = s.emitChat(chat, false, e)
 	}
 	if x.Email != "" {
-		reply = reply.and(s.addressGiven(chat))
+		reply = reply.and(s.addressGiven(chat, previous))
 		s.holdAnswer(chat)
 	}
 	return reply, nil

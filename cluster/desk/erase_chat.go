@@ -5,10 +5,21 @@ package desk
 // Erased reports whether the content of a chat was erased. Numbers, times, tags and who answered stay.
 func (c *Chat) Erased() bool { return c.Masked && c.ID == "" && c.Name == "" && c.Email == "" }
 
+// chatIsEmpty reports whether nothing of a chat is left to erase. Before featureOwnership, notes
+// could be added to an erased chat.
+func chatIsEmpty(src Source, chat *Chat) bool {
+	if !chat.Erased() || !featureOwnership.enabledAt(FeatureLevel(src)) {
+		return chat.Erased()
+	}
+
+	last := scanFirst[Line](src, Range{Prefix: string(chatKey(chat.Number)), Desc: true})
+	return last == nil || last.Text == erasedMask
+}
+
 // chat erases the next part of a chat and reports whether it is empty.
 func (r *eraser) chat(chat *Chat) bool {
 	if !r.w.Begun {
-		if chat.Erased() {
+		if chatIsEmpty(r.tx, chat) {
 			return true
 		}
 		r.emptyChat(chat)
@@ -57,6 +68,9 @@ func (r *eraser) emptyChat(chat *Chat) {
 	r.endCall(chat.Number)
 	r.w.Begun = true
 	r.e.Tally.Chats++
+	for _, m := range lettersOf(r.tx, chat.Number) {
+		r.mail(m)
+	}
 	for _, f := range filesOf(r.tx, chat.Number) {
 		if !f.Gone() {
 			r.removeFile(f)

@@ -160,7 +160,10 @@ func (r *eraser) inEntry(e *TicketEntry) {
 	if t == nil {
 		return
 	}
-	if p.is(e.Email) {
+	if p.is(e.Email) || (r.has(featureOwnership) && p.ownsEntry(e)) {
+		if m := r.mailOut(e.MailID); m != nil && r.has(featureOwnership) {
+			r.mail(m)
+		}
 		r.entry(e)
 		r.e.Tally.Mentions++
 		r.emitTicket(t, Event{Kind: TicketChanged, Value: "redacted"})

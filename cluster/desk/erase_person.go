@@ -44,15 +44,6 @@ func (p Person) inMarkup() (out Person) {
 	return out
 }
 
-// owns reports whether a chat or ticket is this person's, from its name and address. The name alone counts if either side has no
-// address.
-func (p Person) owns(name, email string) bool {
-	if p.is(email) {
-		return true
-	}
-	return p.Name != "" && (p.Email == "" || email == "") && strings.EqualFold(strings.TrimSpace(name), strings.TrimSpace(p.Name))
-}
-
 // is reports whether an address is the person's.
 func (p Person) is(addr string) bool { return sameAddress(addr, p.Email) }
 

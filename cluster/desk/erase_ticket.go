@@ -2,20 +2,47 @@
 
 package desk
 
+import "slices"
+
 // Erased reports whether the content of a ticket was erased.
 func (t *Ticket) Erased() bool {
 	return t.Masked() && t.Subject == erasedMask && t.Name == "" && t.Email == ""
 }
 
+// refuseErased is the refusal to change an erased chat or ticket.
+func refuseErased() error { return refuseField(Over, "erased") }
+
+// ticketIsEmpty reports whether nothing of a ticket is left to erase. Before featureOwnership,
+// entries could be added to an erased ticket.
+func ticketIsEmpty(src Source, t *Ticket) bool {
+	if !t.Erased() || !featureOwnership.enabledAt(FeatureLevel(src)) {
+		return t.Erased()
+	}
+
+	for e := range each[TicketEntry](src, Range{Prefix: string(ticketKey(t.Number))}) {
+		if e.Text != erasedMask && (e.Text != "" || e.Kind != EntrySystem) {
+			return false
+		}
+	}
+	return len(t.Cc) == 0
+}
+
 // ticket erases the next part of a ticket and reports whether it is empty.
 func (r *eraser) ticket(t *Ticket) bool {
 	if !r.w.Begun {
-		if t.Erased() {
+		parts := erasedWith(r.tx, t, r.w.Person)
+		if !ticketIsEmpty(r.tx, t) {
+			r.emptyTicket(t)
+		}
+		for _, n := range parts {
+			r.enqueue(n)
+		}
+		if !r.w.Begun {
 			return true
 		}
-		r.emptyTicket(t)
 	}
 	entries := find[TicketEntry](r.state, Range{Prefix: string(ticketKey(t.Number)), After: string(entryKey(t.Number, r.w.After)), Limit: r.left})
+	r.rescueEntries(t, entries)
 	for _, e := range entries {
 		r.entry(e)
 		r.e.Tally.Entries++
@@ -37,6 +64,12 @@ func (r *eraser) ticket(t *Ticket) bool {
 
 // emptyTicket closes a ticket for good and clears what it says about who asked.
 func (r *eraser) emptyTicket(t *Ticket) {
+	if r.has(featureOwnership) {
+		r.shareTicket(t)
+		r.inferWaits(t)
+		r.closeThread(t)
+	}
+
 	r.e.addStaff(t.Assignee, t.By)
 	for _, a := range t.people() {
 		r.forgetSender(a)
@@ -52,23 +85,17 @@ func (r *eraser) emptyTicket(t *Ticket) {
 	if t.Chat != 0 {
 		r.enqueue(t.Chat)
 	}
-	for _, n := range t.Links {
-		if get[Ticket](r.state, ticketKey(n)).joins(t, r.w.Person) {
-			r.enqueue(n)
-		}
-	}
-}
-
-// joins reports whether a ticket is erased together with another, because it was merged into that one. A person's own tickets are
-// found by their address.
-func (t *Ticket) joins(other *Ticket, person Person) bool {
-	return t != nil && t.Merged == other.Number && person == Person{}
 }
 
 // entry erases an entry. If its mail is still waiting, it isn't sent.
 func (r *eraser) entry(e *TicketEntry) {
 	r.e.addStaff(e.By)
 	r.forgetSender(e.Email)
+	if r.has(featureOwnership) {
+		for _, address := range slices.Concat(e.Recipients, e.requesterAddresses()) {
+			remove(r.state, &sender{Email: lower(address)})
+		}
+	}
 	r.releaseMail(e)
 	if e.MessageID != "" {
 		for _, m := range find[mailID](r.state, Range{Prefix: string(key("").word(e.MessageID))}) {

@@ -13,6 +13,15 @@ func (f feature) enabledAt(level uint64) bool { return level >= uint64(f) }
 
 // Level 6 is not released yet, so new features go here.
 const (
+	// featureOwnership applies the rules in ownership.go to erasure and to address changes in chats,
+	// records changes of requester, makes erased conversations read-only, and follows chains of
+	// merges of any length.
+	featureOwnership feature = level6
+
+	// featureDisownLaterAddresses makes DisownChanges revoke the notices to all later addresses of
+	// the account, and its calendar link.
+	featureDisownLaterAddresses feature = level6
+
 	// featureDeliveryStates lets staff resend captured mail, keeps expired mail from alerting them,
 	// and clears a failed address once a server accepts mail for it.
 	featureDeliveryStates feature = level6

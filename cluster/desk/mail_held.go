@@ -114,7 +114,7 @@ func (r Reader) HeldMail() map[uint64]int {
 
 // HeldIn counts the mails that staff still have to accept or dismiss in a ticket and in those that were merged into it.
 func (r Reader) HeldIn(t *Ticket) (n int) {
-	for _, number := range t.possibleParts() {
+	for _, number := range threadParts(r.src, t) {
 		held := scan[heldMail](r.src, Range{Prefix: string(ticketKey(number)), Limit: maxHeldListed})
 		if len(held) == 0 {
 			continue

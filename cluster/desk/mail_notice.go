@@ -23,6 +23,7 @@ type Letter struct {
 	Subject string
 	Text    string
 	ID      string // letters and digits; a letter with an ID that was used before isn't sent again; "" = a new one
+	Chat    uint64 // the chat that it is about, and is erased with; 0 = none
 
 	// Deadline is when the link or code in the letter stops working. If the letter is still queued
 	// then, it expires. 0 = the default, see MailOut.Stale.
@@ -37,6 +38,7 @@ type QueueNotice struct {
 	MessageID string
 	Date      Time
 	Body      []byte // RFC 5322, whole, with CRLF
+	Chat      uint64 `since:"6"` // see Letter.Chat
 	Deadline  Time   `since:"6"` // see Letter.Deadline
 }
 
@@ -51,11 +53,20 @@ func (x *QueueNotice) apply(s *state) (Reply, error) {
 	case len(x.Body) == 0 || len(x.Body) > MaxMail:
 		return Reply{}, refuseField(Invalid, "body")
 	}
+	if chat := get[Chat](s, chatKey(x.Chat)); chat != nil && chat.Erased() {
+		return Reply{}, refuseErased()
+	}
+
 	m := s.queueMail(MailOut{
-		Purpose: MailNotice, From: x.From, To: []string{x.To}, MessageID: x.MessageID,
+		Purpose: MailNotice, Chat: x.Chat, From: x.From, To: []string{x.To}, MessageID: x.MessageID,
 		Date: x.Date, Body: x.Body, Deadline: x.Deadline,
 	})
 	return m.reply().and(s.emit(Event{Kind: MailQueued, Ref: m.ID})), nil
+}
+
+// lettersOf lists the transcript links and verification codes that were mailed for a chat.
+func lettersOf(src Source, chat uint64) []*MailOut {
+	return scan[MailOut](src, Range{Index: byChat, Prefix: string(chatKey(chat))})
 }
 
 // readsMail reports whether the actor may read an outgoing mail: by its ticket, or a notice as who manages staff.

@@ -26,6 +26,7 @@ type MailOut struct {
 	Seen      uint64 `since:"4"` // of a mail to staff: seq up to which it tells of its ticket
 	LastError string
 	Named     []string `text:"name" since:"5"` // of a mail to staff: whom it names as the recipients of an answer
+	Chat      uint64   `since:"6"`             // of a notice: see Letter.Chat
 	Deadline  Time     `since:"6"`             // see Letter.Deadline
 }
 
@@ -39,6 +40,9 @@ func (m *MailOut) key() key     { return key("").num(m.ID) }
 
 func (m *MailOut) entries() []Entry {
 	out := []Entry{{byChat, string(key("").num(m.Ticket).num(m.ID))}}
+	if m.Chat != 0 { // chats and tickets share one sequence of numbers
+		out = append(out, Entry{byChat, string(chatKey(m.Chat).num(m.ID))})
+	}
 	switch m.State {
 	case OutQueued, OutDeferred:
 		out = append(out, Entry{byTime, string(key("").num(uint64(max(m.HoldUntil, m.NotBefore))).num(m.ID))})

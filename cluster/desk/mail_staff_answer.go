@@ -88,7 +88,7 @@ func (x *IngestStaffMail) files() ([]*File, error) {
 }
 
 func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
-	t := s.resolveTicket(x.Ticket)
+	t := s.ticketForMail(x.Ticket)
 	if t == nil {
 		return s.receiveMail(&x.Mail)
 	}

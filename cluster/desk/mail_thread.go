@@ -31,7 +31,7 @@ func (s *state) matchTicket(x *IngestMail) match {
 			}
 			n, reader = known.Ticket, s.reads(known, x.From)
 		}
-		t := s.resolveTicket(n)
+		t := s.ticketForMail(n)
 		switch {
 		case t == nil:
 		case c.Kind == BySubject && !s.subjectCounts(x, t):

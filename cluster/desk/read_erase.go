@@ -57,16 +57,19 @@ func (c *counter) add(number uint64) {
 	c.seen[number] = true
 	if chat := load[Chat](c.src, chatKey(number)); chat != nil {
 		c.chat(chat)
-	} else if t := load[Ticket](c.src, ticketKey(number)); t != nil && !t.Erased() {
+	} else if t := load[Ticket](c.src, ticketKey(number)); t != nil {
 		c.ticket(t)
 	}
 }
 
 func (c *counter) chat(chat *Chat) {
-	if chat.Erased() {
+	if chatIsEmpty(c.src, chat) {
 		return
 	}
 	c.tally.Chats++
+	for _, m := range lettersOf(c.src, chat.Number) {
+		c.tally.mail(m)
+	}
 	for range each[Line](c.src, Range{Prefix: string(chatKey(chat.Number))}) {
 		c.tally.Lines++
 	}
@@ -81,6 +84,13 @@ func (c *counter) chat(chat *Chat) {
 }
 
 func (c *counter) ticket(t *Ticket) {
+	for _, n := range erasedWith(c.src, t, c.person) {
+		c.add(n)
+	}
+	if ticketIsEmpty(c.src, t) {
+		return
+	}
+
 	c.tally.Tickets++
 	for e := range each[TicketEntry](c.src, Range{Prefix: string(ticketKey(t.Number))}) {
 		c.tally.Entries++
@@ -91,11 +101,6 @@ func (c *counter) ticket(t *Ticket) {
 	}
 	if t.Chat != 0 {
 		c.add(t.Chat)
-	}
-	for _, n := range t.Links {
-		if load[Ticket](c.src, ticketKey(n)).joins(t, c.person) {
-			c.add(n)
-		}
 	}
 }
 

@@ -25,24 +25,6 @@ func (r Reader) ChatsByEmail(email string, limit int) []*Chat {
 	return out
 }
 
-// NumbersByEmail lists the numbers of all chats and tickets with an address, for those who may erase them.
-func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error) {
-	if err := r.can(EraseRecords, Object{}); err != nil {
-		return nil, nil, err
-	}
-	if !ValidEmail(email) {
-		return nil, nil, refuseField(Invalid, "email")
-	}
-	run := Range{Index: byEmail, Prefix: string(key("").word(lower(email)))}
-	for _, chat := range scan[Chat](r.src, run) {
-		chats = append(chats, chat.Number)
-	}
-	for _, t := range scan[Ticket](r.src, run) {
-		tickets = append(tickets, t.Number)
-	}
-	return chats, tickets, nil
-}
-
 // SameAddress reports whether two e-mail addresses are the same.
 func SameAddress(a, b string) bool {
 	return a != "" && strings.EqualFold(strings.TrimSpace(a), strings.TrimSpace(b))

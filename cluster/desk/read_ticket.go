@@ -48,7 +48,7 @@ func (r Reader) handlesAll() func(t *Ticket) bool {
 
 // Ticket returns one ticket. A number that was merged gives the ticket that it was merged into: compare Number.
 func (r Reader) Ticket(number uint64) (*Ticket, error) {
-	return r.shown(followMerges(r.src, number))
+	return r.shown(mergeRoot(r.src, number))
 }
 
 // shown returns a ticket that the actor may read.
@@ -63,7 +63,7 @@ func (r Reader) shown(t *Ticket) (*Ticket, error) {
 func (r Reader) TicketOf(chat uint64) (*Ticket, error) {
 	t := ticketOf(r.src, chat)
 	if t != nil {
-		t = followMerges(r.src, t.Number)
+		t = mergeRoot(r.src, t.Number)
 	}
 	return r.shown(t)
 }
@@ -217,7 +217,7 @@ func (r Reader) Thread(t *Ticket, p PageRequest) Page[*TicketEntry] {
 		size:  8,
 		after: r.entryAt,
 	}
-	for _, n := range t.possibleParts() {
+	for _, n := range threadParts(r.src, t) {
 		if o, err := r.Ticket(n); err == nil && o.Number == t.Number {
 			l.runs = append(l.runs, Range{Prefix: string(ticketKey(n)), Desc: true})
 		}

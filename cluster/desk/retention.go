@@ -167,6 +167,9 @@ func (s *state) maskTicket(t *Ticket) int {
 		s.removeAttached(e)
 		files = append(files, e.files()...)
 		e.Blob, e.BlobSize, e.Variants, e.Files = "", 0, nil, nil
+		if e.requesterAddresses() != nil {
+			e.Text = ""
+		}
 		mask.record(e)
 		put(s, e)
 	}
@@ -212,6 +215,11 @@ func (s *state) purge(chat *Chat) Reply {
 }
 
 func (s *state) anonymise(chat *Chat, how string) Reply {
+	for _, m := range lettersOf(s.tx, chat.Number) {
+		s.forgetDoubt(m.ID)
+		s.removeMail(m)
+	}
+
 	fields := slices.Clone(chat.Fields)
 	(&masking{level: s.meta.Level}).record(chat)
 	chat.Verified, chat.Code = false, AddressCode{}

@@ -229,25 +229,34 @@ func ticketObject(src Source, t *Ticket) Object {
 	return o
 }
 
-// followMerges loads a ticket, or the one that it was merged into.
+// mergeRoot loads a ticket, or the one at the end of its chain of merges, however long that is.
+func mergeRoot(src Source, number uint64) *Ticket {
+	return walkMerges(number, Level, func(n uint64) *Ticket { return load[Ticket](src, ticketKey(n)) })
+}
+
+// followMerges is mergeRoot for code that Apply runs, where the feature level limits the chain.
 func followMerges(src Source, number uint64) *Ticket {
-	for range maxRedirects + 1 {
-		t := load[Ticket](src, ticketKey(number))
-		if t == nil || t.Merged == 0 {
-			return t
-		}
-		number = t.Merged
-	}
-	return nil
+	return walkMerges(number, FeatureLevel(src), func(n uint64) *Ticket { return load[Ticket](src, ticketKey(n)) })
 }
 
 // resolveTicket does the same as followMerges, for a command that may change the ticket.
 func (s *state) resolveTicket(number uint64) *Ticket {
-	for range maxRedirects + 1 {
-		t := s.loadTicket(number)
+	return walkMerges(number, s.meta.Level, s.loadTicket)
+}
+
+// walkMerges follows a chain of merges to its end. It returns nil for a cycle, which only damaged
+// data has, and before featureOwnership for a chain longer than maxRedirects.
+func walkMerges(number, level uint64, load func(uint64) *Ticket) *Ticket {
+	var visited []uint64
+	for !slices.Contains(visited, number) {
+		t := load(number)
 		if t == nil || t.Merged == 0 {
 			return t
 		}
+		if len(visited) == maxRedirects && !featureOwnership.enabledAt(level) {
+			break
+		}
+		visited = append(visited, number)
 		number = t.Merged
 	}
 	return nil
@@ -277,8 +286,27 @@ func (s *state) shareTicket(t *Ticket) {
 	s.tickets[t.Number] = t
 }
 
-// ticket loads a ticket that the actor may handle, following merges. One that they may not read is NotFound.
+// ticket loads a ticket that the actor may change, following merges. One that they may not read is
+// NotFound, and an erased one is Over.
 func (s *state) ticket(number uint64) (*Ticket, error) {
+	t, err := s.ticketOrErased(number)
+	if err == nil && t.Erased() && s.has(featureOwnership) {
+		return nil, refuseErased()
+	}
+	return t, err
+}
+
+// ticketForMail is resolveTicket for incoming mail. It returns nil if the ticket was erased.
+func (s *state) ticketForMail(number uint64) *Ticket {
+	t := s.resolveTicket(number)
+	if t != nil && s.has(featureOwnership) && (t.Erased() || s.loadTicket(number).Erased()) {
+		return nil
+	}
+	return t
+}
+
+// ticketOrErased is like ticket, but also returns an erased ticket.
+func (s *state) ticketOrErased(number uint64) (*Ticket, error) {
 	t := s.resolveTicket(number)
 	if t == nil || s.authorize(HandleTicket, ticketObject(s.tx, t)) != nil {
 		return nil, refuseField(NotFound, "ticket")

@@ -235,6 +235,7 @@ func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
 	case e.From != FromPatron: // a colleague's answer
 	case own.Email == "":
 		own.Email = e.Email
+		s.recordRequester(own, own.Name, "")
 	case e.JoinsUnticked():
 		if own.list([]string{e.Email}); !own.HasParticipant(e.Email) {
 			return Reply{}, refuseField(Busy, "cc")

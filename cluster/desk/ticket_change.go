@@ -271,7 +271,11 @@ func (s *state) setRequester(t *Ticket, name, email string) Reply {
 	if s.meta.Level >= level3 {
 		s.correctMerged(t, t.Email, email)
 	}
-	t.Name, t.Email = name, email
+
+	before := *t
+	t.Name = name
+	t.Email = email
+	s.recordRequester(t, before.Name, before.Email)
 	return s.saveTicket(t, "requester", "")
 }
 
@@ -285,7 +289,7 @@ type MarkTicketRead struct {
 func (*MarkTicketRead) loggedAs() string { return "SeeTicket" }
 
 func (x *MarkTicketRead) apply(s *state) (Reply, error) {
-	t, err := s.ticket(x.Ticket)
+	t, err := s.ticketOrErased(x.Ticket)
 	if err != nil {
 		return Reply{}, err
 	}

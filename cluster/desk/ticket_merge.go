@@ -34,6 +34,12 @@ func (s *state) linkBoth(t, other *Ticket) {
 	put(s, other)
 }
 
+// Values of TicketEntry.What that record a merge. Ref is the other ticket.
+const (
+	merged     = "merged"
+	mergedFrom = "merged-from"
+)
+
 // maxParts limits how many tickets can be merged into one.
 const maxParts = 50
 
@@ -78,13 +84,13 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	s.endPostponement(into)
 	t.setState(TicketClosed, s.now)
 	t.Merged, t.Parts = into.Number, nil
-	s.addSystemEntry(t, "merged", "", into.Number)
+	s.addSystemEntry(t, merged, "", into.Number)
 	s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "merged", Ref: into.Number})
 	s.linkBoth(t, into)
 	if s.meta.Level >= level4 {
 		s.moveDrafts(t, into)
 	}
-	return s.addSystemEntry(into, "merged-from", "", t.Number), nil
+	return s.addSystemEntry(into, mergedFrom, "", t.Number), nil
 }
 
 // moveDrafts moves what staff have begun to write in a ticket to the one that it was merged into.
@@ -106,7 +112,7 @@ func (s *state) moveDrafts(t, into *Ticket) {
 type UnmergeTicket struct{ Ticket uint64 }
 
 func (x *UnmergeTicket) apply(s *state) (Reply, error) {
-	on, err := s.ticket(x.Ticket)
+	on, err := s.ticketOrErased(x.Ticket)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -114,6 +120,14 @@ func (x *UnmergeTicket) apply(s *state) (Reply, error) {
 	if t.Merged == 0 {
 		return Reply{}, refuseField(Conflict, "ticket")
 	}
+	if t.Erased() && s.has(featureOwnership) {
+		return Reply{}, refuseErased()
+	}
+	return s.unmerge(t, on), nil
+}
+
+// unmerge separates t from the ticket on, in which it continues.
+func (s *state) unmerge(t, on *Ticket) Reply {
 	if t.AnsweredAt > t.ClosedAt {
 		t.LeftAs, t.LeftAt = on.LeftAs, on.LeftAt
 	}
@@ -134,14 +148,27 @@ func (x *UnmergeTicket) apply(s *state) (Reply, error) {
 	put(s, on)
 	s.addSystemEntry(on, "unmerged-from", "", t.Number)
 	reply := s.addSystemEntry(t, "unmerged", "", from)
-	return reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "unmerged", Ref: from})), nil
+	return reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "unmerged", Ref: from}))
 }
 
-// possibleParts lists a ticket and all that may have been merged into it. Merges from before level 4 are links.
-func (t *Ticket) possibleParts() []uint64 {
-	all := slices.Concat([]uint64{t.Number}, t.Links, t.Parts)
-	slices.Sort(all)
-	return slices.Compact(all)
+// threadParts lists the numbers of t and of all tickets that continue in it, in ascending order.
+// Merges from before level 4 are not in Parts, so it follows the links too.
+func threadParts(src Source, t *Ticket) []uint64 {
+	numbers := []uint64{t.Number}
+	for queue := []*Ticket{t}; len(queue) > 0; queue = queue[1:] {
+		for _, n := range slices.Concat(queue[0].Parts, queue[0].Links) {
+			if slices.Contains(numbers, n) {
+				continue
+			}
+			if part := load[Ticket](src, ticketKey(n)); part != nil && slices.Contains(numbers, part.Merged) {
+				numbers = append(numbers, n)
+				queue = append(queue, part)
+			}
+		}
+	}
+
+	slices.Sort(numbers)
+	return numbers
 }
 
 // correctMerged corrects the address of who asked in the tickets of theirs that were merged into this one, too.
@@ -150,6 +177,7 @@ func (s *state) correctMerged(t *Ticket, from, to string) {
 		if m := s.loadTicket(n); m != nil && m.Merged == t.Number && sameAddress(from, m.Email) {
 			m.Email = to
 			put(s, m)
+			s.recordRequester(m, m.Name, from)
 			s.correctMerged(m, from, to)
 		}
 	}

@@ -30,17 +30,17 @@ func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
 }
 
 // addressGiven opens the ticket that waited for an address, or the one of a missed chat whose patron leaves one, and corrects the address
-// of an existing ticket. SetContact calls it when it was given an address.
-func (s *state) addressGiven(chat *Chat) Reply {
+// of an existing ticket. SetContact calls it when it was given an address; previous is the one it replaced.
+func (s *state) addressGiven(chat *Chat, previous string) Reply {
 	p := get[PendingTicket](s, key("").num(chat.Number))
 	t := ticketOf(s.tx, chat.Number)
 	switch {
 	case t != nil && s.meta.Level >= level3:
-		s.correctAddress(t, chat)
+		target := s.correctAddress(t, chat, previous)
 		if s.meta.Level >= level4 && chat.EndedWaiting() && s.env.Actor.Kind == PatronKind { // they want an answer
 			s.promiseMail(chat, false)
-			if now := s.resolveTicket(t.Number); now != nil && now.HasParticipant(chat.Email) {
-				s.acknowledge(now, chat.Email, acksByForm, acksByForm)
+			if target != nil && target.HasParticipant(chat.Email) {
+				s.acknowledge(target, chat.Email, acksByForm, acksByForm)
 			}
 			if s.meta.Level >= level5 {
 				s.endMissed(chat, "")
@@ -74,12 +74,33 @@ func (s *state) replaceFailedAddress(t *Ticket, email string) {
 // correctionsPerDay limits how often mails to a wrong address are sent again for one chat. Anybody can type any address.
 const correctionsPerDay = 3
 
-// correctAddress changes the address of a chat's ticket, unless somebody has answered from the old one, and sends again what went there.
-func (s *state) correctAddress(own *Ticket, chat *Chat) {
-	t := s.resolveTicket(own.Number)
-	if t == nil || t.Masked() || !t.HasParticipant(own.Email) || sameAddress(t.Email, chat.Email) || t.Verified && !contains(t.Failed, t.Email) {
-		return
+// correctAddress passes a chat's new address on to its ticket, if that is allowed. It returns the
+// ticket concerned: the chat's own or, before featureOwnership, the one that it was merged into.
+func (s *state) correctAddress(own *Ticket, chat *Chat, previous string) *Ticket {
+	if s.has(featureOwnership) {
+		t := s.loadTicket(own.Number)
+		s.applyChatAddress(t, chat, previous)
+		return t
 	}
+
+	t := s.resolveTicket(own.Number)
+	if t.takesAddress(own, chat.Email) {
+		s.redirectTicket(t, chat)
+	}
+	return t
+}
+
+// takesAddress is the rule that chatControls replaced. own is the chat's ticket, and t is the ticket
+// that own continues in, or nil.
+func (t *Ticket) takesAddress(own *Ticket, email string) bool {
+	if t == nil || t.Masked() || !t.HasParticipant(own.Email) || sameAddress(t.Email, email) {
+		return false
+	}
+	return !t.Verified || contains(t.Failed, t.Email)
+}
+
+// redirectTicket gives a ticket the address of a chat, and resends what went to the old address.
+func (s *state) redirectTicket(t *Ticket, chat *Chat) {
 	s.setRequester(t, t.Name, chat.Email)
 	if !s.allowAutomaticMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay, correctionsPerDay) {
 		return

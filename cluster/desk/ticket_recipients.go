@@ -96,7 +96,9 @@ func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 	parts := s.withMerged(t)
 	ticks := slices.DeleteFunc(slices.Clone(x.To), func(a string) bool { return contains(x.Cc, a) })
 	for _, part := range parts {
+		before := *part
 		if part.takeOffered(ticks) {
+			s.recordRequester(part, before.Name, before.Email)
 			s.saveTicket(part, "requester", "")
 		}
 	}

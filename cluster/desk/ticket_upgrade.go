@@ -101,7 +101,7 @@ func (x *DismissOverlooked) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NotAllowed)
 	}
 	for _, o := range find[overlooked](s, Range{}) {
-		if _, err := s.ticket(o.Ticket); err == nil {
+		if _, err := s.ticketOrErased(o.Ticket); err == nil {
 			remove(s, o)
 		}
 	}

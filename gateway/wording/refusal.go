@@ -76,6 +76,7 @@ var refusals = []refusal{
 
 	{desk.Over, "entry", "the e-mail has left already, or was stopped"},
 	{desk.Over, "ticket", "this ticket is so old that its patron’s name and address are gone"},
+	{desk.Over, "erased", "this conversation was erased and can no longer be changed"},
 	{desk.Over, "shift", "that shift has begun already"},
 	{desk.Over, "", "$staff has closed it already"},
 	{desk.Over, "", "that was over already"},

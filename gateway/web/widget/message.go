@@ -123,6 +123,12 @@ func (s *Service) postContact(r *http.Request, p patron, body contactRequest) er
 	if err := cmp.Or(errName, errEmail); err != nil {
 		return err
 	}
-	_, err := s.commit(r.Context(), p.actor(), desk.Key{}, &desk.SetContact{Chat: p.chat, Name: name, Email: email})
+
+	err := s.store.View(r.Context(), p.actor(), func(rd desk.Reader) error { return rd.CheckChatAddress(p.chat, email) })
+	if err != nil {
+		return err
+	}
+
+	_, err = s.commit(r.Context(), p.actor(), desk.Key{}, &desk.SetContact{Chat: p.chat, Name: name, Email: email})
 	return err
 }

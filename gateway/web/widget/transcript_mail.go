@@ -72,6 +72,7 @@ func (s *Service) transcriptMail(ctx context.Context, number uint64, email strin
 	link := strings.TrimSuffix(s.server.PatronURL(s.cfg.URL), "/") + transcriptPath + s.cfg.Links.Sign(transcriptPurpose, s.cfg.Now().Add(transcriptLife), id, chatTag(chat), locale)
 	return desk.Letter{
 		ID: hex.EncodeToString(s.cfg.Links.MAC("letter", id, chat.Token, strings.ToLower(email))), To: email,
+		Chat:    number,
 		Subject: say.Fill("letter.subject", "library", library),
 		Text:    say.Fill("letter.text", "library", library, "number", id, "link", link),
 	}, nil

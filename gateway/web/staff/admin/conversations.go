@@ -5,6 +5,7 @@ package admin
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net/http"
 	"path"
 	"slices"
@@ -189,21 +190,47 @@ func readTicket(rd desk.Reader, number uint64) (*conversation, error) {
 	if err != nil || t.Number != number { // merged since it was listed
 		return nil, err
 	}
+
+	var entries []*desk.TicketEntry
+	for part, more := (desk.PageRequest{Limit: 200}), true; more; more = part.From != "" {
+		found := rd.Thread(t, part)
+		entries = append(entries, found.Rows...)
+		part.From = found.After
+	}
+	slices.Reverse(entries) // a thread has its newest first
+
+	return ticketConversation(rd, t, entries)
+}
+
+// ticketConversation converts a ticket with the given entries, and lists their files.
+func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEntry) (*conversation, error) {
 	c := &conversation{
-		Number: number, Kind: "ticket", Opened: t.Opened.Std().UTC(), Department: t.Department, State: string(t.State), Subject: t.Subject,
+		Number: t.Number, Kind: "ticket", Opened: t.Opened.Std().UTC(), Department: t.Department, State: string(t.State), Subject: t.Subject,
 		Name: t.Name, Email: t.Email, Staff: t.Assignee, Tags: append([]string{}, t.Tags...), Chat: t.Chat, Messages: []message{},
 	}
 	if t.ClosedAt != 0 {
 		c.Ended = t.ClosedAt.Std().UTC()
 	}
-	for part, more := (desk.PageRequest{Limit: 200}), true; more; more = part.From != "" {
-		found := rd.Thread(t, part)
-		for _, e := range found.Rows {
-			c.Messages = append(c.Messages, entryMessage(e))
+
+	for _, e := range entries {
+		name := fmt.Sprintf("ticket-%d-%d", e.Ticket, e.N)
+		if e.Blob != "" {
+			c.attached = append(c.attached, archived{e.Blob, "mails/" + name + ".eml"})
 		}
-		part.From = found.After
+
+		files, err := rd.Attached(e.Ticket, e.N)
+		if err != nil {
+			return nil, err
+		}
+		m := entryMessage(e)
+		for i, f := range files {
+			c.attached = append(c.attached, archived{f.Hash, fmt.Sprintf("files/%s-%d-%s", name, i+1, f.Name)})
+			if !slices.Contains(m.Files, f.Name) {
+				m.Files = append(m.Files, f.Name)
+			}
+		}
+		c.Messages = append(c.Messages, m)
 	}
-	slices.Reverse(c.Messages) // a thread has its newest first
 	return c, nil
 }
 

@@ -29,8 +29,8 @@ type ExportTally struct {
 	Directory             int      // entries in the patron directory
 }
 
-// Write writes an archive of all chats and tickets with an e-mail address, with their files and original e-mails, and the
-// entries of the patron directory.
+// Write writes an archive of the records that belong to the person with an email address: chats,
+// tickets, messages in other patrons' tickets, files, original emails and directory entries.
 func (x Export) Write(ctx context.Context, actor desk.Actor, email string, w io.Writer) (t ExportTally, err error) {
 	z := zip.NewWriter(w)
 	var chats, tickets []uint64
@@ -43,9 +43,9 @@ func (x Export) Write(ctx context.Context, actor desk.Actor, email string, w io.
 	}
 	all := []*conversation{}
 	for i, n := range slices.Concat(chats, tickets) {
-		read, count := readChat, &t.Chats
+		read, count := personChat(email), &t.Chats
 		if i >= len(chats) {
-			read, count = readTicket, &t.Tickets
+			read, count = personTicket(email), &t.Tickets
 		}
 		c, err := readConversation(ctx, x.Store, actor, withFiles(read), n)
 		if c != nil {
@@ -71,6 +71,30 @@ func (x Export) Write(ctx context.Context, actor desk.Actor, email string, w io.
 	return t, z.Close()
 }
 
+// personChat reads a chat for a person's export. A chat that was found through its ticket may have
+// other contact details by now; those are left out.
+func personChat(email string) conversationReader {
+	return func(rd desk.Reader, number uint64) (*conversation, error) {
+		c, err := readChat(rd, number)
+		if err == nil && !desk.SameAddress(c.Email, email) {
+			c.Name = ""
+			c.Email = ""
+		}
+		return c, err
+	}
+}
+
+// personTicket reads the part of a ticket that belongs to a person.
+func personTicket(email string) conversationReader {
+	return func(rd desk.Reader, number uint64) (*conversation, error) {
+		t, entries, err := rd.PersonTicket(email, number)
+		if err != nil {
+			return nil, err
+		}
+		return ticketConversation(rd, t, entries)
+	}
+}
+
 func writeJSON(z *zip.Writer, name string, what any) error {
 	f, err := z.Create(name)
 	if err != nil {
@@ -93,7 +117,7 @@ func archive(z *zip.Writer, name string, content io.Reader) error {
 // archived is a file for the archive.
 type archived struct{ hash, name string }
 
-// withFiles adds to what read returns the files of a chat, or the original e-mails of a ticket.
+// withFiles adds to what read returns the files of a chat. A ticket has its files already.
 func withFiles(read conversationReader) conversationReader {
 	return func(rd desk.Reader, number uint64) (*conversation, error) {
 		c, err := read(rd, number)
@@ -109,13 +133,7 @@ func withFiles(read conversationReader) conversationReader {
 			}
 			return c, desk.IgnoreHidden(err)
 		}
-		entries, err := rd.Entries(number, 0, 0)
-		for _, e := range entries {
-			if e.Blob != "" {
-				c.attached = append(c.attached, archived{e.Blob, fmt.Sprintf("mails/ticket-%d-%d.eml", number, e.N)})
-			}
-		}
-		return c, desk.IgnoreHidden(err)
+		return c, nil
 	}
 }
 

@@ -369,6 +369,12 @@ func systemEntryText(e *desk.TicketEntry) string {
 		"mail-doubtful":    "The mail server accepted an e-mail three times and never said what became of it. Ask the patron, or send it again.",
 		"mail-arrived":     "The e-mail arrived.",
 		"sent-again":       "An e-mail was sent again: nobody knew whether it had arrived.",
+
+		desk.RequesterChanged:   "The patron’s email address was changed.",
+		desk.RequesterCorrected: "The patron’s email address was changed in the chat.",
+		desk.RequesterRenamed:   "The patron’s name was changed.",
+		desk.RequesterKept: fmt.Sprintf("Another email address was given in chat %d. "+
+			"Answers do not go there, because it may belong to a different person.", e.Ref),
 	}[e.What], wording.FirstWords(strings.ReplaceAll(e.What, "-", " "), 80))
 }
 

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// mergedInto lists the tickets that continue in t, directly or through others.
+func mergedInto(src Source, t *Ticket) []*Ticket {
+	candidates := loadMergeHistory(src, t).tickets
+
+	found := []*Ticket{t}
+	for i := 0; i < len(found); i++ {
+		for _, other := range candidates {
+			if other.Merged == found[i].Number {
+				found = append(found, other)
+			}
+		}
+	}
+	return found[1:]
+}
+
+// erasedWith lists the merged tickets that are erased together with t. There are none when a person
+// is erased: their tickets are found one by one.
+func erasedWith(src Source, t *Ticket, person Person) (numbers []uint64) {
+	if person != (Person{}) {
+		return nil
+	}
+
+	if featureOwnership.enabledAt(FeatureLevel(src)) {
+		for _, part := range mergedInto(src, t) {
+			if !ticketIsEmpty(src, part) {
+				numbers = append(numbers, part.Number)
+			}
+		}
+		return numbers
+	}
+
+	if t.Erased() {
+		return nil
+	}
+	for _, n := range t.Links {
+		if part := load[Ticket](src, ticketKey(n)); part != nil && part.Merged == t.Number {
+			numbers = append(numbers, n)
+		}
+	}
+	return numbers
+}
+
+// closeThread removes everything that could reopen a ticket that is about to be erased. Other
+// patrons' tickets that were merged into it become separate again, so that staff can answer them.
+func (r *eraser) closeThread(t *Ticket) {
+	r.releaseAllMail(t)
+	r.endPostponement(t)
+	if t.Merged != 0 {
+		return
+	}
+
+	for _, stored := range mergedInto(r.tx, t) {
+		part := r.loadTicket(stored.Number)
+		survives := r.e.Kind == ErasePerson && !part.Masked() && !r.w.Person.ownsTicket(r.tx, part)
+		switch {
+		case r.resolveTicket(part.Number) != t: // separated along with the ticket it was merged into
+		case survives:
+			part.Assignee = t.Assignee
+			part.LeftAs = t.LeftAs
+			if slices.ContainsFunc(t.Waiting, func(w Wait) bool { return sameAddress(w.Email, part.Email) }) {
+				t.LeftAs = TicketOpen
+				part.LeftAs = TicketOpen // its patron's unanswered message is stored in t
+			}
+			r.unmerge(part, t)
+		default:
+			r.releaseAllMail(part)
+			part.Waiting = nil
+			put(r.state, part)
+		}
+	}
+}
+
+// rescueEntries copies the entries that belong to other patrons into those patrons' own tickets,
+// before they are erased from t.
+func (r *eraser) rescueEntries(t *Ticket, entries []*TicketEntry) {
+	if r.e.Kind != ErasePerson || !r.has(featureOwnership) {
+		return
+	}
+
+	merges := r.w.Person.mergesWithOthers(r.tx, t)
+	for _, e := range entries {
+		if fromOwnChat := e.Ref != 0 && e.Ref == t.Chat; fromOwnChat {
+			continue
+		}
+
+		files := get[attachments](r.state, e.key())
+		for _, owner := range merges.owners(e) {
+			n := r.copyEntry(*e, r.loadTicket(owner.Number))
+			if files != nil {
+				put(r.state, &attachments{Ticket: owner.Number, Entry: n, Files: files.Files})
+				remove(r.state, files)
+			}
+		}
+	}
+}
+
+// copyEntry appends an old entry to a ticket without announcing it as new, and returns its number.
+func (r *eraser) copyEntry(e TicketEntry, to *Ticket) uint64 {
+	withText(r.tx, []*TicketEntry{&e})
+
+	to.Entries++
+	e.Ticket = to.Number
+	e.N = to.Entries
+	e.Seq = r.emitTicket(to, Event{Kind: TicketChanged, Value: "redacted"}).Seq
+	e.Ended = nil
+	e.Copies = nil
+	e.Aside = false
+
+	// The outgoing mail is erased with the old ticket, so an unsent one is composed again.
+	e.MailID = 0
+	if len(e.Recipients) > 0 {
+		e.Recipients = []string{to.Email}
+	}
+	if e.Mail == OutQueued || e.Mail == OutDeferred {
+		e.Mail = OutWanted
+	}
+
+	put(r.state, &e)
+	put(r.state, to)
+	if e.Mail == OutWanted {
+		r.emitMailState(to, &e)
+	}
+	if e.Held != HeldDismissed {
+		r.holdMail(&e)
+		r.updateState(to)
+	}
+	return e.N
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// NumbersByEmail lists the chats and tickets that contain records of the person with an email
+// address, in ascending order. It scans all ticket entries and requires the right to erase.
+// Some of the tickets may be other patrons', so read them with PersonTicket.
+func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error) {
+	if err := r.can(EraseRecords, Object{}); err != nil {
+		return nil, nil, err
+	}
+	if !ValidEmail(email) {
+		return nil, nil, refuseField(Invalid, "email")
+	}
+
+	person := Person{Email: email}
+	withAddress := Range{Index: byEmail, Prefix: string(key("").word(lower(email)))}
+	for _, chat := range scan[Chat](r.src, withAddress) {
+		chats = append(chats, chat.Number)
+		if t := ticketOf(r.src, chat.Number); t != nil && person.ownsTicket(r.src, t) {
+			tickets = append(tickets, t.Number)
+		}
+	}
+	for _, t := range scan[Ticket](r.src, withAddress) {
+		tickets = append(tickets, t.Number)
+		if t.Chat != 0 {
+			chats = append(chats, t.Chat)
+		}
+	}
+	for e := range each[TicketEntry](r.src, Range{}) {
+		if person.ownsEntry(e) {
+			tickets = append(tickets, e.Ticket)
+		}
+	}
+
+	slices.Sort(chats)
+	slices.Sort(tickets)
+	return slices.Compact(chats), slices.Compact(tickets), nil
+}
+
+// PersonTicket returns the part of a ticket that belongs to the person with an email address. It
+// does not follow merges. Of another patron's ticket it returns only the number, department, state
+// and opening time, with the person's own entries. It requires the right to erase.
+func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEntry, error) {
+	if err := r.can(EraseRecords, Object{}); err != nil {
+		return nil, nil, err
+	}
+	t, err := r.TicketItself(number)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	person := Person{Email: email}
+	isRequester := person.ownsTicket(r.src, t)
+	merges := person.mergesWithOthers(r.src, t)
+
+	var entries []*TicketEntry
+	for _, e := range scan[TicketEntry](r.src, Range{Prefix: string(ticketKey(number))}) {
+		private := isRequester && !merges.covers(e)
+		included := private || person.ownsEntry(e) || (isRequester && !person.concernsOthers(r.src, e))
+		if !included {
+			continue
+		}
+		if !private && !person.is(e.Email) {
+			e.Blob = "" // a staff member's original email may quote the other patron
+		}
+		entries = append(entries, e)
+	}
+
+	if !isRequester {
+		t = &Ticket{Number: t.Number, Department: t.Department, State: t.State, Opened: t.Opened}
+	}
+	return t, withText(r.src, entries), nil
+}

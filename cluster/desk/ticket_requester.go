@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"cmp"
+	"strings"
+)
+
+// Values of TicketEntry.What for changes of a ticket's requester. The Text of the first two has the
+// old and the new email address. Names are not recorded: retention cannot mask them in a text.
+const (
+	RequesterChanged   = "requester-changed"   // on the ticket
+	RequesterCorrected = "requester-corrected" // through the ticket's chat
+	RequesterRenamed   = "requester-renamed"   // only the name changed
+	RequesterKept      = "requester-kept"      // the chat in Ref has a new address, which was not applied
+)
+
+const addressArrow = " → "
+
+// recordRequester adds a thread entry if the requester of t differs from the given former one.
+func (s *state) recordRequester(t *Ticket, oldName, oldEmail string) {
+	if !s.has(featureOwnership) {
+		return
+	}
+
+	switch {
+	case !strings.EqualFold(oldEmail, t.Email):
+		what := RequesterChanged
+		if _, inChat := s.env.Command.(*SetContact); inChat {
+			what = RequesterCorrected
+		}
+		s.addSystemEntry(t, what, cmp.Or(oldEmail, "–")+addressArrow+t.Email, 0)
+	case oldName != t.Name:
+		s.addSystemEntry(t, RequesterRenamed, "", 0)
+	}
+}
+
+// requesterAddresses returns the old and new address if e records a change of address.
+func (e *TicketEntry) requesterAddresses() []string {
+	if e.What != RequesterChanged && e.What != RequesterCorrected {
+		return nil
+	}
+	return strings.Split(e.Text, addressArrow)
+}
+
+// applyChatAddress gives a chat's ticket the chat's new address if the chat controls the ticket.
+// Otherwise it tells staff in the thread. previous is the chat's address before the change.
+func (s *state) applyChatAddress(t *Ticket, chat *Chat, previous string) {
+	switch {
+	case t.Masked(), sameAddress(t.Email, chat.Email):
+	case chatControls(s.tx, t, previous):
+		s.redirectTicket(t, chat)
+	case !sameAddress(previous, chat.Email):
+		s.addSystemEntry(t, RequesterKept, "", chat.Number)
+	}
+}
+
+// CheckChatAddress returns a Conflict (Field "email") if SetContact with this address would redirect
+// a ticket that the chat does not control. That is only possible below feature level 6, where
+// Apply has to stay as released, so front ends call it first.
+func (r Reader) CheckChatAddress(number uint64, email string) error {
+	if email == "" || featureOwnership.enabledAt(FeatureLevel(r.src)) {
+		return nil
+	}
+	chat, err := r.Chat(number)
+	if err != nil {
+		return err
+	}
+	own := ticketOf(r.src, number)
+	if own == nil || chatControls(r.src, own, chat.Email) {
+		return nil
+	}
+
+	if followMerges(r.src, own.Number).takesAddress(own, email) {
+		return refuseField(Conflict, "email")
+	}
+	return nil
+}
