@@ -23,6 +23,9 @@ const (
 	AccountDisowned   ChangeKind = "disowned"  // see DisownChanges
 )
 
+// CalendarNamespace is the AccountData namespace that stores the hash of a calendar link.
+const CalendarNamespace = "urn:refdesk:calendar"
+
 // AccountChange is one change of an account.
 type AccountChange struct {
 	Kind  ChangeKind
@@ -48,6 +51,9 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 		}
 		reply = reply.and(s.endSessions(account, "disabled"))
 		s.operatorLeaves(account)
+		if kind == AccountDisowned && s.has(featureDisownLaterAddresses) {
+			removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
+		}
 	case SecondStepOn, SecondStepNew, SecondStepOff:
 		if s.meta.Level >= level5 {
 			reply = s.endOtherWebSessions(account, keep)

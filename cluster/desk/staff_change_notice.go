@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -124,9 +125,8 @@ func (x *DisownChanges) apply(s *state) (Reply, error) {
 			s.auditIdentity(id, true)
 		}
 	}
-	removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(n.To))})
+	s.revokeNotices(p, n)
 	if !strings.EqualFold(p.Email, n.To) {
-		removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(p.Email))})
 		p.Email = ""
 		put(s, p)
 		s.audit(AuditEntry{By: p.Account, What: AuditChanged, Of: "staff " + p.Account})
@@ -136,6 +136,46 @@ func (x *DisownChanges) apply(s *state) (Reply, error) {
 	}
 	s.audit(AuditEntry{By: p.Account, What: AuditChanged, Of: "sign-ins of " + p.Account + ": all ended by “That wasn’t me”"})
 	return s.accountChanged(p.Account, AccountDisowned, "", ""), nil
+}
+
+// revokeNotices removes the notices to the address whose link was used, and to every address that
+// the account got later: any of those may be the intruder's. Notices to earlier addresses stay, so
+// that an intruder cannot use their own link to disable the owner's.
+func (s *state) revokeNotices(p *Staff, used *ChangeNotice) {
+	if !s.has(featureDisownLaterAddresses) {
+		removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(used.To))})
+		if !strings.EqualFold(p.Email, used.To) {
+			removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(p.Email))})
+		}
+		return
+	}
+
+	notices := find[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account))})
+	since := addressSince(notices, used.To)
+	for _, n := range notices {
+		if addressSince(notices, n.To) >= since {
+			remove(s, n)
+		}
+	}
+}
+
+// addressSince returns the earliest time at which, according to its notices, an account had an
+// email address.
+func addressSince(notices []*ChangeNotice, address string) Time {
+	since := Time(math.MaxInt64)
+	for _, n := range notices {
+		if !sameAddress(n.To, address) {
+			continue
+		}
+
+		first := n.Changes[0]
+		if first.Kind == EmailSet && sameAddress(first.Value, address) {
+			since = min(since, first.At)
+		} else {
+			since = min(since, first.At-1) // it had the address before this change
+		}
+	}
+	return since
 }
 
 // changeNotice returns the notice whose link has a hash, and its account; nil if the link doesn't work at now.

@@ -369,3 +369,34 @@ func TestANewAddressIsToldAtOnce(t *testing.T) {
 		t.Error("the old address hears nothing")
 	}
 }
+
+func TestDisownRevokesIntrudersLinks(t *testing.T) {
+	for _, addresses := range [][]string{
+		{"thief@x.example", "thief@y.example"},
+		{"thief@x.example", anaMail},
+		{"thief@x.example", anaMail, "Thief@x.example"},
+	} {
+		o := newOwner(t, desk.Level)
+		o.settle()
+		o.must(o.do(ana, &desk.SetAccountData{Namespace: desk.CalendarNamespace, Item: "address", Data: []byte("hash")}))
+		var notices []*desk.ChangeNotice
+		for _, address := range addresses {
+			o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = address })))
+			notices = append(notices, o.mails()...)
+		}
+
+		o.must(o.node(&desk.DisownChanges{Hash: notices[0].Hash}))
+
+		for _, n := range notices {
+			if err := o.node(&desk.DisownChanges{Hash: n.Hash}); !desk.IsNotFound(err) {
+				t.Errorf("%v: link sent to %s: got %v, want not found", addresses, n.To, err)
+			}
+		}
+		o.must(o.s.View(t.Context(), ana, func(r desk.Reader) error {
+			if got := r.AccountData(desk.CalendarNamespace, "address"); len(got) > 0 {
+				t.Errorf("calendar link = %q, want none", got)
+			}
+			return nil
+		}))
+	}
+}

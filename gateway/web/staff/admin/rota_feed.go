@@ -19,7 +19,7 @@ import (
 // A calendar program reads somebody's shifts from a URL that only they know. The desk stores the hash of its secret part among
 // the data of the account, so that each account has at most one.
 const (
-	feedNamespace = "urn:refdesk:calendar"
+	feedNamespace = desk.CalendarNamespace
 	feedItem      = "address"
 )
 
