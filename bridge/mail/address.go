@@ -11,88 +11,175 @@ import (
 	"golang.org/x/net/publicsuffix"
 )
 
-const mostAddresses = 1000
+// The limits of one address list.
+const (
+	mostAddresses   = 1000
+	maxAddressBytes = 128 << 10
+)
 
 var bareAddress = pattern(`[^\s<>()\[\]",;:@]+@[^\s<>()",;:@]+`)
 
-// addresses reads an address list. Lists that break RFC 5322 are split by hand: at commas and semicolons outside quotes,
-// comments and brackets.
+// addresses parses the address lists of some fields, including lists that violate RFC 5322.
 func addresses(values []string) []Address {
 	var all []Address
+	size := 0
 	for _, v := range values {
+		previous := ""
 		for _, piece := range splitAddresses(v) {
-			if len(all) == mostAddresses {
+			size += len(piece)
+			if len(all) == mostAddresses || size > maxAddressBytes {
 				return all
 			}
-			if a, ok := address(piece); ok {
+
+			// The address may double as an unquoted name: ann@example.org, Ann <ann@example.org>.
+			a, ok := address(piece)
+			if ok && !a.Same(previous) {
 				all = append(all, a)
+				previous = a.Addr
 			}
 		}
 	}
 	return all
 }
 
+// splitAddresses splits a list into mailboxes. Words between commas that hold no address are part of
+// a display name that lacks its quotes, as in: Lee, Ann <ann@example.org>.
 func splitAddresses(v string) []string {
+	masked := maskPhrases(v)
+	hasGroup := strings.Contains(masked, ";") || !strings.Contains(masked, "<")
+
 	var pieces []string
-	start, comment := 0, 0
-	quoted, angle := false, false
-	for i := 0; i < len(v); i++ {
-		switch c := v[i]; {
-		case c == '\\':
-			i++
-		case c == '"' && comment == 0:
-			quoted = !quoted && strings.IndexByte(v[i+1:], '"') >= 0 // one that never ends is no quote
-		case quoted:
-		case c == '(':
-			comment++
-		case c == ')' && comment > 0:
-			comment--
-		case c == '<':
-			angle = true
-		case c == '>':
-			angle = false
-		case (c == ',' || c == ';') && comment == 0 && !angle:
+	var start int
+	var inAngle, hasAddr bool
+	for i := 0; i < len(masked) && len(pieces) < mostAddresses; i++ {
+		switch c := masked[i]; {
+		case c == '@':
+			hasAddr = true
+		case c == '<', c == '>':
+			inAngle = c == '<'
+		case inAngle:
+		case c == ':' && hasGroup && !hasAddr:
+			start = i + 1
+		case (c == ',' || c == ';') && hasAddr:
 			pieces = append(pieces, v[start:i])
 			start = i + 1
-		case c == ':' && !angle && comment == 0 && !strings.Contains(v[start:i], "@"):
-			start = i + 1 // the name of a group
+			hasAddr = false
 		}
 	}
-	return append(pieces, v[start:])
+
+	if strings.Contains(v[start:], "@") || len(pieces) == 0 {
+		pieces = append(pieces, v[start:])
+	}
+	return pieces
 }
 
-// address reads one mailbox.
+// maskPhrases returns a string of the same length in which only structural punctuation is left:
+// quoted strings and encoded words become letters, and comments become spaces. A quote or a
+// parenthesis that is never closed is ordinary text.
+func maskPhrases(s string) string {
+	masked := []byte(s)
+	fill := func(from, to int, c byte) {
+		for i := from; i < to; i++ {
+			masked[i] = c
+		}
+	}
+	for _, word := range encodedWord().FindAllStringIndex(s, mostAddresses) {
+		fill(word[0], word[1], 'x')
+	}
+
+	fillers := map[byte]byte{'"': 'x', '(': ' '}
+	for i := 0; i < len(masked); i++ {
+		c := masked[i]
+		if c == '\\' {
+			i++
+		}
+		if fillers[c] == 0 {
+			continue
+		}
+
+		n := delimitedLength(masked[i:])
+		fill(i, i+n, fillers[c])
+		if n == 0 {
+			delete(fillers, c) // searching again would take quadratic time
+		}
+	}
+	return string(masked)
+}
+
+// delimitedLength returns the length of the quoted string or comment that starts b, or 0 if it is
+// never closed.
+func delimitedLength(b []byte) int {
+	comment := b[0] == '('
+	depth := 1
+	for i := 1; i < len(b); i++ {
+		switch c := b[i]; {
+		case c == '\\':
+			i++
+		case comment && c == '(':
+			depth++
+		case comment && c == ')', !comment && c == '"':
+			depth--
+		}
+		if depth == 0 {
+			return i + 1
+		}
+	}
+	return 0
+}
+
+// address parses one mailbox.
 func address(s string) (Address, bool) {
-	s = strings.TrimSpace(s)
+	s = strings.Trim(s, " \t\r\n,;")
 	if s == "" {
 		return Address{}, false
 	}
-	if open := strings.LastIndexByte(s, '<'); open >= 0 {
-		inner, _, _ := strings.Cut(s[open+1:], ">")
-		if i := strings.LastIndexByte(inner, ':'); i >= 0 && (strings.HasPrefix(inner, "@") || strings.HasPrefix(inner, "mailto:")) {
-			inner = inner[i+1:] // a source route, or a link
+
+	masked := maskPhrases(s)
+	if !strings.Contains(masked, "@") {
+		// Some programs quote or encode the address together with the name.
+		if decoded := decodeWords(s); strings.Contains(decoded, "@") {
+			s = decoded
+			masked = decoded
 		}
-		name := phrase(s[:open])
-		addr := cleanAddress(inner)
-		if addr == "" {
+	}
+
+	if open := angleStart(masked); open >= 0 {
+		inner, _, _ := strings.Cut(masked[open+1:], ">")
+		from := open + 1
+		to := from + len(inner)
+		if strings.HasPrefix(inner, "@") || strings.HasPrefix(inner, "mailto:") {
+			from += strings.LastIndexByte(inner, ':') + 1 // a source route, or a link
+		}
+
+		a := Address{phrase(s[:open]), cleanAddress(s[from:to])}
+		if a.Addr == "" {
 			// "<>" is the null sender, and "name@example.org <>" is seen too.
-			addr = cleanAddress(bareAddress().FindString(s[:open]))
+			a.Addr = cleanAddress(bareAddress().FindString(s[:open]))
 		}
-		return Address{name, addr}, name != "" || addr != ""
+		return a, a != Address{}
 	}
-	addr := bareAddress().FindString(s)
-	name := ""
-	if open := strings.IndexByte(s, '('); open >= 0 { // RFC 822: address (Name)
-		inner, _, _ := strings.Cut(s[open+1:], ")")
-		name = phrase(inner)
-	}
-	if addr == "" {
+
+	at := bareAddress().FindStringIndex(masked)
+	if at == nil {
 		if strings.ContainsAny(s, " \t") || strings.HasPrefix(s, "=?") {
 			return Address{Name: phrase(s)}, true
 		}
 		return Address{Addr: cleanAddress(s)}, true // a local address, such as "root"
 	}
-	return Address{name, cleanAddress(addr)}, true
+
+	_, comment, _ := strings.Cut(s[:at[0]]+s[at[1]:], "(") // RFC 822: address (Name)
+	comment, _, _ = strings.Cut(comment, ")")
+	return Address{phrase(comment), cleanAddress(s[at[0]:at[1]])}, true
+}
+
+// angleStart returns the index of the "<" that opens a masked mailbox's address, or -1.
+func angleStart(masked string) int {
+	if at := strings.LastIndexByte(masked, '@'); at >= 0 {
+		if open := strings.LastIndexByte(masked[:at], '<'); open >= 0 {
+			return open
+		}
+	}
+	return strings.LastIndexByte(masked, '<')
 }
 
 // phrase reads a display name: quotes, escapes and encoded words undone.
@@ -101,18 +188,29 @@ func phrase(s string) string {
 	if len(s) >= 2 && s[0] == '"' && s[len(s)-1] == '"' {
 		s = s[1 : len(s)-1]
 	}
-	var out strings.Builder
-	for s != "" {
-		var text string
-		text, s = unquote(s)
-		out.WriteString(text)
-	}
-	return clip(oneLine(decodeWords(out.String())), 200)
+	return clip(oneLine(decodeWords(unquoteAll(s))), 200)
 }
 
+// cleanAddress removes comments, white space and needless quotes from an addr-spec.
 func cleanAddress(s string) string {
-	s = strings.Join(strings.Fields(oneLine(toUTF8(s))), "")
-	return clip(strings.Trim(s, `<>"'`), 320) // RFC 3696, erratum 1690: 254 and some
+	s = withoutControls(toUTF8(s))
+
+	var kept []byte
+	for i, c := range []byte(maskPhrases(s)) {
+		if c != ' ' {
+			kept = append(kept, s[i])
+		}
+	}
+	s = clip(strings.Trim(string(kept), "<>"), 320) // RFC 3696, erratum 1690: 254 and some
+
+	// Quotes may also stand around the whole address.
+	if strings.HasSuffix(s, `"`) || strings.HasSuffix(s, "'") {
+		s = strings.Trim(s, `"'`)
+	}
+	if local, domain, ok := splitAddrSpec(s); ok && strings.Contains(s, `"`) {
+		return quoteLocal(local) + "@" + domain
+	}
+	return s
 }
 
 // split gives the halves of an address, the domain in lower case.

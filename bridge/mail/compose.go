@@ -62,7 +62,7 @@ const (
 var (
 	composedID = pattern(`^<[^<>\s@]{1,400}@[^<>\s@]{1,255}>$`)
 	boundaryOK = pattern(`^[0-9A-Za-z]{8,60}$`)
-	addrOK     = pattern(`^[^\s<>()\[\]\\,;:@"]{1,128}@[^\s<>()\[\]\\,;:@"]{1,255}$`)
+	addrOK     = pattern(`^(([^\s<>()\[\]\\,;:@"]|\\x\{[[:xdigit:]]{2}\}){1,128}|"([^"\\]|\\.){1,128}")@[^\s<>()\[\]\\,;:@"]{1,255}$`)
 	replyWord  = pattern(`(?i)^\s*((re|aw|antw|sv|vs|ref|rif|odp|ynt|res|enc|回复|回覆|答复|返信|rv|tr|wg|fw|fwd)\s*(\[\d+\]|\(\d+\))?\s*[:：]\s*)+`)
 	notOfToken = pattern(`[^0-9A-Za-z]`)
 	anyTag     = pattern(`\s*\[#\d{1,19}\]`)
@@ -222,12 +222,13 @@ func (w *composer) list(name string, all []Address) {
 
 // mailbox writes an address with its name. A name that holds an @ would pass for an address: it is left out.
 func mailbox(a Address) string {
+	a.Addr = WireAddress(a.Addr)
 	name := header(a.Name)
 	switch {
 	case name == "" || strings.Contains(name, "@"):
 		return a.Addr
 	case isASCII(name):
-		return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(name) + `" <` + a.Addr + ">"
+		return quoteString(name) + " <" + a.Addr + ">"
 	}
 	// Of what a quoted-printable word may hold, much means something within an address (RFC 2047 §5).
 	return lineEach(mime.BEncoding.Encode("utf-8", name)) + "\r\n <" + a.Addr + ">"

@@ -37,17 +37,19 @@ func clip(s string, most int) string {
 
 // oneLine makes a value fit for one line of a page or a header: blanks single, no controls, and none of the characters that make text read in
 // another order than it is written (UAX #9 §2).
-func oneLine(s string) string {
-	s = strings.Map(func(r rune) rune {
+func oneLine(s string) string { return strings.Join(strings.Fields(withoutControls(s)), " ") }
+
+// withoutControls turns all white space into spaces, and drops other control and bidi characters.
+func withoutControls(s string) string {
+	return strings.Map(func(r rune) rune {
 		switch {
-		case r == '\t' || r == '\n' || r == '\r' || r == '\u2028' || r == '\u2029':
+		case r == '\t' || r == '\n' || r == '\r' || unicode.Is(unicode.Z, r):
 			return ' '
 		case unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r):
 			return -1
 		}
 		return r
 	}, s)
-	return strings.Join(strings.Fields(s), " ")
 }
 
 // unquote reads a quoted string from behind its opening mark, and undoes its escapes (RFC 5322 §3.2.4). One that never ends takes all that is there.
@@ -63,4 +65,15 @@ func unquote(s string) (text, rest string) {
 		b.WriteByte(s[i])
 	}
 	return b.String(), ""
+}
+
+// unquoteAll removes the quotes and escapes of all quoted strings in s.
+func unquoteAll(s string) string {
+	var out strings.Builder
+	for s != "" {
+		var text string
+		text, s = unquote(s)
+		out.WriteString(text)
+	}
+	return out.String()
 }

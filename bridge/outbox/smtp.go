@@ -13,6 +13,7 @@ import (
 
 	"github.com/emersion/go-smtp"
 
+	"refdesk/bridge/mail"
 	"refdesk/bridge/mailserver"
 	"refdesk/cluster/desk"
 )
@@ -213,13 +214,19 @@ func (s *conversation) fail(err error) *Error {
 
 // begin names the sender.
 func (s *conversation) begin() error {
-	options := &smtp.MailOptions{Size: int64(len(s.mail.Body)), Return: smtp.DSNReturnHeaders, UTF8: !ascii(s.mail.From + strings.Join(s.mail.To, ""))}
+	from := mail.WireAddress(s.from)
+	needsUTF8 := !ascii(from)
+	for _, to := range s.mail.To {
+		needsUTF8 = needsUTF8 || !ascii(mail.WireAddress(to))
+	}
+
+	options := &smtp.MailOptions{Size: int64(len(s.mail.Body)), Return: smtp.DSNReturnHeaders, UTF8: needsUTF8}
 	if options.UTF8 {
 		if ok, _ := s.c.Extension("SMTPUTF8"); !ok {
 			return &smtp.SMTPError{Code: 550, EnhancedCode: smtp.EnhancedCode{5, 6, 7}, Message: "an address has letters that the mail server doesn't take (SMTPUTF8)"}
 		}
 	}
-	err := s.c.Mail(s.from, options)
+	err := s.c.Mail(from, options)
 	if said, ok := errors.AsType[*smtp.SMTPError](err); ok && said.Code/100 == 5 && said.Code != 552 && said.EnhancedCode != tooLarge && blamed(said) == theMail {
 		// Nothing but the sender has been named yet.
 		return &smtp.SMTPError{Code: said.Code, EnhancedCode: smtp.EnhancedCode{5, 1, 8}, Message: said.Message}
@@ -232,14 +239,16 @@ var tooLarge = smtp.EnhancedCode{5, 3, 4}
 
 // to names a recipient. A refusal is one recipient's, with what the server said; an error ends the conversation.
 func (s *conversation) to(addr string) (*Refusal, *smtp.SMTPError, error) {
+	wire := mail.WireAddress(addr)
 	options := &smtp.RcptOptions{}
-	if ascii(addr) {
-		options.OriginalRecipientType, options.OriginalRecipient = smtp.DSNAddressTypeRFC822, addr
+	if ascii(wire) {
+		options.OriginalRecipientType = smtp.DSNAddressTypeRFC822
+		options.OriginalRecipient = wire
 	}
 	if strings.ContainsAny(addr, " \t\r\n<>\x00") || !strings.Contains(addr, "@") {
 		return &Refusal{Address: addr, Why: "this is no address", Hard: true}, nil, nil
 	}
-	err := s.c.Rcpt(addr, options)
+	err := s.c.Rcpt(wire, options)
 	said, ok := errors.AsType[*smtp.SMTPError](err)
 	if !ok || blamed(said) != theMail {
 		return nil, nil, err
