@@ -137,7 +137,7 @@ func resultPieces(s string) [][]resultWord {
 type AuthTrust struct {
 	ServIDs   []string // authserv-ids of our provider
 	Hosts     []string // domains of the provider's servers, for Received … by
-	Microsoft bool     // fields without an id count, if a server of Hosts wrote a Received below them
+	Microsoft bool     // the provider is Microsoft 365: its servers count, and so do fields without an id
 }
 
 var (
@@ -184,25 +184,77 @@ func (m *Message) trusted(trust AuthTrust, judge func(a AuthResults, from string
 	if domain == "" {
 		return desk.AuthNone
 	}
+
 	state := desk.AuthUnknown
+	bestGuess := false
 	for _, f := range m.Header {
 		switch name := strings.ToLower(f.Name); name {
 		case "received":
-			switch by := receivedBy().FindStringSubmatch(f.Value); {
-			case by == nil || !within(by[1], trust.Hosts):
+			hop := trust.hop(f.Value)
+			inTenant := hop == hopTenant || hop == hopSubmission
+
+			switch {
+			case hop == hopUntrusted:
 				return desk.AuthUnknown
-			case state != desk.AuthUnknown || !trust.sentWithin(f.Value):
+			case state == desk.AuthNone && (inTenant || bestGuess):
+				// Microsoft writes dmarc=none within a tenant, and bestguesspass for an aligned
+				// sender without a DMARC record. Neither is worse than no check at all.
+				return desk.AuthUnknown
+			case state != desk.AuthUnknown, hop == hopExternal, hop == hopSubmission:
 				return state
 			}
 		case "authentication-results", "arc-authentication-results":
 			a := ParseAuthResults(f.Value)
-			named := a.ServID != "" && slices.ContainsFunc(trust.ServIDs, func(id string) bool { return strings.EqualFold(id, a.ServID) })
-			if named || a.ServID == "" && trust.Microsoft && name == "authentication-results" {
+			if trust.accepts(name, a.ServID) {
 				state = worse(state, judge(a, domain))
+				bestGuess = bestGuess || a.bestGuess(domain)
 			}
 		}
 	}
 	return desk.AuthUnknown
+}
+
+// hop is the kind of transfer that a Received field records.
+type hop uint8
+
+const (
+	hopUntrusted  hop = iota // the provider did not write the field
+	hopExternal              // the message reached the provider; fields below may be forged
+	hopInternal              // between the provider's servers
+	hopTenant                // between servers of Microsoft 365, within the tenant
+	hopSubmission            // a mailbox of the tenant sent the message; fields below may be forged
+)
+
+// hop classifies a Received field.
+func (t AuthTrust) hop(received string) hop {
+	by := receivedBy().FindStringSubmatch(received)
+
+	switch {
+	case by == nil:
+		return hopUntrusted
+	case t.Microsoft && within(by[1], microsoftHosts):
+		return microsoftHop(received, by[1])
+	case !within(by[1], t.Hosts):
+		return hopUntrusted
+	case t.sentWithin(received):
+		return hopInternal
+	}
+	return hopExternal
+}
+
+// accepts reports whether the provider writes fields with this lower-case name and authserv-id.
+func (t AuthTrust) accepts(field, servID string) bool {
+	if t.Microsoft && (servID == "" || servID == MicrosoftServID) {
+		return field == "authentication-results" // it also writes ARC results for outgoing mail
+	}
+	return servID != "" && slices.ContainsFunc(t.ServIDs, func(id string) bool { return strings.EqualFold(id, servID) })
+}
+
+// bestGuess reports whether DMARC would have passed if the domain in From had a record.
+func (a AuthResults) bestGuess(from string) bool {
+	return slices.ContainsFunc(a.Results, func(r AuthResult) bool {
+		return r.Method == "dmarc" && r.Result == "bestguesspass" && sameDomain(r.Props["header.from"], from)
+	})
 }
 
 // sentWithin reports whether a Received line tells of a mail that went from one of the provider's servers to another.
@@ -239,7 +291,7 @@ func worse(a, b desk.AuthState) desk.AuthState {
 
 // judge weighs the results for the domain in From.
 func (a AuthResults) judge(from string) desk.AuthState {
-	aligned, none := false, false
+	var aligned, none, brokenRecord bool
 	state := desk.AuthNone
 	for _, r := range a.Results {
 		switch r.Method {
@@ -250,7 +302,9 @@ func (a AuthResults) judge(from string) desk.AuthState {
 			switch r.Result {
 			case "pass":
 				state = worse(state, desk.AuthPass)
-			case "fail", "permerror":
+			case "permerror":
+				brokenRecord = true
+			case "fail":
 				state = worse(state, desk.AuthFail)
 			case "temperror":
 				state = worse(state, desk.AuthTemp)
@@ -266,6 +320,8 @@ func (a AuthResults) judge(from string) desk.AuthState {
 		}
 	}
 	switch {
+	case brokenRecord && !aligned:
+		return desk.AuthFail
 	case state == desk.AuthPass && none:
 		return desk.AuthNone // a server says one thing about a mail; the other was smuggled in
 	case state == desk.AuthNone && aligned:
@@ -276,7 +332,8 @@ func (a AuthResults) judge(from string) desk.AuthState {
 
 // sameDomain is strict alignment, and the relaxed one downwards: a signature of example.org speaks for mail.example.org.
 func sameDomain(signer, from string) bool {
-	signer, from = strings.ToLower(strings.Trim(signer, ".")), strings.ToLower(strings.Trim(from, "."))
 	signer = signer[strings.LastIndexByte(signer, '@')+1:]
+	signer = strings.ToLower(asciiDomain(strings.Trim(signer, ".")))
+	from = strings.ToLower(asciiDomain(strings.Trim(from, ".")))
 	return signer == from || strings.HasSuffix(from, "."+signer) && sameSite(signer, from)
 }

@@ -70,9 +70,20 @@ func ownCopy(m *Message, own Own) bool {
 // itself: Outlook puts it on mail of people.
 func automatic(m *Message) bool {
 	h := m.Header
-	if v := firstWord(h.Raw("Auto-Submitted")); v != "" && v != "no" {
+	generated := false
+	for _, value := range h.All("Auto-Submitted") {
+		switch firstWord(value) {
+		case "", "no":
+		case "auto-generated", "auto-forwarded":
+			generated = true
+		default:
+			return true
+		}
+	}
+	if generated && !passedOnByRule(m) {
 		return true
 	}
+
 	for _, name := range []string{"X-Autoreply", "X-Autorespond", "X-Autoresponder", "X-Auto-Reply-From", "X-Mail-Autoreply", "X-Autoreply-From"} {
 		if v := firstWord(h.Raw(name)); h.Has(name) && v != "no" && v != "false" {
 			return true
@@ -82,8 +93,25 @@ func automatic(m *Message) bool {
 	case "auto_reply", "auto-reply", "autoreply":
 		return true
 	}
-	return strings.EqualFold(h.Raw("X-Precedence"), "auto_reply") || nullSender(m) || autoSubject().MatchString(m.Subject) ||
-		h.Has("X-Auto-Response-Suppress") && awaySubject().MatchString(m.Subject)
+	if strings.EqualFold(h.Raw("X-Precedence"), "auto_reply") || nullSender(m) {
+		return true
+	}
+
+	// Exchange adds "DR, OOF, AutoReply" and the like to any message that it passes on.
+	suppress := firstWord(h.Raw("X-Auto-Response-Suppress"))
+	if suppress != "" && suppress != "dr," && awaySubject().MatchString(m.Subject) {
+		return true
+	}
+
+	isReply := len(m.InReplyTo)+len(m.References) > 0 || anyTag().MatchString(m.Subject)
+	return hasAutoSubject(m.Subject, isReply || generated)
+}
+
+// AutoSubmitted reports whether the message must get no automatic response (RFC 3834 §2). A person
+// may have written it all the same, if a mailbox rule passed it on.
+func (m *Message) AutoSubmitted() bool {
+	value := firstWord(m.Header.Raw("Auto-Submitted"))
+	return value != "" && value != "no"
 }
 
 // byList finds mail that came over a list.

@@ -49,9 +49,7 @@ func StartExchange(t testing.TB) *StandIn {
 			{"Junk Email", imap.MailboxAttrJunk},
 			{"Sent Items", imap.MailboxAttrSent},
 		},
-		stamp: func(from, _ string) string {
-			return "Return-Path: " + from + "\r\nReceived: from A.eurprd01.prod.exchangelabs.com (::1) by\r\n B.eurprd01.prod.exchangelabs.com with HTTPS; " + time.Now().Format(time.RFC1123Z) + "\r\n"
-		},
+		stamp: exchangeTrace,
 	})
 }
 

@@ -50,7 +50,7 @@ func StartGmail(t testing.TB) *StandIn {
 			{"[Gmail]/Starred", imap.MailboxAttrFlagged},
 			{"[Gmail]/Trash", imap.MailboxAttrTrash},
 		},
-		stamp: func(from, to string) string {
+		stamp: func(from, to string, _ []byte) string {
 			return "Delivered-To: " + to + "\r\nReceived: by 2002:a05:6402:1 with SMTP id x; " + time.Now().Format(time.RFC1123Z) + "\r\nReturn-Path: <" + from + ">\r\n"
 		},
 	})

@@ -53,7 +53,7 @@ type manners struct {
 	// folders are those that a new mailbox has, INBOX first. With one for all mail, as at Gmail, the others are labels.
 	folders []folderKind
 	// stamp returns the lines that the provider writes above a mail that arrives.
-	stamp func(from, to string) string
+	stamp func(from, to string, raw []byte) string
 }
 
 // SignIn is what somebody signs in with: a password or an access token.

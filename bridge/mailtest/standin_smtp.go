@@ -115,7 +115,7 @@ func (s *StandIn) deliver(from, to string, raw []byte) {
 		}
 		return
 	}
-	a.put(a.folder("INBOX"), newMessage(append([]byte(s.manners.stamp(from, to)), raw...)))
+	a.put(a.folder("INBOX"), newMessage(append([]byte(s.manners.stamp(from, to, raw)), raw...)))
 	s.tell(a)
 }
 

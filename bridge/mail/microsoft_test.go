@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package mail
+
+import (
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+func TestAuthenticateAtMicrosoft(t *testing.T) {
+	const (
+		delivered = "Received: from A.eurprd01.prod.exchangelabs.com (2001:db8::1) by B.eurprd01.prod.outlook.com with HTTPS\n"
+		frontend  = delivered + "Received: from C.eop-eur01.prod.protection.outlook.com (2001:db8::2) by D.outlook.office365.com\n"
+		gateway   = "Received: from mx.reader.example (192.0.2.1) by C.mail.protection.outlook.com (10.0.0.1)\n"
+		mailbox   = "Received: from E.prod.outlook.com ([fe80::1]) by E.prod.outlook.com ([fe80::1%5]) with mapi id 15\n"
+		pass      = "Authentication-Results: dmarc=pass action=none header.from=reader.example\n"
+	)
+	result := func(s string) string { return strings.Replace(pass, "dmarc=pass", s, 1) }
+	helo := func(s string) string { return strings.Replace(gateway, "mx.reader.example", s, 1) }
+	none := result("dkim=none header.d=none;dmarc=none")
+
+	for name, tc := range map[string]struct {
+		header string
+		want   desk.AuthState
+		dmarc  bool
+	}{
+		"external":                 {frontend + pass + gateway, desk.AuthPass, true},
+		"with an authserv-id":      {frontend + result("mx.microsoft.com 1; dmarc=pass") + gateway, desk.AuthPass, true},
+		"failed":                   {frontend + result("dmarc=fail") + gateway + pass + gateway, desk.AuthFail, false},
+		"no record":                {frontend + none + gateway + pass + gateway, desk.AuthNone, false},
+		"best guess":               {frontend + result("dmarc=bestguesspass") + gateway, desk.AuthUnknown, false},
+		"within the tenant":        {delivered + none + mailbox, desk.AuthUnknown, false},
+		"forged within the tenant": {delivered + mailbox + pass + gateway, desk.AuthUnknown, false},
+		"forged HELO":              {frontend + helo("X.prod.outlook.com") + pass + gateway, desk.AuthUnknown, false},
+		"private address as HELO":  {frontend + helo("[10.0.0.9]") + pass + gateway, desk.AuthUnknown, false},
+		"another tenant's verdict": {frontend + helo("X.outbound.protection.outlook.com") + pass + gateway, desk.AuthUnknown, false},
+		"claims to be internal":    {frontend + none + helo("X.prod.outlook.com") + "X-MS-Exchange-Organization-AuthAs: Internal\n", desk.AuthNone, false},
+		"ARC results":              {delivered + "ARC-" + result("i=1; mx.microsoft.com 1; dmarc=pass") + mailbox, desk.AuthUnknown, false},
+		"look-alike host":          {pass + "Received: from x by D.outlook.office365.com.evil.example\n", desk.AuthUnknown, false},
+		"broken record, signed":    {frontend + result("dkim=pass header.d=reader.example;dmarc=permerror") + gateway, desk.AuthPass, false},
+		"broken record, unaligned": {frontend + result("dkim=pass header.d=evil.example;dmarc=permerror") + gateway, desk.AuthFail, false},
+	} {
+		m := parse(t, tc.header+"From: ann@reader.example\n\nx")
+		trust := AuthTrust{Microsoft: true, Hosts: []string{"outlook.com"}}
+
+		if got := Authenticate(m, trust); got != tc.want {
+			t.Errorf("%s: got %s, want %s", name, got, tc.want)
+		}
+		if got := DMARCPassed(m, trust); got != tc.dmarc {
+			t.Errorf("%s: DMARCPassed: got %t, want %t", name, got, tc.dmarc)
+		}
+	}
+}
+
+func TestClassifyRulesAndSubjects(t *testing.T) {
+	const (
+		rule       = "Auto-Submitted: auto-generated\nX-MS-Exchange-Generated-Message-Source: Mailbox Rules Agent\n"
+		ownRule    = rule + "X-MS-Exchange-Inbox-Rules-Loop: ann@reader.example\n"
+		otherRule  = rule + "X-MS-Exchange-Inbox-Rules-Loop: front@library.example\n"
+		redirected = otherRule + "Resent-From: <front@library.example>\n"
+	)
+
+	for want, headers := range map[desk.MailKind][]string{
+		desk.MailHuman: {
+			redirected + "Subject: Re: Maps",
+			redirected + "X-Auto-Response-Suppress: DR, OOF, AutoReply\nSubject: Semester loans",
+			otherRule + "Subject: Maps",
+			ownRule + "Subject: FW: Maps",
+			"Subject: Auto-archiving of theses", "Subject: Auto - repair manuals", "Subject: Auto",
+			"Subject: Auto: wo kann ich parken?", "Subject: Autoreply-Funktion", "Subject: Out-of-office-hours returns",
+		},
+		desk.MailAuto: {
+			rule + "Subject: Re: Maps",
+			ownRule + "Subject: Re: Maps",
+			ownRule + "Subject: FW: Automatic reply: Maps",
+			otherRule + "In-Reply-To: <1@a>\nX-MS-Exchange-Parent-Message-Id: <1@a>",
+			redirected + "Subject: [EXTERNAL] Automatic reply: Maps",
+			redirected + "Auto-Submitted: auto-replied",
+			redirected + "X-Auto-Response-Suppress: All",
+			redirected + "Return-Path: <>",
+			redirected + ownRule + "Subject: Re: Maps",
+			"Auto-Submitted: auto-generated\nResent-From: <front@library.example>",
+			"Subject: Auto: Maps [#4]", "Subject: AUTO: Ann Lee is away", "Subject: Out of office - back on Monday",
+		},
+	} {
+		for _, header := range headers {
+			m := parse(t, "From: ann@reader.example\n"+header+"\n\nx")
+			if got := Classify(m, Own{}).Kind; got != want {
+				t.Errorf("%q: got %s, want %s", header, got, want)
+			}
+		}
+	}
+}
