@@ -27,7 +27,12 @@ func decodeCharset(b []byte, label string) string {
 // decodeLabelled follows a label as far as the bytes bear it out.
 func decodeLabelled(b []byte, label string) string {
 	switch label {
-	case "", "us-ascii", "ascii", "utf-8", "utf8", "unknown-8bit", "x-unknown", "8bit", "binary", "default":
+	case "utf-8", "utf8":
+		if countUTF8(b).hasStrayBytes() {
+			return decodeMixed(b)
+		}
+		return guess(b)
+	case "", "us-ascii", "ascii", "unknown-8bit", "x-unknown", "8bit", "binary", "default":
 		return guess(b)
 	case "utf-7", "unicode-1-1-utf-7":
 		return decodeUTF7(b)
@@ -41,6 +46,10 @@ func decodeLabelled(b []byte, label string) string {
 	if e == charmap.Windows1252 && utf8.Valid(b) {
 		return string(b)
 	}
+	if e == charmap.Windows1252 && countUTF8(b).isMixed() {
+		return decodeMixed(b)
+	}
+
 	text, bad := decodeWith(e, b)
 	if bad*20 > utf8.RuneCountInString(text) {
 		return guess(b)
@@ -116,28 +125,12 @@ func guess(b []byte) string {
 	case utf8.Valid(b):
 		return string(b)
 	}
-	if brokenUTF8(b) {
-		return string(b)
+	if countUTF8(b).isMixed() {
+		return decodeMixed(b)
 	}
 	guessed, _ := codepage.Guess(b)
 	text, _ := decodeWith(guessed, b)
 	return text
-}
-
-// brokenUTF8 finds UTF-8 with a few broken places, such as where a text was cut off.
-func brokenUTF8(b []byte) bool {
-	good, bad := 0, 0
-	for len(b) > 0 {
-		r, n := utf8.DecodeRune(b)
-		switch {
-		case n > 1:
-			good++
-		case r == utf8.RuneError:
-			bad++
-		}
-		b = b[n:]
-	}
-	return good > 4*bad
 }
 
 // clean drops what no text should hold: NUL and other controls but tab and line feed, invalid bytes; line ends become \n.
