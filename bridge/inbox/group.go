@@ -26,7 +26,10 @@ func groupOf(m *mail.Message) mail.Address {
 	if post != "" || id == "" || !strings.EqualFold(strings.TrimSpace(m.Header.Raw("Precedence")), "list") {
 		return mail.Address{}
 	}
-	for _, a := range slices.Concat(m.ReplyTo, m.To, m.Cc) {
+
+	const maxCandidates = 100
+	candidates := slices.Concat(m.ReplyTo, m.To, m.Cc)
+	for _, a := range candidates[:min(len(candidates), maxCandidates)] {
 		named := strings.Contains(id, "<"+strings.ToLower(strings.Replace(a.Addr, "@", ".", 1))+">")
 		if !from.Same(a.Addr) && (named || hasAddress(m.ReplyTo, a) && hasAddress(m.To, a)) {
 			return mail.Address{Addr: a.Addr}
@@ -35,10 +38,13 @@ func groupOf(m *mail.Message) mail.Address {
 	return mail.Address{}
 }
 
-// isList reports whether an address is that of the list over which a mail came.
-func isList(m *mail.Message, a mail.Address) bool {
+// listMatcher returns a function that reports whether an address is that of the list over which a
+// mail came. It reads the header once, however many addresses are tested.
+func listMatcher(m *mail.Message) func(mail.Address) bool {
+	group := groupOf(m)
 	posted := listPost.FindStringSubmatch(m.Header.Raw("List-Post"))
-	return a.Addr != "" && (a.Same(groupOf(m).Addr) || posted != nil && a.Same(posted[1]))
+
+	return func(a mail.Address) bool { return a.Same(group.Addr) || (posted != nil && a.Same(posted[1])) }
 }
 
 func hasAddress(list []mail.Address, a mail.Address) bool {
@@ -54,6 +60,7 @@ func nameVia(from mail.Address) (name string, via bool) {
 // posters lists who may have written a mail that a group has sent under its own address, the surest first. Mailman moves the writer to
 // Reply-To or to Cc. Others can be there too, so the name has to fit, unless Reply-To has nobody else.
 func posters(m *mail.Message) (all []mail.Address) {
+	isList := listMatcher(m)
 	name, via := nameVia(m.FromAddress())
 	for _, a := range slices.Concat(m.ReplyTo, m.Cc) {
 		local, _, _ := strings.Cut(a.Addr, "@")
@@ -61,8 +68,8 @@ func posters(m *mail.Message) (all []mail.Address) {
 			all = append(all, a)
 		}
 	}
-	if replyTo := slices.DeleteFunc(slices.Clone(m.ReplyTo), func(a mail.Address) bool { return isList(m, a) }); len(replyTo) == 1 {
+	if replyTo := slices.DeleteFunc(slices.Clone(m.ReplyTo), isList); len(replyTo) == 1 {
 		all = append(all, replyTo...)
 	}
-	return slices.DeleteFunc(append(all, m.OriginalFrom()...), func(a mail.Address) bool { return isList(m, a) })
+	return slices.DeleteFunc(append(all, m.OriginalFrom()...), isList)
 }

@@ -40,8 +40,10 @@ func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, candidates []desk.Mail
 	if !v.Ordinary() || len(m.From) > 1 {
 		return w
 	}
+
+	isList := listMatcher(m)
 	person := func(a mail.Address) bool {
-		return strings.Contains(a.Addr, "@") && !from.Same(a.Addr) && !d.isOwn(a.Addr, own) && !desk.NobodyReads(a.Addr) && !isList(m, a)
+		return strings.Contains(a.Addr, "@") && !from.Same(a.Addr) && !d.isOwn(a.Addr, own) && !desk.NobodyReads(a.Addr) && !isList(a)
 	}
 	add := func(kind desk.AddressKind, a mail.Address) {
 		w.others = append(w.others, desk.OtherAddress{Kind: kind, Email: a.Addr, Name: a.Name})
@@ -49,7 +51,7 @@ func (d *Inbox) writerOf(m *mail.Message, v mail.Verdict, candidates []desk.Mail
 	answers := slices.ContainsFunc(candidates, func(c desk.MailCandidate) bool { return c.Ticket != 0 })
 	typed, fields := m.Form()
 	fields = fields && len(candidates) == 0 && !m.PassesOn() // else they may be quoted
-	group, program, home := isList(m, from), d.isProgram(m, own), from.SameSite(d.cfg.Domain)
+	group, program, home := isList(from), d.isProgram(m, own), from.SameSite(d.cfg.Domain)
 	replyTo := m.ReplyTo
 	if group {
 		replyTo = posters(m)
@@ -104,7 +106,7 @@ func (d *Inbox) postedByPerson(m *mail.Message, own mail.Own) bool {
 	if _, ours := own.Keys.ParseMessageID(m.MessageID); ours || groupOf(m).Addr == "" {
 		return false
 	}
-	if isList(m, author) {
+	if listMatcher(m)(author) {
 		all := posters(m)
 		if len(all) == 0 {
 			_, via := nameVia(author)

@@ -35,10 +35,11 @@ var (
 // attribution looks at the line that ends at index last: is it, with up to five above it, the line that a client puts above
 // a quote? It gives the first line of it. Lines are joined, because they are wrapped wherever it pleases.
 func attribution(lines []line, last int) (first int, s strength) {
-	end := strings.Trim(lines[last].plain, edges)
-	if end == "" || utf8.RuneCountInString(end) > 300 || !mayEnd(end) || phoneSignature(end) { // "Sent from …" has a verb too
+	if !mayEndIntro(lines[last].plain) {
 		return 0, notAtAll
 	}
+
+	end := strings.Trim(lines[last].plain, edges)
 	joined := ""
 	deepest := last - 6
 	if strings.HasSuffix(end, ">") { // only a form of one line, perhaps broken once, ends so
@@ -46,7 +47,7 @@ func attribution(lines []line, last int) (first int, s strength) {
 	}
 	for first = last; first >= 0 && first > deepest; first-- {
 		text := strings.TrimSpace(lines[first].plain)
-		if text == "" || lines[first].depth > 0 || joined != "" && endsSentence().MatchString(text) && !strings.Contains(joined, "írta") {
+		if text == "" || lines[first].depth > 0 || joined != "" && endsSentence().MatchString(tail(text, 32)) && !strings.Contains(joined, "írta") {
 			break
 		}
 		joined = strings.Trim(text+" "+joined, edges)
@@ -54,14 +55,22 @@ func attribution(lines []line, last int) (first int, s strength) {
 			return 0, notAtAll
 		}
 		if s = judge(joined); s != notAtAll {
+			if phoneSignature(end) { // "Sent from …" has a verb too
+				break
+			}
 			return extend(lines, first, joined, s)
 		}
 	}
 	return 0, notAtAll
 }
 
-// mayEnd is a cheap look at the end of a line.
-func mayEnd(end string) bool {
+// mayEndIntro is a cheap test of whether a line can be the last one of an introduction.
+func mayEndIntro(text string) bool {
+	end := strings.Trim(text, edges)
+	if end == "" || utf8.RuneCountInString(end) > 300 {
+		return false
+	}
+
 	if strings.HasSuffix(end, ":") || strings.HasSuffix(end, "：") {
 		return true
 	}
@@ -100,7 +109,12 @@ func wrote(s string) bool {
 // judge weighs a joined line.
 func judge(s string) strength {
 	colon := strings.HasSuffix(s, ":") || strings.HasSuffix(s, "：")
-	verb, address := wrote(s), hasAddress().MatchString(s)
+	verb := wrote(s)
+	address := strings.Contains(s, "@") && hasAddress().MatchString(s)
+	if !verb && !address && !strings.Contains(s, "GMT") {
+		return notAtAll
+	}
+
 	clock := hasTime().MatchString(s)
 	dated := hasDigit().MatchString(s) && (clock || hasYear().MatchString(s) || dateStart().MatchString(s))
 	endsWithVerb := verb && wrote(tail(s, 24))

@@ -13,6 +13,11 @@ import (
 // chunk is the longest piece of a line that is looked at in one go; longer lines come in several.
 const chunk = 64 << 10
 
+// maxComparisons limits the work on lines that look like boundaries in deeply nested multiparts.
+const maxComparisons = 10_000_000
+
+var errBoundaries = errors.New("too many lines look like boundaries")
+
 // source gives the lines of a message and knows the boundaries of the multiparts that are open. A boundary of an outer
 // multipart ends all inner ones: closing lines get lost.
 type source struct {
@@ -25,6 +30,8 @@ type source struct {
 	back   []byte   // pushed back
 	lines  int
 	err    error // why reading ended, if not at the end
+
+	comparisons int // of lines with boundaries
 }
 
 func newSource(ctx context.Context, r io.Reader) *source {
@@ -85,7 +92,13 @@ func (s *source) unread(lines []byte) {
 
 // read takes a line from the reader; nil at the end.
 func (s *source) read() []byte {
-	if s.lines++; s.lines%256 == 0 && s.ctx.Err() != nil {
+	if s.comparisons > maxComparisons {
+		s.err = errBoundaries
+		return nil
+	}
+
+	s.lines++
+	if (s.lines%256 == 0 || s.mid) && s.ctx.Err() != nil {
 		s.err = s.ctx.Err()
 		return nil
 	}
@@ -104,6 +117,8 @@ func (s *source) boundary(line []byte) bool {
 	if len(line) < 3 || line[0] != '-' || line[1] != '-' || len(s.open) == 0 {
 		return false
 	}
+
+	s.comparisons += len(s.open)
 	rest := bytes.TrimRight(line[2:], " \t\r\n")
 	for i := len(s.open) - 1; i >= 0; i-- {
 		tail, ok := bytes.CutPrefix(rest, []byte(s.open[i]))

@@ -23,7 +23,11 @@ func (w *parser) openPart(index int, kind, name string, r io.Reader) {
 	switch {
 	case isMail(kind):
 		inner := &parser{want: w.want, limits: innerLimits, in: index + 1}
+		if w.innerText > w.limits.text {
+			inner.limits.text /= 8
+		}
 		m := inner.message(w.s.ctx, r)
+		w.innerText += inner.textSize
 		w.m.Forwarded = append(w.m.Forwarded, m)
 		found = m.Attachments
 	case kind == "application/ms-tnef" || kind == "application/vnd.ms-tnef" || strings.EqualFold(name, "winmail.dat"):

@@ -13,6 +13,9 @@ import (
 // RFC 2047 §2, and what is sent in its place: blanks inside the text, and a language after the charset (RFC 2231 §5).
 var encodedWord = pattern(`=\?([^?\s]{1,60})\?([bBqQ])\?([^?]*)\?=`)
 
+// maxEncodedWords is how many words of a field are decoded, more than the longest subject has.
+const maxEncodedWords = 1000
+
 // decodeWords decodes the encoded words of a field. Neighbours of the same charset are joined before decoding, because
 // many senders cut a character in two.
 func decodeWords(s string) string {
@@ -29,7 +32,7 @@ func decodeWords(s string) string {
 		}
 	}
 	at := 0
-	for _, m := range encodedWord().FindAllStringSubmatchIndex(s, -1) {
+	for _, m := range encodedWord().FindAllStringSubmatchIndex(s, maxEncodedWords) {
 		between := s[at:m[0]]
 		charset, _, _ := strings.Cut(strings.ToLower(s[m[2]:m[3]]), "*")
 		if strings.TrimSpace(between) != "" || at == 0 {

@@ -15,8 +15,12 @@ var (
 // thread's. It is the quote's beginning if that is the newest.
 func newEnd(lines []line, quote int, k known, o TrimOptions) int {
 	end := quote
-	for _, m := range quotedMails(lines, quote) {
-		above := joined(lines[m.from:m.body])
+	for i, m := range quotedMails(lines, quote) {
+		if i == maxQuotedMails {
+			return len(lines)
+		}
+
+		above := clip(joined(lines[m.from:m.body]), 2000)
 		start := m.body + withoutBanner(lines[m.body:m.to])
 		body := lines[start:withoutSignature(lines, start, m.to)]
 		switch ours := fromDesk(above, o.Own); {
@@ -68,17 +72,15 @@ func (m *Message) ForwardedFrom() (who Address) {
 		}
 		return m.Forwarded[0].FromAddress()
 	}
-	if len(m.Text) > mostTrimmed {
-		return who
-	}
-	lines := textLines(m.Text)
+
+	lines := textLines(trimmableStart(m.Text))
 	bare, forwards := withoutMarks(lines), forwardSubject().MatchString(m.Subject)
 	for _, q := range quotedMails(lines, 0) {
 		head := bare[q.from:q.body]
 		if len(head) == 0 {
 			continue
 		}
-		if !forwards && !forwardLine().MatchString(head[0].plain) {
+		if !forwards && !forwardLine().MatchString(clip(head[0].plain, 400)) {
 			break
 		}
 		who, forwards = addressIn(joined(head)), false

@@ -43,6 +43,9 @@ func (h Header) All(name string) []string {
 // Text gives the first field of a name in readable form: words decoded, without controls.
 func (h Header) Text(name string) string { return oneLine(decodeWords(h.Raw(name))) }
 
+// maxFields limits the fields and stray lines of one header.
+const maxFields = 10_000
+
 // headerLines gathers the lines of a header and mends them. Senders break headers in many ways; a field that is odd costs
 // that field, never the message.
 type headerLines struct {
@@ -62,7 +65,7 @@ func (h *headerLines) add(line []byte) bool {
 		line = bytes.ReplaceAll(line, []byte{0}, nil)
 	}
 	h.size += len(line)
-	if h.size > h.limit {
+	if h.size > h.limit || len(h.fields)+len(h.junk) > maxFields {
 		h.over = true
 		return true
 	}
@@ -70,7 +73,7 @@ func (h *headerLines) add(line []byte) bool {
 		return true
 	}
 	// A lone CR ended a line for whoever wrote it (RFC 5322 §2.2 forbids it in a header).
-	for i, l := range bytes.Split(line, []byte{'\r'}) {
+	for i, l := range bytes.SplitN(line, []byte{'\r'}, maxFields) {
 		if !h.addOne(l, i == 0) {
 			return false
 		}

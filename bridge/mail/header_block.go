@@ -7,7 +7,7 @@ import (
 )
 
 var (
-	labelLine = pattern(`^[\s*_>|]*([\p{L}][\p{L}' ’-]{0,24}?)[\s*_]*[:：][\s*_]*(.*)$`)
+	labelLine = pattern(`^[\s*_>|]*([\p{L}][\p{L}' ’-]{0,24}?)[\s*_]*[:：][\s*_]*`)
 	// A line across: Outlook's and others', above a header block; or above the footer of a mailing list.
 	across = pattern(`^[\s*>]*([_=*~#-])[_=*~# -]{8,}$`)
 	// A text between dashes, whatever its language.
@@ -15,11 +15,16 @@ var (
 )
 
 func labelOf(text string) (l label, value string) {
-	m := labelLine().FindStringSubmatch(text)
+	start := clip(text, 200)
+	if !strings.ContainsAny(start, ":：") {
+		return labelNone, ""
+	}
+
+	m := labelLine().FindStringSubmatch(start)
 	if m == nil {
 		return labelNone, ""
 	}
-	return labelIndex[strings.ToLower(strings.TrimSpace(m[1]))], m[2]
+	return labelIndex[strings.ToLower(strings.TrimSpace(m[1]))], text[len(m[0]):]
 }
 
 // headerBlock reports whether the lines from i are the header of a mail, as clients put it above the mail they answer,
@@ -54,7 +59,7 @@ func headerBlock(lines []line, i int, sure bool) (end int, ok bool) {
 		wrapped, empty = 0, 0
 		end = j + 1
 		address = address || (l == labelFrom || l == labelTo || l == labelCc) && strings.Contains(value, "@")
-		dated = dated || l == labelDate && hasTime().MatchString(value) && hasDigit().MatchString(value)
+		dated = dated || l == labelDate && hasTime().MatchString(clip(value, 200))
 	}
 	n := 0
 	for l := range kinds {

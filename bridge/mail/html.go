@@ -7,6 +7,7 @@ import (
 	"io"
 	"iter"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -29,8 +30,11 @@ type line struct {
 }
 
 const (
-	mostTokens = 400_000
-	mostDepth  = 400
+	mostTokens    = 400_000
+	mostDepth     = 400
+	maxAttributes = 64     // of one tag
+	maxHTMLLines  = 50_000 // more than a ticket entry can hold
+	maxEmptyLines = 20     // in a row
 )
 
 // renderer turns HTML into lines: a bounded tokenizer, no tree.
@@ -48,6 +52,18 @@ type renderer struct {
 	pending  bool            // a blank is due within the line
 	coloured bool            // some of the line is in red or green
 	said     strings.Builder // the text of the link that is open
+
+	emptyLines int    // how many of the last lines are empty
+	colouring  int    // open elements that colour their text
+	striking   int    // open elements that strike out their text
+	struck     bool   // the line has a strikeMark that is not closed yet
+	raised     bool   // a superscript has just begun
+	marker     string // the bullet or number that is due before the next text
+	lists      []list
+	listSizes  []int // of the reversed lists to come; see countListItems
+	tables     []*table
+	cells      int  // in all tables so far
+	formatted  bool // there is struck-out text or a data table
 }
 
 // element is an open element and what its end undoes.
@@ -55,6 +71,7 @@ type element struct {
 	name                    string
 	spaced                  bool // an empty line stands above and below it
 	skip, pre, quote        bool
+	struck                  bool
 	intro, coloured, marked bool
 	target                  string // of a link
 	container, quoteMet     bool   // around attribution and quote; whether the quote began
@@ -66,22 +83,42 @@ func tokens(s string) iter.Seq[html.Token] {
 		z := html.NewTokenizer(strings.NewReader(s))
 		z.SetMaxBuf(4 << 20)
 		for range mostTokens {
-			if z.Next() == html.ErrorToken {
+			kind := z.Next()
+			if kind == html.ErrorToken {
 				if z.Err() != io.EOF {
 					yield(html.Token{Type: html.TextToken, Data: string(z.Raw())})
 				}
 				return
 			}
-			if !yield(z.Token()) {
+			if !yield(readToken(z, kind)) {
 				return
 			}
 		}
 	}
 }
 
+// readToken is Tokenizer.Token with a limit on attributes.
+func readToken(z *html.Tokenizer, kind html.TokenType) html.Token {
+	if kind != html.StartTagToken && kind != html.SelfClosingTagToken {
+		return z.Token()
+	}
+
+	name, more := z.TagName()
+	t := html.Token{Type: kind, DataAtom: atom.Lookup(name), Data: atom.String(name)}
+	for more && len(t.Attr) < maxAttributes {
+		var key, value []byte
+		key, value, more = z.TagAttr()
+		t.Attr = append(t.Attr, html.Attribute{Key: atom.String(key), Val: string(value)})
+	}
+	return t
+}
+
 // htmlLines renders HTML.
-func htmlLines(s string) []line {
-	r := &renderer{}
+func htmlLines(s string) []line { return render(s).lines }
+
+// render returns the renderer after it has read all of s.
+func render(s string) *renderer {
+	r := &renderer{listSizes: countListItems(s)}
 	for t := range tokens(s) {
 		switch t.Type {
 		case html.TextToken:
@@ -93,7 +130,8 @@ func htmlLines(s string) []line {
 		}
 	}
 	r.flush()
-	return r.lines
+	r.closeFrom(0)
+	return r
 }
 
 // plain makes blanks ordinary, of which languages and clients have many, and drops marks of direction.
@@ -136,45 +174,66 @@ func (r *renderer) text(s string) {
 	}
 	s = clean(s)
 	r.said.WriteString(s)
-	r.coloured = r.coloured || strings.TrimSpace(s) != "" && slices.ContainsFunc(r.stack, func(e element) bool { return e.coloured })
-	if r.pre > 0 {
-		for i, l := range strings.Split(s, "\n") {
-			if i > 0 {
-				r.newline()
-			}
-			r.cur.WriteString(l)
-		}
-		return
-	}
+	r.coloured = r.coloured || (r.colouring > 0 && strings.TrimSpace(s) != "")
+
 	for _, c := range s {
 		switch {
+		case r.pre > 0 && c == '\n':
+			r.newline()
+		case r.pre > 0:
+			r.put(c)
 		case c == ' ' || c == '\n' || c == '\t' || c == '\f':
 			r.pending = r.cur.Len() > 0
 		case c == 0x200b || c == 0xfeff || c == 0xad: // unseen
+		case c == 0xa0:
+			r.put(' ')
 		default:
-			if r.pending {
-				r.cur.WriteByte(' ')
-				r.pending = false
-			}
-			if c == 0xa0 {
-				c = ' '
-			}
-			r.cur.WriteRune(c)
+			r.put(c)
 		}
 	}
 }
 
+// put appends a character to the line, after the space, list marker and other marks that are due.
+func (r *renderer) put(c rune) {
+	if r.striking == 0 {
+		r.endStrike()
+	}
+	if r.pending {
+		r.cur.WriteByte(' ')
+		r.pending = false
+	}
+	r.cur.WriteString(r.marker)
+	r.marker = ""
+
+	if r.striking > 0 && !r.struck && !unicode.IsSpace(c) {
+		r.cur.WriteString(strikeMark)
+		r.struck = true
+		r.formatted = true
+	}
+	if r.raised && (unicode.IsDigit(c) || strings.ContainsRune("+-−", c)) {
+		r.cur.WriteByte('^') // 10^3, but 3rd
+	}
+	r.raised = false
+
+	r.cur.WriteRune(c)
+}
+
 // newline ends the line, be it empty.
 func (r *renderer) newline() {
+	r.endStrike()
 	text := strings.TrimRightFunc(r.cur.String(), unicode.IsSpace)
 	r.cur.Reset()
 	r.pending = false
-	if r.size += len(text) + 1; r.size > 8<<20 {
+
+	r.emptyLines++
+	if text != "" {
+		r.emptyLines = 0
+	}
+	r.size += len(text) + 1
+	if r.size > 8<<20 || len(r.lines) >= maxHTMLLines || r.emptyLines > maxEmptyLines {
 		return
 	}
-	if strings.TrimSpace(text) == "" {
-		text = ""
-	}
+
 	if r.blank && text != "" && len(r.lines) > 0 && r.lines[len(r.lines)-1].text != "" {
 		r.lines = append(r.lines, line{depth: min(r.depth, r.lines[len(r.lines)-1].depth)})
 	}
@@ -205,6 +264,8 @@ func (r *renderer) start(t html.Token) {
 	if block(t.DataAtom) {
 		r.flush()
 	}
+	r.closeImplied(t.DataAtom)
+
 	switch t.DataAtom {
 	case atom.Br:
 		if r.skip == 0 {
@@ -212,13 +273,13 @@ func (r *renderer) start(t html.Token) {
 		}
 		return
 	case atom.Li:
-		r.text("- ")
-		r.pending = false
-		if r.cur.Len() > 0 {
-			r.cur.WriteByte(' ')
-		}
+		r.startItem(t)
+	case atom.Tr:
+		r.startRow()
 	case atom.Td, atom.Th:
-		r.pending = r.cur.Len() > 0
+		r.startCell(t)
+	case atom.Sup:
+		r.raised = true
 	case atom.Hr:
 		r.rule(t)
 		return
@@ -226,19 +287,31 @@ func (r *renderer) start(t html.Token) {
 		r.picture(t)
 		return
 	}
-	r.blank = r.blank || spaced(t)
+
+	nestedList := len(r.lists) > 0 && (t.DataAtom == atom.Ul || t.DataAtom == atom.Ol)
+	margin := spaced(t) && !nestedList
+	r.blank = r.blank || margin
+
 	empty := slices.Contains(emptyElements, t.DataAtom) || t.Type == html.SelfClosingTagToken && !block(t.DataAtom)
 	if !empty && len(r.stack) < mostDepth {
-		r.push(t)
+		r.push(t, margin)
 	}
 }
 
-func (r *renderer) push(t html.Token) {
-	e := element{name: t.Data, spaced: spaced(t), skip: slices.Contains(hiddenElements, t.DataAtom), pre: t.DataAtom == atom.Pre, coloured: coloured(t)}
-	if t.DataAtom == atom.A {
+func (r *renderer) push(t html.Token, margin bool) {
+	e := element{name: t.Data, spaced: margin, skip: slices.Contains(hiddenElements, t.DataAtom), pre: t.DataAtom == atom.Pre, coloured: coloured(t)}
+	e.struck = struckOut(t)
+
+	switch t.DataAtom {
+	case atom.A:
 		e.target = attr(t, "href")
 		r.said.Reset()
+	case atom.Ul, atom.Ol:
+		r.startList(t)
+	case atom.Table:
+		r.startTable()
 	}
+
 	switch quoteMark(t) {
 	case markCut:
 		r.cutDue = true
@@ -269,6 +342,12 @@ func (r *renderer) count(e element, by int) {
 	if e.skip {
 		r.skip += by
 	}
+	if e.struck {
+		r.striking += by
+	}
+	if e.coloured {
+		r.colouring += by
+	}
 	if e.pre {
 		r.pre += by
 	}
@@ -291,18 +370,72 @@ func (r *renderer) finish(t html.Token) {
 		}
 		r.blank = r.blank || r.stack[i].spaced
 		r.link(r.stack[i].target)
-		for j := len(r.stack) - 1; j >= i; j-- {
-			if e := r.stack[j]; e.quote || e.intro || e.container {
-				r.flush()
-			}
-			if r.stack[j].intro {
-				r.quoteBegins(j) // Gmail doesn't mark what it forwards
-			}
-			r.count(r.stack[j], -1)
-		}
-		r.stack = r.stack[:i]
+		r.closeFrom(i)
 		return
 	}
+}
+
+// closeFrom closes the open element at an index of the stack, and those within it.
+func (r *renderer) closeFrom(index int) {
+	for i := len(r.stack) - 1; i >= index; i-- {
+		e := r.stack[i]
+		if e.quote || e.intro || e.container {
+			r.flush()
+		}
+		if e.intro {
+			r.quoteBegins(i) // Gmail doesn't mark what it forwards
+		}
+
+		switch e.name {
+		case "ul", "ol":
+			r.lists = r.lists[:len(r.lists)-1]
+		case "li":
+			r.marker = ""
+		case "sup":
+			r.raised = false
+		case "table":
+			r.endTable()
+		}
+		r.count(e, -1)
+	}
+	r.stack = r.stack[:index]
+}
+
+// closeImplied closes the previous paragraph, item, row or cell, whose end tag is optional.
+func (r *renderer) closeImplied(next atom.Atom) {
+	if i := impliedEnd(next, len(r.stack), func(i int) string { return r.stack[i].name }); i >= 0 {
+		r.closeFrom(i)
+	}
+}
+
+// impliedEnd returns the index of the open element that a start tag implicitly closes, or -1.
+func impliedEnd(next atom.Atom, open int, name func(int) string) int {
+	const maxDistance = 16
+
+	var siblings, parents []string
+	switch next {
+	case atom.P:
+		siblings = []string{"p"}
+		parents = []string{"div", "blockquote", "table", "ul", "ol"}
+	case atom.Li:
+		siblings = []string{"li"}
+		parents = []string{"ul", "ol", "blockquote", "table"}
+	case atom.Tr:
+		siblings = []string{"tr"}
+		parents = []string{"table"}
+	case atom.Td, atom.Th:
+		siblings = []string{"td", "th"}
+		parents = []string{"tr", "table"}
+	default:
+		return -1
+	}
+
+	for i := open - 1; i >= max(0, open-maxDistance) && !slices.Contains(parents, name(i)); i-- {
+		if slices.Contains(siblings, name(i)) {
+			return i
+		}
+	}
+	return -1
 }
 
 // rule renders a line across the page, which several clients put above the mail they answer.
@@ -342,7 +475,7 @@ func block(a atom.Atom) bool {
 	switch a {
 	case atom.Address, atom.Article, atom.Aside, atom.Blockquote, atom.Body, atom.Center, atom.Dd, atom.Div, atom.Dl, atom.Dt,
 		atom.Fieldset, atom.Footer, atom.Form, atom.H1, atom.H2, atom.H3, atom.H4, atom.H5, atom.H6, atom.Header, atom.Hr, atom.Li,
-		atom.Main, atom.Nav, atom.Ol, atom.P, atom.Pre, atom.Section, atom.Table, atom.Tbody, atom.Tr, atom.Ul:
+		atom.Main, atom.Nav, atom.Ol, atom.P, atom.Pre, atom.Section, atom.Table, atom.Tbody, atom.Td, atom.Th, atom.Tr, atom.Ul:
 		return true
 	}
 	return false
@@ -357,13 +490,24 @@ func attr(t html.Token, name string) string {
 	return ""
 }
 
+// intAttr returns an attribute's value if it is an integer.
+func intAttr(t html.Token, name string) (int, bool) {
+	value := strings.TrimSpace(attr(t, name))
+	if value == "" {
+		return 0, false
+	}
+
+	n, err := strconv.ParseInt(value, 10, 32)
+	return int(n), err == nil
+}
+
 var metaLabel = pattern(`(?i)<meta[^>]{0,200}charset\s*=\s*["']?\s*([a-z0-9_:.-]{2,40})`)
 
 var redOrGreen = pattern(`(?i)^#?(red|ff0000|c00000|00b050|green);|(^|;)\s*color:\s*(red|#ff0000|#f00|#c00000|#00b050|green|rgb\(255, ?0, ?0\)|rgb\(192, ?0, ?0\)|rgb\(0, ?176, ?80\))`)
 
 // coloured reports whether an element's text is in a colour in which people answer.
 func coloured(t html.Token) bool {
-	return redOrGreen().MatchString(attr(t, "color") + ";" + attr(t, "style"))
+	return len(t.Attr) > 0 && redOrGreen().MatchString(attr(t, "color")+";"+attr(t, "style"))
 }
 
 // metaCharset finds the charset that HTML names itself.

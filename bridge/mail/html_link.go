@@ -13,11 +13,16 @@ const mostTarget = 2000
 
 // link writes where a link leads behind its text, as mail programs do in plain text, unless the text says it already.
 func (r *renderer) link(target string) {
-	said := strings.TrimSpace(r.said.String())
-	if target == "" || said == "" || r.skip > 0 {
+	if target == "" || r.skip > 0 {
 		return
 	}
+
+	said := strings.TrimSpace(r.said.String())
 	r.said.Reset()
+	if said == "" {
+		return
+	}
+
 	target = linkTarget(target)
 	if to, ok := strings.CutPrefix(target, "mailto:"); ok {
 		target, _, _ = strings.Cut(to, "?")
@@ -64,7 +69,15 @@ var pictureMark = pattern(`\[cid:([^\[\]\s]{1,300})\]`)
 
 // namePictures puts the names of pictures where the text shows their places.
 func (m *Message) namePictures(text string) string {
+	const maxNamed = 1000
+
+	count := 0
 	return pictureMark().ReplaceAllStringFunc(text, func(mark string) string {
+		count++
+		if count > maxNamed {
+			return "[picture]"
+		}
+
 		id := mark[len("[cid:") : len(mark)-1]
 		for _, a := range m.Attachments {
 			if strings.EqualFold(a.ContentID, id) {

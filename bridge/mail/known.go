@@ -3,8 +3,10 @@
 package mail
 
 import (
+	"index/suffixarray"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"refdesk/cluster/desk"
@@ -25,24 +27,48 @@ func lettersOf(s string) string {
 
 // known are the texts of a thread, to compare quotes with.
 type known struct {
-	letters string   // of all of them, one a line
-	texts   []string // as they are
+	letters *suffixarray.Index // of all of them, one a line
+	mails   func() []string    // newestMail of each
 }
 
+// newKnown indexes the last texts, up to maxKnownBytes. Quotes of the others count as new.
 func newKnown(texts []string) known {
-	all := make([]string, len(texts))
-	for i, t := range texts {
-		all[i] = lettersOf(t)
+	var all []string
+	for _, t := range lastTexts(texts, maxTrimBytes, maxKnownBytes) {
+		all = append(all, lettersOf(t))
 	}
-	return known{strings.Join(all, "\n"), texts}
+
+	return known{
+		letters: suffixarray.New([]byte(strings.Join(all, "\n"))),
+		mails: sync.OnceValue(func() []string {
+			var mails []string
+			for _, t := range lastTexts(texts, comparedBytes, maxTrimBytes/2) {
+				mails = append(mails, newestMail(t))
+			}
+			return mails
+		}),
+	}
 }
 
-func (k known) none() bool { return k.letters == "" }
+// lastTexts cuts texts to maxEach bytes, and returns the last ones that fit into maxTotal.
+func lastTexts(texts []string, maxEach, maxTotal int) []string {
+	var last []string
+	for _, t := range slices.Backward(texts) {
+		t = desk.CutBytes(t, maxEach)
+		if len(t) <= maxTotal {
+			last = append(last, t)
+			maxTotal -= len(t)
+		}
+	}
+	return last
+}
+
+func (k known) none() bool { return len(k.letters.Bytes()) == 0 }
 
 // has reports whether a line was in the thread before; said is false if it says nothing.
 func (k known) has(l line) (has, said bool) {
 	b := lettersOf(strings.TrimLeft(l.plain, "> \t"))
-	return strings.Contains(k.letters, b), b != "" && !l.ours
+	return b == "" || len(k.letters.Lookup([]byte(b), 1)) > 0, b != "" && !l.ours
 }
 
 // answered reports whether a quote holds a line that was not in the thread before, between lines that were: somebody has written into it.
@@ -132,8 +158,7 @@ func (k known) mail(lines []line) bool {
 			said = append(said, b)
 		}
 	}
-	for _, t := range k.texts {
-		letters := newestMail(t)
+	for _, letters := range k.mails() {
 		shared := 0
 		for _, b := range said {
 			if strings.Contains(letters, b) {
@@ -149,6 +174,6 @@ func (k known) mail(lines []line) bool {
 
 // newestMail is what a text says above the mails that it quotes, as letters.
 func newestMail(t string) string {
-	lines := textLines(desk.CutBytes(t, comparedBytes))
+	lines := textLines(trimmableStart(t))
 	return lettersOf(joined(lines[:quotedMails(lines, 0)[0].to]))
 }

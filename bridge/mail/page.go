@@ -42,9 +42,11 @@ type pageWriter struct {
 
 // pageElement is an element of the sender's that is open, and what we wrote for it.
 type pageElement struct {
-	name atom.Atom
-	tag  string // ours; "" = none
-	skip bool
+	name     atom.Atom
+	tag      string // ours; "" = none
+	skip     bool
+	struck   bool   // its items or cells are struck out
+	styleEnd string // end tags of the styles within tag
 }
 
 // ourTags are the elements that are shown, as what. Headings would stand in the outline of the page around them.
@@ -95,6 +97,10 @@ func (w *pageWriter) start(t html.Token) {
 	if t.DataAtom == 0 || slices.Contains(emptyElements, t.DataAtom) || t.Type == html.SelfClosingTagToken || len(w.stack) >= mostDepth {
 		return
 	}
+	if i := impliedEnd(t.DataAtom, len(w.stack), func(i int) string { return w.stack[i].name.String() }); i >= 0 {
+		w.close(i)
+	}
+
 	e := pageElement{name: t.DataAtom, skip: unseen(t)}
 	switch {
 	case e.skip || w.skip > 0:
@@ -104,15 +110,66 @@ func (w *pageWriter) start(t html.Token) {
 			e.tag = "a"
 			fmt.Fprintf(&w.b, `<a href="%s" target="_blank" rel="noopener noreferrer">`, html.EscapeString(to))
 		}
-	case coloured(t):
-		w.open(&e, "strong") // people answer in red
 	case ourTags[t.DataAtom] != "":
-		w.open(&e, ourTags[t.DataAtom])
+		w.open(&e, ourTags[t.DataAtom]+structureAttributes(t))
 	}
+	if !e.skip && w.skip == 0 {
+		w.style(&e, t)
+	}
+
 	if e.skip {
 		w.skip++
 	}
 	w.stack = append(w.stack, e)
+}
+
+// style renders the colour and strike-through of an element that has just been opened. Lists, tables
+// and rows can hold no inline tags, so they pass the strike-through on to their children.
+func (w *pageWriter) style(e *pageElement, t html.Token) {
+	inherited := len(w.stack) > 0 && w.stack[len(w.stack)-1].struck
+	struck := inherited || struckOut(t)
+
+	switch t.DataAtom {
+	case atom.Ul, atom.Ol, atom.Table, atom.Thead, atom.Tbody, atom.Tfoot, atom.Tr:
+		e.struck = struck
+		return
+	}
+
+	if struck && e.tag != "s" {
+		w.b.WriteString("<s>")
+		e.styleEnd = "</s>"
+	}
+	if coloured(t) && e.tag != "strong" { // people answer in red
+		w.b.WriteString("<strong>")
+		e.styleEnd = "</strong>" + e.styleEnd
+	}
+}
+
+// structureAttributes rebuilds the attributes that number a list or place a cell.
+func structureAttributes(t html.Token) string {
+	var b strings.Builder
+	number := func(name string) {
+		if n, ok := intAttr(t, name); ok {
+			fmt.Fprintf(&b, ` %s="%d"`, name, n)
+		}
+	}
+
+	switch t.DataAtom {
+	case atom.Ol:
+		number("start")
+		if style := listStyle(t); style != "1" {
+			fmt.Fprintf(&b, ` type="%s"`, style)
+		}
+		if reversed(t) {
+			b.WriteString(" reversed")
+		}
+	case atom.Li:
+		number("value")
+	case atom.Td, atom.Th:
+		number("colspan")
+		number("rowspan")
+	}
+	return b.String()
 }
 
 // open writes a tag of ours where it may stand.
@@ -147,6 +204,7 @@ func (w *pageWriter) end(name atom.Atom) {
 
 func (w *pageWriter) close(to int) {
 	for i := len(w.stack) - 1; i >= to; i-- {
+		w.b.WriteString(w.stack[i].styleEnd)
 		if w.stack[i].tag != "" {
 			w.b.WriteString("</" + w.stack[i].tag + ">")
 		}

@@ -42,6 +42,7 @@ func TestPage(t *testing.T) {
 
 // ours is what a page may be made of.
 var ours = regexp.MustCompile(`^<(/?(div|strong|em|u|s|sub|sup|code|pre|blockquote|ul|ol|li|table|tr|td|a)|br|hr|div class="(para|para loud|as-typed)"|` +
+	`(ol|li|td)( (start|value|colspan|rowspan)="-?\d+"| type="[aAiI]"| reversed)+|` +
 	`a href="(https?|mailto):[^"<>]+" target="_blank" rel="noopener noreferrer"|img src="/pictures/1" alt="[^"<>]*")>$`)
 
 func FuzzPage(f *testing.F) {

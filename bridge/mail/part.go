@@ -11,9 +11,12 @@ import (
 // kept is how much of a report, a returned header or a preamble is kept.
 const kept = 256 << 10
 
+// maxAttempts limits each kind of fallback that reads a part a second time.
+const maxAttempts = 5
+
 // section is one stretch of text; alternatives fill both halves of the same section.
 type section struct {
-	plain, html string
+	plain, html []byte
 	hasPlain    bool
 	hasHTML     bool
 }
@@ -32,6 +35,11 @@ type parser struct {
 	opened   int    // attachments that were looked into
 	within   []Attachment
 	outlook  tnef
+
+	partHeaders int // bytes in the headers of all parts
+	innerText   int // bytes of text in attached messages
+	spares      int // attachments that were tried as spare
+	reparsed    int // multiparts that were read again with another boundary
 }
 
 // place says where a part stands.
@@ -78,6 +86,10 @@ func (w *parser) entity(p place) {
 func (w *parser) header(p place) (fields Header, early []byte, ended bool) {
 	w.s.hit = -1
 	h := headerLines{limit: w.limits.header, top: p.top}
+	if !p.top {
+		defer func() { w.partHeaders += h.size }()
+	}
+
 	blank := false
 	for {
 		line, ok := w.s.next()
@@ -152,7 +164,8 @@ func (w *parser) multipart(p place, h Header, ct media) {
 		w.sections = append(w.sections, section{})
 	}
 	for w.s.hit == level && !w.s.closed {
-		if w.parts++; w.parts > w.limits.parts {
+		w.parts++
+		if w.parts > w.limits.parts || w.partHeaders > w.limits.header {
 			w.m.problem(ProblemParts)
 			break
 		}
@@ -175,7 +188,7 @@ func (w *parser) drain() { _, _ = io.Copy(io.Discard, &body{s: w.s}) }
 func (w *parser) guessBoundary() string {
 	var seen []byte
 	found := ""
-	for n := 0; n < 50 && found == ""; n++ {
+	for n := 0; n < 50 && len(seen) < chunk && found == ""; n++ {
 		line, ok := w.s.next()
 		if !ok {
 			break
@@ -200,7 +213,8 @@ func boundaryLike(line []byte) string {
 func (w *parser) unbounded(p place, h Header, pre []byte) {
 	t := bytes.TrimLeft(pre, "\r\n")
 	first, _, _ := bytes.Cut(t, []byte("\n"))
-	if b := boundaryLike(first); b != "" && p.depth < w.limits.depth {
+	if b := boundaryLike(first); b != "" && p.depth < w.limits.depth && w.reparsed < maxAttempts {
+		w.reparsed++
 		outer := w.s
 		w.s = newSource(outer.ctx, bytes.NewReader(pre))
 		p.depth++

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"io"
 	"strings"
+	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 )
@@ -39,6 +40,10 @@ func (m *Message) keepReturned(b []byte) {
 // text takes a part that is shown.
 func (w *parser) text(p place, ct media, encoding string, r io.Reader) {
 	room := w.limits.text
+	if w.textSize >= 2*room-utf8.UTFMax {
+		room = 0 // nothing more is kept, so nothing is decoded
+	}
+
 	raw, more := capture(r, room*2)
 	if more {
 		w.m.problem(ProblemText)
@@ -72,9 +77,11 @@ func (w *parser) show(p place, text string, html bool) {
 	s := &w.sections[len(w.sections)-1]
 	switch {
 	case html && (!s.hasHTML || p.within):
-		s.html, s.hasHTML = s.html+text, true
+		s.html = append(s.html, text...)
+		s.hasHTML = true
 	case !html && (!s.hasPlain || p.within):
-		s.plain, s.hasPlain = s.plain+text, true
+		s.plain = append(s.plain, text...)
+		s.hasPlain = true
 	}
 }
 
@@ -107,7 +114,8 @@ func (w *parser) attachment(p place, h Header, ct, disposition media, name strin
 	switch {
 	case isMail(ct.value):
 		w.m.keepReturned(seen.head)
-	case ct.is("text/") && w.spare == "":
+	case ct.is("text/") && w.spare == "" && w.spares < maxAttempts:
+		w.spares++
 		text := decodeCharset(seen.head, ct.params["charset"])
 		switch ct.value {
 		case "text/html":
@@ -137,14 +145,14 @@ func (w *parser) finish() {
 	whole := true
 	for _, s := range w.sections {
 		switch {
-		case s.hasPlain && strings.TrimSpace(s.plain) != "":
-			plain = append(plain, strings.TrimRight(s.plain, "\n"))
+		case len(bytes.TrimSpace(s.plain)) > 0:
+			plain = append(plain, bestAlternative(string(s.plain), string(s.html)))
 			whole = whole && s.hasHTML
 		case s.hasHTML:
-			plain = append(plain, htmlText(s.html))
+			plain = append(plain, htmlText(string(s.html)))
 		}
 		if s.hasHTML {
-			html = append(html, s.html)
+			html = append(html, string(s.html))
 		}
 	}
 	w.m.Text = w.m.namePictures(strings.Join(plain, "\n\n"))
@@ -156,25 +164,38 @@ func (w *parser) finish() {
 	}
 }
 
+// bestAlternative returns the plain text, unless the HTML has struck-out text or a data table: mail
+// clients drop the strike-through and the columns from their plain alternative.
+func bestAlternative(plain, html string) string {
+	if contains(strings.ToLower(html), []string{"<s>", "<s ", "<strike", "<del", "line-through", "<table"}) {
+		if r := render(html); r.formatted {
+			return joinLines(r.lines)
+		}
+	}
+	return strings.TrimRight(plain, "\n")
+}
+
 // unflow joins the lines of format=flowed (RFC 3676 §4). Quoted lines keep their breaks: the rules for quotes read lines.
 func unflow(s string, delsp bool) string {
 	var out strings.Builder
-	lines := strings.Split(s, "\n")
-	for i, l := range lines {
+	for more := true; more; {
+		var l string
+		l, s, more = strings.Cut(s, "\n")
+
 		quoted := strings.HasPrefix(l, ">")
 		if !quoted {
 			l = strings.TrimPrefix(l, " ") // stuffed
 		}
-		flows := strings.HasSuffix(l, " ") && l != "-- " && !quoted && i+1 < len(lines)
+		flows := strings.HasSuffix(l, " ") && l != "-- " && !quoted && more
 		if flows {
-			next := lines[i+1]
+			next, _, _ := strings.Cut(s, "\n")
 			flows = !strings.HasPrefix(next, ">") && strings.TrimSpace(next) != "" && next != "-- "
 		}
 		if flows && delsp {
 			l = strings.TrimSuffix(l, " ")
 		}
 		out.WriteString(l)
-		if !flows && i+1 < len(lines) {
+		if !flows && more {
 			out.WriteByte('\n')
 		}
 	}

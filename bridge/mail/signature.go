@@ -33,12 +33,14 @@ var (
 	contact   = pattern(`(?i)https?://|www\.|@|\+?\d[\d ()./-]{6,}\d`)
 )
 
+var dropBrackets = strings.NewReplacer("[", "", "]", "")
+
 // phoneSignature knows the line under mails written on a phone. A sentence that merely begins like one is kept.
 func phoneSignature(t string) bool {
 	if utf8.RuneCountInString(t) > 200 {
 		return false
 	}
-	t = strings.TrimSpace(strings.NewReplacer("[", "", "]", "").Replace(link().ReplaceAllString(t, "")))
+	t = strings.TrimSpace(dropBrackets.Replace(link().ReplaceAllString(t, "")))
 	if byMail().MatchString(t) {
 		return false
 	}
@@ -109,6 +111,10 @@ func signatureAt(lines []line) bool {
 		if t == "" {
 			continue
 		}
+		if len(t) > longestNotice {
+			return false
+		}
+
 		lower := strings.ToLower(t)
 		if l.depth > 0 || strings.HasSuffix(t, "?") || strings.Contains(t, "? ") || strings.HasPrefix(lower, "ps") || strings.HasPrefix(lower, "p.s") || strings.HasPrefix(lower, "nb") {
 			return false

@@ -28,6 +28,10 @@ type StaffReply struct {
 // a quote.
 func (m *Message) StaffReply(ticket uint64, own Own) StaffReply {
 	text := m.Reply(TrimOptions{Separators: []string{StaffHead}}).Text
+	if !trimmable(text) {
+		return StaffReply{Text: text, Mixed: true, Note: noteWord().MatchString(text)}
+	}
+
 	mixed := func(s string) bool { return ofDesk(s, ticket, own) }
 	if mixed(text) {
 		text = withoutDesk(text, mixed)

@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf16"
 )
@@ -46,6 +47,7 @@ var errTNEF = errors.New("no winmail.dat")
 type tnef struct {
 	text, html string
 	files      []Attachment
+	decoded    int64 // bytes of the attributes that were read whole
 }
 
 // readTNEF takes a winmail.dat apart and passes on the content of its files. It reads as far as the bytes make sense.
@@ -96,6 +98,13 @@ func (t *tnef) attribute(name uint32, size int64, body io.Reader, file func(int)
 	if size > mostProps || name != tnefBody && name != tnefProps && name != tnefName && name != tnefFileInfo {
 		return
 	}
+
+	// Decoding has a fixed cost, so a small attribute counts for more than its size.
+	t.decoded += max(size, 1<<10)
+	if t.decoded > 3*mostProps {
+		return
+	}
+
 	data, err := io.ReadAll(body)
 	if err != nil {
 		return
@@ -179,7 +188,11 @@ func mapiProps(b []byte) map[uint16]string {
 				p.padded(size)
 				continue
 			}
-			out[id] = propText(kind&^0x1000, p.padded(p.number()))
+
+			value := p.padded(p.number())
+			if _, have := out[id]; !have && slices.Contains([]uint16{propBody, propHTML, propLongName, propMIMEType, propID}, id) {
+				out[id] = propText(kind&^0x1000, value)
+			}
 		}
 	}
 	return out

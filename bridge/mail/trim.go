@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk"
 )
 
 // Shown says what a Reply shows of its mail.
@@ -39,7 +41,7 @@ type TrimOptions struct {
 
 // Reply finds what the writer of a message wrote.
 func (m *Message) Reply(o TrimOptions) Reply {
-	for _, a := range m.From {
+	for _, a := range m.From[:min(len(m.From), maxAuthorNames)] {
 		if a.Name != "" {
 			o.From = append(o.From, a.Name)
 		}
@@ -76,32 +78,33 @@ func (m *Message) onlyFiles(text string) (string, bool) {
 
 // Body is the text without the warning that a mail server may have put above it. Of a mail that only brings files it is empty.
 func (m *Message) Body() string {
-	if len(m.Text) > mostTrimmed {
-		return m.Text
-	}
-	body, lines := m.Text, textLines(m.Text)
+	body := m.Text
+	start := trimmableStart(body)
+	lines := textLines(start)
 	if from := withoutBanner(lines); from > 0 {
+		lines[len(lines)-1].text += body[len(start):]
 		body = joinLines(lines[from:])
 	}
+
 	if places, ok := m.onlyFiles(body); ok {
 		return places
 	}
 	return body
 }
 
-// mostTrimmed is the longest text that is looked through. Nobody writes as much; it is shown whole.
-const mostTrimmed = 512 << 10
-
 // Trim finds the reply in a text, with the help of the HTML that says the same, if there is any. HTML tells quotes from
 // text by structure, so where its structure shows a quote it decides.
 func Trim(text, html string, o TrimOptions) Reply {
-	if len(text) > mostTrimmed {
+	if !trimmable(text) {
 		return Reply{strings.Trim(clean(text), "\n"), ShownWhole}
 	}
-	if html != "" && len(html) <= 4*mostTrimmed {
+	if html != "" && len(html) <= maxTrimHTML {
 		lines := htmlLines(html)
 		structured := slices.ContainsFunc(lines, func(l line) bool { return l.startsQuotedMail || l.depth > 0 || l.intro })
 		if structured || strings.TrimSpace(text) == "" {
+			if all := joinLines(lines); len(lines) > maxTrimLines || !trimmable(all) {
+				return Reply{all, ShownWhole}
+			}
 			return trimLines(lines, o)
 		}
 	}
@@ -121,21 +124,37 @@ func textLines(text string) []line {
 	}
 	lines := make([]line, len(split))
 	afterIntro := false
+	checked := 0 // afterIntro is known for the lines before this one
 	for i, t := range split {
-		lines[i].text, lines[i].plain = t, plain(t)
+		lines[i] = line{text: t, plain: plain(t)}
 		trimmed := strings.TrimLeft(t, " \t")
-		switch {
-		case strings.HasPrefix(trimmed, ">") && (i > 0 && lines[i-1].depth > 0 || !brokenIntro(trimmed)):
-			lines[i].depth, lines[i].asIs = 1, true
-		case afterIntro && otherMark().MatchString(trimmed):
-			lines[i].depth, lines[i].asIs = 1, true
+
+		inQuote := i > 0 && lines[i-1].depth > 0
+		quoted := strings.HasPrefix(trimmed, ">") && (inQuote || !brokenIntro(trimmed))
+		if !quoted && otherMark().MatchString(trimmed) {
+			afterIntro = endsInIntro(lines[:i], checked, afterIntro)
+			checked = i
+			quoted = afterIntro
 		}
-		if trimmed != "" {
-			_, s := attribution(lines, i)
-			afterIntro = s != notAtAll || afterIntro && lines[i].depth > 0
+
+		if quoted {
+			lines[i].depth = 1
+			lines[i].asIs = true
 		}
 	}
 	return lines
+}
+
+// endsInIntro reports whether the last unquoted text ends an introduction. If there is none from the
+// index on, it returns earlier.
+func endsInIntro(lines []line, from int, earlier bool) bool {
+	for i := len(lines) - 1; i >= from; i-- {
+		if lines[i].depth == 0 && strings.TrimLeft(lines[i].text, " \t") != "" {
+			_, s := attribution(lines, i)
+			return s != notAtAll
+		}
+	}
+	return earlier
 }
 
 // runOnIntro is a client's line with the quoted mail right behind it, as Yahoo's apps write it in plain text.
@@ -204,18 +223,22 @@ func decide(lines []line, o TrimOptions) Reply {
 			before++
 			top = p
 		default:
-			if withoutSignature(lines, p.from, p.to) == p.from && i == len(parts)-1 {
+			if i == len(parts)-1 && withoutSignature(lines, p.from, p.to) == p.from {
 				continue // nothing but a signature
 			}
 			after++
 			bottom = p
 		}
 	}
+	if quotes == 0 {
+		return whole(ShownWhole)
+	}
+
 	k := newKnown(o.Known)
-	if quotes > 0 && (hidesAnswers(lines, parts, o.From) || !k.none() && slices.ContainsFunc(parts, func(p stretch) bool { return p.kind != kindText && k.answered(lines[p.from:p.to]) })) {
+	if hidesAnswers(lines, parts, o.From) || (!k.none() && slices.ContainsFunc(parts, func(p stretch) bool { return p.kind != kindText && k.answered(lines[p.from:p.to]) })) {
 		return whole(ShownInline)
 	}
-	if quotes > 0 && !k.none() {
+	if !k.none() {
 		quote := parts[min(before, 1)].from
 		switch end := newEnd(lines, quote, k, o); {
 		case end > quote && after == 0:
@@ -229,8 +252,6 @@ func decide(lines []line, o TrimOptions) Reply {
 		}
 	}
 	switch {
-	case quotes == 0:
-		return whole(ShownWhole)
 	case before > 0 && after == 0 && len(parts) == 2 && parts[1].kind == kindQuote && cited(lines, parts[1]) && !k.all(lines[parts[1].from:parts[1].to]):
 		return whole(ShownWhole)
 	case before > 0 && after == 0:
@@ -347,10 +368,15 @@ func follows(lines []line, at int, s strength) (kind, bool) {
 // hidesAnswers reports whether there may be answers in what would be folded: the writer says so, or marks them by name
 // or colour.
 func hidesAnswers(lines []line, parts []stretch, names []string) bool {
+	searched := 0
 	for i, p := range parts {
 		for _, l := range lines[p.from:p.to] {
 			if p.kind == kindText {
-				if i == 0 && inlineHints().MatchString(l.plain[:min(len(l.plain), 4096)]) {
+				if i > 0 || searched > desk.MaxBody { // a ticket entry ends before the quote then
+					break
+				}
+				searched += len(l.plain)
+				if inlineHints().MatchString(l.plain[:min(len(l.plain), 4096)]) {
 					return true
 				}
 				continue
