@@ -72,9 +72,20 @@ func (s *mailAccounts) start(ctx context.Context, a *mailAccount, earlier *runni
 		r.reported = earlier.reported
 	}
 	r.over.Go(func() { a.keep(ctx) })
+	if a.IMAP == "" {
+		return r
+	}
+
+	cfg := a.mailbox()
+	cfg.AccountID = a.ID
+	cfg.AccountAddress = a.Address
+	mailbox := inbox.NewMailbox(cfg, a.inbox())
+
 	if a.hasMailbox() {
-		r.mailbox = inbox.NewMailbox(a.mailbox(), a.inbox())
-		r.over.Go(func() { r.mailbox.Run(ctx) })
+		r.mailbox = mailbox
+		r.over.Go(func() { mailbox.Run(ctx) })
+	} else if err := mailbox.Register(ctx); err != nil {
+		s.b.warn(ctx, "register an unconfirmed mailbox", err, "account", a.ID)
 	}
 	return r
 }

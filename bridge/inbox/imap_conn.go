@@ -40,7 +40,8 @@ type imapConn struct {
 	silent atomic.Bool
 	wake   lifetime.Flag
 
-	validity uint32 // of the folder that is read
+	folder   string // from which mail is being fetched
+	validity uint32 // its UIDVALIDITY
 
 	idles, moves, expunges bool   // what the server can
 	delim                  string // between folders

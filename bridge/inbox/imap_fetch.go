@@ -73,7 +73,7 @@ func (b *Mailbox) receiveOne(ctx context.Context, l *imapConn, m *mark, uid imap
 	in, err := b.fetch(l, uid)
 	if errors.Is(err, errUnreadable) {
 		if b.tries[uid].n < mostTries {
-			return b.tryLater(l, m, uid, err)
+			return b.tryLater(ctx, l, m, uid, err)
 		}
 		in, err = b.fetchHeader(l, uid)
 	}
@@ -83,21 +83,17 @@ func (b *Mailbox) receiveOne(ctx context.Context, l *imapConn, m *mark, uid imap
 	defer in.spool.close()
 	if m.Renewed && b.old(ctx, in, m.Since) {
 		m.Stay.AddNum(uid)
-		b.setHealth(func(h *Health) { h.Aside++ })
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, commitTime)
-	defer cancel()
-	in.Mailbox, in.Department = b.cfg.User, b.inbox.cfg.Department
-	in.UIDValidity, in.UID = uint64(m.Validity), uint64(uid)
-	_, err = b.inbox.receiveSpooled(ctx, in.Envelope, in.spool)
+
+	err = b.ingest(ctx, l, in, uid)
 	switch {
 	case errors.Is(err, ErrLoop):
 		b.inbox.cfg.Log.Warn("a mail goes round; it is put aside", "uid", uid)
-		return b.fail(l, m, uid)
+		return b.fail(ctx, l, m, uid)
 	case err == nil && in.Unreadable:
 		delete(b.tries, uid)
-		return b.fail(l, m, uid)
+		return b.fail(ctx, l, m, uid)
 	case err == nil && in.Cut:
 		return b.file(l, m, uid, tooLarge)
 	case err == nil:
@@ -106,24 +102,41 @@ func (b *Mailbox) receiveOne(ctx context.Context, l *imapConn, m *mark, uid imap
 	case outOfReach(err):
 		return fmt.Errorf("take a mail in: %w", err)
 	}
-	return b.tryLater(l, m, uid, err)
+	return b.tryLater(ctx, l, m, uid, err)
+}
+
+// ingest commits an email that was fetched from the selected folder.
+func (b *Mailbox) ingest(ctx context.Context, l *imapConn, in *incoming, uid imap.UID) error {
+	ctx, cancel := context.WithTimeout(ctx, commitTime)
+	defer cancel()
+
+	in.Mailbox = b.cfg.User
+	in.Department = b.inbox.cfg.Department
+	in.UIDValidity = uint64(l.validity)
+	in.UID = uint64(uid)
+
+	_, err := b.inbox.receiveSpooled(ctx, in.Envelope, in.spool)
+	return err
 }
 
 // tryLater has a mail wait that failed by itself; after a few tries it is put aside.
-func (b *Mailbox) tryLater(l *imapConn, m *mark, uid imap.UID, err error) error {
+func (b *Mailbox) tryLater(ctx context.Context, l *imapConn, m *mark, uid imap.UID, err error) error {
 	n := b.tries[uid].n
 	if n == mostTries {
 		delete(b.tries, uid)
 		b.inbox.cfg.Log.Error("a mail could not be taken in; it is put aside", "uid", uid, "err", err)
-		return b.fail(l, m, uid)
+		return b.fail(ctx, l, m, uid)
 	}
 	b.tries[uid] = try{n + 1, b.inbox.cfg.Now().Add(retryPauses[n])}
 	b.inbox.cfg.Log.Warn("a mail could not be taken in; it is tried again", "uid", uid, "err", err)
 	return nil
 }
 
-func (b *Mailbox) fail(l *imapConn, m *mark, uid imap.UID) error {
-	b.setHealth(func(h *Health) { h.Failed++ })
+// fail reports an email that could not be ingested, and then files it.
+func (b *Mailbox) fail(ctx context.Context, l *imapConn, m *mark, uid imap.UID) error {
+	if err := b.updateState(ctx, func(s *desk.MailboxState) { s.Failed++ }); err != nil {
+		return err
+	}
 	return b.file(l, m, uid, failed)
 }
 
@@ -136,11 +149,10 @@ func outOfReach(err error) bool {
 
 // old says whether a mail is from before the desk, by the mailbox and by its own header.
 func (b *Mailbox) old(ctx context.Context, in *incoming, since time.Time) bool {
-	if !in.Received.Before(since) {
+	if in.Unreadable || !in.Received.Before(since) {
 		return false
 	}
-	d := in.spool.parse(ctx).Date
-	return d.IsZero() || d.Before(since)
+	return predates(in.Received, in.spool.parse(ctx).Date, since)
 }
 
 // incoming is a mail fetched.
@@ -167,6 +179,9 @@ func (b *Mailbox) fetchHeader(l *imapConn, uid imap.UID) (*incoming, error) {
 	}
 	var header []byte
 	err = l.guard(func() (err error) {
+		if b.quarantined(l, uid) {
+			return errUnreadable
+		}
 		header, err = l.header(uid)
 		return err
 	})
@@ -190,7 +205,12 @@ func (b *Mailbox) fetch(l *imapConn, uid imap.UID) (*incoming, error) {
 
 // fetchAll reads whatever the server gives out for a mail. Nothing but these items is asked for: what servers say of a mail's structure is
 // often broken, and then the connection is.
-func (b *Mailbox) fetchAll(l *imapConn, uid imap.UID) (*incoming, error) {
+func (b *Mailbox) fetchAll(l *imapConn, uid imap.UID) (_ *incoming, err error) {
+	if b.quarantined(l, uid) {
+		return nil, errUnreadable
+	}
+	defer func() { b.recordFetch(l, uid, err) }()
+
 	const what = "fetch a mail"
 	set := imap.UIDSetNum(uid)
 	about, err := l.describe(what, set, &imap.FetchOptions{UID: true, RFC822Size: true, InternalDate: true})

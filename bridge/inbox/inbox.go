@@ -74,6 +74,7 @@ type Envelope struct {
 	Cut         bool      // too large: the bytes are only its beginning
 	Size        int64     // of the whole mail, if it was cut
 	Unreadable  bool      // the server doesn't hand the mail over: the bytes are its header, or what the server writes in its place
+	Replayed    bool      // it was processed before a restore, so it must not cause mail to the patron again
 }
 
 // ErrLoop is a mail in a loop between programs.

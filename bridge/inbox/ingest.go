@@ -127,6 +127,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	}
 	if x.staff = d.readStaffMail(m, v, w, own); x.staff != nil {
 		x.Text = x.staff.reply.Text
+		x.staff.Note = x.staff.Note || e.Replayed
 	}
 	x.BodyHash = bodyHash(x.Text, s)
 	return x
@@ -160,6 +161,8 @@ func (d *Inbox) silent(e Envelope, m *mail.Message, own mail.Own) bool {
 	now := d.cfg.Now()
 	from := m.FromAddress().Addr
 	switch {
+	case e.Replayed:
+		return true
 	case !e.Received.IsZero() && now.Sub(e.Received) > oldMail, !m.Date.IsZero() && now.Sub(m.Date) > oldMail:
 		return true
 	case desk.NobodyReads(from) || d.isOwn(from, own):

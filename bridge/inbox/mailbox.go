@@ -25,6 +25,10 @@ type IMAPConfig struct {
 	MostPause         time.Duration // for tests: the longest pause after trouble; 0 = as long as it needs
 	// Changed returns when what signs in last changed, which ends the wait after a refusal; nil = never.
 	Changed func() time.Time
+
+	// AccountID and AccountAddress identify the mail account, and with it the desk.MailboxState.
+	AccountID      string
+	AccountAddress string
 }
 
 // Health is the state of the mailbox's reader.
@@ -33,8 +37,6 @@ type Health struct {
 	Why     string    // of the last failure since
 	Since   time.Time // of that failure
 	Lasting bool      // somebody has to do something: the sign-in was refused
-	Aside   int       // unknown mails that stayed in the mailbox after it was renumbered: see DESIGN.md
-	Failed  int       // mails put into the folder for what can't be taken in
 }
 
 // Mailbox reads one IMAP mailbox. One goroutine, one connection.
@@ -50,6 +52,9 @@ type Mailbox struct {
 	secret time.Time        // when that had been set which the connection signs in with
 	opened bool             // it has been read before
 	stuck  bool             // over this connection a mail couldn't be moved
+
+	disconnects map[messageRef]try // fetches that ended the connection
+	justAdded   bool               // this is the account's first connection attempt
 }
 
 // try is a mail that failed to be taken.
@@ -66,7 +71,13 @@ func NewMailbox(cfg IMAPConfig, d *Inbox) *Mailbox {
 	if cfg.Changed == nil {
 		cfg.Changed = func() time.Time { return time.Time{} }
 	}
-	return &Mailbox{cfg: cfg, inbox: d, requests: make(chan request), tries: map[imap.UID]try{}}
+	return &Mailbox{
+		cfg:         cfg,
+		inbox:       d,
+		requests:    make(chan request),
+		tries:       map[imap.UID]try{},
+		disconnects: map[messageRef]try{},
+	}
 }
 
 // Health reports how the reading is.
@@ -153,6 +164,10 @@ func pauseAfter(n int, err error) time.Duration {
 // serve is one connection.
 func (b *Mailbox) serve(ctx context.Context) error {
 	b.secret = b.cfg.Changed()
+	if err := b.Register(ctx); err != nil {
+		return err
+	}
+
 	l, err := b.dial(ctx)
 	if err != nil {
 		return err
@@ -167,30 +182,44 @@ func (b *Mailbox) serve(ctx context.Context) error {
 		if err := b.receiveAll(ctx, l, m); err != nil {
 			return err
 		}
+		if err := b.importSkipped(ctx, l, m); err != nil {
+			return err
+		}
 		if err := b.await(ctx, l); err != nil {
 			return err
 		}
 	}
 }
 
-// await waits for IDLE to report a change, for the next poll, or for a request. Some servers report nothing during IDLE, hence the
-// poll.
+// importCheckInterval is how often an idle reader checks whether an import was requested.
+const importCheckInterval = 2 * time.Second
+
+// await waits for IDLE to report a change, for the next poll, for a request, or for an import. Some
+// servers report nothing during IDLE, hence the poll.
 func (b *Mailbox) await(ctx context.Context, l *imapConn) error {
 	stop, err := l.idle()
 	if err != nil {
 		return err
 	}
-	select {
-	case <-l.wake:
-	case <-time.After(b.cfg.Poll):
-	case <-l.c.Closed():
-	case <-ctx.Done():
-	case q := <-b.requests:
-		if err = stop(); err == nil {
-			err = l.do(q.what, func() error { return q.do(l) })
+
+	poll := time.After(b.cfg.Poll)
+	for {
+		select {
+		case <-l.wake:
+		case <-poll:
+		case <-l.c.Closed():
+		case <-ctx.Done():
+		case <-time.After(importCheckInterval):
+			if state, err := b.readState(ctx); err != nil || !state.Importing {
+				continue
+			}
+		case q := <-b.requests:
+			if err = stop(); err == nil {
+				err = l.do(q.what, func() error { return q.do(l) })
+			}
+			q.answer <- err
+			return errors.Join(err, ctx.Err())
 		}
-		q.answer <- err
-		return errors.Join(err, ctx.Err())
+		return errors.Join(stop(), ctx.Err())
 	}
-	return errors.Join(stop(), ctx.Err())
 }

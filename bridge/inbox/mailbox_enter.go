@@ -19,6 +19,14 @@ const oldKeyword imap.Flag = "$RefdeskDone"
 
 // enter opens the folder and finds out which of its mails are new to the desk.
 func (b *Mailbox) enter(ctx context.Context, l *imapConn) (*mark, error) {
+	state, err := b.readState(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := b.checkRestored(ctx, l, state); err != nil {
+		return nil, err
+	}
+
 	m, err := b.readMark(ctx)
 	if err != nil {
 		return nil, err
@@ -27,32 +35,22 @@ func (b *Mailbox) enter(ctx context.Context, l *imapConn) (*mark, error) {
 	if err != nil {
 		return nil, err
 	}
-	switch {
-	case m == nil:
-		m = &mark{Validity: box.UIDValidity, From: box.UIDNext, Since: b.inbox.cfg.Now()}
-		if m.From == 0 {
-			if m.From, err = l.next(); err != nil {
-				return nil, err
-			}
+	if m == nil || state.Cursor != b.markSetting() || !m.matches(box) {
+		return b.resync(ctx, l, box, state)
+	}
+
+	known := m.Stay.String()
+	all, err := l.overview(m.From)
+	if err != nil {
+		return nil, err
+	}
+	for _, x := range all {
+		if x.marked {
+			m.Stay.AddNum(x.uid)
 		}
-	case m.Validity != box.UIDValidity:
-		if err := b.renumbered(ctx, l, m, box); err != nil {
-			return nil, err
-		}
-	default:
-		known := m.Stay.String()
-		all, err := l.overview(m.From)
-		if err != nil {
-			return nil, err
-		}
-		for _, x := range all {
-			if x.marked {
-				m.Stay.AddNum(x.uid)
-			}
-		}
-		if m.Stay.String() == known {
-			return m, nil
-		}
+	}
+	if m.Stay.String() == known {
+		return m, nil
 	}
 	return m, b.writeMark(ctx, m)
 }
@@ -89,6 +87,7 @@ func (b *Mailbox) selectFolder(l *imapConn, first bool) (box *imap.SelectData, e
 	if err != nil {
 		return nil, fmt.Errorf("open the folder %s: %w", b.cfg.Folder, err)
 	}
+	l.folder = b.cfg.Folder
 	l.validity = box.UIDValidity
 	return box, nil
 }
@@ -103,15 +102,6 @@ func (b *Mailbox) reopen(l *imapConn) error {
 		err = errRenumbered
 	}
 	return err
-}
-
-// next finds the number that the next mail gets, on servers that don't say so.
-func (l *imapConn) next() (imap.UID, error) {
-	uids, err := l.uids(1)
-	if err != nil || len(uids) == 0 {
-		return 1, err
-	}
-	return uids[len(uids)-1] + 1, nil
 }
 
 // overviewed is what is known of a mail before it is read.
@@ -154,63 +144,4 @@ func (l *imapConn) describe(what string, set imap.UIDSet, o *imap.FetchOptions) 
 		return cmd.Close()
 	})
 	return all, err
-}
-
-const (
-	// mostUnknown is how many unknown mails at once are taken for new ones after the numbers changed.
-	mostUnknown = 50
-	// wrongClock is how far the mail server's clock may be from the desk's.
-	wrongClock = 24 * time.Hour
-)
-
-// renumbered handles a folder with a new UIDVALIDITY. Mails from before the desk stay. Of the others, the content shows whether they are
-// known: known ones are filed, the rest is new. If more than mostUnknown are new, all of them stay.
-func (b *Mailbox) renumbered(ctx context.Context, l *imapConn, m *mark, box *imap.SelectData) error {
-	b.inbox.cfg.Log.Warn("the mailbox has new numbers; its mails are told apart by their content", "was", m.Validity, "is", box.UIDValidity)
-	all, err := l.overview(1)
-	if err != nil {
-		return err
-	}
-	m.Validity, m.From, m.Renewed, m.Stay = box.UIDValidity, 1, true, nil
-	unknown := 0
-	for _, x := range all {
-		if x.marked || !x.received.IsZero() && x.received.Before(m.Since.Add(-wrongClock)) {
-			m.Stay.AddNum(x.uid)
-			continue
-		}
-		is, err := b.isKnown(ctx, l, x.uid)
-		if err != nil {
-			return err
-		}
-		if !is {
-			unknown++
-			continue
-		}
-		if err := b.file(l, m, x.uid, done); err != nil {
-			return err
-		}
-	}
-	if unknown > mostUnknown {
-		m.From, m.Stay = all[len(all)-1].uid+1, nil
-		b.setHealth(func(h *Health) { h.Aside = unknown })
-		b.inbox.cfg.Log.Error("many unknown mails lie in the mailbox; they stay there", "mails", unknown)
-	}
-	return nil
-}
-
-// isKnown reads a mail to find out whether it was taken in before.
-func (b *Mailbox) isKnown(ctx context.Context, l *imapConn, uid imap.UID) (bool, error) {
-	in, err := b.fetch(l, uid)
-	if err != nil || in == nil {
-		return false, err
-	}
-	defer in.spool.close()
-	_, departments, err := b.inbox.readOwn(ctx)
-	if err != nil {
-		return false, err
-	}
-	m := in.spool.parse(ctx)
-	group := cmp.Or(b.inbox.cfg.Department, departments.of(m, b.inbox.cfg.Domain)) // as in receiveSpooled
-	_, known := b.inbox.receivedBefore(ctx, group, dedupe(group, m, in.spool))
-	return known, nil
 }

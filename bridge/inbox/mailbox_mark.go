@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,13 +22,33 @@ type mark struct {
 	Validity uint32
 	// From is the first mail that may be new. Those below were there before the desk, or are dealt with.
 	From    imap.UID
-	Since   time.Time // when the desk first saw the folder
+	Since   time.Time // when the account was added
 	Renewed bool      // the server has renumbered the folder since, so that older mails may have new UIDs
 	// Stay are the mails from From on that are dealt with and still lie in the folder, because the server can't move them.
 	Stay imap.UIDSet
 }
 
-// markSetting is the name of the setting that holds the mark.
+// matches reports whether the cursor's UIDs are valid in a folder. A UIDNEXT below the cursor means
+// that the mailbox was replaced by one with the same UIDVALIDITY.
+func (m *mark) matches(box *imap.SelectData) bool {
+	return m.Validity == box.UIDValidity && (box.UIDNext == 0 || box.UIDNext >= m.From)
+}
+
+// skipAllBut marks all UIDs up to last as handled, except wanted, which must be in ascending order.
+func (m *mark) skipAllBut(wanted []imap.UID, last imap.UID) {
+	open := append(slices.Clone(wanted), last+1)
+	m.From = open[0]
+	m.Stay = nil
+
+	for i, uid := range wanted {
+		if next := open[i+1]; next > uid+1 {
+			m.Stay.AddRange(uid+1, next-1)
+		}
+	}
+}
+
+// markSetting is the name of the setting that holds the mark. It includes the server, because
+// unrelated servers can use the same UIDVALIDITY.
 func (b *Mailbox) markSetting() string {
 	sum := sha256.Sum256([]byte(b.cfg.Address + "\n" + b.cfg.User + "\n" + b.cfg.Folder))
 	return desk.MailboxSetting + hex.EncodeToString(sum[:12])

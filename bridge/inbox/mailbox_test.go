@@ -199,8 +199,8 @@ func TestMailThatGoesRoundIsPutAside(t *testing.T) {
 	m, _ := b.reading()
 	b.server.Drop("desk", letter("1", "x", "X-Refdesk-Hop: 9"))
 	b.filed("Failed", 1)
-	if n := len(b.desk.Tickets()); n != 0 || m.Health().Failed != 1 {
-		t.Errorf("%d tickets, %+v", n, m.Health())
+	if n := len(b.desk.Tickets()); n != 0 || stateOf(t, m).Failed != 1 {
+		t.Errorf("%d tickets, %+v", n, stateOf(t, m))
 	}
 }
 
@@ -208,7 +208,7 @@ func TestMailThatGoesRoundIsPutAside(t *testing.T) {
 func TestNewNumbers(t *testing.T) {
 	for name, tc := range map[string]struct{ unknown, tickets, left int }{
 		"a few unknown mails are new ones": {3, 4, 0},
-		"many unknown mails stay":          {mostUnknown + 1, 1, mostUnknown + 1},
+		"many unknown mails stay":          {maxUnknown + 1, 1, maxUnknown + 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBox(t)
@@ -232,8 +232,8 @@ func TestNewNumbers(t *testing.T) {
 			if n := len(b.desk.Tickets()); n != tc.tickets {
 				t.Errorf("%d tickets, want %d", n, tc.tickets)
 			}
-			if m.Health().Aside != tc.left {
-				t.Errorf("%d mails are said to lie aside, want %d", m.Health().Aside, tc.left)
+			if stateOf(t, m).Unknown.Count != tc.left {
+				t.Errorf("%d mails are said to lie aside, want %d", stateOf(t, m).Unknown.Count, tc.left)
 			}
 		})
 	}

@@ -47,7 +47,7 @@ type arrival struct {
 // above it (RFC 8601). It returns "" if a mail server of the library's own passed the mail on: what that server has found out counts, and its
 // address says nothing about the sender.
 func (d *Inbox) checkSender(ctx context.Context, a arrival, s *spool) string {
-	if d.cfg.DNS == nil || !a.peer.IsGlobalUnicast() || a.peer.IsPrivate() {
+	if d.cfg.DNS == nil || !isPublic(a.peer) {
 		return ""
 	}
 	ctx, cancel := context.WithTimeout(ctx, checkTime)
@@ -62,6 +62,9 @@ func (d *Inbox) checkSender(ctx context.Context, a arrival, s *spool) string {
 	c.checkDMARC(ctx)
 	return "Authentication-Results: " + authres.Format(d.cfg.Domain, c.results) + "\r\n"
 }
+
+// isPublic reports whether an IP address is outside this machine and private networks.
+func isPublic(a netip.Addr) bool { return a.IsGlobalUnicast() && !a.IsPrivate() }
 
 // ownServer reports whether an address belongs to a mail server in front of the desk: one that the domain's MX records name, or another one of
 // the same organisation.

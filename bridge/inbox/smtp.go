@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/emersion/go-smtp"
+	"golang.org/x/time/rate"
 )
 
 // The limits of the listener. go-smtp sets one deadline for a command with all that belongs to it, so a whole mail has to
@@ -32,13 +33,16 @@ const (
 type Listener struct {
 	TLS *tls.Config // offered by STARTTLS; nil = it isn't
 
-	inbox *Inbox
-	lmtp  bool
-	peer  func(net.Addr) netip.Addr // tests come from elsewhere
+	inbox  *Inbox
+	lmtp   bool
+	quotas sourceQuotas
+	peer   func(net.Addr) netip.Addr // tests come from elsewhere
 }
 
 // NewListener makes a listener; lmtp speaks RFC 2033, as a mail server in front of it may want.
-func NewListener(d *Inbox, lmtp bool) *Listener { return &Listener{inbox: d, lmtp: lmtp, peer: peerOf} }
+func NewListener(d *Inbox, lmtp bool) *Listener {
+	return &Listener{inbox: d, lmtp: lmtp, quotas: newSourceQuotas(), peer: peerOf}
+}
 
 // peerOf is the address that a connection comes from.
 func peerOf(a net.Addr) netip.Addr {
@@ -76,6 +80,10 @@ type session struct {
 	conn *smtp.Conn
 	from string
 	to   []recipient
+
+	quota    *rate.Limiter // of the client's network; nil = unlimited
+	relay    bool          // the DNS shows that the client is the library's own relay
+	deferred bool          // the client has exceeded its quota
 }
 
 // recipient is one address of ours that a mail is for.
@@ -92,6 +100,10 @@ func (s *session) Mail(from string, o *smtp.MailOptions) error {
 	if len(from) > 320 || headerSafe(from) != from {
 		return reply(553, 5, 1, 7, "that is no sender's address")
 	}
+	if !s.admit() {
+		return reply(451, 4, 7, 1, "too much mail from your network; try again later")
+	}
+
 	s.from, s.to = from, nil
 	return nil
 }
@@ -159,6 +171,10 @@ func (s *session) readData(r io.Reader) (*spool, error) {
 	if _, chunks := r.(*io.PipeReader); chunks { // what go-smtp passes on for BDAT
 		in = newCRLFReader(r)
 	}
+	if s.quota != nil {
+		in = &meteredReader{r: in, bucket: s.quota, now: d.cfg.Now}
+	}
+
 	sp, err := d.newSpool(trace(Envelope{Mailbox: s.l.protocol(), From: &s.from, To: all}, d.cfg.Domain, d.cfg.Now()), in)
 	switch {
 	case lines.bare:

@@ -49,7 +49,7 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 
 // admit gives a connection the place that was kept for it; nil if its network has its share, or the listener is closed.
 func (l *limitedListener) admit(c net.Conn) *slotConn {
-	s := &slotConn{Conn: c, l: l, network: networkOf(c), silentUntil: time.Now().Add(silence)}
+	s := &slotConn{Conn: c, l: l, network: networkOf(peerOf(c.RemoteAddr())), silentUntil: time.Now().Add(silence)}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	switch {
@@ -67,8 +67,8 @@ func (l *limitedListener) admit(c net.Conn) *slotConn {
 }
 
 // networkOf is the /24 of an IPv4 address, the /64 of an IPv6 one.
-func networkOf(c net.Conn) netip.Prefix {
-	a, bits := peerOf(c.RemoteAddr()), 64
+func networkOf(a netip.Addr) netip.Prefix {
+	bits := 64
 	if a.Is4() {
 		bits = 24
 	}

@@ -98,8 +98,29 @@ func (s *state) allowAutomaticMail(email string, hourly, daily int) bool {
 	return true
 }
 
-// everybody stands for all addresses together where automatic mail is counted.
-const everybody = "*"
+// The keys of the sender records that count automatic mail to all addresses together.
+const (
+	everybody      = "*"
+	allMailSenders = "*mail"
+)
+
+// automaticMailBudget returns the budget that the current command draws on. Incoming email has its
+// own, so that forged senders cannot block verification codes or acknowledgements of web forms.
+func (s *state) automaticMailBudget() string {
+	if _, byMail := s.env.Command.(*IngestMail); byMail && s.has(featureMailAckBudget) {
+		return allMailSenders
+	}
+	return everybody
+}
+
+// AutomaticMailLimited reports whether the latest automatic mail used up an hourly budget, less than
+// an hour before now. It requires ManageDesk.
+func (r Reader) AutomaticMailLimited(now Time) bool {
+	return slices.ContainsFunc([]string{everybody, allMailSenders}, func(budget string) bool {
+		sent := forAdmins(r, &sender{Email: budget}).Acks
+		return len(sent) >= deskAcks && now.Sub(sent[len(sent)-1]) < time.Hour
+	})
+}
 
 // allowOneMore reports whether the desk may send another automatic mail in this hour, to anybody, and counts it: forged senders are all
 // different.
@@ -107,7 +128,7 @@ func (s *state) allowOneMore() bool {
 	if s.meta.Level < level3 {
 		return true
 	}
-	f := s.sender(everybody)
+	f := s.sender(s.automaticMailBudget())
 	f.Acks = slices.DeleteFunc(slices.Clone(f.Acks), func(at Time) bool { return s.now.Sub(at) >= time.Hour })
 	if len(f.Acks) >= deskAcks {
 		return false
@@ -116,3 +137,6 @@ func (s *state) allowOneMore() bool {
 	put(s, f)
 	return true
 }
+
+// Acknowledgements of incoming email have their own hourly budget.
+const featureMailAckBudget feature = level6
