@@ -62,7 +62,7 @@ const (
 var (
 	composedID = pattern(`^<[^<>\s@]{1,400}@[^<>\s@]{1,255}>$`)
 	boundaryOK = pattern(`^[0-9A-Za-z]{8,60}$`)
-	addrOK     = pattern(`^(([^\s<>()\[\]\\,;:@"]|\\x\{[[:xdigit:]]{2}\}){1,128}|"([^"\\]|\\.){1,128}")@[^\s<>()\[\]\\,;:@"]{1,255}$`)
+	addrOK     = pattern(`^([^\s<>()\[\]\\,;:@"]|\\x\{[[:xdigit:]]{2}\}){1,128}@[^\s<>()\[\]\\,;:@"]{1,255}$`)
 	replyWord  = pattern(`(?i)^\s*((re|aw|antw|sv|vs|ref|rif|odp|ynt|res|enc|回复|回覆|答复|返信|rv|tr|wg|fw|fwd)\s*(\[\d+\]|\(\d+\))?\s*[:：]\s*)+`)
 	notOfToken = pattern(`[^0-9A-Za-z]`)
 	anyTag     = pattern(`\s*\[#\d{1,19}\]`)
@@ -161,7 +161,7 @@ func (d Draft) check() error {
 	return nil
 }
 
-// Sendable reports whether an address can stand in a header.
+// Sendable reports whether an address in the form of StoredAddress can stand in a header.
 func Sendable(addr string) bool {
 	return addrOK().MatchString(addr) && utf8.ValidString(addr) && oneLine(addr) == addr
 }
