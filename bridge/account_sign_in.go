@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"refdesk/bridge/mailserver"
 	"refdesk/bridge/oauth"
 	"refdesk/cluster/desk"
 )
@@ -153,8 +152,8 @@ func (b *Bridge) FinishPasted(ctx context.Context, by desk.Actor, address string
 		return "", &oauth.Error{Why: "that isn't the address to which the sign-in has led; it begins with " + desk.PastedRedirect + "/?", Final: true}
 	}
 	q := at.Query()
-	if why := q.Get("error"); why != "" {
-		return "", &oauth.Error{Why: "the provider did not allow it: " + mailserver.OneLine(why+" "+q.Get("error_description")), Final: true}
+	if err := oauth.RedirectError(q); err != nil {
+		return "", err
 	}
 	return b.FinishSignIn(ctx, by, desk.PastedRedirect, q.Get("state"), q.Get("code"))
 }

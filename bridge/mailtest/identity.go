@@ -36,6 +36,7 @@ type grant struct {
 	owner   string // the address of whoever signed in; "" = an application
 	scopes  []string
 	public  bool // it was issued to a public client
+	device  bool // it goes back to a device code
 	offline bool // a refresh token is wanted
 	expires time.Time
 

@@ -26,6 +26,25 @@ type Microsoft struct {
 	throttle int                    // requests that get 429
 	requests map[string][]time.Time // for tokens, of the last five minutes
 	people   map[string]*person
+	policy   Policy
+	desktop  bool // see RegisterAsDesktopApp
+}
+
+// Policy is a tenant's sign-in policy.
+type Policy int
+
+// The policies, after Microsoft's pages on security defaults and on managed Conditional Access.
+const (
+	AllowAll         Policy = iota
+	BlockDeviceCode         // also rejects refresh tokens that came from a device code
+	SecurityDefaults        // blocks device codes and SMTP AUTH
+)
+
+// SetPolicy changes the tenant's policy, which is AllowAll at first.
+func (m *Microsoft) SetPolicy(p Policy) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.policy = p
 }
 
 // person is somebody with a mailbox of their own, or a mailbox that people share.
@@ -55,6 +74,14 @@ func StartMicrosoft(t testing.TB) *Microsoft {
 	m.mux.HandleFunc("POST /devicecode", m.device)
 	m.onToken(m.token)
 	return m
+}
+
+// RegisterAsDesktopApp moves the application's redirect URIs from the platform Web to the desktop
+// platform, which makes it a public client.
+func (m *Microsoft) RegisterAsDesktopApp() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.desktop = true
 }
 
 // Secrets returns how many requests for tokens had a client secret.
@@ -92,7 +119,7 @@ func (m *Microsoft) device(w http.ResponseWriter, r *http.Request) {
 		refuse(w, http.StatusBadRequest, "invalid_request", 900144, "The request body must contain the following parameter: 'scope'.")
 		return
 	}
-	code := m.newDevice(grant{scopes: scopes, public: true, offline: slices.Contains(scopes, "offline_access")})
+	code := m.newDevice(grant{scopes: scopes, public: true, device: true, offline: slices.Contains(scopes, "offline_access")})
 	say(w, http.StatusOK, map[string]any{
 		"device_code": code, "user_code": "ABCDEFGHJ", "verification_uri": m.URL("deviceauth"), "expires_in": 900, "interval": 5,
 		"message": "To sign in, use a web browser to open the page and enter the code ABCDEFGHJ to authenticate.",
@@ -119,7 +146,10 @@ func (m *Microsoft) token(w http.ResponseWriter, r *http.Request, kind string) {
 		refuse(w, http.StatusBadRequest, "invalid_grant", 50196, "The server terminated an operation because it encountered a client request loop. Please contact your app vendor.")
 	case kind != codeGrant && kind != refreshGrant:
 		refuse(w, http.StatusBadRequest, "unsupported_grant_type", 70003, "The app requested an unsupported grant type '"+kind+"'.")
+	case ok && g.device && m.policy == BlockDeviceCode:
+		refuse(w, http.StatusBadRequest, "invalid_grant", 530036, "The refresh token is invalid due to authentication flow checks by Conditional Access.")
 	case ok:
+		g.public = g.public || m.desktop
 		m.issueFor(w, secret, g)
 	case kind == codeGrant:
 		refuse(w, http.StatusBadRequest, "invalid_grant", 54005, "OAuth2 Authorization code was already redeemed, please retry with a new valid code or use an existing refresh token.")
@@ -155,6 +185,11 @@ func (m *Microsoft) deviceToken(w http.ResponseWriter, r *http.Request) {
 		refuse(w, http.StatusBadRequest, "slow_down", 70016, "The requests come too often.")
 	case d.owner == "":
 		refuse(w, http.StatusBadRequest, "authorization_pending", 70016, "OAuth 2.0 device flow error. Authorization is pending. Continue polling.")
+	// Entra shows these two errors in the browser. Whether a poll also gets them is not documented.
+	case m.policy == BlockDeviceCode:
+		refuse(w, http.StatusBadRequest, "invalid_grant", 53003, "Access has been blocked by Conditional Access policies.")
+	case m.policy == SecurityDefaults:
+		refuse(w, http.StatusBadRequest, "invalid_grant", 530035, "Access has been blocked by security defaults.")
 	default:
 		delete(m.devices, code)
 		m.issue(w, *d)
@@ -208,6 +243,11 @@ func (m *Microsoft) opens(g grant, mailbox string) error {
 func (m *Microsoft) submits(g grant, mailbox string) error {
 	p := m.people[mailbox]
 	switch {
+	case m.policy == SecurityDefaults: // the wording is from users' logs of password sign-ins
+		return &smtp.SMTPError{
+			Code: 535, EnhancedCode: smtp.EnhancedCode{5, 7, 139},
+			Message: "Authentication unsuccessful, user is locked by your organization's security defaults policy.",
+		}
 	case p.noSMTP: // github.com/simonrob/email-oauth2-proxy/issues/193
 		return &smtp.SMTPError{
 			Code: 535, EnhancedCode: smtp.EnhancedCode{5, 7, 139},

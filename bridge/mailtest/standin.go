@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/emersion/go-imap/v2"
+	"github.com/emersion/go-smtp"
 
 	"refdesk/cluster/testenv"
 )
@@ -40,6 +41,8 @@ type StandIn struct {
 	most     int                    // connections of one mailbox
 	calm     time.Time              // until then it throttles
 	personal bool                   // see Personal
+
+	rejection *smtp.SMTPError // see RejectSubmissions
 }
 
 // manners are what sets a provider apart.

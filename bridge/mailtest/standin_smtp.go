@@ -81,6 +81,9 @@ func (x *smtpSession) Data(r io.Reader) error {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	if x.rejection != nil {
+		return x.rejection
+	}
 	raw, said := x.manners.smtp.take(x.StandIn, x.account, x.from, raw)
 	if said.Code/100 != 2 {
 		return said

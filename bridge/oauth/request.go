@@ -43,9 +43,8 @@ func (c Client) withHTTPClient(ctx context.Context) (context.Context, context.Ca
 // The error codes of Microsoft's identity platform that change what happens next
 // (learn.microsoft.com/entra/identity-platform/reference-error-codes).
 const (
-	publicClient  = 700025 // a public client has sent a secret
-	clientLoop    = 50196  // the same request came 15 times within 5 minutes, see loopTime
-	secretMissing = 7000218
+	publicClient = 700025 // a public client has sent a secret
+	clientLoop   = 50196  // the same request came 15 times within 5 minutes, see loopTime
 )
 
 // loopTime is how long Microsoft remembers requests that it takes for a loop.
@@ -121,7 +120,7 @@ func refusal(err error) error {
 	case said.Error == "slow_down":
 		return ErrSlowDown
 	case said.Error == "expired_token":
-		return &Error{Why: "nobody has typed the code in time; begin again", Final: true}
+		return &Error{Why: "nobody has typed the code in time; begin again, with a browser if the provider blocks device codes", Final: true}
 	case slices.Contains(said.Codes, clientLoop):
 		said.after = max(said.after, loopTime)
 	case passes, said.Status >= 500, said.Status == http.StatusTooManyRequests, said.Error == "", said.Error == "temporarily_unavailable", said.Error == "server_error":
@@ -129,6 +128,16 @@ func refusal(err error) error {
 		return &Error{Why: "the provider refuses the sign-in: " + said.words(), Final: true}
 	}
 	return &Error{Why: "the provider's sign-in doesn't work at the moment: " + said.words(), After: said.after}
+}
+
+// RedirectError returns the error that an authorization response carries (RFC 6749 §4.1.2.1), or
+// nil if it has none.
+func RedirectError(query url.Values) error {
+	response := answer{Error: mailserver.OneLine(query.Get("error")), Description: query.Get("error_description")}
+	if response.Error == "" {
+		return nil
+	}
+	return &Error{Why: "the provider did not allow it: " + response.words(), Final: true}
 }
 
 // words returns what the provider said, with what to do about it where that isn't plain.
@@ -139,9 +148,9 @@ func (a answer) words() string {
 	if first = mailserver.OneLine(first); first != "" {
 		why += " (" + first + ")"
 	}
-	switch {
-	case slices.Contains(a.Codes, secretMissing):
-		why += ". Allow public client flows in the application's registration, or sign in on the page with a client secret"
+	switch advice := a.advice(); {
+	case advice != "":
+		why += ". " + advice
 	case a.Error == "unauthorized_client" && strings.Contains(a.Description, "retrieve access tokens"):
 		why += ". Ask an administrator of Google Workspace to allow the service account's client ID for the scope " + googleScope + " (domain-wide delegation)"
 	}

@@ -8,7 +8,6 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
-	"fmt"
 	"net"
 	"strings"
 
@@ -86,7 +85,7 @@ func lastingTLS(err error) bool {
 func signIn(ctx context.Context, c *smtp.Client, cfg Config) error {
 	var said *smtp.SMTPError
 	refused := func(err error) bool {
-		return (errors.As(err, &said) && said.Code/100 == 5 || mailserver.Lasting(err)) && !smtpIsOff(err)
+		return (errors.As(err, &said) && said.Code/100 == 5 || mailserver.Lasting(err)) && smtpDisabled(err, cfg.User) == ""
 	}
 	_, encrypted := c.TLSConnectionState()
 	err := cfg.SignIn(ctx, encrypted, c.SupportsAuth, c.Auth, refused)
@@ -96,23 +95,12 @@ func signIn(ctx context.Context, c *smtp.Client, cfg Config) error {
 		return nil
 	case errors.As(err, &nothing):
 		return account(err.Error(), nothing.Lasting(), err)
-	case smtpIsOff(err):
-		return account(fmt.Sprintf(askForSMTP, cfg.User, cfg.User), true, err)
+	}
+
+	if advice := smtpDisabled(err, cfg.User); advice != "" {
+		return account(advice, true, err)
 	}
 	return account("the mail server doesn't accept the sign-in: "+err.Error(), refused(err), err)
-}
-
-// What Microsoft 365 says to everybody, whatever they sign in with, as long as an administrator has turned SMTP off for their mailbox or for
-// the organisation: "535 5.7.139 Authentication unsuccessful, SmtpClientAuthentication is disabled for the Tenant."
-const (
-	smtpDisabled = "SmtpClientAuthentication is disabled"
-	askForSMTP   = "Microsoft 365 doesn't let %s send e-mails from here (SmtpClientAuthentication is disabled). Ask its administrators to turn on " +
-		"authenticated SMTP for that mailbox: Set-CASMailbox -Identity %s -SmtpClientAuthenticationDisabled $false"
-)
-
-func smtpIsOff(err error) bool {
-	var said *smtp.SMTPError
-	return errors.As(err, &said) && strings.Contains(said.Message, smtpDisabled)
 }
 
 func account(why string, lasting bool, err error) *Error {

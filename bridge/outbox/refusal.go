@@ -10,6 +10,7 @@ import (
 	"github.com/emersion/go-smtp"
 
 	"refdesk/bridge/mailserver"
+	"refdesk/cluster/desk"
 )
 
 // blame says whose fault a refusal is.
@@ -22,6 +23,7 @@ const (
 	theLimit                   // the account has sent as much as it may in a day
 	theSetup                   // of the account: somebody has to do something
 	theSender                  // the account may not write from this address
+	theSuspension              // of the account: an admin has to act, and retries count against it
 )
 
 // accountCodes are the extended codes (RFC 3463, RFC 4954, RFC 5248 and those of Microsoft and Google) that speak of who sends,
@@ -50,6 +52,9 @@ func blamed(e *smtp.SMTPError) blame {
 	if e.Code/100 != 5 {
 		return theMail
 	}
+	if cause, explanation := exchangeBlock(e); explanation != "" {
+		return cause
+	}
 	if b, known := accountCodes[[2]int{e.EnhancedCode[1], e.EnhancedCode[2]}]; known && e.EnhancedCode[0] == 5 {
 		return b
 	}
@@ -65,6 +70,9 @@ func aboutRecipient(e *smtp.SMTPError) bool {
 	return blamed(e) == theMail && (e.EnhancedCode[1] == 1 || e.EnhancedCode[1] == 2)
 }
 
+// maxQuotedReply cuts off the diagnostic data that Exchange appends to its replies.
+const maxQuotedReply = 200
+
 // refused is the error for what a server said before it had a whole mail, or of a mail that it didn't take.
 func refused(err error) *Error {
 	var said *smtp.SMTPError
@@ -72,6 +80,10 @@ func refused(err error) *Error {
 		return &Error{Kind: Account, Why: mailserver.OneLine("the connection to the mail server broke: " + err.Error()), Err: err, broken: true}
 	}
 	e := &Error{Kind: Later, Why: words(said), Err: err}
+	if _, explanation := exchangeBlock(said); explanation != "" {
+		e.Why = mailserver.OneLine(explanation + " (" + desk.CutBytes(e.Why, maxQuotedReply) + ")")
+	}
+
 	switch blamed(said) {
 	case theConnection:
 		e.Kind, e.broken = Account, true
@@ -79,6 +91,10 @@ func refused(err error) *Error {
 		e.Kind = Account
 	case theLimit:
 		e.Kind, e.Limit = Account, true
+	case theSuspension:
+		e.Kind = Account
+		e.Limit = true
+		e.Lasting = true
 	case theSetup, theSender:
 		e.Kind, e.Lasting = Account, true
 	case theMail:
