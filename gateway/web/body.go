@@ -3,6 +3,7 @@
 package web
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"time"
@@ -15,42 +16,74 @@ const (
 	largeTime = 10 * time.Minute // for a large body
 )
 
-// limitExchange limits the size of the body, and the time to read it and to write the answer. A read timeout of the whole
-// server would end long polls, because net/http keeps reading the idle connection.
-func (s *Server) limitExchange(w http.ResponseWriter, r *http.Request) error {
+// BodyLimit limits the request bodies of a route.
+type BodyLimit struct {
+	Max      int64  // bytes
+	Upload   bool   // the body may take minutes, as long as data keeps arriving
+	TooLarge string // error message for a Content-Length above Max; by default it states Max
+
+	// Partial lets the handler read the first Max bytes of a larger body, so that it can tell
+	// which part is too large.
+	Partial bool
+}
+
+// Limits for bodies without files. Config.MaxBody replaces the first and can raise the second.
+var (
+	SmallBody     = BodyLimit{Max: MaxBody}
+	StaffFormBody = BodyLimit{Max: MaxStaffBody}
+)
+
+// UploadBody returns the limit for a file of up to maxFile bytes in a body of up to maxBody bytes.
+func UploadBody(maxFile, maxBody int64) BodyLimit {
+	size := fmt.Sprintf("%d MB", maxFile>>20)
+	if maxFile < 1<<20 {
+		size = fmt.Sprintf("%d KB", maxFile>>10)
+	}
+	return BodyLimit{Max: maxBody, Upload: true, TooLarge: "Files can be up to " + size + "."}
+}
+
+// setDeadlines limits the time to read the body and to write the response. A server-wide read
+// timeout would end long polls, because net/http keeps reading the idle connection.
+func setDeadlines(w http.ResponseWriter, r *http.Request) {
 	rc := http.NewResponseController(w)
 	now := time.Now()
+
 	// Recorders in tests have no deadlines.
 	_ = rc.SetWriteDeadline(now.Add(writeTime))
+	if r.ContentLength != 0 {
+		_ = rc.SetReadDeadline(now.Add(readTime))
+	}
+}
+
+// limitBody applies a route's limit to r.Body. It rejects a Content-Length above the limit.
+func (s *Server) limitBody(w http.ResponseWriter, r *http.Request, body BodyLimit) error {
 	if r.ContentLength == 0 {
 		return nil
 	}
-	_ = rc.SetReadDeadline(now.Add(readTime))
-	limit, large := s.bodyLimit(r)
-	if r.ContentLength > limit {
-		w.Header().Set("Connection", "close")
-		return &http.MaxBytesError{Limit: limit}
-	}
-	if large {
-		_ = rc.SetWriteDeadline(now.Add(largeTime + writeTime))
-		r.Body = &pacedBody{r.Body, rc, now.Add(largeTime)}
-	}
-	r.Body = http.MaxBytesReader(w, r.Body, limit)
-	return nil
-}
 
-// bodyLimit returns how many bytes a request's body may have, and whether its handler asked for large bodies (Large).
-func (s *Server) bodyLimit(r *http.Request) (limit int64, large bool) {
-	kind := s.kindOf(r.Host)
-	if mux := s.muxes[kind]; mux != nil {
-		if _, pattern := mux.Handler(r); s.large[pattern] > 0 {
-			return s.large[pattern], true
+	switch body {
+	case SmallBody:
+		body.Max = s.cfg.MaxBody
+	case StaffFormBody:
+		body.Max = max(body.Max, s.cfg.MaxBody)
+	}
+
+	if r.ContentLength > body.Max && !body.Partial {
+		w.Header().Set("Connection", "close")
+		if body.TooLarge != "" {
+			return TooLarge(body.TooLarge)
 		}
+		return &http.MaxBytesError{Limit: body.Max}
 	}
-	if kind == staffHost {
-		return max(s.cfg.MaxBody, MaxStaffBody), false
+
+	if body.Upload {
+		rc := http.NewResponseController(w)
+		deadline := time.Now().Add(largeTime)
+		_ = rc.SetWriteDeadline(deadline.Add(writeTime))
+		r.Body = &pacedBody{r.Body, rc, deadline}
 	}
-	return s.cfg.MaxBody, false
+	r.Body = http.MaxBytesReader(w, r.Body, body.Max)
+	return nil
 }
 
 // pacedBody is a large body. It may arrive slowly, but each read has to make progress within readTime.

@@ -53,14 +53,13 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request) error {
 	if !s.isOpen() {
 		return Unavailable(time.Second, "This node is starting; try again, here or on another node.")
 	}
-	if err := s.limitExchange(w, r); err != nil {
-		return err
-	}
+
+	setDeadlines(w, r)
 	mux := s.muxes[s.kindOf(r.Host)]
 	if mux == nil {
 		return NewProblem(http.StatusMisdirectedRequest, CodeHost, "This desk does not go by that host name.")
 	}
-	mux.ServeHTTP(w, r)
+	mux.routes.ServeHTTP(w, r)
 	return nil
 }
 

@@ -80,6 +80,11 @@ func Invalid(field, detail string) *Problem {
 	return p
 }
 
+// TooLarge returns the problem of a body or file above its size limit (413).
+func TooLarge(detail string) *Problem {
+	return NewProblem(http.StatusRequestEntityTooLarge, CodeTooLarge, detail)
+}
+
 // Throttled returns the problem of a client that has to wait for d (429).
 func Throttled(d time.Duration, detail string) *Problem {
 	p := NewProblem(http.StatusTooManyRequests, CodeThrottled, detail)
@@ -104,8 +109,7 @@ func AsProblem(err error) *Problem {
 		return problemOf(refusal)
 	}
 	if tooLarge, ok := errors.AsType[*http.MaxBytesError](err); ok {
-		return NewProblem(http.StatusRequestEntityTooLarge, CodeTooLarge,
-			"The body is larger than "+strconv.FormatInt(tooLarge.Limit, 10)+" bytes.")
+		return TooLarge("The body is larger than " + strconv.FormatInt(tooLarge.Limit, 10) + " bytes.")
 	}
 	return NewProblem(http.StatusInternalServerError, CodeInternal, "Something went wrong on our side.")
 }

@@ -79,12 +79,12 @@ func read(ctx context.Context, url string) (string, error) {
 func TestStop(t *testing.T) {
 	f := newServer(t)
 	begun, finish := make(chan struct{}), make(chan struct{})
-	f.Patron().HandleFunc("/api/v1/slow", func(w http.ResponseWriter, _ *http.Request) {
+	mount(f.Patron(), "/api/v1/slow", func(w http.ResponseWriter, _ *http.Request) {
 		close(begun)
 		<-finish
 		_, _ = io.WriteString(w, "done")
 	})
-	f.Patron().HandleFunc("/api/v1/stream", func(w http.ResponseWriter, r *http.Request) {
+	mount(f.Patron(), "/api/v1/stream", func(w http.ResponseWriter, r *http.Request) {
 		ctx, release, ok := f.Hold(r.Context(), w)
 		if !ok {
 			t.Error("no stream while the server runs")
@@ -133,7 +133,7 @@ func TestStopBreaksTheDeaf(t *testing.T) {
 	}
 	f := newServer(t)
 	begun := make(chan struct{})
-	f.Patron().HandleFunc("/api/v1/deaf", func(_ http.ResponseWriter, r *http.Request) {
+	mount(f.Patron(), "/api/v1/deaf", func(_ http.ResponseWriter, r *http.Request) {
 		close(begun)
 		<-r.Context().Done()
 	})
@@ -190,7 +190,7 @@ func TestDoorsAreShutUntilTheyMayBeUsed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	frame.Patron().HandleFunc("GET /here", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
+	mount(frame.Patron(), "GET /here", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
 	get := func(path string) *httptest.ResponseRecorder {
 		w := httptest.NewRecorder()
 		frame.Handler().ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://localhost"+path, nil))

@@ -11,7 +11,7 @@ import (
 // TestSharedAddress gives a desk an address for all nodes: this one answers there too, and tells who it is under the patrons' name alone.
 func TestSharedAddress(t *testing.T) {
 	f := newServer(t, func(c *Config) { c.ID = "n1" })
-	f.Staff().HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTeapot) })
+	mount(f.Staff(), "/", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTeapot) })
 	const address = "https://chat.library.example"
 	status := func(host string) int { return ask(t, f, "GET", "https://"+host+"/api/v1/echo", "").StatusCode }
 	id := func(host string) string {

@@ -4,12 +4,12 @@
 // graceful shutdown. The packages widget, staff, files and upload mount their handlers on it:
 //
 //	srv, err := web.New(cfg)
-//	srv.Patron().Handle("GET /api/v1/departments", h)
+//	srv.Patron().Mount(web.Public("GET /faq", web.SmallBody, web.PageRate(), h))
 //	err = srv.Run(ctx, listener)
 //
 // For each request the server, in this order, counts and logs it (route, status and duration; no address, token or query),
-// turns a panic into a 500, sets the security headers, answers health checks, answers CORS, limits the size of the body and
-// the time to read and write, and passes the request to the mux of its host name. Unknown host names are refused.
+// turns a panic into a 500, sets the security headers, answers health checks, answers CORS, sets the deadlines, finds the route
+// by host name and path, and enforces the route's rate limit and body limit. Unknown host names are refused.
 package web
 
 import (
@@ -79,8 +79,7 @@ type Server struct {
 	metrics *metrics
 	refused refusedSites
 
-	muxes map[hostKind]*http.ServeMux
-	large map[string]int64 // by pattern: bodies above MaxBody, in bytes
+	muxes map[hostKind]*Mux
 
 	stopping context.Context // ends when the server begins to shut down
 	stop     context.CancelFunc
@@ -105,10 +104,8 @@ func New(cfg Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{
-		cfg: cfg, pages: pages, log: cfg.Log, metrics: newMetrics(cfg.Registry), large: map[string]int64{},
-		muxes: map[hostKind]*http.ServeMux{patronHost: http.NewServeMux(), staffHost: http.NewServeMux(), filesHost: http.NewServeMux()},
-	}
+	s := &Server{cfg: cfg, pages: pages, log: cfg.Log, metrics: newMetrics(cfg.Registry)}
+	s.muxes = map[hostKind]*Mux{patronHost: {server: s}, staffHost: {server: s}, filesHost: {server: s}}
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	if err := s.setEnvironment(cfg); err != nil {
 		return nil, err
@@ -118,17 +115,13 @@ func New(cfg Config) (*Server, error) {
 }
 
 // Patron returns the mux of the patrons' host name.
-func (s *Server) Patron() *http.ServeMux { return s.muxes[patronHost] }
+func (s *Server) Patron() *Mux { return s.muxes[patronHost] }
 
 // Staff returns the mux of the staff's host name. It has no handler for "/" of its own.
-func (s *Server) Staff() *http.ServeMux { return s.muxes[staffHost] }
+func (s *Server) Staff() *Mux { return s.muxes[staffHost] }
 
 // Files returns the mux of the host name that serves uploaded files. Its answers may run no scripts and load nothing.
-func (s *Server) Files() *http.ServeMux { return s.muxes[filesHost] }
-
-// Large allows bodies of up to limit bytes for a pattern that is mounted on one of the muxes. They may take minutes as long as
-// data keeps arriving.
-func (s *Server) Large(pattern string, limit int64) { s.large[pattern] = limit }
+func (s *Server) Files() *Mux { return s.muxes[filesHost] }
 
 // Pages returns the templates and assets of the user interface.
 func (s *Server) Pages() *ui.Pages { return s.pages }
@@ -203,15 +196,25 @@ func (s *Server) Log() *slog.Logger { return s.log }
 
 // routes mounts the server's own handlers.
 func (s *Server) routes() {
-	s.Patron().Handle("GET /assets/", s.pages.Assets())
-	s.Patron().Handle("GET /widget.js", s.pages.Assets())
-	s.Patron().Handle("GET /panel.js", s.pages.Assets())
-	s.Patron().HandleFunc("/api/", s.noRoute)
-	s.Patron().HandleFunc("/", s.noRoute)
-	s.Staff().Handle("GET /assets/", s.pages.Assets())
-	for _, name := range []string{"manifest.webmanifest", "icon.svg", "icon.png", "pushworker.js"} { // for the home screens of phones and tablets, and for closed browsers
-		s.Staff().Handle("GET /"+name, s.pages.Assets())
-	}
-	s.Files().Handle("GET /assets/", s.pages.Assets())
-	s.Files().HandleFunc("/", s.noRoute)
+	assets := s.pages.Assets().ServeHTTP
+
+	s.Patron().Mount(
+		Public("GET /assets/", SmallBody, HighRate(), assets),
+		Public("GET /widget.js", SmallBody, HighRate(), assets),
+		Public("GET /panel.js", SmallBody, HighRate(), assets),
+		Public("GET /faq.js", SmallBody, HighRate(), assets),
+		Public("/api/", SmallBody, PageRate(), s.noRoute),
+		Public("/", SmallBody, PageRate(), s.noRoute),
+	)
+	s.Staff().Mount(
+		Public("GET /assets/", SmallBody, HighRate(), assets),
+		Public("GET /manifest.webmanifest", SmallBody, HighRate(), assets),
+		Public("GET /icon.svg", SmallBody, HighRate(), assets),
+		Public("GET /icon.png", SmallBody, HighRate(), assets),
+		Public("GET /pushworker.js", SmallBody, HighRate(), assets),
+	)
+	s.Files().Mount(
+		Public("GET /assets/", SmallBody, HighRate(), assets),
+		Public("/", SmallBody, PageRate(), s.noRoute),
+	)
 }

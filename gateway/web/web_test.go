@@ -34,7 +34,7 @@ func newServer(t *testing.T, edit ...func(*Config)) *Server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f.Patron().HandleFunc("/api/v1/echo", func(w http.ResponseWriter, r *http.Request) {
+	mount(f.Patron(), "/api/v1/echo", func(w http.ResponseWriter, r *http.Request) {
 		data, err := io.ReadAll(r.Body)
 		if err != nil {
 			f.WriteProblem(w, r, err)
@@ -249,8 +249,8 @@ func TestBodyLimit(t *testing.T) {
 func TestPanics(t *testing.T) {
 	var log bytes.Buffer
 	f := newServer(t, func(c *Config) { c.Log = slog.New(slog.NewTextHandler(&log, nil)) })
-	f.Patron().HandleFunc("/api/v1/panic", func(http.ResponseWriter, *http.Request) { panic("secret of the house") })
-	f.Patron().HandleFunc("/api/v1/late", func(w http.ResponseWriter, _ *http.Request) {
+	mount(f.Patron(), "/api/v1/panic", func(http.ResponseWriter, *http.Request) { panic("secret of the house") })
+	mount(f.Patron(), "/api/v1/late", func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, "half")
 		panic("too late")
 	})
@@ -299,7 +299,7 @@ func TestClientLeaves(t *testing.T) {
 		c.Log = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelInfo}))
 	})
 	leave := func() {}
-	f.Patron().HandleFunc("/api/v1/slow", func(w http.ResponseWriter, r *http.Request) {
+	mount(f.Patron(), "/api/v1/slow", func(w http.ResponseWriter, r *http.Request) {
 		leave()
 		f.WriteProblem(w, r, errors.New("the work has ended early"))
 	})

@@ -24,8 +24,6 @@ const (
 
 // serveWebSockets lets XMPP clients in browsers connect (RFC 7395), and tells them where (XEP-0156).
 func (n *Node) serveWebSockets() {
-	mux := n.web.Patron()
-	mux.HandleFunc("GET "+socketPath, n.xmppSocket)
 	type link struct {
 		XMLName xml.Name `json:"-" xml:"Link"`
 		Rel     string   `json:"rel" xml:"rel,attr"`
@@ -44,8 +42,14 @@ func (n *Node) serveWebSockets() {
 			_, _ = w.Write(append([]byte(head), body...))
 		}
 	}
-	mux.HandleFunc("GET /.well-known/host-meta", meta("application/xrd+xml", xml.Header, xml.Marshal))
-	mux.HandleFunc("GET /.well-known/host-meta.json", meta("application/json", "", json.Marshal))
+
+	n.web.Patron().Mount(
+		web.Public("GET "+socketPath, web.SmallBody, web.HighRate(), n.xmppSocket),
+		web.Public("GET /.well-known/host-meta", web.SmallBody, web.HighRate(),
+			meta("application/xrd+xml", xml.Header, xml.Marshal)),
+		web.Public("GET /.well-known/host-meta.json", web.SmallBody, web.HighRate(),
+			meta("application/json", "", json.Marshal)),
+	)
 }
 
 // xmppSocket serves one client. Passwords pass here: off this machine only encrypted, and from pages of the listed sites alone.

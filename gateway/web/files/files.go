@@ -38,8 +38,10 @@ const atOnce = 8
 func New(cfg Config, server *web.Server, store desk.Store, blobs desk.Blobs) *Service {
 	s := &Service{cfg: cfg, server: server, store: store, blobs: blobs, uploads: limit.NewSlots(atOnce)}
 	serve := server.Handle("file not sent", s.writeFile)
-	server.Files().HandleFunc("GET /f/{id}", serve)
-	server.Files().HandleFunc("GET /f/{id}/{name...}", serve)
+	server.Files().Mount(
+		web.Public("GET /f/{id}", web.SmallBody, web.PageRate(), serve),
+		web.Public("GET /f/{id}/{name...}", web.SmallBody, web.PageRate(), serve),
+	)
 	return s
 }
 

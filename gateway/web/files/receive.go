@@ -12,7 +12,6 @@ import (
 	"io"
 	"mime/multipart"
 	"net/http"
-	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -20,14 +19,11 @@ import (
 	"refdesk/gateway/web"
 )
 
-// Limits of an upload.
-const (
-	maxOverhead = 64 << 10 // bytes of the body apart from the file
-	// MaxBody is the size limit of a request with a file, in bytes. Handlers that call Receive have to allow it
-	// (Server.Large).
-	MaxBody = desk.MaxFile + maxOverhead
-	maxID   = 64
-)
+// Body is the body limit of routes that receive a file in a multipart form.
+var Body = web.UploadBody(desk.MaxFile, desk.MaxFile+web.MaxBody)
+
+// maxID is the maximum length of a client's ID for an upload.
+const maxID = 64
 
 // Upload is a file that was received. A majority of the nodes has stored its content, and no record refers to it yet.
 type Upload struct {
@@ -65,17 +61,13 @@ func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
 		return Upload{}, web.Throttled(5*time.Second, "Too many files at once; send this one again with the same id.")
 	}
 	defer release()
-	// multipart.Reader holds the headers of a part in memory, so everything outside of the file has to be small.
-	body := &limitedBody{ReadCloser: r.Body, left: maxOverhead}
-	r.Body = body
-	parts, err := r.MultipartReader()
-	switch {
-	case errors.Is(err, http.ErrNotMultipart):
-		return Upload{}, web.NewProblem(http.StatusUnsupportedMediaType, web.CodeMediaType, "The body has to be multipart/form-data with a part named file.")
-	case err != nil:
-		return Upload{}, web.BadRequest("The body has no boundary between its parts.")
+
+	parts, err := NewParts(r)
+	if err != nil {
+		return Upload{}, err
 	}
-	u, err := s.readParts(r.Context(), parts, body)
+
+	u, err := s.readParts(r.Context(), parts)
 	if err == nil && u.Hash == "" {
 		err = web.Invalid("file", "There is no file in it.")
 	}
@@ -83,31 +75,27 @@ func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
 }
 
 // readParts reads the parts of the body.
-func (s *Service) readParts(ctx context.Context, parts *multipart.Reader, body *limitedBody) (u Upload, err error) {
+func (s *Service) readParts(ctx context.Context, parts *Parts) (u Upload, err error) {
 	for {
-		p, err := parts.NextPart()
-		if errors.Is(err, io.EOF) {
-			return u, nil
+		p, err := parts.Next()
+		if p == nil {
+			return u, err
 		}
-		if err != nil {
-			return u, bodyProblem(err)
-		}
+
 		switch p.FormName() {
 		case "id":
 			id, err := io.ReadAll(io.LimitReader(p, maxID+1))
 			if err != nil {
-				return u, bodyProblem(err)
+				return u, BodyProblem(err)
 			}
 			u.ID = string(id)
 		case "file":
 			if u.Hash != "" {
 				return u, web.Invalid("file", "One file at a time.")
 			}
-			body.left += desk.MaxFile
-			if err := s.storePart(ctx, p, &u); err != nil {
+			if err := parts.ReadFile(func() error { return s.storePart(ctx, p, &u) }); err != nil {
 				return u, err
 			}
-			body.left = min(body.left, maxOverhead)
 		}
 	}
 }
@@ -118,18 +106,17 @@ func (s *Service) storePart(ctx context.Context, p *multipart.Part, u *Upload) e
 	file := bufio.NewReaderSize(in, sniffLen)
 	head, err := file.Peek(sniffLen)
 	if err != nil && !errors.Is(err, io.EOF) {
-		return bodyProblem(err)
+		return BodyProblem(err)
 	}
 	if len(head) == 0 {
 		return web.Invalid("file", "The file is empty.")
 	}
-	// Browsers send a quotation mark in a name as %22 (HTML, "Multipart form data").
-	u.Name = desk.FileName(strings.ToValidUTF8(strings.ReplaceAll(p.FileName(), "%22", `"`), "_"))
+	u.Name = PartName(p)
 	u.Type = TypeOf(head, u.Name)
 	hash, size, err := PutPhoto(ctx, s.blobs, file)
 	switch {
 	case in.err != nil:
-		return bodyProblem(in.err)
+		return BodyProblem(in.err)
 	case errors.Is(err, &desk.Error{Code: desk.Busy, Field: "disk"}):
 		return web.Unavailable(time.Minute, "This node has no room for files; try another.")
 	case err != nil:
@@ -157,34 +144,6 @@ func DamagedPhoto() error {
 	return web.Invalid("file", "This photo is damaged, so the place where it was taken can't be removed. Open it, save it as a new picture, and send that.")
 }
 
-func tooLarge() error {
-	return web.NewProblem(http.StatusRequestEntityTooLarge, web.CodeTooLarge, "A file may have 10 MB.")
-}
-
-// bodyProblem returns the problem of a body that is too large, malformed or incomplete.
-func bodyProblem(err error) error {
-	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
-		return tooLarge()
-	}
-	return web.BadRequest("The body is broken, or did not arrive whole; send it again with the same id.")
-}
-
-// limitedBody limits how many bytes can be read. The limit may be raised between reads.
-type limitedBody struct {
-	io.ReadCloser
-	left int64
-}
-
-// Read implements io.Reader.
-func (a *limitedBody) Read(b []byte) (int, error) {
-	if a.left <= 0 {
-		return 0, &http.MaxBytesError{Limit: MaxBody}
-	}
-	n, err := a.ReadCloser.Read(b[:min(int64(len(b)), a.left)])
-	a.left -= int64(n)
-	return n, err
-}
-
 // errorReader remembers the error of reading the body, to tell it apart from an error of the disk.
 type errorReader struct {
 	r   io.Reader
@@ -209,7 +168,7 @@ func UploadProblem(err error) error {
 	case errors.Is(err, &desk.Error{Code: desk.Busy, Field: "files"}):
 		return web.Invalid("files", "This chat has as many files as it may.")
 	case errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "size"}):
-		return tooLarge()
+		return ErrTooLarge
 	}
 	return err
 }

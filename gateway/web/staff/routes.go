@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/limit"
+	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/board"
 	"refdesk/gateway/web/staff/session"
@@ -29,32 +31,49 @@ const (
 	operator, lead           = desk.RoleOperator, desk.RoleLead
 )
 
-// routes lists all pages with their handlers and the lowest role that may use them. A test walks it with every role.
-func (p *Pages) routes() []Route {
+// publicRoute is a route that needs no sign-in, with its limits.
+type publicRoute struct {
+	Route
+	body web.BodyLimit
+	rate *limit.Buckets // requests per network
+}
+
+// publicRoutes lists the pages that need no sign-in. Package account throttles sign-in attempts
+// further, in a way that spares known browsers.
+func (p *Pages) publicRoutes() []publicRoute {
+	form, s, a, b := session.ParsedForm, p.service, p.admin, p.board
+	return []publicRoute{
+		{Route{get, "/sign-in", anybody, s.SignInPage}, web.SmallBody, web.HighRate()},
+		{Route{post, "/sign-in", anybody, form(s.SignIn)}, web.SmallBody, web.HighRate()},
+		{Route{post, "/sign-in/code", anybody, form(s.SignInCode)}, web.SmallBody, web.HighRate()},
+		{Route{get, "/sign-in/provider", anybody, s.StartProviderSignIn}, web.SmallBody, web.PageRate()},
+		{Route{get, session.CallbackPath, anybody, s.FinishProviderSignIn}, web.SmallBody, web.PageRate()},
+		{Route{post, "/sign-out", anybody, b.SignOut}, web.SmallBody, web.HighRate()},
+		{Route{get, "/forgot", anybody, a.ForgotPage}, web.SmallBody, web.PageRate()},
+		{Route{post, "/forgot", anybody, form(a.AskForLink)}, web.SmallBody, web.PageRate()},
+		{Route{get, "/link/{token}", anybody, a.LinkPage}, web.SmallBody, web.PageRate()},
+		{Route{post, "/link/{token}", anybody, form(a.UseLink)}, web.SmallBody, web.PageRate()},
+		{Route{get, session.WaitLinkPath + "{token}", anybody, s.SignInByLink}, web.SmallBody, web.PageRate()},
+		{Route{get, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
+		{Route{post, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
+		{Route{get, "/figures/{token}/{file}", anybody, a.FiguresFeed}, web.SmallBody, web.LowRate()},
+		{Route{get, "/calendar/{account}/{token}/shifts.ics", anybody, a.Feed}, web.SmallBody, web.PageRate()},
+	}
+}
+
+// signedInRoutes lists all other pages. A test walks both tables with every role.
+func (p *Pages) signedInRoutes() []Route {
 	return slices.Concat(p.accountRoutes(), p.questionRoutes(), p.adminRoutes(), p.importRoutes())
 }
 
-// accountRoutes lists the sign-in and the pages of a person's own account.
+// accountRoutes lists the pages of a person's own account.
 func (p *Pages) accountRoutes() []Route {
 	form, s, a, b := session.ParsedForm, p.service, p.admin, p.board
 	return []Route{
-		// Sign-in
+		// The session
 		{get, "/{$}", viewer, home},
-		{get, "/sign-in", anybody, s.SignInPage},
-		{post, "/sign-in", anybody, form(s.SignIn)},
-		{post, "/sign-in/code", anybody, form(s.SignInCode)},
-		{get, "/sign-in/provider", anybody, s.StartProviderSignIn},
-		{get, session.CallbackPath, anybody, s.FinishProviderSignIn},
-		{post, "/sign-out", anybody, b.SignOut},
 		{get, "/sign-out/chats", trainee, b.SignOutChatsPage},
 		{post, "/sign-out/chats", trainee, form(b.SignOutWithChats)},
-		{get, "/forgot", anybody, a.ForgotPage},
-		{post, "/forgot", anybody, form(a.AskForLink)},
-		{get, "/link/{token}", anybody, a.LinkPage},
-		{post, "/link/{token}", anybody, form(a.UseLink)},
-		{get, session.WaitLinkPath + "{token}", anybody, s.SignInByLink},
-		{get, "/link/not-me/{token}", anybody, a.Disown},
-		{post, "/link/not-me/{token}", anybody, a.Disown},
 		{get, session.ProofPath, viewer, s.StartProof},
 
 		// One's own account
@@ -174,7 +193,6 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/figures.csv", viewer, a.FiguresFile},
 		{get, "/figures/libraries.csv", lead, a.LibrariesFile},
 		{post, "/figures/address", admin, form(a.SetFiguresFeed)},
-		{get, "/figures/{token}/{file}", anybody, a.FiguresFeed},
 		{get, "/chats.csv", lead, a.ChatsFile},
 		{get, "/chats.json", lead, a.ChatsFile},
 		{get, "/tickets.csv", lead, a.TicketsFile},
@@ -212,7 +230,6 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/libraries/{id}/people/{account}", lead, session.With(a.OwnLibrary, a.ColleaguesPage)},
 		{post, "/libraries/{id}/people/{account}", lead, proved(session.With(a.OwnLibrary, a.SetColleague))},
 		{post, "/libraries/{id}/people/{account}/disable", lead, session.With(a.OwnLibrary, a.DisableColleague)},
-		{get, "/calendar/{account}/{token}/shifts.ics", anybody, a.Feed},
 		{post, "/calendar", trainee, form(a.SetFeed)},
 		{get, "/rota", viewer, a.RotaPage},
 		{get, "/rota/{id}", viewer, a.RotaPage},

@@ -11,7 +11,6 @@ package staff
 import (
 	"context"
 	"errors"
-	"net/http"
 	"sync"
 
 	"refdesk/cluster/desk"
@@ -19,7 +18,6 @@ import (
 	"refdesk/gateway/console"
 	"refdesk/gateway/signon"
 	"refdesk/gateway/web"
-	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/board"
 	"refdesk/gateway/web/staff/session"
@@ -72,19 +70,7 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 	s.Console = deps.Console.ForPages()
 	deps.Tickets.Files, deps.Admin.Uploads = deps.Board.Files, deps.Board.Files
 	p := &Pages{s, board.New(s, deps.Board), tickets.New(s, deps.Tickets), admin.New(s, deps.Admin)}
-	for _, rt := range p.routes() {
-		s.Mount(rt.Method, rt.Path, rt.Least, rt.Handle)
-	}
-	s.Frame.Large(http.MethodPost+" "+board.FilesPath, files.MaxBody)
-	s.Frame.Large(http.MethodPost+" "+tickets.FilesPath, files.MaxBody)
-	s.Frame.Large(http.MethodPost+" "+admin.PicturesPath, files.MaxBody)
-	for _, k := range admin.ImportKinds() {
-		s.Frame.Large(http.MethodPost+" "+k.Path, k.MaxForm())
-	}
-	for _, path := range []string{"/rota/{id}/import", "/rota/{id}/preview"} {
-		s.Frame.Large(http.MethodPost+" "+path, admin.MaxRotaFile)
-	}
-	s.Mount("", "/", session.Anybody, notFound)
+	p.mount()
 	return p, nil
 }
 

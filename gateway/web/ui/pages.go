@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"iter"
 	"net/url"
 	"time"
 
@@ -105,6 +106,7 @@ type AskForm struct {
 	Email      string
 	Fields     []AskField
 	Problem    string // key of the text that explains what is wrong, "" for none
+	File       string // name of the file that Problem is about
 	Bad        string // the field with the problem
 }
 
@@ -182,9 +184,9 @@ type PrivacyPage struct {
 // TranscriptPage ("transcript") is the transcript of a chat, or the message that it isn't available any more.
 type TranscriptPage struct {
 	Frame
-	Number uint64 // of the chat
-	Text   string // "" if it isn't available any more
-	Gone   bool   // the chat is no longer kept; if false the link has expired
+	Number uint64           // of the chat
+	Text   iter.Seq[string] // in pieces; nil if it isn't available any more
+	Gone   bool             // the chat is no longer kept; if false the link has expired
 }
 
 // Title returns the heading.

@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -69,7 +70,7 @@ func pages(t *testing.T, p *Pages, value string) map[string]string {
 		Frame: in("es"), Slug: value, Question: value, Answer: p.Markdown("A *good* answer.", ""), Lang: value, ID: value, Stamp: value,
 		Keep: "?" + value, Ask: "/chat/" + value,
 	})
-	render("transcript", "transcript", TranscriptPage{Frame: in("en"), Number: 57, Text: value})
+	render("transcript", "transcript", TranscriptPage{Frame: in("en"), Number: 57, Text: slices.Values([]string{value})})
 	render("notice", "notice", ErrorPage{Frame: in("es"), Code: value, Detail: value})
 	return out
 }

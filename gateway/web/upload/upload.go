@@ -10,7 +10,6 @@ package upload
 import (
 	"context"
 	"crypto/rand"
-	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
@@ -65,14 +64,17 @@ func New(cfg Config, server *web.Server, fileService *files.Service, store desk.
 		cfg: cfg, seal: cfg.Key, host: u.Hostname(), server: server, files: fileService, store: store, blobs: blobs,
 		slots: limit.NewBuckets(slotEvery, slotBurst), uploads: limit.NewSlots(atOnce),
 	}
+
 	const failed = "file not taken"
-	const put, page = "/u/{slot}", "/upload/{page}"
-	server.Files().HandleFunc(http.MethodPut+" "+put, server.Handle(failed, s.put))
-	server.Files().HandleFunc(http.MethodOptions+" "+put, preflight)
-	server.Large(http.MethodPut+" "+put, desk.MaxFile)
-	server.Staff().HandleFunc(http.MethodGet+" "+page, server.Handle(failed, s.uploadPage))
-	server.Staff().HandleFunc(http.MethodPost+" "+page, server.Handle(failed, s.postFile))
-	server.Large(http.MethodPost+" "+page, files.MaxBody)
+	rawFile := web.UploadBody(desk.MaxFile, desk.MaxFile)
+	server.Files().Mount(
+		web.Public("PUT /u/{slot}", rawFile, web.PageRate(), server.Handle(failed, s.put)),
+		web.Public("OPTIONS /u/{slot}", web.SmallBody, web.PageRate(), preflight),
+	)
+	server.Staff().Mount(
+		web.Public("GET /upload/{page}", web.SmallBody, web.PageRate(), server.Handle(failed, s.uploadPage)),
+		web.Public("POST /upload/{page}", files.Body, web.PageRate(), server.Handle(failed, s.postFile)),
+	)
 	return s, nil
 }
 

@@ -32,6 +32,16 @@ func (s *Service) shutOut(r *http.Request, department string, marks []string) (b
 	})
 }
 
+// unbannedChat returns the patron's chat, or the error Over if a ban ended it. Call it before
+// anything that staff would see.
+func (s *Service) unbannedChat(ctx context.Context, p patron) (*desk.Chat, error) {
+	chat, err := s.readChat(ctx, p.actor(), p.chat)
+	if err == nil && chat.Ending == desk.EndedBanned {
+		return nil, &desk.Error{Code: desk.Over}
+	}
+	return chat, err
+}
+
 // addBan gives the event that ends a chat the mark that its patron's browser is to keep, while their ban holds.
 func (s *Service) addBan(rd desk.Reader, chat uint64, out *Event) error {
 	b, err := rd.BrowserBan(chat)

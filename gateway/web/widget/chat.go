@@ -109,7 +109,7 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 	if ok, wait := s.messageRate.Take("open " + p.hash); !ok {
 		return web.Throttled(wait, "Too many questions at once; send this one again with the same id.")
 	}
-	reply, err := s.commit(r.Context(), p.actor(), p.key(body.ID), command)
+	reply, err := s.commitOpen(r, p, command)
 	if err != nil {
 		return explainRefusal(body.Department, v, err)
 	}
@@ -126,6 +126,31 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 	return writeJSON(w, created(reply.Again || !reply.Opened), openResponse{
 		Chat: strconv.FormatUint(reply.Chat, 10), Seq: reply.Seq, Epoch: at.Epoch, Nodes: append([]string{}, s.server.Nodes()...),
 	})
+}
+
+// commitOpen commits OpenChat within the limits on chat length and email addresses.
+func (s *Service) commitOpen(r *http.Request, p patron, command *desk.OpenChat) (reply desk.Reply, err error) {
+	existing, err := desk.Get(r.Context(), s.store, p.actor(), desk.Reader.OwnChat)
+	if err != nil {
+		return reply, err
+	}
+	if existing != nil {
+		p.chat = existing.Number
+		if err := s.limitLength(r.Context(), p, command.ID); err != nil {
+			return reply, err
+		}
+	}
+
+	retry := existing != nil && existing.ID == command.ID && existing.Email == command.Email
+	if command.Email != "" && !retry {
+		const tooMany = "Too many email addresses come from this network; wait, or open the chat without one."
+		if err := s.limitMail(r, tooMany); err != nil {
+			return reply, err
+		}
+		defer func() { s.refundMail(r, err) }()
+	}
+
+	return s.commit(r.Context(), p.actor(), p.key(command.ID), command)
 }
 
 // explainRefusal adds to the error of opening a chat when the department opens again and where a question can be left.
@@ -194,7 +219,7 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 		if v.Danger, err = danger.InChat(rd, chat); err != nil {
 			return v, err
 		}
-		v.NoRating = over && (chat.Unrated || v.Danger)
+		v.NoRating = over && (chat.Unrated || v.Danger || chat.Ending == desk.EndedBanned)
 	}
 	switch chat.State {
 	case desk.Waiting:

@@ -12,12 +12,12 @@ import (
 	"refdesk/gateway/web"
 )
 
-// eventPage is a batch of a chat's events in order. The first page of a feed may be empty; it has the cursor.
+// eventPage is a batch of a chat's events in order. It may be empty, and still has the cursor.
 type eventPage struct {
-	desk.Cursor // the reader's, after this page
-	Events      []Event
-	Reset       bool   // the reader has to discard what it had: the whole chat follows
-	Head        uint64 // this node has applied at least this seq
+	desk.Cursor                         // the reader's, after this page
+	Events      iter.Seq2[Event, error] // read from the store as they are consumed
+	Reset       bool                    // the reader has to discard what it had: the whole chat follows
+	Head        uint64                  // this node has applied at least this seq
 }
 
 // behind reports whether the node may have more events already.
@@ -94,13 +94,8 @@ func (s *Service) follow(
 		if first && after.Seq == 0 && (len(b.Events) == 0 || b.Events[0].Kind != desk.ChatOpened) {
 			return errIncomplete
 		}
-		pg := eventPage{Cursor: b.Cursor, Reset: reset, Head: head}
-		if len(b.Events) > 0 {
-			if pg.Events, err = s.translateAll(ctx, p, b.Events); err != nil {
-				return err
-			}
-		}
-		if (first || len(pg.Events) > 0) && !yield(pg, nil) {
+		pg := eventPage{Cursor: b.Cursor, Events: s.translateAll(ctx, p, b.Events), Reset: reset, Head: head}
+		if !yield(pg, nil) {
 			return nil
 		}
 		first, reset = false, false
@@ -108,32 +103,19 @@ func (s *Service) follow(
 	return nil
 }
 
-// translateAll translates events, all from the same state of the desk.
-func (s *Service) translateAll(ctx context.Context, p patron, events []desk.Event) ([]Event, error) {
-	out := make([]Event, 0, len(events))
-	err := s.store.View(ctx, p.actor(), func(rd desk.Reader) error {
-		for _, e := range events {
-			t, err := s.translate(rd, e)
+// translateAll yields the events that the patron may see.
+func (s *Service) translateAll(ctx context.Context, p patron, events []desk.Event) iter.Seq2[Event, error] {
+	return readBatches(ctx, s.store, p, uint64(len(events)), func(rd desk.Reader, from, to uint64) ([]Event, error) {
+		var batch []Event
+		for _, e := range events[from:to] {
+			translated, err := s.translate(rd, e)
 			if err != nil {
-				return err
+				return nil, err
 			}
-			if t.Kind != "" {
-				out = append(out, t)
+			if translated.Kind != "" {
+				batch = append(batch, translated)
 			}
 		}
-		return nil
-	})
-	return out, err
-}
-
-// replay makes a page of the whole chat from its records.
-func (s *Service) replay(ctx context.Context, p patron, reset bool) (eventPage, error) {
-	ticket, err := s.ticketOf(ctx, p.chat)
-	if err != nil {
-		return eventPage{}, err
-	}
-	return desk.Read(ctx, s.store, p.actor(), func(rd desk.Reader) (eventPage, error) {
-		events, err := s.eventsFromRecords(rd, p.chat, ticket)
-		return eventPage{Cursor: rd.Cursor(), Events: events, Reset: reset}, err
+		return batch, nil
 	})
 }

@@ -22,7 +22,7 @@ import (
 // maxWait is the longest long poll.
 const maxWait = 30 * time.Second
 
-// frameTime is how long writing one page of a stream may take.
+// frameTime is how long writing one chunk of a response may take.
 const frameTime = 10 * time.Second
 
 // events handles GET /chats/{chat}/events: a long poll, or a stream if the client accepts one.
@@ -98,50 +98,6 @@ func number(r *http.Request, name string, missing uint64) (uint64, error) {
 	return n, nil
 }
 
-// pollResponse is the response of a long poll.
-type pollResponse struct {
-	Epoch  uint64  `json:"epoch"`
-	Events []Event `json:"events"`
-	Reset  bool    `json:"reset,omitempty"`
-}
-
-// poll answers with the events after the cursor. If there are none it waits for the next ones, for at most wait.
-func (s *Service) poll(ctx context.Context, w http.ResponseWriter, p patron, after desk.Cursor, wait time.Duration) error {
-	s.presence.touch(p)
-	defer s.presence.touch(p)
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	answer := pollResponse{Events: []Event{}}
-	var timer *time.Timer // started after all existing events were read
-	for more := true; more; {
-		more = false
-		for pg, err := range s.feed(ctx, p, after) {
-			if timer != nil && errors.Is(err, context.Canceled) {
-				break
-			}
-			if err != nil {
-				return err
-			}
-			answer.Epoch = pg.Epoch
-			answer.Reset = answer.Reset || pg.Reset
-			answer.Events = append(answer.Events, pg.Events...)
-			if pg.behind() {
-				// Continue with another feed: its first page comes at once, even if there are no more events.
-				after, more = pg.Cursor, true
-				break
-			}
-			if len(answer.Events) > 0 || answer.Reset || wait == 0 {
-				break
-			}
-			if timer == nil {
-				timer = time.AfterFunc(wait, cancel)
-				defer timer.Stop()
-			}
-		}
-	}
-	return writeJSON(w, http.StatusOK, answer)
-}
-
 // stream sends server-sent events with id EPOCH-SEQ and the event as data. "event: reset" comes before the whole chat, and
 // comments keep an idle stream open.
 func (s *Service) stream(ctx context.Context, w http.ResponseWriter, p patron, after desk.Cursor) error {
@@ -180,6 +136,8 @@ type sse struct {
 	mu sync.Mutex
 	w  http.ResponseWriter
 	rc *http.ResponseController
+
+	ready bool // the first page was sent
 }
 
 func (s *sse) page(pg eventPage) error {
@@ -187,16 +145,29 @@ func (s *sse) page(pg eventPage) error {
 	if pg.Reset {
 		fmt.Fprintf(&buf, "id: %d-0\nevent: reset\ndata: {\"reset\":true}\n\n", pg.Epoch)
 	}
-	for _, e := range pg.Events {
+
+	for e, err := range pg.Events {
+		if err != nil {
+			return err
+		}
+		if buf.Len() >= chunkSize {
+			if err := s.write(buf.Bytes()); err != nil {
+				return err
+			}
+			buf.Reset()
+		}
+
 		data, err := json.Marshal(e)
 		if err != nil {
 			return err
 		}
 		fmt.Fprintf(&buf, "id: %d-%d\ndata: %s\n\n", pg.Epoch, e.Seq, data)
 	}
-	if buf.Len() == 0 {
+
+	if buf.Len() == 0 && !s.ready {
 		buf.WriteString(": ready\n\n")
 	}
+	s.ready = true
 	return s.write(buf.Bytes())
 }
 

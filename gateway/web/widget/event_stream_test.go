@@ -431,12 +431,15 @@ func TestWholeChatFromRecords(t *testing.T) {
 	logged := h.history(chat, token).Events
 	var rebuilt []Event
 	hash, _ := hashToken(token)
-	err := h.store.View(t.Context(), desk.PatronActor(hash), func(rd desk.Reader) (err error) {
-		rebuilt, err = h.services[0].eventsFromRecords(rd, n, 0)
-		return err
-	})
+	page, err := h.services[0].replay(t.Context(), patron{chat: n, hash: hash}, false)
 	if err != nil {
 		t.Fatal(err)
+	}
+	for e, err := range page.Events {
+		if err != nil {
+			t.Fatal(err)
+		}
+		rebuilt = append(rebuilt, e)
 	}
 	if diff := cmp.Diff(story(logged), story(rebuilt)); diff != "" {
 		t.Error(diff)

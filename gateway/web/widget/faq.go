@@ -165,8 +165,9 @@ const keyVote = "vote"
 
 // vote commits whether an FAQ helped. Voters are anonymous, so the votes of a network on one FAQ are limited.
 func (s *Service) vote(r *http.Request, slug, id string, up bool) error {
-	if len(slug) > 64 {
-		return &desk.Error{Code: desk.NotFound, Field: "slug"}
+	// An unknown slug must cost neither a bucket nor a log entry.
+	if _, err := s.publishedFAQ(r.Context(), slug); err != nil {
+		return err
 	}
 	if err := s.limitNetwork(r, s.voteRate, slug, "Too many votes on this answer come from this network."); err != nil {
 		return err

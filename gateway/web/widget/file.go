@@ -5,7 +5,6 @@ package widget
 import (
 	"context"
 	"net/http"
-	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
@@ -37,6 +36,10 @@ func (s *Service) postFile(w http.ResponseWriter, r *http.Request, p patron) err
 		}
 		key = p.key(up.ID)
 	}
+	if err := s.limitLength(r.Context(), p, up.ID); err != nil {
+		return err
+	}
+
 	command := up.Command(p.chat)
 	reply, err := s.commit(r.Context(), p.actor(), key, command)
 	if err != nil {
@@ -60,31 +63,15 @@ func (s *Service) allowUpload(r *http.Request, p patron) (key string, err error)
 			return "", web.Throttled(wait, "Too many files at once; send this one again with the same id.")
 		}
 	}
-	if err := s.allowBytes(r, net); err != nil {
+	if _, err := s.unbannedChat(r.Context(), p); err != nil {
 		return "", err
 	}
+
+	r.Body = s.uploads.meter(r.Body, net)
 	if net.Share > 1 { // uploads of a whole campus don't wait for each other
 		return p.hash, nil
 	}
 	return net.Key, nil
-}
-
-const day = 24 * time.Hour
-
-// allowBytes bounds what patrons can put on the desk's disks within a day. A body of unknown length counts as the largest.
-func (s *Service) allowBytes(r *http.Request, net web.Network) error {
-	size := r.ContentLength
-	if size < 0 || size > desk.MaxFile { // what is larger is refused as it comes
-		size = desk.MaxFile
-	}
-	megabytes := int((size + 1<<20 - 1) >> 20)
-	if ok, wait := s.networkFiles.TakeMany(net.Key, net.Share, megabytes); !ok {
-		return web.Throttled(min(wait, day), "Many files came from your network today. Please send this one tomorrow, or by e-mail.")
-	}
-	if ok, wait := s.allFiles.TakeMany("", 1, megabytes); !ok {
-		return web.Throttled(min(wait, day), "The desk has taken many files today. Please send this one tomorrow, or by e-mail.")
-	}
-	return nil
 }
 
 // fileOf reads the file that a repeated upload has made the first time, after this node has caught up.

@@ -161,10 +161,10 @@ func TestFilesWithinADay(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h := newTestDesk(t, options{limits: limits})
 			chat, token, _ := h.open("Hello")
-			half := strings.Repeat("x", 1<<19)
+			content := strings.Repeat("x", 900<<10)
 			var got []int
 			for i := range 3 {
-				got = append(got, h.upload(chat, token, "f"+strconv.Itoa(i), "a", half).status)
+				got = append(got, h.upload(chat, token, "f"+strconv.Itoa(i), "a", content).status)
 			}
 			if !slices.Equal(got, []int{201, 201, 429}) {
 				t.Errorf("statuses %v", got)

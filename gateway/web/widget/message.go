@@ -29,6 +29,10 @@ func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uin
 	if ok, wait := s.messageRate.Take(p.hash); !ok {
 		return 0, false, web.Throttled(wait, "Too many lines at once; send this one again with the same id.")
 	}
+	if err := s.limitLength(ctx, p, m.ID); err != nil {
+		return 0, false, err
+	}
+
 	reply, err := s.commit(ctx, p.actor(), p.key(m.ID), &desk.PostLine{Chat: p.chat, ID: m.ID, Kind: desk.TextLine, Text: text})
 	if err != nil {
 		return 0, false, err
@@ -58,11 +62,23 @@ type typingRequest struct {
 	On bool `json:"on"`
 }
 
-// postTyping handles POST /chats/{chat}/typing.
-func (s *Service) postTyping(_ *http.Request, p patron, body typingRequest) error {
-	s.presence.touch(p)
-	s.hints.Publish(Typing{Chat: p.chat, FromPatron: true, On: body.On})
+// typing publishes a typing notification, for POST and the socket.
+func (s *Service) typing(ctx context.Context, p patron, on bool) error {
+	if ok, wait := s.messageRate.Take("typing " + p.hash); !ok {
+		return web.Throttled(wait, "Too many typing notifications at once.")
+	}
+
+	// Notifications are best effort, so dropping one is not an error.
+	if _, err := s.unbannedChat(ctx, p); err == nil {
+		s.hints.Publish(Typing{Chat: p.chat, FromPatron: true, On: on})
+	}
 	return nil
+}
+
+// postTyping handles POST /chats/{chat}/typing.
+func (s *Service) postTyping(r *http.Request, p patron, body typingRequest) error {
+	s.presence.touch(p)
+	return s.typing(r.Context(), p, body.On)
 }
 
 // seenRequest says up to which event the patron's page has received the chat, or shown it if Visible.
@@ -92,6 +108,10 @@ func (s *Service) postSeen(r *http.Request, p patron, body seenRequest) error {
 
 // leave commits that the patron has left. It does so even if the client closes the connection meanwhile.
 func (s *Service) leave(ctx context.Context, p patron, helped bool) error {
+	if err := s.limitUpdate(p); err != nil {
+		return err
+	}
+
 	ctx = context.WithoutCancel(ctx)
 	return s.presence.leave(ctx, p, func() error {
 		_, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.LeaveChat{Chat: p.chat, Helped: helped})
@@ -117,14 +137,31 @@ type contactRequest struct {
 
 // postContact handles POST /chats/{chat}/contact. It doesn't count as presence: a patron who leaves an address in a missed
 // chat gets a ticket and doesn't return to the queue.
-func (s *Service) postContact(r *http.Request, p patron, body contactRequest) error {
+func (s *Service) postContact(r *http.Request, p patron, body contactRequest) (err error) {
 	name, errName := shortText("name", body.Name, 100)
 	email, errEmail := shortText("email", body.Email, 254)
 	if err := cmp.Or(errName, errEmail); err != nil {
 		return err
 	}
 
-	err := s.store.View(r.Context(), p.actor(), func(rd desk.Reader) error { return rd.CheckChatAddress(p.chat, email) })
+	if err := s.limitUpdate(p); err != nil {
+		return err
+	}
+	chat, err := s.unbannedChat(r.Context(), p)
+	if err != nil {
+		return err
+	}
+
+	// A patron whom staff have served can always leave an address, whatever others on the network do.
+	exempt := chat.Answered && chat.Email == ""
+	if email != "" && email != chat.Email && !exempt {
+		if err := s.limitMail(r, "Too many email addresses come from this network."); err != nil {
+			return err
+		}
+		defer func() { s.refundMail(r, err) }()
+	}
+
+	err = s.store.View(r.Context(), p.actor(), func(rd desk.Reader) error { return rd.CheckChatAddress(p.chat, email) })
 	if err != nil {
 		return err
 	}

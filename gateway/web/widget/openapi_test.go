@@ -180,8 +180,9 @@ func named(name string) schema { return schema{"$ref": "#/components/schemas/" +
 func TestOpenAPINamesEveryCall(t *testing.T) {
 	h := newTestDesk(t, options{})
 	var served []string
-	for path, m := range h.services[0].calls() {
-		for method := range m {
+	for _, rt := range h.services[0].calls() {
+		path := rt.path
+		for method := range rt.methods {
 			if path == "/departments/{file}" { // one handler, told apart by the ending
 				served = append(served, method+" /departments/{department}.txt", method+" /departments/{department}.svg")
 				continue

@@ -13,6 +13,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
+	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/ui"
 )
 
@@ -65,7 +66,7 @@ func (s *Service) ask(r *http.Request, q *questionRequest, file *FormFile) (desk
 		return desk.Reply{}, err
 	}
 	const tooMany = "Too many questions come from this network; send this one again with the same id."
-	if err := s.limitNetwork(r, s.questionRate, "", tooMany); err != nil {
+	if err := s.limitMail(r, tooMany); err != nil {
 		return desk.Reply{}, err
 	}
 	if file != nil {
@@ -183,6 +184,8 @@ func formProblem(p *web.Problem) string {
 		return "ask.throttled"
 	case p.Code == web.CodeReused:
 		return "form.again"
+	case errors.Is(p, files.ErrTooLarge):
+		return "file.large"
 	case p.Field == "email":
 		return "need.address"
 	case p.Field == "question":

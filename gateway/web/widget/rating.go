@@ -28,9 +28,14 @@ func (s *Service) postRating(r *http.Request, p patron, body ratingRequest) (err
 			return err
 		}
 	}
-	if ok, wait := s.messageRate.Take(p.hash); !ok {
-		return web.Throttled(wait, "Too many ratings at once.")
+
+	if err := s.limitUpdate(p); err != nil {
+		return err
 	}
+	if _, err := s.unbannedChat(r.Context(), p); err != nil {
+		return err
+	}
+
 	_, err = s.commit(r.Context(), p.actor(), desk.Key{}, c)
 	if errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: "closed"}) {
 		return web.NewProblem(http.StatusConflict, web.CodeConflict, "A chat can be rated once it was answered and has ended.")
@@ -40,6 +45,10 @@ func (s *Service) postRating(r *http.Request, p patron, body ratingRequest) (err
 
 // here commits that the patron is still present, or is back in a chat that they had ended.
 func (s *Service) here(ctx context.Context, p patron) error {
+	if err := s.limitUpdate(p); err != nil {
+		return err
+	}
+
 	_, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.PatronIsHere{Chat: p.chat})
 	if err == nil {
 		s.presence.messageSent(p)

@@ -6,11 +6,8 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
-	"errors"
 	"fmt"
-	"io"
 	"maps"
-	"mime"
 	"net/http"
 	"net/url"
 	"slices"
@@ -18,9 +15,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/photo"
 	"refdesk/gateway/web"
-	"refdesk/gateway/web/files"
 )
 
 // The library's own web form sends questions here, as plain HTML. docs/api.md has the names of its fields.
@@ -30,8 +25,8 @@ const (
 	fileField = "file"
 )
 
-// formMemory is how much of a form is held in memory; a larger file waits in a temporary one.
-const formMemory = 1 << 20
+// maxFormFiles is how many files of forms are in memory at a time. The others wait on disk.
+const maxFormFiles = 2
 
 // FormFile is a file that came with a question.
 type FormFile struct {
@@ -57,13 +52,14 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 		s.server.RefuseSite(origin)
 		return web.NewProblem(http.StatusForbidden, web.CodeOrigin, "This form is on a website that the desk doesn't know. Its admin can add it on the page Chat button.")
 	}
-	if err := s.readSiteForm(r); err != nil {
+
+	var posted postedForm
+	defer posted.close()
+	if err := s.readSiteForm(r, &posted); err != nil {
 		return err
 	}
-	if r.MultipartForm != nil {
-		defer func() { _ = r.MultipartForm.RemoveAll() }()
-	}
-	form := r.PostForm
+
+	form := posted.values
 	q := questionOf(v.ID, form)
 	if q.Locale == "" {
 		q.Locale = s.server.Pages().Locale("", r.Header.Get("Accept-Language"))
@@ -74,8 +70,10 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	}
 	var reply desk.Reply
 	if form.Get(trapField) == "" { // a program that fills in every field gets the same thanks
-		if reply, err = s.askWithFile(r, q); err != nil {
-			return s.refuseAsk(w, p, s.newForm(v, q), err)
+		if reply, err = s.askWithFile(r, q, &posted); err != nil {
+			again := s.newForm(v, q)
+			again.File = posted.fileName
+			return s.refuseAsk(w, p, again, err)
 		}
 	}
 	if thanks := s.thanksPage(r, form.Get("thanks")); thanks != "" {
@@ -88,8 +86,21 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 }
 
 // askWithFile commits the question of a form, with its file if it has one.
-func (s *Service) askWithFile(r *http.Request, q *questionRequest) (desk.Reply, error) {
-	file, err := s.formFile(r)
+func (s *Service) askWithFile(r *http.Request, q *questionRequest, posted *postedForm) (desk.Reply, error) {
+	if posted.fileErr != nil {
+		return desk.Reply{}, posted.fileErr
+	}
+
+	if posted.spool != nil {
+		select {
+		case s.formFiles <- struct{}{}:
+			defer func() { <-s.formFiles }()
+		case <-r.Context().Done():
+			return desk.Reply{}, r.Context().Err()
+		}
+	}
+
+	file, err := posted.loadFile()
 	if err != nil {
 		return desk.Reply{}, err
 	}
@@ -107,37 +118,6 @@ func (s *Service) thanksPage(r *http.Request, page string) string {
 	return u.String()
 }
 
-// readSiteForm parses the form in either encoding. Its size is limited by the server.
-func (s *Service) readSiteForm(r *http.Request) error {
-	kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
-	var err error
-	switch kind {
-	case "application/x-www-form-urlencoded":
-		r.Body = http.MaxBytesReader(nil, r.Body, web.MaxBody)
-		err = r.ParseForm()
-	case "multipart/form-data":
-		net := s.server.NetworkOf(r)
-		if ok, wait := s.fileRate.TakeShare(net.Key, net.Share); !ok {
-			return web.Throttled(wait, "Too many files at once. Please send the form again in a minute.")
-		}
-		if err := s.allowBytes(r, net); err != nil {
-			return err
-		}
-		err = r.ParseMultipartForm(formMemory)
-	default:
-		return web.NewProblem(http.StatusUnsupportedMediaType, web.CodeMediaType, "This address takes HTML forms.")
-	}
-	switch _, tooLarge := errors.AsType[*http.MaxBytesError](err); {
-	case tooLarge:
-		return err
-	case err != nil:
-		return web.BadRequest("The form did not arrive whole.")
-	case !validUTF8(r.PostForm):
-		return web.BadRequest("The form is not valid UTF-8. Add accept-charset=\"utf-8\" to it.")
-	}
-	return nil
-}
-
 // questionOf reads a question. Fields whose names the desk doesn't know stand below it, under their names.
 func questionOf(department string, form url.Values) *questionRequest {
 	q := &questionRequest{
@@ -150,35 +130,6 @@ func questionOf(department string, form url.Values) *questionRequest {
 		}
 	}
 	return q
-}
-
-// formFile returns the file that came with a form, nil if none did.
-func (s *Service) formFile(r *http.Request) (*FormFile, error) {
-	if r.MultipartForm == nil || len(r.MultipartForm.File[fileField]) == 0 {
-		return nil, nil
-	}
-	head := r.MultipartForm.File[fileField][0]
-	switch {
-	case head.Size == 0 && head.Filename == "": // the field was left empty
-		return nil, nil
-	case len(r.MultipartForm.File[fileField]) > 1:
-		return nil, web.Invalid(fileField, "One file at a time.")
-	case head.Size > desk.MaxFile:
-		return nil, web.NewProblem(http.StatusRequestEntityTooLarge, web.CodeTooLarge, "Files can be up to 10 MB.")
-	}
-	in, err := head.Open()
-	if err != nil {
-		return nil, fmt.Errorf("read the file of a form: %w", err)
-	}
-	defer func() { _ = in.Close() }()
-	stripped, err := photo.Strip(in)
-	if err != nil {
-		return nil, files.DamagedPhoto()
-	}
-	defer func() { _ = stripped.Close() }()
-	data, err := io.ReadAll(io.LimitReader(stripped, desk.MaxFile))
-	name := desk.FileName(strings.ToValidUTF8(head.Filename, "_"))
-	return &FormFile{Name: name, Type: files.TypeOf(data, name), Data: data}, files.UploadProblem(err)
 }
 
 // contentID makes the ID of a question of what it says, so that pressing the button twice asks once.

@@ -214,8 +214,8 @@ func (c *chatConn) sendPage(ctx context.Context, feed iter.Seq2[eventPage, error
 		if pg.Reset && c.conn.Write(ctx, serverFrame{Type: "reset"}) != nil {
 			return false
 		}
-		for _, e := range pg.Events {
-			if c.conn.Write(ctx, serverFrame{Type: "event", Seq: &e.Seq, Event: &e}) != nil {
+		for e, err := range pg.Events {
+			if err != nil || c.conn.Write(ctx, serverFrame{Type: "event", Seq: &e.Seq, Event: &e}) != nil {
 				return false
 			}
 		}
@@ -241,8 +241,7 @@ func (c *chatConn) handle(ctx context.Context, f clientFrame) error {
 		}
 		return c.conn.Write(ctx, serverFrame{Type: "ack", ID: f.ID, Seq: &seq})
 	case "typing":
-		c.service.hints.Publish(Typing{Chat: c.patron.chat, FromPatron: true, On: f.On})
-		return nil
+		return c.service.typing(ctx, c.patron, f.On)
 	case "seen":
 		return c.service.markSeen(ctx, c.patron, seenRequest{Seq: f.Seq, Visible: f.Visible})
 	case "leave":

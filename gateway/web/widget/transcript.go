@@ -4,11 +4,15 @@ package widget
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"io"
+	"iter"
 	"net/http"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/wording"
 )
@@ -19,62 +23,98 @@ func (s *Service) transcript(w http.ResponseWriter, r *http.Request, p patron) e
 	if err := readBody(r, &struct{}{}); err != nil {
 		return err
 	}
-	text, err := desk.Read(r.Context(), s.store, p.actor(), func(rd desk.Reader) (string, error) { return s.transcriptText(rd, p.chat) })
+
+	text, err := s.openTranscript(r.Context(), p)
 	if err != nil {
 		return err
 	}
+
 	w.Header().Set("Content-Disposition", fmt.Sprintf(`attachment; filename="chat-%d.txt"`, p.chat))
-	w.Header().Set("Cache-Control", "no-store")
-	send(w, http.StatusOK, "text/plain; charset=utf-8", []byte(text))
-	return nil
+	out := &chunkedResponse{w: w, contentType: "text/plain; charset=utf-8"}
+	for piece := range text.pieces {
+		if _, err := io.WriteString(out, piece); err != nil {
+			return out.finish(err)
+		}
+	}
+	return out.finish(text.err)
 }
 
-func (s *Service) transcriptText(rd desk.Reader, number uint64) (string, error) {
-	chat, err := rd.Chat(number)
-	if err != nil {
-		return "", err
+// transcriptText is a transcript that is read from the store as it is consumed, once.
+type transcriptText struct {
+	heading string
+	lines   iter.Seq2[string, error]
+	err     error // why pieces ended early
+}
+
+func (t *transcriptText) pieces(yield func(string) bool) {
+	if !yield(t.heading) {
+		return
 	}
-	department, err := rd.Department(chat.Department)
-	if err != nil {
-		return "", err
+	for line, err := range t.lines {
+		t.err = err
+		if err != nil || !yield(line) {
+			return
+		}
 	}
-	lines, err := rd.Lines(number, 0, 0)
+}
+
+// openTranscript returns the transcript of the patron's chat up to its current last line.
+func (s *Service) openTranscript(ctx context.Context, p patron) (*transcriptText, error) {
+	chat, err := s.readChat(ctx, p.actor(), p.chat)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
+	department, err := desk.Read(ctx, s.store, p.actor(), func(rd desk.Reader) (*desk.Department, error) {
+		return rd.Department(chat.Department)
+	})
+	if err != nil {
+		return nil, err
+	}
+
 	zone := rota.Zone(department)
 	tag := s.server.Pages().Locale(chat.Locale)
 	language := s.server.Pages().Language(tag)
-	say := language.Pages
-	var out strings.Builder
 	opened := chat.Opened.Std().In(zone)
-	fmt.Fprintf(&out, "%s – %s, %s %s\n\n", say.Isolate(department.PatronName()), language.Date(tag, opened), language.Time(tag, opened), opened.Format("MST"))
 	day := language.Date(tag, opened)
-	for _, l := range lines {
-		if next := language.Date(tag, l.At.Std().In(zone)); next != day {
-			day = next
-			fmt.Fprintf(&out, "\n%s\n", day)
+	heading := fmt.Sprintf("%s – %s, %s %s\n\n",
+		language.Pages.Isolate(department.PatronName()), day, language.Time(tag, opened), opened.Format("MST"))
+
+	lines := readLines(ctx, s.store, p, chat.Lines, func(rd desk.Reader, l *desk.Line) (string, error) {
+		at := l.At.Std().In(zone)
+		text := fmt.Sprintf("[%s] %s\n", language.Time(tag, at), transcriptLine(rd, language.Pages, l))
+		if date := language.Date(tag, at); date != day {
+			day = date
+			text = "\n" + day + "\n" + text
 		}
-		by, text := "", l.Text
-		switch l.From {
-		case desk.FromPatron:
-			by = say["you"]
-		case desk.FromStaff:
-			by = cmp.Or(rd.PublicName(l.By), say["staff"])
-			if action := wording.Action(text, say.Isolate(by)); action != text && l.Kind == desk.TextLine {
-				by, text = "", action
-			}
+		return text, nil
+	})
+	return &transcriptText{heading: heading, lines: lines}, nil
+}
+
+// transcriptLine formats the author and text of a line.
+func transcriptLine(rd desk.Reader, texts locale.Texts, l *desk.Line) string {
+	var author string
+	text := l.Text
+	switch l.From {
+	case desk.FromPatron:
+		author = texts["you"]
+	case desk.FromStaff:
+		author = cmp.Or(rd.PublicName(l.By), texts["staff"])
+		if action := wording.Action(text, texts.Isolate(author)); action != text && l.Kind == desk.TextLine {
+			author = ""
+			text = action
 		}
-		if by != "" {
-			by = say.Isolate(by) + ": "
-		}
-		if l.Removed() {
-			text = say["removed"]
-		} else if l.Kind == desk.FileLine {
-			text = say.Fill("file.named", "name", text)
-		}
-		// The further lines of a text are indented, so that none can be taken for another message.
-		fmt.Fprintf(&out, "[%s] %s%s\n", language.Time(tag, l.At.Std().In(zone)), by, strings.ReplaceAll(text, "\n", "\n        "))
 	}
-	return out.String(), nil
+	if author != "" {
+		author = texts.Isolate(author) + ": "
+	}
+
+	if l.Removed() {
+		text = texts["removed"]
+	} else if l.Kind == desk.FileLine {
+		text = texts.Fill("file.named", "name", text)
+	}
+
+	// Continuation lines are indented, so that none can pass for another message.
+	return author + strings.ReplaceAll(text, "\n", "\n        ")
 }

@@ -36,7 +36,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 	if email == "" || len(email) > 254 {
 		return web.Invalid("email", "The letter needs an address to go to.")
 	}
-	if err := s.limitNetwork(r, s.questionRate, "", "Too many e-mails are asked for from this network."); err != nil {
+	if err := s.limitMail(r, "Too many e-mails are asked for from this network."); err != nil {
 		return err
 	}
 	l, err := s.transcriptMail(r.Context(), p.chat, email)

@@ -3,6 +3,7 @@
 package widget
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strconv"
@@ -33,12 +34,15 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	page, department := ui.TranscriptPage{Number: number}, ""
+
+	page := ui.TranscriptPage{Number: number}
+	var text *transcriptText
+	var department string
 	if s.cfg.Now().Before(until) {
-		if page.Text, department, err = s.readableTranscript(r.Context(), number, f[1]); err != nil {
+		if text, department, err = s.readableTranscript(r.Context(), number, f[1]); err != nil {
 			return err
 		}
-		page.Gone = page.Text == ""
+		page.Gone = text == nil
 	}
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
@@ -47,20 +51,23 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	if page.Frame, err = s.frame(r.Context(), all.named(department), f[2], nil); err != nil {
 		return err
 	}
-	status := http.StatusOK
-	if page.Text == "" {
-		status = http.StatusGone
+	if text == nil {
+		return s.writePage(w, http.StatusGone, "transcript", page)
 	}
-	return s.writePage(w, status, "transcript", page)
+
+	page.Text = text.pieces
+	out := &chunkedResponse{w: w, contentType: "text/html; charset=utf-8"}
+	err = s.server.Pages().Render(out, "transcript", page)
+	return out.finish(cmp.Or(err, text.err))
 }
 
-// readableTranscript returns the transcript that the chat's patron may read, and the chat's department; "" if the chat is no longer kept.
-func (s *Service) readableTranscript(ctx context.Context, number uint64, tag string) (text, department string, err error) {
+// readableTranscript returns the transcript that the chat's patron may read, and the chat's department; nil if the chat is no longer kept.
+func (s *Service) readableTranscript(ctx context.Context, number uint64, tag string) (text *transcriptText, department string, err error) {
 	chat, err := s.readChat(ctx, desk.NodeActor(s.cfg.Node), number)
 	if err != nil || chat.Masked || chatTag(chat) != tag {
-		return "", "", desk.IgnoreNotFound(err)
+		return nil, "", desk.IgnoreNotFound(err)
 	}
-	text, err = desk.Read(ctx, s.store, desk.PatronActor(chat.Token), func(rd desk.Reader) (string, error) { return s.transcriptText(rd, number) })
+	text, err = s.openTranscript(ctx, patron{chat: number, hash: chat.Token})
 	return text, chat.Department, err
 }
 

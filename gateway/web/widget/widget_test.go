@@ -12,6 +12,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -81,6 +82,10 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 		cfg := web.Config{
 			PatronHosts: []string{"127.0.0.1", "localhost"}, StaffHosts: []string{"staff.localhost"}, FilesHosts: []string{"files.localhost"},
 			Sites: []string{"https://library.example"}, Nodes: h.urls,
+		}
+		if _, fuzzing := t.(*testing.F); fuzzing { // a fuzzer exceeds every rate limit
+			cfg.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+			cfg.CampusLimits = 1000
 		}
 		if o.frame != nil {
 			o.frame(&cfg)
@@ -229,6 +234,13 @@ func (h *testDesk) open(question string) (chat, token string, seq uint64) {
 	var o openResponse
 	a.decode(h.t, &o)
 	return o.Chat, token, o.Seq
+}
+
+// pollResponse is the response of a long poll.
+type pollResponse struct {
+	Epoch  uint64  `json:"epoch"`
+	Events []Event `json:"events"`
+	Reset  bool    `json:"reset,omitempty"`
 }
 
 // history is the whole chat by one poll.

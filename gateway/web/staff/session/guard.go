@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/limit"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 )
@@ -50,9 +51,16 @@ func ParsedForm(h Handler) Handler {
 // Anybody is the least role of pages that need no sign-in.
 const Anybody desk.Role = 0
 
-// Mount registers a handler on the staff host, for people with at least the role least. An empty method means all.
-func (s *Service) Mount(method, path string, least desk.Role, h Handler) {
-	s.Frame.Staff().Handle(strings.TrimSpace(method+" "+path), s.cross.Handler(s.guard(least, h)))
+// Mount registers a handler on the staff host, for people with at least the role least. An empty
+// method means all. A route for Anybody must have a rate limit.
+func (s *Service) Mount(method, path string, least desk.Role, body web.BodyLimit, rate *limit.Buckets, h Handler) {
+	s.Frame.Staff().Mount(web.Route{
+		Pattern:       strings.TrimSpace(method + " " + path),
+		Body:          body,
+		Rate:          rate,
+		Handler:       s.cross.Handler(s.guard(least, h)),
+		Authenticated: least != Anybody,
+	})
 }
 
 // guard calls a handler only for people with at least the role least, and answers with its errors.

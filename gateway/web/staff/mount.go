@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package staff
+
+import (
+	"refdesk/gateway/web"
+	"refdesk/gateway/web/files"
+	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/web/staff/board"
+	"refdesk/gateway/web/staff/tickets"
+)
+
+// mount registers the route tables on the staff host.
+func (p *Pages) mount() {
+	for _, rt := range p.publicRoutes() {
+		p.service.Mount(rt.Method, rt.Path, rt.Least, rt.body, rt.rate, rt.Handle)
+	}
+
+	uploads := uploadLimits()
+	for _, rt := range p.signedInRoutes() {
+		body, ok := uploads[rt.Path]
+		if !ok || rt.Method != post {
+			body = web.StaffFormBody
+		}
+		p.service.Mount(rt.Method, rt.Path, rt.Least, body, nil, rt.Handle)
+	}
+
+	p.service.Mount("", "/", anybody, web.SmallBody, web.PageRate(), notFound)
+}
+
+// uploadLimits returns the body limits of the paths to which staff post files.
+func uploadLimits() map[string]web.BodyLimit {
+	rotaFile := web.UploadBody(admin.MaxRotaFile, admin.MaxRotaFile)
+	limits := map[string]web.BodyLimit{
+		board.FilesPath:      files.Body,
+		tickets.FilesPath:    files.Body,
+		admin.PicturesPath:   files.Body,
+		"/rota/{id}/import":  rotaFile,
+		"/rota/{id}/preview": rotaFile,
+	}
+	for _, kind := range admin.ImportKinds() {
+		limits[kind.Path] = web.UploadBody(kind.MaxForm()-web.MaxBody, kind.MaxForm())
+	}
+	return limits
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package widget
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/limit"
+	"refdesk/gateway/web"
+)
+
+// Limits are the limits and timeouts of API v1. A zero value means the default, which the comment of the field names.
+type Limits struct {
+	Messages      int           // messages that a chat may send at once: 20
+	MessageEvery  time.Duration // time after which one of them is available again: 500 ms
+	ChatLength    int           // lines after which a chat takes no more from its patron: 5,000
+	Chats         int           // chats that a network may open at once: 60
+	ChatEvery     time.Duration // time after which one of them is available again: 1 s
+	Questions     int           // email addresses that a network may submit at once, see limitMail: 20
+	QuestionEvery time.Duration // time after which one of them is available again: 15 s
+	Files         int           // files that a chat, and a network, may send at once: 20
+	FileEvery     time.Duration // time after which one of them is available again: 15 s
+	NetworkFiles  int           // MB of files that a network may send within a day: 500
+	AllFiles      int           // MB of files that all patrons of this node may send within a day: 5,000
+	Votes         int           // votes on one FAQ that a network may give at once: 5
+	VoteEvery     time.Duration // time after which one of them is available again: 10 min
+	Sockets       int           // sockets, streams and long polls that a network may hold: 2,000
+	SeenEvery     time.Duration // between two commits of "seen" of one chat: 5 s
+	DetachAfter   time.Duration // after a patron's last stream ended: 5 s
+	PollingFor    time.Duration // how long a call without a stream keeps the patron present: 45 s
+	AuthWithin    time.Duration // for a socket's first frame: 5 s
+	CatchUpWithin time.Duration // for this node to reach the cursor of a client that read from another node: 2 s
+	CommentEvery  time.Duration // between two comments on an idle event stream: 15 s
+	CommitWithin  time.Duration // for a command to be committed, before the call is answered 503: 5 s
+}
+
+func (l Limits) withDefaults() Limits {
+	l.Messages = cmp.Or(l.Messages, 20)
+	l.ChatLength = max(cmp.Or(l.ChatLength, 5000), l.Messages) // a chat holds at least one burst
+	l.Chats = cmp.Or(l.Chats, 60)
+	l.Sockets = cmp.Or(l.Sockets, 2000)
+	l.Questions = cmp.Or(l.Questions, 20)
+	l.Files = cmp.Or(l.Files, 20)
+	l.FileEvery = cmp.Or(l.FileEvery, 15*time.Second)
+	l.NetworkFiles = cmp.Or(l.NetworkFiles, 500)
+	l.AllFiles = cmp.Or(l.AllFiles, 5000)
+	l.Votes = cmp.Or(l.Votes, 5)
+	l.QuestionEvery = cmp.Or(l.QuestionEvery, 15*time.Second)
+	l.VoteEvery = cmp.Or(l.VoteEvery, 10*time.Minute)
+	l.MessageEvery = cmp.Or(l.MessageEvery, 500*time.Millisecond)
+	l.ChatEvery = cmp.Or(l.ChatEvery, time.Second)
+	l.SeenEvery = cmp.Or(l.SeenEvery, 5*time.Second)
+	l.DetachAfter = cmp.Or(l.DetachAfter, 5*time.Second)
+	l.PollingFor = cmp.Or(l.PollingFor, 45*time.Second)
+	l.AuthWithin = cmp.Or(l.AuthWithin, 5*time.Second)
+	l.CatchUpWithin = cmp.Or(l.CatchUpWithin, 2*time.Second)
+	l.CommentEvery = cmp.Or(l.CommentEvery, 15*time.Second)
+	l.CommitWithin = cmp.Or(l.CommitWithin, 5*time.Second)
+	return l
+}
+
+// callRate returns the limit on a network's chat API calls. It grows with the limits on sockets and
+// chats, so that all of the network's clients can reconnect together after a failover.
+func (l Limits) callRate() (every time.Duration, burst int) {
+	clients := max(l.Sockets, l.Chats, 2000)
+	return time.Second / time.Duration(clients), 5 * clients
+}
+
+// limitNetwork applies a rate limit to the network of a request, separately for each key.
+func (s *Service) limitNetwork(r *http.Request, rate *limit.Buckets, key, detail string) error {
+	network := s.server.NetworkOf(r)
+	if ok, wait := rate.TakeShare(network.Key+" "+key, network.Share); !ok {
+		return web.Throttled(wait, detail)
+	}
+	return nil
+}
+
+// limitMail counts a request that can make the desk email an unverified address: a question, a
+// transcript link, or an address in a chat, which becomes a ticket when its patron leaves. Campus
+// networks are exempt; the domain still limits the emails to each address.
+func (s *Service) limitMail(r *http.Request, detail string) error {
+	network := s.server.NetworkOf(r)
+	if network.Campus {
+		return nil
+	}
+
+	if ok, wait := s.mailRate.Take(network.Key); !ok {
+		return web.Throttled(wait, detail)
+	}
+	return nil
+}
+
+// refundMail undoes limitMail if err shows that the request was definitely rejected.
+func (s *Service) refundMail(r *http.Request, err error) {
+	network := s.server.NetworkOf(r)
+	if err != nil && !desk.Undecided(err) && !network.Campus {
+		s.mailRate.GiveBack(network.Key, 1)
+	}
+}
+
+// limitUpdate applies a chat's rate limit for commands other than messages. It has its own bucket,
+// so a patron who has sent many messages can still leave.
+func (s *Service) limitUpdate(p patron) error {
+	if ok, wait := s.messageRate.Take("update " + p.hash); !ok {
+		return web.Throttled(wait, "Too many changes to this chat at once.")
+	}
+	return nil
+}
+
+// limitLength rejects the message or file with the given ID if the chat has reached its maximum
+// length. A retry of one of the last messages passes, so that it gets its original reply.
+func (s *Service) limitLength(ctx context.Context, p patron, id string) error {
+	const retryWindow = 20 // lines
+
+	return s.store.View(ctx, p.actor(), func(rd desk.Reader) error {
+		maxLines := s.chatLength.Load()
+		chat, err := rd.Chat(p.chat)
+		if err != nil || chat.Lines < maxLines {
+			return err
+		}
+
+		last, err := rd.Lines(p.chat, chat.Lines-min(chat.Lines, retryWindow), retryWindow)
+		if err != nil {
+			return err
+		}
+		for _, line := range last {
+			if id != "" && line.ID == id && line.From == desk.FromPatron {
+				return nil
+			}
+		}
+		return web.Invalid("messages", fmt.Sprintf("A chat can have up to %d messages. Please start a new one.", maxLines))
+	})
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package widget
+
+import (
+	"net/http"
+	"strings"
+
+	"refdesk/gateway/limit"
+	"refdesk/gateway/web"
+	"refdesk/gateway/web/files"
+	"refdesk/gateway/web/ui"
+)
+
+// handler handles a request. Its error is answered as a problem.
+type handler func(w http.ResponseWriter, r *http.Request) error
+
+// methods are the handlers of a path by HTTP method.
+type methods map[string]handler
+
+const (
+	get  = http.MethodGet
+	post = http.MethodPost
+)
+
+// route is a row of the route tables. Its limits apply to every request, valid or not. Actions that
+// several routes and the WebSocket share, such as sending a message, have stricter Limits as well.
+type route struct {
+	path    string
+	body    web.BodyLimit
+	rate    *limit.Buckets // requests per network
+	methods methods
+}
+
+// mount registers the route tables on the patron host.
+func (s *Service) mount() {
+	mux := s.server.Patron()
+	for _, rt := range s.calls() {
+		mux.Mount(web.Public(apiPath+rt.path, rt.body, rt.rate, s.serve(rt.methods)))
+	}
+	for _, rt := range s.pages() {
+		mux.Mount(web.Public(rt.path, rt.body, rt.rate, s.serve(rt.methods)))
+	}
+}
+
+// pages returns the paths outside of the API.
+func (s *Service) pages() []route {
+	return []route{
+		{"/{$}", web.SmallBody, web.PageRate(), methods{get: public(s.home)}},
+		{"/chat", web.SmallBody, web.PageRate(), methods{get: public(s.chatPage)}},
+		{"/chat/{$}", web.SmallBody, web.PageRate(), methods{get: public(s.chatPage)}},
+		{"/chat/{department}", web.SmallBody, web.PageRate(), methods{get: public(s.chatPage), post: s.askPage}},
+		{formPath + "{department}", siteFormBody, web.PageRate(), methods{post: s.siteForm}},
+		{handoverPath, web.SmallBody, s.callRate, methods{post: ofOwnPage(s.takeHandover)}},
+		{handoverPath + "/{chat}", web.SmallBody, s.callRate, methods{post: ofOwnPage(s.ofChat(s.offerHandover))}},
+		{"/privacy", web.SmallBody, web.PageRate(), methods{get: public(s.privacyPage)}},
+		{"/faq", web.SmallBody, web.PageRate(), methods{get: public(s.faqsPage)}},
+		{"/faq/{slug}", web.SmallBody, web.PageRate(), methods{get: public(s.faqPage), post: s.votePage}},
+		{transcriptPath + "{pass}", web.SmallBody, web.LowRate(), methods{get: s.transcriptPage}},
+		{ui.BrandPath + "{file}", web.SmallBody, web.HighRate(), methods{get: s.brandStyle}},
+	}
+}
+
+// apiPath begins the paths of API v1.
+const apiPath = "/api/v1"
+
+// calls returns the paths of API v1. A test checks that docs/openapi.json has the same.
+func (s *Service) calls() []route {
+	return []route{
+		{"/departments", web.SmallBody, web.HighRate(), methods{get: public(s.departments)}},
+		{"/departments/{file}", web.SmallBody, web.HighRate(), methods{get: s.departmentFile}},
+		{"/chats", web.SmallBody, s.callRate, methods{post: s.openChat}},
+		{"/chats/{chat}", web.SmallBody, s.callRate, methods{get: s.ofChat(s.chat)}},
+		{"/chats/{chat}/events", web.SmallBody, s.callRate, methods{get: s.ofChat(s.events)}},
+		{"/chats/{chat}/socket", web.SmallBody, s.callRate, methods{get: s.socket}},
+		{"/chats/{chat}/messages", web.SmallBody, s.callRate, methods{post: s.ofChat(s.postMessage)}},
+		{"/chats/{chat}/typing", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postTyping))}},
+		{"/chats/{chat}/seen", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postSeen))}},
+		{"/chats/{chat}/leave", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postLeave))}},
+		{"/chats/{chat}/contact", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postContact))}},
+		{"/chats/{chat}/files", files.Body, s.callRate, methods{post: s.ofChat(s.postFile)}},
+		{"/chats/{chat}/here", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postHere))}},
+		{"/chats/{chat}/rating", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postRating))}},
+		{"/chats/{chat}/transcript", web.SmallBody, web.LowRate(), methods{
+			get:  s.ofChat(s.transcript),
+			post: s.ofChat(deed(s.mailTranscript)),
+		}},
+		{"/questions", web.SmallBody, web.PageRate(), methods{post: s.postQuestion}},
+		{"/faqs", web.SmallBody, web.PageRate(), methods{get: public(s.searchFAQs)}},
+		{"/faqs/{slug}/vote", web.SmallBody, web.LowRate(), methods{post: s.postVote}},
+	}
+}
+
+// serve calls the handler of the request's method and answers with its error.
+func (s *Service) serve(m methods) http.HandlerFunc {
+	var allow []string
+	for _, name := range []string{http.MethodGet, http.MethodPost} {
+		if m[name] != nil {
+			allow = append(allow, name)
+		}
+	}
+	return s.server.Handle("api call failed", func(w http.ResponseWriter, r *http.Request) error {
+		if err := tokenInURL(r); err != nil {
+			return err
+		}
+		h := m[r.Method]
+		if r.Method == http.MethodHead {
+			h = m[http.MethodGet]
+		}
+		if h == nil {
+			w.Header().Set("Allow", strings.Join(allow, ", "))
+			return web.NewProblem(http.StatusMethodNotAllowed, web.CodeMethod, "This address takes "+strings.Join(allow, " and ")+".")
+		}
+		if err := h(w, r); err != nil {
+			return nameUnknown(r, err)
+		}
+		return nil
+	})
+}
