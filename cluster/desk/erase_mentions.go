@@ -135,6 +135,9 @@ func (r *eraser) inTicket(t *Ticket) {
 		r.enqueue(t.Number)
 		return
 	}
+	if r.has(featureOwnership) {
+		r.inferWaits(t) // otherwise updateState would restore the address from an old ticket's entries
+	}
 	if r.redact(t) {
 		t.Waiting = slices.DeleteFunc(t.Waiting, func(w Wait) bool { return w.Email != "" && !t.HasParticipant(w.Email) })
 		mention(r, t)

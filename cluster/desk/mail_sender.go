@@ -72,7 +72,7 @@ func (s *state) noteQuestion(x *IngestMail, t *Ticket) {
 }
 
 // floodTicket returns the ticket that collects the flood of a sender while it lasts.
-func (s *state) floodTicket(email string) *Ticket { return s.resolveTicket(s.sender(email).Flood) }
+func (s *state) floodTicket(email string) *Ticket { return s.ticketForMail(s.sender(email).Flood) }
 
 func (s *state) setFloodTicket(email string, number uint64) {
 	f := s.sender(email)
