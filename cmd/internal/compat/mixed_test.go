@@ -3,129 +3,115 @@
 package compat
 
 import (
-	"errors"
+	"bytes"
+	"flag"
 	"fmt"
+	"maps"
+	"os"
+	"slices"
 	"strings"
 	"testing"
-	"time"
 
-	"pgregory.net/rapid"
+	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 )
 
-// entry is a command in a log, and what this program made of it.
-type entry struct {
-	Data            []byte
-	byNode          bool
-	result, command string
-}
+var logCount = flag.Uint64("logs", 40, "number of random logs that TestMixedNodesAgree applies per release")
 
-// While a desk is upgraded, nodes of two programs apply the same log: at the older one's feature level they have the same records after
-// every command, and give the same answers.
+// TestMixedNodesAgree models a rolling upgrade, in which old and new nodes apply the same log. At
+// every feature level that a release supports, the current code must store the same records and
+// return the same replies. A failure usually means that a change to Apply lacks a feature gate.
 func TestMixedNodesAgree(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release Release, p probe) {
-		draw := rapid.Custom(func(t *rapid.T) []entry { return drawLog(t, release.Level) })
-		for seed := range 300 {
-			log := draw.Example(seed)
-			var results []struct {
-				Reply  []byte
-				Writes map[struct{ Table, Key string }][]byte
-			}
-			p.call(t, "replay", log, &results)
+		logs := *logCount
+		if release.Commit == LastRelease {
+			logs *= 3 // it has the most commands, and most desks upgrade from it
+		}
 
-			state := desktest.NewMemory()
-			for i, e := range log {
-				for row, data := range results[i].Writes {
-					state.Put(desk.Table(row.Table), row.Key, data, nil, nil)
+		for seed := range logs {
+			log := simulate(t, seed, release.Level)
+			var want []result
+			p.call(t, "replay", log, &want)
+
+			for i, entry := range log {
+				if i == len(want) {
+					t.Fatalf("seed %d: the release stops at %s", seed, entry)
 				}
-				reply, refusal, err := desk.DecodeReply(results[i].Reply)
-				if err != nil {
-					t.Fatal(err)
-				}
-				if e.byNode {
-					reply = desk.Reply{Value: reply.Value}
-				}
-				if want := fmt.Sprintf("%x %+v %v", desk.Digest(state), reply, refusal); e.result != want {
-					t.Fatalf("got %s, want %s, after %s", e.result, want, commands(log[:i+1]))
+				if diff := diffResult(t, release, entry, want[i]); diff != "" {
+					t.Fatalf("seed %d, entry %d: %s\n(-release +current):\n%s", seed, i, entry, diff)
 				}
 			}
 		}
 	})
 }
 
-// commands returns the last commands of a log, each on a line.
-func commands(log []entry) string {
-	var b strings.Builder
-	for _, e := range log[max(0, len(log)-15):] {
-		b.WriteString("\n" + e.command)
+// TestEveryReleasedCommandIsGenerated keeps TestMixedNodesAgree complete. A command that is always
+// refused, or never changes anything, would exercise little more than its validation.
+func TestEveryReleasedCommandIsGenerated(t *testing.T) {
+	releases := Releases()
+	level := releases[len(releases)-1].Level
+	if level != desk.Level-1 {
+		t.Fatalf("level of the last release: got %d, want %d; update Releases", level, desk.Level-1)
 	}
-	return b.String()
-}
 
-// drawLog makes a library at a feature level, draws what happens there, with the timers that fall due, and notes what comes of it.
-func drawLog(t *rapid.T, level uint64) (log []entry) {
-	m, now := desktest.NewMemory(), desktest.Start
-	step := func(env desk.Envelope) {
-		desk.DropLaterFields(env.Command, level)
-		data := desk.EncodeEnvelope(nil, env)
-		read, err := desk.DecodeEnvelope(data)
-		if err != nil {
-			t.Fatal(err)
-		}
-		reply, _, err := desk.Apply(m, read)
-		var refusal *desk.Error
-		if err != nil && !errors.As(err, &refusal) {
-			t.Fatal(err)
-		}
-		digest := desk.Digest(m)
-		if env.Actor.Kind == desk.NodeKind { // of its own commands a node reads nothing else
-			reply = desk.Reply{Value: reply.Value}
-		}
-		log = append(log, entry{data, env.Actor.Kind == desk.NodeKind, fmt.Sprintf("%x %+v %v", digest, reply, err), fmt.Sprintf("%v %s %+v", env.Stamp, env.Actor.ID, env.Command)})
+	// TestGolden in package desk keeps this list of released commands complete.
+	golden, err := os.ReadFile(repository + "/cluster/desk/testdata/commands.txt")
+	if err != nil {
+		t.Fatal(err)
 	}
-	for _, env := range desktest.LibraryLog() {
-		step(env)
+	missing := map[string]string{}
+	for line := range strings.Lines(string(golden)) {
+		missing[strings.Fields(line)[0]] = "it has no generator"
 	}
-	step(desk.Envelope{Request: desk.Request{Actor: desk.Actor{Kind: desk.AdminKind, ID: "test"}, Command: &desk.RaiseLevel{Level: level}}, Stamp: now})
-	for _, r := range shift() {
-		step(desk.Envelope{Request: r, Stamp: now})
-	}
-	for range rapid.IntRange(20, 100).Draw(t, "length") {
-		now = now.Add(time.Duration(rapid.SampledFrom([]int{0, 0, 1, 1, 5, 5, 40, 200, 2000, 100_000, 9_000_000}).Draw(t, "seconds")) * time.Second)
-		for range 30 { // a desk that was down for long is late with the others
-			due := desk.NextDue(m, 1)
-			if len(due) == 0 || due[0].At > now {
-				break
+
+	for seed := uint64(0); seed < 3**logCount && len(missing) > 0; seed++ {
+		for _, entry := range simulate(t, seed, level) {
+			name := desk.CommandName(entry.envelope.Command)
+			if entry.effective {
+				delete(missing, name)
+			} else if missing[name] != "" {
+				missing[name] = fmt.Sprintf("its last result was %+v", decodeOutcome(t, entry.result.Reply))
 			}
-			step(desk.Envelope{Request: desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.FireTimer{Due: due[0]}}, Stamp: due[0].At})
-		}
-		if r := desktest.DrawRequest(t); desk.RequiredLevel(r.Command) <= level {
-			step(desk.Envelope{Request: r, Stamp: now})
 		}
 	}
-	return log
+
+	for _, name := range slices.Sorted(maps.Keys(missing)) {
+		t.Errorf("%s never takes effect: %s", name, missing[name])
+	}
 }
 
-// shift begins one: two colleagues are on, and of three chats one is taken and answered.
-func shift() (all []desk.Request) {
-	node, ana := desk.NodeActor("n0"), desk.StaffActor("ana", desktest.SessionID("ana"))
-	for _, account := range []string{"ana", "ben"} {
-		id := desktest.SessionID(account)
-		all = append(
-			all,
-			desk.Request{Actor: node, Command: &desk.OpenSession{ID: id, Account: account, FrontEnd: "xmpp", Node: "n0", Resource: "desk"}},
-			desk.Request{Actor: desk.StaffActor(account, id), Command: &desk.SetShow{ID: id, Show: desk.ShowOnline}},
-		)
+// diffResult compares the result of a log entry with a release's. It returns "" if they agree.
+func diffResult(t *testing.T, release Release, entry logEntry, want result) string {
+	got := entry.result
+	var diff strings.Builder
+
+	if !bytes.Equal(got.Reply, want.Reply) {
+		gotOutcome := decodeOutcome(t, got.Reply)
+		wantOutcome := decodeOutcome(t, want.Reply)
+
+		// Releases before 0.4.0 fill in other fields of the replies to a node's own commands.
+		// The node reads only Value.
+		if release.Level < 5 && entry.envelope.Actor.Kind == desk.NodeKind {
+			gotOutcome.Reply = desk.Reply{Value: gotOutcome.Reply.Value}
+			wantOutcome.Reply = desk.Reply{Value: wantOutcome.Reply.Value}
+		}
+		diff.WriteString(cmp.Diff(wantOutcome, gotOutcome))
 	}
-	for _, p := range []string{"p1", "p2", "p3"} {
-		all = append(all, desk.Request{Actor: desk.PatronActor(p), Command: &desk.OpenChat{ID: p, Department: "reference", Question: "Is anybody there?", Node: "n0"}})
+
+	// The meta record holds the counters and the digest of all other records. Those only explain
+	// a mismatch, because either side may rewrite a record without changing it.
+	if bytes.Equal(got.Writes[metaRow], want.Writes[metaRow]) {
+		return diff.String()
 	}
-	return append(
-		all,
-		desk.Request{Actor: ana, Command: &desk.ClaimChat{Chat: 1}},
-		desk.Request{Actor: ana, Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Yes."}},
-		desk.Request{Actor: ana, Command: &desk.ClaimChat{Chat: 2}},
-	)
+
+	diff.WriteString("the records differ\n")
+	rows := maps.Clone(got.Writes)
+	maps.Copy(rows, want.Writes)
+	for _, row := range sortedRows(rows) {
+		if d := cmp.Diff(want.record(t, row), got.record(t, row), compareUnexported); d != "" {
+			fmt.Fprintf(&diff, "%s %q:\n%s", row.Table, row.Key, d)
+		}
+	}
+	return diff.String()
 }

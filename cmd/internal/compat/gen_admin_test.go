@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package compat
+
+import (
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+func (s *simulation) library(id string) desk.Library {
+	owned := map[string][]string{"north": departments[:1], "south": departments[1:]}
+	return desk.Library{
+		ID:            id,
+		Name:          id,
+		Departments:   owned[id],
+		Color:         maybe(s, "#336699"),
+		RingBackup:    maybe[uint64](s, 30),
+		Card:          maybe(s, "Loans last four weeks."),
+		Helpline:      maybe(s, "Call 555-0100."),
+		Contacts:      someOf(s, "lena", "dora"),
+		Synonyms:      maybe(s, "renew, extend"),
+		NamesPartners: s.flip(),
+	}
+}
+
+func (s *simulation) setDepartment() desk.Command {
+	effort := desk.ClosingField{
+		Name:     "effort",
+		Label:    "Effort",
+		Choices:  maybe(s, []string{"one", "two"}),
+		Required: s.chance(20),
+	}
+	return &desk.SetDepartment{
+		Department: desk.Department{
+			ID:           oneOf(s, departments...),
+			Name:         s.id(),
+			PublicName:   maybe(s, "Ask us"),
+			AnsweredBy:   maybe(s, someOf(s, departments...)),
+			Tags:         rarely(s, s.tags()),
+			Untagged:     s.flip(),
+			TimeZone:     maybe(s, "Europe/Berlin"),
+			Hours:        someOf(s, desk.Opening{Weekday: 1, From: 540, To: 1020}),
+			Default:      s.flip(),
+			Backups:      someOf(s, "dora", "#digital"),
+			Fields:       someOf(s, effort),
+			Retention:    oneOf[uint64](s, 0, 1, 30),
+			NoStore:      s.chance(10),
+			Deadline:     maybe[uint64](s, 30),
+			Notice:       rarely(s, "Welcome"),
+			ClosedNotice: rarely(s, "Closed"),
+			AnswerWithin: rarely(s, s.upTo(8)),
+			NoQuote:      s.chance(20),
+		},
+	}
+}
+
+func (s *simulation) setSetting() desk.Command {
+	setting := oneOf(s, []desk.Setting{
+		{Name: desk.NameSetting, Value: "Example Library"},
+		{Name: desk.AddressSetting, Value: "https://ask.library.example"},
+		{Name: desk.DeadlineSetting, Value: "10s"},
+		{Name: desk.UrgentContactsSetting, Value: "lena ben"},
+		{Name: desk.GroupSetting, Value: "reference digital"},
+		{Name: desk.HelplineSetting, Value: "Call 555-0100."},
+		{Name: desk.PushSetting, Value: "on"},
+		{Name: desk.StaffMailSetting, Value: "on"},
+		{Name: desk.StaffDomainSetting, Value: "library.example"},
+		{Name: desk.SecondFactorSetting, Value: "admins"},
+		{Name: desk.IdleDaysSetting, Value: "7"},
+		{Name: desk.TextYearsSetting, Value: "1"},
+		{Name: desk.BackupWatchSetting, Value: "on"},
+		{Name: desk.FiguresSetting, Value: s.hash()},
+		{Name: desk.SynonymsSetting, Value: "renew, extend"},
+	}...)
+	if s.chance(20) {
+		setting.Value = ""
+	}
+	return &desk.SetSetting{Setting: setting}
+}
+
+func (s *simulation) libraryGenerators() []generator {
+	return []generator{
+		{5, byLead, s.setDepartment},
+		{8, byAdmin, s.setSetting},
+		{1, byLead, func() desk.Command {
+			return &desk.SetSpecialHours{Department: s.department(), Text: maybe(s, "2026-12-25 closed")}
+		}},
+		{1, byLead, func() desk.Command {
+			return &desk.SetTicketPolicy{
+				Department:   s.department(),
+				AnswerWithin: maybe(s, s.upTo(8)),
+				NoQuote:      s.flip(),
+			}
+		}},
+		{1, byLead, func() desk.Command {
+			return &desk.ChangeSites{
+				Add:    someOf(s, "https://library.example", "https://*.campus.example"),
+				Remove: someOf(s, "https://library.example"),
+			}
+		}},
+		{2, byLead, func() desk.Command {
+			return &desk.SetLibrary{Library: s.library(oneOf(s, "north", "south")), Adopt: s.chance(25)}
+		}},
+		{1, byLead, func() desk.Command { return &desk.ConfirmCard{Library: pickAny[desk.Library](s).ID} }},
+		{1, byAdmin, func() desk.Command {
+			return &desk.RemoveLibrary{ID: pickAny[desk.Library](s).ID, To: s.libraryID()}
+		}},
+		{4, byNode, func() desk.Command {
+			return &desk.RaiseLevel{Level: min(desk.FeatureLevel(s.state)+s.upTo(2), s.maxLevel)}
+		}},
+	}
+}
+
+func (s *simulation) retentionGenerators() []generator {
+	return []generator{
+		{1, byAdmin, func() desk.Command { return &desk.Erase{Chat: s.chat()} }},
+		{1, byAdmin, func() desk.Command { return &desk.Erase{Ticket: s.ticket()} }},
+		{2, byAdmin, func() desk.Command {
+			return &desk.Erase{
+				Person: desk.Person{
+					Email: maybe(s, s.email()),
+					Name:  maybe(s, s.name()),
+					Card:  rarely(s, "21234000567890"),
+				},
+			}
+		}},
+		{40, byNode, func() desk.Command {
+			pick(s, func(e *desk.Erasure) bool { return e.Done == 0 })
+			return &desk.ContinueErasure{}
+		}},
+		{2, byNode, func() desk.Command {
+			return &desk.ConfirmErasure{Node: s.node(), Erasure: pickAny[desk.Erasure](s).ID}
+		}},
+		{1, byNode, func() desk.Command { return &desk.ForgetFiles{Hashes: []string{s.hash()}} }},
+		{8, byNode, func() desk.Command { return &desk.Expire{} }},
+	}
+}
+
+func (s *simulation) mailAccount() string { return pickAny[desk.MailAccount](s).ID }
+
+func (s *simulation) setMailAccount() desk.Command {
+	id := oneOf(s, "help", "music", desk.ConfiguredMail)
+	stored := optional(s, func(a *desk.MailAccount) bool { return a.ID == id })
+	account := desk.MailAccount{
+		ID:          id,
+		Address:     staffEmail(id),
+		Departments: someOf(s, s.department()),
+		Provider:    maybe(s, "microsoft"),
+		Server:      s.id() + ".example:587",
+		IMAP:        "imap.example:993",
+		User:        maybe(s, id),
+		SignIn:      oneOf(s, desk.MailPassword, desk.MailOAuth, desk.MailApp),
+		Client:      "client",
+		SecretEnds:  rarely(s, s.now.Add(day)),
+		Off:         s.chance(10),
+		Version:     stored.Version,
+	}
+	return &desk.SetMailAccount{Account: account, Secret: maybe(s, s.blob())}
+}
+
+func (s *simulation) webhook() desk.Webhook {
+	types := []desk.WebhookType{
+		desk.ChatWaitingType,
+		desk.ChatMissedType,
+		desk.ChatClosedType,
+		desk.TicketOpenedType,
+		desk.TicketAnsweredType,
+		desk.TicketClosedType,
+		desk.WebhookAlarm,
+	}
+	return desk.Webhook{
+		ID: s.id(),
+		Kind: oneOf(s,
+			desk.WebhookProgram, desk.WebhookTeams, desk.WebhookSlack, desk.WebhookNtfy, desk.WebhookMatrix),
+		Host:       "hooks.example",
+		Sealed:     s.blob(),
+		Types:      oneOf(s, types, someOf(s, types...)),
+		Department: maybe(s, s.department()),
+		Text:       s.flip(),
+	}
+}
+
+func (s *simulation) integrationGenerators() []generator {
+	return []generator{
+		{3, byAdmin, s.setMailAccount},
+		{1, byAdmin, func() desk.Command { return &desk.RemoveMailAccount{ID: s.mailAccount()} }},
+		{1, byAdmin, func() desk.Command {
+			return &desk.SetMailSecret{
+				Account:  s.mailAccount(),
+				Replaces: maybe(s, s.upTo(2)),
+				Secret:   s.blob(),
+			}
+		}},
+		{2, byAdmin, func() desk.Command {
+			account := pick(s, (*desk.MailAccount).Unconfirmed)
+			return &desk.ConfirmMailbox{Account: account.ID, Version: account.Version}
+		}},
+		{2, byNode, func() desk.Command {
+			return &desk.ReportMailAccount{
+				Account: s.mailAccount(),
+				Problem: maybe(s, "login failed"),
+				Lasting: s.flip(),
+				Days:    rarely(s, s.upTo(30)),
+			}
+		}},
+		{1, byNode, func() desk.Command {
+			return &desk.SetMailFindings{
+				Findings: desk.MailFindings{
+					Account:    s.mailAccount(),
+					Sent:       s.flip(),
+					Arrived:    s.flip(),
+					Plus:       maybe(s, desk.MailFactNo),
+					AuthServID: maybe(s, "mx.example"),
+				},
+			}
+		}},
+		{1, byNode, func() desk.Command {
+			return &desk.SetMailObservations{
+				Observations: desk.MailObservations{
+					Account:     s.mailAccount(),
+					PlainSender: s.flip(),
+					Copies:      maybe(s, "Sent"),
+				},
+			}
+		}},
+
+		{2, byAdmin, func() desk.Command { return &desk.AddWebhook{Webhook: s.webhook()} }},
+		{1, byAdmin, func() desk.Command { return &desk.RemoveWebhook{ID: s.id()} }},
+		{1, byAdmin, func() desk.Command { return &desk.TryWebhook{ID: s.id()} }},
+		{1, byNode, func() desk.Command { return &desk.ConfigureWebhooks{Webhooks: someOf(s, s.webhook())} }},
+		{3, byNode, func() desk.Command {
+			message := pickAny[desk.WebhookMessage](s)
+			return &desk.ReportWebhook{
+				Webhook: message.Webhook,
+				Seq:     message.Seq,
+				Term:    s.term,
+				Answer:  oneOf(s, "200", "503"),
+				Taken:   s.flip(),
+				Skipped: s.chance(10),
+			}
+		}},
+	}
+}
+
+func (s *simulation) clusterGenerators() []generator {
+	return []generator{
+		// Membership
+		{2, byAdmin, func() desk.Command {
+			return &desk.MakeJoinToken{Hash: s.hash(), Expires: s.now.Add(time.Hour)}
+		}},
+		{2, byNode, func() desk.Command {
+			return &desk.AdmitNode{
+				Token:   s.hash(),
+				Node:    oneOf(s, "n1", "n2", "n3"),
+				Address: "node.example:7000",
+				Key:     s.hash(),
+				Level:   s.maxLevel,
+			}
+		}},
+		{2, byNode, func() desk.Command {
+			up := &desk.NodeUp{
+				Node:        s.node(),
+				Incarnation: s.id(),
+				Chats:       someOf(s, s.chat()),
+				URL:         maybe(s, "https://node.example"),
+				Level:       s.maxLevel,
+			}
+			for _, session := range matching(s, func(*desk.Session) bool { return s.chance(80) }) {
+				up.Sessions = append(up.Sessions, session.ID)
+			}
+			return up
+		}},
+		{1, byNode, func() desk.Command { return &desk.NodeDown{Node: s.node(), Incarnation: s.id()} }},
+		{1, byAdmin, func() desk.Command { return &desk.RemoveNode{Node: oneOf(s, "n1", "n2", "n3")} }},
+		{1, byNode, func() desk.Command { return &desk.RecoverDesk{Keep: maybe(s, "n0")} }},
+		{1, byNode, func() desk.Command { return desk.NextDigestCheck(s.state) }},
+		{1, byNode, func() desk.Command { return &desk.FireTimer{Due: pickAny[desk.Due](s)} }},
+
+		// Keys and certificates
+		{1, byAdmin, func() desk.Command { return &desk.SetAuthority{Cert: s.blob(), Key: s.blob()} }},
+		{1, byAdmin, func() desk.Command {
+			return &desk.ReplaceDeskKey{
+				Hash:      s.hash(),
+				Cert:      s.blob(),
+				Authority: s.blob(),
+				Older:     s.blob(),
+				Last:      maybe(s, s.hash()),
+			}
+		}},
+		{3, byNode, func() desk.Command {
+			return &desk.ConfirmDeskKey{
+				Node:  pickAny[desk.Node](s).ID,
+				Hash:  pickAny[desk.DeskKey](s).Hash,
+				Using: s.flip(),
+			}
+		}},
+		{1, byNode, func() desk.Command {
+			return &desk.SetCertificateItem{Name: oneOf(s, "acme", "acme/key"), Sealed: maybe(s, s.blob())}
+		}},
+		{1, byNode, func() desk.Command { return &desk.LockCertificate{Name: "acme", Holder: s.node()} }},
+		{1, byNode, func() desk.Command { return &desk.UnlockCertificate{Name: "acme", Holder: s.node()} }},
+
+		// Backups
+		{1, byNode, func() desk.Command {
+			return &desk.BeginBackup{Node: s.node(), Last: optional[desk.BackupStatus](s, nil).Begun}
+		}},
+		{1, byNode, func() desk.Command {
+			return &desk.ReportBackup{
+				Begun:   pickAny[desk.BackupStatus](s).Begun,
+				Place:   "backups",
+				Size:    100,
+				Problem: maybe(s, "disk full"),
+			}
+		}},
+	}
+}

@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package compat
+
+import (
+	"cmp"
+	"slices"
+
+	"refdesk/cluster/desk"
+)
+
+// addressCode is the code with which patrons verify their email address.
+const addressCode = "482913"
+
+// chatWhere picks a chat and makes its patron the actor of a patron's command.
+func (s *simulation) chatWhere(match func(*desk.Chat) bool) desk.Chat {
+	chat := pick(s, match)
+	s.patron = chat.Token
+	return chat
+}
+
+// chat picks a chat in one of the states, or in any state if none is given.
+func (s *simulation) chat(states ...desk.ChatState) uint64 {
+	return s.chatWhere(func(c *desk.Chat) bool {
+		return len(states) == 0 || slices.Contains(states, c.State)
+	}).Number
+}
+
+// chatAs picks a chat for which account returns a staff member, who becomes the actor.
+func (s *simulation) chatAs(account func(*desk.Chat) string) uint64 {
+	chat := s.chatWhere(func(c *desk.Chat) bool { return account(c) != "" })
+	s.account = cmp.Or(account(&chat), s.account)
+	return chat.Number
+}
+
+func owner(c *desk.Chat) string {
+	if c.State != desk.Claimed {
+		return ""
+	}
+	return c.Owner
+}
+
+func lastOwner(c *desk.Chat) string      { return cmp.Or(c.Owner, c.ClosedBy) }
+func transferTarget(c *desk.Chat) string { return c.Offer.To }
+func participant(c *desk.Chat) string    { return cmp.Or(c.Helpers()...) }
+func undoAuthor(c *desk.Chat) string     { return c.Undo.By }
+
+// heldText picks a held text and makes its author the actor.
+func (s *simulation) heldText() desk.HeldText {
+	held := pickAny[desk.HeldText](s)
+	s.account = held.Account
+	return held
+}
+
+// upload picks an unsent file and makes its owner the actor.
+func (s *simulation) upload() string {
+	file := pick(s, func(f *desk.File) bool { return f.Chat == 0 && f.Expires != 0 })
+	s.account = file.Owner
+	return file.ID
+}
+
+func (s *simulation) closingFields() []desk.Field {
+	return rarely(s, []desk.Field{{Name: "effort", Value: s.id()}})
+}
+
+func (s *simulation) patronGenerators() []generator {
+	return []generator{
+		{8, byPatron, func() desk.Command {
+			if s.chance(20) {
+				s.chat() // a returning patron
+			}
+			return &desk.OpenChat{
+				ID:         s.newID(),
+				Department: s.department(),
+				Question:   s.text(),
+				Name:       maybe(s, s.name()),
+				Email:      maybe(s, s.email()),
+				Locale:     s.locale(),
+				PageURL:    maybe(s, "https://library.example/?q=Ada"),
+				PageTitle:  maybe(s, s.subject()),
+				Node:       s.node(),
+				NoStore:    s.chance(8),
+			}
+		}},
+		{8, byPatron, func() desk.Command {
+			return &desk.PostLine{Chat: s.chat(), ID: s.newID(), Kind: desk.TextLine, Text: s.text()}
+		}},
+		{1, byPatron, func() desk.Command {
+			return &desk.PostFile{
+				Chat: s.chat(),
+				ID:   s.id(),
+				File: s.newID(),
+				Hash: s.hash(),
+				Name: s.name() + ".pdf",
+				Type: "application/pdf",
+				Size: 100,
+			}
+		}},
+		{2, byPatron, func() desk.Command { return &desk.AttachPatron{Chat: s.chat(), Node: s.node()} }},
+		{3, byPatron, func() desk.Command { return &desk.DetachPatron{Chat: s.chat(), Node: s.node()} }},
+		{2, byPatron, func() desk.Command { return &desk.LeaveChat{Chat: s.chat(), Helped: s.chance(25)} }},
+		{2, byPatron, func() desk.Command {
+			return &desk.SetContact{Chat: s.chat(), Name: maybe(s, s.name()), Email: maybe(s, s.email())}
+		}},
+		{1, byPatron, func() desk.Command {
+			return &desk.MarkSeen{Chat: s.chat(), Seq: s.seq(), Shown: s.flip()}
+		}},
+		{1, byPatron, func() desk.Command { return &desk.PatronIsHere{Chat: s.chat()} }},
+		{1, byPatron, func() desk.Command {
+			return &desk.RateChat{Chat: s.chatAs(lastOwner), Score: s.upTo(5), Comment: maybe(s, s.text())}
+		}},
+	}
+}
+
+func (s *simulation) chatGenerators() []generator {
+	return []generator{
+		// The queue
+		{10, byStaff, func() desk.Command {
+			return &desk.ClaimChat{Chat: s.chat(desk.Waiting), Force: s.flip()}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.ClaimChat{Chat: s.chat(), Force: s.flip()} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.RingReceived{Chat: s.chat(desk.Waiting), Session: s.ownSession()}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.DeclineRing{Chat: s.chat(desk.Waiting)} }},
+		{2, byStaff, func() desk.Command {
+			return &desk.PromiseWait{Chat: s.chat(desk.Waiting, desk.Claimed), Minutes: s.upTo(3)}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.ReleaseChat{Chat: s.chatAs(owner)} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.DismissChat{Chat: s.chat(desk.Missed), Why: s.subject()}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.ReachPatron{
+				Chat:  s.chat(desk.Missed),
+				Name:  s.name(),
+				Email: s.email(),
+				Text:  maybe(s, s.subject()),
+			}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.StartPractice{Name: s.name(), Question: s.text()} }},
+
+		// Messages
+		{8, byStaff, func() desk.Command {
+			return &desk.PostLine{
+				Chat:   s.chatAs(oneOf(s, owner, owner, lastOwner, participant)),
+				ID:     maybe(s, s.id()),
+				Kind:   desk.TextLine,
+				Text:   s.text(),
+				Resend: rarely(s, s.id()),
+			}
+		}},
+		{2, byStaff, func() desk.Command {
+			return &desk.PostLine{Chat: s.chat(), Kind: oneOf(s, desk.TextLine, desk.NoteLine), Text: s.text()}
+		}},
+		{1, byStaff, func() desk.Command {
+			line := pick(s, func(l *desk.Line) bool { return l.From == desk.FromStaff })
+			s.account = line.By
+			return &desk.CorrectLine{Chat: line.Chat, Line: line.Line, Text: s.text()}
+		}},
+		{1, byStaff, func() desk.Command {
+			line := pickAny[desk.Line](s)
+			s.account = cmp.Or(line.By, s.account)
+			return &desk.RedactLine{Chat: line.Chat, Line: line.Line, Retracted: s.flip()}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.RedactLine{Chat: s.chat(), Word: oneOf(s, "books", s.name())}
+		}},
+		{2, byStaff, func() desk.Command {
+			return &desk.HoldText{Chat: s.chatAs(owner), ID: s.id(), Text: s.text(), Why: "slip"}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.SendHeld{Chat: s.heldText().Chat} }},
+		{1, byStaff, func() desk.Command { return &desk.DropHeld{Chat: s.heldText().Chat} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.ReplaceMessage{Chat: s.heldText().Chat, ID: maybe(s, s.id()), Of: s.id()}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.AddFile{
+				File: s.newID(),
+				Hash: s.hash(),
+				Name: "map.png",
+				Type: "Image/PNG; x=y",
+				Size: 100,
+			}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.ShareFile{File: s.upload()} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.PostFile{
+				Chat:   s.chatAs(lastOwner),
+				File:   s.newID(),
+				Upload: s.upload(),
+				Text:   maybe(s, s.text()),
+				Resend: rarely(s, s.id()),
+			}
+		}},
+
+		// The patron
+		{1, byStaff, func() desk.Command { return &desk.AskStillThere{Chat: s.chatAs(owner)} }},
+		{1, byStaff, func() desk.Command { return &desk.RequestContact{Chat: s.chat()} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.SetContact{Chat: s.chat(), Name: maybe(s, s.name()), Email: s.email()}
+		}},
+		{1, byStaff, func() desk.Command {
+			chat := s.chatWhere(func(c *desk.Chat) bool { return c.TakesCode() == nil })
+			return &desk.SendAddressCode{
+				Chat:  chat.Number,
+				Email: chat.Email,
+				Hash:  desk.CodeHash(&chat, addressCode),
+				Text:  "We sent you a code.",
+			}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.BanPatron{Chat: s.chatAs(owner), Why: maybe(s, s.subject())}
+		}},
+		{1, byNode, func() desk.Command {
+			return &desk.BanNetwork{Chat: pickAny[desk.Ban](s).Chat, Mark: maybe(s, s.id())}
+		}},
+		{1, byLead, func() desk.Command { return &desk.LiftBan{Chat: pickAny[desk.Ban](s).Chat} }},
+
+		// Colleagues
+		{2, byStaff, func() desk.Command {
+			return &desk.JoinChat{Chat: s.chat(desk.Claimed), Watch: s.flip()}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.PartChat{Chat: s.chatAs(participant)} }},
+		{4, byStaff, func() desk.Command {
+			return &desk.TransferChat{Chat: s.chatAs(owner), To: s.anyAccount(), Why: maybe(s, s.subject())}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.TransferChat{
+				Chat:       s.chatAs(owner),
+				Department: oneOf(s, departments...),
+				Why:        maybe(s, s.subject()),
+			}
+		}},
+		{4, byStaff, func() desk.Command { return &desk.AcceptTransfer{Chat: s.chatAs(transferTarget)} }},
+		{2, byStaff, func() desk.Command { return &desk.DeclineTransfer{Chat: s.chatAs(transferTarget)} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.MarkUrgent{Chat: s.chat(), Why: maybe(s, s.subject())}
+		}},
+		{1, byLead, func() desk.Command { return &desk.AnswerUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
+		{1, byLead, func() desk.Command { return &desk.SettleUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
+		{1, byNode, func() desk.Command {
+			return &desk.ReportHelp{
+				Chat:      pickAny[desk.UrgentChat](s).Chat,
+				Recipient: desk.HelpRecipient{Staff: maybe(s, s.account), By: "mail"},
+			}
+		}},
+
+		// Closing
+		{2, byStaff, func() desk.Command {
+			return &desk.TagChat{Chat: s.chat(), Tags: s.tags(), Fields: s.closingFields()}
+		}},
+		{1, byStaff, func() desk.Command {
+			chat := s.chatWhere(func(c *desk.Chat) bool { return len(c.Tags) > 0 })
+			return &desk.UntagChat{Chat: chat.Number, Tag: cmp.Or(chat.Tags...)}
+		}},
+		{4, byStaff, func() desk.Command {
+			return &desk.CloseChat{
+				Chat:   s.chatAs(owner),
+				Tags:   s.tags(),
+				Got:    maybe(s, s.seq()),
+				Force:  s.flip(),
+				Fields: s.closingFields(),
+				Typing: s.chance(15),
+			}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.ReopenChat{Chat: s.chat(desk.Closed)} }},
+		{2, byStaff, func() desk.Command { return &desk.UndoChat{Chat: s.chatAs(undoAuthor)} }},
+		{2, byStaff, func() desk.Command {
+			return &desk.OpenTicket{
+				Chat:       s.chatAs(lastOwner),
+				Department: rarely(s, s.department()),
+				Subject:    maybe(s, s.subject()),
+				Email:      maybe(s, s.email()),
+				Close:      s.flip(),
+				Tags:       s.tags(),
+				Got:        maybe(s, s.seq()),
+				Force:      s.flip(),
+				Answer:     rarely(s, s.text()),
+				For:        oneOf(s, "", desk.ForMaker, desk.ForDepartment),
+			}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.OpenTicket{Chat: s.chat(), Text: maybe(s, s.text())} }},
+	}
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package compat
+
+import (
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+func (s *simulation) faq() desk.FAQ {
+	slug := s.id()
+	stored := optional(s, func(f *desk.FAQ) bool { return f.Slug == slug })
+	return desk.FAQ{
+		Slug:     slug,
+		Question: s.subject(),
+		Answer:   s.text(),
+		Also:     someOf(s, s.subject()),
+		Topics:   s.tags(),
+		Language: s.locale(),
+		State:    oneOf(s, desk.FAQDraft, desk.FAQPublished),
+		Updated:  maybe(s, stored.Updated),
+		Library:  s.libraryID(),
+	}
+}
+
+func (s *simulation) savedReply() desk.Canned {
+	return desk.Canned{Owner: maybe(s, s.account), Name: s.id(), Text: s.text()}
+}
+
+func (s *simulation) wordingSource() desk.WordingSource {
+	if s.chance(30) {
+		return desk.WordingSource{Slug: maybe(s, s.id()), Query: pickAny[desk.FAQMiss](s).Query}
+	}
+	wording := pickAny[desk.Wording](s)
+	return desk.WordingSource{Slug: wording.Slug, Number: wording.Number, Query: wording.Query}
+}
+
+func (s *simulation) faqGenerators() []generator {
+	return []generator{
+		{3, byLead, func() desk.Command { return &desk.SetFAQ{FAQ: s.faq(), New: s.flip()} }},
+		{1, byLead, func() desk.Command { return &desk.DeleteFAQ{Slug: s.id()} }},
+		{1, byPatron, func() desk.Command { return &desk.VoteFAQ{Slug: s.id(), Up: s.flip()} }},
+		{1, byNode, func() desk.Command { return &desk.CountFAQViews{Slug: s.id(), Views: s.upTo(5)} }},
+		{2, byNode, func() desk.Command {
+			return &desk.CountFAQMiss{Query: oneOf(s, s.subject(), s.text()), Library: s.libraryID()}
+		}},
+		{2, byNode, func() desk.Command {
+			return &desk.ProposeWording{Slug: s.id(), Number: oneOf(s, s.chat(), s.ticket()), Entry: 1}
+		}},
+		{2, byLead, func() desk.Command {
+			return &desk.AddWording{Source: s.wordingSource(), Text: s.subject()}
+		}},
+		{1, byLead, func() desk.Command { return &desk.DismissWording{Source: s.wordingSource()} }},
+		{2, byLead, func() desk.Command { return &desk.RestoreWording{Source: s.wordingSource()} }},
+		{1, byLead, func() desk.Command { return &desk.SetSynonyms{Text: maybe(s, "renew, extend")} }},
+		{2, byStaff, func() desk.Command { return &desk.SetCanned{Canned: s.savedReply()} }},
+		{1, byStaff, func() desk.Command { return &desk.UseCanned{Name: s.id()} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.DeleteCanned{Owner: maybe(s, s.account), Name: s.id()}
+		}},
+	}
+}
+
+func (s *simulation) importIn(state desk.ImportState) desk.Import {
+	return pick(s, func(i *desk.Import) bool { return i.State == state })
+}
+
+func (s *simulation) importConversation() desk.Command {
+	running := pick(s, func(i *desk.Import) bool { return i.State == desk.ImportRunning && i.Count > 0 })
+	opened := running.At.Add(-oneOf(s, day, 1000*day))
+	answered := opened.Add(time.Minute)
+
+	conversation := desk.Conversation{
+		Department: s.department(),
+		Opened:     opened,
+		Claimed:    maybe(s, answered),
+		Ended:      answered,
+		Subject:    s.subject(),
+		Name:       s.name(),
+		Email:      maybe(s, s.email()),
+		Staff:      maybe(s, s.account),
+		Tags:       s.tags(),
+		Score:      maybe(s, s.upTo(5)),
+		Comment:    maybe(s, s.text()),
+		Cc:         s.emails(),
+	}
+	if running.Kind == desk.ImportedTickets {
+		conversation.State = s.ticketState()
+		if conversation.State != desk.TicketClosed {
+			conversation.Ended = 0
+		}
+	}
+
+	lines := []desk.ImportedLine{
+		{At: opened, From: desk.FromPatron, Text: s.text()},
+		{At: answered, From: desk.FromStaff, By: s.account, Note: s.chance(20), Text: s.text()},
+	}
+	return &desk.ImportConversation{
+		Import:       running.ID,
+		At:           s.upTo(running.Count) - 1,
+		After:        rarely(s, s.upTo(2)),
+		Last:         s.chance(80),
+		Conversation: conversation,
+		Said:         lines[:s.upTo(2)],
+	}
+}
+
+func (s *simulation) importGenerators() []generator {
+	return []generator{
+		{2, byLead, func() desk.Command { return &desk.ImportFAQ{Import: s.id(), FAQ: s.faq()} }},
+		{1, byLead, func() desk.Command { return &desk.UndoFAQImport{Import: s.id()} }},
+		{2, byAdmin, func() desk.Command { return &desk.ImportStaff{Import: s.id(), Staff: s.staffMember()} }},
+		{2, byLead, func() desk.Command { return &desk.ImportCanned{Import: s.id(), Canned: s.savedReply()} }},
+		{1, byLead, func() desk.Command { return &desk.UndoImportItems{Import: s.id()} }},
+		{2, byLead, func() desk.Command {
+			return &desk.SetPatrons{
+				Hash:    maybe(s, s.hash()),
+				Count:   s.upTo(5),
+				Size:    100,
+				Was:     rarely(s, s.hash()),
+				Library: s.libraryID(),
+			}
+		}},
+
+		{2, byLead, func() desk.Command {
+			return &desk.SetImport{
+				ID:          oneOf(s, s.id(), s.newID()),
+				Kind:        oneOf(s, desk.ImportedChats, desk.ImportedTickets),
+				Name:        "export.csv",
+				File:        s.hash(),
+				Columns:     someOf(s, desk.Field{Name: "name", Value: "Patron"}),
+				Departments: someOf(s, desk.Field{Name: "Desk", Value: s.department()}),
+				DayFirst:    s.flip(),
+			}
+		}},
+		{3, byLead, func() desk.Command { return &desk.BeginImport{ID: s.importIn(desk.ImportReady).ID} }},
+		{4, byNode, func() desk.Command {
+			return &desk.ReserveImport{
+				ID:    s.importIn(desk.ImportRunning).ID,
+				Count: s.upTo(8),
+				Left:  maybe(s, s.upTo(2)),
+			}
+		}},
+		{8, byNode, s.importConversation},
+		{1, byNode, func() desk.Command {
+			return &desk.EndImport{
+				ID:     s.importIn(desk.ImportRunning).ID,
+				Left:   maybe(s, s.upTo(2)),
+				Failed: rarely(s, "unreadable"),
+			}
+		}},
+		{1, byLead, func() desk.Command { return &desk.UndoImport{ID: pickAny[desk.Import](s).ID} }},
+		{3, byNode, func() desk.Command { return &desk.ContinueUndo{ID: s.importIn(desk.ImportUndoing).ID} }},
+	}
+}

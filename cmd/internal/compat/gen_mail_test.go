@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package compat
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+func (s *simulation) messageID() string { return "<" + s.newID() + "@mail.example>" }
+
+func (s *simulation) mailFiles() []desk.MailFile {
+	return rarely(s, []desk.MailFile{{
+		Name:    s.name() + ".pdf",
+		Type:    "application/pdf",
+		Size:    100,
+		Flagged: s.flip(),
+	}})
+}
+
+func (s *simulation) outgoing(states ...desk.MailState) desk.MailOut {
+	return pick(s, func(m *desk.MailOut) bool { return slices.Contains(states, m.State) })
+}
+
+// incoming returns an email that refers to no ticket.
+func (s *simulation) incoming() *desk.IngestMail {
+	text := s.text()
+	from := s.email()
+	other := desk.OtherAddress{
+		Kind: oneOf(s,
+			desk.AddressReplyTo, desk.AddressInText, desk.AddressForwarded, desk.AddressForm, desk.AddressGroup),
+		Email: s.email(),
+		Name:  s.name(),
+	}
+
+	return &desk.IngestMail{
+		Group:       oneOf(s, "help", "help", "music"),
+		Mailbox:     "INBOX",
+		UIDValidity: 1,
+		UID:         uint64(len(s.log)),
+		DedupeKey:   cmp.Or(rarely(s, s.hash()), s.newHash()),
+		Department:  s.department(),
+		From:        from,
+		FromName:    maybe(s, s.name()),
+		ReturnPath:  maybe(s, from),
+		Cc:          s.emails(),
+		Subject:     s.subject(),
+		MessageID:   cmp.Or(rarely(s, s.id()), s.messageID()),
+		Locale:      s.locale(),
+		Text:        text,
+		Truncated:   s.chance(5),
+		Blob:        s.newHash(),
+		BlobSize:    100,
+		BodyHash:    desktest.FileHash(text),
+		Files:       s.mailFiles(),
+		Kind: cmp.Or(rarely(s, oneOf(s,
+			desk.MailAuto, desk.MailList, desk.MailColleague)), desk.MailHuman),
+		Auth: cmp.Or(maybe(s, desk.AuthPass), oneOf(s,
+			desk.AuthFail, desk.AuthTemp, desk.AuthNone, desk.AuthUnknown)),
+		Candidates: rarely(s, []desk.MailCandidate{{Kind: desk.ByForeignID, MessageID: s.id()}}),
+		Problems:   rarely(s, []string{"charset"}),
+		Silent:     s.chance(10),
+		PassedOn:   s.chance(10),
+		Others:     rarely(s, []desk.OtherAddress{other}),
+		NewSubject: s.chance(15),
+		Inline:     s.chance(10),
+	}
+}
+
+// followUp returns an email that refers to a ticket. It is often from the ticket's requester.
+func (s *simulation) followUp() desk.Command {
+	ticket := pickAny[desk.Ticket](s)
+	entry := pick(s, func(e *desk.TicketEntry) bool { return e.Ticket == ticket.Number })
+	candidates := []desk.MailCandidate{
+		{Kind: desk.ByToken, Ticket: ticket.Number, Staff: s.chance(10)},
+		{Kind: desk.ByOwnID, Ticket: ticket.Number, Entry: entry.N, Staff: s.chance(10)},
+		{Kind: desk.ByForeignID, MessageID: cmp.Or(entry.MessageID, s.id())},
+		{Kind: desk.ByRef, Ticket: ticket.Number},
+		{Kind: desk.BySubject, Ticket: s.ticket()},
+	}
+
+	mail := s.incoming()
+	mail.From = cmp.Or(maybe(s, ticket.Email), mail.From)
+	mail.Candidates = append(maybe(s, someOf(s, candidates...)), oneOf(s, candidates...))
+	return mail
+}
+
+// report returns a DSN, another report, or the desk's own copy of an email it sent.
+func (s *simulation) report() desk.Command {
+	sent := pickAny[desk.MailOut](s)
+
+	mail := s.incoming()
+	mail.Kind = oneOf(s,
+		desk.MailBounce, desk.MailBounce, desk.MailDelayed, desk.MailDelivered, desk.MailOpened, desk.MailComplaint, desk.MailOwn)
+	mail.Candidates = []desk.MailCandidate{{
+		Kind:   oneOf(s, desk.ByReport, desk.ByOwnID, desk.ByToken),
+		Ticket: sent.Ticket,
+		Entry:  maybe(s, sent.Entry),
+		Mail:   maybe(s, sent.ID),
+	}}
+	for _, address := range oneOf(s, sent.To, sent.To, s.emails()) {
+		mail.Reports = append(mail.Reports, desk.MailReport{
+			Address: address,
+			Status:  oneOf(s, "5.1.1", "5.7.1", "4.2.2"),
+			Hard:    s.flip(),
+		})
+	}
+	if mail.Kind == desk.MailOwn {
+		mail.MessageID = sent.MessageID
+	}
+	return mail
+}
+
+func (s *simulation) notice(to string) *desk.QueueNotice {
+	return &desk.QueueNotice{
+		To:        to,
+		From:      staffEmail("help"),
+		MessageID: s.messageID(),
+		Date:      s.now,
+		Body:      []byte(s.text()),
+	}
+}
+
+func (s *simulation) mailGenerators() []generator {
+	return []generator{
+		// Receiving
+		{3, byNode, func() desk.Command { return s.incoming() }},
+		{8, byNode, s.followUp},
+		{3, byNode, s.report},
+		{2, byNode, func() desk.Command {
+			member := pickAny[desk.StaffMail](s)
+			notice := optional(s, func(m *desk.MailOut) bool { return m.Purpose == desk.MailStaff })
+			mail := s.incoming()
+			mail.From = cmp.Or(rarely(s, mail.From), staffEmail(member.Account))
+			return &desk.IngestStaffMail{
+				Mail:    *mail,
+				Ticket:  cmp.Or(maybe(s, notice.Ticket), s.ticket()),
+				Number:  member.Number,
+				Proven:  s.chance(90),
+				Note:    s.chance(15),
+				Wrong:   rarely(s, desk.NotSentQuote),
+				Files:   someOf(s, desk.StaffFile{ID: s.newID(), Hash: s.hash(), Name: "map.png", Size: 100}),
+				Answers: someOf(s, notice.MessageID),
+			}
+		}},
+
+		// Queueing
+		{2, byStaff, func() desk.Command { return s.reply() }},
+		{1, byNode, func() desk.Command { return s.notice(s.email()) }},
+		{6, byNode, func() desk.Command {
+			entry := s.outgoingEntry(desk.OutWanted)
+			compose := &desk.ComposeMail{
+				Ticket:    entry.Ticket,
+				Entry:     entry.N,
+				MessageID: s.messageID(),
+				Date:      s.now,
+				From:      staffEmail("help"),
+				Blob:      rarely(s, s.hash()),
+			}
+			if compose.Blob == "" {
+				compose.Body = []byte("Subject: Renewals\r\n\r\n" + entry.Text)
+			}
+			return compose
+		}},
+		{2, byNode, func() desk.Command {
+			notice := pickAny[desk.StaffNotice](s)
+			return &desk.QueueStaffNotice{
+				Notice:    notice,
+				To:        staffEmail(notice.Account),
+				From:      staffEmail("help"),
+				MessageID: s.messageID(),
+				Date:      s.now,
+				Body:      []byte(s.text()),
+				Seen:      s.seq(),
+				Named:     s.emails(),
+			}
+		}},
+
+		// Sending
+		{5, byNode, func() desk.Command {
+			return &desk.ClaimMail{ID: s.outgoing(desk.OutQueued, desk.OutDeferred).ID, Term: s.term}
+		}},
+		{10, byNode, func() desk.Command {
+			return &desk.ClaimMail{ID: s.outgoing(desk.OutUnsure).ID, Term: s.term, Again: s.chance(90)}
+		}},
+		{10, byNode, func() desk.Command {
+			return &desk.MailDot{ID: s.claimedMail(desk.OutClaimed).ID, Term: s.term}
+		}},
+		{10, byNode, func() desk.Command {
+			return &desk.MailUnsure{ID: s.claimedMail(desk.OutDot).ID, Term: s.term, Why: "connection lost"}
+		}},
+		{3, byNode, func() desk.Command {
+			mail := s.claimedMail(desk.OutDot, desk.OutUnsure)
+			return &desk.MailSent{
+				ID:      mail.ID,
+				Term:    s.term,
+				QueueID: s.id(),
+				Refused: someOf(s, mail.To...),
+				Why:     maybe(s, "550 no such user"),
+			}
+		}},
+		{1, byNode, func() desk.Command {
+			mail := s.claimedMail(desk.OutClaimed, desk.OutDot)
+			return &desk.MailDeferred{
+				ID:   mail.ID,
+				Term: s.term,
+				At:   s.now.Add(time.Minute),
+				Why:  "451 try later",
+				Free: s.flip(),
+				To:   someOf(s, mail.To...),
+			}
+		}},
+		{1, byNode, func() desk.Command {
+			return &desk.MailFailed{
+				ID:   s.claimedMail(desk.OutClaimed, desk.OutDot).ID,
+				Term: s.term,
+				Why:  "550 " + s.email(),
+				Hard: s.flip(),
+			}
+		}},
+		{1, byStaff, func() desk.Command {
+			entry := s.outgoingEntry(desk.OutFailed, desk.OutUndone, desk.OutDoubtful)
+			return &desk.ResendEntry{Ticket: entry.Ticket, Entry: entry.N, To: maybe(s, entry.Recipients)}
+		}},
+		{1, byStaff, func() desk.Command {
+			entry := s.outgoingEntry(desk.OutDoubtful)
+			return &desk.ConfirmMail{Ticket: entry.Ticket, Entry: entry.N}
+		}},
+	}
+}
+
+// claimedMail picks an email that the current leader is sending.
+func (s *simulation) claimedMail(states ...desk.MailState) desk.MailOut {
+	return pick(s, func(m *desk.MailOut) bool {
+		return m.ClaimTerm == s.term && slices.Contains(states, m.State)
+	})
+}

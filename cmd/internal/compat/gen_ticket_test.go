@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package compat
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+func (s *simulation) ticket() uint64 { return pickAny[desk.Ticket](s).Number }
+
+func (s *simulation) ticketState() desk.TicketState {
+	return oneOf(s, desk.TicketOpen, desk.TicketPending, desk.TicketClosed)
+}
+
+// outgoingEntry picks a ticket entry whose email is in one of the states.
+func (s *simulation) outgoingEntry(states ...desk.MailState) desk.TicketEntry {
+	return pick(s, func(e *desk.TicketEntry) bool { return slices.Contains(states, e.Mail) })
+}
+
+func (s *simulation) heldEntry() desk.TicketEntry {
+	return pick(s, func(e *desk.TicketEntry) bool { return e.Held != desk.NotHeld })
+}
+
+// draft picks a draft and makes its author the actor.
+func (s *simulation) draft() desk.Draft {
+	draft := pick(s, func(d *desk.Draft) bool { return len(d.Lines) > 0 })
+	s.account = draft.Account
+	return draft
+}
+
+func (s *simulation) reply() *desk.ReplyTicket {
+	ticket := pickAny[desk.Ticket](s)
+	return &desk.ReplyTicket{
+		Ticket: ticket.Number,
+		Text:   s.text(),
+		Cc:     rarely(s, s.emails()),
+		State:  oneOf(s, "", desk.TicketPending, s.ticketState(), s.ticketState()),
+		Resend: rarely(s, s.id()),
+		To:     oneOf(s, nil, ticket.Ticked(), s.emails()),
+		Seen:   maybe(s, s.seq()),
+		Draft:  rarely(s, s.upTo(2)),
+	}
+}
+
+func (s *simulation) ticketGenerators() []generator {
+	return []generator{
+		{2, byStaff, func() desk.Command {
+			return &desk.OpenTicket{
+				Department: s.department(),
+				Subject:    maybe(s, s.subject()),
+				Name:       maybe(s, s.name()),
+				Email:      oneOf(s, "", s.email(), s.email()),
+				Text:       s.text(),
+				Tags:       s.tags(),
+				Answer:     maybe(s, s.text()),
+				For:        oneOf(s, "", desk.ForMaker, desk.ForDepartment),
+			}
+		}},
+		{2, byPatron, func() desk.Command {
+			question := &desk.AskQuestion{
+				ID:         s.id(),
+				Department: s.department(),
+				Question:   s.text(),
+				Name:       maybe(s, s.name()),
+				Email:      s.email(),
+				Locale:     s.locale(),
+				Files:      s.mailFiles(),
+			}
+			if len(question.Files) > 0 {
+				question.Blob = s.hash()
+				question.BlobSize = 100
+			}
+			return question
+		}},
+
+		// Entries
+		{5, byStaff, func() desk.Command { return s.reply() }},
+		{1, byStaff, func() desk.Command {
+			return &desk.AnswerWithFiles{Answer: *s.reply(), Files: []string{s.upload()}}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.NoteTicket{
+				Ticket: s.ticket(),
+				Text:   s.text(),
+				Resend: rarely(s, s.id()),
+				Draft:  rarely(s, s.upTo(2)),
+			}
+		}},
+		{3, byStaff, func() desk.Command {
+			entry := pick(s, func(e *desk.TicketEntry) bool { return e.HoldUntil > s.now })
+			s.account = entry.By
+			return &desk.UndoReply{Ticket: entry.Ticket, Entry: entry.N}
+		}},
+		{2, byStaff, func() desk.Command {
+			entry := s.heldEntry()
+			return &desk.AdmitEntry{Ticket: entry.Ticket, Entry: entry.N}
+		}},
+		{1, byStaff, func() desk.Command {
+			entry := s.heldEntry()
+			return &desk.DismissEntry{Ticket: entry.Ticket, Entry: entry.N}
+		}},
+		{1, byStaff, func() desk.Command {
+			entry := pick(s, func(e *desk.TicketEntry) bool { return e.From == desk.FromPatron && e.N > 1 })
+			return &desk.SplitTicket{Ticket: entry.Ticket, Entry: entry.N}
+		}},
+
+		// Drafts
+		{3, byStaff, func() desk.Command {
+			return &desk.AddDraftLine{Ticket: s.ticket(), Text: s.text(), Resend: rarely(s, s.id()), ID: s.id()}
+		}},
+		{1, byStaff, func() desk.Command {
+			draft := s.draft()
+			return &desk.ChangeDraftLine{
+				Ticket: draft.Ticket,
+				ID:     cmp.Or(draft.IDs...),
+				Text:   maybe(s, s.text()),
+			}
+		}},
+		{2, byStaff, func() desk.Command {
+			return &desk.KeepDraft{
+				Ticket:  s.ticket(),
+				Text:    maybe(s, s.text()),
+				Note:    maybe(s, s.text()),
+				Version: rarely(s, s.upTo(2)),
+				Seen:    s.seq(),
+				To:      s.emails(),
+				Also:    rarely(s, s.email()),
+			}
+		}},
+		{2, byStaff, func() desk.Command {
+			return &desk.SendDraft{Ticket: s.draft().Ticket, State: maybe(s, s.ticketState())}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.DiscardDraft{Ticket: s.draft().Ticket, Last: s.flip()}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.SetWriting{Ticket: s.ticket(), On: s.flip()} }},
+
+		// Properties
+		{4, byStaff, func() desk.Command {
+			return &desk.AssignTicket{
+				Ticket:     s.ticket(),
+				To:         oneOf(s, "", s.anyAccount(), s.anyAccount()),
+				Department: maybe(s, s.department()),
+				Why:        maybe(s, s.text()),
+				Move:       s.chance(25),
+			}
+		}},
+		{3, byStaff, func() desk.Command {
+			return &desk.SetTicketState{
+				Ticket:   s.ticket(),
+				State:    s.ticketState(),
+				NoAnswer: s.flip(),
+				Seen:     maybe(s, s.seq()),
+			}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.TagTicket{Ticket: s.ticket(), Tags: s.tags(), Untag: maybe(s, s.tags())}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.SetTicketSubject{Ticket: s.ticket(), Subject: s.subject()}
+		}},
+		{2, byStaff, func() desk.Command {
+			return &desk.SetTicketRequester{
+				Ticket:   s.ticket(),
+				Name:     maybe(s, s.name()),
+				Email:    maybe(s, s.email()),
+				AddCc:    s.emails(),
+				RemoveCc: s.emails(),
+			}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.MarkTicketRead{Ticket: s.ticket(), Seen: maybe(s, s.seq()), Named: s.emails()}
+		}},
+		{2, byStaff, func() desk.Command {
+			return &desk.PostponeTicket{
+				Ticket: s.ticket(),
+				Until:  oneOf(s, 0, s.now.Add(time.Minute), s.now.Add(day)),
+				Seen:   maybe(s, s.seq()),
+			}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.MarkSpam{Ticket: s.ticket(), Not: s.flip(), Seen: maybe(s, s.seq())}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.LinkTickets{Ticket: s.ticket(), Other: s.ticket()} }},
+		{2, byStaff, func() desk.Command { return &desk.MergeTickets{Ticket: s.ticket(), Into: s.ticket()} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.UnmergeTicket{
+				Ticket: pick(s, func(t *desk.Ticket) bool { return t.Merged != 0 }).Number,
+			}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.DismissOverlooked{} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.SetAbsence{
+				Absence: maybe(s, desk.Absence{Until: s.now.Add(time.Hour), Deputy: maybe(s, s.anyAccount())}),
+			}
+		}},
+	}
+}

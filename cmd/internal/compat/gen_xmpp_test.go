@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package compat
+
+import (
+	"html"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+func (s *simulation) stanza() string {
+	return "<message><subject>" + html.EscapeString(s.text()) + "</subject></message>"
+}
+
+func (s *simulation) xmppGenerators() []generator {
+	return []generator{
+		{2, byStaff, func() desk.Command {
+			return &desk.SendMessage{
+				To:     s.anyAccount(),
+				ID:     oneOf(s, s.id(), desk.QuestionID(optional[desk.Chat](s, nil).Number, s.id())),
+				Body:   s.text(),
+				Resend: rarely(s, s.id()),
+			}
+		}},
+		{2, byStaff, func() desk.Command {
+			return &desk.SendStanza{
+				To:       s.anyAccount(),
+				Resource: maybe(s, "desk"),
+				ID:       s.id(),
+				Body:     maybe(s, s.text()),
+				Resend:   rarely(s, s.id()),
+				XML:      s.stanza(),
+			}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.SetPresence{
+				ID:     s.session(),
+				Show:   s.show(),
+				Status: s.flip(),
+				XML:    maybe(s, "<presence/>"),
+			}
+		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.SetAccountData{Namespace: "urn:example", Item: s.id(), Data: maybe(s, s.blob())}
+		}},
+		{1, byNode, func() desk.Command { return &desk.MovePosition{Account: s.account, Seq: s.seq()} }},
+		{1, byNode, func() desk.Command {
+			return &desk.MovePositions{Positions: []desk.MovePosition{{Account: s.account, Seq: s.seq()}}}
+		}},
+
+		// MUC
+		{2, byStaff, func() desk.Command {
+			return &desk.JoinRoom{Department: s.department(), Secret: make([]byte, 32)}
+		}},
+		{1, byStaff, func() desk.Command { return &desk.LeaveRoom{Department: s.department()} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.SetRoomSubject{Department: s.department(), Subject: s.subject()}
+		}},
+		{2, byStaff, func() desk.Command {
+			return &desk.SayInRoom{
+				Department: s.department(),
+				ID:         s.id(),
+				Body:       s.text(),
+				XML:        s.stanza(),
+				Resend:     rarely(s, s.id()),
+			}
+		}},
+
+		// Chat slots
+		{3, byStaff, func() desk.Command { return &desk.SetLineMode{Fixed: s.chance(70)} }},
+		{1, byNode, func() desk.Command {
+			return &desk.BeginLines{Account: s.account, Session: s.ownSession()}
+		}},
+		{1, byNode, func() desk.Command { return &desk.NoteLineRequest{Account: s.account, Line: s.upTo(3)} }},
+
+		// The component link
+		{1, byAdmin, func() desk.Command {
+			return &desk.SetStaffAddress{
+				Account: s.account,
+				Address: maybe(s, staffEmail(s.account)),
+				Refuse:  s.chance(20),
+			}
+		}},
+		{1, byNode, func() desk.Command { return &desk.AwaitAddress{Account: s.account} }},
+		{1, byNode, func() desk.Command {
+			return &desk.NoteSubscription{
+				Account:      s.account,
+				Address:      staffEmail(s.account),
+				Subscription: oneOf(s, desk.NotAsked, desk.Asked, desk.Subscribed, desk.Declined),
+			}
+		}},
+		{2, byNode, func() desk.Command {
+			return &desk.OpenLibraryLink{
+				Node:  s.node(),
+				Lost:  maybe(s, s.now.Add(-time.Minute)),
+				Typed: someOf(s, desk.Typing{Chat: s.chat(), At: s.now}),
+				Term:  maybe(s, s.term),
+			}
+		}},
+		{1, byNode, func() desk.Command { return &desk.CloseLibraryLink{Node: s.node(), Term: s.term} }},
+	}
+}
