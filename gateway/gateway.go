@@ -88,9 +88,13 @@ func (d *Dispatcher) Subscribe(ctx context.Context, account string, s Subscriber
 		unsubscribe()
 		return desk.Cursor{}, nil, err
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	sub.departments, sub.known = departments, true
+	if !sub.known { // otherwise Run has refreshed them meanwhile, and our read may be stale
+		sub.departments = departments
+		sub.known = true
+	}
 	return at, unsubscribe, nil
 }
 
@@ -104,7 +108,15 @@ func (d *Dispatcher) departments(ctx context.Context, account string) ([]string,
 
 // Run follows the desk until ctx ends. Events from before it started are not dispatched.
 func (d *Dispatcher) Run(ctx context.Context) error {
-	return desk.Watch(ctx, d.store, d.node, nil, d.begin, func(b desk.Batch) { d.dispatch(ctx, b) })
+	begin := func(at desk.Cursor, missed bool) {
+		if missed { // the missed events may include changes of departments
+			for account := range d.subscribedAccounts() {
+				d.refreshDepartments(ctx, account)
+			}
+		}
+		d.begin(at, missed)
+	}
+	return desk.Watch(ctx, d.store, d.node, nil, begin, func(b desk.Batch) { d.dispatch(ctx, b) })
 }
 
 // begin sets the cursor from which events follow, and tells the subscribers if some before it were missed.
@@ -153,21 +165,38 @@ func (d *Dispatcher) dispatch(ctx context.Context, b desk.Batch) {
 // updateDepartments reads the departments of members of staff whose record has changed.
 func (d *Dispatcher) updateDepartments(ctx context.Context, events []desk.Event) {
 	for _, e := range events {
-		if e.Kind != desk.StaffChanged {
-			continue
+		if e.Kind == desk.StaffChanged {
+			d.refreshDepartments(ctx, e.Staff)
 		}
-		departments, err := d.departments(ctx, e.Staff)
-		if err != nil {
-			continue // disabled or gone: its sessions end by their own events
-		}
-		d.mu.Lock()
-		for _, sub := range d.subscriptions {
-			if sub.account == e.Staff {
-				sub.departments = departments
-			}
-		}
-		d.mu.Unlock()
 	}
+}
+
+// refreshDepartments rereads an account's departments for all of its subscriptions.
+func (d *Dispatcher) refreshDepartments(ctx context.Context, account string) {
+	departments, err := d.departments(ctx, account)
+	if err != nil {
+		return // disabled or gone: its sessions end by their own events
+	}
+
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, sub := range d.subscriptions {
+		if sub.account == account {
+			sub.departments = departments
+			sub.known = true
+		}
+	}
+}
+
+func (d *Dispatcher) subscribedAccounts() map[string]bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+
+	accounts := make(map[string]bool)
+	for _, sub := range d.subscriptions {
+		accounts[sub.account] = true
+	}
+	return accounts
 }
 
 // matches reports whether an event is for the account: by name, for one of its departments, or for all staff.

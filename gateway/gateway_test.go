@@ -45,14 +45,21 @@ type testDesk struct {
 
 func run(t *testing.T) *testDesk {
 	t.Helper()
-	h := &testDesk{Store: desktest.NewStore()}
+	store := desktest.NewStore()
+	return runOn(t, store, store)
+}
+
+// runOn sets up a library in store and starts a dispatcher that reads it through wrapper.
+func runOn(t *testing.T, store *desktest.Store, wrapper desk.Store) *testDesk {
+	t.Helper()
+	h := &testDesk{Store: store}
 	if err := h.Library(); err != nil {
 		t.Fatal(err)
 	}
 	if err := h.Connect("ben"); err != nil {
 		t.Fatal(err)
 	}
-	h.d = New("n0", h.Store, slog.New(slog.DiscardHandler))
+	h.d = New("n0", wrapper, slog.New(slog.DiscardHandler))
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- h.d.Run(ctx) }()
