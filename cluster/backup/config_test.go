@@ -4,9 +4,9 @@ package backup
 
 import (
 	"bytes"
+	"maps"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 )
 
@@ -37,28 +37,27 @@ func TestTheConfigurationIsKeptAndSealed(t *testing.T) {
 	}
 }
 
-// What refdesk wrote before backups had a configuration is read.
+// Version 1 has no configuration part. The fixture was written by commit 34748789 from draw(100, 7)
+// with key(1). Never regenerate it with newer code.
 func TestABackupOfVersion1IsRead(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "b")
-	s := draw(100, 7)
-	s.write(t, dir)
+	const dir = "testdata/version1"
 	b, err := Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := b.Manifest
-	m.Version = 1
-	if m.Seal, err = m.seal(key(1)); err != nil {
+	if got := b.Manifest.Version; got != 1 {
+		t.Fatalf("fixture version: got %d, want 1", got)
+	}
+
+	got, err := read(dir, key(1))
+	if err != nil {
 		t.Fatal(err)
 	}
-	old, err := m.encode()
-	if err != nil || strings.Contains(string(old), "config") {
-		t.Fatalf("it is no manifest of version 1: %s, %v", old, err)
+	want := draw(100, 7)
+	if !bytes.Equal(got.db, want.db) {
+		t.Errorf("database: got %x, want %x", got.db, want.db)
 	}
-	if err := os.WriteFile(filepath.Join(dir, manifestName), old, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if got, err := read(dir, key(1)); err != nil || !bytes.Equal(got.db, s.db) || len(got.files) != 1 {
-		t.Errorf("it reads otherwise: %v", err)
+	if !maps.EqualFunc(got.files, want.files, bytes.Equal) {
+		t.Errorf("files: got %v, want %v", got.files, want.files)
 	}
 }
