@@ -48,14 +48,20 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// pinned returns the bytes of a value without the fields that came later and, if it has such fields, with those that are released.
+// pinned returns the distinct encodings of v at all released feature levels, oldest first. It
+// clears fields of v.
 func pinned(v any) string {
-	first := encodeFirst(nil, v)
-	dropLater(v, Level-1)
-	if last := encode(nil, v); !bytes.Equal(first, last) {
-		return fmt.Sprintf("%x %x", first, last)
+	first := fmt.Sprintf("%x", encodeFirst(nil, v))
+
+	var layouts []string
+	for level := uint64(Level - 1); level > 0; level-- {
+		dropLater(v, level)
+		layouts = append(layouts, fmt.Sprintf("%x", encode(nil, v)))
 	}
-	return fmt.Sprintf("%x", first)
+	layouts = append(layouts, first)
+
+	slices.Reverse(layouts)
+	return strings.Join(slices.Compact(layouts), " ")
 }
 
 func TestEverythingReadsBack(t *testing.T) {
