@@ -11,7 +11,7 @@ import (
 
 // transport is raft's network transport, with pipelines that always end.
 //
-// In raft v1.8.0 the sender of a pipeline and the reader of its answers can deadlock: after an unsuccessful answer nobody reads the
+// In raft v1.7.3 the sender of a pipeline and the reader of its answers can deadlock: after an unsuccessful answer nobody reads the
 // next one, and a full pipeline accepts nothing more (netPipeline.AppendEntries). The follower then gets nothing more from this
 // leader, and the leader can't be shut down.
 type transport struct {
