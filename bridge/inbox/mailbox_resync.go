@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package inbox
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/emersion/go-imap/v2"
+
+	"refdesk/cluster/desk"
+)
+
+const (
+	// A resync ingests at most maxUnknown emails, none older than maxUnknownAge. Anything else may
+	// be the history of a restored or different mailbox, so an admin decides.
+	maxUnknown    = 50
+	maxUnknownAge = 14 * 24 * time.Hour
+
+	// maxClockSkew is how far the mail server's clock may be behind the desk's.
+	maxClockSkew = 24 * time.Hour
+)
+
+// resync builds a cursor for the selected folder when no stored one applies: at the first login, on
+// another server, or after a new UIDVALIDITY. Each unknown email that arrived after the account was
+// added is either left for receiveAll or reported as skipped.
+func (b *Mailbox) resync(ctx context.Context, l *imapConn, box *imap.SelectData, state desk.MailboxState) (*mark, error) {
+	clear(b.tries)
+	m := &mark{
+		Validity: box.UIDValidity,
+		From:     1,
+		Since:    state.Since.Std().Truncate(time.Second), // the precision of INTERNALDATE
+		Renewed:  state.Cursor != "",
+	}
+
+	var all []overviewed
+	if box.NumMessages > 0 {
+		var err error
+		if all, err = l.overview(1); err != nil {
+			return nil, err
+		}
+	}
+	// Mail that has arrived since SELECT is new in any case.
+	all = slices.DeleteFunc(all, func(x overviewed) bool { return box.UIDNext != 0 && x.uid >= box.UIDNext })
+
+	unknown, err := b.findUnknown(ctx, l, m, all, state)
+	if err != nil {
+		return nil, err
+	}
+	wanted, skipped := b.triage(unknown, state)
+	if len(all) > 0 {
+		m.skipAllBut(wanted, all[len(all)-1].uid)
+	}
+
+	// The report is committed first, so a crash cannot leave the cursor past unreported mail.
+	err = b.updateState(ctx, func(s *desk.MailboxState) {
+		s.Cursor = b.markSetting()
+		s.Folder = b.folderID()
+		s.Importing = s.Importing && s.Unknown == skipped
+		s.Unknown = skipped
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	b.inbox.cfg.Log.Info("mailbox synchronised", "account", b.cfg.AccountID,
+		"uidvalidity", m.Validity, "new", len(wanted), "skipped", skipped.Count)
+	return m, b.writeMark(ctx, m)
+}
+
+// findUnknown returns the emails that arrived after the account was added and were neither ingested
+// nor dismissed. It files those that were ingested.
+func (b *Mailbox) findUnknown(ctx context.Context, l *imapConn, m *mark, all []overviewed, state desk.MailboxState) ([]overviewed, error) {
+	earliest := m.Since
+	if !b.justAdded {
+		earliest = earliest.Add(-maxClockSkew)
+	}
+
+	var unknown []overviewed
+	for _, x := range all {
+		tooOld := !x.received.IsZero() && x.received.Before(earliest)
+		if x.marked || tooOld || x.dismissed(state) {
+			continue
+		}
+
+		known, date, err := b.inspect(ctx, l, x.uid)
+		if err != nil {
+			return nil, err
+		}
+		if known {
+			if err := b.file(l, m, x.uid, done); err != nil {
+				return nil, err
+			}
+		} else if !predates(x.received, date, m.Since) {
+			unknown = append(unknown, x)
+		}
+	}
+	return unknown, nil
+}
+
+// triage divides unknown emails into those to ingest and those to report.
+func (b *Mailbox) triage(unknown []overviewed, state desk.MailboxState) (wanted []imap.UID, skipped desk.SkippedMail) {
+	earliest := b.inbox.cfg.Now().Add(-maxUnknownAge)
+	if b.justAdded && state.Since.Std().After(earliest) {
+		earliest = state.Since.Std() // mail from the same second may predate the account
+	}
+
+	var recent []overviewed
+	for _, x := range unknown {
+		if x.received.Before(earliest) || state.Unknown.Covers(desk.At(x.received)) {
+			skipped.Add(desk.At(x.received))
+		} else {
+			recent = append(recent, x)
+		}
+	}
+
+	// What is already in another user's mailbox or another folder may not be meant for the desk.
+	otherFolder := state.Folder != "" && state.Folder != b.folderID()
+	for _, x := range recent {
+		if otherFolder || len(recent) > maxUnknown {
+			skipped.Add(desk.At(x.received))
+		} else {
+			wanted = append(wanted, x.uid)
+		}
+	}
+	return wanted, skipped
+}
+
+// predates reports whether both an email's arrival time and its Date header, if any, are before
+// since. The header protects against a server whose clock is slow.
+func predates(received, date, since time.Time) bool {
+	return received.Before(since) && date.Before(since)
+}
+
+func (x overviewed) dismissed(state desk.MailboxState) bool {
+	return state.Dismissed != 0 && desk.At(x.received) <= state.Dismissed
+}
+
+// inspect fetches an email and returns whether it needs no ingesting, and its Date header. An email
+// that the server cannot deliver is unknown, not an error.
+func (b *Mailbox) inspect(ctx context.Context, l *imapConn, uid imap.UID) (known bool, date time.Time, err error) {
+	in, err := b.fetch(l, uid)
+	if errors.Is(err, errUnreadable) {
+		return false, date, nil
+	}
+	if err != nil || in == nil {
+		return false, date, err
+	}
+	defer in.spool.close()
+
+	m := in.spool.parse(ctx)
+	if b.inbox.isTest(m) {
+		return true, m.Date, nil
+	}
+
+	_, departments, err := b.inbox.readOwn(ctx)
+	if err != nil {
+		return false, date, err
+	}
+	current := cmp.Or(b.inbox.cfg.Department, departments.of(m, b.inbox.cfg.Domain))
+
+	// The dedupe key includes the department, and the account may have served another one before.
+	known, err = desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), func(r desk.Reader) bool {
+		return slices.ContainsFunc(departments, func(group string) bool {
+			record, err := r.MailIn(group, dedupe(group, m, in.spool))
+			return err == nil && (group == current || record.Mailbox == b.cfg.User)
+		})
+	})
+	return known, m.Date, err
+}
