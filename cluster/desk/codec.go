@@ -70,7 +70,16 @@ func dropLater(v any, level uint64) {
 }
 
 // DropLaterFields clears the fields of a command that were added after a feature level, because older nodes can't read them.
-func DropLaterFields(x Command, level uint64) { dropLater(x, level) }
+// It also replaces values that they would misread.
+func DropLaterFields(x Command, level uint64) {
+	dropLater(x, level)
+
+	// Below level 3, release 0.1.0 applies MailColleague as an automatic reply and later releases
+	// apply it as MailHuman, so their replicas would diverge.
+	if mail, ok := x.(*IngestMail); ok && mail.Kind == MailColleague && level < level3 {
+		mail.Kind = MailHuman
+	}
+}
 
 // shape describes how to encode the values of a type.
 type shape struct {
