@@ -181,7 +181,9 @@ func userInfo(ctx context.Context, provider *oidc.Provider, token oauth2.TokenSo
 	if info.Subject != subject { // whoever that is, it isn't them (OpenID Connect Core §5.3.2)
 		return nil, errors.New("the answer is about somebody else")
 	}
-	return claims, info.Claims(&claims)
+
+	err = info.Claims(&claims)
+	return claims, err
 }
 
 func (o *OIDC) person(subject string, claims map[string]any) Person {

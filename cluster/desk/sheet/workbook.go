@@ -48,7 +48,9 @@ func fromWorkbook(data []byte, k Kind) (text string, from chosen, err error) {
 		return "", from, err
 	}
 	line, text, _ := strings.Cut(out.String(), "\n")
-	return text, from, json.Unmarshal([]byte(line), &from)
+
+	err = json.Unmarshal([]byte(line), &from)
+	return text, from, err
 }
 
 // bounded is a text that is no longer than it may be. A longer one is cut off at once.

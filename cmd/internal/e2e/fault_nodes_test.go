@@ -268,7 +268,9 @@ func (g *rig) state(i int) (s state, err error) {
 	if !g.alive(i) {
 		return s, errors.New("it doesn't run")
 	}
-	return s, ctl.Call(ctx, g.nodes[i].dir, "status", nil, &s)
+
+	err = ctl.Call(ctx, g.nodes[i].dir, "status", nil, &s)
+	return s, err
 }
 
 // leader waits until a node reports that it leads, and returns its number.

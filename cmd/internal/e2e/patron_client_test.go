@@ -132,7 +132,9 @@ func (p *patron) history(ctx context.Context, node string) ([]event, error) {
 	var got struct {
 		Events []event `json:"events"`
 	}
-	return got.Events, json.Unmarshal(answer, &got)
+
+	err = json.Unmarshal(answer, &got)
+	return got.Events, err
 }
 
 func (p *patron) call(ctx context.Context, method, url string, body []byte) (int, []byte, error) {

@@ -161,7 +161,9 @@ func VerifyBackup(ctx context.Context, dir, keyFile, tmp string, report Progress
 		return r, err
 	}
 	defer func() { err = errors.Join(err, done()) }()
-	return r, r.backup(ctx, b, tmp, report)
+
+	err = r.backup(ctx, b, tmp, report)
+	return r, err
 }
 
 // backup checks the history in a backup.

@@ -53,7 +53,9 @@ func decodeFrame(kind websocket.MessageType, data []byte) (f clientFrame, err er
 	if string(data) == `{"type":"ping"}` { // most frames are
 		return clientFrame{Type: "ping"}, nil
 	}
-	return f, decode(data, &f)
+
+	err = decode(data, &f)
+	return f, err
 }
 
 // chatConn is the socket of one client. A goroutine reads its frames. Events are sent by a worker, which the notifier wakes.

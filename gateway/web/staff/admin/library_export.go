@@ -64,7 +64,9 @@ func (x Export) WriteLibrary(ctx context.Context, actor desk.Actor, id string, w
 	if err != nil {
 		return t, err
 	}
-	return t, errors.Join(x.copyFiles(ctx, z, append(files, mails...), &t), z.Close())
+
+	err = errors.Join(x.copyFiles(ctx, z, append(files, mails...), &t), z.Close())
+	return t, err
 }
 
 // writeTable adds a table of a library's chats or tickets to the archive, counts them, and returns their files.
