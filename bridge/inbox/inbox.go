@@ -93,21 +93,14 @@ func (d *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Repl
 
 // receiveSpooled is Receive for a mail that is on disk.
 func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.Reply, error) {
-	own, departments, err := d.readOwn(ctx)
+	x, err := d.analyse(ctx, e, s)
+	if errors.Is(err, errSelfTest) {
+		return desk.Reply{}, nil
+	}
 	if err != nil {
 		return desk.Reply{}, err
 	}
-	m := s.parse(ctx)
-	if d.isTest(m) {
-		return desk.Reply{}, nil
-	}
-	if servers, desks := m.Hops(); servers > mostServers || desks > mostDesks {
-		return desk.Reply{}, ErrLoop
-	}
-	if e.Department == "" {
-		e.Department = departments.of(m, d.cfg.Domain)
-	}
-	x := d.newIngest(ctx, e, m, s, own)
+
 	if reply, ok := d.receivedBefore(ctx, x.Group, x.DedupeKey); ok {
 		return reply, nil
 	}
@@ -124,6 +117,35 @@ func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.
 		return desk.Reply{}, fmt.Errorf("take a mail in: %w", err)
 	}
 	return reply, nil
+}
+
+// errSelfTest means that a message belongs to the test of a mail account, and becomes no ticket.
+var errSelfTest = errors.New("the message is a self-test")
+
+// analyse parses a message and builds its command. The parsed message does not outlive the parse slot.
+func (d *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, error) {
+	own, departments, err := d.readOwn(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	end, err := beginParse(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer end()
+
+	m := s.parse(ctx)
+	if d.isTest(m) {
+		return nil, errSelfTest
+	}
+	if servers, desks := m.Hops(); servers > mostServers || desks > mostDesks {
+		return nil, ErrLoop
+	}
+	if e.Department == "" {
+		e.Department = departments.of(m, d.cfg.Domain)
+	}
+	return d.newIngest(ctx, e, m, s, own), nil
 }
 
 // storeOriginal puts the original on a majority of the nodes.

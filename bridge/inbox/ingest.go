@@ -70,14 +70,16 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 			d.cfg.Log.Error("the reading of a mail failed; it is kept")
 		}
 		x.Tidy()
+		x.Text = strings.Clone(x.Text) // frees the part that Tidy cut off
 	}()
 	v := mail.Classify(m, own)
 	x.Candidates = mail.Candidates(m, v, own)
 	w := d.writerOf(m, v, x.Candidates, own)
 	from := w.Address
+	from.Addr = mail.StoredAddress(from.Addr)
 	x.Others = w.others
 	x.From, x.FromName, x.Subject, x.MessageID = from.Addr, from.Name, m.Subject, m.MessageID
-	x.ReturnPath = returnPath(m, from)
+	x.ReturnPath = mail.StoredAddress(returnPath(m, from))
 	x.Text = m.Body()
 	for _, a := range m.Attachments {
 		f := desk.MailFile{Name: a.Name, Type: a.Type, Size: uint64(max(a.Size, 0)), Flagged: a.Flagged}
@@ -90,7 +92,7 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	x.Auth = mail.Authenticate(m, d.trust())
 	x.Kind = v.Kind
 	x.PassedOn = m.PassesOn() || d.isOwn(from.Addr, own) || w.shared
-	x.Silent = d.silent(e, m, own) || x.Auth != desk.AuthPass && x.ReturnPath != "" && !from.Same(plainSender(x.ReturnPath))
+	x.Silent = d.silent(e, m, own) || x.Auth != desk.AuthPass && x.ReturnPath != "" && !sameMailbox(from.Addr, plainSender(x.ReturnPath))
 	if w.human {
 		x.Kind, x.Silent = desk.MailHuman, true // nothing automatic answers a form or a list
 	}
@@ -110,7 +112,9 @@ func (d *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *s
 	for _, r := range v.Recipients {
 		x.Reports = append(x.Reports, desk.MailReport{Address: r.Address, Status: r.Status, Hard: r.Hard()})
 	}
+
 	t := d.readThread(ctx, x)
+	x.normaliseAddresses(t.addresses)
 	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameTopic(m.Subject, earlier) })
 	if len(t.texts) > 0 && (v.Kind == desk.MailHuman || w.human) {
 		// Only what the ticket has already is folded away; of a first mail everything is shown.
@@ -165,7 +169,7 @@ func (d *Inbox) silent(e Envelope, m *mail.Message, own mail.Own) bool {
 		return true
 	case !e.Received.IsZero() && now.Sub(e.Received) > oldMail, !m.Date.IsZero() && now.Sub(m.Date) > oldMail:
 		return true
-	case desk.NobodyReads(from) || d.isOwn(from, own):
+	case m.AutoSubmitted() || desk.NobodyReads(from) || d.isOwn(from, own):
 		return true
 	case d.cfg.Instance != "" && m.Header.Raw("X-Refdesk-Instance") == d.cfg.Instance:
 		return true
@@ -188,8 +192,13 @@ func dedupe(group string, m *mail.Message, s *spool) string {
 
 // bodyHash is the same for equal texts, so that programs that answer each other are noticed.
 func bodyHash(text string, s *spool) string {
-	if t := strings.Join(strings.Fields(text), " "); t != "" {
-		sum := sha256.Sum256([]byte(t))
+	var words []byte
+	for word := range strings.FieldsSeq(text) {
+		words = append(append(words, ' '), word...)
+	}
+
+	if len(words) > 0 {
+		sum := sha256.Sum256(words[1:])
 		return hex.EncodeToString(sum[:])
 	}
 	return hex.EncodeToString(s.body[:])

@@ -50,21 +50,47 @@ func (d *Inbox) checkSender(ctx context.Context, a arrival, s *spool) string {
 	if d.cfg.DNS == nil || !isPublic(a.peer) {
 		return ""
 	}
+
+	// This comes before the timeout starts, which is for the DNS only.
+	from, err := fromDomain(ctx, s)
+	if err != nil {
+		return "Authentication-Results: " + d.cfg.Domain + "; dmarc=temperror\r\n"
+	}
+
 	ctx, cancel := context.WithTimeout(ctx, checkTime)
 	defer cancel()
 	if own, err := d.ownServer(ctx, a.peer); own || err != nil {
 		return "" // without a working DNS nothing can be said
 	}
-	_, from, _ := strings.Cut(mail.Parse(ctx, io.LimitReader(s.reader(), maxFromHeader)).FromAddress().Addr, "@")
-	c := senderCheck{dns: d.cfg.DNS, from: strings.ToLower(strings.TrimSuffix(from, "."))}
+
+	c := senderCheck{dns: d.cfg.DNS, from: from}
 	c.checkSPF(ctx, a)
-	c.checkDKIM(ctx, s.reader())
+	if withinDKIMLimits(s.reader()) {
+		c.checkDKIM(ctx, s.reader())
+	}
 	c.checkDMARC(ctx)
 	return "Authentication-Results: " + authres.Format(d.cfg.Domain, c.results) + "\r\n"
 }
 
 // isPublic reports whether an IP address is outside this machine and private networks.
 func isPublic(a netip.Addr) bool { return a.IsGlobalUnicast() && !a.IsPrivate() }
+
+// fromDomain returns the domain in a message's From field, as the DNS spells it.
+func fromDomain(ctx context.Context, s *spool) (string, error) {
+	end, err := beginParse(ctx)
+	if err != nil {
+		return "", err
+	}
+	defer end()
+
+	from := mail.Parse(ctx, io.LimitReader(s.reader(), maxFromHeader)).FromAddress()
+	if !strings.Contains(from.Addr, "@") {
+		return "", nil
+	}
+
+	from.Addr = mailboxKey(from.Addr)
+	return strings.TrimSuffix(domainOf(from), "."), nil
+}
 
 // ownServer reports whether an address belongs to a mail server in front of the desk: one that the domain's MX records name, or another one of
 // the same organisation.
@@ -73,10 +99,10 @@ func (d *Inbox) ownServer(ctx context.Context, peer netip.Addr) (bool, error) {
 	if err != nil && !notFound(err) {
 		return false, err
 	}
-	names, err := d.cfg.DNS.LookupAddr(ctx, peer.String())
-	if err != nil && !notFound(err) {
-		return false, err
-	}
+
+	// The peer controls its reverse DNS, so a failure there must not exempt it from the check.
+	names, _ := d.cfg.DNS.LookupAddr(ctx, peer.String())
+
 	for _, mx := range all {
 		if d.hasAddress(ctx, mx.Host, peer) {
 			return true, nil

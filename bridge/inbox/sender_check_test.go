@@ -110,6 +110,19 @@ func TestSendersFromTheInternet(t *testing.T) {
 		"who only says that it is that provider's": {other, "x@evil.example", letter("1", "Hello"), with(zone{
 			"MX desk.test": {"desk-test.mail.provider.example."}, "PTR " + other: {"out9.provider.example."}, "A out9.provider.example": {"203.0.113.9"},
 		}), desk.AuthFail},
+		"forged, from an address whose reverse DNS fails": {
+			other, "x@evil.example", letter("1", "Hello", forged, "Received: from x by desk.test"), with(zone{"PTR " + other: {"!"}}), desk.AuthFail,
+		},
+		"forged, with an @ in the local part": {other, "x@evil.example", letter("1", "Hello", `From: "a@b"@patron.test`), world, desk.AuthFail},
+		"an international domain": {reader, "jo@xn--bcher-kva.test", letter("1", "Hello", "From: jo@bücher.test"), with(zone{
+			"TXT xn--bcher-kva.test": {"v=spf1 +all"}, "TXT _dmarc.xn--bcher-kva.test": {"v=DMARC1; p=reject"},
+		}), desk.AuthPass},
+		"signed, with too many empty lines to verify": {
+			other, "x@evil.example", signed(letter("1", "Hello"+strings.Repeat("\n", maxDKIMBlankBytes))), world, desk.AuthFail,
+		},
+		"signed, with too long a header to verify": {
+			other, "x@evil.example", signed(letter("1", "Hello", "X-Long: a"+strings.Repeat("\r\n a", maxDKIMHeaderLines))), world, desk.AuthFail,
+		},
 		"nothing to look up with: as before": {other, "x@evil.example", letter("1", "Hello"), nil, desk.AuthUnknown},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -5,6 +5,7 @@ package inbox
 import (
 	"bytes"
 	"context"
+	"slices"
 	"strings"
 
 	"refdesk/bridge/mail"
@@ -19,9 +20,10 @@ const (
 
 // thread is what the tickets that a mail may belong to have already: what its writer quotes.
 type thread struct {
-	texts    []string // the last ones
-	subjects []string
-	names    []string // in From of the desk's mails
+	texts     []string // the last ones
+	subjects  []string
+	names     []string // in From of the desk's mails
+	addresses []string // of the participants
 }
 
 // readThread reads the tickets that a mail may belong to. The mail is taken for a first one if they can't be read.
@@ -50,6 +52,7 @@ func (d *Inbox) readThread(ctx context.Context, x *ingest) (t thread) {
 			}
 			if ticket, err := r.TicketItself(n); err == nil {
 				t.subjects = append(t.subjects, ticket.Subject)
+				t.addresses = slices.Concat(t.addresses, ticket.Recipients(), ticket.Listed)
 			}
 			mails, err := r.TicketMails(n)
 			if err != nil {
