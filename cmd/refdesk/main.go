@@ -101,6 +101,10 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		overview(stderr)
 		return 2
 	}
+	if args[0] == "--version" || args[0] == "-version" {
+		fmt.Fprintln(stdout, "refdesk", node.Version)
+		return 0
+	}
 	if args[0] == "help" {
 		c, rest := find(args[1:])
 		if c.run != nil {
