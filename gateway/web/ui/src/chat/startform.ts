@@ -49,6 +49,8 @@ export class StartForm {
     this.suggestions.watch(question);
     this.faqSearch = new FAQSuggestions($("found"), nodes, { none: t("find.none") });
     this.faqSearch.watch($<HTMLInputElement>("find"));
+    const resizes = new ResizeObserver(revealFocusedField);
+    for (const id of ["pre", "found", "suggested", "start-actions"]) resizes.observe($(id));
     $("other-way").addEventListener("click", () => {
       this.prefersMail = !this.prefersMail;
       this.showError("");
@@ -222,7 +224,6 @@ export class StartForm {
     question.value ||= text;
     this.showError(why, question);
     this.failed = true;
-    $("start-error").scrollIntoView({ block: "nearest" });
     void this.refresh();
   }
 
@@ -303,6 +304,26 @@ export class StartForm {
       at.focus();
     }
   }
+}
+
+/**
+ * Keeps the focused field in view above the pinned buttons when the layout changes. It avoids
+ * scrollIntoView, which would also scroll the page that embeds the chat.
+ */
+function revealFocusedField(): void {
+  const margin = 4; // for the focus ring
+  const panel = $("pre");
+  const covered = $("start-actions").offsetHeight + margin;
+  panel.style.scrollPaddingBlockEnd = `${covered}px`; // applies when the focus moves
+
+  const field = document.activeElement;
+  if (!field?.matches("#pre :is(input, textarea, select)")) return;
+
+  const view = panel.getBoundingClientRect();
+  const box = field.getBoundingClientRect();
+  const hiddenBelow = Math.max(0, box.bottom - (view.bottom - covered));
+  const roomAbove = box.top - view.top - margin;
+  panel.scrollTop += Math.min(hiddenBelow, roomAbove);
 }
 
 /** Shows what the department tells patrons before they ask. */
