@@ -24,6 +24,7 @@ type Desk struct {
 	Partners   []Operator `json:"partners,omitempty"` // staff of the other libraries that share the desk
 	Nodes      []Member   `json:"nodes"`
 	Admin      Operator   `json:"-"`
+	SampleData bool       `json:"-"`
 }
 
 // Operator is an account of the demo, with its passwords.
@@ -63,6 +64,10 @@ func (d Desk) Welcome() string {
 	fmt.Fprintf(&b, "  2. The patron's:  %s\n     Press “Chat with us” at the right edge, and ask a question.\n\n", d.HTTP)
 	fmt.Fprintf(&b, "  3. The librarian's page rings. Press Take, and answer.\n\n")
 	b.WriteString(d.evening())
+	if d.SampleData {
+		b.WriteString("  The desk has a year of fictional sample data. Open Tickets and reply to “Survey map of 1921”,\n")
+		b.WriteString("  or open Search and try “late fee”.\n\n")
+	}
 	fmt.Fprintf(&b, "  More people for the staff pages:\n")
 	for _, o := range append(known[1:len(known):len(known)], d.Admin) {
 		fmt.Fprintf(&b, "       %-18s password %s   (%s)\n", o.account(), o.WebPassword, o.Role)

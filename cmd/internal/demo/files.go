@@ -26,6 +26,8 @@ type saved struct {
 	Operators []Operator `json:"operators"`
 	Partners  []Operator `json:"partners,omitempty"` // as in Desk
 	Admin     Operator   `json:"admin"`              // who looks after the demo's desk; of no department, and not among the operators
+
+	SampleData []string `json:"sample_data,omitempty"` // the parts that were added; see addSampleData
 }
 
 // plan is a demo that is ready to start.
@@ -123,7 +125,12 @@ func (p *plan) complete() error {
 		defer free.Close() // not sooner: the next one would get the same port
 		s.Peers = append(s.Peers, free.Addr().String())
 	}
-	data, err := json.MarshalIndent(s, "", "  ")
+	return p.saveState()
+}
+
+// saveState writes demo.json.
+func (p *plan) saveState() error {
+	data, err := json.MarshalIndent(p.saved, "", "  ")
 	if err != nil {
 		return err
 	}
@@ -207,6 +214,7 @@ func (p *plan) desk() Desk {
 		Files: url("http", m.http, "files"), XMPP: m.xmpp, XMPPS: m.xmpps, SMTP: m.smtp,
 		Domain: p.options.Domain, ChatDomain: "chat." + p.options.Domain, CA: p.path("ca.pem"), Dir: p.dir,
 		Operators: p.saved.Operators[:3+p.options.Staff], Partners: p.saved.Partners[:len(partnerPeople(p.options.Libraries))], Admin: p.saved.Admin,
+		SampleData: len(p.saved.SampleData) > 0,
 	}
 	for _, m := range p.members {
 		d.Nodes = append(d.Nodes, Member{

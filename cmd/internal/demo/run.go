@@ -40,8 +40,10 @@ type Options struct {
 	Staff  int
 	// Libraries is how many libraries share the desk; 0 and 1 are a desk of one.
 	Libraries int
-	Set       []string  // KEY=VALUE overrides of the configuration
-	Log       io.Writer // of a node in this process
+	// SampleData adds chats, tickets, a rota and a patron directory, once per directory.
+	SampleData bool
+	Set        []string  // KEY=VALUE overrides of the configuration
+	Log        io.Writer // for warnings, and the log of a node in this process
 }
 
 // Defaults returns the options of a command line without flags.
@@ -115,6 +117,11 @@ func (p *plan) open(ctx context.Context, ready func(Desk) error) error {
 	}
 	if err := p.seed(ctx); err != nil {
 		return err
+	}
+	if p.options.SampleData {
+		if err := p.addSampleData(ctx); err != nil {
+			return err
+		}
 	}
 	return ready(p.desk())
 }

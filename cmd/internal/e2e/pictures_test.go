@@ -9,71 +9,34 @@ import (
 	"image/color"
 	"image/draw"
 	"image/png"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 
 	"github.com/chromedp/chromedp"
-
-	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// TestPictures makes the pictures of the documentation, from a made-up hour of the demo's library. REFDESK_PICTURES names
+// TestPictures makes the pictures of the documentation, from the demo's sample data. REFDESK_PICTURES names
 // the directory they go to.
 func TestPictures(t *testing.T) {
 	dir := os.Getenv("REFDESK_PICTURES")
 	if dir == "" {
 		t.Skip("REFDESK_PICTURES is not set")
 	}
-	r := start(t, 1, "--set", "clocks.mail_hold=1s")
-	bot := "desk@" + r.ChatDomain
-	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.login("ben", 0))}
-	r.until("somebody answers", func() error { return online(http.DefaultClient, r.HTTP) })
-	for _, q := range []struct{ name, email, question, answer, tag string }{
-		{"Mia Okafor", "", "Can I renew the laptop I borrowed over the holidays?", "Laptops renew once, for a week. I have renewed yours until 4 January.", "renewals"},
-		{"Jonas Brandt", "", "Is there a microfilm reader I can book?", "Two of them, on the second floor. Both are free this afternoon.", "research help"},
-		{"Leila Haddad", "", "The printer in the reading room says it needs a colleague", "Thanks for telling us! I have filled in paper, it prints again.", "printing and scanning"},
-	} {
-		p := r.ask(q.name, q.email, q.question)
-		ben.waitMessage(bot, p.chat+" "+q.name)
-		ben.Say(bot, p.chat)
-		chat := "c" + p.chat + "@" + r.ChatDomain
-		ben.waitMessage(chat, q.question)
-		ben.Say(chat, q.answer)
-		ben.Say(chat, "!close other")
-		ben.waitMessage(chat, "is closed")
-	}
+	r := start(t, 1, "--sample-data")
 	staff := startBrowser(t, r.Staff)
 	staff.Do(chromedp.EmulateViewport(1280, 800))
 	staff.signIn(r.operator(t, "ana"))
 
-	// A ticket with an answer there and back.
-	p := r.ask("Tomasz Wolski", "tomasz.wolski@college.example", "Do you have the survey map of Willowmere from 1921? I need it for my thesis.")
-	ben.waitMessage(bot, p.chat+" Tomasz")
-	ben.Say(bot, p.chat)
-	chat := "c" + p.chat + "@" + r.ChatDomain
-	ben.waitMessage(chat, "survey map")
-	ben.Say(chat, "I have to look for it in the map room and will write to you.")
-	ben.Say(chat, "!ticket Survey map of 1921")
-	ticket := lastMatch(t, ticketNumber, ben.waitMessage(chat, " is now ticket "))
-	ben.Say(chat, "!close other")
-	ben.Say(bot, "assign "+ticket+" me")
-	ben.waitMessage(bot, "is now yours")
-	thread := "t" + ticket + "@" + r.ChatDomain
-	ben.Say(thread, "Dear Tomasz, the map is here: sheet 12 of the survey, in good condition. You may look at it in the map room and have it copied.")
-	ben.waitMessage(thread, "not sent")
-	ben.Say(thread, "!send")
-	staff.replyAsPatron(r, "Re: Your question", "That is wonderful, thank you! May I come on Friday at two?")
-	ben.waitMessage(thread, "Friday at two")
-	ben.Say(thread, "!note the map room is free from two to four")
-	ben.waitMessage(thread, "free from two")
-	staff.Do(chromedp.Navigate(r.Staff + "/tickets/" + ticket))
+	staff.Do(chromedp.Navigate(r.Staff + "/tickets"))
+	link := `[...document.querySelectorAll("main a")].find((a) => a.textContent.includes("Survey map of 1921"))`
+	staff.wait("the ticket is listed", link)
+	staff.click(link)
 	staff.wait("the note is there", `document.querySelector("main").textContent.includes("free from two")`)
 	staff.picture(dir, "ticket")
 
-	staff.Do(chromedp.Navigate(r.Staff + "/search?q=map"))
+	staff.Do(chromedp.Navigate(r.Staff + "/search?q=late+fee"))
 	staff.wait("hits", `document.querySelectorAll(".hit").length > 1`)
 	staff.picture(dir, "search")
 
@@ -114,18 +77,6 @@ func (r *running) ask(name, email, question string) *patron {
 		r.t.Fatal(err)
 	}
 	return p
-}
-
-// replyAsPatron answers the newest mail with a subject on the outbox page of the demo.
-func (b *browser) replyAsPatron(r *running, subject, text string) {
-	b.t.Helper()
-	b.Do(chromedp.Navigate(r.Staff + "/outbox"))
-	link := `[...document.querySelectorAll("table tr")].filter((r) => /sent/.test(r.textContent) && !/not sent/.test(r.textContent)).flatMap((r) => [...r.querySelectorAll("a")]).find((a) => a.textContent.includes(` + quote(subject) + `))`
-	b.wait("the mail is in the outbox", `(() => { const a = `+link+`; if (!a && document.readyState === "complete" && performance.now() > 700) location.reload(); return a; })()`)
-	b.click(link)
-	b.typeInto("text", text)
-	b.click(`$("text").form.querySelector("button[type=submit]")`)
-	b.wait("it was taken", `!document.querySelector("form [aria-invalid]") && document.readyState === "complete"`)
 }
 
 // picture writes what the browser shows, in light colours, as a PNG of at most 256 of them.

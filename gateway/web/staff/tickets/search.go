@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
@@ -32,6 +33,7 @@ type searchData struct {
 	Hits     []hitView
 	Facets   []ticketFilter
 	Examples []string
+	TipDate  time.Time // a recent date for the search tips
 	Next     string
 	Again    string // the first page
 }
@@ -69,6 +71,7 @@ func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.
 	q := r.URL.Query()
 	s := searchData{
 		Query: cleanQuery(q.Get("q")), ByDate: q.Get("sort") == "date", Here: p.deps.Finder != nil,
+		TipDate: p.Config.Now().AddDate(0, -2, 0),
 		Examples: []string{
 			"late fee", `"interlibrary loan"`, "renew* -printing", "tag:renewals last:30d", "is:missed", "has:rating rating:<3", "patron:lima", "scanner last spring",
 		},

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package demo
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/smtp"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/demo/sample"
+	"refdesk/cmd/internal/node"
+)
+
+// addSampleData adds the parts of the sample data that no earlier start has added.
+//
+// A part is recorded in demo.json before it runs: the desk resumes an interrupted import by itself,
+// so a retry would duplicate it. A part that fails, for example because --set has disabled the SMTP
+// listener, is reported and doesn't stop the demo.
+func (p *plan) addSampleData(ctx context.Context) error {
+	for _, part := range []struct {
+		name string
+		add  func(*seeder) error
+	}{
+		{"rota", addSampleRota},
+		{"patrons", p.addSamplePatrons},
+		{"chats", func(s *seeder) error { return s.importHistory(desk.ImportedChats, sample.Chats) }},
+		{"tickets", func(s *seeder) error { return s.importHistory(desk.ImportedTickets, sample.Tickets) }},
+		{"emails", p.sendSampleEmails},
+		{"missed chats", p.addMissedChats},
+	} {
+		if slices.Contains(p.saved.SampleData, part.name) {
+			continue
+		}
+		p.saved.SampleData = append(p.saved.SampleData, part.name)
+		if err := p.saveState(); err != nil {
+			return err
+		}
+
+		err := part.add(&seeder{ctx: ctx, dir: p.members[0].data()})
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if err != nil {
+			fmt.Fprintf(p.options.Log, "Could not add the sample %s: %v. To start over, delete %s.\n", part.name, err, p.dir)
+		}
+	}
+	return nil
+}
+
+// addSampleRota adds more staff and gives Reference a rota, unless it already has one.
+//
+// Chats must ring for the demo's own accounts at any hour. They therefore also join Digital
+// Learning, which has no rota, and that department answers for Reference.
+func addSampleRota(s *seeder) error {
+	const digital = "digital"
+
+	for account, name := range sample.Staff() {
+		who := node.StaffArgs{Account: account, Name: name, Departments: []string{sample.Department}, NoDevice: true}
+		s.add("staff add "+account, "staff add", who)
+	}
+
+	var current node.RotaResult
+	s.call("read the rota", "rota get", node.RotaArgs{Department: sample.Department}, &current)
+	if s.err != nil || current.Rota.Version != 0 {
+		return s.err
+	}
+
+	for _, who := range current.Staff {
+		_, rotaOnly := sample.Staff()[who.Account]
+		if !rotaOnly && slices.Equal(who.Departments, []string{sample.Department}) {
+			change := node.StaffArgs{Account: who.Account, Departments: []string{sample.Department, digital}}
+			s.call("staff set "+who.Account, "staff set", change, nil)
+		}
+	}
+
+	for _, id := range []string{sample.Department, digital} {
+		var d desk.Department
+		s.call("department "+id, "department get", id, &d)
+		if cmp.Or(d.TimeZone, "UTC") == "UTC" {
+			d.TimeZone = localZone().String()
+		}
+		if id != digital && !slices.Contains(d.AnsweredBy, digital) {
+			d.AnsweredBy = append(d.AnsweredBy, digital)
+		}
+		s.call("department "+id, "department set", d, nil)
+	}
+
+	command := desk.EncodeCommand(nil, &desk.SetRota{Department: sample.Department, Shifts: sample.Rota()})
+	s.call("set the rota", "rota set", node.RotaSetArgs{Command: command}, nil)
+	return s.err
+}
+
+// localZone returns this machine's time zone under its IANA name, or UTC if the name is unknown.
+func localZone() *time.Location {
+	name, ok := os.LookupEnv("TZ")
+	if !ok {
+		target, _ := os.Readlink("/etc/localtime")
+		_, name, _ = strings.Cut(target, "zoneinfo/")
+	}
+
+	zone, err := time.LoadLocation(name)
+	if err != nil {
+		return time.UTC
+	}
+	return zone
+}
+
+// addSamplePatrons imports the patron directory, unless that would replace an existing one.
+func (p *plan) addSamplePatrons(s *seeder) error {
+	var current node.PatronsResult
+	s.call("read the directory", "patrons list", node.PatronsArgs{}, &current)
+	if s.err != nil || current.Count > 0 {
+		return s.err
+	}
+
+	file, err := sample.Patrons()
+	if err != nil {
+		return err
+	}
+
+	args := node.ImportArgs{Kind: desk.ImportedPatrons, Name: "sample-patrons.csv"}
+	if len(p.saved.Partners) > 0 {
+		args.Library = homeID
+	}
+	return s.importFile(file, args)
+}
+
+// importHistory generates and imports chats or tickets.
+func (s *seeder) importHistory(kind desk.ImportKind, generate func(now time.Time) ([]byte, error)) error {
+	file, err := generate(time.Now().In(localZone()))
+	if err != nil {
+		return err
+	}
+	return s.importFile(file, node.ImportArgs{Kind: desk.ImportedChats, Holds: kind, Name: "sample-" + string(kind) + ".csv"})
+}
+
+func (s *seeder) importFile(file []byte, args node.ImportArgs) error {
+	result, err := node.Import(s.ctx, s.dir, file, args, func(string, int64, int64) {})
+	if err == nil && result.Skipped > 0 {
+		return fmt.Errorf("%s: %d rows were skipped", args.Name, result.Skipped)
+	}
+	return err
+}
+
+// sendSampleEmails delivers emails to the first node's SMTP listener.
+func (p *plan) sendSampleEmails(*seeder) error {
+	to := sample.Department + "@" + p.options.Domain
+	for _, email := range sample.Emails(to, time.Now()) {
+		if err := smtp.SendMail(p.members[0].smtp, nil, email.From, []string{to}, []byte(email.Message)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
