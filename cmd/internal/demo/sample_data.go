@@ -85,6 +85,7 @@ func addSampleRota(s *seeder) error {
 		if cmp.Or(d.TimeZone, "UTC") == "UTC" {
 			d.TimeZone = localZone().String()
 		}
+		d.AnswerWithin = cmp.Or(d.AnswerWithin, 48) // hours; leaves one sample ticket overdue
 		if id != digital && !slices.Contains(d.AnsweredBy, digital) {
 			d.AnsweredBy = append(d.AnsweredBy, digital)
 		}

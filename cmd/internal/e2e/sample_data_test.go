@@ -12,6 +12,11 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"refdesk/cluster/testenv"
 )
 
 var searchExample = regexp.MustCompile(`<li><a href="[^"]*"><code>(.*?)</code>`)
@@ -42,7 +47,7 @@ func TestDemoSampleData(t *testing.T) {
 	waitForText("/tickets", "Survey map of 1921")
 	waitForText("/missed", "devolver los libros")
 	waitForText("/rota", "Priya")
-	if got := r.words("patrons", "list", "Hannah", "Reid"); !strings.Contains(got, "hannah.reid@mail.example") {
+	if got := r.words("patrons", "list", "Hannah", "Reid", "--dir", r.data(0)); !strings.Contains(got, "hannah.reid@mail.example") {
 		t.Errorf("patron directory: got %q, want Hannah Reid", got)
 	}
 	r.until("the operator who missed the chats is offline", func() error {
@@ -71,6 +76,53 @@ func TestDemoSampleData(t *testing.T) {
 	if got := nextTicketNumber(t, r, "after"); got != before+1 {
 		t.Errorf("first ticket after a second start: got number %d, want %d", got, before+1)
 	}
+}
+
+// TestBrowserSampleDataWalkthrough follows the README at 03:00 local time, when Ana has no shift.
+func TestBrowserSampleDataWalkthrough(t *testing.T) {
+	testenv.Integration(t)
+	hoursWest := (time.Now().UTC().Hour()+9)%24 - 12
+	t.Setenv("TZ", fmt.Sprintf("Etc/GMT%+d", hoursWest))
+	r := start(t, 1, "--sample-data", "--set", "clocks.mail_hold=1s")
+
+	staff := startBrowser(t, r.Staff)
+	staff.signIn(r.operator(t, "ana"))
+	staff.wait("Start is shown", `$("start") && $("start").offsetParent`)
+	staff.Click("#start")
+	r.until("Reference is online", func() error { return online(http.DefaultClient, r.HTTP) })
+
+	patron := startBrowser(t, r.HTTP)
+	patron.openWidget()
+	patron.ask("Can I renew my books?")
+	staff.wait("the chat rings", `document.querySelector("[accesskey=t]")`)
+	staff.click(`document.querySelector("[accesskey=t]")`)
+	patron.phase("talking")
+	staff.sayOnBoard("Yes, for four weeks.")
+	patron.waitLine("Yes, for four weeks.")
+
+	staff.openSampleTicket(r)
+	staff.wait("the reply form is shown", `$("reply") && document.readyState === "complete"`)
+	staff.typeInto("text", "Friday at two is fine.")
+	staff.click(`document.querySelector("#reply button.main")`)
+
+	client := newWebClient(t)
+	client.signIn(r.Nodes[0], r.operator(t, "ana"))
+	r.until("the reply is in the outbox", func() error {
+		got := string(client.get(at(r.Nodes[0], "staff.localhost", "/outbox")))
+		if !strings.Contains(got, "tomasz.wolski@mail.example") {
+			return fmt.Errorf("got %s, want an email to Tomasz", got)
+		}
+		return nil
+	})
+}
+
+// openSampleTicket opens the ticket that the demo's welcome text names.
+func (b *browser) openSampleTicket(r *running) {
+	b.t.Helper()
+	b.Do(chromedp.Navigate(r.Staff + "/tickets"))
+	link := `[...document.querySelectorAll("main a")].find((a) => a.textContent.includes("Survey map of 1921"))`
+	b.wait("the ticket is listed", link)
+	b.click(link)
 }
 
 // nextTicketNumber creates a ticket through the patron API and returns its number.

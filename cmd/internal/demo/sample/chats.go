@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// historyDays is a little over a year, so that the same month of last year is complete.
+	// historyDays is a little over a year, so that the statistics include this month of last year.
 	historyDays = 400
 	// maxChatLength is longer than any generated chat, including its wait.
 	maxChatLength = 30 * time.Minute
