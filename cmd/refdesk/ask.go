@@ -23,11 +23,11 @@ type asker struct {
 
 // asker returns nil if nobody is there to answer: a script runs the command, or its output goes elsewhere.
 func (in *invocation) asker() *asker {
-	out, ok := in.stdout.(*os.File)
+	out, ok := in.rawOut.(*os.File)
 	if !ok || !term.IsTerminal(int(out.Fd())) || !term.IsTerminal(int(os.Stdin.Fd())) {
 		return nil
 	}
-	return &asker{in: bufio.NewReader(os.Stdin), out: out}
+	return &asker{in: bufio.NewReader(os.Stdin), out: in.stdout}
 }
 
 // errNoAnswer ends a command whose questions were not all answered.

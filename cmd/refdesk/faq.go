@@ -43,7 +43,7 @@ func faqExport(ctx context.Context, in *invocation, name string) error {
 // save writes an export to a file and prints said, or writes it to standard output.
 func (in *invocation) save(name string, data []byte, said string) error {
 	if name == "" || name == "-" {
-		_, err := in.stdout.Write(data)
+		_, err := in.rawOut.Write(data)
 		return err
 	}
 	if err := renameio.WriteFile(name, data, 0o644); err != nil {

@@ -35,11 +35,15 @@ type invocation struct {
 	dir      string   // data directory of the node that the command talks to; see withDir
 	stdout   io.Writer
 	stderr   io.Writer
+	rawOut   io.Writer // stdout without escapingWriter, for data that must stay intact
 	progress progress
 }
 
 func newInvocation(c command, args []string, stdout, stderr io.Writer) *invocation {
-	in := &invocation{verb: c.word(), given: args, args: args, stdout: stdout, stderr: stderr, progress: newProgress(stderr)}
+	in := &invocation{
+		verb: c.word(), given: args, args: args, progress: newProgress(stderr),
+		stdout: escapingWriter{stdout}, stderr: escapingWriter{stderr}, rawOut: stdout,
+	}
 	in.flags = flag.NewFlagSet(cmp.Or(c.parent(), c.name), flag.ContinueOnError)
 	in.flags.SetOutput(io.Discard)
 	in.flags.Usage = func() {}
@@ -128,10 +132,10 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		help(stdout, c)
 		return 0
 	case errors.As(err, new(usageError)):
-		fmt.Fprintf(stderr, "%s: %v; for help, run %s -h\n", who, err, strings.TrimSpace("refdesk "+c.name))
+		fmt.Fprintf(in.stderr, "%s: %v; for help, run %s -h\n", who, err, strings.TrimSpace("refdesk "+c.name))
 		return 2
 	}
-	fmt.Fprintf(stderr, "%s: %v\n", who, err)
+	fmt.Fprintf(in.stderr, "%s: %v\n", who, err)
 	return 1
 }
 
