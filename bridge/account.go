@@ -5,6 +5,7 @@ package bridge
 import (
 	"cmp"
 	"context"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -29,8 +30,8 @@ type mailAccounts struct {
 
 	reading sync.Mutex // one at a time, so that what was read first never takes the place of what was read later
 
-	// capture is the account of a desk that has none: its e-mails stay on the outbox page.
-	capture *mailAccount
+	// none is the placeholder for a desk that has no account with a server.
+	none *mailAccount
 
 	mu  sync.Mutex
 	all []*mailAccount // by ID
@@ -126,7 +127,8 @@ func (s *mailAccounts) account(x accountRecords) *mailAccount {
 		local = now
 	}
 	i := slices.IndexFunc(s.all, func(a *mailAccount) bool {
-		return a.ID == x.ID && a.Version == x.Version && a.found.At == x.found.At && a.local == local
+		// Version alone is not enough: it starts again when an account is removed and added.
+		return reflect.DeepEqual(&a.MailAccount, x.MailAccount) && a.found.At == x.found.At && a.local == local
 	})
 	var a *mailAccount
 	if i >= 0 {
@@ -163,7 +165,7 @@ func (s *mailAccounts) from(address string) *mailAccount {
 func (s *mailAccounts) sender(meant func(*desk.MailAccount) bool) *mailAccount {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return cmp.Or(desk.MailSender(s.all, meant), s.capture)
+	return cmp.Or(desk.MailSender(s.all, meant), s.none)
 }
 
 // plus reports whether e-mail for an address of the desk's arrives if its name is followed by a plus and more. It is read from the records, as

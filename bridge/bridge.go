@@ -6,7 +6,7 @@
 // An entry that wants a mail gets its bytes here (compose), and they never change afterwards. The sender claims what is due
 // in its term, gives it to a mail server (outbox), and reports every step as a command, so that a new leader knows what the
 // old one may have done. Package inbox receives mail: from a mailbox on the leader, over SMTP or LMTP on every node. Without a
-// mail server the mails stay where they are, as records, and Reply lets their reader answer as the patron would.
+// mail server the mails stay queued, and Reply lets their reader answer as the patron would.
 package bridge
 
 import (
@@ -63,6 +63,9 @@ type Config struct {
 	Shared bool
 	// NoAccounts leaves the mail accounts of the desk's records alone: nothing is sent, read or renewed by them.
 	NoAccounts bool
+	// Capture is for the demo: without a mail server, messages are marked as captured and never
+	// sent. Otherwise they stay queued until there is one.
+	Capture bool
 	// DNS looks up what the world knows of domains: the desk's own when an account is tested, and those of senders whose mail comes straight from
 	// the internet. nil = nothing is looked up.
 	DNS     inbox.DNS
@@ -110,7 +113,7 @@ func New(cfg Config, store desk.Store, leader desk.Leader, blobs desk.Blobs) (*B
 	b := &Bridge{derivedKeys: keys, cfg: cfg, store: store, leader: leader, blobs: blobs, notifier: webhook.NewNotifier(client, cfg.Alarms, cfg.Log)}
 	b.webhooks = &webhooks{b: b, client: client, wake: lifetime.NewFlag()}
 	b.accounts = &mailAccounts{b: b, tests: make(chan string, 10), testing: map[string]bool{}}
-	b.accounts.capture = &mailAccount{MailAccount: desk.MailAccount{ID: desk.ConfiguredMail}, of: b.accounts}
+	b.accounts.none = &mailAccount{MailAccount: desk.MailAccount{ID: desk.ConfiguredMail}, of: b.accounts}
 	b.inboxConfig = inbox.Config{
 		Node: cfg.Node, Domain: cfg.Domain, Keys: b.keys, Instance: b.instance, Trust: cfg.Trust, MaxSize: cfg.MaxSize, Dir: cfg.Dir,
 		Now: cfg.Now, Log: cfg.Log, Learnt: b.accounts.listenerTrust, DNS: cfg.DNS,
@@ -175,8 +178,8 @@ func (b *Bridge) SetAlarms(to []target.Target) {
 	b.webhooks.wake.Set()
 }
 
-// Captured reports whether e-mails are shown on the outbox page instead of being sent.
-func (b *Bridge) Captured() bool { return b.accounts.from("") == b.accounts.capture }
+// Captured reports whether the desk has no mail server, so that its messages stay in the Outbox.
+func (b *Bridge) Captured() bool { return b.accounts.from("") == b.accounts.none }
 
 // node is this node as an actor.
 func (b *Bridge) node() desk.Actor { return desk.NodeActor(b.cfg.Node) }

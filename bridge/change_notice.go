@@ -36,7 +36,8 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) er
 	x := &desk.QueueChangeNotice{Account: n.Account, Changes: uint64(len(n.Changes)), Hash: hex.EncodeToString(hash[:]), Mail: desk.QueueNotice{To: n.To}}
 	l, err := read(ctx, b, func(r desk.Reader) (desk.Letter, error) { return changeLetter(r, n, b.page("/link/not-me/"+token)) })
 	var m *desk.QueueNotice
-	if err == nil && !b.Captured() {
+	demo := b.cfg.Capture && b.Captured()
+	if err == nil && !demo {
 		m, err = b.letter(ctx, l)
 	}
 	switch {

@@ -40,7 +40,7 @@ type thread struct {
 	writer  string              // public name
 	library string
 	address string // the department's
-	noQuote bool   // the department wants no question in its answers
+	quote   bool   // see desk.Reader.Quoting
 	plus    desk.MailFact
 }
 
@@ -107,9 +107,8 @@ func (b *Bridge) readThread(ctx context.Context, r desk.Reader, e *desk.TicketEn
 	t.library = b.libraryName(r, t.ticket.Department)
 	t.address = b.writesFrom(r, t.ticket.Department)
 	t.plus = b.plus(r, t.address)
-	if d, err := r.Department(t.ticket.Department); err == nil {
-		t.noQuote = d.NoQuote
-	}
+	wanted, allowed := r.Quoting(t.ticket)
+	t.quote = wanted && allowed
 	t.writer = r.PublicName(e.By)
 	if err := b.linkFiles(r, e); err != nil {
 		return nil, err
@@ -192,7 +191,7 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 			d.From.Name = t.writer + " (" + t.library + ")"
 			text += "\n\n" + signature(t.writer, t.library)
 		}
-		if t.ticket.Verified && !t.noQuote {
+		if t.quote {
 			quote = t.question()
 		}
 	}

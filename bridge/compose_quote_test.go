@@ -5,6 +5,7 @@ package bridge
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 )
@@ -58,5 +59,43 @@ func TestAdviceIsNotQuoted(t *testing.T) {
 	advice.Cc = []string{bea}
 	if got := x.question(); !strings.Contains(got, "Say no.") {
 		t.Errorf("although she has read it, it quotes %q", got)
+	}
+}
+
+func TestChatQuestionIsQuotedOnlyToVerifiedAddress(t *testing.T) {
+	for code, want := range map[string]bool{"123456": true, "654321": false} {
+		r := newRig(t)
+		asPatron := func(c desk.Command) desk.Reply {
+			reply, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: c})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return reply
+		}
+		now := desk.At(r.desk.Now())
+		open := []desk.Interval{{From: now.Add(-time.Hour), To: now.Add(time.Hour)}}
+		r.desk.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open}})
+		if err := r.desk.Connect("ana"); err != nil {
+			t.Fatal(err)
+		}
+
+		const email = "alice@patron.test"
+		number := asPatron(&desk.OpenChat{ID: "1", Department: "reference", Question: "May I renew?", Email: email, Node: "n0"}).Chat
+		r.desk.Staff("ana", &desk.ClaimChat{Chat: number})
+
+		chat, err := read(t.Context(), r.b, func(rd desk.Reader) (*desk.Chat, error) { return rd.Chat(number) })
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.desk.Staff("ana", &desk.SendAddressCode{Chat: number, Email: email, Hash: desk.CodeHash(chat, "123456"), Text: "Code?"})
+		asPatron(&desk.PostLine{Chat: number, ID: "2", Kind: desk.TextLine, Text: code})
+
+		ticket := r.desk.Staff("ana", &desk.OpenTicket{Chat: number}).Ticket
+		n := r.answer(ticket, "Yes.")
+		r.b.composeWanted(t.Context())
+		m, _ := r.parsed(ticket, n)
+		if got := strings.Contains(m.Text, "> May I renew?"); got != want {
+			t.Errorf("question quoted: got %v, want %v in %q", got, want, m.Text)
+		}
 	}
 }

@@ -30,6 +30,9 @@ func (b *Bridge) Send(ctx context.Context, l desk.Letter) error {
 	ctx, done := context.WithTimeout(ctx, letterTime)
 	defer done()
 	by := b.accounts.from(m.From)
+	if by == b.accounts.none { // removed while the letter was composed
+		return ErrCaptured
+	}
 	if by.Off {
 		return fmt.Errorf("send a letter: the mail account of %s is off", by.Name())
 	}
@@ -46,7 +49,7 @@ func (b *Bridge) Send(ctx context.Context, l desk.Letter) error {
 }
 
 // Queue puts a letter into the outbox and returns when that is committed. It is then sent like every other mail; on a desk
-// without a mail server the outbox page shows it.
+// without a mail server it stays queued until it expires.
 func (b *Bridge) Queue(ctx context.Context, l desk.Letter) error {
 	m, err := b.letter(ctx, l)
 	if err != nil {
@@ -71,6 +74,7 @@ func (b *Bridge) letter(ctx context.Context, l desk.Letter) (*desk.QueueNotice, 
 	now := b.cfg.Now()
 	id := cmp.Or(l.ID, strings.ToLower(rand.Text()))
 	m := &desk.QueueNotice{Chat: l.Chat, To: l.To, From: from, MessageID: "<" + id + "@" + b.cfg.Domain + ">", Date: desk.At(now)}
+	m.Deadline = l.Deadline
 	m.Body, err = mail.Compose(mail.Draft{
 		From: mail.Address{Name: library, Addr: from}, To: []mail.Address{{Name: l.Name, Addr: l.To}}, Subject: l.Subject,
 		Date: now, MessageID: m.MessageID, Text: l.Text, Purpose: mail.Notification, Instance: b.instance,
@@ -96,6 +100,10 @@ func (b *Bridge) MailProblem(ctx context.Context) (why string, captured bool, er
 	if err != nil {
 		return "", false, fmt.Errorf("look how letters leave: %w", err)
 	}
+	if by.Off {
+		return "all mail accounts are switched off", false, nil
+	}
+
 	by.mu.Lock()
 	defer by.mu.Unlock()
 	return cmp.Or(why, mailserver.OneLine(by.sending.why)), false, nil // the record tells only of what lasts

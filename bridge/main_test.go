@@ -36,7 +36,7 @@ func newRig(t *testing.T) *rig {
 	r := &rig{t: t, desk: mailtest.NewDesk(t), blobs: &desktest.Blobs{}}
 	r.cfg = Config{
 		Node: "n0", Domain: "desk.test", DeskKeys: []mail.Key{{ID: 'a', Secret: []byte("0123456789abcdef0123456789abcdef")}},
-		Dir: t.TempDir(), Now: r.desk.Now,
+		Dir: t.TempDir(), Now: r.desk.Now, Capture: true,
 	}
 	r.make()
 	return r

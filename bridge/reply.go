@@ -35,7 +35,8 @@ func (b *Bridge) Reply(ctx context.Context, mailID uint64, text string) error {
 	if err != nil {
 		return err
 	}
-	if m.State != desk.OutSent || len(m.To) == 0 {
+	readable := m.State == desk.OutSent || m.State == desk.OutDeferred
+	if !readable || len(m.To) == 0 {
 		return &desk.Error{Code: desk.Conflict, Field: "mail"}
 	}
 	body, err := b.body(ctx, m)

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"refdesk/bridge/mail"
 	"refdesk/bridge/outbox"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
@@ -31,6 +32,7 @@ type sender struct {
 
 	reports   map[uint64]desk.Command // what happened and isn't in the log yet, by mail
 	searching map[uint64]time.Time    // since when a mail is looked for
+	swept     time.Time               // see sweepEvery
 
 	accounts map[*mailAccount]*account
 	over     bool                       // the term has ended
@@ -103,23 +105,15 @@ func (s *sender) pass(ctx context.Context) {
 	s.b.writeStaffNotices(ctx)
 	s.b.writeChangeNotices(ctx)
 	s.takeOver(ctx)
-	most := sendAtOnce
-	for _, a := range s.accounts {
-		if len(s.accounts) > 1 && !a.takes() {
-			most = sendPast
-		}
-	}
-	due := func(r desk.Reader) []*desk.MailOut { return r.MailsDue(desk.At(s.b.cfg.Now()), most) }
-	for m := range pending(ctx, s.b, "the mails that are due", due) {
-		if s.idle(m) && s.claim(ctx, m.ID, false) == desk.OutClaimed {
-			s.send(ctx, m)
-		}
-	}
+	s.sendDue(ctx)
 }
+
+// inFlight reports whether a message is being sent, or its report is not committed yet.
+func (s *sender) inFlight(m *desk.MailOut) bool { return s.away[m.ID] || s.reports[m.ID] != nil }
 
 // idle reports whether something can be done for a mail: nothing is being done, and its account takes one more.
 func (s *sender) idle(m *desk.MailOut) bool {
-	return !s.away[m.ID] && s.reports[m.ID] == nil && s.account(m).takes()
+	return !s.inFlight(m) && s.account(m).takes()
 }
 
 // claim claims a mail for this term and returns its state then; "" if it can't be claimed.
@@ -137,7 +131,8 @@ func (s *sender) claim(ctx context.Context, id uint64, again bool) desk.MailStat
 // takeOver continues with mails that an earlier leader, or this one, claimed and didn't finish. What was left at the dot may have
 // arrived: it is looked for first.
 func (s *sender) takeOver(ctx context.Context) {
-	for m := range pending(ctx, s.b, "the mails that were left", desk.Reader.MailsClaimed) {
+	claimed := func(r desk.Reader) []*desk.MailOut { return s.b.rerouted(r, r.MailsClaimed()) }
+	for m := range pending(ctx, s.b, "the mails that were left", claimed) {
 		if !s.idle(m) {
 			continue
 		}
@@ -215,14 +210,15 @@ func (s *sender) checkClaim(ctx context.Context, id uint64) error {
 	})
 }
 
-// body reads a mail's bytes.
-func (b *Bridge) body(ctx context.Context, m *desk.MailOut) ([]byte, error) {
-	if m.Blob == "" {
-		return m.Body, nil
+// body returns a message as it is sent: its stored bytes, with m.From as the sender (see rerouted).
+func (b *Bridge) body(ctx context.Context, m *desk.MailOut) (body []byte, err error) {
+	body = m.Body
+	if m.Blob != "" {
+		if body, err = b.readBlob(ctx, m.Blob, maxBody); err != nil {
+			return nil, fmt.Errorf("read a long mail: %w", err)
+		}
 	}
-	body, err := b.readBlob(ctx, m.Blob, maxBody)
-	if err != nil {
-		return nil, fmt.Errorf("read a long mail: %w", err)
-	}
-	return body, nil
+
+	plus := b.accounts.from(m.From).found.Plus != desk.MailFactNo
+	return mail.Readdress(body, m.From, plus), nil
 }

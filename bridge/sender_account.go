@@ -3,6 +3,7 @@
 package bridge
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -44,7 +45,7 @@ func (a *mailAccount) connection() outbox.Transport {
 	switch b := a.of.b; {
 	case b.testTransport != nil:
 		return b.testTransport()
-	case a.Server == "":
+	case a.Server == "" && b.cfg.Capture:
 		return outbox.Capture{}
 	}
 	return a.way.Connection()
@@ -63,7 +64,9 @@ func (s *sender) account(m *desk.MailOut) *account {
 
 // takes reports whether the account can send one more e-mail now. A new password or sign-in ends a pause at once.
 func (a *account) takes() bool {
-	if a.Off || time.Now().Before(a.pausedUntil) && !(a.lasting && a.changedAt().After(a.before)) {
+	repaired := a.lasting && a.changedAt().After(a.before)
+	paused := time.Now().Before(a.pausedUntil) && !repaired
+	if paused || !a.canSend() {
 		return false
 	}
 	a.pausedUntil = time.Time{}
@@ -96,6 +99,13 @@ func (s *sender) background(id uint64, f func() func(context.Context)) {
 
 // send sends a claimed mail. When its server takes long to answer, it goes on in the background.
 func (s *sender) send(ctx context.Context, m *desk.MailOut) {
+	a := s.account(m)
+	if report := s.holdBack(a, m); report != nil {
+		s.report(ctx, m.ID, report)
+		return
+	}
+	m.From = cmp.Or(a.way.Config.From, m.From) // the accounts may have changed during this pass
+
 	body, err := s.b.body(ctx, m)
 	if err != nil {
 		s.report(ctx, m.ID, &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.later(m), Why: "the mail can't be read: " + err.Error(), Free: true})
@@ -106,7 +116,6 @@ func (s *sender) send(ctx context.Context, m *desk.MailOut) {
 		s.report(ctx, m.ID, &desk.MailFailed{ID: m.ID, Term: s.term, Why: own[0].Why, Hard: true})
 		return
 	}
-	a := s.account(m)
 	line, secret := a.line(), a.changedAt()
 	out := s.b.envelope(a.mailAccount, m)
 	out.To, out.Body = to, body

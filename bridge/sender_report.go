@@ -41,7 +41,7 @@ func (s *sender) failed(a *account, m *desk.MailOut, e *outbox.Error, secret tim
 		}
 		a.rest(rest, e.Lasting, e.Why, secret)
 		return &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.soon(), Why: e.Why, Free: true}
-	case e.Kind == outbox.Never || tried >= giveUp:
+	case e.Kind == outbox.Never || (tried >= giveUp && m.Tries > 0): // it may have waited days for an account
 		a.works()
 		return &desk.MailFailed{ID: m.ID, Term: s.term, Why: e.Why, Hard: e.Hard}
 	}

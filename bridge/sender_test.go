@@ -79,12 +79,15 @@ func TestFailures(t *testing.T) {
 	})
 	t.Run("later, for three days: staff are told", func(t *testing.T) {
 		r := newRig(t)
-		r.script(failing(outbox.Later, "450 full"), failing(outbox.Later, "450 full"))
+		full := failing(outbox.Later, "450 full")
+		r.script(full, full, full)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
+		n := r.answer(ticket, "Yes.")
 		r.run()
-		r.until(ticket, 2, desk.OutDeferred)
+		r.until(ticket, n, desk.OutDeferred)
 		r.desk.Advance(73 * time.Hour)
 		r.until(ticket, 2, desk.OutFailed)
+		r.until(ticket, n, desk.OutFailed)
 		told(t, r, ticket, "mail-failed", "450 full")
 	})
 	t.Run("never: staff are told, the address is noted", func(t *testing.T) {

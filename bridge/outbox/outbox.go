@@ -6,10 +6,14 @@
 // mail is still its own to send. An error has one of four kinds, which decide what bridge does next: pause the account, try the
 // mail later, give it up, or search whether it arrived.
 //
-// Without a configured server Capture takes the place of SMTP: mails are not sent, and a page shows their records.
+// In the demo, Capture takes the place of SMTP: mails are not sent, and a page shows their records.
 package outbox
 
-import "context"
+import (
+	"context"
+
+	"refdesk/cluster/desk"
+)
 
 // Mail is a mail ready to go. A resend is the same Mail.
 type Mail struct {
@@ -86,7 +90,7 @@ type Transport interface {
 }
 
 // CaptureID is the queue id of a mail that no server was configured for.
-const CaptureID = "outbox"
+const CaptureID = desk.CapturedQueueID
 
 // Capture is the transport without a server. The zero value is ready.
 type Capture struct{}
