@@ -28,6 +28,8 @@ type Options struct {
 	Files     Files        // nil: none can be sent
 	Directory Directory    // nil: patrons can't be looked up
 	Codes     AddressCodes // nil: addresses can't be verified
+
+	MailStalled func() bool // reports that no mail account can send; nil: one can
 }
 
 // Console turns what staff type into commands. Its methods may be called concurrently.
@@ -152,3 +154,6 @@ func (c *Console) CheckRoomText(ctx context.Context, actor desk.Actor, body stri
 	}
 	return "", nil
 }
+
+// mailStalled reports whether outgoing mail stays queued for lack of a mail account.
+func (o Options) mailStalled() bool { return o.MailStalled != nil && o.MailStalled() }

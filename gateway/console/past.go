@@ -103,7 +103,7 @@ func verifyAddress(cc *commandContext, inv invocation) Answer {
 	switch {
 	case chat == nil:
 		return cc.unreadable(inv)
-	case cc.opts.Codes == nil:
+	case cc.opts.Codes == nil || cc.opts.mailStalled():
 		return cc.tell("No code was sent: this desk sends no e-mails.")
 	case chat.Email == "":
 		return cc.tell("No code was sent: the patron has given no e-mail address.").next(cc.step("Ask for one", "form", inv.chat))

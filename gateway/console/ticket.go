@@ -92,7 +92,9 @@ func makeTicket(cc *commandContext, inv invocation) Answer {
 	}
 	k := answer.Reply.Ticket
 	where := cc.ticketAddress(k)
-	if inv.answer != "" {
+	if inv.answer != "" && cc.opts.mailStalled() {
+		where = " " + wording.ReplyQueued(true) + where
+	} else if inv.answer != "" {
 		where = " Your answer is on its way by e-mail." + where
 	}
 	switch {

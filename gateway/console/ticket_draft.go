@@ -106,6 +106,9 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		held = fmt.Sprintf(" leaves in %s.", wording.Duration(hold))
 		answer = answer.next(cc.step("Stop it", "undo", inv.ticket))
 	}
+	if cc.opts.mailStalled() {
+		held = " is " + wording.QueuedWithoutAccount + "."
+	}
 	if d != nil {
 		first = ", " + firstLine(d.Text(), 100)
 		if n := len(lines(d.Text())); n > 1 {

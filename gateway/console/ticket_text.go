@@ -111,7 +111,18 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 		}
 		e = &with
 	}
-	return entryText(e, me, Names(r))
+
+	text := entryText(e, me, Names(r))
+	if text == "" {
+		return ""
+	}
+	switch r.Delivery(e) {
+	case desk.OutDeferred:
+		text += "\n(queued, not sent yet)"
+	case desk.OutFailed, desk.OutCaptured:
+		text += "\n(not delivered)"
+	}
+	return text
 }
 
 func entryText(e *desk.TicketEntry, me string, name func(account string) string) string {

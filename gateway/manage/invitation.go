@@ -56,7 +56,9 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, m
 	case post.None:
 		x.Unsent = p.Email
 	default:
-		if err := m.Mailer.Notify(ctx, letter(kind, p, library, x.Link, holds)); err != nil {
+		l := letter(kind, p, library, x.Link, holds)
+		l.Deadline = desk.At(m.Now().Add(holds))
+		if err := m.Mailer.Notify(ctx, l); err != nil {
 			return x, fmt.Errorf("queue the mail with the link: %w", err)
 		}
 		x.Sent, x.Problem = p.Email, post.Problem

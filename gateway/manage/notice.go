@@ -9,7 +9,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Mailer queues mails to staff that aren't about a ticket. It returns once the desk has committed the mail, which is then certain to be sent.
+// Mailer queues mails to staff that aren't about a ticket. It returns once the desk has committed the mail.
 type Mailer interface {
 	Notify(ctx context.Context, l desk.Letter) error
 }

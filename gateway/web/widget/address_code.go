@@ -28,7 +28,7 @@ func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64)
 	code := fmt.Sprintf("%0*d", desk.CodeDigits, n)
 	say := s.server.Pages().Language(s.server.Pages().Locale(chat.Locale))
 	err = s.cfg.Mailer.QueueOnce(ctx, desk.Letter{
-		ID: strings.ToLower(rand.Text()), To: chat.Email, Chat: number,
+		ID: strings.ToLower(rand.Text()), To: chat.Email, Deadline: desk.At(s.cfg.Now().Add(desk.CodeLife)), Chat: number,
 		Subject: say.Mail.Fill("code.subject", "library", library), Text: say.Mail.Fill("code.text", "library", library, "code", code),
 	})
 	if err != nil {

@@ -74,6 +74,9 @@ func (p *Pages) mailOwner(ctx context.Context, owner string, n desk.Letter) erro
 		return err
 	}
 	token := p.Accounts.NewWaitLink(owner, p.Config.Now())
+	if strings.Contains(n.Text, "{link}") {
+		n.Deadline = desk.At(p.Config.Now().Add(account.WaitLinkLife))
+	}
 	n.Name, n.To = member.Name, member.Email
 	n.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
 		"{account}", "your account "+owner+" at the desk of "+library, "{page}", p.URL()+"/devices",
@@ -96,7 +99,7 @@ func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
 	day := who.At.Std().In(p.Config.Zone).Format("2 January 2006")
 	once := sha256.Sum256([]byte("idle " + who.Account + " " + day))
 	return p.deps.Mailer.Notify(ctx, desk.Letter{
-		Name: who.Name, To: who.Email, ID: hex.EncodeToString(once[:16]),
+		Name: who.Name, To: who.Email, ID: hex.EncodeToString(once[:16]), Deadline: who.At,
 		Subject: "Please sign in at the desk of " + library,
 		Text: "Hello " + who.Name + ",\n\n" +
 			"You haven't signed in at the desk of " + library + " with your " + provider.Name() + " for a long time. On " + day +

@@ -44,6 +44,7 @@ type outboxData struct {
 	Paging  session.Paging
 	Waiting int  // of those shown, not sent yet
 	Capture bool // the demo's mails end here
+	Stalled bool // no mail account can send
 }
 
 // mailData is one outgoing mail.
@@ -64,7 +65,14 @@ const lateAfter = 2 * time.Minute
 // stateOf puts a mail's state into words.
 func (p *Pages) stateOf(m *desk.MailOut) mailState {
 	s := mailState{Why: m.LastError, Kind: "wait", Word: "not sent yet"}
-	switch m.State {
+	switch m.Delivery() {
+	case desk.OutCaptured:
+		if p.captures() {
+			return mailState{Kind: "wait", Word: "kept by the demo"}
+		}
+		return mailState{Kind: "bad", Word: "not sent", Why: "the desk had no mail account"}
+	case desk.OutExpired:
+		return mailState{Kind: "bad", Word: "not sent", Why: m.LastError}
 	case desk.OutSent:
 		s.Kind, s.Word = "good", "sent"
 	case desk.OutFailed:
@@ -78,7 +86,9 @@ func (p *Pages) stateOf(m *desk.MailOut) mailState {
 	case desk.OutClaimed, desk.OutDot:
 		s.Word = "being sent"
 	case desk.OutDeferred:
-		s.Until = p.Moment(m.NotBefore)
+		if m.NotBefore > p.Now() {
+			s.Until = p.Moment(m.NotBefore)
+		}
 	case desk.OutQueued:
 		if m.HoldUntil > p.Now() {
 			s.Word, s.Until = "held, can be undone", p.Moment(m.HoldUntil)
@@ -95,7 +105,7 @@ func (p *Pages) mailRow(m *desk.MailOut) mailRow {
 
 // OutboxPage is GET /outbox.
 func (p *Pages) OutboxPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := outboxData{Capture: p.Config.Demo && p.deps.Replier != nil}
+	data := outboxData{Capture: p.captures(), Stalled: p.mailStalled()}
 	return p.Show(w, r, who, "outbox", session.Page{Title: "Outbox", Section: "/outbox", Data: &data}, func(rd desk.Reader) error {
 		all := rd.Outbox(session.PartOf(r))
 		data.Paging = session.NewPaging(r, "/outbox", all, "Newer", "Older")
@@ -142,7 +152,7 @@ func (p *Pages) Mail(r *http.Request, who *session.Identity) (m *desk.MailOut, e
 }
 
 func (p *Pages) mayReply(m *desk.MailOut) bool {
-	return p.Config.Demo && p.deps.Replier != nil && m.Purpose != desk.MailNotice && m.Purpose != desk.MailStaff && len(m.Body) > 0
+	return p.captures() && m.Purpose != desk.MailNotice && m.Purpose != desk.MailStaff && len(m.Body) > 0
 }
 
 // ReplyAsPatron is POST /outbox/{mail}/reply, in the demo only.

@@ -43,7 +43,7 @@ func fold(all []entryView, newest bool, unseen uint64) {
 		if fresh {
 			unseen--
 		}
-		if open > 0 || fresh || x.CanUndo || x.Resend || x.TicketEntry.Held != desk.NotHeld && !x.LeftOut {
+		if open > 0 || fresh || x.CanUndo || x.Resend || x.TicketEntry.Mail == desk.OutDeferred || x.TicketEntry.Held != desk.NotHeld && !x.LeftOut {
 			open--
 			continue
 		}

@@ -48,6 +48,9 @@ type ticketData struct {
 	Signature      string   // below the answer that is being written
 	Files          bool     // can go with an answer
 	Chosen         []uploaded
+	Undeliverable  []string // see desk.Reader.Undeliverable
+	MailStalled    bool     // no mail account can send
+	QuoteWithheld  bool     // the department quotes questions, but not to this unverified address
 	typedAnswer
 }
 
@@ -204,6 +207,7 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64, me string)
 	p.readAround(rd, t)
 	p.readPeople(rd, t, me)
 	p.readOffList(rd, t)
+	p.readDelivery(rd, t)
 	if t.Danger, err = inDanger(rd, ticket); err != nil {
 		return nil, err
 	}
@@ -265,13 +269,16 @@ func (p *Pages) readAround(rd desk.Reader, t *ticketData) {
 }
 
 func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) entryView {
+	delivery := rd.Delivery(e)
 	x := entryView{
-		TicketEntry: e, Time: p.Moment(e.At), Look: mailColour(e.Mail), Mail: mailStateText(e),
+		TicketEntry: e, Time: p.Moment(e.At), Look: mailColour(delivery), Mail: p.deliveryText(delivery),
 		Staff: e.From == desk.FromStaff, Note: e.Kind == desk.EntryNote, System: e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut,
 	}
 	switch {
 	case e.By != "" && e.From == desk.FromStaff:
 		x.Who = session.PublicName(rd, e.By)
+	case e.Kind == desk.EntryMailOut && delivery != desk.OutSent:
+		x.What = "Automatic acknowledgement to the patron."
 	case e.Kind == desk.EntryMailOut:
 		x.What = "The desk confirmed by e-mail that the question has arrived."
 	case x.System:
@@ -317,35 +324,12 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	x.Attached, x.Missing = p.attachments(e), missing(e)
 	x.CanUndo = e.Purpose == desk.MailAnswer && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued) && p.Now() < e.HoldUntil
 	x.Doubt = e.Mail == desk.OutDoubtful
-	x.Resend = e.Mail == desk.OutFailed || e.Mail == desk.OutUndone || x.Doubt
+	x.Resend = rd.CanResend(e)
+	if delivery == desk.OutCaptured && p.captures() { // expected in the demo
+		x.Look = "wait"
+		x.Resend = false
+	}
 	return x
-}
-
-// mailStateText is the state of an entry's mail in words.
-func mailStateText(e *desk.TicketEntry) string {
-	if e.Mail == desk.OutNone {
-		return ""
-	}
-	return cmp.Or(map[desk.MailState]string{
-		desk.OutWanted: "E-mail is on its way", desk.OutQueued: "E-mail is on its way", desk.OutClaimed: "E-mail is on its way", desk.OutDot: "E-mail is on its way",
-		desk.OutSent:     "Mail sent",
-		desk.OutDeferred: "E-mail delayed; the desk keeps trying",
-		desk.OutFailed:   "E-mail was not delivered",
-		desk.OutUnsure:   "E-mail may have been sent; the connection broke at the end",
-		desk.OutDoubtful: "Nobody knows whether this e-mail arrived",
-		desk.OutUndone:   "E-mail was taken back before it was sent",
-	}[e.Mail], string(e.Mail))
-}
-
-// mailColour is the colour of a mail's state.
-func mailColour(s desk.MailState) string {
-	switch s {
-	case desk.OutSent:
-		return "good"
-	case desk.OutFailed, desk.OutUnsure, desk.OutDoubtful:
-		return "bad"
-	}
-	return "wait"
 }
 
 // systemEntryText says what a system entry tells.
@@ -365,7 +349,7 @@ func systemEntryText(e *desk.TicketEntry) string {
 		"reached":          fmt.Sprintf("Chat %d was missed, and this is somebody of that name. It may not have been them, so don’t mention what the chat was about until they do.", e.Ref),
 		"bounced":          "An e-mail could not be delivered.",
 		"delayed":          "An e-mail is delayed.",
-		"mail-failed":      "An e-mail was refused for good.",
+		"mail-failed":      "An e-mail could not be sent.",
 		"mail-doubtful":    "The mail server accepted an e-mail three times and never said what became of it. Ask the patron, or send it again.",
 		"mail-arrived":     "The e-mail arrived.",
 		"sent-again":       "An e-mail was sent again: nobody knew whether it had arrived.",

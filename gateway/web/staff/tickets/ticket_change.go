@@ -76,7 +76,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		}
 		return p.showTicket(w, r, who, n, typed)
 	}
-	return p.finish(w, r, n, "Your answer is on its way. “Undo send” works for a moment.", err)
+	return p.finish(w, r, n, wording.ReplyQueued(p.mailStalled())+" “Undo send” works for a moment.", err)
 }
 
 // named returns whom the form of an answer names: those who are ticked, and the further addresses. A form without ticks names the default
@@ -232,6 +232,9 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 		c, text = &desk.ConfirmMail{Ticket: n, Entry: e}, "Noted: the e-mail arrived."
 	case "resend":
 		c, text = &desk.ResendEntry{Ticket: n, Entry: e, To: r.PostForm["to"]}, "The e-mail is being sent again."
+		if p.mailStalled() {
+			text = wording.ReplyQueued(true)
+		}
 	case "split":
 		reply, err := p.Submit(r, who, &desk.SplitTicket{Ticket: n, Entry: e})
 		return p.finish(w, r, cmp.Or(reply.Ticket, n), fmt.Sprintf("The message is ticket %d now.", reply.Ticket), err)

@@ -25,6 +25,8 @@ type Deps struct {
 	Finder    desk.Finder    // nil: nothing can be searched
 	Files     *files.Service // stores and serves files
 	Signer    Signer         // nil: nobody knows what stands below an answer
+
+	MailStalled func() bool // reports that no mail account can send
 }
 
 // Signer tells what stands below the answers that somebody writes.
@@ -243,7 +245,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 	}
 	said := fmt.Sprintf("Ticket %d is open.", reply.Ticket)
 	if x.Answer != "" {
-		said += " Your answer is on its way."
+		said += " " + wording.ReplyQueued(p.mailStalled())
 	}
 	if _, gone := session.Read(p.Service, r, who, desk.Reader.Ticket, reply.Ticket); gone != nil {
 		return p.Done(w, r, "/tickets", said+" Its department looks after it.")

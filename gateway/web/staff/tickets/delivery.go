@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets
+
+import (
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// mailStalled reports whether outgoing mail stays queued for lack of a mail account.
+func (p *Pages) mailStalled() bool { return p.deps.MailStalled != nil && p.deps.MailStalled() }
+
+// captures reports whether this is the demo, whose mail ends in the Outbox.
+func (p *Pages) captures() bool { return p.Config.Demo && p.deps.Replier != nil }
+
+// readDelivery reads what the ticket page says about how a reply would be delivered.
+func (p *Pages) readDelivery(rd desk.Reader, t *ticketData) {
+	wanted, allowed := rd.Quoting(t.Ticket)
+	t.QuoteWithheld = wanted && !allowed
+	t.Undeliverable = rd.Undeliverable(t.Ticket)
+	t.MailStalled = p.mailStalled()
+}
+
+// deliveryText describes the state of an entry's message.
+func (p *Pages) deliveryText(state desk.MailState) string {
+	switch state {
+	case desk.OutWanted, desk.OutQueued, desk.OutClaimed, desk.OutDot, desk.OutDeferred:
+		if p.mailStalled() {
+			return "Not sent yet: " + wording.QueuedWithoutAccount
+		}
+		if state == desk.OutDeferred {
+			return "E-mail delayed; the desk keeps trying"
+		}
+		return "E-mail is on its way"
+	case desk.OutCaptured:
+		if p.captures() {
+			return "In the Outbox: the demo sends no email"
+		}
+		return "Not sent: the desk had no mail account"
+	case desk.OutSent:
+		return "Mail sent"
+	case desk.OutExpired:
+		return "Not sent: it expired in the queue"
+	case desk.OutFailed:
+		return "E-mail was not delivered"
+	case desk.OutUnsure:
+		return "E-mail may have been sent; the connection broke at the end"
+	case desk.OutDoubtful:
+		return "Nobody knows whether this e-mail arrived"
+	case desk.OutUndone:
+		return "E-mail was taken back before it was sent"
+	}
+	return string(state)
+}
+
+// mailColour returns the CSS class for the state of a message.
+func mailColour(state desk.MailState) string {
+	switch state {
+	case desk.OutSent:
+		return "good"
+	case desk.OutFailed, desk.OutUnsure, desk.OutDoubtful, desk.OutCaptured, desk.OutExpired:
+		return "bad"
+	}
+	return "wait"
+}
