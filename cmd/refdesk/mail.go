@@ -76,12 +76,8 @@ func mailAdd(ctx context.Context, in *invocation) error {
 	if a.ID == "" {
 		a.ID, _, _ = strings.Cut(strings.ToLower(a.Address), "@")
 	}
-	if *ends != "" {
-		day, err := time.Parse(time.DateOnly, *ends)
-		if err != nil {
-			return usagef("%q isn't a date; write it like 2027-06-30", *ends)
-		}
-		a.SecretEnds = desk.At(day)
+	if a.SecretEnds, err = parseSecretEnd(*ends); err != nil {
+		return err
 	}
 	switch {
 	case a.Provider == "" && a.Server == "":
@@ -254,8 +250,4 @@ func tellTest(w io.Writer, a node.MailResult) error {
 		return fmt.Errorf("the account does not work yet: %s", a.Why)
 	}
 	return nil
-}
-
-func mailRemove(ctx context.Context, in *invocation, id string) error {
-	return in.do(ctx, "mail remove", node.ByID{ID: id}, "The mail account "+id+" is gone; the mailbox itself stays as it is.")
 }

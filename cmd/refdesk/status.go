@@ -47,6 +47,9 @@ func runStatus(ctx context.Context, in *invocation) error {
 	if s.Address != nil && !slices.Contains(s.Problems, s.Address.Summary) {
 		fmt.Fprintln(in.stdout, s.Address.Summary)
 	}
+	if s.Mail != nil {
+		fmt.Fprintln(in.stdout, s.Mail.Summary)
+	}
 	if s.Backup != nil {
 		fmt.Fprintln(in.stdout, s.Backup.Summary)
 	}

@@ -22,7 +22,7 @@ const adminTime = 15 * time.Second
 // handlers returns the table of admin commands.
 func (n *Node) handlers() map[string]ctl.Handler {
 	return map[string]ctl.Handler{
-		"status":           handle(n.status),
+		"status":           handle(n.statusWithMailQueue),
 		"reload":           handle(n.reloadFile),
 		"backup":           handle(n.startBackup),
 		"backup made":      handle(n.recordBackup),
@@ -69,6 +69,7 @@ func (n *Node) handlers() map[string]ctl.Handler {
 		"export person":   handle(n.exportPerson),
 		"mail list":       view(n, n.listMail),
 		"mail add":        handle(n.addMail),
+		"mail set":        handle(n.setMail),
 		"mail remove":     handle(n.removeMail),
 		"mail test":       handle(n.testMail),
 		"mail code":       handle(n.beginMailSignIn),

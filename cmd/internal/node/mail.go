@@ -60,6 +60,7 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 		InnerNetworks: func() []netip.Prefix { return prefixes(n.file().Alarm.Networks) },
 		FileURL:       func(f *desk.File) string { return web.FileURL(n.web.FilesURL(n.filesURL()), f.ID, f.Name) },
 		Listen:        socket, LMTP: m.LMTP, MaxSize: int64(m.MaxSize) << 20, Log: n.log, NoAccounts: !m.Accounts, DNS: net.DefaultResolver,
+		Capture: n.isDemo(),
 	}
 	if socket != nil && !onLoopback(socket) { // there it protects nothing, and programs would refuse a certificate for other names
 		c.StartTLS = n.certificate.config()

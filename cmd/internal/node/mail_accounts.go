@@ -65,16 +65,12 @@ func (n *Node) listMail(r desk.Reader, _ struct{}) ([]MailResult, error) {
 func (n *Node) addMail(ctx context.Context, a MailArgs) (MailResult, error) {
 	x, err := n.manager().SetMailAccount(ctx, n.mail, a.MailAccount, desk.MailSecrets{Password: a.Password, Client: a.ClientSecret})
 	if errors.Is(err, &desk.Error{Code: desk.Exists, Field: "id"}) {
-		return MailResult{}, &ctl.Error{Code: string(desk.Exists), Text: err.Error() + " Give this one another with --id."}
+		return MailResult{}, &ctl.Error{Code: string(desk.Exists), Text: err.Error() + " Give this one another with --id, or change the existing account with refdesk mail set."}
 	}
 	if err != nil {
 		return MailResult{}, err
 	}
 	return MailResult{ID: x.ID, Address: x.Address}, nil
-}
-
-func (n *Node) removeMail(ctx context.Context, a ByID) (any, error) {
-	return nil, n.manager().RemoveMailAccount(ctx, a.ID)
 }
 
 func (n *Node) testMail(ctx context.Context, a ByID) (any, error) {

@@ -112,10 +112,7 @@ func (m deskMetrics) collectWork(ctx context.Context, failing int, set gauge) {
 		set("chats_longest_wait_seconds", since(q.Since), "How long the first of the waiting chats has waited; 0 if none waits.", "department", q.Department)
 	}
 	set("mail_queue_length", float64(w.Mails), "Mails that are to leave and haven't yet, 1000 at most.")
-	if len(accounts) == 0 {
-		w.Oldest = 0 // its mails stay on the outbox page
-	}
-	set("mail_queue_oldest_seconds", since(w.Oldest), "How long the oldest of these mails has waited; 0 if there is none, or if the desk has no mail server.")
+	set("mail_queue_oldest_seconds", since(w.Oldest), "How long the oldest of these mails has waited; 0 if there is none.")
 	for state, n := range map[string]int{"working": len(accounts) - failing, "failing": failing} {
 		set("mail_accounts", float64(n), "Mail accounts in use, by whether they work.", "state", state)
 	}

@@ -242,7 +242,10 @@ func (n *Node) build() (err error) {
 	n.router, err = router.New(router.Config{
 		Domain: n.cfg.Desk.Domain, Chat: n.cfg.ChatDomain(), Node: n.cfg.Cluster.ID, Version: Version, Rings: n.cfg.Limits.RingsPerMinute, Log: n.log,
 		Nodes: relay{n.store}, Files: uploads, IDs: ids,
-		Console: console.Options{FAQs: n.search, Find: n.search, Answers: n.search.answers, FAQLink: n.faqLink, Directory: n.directory, Codes: n.widget},
+		Console: console.Options{
+			FAQs: n.search, Find: n.search, Answers: n.search.answers, FAQLink: n.faqLink, Directory: n.directory,
+			Codes: n.widget, MailStalled: n.mail.Stalled,
+		},
 	}, n.store, n.events, n.hints.StaffTypes)
 	if err != nil {
 		return err

@@ -30,7 +30,8 @@ func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
 		Admin:   admin.Deps{Connect: n.connect(), ChatURL: n.cfg.HTTP.PublicURL, Mailer: mailer{n.mail}, Captured: n.mail.Captured, MailStatus: mailer{n.mail}.post, Cluster: members{n}, FAQSearch: faqPages{n.search.faqs}, Accounts: n.mail, Patrons: n.directory, Files: n.store.Files, Push: n.push, Webhooks: n.mail},
 	}
 	deps.Admin.FiguresFetched = func() { n.counts.add(desk.AuditFetched, "") }
-	if n.mail.Captured() {
+	deps.Tickets.MailStalled = n.mail.Stalled
+	if n.isDemo() && n.mail.Captured() {
 		deps.Tickets.Replier = n.mail
 	}
 	return staff.New(session.Config{Node: n.cfg.Cluster.ID, URL: n.staffURL(), Demo: n.cfg.HTTP.DemoPage}, deps)

@@ -35,6 +35,7 @@ func (n *Node) problems(ctx context.Context, s cluster.Status, members []members
 	}
 	all := slices.Concat(
 		nodeProblems(s, members, uint64(n.cfg.Cluster.Reserve)<<20, n.started, now), n.addressProblems(), n.mailProblems(ctx),
+		n.mailQueueProblems(ctx),
 		n.backupProblems(ctx, members, now), n.signOnProblems(ctx, now), n.directoryProblems(ctx), n.webhookProblems(ctx, now),
 	)
 	for _, p := range n.ownProblems(now) {

@@ -36,6 +36,8 @@ type StatusResult struct {
 	Backup *NightlyStatus `json:"backup,omitempty"`
 	// Address is missing where the desk has no address of its own.
 	Address *AddressStatus `json:"address,omitempty"`
+	// Mail is missing if no outgoing mail is queued or has failed lately.
+	Mail *MailQueueStatus `json:"mail,omitempty"`
 	// Nodes are all nodes of the desk as this one knows them, by id.
 	Nodes []NodeStatus `json:"nodes"`
 	Full  bool         `json:"full,omitempty"` // the disk has less than cluster.reserve: this node takes no commands

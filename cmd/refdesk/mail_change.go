@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node"
+)
+
+func mailSet(ctx context.Context, in *invocation) error {
+	var c node.MailChange
+	f := in.flags
+	f.StringVar(&c.Server, "server", "", "the server for sending, `HOST:PORT`")
+	f.StringVar(&c.IMAP, "imap", "", "the server that has the mailbox, `HOST:PORT`")
+	f.StringVar(&c.TLS, "tls", "", "for sending: starttls, tls, or none for a server on this machine")
+	f.StringVar(&c.IMAPTLS, "imap-tls", "", "the same for the mailbox")
+	f.StringVar(&c.User, "user", "", "the name to sign in with")
+	password := f.String("password-file", "", "a `FILE` whose first line is the password; - is standard input")
+	imapPassword := f.String("imap-password-file", "", "a `FILE` with the mailbox's password, if it has its own")
+	secret := f.String("client-secret-file", "", "a `FILE` whose first line is the client secret; - is standard input")
+	ends := f.String("client-secret-ends", "", "the `DATE` on which the client secret expires, such as 2027-06-30")
+	key := f.String("service-account-file", "", "for Google Workspace: the JSON `FILE` with the key of a service account")
+	f.Func("departments", "departments whose mail it handles, a `LIST` separated by commas", func(list string) error {
+		departments := append([]string{}, commas(list)...) // never nil: JSON null means unchanged
+		c.Departments = &departments
+		return nil
+	})
+	id, err := listedID(in)
+	if err != nil {
+		return err
+	}
+
+	modes := []string{"", config.MailStartTLS, config.MailTLS, config.MailPlain}
+	if !slices.Contains(modes, c.TLS) || !slices.Contains(modes, c.IMAPTLS) {
+		return usagef("--tls and --imap-tls take starttls, tls or none")
+	}
+	if c.SecretEnds, err = parseSecretEnd(*ends); err != nil {
+		return err
+	}
+
+	var errPassword, errIMAP, errClient error
+	c.Secrets.Password, errPassword = secretIn(*password)
+	c.Secrets.IMAPPassword, errIMAP = secretIn(*imapPassword)
+	if *key != "" {
+		c.Secrets.Client, errClient = readSecret(*key)
+	} else {
+		c.Secrets.Client, errClient = secretIn(*secret)
+	}
+	if err := errors.Join(errPassword, errIMAP, errClient); err != nil {
+		return err
+	}
+	if c == (node.MailChange{}) {
+		return usagef("say what to change, such as --password-file FILE or --server HOST:PORT")
+	}
+
+	c.ID = id
+	var changed node.MailChanged
+	if err := in.call(ctx, "mail set", c, &changed); err != nil {
+		return err
+	}
+
+	next := "test"
+	if changed.SignedOut {
+		next = "sign-in"
+	}
+	fmt.Fprintf(in.stdout, "Changed the mail account %s. Next: refdesk mail %s %s\n", id, next, id)
+	return nil
+}
+
+// parseSecretEnd parses --client-secret-ends. It returns 0 for "".
+func parseSecretEnd(date string) (desk.Time, error) {
+	if date == "" {
+		return 0, nil
+	}
+	day, err := time.Parse(time.DateOnly, date)
+	if err != nil {
+		return 0, usagef("%q isn't a date; write it like 2027-06-30", date)
+	}
+	return desk.At(day), nil
+}
+
+func mailRemove(ctx context.Context, in *invocation, id string) error {
+	var removed node.MailRemoved
+	if err := in.call(ctx, "mail remove", node.ByID{ID: id}, &removed); err != nil {
+		return err
+	}
+
+	fmt.Fprintf(in.stdout, "The mail account %s is gone; the mailbox itself stays as it is.\n", id)
+	warning := "its departments now send from another account's address"
+	if removed.Stalled {
+		warning = "no mail account can send now, so email stays queued until you add one"
+	}
+	fmt.Fprintf(in.stderr, "Warning: %s (%d queued).\n", warning, removed.Queued)
+	fmt.Fprintln(in.stderr, "To change a password or server without removing the account, use refdesk mail set.")
+	return nil
+}
