@@ -3,6 +3,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -175,6 +176,8 @@ type KeyChangeState struct {
 
 	// Resealed reports, once the change is over, that no stored secret uses an old key.
 	Resealed bool
+	// OldKeyFile names the replaced key in the data directory. Nodes of 0.4.0 leave it empty.
+	OldKeyFile string
 }
 
 // KeyChangeArgs names a change by the hash of its key.
@@ -252,8 +255,12 @@ func (n *Node) keyChangeState(ctx context.Context, a KeyChangeArgs) (KeyChangeSt
 		return KeyChangeState{Hash: a.Hash}, nil
 	}
 
-	resealed, err := n.resealSecrets(ctx)
-	return KeyChangeState{Hash: a.Hash, Over: true, Resealed: resealed}, err
+	state := KeyChangeState{Hash: a.Hash, Over: true}
+	if len(n.keys.older) > 0 {
+		state.OldKeyFile = filepath.Base(oldKeyFile(n.cfg.Desk.Dir, n.keys.older[0]))
+	}
+	state.Resealed, err = n.resealSecrets(ctx)
+	return state, err
 }
 
 func stateOf(c *desk.KeyChange) KeyChangeState {
@@ -290,7 +297,7 @@ func ChangeKey(ctx context.Context, dir string, report Progress) (old string, re
 			report("start the nodes again with it, one after the other", int64(len(s.Using)), int64(len(s.Nodes)))
 		}
 	}
-	return oldKeyFile(dir), s.Resealed, nil
+	return filepath.Join(dir, cmp.Or(s.OldKeyFile, datedKeyFile())), s.Resealed, nil
 }
 
 // keyPatience limits how long a node may take to come back with the new key.

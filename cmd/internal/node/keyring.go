@@ -105,7 +105,7 @@ func takeNewKey(cfg config.Config) error {
 		}
 		return nil
 	}
-	if err = disk.WriteFile(oldKeyFile(dir), key, 0o600); err == nil {
+	if err = disk.WriteFile(oldKeyFile(dir, key), key, 0o600); err == nil {
 		err = disk.WriteFile(filepath.Join(dir, KeyFile), next.Key, 0o600)
 	}
 	if err != nil {
@@ -114,9 +114,25 @@ func takeNewKey(cfg config.Config) error {
 	return nil
 }
 
-// oldKeyFile returns the path for a key that is replaced today.
-func oldKeyFile(dir string) string {
-	return filepath.Join(dir, KeyFile+"."+time.Now().Format(time.DateOnly))
+// datedKeyFile returns the name for the first key that is replaced today.
+func datedKeyFile() string { return KeyFile + "." + time.Now().Format(time.DateOnly) }
+
+// oldKeyFile returns the path of the file that holds a replaced key, or an unused path if there is
+// none. It never returns the file of another key, which earlier backups need.
+func oldKeyFile(dir string, key []byte) string {
+	names, _ := fs.Glob(os.DirFS(dir), KeyFile+".????-??-??*") // fails only for a malformed pattern
+	for _, name := range names {
+		path := filepath.Join(dir, name)
+		if kept, err := os.ReadFile(path); err == nil && bytes.Equal(kept, key) {
+			return path
+		}
+	}
+
+	name := datedKeyFile()
+	for i := 2; slices.Contains(names, name); i++ {
+		name = fmt.Sprintf("%s.%d", datedKeyFile(), i)
+	}
+	return filepath.Join(dir, name)
 }
 
 // readKeys reads the keys of a node that doesn't run yet.

@@ -52,9 +52,16 @@ func TestTheNewKeyTakesItsPlace(t *testing.T) {
 			t.Errorf("it works with %q, and knows %q", k.key, k.older)
 		}
 	}
-	if kept, err := os.ReadFile(oldKeyFile(dir)); err != nil || !bytes.Equal(kept, key('b')) {
-		t.Errorf("the old key's file holds %q, %v", kept, err)
+
+	// A second change on the same day must not overwrite the first old key.
+	next = newKey{Key: key('d'), Use: true}
+	start()
+	for _, want := range [][]byte{key('b'), key('c')} {
+		if got, err := os.ReadFile(oldKeyFile(dir, want)); !bytes.Equal(got, want) {
+			t.Errorf("old key file: got %q, %v, want %q", got, err, want)
+		}
 	}
+
 	write(newKeyFile, []byte("{"))
 	if err := takeNewKey(cfg); err == nil {
 		t.Error("a damaged file is passed over")
