@@ -70,7 +70,7 @@ type Error struct {
 	Why     string // one line, for staff
 	Hard    bool   // Never: the address is no good
 	Lasting bool   // Account: somebody has to do something, so trying soon is of no use
-	Limit   bool   // Account: it has sent as much as it may in a day
+	Limit   bool   // Account: the provider has blocked it for now, and counts each attempt
 	Err     error
 	broken  bool // Account: the connection was at fault, and a new one may do
 }

@@ -88,7 +88,10 @@ func (a *asker) line(ctx context.Context) (string, error) {
 // readLine asks for a line of standard input, which may come from a script. It is "" at the input's end.
 func (in *invocation) readLine(question string) string {
 	fmt.Fprint(in.stderr, question)
-	line, _ := bufio.NewReader(os.Stdin).ReadString('\n')
+	if in.stdin == nil {
+		in.stdin = bufio.NewReader(os.Stdin)
+	}
+	line, _ := in.stdin.ReadString('\n')
 	return line
 }
 

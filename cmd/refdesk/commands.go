@@ -92,7 +92,7 @@ func groups() []group {
 			{"mail list", "", "list the mail accounts, and say whether they work", "", withDir(mailList)},
 			{"mail add", "ADDRESS", "add a mailbox that the desk reads and sends from", "help@library.example --provider google --password-file password", withDir(mailAdd)},
 			{"mail set", "ID", "change an account's password, servers or departments", "help --password-file password", withDir(mailSet)},
-			{"mail sign-in", "ID", "sign in at the account's provider, in a browser", "help", withName(listedID, mailSignIn)},
+			{"mail sign-in", "ID", "sign in at the account's provider, in a browser", "help", withDir(mailSignIn)},
 			{"mail confirm", "ID", "show a mailbox's newest e-mails, and confirm that it is the library's", "help", withName(listedID, mailConfirm)},
 			{"mail test", "ID", "have an account write to itself, to see whether mail goes out and comes back", "help", withName(listedID, mailTest)},
 			{"mail remove", "ID", "remove an account; the mailbox itself stays as it is", "help", withName(listedID, mailRemove)},

@@ -142,14 +142,20 @@ func readSecret(file string) (string, error) {
 	return string(text), nil
 }
 
-// mailSignIn lets somebody sign in for an account, with a code for another device or on the provider's page.
-func mailSignIn(ctx context.Context, in *invocation, id string) error {
-	var code desk.MailCode
-	if err := in.call(ctx, "mail code", node.ByID{ID: id}, &code); err != nil {
+// mailSignIn signs a mail account in with OAuth, in a browser or with a device code.
+func mailSignIn(ctx context.Context, in *invocation) error {
+	device := in.flags.Bool("device-code", false, "sign in by typing a code; Microsoft Entra's default policies block this")
+	id, err := listedID(in)
+	if err != nil {
 		return err
 	}
+
+	var code desk.MailCode
+	if err := in.call(ctx, "mail code", node.MailSignInArgs{ID: id, DeviceCode: *device}, &code); err != nil {
+		return err
+	}
+
 	var is node.MailSignedIn
-	var err error
 	if code.Code != "" {
 		is, err = waitForCode(ctx, in, code)
 	} else {
@@ -169,6 +175,8 @@ func mailSignIn(ctx context.Context, in *invocation, id string) error {
 // waitForCode shows a code, and waits until somebody has entered it.
 func waitForCode(ctx context.Context, in *invocation, code desk.MailCode) (is node.MailSignedIn, err error) {
 	fmt.Fprintf(in.stdout, "Open %s on any device, type the code %s, and sign in as the mailbox, or as the person who may use it.\n", code.URL, code.Code)
+	fmt.Fprintln(in.stdout, "If a policy blocks the code (53003 or 530035 at Microsoft), press Ctrl-C and sign in without --device-code.")
+
 	for every := code.Every; time.Now().Before(code.Expires); every += is.Slower {
 		if !lifetime.Sleep(ctx, every) {
 			return is, ctx.Err()
@@ -182,7 +190,10 @@ func waitForCode(ctx context.Context, in *invocation, code desk.MailCode) (is no
 
 // pasteAddress lets somebody sign in on a provider's page, and reads the address at which their browser ends up.
 func pasteAddress(ctx context.Context, in *invocation, page string) (is node.MailSignedIn, err error) {
-	fmt.Fprintf(in.stdout, "Open this address in a browser, and sign in as the mailbox:\n\n%s\n\n", page)
+	fmt.Fprintf(in.stdout, "Open this address in a browser, and sign in as the mailbox, or as the person who may use it:\n\n%s\n\n", page)
+	fmt.Fprintf(in.stdout, "If the page rejects the redirect URI, add %s to the application's registration, or try --device-code.\n",
+		desk.PastedRedirect)
+
 	address := in.readLine("Your browser then says that it can't open localhost. Copy the address from its address bar to here: ")
 	err = in.call(ctx, "mail pasted", node.MailPasted{Address: address}, &is)
 	return is, err

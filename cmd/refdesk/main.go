@@ -7,6 +7,7 @@
 package main
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -30,9 +31,10 @@ import (
 type invocation struct {
 	verb     string // the last word of the command's name
 	flags    *flag.FlagSet
-	given    []string // the words after that name
-	args     []string // those of them that are still to be parsed
-	dir      string   // data directory of the node that the command talks to; see withDir
+	given    []string      // the words after that name
+	args     []string      // those of them that are still to be parsed
+	dir      string        // data directory of the node that the command talks to; see withDir
+	stdin    *bufio.Reader // shared by all calls of readLine, because it reads ahead
 	stdout   io.Writer
 	stderr   io.Writer
 	rawOut   io.Writer // stdout without escapingWriter, for data that must stay intact

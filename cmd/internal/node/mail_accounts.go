@@ -77,15 +77,37 @@ func (n *Node) testMail(ctx context.Context, a ByID) (any, error) {
 	return nil, manage.ExplainMail(n.mail.TestAccount(ctx, adminActor(), a.ID))
 }
 
-// beginMailSignIn returns a code. A provider without codes has only a page to sign in on, which leads to an address that people copy from
-// their browser.
-func (n *Node) beginMailSignIn(ctx context.Context, a ByID) (desk.MailCode, error) {
-	d, err := n.mail.BeginDevice(ctx, adminActor(), a.ID)
-	if errors.Is(err, oauth.ErrNoDevice) {
-		d = desk.MailCode{}
-		d.URL, err = n.mail.SignInURL(ctx, adminActor(), a.ID, desk.PastedRedirect)
+// MailSignInArgs are the arguments of "mail code".
+type MailSignInArgs struct {
+	ID         string
+	DeviceCode bool // use the device code flow, or fail
+}
+
+// beginMailSignIn returns either a device code, or only the URL of the provider's sign-in page.
+func (n *Node) beginMailSignIn(ctx context.Context, args MailSignInArgs) (desk.MailCode, error) {
+	account, err := desk.Read(ctx, n.store, adminActor(), func(r desk.Reader) (*desk.MailAccount, error) {
+		return r.MailAccount(args.ID)
+	})
+	if err != nil {
+		return desk.MailCode{}, manage.ExplainMail(err)
 	}
-	return d, manage.ExplainMail(err)
+
+	if args.DeviceCode || prefersDeviceCode(account) {
+		code, err := n.mail.BeginDevice(ctx, adminActor(), args.ID)
+		return code, manage.ExplainMail(err)
+	}
+
+	page, err := n.mail.SignInURL(ctx, adminActor(), args.ID, desk.PastedRedirect)
+	return desk.MailCode{URL: page}, manage.ExplainMail(err)
+}
+
+// prefersDeviceCode reports whether an account signs in with a device code by default. Entra's
+// default policies block that flow, so a Microsoft account does only if it was set up for no other.
+func prefersDeviceCode(a *desk.MailAccount) bool {
+	if a.DeviceURL == "" {
+		return false
+	}
+	return a.Provider != desk.ProviderMicrosoft || a.AuthURL == ""
 }
 
 // MailPasted is the address in somebody's browser after they signed in.

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package node
+
+import (
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+func TestDefaultMailSignInFlow(t *testing.T) {
+	const endpoint = "https://login.example/"
+	for name, tc := range map[string]struct {
+		account desk.MailAccount
+		want    bool
+	}{
+		"Microsoft":                  {desk.MailAccount{Provider: desk.ProviderMicrosoft}, false},
+		"Microsoft, both URLs":       {desk.MailAccount{Provider: desk.ProviderMicrosoft, AuthURL: endpoint, DeviceURL: endpoint}, false},
+		"Microsoft, device URL only": {desk.MailAccount{Provider: desk.ProviderMicrosoft, DeviceURL: endpoint}, true},
+		"Google":                     {desk.MailAccount{Provider: desk.ProviderGoogle}, false},
+		"other, both URLs":           {desk.MailAccount{AuthURL: endpoint, DeviceURL: endpoint}, true},
+	} {
+		if got := prefersDeviceCode(&tc.account); got != tc.want {
+			t.Errorf("%s: got device code = %t, want %t", name, got, tc.want)
+		}
+	}
+}
