@@ -8,7 +8,6 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
-	"runtime"
 	"strings"
 	"unicode/utf8"
 
@@ -16,6 +15,7 @@ import (
 	"golang.org/x/text/secure/precis"
 
 	"refdesk/cluster/processors"
+	"refdesk/gateway/internal/kdf"
 )
 
 // People choose web passwords themselves, so they are hashed with Argon2id (RFC 9106), at 19 MiB, two passes, one lane: the
@@ -96,12 +96,10 @@ func matches(password, hash string) bool {
 	return subtle.ConstantTimeCompare(derive(p, salt), want) == 1 && ok
 }
 
-// derive computes the key of a password, which keeps a processor busy for a while. Its memory is collected at once, for the next one to use:
-// Go lets the heap grow to twice what it last found in use, so each hash under way would count twice.
+// derive computes the key of a password, which keeps a processor busy for a while.
 func derive(password string, salt []byte) []byte {
 	defer processors.LongWork()()
-	defer runtime.GC()
-	return argon2.IDKey([]byte(password), salt, argonTime, argonMemory, argonLanes, argonKey)
+	return kdf.Argon2id([]byte(password), salt, argonTime, argonMemory, argonLanes, argonKey)
 }
 
 // parsePHC parses a hash made by HashWebPassword. Other parameters than ours are not ours.

@@ -131,10 +131,16 @@ func (m *Memory) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 
 // within returns the index rows of a range in the order of the scan, without its limit.
 func (m *Memory) within(t desk.Table, r desk.Range) []row {
+	rows := *m.indexes[t][r.Index]
+	first, _ := slices.BinarySearchFunc(rows, row{value: r.Prefix}, compare)
+
 	var out []row
-	for _, x := range *m.indexes[t][r.Index] {
+	for _, x := range rows[first:] {
+		if !strings.HasPrefix(x.value, r.Prefix) {
+			break
+		}
 		beyond := r.After == "" || !r.Desc && x.value > r.After || r.Desc && x.value < r.After
-		if strings.HasPrefix(x.value, r.Prefix) && beyond {
+		if beyond {
 			out = append(out, x)
 		}
 	}

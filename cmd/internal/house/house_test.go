@@ -12,6 +12,7 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"refdesk/cluster/testenv"
@@ -40,11 +41,15 @@ type pkg struct {
 // path returns the import path within the project.
 func (p pkg) path() string { return strings.TrimPrefix(p.ImportPath, module) }
 
+// goList runs `go list` once for all tests.
+var goList = sync.OnceValues(func() ([]byte, error) {
+	const fields = "ImportPath,Name,Doc,Dir,Imports,TestImports,XTestImports,GoFiles,TestGoFiles,XTestGoFiles"
+	return testenv.Command("go", "list", "-e", "-json="+fields, module+"...").Output()
+})
+
 func packages(t *testing.T) []pkg {
 	t.Helper()
-	cmd := testenv.Command("go", "list", "-e", "-json=ImportPath,Name,Doc,Dir,Imports,TestImports,XTestImports,GoFiles,TestGoFiles,XTestGoFiles", "./...")
-	cmd.Dir = root(t)
-	out, err := cmd.Output()
+	out, err := goList()
 	if err != nil {
 		t.Fatalf("go list: %v", err)
 	}

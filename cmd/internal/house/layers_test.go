@@ -27,7 +27,7 @@ func layers() []layer {
 		{"disks, processors, goroutines, child processes and requests that leave the machine; nothing of the desk", []string{"cluster/disk", "cluster/processors", "cluster/lifetime", "cluster/confined", "cluster/egress"}},
 		{"opening hours and shifts in time zones; the formats of files to import; patrons' languages; photos", []string{"cluster/desk/locale", "cluster/desk/photo", "cluster/desk/rota", "cluster/desk/sheet", "cluster/desk/faqfile", "cluster/desk/cannedfile", "cluster/desk/stafffile", "cluster/desk/transcript", "cluster/desk/codepage"}},
 		{"pure helpers for the domain and the front ends", []string{
-			"cluster/desk/desktest", "cluster/testenv", "cluster/wire", "gateway/wording", "gateway/console", "gateway/practice", "gateway/danger", "gateway/xmpp/element", "bridge/mail", "bridge/webhook/target", "search/query",
+			"cluster/desk/desktest", "cluster/testenv", "cluster/wire", "gateway/wording", "gateway/console", "gateway/practice", "gateway/danger", "gateway/internal/kdf", "gateway/xmpp/element", "bridge/mail", "bridge/webhook/target", "search/query",
 		}},
 		{"the replicated desk; what several front ends share", []string{
 			"cluster", "cluster/membership", "cluster/files", "cluster/consensus", "cluster/raftlog", "cluster/snapshot",

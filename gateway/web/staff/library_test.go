@@ -4,11 +4,13 @@ package staff
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -22,6 +24,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/account"
 	"refdesk/gateway/directory"
+	"refdesk/gateway/internal/kdf"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/admin"
@@ -29,7 +32,14 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(webtest.Main{M: m}) }
+func TestMain(m *testing.M) {
+	// Real password hashing would take a third of this package's time. It is tested in gateway/account.
+	kdf.Argon2id = func(password, salt []byte, _, _ uint32, _ uint8, keyLen uint32) []byte {
+		sum := sha256.Sum256(slices.Concat(salt, password))
+		return sum[:keyLen]
+	}
+	goleak.VerifyTestMain(webtest.Main{M: m})
+}
 
 const password = "seven quiet reading rooms"
 

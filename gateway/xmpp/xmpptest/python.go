@@ -39,6 +39,7 @@ func StartNbxmpp(tb testing.TB, login Login) *Scripted {
 // startPython starts a program that needs the Python package of that name. probe is a statement that fails without it.
 func startPython(tb testing.TB, name string, login Login, probe, source string) *Scripted {
 	tb.Helper()
+	testenv.Integration(tb)
 	need(tb, "python3-"+name, testenv.Command(distributionPython, "-c", probe).Run() == nil)
 	host, port := login.hostPort(tb)
 	script := newFolder(tb).write("client.py", source)
