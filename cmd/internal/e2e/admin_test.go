@@ -17,6 +17,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"refdesk/cluster/testenv"
 )
 
 // What an administrator does on the desk's machine, with the words of the command line.
@@ -137,6 +139,7 @@ func get(t *testing.T, url string) string {
 
 // Mail with a file and mail that nobody can read become tickets, with the originals to keep.
 func TestMailIsKeptAsItCame(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)
 	staff := startBrowser(t, r.Staff)

@@ -11,11 +11,13 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // A chat that nobody claims is told to the library's own hook, by one node of the three and once, without the question.
 func TestAlarm(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	type hook struct {
 		Chat       uint64

@@ -48,6 +48,7 @@ var (
 // TestExamplesOfTheAPI runs all examples of docs/api.md as they are, one after the other in one shell. Only the addresses are those of the
 // test's own desk.
 func TestExamplesOfTheAPI(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)
 	_ = xmpptest.StartSlixmpp(t, r.login("ben", 0))

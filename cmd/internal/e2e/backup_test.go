@@ -21,6 +21,7 @@ import (
 // A desk is saved while its patrons write, restored on another machine as a new one, and goes on there: nothing that was
 // acknowledged before the backup began is missing, and both desks prove their histories.
 func TestBackupRestoreVerify(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3)
 	l := startLoad(t, r)

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"refdesk/cluster/testenv"
 )
 
 // A library's page and a chat page with the ids and classes of ours, and a librarian who echoes.
@@ -30,6 +32,7 @@ $("text").onkeydown = (e) => { if (e.key === "Enter") { e.preventDefault(); line
 
 // Where the browser's own driver is wrong, every test below would blame the desk.
 func TestBrowserIsDriven(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")

@@ -11,6 +11,7 @@ import (
 
 	"github.com/coder/websocket"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -54,6 +55,7 @@ var ringNumber = regexp.MustCompile(`(?m)(?:^|: )(\d+) .*Reference`)
 // two of them want the chat and one gets it; lines go both ways byte for byte; it is tagged and closed. With three nodes the patron, and
 // each of the clients' users, are on different ones.
 func wholeChat(t *testing.T, nodes int) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, nodes, "--staff", "1")
 	t.Logf("ready after %s", r.took)

@@ -170,6 +170,7 @@ func TestDamagedDataIsRefused(t *testing.T) {
 }
 
 func TestStaffFromTheCommandLine(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)
 	dir := filepath.Join(filepath.Dir(r.Nodes[0].Start[3]), "data")

@@ -22,6 +22,7 @@ import (
 // table in gateway/xmpp/xmpptest/README.md says of them has to be true. REFDESK_CLIENTS names those that are wanted, with commas between: parts of
 // names, "all", "desktop". Such a run writes the table.
 func TestClients(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	clients := wantedClients(t, func(c client) bool { return c.server == nil })
 	site := testenv.FreeAddr(t)

@@ -12,12 +12,14 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // Patrons brought in on one node are looked up from an XMPP client on another, and are gone everywhere when they are cleared;
 // `make proof` waits until they have left every disk.
 func TestPatronDirectory(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3, "--staff", "1")
 	ana := xmpptest.StartSlixmpp(t, r.login("ana", 1))

@@ -13,6 +13,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"refdesk/cluster/testenv"
 )
 
 // volume is a file system in a sparse file, which can be filled, frozen and cut off from power.
@@ -176,6 +178,7 @@ func (v *volume) slow(pause time.Duration) (end func()) {
 
 // What was synced is there after a power cut, what was not is lost.
 func TestFaultyDisk(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	capable(t, "loop")
 	dir := filepath.Join(t.TempDir(), "data")

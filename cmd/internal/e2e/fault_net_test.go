@@ -239,6 +239,7 @@ func (h *host) dial(ctx context.Context, addr string) (conn net.Conn, err error)
 
 // A host reaches another when no rule is in the way, late by the rule's delay, and not when the way is cut.
 func TestFaultyNetwork(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	capable(t, "netns")
 	w := newNetwork(t, 2)

@@ -8,12 +8,14 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // A call for help that nobody has answered goes on when the node that leads is killed, and whoever called learns who answers. The demo's
 // administrator, whom it is for, isn't there.
 func TestCallForHelpOutlivesTheLeader(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3)
 	for i := range r.Nodes {

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -22,6 +23,7 @@ import (
 // Clients of the staff ask each other, each on its own node: whether they are there, what they are, for a card. When the
 // other node hangs or dies, whoever asks is told.
 func TestClientsOnDifferentNodesAskEachOther(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3, "--staff", "1")
 	ana, ben := xmpptest.StartSlixmpp(t, r.login("ana", 0)), xmpptest.StartSlixmpp(t, r.login("ben", 1))

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -229,6 +230,7 @@ func generous() []string {
 }
 
 func TestKillOneNode(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1, generous()...)
 	l := startLoad(t, r)
@@ -246,6 +248,7 @@ func TestKillOneNode(t *testing.T) {
 }
 
 func TestKillEachOfThreeNodes(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3, generous()...)
 	l := startLoad(t, r)
@@ -266,6 +269,7 @@ func TestKillEachOfThreeNodes(t *testing.T) {
 
 // The page in a browser goes on by itself when the node that it came from is killed.
 func TestPageMovesToAnotherNode(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3)
 	xmpptest.StartSlixmpp(t, r.login("ben", 0))

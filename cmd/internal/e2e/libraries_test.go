@@ -16,6 +16,7 @@ import (
 
 // Every command that tells a consortium how to begin does what it says, in its order.
 func TestLibrariesManual(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	text, err := os.ReadFile(filepath.Join(moduleRoot, "docs/libraries.md"))
 	if err != nil {
@@ -51,6 +52,7 @@ func TestLibrariesManual(t *testing.T) {
 
 // In the evening only the partner is on: chat is open for the patrons of a library that is closed itself, and rings there.
 func TestPartnersAnswerInTheEvening(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1, "--libraries", "3")
 	state := func(want string) {

@@ -296,6 +296,7 @@ const statusCommand = "refdesk status"
 // Every command of the documentation does what it says there, in the order of its pages: a desk is made, grows to three nodes, loses some,
 // is upgraded, loses its majority, is restored elsewhere, and takes in what the library has.
 func TestOperationsManual(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	m := openManual(t)
 	n0 := m.machine("n0")

@@ -154,6 +154,7 @@ func (r *running) voters(i int, want ...string) {
 
 // A desk of one becomes three by the command line while patrons write, and one again.
 func TestMembershipOneThreeOne(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := startGrowable(t)
 	l := startLoad(t, r)

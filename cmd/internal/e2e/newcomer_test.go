@@ -19,6 +19,7 @@ var firstSteps = regexp.MustCompile(`(?s)1\. .*?(http://\S+)\s+Sign in as (\S+) 
 
 // Whoever does what the demo prints, step by step, has asked and answered a question at the end.
 func TestNewcomer(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	base := testenv.Ports(t, 5)
 	cmd := testenv.Command(binary(t), "demo", "--dir", filepath.Join(t.TempDir(), "desk"), "--http", addressAt(base), "--https", addressAt(base+1),

@@ -119,6 +119,7 @@ func runServer(t *testing.T, folder, program string, args ...string) {
 // Behind nginx and Caddy, with the files of the documentation, everything of the desk works: the first password is set once the page has
 // said what is missing in the configuration, and chats have their files, streams and sockets.
 func TestBehindAProxy(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	base := testenv.Ports(t, 5)
 	dir := filepath.Join(t.TempDir(), "desk")

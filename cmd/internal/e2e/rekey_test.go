@@ -9,11 +9,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // TestNewKey gives a desk of three nodes a new key while patrons write: nothing that was acknowledged is lost, all nodes have the same
 // new key, backups from before open with the old one alone, those from after with the new one, and a machine can join.
 func TestNewKey(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3, generous()...)
 	l := startLoad(t, r)

@@ -9,11 +9,13 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // Who is on the rota that was imported is rung. Who isn't stays on as it begins, until saying "off"; then only "on" brings the rings.
 func TestTheRotaRings(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)
 	bot, dir := "desk@"+r.ChatDomain, r.data(0)

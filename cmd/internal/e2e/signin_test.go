@@ -12,12 +12,14 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/pquerna/otp/totp"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/signon/signontest"
 )
 
 // TestBrowserSignsIn signs in as people do at a university: at its provider, with the password of its directory, and with a code from
 // the phone after the desk's own. With REFDESK_PICTURES it leaves the pictures for docs/sign-in.md.
 func TestBrowserSignsIn(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	d := signontest.StartDirectory(t)
 	maya := d.Person("maya", "Maya Ortiz")

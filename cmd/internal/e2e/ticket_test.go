@@ -79,6 +79,7 @@ var ticketNumber = regexp.MustCompile(`(?i)ticket (\d+)`)
 
 // A question that can't be answered at once: from the chat to a ticket, by mail there and back, and found again.
 func TestChatBecomesTicket(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	m := startMailed(t)
 	r := m.running
@@ -166,6 +167,7 @@ func TestChatBecomesTicket(t *testing.T) {
 
 // A patron leaves before anybody comes: their question becomes a ticket, and the next person on shift is told.
 func TestMissedChat(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_polled=2s", "--set", "clocks.patron_gone=2s")
 	r := m.running
@@ -193,6 +195,7 @@ func TestMissedChat(t *testing.T) {
 
 // A patron asks, closes the page, and gets the answer that is written afterwards by mail. Their reply comes back to who wrote it.
 func TestAnswerAfterThePatronLeft(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_gone=2s",
 		"--set", "clocks.mail_hold=8s") // both lines go in one mail
@@ -223,6 +226,7 @@ func TestAnswerAfterThePatronLeft(t *testing.T) {
 
 // One on the board alone: everything of a chat in a browser, with no XMPP client anywhere.
 func TestChatOnTheBoard(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1, "--set", "clocks.mail_hold=1s")
 	staff := startBrowser(t, r.Staff)

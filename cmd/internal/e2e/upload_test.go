@@ -19,6 +19,7 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -27,6 +28,7 @@ var webAddress = regexp.MustCompile(`https?://\S+`)
 // Files go both ways between a patron and XMPP clients. The client that uploads puts its file on another node than that of its
 // stream: a proxy is what a node looks like to it. Ben's other client can't upload, and sends by the page of !upload.
 func TestFilesOfXMPPClients(t *testing.T) {
+	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3)
 	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.login("ben", 0))}
