@@ -1,48 +1,60 @@
 # SPDX-License-Identifier: Apache-2.0
-#
-# For trying refdesk out, and for servers:
-#   make run            build refdesk, and start a desk for a made-up library on this machine
-#   make build          build bin/refdesk
-#   make install        install the program, its service and its manual below PREFIX; run `make build` first, then this as root
-#   make package        build packages for Debian and Red Hat, an archive, an SBOM and checksums, in dist (docs/packages.md)
-#   make image          build those, and from them the container image localhost/refdesk
-#
-# For contributors (docs/contributing.md):
-#   make dev            like `make run`, with the pages from the source tree: reload a page to see your change
-#   make quick          run the tests that start no servers, browsers or several nodes, in less than two minutes
-#   make lint           look for mistakes, and for Go files that aren't formatted
-#   make generate       write the files that are made from others, such as the pages' scripts
-#   make test           run all tests; as root on Debian, install the programs that some of them drive
-#   make other-day      run them with the clock on another day, except those with browsers, or with clients and servers from elsewhere
-#   make check          run everything that has to pass before a change goes in
-#   make test-race      run tests under the race detector
-#   make fuzz           run each fuzz target for FUZZTIME
-#   make proof          run the tests that take longest, and check every page in every state
-#   make e2e-clients    have every XMPP client in gateway/xmpp/xmpptest/README.md work a shift, and update the table there
-#   make e2e-desktop    the same for clients with windows, on virtual screens; installs them; needs root
-#   make faults         kill, cut off and starve the nodes of a desk in every way, and print a table; needs root
-#   make package-test   install the Debian package on fresh systems, up to an answered chat, over released desks, and go back; needs root
-#   make image-test     build the image, and follow docs/packages.md with it up to three nodes; needs root, buildah and Compose 2 or newer
-#   make bench          compare refdesk with its last release, Prosody and ejabberd
-#   make table          make the table of word vectors again, in about half an hour; needs Python, and downloads two models
-#   make pictures       take the pictures in the documentation again
-#
-# Variables:
-#   ARGS      passed to `refdesk demo` by `make run` and `make dev`, such as ARGS="--nodes 3"
-#   PREFIX    where `make install` puts things, /usr/local by default; DESTDIR goes in front of it, for building packages
-#   ARCH      the processors for `make package`, in Go's words, such as ARCH="amd64 arm64"
-#   TAG       the release that `make package` packs, such as v0.4.0; by default, the files as they are
-#   SIGN_KEY  the SSH key with which `make package` signs the checksums
-#   ENGINE    podman, docker or buildah, for `make image`; by default the first of them that is installed
-#   AUTHORITIES  the certificate authorities that the image trusts, a PEM file; by default those of this machine
-#   FAULTS    which faults `make faults` causes, separated by commas: parts of their names, or "all", with a number of rounds or a time after a
-#             colon, such as FAULTS="power:10,partition:2m"
-#   CLIENTS   which clients `make e2e-clients` runs, separated by commas: parts of their names, such as CLIENTS=mcabber
-#   DAY       the moment at which `make other-day` begins, such as DAY="2028-02-29 23:58"; by default any within a year
-#   PACKAGES  the packages for `make other-day`
-#   RACE      the packages for `make test-race`; ./... takes half an hour
-#   VULNDB    the vulnerability database for `make vulns`
-#   CI        true: tests fail instead of being skipped if a program that they need is missing
+
+define HELP
+Getting started:
+  make run               Build refdesk and start a demo library with sample data
+  make test              Run the tests that need only Go
+
+Installing (docs/packages.md):
+  make build             Build bin/refdesk
+  make install           Install the binary, service and man page under PREFIX (as root, after make build)
+  make package           Build .deb and .rpm packages, an archive, an SBOM and checksums in dist/
+  make image             Build the container image localhost/refdesk
+
+Developing (docs/contributing.md):
+  make dev               Like make run, but serve the pages from the source tree
+  make lint              Run go vet, staticcheck, gofumpt and Biome
+  make format            Format the files that make lint checks
+  make generate          Rebuild generated files, such as the pages' scripts
+  make apidiff           Compare the public Go API with the last release
+  make test-race         Run the concurrent packages under the race detector
+  make test-integration  Run all tests, with browsers, real clients and servers, and earlier releases
+                         (as root on Debian, it lists and then installs what is missing)
+  make check             Run all of these checks, make vulns and make other-day
+
+Occasional checks:
+  make vulns             Look for known vulnerabilities in dependencies
+  make other-day         Run the tests with the clock set to another day
+  make fuzz              Run each fuzz target for FUZZTIME
+  make proof             Run the longest tests, and check every page in every state
+  make e2e-clients       Test every supported XMPP client, and update the compatibility table
+  make e2e-desktop       The same for desktop clients, on virtual screens (root)
+  make faults            Kill, partition and starve the nodes of a cluster (root)
+  make package-test      Install, upgrade and roll back the Debian package on fresh systems (root)
+  make image-test        Test the container image on up to three nodes (root, buildah, Compose 2)
+  make bench             Compare refdesk with its last release, Prosody and ejabberd
+  make bench-years       Compare a desk that is ten years old with one that is a year old
+  make microbench        Run the packages' benchmarks
+  make table             Rebuild the word vectors for search (Python; downloads two models)
+  make pictures          Retake the screenshots in docs/
+
+Variables:
+  ARGS         Flags for the demo, such as ARGS="--nodes 3"
+  PACKAGES     Packages to test, such as PACKAGES=./bridge/...
+  RACE         Packages for make test-race (./... takes half an hour)
+  CI           If true, a test fails instead of being skipped when a program is missing
+  PREFIX       Where make install puts files (default /usr/local); DESTDIR is prepended
+  ARCH         GOARCH values for make package, such as ARCH="amd64 arm64"
+  TAG          The git tag that make package builds (default: the working tree)
+  SIGN_KEY     The SSH key with which make package signs the checksums
+  ENGINE       podman, docker or buildah (default: the first that is installed)
+  AUTHORITIES  A PEM file of the CAs that the image trusts (default: this machine's)
+  FAULTS       Faults by part of their name, with rounds or a duration: FAULTS="power:10,partition:2m"
+  CLIENTS      Clients for make e2e-clients by part of their name, such as CLIENTS=mcabber
+  DAY          The time for make other-day, such as DAY="2028-02-29 23:58" (default: random)
+  BENCH        Flags for make bench, such as BENCH=-quick
+  VULNDB       The database for make vulns
+endef
 
 GO       := $(firstword $(shell command -v go 2>/dev/null) $(wildcard /usr/local/go/bin/go) go)
 TOOL     := $(GO) tool -modfile=.tools/go.mod
@@ -62,30 +74,48 @@ KEY_FILE := $(abspath $(patsubst ~/%,$(HOME)/%,$(SIGN_KEY)))
 RACE     ?= ./cluster/peer ./cluster/blob ./gateway ./gateway/account ./gateway/web/staff/board ./gateway/xmpp/c2s \
             ./gateway/xmpp/router ./bridge ./bridge/inbox ./bridge/outbox ./cmd/internal/ctl
 
-# The program that is installed and packaged needs no C library, tells its version, and has the same bytes whichever directory it is built
-# in. Everything else is built as plain `go build` and `go test` do it, so that they share the compiler's cache.
-RELEASE := CGO_ENABLED=0 $(GO) build -trimpath -buildvcs=auto
+# The binary needs no C library and does not depend on the build directory. Tests, tools and linters use the same two settings, so that
+# every package is compiled once for all of them.
+export CGO_ENABLED := 0
+export GOFLAGS     := $(shell $(GO) env GOFLAGS 2>/dev/null) -trimpath
+export PATH        := $(if $(shell command -v go),,/usr/local/go/bin:)$(PATH)
 
-# Tests spend more time waiting for servers, browsers and timers than computing, so this many packages, and tests in each, run at once.
-ATONCE := $(shell n=$$(nproc 2>/dev/null || echo 4); echo $$((n > 4 ? n : 4)))
+# Stripping leaves stack traces and profiles intact. It also halves the time to link a test.
+STRIP   := -ldflags=-s
+RELEASE := $(GO) build -buildvcs=auto $(STRIP)
 
-# For the tests of one package. It only ends what hangs: a busy machine needs ten times what a calm one does.
+# Tests spend much of their time waiting for servers and timers, so at least four packages, and four tests in each, run concurrently.
+PARALLEL := $(shell n=$$(nproc 2>/dev/null || echo 4); echo $$((n > 4 ? n : 4)))
+
+# The timeout per package only catches hangs: a busy machine can be ten times slower than an idle one.
 TIMEOUT := 2h
 
 # These start first, because they take longest.
-LONGEST := ./cmd/internal/e2e ./gateway/web/staff ./gateway/web/widget ./cluster
+LONGEST := ./cmd/internal/e2e ./cluster ./gateway/web/staff ./gateway/web/widget
 
-.PHONY: build run dev quick test other-day test-race lint fuzz e2e e2e-clients e2e-desktop proof faults bench bench-years microbench table pictures check generate fresh go clients vulns install package image image-test engine package-test
+# go vet is left to `make lint`.
+GOTESTSUM := $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg
+TESTFLAGS := -vet=off $(STRIP) -p $(PARALLEL) -parallel $(PARALLEL) -shuffle=on -timeout $(TIMEOUT)
+
+SOURCES := bridge cluster cmd gateway search
+
+.PHONY: run help dev build install package image image-test engine package-test test quick test-integration test-race other-day \
+        lint format apidiff vulns fuzz e2e e2e-clients e2e-desktop proof faults bench bench-years microbench table pictures \
+        generate fresh check go clients
 
 run: build
-	@exec bin/refdesk demo $(ARGS)
+	@exec bin/refdesk demo --sample-data $(ARGS)
+
+help:
+	@:$(info $(HELP))
 
 # It has a name of its own, so that `make install` never installs it.
 dev: go
 	$(GO) build -tags dev -o bin/refdesk-dev ./cmd/refdesk
-	@PATH="$$($(GO) env GOROOT)/bin:$$PATH" exec bin/refdesk-dev demo $(ARGS)
+	@exec bin/refdesk-dev demo --sample-data $(ARGS)
 
 build: go
+	@[ -e bin/refdesk ] || echo "The first build downloads and compiles the dependencies, which takes a few minutes."
 	$(RELEASE) -o bin/refdesk ./cmd/refdesk
 
 PACKAGING := cmd/internal/packaging
@@ -121,33 +151,40 @@ package-test: package
 		apt-get install -y -qq --no-install-recommends mmdebstrap systemd-container curl >/dev/null
 	REFDESK_PACKAGE=$$(ls $(abspath dist)/*_$$($(GO) env GOHOSTARCH).deb) $(GO) test -count=1 -v -timeout 60m -run 'TestPackage' ./cmd/internal/e2e
 
-# `make lint` runs `go vet`; here it would take a tenth of the time.
-test: go clients
-	@$(GO) test -vet=off -p $(ATONCE) -parallel $(ATONCE) -shuffle=on -timeout $(TIMEOUT) -json $(LONGEST) ./... | $(GO) run ./cmd/internal/house/tally
+test: go
+	@echo "Compiling and running the tests that need only Go. make test-integration runs those that are skipped here."
+	@$(GOTESTSUM) --hide-summary=skipped -- -short $(TESTFLAGS) $(PACKAGES)
+
+quick: test
+
+test-integration: go clients
+	@$(GOTESTSUM) -- $(TESTFLAGS) $(PACKAGES)
 
 # The overlay is in GOFLAGS for the programs that tests build. Everything is compiled anew with it, once: the day is read when they run.
 other-day: go clients
-	@PATH="$$($(GO) env GOROOT)/bin:$$PATH" .ci/shifted-clock bin/shifted-clock
+	@.ci/shifted-clock bin/shifted-clock
 	@set -e; now=$$(date +%s); then=$(if $(DAY),$$(date -d "$(DAY)" +%s),$$((now + 86400 + $$(od -An -N4 -tu4 /dev/urandom) % 31536000))); \
 	echo "make other-day DAY=\"$$(date -d @$$then '+%F %T %z' 2>/dev/null || date -r $$then '+%F %T %z')\""; \
 	REFDESK_TEST_CLOCK=$$((then - now)) GOFLAGS="$$($(GO) env GOFLAGS) '-overlay=$(abspath bin/shifted-clock/overlay.json)'" \
-		$(GO) test -vet=off -count=1 -p $(ATONCE) -parallel $(ATONCE) -shuffle=on -timeout $(TIMEOUT) -json $(PACKAGES) | $(GO) run ./cmd/internal/house/tally
-
-# The imports of a package's tests show what they start: `cluster` and `node` several nodes, the others browsers and servers.
-STARTERS := chromedp|refdesk/(cluster|cmd/internal/node|bridge/mailtest|gateway/xmpp/xmpptest|gateway/signon/signontest)[] ]
-
-quick: go
-	@$(GO) test -vet=off -p $(ATONCE) -json ./search $$($(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | grep -vE '$(STARTERS)' | cut -d' ' -f1) | $(GO) run ./cmd/internal/house/tally
+		$(GOTESTSUM) -- $(TESTFLAGS) $(PACKAGES)
 
 test-race: go clients
 	@command -v gcc >/dev/null || { echo "make test-race needs a C compiler for the race detector: apt-get install gcc libc6-dev" >&2; exit 1; }
-	@CGO_ENABLED=1 $(GO) test -race -shuffle=on -timeout 30m -json $(RACE) | $(GO) run ./cmd/internal/house/tally
+	@$(GOTESTSUM) --raw-command -- env CGO_ENABLED=1 $(GO) test -json -race $(TESTFLAGS) $(RACE)
 
 lint: go
 	$(GO) vet ./...
 	$(TOOL) staticcheck ./...
-	@wrong=$$($(TOOL) gofumpt -l $(wildcard bridge cluster cmd gateway search)) || exit 1; \
+	@wrong=$$($(TOOL) gofumpt -l $(SOURCES)) || exit 1; \
 	if [ -n "$$wrong" ]; then echo "not formatted by gofumpt:" >&2; echo "$$wrong" >&2; exit 1; fi
+	.ci/biome
+
+format: go
+	$(TOOL) gofumpt -w $(SOURCES)
+	.ci/biome --write
+
+apidiff: go
+	@.ci/apidiff
 
 # Known vulnerabilities in everything the program contains. If the database can't be reached, this says so and doesn't fail.
 vulns: go
@@ -224,7 +261,7 @@ fresh: go
 	after=$$(git ls-files -co --exclude-standard -z | xargs -0 sha256sum 2>/dev/null); \
 	if [ "$$before" != "$$after" ]; then echo "generated files were not up to date; commit what make generate wrote" >&2; exit 1; fi
 
-check: lint fresh vulns test other-day
+check: lint fresh apidiff vulns test-race test-integration other-day
 
 go:
 	@v=$$(cd / && GOTOOLCHAIN=local $(GO) version 2>/dev/null | sed -n 's/^go version go1\.\([0-9]*\).*/\1/p'); \
