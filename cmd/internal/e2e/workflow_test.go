@@ -94,8 +94,8 @@ func TestChatToTicketAcrossFailover(t *testing.T) {
 		found = ana.waitMessage(bot, "I found")
 		return !strings.Contains(found, "I found nothing")
 	})
-	if want := "ticket " + ticket + " Alice Wren, Survey map of 1921"; !strings.Contains(found, want) {
-		t.Errorf("search result = %q, want it to contain %q", found, want)
+	if !strings.Contains(found, "ticket "+ticket+" Alice Wren") || !strings.Contains(found, "a talk on lighthouses") {
+		t.Errorf("search result = %q, want ticket %s with an excerpt of the email", found, ticket)
 	}
 }
 
