@@ -95,6 +95,12 @@ func TestCapturedMailGoesOutOnlyIfResent(t *testing.T) {
 	if got := len(server.all()); got != 1 {
 		t.Errorf("got %d deliveries, want only the resent reply", got)
 	}
+	r.desk.Read(func(rd desk.Reader) error {
+		if got := rd.MailFailures(0); got != 1 {
+			t.Errorf("got %d failures, want only the captured acknowledgement", got)
+		}
+		return nil
+	})
 }
 
 func TestQueuedMailUsesItsDepartmentsNewAccount(t *testing.T) {

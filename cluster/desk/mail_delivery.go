@@ -111,12 +111,15 @@ func (r Reader) Quoting(t *Ticket) (wanted, allowed bool) {
 	return d == nil || !d.NoQuote, t.Verified
 }
 
-// MailFailures counts the messages queued since a time that were given up or captured, among the
-// newest MaxCountedMails. Nodes only.
+// MailFailures counts the messages queued since a time that were given up or captured and not
+// resent, among the newest MaxCountedMails. Nodes only.
 func (r Reader) MailFailures(since Time) (n int) {
 	for _, m := range scanFor[MailOut](r, RunNode, Range{Desc: true, Limit: MaxCountedMails}) {
 		failed := m.State == OutFailed || m.State == OutDoubtful || m.Delivery() == OutCaptured
-		if failed && m.QueuedAt >= since {
+		if !failed || m.QueuedAt < since {
+			continue
+		}
+		if e := load[TicketEntry](r.src, entryKey(m.Ticket, m.Entry)); e == nil || e.MailID == m.ID {
 			n++
 		}
 	}

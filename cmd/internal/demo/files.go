@@ -83,7 +83,7 @@ func prepare(o Options) (*plan, error) {
 func (p *plan) path(name string) string { return filepath.Join(p.dir, name) }
 
 func (p *plan) load() error {
-	data, err := os.ReadFile(p.path("demo.json"))
+	data, err := os.ReadFile(p.path(node.DemoFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -134,7 +134,7 @@ func (p *plan) saveState() error {
 	if err != nil {
 		return err
 	}
-	if err := renameio.WriteFile(p.path("demo.json"), append(data, '\n'), 0o600); err != nil {
+	if err := renameio.WriteFile(p.path(node.DemoFile), append(data, '\n'), 0o600); err != nil {
 		return fmt.Errorf("save the demo's passwords: %w; choose another --dir", err)
 	}
 	return nil
