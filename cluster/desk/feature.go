@@ -13,6 +13,9 @@ func (f feature) enabledAt(level uint64) bool { return level >= uint64(f) }
 
 // Level 6 is not released yet, so new features go here.
 const (
+	// Acknowledgements of incoming email have their own hourly budget.
+	featureMailAckBudget feature = level6
+
 	// featureOwnership applies the rules in ownership.go to erasure and to address changes in chats,
 	// records changes of requester, makes erased conversations read-only, and follows chains of
 	// merges of any length.

@@ -137,6 +137,3 @@ func (s *state) allowOneMore() bool {
 	put(s, f)
 	return true
 }
-
-// Acknowledgements of incoming email have their own hourly budget.
-const featureMailAckBudget feature = level6

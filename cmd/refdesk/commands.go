@@ -95,6 +95,8 @@ func groups() []group {
 			{"mail sign-in", "ID", "sign in at the account's provider, in a browser", "help", withDir(mailSignIn)},
 			{"mail confirm", "ID", "show a mailbox's newest e-mails, and confirm that it is the library's", "help", withName(listedID, mailConfirm)},
 			{"mail test", "ID", "have an account write to itself, to see whether mail goes out and comes back", "help", withName(listedID, mailTest)},
+			{"mail import", "ID", "import the emails that status reports as skipped", "help", withName(listedID, mailImport)},
+			{"mail dismiss", "ID", "clear the warning about skipped emails without importing them", "help", withName(listedID, mailDismiss)},
 			{"mail remove", "ID", "remove an account; the mailbox itself stays as it is", "help", withName(listedID, mailRemove)},
 			{"mail parse", "", "show how the desk reads the message on standard input", "< message.eml", withDir(mailParse)},
 

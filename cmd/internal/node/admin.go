@@ -77,6 +77,7 @@ func (n *Node) handlers() map[string]ctl.Handler {
 		"mail pasted":     handle(n.finishMailPasted),
 		"mail view":       handle(n.viewMailbox),
 		"mail confirm":    handle(n.confirmMailbox),
+		"mail skipped":    handle(n.decideSkippedMail),
 		"webhook list":    view(n, listWebhooks),
 		"webhook add":     handle(n.addWebhook),
 		"webhook test":    handle(n.testWebhook),

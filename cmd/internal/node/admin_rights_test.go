@@ -31,7 +31,7 @@ var adminCommands = map[string][]string{
 		"patrons clear", "import", "import undo", "join token", "leave", "authority set", "key change", "department add", "department set", "setting set",
 		"canned set", "mail add", "mail set", "mail remove", "mail signed in", "mail pasted", "mail confirm", "staff add", "staff set", "staff invite", "staff disable",
 		"staff device", "staff address", "staff decide", "staff password", "library set", "library adopt", "library remove",
-		"webhook add", "webhook remove",
+		"webhook add", "webhook remove", "mail skipped",
 	},
 	"it has nothing to do with patrons' data": {
 		"status", "audit", "erase list", "job", "key change state", "department get", "department list", "rota get", "rota set", "rota try", "setting get", "faq add", "faq list",

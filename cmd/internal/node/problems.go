@@ -37,6 +37,7 @@ func (n *Node) problems(ctx context.Context, s cluster.Status, members []members
 		nodeProblems(s, members, uint64(n.cfg.Cluster.Reserve)<<20, n.started, now), n.addressProblems(), n.mailProblems(ctx),
 		n.mailQueueProblems(ctx),
 		n.backupProblems(ctx, members, now), n.signOnProblems(ctx, now), n.directoryProblems(ctx), n.webhookProblems(ctx, now),
+		n.incomingMailProblems(ctx, now),
 	)
 	for _, p := range n.ownProblems(now) {
 		if !slices.Contains(texts(all), p.text) { // the records may have it already, such as why a backup has failed

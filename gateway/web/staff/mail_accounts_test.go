@@ -235,6 +235,7 @@ func TestBrowserMailAccounts(t *testing.T) {
 		Account: "help", Sent: true, Arrived: true, Plus: desk.MailFactNo, Copies: desk.MailFactYes, AuthServID: desk.NoAuthServID,
 		Advice: []string{"library.example has no SPF record, so other servers can't tell which servers may send its mail. Ask whoever looks after the domain to add one with include:spf.protection.outlook.com."},
 	}})
+	reportSkippedMail(l.library)
 	s.open("/mail-accounts")
 	s.look("mail-accounts")
 	s.open("/mail-accounts/help")

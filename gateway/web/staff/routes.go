@@ -257,6 +257,7 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/mail-accounts/{id}", admin, proved(a.SetMailAccount)},
 		{post, "/mail-accounts/{id}/sign-in", admin, form(a.SignMailAccountIn)},
 		{post, "/mail-accounts/{id}/mailbox", admin, form(a.ConfirmMailbox)},
+		{post, "/mail-accounts/{id}/skipped", admin, form(a.DecideSkippedMail)},
 		{post, "/mail-accounts/{id}/test", admin, a.TestMailAccount},
 		{post, "/mail-accounts/{id}/remove", admin, a.RemoveMailAccount},
 		{get, "/webhooks", admin, a.WebhooksPage},

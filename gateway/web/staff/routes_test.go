@@ -200,6 +200,7 @@ var pageRights = []pageRight{
 	{"POST /mail-accounts/{id}", admins, nothing},
 	{"POST /mail-accounts/{id}/sign-in", admins, nothing},
 	{"POST /mail-accounts/{id}/mailbox", admins, nothing},
+	{"POST /mail-accounts/{id}/skipped", admins, nothing},
 	{"POST /mail-accounts/{id}/test", admins, nothing},
 	{"POST /mail-accounts/{id}/remove", admins, nothing},
 	{"GET /webhooks", admins, nothing},

@@ -165,7 +165,7 @@ func (p *Pages) ConfirmMailbox(w http.ResponseWriter, r *http.Request, who *sess
 		if err != nil {
 			return &desk.Error{Code: desk.Invalid, Field: "edition"}
 		}
-		return p.outcome(w, r, mailAccountsPath+"/"+id, "Confirmed. E-mails that arrive from now on become tickets. Test the account next.",
+		return p.outcome(w, r, mailAccountsPath+"/"+id, "Confirmed. Emails received since the account was added become tickets. Test the account next.",
 			p.manage(r, who).ConfirmMailbox(r.Context(), id, version))
 	}
 	view, err := p.deps.Accounts.ViewMailbox(r.Context(), who.Actor, id)

@@ -48,6 +48,7 @@ type mailRow struct {
 
 type mailListData struct {
 	Rows      []mailRow
+	Skipped   []skippedMail
 	Providers []desk.MailProvider
 	Staff     bool // may answer by e-mail
 	Checked   bool // a test has found out which server checks senders
@@ -58,6 +59,7 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 	data := mailListData{Providers: desk.MailProviders()}
 	return p.Show(w, r, who, "mailaccounts", session.Page{Title: "Mail accounts", Section: mailAccountsPath, Data: &data}, func(rd desk.Reader) error {
 		all := p.deps.Accounts.Accounts(rd)
+		data.Skipped = skippedMailOf(rd, all...)
 		data.Staff = rd.Setting(desk.StaffMailSetting) == desk.SettingOn
 		name := session.DepartmentNames(rd.DepartmentNames())
 		general := desk.MailSender(all, func(*desk.MailAccount) bool { return false })
@@ -149,6 +151,7 @@ type mailData struct {
 	ProviderName string // "" = another server
 	Departments  []form.Choice
 	Row          mailRow
+	Skipped      []skippedMail
 	Facts        []mailFact
 	Advice       []string
 	Tested       session.Moment
@@ -255,6 +258,7 @@ func (p *Pages) showMailAccount(w http.ResponseWriter, r *http.Request, who *ses
 		if data.Departments = choicesOf(rd.DepartmentNames(), a.Departments...); data.New {
 			return nil
 		}
+		data.Skipped = skippedMailOf(rd, a)
 		f := p.mailState(rd, a, &data.Row)
 		if f.At != 0 {
 			data.Facts, data.Advice, data.Tested = mailFacts(f), f.Advice, p.Moment(f.At)
