@@ -246,10 +246,12 @@ func (s *mailAccounts) listenerTrust() mail.AuthTrust {
 // trustIn says whose word about a sender counts: what the test found out, else what is known of the provider.
 func trustIn(f desk.MailFindings, provider string) mail.AuthTrust {
 	switch {
-	case f.AuthServID == desk.NoAuthServID:
+	case f.AuthServID == desk.NoAuthServID, f.AuthServID == mail.MicrosoftServID:
 		return mail.AuthTrust{Microsoft: true, Hosts: f.Hosts}
 	case f.AuthServID != "":
-		return mail.AuthTrust{ServIDs: []string{f.AuthServID}, Hosts: f.Hosts}
+		return mail.AuthTrust{ServIDs: []string{f.AuthServID}, Hosts: f.Hosts, Microsoft: provider == desk.ProviderMicrosoft}
+	case provider == desk.ProviderMicrosoft:
+		return mail.AuthTrust{Microsoft: true}
 	case provider == desk.ProviderGoogle: // Gmail names the host that put the mail into the mailbox by its IPv6 address
 		return mail.AuthTrust{ServIDs: []string{"mx.google.com"}, Hosts: []string{"google.com", "2002"}}
 	}
