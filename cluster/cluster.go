@@ -297,8 +297,10 @@ func (c *Cluster) Lead(ctx context.Context, f func(ctx context.Context, term des
 	return c.Consensus.Lead(ctx, f)
 }
 
-// ReleaseMemory gives back what is cached of records and events.
-func (c *Cluster) ReleaseMemory() error { return c.Consensus.ReleaseMemory() }
+// ReleaseMemory does nothing.
+//
+// Deprecated: Caches are bounded and are no longer dropped.
+func (c *Cluster) ReleaseMemory() error { return nil }
 
 // Hint sends a message to all other nodes, which may not arrive. It never blocks.
 func (c *Cluster) Hint(h wire.Hint) error { return c.Consensus.Hint(h) }

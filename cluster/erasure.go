@@ -10,7 +10,6 @@ import (
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
-	"refdesk/cluster/processors"
 )
 
 const (
@@ -20,14 +19,12 @@ const (
 
 // continueErasures completes unfinished erasures part by part, including those that another leader started.
 func (c *Cluster) continueErasures(l *consensus.Leadership) {
-	var long processors.Work
-	defer long.Set(false)
 	for {
 		under, err := consensus.Get(l.Context(), c.Consensus, desk.Erasing)
 		if err != nil && l.Context().Err() == nil {
 			c.log.Warn("look for erasures", "err", err)
 		}
-		for ; under && lifetime.Sleep(l.Context(), erasePause); long.Set(under) {
+		for under && lifetime.Sleep(l.Context(), erasePause) {
 			reply, ok := c.Consensus.DoOwn(l.Context(), &desk.ContinueErasure{})
 			if under = !ok || reply.Value == "more"; !ok {
 				lifetime.Sleep(l.Context(), forgetAgain)

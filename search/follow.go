@@ -17,7 +17,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
-	"refdesk/cluster/processors"
 	"refdesk/search/faq"
 )
 
@@ -170,8 +169,6 @@ const (
 func (f *Follower) follow(ctx context.Context, from desk.Cursor) error {
 	var waiting []desk.Event
 	imported := 0 // lines that came with them
-	var behind processors.Work
-	defer behind.Set(false)
 	for b, err := range f.store.Follow(ctx, f.node, desk.TopicAll(), from) {
 		if err != nil {
 			return err
@@ -191,7 +188,7 @@ func (f *Follower) follow(ctx context.Context, from desk.Cursor) error {
 		}
 		waiting, imported = nil, 0
 		f.tell()
-		if behind.Set(more); !more {
+		if !more {
 			f.pause(ctx, b.Cursor)
 		}
 	}
@@ -301,7 +298,6 @@ func (b *batch) forget(e desk.Event) {
 
 // take indexes a batch of events.
 func (f *Follower) take(ctx context.Context, events desk.Batch) error {
-	defer processors.ShortWork()()
 	f.docs.Lock()
 	defer f.docs.Unlock()
 	b := gather(events.Events)

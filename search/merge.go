@@ -12,7 +12,6 @@ import (
 	zap "github.com/blevesearch/zapx/v17"
 
 	"refdesk/cluster/disk"
-	"refdesk/cluster/processors"
 )
 
 // gentleMerges writes scorch's merged segments to the disk in pieces. Scorch syncs each as a whole at its end, which may be 50 MB, and the
@@ -26,7 +25,6 @@ var useGentleMerges = sync.OnceFunc(func() { scorch.RegisterSegmentPlugin(gentle
 func (g gentleMerges) MergeUsing(
 	segments []segment.Segment, drops []*roaring.Bitmap, path string, closed chan struct{}, s segment.StatsReporter, config map[string]any,
 ) ([][]uint64, uint64, error) {
-	defer processors.ShortWork()()
 	ctx, end := context.WithCancel(context.Background())
 	var beside sync.WaitGroup
 	beside.Go(func() { disk.WriteBehind(ctx, path) })

@@ -12,7 +12,6 @@ import (
 	"github.com/google/renameio/v2"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/processors"
 )
 
 // chatsAtOnce is the number of chats that are read in one view while an index is filled.
@@ -21,7 +20,6 @@ const chatsAtOnce = 200
 // rebuild fills the index anew from the records, and returns the cursor from which on to follow. Events from before that are indexed once
 // more, which does no harm.
 func (f *Follower) rebuild(ctx context.Context) (desk.Cursor, error) {
-	defer processors.LongWork()()
 	f.docs.Lock()
 	defer f.docs.Unlock()
 	at, err := f.cursor(ctx)

@@ -5,8 +5,6 @@ package inbox
 import (
 	"context"
 	"fmt"
-
-	"refdesk/cluster/processors"
 )
 
 // maxConcurrentParses is how many messages are parsed at a time. The others wait on disk.
@@ -23,9 +21,5 @@ func beginParse(ctx context.Context) (end func(), err error) {
 		return nil, fmt.Errorf("wait to parse a message: %w", ctx.Err())
 	}
 
-	endWork := processors.ShortWork()
-	return func() {
-		endWork()
-		<-parseSlots
-	}, nil
+	return func() { <-parseSlots }, nil
 }

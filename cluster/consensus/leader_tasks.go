@@ -8,7 +8,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
-	"refdesk/cluster/processors"
 )
 
 // When the leader does its regular work.
@@ -103,10 +102,8 @@ func (n *Node) checkDigests(l *Leadership) {
 
 // expire removes expired records hourly.
 func (n *Node) expire(l *Leadership) {
-	var long processors.Work
-	defer long.Set(false)
 	for wait := expireFirst; lifetime.Sleep(l.ctx, wait); wait = expireEvery {
-		for more := true; more && lifetime.Sleep(l.ctx, expirePause); long.Set(more) {
+		for more := true; more && lifetime.Sleep(l.ctx, expirePause); {
 			reply, ok := n.DoOwn(l.ctx, &desk.Expire{})
 			more = ok && reply.Value == "more"
 		}

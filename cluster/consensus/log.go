@@ -3,8 +3,6 @@
 package consensus
 
 import (
-	"sync/atomic"
-
 	"github.com/hashicorp/raft"
 
 	"refdesk/cluster/raftlog"
@@ -17,27 +15,20 @@ const cachedEntries = 1024
 type cachedLog struct {
 	*raftlog.Log
 	news  *news
-	cache atomic.Pointer[raft.LogCache]
+	cache *raft.LogCache
 }
 
 func newCachedLog(log *raftlog.Log, news *news) *cachedLog {
-	l := &cachedLog{Log: log, news: news}
-	l.release()
-	return l
-}
-
-// release empties the cache. The entries are small, but they lie all over the heap of a desk that was busy, and keep megabytes of it in use.
-func (l *cachedLog) release() {
-	cache, _ := raft.NewLogCache(cachedEntries, l.Log) // it only fails for a size below 1
-	l.cache.Store(cache)
+	cache, _ := raft.NewLogCache(cachedEntries, log) // fails only for a size below 1
+	return &cachedLog{Log: log, news: news, cache: cache}
 }
 
 // GetLog implements raft.LogStore.
-func (l *cachedLog) GetLog(index uint64, e *raft.Log) error { return l.cache.Load().GetLog(index, e) }
+func (l *cachedLog) GetLog(index uint64, e *raft.Log) error { return l.cache.GetLog(index, e) }
 
 // DeleteRange implements raft.LogStore.
 func (l *cachedLog) DeleteRange(first, last uint64) error {
-	return l.cache.Load().DeleteRange(first, last)
+	return l.cache.DeleteRange(first, last)
 }
 
 // StoreLog implements raft.LogStore.
@@ -46,5 +37,5 @@ func (l *cachedLog) StoreLog(e *raft.Log) error { return l.StoreLogs([]*raft.Log
 // StoreLogs implements raft.LogStore.
 func (l *cachedLog) StoreLogs(all []*raft.Log) error {
 	defer l.news.announce()
-	return l.cache.Load().StoreLogs(all)
+	return l.cache.StoreLogs(all)
 }

@@ -30,19 +30,10 @@ func (r *recent) reset(at desk.Cursor) {
 	r.epoch, r.from, r.last, r.events = at.Epoch, at.Seq, at.Seq, nil
 }
 
-// release lets go of the events. Whoever hasn't seen them yet reads them from the database.
-func (r *recent) release() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.from, r.events = r.last, nil
-}
-
-// ReleaseMemory lets go of the newest events and log entries, and of what the database has cached.
-func (n *Node) ReleaseMemory() error {
-	n.cached.release()
-	n.recent.release()
-	return n.store.ReleaseMemory()
-}
+// ReleaseMemory does nothing.
+//
+// Deprecated: Caches are bounded and are no longer dropped.
+func (n *Node) ReleaseMemory() error { return nil }
 
 // add appends events that have been applied.
 func (r *recent) add(events []desk.Event) {

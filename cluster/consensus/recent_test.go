@@ -21,7 +21,6 @@ func TestRecent(t *testing.T) {
 		r.reset(start)
 		seq, at := start.Seq, start
 		var all, got []uint64
-		released := start.Seq
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
 			var events []desk.Event
 			for range rapid.IntRange(0, 300).Draw(t, "events") {
@@ -30,14 +29,10 @@ func TestRecent(t *testing.T) {
 				all = append(all, seq)
 			}
 			r.add(events)
-			if rapid.IntRange(0, 9).Draw(t, "release") == 9 {
-				r.release()
-				released = seq
-			}
 			for reads := rapid.IntRange(0, 3).Draw(t, "reads"); reads > 0; reads-- {
 				b, full, ok := r.after(desk.TopicAll(), at, 100)
 				if !ok {
-					if len(all)-len(got) <= keptRecent && at.Seq >= released {
+					if len(all)-len(got) <= keptRecent {
 						t.Fatalf("%d events are too many for it", len(all)-len(got))
 					}
 					got, at = append([]uint64(nil), all...), desk.Cursor{Epoch: 3, Seq: seq} // as from the database

@@ -98,8 +98,10 @@ type field struct {
 
 var shapes sync.Map // reflect.Type → *shape
 
-// ReleaseMemory forgets how each type is encoded; it is worked out again when needed. What a busy desk has learnt lies scattered over its heap.
-func ReleaseMemory() { shapes.Clear() }
+// ReleaseMemory does nothing.
+//
+// Deprecated: Caches are bounded and are no longer dropped.
+func ReleaseMemory() {}
 
 func shapeOf(t reflect.Type) *shape {
 	if s, ok := shapes.Load(t); ok {

@@ -57,16 +57,13 @@ func openConn(path string, pragmas []string) (*conn, error) {
 	return c, nil
 }
 
-func (c *conn) close() error { return errors.Join(c.closeStatements(), c.c.Close()) }
-
-// closeStatements frees the prepared statements. Those that are used again are prepared again.
-func (c *conn) closeStatements() error {
+func (c *conn) close() error {
 	var err error
 	for _, s := range c.stmts {
 		err = errors.Join(err, s.Close())
 	}
-	c.stmts = map[statement]driver.Stmt{}
-	return err
+	clear(c.stmts)
+	return errors.Join(err, c.c.Close())
 }
 
 // run executes a statement once, without keeping it prepared.

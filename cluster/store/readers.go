@@ -67,11 +67,7 @@ func (p *pool) close() error {
 	for range readers {
 		p.slots <- struct{}{}
 	}
-	return p.closeIdle()
-}
 
-// closeIdle closes the connections that nobody uses.
-func (p *pool) closeIdle() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	var err error

@@ -104,13 +104,6 @@ func (h *shared) put(at row, v version) {
 	h.rows[at] = v
 }
 
-// forget empties the cache.
-func (h *shared) forget() {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.rows, h.size, h.scans = map[row]version{}, 0, scans{}
-}
-
 // prepare has to be called before a commit. If the index isn't higher than the last one, snapshots can't be told apart, and nothing is
 // cached.
 func (h *shared) prepare(index uint64) {

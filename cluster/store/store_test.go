@@ -8,13 +8,11 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"syscall"
 	"testing"
 
 	"go.uber.org/goleak"
-	"modernc.org/sqlite"
 	"pgregory.net/rapid"
 
 	"refdesk/cluster/desk"
@@ -228,56 +226,6 @@ func TestCacheForgets(t *testing.T) {
 func TestRelativeDirectory(t *testing.T) {
 	t.Chdir(t.TempDir())
 	open(t, "data")
-}
-
-func TestReleaseMemory(t *testing.T) {
-	s := open(t, t.TempDir())
-	tx := begin(t, s)
-	for i := range 2000 {
-		tx.Put("setting", strconv.Itoa(i), bytes.Repeat([]byte{'x'}, 1000), nil, nil)
-	}
-	if err := tx.Commit(); err != nil {
-		t.Fatal(err)
-	}
-	read := func() {
-		t.Helper()
-		err := s.View(t.Context(), func(src desk.Source) error {
-			n := 0
-			for range src.Scan("setting", desk.Range{}) {
-				n++
-			}
-			if n != 2000 {
-				t.Errorf("%d records are there", n)
-			}
-			return nil
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
-	cached := func() (sum int) {
-		t.Helper()
-		for _, c := range append(s.readers.idle, s.write) {
-			n, _, err := c.c.(sqlite.DBStatus).Status(sqlite.DBStatusCacheUsed, false)
-			if err != nil {
-				t.Fatal(err)
-			}
-			sum += n
-		}
-		return sum
-	}
-	read()
-	before := cached()
-	if err := s.ReleaseMemory(); err != nil {
-		t.Fatal(err)
-	}
-	if after := cached(); after > before/10 {
-		t.Errorf("of %d bytes %d are still cached", before, after)
-	}
-	if records := len(s.cache.rows) + len(s.shared.rows); records > 0 || len(s.readers.idle) > 0 {
-		t.Errorf("%d records and %d readers are still there", records, len(s.readers.idle))
-	}
-	read()
 }
 
 func TestDirectoryInUse(t *testing.T) {

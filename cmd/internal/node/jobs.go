@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"refdesk/cluster/lifetime"
-	"refdesk/cluster/processors"
 	"refdesk/cmd/internal/ctl"
 )
 
@@ -74,7 +73,6 @@ func (j *jobs) start(work func(ctx context.Context, report progress) (result any
 	j.all[x.state.ID] = x
 	x.expiry = time.AfterFunc(lease, func() { j.end(x.state.ID) })
 	j.wg.Go(func() {
-		defer processors.LongWork()()
 		result, release, err := work(ctx, x.report)
 		x.finish(result, release, err)
 		close(x.over)

@@ -14,7 +14,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/cluster/membership"
-	"refdesk/cluster/processors"
 	"refdesk/cmd/internal/config"
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/wording"
@@ -196,9 +195,7 @@ func (n *Node) backUpNow(ctx context.Context, wanted config.Backup, last desk.Ba
 		return // another node makes it, or there is no majority: it is tried again
 	}
 	job := newNightlyJob(wanted, n.cfg.Desk.Dir, "", last.Size, n.cfg.Cluster.Reserve, n.log, func(string, int64, int64) {})
-	end := processors.LongWork()
 	r, err := job.run(ctx)
-	end()
 	if ctx.Err() != nil {
 		return // this node stops; it begins anew when it is back, or another one does
 	}

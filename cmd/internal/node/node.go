@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"net"
 	"os"
+	"runtime/debug"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -19,7 +20,6 @@ import (
 	"refdesk/cluster"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
-	"refdesk/cluster/processors"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/gateway"
@@ -398,9 +398,9 @@ func (n *Node) open(ctx context.Context, stop context.CancelCauseFunc, front *gr
 	behind.run("orders of certificates", n.orderCertificates)
 	behind.run("nightly backup", n.backUpNightly)
 	behind.run("address", n.watchAddress)
-	behind.run("processors", processors.Adapt)
 	behind.run("memory", func(ctx context.Context) error {
-		return returnMemory(ctx, n.store.Consensus.Commands, working, n.releaseCaches)
+		whenIdle(ctx, n.store.Consensus.Commands, debug.FreeOSMemory)
+		return nil
 	})
 	close(n.opened)
 	services := newGroup(ctx, stop)

@@ -87,12 +87,6 @@ func (p *Pages) Run(ctx context.Context) error {
 // Live lists the desk sessions of the boards on this node, including those that are just being opened.
 func (p *Pages) Live() []string { return p.board.Live() }
 
-// ReleaseMemory lets go of the parsed pages, and of what only open boards need if there are none.
-func (p *Pages) ReleaseMemory() {
-	p.service.Frame.Pages().ReleaseMemory()
-	p.board.ReleaseMemory()
-}
-
 // Read records how far a member of staff has read a chat on another node.
 func (p *Pages) Read(account string, chat, seq uint64) { p.board.Read(account, chat, seq) }
 

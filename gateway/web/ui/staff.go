@@ -33,9 +33,6 @@ func (p *Pages) staffPage(name string) (*template.Template, error) {
 	return t, nil
 }
 
-// ReleaseMemory lets go of the staff's pages that have been parsed.
-func (p *Pages) ReleaseMemory() { p.staff.Clear() }
-
 // Staff renders a staff page in the layout. Its name is that of the file without ".html".
 func (p *Pages) Staff(w io.Writer, name string, data any) error {
 	t, err := p.latest().staffPage(name)

@@ -209,7 +209,7 @@ func TestStaffPagesParse(t *testing.T) {
 	}
 }
 
-func TestStaffPagesAreKeptUntilMemoryIsReleased(t *testing.T) {
+func TestStaffPagesAreParsedOnce(t *testing.T) {
 	p, err := parse()
 	if err != nil {
 		t.Fatal(err)
@@ -217,10 +217,6 @@ func TestStaffPagesAreKeptUntilMemoryIsReleased(t *testing.T) {
 	first, _ := p.staffPage("board")
 	if again, _ := p.staffPage("board"); first == nil || again != first {
 		t.Error("a page is parsed each time")
-	}
-	p.ReleaseMemory()
-	if anew, err := p.staffPage("board"); err != nil || anew == first {
-		t.Errorf("the page is still kept, or doesn't come back: %v", err)
 	}
 }
 
@@ -231,7 +227,7 @@ func BenchmarkParseStaffPage(b *testing.B) {
 		b.Fatal(err)
 	}
 	for b.Loop() {
-		p.ReleaseMemory()
+		p.staff.Clear()
 		_ = p.Staff(io.Discard, "board", 0)
 	}
 }

@@ -77,13 +77,6 @@ func (b *Board) Run(ctx context.Context) { b.presence.run(ctx) }
 // Live lists the desk sessions of the boards on this node, including those that are just being opened.
 func (b *Board) Live() []string { return b.presence.sessions() }
 
-// ReleaseMemory drops the overview unless a board is open.
-func (b *Board) ReleaseMemory() {
-	if !b.presence.anySession(func(p *pageSession) bool { return p.sockets > 0 }) {
-		b.overview.forget()
-	}
-}
-
 // Page handles GET /board: the live board if scripts run, otherwise a list.
 func (b *Board) Page(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	view, err := b.read(r.Context(), who)

@@ -109,14 +109,6 @@ func (o *overview) ring(ctx context.Context, chat uint64, account string) (text 
 	return console.Ring(e.chat, o.departments[e.chat.Department], e.first, o.now()), len(e.chat.Heard) > 0, nil
 }
 
-// forget drops what was read. The next board reads everything again.
-func (o *overview) forget() {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	o.contents = contents{}
-	o.tracker.readAll()
-}
-
 // refresh reads what has changed. The caller holds mu.
 func (o *overview) refresh(ctx context.Context) error {
 	c := o.tracker.take()

@@ -50,9 +50,6 @@ func TestOverviewKeepsUp(t *testing.T) {
 				t.Fatal(err)
 			}
 			events.tell(t)
-			if rapid.IntRange(0, 9).Draw(t, "forget") == 9 {
-				kept.forget()
-			}
 			if rapid.IntRange(0, 2).Draw(t, "look") > 0 {
 				continue
 			}
