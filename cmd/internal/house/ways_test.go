@@ -56,8 +56,8 @@ func ways() []way {
 			{"gateway/web/widget", "Service.translate Service.translateLine", "", "It gets what a patron may see of them."},
 		}},
 		{"A mail's way", []step{
-			{"bridge/inbox", "Mailbox.receiveAll Mailbox.receiveOne", "-", "The leader fetches a new mail to disk. One that comes by SMTP or LMTP starts in `smtp.go`, on any node."},
-			{"bridge/inbox", "Inbox.receiveSpooled", "", "It calls steps 3, 4 and 8. Only then is the mail server told that the desk has the mail."},
+			{"bridge/inbox", "Mailbox.receiveAll Mailbox.receiveOne Mailbox.ingest", "-", "The leader fetches a new mail to disk. One that comes by SMTP or LMTP starts in `smtp.go`, on any node."},
+			{"bridge/inbox", "Inbox.receiveSpooled Inbox.analyse", "", "It calls steps 3, 4 and 8. Only then is the mail server told that the desk has the mail."},
 			{"bridge/inbox", "spool.parse", "", "`bridge/mail` takes it apart, whatever its state."},
 			{"bridge/inbox", "Inbox.newIngest", "", "It becomes the command `IngestMail`, with what the next three steps find."},
 			{"bridge/mail", "Classify", "", "Did a person write it, or a program? Is it a bounce?"},
