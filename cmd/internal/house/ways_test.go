@@ -71,6 +71,7 @@ func ways() []way {
 			{"cluster/desk", "state.acknowledge", "", "A new ticket may get an automatic reply. Like an answer by staff, that is an entry marked `OutWanted`."},
 			{"bridge", "sender.pass", "-", "The leader looks for mails to write and to send."},
 			{"bridge", "Bridge.composeWanted Bridge.compose", "", "It writes each one, and commits its bytes with `ComposeMail`."},
+			{"bridge", "sender.sendDue", "", "It picks the queued messages that are due."},
 			{"bridge", "sender.send", "", "After `ClaimMail`, `bridge/outbox` hands it to the server. [bridge/DESIGN.md](../bridge/DESIGN.md) explains why none is lost or doubled."},
 		}},
 		{"A setting's way", []step{
