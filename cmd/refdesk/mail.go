@@ -145,13 +145,16 @@ func readSecret(file string) (string, error) {
 // mailSignIn signs a mail account in with OAuth, in a browser or with a device code.
 func mailSignIn(ctx context.Context, in *invocation) error {
 	device := in.flags.Bool("device-code", false, "sign in by typing a code; Microsoft Entra's default policies block this")
+	browser := in.flags.Bool("browser", false, "sign in to Microsoft in a browser; this is the default in a terminal")
 	id, err := listedID(in)
 	if err != nil {
 		return err
 	}
 
+	// Scripts expect a device code, and cannot paste a URL.
+	args := node.MailSignInArgs{ID: id, DeviceCode: *device, CanPaste: *browser || in.asker() != nil}
 	var code desk.MailCode
-	if err := in.call(ctx, "mail code", node.MailSignInArgs{ID: id, DeviceCode: *device}, &code); err != nil {
+	if err := in.call(ctx, "mail code", args, &code); err != nil {
 		return err
 	}
 
@@ -175,7 +178,7 @@ func mailSignIn(ctx context.Context, in *invocation) error {
 // waitForCode shows a code, and waits until somebody has entered it.
 func waitForCode(ctx context.Context, in *invocation, code desk.MailCode) (is node.MailSignedIn, err error) {
 	fmt.Fprintf(in.stdout, "Open %s on any device, type the code %s, and sign in as the mailbox, or as the person who may use it.\n", code.URL, code.Code)
-	fmt.Fprintln(in.stdout, "If a policy blocks the code (53003 or 530035 at Microsoft), press Ctrl-C and sign in without --device-code.")
+	fmt.Fprintln(in.stdout, "If a policy blocks the code (53003 or 530035 at Microsoft), press Ctrl-C and sign in with --browser.")
 
 	for every := code.Every; time.Now().Before(code.Expires); every += is.Slower {
 		if !lifetime.Sleep(ctx, every) {

@@ -81,6 +81,7 @@ func (n *Node) testMail(ctx context.Context, a ByID) (any, error) {
 type MailSignInArgs struct {
 	ID         string
 	DeviceCode bool // use the device code flow, or fail
+	CanPaste   bool // the caller can paste the redirect URL of the browser flow
 }
 
 // beginMailSignIn returns either a device code, or only the URL of the provider's sign-in page.
@@ -92,7 +93,7 @@ func (n *Node) beginMailSignIn(ctx context.Context, args MailSignInArgs) (desk.M
 		return desk.MailCode{}, manage.ExplainMail(err)
 	}
 
-	if args.DeviceCode || prefersDeviceCode(account) {
+	if args.DeviceCode || prefersDeviceCode(account, args.CanPaste) {
 		code, err := n.mail.BeginDevice(ctx, adminActor(), args.ID)
 		return code, manage.ExplainMail(err)
 	}
@@ -102,12 +103,14 @@ func (n *Node) beginMailSignIn(ctx context.Context, args MailSignInArgs) (desk.M
 }
 
 // prefersDeviceCode reports whether an account signs in with a device code by default. Entra's
-// default policies block that flow, so a Microsoft account does only if it was set up for no other.
-func prefersDeviceCode(a *desk.MailAccount) bool {
-	if a.DeviceURL == "" {
-		return false
+// default policies block that flow, so a Microsoft account does only if the browser flow is unavailable.
+func prefersDeviceCode(a *desk.MailAccount, canPaste bool) bool {
+	if a.Provider != desk.ProviderMicrosoft {
+		return a.DeviceURL != ""
 	}
-	return a.Provider != desk.ProviderMicrosoft || a.AuthURL == ""
+
+	deviceOnly := a.DeviceURL != "" && a.AuthURL == ""
+	return deviceOnly || !canPaste
 }
 
 // MailPasted is the address in somebody's browser after they signed in.

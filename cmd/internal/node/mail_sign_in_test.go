@@ -20,8 +20,17 @@ func TestDefaultMailSignInFlow(t *testing.T) {
 		"Google":                     {desk.MailAccount{Provider: desk.ProviderGoogle}, false},
 		"other, both URLs":           {desk.MailAccount{AuthURL: endpoint, DeviceURL: endpoint}, true},
 	} {
-		if got := prefersDeviceCode(&tc.account); got != tc.want {
+		if got := prefersDeviceCode(&tc.account, true); got != tc.want {
 			t.Errorf("%s: got device code = %t, want %t", name, got, tc.want)
+		}
+	}
+}
+
+func TestScriptsKeepTheDeviceCodeFlow(t *testing.T) {
+	for _, provider := range []desk.MailAccount{{Provider: desk.ProviderMicrosoft}, {Provider: desk.ProviderGoogle}} {
+		want := provider.Provider == desk.ProviderMicrosoft
+		if got := prefersDeviceCode(&provider, false); got != want {
+			t.Errorf("%s: got device code = %t, want %t", provider.Provider, got, want)
 		}
 	}
 }
