@@ -11,6 +11,340 @@ func (s *state) has(f feature) bool { return f.enabledAt(s.meta.Level) }
 // enabledAt reports whether f is enabled at a feature level.
 func (f feature) enabledAt(level uint64) bool { return level >= uint64(f) }
 
+// Features of level 2. It also added the commands for erasure.
+const (
+	// Files are records of their own, released when nothing refers to them.
+	featureFileRecords feature = level2
+
+	// An address given in a chat that is marked ticketed but has no ticket creates the ticket.
+	featureLateAddressTicket feature = level2
+)
+
+// Features of level 3. It also added commands for: synonyms, proposed FAQ wordings, special
+// opening hours, urgent and practice chats, mail accounts, attachments to replies, staff JIDs on
+// the library's XMPP server, answering tickets by email, two-factor authentication, external
+// identities, bans, message corrections, key rotation, chat slots, undoable imports (FAQs, staff,
+// saved replies, and chats and tickets of other systems), nightly backups and the shared
+// certificate.
+const (
+	// The audit log records changes to permissions and settings.
+	featureAuditLog feature = level3
+
+	// Replies to a patron who has left the chat are sent by email.
+	featureChatRepliesByMail feature = level3
+
+	// Chats of an operator whose node is down ring elsewhere sooner.
+	featureNodeLossGrace feature = level3
+
+	// A chat that its patron ended stays ended until that patron returns.
+	featurePatronEndsChat feature = level3
+
+	// SetContact recognises a name and address that have not changed.
+	featureUnchangedContact feature = level3
+
+	// Each chat's first wait is recorded.
+	featureFirstWait feature = level3
+
+	// Replies that staff send from the shared mailbox are recognised.
+	featureColleagueMail feature = level3
+
+	// The numbers of departments, devices and web sessions are limited.
+	featureRecordLimits feature = level3
+
+	// Erasing a person drops the uploaded files of unfinished imports.
+	featureEraseUploads feature = level3
+
+	// Erasure and retention do less work per command.
+	featureSmallBatches feature = level3
+
+	// Erasure also searches FAQ wordings and stored stanzas.
+	featureEraseWordingsAndStanzas feature = level3
+
+	// Erasure removes the person from the recipients of outgoing mail.
+	featureEraseRecipients feature = level3
+
+	// SetFAQ replaces only the version that it names.
+	featureFAQVersionCheck feature = level3
+
+	// An email that may have been delivered is sent at most three times.
+	featureDoubtfulSendLimit feature = level3
+
+	// Held mail is listed until staff admit or dismiss it.
+	featureHeldMailList feature = level3
+
+	// Only authenticated or strongly matched mail verifies a ticket's address.
+	featureStrictSenderVerification feature = level3
+
+	// The total number of acknowledgements is limited.
+	featureAckLimit feature = level3
+
+	// The times of the last incoming and outgoing mail are recorded.
+	featureMailActivity feature = level3
+
+	// Threading recognises senders who received the email that they reply to.
+	featureThreadReaders feature = level3
+
+	// A resent email keeps its own recipients.
+	featureResendKeepsRecipients feature = level3
+
+	// Departments have group chat rooms.
+	featureRooms feature = level3
+
+	// Messages and presence from staff XMPP clients are stored verbatim.
+	featureStoredStanzas feature = level3
+
+	// Messages between staff expire.
+	featureMessageRetention feature = level3
+
+	// FAQ searches without a result expire.
+	featureFAQMissRetention feature = level3
+
+	// Idempotency keys and email threading records expire.
+	featureKeyRetention feature = level3
+
+	// Retention also covers drafts, chat fields and, after some years, anonymised text.
+	featureTextRetention feature = level3
+
+	// A department's first rota takes effect with a grace period.
+	featureRotaTransition feature = level3
+
+	// The desk has one public URL, which is validated.
+	featureDeskURL feature = level3
+
+	// An account has one sign-in link at a time, and account changes revoke it.
+	featureSingleAccountLink feature = level3
+
+	// A ticket shows the lines of its chat instead of a copy.
+	featureTicketTranscripts feature = level3
+
+	// Correcting a patron's address updates their ticket and those merged with it.
+	featureAddressCorrection feature = level3
+
+	// Renaming a chat's ticket requires permission to handle the ticket.
+	featureTicketRenamePermission feature = level3
+)
+
+// Features of level 4. It also added commands and fields for: disabling staff who have not signed
+// in at their identity provider for long, sign-in reports, confirming Microsoft mailboxes,
+// response targets, verifying patrons' addresses, usage counts of saved replies, push
+// notifications, recovery of the component link and chat slots for its staff, wildcard websites
+// and batched read positions.
+const (
+	// The audit log records reading tickets, and all changes that grant access to patron data.
+	featureAuditAccess feature = level4
+
+	// Audit entries expire after two years.
+	featureAuditRetention feature = level4
+
+	// Tickets record who is waiting, and one rule derives their state from that.
+	featureTicketWaits feature = level4
+
+	// Viewing a ticket does not mark it read for other staff.
+	featurePerStaffUnread feature = level4
+
+	// A call for help in an urgent chat repeats until it is answered.
+	featureHelpCalls feature = level4
+
+	// A promise moves with its chat, and a lapsed one is offered to a colleague.
+	featureTransferablePromises feature = level4
+
+	// A chat that returns to the queue keeps its age, and counts as waiting until it is answered.
+	featureFairRequeue feature = level4
+
+	// An answered chat is never counted as missed.
+	featureAnsweredNeverMissed feature = level4
+
+	// Chats return to the queue as soon as their owner loses access.
+	featureRequeueOnAccessLoss feature = level4
+
+	// Events name who changed a patron's details, and mark tickets that staff created directly.
+	featureEventActors feature = level4
+
+	// Practice chats have their own closing rules.
+	featurePracticeClosingRules feature = level4
+
+	// An answered chat can be rated once its patron has ended it.
+	featureRateEndedChats feature = level4
+
+	// A chat that rings for no one in a closed department raises an alert at once.
+	featureUnstaffedAlarm feature = level4
+
+	// The reason for a transfer, and colleagues' answers about a chat, become notes in it.
+	featureTransferNotes feature = level4
+
+	// One department is the default, initially the first.
+	featureDefaultDepartment feature = level4
+
+	// Several libraries can share a desk, and their leads manage their departments.
+	featureLibraries feature = level4
+
+	// Erasure also searches reasons of urgent chats, subjects of pending tickets, tags and import
+	// records, and matches XML-escaped names.
+	featureEraseMetadata feature = level4
+
+	// Erasure covers the content of mail that is waiting to be sent.
+	featureEraseQueuedMail feature = level4
+
+	// An import belongs to its uploader and to admins, and writes only to departments that they may
+	// write to.
+	featureImportPermissions feature = level4
+
+	// FAQs keep their images, which admins can import.
+	featureFAQPictures feature = level4
+
+	// The mail account from the configuration file has a record like any other.
+	featureConfiguredMailRecord feature = level4
+
+	// A mail account's secret is cleared if it would be sent to a different server.
+	featureClearRedirectedSecret feature = level4
+
+	// Copies and repeats of an email are matched to the first one's ticket.
+	featureMailCopies feature = level4
+
+	// The emails of a thread go into one ticket, whatever their senders and order of arrival.
+	featureSharedThreads feature = level4
+
+	// Tickets record the other addresses on a patron's email, and replies choose their recipients.
+	featureTicketParticipants feature = level4
+
+	// Merged tickets remain separate parts, each with its own participants.
+	featureTicketParts feature = level4
+
+	// Unsent notifications to a staff member about one ticket are combined.
+	featureCombinedStaffNotices feature = level4
+
+	// An account that an admin disabled stays disabled, whatever a directory reports later.
+	featureStickyDisable feature = level4
+
+	// Staff who leave the identity provider's groups are disabled, except the last admin. Groups that
+	// name no departments leave an account's departments unchanged.
+	featureProviderGroups feature = level4
+
+	// Admins link staff to their accounts on the library's XMPP server.
+	featureStaffJIDLinking feature = level4
+
+	// Wrong two-factor codes are counted.
+	featureCountFailedCodes feature = level4
+
+	// Drafts written in the browser are stored, and colleagues see who is writing.
+	featureWebDrafts feature = level4
+
+	// A reply is refused until its author has seen the ticket's new entries.
+	featureReplyCollisionCheck feature = level4
+
+	// OpenTicket can send the first reply.
+	featureReplyOnOpen feature = level4
+
+	// A ticket that staff create from their own chat is assigned to them.
+	featureAssignOwnChatTicket feature = level4
+
+	// A question can have attachments.
+	featureQuestionFiles feature = level4
+
+	// Mail from a sender who was marked as spam is filed as spam.
+	featureSpamSenders feature = level4
+
+	// Events are queued for webhooks.
+	featureWebhooks feature = level4
+)
+
+// Features of level 5. It also added commands and fields for: going off duty at sign-out,
+// libraries' helplines, suggesting an email's other addresses, marking spam by sender instead of
+// a form's address, subjects of emails, ending held text when it is corrected, retracted or
+// discarded, correcting and retracting draft lines, departments' public names and Cc lists of
+// imported tickets.
+const (
+	// The audit log records what changed, and also sign-ins, searches, removed FAQs and uses of the
+	// statistics URL.
+	featureAuditDetails feature = level5
+
+	// A reply goes to the recipients that its author saw, and drafts and staff notifications remember
+	// them. Existing drafts get the default recipients, which never include a group address.
+	featureExplicitRecipients feature = level5
+
+	// Mail to a third party leaves the ticket's state unchanged. A third party who replies is known
+	// to the ticket, but is not a default recipient.
+	featureSideConversations feature = level5
+
+	// A patron who wrote last waits in exactly one place: the chat, the missed list or a ticket. A
+	// missed chat that returns is announced.
+	featureSingleWait feature = level5
+
+	// A patron counts as waiting once a promise has lapsed.
+	featureWaitAfterPromise feature = level5
+
+	// The silence timeout restarts with each new owner.
+	featureSilenceRestart feature = level5
+
+	// An urgent chat does not end by silence, keeps its wait and keeps its staff busy.
+	featureUrgentStaysOpen feature = level5
+
+	// Helpers can take over an urgent chat, leave it when their shift ends, and can still read it
+	// afterwards.
+	featureUrgentHelpers feature = level5
+
+	// Waiting patrons are notified when no staff are on duty.
+	featureUnattendedQueue feature = level5
+
+	// The missed-chat reminder counts chats that became tickets.
+	featureMissedTicketCount feature = level5
+
+	// A ban applies to one library, and to a browser and an IP address. Trainees cannot ban, and the
+	// library's leads lift bans.
+	featureLibraryBans feature = level5
+
+	// Synonyms, contacts, websites, the patron directory, searches without a result, undo and the
+	// limit on unfinished imports are scoped to a library.
+	featureLibraryScope feature = level5
+
+	// Chats and tickets stay within their library and its partners, and outsiders cannot open tickets
+	// for it. Libraries can form a group in which all are partners.
+	featureLibraryPartners feature = level5
+
+	// A removed library stays closed to the others.
+	featureLibraryRemoval feature = level5
+
+	// Leads manage and disable the staff of their own library.
+	featureLibraryStaff feature = level5
+
+	// Every break of the component link to the library's XMPP server is reported, and only the node
+	// that holds the link posts for its staff.
+	featureComponentLinkBreaks feature = level5
+
+	// Mail servers entered on a web page are restricted to public addresses.
+	featureTypedServers feature = level5
+
+	// A delivery report that identifies only a ticket applies to its newest email.
+	featureTicketOnlyReports feature = level5
+
+	// The IDs of message corrections are kept for a day.
+	featureCorrectionIDs feature = level5
+
+	// Staff are notified of changes to their accounts, and can disown them.
+	featureAccountChangeNotices feature = level5
+
+	// A password reset by link revokes devices, and a two-factor change ends other web sessions.
+	featureRevokeOnCredentialChange feature = level5
+
+	// A directory links by username only to unused accounts. Admins resolve other matches.
+	featureUsernameConflicts feature = level5
+
+	// Admins who cannot sign in do not count when determining the last admin.
+	featureLastAdminSignsIn feature = level5
+
+	// Masking keeps numbers that identify no one.
+	featureMaskSparesNumbers feature = level5
+
+	// Deputies cover the tickets of staff who are out of office.
+	featureAbsences feature = level5
+
+	// A message can be split into a new ticket, which records its origin.
+	featureTicketSplit feature = level5
+
+	// A snoozed ticket is marked as returned when its patron writes.
+	featureSnoozeReturn feature = level5
+)
+
 // Level 6 is not released yet, so new features go here.
 const (
 	// Acknowledgements of incoming email have their own hourly budget.
