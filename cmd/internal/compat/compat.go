@@ -3,6 +3,17 @@
 // Package compat builds earlier releases from the git history, for upgrade tests and benchmarks.
 // Its tests check that the current code reads what each release stored and applies a Raft log
 // exactly as that release does.
+//
+// After changing desk.Apply, run
+//
+//	go test ./cmd/internal/compat -run MixedNodes
+//
+// and add -logs 200 for a longer search. The logs are random, so they seldom reach size limits or
+// values that no generator (gen_*_test.go) produces. If new behaviour depends on a particular
+// value, add it to a generator.
+//
+// After a release, add it to Releases, write generators for its new commands and fields, and add
+// its new routes to cmd/internal/node/testdata/released_routes.txt.
 package compat
 
 import "os/exec"

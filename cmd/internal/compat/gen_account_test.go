@@ -59,6 +59,9 @@ func (s *simulation) accountGenerators() []generator {
 
 		// Credentials
 		{2, byStaff, func() desk.Command {
+			return &desk.SetAccountData{Namespace: desk.CalendarNamespace, Item: s.id(), Data: s.blob()}
+		}},
+		{2, byStaff, func() desk.Command {
 			return &desk.AddDevice{
 				Device: desk.Device{
 					Account:    s.account,

@@ -70,6 +70,7 @@ func (s *simulation) setSetting() desk.Command {
 		{Name: desk.IdleDaysSetting, Value: "7"},
 		{Name: desk.TextYearsSetting, Value: "1"},
 		{Name: desk.BackupWatchSetting, Value: "on"},
+		{Name: desk.MailboxSetting + "help", Value: s.id()},
 		{Name: desk.FiguresSetting, Value: s.hash()},
 		{Name: desk.SynonymsSetting, Value: "renew, extend"},
 	}...)
@@ -83,6 +84,7 @@ func (s *simulation) libraryGenerators() []generator {
 	return []generator{
 		{5, byLead, s.setDepartment},
 		{8, byAdmin, s.setSetting},
+		{2, byNode, s.setSetting},
 		{1, byLead, func() desk.Command {
 			return &desk.SetSpecialHours{Department: s.department(), Text: maybe(s, "2026-12-25 closed")}
 		}},
@@ -102,11 +104,11 @@ func (s *simulation) libraryGenerators() []generator {
 		{2, byLead, func() desk.Command {
 			return &desk.SetLibrary{Library: s.library(oneOf(s, "north", "south")), Adopt: s.chance(25)}
 		}},
-		{1, byLead, func() desk.Command { return &desk.ConfirmCard{Library: pickAny[desk.Library](s).ID} }},
+		{3, byLead, func() desk.Command { return &desk.ConfirmCard{Library: pickAny[desk.Library](s).ID} }},
 		{1, byAdmin, func() desk.Command {
 			return &desk.RemoveLibrary{ID: pickAny[desk.Library](s).ID, To: s.libraryID()}
 		}},
-		{4, byNode, func() desk.Command {
+		{1, byNode, func() desk.Command {
 			return &desk.RaiseLevel{Level: min(desk.FeatureLevel(s.state)+s.upTo(2), s.maxLevel)}
 		}},
 	}
@@ -156,6 +158,7 @@ func (s *simulation) setMailAccount() desk.Command {
 		Off:         s.chance(10),
 		Version:     stored.Version,
 	}
+	account.Typed = someOf(s, account.Server, account.IMAP)
 	return &desk.SetMailAccount{Account: account, Secret: maybe(s, s.blob())}
 }
 
@@ -249,7 +252,7 @@ func (s *simulation) clusterGenerators() []generator {
 		{2, byAdmin, func() desk.Command {
 			return &desk.MakeJoinToken{Hash: s.hash(), Expires: s.now.Add(time.Hour)}
 		}},
-		{2, byNode, func() desk.Command {
+		{4, byNode, func() desk.Command {
 			return &desk.AdmitNode{
 				Token:   s.hash(),
 				Node:    oneOf(s, "n1", "n2", "n3"),
@@ -271,7 +274,10 @@ func (s *simulation) clusterGenerators() []generator {
 			}
 			return up
 		}},
-		{1, byNode, func() desk.Command { return &desk.NodeDown{Node: s.node(), Incarnation: s.id()} }},
+		{1, byNode, func() desk.Command {
+			node := pickAny[desk.Node](s)
+			return &desk.NodeDown{Node: node.ID, Incarnation: node.Incarnation}
+		}},
 		{1, byAdmin, func() desk.Command { return &desk.RemoveNode{Node: oneOf(s, "n1", "n2", "n3")} }},
 		{1, byNode, func() desk.Command { return &desk.RecoverDesk{Keep: maybe(s, "n0")} }},
 		{1, byNode, func() desk.Command { return desk.NextDigestCheck(s.state) }},
@@ -288,7 +294,7 @@ func (s *simulation) clusterGenerators() []generator {
 				Last:      maybe(s, s.hash()),
 			}
 		}},
-		{3, byNode, func() desk.Command {
+		{6, byNode, func() desk.Command {
 			return &desk.ConfirmDeskKey{
 				Node:  pickAny[desk.Node](s).ID,
 				Hash:  pickAny[desk.DeskKey](s).Hash,

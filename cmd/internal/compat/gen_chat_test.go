@@ -105,7 +105,10 @@ func (s *simulation) patronGenerators() []generator {
 		{1, byPatron, func() desk.Command {
 			return &desk.MarkSeen{Chat: s.chat(), Seq: s.seq(), Shown: s.flip()}
 		}},
-		{1, byPatron, func() desk.Command { return &desk.PatronIsHere{Chat: s.chat()} }},
+		{2, byPatron, func() desk.Command {
+			chat := s.chatWhere(func(c *desk.Chat) bool { return c.Left() || c.Silent != 0 })
+			return &desk.PatronIsHere{Chat: chat.Number}
+		}},
 		{1, byPatron, func() desk.Command {
 			return &desk.RateChat{Chat: s.chatAs(lastOwner), Score: s.upTo(5), Comment: maybe(s, s.text())}
 		}},

@@ -3,6 +3,7 @@
 package compat
 
 import (
+	"cmp"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -57,7 +58,9 @@ func (s *simulation) faqGenerators() []generator {
 		{2, byStaff, func() desk.Command { return &desk.SetCanned{Canned: s.savedReply()} }},
 		{1, byStaff, func() desk.Command { return &desk.UseCanned{Name: s.id()} }},
 		{1, byStaff, func() desk.Command {
-			return &desk.DeleteCanned{Owner: maybe(s, s.account), Name: s.id()}
+			reply := pickAny[desk.Canned](s)
+			s.account = cmp.Or(reply.Owner, "lena")
+			return &desk.DeleteCanned{Owner: reply.Owner, Name: reply.Name}
 		}},
 	}
 }

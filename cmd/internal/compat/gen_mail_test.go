@@ -198,7 +198,7 @@ func (s *simulation) mailGenerators() []generator {
 			return &desk.MailSent{
 				ID:      mail.ID,
 				Term:    s.term,
-				QueueID: s.id(),
+				QueueID: oneOf(s, s.id(), desk.CapturedQueueID),
 				Refused: someOf(s, mail.To...),
 				Why:     maybe(s, "550 no such user"),
 			}
@@ -218,12 +218,12 @@ func (s *simulation) mailGenerators() []generator {
 			return &desk.MailFailed{
 				ID:   s.claimedMail(desk.OutClaimed, desk.OutDot).ID,
 				Term: s.term,
-				Why:  "550 " + s.email(),
+				Why:  oneOf(s, "550 "+s.email(), desk.MailExpiredReason),
 				Hard: s.flip(),
 			}
 		}},
 		{1, byStaff, func() desk.Command {
-			entry := s.outgoingEntry(desk.OutFailed, desk.OutUndone, desk.OutDoubtful)
+			entry := s.outgoingEntry(desk.OutFailed, desk.OutUndone, desk.OutDoubtful, desk.OutSent)
 			return &desk.ResendEntry{Ticket: entry.Ticket, Entry: entry.N, To: maybe(s, entry.Recipients)}
 		}},
 		{1, byStaff, func() desk.Command {

@@ -61,7 +61,7 @@ func (s *simulation) setCalendar() desk.Command {
 	for _, account := range someOf(s, "ana", "ben", "lena", "dora") {
 		calendar.Shifts = append(calendar.Shifts, desk.ShiftInterval{Staff: account, Interval: current})
 	}
-	for _, shift := range maybe(s, s.tomorrowsShifts()) {
+	for _, shift := range oneOf(s, nil, s.tomorrowsShifts(), s.tomorrowsShifts()) {
 		calendar.Shifts = append(calendar.Shifts, desk.ShiftInterval{
 			Staff:    shift.Staff,
 			Interval: shift.Interval,
@@ -143,9 +143,9 @@ func (s *simulation) shiftGenerators() []generator {
 			}
 		}},
 
-		{3, byNode, s.setCalendar},
-		{2, byLead, s.setRota},
-		{3, byStaff, func() desk.Command {
+		{4, byNode, s.setCalendar},
+		{4, byLead, s.setRota},
+		{6, byStaff, func() desk.Command {
 			shifts := s.tomorrowsShifts()
 			s.account = shifts[0].Staff
 			return &desk.OfferShift{

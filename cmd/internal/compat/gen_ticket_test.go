@@ -192,7 +192,10 @@ func (s *simulation) ticketGenerators() []generator {
 				Ticket: pick(s, func(t *desk.Ticket) bool { return t.Merged != 0 }).Number,
 			}
 		}},
-		{1, byStaff, func() desk.Command { return &desk.DismissOverlooked{} }},
+		{5, byStaff, func() desk.Command {
+			s.noTarget = len(s.records["overlooked"]) == 0
+			return &desk.DismissOverlooked{}
+		}},
 		{1, byStaff, func() desk.Command {
 			return &desk.SetAbsence{
 				Absence: maybe(s, desk.Absence{Until: s.now.Add(time.Hour), Deputy: maybe(s, s.anyAccount())}),

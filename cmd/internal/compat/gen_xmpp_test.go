@@ -53,7 +53,11 @@ func (s *simulation) xmppGenerators() []generator {
 		{2, byStaff, func() desk.Command {
 			return &desk.JoinRoom{Department: s.department(), Secret: make([]byte, 32)}
 		}},
-		{1, byStaff, func() desk.Command { return &desk.LeaveRoom{Department: s.department()} }},
+		{1, byStaff, func() desk.Command {
+			occupant := pickAny[desk.Occupant](s)
+			s.account = occupant.Account
+			return &desk.LeaveRoom{Department: occupant.Department}
+		}},
 		{1, byStaff, func() desk.Command {
 			return &desk.SetRoomSubject{Department: s.department(), Subject: s.subject()}
 		}},
@@ -75,7 +79,7 @@ func (s *simulation) xmppGenerators() []generator {
 		{1, byNode, func() desk.Command { return &desk.NoteLineRequest{Account: s.account, Line: s.upTo(3)} }},
 
 		// The component link
-		{1, byAdmin, func() desk.Command {
+		{3, byAdmin, func() desk.Command {
 			return &desk.SetStaffAddress{
 				Account: s.account,
 				Address: maybe(s, staffEmail(s.account)),
@@ -83,7 +87,7 @@ func (s *simulation) xmppGenerators() []generator {
 			}
 		}},
 		{1, byNode, func() desk.Command { return &desk.AwaitAddress{Account: s.account} }},
-		{1, byNode, func() desk.Command {
+		{3, byNode, func() desk.Command {
 			return &desk.NoteSubscription{
 				Account:      s.account,
 				Address:      staffEmail(s.account),

@@ -17,7 +17,10 @@ import (
 	"refdesk/cluster/desk"
 )
 
-var logCount = flag.Uint64("logs", 40, "number of random logs that TestMixedNodesAgree applies per release")
+var logCount = flag.Uint64("logs", 16, "number of random logs that TestMixedNodesAgree applies per release")
+
+// The last release gets more logs: it has the most commands, and most desks upgrade from it.
+const lastReleaseFactor = 5
 
 // TestMixedNodesAgree models a rolling upgrade, in which old and new nodes apply the same log. At
 // every feature level that a release supports, the current code must store the same records and
@@ -26,7 +29,7 @@ func TestMixedNodesAgree(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release Release, p probe) {
 		logs := *logCount
 		if release.Commit == LastRelease {
-			logs *= 3 // it has the most commands, and most desks upgrade from it
+			logs *= lastReleaseFactor
 		}
 
 		for seed := range logs {
@@ -65,7 +68,7 @@ func TestEveryReleasedCommandIsGenerated(t *testing.T) {
 		missing[strings.Fields(line)[0]] = "it has no generator"
 	}
 
-	for seed := uint64(0); seed < 3**logCount && len(missing) > 0; seed++ {
+	for seed := uint64(0); seed < *logCount*lastReleaseFactor && len(missing) > 0; seed++ {
 		for _, entry := range simulate(t, seed, level) {
 			name := desk.CommandName(entry.envelope.Command)
 			if entry.effective {

@@ -16,10 +16,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-const (
-	logLength = 1000
-	day       = 24 * time.Hour
-)
+const day = 24 * time.Hour
 
 // generator makes commands of one type. It takes their arguments from the simulation's current
 // state, so that most are accepted.
@@ -48,6 +45,7 @@ type simulation struct {
 
 	state   *desktest.Memory
 	records map[desk.Table][]keyedRecord // decoded state, in order of creation
+	tables  map[reflect.Type]desk.Table
 	log     []logEntry
 	now     desk.Time
 	term    uint64
@@ -73,25 +71,48 @@ func simulate(t *testing.T, seed, maxLevel uint64) []logEntry {
 		maxLevel: maxLevel,
 		state:    desktest.NewMemory(),
 		records:  map[desk.Table][]keyedRecord{},
+		tables:   map[reflect.Type]desk.Table{},
 		now:      desktest.Start,
 		term:     1,
 	}
 
-	// Some desks start at a lower level, so that RaiseLevel has records to migrate.
+	// Every third desk starts at a lower level, so that RaiseLevel has records to migrate.
 	level := maxLevel
-	if s.chance(25) {
-		level = 1 + s.rand.Uint64N(maxLevel)
+	if seed%3 == 1 {
+		behind := []uint64{2, 1, 2, maxLevel}[seed/3%4]
+		level -= min(behind, maxLevel-1)
 	}
 	s.setUp(level)
 
 	generators := s.weightedGenerators(seed)
-	for len(s.log) < logLength {
-		if request, ok := s.generate(oneOf(s, generators...)); ok {
-			s.apply(request)
-			s.advanceClock()
-		}
-	}
+	s.extendLog(generators, 400)
+	s.applyAsNode(&desk.RaiseLevel{Level: maxLevel})
+	s.extendLog(generators, 500)
+
+	// Let retention periods run out, then work on what is left.
+	s.wait(oneOf(s, 2*day, 40*day, 400*day, 2500*day))
+	s.applyAsNode(&desk.Expire{})
+	s.applyAsNode(&desk.DisableIdle{Issuer: oidcIssuer})
+	s.extendLog(generators, 100)
+
 	return s.log
+}
+
+// extendLog applies n generated commands, and the timers between them.
+func (s *simulation) extendLog(generators []generator, n int) {
+	for n > 0 {
+		request, ok := s.generate(oneOf(s, generators...))
+		if !ok {
+			continue
+		}
+
+		s.apply(request)
+		s.wait(s.pause())
+		if s.rand.IntN(200) == 0 {
+			s.term++ // a new leader
+		}
+		n--
+	}
 }
 
 // weightedGenerators repeats each generator by its weight. Each log concentrates on one area and
@@ -103,7 +124,7 @@ func (s *simulation) weightedGenerators(seed uint64) []generator {
 		chats,
 		tickets,
 		slices.Concat(chats, s.shiftGenerators()),
-		s.mailGenerators(),
+		slices.Concat(s.mailGenerators(), s.retentionGenerators()),
 		slices.Concat(s.accountGenerators(), s.identityGenerators()),
 		slices.Concat(chats, tickets, s.libraryGenerators(), s.retentionGenerators()),
 		slices.Concat(s.faqGenerators(), s.importGenerators()),
@@ -117,7 +138,7 @@ func (s *simulation) weightedGenerators(seed uint64) []generator {
 			factor = 15
 		}
 		for _, g := range area {
-			if s.chance(90) {
+			if s.chance(95) {
 				weighted = append(weighted, slices.Repeat([]generator{g}, factor*g.weight)...)
 			}
 		}
@@ -144,6 +165,7 @@ func (s *simulation) setUp(level uint64) {
 	}
 
 	do(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: "on"}})
+	do(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: maybe(s, "1")}})
 	for _, member := range initialStaff {
 		member.Name = member.Account + " Example"
 		member.PublicName = member.Account
@@ -158,7 +180,11 @@ func (s *simulation) setUp(level uint64) {
 		}
 	}
 
-	if s.chance(30) {
+	// The migration to level 4 looks for tickets that were closed without an answer.
+	do(&desk.AskQuestion{ID: s.id(), Department: departments[0], Question: s.text(), Email: s.email()})
+	do(&desk.SetTicketState{Ticket: 1, State: desk.TicketClosed, NoAnswer: true})
+
+	if s.chance(40) {
 		for _, id := range []string{"north", "south"} {
 			do(&desk.SetLibrary{Library: s.library(id)})
 		}
@@ -254,29 +280,35 @@ func (s *simulation) mutateValue(v reflect.Value) {
 	}
 }
 
-// advanceClock lets time pass and fires the timers that are due. Long pauses are rare, because
-// they end every chat.
-func (s *simulation) advanceClock() {
-	pause := oneOf(s, 0, 0, time.Second, 4*time.Second)
+// pause returns the time between two commands. Long pauses are rare, because they end every chat.
+func (s *simulation) pause() time.Duration {
 	switch n := s.rand.IntN(1000); {
-	case n < 3:
-		pause = oneOf(s, day, 8*day, 40*day, 400*day, 2500*day)
-	case n < 30:
-		pause = oneOf(s, time.Minute, time.Minute, time.Minute, 3*time.Minute, 11*time.Minute, time.Hour)
-	case n < 35:
-		s.term++
+	case n < 2:
+		return oneOf(s, time.Hour, day, 8*day, 100*day)
+	case n < 20:
+		return oneOf[time.Duration](s, 1, 1, 1, 3, 11) * time.Minute
 	}
-	end := s.now.Add(pause)
+	return oneOf(s, 0, 0, time.Second, 2*time.Second)
+}
 
+// wait advances the clock and fires the timers that are due.
+func (s *simulation) wait(d time.Duration) {
+	end := s.now.Add(d)
 	for range 30 { // the remaining timers fire late, as they do after downtime
 		due := desk.NextDue(s.state, 1)
 		if len(due) == 0 || due[0].At > end {
 			break
 		}
 		s.now = max(s.now, due[0].At)
-		s.apply(desk.Request{Actor: s.actor(byNode), Command: &desk.FireTimer{Due: due[0]}})
+		s.applyAsNode(&desk.FireTimer{Due: due[0]})
 	}
 	s.now = end
+}
+
+func (s *simulation) applyAsNode(command desk.Command) {
+	if desk.RequiredLevel(command) <= desk.FeatureLevel(s.state) {
+		s.apply(desk.Request{Actor: s.actor(byNode), Command: command})
+	}
 }
 
 // apply appends a request to the log, applies it, and returns the refusal if there is one.
@@ -324,7 +356,9 @@ func (s *simulation) updateRecords(r result) {
 		case exists && i >= 0:
 			table[i].record = r.record(s.t, row)
 		case exists:
-			table = append(table, keyedRecord{row.Key, r.record(s.t, row)})
+			record := r.record(s.t, row)
+			s.tables[reflect.TypeOf(record)] = row.Table
+			table = append(table, keyedRecord{row.Key, record})
 		case i >= 0:
 			table = slices.Delete(table, i, i+1)
 		}

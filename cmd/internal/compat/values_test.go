@@ -4,6 +4,7 @@ package compat
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -49,15 +50,9 @@ func rarely[T any](s *simulation, value T) T { return maybe(s, maybe(s, maybe(s,
 // matching returns the stored records of type T that satisfy match, oldest first.
 func matching[T any](s *simulation, match func(*T) bool) []*T {
 	var found []*T
-	for _, table := range s.records {
-		for _, row := range table {
-			record, ok := row.record.(*T)
-			if !ok {
-				break
-			}
-			if match == nil || match(record) {
-				found = append(found, record)
-			}
+	for _, row := range s.records[s.tables[reflect.TypeFor[*T]()]] {
+		if record := row.record.(*T); match == nil || match(record) {
+			found = append(found, record)
 		}
 	}
 	return found
