@@ -63,7 +63,7 @@ func (p *Pages) publicRoutes() []publicRoute {
 
 // signedInRoutes lists all other pages. A test walks both tables with every role.
 func (p *Pages) signedInRoutes() []Route {
-	return slices.Concat(p.accountRoutes(), p.questionRoutes(), p.adminRoutes(), p.importRoutes())
+	return slices.Concat(p.accountRoutes(), p.questionRoutes(), p.adminRoutes(), p.importRoutes(), p.legacyRoutes())
 }
 
 // accountRoutes lists the pages of a person's own account.

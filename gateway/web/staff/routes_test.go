@@ -237,7 +237,7 @@ func importRights() (out []pageRight) {
 // TestEachRouteForEachRole asks for every page as everybody, about a question in their department and one in a foreign one. Below its role, a
 // page is a 403 or leads to the sign-in.
 func TestEachRouteForEachRole(t *testing.T) {
-	rights := slices.Concat(pageRights, importRights())
+	rights := slices.Concat(pageRights, importRights(), legacyRights)
 	for _, rt := range newLibrary(t).pages.routes() {
 		name := rt.Method + " " + rt.Path
 		i := slices.IndexFunc(rights, func(r pageRight) bool { return r.route == name })
