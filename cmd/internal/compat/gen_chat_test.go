@@ -219,8 +219,11 @@ func (s *simulation) chatGenerators() []generator {
 			return &desk.BanNetwork{Chat: pickAny[desk.Ban](s).Chat, Mark: maybe(s, s.id())}
 		}},
 		{1, byLead, func() desk.Command { return &desk.LiftBan{Chat: pickAny[desk.Ban](s).Chat} }},
+	}
+}
 
-		// Colleagues
+func (s *simulation) handoverGenerators() []generator {
+	return []generator{
 		{2, byStaff, func() desk.Command {
 			return &desk.JoinChat{Chat: s.chat(desk.Claimed), Watch: s.flip()}
 		}},
@@ -248,8 +251,11 @@ func (s *simulation) chatGenerators() []generator {
 				Recipient: desk.HelpRecipient{Staff: maybe(s, s.account), By: "mail"},
 			}
 		}},
+	}
+}
 
-		// Closing
+func (s *simulation) closingGenerators() []generator {
+	return []generator{
 		{2, byStaff, func() desk.Command {
 			return &desk.TagChat{Chat: s.chat(), Tags: s.tags(), Fields: s.closingFields()}
 		}},

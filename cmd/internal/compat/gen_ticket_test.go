@@ -138,8 +138,11 @@ func (s *simulation) ticketGenerators() []generator {
 			return &desk.DiscardDraft{Ticket: s.draft().Ticket, Last: s.flip()}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.SetWriting{Ticket: s.ticket(), On: s.flip()} }},
+	}
+}
 
-		// Properties
+func (s *simulation) triageGenerators() []generator {
+	return []generator{
 		{4, byStaff, func() desk.Command {
 			return &desk.AssignTicket{
 				Ticket:     s.ticket(),

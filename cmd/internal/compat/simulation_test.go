@@ -118,8 +118,8 @@ func (s *simulation) extendLog(generators []generator, n int) {
 // weightedGenerators repeats each generator by its weight. Each log concentrates on one area and
 // omits some commands (swarm testing), which reaches deeper states than a uniform mix does.
 func (s *simulation) weightedGenerators(seed uint64) []generator {
-	chats := slices.Concat(s.patronGenerators(), s.chatGenerators())
-	tickets := slices.Concat(s.ticketGenerators(), s.mailGenerators())
+	chats := slices.Concat(s.patronGenerators(), s.chatGenerators(), s.handoverGenerators(), s.closingGenerators())
+	tickets := slices.Concat(s.ticketGenerators(), s.triageGenerators(), s.mailGenerators())
 	areas := [][]generator{
 		chats,
 		tickets,
