@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package house
+package repocheck
 
 import (
 	"fmt"
@@ -116,5 +116,5 @@ func TestSettings(t *testing.T) {
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", s.Name, s.Does, s.Bounds(), usual, page)
 	}
 	fresh(t, filepath.Join(root(t), "docs/settings.md"),
-		"<!-- settings: made by cmd/internal/house, go test ./cmd/internal/house -run Settings -update -->\n", "<!-- end of settings -->", b.String())
+		"<!-- settings: made by cmd/internal/repocheck, go test ./cmd/internal/repocheck -run Settings -update -->\n", "<!-- end of settings -->", b.String())
 }

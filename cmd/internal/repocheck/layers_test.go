@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package house
+package repocheck
 
 import (
 	"flag"
@@ -177,7 +177,7 @@ func draw(built []pkg) string {
 }
 
 const (
-	drawingStart = "<!-- layers: made by cmd/internal/house, go test ./cmd/internal/house -run Drawing -update -->\n"
+	drawingStart = "<!-- layers: made by cmd/internal/repocheck, go test ./cmd/internal/repocheck -run Drawing -update -->\n"
 	drawingEnd   = "<!-- end of layers -->"
 )
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package house
+package repocheck
 
 import (
 	"fmt"
@@ -153,7 +153,7 @@ func anyNames(all []function, name string) bool {
 }
 
 const (
-	waysStart = "<!-- ways: made by cmd/internal/house, go test ./cmd/internal/house -run Ways -update -->\n"
+	waysStart = "<!-- ways: made by cmd/internal/repocheck, go test ./cmd/internal/repocheck -run Ways -update -->\n"
 	waysEnd   = "<!-- end of ways -->"
 )
 

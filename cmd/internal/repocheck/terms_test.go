@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package house
+package repocheck
 
 import (
 	"fmt"
@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	termsStart = "<!-- terms: made by cmd/internal/house, go test ./cmd/internal/house -run Terms -update -->\n"
+	termsStart = "<!-- terms: made by cmd/internal/repocheck, go test ./cmd/internal/repocheck -run Terms -update -->\n"
 	termsEnd   = "<!-- end of terms -->"
 )
 
