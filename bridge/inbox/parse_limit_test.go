@@ -27,7 +27,7 @@ func TestReceiveWaitsForAParseSlot(t *testing.T) {
 		t.Cleanup(release)
 	}
 
-	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
+	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond) // no slot may become free
 	defer cancel()
 	if _, err := r.inbox.Receive(ctx, Envelope{Mailbox: "smtp"}, message()); !errors.Is(err, context.DeadlineExceeded) {
 		t.Fatalf("got %v, want a timeout", err)

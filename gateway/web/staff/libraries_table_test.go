@@ -17,7 +17,8 @@ import (
 )
 
 // borderTable says who reads (r) and changes (w) each kind of North Library's records, at each moment: the lead at home, the lead of its partner
-// South, and the lead of East, which is no partner. FAQs are public. Who has a chat or a ticket reads the replies that are made for it. An heir
+// South, and the lead of East, which is no partner. FAQs are public, but inherited ones become drafts.
+// Who has a chat or a ticket reads the replies that are made for it. An heir
 // changes the chat by disabling the colleague who has it.
 const borderTable = `
              chat      upload    urgent    ticket    card      FAQ       reply     patron    form      colleague
@@ -27,7 +28,7 @@ transferred  rw rw --  r- r- --  rw -- --  rw -- --  rw r- --  rw r- r-  rw r- -
 handed-over  rw -- --  r- -- --  rw -- --  rw rw --  rw r- --  rw r- r-  rw r- --  rw -- --  rw -- --  -w -- --
 moved        rw -- --  r- -- --  rw -- --  -- rw --  rw r- --  rw r- r-  rw -- --  rw -- --  rw -- --  -w -- --
 removed      rw -- --  r- -- --  rw -- --  rw -- --  -w -- --  rw r- r-  rw -- --  -- -- --  rw -- --  -w -- --
-inherited    rw -- -w  r- -- --  rw -- rw  rw -- --  -- -- --  rw r- rw  rw -- rw  rw -- rw  rw -- r-  -w -- -w
+inherited    rw -- -w  r- -- --  rw -- rw  rw -- --  -- -- --  rw -- rw  rw -- rw  rw -- rw  rw -- r-  -w -- -w
 `
 
 // consortium is a desk of three libraries with a record of each kind at North. Each record has the word "secret" and its kind.

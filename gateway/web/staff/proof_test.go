@@ -92,6 +92,15 @@ func TestPagesThatAskForProof(t *testing.T) {
 	}
 }
 
+func TestStaffImportNeedsReauthentication(t *testing.T) {
+	l := newLibrary(t)
+	v := l.as("rosa")
+	l.later(account.ProofLife + time.Second)
+
+	v.upload("/import/people", "", "users.csv", "Name,Email\nNia Moss,nia@library.example\n", "do", "import").says(t, http.StatusSeeOther)
+	v.get("/people/nia").says(t, http.StatusNotFound)
+}
+
 // TestWaitingForm: what was typed waits for the password, which then holds for a while.
 func TestWaitingForm(t *testing.T) {
 	l := newLibrary(t)

@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/account"
 	"refdesk/gateway/importer"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -175,7 +176,7 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 	if unfit := (*importer.FileError)(nil); err != nil && !errors.As(err, &unfit) {
 		return err
 	}
-	if err == nil && r.PostFormValue("do") == "import" && k.kind != desk.ImportedChats {
+	if err == nil && r.PostFormValue("do") == "import" && p.maySkipPreview(r, who, k) {
 		return p.applyImport(w, r, who, k, f, plan)
 	}
 	if len(plan.Columns) == 0 || !who.Lead() { // it can't be mended; or they may not keep files, and choose it again
@@ -189,6 +190,17 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 		return p.showPlan(w, r, who, k, f, plan, err)
 	}
 	return session.Redirect(w, r, previewPath(r, k, f.ID))
+}
+
+// maySkipPreview reports whether an upload may be imported at once. Creating staff accounts needs a
+// recent authentication, which the preview can ask for without losing the file.
+func (p *Pages) maySkipPreview(r *http.Request, who *session.Identity, k ImportKind) bool {
+	if k.kind != desk.ImportedStaff {
+		return k.kind != desk.ImportedChats
+	}
+
+	needed, err := p.ProofForm(r, who, account.NewAccess, "confirm")
+	return err == nil && !needed.SignIn && !needed.Code
 }
 
 // previewPath returns the page of a file that the desk keeps.
