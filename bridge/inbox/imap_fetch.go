@@ -52,7 +52,11 @@ func (b *Mailbox) receiveAll(ctx context.Context, l *imapConn, m *mark) error {
 		return err
 	}
 	b.opened = true
-	b.setHealth(func(h *Health) { h.Reading, h.Why, h.Lasting = true, "", false })
+	recovered := func(h *Health) { *h = Health{Reading: true} }
+	if b.Health().Why != errNoDepartment.Error() { // otherwise every retry would raise a new alert
+		b.setHealth(recovered)
+	}
+
 	waiting, stay := m.waiting(there), m.Stay.String()
 	for _, uid := range waiting {
 		if b.inbox.cfg.Now().Before(b.tries[uid].next) {
@@ -64,6 +68,9 @@ func (b *Mailbox) receiveAll(ctx context.Context, l *imapConn, m *mark) error {
 	}
 	if m.Stay.String() != stay {
 		err = errors.Join(err, b.writeMark(ctx, m))
+	}
+	if err == nil {
+		b.setHealth(recovered)
 	}
 	return err
 }
@@ -144,7 +151,7 @@ func (b *Mailbox) fail(ctx context.Context, l *imapConn, m *mark, uid imap.UID) 
 func outOfReach(err error) bool {
 	var e *desk.Error
 	return errors.As(err, &e) && (e.Code == desk.NoQuorum || e.Code == desk.Stopping) ||
-		errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
+		errors.Is(err, errNoDepartment) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
 }
 
 // old says whether a mail is from before the desk, by the mailbox and by its own header.

@@ -37,6 +37,8 @@ func explain(err error) trouble {
 	switch {
 	case errors.Is(err, errSignIn):
 		return trouble{lasting: true, pause: longPause}
+	case errors.Is(err, errNoDepartment):
+		return trouble{why: errNoDepartment.Error(), lasting: true}
 	case errors.As(err, &gone):
 		return trouble{gone.Error(), true, longPause}
 	case !errors.As(err, &said):

@@ -80,6 +80,9 @@ type Envelope struct {
 // ErrLoop is a mail in a loop between programs.
 var ErrLoop = errors.New("the mail has been sent round too often")
 
+// errNoDepartment means that a new desk cannot open tickets yet. The email is not at fault.
+var errNoDepartment = errors.New("the desk has no department for new tickets; add one on the Departments page or with refdesk dept add")
+
 // Receive takes one mail in and returns when its entry is committed. The same mail again makes no second entry; the reply says Again
 // then. After an error nothing is known to be committed, and the mail must be offered again, except after ErrLoop.
 func (d *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Reply, error) {
@@ -141,6 +144,9 @@ func (d *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, err
 	}
 	if servers, desks := m.Hops(); servers > mostServers || desks > mostDesks {
 		return nil, ErrLoop
+	}
+	if len(departments) == 0 {
+		return nil, errNoDepartment
 	}
 	if e.Department == "" {
 		e.Department = departments.of(m, d.cfg.Domain)

@@ -13,6 +13,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/testenv"
 )
 
@@ -52,6 +53,20 @@ func (b *box) assertPass(wantTickets, wantSkipped int) {
 func (b *box) decide(action desk.SkippedMailAction) {
 	b.t.Helper()
 	b.desk.Admin(desk.DecideSkippedMail("", action, stateOf(b.t, NewMailbox(b.cfg, b.inbox)).Revision))
+}
+
+func TestMailWaitsForFirstDepartment(t *testing.T) {
+	h := newHosted(t, mailtest.StartExchange)
+	h.desk.Store = desktest.NewLiveStore(h.desk.Now)
+	h.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
+
+	m, end := h.reading()
+	h.site.Drop(hostedAddress, "", questions("q", 1)...)
+	testenv.Eventually(t, "the cause is reported", func() bool { return m.Health().Why == errNoDepartment.Error() })
+	end()
+
+	h.desk.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}})
+	h.assertPass(1, 0)
 }
 
 func TestResyncPassesUnreadableMail(t *testing.T) {
