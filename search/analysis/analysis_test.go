@@ -10,8 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// terms writes tokens as term, ~term for a stop word, and the script behind a bar if it isn't the first.
-func terms(tokens []Token) string {
+// formatTokens lists the terms, with ~ before a stop word and |script after a non-Latin term.
+func formatTokens(tokens []Token) string {
 	var out []string
 	for _, t := range tokens {
 		s := t.Term
@@ -23,6 +23,7 @@ func terms(tokens []Token) string {
 		}
 		out = append(out, s)
 	}
+
 	return strings.Join(out, " ")
 }
 
@@ -56,7 +57,7 @@ func TestTerms(t *testing.T) {
 		{"broken bytes part words", "en", "late\xfffee", "late fee"},
 	} {
 		t.Run(tc.rule, func(t *testing.T) {
-			if got := terms(NewLanguage(tc.lang).Tokens(tc.in)); got != tc.want {
+			if got := formatTokens(NewLanguage(tc.lang).Tokens(tc.in)); got != tc.want {
 				t.Errorf("%q: got %q, want %q", tc.in, got, tc.want)
 			}
 		})
@@ -70,11 +71,11 @@ func TestOffsetsPointIntoTheOriginal(t *testing.T) {
 		got = append(got, in[tok.Start:tok.End])
 	}
 	if diff := cmp.Diff([]string{"The", "Café’s", "图书", "书馆", "doesn’t", "renew"}, got); diff != "" {
-		t.Error(diff)
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
 }
 
-func TestLongWordsAreKnownByTheirBeginning(t *testing.T) {
+func TestLongWordsAreTruncated(t *testing.T) {
 	long := strings.Repeat("é", 5000)
 	got := NewLanguage("en").Tokens(long + " " + long + "x")
 	if len(got) != 2 || len(got[0].Term) > maxTerm || got[0].Term != got[1].Term {
@@ -83,7 +84,7 @@ func TestLongWordsAreKnownByTheirBeginning(t *testing.T) {
 }
 
 func TestEveryCodeHasALanguage(t *testing.T) {
-	for code := range sources() {
+	for code := range builtinRules() {
 		if l := NewLanguage(code); l.stemmer == nil || len(l.stops) < 20 {
 			t.Errorf("%s has no stemmer or no stop words", code)
 		}
@@ -94,6 +95,7 @@ func FuzzTokens(f *testing.F) {
 	for _, s := range []string{"Renew the patron's books", "L’été n’est", "图书馆x本", "المكتبة", "a\x00b\xffc", "ﷺ ½ ²", "'''", "e\u0301\u0301", "ー゙", "İıßΣς", "\u00ad\u200d"} {
 		f.Add(s)
 	}
+
 	langs := []*Language{NewLanguage("en"), NewLanguage("fr"), NewLanguage("cy")}
 	f.Fuzz(func(t *testing.T, s string) {
 		var seen [Scripts]bool
@@ -126,6 +128,7 @@ func TestLanguagesWithoutStemmer(t *testing.T) {
 			stems = append(stems, token.Term)
 		}
 	}
+
 	if len(stems) != 3 || stems[0] != stems[1] || stems[0] != stems[2] {
 		t.Errorf("stems: %q", stems)
 	}

@@ -11,7 +11,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// arabicTerm normalizes an Arabic word and removes the commonest prefixes and suffixes (a light stemmer: it never touches the root).
+// arabicTerm normalizes an Arabic word and removes the commonest prefixes and suffixes (a light
+// stemmer: it never touches the root).
 func arabicTerm(raw string) string {
 	w := strings.Map(func(r rune) rune {
 		switch {
@@ -34,12 +35,14 @@ func arabicTerm(raw string) string {
 		}
 		return r
 	}, norm.NFKC.String(raw))
+
 	for _, p := range []string{"وال", "بال", "كال", "فال", "لل", "ال", "و"} {
 		if rest, ok := strings.CutPrefix(w, p); ok && len([]rune(rest)) >= 3 {
 			w = rest
 			break
 		}
 	}
+
 	for _, s := range []string{"ها", "ان", "ات", "ون", "ين", "يه", "ه", "ي"} {
 		if rest, ok := strings.CutSuffix(w, s); ok && len([]rune(rest)) >= 2 {
 			w = rest

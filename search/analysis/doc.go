@@ -2,11 +2,11 @@
 
 // Package analysis turns text into the terms of the search index.
 //
-// One pass over the text cuts it into words. Each word is put into compatibility form (NFKC), folded (é → e, ŵ → w),
-// made lower case and stemmed by the language of its department. Chinese, Japanese and Korean runs become bigrams and
-// Arabic words are stemmed by their own rules; both go into streams of their own, which exist only where the script
-// occurs. Offsets point into the text as it was written.
+// Text is tokenized in one pass. Each word is normalized (NFKC), stripped of accents (é → e, ŵ →
+// w), lowercased and stemmed in its department's language. Chinese, Japanese and Korean runs become
+// bigrams, and Arabic has its own stemmer. Both are indexed in separate fields, which exist only
+// where the script occurs. Token offsets refer to the original text.
 //
-// Stop words stay in the stream, marked: they take part in phrases, and in searches that consist of nothing else, but
-// not in lengths and ranking.
+// Stop words are kept and flagged. They count in phrases and in queries made only of stop words,
+// but not in field lengths or ranking.
 package analysis

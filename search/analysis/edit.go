@@ -11,7 +11,7 @@ import (
 // MaxEdits is the largest distance that Within can find.
 const MaxEdits = 2
 
-// automata recognise words that are one or two edits apart.
+// automata holds a Levenshtein automaton builder for each edit distance.
 var automata = sync.OnceValue(func() (out [MaxEdits + 1]*levenshtein.LevenshteinAutomatonBuilder) {
 	for n := 1; n < len(out); n++ {
 		out[n], _ = levenshtein.NewLevenshteinAutomatonBuilder(uint8(n), true)
@@ -19,11 +19,11 @@ var automata = sync.OnceValue(func() (out [MaxEdits + 1]*levenshtein.Levenshtein
 	return out
 })
 
-// Within returns a function that computes the distance of other words from a word, in edits, up to a limit. Swapped neighbours are one
-// edit.
+// Within returns a function that reports whether another word is at most the given number of edits
+// from word, and its distance. A transposition counts as one edit.
 func Within(word string, edits int) func(other string) (distance int, near bool) {
 	dfa, err := automata()[min(edits, MaxEdits)].BuildDfa(word, uint8(min(edits, MaxEdits)))
-	if err != nil { // the word is longer than any that people type
+	if err != nil { // the word is too long for an automaton
 		return func(string) (int, bool) { return 0, false }
 	}
 	return func(other string) (int, bool) {

@@ -33,27 +33,27 @@ import (
 	"refdesk/cluster/desk/locale"
 )
 
-// Language stems the words of a language, and knows its stop words. It is safe for use by several goroutines.
+// Language holds the stemmer and stop words of a language. It is safe for concurrent use.
 type Language struct {
 	Code    string
 	stops   map[string]bool
-	stemmer func(string) string // nil: words stay as they are
-	elision []string            // articles that are written onto the next word
+	stemmer func(string) string // nil disables stemming
+	elision []string            // elided prefixes, such as the l of l'avion
 
 	mu    sync.RWMutex
-	stems map[string]string // of words met so far: a stem costs ten times as much as a look
+	stems map[string]string // cache; stemming costs ten times as much as a lookup
 }
 
 // maxStems limits how many stems are cached.
 const maxStems = 50_000
 
-type source struct {
+type languageRules struct {
 	stops   []byte
 	stemmer func(string) string
 	elision []string
 }
 
-// snowball returns the stemmer of a language that also works without accents.
+// snowball adapts a Snowball stemmer. Use it only for those that work on unaccented words.
 func snowball(f func(*snowballstem.Env) bool) func(string) string {
 	return func(w string) string {
 		env := snowballstem.NewEnv(w)
@@ -62,59 +62,76 @@ func snowball(f func(*snowballstem.Env) bool) func(string) string {
 	}
 }
 
-// light returns a light stemmer for a Romance language: the full ones take a noun without its accents for a verb (prestamos).
-func light(f analysis.TokenFilter) func(string) string {
+// lightStemmer adapts one of bleve's light stemmers. The full Romance stemmers mistake unaccented
+// nouns for verbs (prestamos).
+func lightStemmer(f analysis.TokenFilter) func(string) string {
 	return func(w string) string {
 		return string(f.Filter(analysis.TokenStream{{Term: []byte(w)}})[0].Term)
 	}
 }
 
-func sources() map[string]source {
-	return map[string]source{
+func builtinRules() map[string]languageRules {
+	return map[string]languageRules{
 		"da": {da.DanishStopWords, snowball(danish.Stem), nil},
 		"de": {de.GermanStopWords, snowball(german.Stem), nil},
 		"en": {en.EnglishStopWords, snowball(english.Stem), nil},
-		"es": {es.SpanishStopWords, light(es.NewSpanishLightStemmerFilter()), nil},
+		"es": {es.SpanishStopWords, lightStemmer(es.NewSpanishLightStemmerFilter()), nil},
 		"fi": {fi.FinnishStopWords, snowball(finnish.Stem), nil},
-		"fr": {fr.FrenchStopWords, light(fr.NewFrenchLightStemmerFilter()), []string{"l", "d", "j", "m", "t", "s", "n", "c", "qu", "jusqu", "lorsqu", "puisqu", "quoiqu"}},
-		"it": {it.ItalianStopWords, light(it.NewItalianLightStemmerFilterFilter()), []string{"l", "d", "c", "un", "dell", "all", "dall", "nell", "sull", "quell"}},
+		"fr": {
+			fr.FrenchStopWords, lightStemmer(fr.NewFrenchLightStemmerFilter()),
+			[]string{"l", "d", "j", "m", "t", "s", "n", "c", "qu", "jusqu", "lorsqu", "puisqu", "quoiqu"},
+		},
+		"it": {
+			it.ItalianStopWords, lightStemmer(it.NewItalianLightStemmerFilterFilter()),
+			[]string{"l", "d", "c", "un", "dell", "all", "dall", "nell", "sull", "quell"},
+		},
 		"nl": {nl.DutchStopWords, snowball(dutch.Stem), nil},
 		"no": {no.NorwegianStopWords, snowball(norwegian.Stem), nil},
-		"pt": {pt.PortugueseStopWords, light(pt.NewPortugueseLightStemmerFilter()), nil},
+		"pt": {pt.PortugueseStopWords, lightStemmer(pt.NewPortugueseLightStemmerFilter()), nil},
 		"sv": {sv.SwedishStopWords, snowball(swedish.Stem), nil},
 	}
 }
 
-// NewLanguage returns the language of a tag such as en or pt-BR. For one without a stemmer of its own, the file with its texts can say what the
-// search has to know. Without that, Welsh for one, it is searched by its words as they are.
+// NewLanguage returns the Language for a tag such as en or pt-BR. A language without built-in rules
+// takes its stop words and suffixes from its locale file. If there are none, as for Welsh, words
+// are not stemmed.
 func NewLanguage(tag string) *Language {
-	code := code(tag)
-	src, known := sources()[code]
-	l := &Language{Code: code, stops: stopWords(src.stops), stemmer: src.stemmer, elision: src.elision, stems: map[string]string{}}
+	code := baseCode(tag)
+	src, known := builtinRules()[code]
+	l := &Language{
+		Code:    code,
+		stops:   parseStopWords(src.stops),
+		stemmer: src.stemmer,
+		elision: src.elision,
+		stems:   map[string]string{},
+	}
+
 	if texts := locale.Get(code); !known && texts.Tag == code {
 		for _, w := range texts.Words.Small {
 			l.stops[Fold(w)] = true
 		}
 		if len(texts.Words.Endings) > 0 {
-			l.stemmer = cutEnding(texts.Words.Endings)
+			l.stemmer = suffixStemmer(texts.Words.Endings)
 		}
 	}
+
 	return l
 }
 
-// leastStem is how many letters an ending leaves of a word.
-const leastStem = 3
+// minStemLength is the number of letters that must remain after a suffix is removed.
+const minStemLength = 3
 
-// cutEnding returns a stemmer that cuts off the longest of some endings.
-func cutEnding(endings []string) func(string) string {
+// suffixStemmer returns a stemmer that removes the longest matching ending.
+func suffixStemmer(endings []string) func(string) string {
 	folded := make([]string, len(endings))
 	for i, e := range endings {
 		folded[i] = Fold(e)
 	}
+
 	slices.SortFunc(folded, func(a, b string) int { return cmp.Compare(len(b), len(a)) })
 	return func(w string) string {
 		for _, e := range folded {
-			if rest, ok := strings.CutSuffix(w, e); ok && utf8.RuneCountInString(rest) >= leastStem {
+			if rest, ok := strings.CutSuffix(w, e); ok && utf8.RuneCountInString(rest) >= minStemLength {
 				return rest
 			}
 		}
@@ -123,10 +140,10 @@ func cutEnding(endings []string) func(string) string {
 }
 
 // SameLanguage reports whether two tags name the same language, whatever the region.
-func SameLanguage(a, b string) bool { return code(a) == code(b) }
+func SameLanguage(a, b string) bool { return baseCode(a) == baseCode(b) }
 
-// code returns the language code of a tag, without region and script.
-func code(tag string) string {
+// baseCode returns the language code of a tag, without region and script.
+func baseCode(tag string) string {
 	c, _, _ := strings.Cut(strings.ToLower(strings.ReplaceAll(tag, "_", "-")), "-")
 	if c == "nb" || c == "nn" {
 		return "no"
@@ -134,20 +151,21 @@ func code(tag string) string {
 	return c
 }
 
-// stopWords parses a list in the format of the Snowball project: a word on each line, comments after a bar.
-func stopWords(list []byte) map[string]bool {
+// parseStopWords parses a list in the format of the Snowball project: a word on each line, comments
+// after a bar.
+func parseStopWords(list []byte) map[string]bool {
 	out := map[string]bool{}
 	for line := range strings.Lines(string(list)) {
 		line, _, _ = strings.Cut(line, "|")
 		for _, w := range strings.Fields(line) {
-			out[Fold(w)] = true // with its apostrophe: "i'll" is one, "ILL" isn't
+			out[Fold(w)] = true // keep the apostrophe: "i'll" is a stop word, "ILL" is not
 		}
 	}
 	return out
 }
 
-// bare removes what is attached to a folded word: the possessive, an elided article, the apostrophe.
-func (l *Language) bare(w string) string {
+// stripClitics removes an elided article, a possessive 's and any apostrophes from a folded word.
+func (l *Language) stripClitics(w string) string {
 	i := strings.IndexByte(w, '\'')
 	if i < 0 {
 		return w
@@ -155,24 +173,30 @@ func (l *Language) bare(w string) string {
 	if slices.Contains(l.elision, w[:i]) {
 		w = w[i+1:]
 	}
+
 	w = strings.TrimSuffix(w, "'s")
 	return strings.ReplaceAll(w, "'", "")
 }
 
-// Stem returns the stem of a folded word. A word with a digit in it is a name or number and stays whole.
+// Stem returns the stem of a folded word. Words that contain digits are identifiers or numbers and
+// are not stemmed.
 func (l *Language) Stem(w string) string {
 	if l.stemmer == nil || len(w) < 3 || strings.ContainsAny(w, "0123456789") {
 		return w
 	}
+
 	l.mu.RLock()
 	s, known := l.stems[w]
 	l.mu.RUnlock()
 	if known {
 		return s
 	}
-	if s = l.stemmer(w); s == "" {
+
+	s = l.stemmer(w)
+	if s == "" {
 		s = w
 	}
+
 	l.mu.Lock()
 	if len(l.stems) < maxStems {
 		l.stems[strings.Clone(w)] = strings.Clone(s)

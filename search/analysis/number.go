@@ -7,62 +7,72 @@ import (
 	"strings"
 )
 
-// Number is an ISBN, a phone or a card number in a text.
+// Number is an ISBN, phone number or card number found in a text.
 type Number struct {
-	Term       string // the same however the number is grouped or prefixed
-	Start, End int    // bytes of the text
+	Term       string // canonical form, independent of grouping and prefixes
+	Start, End int    // byte offsets in the text
 }
 
-// A number has at least seven digits, so that dates and prices are none, and no more than a card has.
+// Length limits of a Number. The minimum excludes dates and prices; the maximum fits a card number.
 const (
 	minDigits = 7
 	maxDigits = 20
 )
 
-// Numbers finds the numbers in a text. "978-0-14-103614-1" and its older form "0141036141" are one, as are "+49 30 123456789" and "(030)
-// 123 456 789". Groups of digits that stand side by side may be one number or several: all are listed.
+// Numbers finds the numbers in text. "978-0-14-103614-1" and its ISBN-10 "0141036141" get the same
+// term, as do "+49 30 123456789" and "(030) 123 456 789". Adjacent digit groups may be one number
+// or several, so both interpretations are returned.
 func Numbers(text string) (out []Number) {
 	for i := 0; i < len(text); {
-		if !isDigit(text[i]) || i > 0 && isLetter(text[i-1]) {
+		if !isDigit(text[i]) || (i > 0 && isLetter(text[i-1])) {
 			i++
 			continue
 		}
+
 		groups, end := digitGroups(text, i)
 		for from := range groups {
 			digits := ""
 			for to := from; to < len(groups); to++ {
 				digits += strings.ToUpper(text[groups[to][0]:groups[to][1]])
 				term, ok := isbn13(digits)
-				if !ok && (to == from || from == 0 && to == len(groups)-1) {
-					term, ok = otherNumber(digits)
+				singleOrAll := to == from || (from == 0 && to == len(groups)-1)
+				if !ok && singleOrAll {
+					term, ok = phoneOrCardTerm(digits)
 				}
 				if ok {
 					out = append(out, Number{term, groups[from][0], groups[to][1]})
 				}
 			}
 		}
+
 		i = end
 	}
 	return out
 }
 
 func isDigit(b byte) bool  { return '0' <= b && b <= '9' }
-func isLetter(b byte) bool { return 'a' <= b|0x20 && b|0x20 <= 'z' || b >= 0x80 || b == '_' }
+func isLetter(b byte) bool { return ('a' <= b|0x20 && b|0x20 <= 'z') || b >= 0x80 || b == '_' }
 
-// digitGroups parses groups of digits with at most three bytes of what people write between them. The last one of an ISBN may be an X.
+// digitGroups returns the byte ranges of digit groups separated by up to three spaces or
+// punctuation marks. It accepts X as an ISBN check digit.
 func digitGroups(text string, at int) (groups [][2]int, end int) {
 	for digits := 0; at < len(text) && isDigit(text[at]) && digits < maxDigits; {
 		from := at
 		for at < len(text) && isDigit(text[at]) {
 			at++
 		}
-		if at < len(text) && text[at]|0x20 == 'x' && (at+1 == len(text) || !isLetter(text[at+1]) && !isDigit(text[at+1])) {
+
+		if at < len(text) && text[at]|0x20 == 'x' && (at+1 == len(text) || (!isLetter(text[at+1]) && !isDigit(text[at+1]))) {
 			at++
 		}
-		groups, end, digits = append(groups, [2]int{from, at}), at, digits+at-from
+
+		groups = append(groups, [2]int{from, at})
+		end = at
+		digits += at - from
 		for n := 0; n < 3 && at < len(text) && strings.IndexByte(" -./()", text[at]) >= 0; n++ {
 			at++
 		}
+
 		if at < len(text) && text[at]|0x20 == 'x' && digits == 9 && (at+1 == len(text) || !isLetter(text[at+1])) {
 			return append(groups, [2]int{at, at + 1}), at + 1
 		}
@@ -70,19 +80,19 @@ func digitGroups(text string, at int) (groups [][2]int, end int) {
 	return groups, max(end, at)
 }
 
-// otherNumber returns the form of a phone or card number that all spellings of it share.
-func otherNumber(s string) (string, bool) {
+// phoneOrCardTerm returns the canonical term of a phone or card number.
+func phoneOrCardTerm(s string) (string, bool) {
 	if len(s) < minDigits || len(s) > maxDigits || strings.HasSuffix(s, "X") {
 		return "", false
 	}
 	s = strings.TrimLeft(s, "0")
-	if len(s) > 8 && len(s) < 14 { // a phone number: with or without the codes of country and town
+	if len(s) > 8 && len(s) < 14 { // a phone number: drop the country and area codes
 		s = s[len(s)-8:]
 	}
 	return "#" + s, s != ""
 }
 
-// isbn13 parses an ISBN of either length, if its check digit is right.
+// isbn13 validates an ISBN-10 or ISBN-13 and returns it as an ISBN-13.
 func isbn13(s string) (string, bool) {
 	switch len(s) {
 	case 10:
@@ -97,9 +107,11 @@ func isbn13(s string) (string, bool) {
 			}
 			sum += (10 - i) * d
 		}
+
 		if sum%11 != 0 {
 			return "", false
 		}
+
 		s = "978" + s[:9]
 		return s + strconv.Itoa(checkDigit(s)), true
 	case 13:

@@ -14,7 +14,7 @@ func numberTerms(text string) (out []string) {
 	return out
 }
 
-func TestNumbersThatAreTheSame(t *testing.T) {
+func TestNumberFormatsShareTerm(t *testing.T) {
 	for _, tc := range []struct {
 		rule  string
 		forms []string
@@ -35,7 +35,7 @@ func TestNumbersThatAreTheSame(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoNumber(t *testing.T) {
+func TestNumbersIgnoresOtherDigits(t *testing.T) {
 	for _, text := range []string{"", "17", "#17", "12.50", "room 914.82", "ab1234567", "v1234567", "0000000", "()", "1 2 3"} {
 		if got := numberTerms(text); got != nil {
 			t.Errorf("%q gives %q", text, got)
@@ -43,7 +43,7 @@ func TestWhatIsNoNumber(t *testing.T) {
 	}
 }
 
-func TestNeighboursAreAlsoNumbersOfTheirOwn(t *testing.T) {
+func TestAdjacentNumbersAreFoundSeparately(t *testing.T) {
 	if got := numberTerms("12345678 23456789"); !slices.Contains(got, "#12345678") || !slices.Contains(got, "#23456789") {
 		t.Errorf("got %q", got)
 	}
@@ -56,7 +56,7 @@ func FuzzNumbers(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		for _, n := range Numbers(text) {
 			if n.Term == "" || n.Start < 0 || n.Start >= n.End || n.End > len(text) {
-				t.Fatalf("%q: %+v", text, n)
+				t.Fatalf("%q: got %+v, want a term and offsets within the text", text, n)
 			}
 		}
 	})

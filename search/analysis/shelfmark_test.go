@@ -32,7 +32,7 @@ func TestShelfMarks(t *testing.T) {
 			got = append(got, text[m[0]:m[1]])
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
-			t.Errorf("%q: %s", text, diff)
+			t.Errorf("%q (-want +got):\n%s", text, diff)
 		}
 	}
 }

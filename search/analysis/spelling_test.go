@@ -16,6 +16,7 @@ func TestClosest(t *testing.T) {
 		"ordnance": 1, "ordinate": 90, "borrow": 2, "burrow": 1, "harrow": 50, "préstamo": 1, "funding": 9, "erased": 0, "erasers": 1,
 		"книга": 1, "room12": 1,
 	}
+
 	v := NewVocabulary(maps.Keys(counts))
 	for _, tc := range []struct{ rule, word, want string }{
 		{"only the closest", "ordinance", "ordnance"},
@@ -33,23 +34,28 @@ func TestClosest(t *testing.T) {
 			if g.Weight <= 0 || g.Weight >= last {
 				t.Errorf("%s: weight %v after %v", tc.rule, g.Weight, last)
 			}
-			got, last = append(got, g.Word), g.Weight
+			got = append(got, g.Word)
+			last = g.Weight
 		}
+
 		if strings.Join(got, " ") != tc.want {
 			t.Errorf("%s: %q gives %q, want %q", tc.rule, tc.word, got, tc.want)
 		}
 	}
 }
 
-func TestVocabularyPassesOverNoWordThatIsNear(t *testing.T) {
+func TestPrefilterKeepsAllNearWords(t *testing.T) {
 	word := rapid.StringOfN(rapid.RuneFrom([]rune("abcdж3")), 1, 6, -1)
 	rapid.Check(t, func(t *rapid.T) {
-		words, typed, edits := rapid.SliceOf(word).Draw(t, "words"), word.Draw(t, "typed"), rapid.IntRange(1, MaxEdits).Draw(t, "edits")
+		words := rapid.SliceOf(word).Draw(t, "words")
+		typed := word.Draw(t, "typed")
+		edits := rapid.IntRange(1, MaxEdits).Draw(t, "edits")
 		within := Within(typed, edits)
 		var got []string
 		for _, g := range NewVocabulary(slices.Values(words)).appendNear(nil, typed, edits, within) {
 			got = append(got, g.Word)
 		}
+
 		if want := slices.DeleteFunc(words, func(w string) bool { _, near := within(w); return !near }); !slices.Equal(got, want) {
 			t.Fatalf("got %q, want %q", got, want)
 		}

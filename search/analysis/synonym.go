@@ -7,12 +7,12 @@ import (
 	"slices"
 )
 
-// Synonyms are sets of phrases that stand for one another: "ILL", "document delivery".
+// Synonyms holds sets of interchangeable phrases, such as "ILL" and "document delivery".
 type Synonyms [][]phrase
 
 type phrase struct {
 	text   string
-	tokens []Token // without stems
+	tokens []Token // not stemmed
 }
 
 // Limits of a list of synonyms.
@@ -27,18 +27,19 @@ func NewSynonyms(sets [][]string) (out Synonyms) {
 		var phrases []phrase
 		for _, text := range set {
 			if tokens := plain.Tokens(text); len(tokens) > 0 && len(tokens) <= maxSynonymWords {
-				if len(tokens) > 1 && tokens[0].Word == "the" { // people leave it out
+				if len(tokens) > 1 && tokens[0].Word == "the" { // queries usually omit the article
 					tokens = tokens[1:]
 				}
 				phrases = append(phrases, phrase{text, tokens})
 			}
 		}
+
 		out = append(out, phrases)
 	}
 	return out
 }
 
-// In iterates over the phrases of a text that have a synonym, with the text of each synonym. Any form of their words counts.
+// In yields each phrase of text that has synonyms, once per synonym. Inflected forms match too.
 func (s Synonyms) In(l *Language, text []Token) iter.Seq2[[]Token, string] {
 	same := func(a, b Token) bool { return a.Term == b.Term || a.Term == l.Stem(b.Word) }
 	return func(yield func([]Token, string) bool) {
@@ -49,6 +50,7 @@ func (s Synonyms) In(l *Language, text []Token) iter.Seq2[[]Token, string] {
 					if !slices.EqualFunc(found, p.tokens, same) {
 						continue
 					}
+
 					for j, other := range set {
 						if i != j && !yield(found, other.text) {
 							return

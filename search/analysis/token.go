@@ -12,146 +12,157 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Script is a stream of terms with its own rules.
+// Script is a group of writing systems that share tokenization rules and index fields.
 type Script uint8
 
-// The scripts. Latin stands for every script that is written with spaces and isn't Arabic, CJK for those without.
+// Script groups. CJK covers all scripts written without spaces, and Latin all others except Arabic.
 const (
 	Latin Script = iota
 	CJK
 	Arabic
-	Scripts // how many there are
+	Scripts // number of scripts
 )
 
-// Suffix returns the ending that field names of this script have.
+// Suffix returns the suffix of this script's index field names.
 func (s Script) Suffix() string { return [...]string{"", "_cjk", "_ar"}[s] }
 
 // Token is one term of a text.
 type Token struct {
 	Term       string
-	Word       string // before stemming; of use for spelling
+	Word       string // unstemmed form, used for spelling correction
 	Script     Script
 	Stop       bool
-	Start, End int // bytes of the original text
+	Start, End int // byte offsets in the original text
 }
 
-// Written returns a word of a text in small letters, but with its accents.
+// Written returns the token as it appears in text, lowercased but with its accents.
 func (t Token) Written(text string) string {
-	if raw := text[t.Start:t.End]; len(raw) != len(t.Word) && len(raw) <= maxTerm && !strings.ContainsFunc(raw, isApostrophe) {
+	raw := text[t.Start:t.End]
+	if len(raw) != len(t.Word) && len(raw) <= maxTerm && !strings.ContainsFunc(raw, isApostrophe) {
 		return strings.ToLower(raw)
 	}
 	return t.Word
 }
 
-// maxTerm limits the length of a term in bytes; of a longer word, only the beginning counts.
+// maxTerm is the length in bytes at which terms are truncated.
 const maxTerm = 64
 
 // Tokens splits a text into terms.
 func (l *Language) Tokens(text string) []Token {
-	c := cutter{l: l, text: text, out: make([]Token, 0, len(text)/5+1)}
+	tk := tokenizer{lang: l, text: text, out: make([]Token, 0, len(text)/5+1)}
 	for i := 0; i < len(text); {
 		r, n := utf8.DecodeRuneInString(text[i:])
-		c.rune(r, i, n)
+		tk.feed(r, i, n)
 		i += n
 	}
-	c.flush()
-	return c.out
+	tk.flush()
+	return tk.out
 }
 
-// cutter splits a text into terms. A word is open while script is set.
-type cutter struct {
-	l      *Language
+// tokenizer splits a text into tokens. script, start and end describe the current word while inWord
+// is true.
+type tokenizer struct {
+	lang   *Language
 	text   string
 	out    []Token
-	open   bool
+	inWord bool
 	script Script
-	start  int // of the open word
-	end    int // after its last letter
+	start  int // offset of the first letter
+	end    int // offset after the last letter
 }
 
-func (c *cutter) rune(r rune, at, n int) {
+func (tk *tokenizer) feed(r rune, at, n int) {
 	script, letter := classify(r)
 	switch {
-	case letter && c.open && (script == c.script || unicode.IsMark(r)):
-		c.end = at + n
+	case letter && tk.inWord && (script == tk.script || unicode.IsMark(r)):
+		tk.end = at + n
 	case letter:
-		c.flush()
-		c.open, c.script, c.start, c.end = true, script, at, at+n
-	case c.open && c.script == Latin && isApostrophe(r) && at == c.end:
-		// Kept for now: the word may go on (don't, l'avion).
-	case c.open && (r == '\u00ad' || r == '\u200c' || r == '\u200d'):
-		// A soft hyphen or a joiner is inside the word.
+		tk.flush()
+		tk.inWord = true
+		tk.script = script
+		tk.start = at
+		tk.end = at + n
+	case tk.inWord && tk.script == Latin && isApostrophe(r) && at == tk.end:
+		// The word may continue after the apostrophe (don't, l'avion).
+	case tk.inWord && (r == '\u00ad' || r == '\u200c' || r == '\u200d'):
+		// Soft hyphens and zero-width joiners do not end a word.
 	default:
-		c.flush()
+		tk.flush()
 	}
 }
 
 // classify reports whether a character is a letter or digit, and the script that it belongs to.
 func classify(r rune) (Script, bool) {
 	if r < utf8.RuneSelf {
-		return Latin, 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9'
+		return Latin, ('a' <= r && r <= 'z') || ('A' <= r && r <= 'Z') || ('0' <= r && r <= '9')
 	}
 	if !unicode.IsLetter(r) && !unicode.IsDigit(r) && !unicode.IsMark(r) {
 		return Latin, false
 	}
+
 	switch {
 	case r < 0x0590:
 		return Latin, true
 	case unicode.Is(unicode.Arabic, r):
 		return Arabic, true
-	case unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar), r == 'ー':
+	case r == 'ー', unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul,
+		unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar):
 		return CJK, true
 	case 0xff66 <= r && r <= 0xff9f: // half-width katakana
 		return CJK, true
 	}
+
 	return Latin, true
 }
 
 func isApostrophe(r rune) bool { return r == '\'' || r == '’' || r == 'ʼ' || r == '＇' }
 
 // flush ends the current word.
-func (c *cutter) flush() {
-	if !c.open {
+func (tk *tokenizer) flush() {
+	if !tk.inWord {
 		return
 	}
-	c.open = false
-	raw := c.text[c.start:c.end]
-	switch c.script {
+
+	tk.inWord = false
+	raw := tk.text[tk.start:tk.end]
+	switch tk.script {
 	case CJK:
-		c.bigrams(raw)
+		tk.addBigrams(raw)
 	case Arabic:
-		c.add(Arabic, arabicTerm(raw), raw, false)
+		tk.add(Arabic, arabicTerm(raw), raw, false)
 	default:
 		word := Fold(raw)
-		stop := c.l.stops[word]
-		word = desk.CutBytes(c.l.bare(word), maxTerm)
-		c.add(Latin, c.l.Stem(word), word, stop || c.l.stops[word])
+		stop := tk.lang.stops[word]
+		word = desk.CutBytes(tk.lang.stripClitics(word), maxTerm)
+		tk.add(Latin, tk.lang.Stem(word), word, stop || tk.lang.stops[word])
 	}
 }
 
-func (c *cutter) add(s Script, term, word string, stop bool) {
+func (tk *tokenizer) add(s Script, term, word string, stop bool) {
 	if term == "" {
 		return
 	}
-	c.out = append(c.out, Token{Term: term, Word: word, Script: s, Stop: stop, Start: c.start, End: c.end})
+	tk.out = append(tk.out, Token{Term: term, Word: word, Script: s, Stop: stop, Start: tk.start, End: tk.end})
 }
 
-// bigrams adds the overlapping pairs of a run; a single character stands for itself.
-func (c *cutter) bigrams(raw string) {
-	base := c.start
+// addBigrams emits the overlapping character pairs of raw, or a unigram if it has only one
+// character.
+func (tk *tokenizer) addBigrams(raw string) {
+	base := tk.start
 	prev, prevAt := "", 0
 	pairs := 0
 	for i, r := range raw {
 		s := norm.NFKC.String(string(r))
 		if prev != "" {
-			c.start, c.end = base+prevAt, base+i+utf8.RuneLen(r)
-			c.add(CJK, prev+s, prev+s, false)
+			tk.start, tk.end = base+prevAt, base+i+utf8.RuneLen(r)
+			tk.add(CJK, prev+s, prev+s, false)
 			pairs++
 		}
 		prev, prevAt = s, i
 	}
+
 	if pairs == 0 && prev != "" {
-		c.add(CJK, prev, prev, false)
+		tk.add(CJK, prev, prev, false)
 	}
 }
 
@@ -161,16 +172,18 @@ func Fold(s string) string {
 	for i := range len(s) {
 		ascii = ascii && s[i] < utf8.RuneSelf
 	}
+
 	if ascii {
 		return strings.ToLower(s)
 	}
+
 	var b strings.Builder
 	for _, r := range norm.NFKD.String(strings.ToLower(norm.NFKC.String(s))) {
 		switch {
 		case isApostrophe(r):
 			b.WriteByte('\'')
 		case unicode.IsLetter(r), unicode.IsDigit(r):
-			if t, ok := unfolded[r]; ok {
+			if t, ok := specialFolds[r]; ok {
 				b.WriteString(t)
 			} else {
 				b.WriteRune(r)
@@ -179,16 +192,19 @@ func Fold(s string) string {
 			b.WriteRune(r) // vowel signs of Indic scripts are part of the word
 		}
 	}
+
 	return norm.NFC.String(b.String())
 }
 
-// unfolded has the replacements of letters that compatibility decomposition leaves whole.
-var unfolded = map[rune]string{'ß': "ss", 'æ': "ae", 'œ': "oe", 'ø': "o", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i", 'ς': "σ"}
+// specialFolds maps the letters that NFKD does not decompose.
+var specialFolds = map[rune]string{
+	'ß': "ss", 'æ': "ae", 'œ': "oe", 'ø': "o", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i", 'ς': "σ",
+}
 
-// Clip limits the length of a value that is indexed whole, such as a tag.
+// Clip truncates a value that is indexed as a single term, such as a tag.
 func Clip(s string) string { return desk.CutBytes(strings.ToValidUTF8(s, "\ufffd"), maxTerm) }
 
-// MarkScripts marks the scripts that a text contains.
+// MarkScripts sets seen[s] for each script s that occurs in text.
 func MarkScripts(text string, seen *[Scripts]bool) {
 	for _, r := range text {
 		if r < utf8.RuneSelf && seen[Latin] {
@@ -200,7 +216,8 @@ func MarkScripts(text string, seen *[Scripts]bool) {
 	}
 }
 
-// Words returns the folded words of a name or an address, which have neither stop words nor stems.
+// Words returns the folded words of text without stemming or stop words applied, as suits names and
+// email addresses.
 func Words(text string) (out []string) {
 	for _, t := range plain.Tokens(text) {
 		out = append(out, t.Word)
@@ -208,5 +225,5 @@ func Words(text string) (out []string) {
 	return out
 }
 
-// plain is the language of names.
+// plain tokenizes without stemming or stop words.
 var plain = NewLanguage("")
