@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package extract extracts text from files: plain text, PDF, and the documents of Word (DOCX) and of LibreOffice and OpenOffice (ODT).
+// Package extract extracts text from plain text, PDF, DOCX and ODT files.
 //
-// Text does the work on bytes in memory. Every file may be hostile, and the PDF library can panic, loop or ask for any amount of
-// memory. So a node doesn't call Text itself: it uses a Process, which runs Serve in a child process of the same program, with a
-// limit on time and, on Linux, on memory and on opening files (refdesk/cluster/confined).
+// Text works on bytes in memory. Files are untrusted, and the PDF library can panic, loop or
+// allocate without bound, so a node never calls Text directly. It uses a Process, which runs Serve
+// in a child process with a timeout and, on Linux, with limits on memory and file access (see
+// refdesk/cluster/confined).
 package extract
 
 import (
@@ -16,29 +17,31 @@ import (
 	"unicode/utf8"
 )
 
-// The limits of one file.
+// Per-file limits, in bytes.
 const (
 	MaxFile = 16 << 20  // larger files are not read
-	MaxText = 256 << 10 // of what comes out, in bytes of UTF-8; the rest of a file is not found
+	MaxText = 256 << 10 // extracted UTF-8 text is truncated to this size
 )
 
-// Text returns the text of a file, at most MaxText bytes. The first bytes decide what it is, then its name and its media type.
-// A file of another kind has none, which is no error.
+// Text returns up to MaxText bytes of a file's text. The format is detected from the magic bytes,
+// then from the name and media type. An unsupported format yields "" and no error.
 func Text(name, mediaType string, file []byte) (text string, err error) {
 	defer func() {
-		if p := recover(); p != nil { // of the PDF library; what was read before is lost
+		if p := recover(); p != nil { // the PDF library panicked; discard the partial text
 			text, err = "", fmt.Errorf("read %s: %v", mediaType, p)
 		}
 	}()
+
 	out := &writer{}
-	if read := reader(name, mediaType, file); read != nil {
+	if read := readerFor(name, mediaType, file); read != nil {
 		err = read(out, file)
 	}
 	return out.String(), err
 }
 
-// reader returns the function that reads a kind of file, or nil for a file without text.
-func reader(name, mediaType string, file []byte) func(*writer, []byte) error {
+// readerFor returns the extractor for the file's format, or nil if the file is unsupported or too
+// large.
+func readerFor(name, mediaType string, file []byte) func(*writer, []byte) error {
 	switch {
 	case len(file) > MaxFile:
 		return nil
@@ -52,29 +55,33 @@ func reader(name, mediaType string, file []byte) func(*writer, []byte) error {
 	return nil
 }
 
-// textNames are the file extensions of text, whatever media type a browser or a mail program gave the file.
-var textNames = map[string]bool{
-	".txt": true, ".text": true, ".md": true, ".csv": true, ".tsv": true, ".log": true, ".bib": true, ".ris": true, ".enw": true, ".tex": true,
+// textExtensions lists the extensions that are treated as plain text, regardless of the declared
+// media type.
+var textExtensions = map[string]bool{
+	".txt": true, ".text": true, ".md": true, ".csv": true, ".tsv": true,
+	".log": true, ".bib": true, ".ris": true, ".enw": true, ".tex": true,
 }
 
 func isText(name, mediaType string) bool {
-	return textNames[strings.ToLower(path.Ext(name))] || mediaType == "text/plain" || mediaType == "text/csv" || mediaType == "text/markdown"
+	return textExtensions[strings.ToLower(path.Ext(name))] ||
+		mediaType == "text/plain" || mediaType == "text/csv" || mediaType == "text/markdown"
 }
 
-// writer collects text up to MaxText bytes, and reduces runs of blanks to one and runs of line ends too.
+// writer collects up to MaxText bytes of text, collapsing each run of whitespace into one space or
+// newline.
 type writer struct {
-	b     strings.Builder
-	space rune // wanted before the next letter: 0, ' ' or '\n'
-	soft  bool // a soft hyphen came last: at the end of a line it is one
-	full  bool
+	b               strings.Builder
+	pendingSpace    rune // separator to write before the next character: 0, ' ' or '\n'
+	afterSoftHyphen bool // a soft hyphen becomes "-" if a line break follows
+	full            bool
 }
 
 func (w *writer) String() string { return w.b.String() }
 
-// breakAt adds a blank or a line end before the next text.
-func (w *writer) breakAt(r rune) {
-	if w.space != '\n' && w.b.Len() > 0 {
-		w.space = r
+// separate queues a space or newline before the next text. A newline takes precedence.
+func (w *writer) separate(r rune) {
+	if w.pendingSpace != '\n' && w.b.Len() > 0 {
+		w.pendingSpace = r
 	}
 }
 
@@ -84,28 +91,30 @@ func (w *writer) add(s string) {
 		case w.full:
 			return
 		case r == '\n' || r == '\r' || r == '\f' || r == '\u2028' || r == '\u2029':
-			w.breakAt('\n')
+			w.separate('\n')
 		case unicode.IsSpace(r):
-			w.breakAt(' ')
+			w.separate(' ')
 		case r == softHyphen:
-			w.soft = true
+			w.afterSoftHyphen = true
 		case r == utf8.RuneError || unicode.IsControl(r) || r == byteOrderMark:
 		case w.b.Len()+len("-\n")+utf8.RuneLen(r) > MaxText:
 			w.full = true
 		default:
-			if w.soft && w.space == '\n' {
+			if w.afterSoftHyphen && w.pendingSpace == '\n' {
 				w.b.WriteByte('-')
 			}
-			if w.space != 0 {
-				w.b.WriteRune(w.space)
+			if w.pendingSpace != 0 {
+				w.b.WriteRune(w.pendingSpace)
 			}
+
 			w.b.WriteRune(r)
-			w.space, w.soft = 0, false
+			w.pendingSpace = 0
+			w.afterSoftHyphen = false
 		}
 	}
 }
 
-// These stand within words and are no part of them.
+// Invisible characters that can occur inside a word.
 const (
 	softHyphen    = '\u00ad'
 	byteOrderMark = '\ufeff'

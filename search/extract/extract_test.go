@@ -23,8 +23,8 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// archive makes a zip file of names and contents.
-func archive(t testing.TB, parts ...string) []byte {
+// makeZip builds a zip file from name, content pairs.
+func makeZip(t testing.TB, parts ...string) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	z := zip.NewWriter(&b)
@@ -37,25 +37,28 @@ func archive(t testing.TB, parts ...string) []byte {
 			t.Fatal(err)
 		}
 	}
+
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()
 }
 
-// document makes a PDF of pages, given as their drawing operators. Its font F1 has letters half as wide as they are high.
-func document(pages ...string) []byte {
+// makePDF builds a PDF from one content stream per page. Glyphs of its font F1 are half an em wide.
+func makePDF(pages ...string) []byte {
 	var b bytes.Buffer
 	var offsets []int
 	object := func(format string, args ...any) {
 		offsets = append(offsets, b.Len())
 		fmt.Fprintf(&b, "%d 0 obj\n"+format+"\nendobj\n", append([]any{len(offsets)}, args...)...)
 	}
+
 	b.WriteString("%PDF-1.4\n")
 	var kids strings.Builder
 	for i := range pages {
 		fmt.Fprintf(&kids, "%d 0 R ", 4+2*i)
 	}
+
 	object("<< /Type /Catalog /Pages 2 0 R >>")
 	object("<< /Type /Pages /Count %d /Kids [%s] >>", len(pages), kids.String())
 	object("<< /Type /Font /Subtype /Type1 /BaseFont /Courier /Encoding /WinAnsiEncoding >>")
@@ -63,11 +66,13 @@ func document(pages ...string) []byte {
 		object("<< /Type /Page /Parent 2 0 R /Contents %d 0 R /Resources << /Font << /F1 3 0 R >> >> >>", 5+2*i)
 		object("<< /Length %d >>\nstream\n%s\nendstream", len(p), p)
 	}
+
 	start := b.Len()
 	fmt.Fprintf(&b, "xref\n0 %d\n0000000000 65535 f \n", len(offsets)+1)
 	for _, o := range offsets {
 		fmt.Fprintf(&b, "%010d 00000 n \n", o)
 	}
+
 	fmt.Fprintf(&b, "trailer\n<< /Size %d /Root 1 0 R >>\nstartxref\n%d\n%%%%EOF\n", len(offsets)+1, start)
 	return b.Bytes()
 }
@@ -79,7 +84,8 @@ func glyphs(all ...string) (operators string) {
 		for _, r := range g {
 			operators += fmt.Sprintf("%04X", r)
 		}
-		if operators += "> >> BDC (?) Tj EMC "; vowelMark(g) {
+		operators += "> >> BDC (?) Tj EMC "
+		if isVowelMark(g) {
 			operators += "[500] TJ "
 		}
 	}
@@ -106,22 +112,22 @@ func TestText(t *testing.T) {
 		"text by its media type": {"notes", "text/plain", []byte("Café"), "Café"},
 		"an empty file":          {"a.txt", "text/plain", nil, ""},
 		"a picture":              {"a.png", "image/png", []byte("\x89PNG\r\n\x1a\nCafé"), ""},
-		"DOCX":                   {"a.docx", "", archive(t, "word/document.xml", docx, "word/footnotes.xml", "<w:p><w:t>a note</w:t></w:p>"), "My thesis on atlases\nMüller & Co\na note"},
-		"ODT":                    {"a.odt", "", archive(t, "content.xml", odt), "My thesis\non atlases"},
-		"another zip":            {"a.zip", "", archive(t, "a.txt", "thesis"), ""},
-		"PDF": {"a.pdf", "", document(
+		"DOCX":                   {"a.docx", "", makeZip(t, "word/document.xml", docx, "word/footnotes.xml", "<w:p><w:t>a note</w:t></w:p>"), "My thesis on atlases\nMüller & Co\na note"},
+		"ODT":                    {"a.odt", "", makeZip(t, "content.xml", odt), "My thesis\non atlases"},
+		"another zip":            {"a.zip", "", makeZip(t, "a.txt", "thesis"), ""},
+		"PDF": {"a.pdf", "", makePDF(
 			"BT /F1 10 Tf 50 700 Td (My the) Tj (sis) Tj 0 -12 Td [(on) -300 (at) 20 (lases)] TJ ET", "BT /F1 10 Tf 50 700 Td (Caf\\351) Tj 40 0 Td (open) Tj ET",
 		), "My thesis\non atlases\nCafé open"},
 		"a soft hyphen": {"a.txt", "", []byte("mi\u00adcro\u00ad\nfilm"), "micro-\nfilm"},
-		"PDF that says what a glyph stands for": {"a.pdf", "", document(
+		"PDF that says what a glyph stands for": {"a.pdf", "", makePDF(
 			"BT /F1 10 Tf /Span << /ActualText (fi) >> BDC /X BMC (?) Tj EMC (?) Tj EMC (lm) Tj ET",
 		), "film"},
-		"PDF in Arabic, drawn from the left": {"a.pdf", "", document("BT /F1 10 Tf " + glyphs("ب", "ا", "ت", "ك") + "( 12 ) Tj " + glyphs("م", "لا", "َ", "س") + "ET"), "سلام 12 كتاب"},
-		"PDF in Hebrew, its words drawn from the right": {"a.pdf", "", document(
+		"PDF in Arabic, drawn from the left": {"a.pdf", "", makePDF("BT /F1 10 Tf " + glyphs("ب", "ا", "ت", "ك") + "( 12 ) Tj " + glyphs("م", "لا", "َ", "س") + "ET"), "سلام 12 كتاب"},
+		"PDF in Hebrew, its words drawn from the right": {"a.pdf", "", makePDF(
 			"BT /F1 10 Tf 90 0 Td " + glyphs("ר", "פ", "ס") + "-30 0 Td (PDF) Tj -30 0 Td " + glyphs("ש", "ד", "ח") + "ET",
 		), "ספר PDF חדש"},
-		"PDF with a Hebrew title in English":  {"a.pdf", "", document("BT /F1 10 Tf (I need ) Tj " + glyphs("ש", "ד", "ח", " ", "ר", "פ", "ס") + "(, please) Tj ET"), "I need ספר חדש, please"},
-		"PDF with a page that makes no sense": {"a.pdf", "", document("BT /F1 10 Tf ) ] >> Q Q (x Tj", "BT /F1 10 Tf (thesis) Tj ET"), "thesis"},
+		"PDF with a Hebrew title in English":  {"a.pdf", "", makePDF("BT /F1 10 Tf (I need ) Tj " + glyphs("ש", "ד", "ח", " ", "ר", "פ", "ס") + "(, please) Tj ET"), "I need ספר חדש, please"},
+		"PDF with a page that makes no sense": {"a.pdf", "", makePDF("BT /F1 10 Tf ) ] >> Q Q (x Tj", "BT /F1 10 Tf (thesis) Tj ET"), "thesis"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := Text(c.file, c.mediaType, c.data)
@@ -138,9 +144,9 @@ func TestTextIsBounded(t *testing.T) {
 	for name, data := range map[string][]byte{
 		"long text":            []byte(long),
 		"letters of two bytes": []byte(strings.Repeat("é", MaxText)),
-		"a zip that grows":     archive(t, "word/document.xml", "<w:t>"+strings.Repeat(" ", maxXML+1000)+"thesis</w:t>"),
-		"a long DOCX":          archive(t, "word/document.xml", "<w:t>"+long+"</w:t>"),
-		"a long PDF":           document("BT /F1 10 Tf (" + long + ") Tj ET"),
+		"a zip that grows":     makeZip(t, "word/document.xml", "<w:t>"+strings.Repeat(" ", maxXML+1000)+"thesis</w:t>"),
+		"a long DOCX":          makeZip(t, "word/document.xml", "<w:t>"+long+"</w:t>"),
+		"a long PDF":           makePDF("BT /F1 10 Tf (" + long + ") Tj ET"),
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := Text("a.txt", "", data)
@@ -156,12 +162,13 @@ func TestAProcessReadsFiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	p := Process{Program: program}
 	for name, c := range map[string]struct {
 		data []byte
 		want string
 	}{
-		"a PDF":          {document("BT /F1 10 Tf (My thesis) Tj ET"), "My thesis"},
+		"a PDF":          {makePDF("BT /F1 10 Tf (My thesis) Tj ET"), "My thesis"},
 		"a damaged PDF":  {[]byte("%PDF-1.4 and nothing else"), ""},
 		"a damaged DOCX": {[]byte("PK\x03\x04 and nothing else"), ""},
 	} {
@@ -170,6 +177,7 @@ func TestAProcessReadsFiles(t *testing.T) {
 			t.Errorf("%s: %q, %v; want %q", name, got, err, c.want)
 		}
 	}
+
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	if _, err := p.Text(ended, "a.txt", "", []byte("thesis")); err == nil {
@@ -182,8 +190,8 @@ func TestAProcessReadsFiles(t *testing.T) {
 
 func FuzzText(f *testing.F) {
 	f.Add("a.txt", []byte("Caf\xe9"))
-	f.Add("a.docx", archive(f, "word/document.xml", docx))
-	f.Add("a.odt", archive(f, "content.xml", odt))
+	f.Add("a.docx", makeZip(f, "word/document.xml", docx))
+	f.Add("a.odt", makeZip(f, "content.xml", odt))
 	f.Fuzz(func(t *testing.T, name string, data []byte) {
 		if bytes.Contains(data, []byte("%PDF-")) {
 			t.Skip("its library may loop: that is what Process is for")

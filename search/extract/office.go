@@ -12,17 +12,17 @@ import (
 	"slices"
 )
 
-// The limits of a document that is a zip file. What it says of its own sizes is not believed.
+// Limits for zip-based documents. The sizes declared in the archive are not trusted.
 const (
 	maxParts = 10_000
-	maxXML   = 32 << 20 // of XML that is read, unpacked
+	maxXML   = 32 << 20 // total uncompressed bytes of XML to read
 )
 
-// documents maps the files in a zip that contain the text to the elements around it. In DOCX only what stands in w:t is text; an ODT has it
-// anywhere in its paragraphs.
-var documents = []struct {
+// textParts lists the zip members that hold text, and the element that encloses it. DOCX keeps text
+// only in w:t elements; ODT has it anywhere in a paragraph.
+var textParts = []struct {
 	part   string
-	within string // "" = everywhere
+	within string // "" means any element
 }{
 	{"word/document.xml", "t"},
 	{"word/footnotes.xml", "t"},
@@ -39,16 +39,19 @@ func readZip(out *writer, file []byte) error {
 	if len(z.File) > maxParts {
 		return errors.New("read a zip file: it has too many parts")
 	}
+
 	left := int64(maxXML)
-	for _, d := range documents {
+	for _, d := range textParts {
 		i := slices.IndexFunc(z.File, func(f *zip.File) bool { return f.Name == d.part })
 		if i < 0 {
 			continue
 		}
-		if left, err = readPart(out, z.File[i], d.within, left); err != nil {
+		left, err = readPart(out, z.File[i], d.within, left)
+		if err != nil {
 			return fmt.Errorf("read %s: %w", d.part, err)
 		}
 	}
+
 	return nil
 }
 
@@ -58,15 +61,17 @@ func readPart(out *writer, f *zip.File, within string, limit int64) (left int64,
 		return limit, err
 	}
 	defer func() { err = errors.Join(err, r.Close()) }()
+
 	bounded := &io.LimitedReader{R: r, N: limit}
 	err = readXML(out, bounded, within)
 	if bounded.N <= 0 {
-		err = nil // cut off: what was read counts
+		err = nil // the XML was truncated at the limit; keep the text so far
 	}
 	return bounded.N, err
 }
 
-// readXML adds the text of an XML document. Paragraphs, table cells and line breaks end a line, tabs and ODT's blanks a word.
+// readXML writes the text of an XML document to out. Paragraphs, table cells and line breaks end a
+// line; tabs and ODT space elements end a word.
 func readXML(out *writer, r io.Reader, within string) error {
 	d := xml.NewDecoder(r)
 	d.Strict = false
@@ -79,22 +84,23 @@ func readXML(out *writer, r io.Reader, within string) error {
 		if err != nil {
 			return err
 		}
+
 		switch t := token.(type) {
 		case xml.StartElement:
 			switch t.Name.Local {
 			case within:
 				inside++
 			case "tab", "s":
-				out.breakAt(' ')
+				out.separate(' ')
 			case "br", "cr", "line-break":
-				out.breakAt('\n')
+				out.separate('\n')
 			}
 		case xml.EndElement:
 			switch t.Name.Local {
 			case within:
 				inside--
 			case "p", "h":
-				out.breakAt('\n')
+				out.separate('\n')
 			}
 		case xml.CharData:
 			if within == "" || inside > 0 {
@@ -102,5 +108,6 @@ func readXML(out *writer, r io.Reader, within string) error {
 			}
 		}
 	}
+
 	return nil
 }

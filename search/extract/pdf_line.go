@@ -12,76 +12,87 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// run is text that a PDF draws at once.
+// run is a string drawn by one text-showing operation.
 type run struct {
-	from, to float64  // along the line
-	gap      float64  // the least distance from the word before
-	glyphs   []string // a ligature stands for several letters; text without Hebrew or Arabic is one piece
+	from, to float64  // start and end positions along the line
+	gap      float64  // minimum distance from the previous run that counts as a space
+	glyphs   []string // one element per glyph for right-to-left text, otherwise a single string
 }
 
-// maxRuns limits what is held back of one line.
+// maxRuns limits the number of runs buffered for one line.
 const maxRuns = 4096
 
-// writeLine adds the runs of a line. Hebrew and Arabic are drawn as they are seen, from the left, and are put into the order of reading.
+// writeLine writes the runs of a line to out. PDFs draw Hebrew and Arabic in visual order, which is
+// converted to logical order.
 func writeLine(out *writer, line []run) {
-	mixed := slices.ContainsFunc(line, func(r run) bool { return slices.ContainsFunc(r.glyphs, rightToLeft) })
-	if mixed {
+	hasRTL := slices.ContainsFunc(line, func(r run) bool { return slices.ContainsFunc(r.glyphs, rightToLeft) })
+	if hasRTL {
 		slices.SortStableFunc(line, func(a, b run) int { return cmp.Compare(a.from, b.from) })
 	}
+
 	var glyphs []string
 	for i, r := range line {
 		if i > 0 && math.Abs(r.from-line[i-1].to) > r.gap {
 			glyphs = append(glyphs, " ")
 		}
 		for _, g := range r.glyphs {
-			if mixed && !rightToLeft(g) {
+			if hasRTL && !rightToLeft(g) {
 				glyphs = append(glyphs, strings.Split(g, "")...)
 			} else {
 				glyphs = append(glyphs, g)
 			}
 		}
 	}
-	if !mixed {
+
+	if !hasRTL {
 		out.add(strings.Join(glyphs, ""))
 		return
 	}
-	readingOrder(glyphs)
-	out.add(norm.NFKC.String(strings.Join(glyphs, ""))) // letters, not their shapes
+
+	toLogicalOrder(glyphs)
+	out.add(norm.NFKC.String(strings.Join(glyphs, ""))) // NFKC maps presentation forms to plain letters
 }
 
-// readingOrder reorders the glyphs of a line, which runs in the direction of most of its letters. Numbers always run from the left.
-func readingOrder(glyphs []string) {
-	lead := 0
+// toLogicalOrder reorders a line's glyphs from visual to logical order. The majority of letters
+// determines the base direction. Numbers always run left to right.
+func toLogicalOrder(glyphs []string) {
+	rtlMajority := 0
 	for _, g := range glyphs {
 		if rightToLeft(g) {
-			lead++
+			rtlMajority++
 		} else if leftToRight(g) {
-			lead--
+			rtlMajority--
 		}
 	}
-	turn := func(part []string) {
+
+	keepsOrder := func(g string) bool { return leftToRight(g) || strings.ContainsFunc(g, unicode.IsDigit) }
+	reverse := func(part []string) {
 		slices.Reverse(part)
-		stretches(part, func(g string) bool { return leftToRight(g) || strings.ContainsFunc(g, unicode.IsDigit) }, rightToLeft, slices.Reverse)
+		forEachSpan(part, keepsOrder, rightToLeft, slices.Reverse)
 	}
-	if lead > 0 {
-		turn(glyphs)
+
+	if rtlMajority > 0 {
+		reverse(glyphs)
 	} else {
-		stretches(glyphs, rightToLeft, leftToRight, turn)
+		forEachSpan(glyphs, rightToLeft, leftToRight, reverse)
 	}
 }
 
-// stretches visits the longest parts that begin and end with a glyph of one kind, and have none of another.
-func stretches(glyphs []string, of, without func(string) bool, visit func([]string)) {
+// forEachSpan calls visit for each maximal span of glyphs whose first and last elements satisfy
+// isEdge, and in which none satisfies isBreak.
+func forEachSpan(glyphs []string, isEdge, isBreak func(string) bool, visit func([]string)) {
 	for from := 0; from < len(glyphs); from++ {
-		if !of(glyphs[from]) {
+		if !isEdge(glyphs[from]) {
 			continue
 		}
+
 		last := from
-		for i := from; i < len(glyphs) && !without(glyphs[i]); i++ {
-			if of(glyphs[i]) {
+		for i := from; i < len(glyphs) && !isBreak(glyphs[i]); i++ {
+			if isEdge(glyphs[i]) {
 				last = i
 			}
 		}
+
 		visit(glyphs[from : last+1])
 		from = last
 	}
@@ -89,7 +100,8 @@ func stretches(glyphs []string, of, without func(string) bool, visit func([]stri
 
 func rightToLeft(s string) bool {
 	return strings.ContainsFunc(s, func(r rune) bool {
-		return unicode.IsLetter(r) && unicode.In(r, unicode.Hebrew, unicode.Arabic, unicode.Syriac, unicode.Thaana) || r == tatweel
+		rtlScript := unicode.In(r, unicode.Hebrew, unicode.Arabic, unicode.Syriac, unicode.Thaana)
+		return (unicode.IsLetter(r) && rtlScript) || r == tatweel
 	})
 }
 
@@ -98,7 +110,10 @@ const tatweel = '\u0640'
 
 func leftToRight(s string) bool { return strings.ContainsFunc(s, unicode.IsLetter) && !rightToLeft(s) }
 
-// vowelMark reports whether a glyph is drawn above or below a Hebrew or Arabic letter. The search ignores these.
-func vowelMark(s string) bool {
-	return s != "" && !strings.ContainsFunc(s, func(r rune) bool { return r < '\u0591' || r > '\u06ff' || !unicode.IsMark(r) })
+// isVowelMark reports whether a glyph consists of Hebrew or Arabic combining marks, which search
+// ignores.
+func isVowelMark(s string) bool {
+	return s != "" && !strings.ContainsFunc(s, func(r rune) bool {
+		return r < '\u0591' || r > '\u06ff' || !unicode.IsMark(r)
+	})
 }

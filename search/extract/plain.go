@@ -16,23 +16,25 @@ func readPlain(out *writer, file []byte) error {
 	return nil
 }
 
-// decode converts a text file to UTF-8. A file without a byte order mark is UTF-8 if it can be, UTF-16 if every other byte of its beginning
-// is mostly zero, and Windows-1252 otherwise, as Windows' older programs save it.
+// decode converts a text file to UTF-8. Without a byte order mark, it assumes UTF-16 if alternate
+// bytes are mostly zero, UTF-8 if the file is valid as such, and otherwise Windows-1252, the
+// default of older Windows applications.
 func decode(file []byte) string {
-	file = file[:min(len(file), 4*MaxText)] // no encoding takes more for MaxText bytes of UTF-8
+	file = file[:min(len(file), 4*MaxText)] // enough to fill MaxText in any encoding
 	var from encoding.Encoding
 	switch {
 	case bytes.HasPrefix(file, []byte{0xff, 0xfe}), bytes.HasPrefix(file, []byte{0xfe, 0xff}):
 		from = unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM)
-	case zeros(file, 1):
+	case looksLikeUTF16(file, 1):
 		from = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
-	case zeros(file, 0):
+	case looksLikeUTF16(file, 0):
 		from = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
-	case utf8.Valid(wholeRunes(file)):
+	case utf8.Valid(trimPartialRune(file)):
 		return string(file)
 	default:
 		from = charmap.Windows1252
 	}
+
 	text, err := from.NewDecoder().Bytes(file)
 	if err != nil {
 		return ""
@@ -40,8 +42,9 @@ func decode(file []byte) string {
 	return string(text)
 }
 
-// zeros reports whether most of every other byte, from the given one on, is zero, and hardly any of the others.
-func zeros(file []byte, from int) bool {
+// looksLikeUTF16 reports whether, near the start of the file, most bytes at offsets of the given
+// parity are zero and almost none of the others are.
+func looksLikeUTF16(file []byte, parity int) bool {
 	file = file[:min(len(file), 1000)&^1]
 	count := [2]int{}
 	for i, c := range file {
@@ -49,11 +52,11 @@ func zeros(file []byte, from int) bool {
 			count[i%2]++
 		}
 	}
-	return count[from]*4 > len(file) && count[1-from]*20 < len(file)
+	return count[parity]*4 > len(file) && count[1-parity]*20 < len(file)
 }
 
-// wholeRunes removes an incomplete character at the end.
-func wholeRunes(b []byte) []byte {
+// trimPartialRune removes an incomplete character at the end.
+func trimPartialRune(b []byte) []byte {
 	for i := 1; i < utf8.UTFMax && i <= len(b); i++ {
 		if utf8.RuneStart(b[len(b)-i]) {
 			if !utf8.FullRune(b[len(b)-i:]) {

@@ -15,10 +15,10 @@ import (
 	"refdesk/cluster/confined"
 )
 
-// Subcommand is the word after which a program calls Serve, in a process that is confined.
+// Subcommand is the argument that makes the sandboxed child process call Serve.
 const Subcommand = "extract-text"
 
-// The limits of the child process. The largest files that are read need a good part of the memory.
+// Resource limits of the child process. The largest accepted files use much of maxMemory.
 const (
 	maxTime   = 10 * time.Second
 	maxMemory = 768 << 20
@@ -33,19 +33,22 @@ type header struct {
 // Process extracts text in a child process.
 type Process struct{ Program string }
 
-// Text returns the text of a file. One that can't be read within the bounds has none, which is no error: an error means that it
-// may be tried again.
+// Text returns the text of a file. A file that cannot be parsed within the limits yields "" and no
+// error. An error means that the caller may retry.
 func (p Process) Text(ctx context.Context, name, mediaType string, file []byte) (string, error) {
-	if reader(name, mediaType, file) == nil {
+	if readerFor(name, mediaType, file) == nil {
 		return "", nil
 	}
-	first, err := json.Marshal(header{name, mediaType})
+
+	headerLine, err := json.Marshal(header{name, mediaType})
 	if err != nil {
 		return "", err
 	}
+
 	var out bytes.Buffer
-	work := confined.Task{Program: p.Program, Subcommand: Subcommand, Memory: maxMemory, Time: maxTime}
-	err = work.Run(ctx, io.MultiReader(bytes.NewReader(append(first, '\n')), bytes.NewReader(file)), &out)
+	task := confined.Task{Program: p.Program, Subcommand: Subcommand, Memory: maxMemory, Time: maxTime}
+	err = task.Run(ctx, io.MultiReader(bytes.NewReader(append(headerLine, '\n')), bytes.NewReader(file)), &out)
+
 	refused := confined.Refusal("")
 	switch {
 	case errors.Is(err, confined.ErrFailed), errors.As(err, &refused), out.Len() > MaxText:
@@ -59,22 +62,26 @@ func (p Process) Text(ctx context.Context, name, mediaType string, file []byte) 
 // Serve is what the child process runs: it reads one file from in, and writes its text to out.
 func Serve(in io.Reader, out io.Writer) error {
 	r := bufio.NewReader(in)
-	first, err := r.ReadBytes('\n')
+	headerLine, err := r.ReadBytes('\n')
 	if err != nil {
 		return fmt.Errorf("read the file's name: %w", err)
 	}
+
 	var h header
-	if err := json.Unmarshal(first, &h); err != nil {
+	if err := json.Unmarshal(headerLine, &h); err != nil {
 		return fmt.Errorf("read the file's name: %w", err)
 	}
+
 	file, err := io.ReadAll(io.LimitReader(r, MaxFile+1))
 	if err != nil {
 		return fmt.Errorf("read the file: %w", err)
 	}
+
 	text, err := Text(h.Name, h.Type, file)
 	if text == "" && err != nil {
 		return err
 	}
+
 	_, err = io.WriteString(out, text)
 	return err
 }
