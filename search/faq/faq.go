@@ -2,11 +2,13 @@
 
 // Package faq finds the FAQ that answers a question in a patron's own words.
 //
-// An Index is made from all FAQs at once, lives in memory and never changes: FAQs are few and change rarely, so that a new
-// Index is made instead. It knows nothing of chats, whose words must neither change the ranking nor show through it.
+// An Index is immutable and held in memory. FAQs are few and rarely change, so callers rebuild it
+// after each change. It is separate from the chat index so that chat content can neither affect the
+// ranking nor leak through it.
 //
-// A question is compared with each FAQ by what it means as a whole (package meaning) and by its words (BM25). The best are then
-// compared word by word, and a regression over all of that says how likely each is the answer.
+// Candidates are retrieved by embedding similarity (package meaning) and BM25. The best are then
+// compared word by word, and a regression over these features estimates the probability that each
+// answers the question.
 package faq
 
 import (
@@ -18,44 +20,44 @@ import (
 	"refdesk/search/meaning"
 )
 
-// Entry is an FAQ for the index.
+// Entry is an FAQ to be indexed.
 type Entry struct {
 	ID       string
 	Question string
-	Also     []string // other wordings of the question
+	Also     []string // alternative phrasings of the question
 	Answer   string
-	Language string // BCP 47; "" if it has to be guessed
-	Library  string // whose patrons it is for; "" means everybody's
+	Language string // BCP 47; "" to detect it
+	Library  string // restricts the FAQ to one library's patrons; "" means all
 }
 
-// Index is an index of a desk's FAQs. It is safe for use by several goroutines.
+// Index is an index of a desk's FAQs. It is safe for concurrent use.
 type Index struct {
-	languages []*analysis.Language
-	stemmers  []*analysis.Language // those of the entries
-	entries   []document
-	terms     map[stem]*term
-	mean      [fields]float64 // length of the fields
-	counts    map[string]int  // how often each folded word occurs
-	spelling  *analysis.Vocabulary
+	languages  []*analysis.Language
+	stemmers   []*analysis.Language // the languages in use by entries
+	entries    []document
+	terms      map[stem]*term
+	meanLength [numFields]float64 // mean length of each field
+	counts     map[string]int     // how often each folded word occurs
+	spelling   *analysis.Vocabulary
 }
 
 // The fields of an entry.
 const (
-	inWording = iota // the question and its other wordings
-	inAnswer
-	fields
+	questionField = iota // the question and its alternative phrasings
+	answerField
+	numFields
 )
 
-// document is what the ranking needs to know about an entry.
+// document is the indexed form of an Entry.
 type document struct {
-	id       string
-	language string // BCP 47; "" if it can't be told
-	library  string
-	length   [fields]float64
-	terms    []*term             // each once
-	names    []meaning.Direction // the words with capitals inside its question: the Law Library
-	parts    [][]*term           // the same for each wording, and for each sentence of the answer
-	whole    meaning.Direction   // in which the wordings count as much as the answer
+	id          string
+	language    string // BCP 47; "" if unknown
+	library     string
+	length      [numFields]float64
+	terms       []*term             // distinct terms
+	properNouns []meaning.Direction // proper nouns in the question, such as "Law Library"
+	parts       [][]*term           // distinct terms of each phrasing and each answer sentence
+	embedding   meaning.Direction   // question and answer, weighted equally
 
 	topics      meaning.Topics
 	familiarity float64
@@ -67,48 +69,54 @@ type stem struct {
 	text     string
 }
 
-// term is a stem that entries have.
+// term is the inverted index entry for a stem.
 type term struct {
 	text      string
 	stop      bool
-	postings  []posting // in the order of the entries
+	postings  []posting // sorted by entry
 	idf       float64
-	direction *meaning.Direction // of its first word; nil if that says next to nothing
+	direction *meaning.Direction // from the first occurrence with a non-negligible vector, or nil
 }
 
-// posting says how often an entry contains a term.
+// posting holds a term's frequency in each field of one entry.
 type posting struct {
 	entry int
-	count [fields]float64
+	count [numFields]float64
 }
 
-// New builds an index. The first language is the desk's; questions are understood in all of them.
+// New builds an index that accepts questions in any of the languages. The first is the desk's
+// default.
 func New(entries []Entry, languages []*analysis.Language) *Index {
 	x := &Index{languages: languages, terms: map[stem]*term{}, counts: map[string]int{}}
 	for _, e := range entries {
 		x.add(e)
 	}
+
 	for _, e := range x.entries {
-		for f := range fields {
-			x.mean[f] += e.length[f] / float64(len(x.entries))
+		for f := range numFields {
+			x.meanLength[f] += e.length[f] / float64(len(x.entries))
 		}
 	}
+
 	for _, t := range x.terms {
 		t.idf = x.idf(len(t.postings))
 	}
+
 	x.spelling = analysis.NewVocabulary(maps.Keys(x.counts))
 	return x
 }
 
-// language returns the language by whose rules an entry is read, and the tag of the one that it is in.
-func (x *Index) language(e Entry, text string) (l *analysis.Language, tag string) {
+// entryLanguage returns the analyser for an entry and the entry's language tag, which is "" if
+// detection is inconclusive.
+func (x *Index) entryLanguage(e Entry, text string) (l *analysis.Language, tag string) {
 	if e.Language == "" {
-		l, clear := analysis.GuessLanguage(x.languages, text)
-		if clear {
+		l, unambiguous := analysis.GuessLanguage(x.languages, text)
+		if unambiguous {
 			tag = l.Code
 		}
 		return l, tag
 	}
+
 	for _, l := range x.languages {
 		if analysis.SameLanguage(l.Code, e.Language) {
 			return l, e.Language
@@ -117,57 +125,68 @@ func (x *Index) language(e Entry, text string) (l *analysis.Language, tag string
 	return x.languages[0], e.Language
 }
 
-// fullLength is how much a field has to say to count in full. "Ask at the desk" doesn't tell what an FAQ is about.
-var fullLength = [fields]float64{inWording: 0.1, inAnswer: 6}
+// fullWeightNorm is the vector length at which a field gets its full weight. It discounts
+// uninformative answers such as "Ask at the desk".
+var fullWeightNorm = [numFields]float64{questionField: 0.1, answerField: 6}
 
 func (x *Index) add(e Entry) {
-	texts := [fields][]string{inWording: append([]string{e.Question}, e.Also...), inAnswer: Sentences(e.Answer)}
+	texts := [numFields][]string{questionField: append([]string{e.Question}, e.Also...), answerField: Sentences(e.Answer)}
 	all := strings.Join(slices.Concat(texts[:]...), "\n")
-	l, tag := x.language(e, all)
+	l, tag := x.entryLanguage(e, all)
 	if !slices.Contains(x.stemmers, l) {
 		x.stemmers = append(x.stemmers, l)
 	}
-	r, d := newReader(l, all), document{id: e.ID, language: tag, library: e.Library}
+
+	emb := newEmbedder(l, all)
+	d := document{id: e.ID, language: tag, library: e.Library}
 	var whole meaning.Vector
-	for f := range fields {
+	for f := range numFields {
 		var field meaning.Vector
 		for _, text := range texts[f] {
-			words, part := r.read(text), []*term(nil)
+			words := emb.embed(text)
+			var part []*term
 			for i := range words {
 				field.Add(&words[i].vector, 1)
 				if t := x.addWord(&d, f, stem{l, words[i].stem(l)}, &words[i]); !slices.Contains(part, t) {
 					part = append(part, t)
 				}
 			}
+
 			d.parts = append(d.parts, part)
 		}
-		whole.Add(&field, 1/max(field.Length(), fullLength[f]))
+
+		whole.Add(&field, 1/max(field.Length(), fullWeightNorm[f]))
 	}
-	d.names = r.names(e.Question)
-	d.whole = whole.Direction()
-	d.topics, d.familiarity = d.whole.Topics()
+
+	d.properNouns = emb.properNouns(e.Question)
+	d.embedding = whole.Direction()
+	d.topics, d.familiarity = d.embedding.Topics()
 	x.entries = append(x.entries, d)
 }
 
-// addWord counts a word of the entry that is being added.
+// addWord records an occurrence of w in d, the document being added.
 func (x *Index) addWord(d *document, field int, s stem, w *word) *term {
 	t := x.terms[s]
 	if t == nil {
 		t = &term{text: s.text, stop: true}
 		x.terms[s] = t
 	}
-	if t.direction == nil && w.vector.Length() >= negligible {
+	if t.direction == nil && w.vector.Length() >= minWordWeight {
 		direction := w.vector.Direction()
 		t.direction = &direction
 	}
+
 	if !w.Stop {
 		t.stop = false
 		d.length[field]++
 		x.counts[w.Word]++
 	}
+
 	if len(t.postings) == 0 || t.postings[len(t.postings)-1].entry != len(x.entries) {
-		t.postings, d.terms = append(t.postings, posting{entry: len(x.entries)}), append(d.terms, t)
+		t.postings = append(t.postings, posting{entry: len(x.entries)})
+		d.terms = append(d.terms, t)
 	}
+
 	t.postings[len(t.postings)-1].count[field]++
 	return t
 }

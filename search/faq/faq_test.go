@@ -23,19 +23,19 @@ func entry(question string, also ...string) Entry {
 	return Entry{ID: question, Question: question, Also: also, Answer: "Ask at the desk.", Language: "en"}
 }
 
-func first(a Answer) string {
+func firstMatch(a Answer) string {
 	if len(a.Matches) == 0 {
 		return ""
 	}
 	return a.Matches[0].ID
 }
 
-// shown returns the entry that a patron is shown first.
-func shown(a Answer) string {
+// shownMatch returns the entry that a patron is shown first.
+func shownMatch(a Answer) string {
 	if len(a.Matches) == 0 || a.Matches[0].Confidence < Likely {
 		return ""
 	}
-	return first(a)
+	return firstMatch(a)
 }
 
 func TestSearch(t *testing.T) {
@@ -62,7 +62,7 @@ func TestSearch(t *testing.T) {
 	} {
 		t.Run(tc.rule, func(t *testing.T) {
 			x := New(append(tc.entries, filler...), languages())
-			if got := shown(x.Search(tc.text, Options{Synonyms: analysis.NewSynonyms([][]string{{"the Blue Slip", "interlibrary loan"}})})); got != tc.want {
+			if got := shownMatch(x.Search(tc.text, Options{Synonyms: analysis.NewSynonyms([][]string{{"the Blue Slip", "interlibrary loan"}})})); got != tc.want {
 				t.Errorf("got %q, want %q", got, tc.want)
 			}
 		})
@@ -71,8 +71,18 @@ func TestSearch(t *testing.T) {
 
 func TestTheReadersLanguageComesFirst(t *testing.T) {
 	x := New([]Entry{
-		{ID: "print", Question: "How do I print?", Answer: "Send it to any printer, and pay with your card.", Language: "en-GB"},
-		{ID: "imprimer", Question: "Comment imprimer un document ?", Answer: "Envoyez-le à une imprimante, et payez avec votre carte.", Language: "fr"},
+		{
+			ID:       "print",
+			Question: "How do I print?",
+			Answer:   "Send it to any printer, and pay with your card.",
+			Language: "en-GB",
+		},
+		{
+			ID:       "imprimer",
+			Question: "Comment imprimer un document ?",
+			Answer:   "Envoyez-le à une imprimante, et payez avec votre carte.",
+			Language: "fr",
+		},
 		{ID: "wifi", Question: "Is there wifi?", Language: "en"},
 		{ID: "renovar", Question: "¿Cómo puedo renovar un libro?", Language: "es"},
 		{ID: "cards", Question: "Do cards expire?", Language: "en"},
@@ -92,20 +102,21 @@ func TestTheReadersLanguageComesFirst(t *testing.T) {
 				got = append(got, m.ID)
 			}
 		}
+
 		if s := strings.Join(got, " "); s != tc.want {
 			t.Errorf("%q in %q: %s, want %s", tc.text, tc.lang, s, tc.want)
 		}
 	}
 }
 
-func TestOnlySoMuchOfALongStoryIsCompared(t *testing.T) {
+func TestLongQuestionsAreLimited(t *testing.T) {
 	var story strings.Builder
 	for i := range 300 {
 		fmt.Fprintf(&story, "I went there with number%d and came back. ", i)
 	}
-	x := New(town(), languages())
-	if q := x.question(x.languages[0], story.String(), false); len(q.telling()) > maxAsked || len(q.sentences) > maxSentences {
-		t.Errorf("%d words in %d sentences", len(q.telling()), len(q.sentences))
+	x := New(sampleFAQs(), languages())
+	if q := x.parseQuestion(x.languages[0], story.String(), false); len(q.keywords()) > maxKeywords || len(q.sentences) > maxSentences {
+		t.Errorf("%d words in %d sentences", len(q.keywords()), len(q.sentences))
 	}
 }
 
@@ -119,7 +130,7 @@ func TestSentences(t *testing.T) {
 		"…?!":                         {"…"},
 	} {
 		if diff := cmp.Diff(want, Sentences(text)); diff != "" {
-			t.Errorf("%q: %s", text, diff)
+			t.Errorf("%q (-want +got):\n%s", text, diff)
 		}
 	}
 }
@@ -128,6 +139,7 @@ func FuzzSearch(f *testing.F) {
 	for _, s := range []string{"", "wifi", "how do i renwe my book?", "图书馆", "متى", "a-b-c", "i am a 图书馆 reader, 914.82 图书馆", "\x00\xff. .", strings.Repeat("word. ", 500), strings.Repeat("x", 20<<10)} {
 		f.Add(s)
 	}
+
 	x := New([]Entry{entry("Is there Wi-Fi?", "wireless"), entry("How do I renew a book?", "", "?"), entry("图书馆几点开门?"), {}}, languages())
 	f.Fuzz(func(t *testing.T, s string) {
 		for _, typing := range []bool{false, true} {
@@ -148,6 +160,7 @@ func BenchmarkSearch(b *testing.B) {
 			entries = append(entries, entry("How do I "+v+" a "+a+"?", v+" "+a+"s", "can I "+v+" this "+a))
 		}
 	}
+
 	x := New(entries, languages())
 	for _, text := range []string{"renew", "how can i renwe this atlas", "Good morning! I hope you are well. How do I return a map? Thank you for your help."} {
 		b.Run(text[:5], func(b *testing.B) {
@@ -158,11 +171,11 @@ func BenchmarkSearch(b *testing.B) {
 	}
 }
 
-func TestGivingWayMakesNothingLikely(t *testing.T) {
+func TestPromotionNeedsLikelyTopMatch(t *testing.T) {
 	x := New([]Entry{entry("When is the annexe open?"), entry("When are you open?")}, languages())
 	for best, want := range map[float64]bool{-0.1: false, 0.1: true} {
 		found := []candidate{{entry: 0, score: best}, {entry: 1, score: -0.5}}
-		x.giveWay(found, func(c *candidate) bool { return c.entry == 0 })
+		x.promoteGeneral(found, func(c *candidate) bool { return c.entry == 0 })
 		if got := found[1].confidence() >= Likely; got != want {
 			t.Errorf("behind a score of %v, the other is likely: %t", best, got)
 		}

@@ -12,104 +12,124 @@ import (
 	"refdesk/search/meaning"
 )
 
-// MaxText limits the length of a question, in bytes: that of the longest message in a chat.
+// MaxText is the maximum length of a question in bytes. It equals the limit for a chat message.
 const MaxText = 16 << 10
 
-// Limits on what is compared, so that a long letter takes hardly longer than a line.
+// Per-question limits that bound the cost of searching with a long email.
 const (
-	maxSentences   = 12 // those that say most
-	maxAsked       = 32 // words: the same
-	maxCorrected   = 12 // misspelt words
-	maxCompletions = 48 // words for one that isn't finished
-	maxRewordings  = 4  // of a question, by synonyms
+	maxSentences   = 12 // sentences compared, most informative first
+	maxKeywords    = 32 // words compared, most informative first
+	maxCorrected   = 12 // spelling corrections attempted
+	maxCompletions = 48 // completions of a partly typed word
+	maxVariants    = 4  // variants made by synonym expansion
 )
 
-// question is a text that is prepared for ranking.
+// question is an analysed query.
 type question struct {
-	whole       meaning.Direction
+	embedding   meaning.Direction
 	topics      meaning.Topics
 	familiarity float64
 	sentences   []sentence
-	words       []*asked // each once, those that say most first
+	words       []*queryWord // distinct words, by descending weight
 }
 
 type sentence struct {
 	direction meaning.Direction
-	says      float64
-	words     []*asked
+	weight    float64
+	words     []*queryWord
 }
 
-// asked is a word of a question.
-type asked struct {
+// queryWord is a distinct word of a question.
+type queryWord struct {
 	direction meaning.Direction
-	says      float64 // the length of its vector
-	terms     []*term // that count as this word
-	idf       float64 // of the commonest of them
-	times     float64 // that it occurs
+	weight    float64 // the length of its vector
+	terms     []*term // index terms that match it
+	idf       float64 // lowest IDF among terms
+	count     float64 // occurrences in the question
 	stop      bool
 }
 
-// question prepares a text. If somebody is still typing, its last word isn't finished.
-func (x *Index) question(l *analysis.Language, text string, typing bool) *question {
-	r, all := newReader(l, text), Sentences(text)
-	q, known, corrections := &question{}, map[string]*asked{}, 0
+// parseQuestion analyses text for ranking. If typing is true, the last word is treated as a prefix.
+func (x *Index) parseQuestion(l *analysis.Language, text string, typing bool) *question {
+	emb := newEmbedder(l, text)
+	all := Sentences(text)
+	q := &question{}
+	known := map[string]*queryWord{}
+	corrections := 0
 	var whole meaning.Vector
+
 	for i, s := range all {
-		words, here := r.read(s), []*asked(nil)
+		words := emb.embed(s)
+		var sentenceWords []*queryWord
 		for j := range words {
 			w := &words[j]
-			var meant []word
-			if typing && i == len(all)-1 && w.End == len(s) && strings.HasSuffix(text, s) {
-				meant = x.completions(r, w)
+			var alternatives []word
+			unfinished := typing && i == len(all)-1 && w.End == len(s) && strings.HasSuffix(text, s)
+			if unfinished {
+				alternatives = x.completions(emb, w)
 			}
-			if len(meant) == 0 && !w.known && corrections < maxCorrected {
-				meant = x.correction(r, w)
+			if len(alternatives) == 0 && !w.known && corrections < maxCorrected {
+				alternatives = x.correction(emb, w)
 				corrections++
 			}
-			if len(meant) > 0 {
-				w.vector, w.Stop = meaning.Vector{}, meant[0].Stop
-				total := sum(meant)
-				w.vector.Add(&total, 1/float64(len(meant)))
+
+			if len(alternatives) > 0 {
+				w.vector = meaning.Vector{}
+				w.Stop = alternatives[0].Stop
+				total := sum(alternatives)
+				w.vector.Add(&total, 1/float64(len(alternatives)))
 			}
+
 			if known[w.Word] == nil {
-				known[w.Word] = x.asked(w, meant)
+				known[w.Word] = x.newQueryWord(w, alternatives)
 				q.words = append(q.words, known[w.Word])
 			}
-			known[w.Word].times++
-			here = append(here, known[w.Word])
+
+			known[w.Word].count++
+			sentenceWords = append(sentenceWords, known[w.Word])
 		}
+
 		v := sum(words)
-		q.sentences = append(q.sentences, sentence{v.Direction(), v.Length(), here})
+		q.sentences = append(q.sentences, sentence{v.Direction(), v.Length(), sentenceWords})
 		whole.Add(&v, 1)
 	}
-	q.whole = whole.Direction()
-	q.topics, q.familiarity = q.whole.Topics()
-	slices.SortStableFunc(q.words, func(a, b *asked) int { return cmp.Compare(b.says, a.says) })
-	slices.SortStableFunc(q.sentences, func(a, b sentence) int { return cmp.Compare(b.says, a.says) })
+
+	q.embedding = whole.Direction()
+	q.topics, q.familiarity = q.embedding.Topics()
+
+	slices.SortStableFunc(q.words, func(a, b *queryWord) int { return cmp.Compare(b.weight, a.weight) })
+	slices.SortStableFunc(q.sentences, func(a, b sentence) int { return cmp.Compare(b.weight, a.weight) })
 	q.sentences = q.sentences[:min(len(q.sentences), maxSentences)]
 	return q
 }
 
-// asked prepares a word, which may stand for others.
-func (x *Index) asked(w *word, meant []word) *asked {
-	a := &asked{direction: w.vector.Direction(), says: w.vector.Length(), terms: x.find(append(meant, *w)...), idf: x.idf(1), stop: w.Stop}
+// newQueryWord builds the queryWord for w. alternatives are its completions or spelling correction.
+func (x *Index) newQueryWord(w *word, alternatives []word) *queryWord {
+	a := &queryWord{
+		direction: w.vector.Direction(),
+		weight:    w.vector.Length(),
+		terms:     x.lookupTerms(append(alternatives, *w)...),
+		idf:       x.idf(1),
+		stop:      w.Stop,
+	}
+
 	for _, t := range a.terms {
 		a.idf = min(a.idf, t.idf)
 	}
 	return a
 }
 
-// telling returns the words that are compared one by one.
-func (q *question) telling() []*asked {
+// keywords returns the highest-weighted words, which are matched individually.
+func (q *question) keywords() []*queryWord {
 	n := 0
-	for n < min(len(q.words), maxAsked) && q.words[n].says >= negligible {
+	for n < min(len(q.words), maxKeywords) && q.words[n].weight >= minWordWeight {
 		n++
 	}
 	return q.words[:n]
 }
 
-// find returns the terms that entries have for some words.
-func (x *Index) find(words ...word) (out []*term) {
+// lookupTerms returns the distinct index terms for words, stemmed in each indexed language.
+func (x *Index) lookupTerms(words ...word) (out []*term) {
 	for i := range words {
 		for _, l := range x.stemmers {
 			if t := x.terms[stem{l, words[i].stem(l)}]; t != nil && !slices.Contains(out, t) {
@@ -120,45 +140,54 @@ func (x *Index) find(words ...word) (out []*term) {
 	return out
 }
 
-// entryFactor is how much likelier it is that a word was meant if an entry has it.
-const entryFactor = 8
+// indexedWordBoost favours spelling corrections that occur in an entry.
+const indexedWordBoost = 8
 
-// correction returns what was meant by a word that neither the table nor an entry has, if it is close to one of theirs.
-func (x *Index) correction(r reader, w *word) []word {
-	if w.Script != analysis.Latin || len(x.find(*w)) > 0 {
+// correction returns the best spelling correction for a word missing from the embedding table. It
+// returns nil if an entry contains the word or nothing is close.
+func (x *Index) correction(emb embedder, w *word) []word {
+	if w.Script != analysis.Latin || len(x.lookupTerms(*w)) > 0 {
 		return nil
 	}
-	count := func(word string) int { return (1 + r.table.Count(word)) * (1 + entryFactor*min(x.counts[word], 1)) }
-	guesses := analysis.Closest(w.Word, count, x.spelling, r.table.Common())
+
+	count := func(word string) int {
+		return (1 + emb.table.Count(word)) * (1 + indexedWordBoost*min(x.counts[word], 1))
+	}
+	guesses := analysis.Closest(w.Word, count, x.spelling, emb.table.Common())
 	if len(guesses) == 0 {
 		return nil
 	}
-	return r.read(guesses[0].Word)
+	return emb.embed(guesses[0].Word)
 }
 
-// finishedCount is how often the examples must have a word for it to be taken as finished: "car" is, "boo" isn't.
-const finishedCount = 8
+// completeWordCount is the training frequency at which a partly typed word is assumed to be
+// complete: "car" reaches it, "boo" does not.
+const completeWordCount = 8
 
-// completions returns the commonest words of the entries that begin like one that is being typed.
-func (x *Index) completions(r reader, w *word) (out []word) {
-	if x.counts[w.Word] > 0 || len(w.Word) > 2 && r.table.Count(w.Word) >= finishedCount {
+// completions returns the most frequent indexed words that start with w.
+func (x *Index) completions(emb embedder, w *word) (out []word) {
+	if x.counts[w.Word] > 0 || (len(w.Word) > 2 && emb.table.Count(w.Word) >= completeWordCount) {
 		return nil
 	}
-	all := slices.DeleteFunc(slices.Collect(maps.Keys(x.counts)), func(word string) bool { return !strings.HasPrefix(word, w.Word) })
+
+	all := slices.Collect(maps.Keys(x.counts))
+	all = slices.DeleteFunc(all, func(word string) bool { return !strings.HasPrefix(word, w.Word) })
 	slices.SortFunc(all, func(a, b string) int { return cmp.Or(cmp.Compare(x.counts[b], x.counts[a]), cmp.Compare(a, b)) })
-	return r.read(strings.Join(all[:min(len(all), maxCompletions)], ","))
+	return emb.embed(strings.Join(all[:min(len(all), maxCompletions)], ","))
 }
 
-// rewordings returns a text, and the same with a synonym in the place of a phrase, for the synonyms whose words the entries have.
-func (x *Index) rewordings(l *analysis.Language, text string, synonyms analysis.Synonyms) []string {
+// expandSynonyms returns text followed by variants with one phrase replaced by a synonym. It skips
+// synonyms with words that are not indexed.
+func (x *Index) expandSynonyms(l *analysis.Language, text string, synonyms analysis.Synonyms) []string {
 	out := []string{text}
 	for phrase, other := range synonyms.In(l, l.Tokens(text)) {
-		if len(out) > maxRewordings {
+		if len(out) > maxVariants {
 			break
 		}
-		if !slices.ContainsFunc(newReader(l, other).read(other), func(w word) bool { return len(x.find(w)) == 0 }) {
+		if !slices.ContainsFunc(newEmbedder(l, other).embed(other), func(w word) bool { return len(x.lookupTerms(w)) == 0 }) {
 			out = append(out, text[:phrase[0].Start]+other+text[phrase[len(phrase)-1].End:])
 		}
 	}
+
 	return out
 }

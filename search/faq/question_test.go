@@ -11,8 +11,8 @@ import (
 	"refdesk/search/analysis"
 )
 
-// town is a small list of FAQs, as a town library has it.
-func town() []Entry {
+// sampleFAQs returns a few typical public library FAQs.
+func sampleFAQs() []Entry {
 	faq := func(question, answer string, also ...string) Entry {
 		return Entry{ID: question, Question: question, Also: also, Answer: answer, Language: "en"}
 	}
@@ -32,8 +32,8 @@ func town() []Entry {
 	}
 }
 
-func TestWhatIsShown(t *testing.T) {
-	x := New(town(), languages())
+func TestAnswersShownToPatrons(t *testing.T) {
+	x := New(sampleFAQs(), languages())
 	for _, tc := range []struct{ kind, text, want string }{ // both while somebody types and when they have finished
 		{"a name in one answer", "audacity", "What can I do on the computers?"},
 		{"a thing in one answer", "sewing machine", "Do you lend tools?"},
@@ -53,8 +53,8 @@ func TestWhatIsShown(t *testing.T) {
 		{"thanks", "ok thank you so much, bye", ""},
 	} {
 		for _, typing := range []bool{false, true} {
-			if a := x.Search(tc.text, Options{Typing: typing}); shown(a) != tc.want {
-				t.Errorf("%s: %q shows %q, want %q (%v, typing: %t)", tc.kind, tc.text, shown(a), tc.want, a.Matches[0], typing)
+			if a := x.Search(tc.text, Options{Typing: typing}); shownMatch(a) != tc.want {
+				t.Errorf("%s: %q shows %q, want %q (%v, typing: %t)", tc.kind, tc.text, shownMatch(a), tc.want, a.Matches[0], typing)
 			}
 		}
 	}
@@ -65,7 +65,8 @@ func TestMeaning(t *testing.T) {
 	faq := func(question, answer string) Entry {
 		return Entry{ID: question, Question: question, Answer: answer, Language: "en"}
 	}
-	entries := append(town(),
+
+	entries := append(sampleFAQs(),
 		faq("How do I report noise?", "Tell the front desk, and somebody comes round."),
 		faq("Is there a quiet place to work?", "The reading room on the first floor."),
 		faq("How do I book a group room?", "Choose a room and a time on the page Rooms."),
@@ -75,6 +76,7 @@ func TestMeaning(t *testing.T) {
 		faq("Can I borrow a laptop?", "The lockers in the hall lend them for four hours."),
 		faq("How do I deposit my thesis?", "Upload the final PDF to the repository after your viva."),
 	)
+
 	x := New(entries, languages())
 	for _, tc := range []struct{ text, want string }{
 		{"they won't stop chatting at the next table", "How do I report noise?"},
@@ -90,34 +92,35 @@ func TestMeaning(t *testing.T) {
 		{"the projector in the group room is broken", ""},
 		{"my landlord wont give me my deposit back", ""},
 	} {
-		if a := x.Search(tc.text, Options{}); shown(a) != tc.want {
-			t.Errorf("%q shows %q, want %q (%v)", tc.text, shown(a), tc.want, a.Matches[0])
+		if a := x.Search(tc.text, Options{}); shownMatch(a) != tc.want {
+			t.Errorf("%q shows %q, want %q (%v)", tc.text, shownMatch(a), tc.want, a.Matches[0])
 		}
 	}
 }
 
-func TestAWordThatIsBeingTyped(t *testing.T) {
-	x := New(town(), languages())
+func TestPrefixCompletion(t *testing.T) {
+	x := New(sampleFAQs(), languages())
 	for text, want := range map[string]string{"how do I rene": "How do I renew a loan?", "audac": "What can I do on the computers?", "wif": "Is there wifi?"} {
-		if a := x.Search(text, Options{Typing: true}); shown(a) != want {
-			t.Errorf("%q shows %q, want %q (%v)", text, shown(a), want, a.Matches[0])
+		if a := x.Search(text, Options{Typing: true}); shownMatch(a) != want {
+			t.Errorf("%q shows %q, want %q (%v)", text, shownMatch(a), want, a.Matches[0])
 		}
 	}
 }
 
 // The table has no Polish, so the words decide.
-func TestALanguageThatTheTableLacks(t *testing.T) {
+func TestLanguageWithoutEmbeddings(t *testing.T) {
 	var entries []Entry
 	for _, q := range []string{"Jak przedłużyć książkę?", "Gdzie mogę drukować?", "Kiedy czytelnia jest otwarta?", "Jak założyć kartę?", "Ile kosztuje przetrzymanie?"} {
 		entries = append(entries, Entry{ID: q, Question: q, Answer: "Zapytaj w wypożyczalni.", Language: "pl"})
 	}
+
 	x := New(entries, languages())
 	for text, want := range map[string]string{
 		"chce przedluzyc ksiazke": "Jak przedłużyć książkę?", "gdzie drukować": "Gdzie mogę drukować?", "czytelnia": "Kiedy czytelnia jest otwarta?",
 		"czy są tu rowery": "",
 	} {
-		if a := x.Search(text, Options{}); shown(a) != want {
-			t.Errorf("%q shows %q, want %q (%v)", text, shown(a), want, a.Matches[0])
+		if a := x.Search(text, Options{}); shownMatch(a) != want {
+			t.Errorf("%q shows %q, want %q (%v)", text, shownMatch(a), want, a.Matches[0])
 		}
 	}
 }
@@ -129,7 +132,7 @@ func TestOneWordOutweighsItsParts(t *testing.T) {
 		entry("Is there a lift?"), entry("Who are you?"),
 	}, languages())
 	for _, text := range []string{"checkout", "check-out", "check out", "how does check out work", "Check\u2011out"} {
-		if got := first(x.Search(text, Options{})); got != "What is a check-out?" {
+		if got := firstMatch(x.Search(text, Options{})); got != "What is a check-out?" {
 			t.Errorf("%q finds %q", text, got)
 		}
 	}
@@ -137,7 +140,7 @@ func TestOneWordOutweighsItsParts(t *testing.T) {
 
 // Whatever is asked, the same words in another case and with other blanks around them find the same.
 func TestCaseAndBlanksDontCount(t *testing.T) {
-	x := New(town(), languages())
+	x := New(sampleFAQs(), languages())
 	words := strings.Fields("how do i renew a loan wifi check-out inter library I'm a student , but ? . audacity Dear thanks")
 	same := func(picks []uint8) bool {
 		var text []string
@@ -145,9 +148,11 @@ func TestCaseAndBlanksDontCount(t *testing.T) {
 			text = append(text, words[int(p)%len(words)])
 		}
 		plain := strings.Join(text, " ")
-		a, b := x.Search(plain, Options{}), x.Search("  "+strings.ToUpper(plain)+" ", Options{})
+		a := x.Search(plain, Options{})
+		b := x.Search("  "+strings.ToUpper(plain)+" ", Options{})
 		return slices.Equal(a.Matches, b.Matches)
 	}
+
 	if err := quick.Check(same, nil); err != nil {
 		t.Error(err)
 	}
@@ -156,7 +161,7 @@ func TestCaseAndBlanksDontCount(t *testing.T) {
 // What a word would be in a language that no FAQ is in doesn't keep it from being corrected.
 func TestMisspeltInAnotherLanguage(t *testing.T) {
 	x := New([]Entry{entry("Can I scan here?"), entry("Is there a lift?"), entry("Who are you?")}, []*analysis.Language{analysis.NewLanguage("en"), analysis.NewLanguage("de")})
-	if got := first(x.Search("is ther a scaner", Options{})); got != "Can I scan here?" {
+	if got := firstMatch(x.Search("is ther a scaner", Options{})); got != "Can I scan here?" {
 		t.Errorf("got %q", got)
 	}
 }

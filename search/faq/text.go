@@ -14,7 +14,8 @@ import (
 	"refdesk/search/meaning"
 )
 
-// Sentences splits a text at the marks that end a sentence. A dot inside a number or an address ends none.
+// Sentences splits text at newlines and sentence-ending punctuation. It does not split at a dot
+// inside a number, URL or email address.
 func Sentences(text string) (out []string) {
 	start := 0
 	for i, r := range text {
@@ -23,6 +24,7 @@ func Sentences(text string) (out []string) {
 			next := text[i+1:]
 			end = next == "" || unicode.IsSpace(rune(next[0]))
 		}
+
 		if end {
 			if s := strings.TrimSpace(text[start:i]); s != "" {
 				out = append(out, s)
@@ -30,21 +32,23 @@ func Sentences(text string) (out []string) {
 			start = i + len(string(r))
 		}
 	}
+
 	if s := strings.TrimSpace(text[start:]); s != "" {
 		out = append(out, s)
 	}
 	return out
 }
 
-// word is a word of a text, with what it means.
+// word is a token with its embedding.
 type word struct {
 	analysis.Token
 	vector meaning.Vector
-	known  bool // the table has it
+	known  bool // found in the embedding table
 }
 
-// negligible is the length of vector below which a word isn't compared with others: "the", "could", "thanks".
-const negligible = 0.12
+// minWordWeight is the vector length below which words such as "the", "could" and "thanks" are left
+// out of similarity matching.
+const minWordWeight = 0.12
 
 // stem returns the stem that a word would have in a language.
 func (w *word) stem(l *analysis.Language) string {
@@ -61,78 +65,88 @@ func sum(words []word) (v meaning.Vector) {
 	return v
 }
 
-// reader reads the sentences of one text.
-type reader struct {
+// embedder tokenizes and embeds the sentences of one text.
+type embedder struct {
 	language *analysis.Language
 	table    meaning.Reader
 }
 
-func newReader(l *analysis.Language, text string) reader {
-	return reader{l, meaning.For(text)}
+func newEmbedder(l *analysis.Language, text string) embedder {
+	return embedder{l, meaning.For(text)}
 }
 
-// shelfMark is the word that stands for every shelf mark.
+// shelfMark is the placeholder word that replaces every call number.
 const shelfMark = "shelfmark"
 
-// read returns the words of a sentence. What is also written as one word is one: Wi-Fi, log in.
-func (r reader) read(text string) (out []word) {
-	tokens, marks := r.language.Tokens(text), analysis.ShelfMarks(text)
+// embed returns the words of a sentence, merging compounds such as "Wi-Fi" and "log in".
+func (e embedder) embed(text string) (out []word) {
+	tokens := e.language.Tokens(text)
+	marks := analysis.ShelfMarks(text)
 	for i := 0; i < len(tokens); i++ {
 		t := tokens[i]
 		if m := slices.IndexFunc(marks, func(m [2]int) bool { return m[0] == t.Start }); m >= 0 {
 			for i+1 < len(tokens) && tokens[i+1].End <= marks[m][1] {
 				i++
 			}
-			t.Word, t.Stop = shelfMark, false
+			t.Word = shelfMark
+			t.Stop = false
 		} else if i+1 < len(tokens) && meaning.IsEnglish(t.Word+tokens[i+1].Word) {
-			if _, ok := r.language.Joined(text, t, tokens[i+1]); ok {
+			if _, ok := e.language.Joined(text, t, tokens[i+1]); ok {
 				i++
-				t.Word, t.Stop = t.Word+tokens[i].Word, false
+				t.Word += tokens[i].Word
+				t.Stop = false
 			}
 		}
+
 		t.End = tokens[i].End
-		out = append(out, r.word(t))
+		out = append(out, e.embedToken(t))
 	}
+
 	return out
 }
 
-// names returns the words of a title that have a capital in its middle. A title that is full of capitals has none.
-func (r reader) names(title string) (out []meaning.Direction) {
-	words := r.read(title)
+// properNouns returns the embeddings of a title's capitalized words, apart from the first. It
+// returns nil if most words are capitalized.
+func (e embedder) properNouns(title string) (out []meaning.Direction) {
+	words := e.embed(title)
 	for i, w := range words {
 		if first, _ := utf8.DecodeRuneInString(title[w.Start:]); i > 0 && !w.Stop && unicode.IsUpper(first) {
 			out = append(out, w.vector.Direction())
 		}
 	}
+
 	if 2*len(out) > len(words) {
 		return nil
 	}
 	return out
 }
 
-// word looks a word up. One that the table lacks, a name perhaps, gets a direction of its own as well: so it is like itself, and a question
-// with it is less like an FAQ without it.
-func (r reader) word(t analysis.Token) word {
+// embedToken looks up a token's vector. An unknown word, such as a name, also gets a pseudo-random
+// component, so that it matches itself and lowers the similarity to FAQs without it.
+func (e embedder) embedToken(t analysis.Token) word {
 	w := word{Token: t}
-	w.vector, w.known = r.table.Vector(analysis.Fold(t.Word))
+	w.vector, w.known = e.table.Vector(analysis.Fold(t.Word))
 	if !w.known && !t.Stop {
-		own := ownVector(t.Word)
-		w.vector.Add(&own, ownLength(t)/own.Length())
+		random := hashVector(t.Word)
+		w.vector.Add(&random, unknownWeight(t)/random.Length())
 	}
 	return w
 }
 
-// ownLength returns how much a word says by being unknown. Numbers and pairs of Chinese letters are mostly unknown, and that says little.
-func ownLength(t analysis.Token) float64 {
+// unknownWeight returns the length of an unknown word's random component. It is low for numbers and
+// Chinese bigrams, most of which are unknown.
+func unknownWeight(t analysis.Token) float64 {
 	if strings.ContainsAny(t.Word, "0123456789") || unicode.Is(unicode.Han, []rune(t.Word)[0]) {
 		return 0.15
 	}
 	return 0.5
 }
 
-// ownVector returns a random vector that is the same for all words with the same first letters, whatever their endings.
-func ownVector(word string) (v meaning.Vector) {
-	letters, hash := []rune(word), fnv.New64a()
+// hashVector returns a pseudo-random vector seeded by the first six letters of word, so that
+// inflected forms share it.
+func hashVector(word string) (v meaning.Vector) {
+	letters := []rune(word)
+	hash := fnv.New64a()
 	_, _ = hash.Write([]byte(string(letters[:min(len(letters), 6)])))
 	random := rand.NewPCG(hash.Sum64(), 0)
 	for i := range v {
