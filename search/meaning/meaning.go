@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package meaning knows what words mean, in English and in the other languages that patrons read.
+// Package meaning provides static word embeddings for English and the other patron languages.
 //
-// A table in the program has a vector for each word. Words and texts that mean the same point the same way, whatever their language, and a
-// text is the sum of its words. The folder distil makes the table; search/DESIGN.md has the method and the figures.
+// An embedded table holds one vector per word, and a text's vector is the sum of its words'
+// vectors. Texts with similar meaning have a high cosine similarity, even across languages. The
+// scripts in distil build the table; search/DESIGN.md describes the method and its evaluation.
 package meaning
 
 import (
@@ -15,7 +16,8 @@ import (
 	"refdesk/search/analysis"
 )
 
-// Reader looks up the words of one text. The zero Reader reads English.
+// Reader looks up words, preferring either the English or the multilingual section of the table.
+// The zero Reader prefers English.
 type Reader struct{ foreign bool }
 
 // For returns the reader for a text: English, unless its words are more common in the other languages.
@@ -23,42 +25,46 @@ func For(text string) Reader {
 	votes := 0
 	for _, w := range analysis.Words(text) {
 		if first, _ := utf8.DecodeRuneInString(w); first >= utf8.RuneSelf {
-			votes += otherScript
+			votes += nonASCIIVotes
 		} else {
 			votes += foreign.votes(w) - english.votes(w)
 		}
 	}
+
 	return Reader{votes > 0}
 }
 
-// otherScript is how much a word that isn't in Latin letters speaks against English.
-const otherScript = 12
+// nonASCIIVotes is the vote against English of a word that starts with a non-ASCII letter.
+const nonASCIIVotes = 12
 
-// votes returns how much a word speaks for a part of the table.
-func (p *part) votes(word string) int {
-	if row, ok := p.find(word); ok {
-		return 1 + p.rank(row)
+// votes scores a word for language detection: 0 if the section lacks it, and higher the more
+// frequent it is.
+func (s *section) votes(word string) int {
+	if row, ok := s.find(word); ok {
+		return 1 + s.logFrequency(row)
 	}
 	return 0
 }
 
-// Vector returns what a folded word means, and whether the table has it. For any other word it is a guess from its pieces, or zero.
+// Vector returns the embedding of a folded word and whether it is in the table. For an unknown word
+// it returns the sum of its known subwords, which may be zero.
 func (r Reader) Vector(word string) (v Vector, known bool) {
-	for _, p := range []*part{r.own(), Reader{!r.foreign}.own()} {
-		if row, ok := p.find(word); ok && (p == english || r.foreign || p.rank(row) > 0) {
+	for _, p := range []*section{r.section(), Reader{!r.foreign}.section()} {
+		if row, ok := p.find(word); ok && (p == english || r.foreign || p.logFrequency(row) > 0) {
 			p.add(&v, row)
 			return v, true
 		}
 	}
-	r.own().addPieces(&v, []rune(word))
+	r.section().addSubwords(&v, []rune(word))
 	return v, false
 }
 
-// Something is how much a word has to say to be more than courtesy or grammar.
-const Something = 0.3
+// MinContentWeight is the Weight that separates content words from function words and pleasantries.
+const MinContentWeight = 0.3
 
-// Says returns how much a word says: the length of its vector, nothing for a stop word, and much for one that the table lacks.
-func (r Reader) Says(t analysis.Token) float64 {
+// Weight returns how informative a token is: the length of its vector, 0 for a stop word, or 1 for
+// an unknown word.
+func (r Reader) Weight(t analysis.Token) float64 {
 	if t.Stop {
 		return 0
 	}
@@ -74,75 +80,81 @@ func IsEnglish(word string) bool {
 	return ok
 }
 
-func (r Reader) own() *part {
+func (r Reader) section() *section {
 	if r.foreign {
 		return foreign
 	}
 	return english
 }
 
-// Count returns about how often a word occurs in the examples, which are questions to libraries.
+// Count returns the approximate frequency of a word in the training examples, which are library
+// questions.
 func (r Reader) Count(word string) int {
-	if row, ok := r.own().find(word); ok {
-		return 1 << r.own().rank(row) >> 1
+	if row, ok := r.section().find(word); ok {
+		return 1 << r.section().logFrequency(row) >> 1
 	}
 	return 0
 }
 
-// Common returns the words that people commonly write to a library, for correcting their spelling.
-func (r Reader) Common() *analysis.Vocabulary { return r.own().common() }
+// Common returns the frequent words of the training examples, for spelling correction.
+func (r Reader) Common() *analysis.Vocabulary { return r.section().common() }
 
-// Kin is a word that means nearly the same as another.
-type Kin struct {
+// Neighbour is a word that is close to another in the embedding space.
+type Neighbour struct {
 	Word string
-	Like float64 // the cosine of the two
+	Like float64 // cosine similarity
 }
 
 const (
-	maxKin  = 8
-	minLike = 0.5
-	minSays = 0.6 // numbers and days of the week say less, and are all alike
-	minRank = 3   // of a word whose meaning is well known; names are rarer
+	maxNeighbours      = 8
+	minNeighbourCosine = 0.5
+	minNeighbourWeight = 0.6 // excludes numbers and weekdays, whose vectors are all similar
+	minLogFrequency    = 3   // excludes names and other rare words, whose vectors are unreliable
 )
 
-// Related returns the common English words that mean nearly the same as a folded word, the nearest first. Names and small words have none.
-func Related(word string) (out []Kin) {
+// Related returns the common English words nearest to a folded word, most similar first. It returns
+// nil for names and function words.
+func Related(word string) (out []Neighbour) {
 	row, ok := english.find(word)
 	if !ok {
 		return nil
 	}
-	own, ok := telling(row)
+
+	direction, ok := contentDirection(row)
 	if !ok {
 		return nil
 	}
-	for _, other := range tellingWords() {
-		if like := own.Like(&other.direction); like >= minLike && other.word != word {
-			out = append(out, Kin{other.word, like})
+
+	for _, other := range contentWords() {
+		if cosine := direction.Cosine(&other.direction); cosine >= minNeighbourCosine && other.word != word {
+			out = append(out, Neighbour{other.word, cosine})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Kin) int { return cmp.Compare(b.Like, a.Like) })
-	return out[:min(len(out), maxKin)]
+
+	slices.SortStableFunc(out, func(a, b Neighbour) int { return cmp.Compare(b.Like, a.Like) })
+	return out[:min(len(out), maxNeighbours)]
 }
 
-// telling returns the direction of an English word, if it is well known and says something.
-func telling(row int) (d Direction, ok bool) {
-	if english.rank(row) < minRank {
+// contentDirection returns the direction of the English word in row. ok is true only for a frequent
+// content word.
+func contentDirection(row int) (d Direction, ok bool) {
+	if english.logFrequency(row) < minLogFrequency {
 		return d, false
 	}
 	var v Vector
 	english.add(&v, row)
-	return v.Direction(), v.Length() >= minSays
+	return v.Direction(), v.Length() >= minNeighbourWeight
 }
 
-type tellingWord struct {
+type contentWord struct {
 	word      string
 	direction Direction
 }
 
-var tellingWords = sync.OnceValue(func() (all []tellingWord) {
-	for row := range english.words {
-		if d, ok := telling(row); ok {
-			all = append(all, tellingWord{english.word(row), d})
+var contentWords = sync.OnceValue(func() (all []contentWord) {
+	for row := range english.numWords {
+		if d, ok := contentDirection(row); ok {
+			all = append(all, contentWord{english.word(row), d})
 		}
 	}
 	return all

@@ -27,19 +27,19 @@ func direction(text string) *Direction {
 }
 
 func TestTheTableIsSorted(t *testing.T) {
-	for _, p := range []*part{english, foreign, topics} {
-		for row := range p.words {
+	for _, p := range []*section{english, foreign, topics} {
+		for row := range p.numWords {
 			if at, ok := p.find(p.word(row)); !ok || at != row {
 				t.Fatalf("%q stands in row %d, and is looked for in %d", p.word(row), row, at)
 			}
 		}
 	}
-	if len(file) > 15<<20 {
-		t.Errorf("the table has %d bytes", len(file))
+	if len(tableData) > 15<<20 {
+		t.Errorf("the table has %d bytes", len(tableData))
 	}
 }
 
-func TestWhatMeansTheSameIsNearer(t *testing.T) {
+func TestParaphrasesAreSimilar(t *testing.T) {
 	for _, tc := range []struct{ text, near, far string }{
 		{"it is so loud in here", "noise", "it is so cold in here"},
 		{"extend my loan", "renew a book", "return a book"},
@@ -52,13 +52,13 @@ func TestWhatMeansTheSameIsNearer(t *testing.T) {
 		{"ein Fahrradständer", "bicycle", "laptop"},
 	} {
 		d := direction(tc.text)
-		if near, far := d.Like(direction(tc.near)), d.Like(direction(tc.far)); near < far+0.1 {
+		if near, far := d.Cosine(direction(tc.near)), d.Cosine(direction(tc.far)); near < far+0.1 {
 			t.Errorf("%q: %.2f to %q, and %.2f to %q", tc.text, near, tc.near, far, tc.far)
 		}
 	}
 }
 
-func TestTopicsTellNeighboursApart(t *testing.T) {
+func TestTopicsSeparateSimilarQuestions(t *testing.T) {
 	asked, familiarity := direction("I need to cancel the room that I booked").Topics()
 	same, _ := direction("call off a room reservation").Topics()
 	other, _ := direction("How do I book a group room?").Topics()
@@ -70,7 +70,7 @@ func TestTopicsTellNeighboursApart(t *testing.T) {
 	}
 }
 
-func TestEnglishIsTold(t *testing.T) {
+func TestForDetectsEnglish(t *testing.T) {
 	for text, want := range map[string]bool{
 		"can I leave a comment": true, "wifi": true, "": true, "chnage my adress": true,
 		"comment imprimer": false, "wo ist die Toilette": false, "wifi 密码": false, "où est le café": false,
@@ -82,29 +82,33 @@ func TestEnglishIsTold(t *testing.T) {
 }
 
 func TestRelated(t *testing.T) {
-	if got := Related("noise"); !slices.ContainsFunc(got, func(k Kin) bool { return k.Word == "loud" }) {
+	if got := Related("noise"); !slices.ContainsFunc(got, func(k Neighbour) bool { return k.Word == "loud" }) {
 		t.Errorf("noise: %v", got)
 	}
 	for _, word := range []string{"the", "please", "lindqvist", "johnson", "qa76", "2", "monday", ""} {
 		if got := Related(word); got != nil {
-			t.Errorf("%q: %v", word, got)
+			t.Errorf("Related(%q) = %v, want none", word, got)
 		}
 	}
 }
 
-// The scripts cut words as this package does, or the translations that the table was fitted to wouldn't meet their English sentences.
-func TestTranslationsMeet(t *testing.T) {
+// The scripts cut words as this package does, or the translations that the table was fitted to
+// wouldn't meet their English sentences.
+func TestTranslationsAreSimilar(t *testing.T) {
 	text, err := os.ReadFile("distil/examples/sentences.tsv")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	lines := strings.Split(strings.TrimSpace(string(text)), "\n")
 	for column, language := range strings.Split(lines[0], "\t") {
 		sum, n := 0.0, 0.0
 		for i := 1; i < len(lines); i += 7 {
 			cells := strings.Split(lines[i], "\t")
-			sum, n = sum+direction(cells[0]).Like(direction(cells[column])), n+1
+			sum = sum + direction(cells[0]).Cosine(direction(cells[column]))
+			n = n + 1
 		}
+
 		if sum/n < 0.8 {
 			t.Errorf("%s: the mean cosine is %.2f", language, sum/n)
 		}
@@ -116,7 +120,7 @@ func TestScriptsAreSound(t *testing.T) {
 
 	scripts, err := filepath.Glob("distil/*.py")
 	if err != nil || len(scripts) == 0 {
-		t.Fatal(scripts, err)
+		t.Fatalf("got scripts %v, %v, want at least one", scripts, err)
 	}
 	for _, name := range scripts { // so that go test runs this again when one changes
 		if _, err := os.Stat(name); err != nil {
@@ -138,8 +142,8 @@ func FuzzVector(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		if d := direction(s); !(d.Like(d) < 1.1) {
-			t.Errorf("%q is like itself by %v", s, d.Like(d))
+		if d := direction(s); !(d.Cosine(d) < 1.1) {
+			t.Errorf("%q is like itself by %v", s, d.Cosine(d))
 		}
 	})
 }

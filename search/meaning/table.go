@@ -14,75 +14,83 @@ import (
 	"refdesk/search/analysis"
 )
 
-// file is the table as distil/main.py writes it. As a string it stays in the program's own pages, which are read when they are needed.
+// tableData is the table written by distil/main.py. As a string it stays in the binary's read-only
+// data, which is paged in on demand.
 //
 //go:embed table.bin
-var file string
+var tableData string
 
-// The parts of the table. English has its own, because "comment" and "die" mean something else in French and German.
-var english, foreign, topics = parts(file)
+// The sections of the table. English is separate because words such as "comment" and "die" mean
+// something else in French and German.
+var english, foreign, topics = parseTable(tableData)
 
-// part is a sorted list of words with a row for each. In the file it is the number of its words and the end of each in the text (32 bits,
-// the lowest byte first), then the text, then the rows.
-type part struct {
-	words            int
+// section is a sorted word list with one row per word. It is encoded as the word count and each
+// word's end offset (little-endian uint32s), then the concatenated words, then the rows.
+type section struct {
+	numWords         int
 	ends, text, rows string
 	common           func() *analysis.Vocabulary
 }
 
-// A row is a byte for how common its word is, one for the vector's scale, and half a byte for each dimension.
+// rowSize is the size of a row: one byte for the log frequency, one for the vector's scale, and
+// four bits per dimension.
 const rowSize = 2 + Dims/2
 
-func parts(data string) (first, second, third *part) {
-	first, data = cutPart(data)
-	second, data = cutPart(data)
-	third, _ = cutPart(data)
+func parseTable(data string) (first, second, third *section) {
+	first, data = cutSection(data)
+	second, data = cutSection(data)
+	third, _ = cutSection(data)
 	return first, second, third
 }
 
-func cutPart(data string) (p *part, rest string) {
-	p = &part{words: number(data, 0)}
-	p.ends, data = data[4:4+4*p.words], data[4+4*p.words:]
-	length := number(p.ends, p.words-1)
-	p.text, data = data[:length], data[length:]
-	p.rows = data[:p.words*rowSize]
+func cutSection(data string) (p *section, rest string) {
+	p = &section{numWords: uint32At(data, 0)}
+	p.ends = data[4 : 4+4*p.numWords]
+	data = data[4+4*p.numWords:]
+	length := uint32At(p.ends, p.numWords-1)
+
+	p.text = data[:length]
+	data = data[length:]
+	p.rows = data[:p.numWords*rowSize]
+
 	p.common = sync.OnceValue(func() *analysis.Vocabulary { return analysis.NewVocabulary(p.commonWords) })
-	return p, data[p.words*rowSize:]
+	return p, data[p.numWords*rowSize:]
 }
 
-// number returns the number at an index of a list.
-func number(list string, i int) int {
+// uint32At returns the i-th little-endian uint32 in list.
+func uint32At(list string, i int) int {
 	return int(list[4*i]) | int(list[4*i+1])<<8 | int(list[4*i+2])<<16 | int(list[4*i+3])<<24
 }
 
-func (p *part) word(row int) string {
+func (s *section) word(row int) string {
 	start := 0
 	if row > 0 {
-		start = number(p.ends, row-1)
+		start = uint32At(s.ends, row-1)
 	}
-	return p.text[start:number(p.ends, row)]
+	return s.text[start:uint32At(s.ends, row)]
 }
 
-// find returns the row of a word, or where it would stand.
-func (p *part) find(word string) (row int, found bool) {
-	return sort.Find(p.words, func(i int) int { return strings.Compare(word, p.word(i)) })
+// find returns the row of a word, or its insertion point if it is absent.
+func (s *section) find(word string) (row int, found bool) {
+	return sort.Find(s.numWords, func(i int) int { return strings.Compare(word, s.word(i)) })
 }
 
-// rank says how common the word of a row is in questions to a library: 0 if the examples don't have it, and one more for twice as often.
-func (p *part) rank(row int) int { return int(p.rows[row*rowSize]) }
+// logFrequency returns the word's frequency in the training examples on a log2 scale, or 0 if it
+// never occurs.
+func (s *section) logFrequency(row int) int { return int(s.rows[row*rowSize]) }
 
-// commonWords iterates over the words that the examples have at least twice.
-func (p *part) commonWords(yield func(string) bool) {
-	for row := range p.words {
-		if p.rank(row) >= 2 && !yield(p.word(row)) {
+// commonWords yields the words that occur at least twice in the training examples.
+func (s *section) commonWords(yield func(string) bool) {
+	for row := range s.numWords {
+		if s.logFrequency(row) >= 2 && !yield(s.word(row)) {
 			return
 		}
 	}
 }
 
-// add adds the vector of a row to another.
-func (p *part) add(v *Vector, row int) {
-	data := p.rows[row*rowSize+1 : (row+1)*rowSize]
+// add dequantizes the vector in row and adds it to v.
+func (s *section) add(v *Vector, row int) {
+	data := s.rows[row*rowSize+1 : (row+1)*rowSize]
 	scale := float32(math.Exp2(float64(data[0])/16 - 16))
 	for i := range Dims / 2 {
 		v[2*i] += scale * (float32(data[1+i]&15) - 7.5)
@@ -90,48 +98,59 @@ func (p *part) add(v *Vector, row int) {
 	}
 }
 
-// addPieces adds the vectors of the pieces of a word that has no row: the longest stretch of it that is another word but for its ending,
-// and so on with what is left on both sides. That finds "book" in "bookmobile", and "kitapları" in "kitaplarımı".
-func (p *part) addPieces(v *Vector, word []rune) {
+// addSubwords approximates an unknown word. It adds the vector of the longest substring that
+// matches a known word apart from its suffix, then recurses on both remainders. This finds "book"
+// in "bookmobile", and "kitapları" in "kitaplarımı".
+func (s *section) addSubwords(v *Vector, word []rune) {
 	if len(word) == 0 {
 		return
 	}
+
 	if unicode.Is(unicode.Han, word[0]) {
 		for _, r := range word {
-			if row, ok := p.find(string(r)); ok {
-				p.add(v, row)
+			if row, ok := s.find(string(r)); ok {
+				s.add(v, row)
 			}
 		}
 		return
 	}
-	length, start, best := 3, 0, -1
-	if unicode.Is(unicode.Arabic, word[0]) { // it is written without short vowels
+
+	length := 3
+	start := 0
+	best := -1
+	if unicode.Is(unicode.Arabic, word[0]) { // Arabic omits short vowels, so its words are shorter
 		length--
 	}
+
 	for i := 0; i+length < len(word); i++ {
 		for n := length + 1; i+n <= len(word); n++ {
-			row := p.beginning(string(word[i : i+n]))
+			row := s.shortestWithPrefix(string(word[i : i+n]))
 			if row < 0 {
 				break
 			}
-			if utf8.RuneCountInString(p.word(row))-n <= (n-1)/2 {
-				length, start, best = n, i, row
+
+			if utf8.RuneCountInString(s.word(row))-n <= (n-1)/2 {
+				length = n
+				start = i
+				best = row
 			}
 		}
 	}
+
 	if best >= 0 {
-		p.add(v, best)
-		p.addPieces(v, word[:start])
-		p.addPieces(v, word[start+length:])
+		s.add(v, best)
+		s.addSubwords(v, word[:start])
+		s.addSubwords(v, word[start+length:])
 	}
 }
 
-// beginning returns the row of the shortest among the first few words that have a prefix, or -1.
-func (p *part) beginning(prefix string) (shortest int) {
-	first, _ := p.find(prefix)
+// shortestWithPrefix returns the row of the shortest of the first eight words with the prefix, or
+// -1.
+func (s *section) shortestWithPrefix(prefix string) (shortest int) {
+	first, _ := s.find(prefix)
 	shortest = -1
-	for row := first; row < min(first+8, p.words) && strings.HasPrefix(p.word(row), prefix); row++ {
-		if shortest < 0 || len(p.word(row)) < len(p.word(shortest)) {
+	for row := first; row < min(first+8, s.numWords) && strings.HasPrefix(s.word(row), prefix); row++ {
+		if shortest < 0 || len(s.word(row)) < len(s.word(shortest)) {
 			shortest = row
 		}
 	}

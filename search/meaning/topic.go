@@ -7,16 +7,16 @@ import (
 	"sync"
 )
 
-// Topics says how likely a text is about each of the matters that people bring to a library: booking a room, cancelling the booking, finding
-// somebody else in the room. These have nearly the same direction, and a question about one isn't answered by an FAQ on another. Each
-// number is the square root of a probability, in 255ths.
+// Topics is a probability distribution over library topics. It separates questions that have
+// similar embeddings but need different answers, such as booking a room, cancelling the booking and
+// finding the room occupied. Each element is the square root of a probability, scaled to 255.
 type Topics []uint8
 
-// sharpness is the factor of the cosines in the softmax. The table was tuned with the same.
-const sharpness = 15
+// softmaxScale is the inverse temperature of the softmax. It must match the value used in training.
+const softmaxScale = 15
 
 var topicDirections = sync.OnceValue(func() []Direction {
-	all := make([]Direction, topics.words)
+	all := make([]Direction, topics.numWords)
 	for row := range all {
 		var v Vector
 		topics.add(&v, row)
@@ -25,16 +25,19 @@ var topicDirections = sync.OnceValue(func() []Direction {
 	return all
 })
 
-// Topics returns what a text with this direction is about. Its familiarity is the cosine with the nearest topic: how well the table knows
-// that.
+// Topics returns the topic distribution of d. familiarity is the cosine similarity to the nearest
+// topic, which shows how well the table covers the subject.
 func (d *Direction) Topics() (t Topics, familiarity float64) {
 	all := topicDirections()
-	odds, sum := make([]float64, len(all)), 0.0
+	odds := make([]float64, len(all))
+	sum := 0.0
 	for i := range all {
-		like := d.Like(&all[i])
-		odds[i] = math.Exp(sharpness * like)
-		sum, familiarity = sum+odds[i], max(familiarity, like)
+		cosine := d.Cosine(&all[i])
+		odds[i] = math.Exp(softmaxScale * cosine)
+		sum += odds[i]
+		familiarity = max(familiarity, cosine)
 	}
+
 	t = make(Topics, len(all))
 	for i, x := range odds {
 		t[i] = uint8(math.Round(255 * math.Sqrt(x/sum)))
@@ -42,7 +45,8 @@ func (d *Direction) Topics() (t Topics, familiarity float64) {
 	return t, familiarity
 }
 
-// Overlap returns how much two texts are about the same, from 0 to about 1. It is the Bhattacharyya coefficient.
+// Overlap returns the Bhattacharyya coefficient of two distributions, from 0 (disjoint) to about 1
+// (identical).
 func (t Topics) Overlap(other Topics) float64 {
 	sum := 0
 	for i, x := range t {

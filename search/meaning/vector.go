@@ -7,18 +7,18 @@ import "math"
 // Dims is the number of dimensions of a vector.
 const Dims = 128
 
-// Vector is what a word means, or the sum of the words of a text. Its length is how much that says: about 1 for "microfilm", and next to
-// nothing for "please".
+// Vector is the embedding of a word or text. Its length reflects how informative the word is: about
+// 1 for "microfilm", and near 0 for "please".
 type Vector [Dims]float32
 
 // Add adds a multiple of another vector.
-func (v *Vector) Add(other *Vector, times float64) {
+func (v *Vector) Add(other *Vector, factor float64) {
 	for i := range v {
-		v[i] += float32(times) * other[i]
+		v[i] += float32(factor) * other[i]
 	}
 }
 
-// Length returns the length of a vector.
+// Length returns the Euclidean norm of v.
 func (v *Vector) Length() float64 {
 	var sum float32
 	for _, x := range v {
@@ -27,13 +27,15 @@ func (v *Vector) Length() float64 {
 	return math.Sqrt(float64(sum))
 }
 
-// Direction is a vector without its length, in a quarter of the memory.
+// Direction is a normalized Vector, quantized to one byte per dimension.
 type Direction [Dims]int8
 
-// directionScale is the length of a Direction. With it, a dimension fits a byte unless it is six times the usual.
+// directionScale is the norm of a Direction. At this scale only components over six times the
+// typical size are clipped.
 const directionScale = 240
 
-// Direction returns the direction of a vector. That of the zero vector is like no other.
+// Direction normalizes and quantizes v. The zero vector yields the zero Direction, whose similarity
+// to everything is 0.
 func (v *Vector) Direction() (d Direction) {
 	if length := v.Length(); length > 0 {
 		for i, x := range v {
@@ -43,11 +45,13 @@ func (v *Vector) Direction() (d Direction) {
 	return d
 }
 
-// Like returns the cosine of two directions: about 1 for the same meaning, and about 0 for things that have nothing in common.
-func (d *Direction) Like(other *Direction) float64 {
+// Cosine returns the cosine similarity of two directions: about 1 for the same meaning, and about 0
+// for unrelated texts.
+func (d *Direction) Cosine(other *Direction) float64 {
 	var sum int32
 	for i := 0; i < Dims; i += 4 {
-		sum += int32(d[i])*int32(other[i]) + int32(d[i+1])*int32(other[i+1]) + int32(d[i+2])*int32(other[i+2]) + int32(d[i+3])*int32(other[i+3])
+		sum += int32(d[i])*int32(other[i]) + int32(d[i+1])*int32(other[i+1]) +
+			int32(d[i+2])*int32(other[i+2]) + int32(d[i+3])*int32(other[i+3])
 	}
 	return float64(sum) / (directionScale * directionScale)
 }
