@@ -11,7 +11,7 @@ import (
 
 // Parse parses a query. It never fails.
 func Parse(input string) Query {
-	p := parser{rest: clean(input)}
+	p := parser{rest: normalize(input)}
 	for p.next() {
 	}
 	return p.q
@@ -22,8 +22,9 @@ type parser struct {
 	q    Query
 }
 
-// clean limits the length of the input, and replaces every blank and control character with a space.
-func clean(s string) string {
+// normalize truncates s to MaxBytes, replaces whitespace and control characters with spaces, and
+// straightens quotation marks.
+func normalize(s string) string {
 	if len(s) > MaxBytes {
 		s = strings.ToValidUTF8(s[:MaxBytes], " ")
 	}
@@ -38,7 +39,7 @@ func clean(s string) string {
 	}, s)
 }
 
-// isQuote reports whether a character is a quotation mark, as keyboards and word processors put them around a phrase.
+// isQuote reports whether r is a straight or typographic double quotation mark.
 func isQuote(r rune) bool { return strings.ContainsRune("\"\u201c\u201d\u201e\u201f\u00ab\u00bb", r) }
 
 // next parses the next clause or filter.
@@ -47,20 +48,23 @@ func (p *parser) next() bool {
 	if p.rest == "" {
 		return false
 	}
+
 	body, not := strings.CutPrefix(p.rest, "-")
-	if text, after, ok := quoted(body); ok {
+	if text, after, ok := cutQuoted(body); ok {
 		p.rest = after
-		p.clause(Clause{Phrase, text, not})
+		p.addClause(Clause{Phrase, text, not})
 		return true
 	}
-	if bare, open := strings.CutPrefix(body, `"`); open { // a quote that is never closed stands for nothing
+
+	if bare, open := strings.CutPrefix(body, `"`); open { // ignore an unclosed quote
 		p.rest = bare
 		if not {
 			p.rest = "-" + strings.TrimLeft(bare, `" -`)
 		}
 		return true
 	}
-	if f, after, ok := filter(body); ok {
+
+	if f, after, ok := cutFilter(body); ok {
 		p.rest = after
 		f.Not = not
 		if len(p.q.Filters) < MaxFilters {
@@ -68,25 +72,28 @@ func (p *parser) next() bool {
 		}
 		return true
 	}
+
 	token, after, _ := strings.Cut(body, " ")
 	p.rest = after
 	kind := Word
-	if head, star := strings.CutSuffix(token, "*"); star && letters(head) >= 3 && !strings.HasSuffix(head, "*") {
-		kind, token = Prefix, head
+	if head, star := strings.CutSuffix(token, "*"); star && countAlphanumeric(head) >= 3 && !strings.HasSuffix(head, "*") {
+		kind = Prefix
+		token = head
 	}
-	p.clause(Clause{kind, token, not})
+
+	p.addClause(Clause{kind, token, not})
 	return true
 }
 
-// clause adds a clause if it has a letter or digit.
-func (p *parser) clause(c Clause) {
-	if len(p.q.Clauses) < MaxClauses && letters(c.Text) > 0 {
+// addClause adds a clause if it has a letter or digit.
+func (p *parser) addClause(c Clause) {
+	if len(p.q.Clauses) < MaxClauses && countAlphanumeric(c.Text) > 0 {
 		p.q.Clauses = append(p.q.Clauses, c)
 	}
 }
 
-// quoted parses "…", and reduces runs of blanks in it to one.
-func quoted(s string) (text, after string, ok bool) {
+// cutQuoted parses a leading "…" and collapses the whitespace in it.
+func cutQuoted(s string) (text, after string, ok bool) {
 	if !strings.HasPrefix(s, `"`) {
 		return "", s, false
 	}
@@ -94,8 +101,8 @@ func quoted(s string) (text, after string, ok bool) {
 	return strings.Join(strings.Fields(text), " "), after, ok
 }
 
-// letters counts letters and digits.
-func letters(s string) int {
+// countAlphanumeric counts letters and digits.
+func countAlphanumeric(s string) int {
 	n := 0
 	for _, r := range s {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r) {
@@ -105,36 +112,40 @@ func letters(s string) int {
 	return n
 }
 
-// filter parses key:value. An unknown key or a value that the key can't have makes it plain text.
-func filter(s string) (f Filter, after string, ok bool) {
+// cutFilter parses a leading key:value. ok is false for an unknown key or an invalid value.
+func cutFilter(s string) (f Filter, after string, ok bool) {
 	name, value, found := strings.Cut(s, ":")
 	key := Key(strings.ToLower(name))
 	if !found || !slices.Contains(keys, key) {
 		return Filter{}, s, false
 	}
-	text, after, quotes := quoted(value)
+
+	text, after, quotes := cutQuoted(value)
 	if !quotes {
 		text, after, _ = strings.Cut(value, " ")
-		if words := strings.Fields(value); key.dated() && !strings.Contains(text, `"`) { // before:31 May 2026
+		if words := strings.Fields(value); key.takesDate() && !strings.Contains(text, `"`) { // before:31 May 2026
 			if n := leadingPeriod(words); n > 0 {
 				text, after = strings.Join(words[:n], " "), strings.Join(words[n:], " ")
 			}
 		}
 	}
-	if strings.HasPrefix(text, `"`) || letters(text) == 0 {
+
+	if strings.HasPrefix(text, `"`) || countAlphanumeric(text) == 0 {
 		return Filter{}, s, false
 	}
-	f, ok = judge(key, text)
+
+	f, ok = newFilter(key, text)
 	return f, after, ok
 }
 
-func judge(key Key, text string) (Filter, bool) {
+// newFilter builds a filter and reports whether text is a valid value for key.
+func newFilter(key Key, text string) (Filter, bool) {
 	f := Filter{Key: key, Value: text}
 	ok := true
 	switch key {
 	case Has, Is:
 		f.Value = strings.ToLower(text)
-		ok = slices.Contains(values[key], f.Value)
+		ok = slices.Contains(enumValues[key], f.Value)
 	case Rating:
 		for _, op := range []string{"<=", ">=", "<", ">"} {
 			if v, has := strings.CutPrefix(text, op); has {
@@ -147,7 +158,8 @@ func judge(key Key, text string) (Filter, bool) {
 		ok = isPeriod(text)
 	case Last:
 		f.Value = strings.ToLower(text)
-		_, _, ok = lastValue(f.Value)
+		_, _, ok = parseAge(f.Value)
 	}
+
 	return f, ok
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package query parses what people type into a search box.
+// Package query parses search queries.
 //
-// The language is small: words, "exact phrases", -not, prefix*, and filters such as tag:fines or before:2026-09-01.
-// No input is an error: whatever is not understood is searched for as plain text. String gives the canonical form, which
-// parses to the same query, so a saved search can be kept as text. Mended and Timed go further, and guess what people mean.
+// The syntax is small: words, "exact phrases", -not, prefix*, and filters such as tag:fines or
+// before:2026-09-01. Parsing never fails: unrecognised input is searched for as plain text. String
+// returns a canonical form that parses to the same query, so a saved search can be stored as text.
+// Mended and Timed apply heuristics for filter aliases and natural-language dates.
 package query
 
 import (
@@ -13,14 +14,14 @@ import (
 	"time"
 )
 
-// Kind says how a clause is matched.
+// Kind determines how a clause is matched.
 type Kind uint8
 
 // The kinds of clauses.
 const (
 	Word   Kind = iota // any form of the word
-	Phrase             // these words, side by side
-	Prefix             // words that begin so
+	Phrase             // these words, adjacent and in order
+	Prefix             // any word with this prefix
 )
 
 // Clause is something to search for or, with Not, to exclude.
@@ -33,7 +34,7 @@ type Clause struct {
 // Key names what a filter checks.
 type Key string
 
-// The keys. Each is also the word before the colon.
+// Filter keys, as typed before the colon.
 const (
 	Tag    Key = "tag"
 	Dept   Key = "dept"
@@ -50,37 +51,37 @@ const (
 	ID     Key = "id"
 )
 
-// keys are all keys, and values all that some of them can have.
+// keys lists all filter keys. enumValues lists the valid values of keys that take a fixed set.
 var (
-	keys   = []Key{Tag, Dept, Staff, Patron, Is, Has, Rating, ID, During, Since, Before, After, Last}
-	values = map[Key][]string{Has: {"file", "email", "rating"}, Is: {"missed", "open", "closed", "ticket"}}
+	keys       = []Key{Tag, Dept, Staff, Patron, Is, Has, Rating, ID, During, Since, Before, After, Last}
+	enumValues = map[Key][]string{Has: {"file", "email", "rating"}, Is: {"missed", "open", "closed", "ticket"}}
 )
 
-// dated reports whether the value of a key is a date or a longer period.
-func (k Key) dated() bool { return k == During || k == Since || k == Before || k == After }
+// takesDate reports whether the value of a key is a date or a longer period.
+func (k Key) takesDate() bool { return k == During || k == Since || k == Before || k == After }
 
 // Filter narrows the search without any effect on the ranking.
 type Filter struct {
 	Key   Key
-	Op    string // of a rating: "<", "<=", ">", ">=" or ""
+	Op    string // comparison for Rating: "<", "<=", ">", ">=" or ""
 	Value string
 	Not   bool
 }
 
-// Query is a parsed search. The zero Query asks for nothing.
+// Query is a parsed search. The zero value is the empty query.
 type Query struct {
 	Clauses []Clause
 	Filters []Filter
 }
 
-// Limits of a query; what goes beyond them is left out.
+// Query limits. Parse ignores any excess.
 const (
 	MaxBytes   = 4096
 	MaxClauses = 64
 	MaxFilters = 32
 )
 
-// String returns the canonical form: the clauses, then the filters, one space between.
+// String returns the canonical form: the clauses followed by the filters, separated by spaces.
 func (q Query) String() string {
 	var parts []string
 	for _, c := range q.Clauses {
@@ -101,6 +102,7 @@ func (c Clause) String() string {
 	case Prefix:
 		s += "*"
 	}
+
 	if c.Not {
 		return "-" + s
 	}
@@ -119,12 +121,13 @@ func (f Filter) String() string {
 	return s
 }
 
-// Span returns the time that a date filter means, the start included and the end not; a zero end is open. Dates are days of loc.
+// Span returns the interval [from, to) that a date filter selects, with dates interpreted in loc. A
+// zero time means unbounded.
 func (f Filter) Span(now time.Time, loc *time.Location) (from, to time.Time) {
 	p, _ := parsePeriod(f.Value, now.In(loc))
 	switch f.Key {
 	case Last:
-		n, unit, _ := lastValue(f.Value)
+		n, unit, _ := parseAge(f.Value)
 		return ago(now.In(loc), n, unit), time.Time{}
 	case Since:
 		return p.from, time.Time{}
@@ -133,6 +136,7 @@ func (f Filter) Span(now time.Time, loc *time.Location) (from, to time.Time) {
 	case After:
 		return p.to, time.Time{}
 	}
+
 	return p.from, p.to
 }
 
@@ -156,8 +160,8 @@ func ago(now time.Time, n int, unit byte) time.Time {
 	return now.AddDate(-n, 0, 0)
 }
 
-// lastValue parses a length of time such as 30d.
-func lastValue(s string) (n int, unit byte, ok bool) {
+// parseAge parses a duration such as 30d.
+func parseAge(s string) (n int, unit byte, ok bool) {
 	if len(s) < 2 || len(s) > 5 || !strings.ContainsRune("hdwmy", rune(s[len(s)-1])) {
 		return 0, 0, false
 	}

@@ -39,7 +39,7 @@ func TestParse(t *testing.T) {
 	} {
 		t.Run(tc.rule, func(t *testing.T) {
 			if diff := cmp.Diff(tc.want, Parse(tc.in)); diff != "" {
-				t.Error(diff)
+				t.Errorf("mismatch (-want +got):\n%s", diff)
 			}
 		})
 	}
@@ -52,6 +52,7 @@ func TestLimits(t *testing.T) {
 	if n := len(Parse(strings.Repeat("tag:a ", 500)).Filters); n != MaxFilters {
 		t.Errorf("%d filters kept, want %d", n, MaxFilters)
 	}
+
 	long := Parse(strings.Repeat("é", MaxBytes))
 	if len(long.Clauses) != 1 || len(long.Clauses[0].Text) > MaxBytes || strings.Trim(long.Clauses[0].Text, "é") != "" {
 		t.Errorf("a long word was cut wrongly: %d clauses", len(long.Clauses))
@@ -96,6 +97,7 @@ func FuzzParse(f *testing.F) {
 		if len(q.Clauses) > MaxClauses || len(q.Filters) > MaxFilters {
 			t.Fatalf("limits passed: %d clauses, %d filters", len(q.Clauses), len(q.Filters))
 		}
+
 		text := q.String()
 		if len(text) > MaxBytes { // the canonical form may be longer by a few quotes; then it is cut
 			return
@@ -103,6 +105,7 @@ func FuzzParse(f *testing.F) {
 		if diff := cmp.Diff(q, Parse(text)); diff != "" {
 			t.Fatalf("%q → %q is not canonical: %s", s, text, diff)
 		}
+
 		for _, x := range q.Filters {
 			x.Span(time.Unix(1e9, 0), time.UTC)
 		}

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-func TestTimesAsPeopleWriteThem(t *testing.T) {
+func TestDateExpressions(t *testing.T) {
 	zone := time.FixedZone("desk", -5*3600)
 	now := time.Date(2026, 10, 14, 23, 0, 0, 0, zone) // a Wednesday
 	for in, want := range map[string]string{
@@ -59,10 +59,12 @@ func TestTimesAsPeopleWriteThem(t *testing.T) {
 			from, to := f.Span(now, zone)
 			got += " " + strings.ReplaceAll(from.Format(time.DateOnly)+".."+to.Format(time.DateOnly), "0001-01-01", "")
 		}
+
 		if got != want {
 			t.Errorf("%q: got %q, want %q", in, got, want)
 		}
 	}
+
 	if _, said := Parse("last spring").Timed(now); len(said) != 1 || !strings.Contains(said[0], "1 March to 31 May 2026") {
 		t.Errorf("said %q", said)
 	}
