@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package cannedfile reads canned replies from a table, as other chat and help desks export them, and writes one.
+// Package cannedfile imports saved replies from the spreadsheet exports of other help desks, and
+// exports them as CSV.
 package cannedfile
 
 import (
@@ -18,10 +19,10 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// MaxFile is the largest file, in bytes.
+// MaxFile is the maximum file size in bytes.
 const MaxFile = 4 << 20
 
-// Names are what the columns of such a table hold.
+// Names returns the recognised column headings for each field.
 func Names() sheet.Names {
 	return sheet.Names{
 		"name": "name title shortcut shortname keyword label titel nombre nom titre 名称 标题",
@@ -29,64 +30,78 @@ func Names() sheet.Names {
 	}
 }
 
-// Table is what was read.
+// Table is the result of Read.
 type Table struct {
 	sheet.Report
-	Replies []desk.Canned // everybody's, each name once
+	Replies []desk.Canned // shared replies, with unique names
 }
 
-// whose is the heading of the column that says whose a reply is. It is written for people.
-const whose = "For"
+// ownerHeading names an informational column that Write adds and Read ignores.
+const ownerHeading = "For"
 
-// Read reads a table with a name and a text in each row. Names become words that are quick to type, and HTML becomes Markdown. With an
-// error comes what is known of the columns.
+// Read parses a table with a name and a text in each row. It converts names to slugs and HTML to
+// Markdown. On error, the returned Table still describes any columns found.
 func Read(r io.Reader, given sheet.Given) (*Table, error) {
 	rows, err := sheet.Read(r, sheet.Kind{Bytes: MaxFile, Large: "split it", Lines: 200, Given: given, Names: Names()})
 	if err != nil {
 		return &Table{}, err
 	}
+
 	t := &Table{Report: rows.Report()}
-	t.Unread = slices.DeleteFunc(t.Unread, func(h string) bool { return h == whose })
+	t.Unread = slices.DeleteFunc(t.Unread, func(h string) bool { return h == ownerHeading })
 	if !rows.Has("name") || !rows.Has("text") {
 		return t, fmt.Errorf("there is no column for the name or for the text; the headings are %.300q", rows.Heads)
 	}
+
 	texts := map[string]string{}
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		if err := t.GiveUp(); err != nil {
 			return t, err
 		}
-		canned, err := reply(row)
+
+		canned, err := parseReply(row)
 		if err == nil && texts[canned.Name] == canned.Text {
 			err = fmt.Errorf("«%s» is in the file twice", canned.Name)
 		}
-		for n, name := 2, canned.Name; err == nil && texts[canned.Name] != ""; n++ { // other systems let several have one name
+
+		// Other systems allow duplicate names, so add a numeric suffix.
+		for n, name := 2, canned.Name; err == nil && texts[canned.Name] != ""; n++ {
 			canned.Name = fmt.Sprint(name, "-", n)
 		}
+
 		if err == nil && len(t.Replies) == desk.MaxCanned {
-			return t, fmt.Errorf("there are more than %d replies in the file, which is as many as the desk keeps; leave some out", desk.MaxCanned)
+			return t, fmt.Errorf(
+				"there are more than %d replies in the file, which is as many as the desk keeps; leave some out",
+				desk.MaxCanned)
 		}
 		if err != nil {
 			t.Skip(row.Line, "%s", err)
 			continue
 		}
+
 		texts[canned.Name] = canned.Text
 		t.Replies = append(t.Replies, canned)
 	}
+
 	if len(t.Replies) == 0 {
 		return t, t.Nothing("there is no reply in the file")
 	}
 	return t, nil
 }
 
-// quick is a name as the desk has them.
-var quick = regexp.MustCompile(`^[a-z0-9._-]{1,60}$`)
+// validName matches a name that needs no conversion to a slug.
+var validName = regexp.MustCompile(`^[a-z0-9._-]{1,60}$`)
 
-// reply reads one row.
-func reply(row sheet.Row) (desk.Canned, error) {
-	canned := desk.Canned{Name: strings.ToLower(row.Cell("name")), Text: strings.TrimSpace(strings.Map(typed, faqfile.Markdown(row.Text("text"))))}
-	if !quick.MatchString(canned.Name) {
+// parseReply parses and validates one row.
+func parseReply(row sheet.Row) (desk.Canned, error) {
+	canned := desk.Canned{
+		Name: strings.ToLower(row.Cell("name")),
+		Text: strings.TrimSpace(strings.Map(controlToSpace, faqfile.Markdown(row.Text("text")))),
+	}
+	if !validName.MatchString(canned.Name) {
 		canned.Name = faqfile.Slug(canned.Name)
 	}
+
 	switch length := utf8.RuneCountInString(canned.Text); {
 	case !row.Whole:
 		return canned, errors.New("its quotation marks don't match")
@@ -99,28 +114,30 @@ func reply(row sheet.Row) (desk.Canned, error) {
 	case length > desk.MaxText:
 		return canned, fmt.Errorf("«%s» has %d characters, and a reply at most %d", canned.Name, length, desk.MaxText)
 	}
+
 	return canned, nil
 }
 
-// typed makes blanks of control characters but tab and newline.
-func typed(r rune) rune {
-	if r < ' ' && r != '\n' && r != '\t' || r == 0x7f {
+// controlToSpace maps control characters other than tab and newline to a space.
+func controlToSpace(r rune) rune {
+	if (r < ' ' && r != '\n' && r != '\t') || r == 0x7f {
 		return ' '
 	}
 	return r
 }
 
-// Write writes replies as CSV that Read, and any spreadsheet, reads. There a cell is never a formula.
+// Write exports replies as CSV that Read accepts. Cells are escaped against CSV injection.
 func Write(w io.Writer, replies []*desk.Canned) error {
 	out := csv.NewWriter(w)
-	_ = out.Write([]string{"\ufeffName", "Text", whose}) // Flush tells
+	_ = out.Write([]string{"\ufeffName", "Text", ownerHeading}) // checked through out.Error below
 	for _, canned := range replies {
 		owner := "everybody"
 		if canned.Owner != "" {
 			owner = "me"
 		}
-		_ = out.Write([]string{sheet.Plain(canned.Name), sheet.Plain(canned.Text), owner})
+		_ = out.Write([]string{sheet.EscapeFormulas(canned.Name), sheet.Plain(canned.Text), owner})
 	}
+
 	out.Flush()
 	return out.Error()
 }

@@ -19,6 +19,7 @@ func TestRead(t *testing.T) {
 	for i := range desk.MaxCanned + 1 {
 		many += fmt.Sprintf("n%d,x\n", i)
 	}
+
 	for name, tc := range map[string]struct{ file, want string }{
 		"another system's": {
 			"Title;Response;Folder\nOpening hours;<p>We open at <b>nine</b>.</p>;A\n;No name;\nEmpty;;\nOpening Hours;Other hours;B\nopening hours;Other hours;C\n",
@@ -31,23 +32,26 @@ func TestRead(t *testing.T) {
 		"too many":                     {many, "there are more than 500 replies in the file, which is as many as the desk keeps; leave some out"},
 		"a heading alone":              {"name,text\n", "there is no reply in the file"},
 	} {
-		if got := said(Read(strings.NewReader(tc.file), sheet.Given{})); got != tc.want {
+		if got := formatResult(Read(strings.NewReader(tc.file), sheet.Given{})); got != tc.want {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, tc.want)
 		}
 	}
 }
 
-func said(t *Table, err error) string {
+func formatResult(t *Table, err error) string {
 	if err != nil {
 		return err.Error()
 	}
+
 	var out []string
 	for _, canned := range t.Replies {
 		out = append(out, fmt.Sprintf("%s=%q", canned.Name, canned.Text))
 	}
+
 	if len(t.Unread) > 0 {
 		out = append(out, fmt.Sprintf("unread %q", t.Unread))
 	}
+
 	for _, m := range t.Remarks {
 		out = append(out, fmt.Sprintf("%d: %s", m.Line, m.Text))
 	}
@@ -59,10 +63,10 @@ func TestWrite(t *testing.T) {
 	var b bytes.Buffer
 	err := Write(&b, []*desk.Canned{{Name: "a.b", Text: "=1+1\n\"x\", {name|there}"}, {Owner: "ana", Name: "c", Text: "ü"}})
 	if err != nil || !strings.Contains(b.String(), "\"'=1+1") || !strings.Contains(b.String(), "c,ü,me\n") {
-		t.Errorf("%v\n%s", err, b.String())
+		t.Errorf("got %q, %v, want an escaped formula and a personal reply", b.String(), err)
 	}
-	if got := said(Read(&b, nil)); got != `a.b="=1+1\n\"x\", {name|there}" c="ü"` {
-		t.Error(got)
+	if got := formatResult(Read(&b, nil)); got != `a.b="=1+1\n\"x\", {name|there}" c="ü"` {
+		t.Errorf("got %s, want the replies that were written", got)
 	}
 }
 
@@ -74,7 +78,7 @@ func TestChineseReplies(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got, err := Read(strings.NewReader(file), nil); err != nil || got.Replies[0].Text != text {
-			t.Errorf("%s: %+v, %v", text, got, err)
+			t.Errorf("got %+v, %v, want the text %q", got, err, text)
 		}
 	}
 }
