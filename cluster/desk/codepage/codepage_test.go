@@ -58,7 +58,7 @@ func TestGuess(t *testing.T) {
 }
 
 // Where another encoding makes as good a text, it is named. A clear text has no rival.
-func TestRival(t *testing.T) {
+func TestGuessReportsRunnerUp(t *testing.T) {
 	for text, want := range map[string]encoding.Encoding{
 		"name\nK\xeadziora\n":                    charmap.Windows1252, // Kędziora rather than Kêdziora
 		"name\nJos\xe9 Garc\xeda, Fran\xe7ois\n": nil,
@@ -81,7 +81,7 @@ func FuzzGuess(f *testing.F) {
 }
 
 func BenchmarkGuess(b *testing.B) {
-	text := []byte(strings.Repeat("name,\xcd\xbc\xca\xe9\xb9\xdd\n", mostLooked/12))
+	text := []byte(strings.Repeat("name,\xcd\xbc\xca\xe9\xb9\xdd\n", maxSampleBytes/12))
 	for b.Loop() {
 		Guess(text)
 	}

@@ -10,50 +10,54 @@ import (
 	"golang.org/x/text/encoding"
 )
 
-// char is a character of a decoded text that isn't ASCII, with what stands beside it.
+// char is a decoded non-ASCII character with its context.
 type char struct {
 	r             rune
-	before, after rune // 0 = nothing
-	last          bool // no letter follows on the one after it
-	word          bool // its word has letters of ASCII, too
+	before, after rune // 0 at the start or end of the text
+	nearWordEnd   bool // the character two positions later is not a letter
+	inASCIIWord   bool // the same word contains ASCII letters
 }
 
-// script rates letters in their places.
+// script holds the context rules of a writing system.
 type script interface {
-	// rate changes the score that a letter has by how frequent it is.
-	rate(c char, score float64) float64
+	// adjust corrects a letter's frequency-based score for its context.
+	adjust(c char, score float64) float64
 }
 
-// rate scores a character: 1 if it is frequent and where it should be, below 0 if nobody writes it there. bytes is how many it has in the file.
-func (p page) rate(c char) (score, bytes float64) {
-	double, isDouble := p.script.(ideographs)
+// scoreChar returns 1 for a common character in a plausible position, and a negative score for an
+// implausible one. bytes is its encoded length.
+func (enc candidate) scoreChar(c char) (score, bytes float64) {
+	double, isDouble := enc.script.(doubleByte)
 	if isDouble {
 		bytes = 2
 	} else {
 		bytes = 1
 	}
+
 	switch {
 	case c.r == utf8.RuneError:
 		return -3, bytes
 	case isDouble:
-		return double.score(c, strings.ContainsRune(p.common, c.r)), bytes
+		return double.score(c, strings.ContainsRune(enc.common, c.r)), bytes
 	case !isLetter(c.r):
-		return mark(c), bytes
+		return scoreSymbol(c), bytes
 	}
+
 	lower := unicode.ToLower(c.r)
-	if strings.ContainsRune(p.common, lower) {
+	if strings.ContainsRune(enc.common, lower) {
 		score = 1
-	} else if strings.ContainsRune(p.known, lower) {
+	} else if strings.ContainsRune(enc.uncommon, lower) {
 		score = 0.5
 	}
+
 	if unicode.IsUpper(c.r) && unicode.IsLower(c.before) {
 		score = -1
 	}
-	return p.script.rate(c, score), bytes
+	return enc.script.adjust(c, score), bytes
 }
 
-// mark scores what is no letter. Few marks stand within words.
-func mark(c char) float64 {
+// scoreSymbol scores a non-letter. Symbols and punctuation are rare inside words.
+func scoreSymbol(c char) float64 {
 	beside := isLetter(c.before) || isLetter(c.after)
 	switch {
 	case isLetter(c.before) && isLetter(c.after) && c.r != '’' && c.r != '·':
@@ -64,13 +68,13 @@ func mark(c char) float64 {
 	return 0.5
 }
 
-// isLetter leaves out the ordinals ª and º.
+// isLetter is unicode.IsLetter without the ordinal indicators ª and º.
 func isLetter(r rune) bool { return unicode.IsLetter(r) && r != 'ª' && r != 'º' }
 
-func isASCIILetter(r rune) bool { return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' }
+func isASCIILetter(r rune) bool { return (r >= 'a' && r <= 'z') || (r >= 'A' && r <= 'Z') }
 
-// asciiWord reports whether the word at the beginning of a text has a letter of ASCII.
-func asciiWord(text []rune) bool {
+// wordHasASCII reports whether the first word of text contains an ASCII letter.
+func wordHasASCII(text []rune) bool {
 	for _, r := range text {
 		if isASCIILetter(r) {
 			return true
@@ -82,38 +86,42 @@ func asciiWord(text []rune) bool {
 	return false
 }
 
-// alphabet is a script whose words have no Latin letters.
-type alphabet struct{}
+// nonLatin is a script whose words have no Latin letters.
+type nonLatin struct{}
 
-func (alphabet) rate(c char, score float64) float64 {
-	if c.word {
+func (nonLatin) adjust(c char, score float64) float64 {
+	if c.inASCIIWord {
 		return -1
 	}
 	return score
 }
 
-// latin is the Latin script. What one code page takes for a vowel another one takes for a consonant, and words have them in turns.
+// latin is the Latin script. The same byte is often a vowel in one code page and a consonant in
+// another, so it favours text in which the two alternate.
 type latin struct{}
 
 const vowels = "aeiouyàáâãäåæèéêëìíîïòóôõöøùúûüýěęąůűőăāēīūėįųıœ"
 
 func isVowel(r rune) bool { return r != 0 && strings.ContainsRune(vowels, unicode.ToLower(r)) }
 
-func (latin) rate(c char, score float64) float64 {
-	if !c.word && (isLetter(c.before) || isLetter(c.after)) {
-		score-- // a word of nothing but accents
+func (latin) adjust(c char, score float64) float64 {
+	if !c.inASCIIWord && (isLetter(c.before) || isLetter(c.after)) {
+		score-- // a word made only of accented letters is unlikely
 	}
+
 	end := !isLetter(c.after)
 	next := func(letters string) bool { return c.after != 0 && strings.ContainsRune(letters, c.after) }
-	before, after := isVowel(c.before), isVowel(c.after)
+	before := isVowel(c.before)
+	after := isVowel(c.after)
+
 	switch r := unicode.ToLower(c.r); {
-	case strings.ContainsRune("ëïíúü", r): // a syllable of its own: Noël, María
+	case strings.ContainsRune("ëïíúü", r): // often next to another vowel: Noël, María
 		return score
 	case strings.ContainsRune("àèìòù", r) && end && c.before != 'i' && c.before != 'a': // Niccolò
 		return 1.2
 	case r == 'è' && next("vrtnmgls"), r == 'ø' && next("e"), r == 'û' && c.before == 'o': // dernière, Røed, août
 		return 1
-	case r == 'ê' && (end || next("tmlvn") || next("s") && c.last): // Maitê, fenêtre, Inês
+	case r == 'ê' && (end || next("tmlvn") || (next("s") && c.nearWordEnd)): // Maitê, fenêtre, Inês
 		return 1
 	case (r == 'ã' || r == 'õ') && next("oe"): // João, Simões
 		return 1
@@ -135,24 +143,26 @@ func (latin) rate(c char, score float64) float64 {
 	case !before && !after:
 		score -= 0.3
 	}
+
 	return score
 }
 
-// ideographs are characters of two bytes. Those in daily use are a part of their own in each encoding.
-type ideographs struct {
+// doubleByte describes a CJK encoding. Each groups its frequently used characters in one block.
+type doubleByte struct {
 	encoding.Encoding
-	from, to byte    // the first bytes of that part
-	second   byte    // the least second byte
-	kana     bool    // its texts have them
-	usual    float64 // the score of that part
+	minLead, maxLead byte    // range of lead bytes of that block
+	minTrail         byte    // lowest trail byte of that block
+	kana             bool    // hiragana and katakana are expected
+	blockScore       float64 // score of a character in that block
 }
 
-func (ideographs) rate(_ char, score float64) float64 { return score }
+func (doubleByte) adjust(_ char, score float64) float64 { return score }
 
-func (s ideographs) score(c char, everyday bool) float64 {
+func (s doubleByte) score(c char, common bool) float64 {
+	amidLatin := (isASCIILetter(c.before) && !isCJK(c.after)) || (isASCIILetter(c.after) && !isCJK(c.before))
 	switch {
-	case isASCIILetter(c.before) && !ideograph(c.after) || isASCIILetter(c.after) && !ideograph(c.before):
-		if everyday && !unicode.IsLower(c.before) && !unicode.IsLower(c.after) { // 用VPN
+	case amidLatin:
+		if common && !unicode.IsLower(c.before) && !unicode.IsLower(c.after) { // 用VPN
 			return 0.5
 		}
 		return -0.5
@@ -160,19 +170,20 @@ func (s ideographs) score(c char, everyday bool) float64 {
 		return 0.1
 	case unicode.In(c.r, unicode.Hiragana, unicode.Katakana) && !s.kana:
 		return 0
-	case unicode.In(c.r, unicode.Hiragana, unicode.Katakana), everyday:
+	case unicode.In(c.r, unicode.Hiragana, unicode.Katakana), common:
 		return 1
 	case c.r >= 0x3000 && c.r < 0x3040, c.r >= 0xff00 && c.r < 0xff60: // punctuation
 		return 0.8
 	case !unicode.In(c.r, unicode.Han, unicode.Hangul):
 		return -0.5
 	}
+
 	b, err := s.NewEncoder().Bytes([]byte(string(c.r)))
-	if err == nil && len(b) == 2 && b[0] >= s.from && b[0] <= s.to && b[1] >= s.second {
-		return s.usual
+	if err == nil && len(b) == 2 && b[0] >= s.minLead && b[0] <= s.maxLead && b[1] >= s.minTrail {
+		return s.blockScore
 	}
 	return 0
 }
 
-// ideograph reports whether a character is of Chinese, Japanese or Korean. These write Latin words without blanks around them.
-func ideograph(r rune) bool { return r >= 0x3000 && r != utf8.RuneError }
+// isCJK roughly tests for a CJK character. These may adjoin Latin words without a space.
+func isCJK(r rune) bool { return r >= 0x3000 && r != utf8.RuneError }
