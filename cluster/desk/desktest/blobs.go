@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Blobs keeps files in memory, as a desk keeps them on its nodes. The zero value is ready.
+// Blobs is an in-memory desk.Blobs. The zero value is ready to use.
 type Blobs struct {
 	mu      sync.Mutex
 	all     map[string][]byte
@@ -22,7 +22,7 @@ type Blobs struct {
 
 var _ desk.Blobs = (*Blobs)(nil)
 
-// Refuse makes every Put answer err from here on, as without a majority; nil ends it.
+// Refuse makes later Put calls fail with err, to simulate a lost quorum. Pass nil to reset it.
 func (b *Blobs) Refuse(err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -38,16 +38,19 @@ func (b *Blobs) Put(_ context.Context, r io.Reader, limit int64) (hash string, s
 	if int64(len(data)) > limit {
 		return "", 0, &desk.Error{Code: desk.Invalid, Field: "size"}
 	}
+
 	sum := sha256.Sum256(data)
 	hash = hex.EncodeToString(sum[:])
 	b.mu.Lock()
 	defer b.mu.Unlock()
+
 	if b.refusal != nil {
 		return "", 0, b.refusal
 	}
 	if b.all == nil {
 		b.all = map[string][]byte{}
 	}
+
 	b.all[hash] = data
 	return hash, int64(len(data)), nil
 }
@@ -61,7 +64,7 @@ func (b *Blobs) Open(_ context.Context, hash string) (io.ReadSeekCloser, int64, 
 	return OpenFile(data), int64(len(data)), nil
 }
 
-// OpenFile is an open file with that content.
+// OpenFile returns an in-memory file that contains data.
 func OpenFile(data []byte) io.ReadSeekCloser {
 	return struct {
 		*bytes.Reader
@@ -69,7 +72,7 @@ func OpenFile(data []byte) io.ReadSeekCloser {
 	}{bytes.NewReader(data), io.NopCloser(nil)}
 }
 
-// Get returns a file's bytes, nil if there is none.
+// Get returns a blob's content, or nil if it does not exist.
 func (b *Blobs) Get(hash string) []byte {
 	b.mu.Lock()
 	defer b.mu.Unlock()

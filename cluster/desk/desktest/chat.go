@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// chatVerbs are what staff do in a chat, whose number is the first word.
+// chatVerbs returns the staff commands for chats. The first argument is the chat number.
 func (a action) chatVerbs() verbs {
 	to, department := accountOrDepartment(a.second)
 	field, value, _ := strings.Cut(a.tail, "=")
@@ -19,6 +19,7 @@ func (a action) chatVerbs() verbs {
 	if a.m == 0 {
 		redact.Word = a.text
 	}
+
 	return verbs{
 		"received": &desk.RingReceived{Chat: a.n, Session: actor(a.who).Session},
 		"no":       &desk.DeclineRing{Chat: a.n},
@@ -52,16 +53,19 @@ func (a action) chatVerbs() verbs {
 
 		"tag":          &desk.TagChat{Chat: a.n, Tags: strings.Split(a.text, ", ")},
 		"untag":        &desk.UntagChat{Chat: a.n, Tag: a.text},
-		"close":        &desk.CloseChat{Chat: a.n, Tags: words(a.text)},
-		"close-typing": &desk.CloseChat{Chat: a.n, Tags: words(a.text), Typing: true},
-		"close-with":   &desk.CloseChat{Chat: a.n, Tags: words(a.second), Fields: []desk.Field{{Name: field, Value: value}}}, // CHAT TAG NAME=VALUE
-		"dismiss":      &desk.DismissChat{Chat: a.n, Why: a.text},
-		"reopen":       &desk.ReopenChat{Chat: a.n},
-		"undo":         &desk.UndoChat{Chat: a.n},
+		"close":        &desk.CloseChat{Chat: a.n, Tags: splitList(a.text)},
+		"close-typing": &desk.CloseChat{Chat: a.n, Tags: splitList(a.text), Typing: true},
+		"close-with": &desk.CloseChat{ // CHAT TAG NAME=VALUE
+			Chat: a.n, Tags: splitList(a.second), Fields: []desk.Field{{Name: field, Value: value}},
+		},
+		"dismiss": &desk.DismissChat{Chat: a.n, Why: a.text},
+		"reopen":  &desk.ReopenChat{Chat: a.n},
+		"undo":    &desk.UndoChat{Chat: a.n},
 	}
 }
 
-// adminCommand changes the library of Store.Library. Departments and people are changed from what they were there.
+// adminCommand returns the command for a configuration verb, or nil. Changes to departments and
+// staff start from their values in the Store.Library fixture.
 func (a action) adminCommand(verb string) desk.Command {
 	switch verb {
 	case "department": // ID NAME=VALUE …
@@ -76,7 +80,8 @@ func (a action) adminCommand(verb string) desk.Command {
 	case "person": // ACCOUNT LIMIT
 		for _, c := range libraryCommands() {
 			if x, ok := c.(*desk.SetStaff); ok && x.Staff.Account == a.first {
-				x.New, x.Staff.Limit = false, a.m
+				x.New = false
+				x.Staff.Limit = a.m
 				return x
 			}
 		}
@@ -85,7 +90,8 @@ func (a action) adminCommand(verb string) desk.Command {
 		for shift := range strings.SplitSeq(a.text, ", ") {
 			part := strings.Fields(shift)
 			x.Calendar.Shifts = append(x.Calendar.Shifts, desk.ShiftInterval{
-				Staff: part[0], Interval: desk.Interval{From: Start.Add(duration(part[1])), To: Start.Add(duration(part[2]))},
+				Staff:    part[0],
+				Interval: desk.Interval{From: Start.Add(parseDuration(part[1])), To: Start.Add(parseDuration(part[2]))},
 			})
 		}
 		return x
@@ -109,49 +115,53 @@ func setDepartment(d *desk.Department, part string) {
 	case "nostore":
 		d.NoStore = true
 	case "retention":
-		d.Retention = number(value)
+		d.Retention = parseNumber(value)
 	case "deadline":
-		d.Deadline = number(value)
+		d.Deadline = parseNumber(value)
 	case "field": // NAME:CHOICE|CHOICE, required
 		name, choices, _ := strings.Cut(value, ":")
 		d.Fields = append(d.Fields, desk.ClosingField{Name: name, Choices: strings.Split(choices, "|"), Required: true})
 	}
 }
 
-// see prints what a member of staff reads: "missed ana", "totag ana", "duty ana", "unread ana", "reads ana 1", "wait reference", "turns ana", "lines 1", "files 1",
-// "writable 1", "at ana".
-func (c *cast) see(t *testing.T, out *strings.Builder, what string) {
+// printQuery runs a "see" line and prints the result. Examples: "missed ana", "totag ana", "duty
+// ana", "unread ana", "reads ana 1", "wait reference", "turns ana", "lines 1", "files 1", "writable
+// 1", "at ana".
+func (s *scenario) printQuery(t *testing.T, out *strings.Builder, what string) {
 	kind, name, _ := strings.Cut(what, " ")
 	fmt.Fprintf(out, "see %s\n", what)
-	say := func(format string, args ...any) { fmt.Fprintf(out, "   "+format+"\n", args...) }
+	printf := func(format string, args ...any) { fmt.Fprintf(out, "   "+format+"\n", args...) }
 	who := desk.NodeActor("n0")
+
 	switch kind {
 	case "missed", "totag", "duty", "unread", "at", "calls", "turns":
 		who = actor(name)
 	case "reads":
 		account, about, _ := strings.Cut(name, " ")
-		who, name = actor(account), about
+		who = actor(account)
+		name = about
 	}
-	err := c.store.View(t.Context(), who, func(r desk.Reader) error {
-		n := number(name)
+
+	err := s.store.View(t.Context(), who, func(r desk.Reader) error {
+		n := parseNumber(name)
 		switch kind {
 		case "missed":
 			for _, m := range r.MissedPage("", desk.PageRequest{Limit: 1000}).Rows {
-				say("%d %s waited %s contact=%v name=%q %q", m.Number, m.Department, m.Waited, m.Contact, m.Name, m.First)
+				printf("%d %s waited %s contact=%v name=%q %q", m.Number, m.Department, m.Waited, m.Contact, m.Name, m.First)
 			}
 			return nil
-		case "queue": // who waits, in order, and for how long
+		case "queue": // waiting chats in order, with their wait times
 			for _, chat := range r.Chats(desk.ChatFilter{State: desk.Waiting}) {
-				say("%d %s waits %s", chat.Number, chat.Department, c.store.Now().Sub(chat.Since))
+				printf("%d %s waits %s", chat.Number, chat.Department, s.store.Now().Sub(chat.Since))
 			}
 			return nil
-		case "turns": // whose patrons wait for the owner of their chat, and for how long
+		case "turns": // how long each of the owner's patrons has waited for a reply
 			for _, chat := range r.Chats(desk.ChatFilter{Owner: name}) {
 				w := r.Waiter(chat)
 				if w.Since != 0 {
-					say("%d waits %s", chat.Number, c.store.Now().Sub(w.Since))
+					printf("%d waits %s", chat.Number, s.store.Now().Sub(w.Since))
 				} else {
-					say("%d doesn't wait", chat.Number)
+					printf("%d doesn't wait", chat.Number)
 				}
 			}
 			return nil
@@ -161,62 +171,62 @@ func (c *cast) see(t *testing.T, out *strings.Builder, what string) {
 				_, err = r.Ticket(n)
 			}
 			if err == nil {
-				say("yes")
+				printf("yes")
 			}
 			return err
 		case "call": // CHAT
 			x, err := r.HelpCall(n)
-			say("open=%t all=%t answered=%v reached=%v", x.Open, x.All, x.Answered, x.Reached)
+			printf("open=%t all=%t answered=%v reached=%v", x.Open, x.All, x.Answered, x.Reached)
 			return err
 		case "calls": // STAFF
-			open, err := r.HelpCalls(c.store.Now())
+			open, err := r.HelpCalls(s.store.Now())
 			for _, x := range open {
-				say("%d by %s, all=%t", x.Chat, x.By, x.All)
+				printf("%d by %s, all=%t", x.Chat, x.By, x.All)
 			}
 			return err
 		case "totag":
 			for _, chat := range r.ChatsToTag(name) {
-				say("%d", chat.Number)
+				printf("%d", chat.Number)
 			}
 			return nil
 		case "duty":
-			state, until, err := r.Duty(name, c.store.Now())
-			say("%s until %s", state, clock(until))
+			state, until, err := r.Duty(name, s.store.Now())
+			printf("%s until %s", state, formatTime(until))
 			return err
 		case "unread":
 			for _, k := range r.UnreadTickets(100) {
-				say("%d", k.Number)
+				printf("%d", k.Number)
 			}
 			return nil
-		case "at": // which chats are on somebody's lines
+		case "at": // the chat in each of the account's chat slots
 			x := r.FixedLines()
 			for n := uint64(1); n <= desk.FixedLineCount; n++ {
 				if u := x.Last(n); u != nil {
-					say("line %d: chat %d free=%v", n, u.Chat, u.Free(c.store.Now()))
+					printf("line %d: chat %d free=%v", n, u.Chat, u.Free(s.store.Now()))
 				}
 			}
 			return nil
 		case "erasures":
-			return seeErasures(r, say)
+			return printErasures(r, printf)
 		case "figures":
-			f := r.Figures(desk.FiguresFilter{To: c.store.Now() + 1, Now: c.store.Now()})
-			say("%d chats, %d missed", f.All.Chats, f.All.Missed)
+			f := r.Figures(desk.FiguresFilter{To: s.store.Now() + 1, Now: s.store.Now()})
+			printf("%d chats, %d missed", f.All.Chats, f.All.Missed)
 			return nil
 		case "wait":
-			say("%d min", r.WaitMinutes(name, c.store.Now()))
+			printf("%d min", r.WaitMinutes(name, s.store.Now()))
 			return nil
 		case "writable":
 			until, err := r.WritableUntil(n)
-			say("until %s", clock(until))
+			printf("until %s", formatTime(until))
 			return err
-		case "left": // whether what staff write goes by mail, whither, and when it leaves
+		case "left": // whether replies go by email, to which address, and when
 			left, to, until, err := r.RepliesByMail(n)
-			say("%v to=%q until %s", left, to, clock(until))
+			printf("%v to=%q until %s", left, to, formatTime(until))
 			return err
 		case "said": // the chat's lines in its ticket
 			all, err := r.TicketChatLines(n, 0)
 			for _, x := range all {
-				say("%d %s: %s file=%v", x.Line.Line, x.Line.From, x.Line.Text, x.File != nil)
+				printf("%d %s: %s file=%v", x.Line.Line, x.Line.From, x.Line.Text, x.File != nil)
 			}
 			return err
 		case "lines":
@@ -224,28 +234,30 @@ func (c *cast) see(t *testing.T, out *strings.Builder, what string) {
 			if err != nil {
 				return err
 			}
-			say("%s name=%q email=%q", chat.State, chat.Name, chat.Email)
+
+			printf("%s name=%q email=%q", chat.State, chat.Name, chat.Email)
 			lines, err := r.Lines(n, 0, 0)
 			for _, l := range lines {
-				say("%d %s: %s", l.Line, l.From, l.Text)
+				printf("%d %s: %s", l.Line, l.From, l.Text)
 			}
 			return err
 		case "files":
 			files, err := r.ChatFiles(n)
 			for _, f := range files {
-				say("%d %q %s %d gone=%v", f.Line, f.Name, f.Type, f.Size, f.Gone())
+				printf("%d %q %s %d gone=%v", f.Line, f.Name, f.Type, f.Size, f.Gone())
 			}
 			return err
 		}
+
 		return fmt.Errorf("there is nothing like that to see")
 	})
 	if err != nil {
-		say("%v", err)
+		printf("%v", err)
 	}
 }
 
-// clock is a moment as scenarios print it.
-func clock(t desk.Time) string {
+// formatTime formats t for scenario output.
+func formatTime(t desk.Time) string {
 	if t == 0 {
 		return "-"
 	}

@@ -10,22 +10,26 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestTx holds an implementation of desk.Tx to its contract. fresh returns an empty one each time.
+// TestTx runs the conformance tests for a desk.Tx implementation. fresh must return a new, empty
+// transaction.
 func TestTx(t *testing.T, fresh func(t *testing.T) desk.Tx) {
 	tables := desk.Tables()
 	info := tables[slices.IndexFunc(tables, func(t desk.TableInfo) bool { return len(t.Indexes) > 0 })]
-	table, index := info.Table, info.Indexes[0]
+	table := info.Table
+	index := info.Indexes[0]
 	entry := func(value string) []desk.Entry { return []desk.Entry{{Index: index, Value: value}} }
-	expect := func(t *testing.T, tx desk.Tx, r desk.Range, want ...string) {
+
+	assertScan := func(t *testing.T, tx desk.Tx, r desk.Range, want ...string) {
 		t.Helper()
 		var got []string
 		for value, data := range tx.Scan(table, r) {
 			got = append(got, fmt.Sprintf("%s=%s", value, data))
 		}
 		if !slices.Equal(got, want) {
-			t.Errorf("%#v yields %q, want %q", r, got, want)
+			t.Errorf("Scan(%#v) = %q, want %q", r, got, want)
 		}
 	}
+
 	fill := func(t *testing.T) desk.Tx {
 		tx := fresh(t)
 		tx.Put(table, "k2", []byte("two"), nil, entry("a\x00x"))
@@ -34,6 +38,7 @@ func TestTx(t *testing.T, fresh func(t *testing.T) desk.Tx) {
 		tx.Put(table, "k\x00", []byte("zero"), nil, nil)
 		return tx
 	}
+
 	t.Run("a prefix restricts, whatever byte ends it", func(t *testing.T) {
 		tx := fresh(t)
 		for b := range 256 {
@@ -41,9 +46,10 @@ func TestTx(t *testing.T, fresh func(t *testing.T) desk.Tx) {
 		}
 		for b := range 256 {
 			key := string([]byte{0, byte(b)})
-			expect(t, tx, desk.Range{Prefix: key}, key+"="+fmt.Sprint(b))
+			assertScan(t, tx, desk.Range{Prefix: key}, key+"="+fmt.Sprint(b))
 		}
 	})
+
 	cases := []struct {
 		rule string
 		r    desk.Range
@@ -61,32 +67,36 @@ func TestTx(t *testing.T, fresh func(t *testing.T) desk.Tx) {
 		{"downwards by index", desk.Range{Index: index, Desc: true, Limit: 1}, []string{"b=three"}},
 		{"nothing there", desk.Range{Prefix: "z"}, nil},
 	}
+
 	for _, c := range cases {
 		t.Run(c.rule, func(t *testing.T) {
-			expect(t, fill(t), c.r, c.want...)
+			assertScan(t, fill(t), c.r, c.want...)
 		})
 	}
+
 	t.Run("put moves index rows", func(t *testing.T) {
 		tx := fill(t)
 		tx.Put(table, "k1", []byte("uno"), entry("a\x00x"), entry("c"))
-		expect(t, tx, desk.Range{Index: index}, "a\x00x=two", "a\xffy=three", "b=three", "c=uno")
+		assertScan(t, tx, desk.Range{Index: index}, "a\x00x=two", "a\xffy=three", "b=three", "c=uno")
 	})
+
 	t.Run("delete takes index rows along", func(t *testing.T) {
 		tx := fill(t)
 		tx.Delete(table, "k3", append(entry("a\xffy"), entry("b")...))
 		tx.Delete(table, "nothing", nil)
-		expect(t, tx, desk.Range{Index: index}, "a\x00x=one", "a\x00x=two")
+		assertScan(t, tx, desk.Range{Index: index}, "a\x00x=one", "a\x00x=two")
 		if _, ok := tx.Get(table, "k3"); ok {
 			t.Error("a deleted record is still there")
 		}
 	})
+
 	t.Run("a scan may be left early", func(t *testing.T) {
 		tx := fill(t)
 		for range tx.Scan(table, desk.Range{}) {
 			break
 		}
 		if data, ok := tx.Get(table, "k2"); !ok || string(data) != "two" {
-			t.Errorf("get k2 = %q, %v", data, ok)
+			t.Errorf("Get(k2) = %q, %v, want \"two\", true", data, ok)
 		}
 	})
 }

@@ -8,7 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// eraseVerbs erase: "erase chat 1", "erase ticket 2", "erase person ADDRESS [NAME]" ("-" = no address), "erase-on", "confirm ERASURE".
+// eraseVerbs returns the erasure commands: "erase chat 1", "erase ticket 2", "erase person EMAIL
+// [NAME]" (with "-" for no email address), "erase-on" and "confirm ERASURE".
 func (a action) eraseVerbs() verbs {
 	erase := verbs{
 		"chat":   &desk.Erase{Chat: a.m},
@@ -22,12 +23,12 @@ func (a action) eraseVerbs() verbs {
 	}
 }
 
-// seeErasures prints what is kept of the erasures.
-func seeErasures(r desk.Reader, say func(string, ...any)) error {
+// printErasures prints the erasure records.
+func printErasures(r desk.Reader, printf func(string, ...any)) error {
 	for _, e := range r.Erasures(0) {
-		say("%d %s by=%q done=%v %+v staff=%v", e.ID, e.Kind, e.By, e.Done != 0, e.Tally, e.Staff)
+		printf("%d %s by=%q done=%v %+v staff=%v", e.ID, e.Kind, e.By, e.Done != 0, e.Tally, e.Staff)
 		for _, n := range e.Nodes {
-			say("   %s done=%v", n.ID, n.At != 0)
+			printf("   %s done=%v", n.ID, n.At != 0)
 		}
 	}
 	return nil

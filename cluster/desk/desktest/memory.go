@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package desktest holds what tests of the desk share: a transaction and a store in memory, the contract that every
-// transaction keeps, builders for a small library, and the runner of scenario files.
+// Package desktest provides test support for package desk: an in-memory transaction and store,
+// conformance tests for desk.Tx, library fixtures, and a runner for scenario files.
 package desktest
 
 import (
@@ -13,34 +13,35 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Memory is a desk.Tx that keeps its rows in ordered slices. Its writes take effect at once.
+// Memory is an in-memory desk.Tx with sorted slices as indexes. Writes take effect immediately.
 type Memory struct {
 	rows    map[desk.Table]map[string][]byte
-	indexes map[desk.Table]map[desk.Index]*[]row
+	indexes map[desk.Table]map[desk.Index]*[]indexRow
 	err     error
 }
 
-// row is one entry of an index: found under value, belongs to the record with key.
-type row struct{ value, key string }
+// indexRow maps an indexed value to a record's key.
+type indexRow struct{ value, key string }
 
-func compare(a, b row) int {
+func compareRows(a, b indexRow) int {
 	return cmp.Or(strings.Compare(a.value, b.value), strings.Compare(a.key, b.key))
 }
 
 // NewMemory returns an empty state.
 func NewMemory() *Memory {
-	m := &Memory{rows: map[desk.Table]map[string][]byte{}, indexes: map[desk.Table]map[desk.Index]*[]row{}}
+	m := &Memory{rows: map[desk.Table]map[string][]byte{}, indexes: map[desk.Table]map[desk.Index]*[]indexRow{}}
 	for _, t := range desk.Tables() {
 		m.rows[t.Table] = map[string][]byte{}
-		m.indexes[t.Table] = map[desk.Index]*[]row{desk.ByKey: {}}
+		m.indexes[t.Table] = map[desk.Index]*[]indexRow{desk.ByKey: {}}
 		for _, x := range t.Indexes {
-			m.indexes[t.Table][x] = &[]row{}
+			m.indexes[t.Table][x] = &[]indexRow{}
 		}
 	}
+
 	return m
 }
 
-// Clone returns a copy that shares nothing with m: a snapshot.
+// Clone returns a deep copy of m.
 func (m *Memory) Clone() *Memory {
 	c := NewMemory()
 	for t, rows := range m.rows {
@@ -51,16 +52,17 @@ func (m *Memory) Clone() *Memory {
 			*c.indexes[t][x] = slices.Clone(*list)
 		}
 	}
+
 	return c
 }
 
-// Fail keeps the first error. A Memory is one long transaction, so it stays failed.
+// Fail records the first error. A Memory is one long transaction, so the error is never cleared.
 func (m *Memory) Fail(err error) { m.err = cmp.Or(m.err, err) }
 
 // Err returns the first error.
 func (m *Memory) Err() error { return m.err }
 
-// Reader returns a Reader for an actor. Unlike a store's, it stays valid.
+// Reader returns a Reader for actor that, unlike one from Store.View, stays valid indefinitely.
 func (m *Memory) Reader(actor desk.Actor) (reader desk.Reader) {
 	_ = desk.View(m, actor, func(r desk.Reader) error {
 		reader = r
@@ -81,14 +83,16 @@ func (m *Memory) Get(t desk.Table, key string) ([]byte, bool) {
 // Put stores a record and changes its index rows.
 func (m *Memory) Put(t desk.Table, key string, data []byte, drop, add []desk.Entry) {
 	if _, had := m.rows[t][key]; !had {
-		m.insert(t, desk.ByKey, row{key, key})
+		m.insert(t, desk.ByKey, indexRow{key, key})
 	}
+
 	m.rows[t][key] = slices.Clone(data)
 	for _, e := range drop {
-		m.drop(t, e.Index, row{e.Value, key})
+		m.drop(t, e.Index, indexRow{e.Value, key})
 	}
+
 	for _, e := range add {
-		m.insert(t, e.Index, row{e.Value, key})
+		m.insert(t, e.Index, indexRow{e.Value, key})
 	}
 }
 
@@ -98,22 +102,22 @@ func (m *Memory) Delete(t desk.Table, key string, drop []desk.Entry) {
 		return
 	}
 	delete(m.rows[t], key)
-	m.drop(t, desk.ByKey, row{key, key})
+	m.drop(t, desk.ByKey, indexRow{key, key})
 	for _, e := range drop {
-		m.drop(t, e.Index, row{e.Value, key})
+		m.drop(t, e.Index, indexRow{e.Value, key})
 	}
 }
 
-func (m *Memory) insert(t desk.Table, x desk.Index, r row) {
+func (m *Memory) insert(t desk.Table, x desk.Index, r indexRow) {
 	list := m.indexes[t][x]
-	if i, found := slices.BinarySearchFunc(*list, r, compare); !found {
+	if i, found := slices.BinarySearchFunc(*list, r, compareRows); !found {
 		*list = slices.Insert(*list, i, r)
 	}
 }
 
-func (m *Memory) drop(t desk.Table, x desk.Index, r row) {
+func (m *Memory) drop(t desk.Table, x desk.Index, r indexRow) {
 	list := m.indexes[t][x]
-	if i, found := slices.BinarySearchFunc(*list, r, compare); found {
+	if i, found := slices.BinarySearchFunc(*list, r, compareRows); found {
 		*list = slices.Delete(*list, i, i+1)
 	}
 }
@@ -121,25 +125,25 @@ func (m *Memory) drop(t desk.Table, x desk.Index, r row) {
 // Scan yields the records of a range.
 func (m *Memory) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
-		for i, x := range m.within(t, r) {
-			if m.err != nil || r.Limit > 0 && i == r.Limit || !yield(x.value, m.rows[t][x.key]) {
+		for i, x := range m.rowsInRange(t, r) {
+			if m.err != nil || (r.Limit > 0 && i == r.Limit) || !yield(x.value, m.rows[t][x.key]) {
 				return
 			}
 		}
 	}
 }
 
-// within returns the index rows of a range in the order of the scan, without its limit.
-func (m *Memory) within(t desk.Table, r desk.Range) []row {
+// rowsInRange returns the index rows of r in scan order, ignoring r.Limit.
+func (m *Memory) rowsInRange(t desk.Table, r desk.Range) []indexRow {
 	rows := *m.indexes[t][r.Index]
-	first, _ := slices.BinarySearchFunc(rows, row{value: r.Prefix}, compare)
+	first, _ := slices.BinarySearchFunc(rows, indexRow{value: r.Prefix}, compareRows)
 
-	var out []row
+	var out []indexRow
 	for _, x := range rows[first:] {
 		if !strings.HasPrefix(x.value, r.Prefix) {
 			break
 		}
-		beyond := r.After == "" || !r.Desc && x.value > r.After || r.Desc && x.value < r.After
+		beyond := r.After == "" || (!r.Desc && x.value > r.After) || (r.Desc && x.value < r.After)
 		if beyond {
 			out = append(out, x)
 		}

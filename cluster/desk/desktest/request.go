@@ -12,36 +12,41 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// action is what somebody does in a scenario, taken apart in the ways that its verbs need.
+// action holds the actor and arguments of a scenario line, pre-split for the different verbs.
 type action struct {
-	who, rest    string // rest is all that follows the verb
-	first, text  string // its first word, and what follows that
-	second, tail string // its second word, and what follows that
-	n, m         uint64 // first and text as numbers; 0 if they are none
+	who, rest    string // the actor, and everything after the verb
+	first, text  string // the first argument, and everything after it
+	second, tail string // the second argument, and everything after it
+	n, m         uint64 // first and text as numbers, or 0
 }
 
-// verbs has the command that an action stands for with each verb. Comments name the words that follow a verb.
+// verbs maps each verb to its command. Comments in capitals name the arguments.
 type verbs map[string]desk.Command
 
-// request turns an action of a scenario into a request. Names that start with p and a digit are patrons (the name is their
-// token hash), n and a digit are nodes, "desk" is the administrator, all others are staff.
-func request(name, verb, rest string) (desk.Request, error) {
+// parseRequest converts a scenario action to a request. The names p0-p9 are patrons (the name is
+// also the token hash), n0-n9 are nodes, "desk" is the admin, and all others are staff.
+func parseRequest(name, verb, rest string) (desk.Request, error) {
 	a := action{who: name, rest: rest}
 	a.first, a.text, _ = strings.Cut(rest, " ")
 	a.second, a.tail, _ = strings.Cut(a.text, " ")
-	a.n, a.m = number(a.first), number(a.text)
+	a.n = parseNumber(a.first)
+	a.m = parseNumber(a.text)
 	r := desk.Request{Actor: actor(name)}
+
 	switch r.Actor.Kind {
 	case desk.PatronKind:
 		r.Command = a.patronVerbs()[verb]
 	case desk.NodeKind:
 		r.Command = cmp.Or(a.nodeVerbs()[verb], a.fileVerbs()[verb], a.eraseVerbs()[verb], a.adminCommand(verb))
 	default:
-		r.Command = cmp.Or(a.staffVerbs()[verb], a.chatVerbs()[verb], a.ticketVerbs()[verb], a.fileVerbs()[verb], a.eraseVerbs()[verb], a.adminCommand(verb))
+		r.Command = cmp.Or(a.staffVerbs()[verb], a.chatVerbs()[verb], a.ticketVerbs()[verb],
+			a.fileVerbs()[verb], a.eraseVerbs()[verb], a.adminCommand(verb))
 	}
+
 	if r.Command == nil {
 		return r, fmt.Errorf("nobody like %s does %q", name, verb)
 	}
+
 	switch verb {
 	case "connect", "disconnect", "quit", "browser", "page":
 		r.Actor = desk.NodeActor("n0")
@@ -53,6 +58,7 @@ func actor(name string) desk.Actor {
 	if name == "desk" {
 		return desk.Actor{Kind: desk.AdminKind, ID: "test"}
 	}
+
 	if len(name) == 2 && name[1] >= '0' && name[1] <= '9' {
 		switch name[0] {
 		case 'p':
@@ -61,6 +67,7 @@ func actor(name string) desk.Actor {
 			return desk.NodeActor(name)
 		}
 	}
+
 	return desk.StaffActor(name, SessionID(name))
 }
 
@@ -76,13 +83,13 @@ func (a action) patronVerbs() verbs {
 		"name":    &desk.SetContact{Chat: a.n, Name: a.text},
 		"seen":    &desk.MarkSeen{Chat: a.n, Seq: a.m, Shown: true},
 		"here":    &desk.PatronIsHere{Chat: a.n},
-		"rate":    &desk.RateChat{Chat: a.n, Score: number(a.second), Comment: a.tail},
+		"rate":    &desk.RateChat{Chat: a.n, Score: parseNumber(a.second), Comment: a.tail},
 		"ask":     &desk.AskQuestion{ID: "q1", Department: a.first, Email: a.second, Question: a.tail},
 		"vote":    &desk.VoteFAQ{Slug: a.first, Up: a.text == "up"},
 	}
 }
 
-// staffVerbs are about sessions, duty, colleagues and rooms.
+// staffVerbs returns the commands for sessions, duty, direct messages and rooms.
 func (a action) staffVerbs() verbs {
 	session := SessionID(a.who)
 	return verbs{
@@ -90,18 +97,29 @@ func (a action) staffVerbs() verbs {
 		"disconnect": &desk.CloseSession{ID: session},
 		"quit":       &desk.CloseSession{ID: session, SignedOff: true},
 		"browser":    &desk.OpenWebSession{Hash: FileHash(a.who), Account: a.who},
-		"page":       &desk.OpenSession{ID: session + "-page", Account: a.who, FrontEnd: desk.WebFrontEnd, Node: "n0", Resource: "board"},
-		"sign-out":   &desk.CloseWebSession{Hash: FileHash(a.who), Chats: partings(a.rest)},
-		"show":       &desk.SetShow{ID: session, Show: desk.Show(a.rest)},
-		"show-page":  &desk.SetShow{ID: session + "-page", Show: desk.Show(a.rest)},
-		"on":         &desk.SetDuty{On: true, For: duration(a.rest)},
-		"off":        &desk.SetDuty{For: duration(a.rest)},
-		"mode":       &desk.SetLineMode{Fixed: a.rest == "lines"},
-		"disable":    &desk.DisableStaff{Account: a.rest},
+		"page": &desk.OpenSession{
+			ID:       session + "-page",
+			Account:  a.who,
+			FrontEnd: desk.WebFrontEnd,
+			Node:     "n0",
+			Resource: "board",
+		},
+		"sign-out":  &desk.CloseWebSession{Hash: FileHash(a.who), Chats: parseHandovers(a.rest)},
+		"show":      &desk.SetShow{ID: session, Show: desk.Show(a.rest)},
+		"show-page": &desk.SetShow{ID: session + "-page", Show: desk.Show(a.rest)},
+		"on":        &desk.SetDuty{On: true, For: parseDuration(a.rest)},
+		"off":       &desk.SetDuty{For: parseDuration(a.rest)},
+		"mode":      &desk.SetLineMode{Fixed: a.rest == "lines"},
+		"disable":   &desk.DisableStaff{Account: a.rest},
 
 		"message": &desk.SendMessage{To: a.first, Body: a.text},
 		"ask":     &desk.SendMessage{To: a.second, ID: desk.QuestionID(a.n, "id"), Body: a.tail}, // CHAT WHOM QUESTION
-		"stanza":  &desk.SendStanza{To: a.first, Resource: "desk", Body: a.text, XML: "<message><subject>" + a.text + "</subject></message>"},
+		"stanza": &desk.SendStanza{
+			To:       a.first,
+			Resource: "desk",
+			Body:     a.text,
+			XML:      "<message><subject>" + a.text + "</subject></message>",
+		},
 
 		"enter":        &desk.JoinRoom{Department: a.rest, Secret: make([]byte, 32)},
 		"leave-room":   &desk.LeaveRoom{Department: a.rest},
@@ -110,11 +128,11 @@ func (a action) staffVerbs() verbs {
 	}
 }
 
-// partings reads what becomes of chats: "1 mail, 2 ben, 3 queue".
-func partings(text string) (out []desk.Handover) {
-	for _, one := range words(text) {
+// parseHandovers parses a list of chats and their destinations, such as "1 mail, 2 ben, 3 queue".
+func parseHandovers(text string) (out []desk.Handover) {
+	for _, one := range splitList(text) {
 		chat, what, _ := strings.Cut(one, " ")
-		p := desk.Handover{Chat: number(chat), Mail: what == "mail"}
+		p := desk.Handover{Chat: parseNumber(chat), Mail: what == "mail"}
 		if !p.Mail && what != "queue" {
 			p.To = what
 		}
@@ -123,21 +141,21 @@ func partings(text string) (out []desk.Handover) {
 	return out
 }
 
-func words(text string) []string {
+func splitList(text string) []string {
 	if text == "" {
 		return nil
 	}
 	return strings.Split(text, ", ")
 }
 
-// number reads a number; 0 if it is none.
-func number(word string) uint64 {
+// parseNumber returns word as a number, or 0 if it is invalid.
+func parseNumber(word string) uint64 {
 	n, _ := strconv.ParseUint(word, 10, 64)
 	return n
 }
 
-// duration reads a duration; 0 if it is none.
-func duration(word string) time.Duration {
+// parseDuration returns word as a duration, or 0 if it is invalid.
+func parseDuration(word string) time.Duration {
 	d, _ := time.ParseDuration(word)
 	return d
 }

@@ -15,7 +15,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// RunScenarios runs the scenario files of a directory. A scenario is a conversation, one action a line:
+// RunScenarios runs the datadriven scenario files in dir. A scenario has one action per line:
 //
 //	say
 //	ana: connect
@@ -26,80 +26,86 @@ import (
 //	ana: connect → ok
 //	…
 //
-// Each answer is followed by the events that it caused. "look N" prints a ticket, "term N" elects a leader. The directive
-// "library" starts a new scenario with the desk of Store.Library. go test -rewrite writes the files.
+// The output shows each reply and the events that it caused. "look N" prints a ticket, and "term N"
+// sets the Raft term. The "library" directive resets the store to the Store.Library fixture.
+// Run go test -rewrite to update the expected output.
 func RunScenarios(t *testing.T, dir string) {
 	datadriven.Walk(t, dir, func(t *testing.T, path string) {
-		c := &cast{store: NewStore()}
+		s := &scenario{store: NewStore()}
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "library":
-				c = &cast{store: NewStore()}
-				if err := c.store.Library(); err != nil {
+				s = &scenario{store: NewStore()}
+				if err := s.store.Library(); err != nil {
 					d.Fatalf(t, "library: %v", err)
 				}
-				c.events(t)
+				s.newEvents(t)
 				return ""
 			case "say":
 				var out strings.Builder
 				for line := range strings.Lines(d.Input) {
-					c.line(t, &out, strings.TrimSpace(line))
+					s.runLine(t, &out, strings.TrimSpace(line))
 				}
 				return out.String()
 			}
+
 			d.Fatalf(t, "unknown directive %q", d.Cmd)
 			return ""
 		})
 	})
 }
 
-// cast is the people of a scenario and how far its events were printed.
-type cast struct {
-	store *Store
-	seq   uint64
+// scenario is the state of a running scenario.
+type scenario struct {
+	store      *Store
+	printedSeq uint64
 }
 
-func (c *cast) line(t *testing.T, out *strings.Builder, line string) {
+func (s *scenario) runLine(t *testing.T, out *strings.Builder, line string) {
 	if line == "" || strings.HasPrefix(line, "#") {
 		return
 	}
+
 	switch word, rest, _ := strings.Cut(line, " "); word {
 	case "look":
-		c.look(t, out, rest)
+		s.printTicket(t, out, rest)
 	case "see":
-		c.see(t, out, rest)
+		s.printQuery(t, out, rest)
 	case "term":
-		c.store.Term = number(rest)
+		s.store.Term = parseNumber(rest)
 		fmt.Fprintln(out, line)
 	case "wait":
 		d, err := time.ParseDuration(rest)
 		if err == nil {
-			err = c.store.Advance(d)
+			err = s.store.Advance(d)
 		}
 		if err != nil {
 			t.Fatalf("%s: %v", line, err)
 		}
 		fmt.Fprintln(out, line)
 	default:
-		fmt.Fprintf(out, "%s → %s\n", line, c.do(t, line))
+		fmt.Fprintf(out, "%s → %s\n", line, s.runAction(t, line))
 	}
-	for _, e := range c.events(t) {
+
+	for _, e := range s.newEvents(t) {
 		fmt.Fprintf(out, "   %s\n", e)
 	}
 }
 
-// do runs one action and returns its answer in words.
-func (c *cast) do(t *testing.T, line string) string {
-	name, doing, ok := strings.Cut(line, ": ")
+// runAction runs one action and returns its formatted reply.
+func (s *scenario) runAction(t *testing.T, line string) string {
+	name, command, ok := strings.Cut(line, ": ")
 	if !ok {
 		t.Fatalf("%q: want NAME: DOING", line)
 	}
-	doing, id, _ := strings.Cut(doing, " @")
-	verb, rest, _ := strings.Cut(doing, " ")
-	r, err := request(name, verb, rest)
+
+	command, id, _ := strings.Cut(command, " @")
+	verb, rest, _ := strings.Cut(command, " ")
+	r, err := parseRequest(name, verb, rest)
 	if err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
+
 	if id != "" {
 		kind := desk.KeyStanza
 		if r.Actor.Kind == desk.PatronKind {
@@ -107,17 +113,18 @@ func (c *cast) do(t *testing.T, line string) string {
 		}
 		r.Key = desk.Key{Kind: kind, Principal: r.Actor.ID, ID: id}
 	}
-	reply, err := c.store.Do(context.Background(), r)
+
+	reply, err := s.store.Do(context.Background(), r)
 	if refusal, ok := errors.AsType[*desk.Error](err); ok {
-		return refusalWords(refusal)
+		return formatRefusal(refusal)
 	}
 	if err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
-	return replyWords(reply)
+	return formatReply(reply)
 }
 
-func refusalWords(e *desk.Error) string {
+func formatRefusal(e *desk.Error) string {
 	out := "refused: " + string(e.Code)
 	for _, part := range []string{e.Field, e.Staff} {
 		if part != "" {
@@ -127,7 +134,7 @@ func refusalWords(e *desk.Error) string {
 	return out
 }
 
-func replyWords(r desk.Reply) string {
+func formatReply(r desk.Reply) string {
 	out := "ok"
 	switch {
 	case r.Line > 0 && r.Chat > 0:
@@ -135,6 +142,7 @@ func replyWords(r desk.Reply) string {
 	case r.Line > 0:
 		out += fmt.Sprintf(" line %d", r.Line)
 	}
+
 	if r.Ticket > 0 {
 		out += fmt.Sprintf(" ticket %d", r.Ticket)
 	}
@@ -147,48 +155,54 @@ func replyWords(r desk.Reply) string {
 	if r.Value != "" {
 		out += " " + r.Value
 	}
+
 	if r.Again {
 		out += " (again)"
 	}
 	return out
 }
 
-// events returns what happened since the last call, in words.
-func (c *cast) events(t *testing.T) []string {
+// newEvents returns the formatted events since the previous call.
+func (s *scenario) newEvents(t *testing.T) []string {
 	var out []string
 	for {
-		b, err := desk.EventsAfter(c.store.state, desk.NodeActor("n0"), desk.TopicAll(), desk.Cursor{Seq: c.seq}, 0)
+		b, err := desk.EventsAfter(s.store.state, desk.NodeActor("n0"), desk.TopicAll(), desk.Cursor{Seq: s.printedSeq}, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if len(b.Events) == 0 {
 			return out
 		}
-		c.seq = b.Cursor.Seq
+
+		s.printedSeq = b.Cursor.Seq
 		for _, e := range b.Events {
-			out = append(out, eventWords(e))
+			out = append(out, formatEvent(e))
 		}
 	}
 }
 
-func eventWords(e desk.Event) string {
-	out := string(e.Kind) + field("chat", e.Chat) + field("line", e.Line) + field("ticket", e.Ticket) + field("entry", e.Entry) +
+func formatEvent(e desk.Event) string {
+	out := string(e.Kind) + field("chat", e.Chat) + field("line", e.Line) +
+		field("ticket", e.Ticket) + field("entry", e.Entry) +
 		field("staff", e.Staff) + field("to", e.To) + field("node", e.Node) + field("value", e.Value) + field("n", e.N)
+
 	var audience []string
 	if e.Audience.Patron {
 		audience = append(audience, "patron")
 	}
+
 	audience = append(audience, e.Audience.Staff...)
 	for _, d := range e.Audience.Departments {
 		audience = append(audience, "#"+d)
 	}
+
 	if len(audience) > 0 {
 		out += " → " + strings.Join(audience, " ")
 	}
 	return out
 }
 
-// field returns " name=value"; "" for an empty value or 0.
+// field returns " name=value", or "" if the value is empty or 0.
 func field(name string, value any) string {
 	if text := fmt.Sprint(value); text != "" && text != "0" {
 		return " " + name + "=" + text

@@ -15,27 +15,27 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// Store is a desk.Store on one Memory: commands are applied at once, in the order of their calls. Tests of front
-// ends use it where no real log is needed.
+// Store is an in-memory desk.Store that applies commands synchronously. It serves front-end tests
+// that do not need Raft.
 type Store struct {
-	mu      sync.Mutex
-	state   *Memory
-	now     atomic.Int64  // a desk.Time; may be read within View
-	changed chan struct{} // closed and replaced at every change
-	refusal error         // what Do answers instead, if set
-	Term    uint64        // of the leader; set it between calls only
-	wall    func() time.Time
+	mu        sync.Mutex
+	state     *Memory
+	now       atomic.Int64  // a desk.Time; may be read within View
+	changed   chan struct{} // closed and replaced at every change
+	refusal   error         // if set, Do fails with it
+	Term      uint64        // Raft term; do not set it concurrently with other calls
+	wallClock func() time.Time
 }
 
-// NewLiveStore returns a store of an empty desk whose commands are stamped with a clock of the caller's, each later than the
-// one before. Advance fires nothing there.
+// NewLiveStore returns an empty store that stamps commands with strictly increasing times from now.
+// Use NewStore to control timers with Advance.
 func NewLiveStore(now func() time.Time) *Store {
 	s := NewStore()
-	s.wall = now
+	s.wallClock = now
 	return s
 }
 
-// BeginTerm begins a new term and returns it.
+// BeginTerm starts a new Raft term and returns it.
 func (s *Store) BeginTerm() desk.Term {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -43,23 +43,24 @@ func (s *Store) BeginTerm() desk.Term {
 	return desk.Term{Number: s.Term, Start: desk.CurrentCursor(s.state)}
 }
 
-// NewStore returns a store of an empty desk whose clock stands at a fixed moment.
+// NewStore returns an empty store with a fake clock set to Start.
 func NewStore() *Store {
 	s := &Store{state: NewMemory(), changed: make(chan struct{})}
 	s.now.Store(int64(Start))
 	return s
 }
 
-// Start is the moment at which a new Store's clock stands: Monday, 7 September 2026, 10:00 UTC.
+// Start is the initial time of a Store's fake clock: Monday, 7 September 2026, 10:00 UTC.
 var Start = desk.At(time.Date(2026, 9, 7, 10, 0, 0, 0, time.UTC))
 
-// Now is the moment at which the store's clock stands.
+// Now returns the store's current time.
 func (s *Store) Now() desk.Time { return desk.Time(s.now.Load()) }
 
-// Advance moves the clock and fires the timers that fall due on the way, each at its own moment.
+// Advance moves the clock forward by d, firing each timer at its due time.
 func (s *Store) Advance(d time.Duration) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	end := s.Now().Add(d)
 	for {
 		due := desk.NextDue(s.state, 1)
@@ -67,6 +68,7 @@ func (s *Store) Advance(d time.Duration) error {
 			s.now.Store(int64(end))
 			return nil
 		}
+
 		s.now.Store(int64(max(s.Now(), due[0].At)))
 		if _, err := s.do(desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.FireTimer{Due: due[0]}}); err != nil {
 			return err
@@ -74,14 +76,14 @@ func (s *Store) Advance(d time.Duration) error {
 	}
 }
 
-// Refuse makes every Do answer err from now on, as without quorum; nil ends it.
+// Refuse makes later Do calls fail with err, to simulate a lost quorum. Pass nil to reset it.
 func (s *Store) Refuse(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.refusal = err
 }
 
-// Changed is closed at the next change.
+// Changed returns a channel that is closed when the next command is applied.
 func (s *Store) Changed() <-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -93,8 +95,10 @@ func (s *Store) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	if err := ctx.Err(); err != nil {
 		return desk.Reply{}, err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.refusal != nil {
 		return desk.Reply{}, s.refusal
 	}
@@ -102,14 +106,16 @@ func (s *Store) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 }
 
 func (s *Store) do(r desk.Request) (desk.Reply, error) {
-	if s.wall != nil {
-		s.now.Store(int64(max(s.Now()+1, desk.At(s.wall()))))
+	if s.wallClock != nil {
+		s.now.Store(int64(max(s.Now()+1, desk.At(s.wallClock()))))
 	}
-	// Through the encoding, as in a real log.
+
+	// Round-trip through the codec, as the Raft log does.
 	env, err := desk.DecodeEnvelope(desk.EncodeEnvelope(nil, desk.Envelope{Request: r, Stamp: s.Now()}))
 	if err != nil {
 		return desk.Reply{}, err
 	}
+
 	env.Term = s.Term
 	reply, _, err := desk.Apply(s.state, env)
 	close(s.changed)
@@ -117,7 +123,7 @@ func (s *Store) do(r desk.Request) (desk.Reply, error) {
 	return reply, err
 }
 
-// View reads.
+// View implements desk.Store.
 func (s *Store) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -128,7 +134,9 @@ func (s *Store) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) 
 }
 
 // Follow yields batches of at most 100 events.
-func (s *Store) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
+func (s *Store) Follow(
+	ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor,
+) iter.Seq2[desk.Batch, error] {
 	return func(yield func(desk.Batch, error) bool) {
 		for first := true; ; first = false {
 			s.mu.Lock()
@@ -139,6 +147,7 @@ func (s *Store) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, 
 				yield(desk.Batch{}, err)
 				return
 			}
+
 			after = b.Cursor
 			if (first || len(b.Events) > 0) && !yield(b, nil) {
 				return
@@ -154,7 +163,7 @@ func (s *Store) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, 
 	}
 }
 
-// WaitApplied returns when the event exists.
+// WaitApplied blocks until the event with sequence number seq is applied.
 func (s *Store) WaitApplied(ctx context.Context, seq uint64) error {
 	for {
 		s.mu.Lock()
@@ -170,28 +179,29 @@ func (s *Store) WaitApplied(ctx context.Context, seq uint64) error {
 	}
 }
 
-// Digest is the set hash of the state.
+// Digest returns the set hash of the state.
 func (s *Store) Digest() []byte {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return desk.Digest(s.state)
 }
 
-// Read reads the state itself.
+// Read calls f with the raw state, bypassing permission checks.
 func (s *Store) Read(f func(desk.Source) error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return f(s.state)
 }
 
-// Admin does a command as the administrator.
+// Admin applies a command as the admin actor.
 func (s *Store) Admin(c desk.Command) error {
 	_, err := s.Do(context.Background(), desk.Request{Actor: desk.Actor{Kind: desk.AdminKind, ID: "test"}, Command: c})
 	return err
 }
 
-// Library fills the desk with the library that most tests use: departments reference (default; tags renewals, printing,
-// opening hours) and digital, always open; staff ana and ben and lead lena, all in reference; dora in digital.
+// Library loads the fixture that most tests use. It has two departments, both always open.
+// "reference" is the default, with operators ana and ben, lead lena, and the tags renewals,
+// printing and opening hours. "digital" has operator dora.
 func (s *Store) Library() error { return s.setUp(libraryCommands()) }
 
 func (s *Store) setUp(log []desk.Command) error {
@@ -216,22 +226,48 @@ func libraryCommands() []desk.Command {
 		alwaysOpen("reference"),
 		alwaysOpen("digital"),
 	}
+
 	for _, p := range []desk.Staff{
-		{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: desk.RoleOperator, Departments: []string{"reference"}},
-		{Account: "ben", Name: "Ben Okoro", PublicName: "Ben", Role: desk.RoleOperator, Departments: []string{"reference"}},
-		{Account: "lena", Name: "Lena Vogt", PublicName: "Lena", Role: desk.RoleLead, Departments: []string{"reference"}},
-		{Account: "dora", Name: "Dora Nagy", PublicName: "Dora", Role: desk.RoleOperator, Departments: []string{"digital"}},
+		{
+			Account:     "ana",
+			Name:        "Ana Lima",
+			PublicName:  "Ana",
+			Role:        desk.RoleOperator,
+			Departments: []string{"reference"},
+		},
+		{
+			Account:     "ben",
+			Name:        "Ben Okoro",
+			PublicName:  "Ben",
+			Role:        desk.RoleOperator,
+			Departments: []string{"reference"},
+		},
+		{
+			Account:     "lena",
+			Name:        "Lena Vogt",
+			PublicName:  "Lena",
+			Role:        desk.RoleLead,
+			Departments: []string{"reference"},
+		},
+		{
+			Account:     "dora",
+			Name:        "Dora Nagy",
+			PublicName:  "Dora",
+			Role:        desk.RoleOperator,
+			Departments: []string{"digital"},
+		},
 	} {
 		log = append(log, &desk.SetStaff{Staff: p, New: true})
 	}
+
 	return log
 }
 
-// Consortium sets up three libraries with a department each. North and South answer for each other; East is on its own. Each has an operator and a
-// lead: nils and nora, sam and sue, eve and emil.
+// Consortium sets up three libraries with a department each. North and South answer for each other;
+// East is on its own. Each has an operator and a lead: nils and nora, sam and sue, eve and emil.
 func (s *Store) Consortium() error { return s.ConsortiumAt(desk.Level) }
 
-// ConsortiumAt is Consortium at a feature level.
+// ConsortiumAt is like Consortium, at the given feature level.
 func (s *Store) ConsortiumAt(level uint64) error {
 	log := []desk.Command{&desk.RaiseLevel{Level: level}}
 	for _, x := range [][3]string{{"north", "nils", "nora"}, {"south", "sam", "sue"}, {"east", "eve", "emil"}} {
@@ -239,28 +275,58 @@ func (s *Store) ConsortiumAt(level uint64) error {
 		title := strings.ToUpper(id[:1]) + id[1:]
 		log = append(
 			log,
-			&desk.SetDepartment{Department: desk.Department{ID: id, Name: title + " desk", Untagged: true, Default: id == "north"}},
+			&desk.SetDepartment{Department: desk.Department{
+				ID:       id,
+				Name:     title + " desk",
+				Untagged: true,
+				Default:  id == "north",
+			}},
 			alwaysOpen(id),
-			&desk.SetLibrary{Library: desk.Library{ID: id, Name: title + " Library", Departments: []string{id}, Card: "# " + title + "\n\nFees: none."}},
+			&desk.SetLibrary{Library: desk.Library{
+				ID:          id,
+				Name:        title + " Library",
+				Departments: []string{id},
+				Card:        "# " + title + "\n\nFees: none.",
+			}},
 		)
+
 		for i, account := range x[1:] {
 			name := strings.ToUpper(account[:1]) + account[1:]
 			role := []desk.Role{desk.RoleOperator, desk.RoleLead}[i]
-			log = append(log, &desk.SetStaff{New: true, Staff: desk.Staff{Account: account, Name: name + " of " + title, PublicName: name, Role: role, Departments: []string{id}}})
+			log = append(log, &desk.SetStaff{New: true, Staff: desk.Staff{
+				Account:     account,
+				Name:        name + " of " + title,
+				PublicName:  name,
+				Role:        role,
+				Departments: []string{id},
+			}})
 		}
 	}
+
 	log = append(
 		log,
-		&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk", Untagged: true, Default: true, Backups: []string{"#south"}}},
-		&desk.SetDepartment{Department: desk.Department{ID: "south", Name: "South desk", Untagged: true, Backups: []string{"#north"}}},
+		&desk.SetDepartment{Department: desk.Department{
+			ID:       "north",
+			Name:     "North desk",
+			Untagged: true,
+			Default:  true,
+			Backups:  []string{"#south"},
+		}},
+		&desk.SetDepartment{Department: desk.Department{
+			ID:       "south",
+			Name:     "South desk",
+			Untagged: true,
+			Backups:  []string{"#north"},
+		}},
 	)
+
 	return s.setUp(log)
 }
 
-// SessionID is the id of the session that Connect opens for an account.
+// SessionID returns the ID of the session that Connect opens for an account.
 func SessionID(account string) string { return "session-of-" + account + "-0123456789" }
 
-// Connect opens a session for an account and shows it online.
+// Connect opens a session for an account and sets its presence to online.
 func (s *Store) Connect(account string) error {
 	id := SessionID(account)
 	err := s.Admin(&desk.OpenSession{ID: id, Account: account, FrontEnd: "xmpp", Node: "n0", Resource: "desk"})
