@@ -20,16 +20,25 @@ func TestReadText(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	want := []desk.FAQ{
-		{Question: "How many books?", Slug: "how-many-books", Also: []string{"limit", "loans at once"}, Topics: []string{"loans"}, State: desk.FAQPublished, Answer: "Twenty.\n\n also: not a head\n# Longer?"},
+		{
+			Question: "How many books?",
+			Slug:     "how-many-books",
+			Also:     []string{"limit", "loans at once"},
+			Topics:   []string{"loans"},
+			State:    desk.FAQPublished,
+			Answer:   "Twenty.\n\n also: not a head\n# Longer?",
+		},
 		{Question: "Où imprimer ?", Slug: "imprimer", Language: "fr", State: desk.FAQDraft, Answer: "Au sous-sol."},
 	}
+
 	if d := cmp.Diff(want, got); d != "" {
-		t.Error(d)
+		t.Errorf("mismatch (-want +got):\n%s", d)
 	}
 }
 
-func TestWhatIsWrongIsNamedWithItsLine(t *testing.T) {
+func TestErrorsIncludeLineNumber(t *testing.T) {
 	for name, tc := range map[string]struct{ text, want string }{
 		"text before the first question": {"Hello\n# Q?\nA", "line 1"},
 		"no answer":                      {"# Q?\n\n# R?\nA", "line 1: «Q?» has no answer"},
@@ -38,7 +47,7 @@ func TestWhatIsWrongIsNamedWithItsLine(t *testing.T) {
 		"a state of its own":             {"\n# Q?\nstate: hidden\nA", "line 2: «Q?» has the state"},
 	} {
 		if _, err := ReadText(strings.NewReader(tc.text)); err == nil || !strings.Contains(err.Error(), tc.want) {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: got error %v, want %q", name, err, tc.want)
 		}
 	}
 }
@@ -51,22 +60,24 @@ func FuzzText(f *testing.F) {
 		if err != nil {
 			return
 		}
+
 		var b bytes.Buffer
 		if err := WriteText(&b, first); err != nil {
 			t.Fatal(err)
 		}
+
 		second, err := ReadText(&b)
 		if err != nil {
 			t.Fatalf("%v\n%s", err, b.String())
 		}
 		if d := cmp.Diff(first, second); d != "" {
-			t.Error(d)
+			t.Errorf("mismatch (-want +got):\n%s", d)
 		}
 	})
 }
 
-// took is how many bytes of memory something asks for altogether.
-func took(f func()) uint64 {
+// allocatedBytes returns the total bytes that f allocates.
+func allocatedBytes(f func()) uint64 {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	f()
@@ -77,25 +88,28 @@ func took(f func()) uint64 {
 // Twice the lines, or twice the questions, take twice the memory, and no more.
 func TestLargeFiles(t *testing.T) {
 	lines := "# Why?\n" + strings.Repeat("x\n", 200_000)
-	if n := took(func() {
+	if n := allocatedBytes(func() {
 		if all, err := ReadText(strings.NewReader(lines)); err != nil || len(all) != 1 {
-			t.Errorf("%d, %v", len(all), err)
+			t.Errorf("got %d FAQs, %v, want 1", len(all), err)
 		}
 	}); n > 20*uint64(len(lines)) {
 		t.Errorf("an answer of many lines takes %d bytes", n)
 	}
+
 	same := "Question,Answer\n"
 	for i := range 3000 {
 		same += fmt.Sprintf("%s %d,x\n", strings.Repeat("long ", 20), i)
 	}
-	if n := took(func() {
+
+	if n := allocatedBytes(func() {
 		all, err := ReadTable(strings.NewReader(same), nil)
 		if err != nil || len(all.FAQs) != 3000 || !strings.HasSuffix(all.FAQs[2999].Slug, "-3000") {
-			t.Errorf("%v", err)
+			t.Errorf("got %d FAQs, %v, want 3000 with numbered slugs", len(all.FAQs), err)
 		}
 	}); n > 500*uint64(len(same)) {
 		t.Errorf("questions that begin alike take %d bytes", n)
 	}
+
 	if got := Markdown("<p>" + strings.Repeat("[", 2*maxBrackets)); got != strings.Repeat("[", 2*maxBrackets) {
 		t.Errorf("brackets become %.40s", got)
 	}

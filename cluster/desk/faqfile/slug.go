@@ -14,43 +14,47 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// usable is a short name as the desk takes it.
-var usable = regexp.MustCompile(`^[a-z0-9._-]{1,64}$`)
+// validSlug matches the slugs that the desk accepts.
+var validSlug = regexp.MustCompile(`^[a-z0-9._-]{1,64}$`)
 
-// givenSlug reads the short name that a file gives: as such, or as the last part of the page's address. What can't be one is made one; "" if
-// there is none.
-func givenSlug(cell string) string {
+// parseSlug extracts a slug from a cell that holds a slug or a page URL. Invalid slugs are
+// normalized with Slug. It returns "" if there is none.
+func parseSlug(cell string) string {
 	name := strings.ToLower(strings.TrimSpace(cell))
 	if strings.Contains(name, "/") {
 		name, _, _ = strings.Cut(name, "#")
-		name, _, _ = strings.Cut(name, "?") // the address of a draft has its number there, and no name
+		name, _, _ = strings.Cut(name, "?") // a draft's URL has only an ID in the query, and no slug
 		name = strings.TrimRight(name, "/")
 		if _, page, ok := strings.Cut(name, "://"); ok {
 			_, name, _ = strings.Cut(page, "/")
 		}
 		name = strings.TrimSuffix(name[strings.LastIndexByte(name, '/')+1:], ".html")
 	}
+
 	if plain, err := url.PathUnescape(name); err == nil {
 		name = plain
 	}
-	if usable.MatchString(name) {
+	if validSlug.MatchString(name) {
 		return name
 	}
 	return Slug(name)
 }
 
-// SlugFor makes the short name of a library's own FAQ out of one that another FAQ has.
+// SlugFor appends the library ID to a slug that another FAQ already uses.
 func SlugFor(library, slug string) string {
 	library = library[:min(len(library), 30)]
 	return slug[:min(len(slug), 63-len(library))] + "-" + library
 }
 
-// Slug makes a short name out of a question: letters without their marks, those of other scripts as they sound, dashes between words.
+// Slug derives a URL slug from a question. It strips accents, transliterates mostly non-Latin text,
+// and joins the words with hyphens.
 func Slug(question string) string {
-	plain, _, err := transform.String(transform.Chain(norm.NFD, runes.Remove(runes.In(unicode.Mn)), norm.NFC), strings.ToLower(question))
+	stripAccents := transform.Chain(norm.NFD, runes.Remove(runes.In(unicode.Mn)), norm.NFC)
+	plain, _, err := transform.String(stripAccents, strings.ToLower(question))
 	if err != nil {
 		plain = strings.ToLower(question)
 	}
+
 	latin, others := 0, 0
 	for _, r := range plain {
 		switch {
@@ -60,9 +64,11 @@ func Slug(question string) string {
 			others++
 		}
 	}
+
 	if others > latin {
 		plain = strings.ToLower(unidecode.Unidecode(plain))
 	}
+
 	plain = strings.NewReplacer("'", "", "’", "").Replace(plain)
 	words := strings.FieldsFunc(plain, func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
 	out := ""
@@ -75,5 +81,6 @@ func Slug(question string) string {
 		}
 		out += "-" + w
 	}
+
 	return strings.TrimPrefix(out, "-")
 }

@@ -21,12 +21,13 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// kind says what a table of FAQs looks like, in the words of LibAnswers, Zendesk and WordPress, and of other languages.
-func kind(given sheet.Given) sheet.Kind {
+// tableKind returns the sheet options for FAQ tables.
+func tableKind(given sheet.Given) sheet.Kind {
 	return sheet.Kind{Bytes: MaxFile, Large: "split it", Lines: 5000, Given: given, Names: Names()}
 }
 
-// Names are what the columns of a table of FAQs hold.
+// Names returns the recognised column headings for each field, including those of LibAnswers,
+// Zendesk and WordPress, and translations.
 func Names() sheet.Names {
 	return sheet.Names{
 		"question": "question questions title faq posttitle articletitle frage pregunta titre titel titulo",
@@ -41,29 +42,33 @@ func Names() sheet.Names {
 	}
 }
 
-// Table is what was read of a table.
+// Table holds the parsed FAQs and the import report.
 type Table struct {
 	sheet.Report
 	FAQs []desk.FAQ
 }
 
-// ReadTable reads a table with a question and an answer in each row, as package sheet does. Answers in HTML become Markdown. Lists within a
-// cell are separated by semicolons, bars or line breaks. A row that lacks something is left out, with a remark. With an error comes what is known of the columns.
+// ReadTable parses a table with one FAQ per row. HTML answers become Markdown, and list cells are
+// split at semicolons, pipes and newlines. Invalid rows are skipped and reported. On error, the
+// returned Table still describes any columns found.
 func ReadTable(r io.Reader, given sheet.Given) (*Table, error) {
-	rows, err := sheet.Read(r, kind(given))
+	rows, err := sheet.Read(r, tableKind(given))
 	if err != nil {
 		return &Table{}, err
 	}
+
 	t := &Table{Report: rows.Report()}
 	for _, need := range []string{"question", "answer"} {
 		if !rows.Has(need) {
 			return t, fmt.Errorf("there is no column %q; the headings are %.300q", need, rows.Heads)
 		}
 	}
-	shortcodes := wordPress(rows.Heads)
-	slugs := map[string]string{}     // the questions by their short names
-	libraries := map[string]string{} // whose these are: two libraries may ask the same
-	last := map[string]int{}         // the number behind a short name that several questions would have
+
+	shortcodes := isWordPressExport(rows.Heads)
+	slugs := map[string]string{}     // slug → question
+	libraries := map[string]string{} // slug → library; two libraries may have the same question
+	last := map[string]int{}         // slug → last numeric suffix used to make it unique
+
 	for {
 		row, ok := rows.Next()
 		if err := t.GiveUp(); err != nil || !ok {
@@ -73,93 +78,117 @@ func ReadTable(r io.Reader, given sheet.Given) (*Table, error) {
 			t.Skip(row.Line, "its quotation marks don't match")
 			continue
 		}
-		faq := t.read(row, shortcodes)
+
+		faq := t.parseRow(row, shortcodes)
 		given := faq.Slug != ""
 		if !given {
 			faq.Slug = Slug(faq.Question)
 		}
-		if err := check(&faq); err != nil {
+		if err := validate(&faq); err != nil {
 			t.Skip(row.Line, "%s", err)
 			continue
 		}
-		if other, twice := slugs[faq.Slug]; twice && (given || other == faq.Question && libraries[faq.Slug] == faq.Library) {
+
+		other, taken := slugs[faq.Slug]
+		sameFAQ := other == faq.Question && libraries[faq.Slug] == faq.Library
+		if taken && (given || sameFAQ) {
 			t.Skip(row.Line, "«%.80s» has the same short name as «%.80s»", faq.Question, other)
 			continue
 		}
+
 		for slug := faq.Slug; slugs[faq.Slug] != ""; {
 			last[slug] = max(last[slug]+1, 2)
 			faq.Slug = fmt.Sprint(slug, "-", last[slug])
 		}
-		slugs[faq.Slug], libraries[faq.Slug] = faq.Question, faq.Library
+
+		slugs[faq.Slug] = faq.Question
+		libraries[faq.Slug] = faq.Library
 		t.FAQs = append(t.FAQs, faq)
 	}
 }
 
-// read reads a row. Its answer may have the shortcodes of WordPress.
-func (t *Table) read(row sheet.Row, shortcodes bool) desk.FAQ {
+// parseRow converts a row to an FAQ, removing WordPress shortcodes if requested.
+func (t *Table) parseRow(row sheet.Row, shortcodes bool) desk.FAQ {
 	answer := row.Text("answer")
 	if shortcodes {
 		answer = withoutShortcodes(answer)
 	}
+
 	faq := desk.FAQ{
-		Question: sheet.Clean(plain(row.Text("question"))), Answer: Markdown(answer), Also: list(row.Text("also"), ";|\n"),
-		Topics: list(row.Text("topics"), ";|\n"), Slug: givenSlug(row.Cell("slug")), Language: row.Cell("language"),
-		Library: row.Cell("library"),
+		Question: sheet.Clean(stripTags(row.Text("question"))),
+		Answer:   Markdown(answer),
+		Also:     splitList(row.Text("also"), ";|\n"),
+		Topics:   splitList(row.Text("topics"), ";|\n"),
+		Slug:     parseSlug(row.Cell("slug")),
+		Language: row.Cell("language"),
+		Library:  row.Cell("library"),
 	}
-	if views, err := strconv.ParseUint(strings.NewReplacer(",", "", ".", "", " ", "").Replace(row.Cell("views")), 10, 32); err == nil {
+
+	digits := strings.NewReplacer(",", "", ".", "", " ", "").Replace(row.Cell("views"))
+	if views, err := strconv.ParseUint(digits, 10, 32); err == nil {
 		faq.Views = views
 	}
+
 	known := false
-	if faq.State, known = state(row.Cell("state")); !known {
-		t.Note(row.Line, "«%.80s» has the state «%.40s», which isn't known here; it is a draft", faq.Question, row.Cell("state"))
+	faq.State, known = parseState(row.Cell("state"))
+	if !known {
+		t.Note(row.Line, "«%.80s» has the state «%.40s», which isn't known here; it is a draft",
+			faq.Question, row.Cell("state"))
 	}
 	return faq
 }
 
-// state reads the state of an FAQ. What isn't known to be public is a draft; without a word it is published.
-func state(word string) (s desk.FAQState, known bool) {
+// parseState maps a status cell to an FAQ state. An empty cell means published, and an unknown
+// value draft.
+func parseState(word string) (s desk.FAQState, known bool) {
 	switch sheet.Key(word) {
-	case "", "published", "publish", "public", "publiclyvisible", "visible", "active", "live", "online", "yes", "1", "true", "x",
-		"veroffentlicht", "offentlich", "ja", "publicado", "publicada", "publico", "publica", "si", "publie", "publiee", "oui":
+	case "", "published", "publish", "public", "publiclyvisible", "visible", "active", "live", "online",
+		"yes", "1", "true", "x", "veroffentlicht", "offentlich", "ja",
+		"publicado", "publicada", "publico", "publica", "si", "publie", "publiee", "oui":
 		return desk.FAQPublished, true
-	case "draft", "drafts", "private", "internal", "unpublished", "notpublished", "pending", "inreview", "future", "scheduled", "trash", "bin", "deleted", "archived", "hidden", "inactive",
+	case "draft", "drafts", "private", "internal", "unpublished", "notpublished", "pending", "inreview",
+		"future", "scheduled", "trash", "bin", "deleted", "archived", "hidden", "inactive",
 		"offline", "no", "0", "false", "entwurf", "intern", "nein", "borrador", "interno", "brouillon", "interne", "non":
 		return desk.FAQDraft, true
 	}
 	return desk.FAQDraft, false
 }
 
-// tag recognises HTML in an answer.
-var tag = regexp.MustCompile(`(?i)</?(p|br|div|span|ul|ol|li|a|b|i|u|strong|em|h[1-6]|table|img|blockquote)(\s[^>]*)?/?>`)
+// htmlTag matches the common tags that identify an answer as HTML.
+var htmlTag = regexp.MustCompile(`(?i)</?(p|br|div|span|ul|ol|li|a|b|i|u|strong|em|h[1-6]|table|img|blockquote)(\s[^>]*)?/?>`)
 
-// The bounds of an answer in HTML. The desk keeps no longer ones, and each bracket costs a look at all that follows.
+// Limits for HTML conversion. A longer answer could not be stored, and the converter rescans the
+// remaining text at every "[".
 const (
 	maxHTML     = 16 * desk.MaxBody
 	maxBrackets = 300
 )
 
-// Markdown writes an answer in HTML as Markdown, with its pictures and links. Any other text stays as it is.
+// Markdown converts an HTML answer to Markdown, keeping images and links. Other text is returned
+// unchanged.
 func Markdown(answer string) string {
-	if !tag.MatchString(answer) {
+	if !htmlTag.MatchString(answer) {
 		return answer
 	}
 	if len(answer) > maxHTML || strings.Count(answer, "[") > maxBrackets {
-		return strings.TrimSpace(plain(answer))
+		return strings.TrimSpace(stripTags(answer))
 	}
-	text, err := converter.NewConverter(converter.WithPlugins(base.NewBasePlugin(), commonmark.NewCommonmarkPlugin(), table.NewTablePlugin())).ConvertString(answer)
+
+	plugins := converter.WithPlugins(base.NewBasePlugin(), commonmark.NewCommonmarkPlugin(), table.NewTablePlugin())
+	text, err := converter.NewConverter(plugins).ConvertString(answer)
 	if err != nil {
 		return answer
 	}
 	return strings.TrimSpace(text)
 }
 
-// plain is a line of HTML without its tags.
-func plain(line string) string {
-	return html.UnescapeString(tag.ReplaceAllString(line, " "))
+// stripTags removes HTML tags and decodes entities.
+func stripTags(line string) string {
+	return html.UnescapeString(htmlTag.ReplaceAllString(line, " "))
 }
 
-// WriteTable writes FAQs as CSV that ReadTable, and any spreadsheet, reads. There a cell is never a formula. Where an FAQ belongs to a library, the
-// libraries are the last column.
+// WriteTable exports FAQs as CSV that ReadTable accepts, escaped against CSV injection. It adds a
+// library column if any FAQ belongs to a library.
 func WriteTable(w io.Writer, faqs []desk.FAQ) error {
 	out := csv.NewWriter(w)
 	head := []string{"question", "answer", "also", "topics", "slug", "language", "state"}
@@ -167,17 +196,22 @@ func WriteTable(w io.Writer, faqs []desk.FAQ) error {
 	if libraries {
 		head = append(head, "library")
 	}
-	_ = out.Write(head) // Flush tells
+
+	_ = out.Write(head) // checked through out.Error below
 	for _, faq := range faqs {
-		row := []string{faq.Question, faq.Answer, strings.Join(faq.Also, "; "), strings.Join(faq.Topics, "; "), faq.Slug, faq.Language, string(faq.State)}
+		row := []string{
+			faq.Question, faq.Answer, strings.Join(faq.Also, "; "), strings.Join(faq.Topics, "; "),
+			faq.Slug, faq.Language, string(faq.State),
+		}
 		if libraries {
 			row = append(row, faq.Library)
 		}
 		for i, cell := range row {
-			row[i] = sheet.Plain(cell)
+			row[i] = sheet.EscapeFormulas(cell)
 		}
 		_ = out.Write(row)
 	}
+
 	out.Flush()
 	return out.Error()
 }

@@ -15,11 +15,12 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// said is what was read, one line each.
-func said(t *Table, err error) string {
+// formatResult formats a parsed table, one line per item.
+func formatResult(t *Table, err error) string {
 	if err != nil {
 		return "error: " + err.Error()
 	}
+
 	var b strings.Builder
 	for _, faq := range t.FAQs {
 		fmt.Fprintf(&b, "%s %s | %s | %q", faq.State, faq.Slug, faq.Question, faq.Answer)
@@ -28,9 +29,11 @@ func said(t *Table, err error) string {
 		}
 		b.WriteByte('\n')
 	}
+
 	for _, m := range t.Remarks {
 		fmt.Fprintf(&b, "line %d: %s\n", m.Line, m.Text)
 	}
+
 	if len(t.Unread) > 0 {
 		fmt.Fprintf(&b, "unread: %q\n", t.Unread)
 	}
@@ -84,7 +87,7 @@ func TestReadTable(t *testing.T) {
 		"an old Excel's own": {"\xd0\xcf\x11\xe0\xa1\xb1", "error: this is a file of an old Excel (.xls); save it as .xlsx or .csv"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if got := said(ReadTable(strings.NewReader(tc.file), nil)); got != tc.want {
+			if got := formatResult(ReadTable(strings.NewReader(tc.file), nil)); got != tc.want {
 				t.Errorf("got\n%s\nwant\n%s", got, tc.want)
 			}
 		})
@@ -92,28 +95,34 @@ func TestReadTable(t *testing.T) {
 }
 
 // What was exported as a table is read as it was, and is no formula to a spreadsheet.
-func TestTablesReadBack(t *testing.T) {
+func TestTableRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.StringOfN(rapid.RuneFrom([]rune("a é=+-@'\",;\n*_")), 0, 12, -1)
 		var faqs []desk.FAQ
 		for i := range rapid.IntRange(0, 4).Draw(t, "faqs") {
 			faq := desk.FAQ{
-				Question: sheet.Clean(text.Draw(t, "question") + "x"), Answer: strings.TrimSpace(text.Draw(t, "answer") + "x"), Slug: fmt.Sprint("q", i), Topics: []string{"loans", "=1+1"},
-				State: rapid.SampledFrom([]desk.FAQState{desk.FAQDraft, desk.FAQPublished}).Draw(t, "state"),
+				Question: sheet.Clean(text.Draw(t, "question") + "x"),
+				Answer:   strings.TrimSpace(text.Draw(t, "answer") + "x"),
+				Slug:     fmt.Sprint("q", i),
+				Topics:   []string{"loans", "=1+1"},
+				State:    rapid.SampledFrom([]desk.FAQState{desk.FAQDraft, desk.FAQPublished}).Draw(t, "state"),
 			}
 			if strings.HasPrefix(faq.Question, "'") || strings.HasPrefix(faq.Answer, "'") { // the mark itself
 				continue
 			}
+
 			faqs = append(faqs, faq)
 		}
+
 		var b bytes.Buffer
 		if err := WriteTable(&b, faqs); err != nil {
 			t.Fatal(err)
 		}
+
 		file := b.String()
 		got, err := ReadTable(&b, nil)
 		if err != nil || len(got.Remarks) > 0 {
-			t.Fatal(err, got)
+			t.Fatalf("got %+v, %v, want no remarks", got, err)
 		}
 		if d := cmp.Diff(faqs, got.FAQs); d != "" {
 			t.Fatalf("%s\n%s", d, file)
@@ -130,10 +139,11 @@ func FuzzTable(f *testing.F) {
 		if err != nil {
 			return
 		}
+
 		slugs := map[string]bool{}
 		for _, faq := range got.FAQs {
-			if faq.Question == "" || faq.Answer == "" || faq.Slug == "" || slugs[faq.Slug] || faq.State != desk.FAQDraft && faq.State != desk.FAQPublished {
-				t.Errorf("%+v", faq)
+			if faq.Question == "" || faq.Answer == "" || faq.Slug == "" || slugs[faq.Slug] || (faq.State != desk.FAQDraft && faq.State != desk.FAQPublished) {
+				t.Errorf("got %+v, want a valid FAQ with a unique slug", faq)
 			}
 			slugs[faq.Slug] = true
 		}
