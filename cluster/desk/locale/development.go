@@ -9,6 +9,6 @@ import (
 	"os"
 )
 
-// Files are the files of the languages in the source tree that the program is started in. Only `make dev` builds with the tag that
-// selects this file.
+// Files reads the locale files from the source tree in the working directory. Only `make dev` sets
+// this build tag.
 var Files fs.FS = os.DirFS("cluster/desk/locale")

@@ -6,7 +6,7 @@ package locale
 
 import "embed"
 
-// Files are the files of the languages.
+// Files holds the embedded locale files.
 //
 //go:embed *.json
 var Files embed.FS

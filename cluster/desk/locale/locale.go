@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package locale holds what patrons read, with one file for each language: the texts of pages and e-mails, how the language writes dates,
-// and its name. The names of the files are the languages' tags. docs/languages.md describes them for translators.
+// Package locale holds the translations of patron-facing text. Each language has one JSON file,
+// named after its tag, with page and email texts, date formats and the language's name.
+// docs/languages.md describes the format for translators.
 //
-// Every language has the texts of English. One that is missing is read in English, so that a new text needs no translation at once; a test
-// tells which are missing.
+// Missing translations fall back to English, so a new text need not be translated immediately. A
+// test lists the missing ones.
 package locale
 
 import (
@@ -23,60 +24,61 @@ import (
 // Base is the tag of the language that the others are translated from.
 const Base = "en"
 
-// Language is a language that patrons can read.
+// Language is the content of one locale file.
 type Language struct {
 	Tag     string `json:"-"`
-	About   string `json:"about"`   // who has written the texts, and who has read them
-	Name    string `json:"name"`    // as its readers call it
-	English string `json:"english"` // its name for staff
+	About   string `json:"about"`   // who translated and reviewed the texts
+	Name    string `json:"name"`    // native name
+	English string `json:"english"` // English name, shown to staff
 
 	Direction string `json:"direction"` // ltr or rtl
 	Times     Times  `json:"times"`
 
-	Button Texts `json:"button"` // of the button on the library's page
-	Search Texts `json:"search"` // of the search for FAQs on the library's page
-	Pages  Texts `json:"pages"`  // of the chat and of all other pages
-	Mail   Texts `json:"mail"`   // of e-mails
+	Button Texts `json:"button"` // embedded chat button
+	Search Texts `json:"search"` // embedded FAQ search
+	Pages  Texts `json:"pages"`  // chat window and all other pages
+	Mail   Texts `json:"mail"`   // emails
 	Words  Words `json:"words"`
 
-	missing []string // the texts that its file lacks
+	missing []string // untranslated texts
 }
 
-// Words are what the search has to know about a language for which the program has no rules.
+// Words configures search for a language that has no built-in stemmer.
 type Words struct {
-	Small   []string `json:"small,omitempty"`   // words that say nothing about the subject: the, of, is
-	Endings []string `json:"endings,omitempty"` // of inflected words, which are cut off
+	Small   []string `json:"small,omitempty"`   // stop words: the, of, is
+	Endings []string `json:"endings,omitempty"` // suffixes removed by stemming
 }
 
-// texts returns the groups of texts by their names in the file.
-func (l *Language) texts() map[string]*Texts {
+// groups returns the text groups by JSON key.
+func (l *Language) groups() map[string]*Texts {
 	return map[string]*Texts{"button": &l.Button, "search": &l.Search, "pages": &l.Pages, "mail": &l.Mail}
 }
 
-// All returns the languages, English first and the others by their tags. They are read once.
-func All() []*Language { return all().languages }
+// All returns the languages: English, then the rest sorted by tag. They are loaded on first use.
+func All() []*Language { return builtin().languages }
 
-// Get returns the language of a tag that Match has returned, and English for an unknown one.
-func Get(tag string) *Language { return all().Get(tag) }
+// Get returns the language for a tag returned by Match, or English if the tag is unknown.
+func Get(tag string) *Language { return builtin().Get(tag) }
 
-var all = sync.OnceValue(func() *Set {
+var builtin = sync.OnceValue(func() *Set {
 	s, err := Load(Files)
 	if err != nil {
-		panic(err) // only a program that was built from a broken file, which its tests refuse, gets here
+		panic(err) // an embedded file is invalid, which the tests would catch
 	}
 	return s
 })
 
-// Set is a set of languages. It doesn't change after it is made.
+// Set is an immutable set of languages.
 type Set struct {
 	languages []*Language
-	matcher   language.Matcher // of their tags
+	matcher   language.Matcher // built from the tags of languages, in order
 }
 
-// All returns the languages, English first and the others by their tags.
+// All returns the languages: English, then the rest sorted by tag.
 func (s *Set) All() []*Language { return s.languages }
 
-// Get returns the language with the longest tag that begins the given one, pt for pt-BR, and English for an unknown one.
+// Get returns the language whose tag is the longest prefix of tag, such as pt for pt-BR. It falls
+// back to English.
 func (s *Set) Get(tag string) *Language {
 	english := s.languages[0]
 	best := english
@@ -88,56 +90,67 @@ func (s *Set) Get(tag string) *Language {
 	return best
 }
 
-// Load reads the files of languages. The error names every file with a mistake, the place and the cause. Missing texts are no mistake.
+// Load parses and validates the locale files. The error gives the file, location and cause of each
+// problem. Missing translations are not errors.
 func Load(files fs.FS) (*Set, error) {
 	names, err := fs.Glob(files, "*.json")
 	if err != nil {
 		return nil, fmt.Errorf("find languages: %w", err)
 	}
+
 	base := slices.Index(names, Base+".json")
 	if base < 0 {
 		return nil, fmt.Errorf("%s.json is missing; the other languages are translated from it", Base)
 	}
+
 	names = slices.Concat(names[base:base+1], names[:base], names[base+1:])
 	s := new(Set)
-	var mistakes []error
+	var errs []error
 	for _, name := range names {
 		data, err := fs.ReadFile(files, name)
 		if err != nil {
 			return nil, fmt.Errorf("read a language: %w", err)
 		}
+
 		l, err := parse(strings.TrimSuffix(name, ".json"), data)
 		if err != nil {
-			mistakes = append(mistakes, fmt.Errorf("%s: %w", name, err))
+			errs = append(errs, fmt.Errorf("%s: %w", name, err))
 			continue
 		}
 		s.languages = append(s.languages, l)
 	}
-	if err := errors.Join(mistakes...); err != nil {
+
+	if err := errors.Join(errs...); err != nil {
 		return nil, err
 	}
+
 	var tags []language.Tag
 	for _, l := range s.languages {
-		missing, wrong := l.compare(s.languages[0])
-		for _, m := range wrong {
-			mistakes = append(mistakes, fmt.Errorf("%s.json: %s", l.Tag, m))
+		missing, problems := l.validate(s.languages[0])
+		for _, m := range problems {
+			errs = append(errs, fmt.Errorf("%s.json: %s", l.Tag, m))
 		}
 		l.missing = missing
-		l.fillIn(s.languages[0])
+		l.fillMissing(s.languages[0])
 		tags = append(tags, language.Make(l.Tag))
 	}
-	if err := errors.Join(mistakes...); err != nil {
+
+	if err := errors.Join(errs...); err != nil {
 		return nil, err
 	}
+
 	for _, l := range s.languages {
-		// The scripts write times themselves.
-		l.Pages["times.region"], l.Pages["times.sentence"], l.Pages["times.hour"] = l.Times.Region, l.Times.Sentence, l.Times.Hour
+		// Browser scripts format times themselves and need the patterns.
+		l.Pages["times.region"] = l.Times.Region
+		l.Pages["times.sentence"] = l.Times.Sentence
+		l.Pages["times.hour"] = l.Times.Hour
 	}
+
 	s.matcher = language.NewMatcher(tags)
 	return s, nil
 }
 
-// parse reads the file of a language.
+// parse decodes one locale file.
 func parse(tag string, data []byte) (*Language, error) {
 	l := &Language{Tag: tag}
 	d := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(data, []byte("\ufeff"))))
@@ -147,9 +160,10 @@ func parse(tag string, data []byte) (*Language, error) {
 		err = errors.New("there is something after the last brace")
 	}
 	if err != nil {
-		return nil, explain(err, data)
+		return nil, explainJSONError(err, data)
 	}
-	for _, texts := range l.texts() {
+
+	for _, texts := range l.groups() {
 		if t := *texts; t != nil {
 			t[directionKey], t[tagKey] = l.Direction, tag
 		}
@@ -157,20 +171,23 @@ func parse(tag string, data []byte) (*Language, error) {
 	return l, nil
 }
 
-// explain says where in a file a mistake is, and what it may be.
-func explain(err error, data []byte) error {
+// explainJSONError adds the line number and a likely cause to a JSON decoding error.
+func explainJSONError(err error, data []byte) error {
 	var syntax *json.SyntaxError
-	var kind *json.UnmarshalTypeError
+	var typeErr *json.UnmarshalTypeError
 	var at int64
 	hint := ""
+
 	switch {
 	case errors.As(err, &syntax):
-		at, hint = syntax.Offset, "; often a comma or a quotation mark is missing before this place, or a comma stands after the last text"
-	case errors.As(err, &kind):
-		at = kind.Offset
+		at = syntax.Offset
+		hint = "; often a comma or a quotation mark is missing before this place, or a comma stands after the last text"
+	case errors.As(err, &typeErr):
+		at = typeErr.Offset
 	default:
 		return err
 	}
+
 	line := 1 + bytes.Count(data[:min(int(at), len(data))], []byte("\n"))
 	return fmt.Errorf("line %d: %s%s", line, strings.TrimPrefix(err.Error(), "json: "), hint)
 }

@@ -23,12 +23,13 @@ func TestComplete(t *testing.T) {
 	}
 }
 
-// TestMistakesAreNamed has files that somebody has corrected in a hurry.
-func TestMistakesAreNamed(t *testing.T) {
+// TestLoadReportsErrors has files that somebody has corrected in a hurry.
+func TestLoadReportsErrors(t *testing.T) {
 	whole, err := fs.ReadFile(Files, "es.json")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []struct{ old, new, want string }{
 		{`"name": "Tu nombre",`, `"name": "Tu nombre"`, "es.json: line "},
 		{`"name": "Tu nombre",`, `"name": "Tu nombre", "nombre": "Tu nombre",`, `pages has a text "nombre", which English doesn't have`},
@@ -45,16 +46,19 @@ func TestMistakesAreNamed(t *testing.T) {
 		if !strings.Contains(string(whole), c.old) {
 			t.Fatalf("es.json has no %s", c.old)
 		}
+
 		files := fstest.MapFS{"es.json": {Data: []byte(strings.Replace(string(whole), c.old, c.new, 1))}}
 		en, err := fs.ReadFile(Files, "en.json")
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		files["en.json"] = &fstest.MapFile{Data: en}
 		if _, err := Load(files); err == nil || !strings.Contains(err.Error(), c.want) || !strings.Contains(err.Error(), "es.json") {
 			t.Errorf("%s instead of %s: %v", c.new, c.old, err)
 		}
 	}
+
 	if _, err := Load(fstest.MapFS{"es.json": {Data: whole}}); err == nil || !strings.Contains(err.Error(), "en.json is missing") {
 		t.Errorf("without English: %v", err)
 	}
@@ -66,23 +70,25 @@ func TestMissingTextsAreEnglish(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	const cy = `{"about": "A test.", "name": "Cymraeg", "english": "Welsh", "direction": "ltr", "pages": {"yes": "Ie"}, "times": {
 		"region": "GB", "date": "d MMMM y", "time": "HH:mm", "halves": ["yb", "yh"], "months": ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12"]}}`
 	s, err := Load(fstest.MapFS{"en.json": {Data: en}, "cy.json": {Data: []byte(cy)}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	l := s.Get(s.Match("cy-GB"))
 	if l.Name != "Cymraeg" || l.Pages["yes"] != "Ie" || l.Pages["name"] != "Your name" || l.Pages.Count("days", "n", 1) != "1 day" || l.Mail["reach"] == "" {
-		t.Errorf("%+v", l)
+		t.Errorf("got %+v, want Welsh with English fallbacks", l)
 	}
 }
 
 func TestMatch(t *testing.T) {
 	for _, c := range []struct {
-		name   string
-		wishes []string
-		want   string
+		name        string
+		preferences []string
+		want        string
 	}{
 		{"none", nil, "en"},
 		{"the first that there is", []string{"hu-HU,hu;q=0.9,fr;q=0.8,en;q=0.7"}, "fr"},
@@ -102,7 +108,7 @@ func TestMatch(t *testing.T) {
 		{"Turkish in Germany", []string{"tr-DE"}, "tr-DE"},
 		{"garbage", []string{"\x00;;q=;", "<script>"}, "en"},
 	} {
-		if got := Match(c.wishes...); got != c.want {
+		if got := Match(c.preferences...); got != c.want {
 			t.Errorf("%s: %s, want %s", c.name, got, c.want)
 		}
 	}
@@ -118,8 +124,9 @@ func TestFill(t *testing.T) {
 	}
 }
 
-// TestDirectionsAreKeptApart: a name in other letters would reorder the words around it, and a mark beside a link would break it.
-func TestDirectionsAreKeptApart(t *testing.T) {
+// TestBidiIsolation: a name in other letters would reorder the words around it, and a mark
+// beside a link would break it.
+func TestBidiIsolation(t *testing.T) {
 	const begin, end = "\u2068", "\u2069"
 	for _, c := range []struct {
 		dir, value string
@@ -160,10 +167,10 @@ func TestTimes(t *testing.T) {
 	}
 }
 
-// each calls f for every text of every language.
-func each(f func(l *Language, key, text string)) {
+// forEachText calls f for every text of every language.
+func forEachText(f func(l *Language, key, text string)) {
 	for _, l := range All() {
-		for group, texts := range l.texts() {
+		for group, texts := range l.groups() {
 			for key, text := range *texts {
 				f(l, group+": "+key, text)
 			}
@@ -171,21 +178,25 @@ func each(f func(l *Language, key, text string)) {
 	}
 }
 
-// TestTextsAreEasy holds the sentences to what somebody of twelve reads with ease: they are short, and so are their words.
-func TestTextsAreEasy(t *testing.T) {
+// TestTextsUsePlainLanguage holds the sentences to what somebody of twelve reads with ease: they are short,
+// and so are their words.
+func TestTextsUsePlainLanguage(t *testing.T) {
 	ends := regexp.MustCompile(`[.!?:;؟。！？：\n](?:\s|$)|[。！？：]`)
-	each(func(l *Language, key, text string) {
+	forEachText(func(l *Language, key, text string) {
 		longest := 13
 		if l.Tag == "de" { // words that others write apart
 			longest = 18
 		}
+
 		for _, sentence := range ends.Split(text, -1) {
-			words, long := strings.Fields(sentence), 0
+			words := strings.Fields(sentence)
+			long := 0
 			for _, w := range words {
 				if len([]rune(w)) > longest {
 					long++
 				}
 			}
+
 			if len(words) > 18 || long > 1 {
 				t.Errorf("%s: %s has a sentence of %d words, %d of them long: %s", l.Tag, key, len(words), long, sentence)
 			}
@@ -193,10 +204,10 @@ func TestTextsAreEasy(t *testing.T) {
 	})
 }
 
-// TestPatronsNeverReadOurWords holds the texts to the words for patrons.
-func TestPatronsNeverReadOurWords(t *testing.T) {
+// TestTextsAvoidStaffJargon holds the texts to the words for patrons.
+func TestTextsAvoidStaffJargon(t *testing.T) {
 	ours := regexp.MustCompile(`(?i)\b(patron|operator|ticket|desk|queue|claim|node|agent|guest|session|token)s?\b`)
-	each(func(l *Language, key, text string) {
+	forEachText(func(l *Language, key, text string) {
 		if w := ours.FindString(text); w != "" {
 			t.Errorf("%s: %s says %q", l.Tag, key, w)
 		}
@@ -211,7 +222,7 @@ func TestPlural(t *testing.T) {
 		got = append(got, texts.Count("a", "n", n))
 	}
 	if diff := cmp.Diff([]string{"zero", "one", "two", "few", "many", "other"}, got); diff != "" {
-		t.Error(diff)
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
 }
 
@@ -221,6 +232,7 @@ func FuzzLoad(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	f.Add(string(en))
 	f.Add(`{"pages": {"yes": {"one": 1}}}`)
 	f.Add(`{"about": "x", "name": "x", "english": "x", "direction": "rtl", "times": {"date": "'", "time": "a", "months": null}}`)
@@ -231,7 +243,7 @@ func FuzzLoad(f *testing.F) {
 		}
 		l := s.Get("xx")
 		if l.Tag != "xx" || l.Pages["yes"] == "" || l.Date("xx", time.Time{}) == "" {
-			t.Errorf("%+v", l)
+			t.Errorf("got %+v, want language xx with texts and a date format", l)
 		}
 	})
 }

@@ -10,33 +10,38 @@ import (
 	"golang.org/x/text/language/display"
 )
 
-// Match returns the tag of the best language for wishes, the most important first. Each is a tag in whatever spelling, or the header
-// Accept-Language. The region that the reader has named stays in the tag, as it decides how times are written: en-IE.
-func Match(wishes ...string) string { return all().Match(wishes...) }
+// Match returns the tag of the best available language. Each preference is a language tag or an
+// Accept-Language value, in descending priority. A requested region is kept in the result (en-IE),
+// because it determines date and time formats.
+func Match(preferences ...string) string { return builtin().Match(preferences...) }
 
-// ReachText returns what somebody is asked by e-mail who was found only by name, in the language of a chat.
-func ReachText(wish string) string { return Get(Match(wish)).Mail["reach"] }
+// ReachText returns the email text, in the preferred language, for contacting a patron who was
+// matched by name only.
+func ReachText(preference string) string { return Get(Match(preference)).Mail["reach"] }
 
-// Match returns the tag of the best language for wishes, as the function Match does.
-func (s *Set) Match(wishes ...string) string {
+// Match is like the package-level Match, but chooses among the languages of s.
+func (s *Set) Match(preferences ...string) string {
 	tag := ""
-	for _, wish := range wishes {
-		want, _, err := language.ParseAcceptLanguage(strings.ReplaceAll(wish, "_", "-"))
+	for _, preference := range preferences {
+		want, _, err := language.ParseAcceptLanguage(strings.ReplaceAll(preference, "_", "-"))
 		if err != nil || len(want) == 0 {
 			continue
 		}
+
 		if tag == "" {
-			if _, i, confidence := s.matcher.Match(firstOfEach(want)...); confidence > language.No {
+			if _, i, confidence := s.matcher.Match(firstPerLanguage(want)...); confidence > language.No {
 				tag = s.languages[i].Tag
 			}
 		}
+
 		if tag == "" {
 			continue
 		}
+
 		base, _ := language.Make(tag).Base()
 		for _, w := range want {
 			b, _ := w.Base()
-			if region, sure := w.Region(); b == base && sure == language.Exact && region.IsCountry() {
+			if region, confidence := w.Region(); b == base && confidence == language.Exact && region.IsCountry() {
 				if r := region.String(); !strings.HasSuffix(tag, "-"+r) {
 					tag += "-" + r
 				}
@@ -44,21 +49,25 @@ func (s *Set) Match(wishes ...string) string {
 			}
 		}
 	}
+
 	return cmp.Or(tag, Base)
 }
 
-// firstOfEach returns the first tag of each language. Browsers in Taiwan ask for "zh-TW, zh", and the second would get simplified characters.
-func firstOfEach(tags []language.Tag) (out []language.Tag) {
+// firstPerLanguage keeps the first tag of each base language. Browsers in Taiwan send "zh-TW, zh",
+// and the second tag would select Simplified Chinese.
+func firstPerLanguage(tags []language.Tag) (out []language.Tag) {
 	seen := map[language.Base]bool{}
 	for _, t := range tags {
 		if base, _ := t.Base(); !seen[base] {
-			seen[base], out = true, append(out, t)
+			seen[base] = true
+			out = append(out, t)
 		}
 	}
 	return out
 }
 
-// NameOf returns the name of any language as its readers call it: "español" for es-MX. It is the tag itself for one without a known name.
+// NameOf returns the native name of any language, such as "español" for es-MX, or the tag itself if
+// the name is unknown.
 func NameOf(tag string) string {
 	base, confidence := language.Make(tag).Base()
 	if confidence == language.No {

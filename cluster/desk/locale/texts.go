@@ -16,63 +16,74 @@ import (
 	"golang.org/x/text/unicode/bidi"
 )
 
-// Texts are texts of a language by their keys. A text with plural forms has the general one under its own key, and each other one under
-// the key, a colon and the form's name in CLDR: "wait.promised:one". "dir" is the writing direction, and "lang" the language's tag.
+// Texts maps message keys to translations. The CLDR plural form "other" is stored under the plain
+// key, and the remaining forms under key:form, such as "wait.promised:one". The keys "dir" and
+// "lang" hold the writing direction and language tag.
 type Texts map[string]string
 
 const (
-	directionKey = "dir"
-	tagKey       = "lang"
-	formMark     = ":"
+	directionKey  = "dir"
+	tagKey        = "lang"
+	formSeparator = ":"
 )
 
-// forms are the names of CLDR's plural forms.
-var forms = map[string]plural.Form{"zero": plural.Zero, "one": plural.One, "two": plural.Two, "few": plural.Few, "many": plural.Many, "other": plural.Other}
+// pluralForms maps CLDR plural category names to their forms.
+var pluralForms = map[string]plural.Form{
+	"zero": plural.Zero, "one": plural.One, "two": plural.Two,
+	"few": plural.Few, "many": plural.Many, "other": plural.Other,
+}
 
-// UnmarshalJSON reads texts. The value of each is a string, or an object with plural forms.
+// UnmarshalJSON decodes an object whose values are strings or objects of plural forms.
 func (t *Texts) UnmarshalJSON(data []byte) error {
 	var raw map[string]json.RawMessage
 	if err := json.Unmarshal(data, &raw); err != nil {
-		return errors.New("button, search, pages and mail must be objects with texts") // of braces, not brackets
+		return errors.New("button, search, pages and mail must be objects with texts")
 	}
+
 	out := make(Texts, len(raw)+2)
-	var mistakes []error
+	var errs []error
 	for _, key := range slices.Sorted(maps.Keys(raw)) {
 		var text string
 		if json.Unmarshal(raw[key], &text) == nil {
 			out[key] = text
 			continue
 		}
-		var count map[string]string
-		if err := json.Unmarshal(raw[key], &count); err != nil {
-			mistakes = append(mistakes, fmt.Errorf("the text %q must be a text in quotation marks, or an object with the forms one and other", key))
+
+		var byForm map[string]string
+		if err := json.Unmarshal(raw[key], &byForm); err != nil {
+			errs = append(errs, fmt.Errorf(
+				"the text %q must be a text in quotation marks, or an object with the forms one and other", key))
 			continue
 		}
-		for form, text := range count {
-			if _, ok := forms[form]; !ok {
-				mistakes = append(mistakes, fmt.Errorf("the text %q has a form %q; the forms are zero, one, two, few, many and other", key, form))
+
+		for form, text := range byForm {
+			if _, ok := pluralForms[form]; !ok {
+				errs = append(errs, fmt.Errorf(
+					"the text %q has a form %q; the forms are zero, one, two, few, many and other", key, form))
 			}
 			if form == "other" {
 				out[key] = text
 			} else {
-				out[key+formMark+form] = text
+				out[key+formSeparator+form] = text
 			}
 		}
-		if count["other"] == "" {
-			mistakes = append(mistakes, fmt.Errorf("the text %q lacks the form \"other\"", key))
+
+		if byForm["other"] == "" {
+			errs = append(errs, fmt.Errorf("the text %q lacks the form \"other\"", key))
 		}
 	}
+
 	*t = out
-	return errors.Join(mistakes...)
+	return errors.Join(errs...)
 }
 
-// Fill returns a text with its {placeholders} filled in, given as pairs of name and value. A value that is written in the other direction
-// is kept apart, so that it doesn't change the order of the words around it.
+// Fill returns the text for key with its {placeholders} replaced from name, value pairs. Values
+// pass through Isolate so that they cannot reorder the surrounding words.
 func (t Texts) Fill(key string, pairs ...string) string { return t.fill(t[key], pairs) }
 
-// Count does the same as Fill, with the text's plural form for n, which it puts into the place of the given name.
+// Count is like Fill, but selects the plural form for n and substitutes n for the placeholder name.
 func (t Texts) Count(key, name string, n int, pairs ...string) string {
-	text, ok := t[key+formMark+formOf(t[tagKey], n)]
+	text, ok := t[key+formSeparator+pluralFormOf(t[tagKey], n)]
 	if !ok {
 		text = t[key]
 	}
@@ -88,13 +99,14 @@ func (t Texts) fill(text string, pairs []string) string {
 			values[i] = t.Isolate(pairs[i])
 		}
 	}
+
 	return strings.NewReplacer(values...).Replace(text)
 }
 
-// formOf returns the name of the plural form that a language has for a number.
-func formOf(tag string, n int) string {
+// pluralFormOf returns the CLDR plural category of n in the given language.
+func pluralFormOf(tag string, n int) string {
 	form := plural.Cardinal.MatchPlural(language.Make(tag), n, 0, 0, 0, 0)
-	for name, f := range forms {
+	for name, f := range pluralForms {
 		if f == form {
 			return name
 		}
@@ -102,22 +114,29 @@ func formOf(tag string, n int) string {
 	return "other"
 }
 
-// Isolate puts Unicode's marks around a value if its letters are written in the other direction than these texts. Numbers need none. Links
-// get none either: mail programs would take the mark for a part of them.
+// Isolate wraps value in Unicode bidi isolates (FSI, PDI) if its direction differs from that of t.
+// Numbers need no isolation. URLs are left alone because email clients would include the control
+// character in the link.
 func (t Texts) Isolate(value string) string {
 	rtl := t[directionKey] == "rtl"
 	if strings.Contains(value, "://") {
 		return value
 	}
+
 	for i := 0; i < len(value); {
 		p, size := bidi.LookupString(value[i:])
 		if size == 0 {
 			break
 		}
 		i += size
-		if c := p.Class(); rtl && (c == bidi.L || c == bidi.ES || c == bidi.ON) || !rtl && (c == bidi.R || c == bidi.AL) {
+
+		c := p.Class()
+		disturbsRTL := c == bidi.L || c == bidi.ES || c == bidi.ON
+		disturbsLTR := c == bidi.R || c == bidi.AL
+		if (rtl && disturbsRTL) || (!rtl && disturbsLTR) {
 			return "\u2068" + value + "\u2069"
 		}
 	}
+
 	return value
 }

@@ -11,41 +11,42 @@ import (
 	"unicode"
 )
 
-// Times says how dates and times of day are written, in the patterns of CLDR.
+// Times holds a language's date and time formats as CLDR patterns.
 type Times struct {
-	Region string   `json:"region"` // whose way it is, unless a reader's own is known
+	Region string   `json:"region"` // default when the reader's region is unknown
 	Date   string   `json:"date"`   // d MMMM y
 	Time   string   `json:"time"`   // HH:mm
-	Months []string `json:"months"` // as they stand in a date
-	Halves []string `json:"halves"` // of the day: AM and PM
+	Months []string `json:"months"` // month names as used within a date
+	Halves []string `json:"halves"` // AM and PM
 
-	// How a time stands in a sentence, and a full hour, where that differs: "à 9 h 30", "à 9 h".
+	// Optional patterns for a time within a sentence ("à 9 h 30") and for a full hour ("à 9 h").
 	Sentence string `json:"sentence,omitempty"`
 	Hour     string `json:"hour,omitempty"`
 
 	Regions map[string]Region `json:"regions,omitempty"`
 }
 
-// Region is what a region writes differently.
+// Region holds regional overrides of the date and time patterns.
 type Region struct {
 	Date string `json:"date,omitempty"`
 	Time string `json:"time,omitempty"`
 }
 
-// Date writes the date of a time for readers of a tag such as en-US.
+// Date formats the date of at, using the region in tag (such as en-US).
 func (l *Language) Date(tag string, at time.Time) string {
-	return l.Times.write(cmp.Or(l.Times.Regions[regionOf(tag)].Date, l.Times.Date), at)
+	return l.Times.format(cmp.Or(l.Times.Regions[regionOf(tag)].Date, l.Times.Date), at)
 }
 
-// Time writes the time of day for readers of a tag such as en-US.
+// Time formats the time of day of at, using the region in tag (such as en-US).
 func (l *Language) Time(tag string, at time.Time) string {
-	return l.Times.write(cmp.Or(l.Times.Regions[regionOf(tag)].Time, l.Times.Time), at)
+	return l.Times.format(cmp.Or(l.Times.Regions[regionOf(tag)].Time, l.Times.Time), at)
 }
 
 func regionOf(tag string) string { return tag[strings.LastIndexByte(tag, '-')+1:] }
 
-// write fills in a pattern of CLDR. What stands between apostrophes, and every other character, stays.
-func (t *Times) write(pattern string, at time.Time) string {
+// format expands a CLDR pattern. Quoted text and characters that are not fields are copied
+// literally.
+func (t *Times) format(pattern string, at time.Time) string {
 	var b strings.Builder
 	for pattern != "" {
 		if pattern[0] == '\'' {
@@ -54,10 +55,12 @@ func (t *Times) write(pattern string, at time.Time) string {
 			pattern = rest
 			continue
 		}
+
 		n := 1
 		for n < len(pattern) && pattern[n] == pattern[0] {
 			n++
 		}
+
 		if field, ok := t.field(pattern[:n], at); ok {
 			b.WriteString(field)
 		} else {
@@ -65,10 +68,11 @@ func (t *Times) write(pattern string, at time.Time) string {
 		}
 		pattern = pattern[n:]
 	}
+
 	return b.String()
 }
 
-// field returns the value of a field such as MMMM. ok is false for what is none.
+// field returns the value of a pattern field such as MMMM. ok is false for an unsupported field.
 func (t *Times) field(name string, at time.Time) (value string, ok bool) {
 	switch name {
 	case "y":
@@ -78,48 +82,54 @@ func (t *Times) field(name string, at time.Time) (value string, ok bool) {
 	case "a":
 		return t.Halves[at.Hour()/12], true
 	case "M", "MM":
-		return number(name, int(at.Month())), true
+		return zeroPad(name, int(at.Month())), true
 	case "d", "dd":
-		return number(name, at.Day()), true
+		return zeroPad(name, at.Day()), true
 	case "H", "HH":
-		return number(name, at.Hour()), true
+		return zeroPad(name, at.Hour()), true
 	case "h", "hh":
-		return number(name, (at.Hour()+11)%12+1), true
+		return zeroPad(name, (at.Hour()+11)%12+1), true
 	case "mm":
-		return number(name, at.Minute()), true
+		return zeroPad(name, at.Minute()), true
 	}
 	return "", false
 }
 
-// number writes a number with at least as many digits as the field has letters.
-func number(field string, n int) string { return fmt.Sprintf("%0*d", len(field), n) }
+// zeroPad formats n, padded to the width of field.
+func zeroPad(field string, n int) string { return fmt.Sprintf("%0*d", len(field), n) }
 
-// check returns what is wrong with the patterns.
-func (t *Times) check() (wrong []string) {
+// validate returns the validation errors of t.
+func (t *Times) validate() (problems []string) {
 	if len(t.Months) != 12 {
-		wrong = append(wrong, fmt.Sprintf("times has %d months", len(t.Months)))
+		problems = append(problems, fmt.Sprintf("times has %d months", len(t.Months)))
 	}
 	if len(t.Halves) != 2 {
-		wrong = append(wrong, fmt.Sprintf("times has %d halves of the day, AM and PM", len(t.Halves)))
+		problems = append(problems, fmt.Sprintf("times has %d halves of the day, AM and PM", len(t.Halves)))
 	}
+
 	patterns := []string{t.Date, t.Time, t.Sentence, t.Hour}
 	for _, r := range t.Regions {
 		patterns = append(patterns, r.Date, r.Time)
 	}
+
 	if t.Date == "" || t.Time == "" {
-		wrong = append(wrong, "times has no date or no time")
+		problems = append(problems, "times has no date or no time")
 	}
-	if len(wrong) > 0 {
-		return wrong
+	if len(problems) > 0 {
+		return problems
 	}
+
+	isSeparator := func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsLetter(r) }
 	for _, p := range patterns {
 		for i, part := range strings.Split(p, "'") {
-			for name := range strings.FieldsFuncSeq(part, func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsLetter(r) }) {
+			for name := range strings.FieldsFuncSeq(part, isSeparator) {
 				if _, ok := t.field(name, time.Time{}); !ok && i%2 == 0 {
-					wrong = append(wrong, fmt.Sprintf("times: %q in %q is no field that can be written; put words between apostrophes", name, p))
+					problems = append(problems, fmt.Sprintf(
+						"times: %q in %q is no field that can be written; put words between apostrophes", name, p))
 				}
 			}
 		}
 	}
-	return wrong
+
+	return problems
 }
