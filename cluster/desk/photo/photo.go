@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package photo takes out of photos where they were taken, without decoding the picture.
+// Package photo strips location metadata from images without decoding them.
 //
-// JPEG, PNG and WebP keep the picture, its colour profile and its orientation. Everything else goes: not only Exif and XMP hold positions, but
-// also notes of the camera's maker, previews, and films that phones append. TIFF, to which many raw formats of cameras belong, keeps all but
-// the fields that may hold a position. Other files are left alone.
+// JPEG, PNG and WebP files keep only the image data, colour profile and orientation, because a
+// location can be not just in Exif and XMP but also in maker notes, thumbnails and appended videos.
+// TIFF files, including many camera raw formats, lose only the tags that may hold a location. Other
+// formats pass through unchanged.
 package photo
 
 import (
@@ -16,33 +17,36 @@ import (
 	"slices"
 )
 
-// ErrDamaged is returned for a photo that breaks off, or can't be understood, before its picture begins.
+// ErrDamaged means that a file is truncated or malformed before its image data starts.
 var ErrDamaged = errors.New("the photo is damaged")
 
-// headLen is how many bytes tell the format of a file.
-const headLen = 16
+// sniffLen is the number of bytes needed to detect the format.
+const sniffLen = 16
 
-// Strip returns a file without the position that it may hold. The file is streamed; a TIFF is kept on the disk meanwhile. The result has to be
-// closed. Errors of r are returned as they are, by Strip or by Read.
+// Strip returns a reader of r without location metadata, which the caller must close. TIFF is
+// spooled to a temporary file; other formats are streamed. Errors from r are returned unwrapped, by
+// Strip or by Read.
 func Strip(r io.Reader) (io.ReadCloser, error) {
 	in := bufio.NewReaderSize(r, 64<<10)
-	head, err := in.Peek(headLen)
+	head, err := in.Peek(sniffLen)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
+
 	var parse func(*parser)
 	switch {
 	case bytes.HasPrefix(head, []byte("\xff\xd8\xff")):
 		parse = (*parser).jpeg
 	case bytes.HasPrefix(head, []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\x0dIHDR")):
 		parse = (*parser).png
-	case bytes.HasPrefix(head, []byte("RIFF")) && len(head) == headLen && string(head[8:12]) == "WEBP":
+	case bytes.HasPrefix(head, []byte("RIFF")) && len(head) == sniffLen && string(head[8:12]) == "WEBP":
 		parse = (*parser).webp
 	case bytes.HasPrefix(head, []byte("II*\x00")), bytes.HasPrefix(head, []byte("MM\x00*")):
 		return stripTIFF(in)
 	default:
 		return io.NopCloser(in), nil
 	}
+
 	next, stop := iter.Pull2(func(yield func([]byte, error) bool) {
 		p := &parser{in: in, yield: yield}
 		parse(p)
@@ -53,28 +57,30 @@ func Strip(r io.Reader) (io.ReadCloser, error) {
 	return &reader{next: next, stop: stop}, nil
 }
 
-// reader returns what a parser yields.
+// reader adapts a parser's output to io.ReadCloser.
 type reader struct {
-	next func() ([]byte, error, bool)
-	stop func()
-	left []byte
-	err  error
+	next    func() ([]byte, error, bool)
+	stop    func()
+	pending []byte
+	err     error
 }
 
 // Read implements io.Reader.
 func (r *reader) Read(b []byte) (int, error) {
-	for len(r.left) == 0 && r.err == nil {
+	for len(r.pending) == 0 && r.err == nil {
 		part, err, more := r.next()
 		if !more {
 			err = io.EOF
 		}
-		r.left, r.err = part, err
+		r.pending, r.err = part, err
 	}
-	if len(r.left) == 0 {
+
+	if len(r.pending) == 0 {
 		return 0, r.err
 	}
-	n := copy(b, r.left)
-	r.left = r.left[n:]
+
+	n := copy(b, r.pending)
+	r.pending = r.pending[n:]
 	return n, nil
 }
 
@@ -84,24 +90,24 @@ func (r *reader) Close() error {
 	return nil
 }
 
-// errStopped ends a parser whose result nobody reads any more.
+// errStopped aborts a parser whose reader was closed.
 var errStopped = errors.New("stopped")
 
-// parser reads a photo and yields the parts that stay. What it yields is valid until the next part. After its first error it neither
-// reads nor writes any more.
+// parser reads an image and yields the bytes to keep. Each slice is valid until the next yield.
+// After the first error, reads and writes do nothing.
 type parser struct {
-	in    *bufio.Reader
-	yield func([]byte, error) bool
-	began bool // the picture itself
-	err   error
+	in      *bufio.Reader
+	yield   func([]byte, error) bool
+	inImage bool // the image data has started
+	err     error
 }
 
-// result returns the error for whoever reads. A picture that has begun ends at a place that can't be understood, as programs that show it
-// have it.
+// result returns the error to report to the reader. Once the image data has started, corruption
+// merely ends the output, as it would in an image viewer.
 func (p *parser) result() error {
 	broken := errors.Is(p.err, io.EOF) || errors.Is(p.err, io.ErrUnexpectedEOF) || errors.Is(p.err, ErrDamaged)
 	switch {
-	case errors.Is(p.err, errStopped), broken && p.began:
+	case errors.Is(p.err, errStopped), broken && p.inImage:
 		return nil
 	case broken:
 		return ErrDamaged
@@ -123,7 +129,7 @@ func (p *parser) write(parts ...[]byte) {
 	}
 }
 
-// read returns the next n bytes; zeros after an error.
+// read returns the next n bytes, or n zero bytes after an error.
 func (p *parser) read(n int64) []byte {
 	b := make([]byte, n)
 	if p.err == nil {
@@ -135,19 +141,19 @@ func (p *parser) read(n int64) []byte {
 	return b
 }
 
-// copy passes n bytes on.
-func (p *parser) copy(n int64) { p.move(p, p.in, n) }
+// copy copies n bytes to the output.
+func (p *parser) copy(n int64) { p.copyN(p, p.in, n) }
 
-// skip leaves n bytes out.
-func (p *parser) skip(n int64) { p.move(io.Discard, p.in, n) }
+// skip discards n bytes.
+func (p *parser) skip(n int64) { p.copyN(io.Discard, p.in, n) }
 
-func (p *parser) move(to io.Writer, from io.Reader, n int64) {
+func (p *parser) copyN(to io.Writer, from io.Reader, n int64) {
 	if p.err == nil {
 		_, p.err = io.CopyN(to, from, n)
 	}
 }
 
-// zeros is a file of zeros without an end.
+// zeros is an endless reader of zero bytes.
 type zeros struct{}
 
 func (zeros) Read(b []byte) (int, error) {
@@ -155,21 +161,23 @@ func (zeros) Read(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// maxExif limits how much of Exif data is read for the orientation, which stands near its beginning.
+// maxExif limits the size of Exif data that is searched for the orientation tag.
 const maxExif = 64 << 10
 
-// orientation returns the orientation that Exif data names, 0 if it names none or the usual one.
+// orientation returns the Exif orientation, or 0 if it is absent or the default.
 func orientation(exif []byte) byte {
 	exif = bytes.TrimPrefix(exif, []byte("Exif\x00\x00"))
 	t := &tiff{file: bytes.NewReader(exif), size: int64(len(exif))}
-	first, err := t.begin()
+	first, err := t.readHeader()
 	if err != nil {
 		return 0
 	}
-	d, err := t.directory(first)
+
+	d, err := t.readDirectory(first)
 	if err != nil {
 		return 0
 	}
+
 	i := slices.IndexFunc(d.entries, func(e entry) bool { return e.tag == tagOrientation })
 	if i < 0 {
 		return 0
@@ -180,11 +188,11 @@ func orientation(exif []byte) byte {
 	return 0
 }
 
-// exifOf returns Exif data that names an orientation and nothing else.
-func exifOf(orientation byte) []byte {
+// minimalExif returns Exif data that contains only an orientation tag.
+func minimalExif(orientation byte) []byte {
 	return []byte{
-		'I', 'I', '*', 0, 8, 0, 0, 0, // the only directory stands at 8
-		1, 0, 0x12, 1, 3, 0, 1, 0, 0, 0, orientation, 0, 0, 0, // one entry, a short
-		0, 0, 0, 0, // and no further directory
+		'I', 'I', '*', 0, 8, 0, 0, 0, // header: the first IFD is at offset 8
+		1, 0, 0x12, 1, 3, 0, 1, 0, 0, 0, orientation, 0, 0, 0, // one entry of type SHORT
+		0, 0, 0, 0, // no next IFD
 	}
 }

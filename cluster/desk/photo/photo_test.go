@@ -18,14 +18,15 @@ import (
 	"pgregory.net/rapid"
 )
 
-// photos returns pictures that say in every way in which ExifTool can write it that they were taken in Dublin. They are turned by 90° and have
-// a colour profile.
-func photos(t testing.TB) map[string][]byte {
+// loadPhotos returns images tagged with a Dublin location in every way that ExifTool supports. They
+// are rotated by 90° and have a colour profile.
+func loadPhotos(t testing.TB) map[string][]byte {
 	t.Helper()
 	names, err := filepath.Glob("testdata/position.*")
 	if err != nil || len(names) != 4 {
-		t.Fatal(names, err)
+		t.Fatalf("got %v, %v, want 4 photos", names, err)
 	}
+
 	all := map[string][]byte{}
 	for _, name := range names {
 		data, err := os.ReadFile(name)
@@ -34,6 +35,7 @@ func photos(t testing.TB) map[string][]byte {
 		}
 		all[strings.TrimPrefix(filepath.Ext(name), ".")] = data
 	}
+
 	return all
 }
 
@@ -49,8 +51,8 @@ func strip(r io.Reader) ([]byte, error) {
 // latitude is how Exif writes the degrees and minutes of the photos' latitude: 53/1, 20/1.
 var latitude = map[bool][]byte{true: {0, 0, 0, 53, 0, 0, 0, 1, 0, 0, 0, 20, 0, 0, 0, 1}, false: {53, 0, 0, 0, 1, 0, 0, 0, 20, 0, 0, 0, 1, 0, 0, 0}}
 
-// tells reports what of a place is left in a file.
-func tells(data []byte) string {
+// findLocation returns any trace of the location that remains in data.
+func findLocation(data []byte) string {
 	for _, word := range []string{"GPSLatitude", "53,20", "City", string(latitude[true]), string(latitude[false])} {
 		if bytes.Contains(data, []byte(word)) {
 			return word
@@ -61,21 +63,23 @@ func tells(data []byte) string {
 
 func TestStrip(t *testing.T) {
 	profile := []byte("acsp") // stands in every colour profile
-	for format, photo := range photos(t) {
-		if tells(photo) == "" || !bytes.Contains(photo, profile) && format != "png" {
+	for format, photo := range loadPhotos(t) {
+		if findLocation(photo) == "" || (!bytes.Contains(photo, profile) && format != "png") {
 			t.Fatalf("%s has no position or no colour profile", format)
 		}
+
 		got, err := strip(iotest.OneByteReader(bytes.NewReader(photo)))
 		if err != nil {
 			t.Errorf("%s: %v", format, err)
 			continue
 		}
-		if word := tells(got); word != "" {
+		if word := findLocation(got); word != "" {
 			t.Errorf("%s: %q is left", format, word)
 		}
-		if !bytes.Contains(got, profile) && format != "png" || format == "png" && !bytes.Contains(got, []byte("iCCP")) {
+		if (!bytes.Contains(got, profile) && format != "png") || (format == "png" && !bytes.Contains(got, []byte("iCCP"))) {
 			t.Errorf("%s has lost its colour profile", format)
 		}
+
 		exif := got
 		if format != "tif" {
 			exif = got[max(0, bytes.Index(got, []byte("II*\x00"))):]
@@ -86,20 +90,22 @@ func TestStrip(t *testing.T) {
 		if again, err := strip(bytes.NewReader(got)); err != nil || !bytes.Equal(again, got) {
 			t.Errorf("%s: a second time changes it (%v)", format, err)
 		}
+
 		if format == "jpg" || format == "png" {
-			samePicture(t, photo, got)
+			assertSamePixels(t, photo, got)
 		}
 	}
 }
 
-// samePicture compares two pictures dot by dot.
-func samePicture(t *testing.T, a, b []byte) {
+// assertSamePixels checks that two images decode to the same pixels.
+func assertSamePixels(t *testing.T, a, b []byte) {
 	t.Helper()
 	one, _, err1 := image.Decode(bytes.NewReader(a))
 	two, kind, err2 := image.Decode(bytes.NewReader(b))
 	if err := errors.Join(err1, err2); err != nil {
 		t.Fatal(err)
 	}
+
 	for y := range one.Bounds().Dy() {
 		for x := range one.Bounds().Dx() {
 			if one.At(x, y) != two.At(x, y) {
@@ -111,12 +117,15 @@ func samePicture(t *testing.T, a, b []byte) {
 
 // TestUntidyPhotos has what cameras, phones and programs leave in and after photos.
 func TestUntidyPhotos(t *testing.T) {
-	all := photos(t)
-	jpeg, png, tiff := all["jpg"], all["png"], all["tif"]
+	all := loadPhotos(t)
+	jpeg := all["jpg"]
+	png := all["png"]
+	tiff := all["tif"]
 	clean, err := strip(bytes.NewReader(jpeg))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, c := range map[string]struct {
 		photo []byte
 		want  []byte // nil: no more than that nothing tells the place
@@ -138,49 +147,51 @@ func TestUntidyPhotos(t *testing.T) {
 		got, err := strip(bytes.NewReader(c.photo))
 		switch {
 		case !errors.Is(err, c.err):
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: got error %v, want %v", name, err, c.err)
 		case c.want != nil && !bytes.Equal(got, c.want):
 			t.Errorf("%s: %d bytes, not %d", name, len(got), len(c.want))
-		case c.want == nil && err == nil && tells(got) != "":
-			t.Errorf("%s: %s is left", name, tells(got))
+		case c.want == nil && err == nil && findLocation(got) != "":
+			t.Errorf("%s: %s is left", name, findLocation(got))
 		}
 	}
+
 	broken := errors.New("the line is cut")
 	if _, err := strip(io.MultiReader(bytes.NewReader(jpeg[:300]), iotest.ErrReader(broken))); !errors.Is(err, broken) {
 		t.Errorf("when reading fails: %v", err)
 	}
 }
 
-// TestDamagedPhotos changes photos anywhere: what comes out is never much longer, and the same however it is read.
+// TestDamagedPhotos changes photos anywhere: what comes out is never much longer, and the same
+// however it is read.
 func TestDamagedPhotos(t *testing.T) {
-	all := photos(t)
+	all := loadPhotos(t)
 	rapid.Check(t, func(t *rapid.T) {
 		photo := bytes.Clone(all[rapid.SampledFrom([]string{"jpg", "png", "tif", "webp"}).Draw(t, "format")])
 		for range rapid.IntRange(1, 8).Draw(t, "changes") {
 			photo[rapid.IntRange(0, len(photo)-1).Draw(t, "at")] = rapid.Byte().Draw(t, "byte")
 		}
 		photo = photo[:rapid.IntRange(0, len(photo)).Draw(t, "length")]
-		check(t, photo)
+		checkStrip(t, photo)
 	})
 }
 
-// fataler is what tests and properties have in common.
+// fataler is implemented by both testing.T and rapid.T.
 type fataler interface{ Fatalf(string, ...any) }
 
-func check(t fataler, photo []byte) {
+func checkStrip(t fataler, photo []byte) {
 	got, err := strip(bytes.NewReader(photo))
 	slow, slowErr := strip(iotest.HalfReader(bytes.NewReader(photo)))
 	if len(got) > len(photo)+64 || !bytes.Equal(got, slow) || (err == nil) != (slowErr == nil) {
 		t.Fatalf("%d bytes of %d, or %d if they come slowly (%v, %v)", len(got), len(photo), len(slow), err, slowErr)
 	}
 	if err != nil && !errors.Is(err, ErrDamaged) {
-		t.Fatalf("%v", err)
+		t.Fatalf("got error %v, want nil or ErrDamaged", err)
 	}
 }
 
 func FuzzStrip(f *testing.F) {
-	for _, photo := range photos(f) {
+	for _, photo := range loadPhotos(f) {
 		f.Add(photo)
 	}
-	f.Fuzz(func(t *testing.T, photo []byte) { check(t, photo) })
+	f.Fuzz(func(t *testing.T, photo []byte) { checkStrip(t, photo) })
 }

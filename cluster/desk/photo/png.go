@@ -8,27 +8,29 @@ import (
 	"slices"
 )
 
-// pngChunks are the chunks that stay: the picture, its colours, density and frames (PNG, third edition).
+// pngChunks lists the chunks to keep: image data, colour, density and animation (PNG, third
+// edition).
 var pngChunks = []string{
-	"IHDR", "PLTE", "IDAT", "IEND", "tRNS", "cHRM", "gAMA", "iCCP", "sBIT", "sRGB", "cICP", "mDCV", "cLLI", "bKGD", "hIST", "pHYs", "sPLT",
-	"acTL", "fcTL", "fdAT",
+	"IHDR", "PLTE", "IDAT", "IEND", "tRNS", "cHRM", "gAMA", "iCCP", "sBIT", "sRGB",
+	"cICP", "mDCV", "cLLI", "bKGD", "hIST", "pHYs", "sPLT", "acTL", "fcTL", "fdAT",
 }
 
-// png keeps the chunks that are needed to show the picture.
+// png copies the chunks needed to display the image.
 func (p *parser) png() {
 	p.copy(8)
 	for kind := ""; kind != "IEND" && p.err == nil; {
 		head := p.read(8)
 		kind = string(head[4:])
 		n := int64(binary.BigEndian.Uint32(head))
-		p.began = p.began || kind == "IDAT"
+		p.inImage = p.inImage || kind == "IDAT"
+
 		switch {
 		case slices.Contains(pngChunks, kind):
 			p.write(head)
 			p.copy(n + 4)
 		case kind == "eXIf" && n <= maxExif:
 			if o := orientation(p.read(n + 4)[:n]); o != 0 {
-				p.write(pngChunk("eXIf", exifOf(o)))
+				p.write(pngChunk("eXIf", minimalExif(o)))
 			}
 		default:
 			p.skip(n + 4)
@@ -36,7 +38,7 @@ func (p *parser) png() {
 	}
 }
 
-// pngChunk returns a whole chunk.
+// pngChunk encodes a chunk with its length and CRC.
 func pngChunk(kind string, data []byte) []byte {
 	b := binary.BigEndian.AppendUint32(nil, uint32(len(data)))
 	b = append(append(b, kind...), data...)
