@@ -15,36 +15,37 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// DateOrder says how dates such as 3/2/2027 are meant.
+// DateOrder is the order of day and month in numeric dates such as 3/2/2027.
 type DateOrder uint8
 
-// The orders. Unsure lets the dates themselves decide.
+// Date orders. With Unsure, the order is inferred from the data.
 const (
 	Unsure     DateOrder = iota
 	DayFirst             // the 3rd of February
 	MonthFirst           // the 2nd of March
 )
 
-// AmbiguousDates is the error of dates that may have the day or the month first.
+// AmbiguousDates is the error for a date whose day/month order cannot be inferred.
 type AmbiguousDates struct {
 	Text       string
-	Day, Month desk.Day // what it is with the day first, and with the month first
+	Day, Month desk.Day // the day-first and month-first interpretations
 }
 
 func (e *AmbiguousDates) Error() string {
-	return fmt.Sprintf("%s may be %s or %s", e.Text, inWords(e.Day), inWords(e.Month))
+	return fmt.Sprintf("%s may be %s or %s", e.Text, formatLongDate(e.Day), formatLongDate(e.Month))
 }
 
-func inWords(d desk.Day) string { return DateOf(d).Format("2 January 2006") }
+func formatLongDate(d desk.Day) string { return DateOf(d).Format("2 January 2006") }
 
-// ParseDate reads a date as people write it: 2026-12-24, 24.12.2026, 24 December 2026. One that may mean two days is *AmbiguousDates.
-func ParseDate(text string) (desk.Day, error) { return readDate(text, Unsure) }
+// ParseDate parses common date formats, such as 2026-12-24, 24.12.2026 and 24 December 2026. It
+// returns an *AmbiguousDates error if the day/month order is unclear.
+func ParseDate(text string) (desk.Day, error) { return parseDateInOrder(text, Unsure) }
 
-// clockTime is what programs write behind a date.
-var clockTime = regexp.MustCompile(`[t ]\d{1,2}[:.]\d{2}.*$`)
+// trailingTime matches a time of day after a date.
+var trailingTime = regexp.MustCompile(`[t ]\d{1,2}[:.]\d{2}.*$`)
 
-func readDate(text string, order DateOrder) (desk.Day, error) {
-	day, month := readBoth(text)
+func parseDateInOrder(text string, order DateOrder) (desk.Day, error) {
+	day, month := parseBothOrders(text)
 	switch {
 	case month.err != nil, day.err == nil && (order == DayFirst || day.date == month.date):
 		return day.date, day.err
@@ -54,67 +55,81 @@ func readDate(text string, order DateOrder) (desk.Day, error) {
 	return 0, &AmbiguousDates{Text: sheet.Clean(text), Day: day.date, Month: month.date}
 }
 
-// reading is a date as it is in one order.
-type reading struct {
+// dateResult is the result of parsing a date in one DateOrder.
+type dateResult struct {
 	date desk.Day
 	err  error
 }
 
-// readBoth reads a date with the day first and with the month first. Most are the same either way.
-func readBoth(text string) (day, month reading) {
-	written := clockTime.ReplaceAllString(sheet.Fold(sheet.Clean(text)), "")
+// parseBothOrders parses text as day-first and as month-first. For most formats the results are
+// identical.
+func parseBothOrders(text string) (day, month dateResult) {
+	normalized := trailingTime.ReplaceAllString(sheet.Fold(sheet.Clean(text)), "")
 	var numbers []int
-	named, first := 0, ""
-	for _, word := range runs.FindAllString(written, -1) {
+	namedMonth, first := 0, ""
+	for _, word := range dateTokens.FindAllString(normalized, -1) {
 		n, err := strconv.Atoi(word)
 		if err != nil {
-			named = cmp.Or(named, MonthNamed(word))
+			namedMonth = cmp.Or(namedMonth, MonthNamed(word))
 			continue // a weekday, "of", "th"
 		}
 		first = cmp.Or(first, word)
 		numbers = append(numbers, n)
 	}
-	on := func(year, month, day int) reading {
+
+	makeDate := func(year, month, day int) dateResult {
 		if year < 100 {
 			year += 2000
 		}
 		at := time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC)
 		if at.Month() != time.Month(month) || at.Day() != day || year <= 1970 || year > 2200 {
-			return reading{err: fmt.Errorf("%q is no date; write 2026-12-24", text)}
+			return dateResult{err: fmt.Errorf("%q is no date; write 2026-12-24", text)}
 		}
-		return reading{date: desk.DayOf(at)}
+		return dateResult{date: desk.DayOf(at)}
 	}
-	var only reading
+
+	var result dateResult
 	switch {
-	case named != 0 && len(numbers) == 2 && numbers[0] > 31:
-		only = on(numbers[0], named, numbers[1])
-	case named != 0 && len(numbers) == 2:
-		only = on(numbers[1], named, numbers[0])
-	case len(numbers) == 1 && len(first) == 5 && written == first: // as spreadsheets count days
+	case namedMonth != 0 && len(numbers) == 2 && numbers[0] > 31:
+		result = makeDate(numbers[0], namedMonth, numbers[1])
+	case namedMonth != 0 && len(numbers) == 2:
+		result = makeDate(numbers[1], namedMonth, numbers[0])
+	case len(numbers) == 1 && len(first) == 5 && normalized == first: // a spreadsheet serial date
 		at := time.Date(1899, 12, 30+numbers[0], 0, 0, 0, 0, time.UTC)
-		only = on(at.Year(), int(at.Month()), at.Day())
+		result = makeDate(at.Year(), int(at.Month()), at.Day())
 	case len(numbers) == 1 && len(first) == 8:
-		only = on(numbers[0]/10000, numbers[0]/100%100, numbers[0]%100)
-	case named != 0 || len(numbers) != 3:
-		only = on(0, 0, 0)
+		result = makeDate(numbers[0]/10000, numbers[0]/100%100, numbers[0]%100)
+	case namedMonth != 0 || len(numbers) != 3:
+		result = makeDate(0, 0, 0)
 	case len(first) == 4:
-		only = on(numbers[0], numbers[1], numbers[2])
-	case strings.Contains(written, "."):
-		only = on(numbers[2], numbers[1], numbers[0])
+		result = makeDate(numbers[0], numbers[1], numbers[2])
+	case strings.Contains(normalized, "."):
+		result = makeDate(numbers[2], numbers[1], numbers[0])
 	default:
-		return on(numbers[2], numbers[1], numbers[0]), on(numbers[2], numbers[0], numbers[1])
+		return makeDate(numbers[2], numbers[1], numbers[0]), makeDate(numbers[2], numbers[0], numbers[1])
 	}
-	return only, only
+
+	return result, result
 }
 
-// runs matches the numbers and the words of a text.
-var runs = regexp.MustCompile(`\pL+|\p{Nd}+`)
+// dateTokens matches runs of letters or digits.
+var dateTokens = regexp.MustCompile(`\pL+|\p{Nd}+`)
 
-// MonthNamed knows the months in English, French, Spanish and German, whole or cut short, as Fold writes them.
+// MonthNamed returns the number of an English, French, Spanish or German month name, or 0. word
+// must be normalized with sheet.Fold, and may be abbreviated to three letters.
 func MonthNamed(word string) int {
 	for i, names := range [12]string{
-		"january janvier enero januar janner", "february fevrier febrero februar", "march mars marzo marz mrz", "april avril abril", "may mai mayo", "june juin junio juni",
-		"july juillet julio juli", "august aout agosto", "september septembre septiembre setiembre", "october octobre octubre oktober", "november novembre noviembre",
+		"january janvier enero januar janner",
+		"february fevrier febrero februar",
+		"march mars marzo marz mrz",
+		"april avril abril",
+		"may mai mayo",
+		"june juin junio juni",
+		"july juillet julio juli",
+		"august aout agosto",
+		"september septembre septiembre setiembre",
+		"october octobre octubre oktober",
+		"november novembre noviembre",
 		"december decembre diciembre dezember",
 	} {
 		for name := range strings.FieldsSeq(names) {
@@ -126,72 +141,84 @@ func MonthNamed(word string) int {
 	return 0
 }
 
-// OrderOf finds out from all dates of a column how they are meant. Where none decides it, the first that may mean two days is
-// *AmbiguousDates.
+// OrderOf infers the day/month order of a column of dates. If no date settles it, it returns an
+// *AmbiguousDates error for the first ambiguous one.
 func OrderOf(dates []string) (DateOrder, error) {
-	order, doubt := Unsure, error(nil)
+	order := Unsure
+	var ambiguity error
 	for _, text := range dates {
-		day, month := readBoth(text)
+		day, month := parseBothOrders(text)
 		found := DayFirst
 		switch {
 		case day == month, day.err != nil && month.err != nil:
 			continue
 		case day.err == nil && month.err == nil:
-			doubt = cmp.Or(doubt, error(&AmbiguousDates{Text: sheet.Clean(text), Day: day.date, Month: month.date}))
+			ambiguity = cmp.Or(ambiguity, error(&AmbiguousDates{Text: sheet.Clean(text), Day: day.date, Month: month.date}))
 			continue
 		case day.err != nil:
 			found = MonthFirst
 		}
+
 		if order != Unsure && found != order {
 			return Unsure, fmt.Errorf("some dates have the day first and others the month, such as %s", sheet.Clean(text))
 		}
 		order = found
 	}
+
 	if order != Unsure {
 		return order, nil
 	}
-	return Unsure, doubt
+	return Unsure, ambiguity
 }
 
-// timeOfDay matches a time of day beside a date, with the offset of a time zone.
+// timeOfDay matches the time in a timestamp, with an optional UTC offset.
 var timeOfDay = regexp.MustCompile(`(?:^|[t ,])(\d{1,2}:\d{2})(?::(\d{2}))?(?:[.,]\d+)?( ?[ap]\.? ?m\.?)?(?: ?(z|utc|gmt|[+-]\d{2}(?::?\d{2})?))?(?:$|[ ,])`)
 
-// ParseMoment reads a date with a time of day, as programs and spreadsheets write them in a column, in a time zone unless it names one.
-// Without a time it is the beginning of the day.
+// ParseMoment parses a timestamp from an exported table. It uses zone unless the text has a UTC
+// offset. A missing time means midnight.
 func ParseMoment(text string, order DateOrder, zone *time.Location) (time.Time, error) {
-	written := strings.ToLower(sheet.Clean(text))
-	if days, err := strconv.ParseFloat(written, 64); err == nil && days > 26_000 && days < 100_000 { // as spreadsheets count days, with their time; from 1971 on
+	normalized := strings.ToLower(sheet.Clean(text))
+
+	// A spreadsheet serial date from 1971 onwards, with the time as its fraction.
+	if days, err := strconv.ParseFloat(normalized, 64); err == nil && days > 26_000 && days < 100_000 {
 		at := time.Date(1899, 12, 30, 0, 0, int(math.Round(days*86400)), 0, time.UTC)
 		return time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), at.Second(), 0, zone), nil
 	}
+
 	minute, second := 0, 0
-	if m := timeOfDay.FindStringSubmatchIndex(written); m != nil {
+	if m := timeOfDay.FindStringSubmatchIndex(normalized); m != nil {
 		part := func(i int) string {
 			if m[2*i] < 0 {
 				return ""
 			}
-			return written[m[2*i]:m[2*i+1]]
+			return normalized[m[2*i]:m[2*i+1]]
 		}
+
 		var ok bool
-		if minute, ok = parseMinute(part(1) + part(3)); !ok {
+		minute, ok = parseMinute(part(1) + part(3))
+		if !ok {
 			return time.Time{}, fmt.Errorf("%q has no time of day that there is", text)
 		}
-		second, _ = digits(part(2))
+
+		second, _ = parseTwoDigits(part(2))
 		switch offset := part(4); offset {
 		case "":
 		case "z", "utc", "gmt":
 			zone = time.UTC
 		default:
-			if seconds, ok := utcOffset((strings.Replace(offset, ":", "", 1) + "00")[:len("+0100")]); ok {
+			if seconds, ok := parseUTCOffset((strings.Replace(offset, ":", "", 1) + "00")[:len("+0100")]); ok {
 				zone = time.FixedZone("", seconds)
 			}
 		}
-		written = written[:m[0]] + " " + written[m[1]:]
+
+		normalized = normalized[:m[0]] + " " + normalized[m[1]:]
 	}
-	day, err := readDate(written, order)
+
+	day, err := parseDateInOrder(normalized, order)
 	if err != nil {
 		return time.Time{}, err
 	}
+
 	on := DateOf(day)
 	return time.Date(on.Year(), on.Month(), on.Day(), 0, minute, second, 0, zone), nil
 }

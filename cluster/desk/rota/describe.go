@@ -12,29 +12,30 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Describe says in words when a shift is worked: "mon-fri 9:00-13:00 until 2027-01-29".
+// Describe formats a shift's schedule, such as "mon-fri 9:00-13:00 until 2027-01-29".
 func Describe(shift *desk.Shift) string {
-	out := days(shift) + " " + Clock(shift.From) + "-" + Clock(shift.To)
+	out := describeDays(shift) + " " + Clock(shift.From) + "-" + Clock(shift.To)
 	if single := shift.First == shift.Last; !single && shift.First != 0 {
-		out += " from " + date(shift.First)
+		out += " from " + isoDate(shift.First)
 	}
 	if shift.Last != 0 && shift.Last != shift.First {
-		out += " until " + date(shift.Last)
+		out += " until " + isoDate(shift.Last)
 	}
 	if len(shift.Except) > 0 {
 		out += ", not on"
 	}
+
 	for _, d := range shift.Except {
-		out += " " + date(d)
+		out += " " + isoDate(d)
 	}
 	return out
 }
 
-func days(shift *desk.Shift) string {
+func describeDays(shift *desk.Shift) string {
 	switch {
 	case shift.First == shift.Last && shift.First != 0:
-		return dayNames()[shift.First.Weekday()] + " " + date(shift.First)
-	case shift.Days == 0 && shift.Every == 1 || shift.Days == 127 && shift.Every == 1:
+		return dayNames()[shift.First.Weekday()] + " " + isoDate(shift.First)
+	case (shift.Days == 0 && shift.Every == 1) || (shift.Days == 127 && shift.Every == 1):
 		return "every day"
 	case shift.Days == 0:
 		return fmt.Sprintf("every %d days", shift.Every)
@@ -44,7 +45,8 @@ func days(shift *desk.Shift) string {
 	return Weekdays(shift.Days)
 }
 
-// Weekdays writes a set of weekdays, bit 0 = Sunday, so that ParseWeekdays reads the same: "mon-wed,fri".
+// Weekdays formats a weekday bit set (bit 0 is Sunday) as, for example, "mon-wed,fri". It is the
+// inverse of ParseWeekdays.
 func Weekdays(set uint8) string {
 	var out []string
 	for i := 1; i <= 7; { // Monday first
@@ -52,10 +54,12 @@ func Weekdays(set uint8) string {
 			i++
 			continue
 		}
+
 		j := i
 		for j < 7 && set>>((j+1)%7)&1 == 1 {
 			j++
 		}
+
 		switch names := dayNames(); {
 		case j > i+1:
 			out = append(out, names[i]+"-"+names[j%7])
@@ -64,14 +68,16 @@ func Weekdays(set uint8) string {
 		default:
 			out = append(out, names[i%7])
 		}
+
 		i = j + 1
 	}
+
 	return strings.Join(out, ",")
 }
 
-// ParseWeekdays reads "mon-fri", "mon,wed" or "sat sun" as a set, bit 0 = Sunday.
+// ParseWeekdays parses "mon-fri", "mon,wed" or "sat sun" into a bit set in which bit 0 is Sunday.
 func ParseWeekdays(text string) (set uint8, err error) {
-	for word := range ranges(text) {
+	for word := range scheduleTokens(text) {
 		named, err := parseDays(word)
 		if err != nil {
 			return 0, err
@@ -80,13 +86,14 @@ func ParseWeekdays(text string) (set uint8, err error) {
 			set |= 1 << d
 		}
 	}
+
 	if set == 0 {
 		return 0, fmt.Errorf("%q has no day; write mon-fri, or a date such as 2026-12-24", text)
 	}
 	return set, nil
 }
 
-// Clock writes minutes after midnight as "9:05"; those of the next day start at 0:00 again.
+// Clock formats minutes since midnight as "9:05". Values past 24:00 wrap around.
 func Clock(minutes uint16) string {
 	if minutes > 1440 {
 		minutes -= 1440
@@ -94,9 +101,9 @@ func Clock(minutes uint16) string {
 	return fmt.Sprintf("%d:%02d", minutes/60, minutes%60)
 }
 
-// ParseTimes reads the beginning and the end of a shift, "9:00" and "13:00". One that ends before it begins goes on into the
-// next day.
-func ParseTimes(from, to string) (a, b uint16, err error) {
+// ParseTimes parses a shift's start and end times into minutes since midnight. An end before the
+// start falls on the next day.
+func ParseTimes(from, to string) (start, end uint16, err error) {
 	x, y, err := parseSpan(strings.TrimSpace(from) + "-" + strings.TrimSpace(to))
 	if y < x {
 		y += 1440
@@ -104,29 +111,32 @@ func ParseTimes(from, to string) (a, b uint16, err error) {
 	return uint16(x), uint16(y), err
 }
 
-func date(d desk.Day) string { return DateOf(d).Format(time.DateOnly) }
+func isoDate(d desk.Day) string { return DateOf(d).Format(time.DateOnly) }
 
-// Summary is a shift in one line: who, when and where.
+// Summary formats a shift's account, schedule and location on one line.
 func Summary(shift *desk.Shift) string {
 	return strings.TrimSpace(shift.Staff + " " + Describe(shift) + " " + shift.Place)
 }
 
-// Changes lists what a rota has that the one before had not, and the other way round.
-func Changes(before, after []desk.Shift) (added, gone []string) {
-	more := map[string]int{}
+// Changes compares two rotas and returns summaries of the added and removed shifts.
+func Changes(before, after []desk.Shift) (added, removed []string) {
+	delta := map[string]int{}
 	for i := range after {
-		more[Summary(&after[i])]++
+		delta[Summary(&after[i])]++
 	}
+
 	for i := range before {
-		more[Summary(&before[i])]--
+		delta[Summary(&before[i])]--
 	}
-	for _, line := range slices.Sorted(maps.Keys(more)) {
-		for range more[line] {
+
+	for _, line := range slices.Sorted(maps.Keys(delta)) {
+		for range delta[line] {
 			added = append(added, line)
 		}
-		for range -more[line] {
-			gone = append(gone, line)
+		for range -delta[line] {
+			removed = append(removed, line)
 		}
 	}
-	return added, gone
+
+	return added, removed
 }

@@ -12,38 +12,43 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// How much of the rota a calendar program gets, in days.
+// The days before and after today that a calendar feed covers.
 const (
 	feedBefore = 14
 	feedAfter  = 56
 )
 
-// Feed writes somebody's shifts in all departments that the reader knows as a calendar (RFC 5545): those of the last two weeks and of the
-// next eight. Host makes the events' ids unique.
+// Feed returns an iCalendar (RFC 5545) feed of an account's shifts in all departments visible to r,
+// from two weeks ago to eight weeks ahead. host makes the event UIDs globally unique.
 func Feed(r desk.Reader, account, name, host string, now time.Time) (string, error) {
 	cal := ics.NewCalendar()
 	cal.SetProductId("-//refdesk//rota//EN")
 	cal.SetMethod(ics.MethodPublish)
 	cal.SetXWRCalName(name)
 	cal.SetRefreshInterval("PT1H")
+
 	for _, v := range r.Departments(desk.At(now)) {
 		d, err := r.Department(v.ID)
 		if err != nil {
 			return "", err
 		}
+
 		all, err := r.Rota(d.ID)
 		if err != nil {
 			return "", err
 		}
+
 		today := Today(*d, now)
-		turns, err := OpenOccurrences(*d, SpecialOf(r, d.ID), all.Shifts, today-feedBefore, today+feedAfter)
+		occurrences, err := OpenOccurrences(*d, SpecialOf(r, d.ID), all.Shifts, today-feedBefore, today+feedAfter)
 		if err != nil {
-			continue // its time zone is unknown; the page says so
+			continue // unknown time zone; the rota page reports it
 		}
-		for _, t := range turns {
+
+		for _, t := range occurrences {
 			if t.Staff != account {
 				continue
 			}
+
 			e := cal.AddEvent(fmt.Sprintf("%s-%d-%d-%s@%s", d.ID, t.Day, t.Shift.From, account, host))
 			e.SetDtStampTime(now)
 			e.SetStartAt(t.From)
@@ -54,6 +59,7 @@ func Feed(r desk.Reader, account, name, host string, now time.Time) (string, err
 			}
 		}
 	}
+
 	var b strings.Builder
 	err := cal.SerializeTo(&b, ics.WithNewLineWindows)
 	return b.String(), err

@@ -15,21 +15,25 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// dayNames are the weekdays as hours are written, Sunday first as in package time.
+// dayNames returns the canonical weekday abbreviations, indexed by time.Weekday.
 func dayNames() []string { return []string{"sun", "mon", "tue", "wed", "thu", "fri", "sat"} }
 
-// otherDayNames are the weekdays as people write them in English, French, Spanish and German, without accents; cut off after three letters
-// or more they are known, too.
-func otherDayNames() [7]string {
+// dayAliases returns the accepted English, French, Spanish and German names of each weekday,
+// without accents. Prefixes of three or more letters are accepted too.
+func dayAliases() [7]string {
 	return [7]string{
-		"sunday su dimanche domingo so sonntag", "monday mo lundi lunes montag", "tuesday tu tues mardi martes di dienstag",
-		"wednesday we wednes mercredi miercoles mi mittwoch", "thursday th thur thurs jeudi jueves do donnerstag", "friday fr vendredi viernes freitag",
+		"sunday su dimanche domingo so sonntag",
+		"monday mo lundi lunes montag",
+		"tuesday tu tues mardi martes di dienstag",
+		"wednesday we wednes mercredi miercoles mi mittwoch",
+		"thursday th thur thurs jeudi jueves do donnerstag",
+		"friday fr vendredi viernes freitag",
 		"saturday sa samedi sabado samstag sonnabend",
 	}
 }
 
-// ParseHours reads weekly opening hours, such as "mon-thu 8:00-22:00, fri 8:00-20:00, sat,sun 10:00-18:00", "always" or
-// "never". A span that ends before it begins goes on into the next day.
+// ParseHours parses weekly opening hours, such as "mon-thu 8:00-22:00, fri 8:00-20:00, sat,sun
+// 10:00-18:00", "always" or "never". An end time before the start time falls on the next day.
 func ParseHours(text string) ([]desk.Opening, error) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "always":
@@ -37,21 +41,25 @@ func ParseHours(text string) ([]desk.Opening, error) {
 	case "never", "":
 		return nil, nil
 	}
+
 	var out []desk.Opening
 	var days []int
-	fresh := false // days were named since the last span
-	for word := range ranges(text) {
+	needHours := false // days were named since the last span
+	for word := range scheduleTokens(text) {
 		if word[0] < '0' || word[0] > '9' {
 			named, err := parseDays(word)
 			if err != nil {
 				return nil, err
 			}
-			if !fresh {
+			if !needHours {
 				days = nil
 			}
-			days, fresh = append(days, named...), true
+
+			days = append(days, named...)
+			needHours = true
 			continue
 		}
+
 		from, to, err := parseSpan(word)
 		if err != nil {
 			return nil, err
@@ -59,30 +67,34 @@ func ParseHours(text string) ([]desk.Opening, error) {
 		if len(days) == 0 {
 			return nil, fmt.Errorf("%q comes before any day; write mon-fri 9:00-17:00", word)
 		}
-		fresh = false
+
+		needHours = false
 		for _, d := range days {
-			out = append(out, spans(d, from, to)...)
+			out = append(out, splitAtMidnight(d, from, to)...)
 		}
 	}
-	if fresh || len(out) == 0 {
+
+	if needHours || len(out) == 0 {
 		return nil, fmt.Errorf("%q has days without hours; write mon-fri 9:00-17:00", text)
 	}
+
 	slices.SortFunc(out, func(a, b desk.Opening) int {
 		return (int(a.Weekday)*1440 + int(a.From)) - (int(b.Weekday)*1440 + int(b.From))
 	})
 	return slices.Compact(out), nil
 }
 
-// dash matches what people type between two days or two times.
+// dash matches any Unicode dash with its surrounding spaces.
 var dash = regexp.MustCompile(`[\s\p{Zs}]*[\p{Pd}−][\s\p{Zs}]*`)
 
-// ranges splits a text into days, times and ranges of them, in small letters and with a plain hyphen in each range.
-func ranges(text string) iter.Seq[string] {
-	return strings.FieldsFuncSeq(dash.ReplaceAllString(strings.ToLower(text), "-"), func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' })
+// scheduleTokens splits text into lowercase days, times and ranges, normalizing dashes to "-".
+func scheduleTokens(text string) iter.Seq[string] {
+	text = dash.ReplaceAllString(strings.ToLower(text), "-")
+	return strings.FieldsFuncSeq(text, func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' })
 }
 
-// spans are the hours of a day from one minute to another, cut at midnight.
-func spans(day, from, to int) []desk.Opening {
+// splitAtMidnight returns a time range as one Opening, or as two if it crosses midnight.
+func splitAtMidnight(day, from, to int) []desk.Opening {
 	if from < to {
 		return []desk.Opening{{Weekday: uint8(day), From: uint16(from), To: uint16(to)}}
 	}
@@ -95,15 +107,17 @@ func spans(day, from, to int) []desk.Opening {
 
 // parseDays reads "mon", "monday" or "mon-fri".
 func parseDays(word string) ([]int, error) {
-	first, last, several := strings.Cut(word, "-")
+	first, last, isRange := strings.Cut(word, "-")
 	from, err := parseDay(first)
-	if err != nil || !several {
+	if err != nil || !isRange {
 		return []int{from}, err
 	}
+
 	to, err := parseDay(last)
 	if err != nil {
 		return nil, err
 	}
+
 	out := []int{from}
 	for d := from; d != to; {
 		d = (d + 1) % 7
@@ -114,49 +128,53 @@ func parseDays(word string) ([]int, error) {
 
 func parseDay(word string) (int, error) {
 	word = sheet.Fold(strings.Trim(word, "."))
-	for i, names := range otherDayNames() {
+	for i, names := range dayAliases() {
 		for name := range strings.FieldsSeq(names) {
-			if word == name || len(word) >= 3 && strings.HasPrefix(name, word) {
+			if word == name || (len(word) >= 3 && strings.HasPrefix(name, word)) {
 				return i, nil
 			}
 		}
 	}
+
 	return 0, fmt.Errorf("%q is no day; write mon, tue, wed, thu, fri, sat or sun", word)
 }
 
 // parseSpan reads "9:00-17:30" or "9-17" as minutes after midnight; the end may be 24:00.
 func parseSpan(word string) (from, to int, err error) {
 	a, b, ok := strings.Cut(word, "-")
-	from, good := parseMinute(a)
-	to, fine := parseMinute(b)
-	if !ok || !good || !fine || from == 1440 || from == to {
+	from, fromOK := parseMinute(a)
+	to, toOK := parseMinute(b)
+	if !ok || !fromOK || !toOK || from == 1440 || from == to {
 		return 0, 0, fmt.Errorf("%q is no span of hours; write 9:00-17:30", word)
 	}
 	return from, to, nil
 }
 
-// clockMarks are what stands between hours and minutes, or behind them.
-var clockMarks = strings.NewReplacer(".", ":", "h", ":", "uhr", "")
+// timeSeparators normalizes notations such as 9.30, 9h30 and 9 Uhr.
+var timeSeparators = strings.NewReplacer(".", ":", "h", ":", "uhr", "")
 
-// parseMinute reads a time of the day: 9:00, 9.30, 09:00:00, 9:00 AM, 5pm, 17h30.
+// parseMinute converts a time such as 9:00, 9.30, 09:00:00, 9:00 AM, 5pm or 17h30 to minutes since
+// midnight.
 func parseMinute(s string) (int, bool) {
 	s = strings.ToLower(strings.Join(strings.Fields(s), ""))
-	s, noon := cutNoon(s)
-	s = strings.TrimSuffix(clockMarks.Replace(s), ":")
+	s, pmOffset := cutAMPM(s)
+	s = strings.TrimSuffix(timeSeparators.Replace(s), ":")
+
 	h, m, colon := strings.Cut(s, ":")
 	m, _, _ = strings.Cut(m, ":") // seconds
-	hour, good := digits(h)
-	minute, fine := digits(m)
-	if noon >= 0 {
-		good = good && hour >= 1 && hour <= 12
-		hour = hour%12 + noon
+	hour, hourOK := parseTwoDigits(h)
+	minute, minuteOK := parseTwoDigits(m)
+	if pmOffset >= 0 {
+		hourOK = hourOK && hour >= 1 && hour <= 12
+		hour = hour%12 + pmOffset
 	}
+
 	at := hour*60 + minute
-	return at, good && (fine || !colon) && minute < 60 && at <= 1440
+	return at, hourOK && (minuteOK || !colon) && minute < 60 && at <= 1440
 }
 
-// cutNoon takes "am" or "pm" off a time, and returns the hours that it adds; -1 without it.
-func cutNoon(s string) (string, int) {
+// cutAMPM removes an am or pm suffix. It returns 0 for am, 12 for pm, and -1 if there is none.
+func cutAMPM(s string) (string, int) {
 	for i, ends := range [][]string{{"am", "a.m.", "a.m"}, {"pm", "p.m.", "p.m"}} {
 		for _, end := range ends {
 			if rest, ok := strings.CutSuffix(s, end); ok {
@@ -167,28 +185,32 @@ func cutNoon(s string) (string, int) {
 	return s, -1
 }
 
-// digits reads one or two digits.
-func digits(s string) (int, bool) {
+// parseTwoDigits parses a number of one or two digits.
+func parseTwoDigits(s string) (int, bool) {
 	n, err := strconv.ParseUint(s, 10, 8)
 	return int(n), err == nil && len(s) <= 2
 }
 
-// FormatHours writes opening hours so that ParseHours reads the same.
+// FormatHours is the inverse of ParseHours.
 func FormatHours(hours []desk.Opening) string {
 	if len(hours) == 0 {
 		return "never"
 	}
+
 	var days [7][]string
 	for _, o := range hours {
 		days[o.Weekday%7] = append(days[o.Weekday%7], fmt.Sprintf("%d:%02d-%d:%02d", o.From/60, o.From%60, o.To/60, o.To%60))
 	}
+
 	var out []string
 	week := []int{1, 2, 3, 4, 5, 6, 0}
 	for i := 0; i < len(week); {
-		j, text := i, strings.Join(days[week[i]], " ")
+		j := i
+		text := strings.Join(days[week[i]], " ")
 		for j+1 < len(week) && strings.Join(days[week[j+1]], " ") == text {
 			j++
 		}
+
 		if name := dayNames()[week[i]]; text != "" {
 			if j > i {
 				name += "-" + dayNames()[week[j]]
@@ -197,5 +219,6 @@ func FormatHours(hours []desk.Opening) string {
 		}
 		i = j + 1
 	}
+
 	return strings.Join(out, ", ")
 }

@@ -20,18 +20,20 @@ func TestParseHours(t *testing.T) {
 	} {
 		got, err := ParseHours(text)
 		if err != nil || FormatHours(got) != want {
-			t.Errorf("%q: %q %v", text, FormatHours(got), err)
+			t.Errorf("ParseHours(%q) = %q, %v, want %q", text, FormatHours(got), err, want)
 		}
 	}
+
 	if got, err := ParseHours("always"); err != nil || !slices.Equal(Always(), got) {
 		t.Errorf("always: %v %v", got, err)
 	}
+
 	for text, want := range map[string]string{
 		"9:00-17:00": "before any day", "mon": "without hours", "mon 9:00": "no span", "mon 9:00-25:00": "no span", "m 9-17": "no day",
 		"mon 9:60-10:00": "no span", "mon-xyz 9-17": "no day", "mon 9-9": "no span", "mon 24:00-2:00": "no span", "mon 9-17 tue": "without hours",
 	} {
 		if _, err := ParseHours(text); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: %v", text, err)
+			t.Errorf("ParseHours(%q): got error %v, want %q", text, err, want)
 		}
 	}
 }
@@ -44,14 +46,16 @@ func FuzzHours(f *testing.F) {
 		if err != nil {
 			return
 		}
+
 		for _, o := range first {
 			if o.Weekday > 6 || o.From >= o.To || o.To > 1440 {
-				t.Fatalf("%q: %+v", text, o)
+				t.Fatalf("%q: got %+v, want a valid opening", text, o)
 			}
 		}
+
 		second, err := ParseHours(FormatHours(first))
 		if err != nil || !slices.Equal(first, second) {
-			t.Errorf("%q: %v, %v, %v", text, first, second, err)
+			t.Errorf("%q after a round trip: got %v, %v, want %v", text, second, err, first)
 		}
 	})
 }

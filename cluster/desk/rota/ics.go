@@ -18,123 +18,137 @@ import (
 // property is one content line of a calendar (RFC 5545 §3.1), unfolded.
 type property struct {
 	line   int
-	name   string // in capitals
+	name   string // upper case
 	params map[string]string
 	value  string
 }
 
-// event is a VEVENT as far as a rota needs it.
+// event holds the VEVENT properties that a rota uses.
 type event struct {
-	line      int
-	uid       string
-	summary   string
-	place     string
-	mails     []string
-	away      []string // addresses of those who declined, or haven't decided
-	start     moment
-	end       moment
-	length    time.Duration // DURATION
-	rule      string
-	except    []moment
-	instance  moment   // RECURRENCE-ID: it stands for that one of its series
-	onwards   bool     // … and for all that follow
-	series    *event   // that it changes
-	before    desk.Day // another one stands for its series from this day on; 0 = none does
-	cancelled bool
-	leave     bool  // its people are away
-	trouble   error // the first thing that was not understood
+	line     int
+	uid      string
+	summary  string
+	location string
+	// Attendees' email addresses.
+	attending    []string
+	notAttending []string // declined or tentative
+
+	start          localTime
+	end            localTime
+	length         time.Duration // DURATION
+	rule           string
+	except         []localTime
+	recurrenceID   localTime // RECURRENCE-ID: the occurrence that this event overrides
+	thisAndFuture  bool      // RANGE=THISANDFUTURE
+	series         *event    // the series that a THISANDFUTURE event overrides
+	supersededFrom desk.Day  // first day covered by a THISANDFUTURE override, or 0
+	cancelled      bool
+	leave          bool  // marked as out of office
+	err            error // first error in its properties
 }
 
-// calendar reads a VCALENDAR. Events that change one day of a series come after the series, wherever they stand.
-func (m *importer) calendar(text string) error {
-	m.defined = definedZones(text)
-	if own := ownZone.FindStringSubmatch(text); own != nil {
-		m.own = own[1]
+// importCalendar imports a VCALENDAR. Overrides are processed after their series, regardless of
+// their order in the file.
+func (imp *importer) importCalendar(text string) error {
+	imp.defined = definedZones(text)
+	if match := wrTimezone.FindStringSubmatch(text); match != nil {
+		imp.defaultTZID = match[1]
 	}
-	var events, single []*event
-	var now *event
-	depth := 0 // of components within the event, such as alarms
+
+	var events, overrides []*event
+	var current *event
+	depth := 0 // nesting of components such as VALARM within the event
 	for p := range properties(text) {
 		kind := strings.ToUpper(strings.TrimSpace(p.value))
 		switch {
-		case p.name == "BEGIN" && now != nil:
+		case p.name == "BEGIN" && current != nil:
 			depth++
-		case p.name == "END" && now != nil && depth > 0:
+		case p.name == "END" && current != nil && depth > 0:
 			depth--
 		case p.name == "BEGIN" && kind == "VEVENT":
-			now = &event{line: p.line}
-		case p.name == "END" && kind == "VEVENT" && now != nil:
-			if now.instance == (moment{}) {
-				events = append(events, now)
+			current = &event{line: p.line}
+		case p.name == "END" && kind == "VEVENT" && current != nil:
+			if current.recurrenceID == (localTime{}) {
+				events = append(events, current)
 			} else {
-				single = append(single, now)
+				overrides = append(overrides, current)
 			}
-			if len(events)+len(single) > maxEntries {
+
+			if len(events)+len(overrides) > maxEntries {
 				return fmt.Errorf("the file has more than %d events; export fewer weeks", maxEntries)
 			}
-			now = nil
-		case now != nil && depth == 0:
-			now.trouble = cmp.Or(now.trouble, now.take(m, p))
+			current = nil
+		case current != nil && depth == 0:
+			current.err = cmp.Or(current.err, current.setProperty(imp, p))
 		}
 	}
-	if now != nil {
-		m.out.Skip(now.line, "the event has no end")
+
+	if current != nil {
+		imp.out.Skip(current.line, "the event has no end")
 	}
-	for _, e := range slices.Concat(events, single) {
-		e.rule = moveDays(e.rule, e.start)
+
+	for _, e := range slices.Concat(events, overrides) {
+		e.rule = localizeWeekdays(e.rule, e.start)
 	}
-	for _, e := range changed(events, single) {
-		if len(m.out.Shifts) > hopeless {
-			break // Import says so
+
+	for _, e := range linkOverrides(events, overrides) {
+		if len(imp.out.Shifts) > maxExpandedShifts {
+			break // Import reports the excess
 		}
-		if err := m.event(e); err != nil {
-			m.out.Skip(e.line, "%s", err)
+		if err := imp.importEvent(e); err != nil {
+			imp.out.Skip(e.line, "%s", err)
 		}
 	}
+
 	return nil
 }
 
-// changed ties events that stand for one day of a series, or for one day and all after it, to that series. It returns all events, the
-// series first.
-func changed(events, single []*event) []*event {
+// linkOverrides applies events with a RECURRENCE-ID to their series, by excluding one day or ending
+// the series early. It returns events followed by overrides.
+func linkOverrides(events, overrides []*event) []*event {
 	series := map[string]*event{}
 	for _, e := range slices.Backward(events) {
 		series[e.uid] = e
 	}
-	slices.SortStableFunc(single, func(a, b *event) int { return cmp.Compare(a.instance.day, b.instance.day) })
-	for _, e := range single {
+
+	slices.SortStableFunc(overrides, func(a, b *event) int { return cmp.Compare(a.recurrenceID.day, b.recurrenceID.day) })
+	for _, e := range overrides {
 		s := series[e.uid]
 		if s == nil {
 			continue
 		}
-		if !e.onwards {
-			s.except = append(s.except, moment{day: e.instance.day})
+		if !e.thisAndFuture {
+			s.except = append(s.except, localTime{day: e.recurrenceID.day})
 			continue
 		}
-		s.before, e.series = e.instance.day, cmp.Or(s.series, s)
+
+		s.supersededFrom = e.recurrenceID.day
+		e.series = cmp.Or(s.series, s)
 		series[e.uid] = e
 	}
-	return append(events, single...)
+
+	return append(events, overrides...)
 }
 
-// take notes a property of an event.
-func (e *event) take(m *importer, p property) (err error) {
+// setProperty applies one content line to e.
+func (e *event) setProperty(imp *importer, p property) (err error) {
 	switch p.name {
 	case "UID":
 		e.uid = p.value
 	case "SUMMARY":
-		e.summary = plainText(p.value)
+		e.summary = unescapeText(p.value)
 	case "LOCATION":
-		e.place = plainText(p.value)
+		e.location = unescapeText(p.value)
 	case "ATTENDEE":
-		kind, answer := strings.ToUpper(p.params["CUTYPE"]), strings.ToUpper(p.params["PARTSTAT"])
+		kind := strings.ToUpper(p.params["CUTYPE"])
+		answer := strings.ToUpper(p.params["PARTSTAT"])
 		address, ok := cutPrefixFold(p.value, "mailto:")
 		switch {
 		case !ok || kind == "ROOM" || kind == "RESOURCE":
 		case answer == "DECLINED" || answer == "TENTATIVE":
-			e.away = append(e.away, address)
+			e.notAttending = append(e.notAttending, address)
 		default:
-			e.mails = append(e.mails, address)
+			e.attending = append(e.attending, address)
 		}
 	case "STATUS":
 		status := strings.ToUpper(strings.TrimSpace(p.value))
@@ -145,28 +159,29 @@ func (e *event) take(m *importer, p property) (err error) {
 	case "X-MICROSOFT-CDO-BUSYSTATUS", "X-MICROSOFT-CDO-INTENDEDSTATUS":
 		e.leave = e.leave || strings.EqualFold(strings.TrimSpace(p.value), "OOF")
 	case "DTSTART":
-		e.start, err = m.moment(p, p.value)
+		e.start, err = imp.parseTime(p, p.value)
 	case "DTEND":
-		e.end, err = m.moment(p, p.value)
+		e.end, err = imp.parseTime(p, p.value)
 	case "DURATION":
-		e.length, err = duration(p.value)
+		e.length, err = parseDuration(p.value)
 	case "RRULE":
 		if e.rule != "" {
 			return errors.New("it has two rules for repeating")
 		}
 		e.rule = p.value
 	case "RECURRENCE-ID":
-		e.onwards = strings.EqualFold(p.params["RANGE"], "THISANDFUTURE")
-		e.instance, err = m.moment(p, p.value)
+		e.thisAndFuture = strings.EqualFold(p.params["RANGE"], "THISANDFUTURE")
+		e.recurrenceID, err = imp.parseTime(p, p.value)
 	case "RDATE", "EXRULE":
 		return fmt.Errorf("it repeats by %s, which is not understood", p.name)
 	case "EXDATE":
 		for one := range strings.SplitSeq(p.value, ",") {
-			x, err := m.moment(p, one)
+			x, err := imp.parseTime(p, one)
 			if err != nil {
 				return err
 			}
-			if e.except = append(e.except, x); len(e.except) > maxEntries {
+			e.except = append(e.except, x)
+			if len(e.except) > maxEntries {
 				return errors.New("it has too many exceptions")
 			}
 		}
@@ -174,67 +189,80 @@ func (e *event) take(m *importer, p property) (err error) {
 	return err
 }
 
-// event makes shifts of an event.
-func (m *importer) event(e *event) error {
+// importEvent converts an event to shifts and adds them to the result.
+func (imp *importer) importEvent(e *event) error {
 	switch {
 	case e.cancelled:
 		return nil
-	case e.trouble != nil:
-		return e.trouble
-	case e.start == (moment{}):
+	case e.err != nil:
+		return e.err
+	case e.start == (localTime{}):
 		return errors.New("the event has no beginning")
 	case e.leave || leaveWords.MatchString(sheet.Fold(e.summary)):
-		return fmt.Errorf("«%s» is leave, and no shift", short(e.summary))
+		return fmt.Errorf("«%s» is leave, and no shift", truncate(e.summary))
 	}
-	shift, err := m.span(e)
+
+	shift, err := imp.firstShift(e)
 	if err != nil {
 		return err
 	}
-	shifts, err := m.series(e, shift)
+
+	shifts, err := imp.eventShifts(e, shift)
 	if err != nil {
 		return err
 	}
-	who, err := m.who(e)
-	if len(who) > 0 && err != nil {
-		m.out.Note(e.line, "%s", err)
+
+	accounts, err := imp.eventStaff(e)
+	if len(accounts) > 0 && err != nil {
+		imp.out.Note(e.line, "%s", err)
 	} else if err != nil {
 		return err
 	}
-	m.add(e.line, who, e.place, shifts)
+
+	imp.add(e.line, accounts, e.location, shifts)
 	return nil
 }
 
-// leaveWords are how people call it when somebody is away, in English, French, Spanish and German.
+// leaveWords matches English, French, Spanish and German event titles that denote an absence.
 var leaveWords = regexp.MustCompile(`\b(annual leave|sick leave|parental leave|on leave|day off|out of office|vacation|pto|sick|urlaub|krank|conges?|arret maladie|vacaciones|baja)\b`)
 
-// series are the shifts of an event: the first one, and those that follow by its rule.
-func (m *importer) series(e *event, shift desk.Shift) ([]desk.Shift, error) {
-	rule, last := e.rule, desk.Day(0)
+// eventShifts applies an event's recurrence rule and exceptions to its first shift.
+func (imp *importer) eventShifts(e *event, shift desk.Shift) ([]desk.Shift, error) {
+	rule := e.rule
+	last := desk.Day(0)
 	if e.series != nil && rule == "" {
 		var err error
-		if rule, last, err = m.goesOn(e); err != nil {
+		rule, last, err = imp.inheritedRule(e)
+		if err != nil {
 			return nil, err
 		}
 	}
+
 	shifts := []desk.Shift{shift}
 	if rule != "" {
 		if shift.First != shift.Last {
 			return nil, errors.New("it repeats and lasts longer than a day")
 		}
-		if e.start.ahead != 0 && isMonthly(rule) {
-			return nil, fmt.Errorf("it repeats by the months of a time zone where it is another day than in the department's (%s)", m.zone)
+		if e.start.dayOffset != 0 && isMonthly(rule) {
+			return nil, fmt.Errorf(
+				"it repeats by the months of a time zone where it is another day than in the department's (%s)", imp.zone)
 		}
+
 		var err error
-		if shifts, err = m.repeat(e.line, shift, rule); err != nil {
+		shifts, err = imp.applyRule(e.line, shift, rule)
+		if err != nil {
 			return nil, err
 		}
-		if e.start.zone != nil && !m.unchanged(e.start.zone, shifts) {
-			return nil, fmt.Errorf("it repeats by the clocks of %s, which don't keep step with the department's (%s)", e.start.zone, m.zone)
+		if e.start.zone != nil && !imp.endBeforeDrift(e.start.zone, shifts) {
+			return nil, fmt.Errorf("it repeats by the clocks of %s, which don't keep step with the department's (%s)",
+				e.start.zone, imp.zone)
 		}
 	}
-	if e.before != 0 && (last == 0 || e.before <= last) {
-		last = e.before - 1
+
+	if e.supersededFrom != 0 && (last == 0 || e.supersededFrom <= last) {
+		last = e.supersededFrom - 1
 	}
+
 	for i := range shifts {
 		if last != 0 && (shifts[i].Last == 0 || shifts[i].Last > last) {
 			shifts[i].Last = last
@@ -242,104 +270,126 @@ func (m *importer) series(e *event, shift desk.Shift) ([]desk.Shift, error) {
 		if shifts[i].First == shifts[i].Last {
 			continue
 		}
+
 		for _, x := range e.except {
 			shifts[i].Except = append(shifts[i].Except, x.day)
 		}
 	}
+
 	return slices.DeleteFunc(shifts, func(shift desk.Shift) bool {
-		gone := func(x moment) bool { return x.day == shift.First }
-		return shift.Last != 0 && (shift.Last < shift.First || shift.Last == shift.First && slices.ContainsFunc(e.except, gone))
+		onFirstDay := func(x localTime) bool { return x.day == shift.First }
+		excluded := shift.Last == shift.First && slices.ContainsFunc(e.except, onFirstDay)
+		return shift.Last != 0 && (shift.Last < shift.First || excluded)
 	}), nil
 }
 
-// unchanged reports whether shifts that repeat by the clocks of a time zone are over before these and the department's drift apart.
-func (m *importer) unchanged(zone *time.Location, shifts []desk.Shift) bool {
+// endBeforeDrift reports whether all shifts end before the offset between zone and the department's
+// zone changes.
+func (imp *importer) endBeforeDrift(zone *time.Location, shifts []desk.Shift) bool {
 	for i := range shifts {
-		first, last := shifts[i].First, shifts[i].Last
-		if last == 0 || last > first+farthest || !inStep(zone, m.zone, wall(m.zone, first, shifts[i].From), wall(m.zone, last, shifts[i].From)) {
+		first := shifts[i].First
+		last := shifts[i].Last
+		if last == 0 || last > first+horizonDays {
+			return false
+		}
+		if !constantOffset(zone, imp.zone, wallTime(imp.zone, first, shifts[i].From), wallTime(imp.zone, last, shifts[i].From)) {
 			return false
 		}
 	}
 	return true
 }
 
-// goesOn is the rule by which a series goes on that an event has changed, and its last day if it has one.
-func (m *importer) goesOn(e *event) (rule string, last desk.Day, err error) {
-	shift, err := m.span(e.series)
+// inheritedRule returns the RRULE that a THISANDFUTURE override takes from its series, and the
+// series' last day, or 0 if it has no end.
+func (imp *importer) inheritedRule(e *event) (rule string, last desk.Day, err error) {
+	shift, err := imp.firstShift(e.series)
 	if err != nil || e.series.rule == "" {
 		return "", 0, err
 	}
-	all, err := m.repeat(e.line, shift, e.series.rule)
+
+	all, err := imp.applyRule(e.line, shift, e.series.rule)
 	if err != nil {
 		return "", 0, err
 	}
+
 	for i := range all {
 		last = max(last, all[i].Last)
 	}
+
 	var parts []string
 	for part := range strings.SplitSeq(strings.ToUpper(e.series.rule), ";") {
 		name, value, _ := strings.Cut(part, "=")
-		moved := e.start.day.Weekday() != e.instance.day.Weekday()
+		moved := e.start.day.Weekday() != e.recurrenceID.day.Weekday()
 		switch {
 		case name == "COUNT" || name == "UNTIL":
 		case name == "BYDAY" && moved && strings.Contains(value, ","):
 			return "", 0, errors.New("it moves some of the days of a series")
-		case name == "BYDAY" && moved: // it repeats on its own weekday
+		case name == "BYDAY" && moved: // without BYDAY, the override repeats on its new weekday
 		default:
 			parts = append(parts, part)
 		}
 	}
+
 	return strings.Join(parts, ";"), last, nil
 }
 
-// span is the event's first shift: a single one, or one for each of its days if it lasts some.
-func (m *importer) span(e *event) (desk.Shift, error) {
+// firstShift returns the shift for an event's first occurrence. An all-day event of several days
+// becomes a daily shift.
+func (imp *importer) firstShift(e *event) (desk.Shift, error) {
 	shift := desk.Shift{Every: 1, First: e.start.day, Last: e.start.day, From: e.start.minute}
 	minutes := int64(e.length / time.Minute)
 	switch {
-	case e.end != (moment{}):
+	case e.end != (localTime{}):
 		minutes = (int64(e.end.day)-int64(e.start.day))*1440 + int64(e.end.minute) - int64(e.start.minute)
-	case e.length == 0 && e.start.whole:
+	case e.length == 0 && e.start.dateOnly:
 		minutes = 1440
 	}
+
 	switch {
 	case minutes <= 0:
 		return shift, errors.New("it ends when it begins, or before")
-	case minutes > 1440 && e.start.whole && minutes%1440 == 0 && minutes < 1440*maxEntries:
+	case minutes > 1440 && e.start.dateOnly && minutes%1440 == 0 && minutes < 1440*maxEntries:
 		shift.Last += desk.Day(minutes/1440 - 1)
 		minutes = 1440
 	case minutes > 1440:
 		return shift, errors.New("it lasts longer than a day")
 	}
+
 	shift.To = shift.From + uint16(minutes)
 	return shift, nil
 }
 
-// who finds the people of an event: by their addresses, or else by the names in its summary.
-func (m *importer) who(e *event) ([]string, error) {
+// eventStaff returns the accounts that work an event, matched by attendee address or else by the
+// names in its summary.
+func (imp *importer) eventStaff(e *event) ([]string, error) {
 	var found []*desk.Staff
-	for _, mail := range e.mails {
-		if s := m.people.mailed(mail); s != nil {
+	for _, mail := range e.attending {
+		if s := imp.staff.matchEmail(mail); s != nil {
 			found = append(found, s)
 		}
 	}
+
 	if len(found) == 0 {
 		var err error
-		if found, err = m.people.named(e.summary); err != nil {
+		found, err = imp.staff.matchNames(e.summary)
+		if err != nil {
 			return nil, err
 		}
-		for _, mail := range e.away {
-			s := m.people.mailed(mail)
+
+		for _, mail := range e.notAttending {
+			s := imp.staff.matchEmail(mail)
 			found = slices.DeleteFunc(found, func(x *desk.Staff) bool { return x == s })
 		}
+
 		if len(found) == 0 {
-			return nil, fmt.Errorf("«%s» was declined, or nobody has decided", short(e.summary))
+			return nil, fmt.Errorf("«%s» was declined, or nobody has decided", truncate(e.summary))
 		}
 	}
-	return m.people.belong(found)
+
+	return imp.staff.memberAccounts(found)
 }
 
-// cutPrefixFold is strings.CutPrefix for a prefix in any case.
+// cutPrefixFold is a case-insensitive strings.CutPrefix.
 func cutPrefixFold(s, prefix string) (string, bool) {
 	if len(s) < len(prefix) || !strings.EqualFold(s[:len(prefix)], prefix) {
 		return s, false
@@ -347,7 +397,7 @@ func cutPrefixFold(s, prefix string) (string, bool) {
 	return s[len(prefix):], true
 }
 
-// plainText takes the escapes out of a text (RFC 5545 §3.3.11).
-func plainText(s string) string {
+// unescapeText unescapes a TEXT value (RFC 5545 §3.3.11), turning newlines into spaces.
+func unescapeText(s string) string {
 	return strings.NewReplacer(`\\`, `\`, `\n`, " ", `\N`, " ", `\,`, ",", `\;`, ";").Replace(s)
 }

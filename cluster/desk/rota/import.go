@@ -14,53 +14,74 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// The bounds of a file that is imported.
+// Limits for imported files.
 const (
-	MaxFile    = 512 << 10           // bytes
-	maxEntries = 5000                // events or rows
-	hopeless   = 20 * desk.MaxShifts // shifts: a few lines can repeat for ever
+	MaxFile           = 512 << 10           // bytes
+	maxEntries        = 5000                // events or rows
+	maxExpandedShifts = 20 * desk.MaxShifts // stop early: a few recurring events can yield many shifts
 )
 
-// Imported is what a file says of a department's shifts.
+// Imported is the result of Import.
 type Imported struct {
-	sheet.Report // by line
+	sheet.Report // remarks are sorted by line
 	Shifts       []desk.Shift
-	Over         int // shifts that are past, and were left out
+	Over         int // number of past shifts that were skipped
 }
 
-// Import reads a calendar (RFC 5545) or a table (CSV, see ownColumns) as the shifts of a department. Staff are all there
-// are. What isn't understood is named by its line and left out. A file that is neither, or too large, is an error; so are dates that may have
-// the day or the month first (*AmbiguousDates), unless order says how they are meant. given is for a table whose headings say nothing.
-func Import(data []byte, d desk.Department, staff []*desk.Staff, now time.Time, order DateOrder, given sheet.Given) (Imported, error) {
+// Import parses an iCalendar file (RFC 5545) or a table (see canonicalColumns) into a department's
+// shifts. staff lists all accounts, and given overrides the table's column mapping. Invalid entries
+// are skipped and reported with their line numbers.
+//
+// Import fails if the file is too large or in neither format. If order is Unsure and the day/month
+// order cannot be inferred, the error is an *AmbiguousDates.
+func Import(
+	data []byte, d desk.Department, staff []*desk.Staff, now time.Time, order DateOrder, given sheet.Given,
+) (Imported, error) {
 	if len(data) > MaxFile {
 		return Imported{}, fmt.Errorf("the file is larger than %d KiB; export fewer weeks", MaxFile>>10)
 	}
+
 	zone, err := zoneOf(d)
 	if err != nil {
 		return Imported{}, err
 	}
-	m := &importer{order: order, given: given, zone: zone, now: now, today: desk.DayOf(now.In(zone)), people: newPeople(d, staff), clocks: map[string]clocks{}}
-	if text, ok, failed := calendarText(data); failed != nil {
-		err = failed
+
+	imp := &importer{
+		order: order,
+		given: given,
+		zone:  zone,
+		now:   now,
+		today: desk.DayOf(now.In(zone)),
+		staff: newStaffMatcher(d, staff),
+		zones: map[string]zoneInfo{},
+	}
+
+	if text, ok, decodeErr := calendarText(data); decodeErr != nil {
+		err = decodeErr
 	} else if ok {
-		err = m.calendar(text)
+		err = imp.importCalendar(text)
 	} else {
-		err = m.table(data)
+		err = imp.importTable(data)
 	}
-	if err == nil && len(m.out.Shifts) > desk.MaxShifts {
-		err = fmt.Errorf("these are %d shifts; a department has %d at most: export fewer weeks, or let shifts repeat", len(m.out.Shifts), desk.MaxShifts)
+
+	if err == nil && len(imp.out.Shifts) > desk.MaxShifts {
+		err = fmt.Errorf("these are %d shifts; a department has %d at most: export fewer weeks, or let shifts repeat",
+			len(imp.out.Shifts), desk.MaxShifts)
 	}
-	slices.SortStableFunc(m.out.Remarks, func(a, b sheet.Remark) int { return a.Line - b.Line })
-	return m.out, err
+
+	slices.SortStableFunc(imp.out.Remarks, func(a, b sheet.Remark) int { return a.Line - b.Line })
+	return imp.out, err
 }
 
-// calendarText is a calendar's text; ok is false for any other file. A line may be folded within a letter (RFC 5545 §3.1).
+// calendarText decodes data and reports whether it is an iCalendar file. It handles lines folded in
+// the middle of a UTF-8 sequence (RFC 5545 §3.1).
 func calendarText(data []byte) (text string, ok bool, err error) {
 	if !utf8.Valid(data) {
 		if whole := foldedLine.ReplaceAll(data, nil); utf8.Valid(whole) {
 			data = whole
 		}
 	}
+
 	text, _, err = sheet.Decode(data)
 	text = strings.TrimSpace(text)
 	_, ok = cutPrefixFold(text, "BEGIN:VCALENDAR")
@@ -69,40 +90,42 @@ func calendarText(data []byte) (text string, ok bool, err error) {
 
 var foldedLine = regexp.MustCompile("\r?\n[ \t]")
 
-// importer makes shifts of what a file has.
+// importer holds the state of one Import call.
 type importer struct {
-	order   DateOrder // of dates in a table
-	given   sheet.Given
-	zone    *time.Location
-	now     time.Time
-	today   desk.Day
-	people  *people
-	clocks  map[string]clocks         // by the names that time zones have in the file
-	defined map[string]*time.Location // those that the file itself defines
-	own     string                    // the name of the calendar's own; "" = it names none
-	out     Imported
+	order       DateOrder // for dates in a table
+	given       sheet.Given
+	zone        *time.Location
+	now         time.Time
+	today       desk.Day
+	staff       *staffMatcher
+	zones       map[string]zoneInfo       // cache, by TZID
+	defined     map[string]*time.Location // VTIMEZONE definitions, by TZID
+	defaultTZID string                    // X-WR-TIMEZONE, if any
+	out         Imported
 }
 
-// add keeps the shifts that are not over yet, once for each person.
-func (m *importer) add(line int, who []string, place string, shifts []desk.Shift) {
+// add appends a copy of each shift for each account, skipping shifts that have ended.
+func (imp *importer) add(line int, accounts []string, place string, shifts []desk.Shift) {
 	for _, shift := range shifts {
-		shift.Place = short(place)
-		shift.Except = slices.DeleteFunc(slices.Clone(shift.Except), func(d desk.Day) bool { return d < m.today })
+		shift.Place = truncate(place)
+		shift.Except = slices.DeleteFunc(slices.Clone(shift.Except), func(d desk.Day) bool { return d < imp.today })
 		slices.Sort(shift.Except)
 		shift.Except = slices.Compact(shift.Except)
+
 		switch {
-		case shift.Last != 0 && shift.Last < m.today:
-			m.out.Over++
+		case shift.Last != 0 && shift.Last < imp.today:
+			imp.out.Over++
 			continue
 		case len(shift.Except) > desk.MaxExcept:
-			m.out.Skip(line, "it has more than %d exceptions", desk.MaxExcept)
+			imp.out.Skip(line, "it has more than %d exceptions", desk.MaxExcept)
 			continue
 		case len(shift.Except) == 0:
 			shift.Except = nil
 		}
-		for _, account := range who {
+
+		for _, account := range accounts {
 			shift.Staff = account
-			m.out.Shifts = append(m.out.Shifts, shift)
+			imp.out.Shifts = append(imp.out.Shifts, shift)
 		}
 	}
 }

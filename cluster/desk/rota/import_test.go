@@ -12,16 +12,37 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// staff are those of the tests: Ana, two Bens and Zoë Ní Bhriain for the reference desk, Dora elsewhere, Otto gone.
-func staff() []*desk.Staff {
+// sampleStaff returns Ana, two Bens and Zoë Ní Bhriain in the reference department, Dora in
+// another, and the disabled Otto.
+func sampleStaff() []*desk.Staff {
 	ref := []string{"reference"}
 	return []*desk.Staff{
-		{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: desk.RoleOperator, Departments: ref, Email: "a.lima@library.example"},
+		{
+			Account:     "ana",
+			Name:        "Ana Lima",
+			PublicName:  "Ana",
+			Role:        desk.RoleOperator,
+			Departments: ref,
+			Email:       "a.lima@library.example",
+		},
 		{Account: "ben", Name: "Ben Okoro", PublicName: "Ben", Role: desk.RoleOperator, Departments: ref},
 		{Account: "ben.r", Name: "Ben Ruiz", PublicName: "Ben", Role: desk.RoleTrainee, Departments: ref},
 		{Account: "zoe", Name: "Zoë Ní Bhriain", PublicName: "Zoë", Role: desk.RoleLead, Departments: ref},
-		{Account: "dora", Name: "Dora Nagy", PublicName: "Dora", Role: desk.RoleOperator, Departments: []string{"digital"}},
-		{Account: "otto", Name: "Otto Frey", PublicName: "Otto", Role: desk.RoleOperator, Departments: ref, Disabled: true},
+		{
+			Account:     "dora",
+			Name:        "Dora Nagy",
+			PublicName:  "Dora",
+			Role:        desk.RoleOperator,
+			Departments: []string{"digital"},
+		},
+		{
+			Account:     "otto",
+			Name:        "Otto Frey",
+			PublicName:  "Otto",
+			Role:        desk.RoleOperator,
+			Departments: ref,
+			Disabled:    true,
+		},
 	}
 }
 
@@ -31,12 +52,13 @@ func reference(zone string) desk.Department {
 	return desk.Department{ID: "reference", Name: "Reference", TimeZone: zone}
 }
 
-// said is what was read, one line each.
-func said(in Imported, err error) string {
+// formatResult formats an import result, one line per item.
+func formatResult(in Imported, err error) string {
 	var b strings.Builder
 	if err != nil {
 		return "error: " + err.Error() + "\n"
 	}
+
 	for i := range in.Shifts {
 		fmt.Fprintf(&b, "%s: %s", in.Shifts[i].Staff, Describe(&in.Shifts[i]))
 		if in.Shifts[i].Place != "" {
@@ -44,16 +66,18 @@ func said(in Imported, err error) string {
 		}
 		b.WriteByte('\n')
 	}
+
 	for _, r := range in.Remarks {
 		fmt.Fprintf(&b, "line %d: %s\n", r.Line, r.Text)
 	}
+
 	if in.Over > 0 {
 		fmt.Fprintf(&b, "%d over\n", in.Over)
 	}
 	return b.String()
 }
 
-// vevent is a calendar of one event, whose first property stands in line 3.
+// vevent returns a calendar with one event, whose first property is on line 3.
 func vevent(properties ...string) string {
 	return "BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\n" + strings.Join(properties, "\r\n") + "\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n"
 }
@@ -110,7 +134,7 @@ func TestReadEvents(t *testing.T) {
 		{"cut off", "BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:ana", "line 2: the event has no end; left out\n"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			if got := said(Import([]byte(tc.file), reference("Europe/Dublin"), staff(), thursday, Unsure, nil)); got != tc.want {
+			if got := formatResult(Import([]byte(tc.file), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != tc.want {
 				t.Errorf("got\n%swant\n%s", got, tc.want)
 			}
 		})
@@ -137,31 +161,33 @@ func TestASeriesInUTC(t *testing.T) {
 			"line 3: it repeats by the months of a time zone where it is another day than in the department's (Australia/Sydney); left out\n",
 		},
 	} {
-		if got := said(Import([]byte(tc.file), reference(tc.zone), staff(), thursday, Unsure, nil)); got != tc.want {
+		if got := formatResult(Import([]byte(tc.file), reference(tc.zone), sampleStaff(), thursday, Unsure, nil)); got != tc.want {
 			t.Errorf("%s: got\n%swant\n%s", name, got, tc.want)
 		}
 	}
 }
 
-// One day of a series that was moved or cancelled is an event of its own with the same UID (RFC 5545 §3.8.4.4).
+// One day of a series that was moved or cancelled is an event of its own with the same UID (RFC
+// 5545 §3.8.4.4).
 func TestAMovedDayOfASeries(t *testing.T) {
 	file := "BEGIN:VCALENDAR\n" +
 		"BEGIN:VEVENT\nUID:1\nRECURRENCE-ID:20261221T090000\nSUMMARY:ana\nDTSTART:20261222T140000\nDURATION:PT1H\nEND:VEVENT\n" +
 		"BEGIN:VEVENT\nUID:1\nSUMMARY:ana\nDTSTART:20261207T090000\nDURATION:PT1H\nRRULE:FREQ=WEEKLY\nEND:VEVENT\n" +
 		"BEGIN:VEVENT\nUID:1\nRECURRENCE-ID:20261228T090000\nSTATUS:CANCELLED\nSUMMARY:ana\nDTSTART:20261228T090000\nEND:VEVENT\nEND:VCALENDAR"
 	want := "ana: mon 9:00-10:00 from 2026-12-07, not on 2026-12-21 2026-12-28\nana: tue 2026-12-22 14:00-15:00\n"
-	if got := said(Import([]byte(file), reference("Europe/Dublin"), staff(), thursday, Unsure, nil)); got != want {
+	if got := formatResult(Import([]byte(file), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }
 
-// From one day on somebody else has a series, or has it on another day: an event with the same UID says so (RFC 5545 §3.2.13).
-func TestASeriesThatGoesOnOtherwise(t *testing.T) {
+// From one day on somebody else has a series, or has it on another day: an event with the same UID
+// says so (RFC 5545 §3.2.13).
+func TestThisAndFutureOverride(t *testing.T) {
 	series := "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nSUMMARY:ana\nDTSTART:20261221T090000\nDURATION:PT1H\nRRULE:FREQ=WEEKLY;BYDAY=MO;COUNT=5\nEND:VEVENT\n"
 	ben := "BEGIN:VEVENT\nUID:1\nRECURRENCE-ID;RANGE=THISANDFUTURE:20270104T090000\nSUMMARY:Ben Okoro\nDTSTART:20270105T140000\nDURATION:PT1H\nEND:VEVENT\n"
 	zoe := "BEGIN:VEVENT\nUID:1\nRECURRENCE-ID;RANGE=THISANDFUTURE:20270118T090000\nSUMMARY:zoe\nDTSTART:20270118T090000\nDURATION:PT1H\nEND:VEVENT\nEND:VCALENDAR"
 	want := "ana: mon 9:00-10:00 from 2026-12-21 until 2027-01-03\nben: tue 14:00-15:00 from 2027-01-05 until 2027-01-17\nzoe: mon 2027-01-18 9:00-10:00\n"
-	if got := said(Import([]byte(series+ben+zoe), reference("Europe/Dublin"), staff(), thursday, Unsure, nil)); got != want {
+	if got := formatResult(Import([]byte(series+ben+zoe), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }
@@ -177,15 +203,17 @@ func TestTimeZonesOfTheFile(t *testing.T) {
 		}
 		return out + "END:VTIMEZONE\n"
 	}
+
 	event := func(name, day string) string {
 		return "BEGIN:VEVENT\nSUMMARY:ana\nDTSTART;TZID=" + name + ":" + day + "T090000\nDURATION:PT1H\nEND:VEVENT\n"
 	}
+
 	for _, tc := range []struct{ file, want string }{
 		{zone("W. Europe Standard Time", "+0100", "+0200") + event("W. Europe Standard Time", "20270111") + event("W. Europe Standard Time", "20270712"), "ana: mon 2027-01-11 8:00-9:00\nana: mon 2027-07-12 8:00-9:00\n"},
 		{zone("Desk", "+0530", "") + event("Desk", "20270111") + event("Desk", "20270712"), "ana: mon 2027-01-11 3:30-4:30\nana: mon 2027-07-12 4:30-5:30\n"},
 		{zone("Odd", "x", "") + event("Odd", "20270111"), "ana: mon 2027-01-11 9:00-10:00\nline 12: the time zone «Odd» is not known; its times are taken as those of Europe/Dublin\n"},
 	} {
-		if got := said(Import([]byte(tc.file+"END:VCALENDAR"), reference("Europe/Dublin"), staff(), thursday, Unsure, nil)); got != tc.want {
+		if got := formatResult(Import([]byte(tc.file+"END:VCALENDAR"), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != tc.want {
 			t.Errorf("got\n%swant\n%s", got, tc.want)
 		}
 	}
@@ -233,7 +261,7 @@ func TestReadTable(t *testing.T) {
 		{"Latin-1", "who,days,from,to\nZo\xeb,mon,9,10\n", "zoe: mon 9:00-10:00\n"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			if got := said(Import([]byte(tc.file), reference("Europe/Dublin"), staff(), thursday, Unsure, nil)); got != tc.want {
+			if got := formatResult(Import([]byte(tc.file), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != tc.want {
 				t.Errorf("got\n%swant\n%s", got, tc.want)
 			}
 		})
@@ -249,7 +277,7 @@ func TestReadIsBounded(t *testing.T) {
 		"rows":   {"who,days,from,to\n" + strings.Repeat("x,,,\n", maxEntries+1), "more than 5000 rows"},
 	} {
 		begun := time.Now()
-		if got := said(Import([]byte(tc.file), reference(""), staff(), thursday, Unsure, nil)); !strings.Contains(got, tc.want) {
+		if got := formatResult(Import([]byte(tc.file), reference(""), sampleStaff(), thursday, Unsure, nil)); !strings.Contains(got, tc.want) {
 			t.Errorf("%s: got %.200s", name, got)
 		}
 		if took := time.Since(begun); took > testenv.Patience {
@@ -264,12 +292,14 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte(vevent("SUMMARY:ana", "DTSTART;VALUE=DATE:20261207", "RRULE:FREQ=DAILY;UNTIL=20270101", "UID:1")))
 	f.Add([]byte("BEGIN:VCALENDAR\nX-WR-TIMEZONE:Pacific/Auckland\n" + strings.TrimPrefix(vevent("SUMMARY:ana", "DTSTART:20261207T220000Z", "DURATION:PT4H", "RRULE:FREQ=WEEKLY;BYDAY=MO,SU;UNTIL=20270601T000000Z"), "BEGIN:VCALENDAR\r\n")))
 	f.Add([]byte("who,days,from,to,place,first,last,except\nana,mon-fri,9:00,13:00,x,2026-12-01,2027-01-01,2026-12-24\n"))
+
 	f.Fuzz(func(t *testing.T, data []byte) {
-		in, err := Import(data, reference("Europe/Dublin"), staff(), thursday, Unsure, nil)
+		in, err := Import(data, reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)
 		if err != nil || len(in.Shifts) == 0 {
 			return
 		}
-		s := library(t)
+
+		s := newStore(t)
 		if err := s.Admin(&desk.SetRota{Department: "reference", Version: 1, Shifts: in.Shifts}); err != nil && !strings.Contains(err.Error(), "staff") {
 			t.Fatalf("the desk refuses %+v: %v", in.Shifts, err)
 		}

@@ -14,18 +14,22 @@ import (
 // Occurrence is one shift on one day.
 type Occurrence struct {
 	*desk.Shift
-	Index    int      // of the shift within its rota
-	Day      desk.Day // on which it begins
+	Index    int      // index of Shift in the rota
+	Day      desk.Day // start date
 	From, To time.Time
 }
 
-// OpenOccurrences lists the shifts that begin on the days from first to last, in order of time, without the days on which the department is
-// closed. An unknown time zone is an error.
-func OpenOccurrences(d desk.Department, special []Special, shifts []desk.Shift, first, last desk.Day) ([]Occurrence, error) {
+// OpenOccurrences lists, chronologically, the occurrences of shifts that start between first and
+// last inclusive, skipping days when the department is closed. It fails if the time zone is
+// unknown.
+func OpenOccurrences(
+	d desk.Department, special []Special, shifts []desk.Shift, first, last desk.Day,
+) ([]Occurrence, error) {
 	zone, err := zoneOf(d)
 	if err != nil {
 		return nil, err
 	}
+
 	var out []Occurrence
 	for i := range shifts {
 		shift := &shifts[i]
@@ -33,18 +37,27 @@ func OpenOccurrences(d desk.Department, special []Special, shifts []desk.Shift, 
 			if !shift.On(day) || ClosedOn(d, special, day) {
 				continue
 			}
-			t := Occurrence{Shift: shift, Index: i, Day: day, From: wall(zone, day, shift.From), To: wall(zone, day, shift.To)}
+
+			t := Occurrence{
+				Shift: shift,
+				Index: i,
+				Day:   day,
+				From:  wallTime(zone, day, shift.From),
+				To:    wallTime(zone, day, shift.To),
+			}
 			if t.From.Before(t.To) {
 				out = append(out, t)
 			}
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b Occurrence) int { return cmp.Or(a.From.Compare(b.From), a.To.Compare(b.To)) })
 	return out, nil
 }
 
-// ClosedOn reports whether a department is closed on a day, so that nobody works, whatever the rota says. A department without opening
-// hours of its own never counts as closed: its staff answer for other departments.
+// ClosedOn reports whether a department is closed all day, which cancels that day's shifts. A
+// department without opening hours never counts as closed, because its staff answer for other
+// departments.
 func ClosedOn(d desk.Department, special []Special, day desk.Day) bool {
 	return len(d.Hours) > 0 && len(hoursOn(d, special, DateOf(day))) == 0
 }
@@ -57,7 +70,8 @@ func zoneOf(d desk.Department) (*time.Location, error) {
 	return zone, nil
 }
 
-// Zone returns a department's time zone. The program contains all zones; without a department, or for an unknown name, it is UTC.
+// Zone returns a department's time zone, or UTC if d is nil or the name is unknown. The binary
+// embeds the tz database.
 func Zone(d *desk.Department) *time.Location {
 	if d != nil {
 		if zone, err := zoneOf(*d); err == nil {
@@ -67,36 +81,38 @@ func Zone(d *desk.Department) *time.Location {
 	return time.UTC
 }
 
-// Today is the date in a department at a moment.
+// Today returns the date of now in the department's time zone.
 func Today(d desk.Department, now time.Time) desk.Day { return desk.DayOf(now.In(Zone(&d))) }
 
-// DateOf is a day as a time: its midnight in UTC.
+// DateOf returns midnight UTC on d.
 func DateOf(d desk.Day) time.Time { return time.Unix(int64(d)*86400, 0).UTC() }
 
-// wall is the moment at which the clocks of a time zone show so many minutes after a day's midnight. Where they show it twice it
-// is the first time (RFC 5545 §3.3.5); where they skip it, the moment at which they jump. So one shift ends when the next
-// begins, whatever the clocks do.
-func wall(zone *time.Location, day desk.Day, minutes uint16) time.Time {
+// wallTime converts a wall-clock time, given as a day and minutes since midnight, to an instant. An
+// ambiguous time resolves to its first occurrence (RFC 5545 §3.3.5), and a time in a DST gap to the
+// transition. Consecutive shifts therefore always meet.
+func wallTime(zone *time.Location, day desk.Day, minutes uint16) time.Time {
 	want := DateOf(day).Add(time.Duration(minutes) * time.Minute)
 	y, m, d := want.Date()
 	t := time.Date(y, m, d, want.Hour(), want.Minute(), 0, 0, zone)
 	start, end := t.ZoneBounds()
-	switch shown := t.Add(offset(t)).UTC(); {
-	case shown.After(want): // skipped: it lies behind the jump
+
+	switch shown := t.Add(utcOffsetOf(t)).UTC(); {
+	case shown.After(want): // in a gap, and time.Date chose the later side
 		return start
 	case shown.Before(want):
 		return end
 	}
+
 	if !start.IsZero() {
-		if before := want.Add(-offset(start.Add(-time.Second))); before.Before(start) {
+		if before := want.Add(-utcOffsetOf(start.Add(-time.Second))); before.Before(start) {
 			return before.In(zone)
 		}
 	}
 	return t
 }
 
-// offset is how far a time's clocks are ahead of UTC.
-func offset(t time.Time) time.Duration {
+// utcOffsetOf returns t's offset east of UTC.
+func utcOffsetOf(t time.Time) time.Duration {
 	_, seconds := t.Zone()
 	return time.Duration(seconds) * time.Second
 }

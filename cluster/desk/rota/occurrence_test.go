@@ -20,8 +20,9 @@ func day(t *testing.T, date string) desk.Day {
 	return desk.DayOf(at)
 }
 
-// A shift lasts from when the clocks of the place show its beginning to when they show its end, also where they jump.
-func TestTurnsFollowTheClocks(t *testing.T) {
+// A shift lasts from when the clocks of the place show its beginning to when they show its end,
+// also where they jump.
+func TestShiftsAcrossDST(t *testing.T) {
 	for _, tc := range []struct {
 		name, zone, day string
 		from, to        uint16
@@ -46,14 +47,16 @@ func TestTurnsFollowTheClocks(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			on := day(t, tc.day)
-			turns, err := OpenOccurrences(desk.Department{TimeZone: tc.zone}, nil, []desk.Shift{{Every: 1, First: on, Last: on, From: tc.from, To: tc.to}}, on-3, on+3)
+			occurrences, err := OpenOccurrences(desk.Department{TimeZone: tc.zone}, nil, []desk.Shift{{Every: 1, First: on, Last: on, From: tc.from, To: tc.to}}, on-3, on+3)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			got := ""
-			for _, x := range turns {
+			for _, x := range occurrences {
 				got += x.From.UTC().Format("15:04") + "-" + x.To.UTC().Format("15:04")
 			}
+
 			if got != tc.want {
 				t.Errorf("got %q, want %q", got, tc.want)
 			}
@@ -68,24 +71,39 @@ func TestPatternsOfDays(t *testing.T) {
 		h    desk.Shift
 		want string // days of December 2026, which begins with a Tuesday
 	}{
-		{"weekdays", desk.Shift{Days: weekdays, Every: 1, First: day(t, "2026-12-10")}, "10 11 14 15 16 17 18 21 22 23 24 25 28 29 30 31"},
+		{"weekdays", desk.Shift{
+			Days:  weekdays,
+			Every: 1,
+			First: day(t, "2026-12-10"),
+		}, "10 11 14 15 16 17 18 21 22 23 24 25 28 29 30 31"},
 		{"with an end and exceptions", desk.Shift{
-			Days: weekdays, Every: 1, First: day(t, "2026-12-10"), Last: day(t, "2026-12-16"), Except: []desk.Day{day(t, "2026-12-14")},
+			Days:   weekdays,
+			Every:  1,
+			First:  day(t, "2026-12-10"),
+			Last:   day(t, "2026-12-16"),
+			Except: []desk.Day{day(t, "2026-12-14")},
 		}, "10 11 15 16"},
-		{"every other week, which begins on Monday", desk.Shift{Days: 1 | 1<<1, Every: 2, First: day(t, "2026-12-06")}, "6 14 20 28"},
+		{"every other week, which begins on Monday", desk.Shift{
+			Days:  1 | 1<<1,
+			Every: 2,
+			First: day(t, "2026-12-06"),
+		}, "6 14 20 28"},
 		{"every third day", desk.Shift{Every: 3, First: day(t, "2026-12-24")}, "24 27 30"},
 		{"one day", desk.Shift{Every: 1, First: day(t, "2026-12-24"), Last: day(t, "2026-12-24")}, "24"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			tc.h.From, tc.h.To = 540, 600
-			turns, err := OpenOccurrences(desk.Department{}, nil, []desk.Shift{tc.h}, day(t, "2026-12-01"), day(t, "2026-12-31"))
+			tc.h.From = 540
+			tc.h.To = 600
+			occurrences, err := OpenOccurrences(desk.Department{}, nil, []desk.Shift{tc.h}, day(t, "2026-12-01"), day(t, "2026-12-31"))
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var got []string
-			for _, x := range turns {
+			for _, x := range occurrences {
 				got = append(got, x.From.Format("2"))
 			}
+
 			if s := strings.Join(got, " "); s != tc.want {
 				t.Errorf("got %s, want %s", s, tc.want)
 			}
@@ -94,13 +112,22 @@ func TestPatternsOfDays(t *testing.T) {
 }
 
 // Before its first day and after its last a rota says nothing: everybody is on, as without one.
-func TestARotaHoldsFromItsFirstDayToItsLast(t *testing.T) {
+func TestRotaAppliesWithinItsDateRange(t *testing.T) {
 	now := time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
 	d := desk.Department{ID: "d", TimeZone: "Europe/Dublin", Hours: Always()}
-	calendar, err := Expand(d, nil, []desk.Shift{{Staff: "ana", Days: 127, Every: 1, First: day(t, "2026-12-18"), Last: day(t, "2026-12-20"), From: 540, To: 600}}, now)
+	calendar, err := Expand(d, nil, []desk.Shift{{
+		Staff: "ana",
+		Days:  127,
+		Every: 1,
+		First: day(t, "2026-12-18"),
+		Last:  day(t, "2026-12-20"),
+		From:  540,
+		To:    600,
+	}}, now)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for at, want := range map[string]string{
 		"2026-12-17T12:00:00Z": "ana ben", "2026-12-17T23:59:59Z": "ana ben", "2026-12-18T00:00:00Z": "", "2026-12-18T09:30:00Z": "ana",
 		"2026-12-19T10:00:00Z": "", "2026-12-20T23:00:00Z": "", "2026-12-21T00:00:00Z": "ana ben",
@@ -112,13 +139,15 @@ func TestARotaHoldsFromItsFirstDayToItsLast(t *testing.T) {
 				on = append(on, who)
 			}
 		}
+
 		if got := strings.Join(on, " "); got != want {
 			t.Errorf("%s: on are %q, want %q", at, got, want)
 		}
 	}
 }
 
-// On a day when the department is closed nobody is on, whatever the rota says: neither on an ordinary one nor on a special one.
+// On a day when the department is closed nobody is on, whatever the rota says: neither on an
+// ordinary one nor on a special one.
 func TestNobodyWorksOnClosedDays(t *testing.T) {
 	now := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
 	shifts := []desk.Shift{{Staff: "ana", Days: 127, Every: 1, From: 540, To: 600}}
@@ -126,10 +155,12 @@ func TestNobodyWorksOnClosedDays(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	weekdays, err := ParseHours("mon-fri 9:00-17:00")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, tc := range map[string]struct {
 		hours []desk.Opening
 		want  string
@@ -143,12 +174,14 @@ func TestNobodyWorksOnClosedDays(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var on []string
 			for date := 22; date <= 28; date++ {
 				if calendar.On("ana", desk.At(time.Date(2026, 12, date, 9, 30, 0, 0, time.UTC))) {
 					on = append(on, strconv.Itoa(date))
 				}
 			}
+
 			if got := strings.Join(on, " "); got != tc.want {
 				t.Errorf("ana is on on %s, want %s", got, tc.want)
 			}
@@ -156,13 +189,15 @@ func TestNobodyWorksOnClosedDays(t *testing.T) {
 	}
 }
 
-// The fullest rota there may be still makes a calendar that fits into a command and reaches until the next one is made.
-func TestAFullRotaFits(t *testing.T) {
+// The fullest rota there may be still makes a calendar that fits into a command and reaches until
+// the next one is made.
+func TestFullRotaFitsInCommand(t *testing.T) {
 	now := time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
 	shifts := make([]desk.Shift, desk.MaxShifts)
 	for i := range shifts {
 		shifts[i] = desk.Shift{Staff: "somebody", Days: 127, Every: 1, First: 1, From: 0, To: 1440}
 	}
+
 	calendar, err := Expand(desk.Department{ID: "d", Hours: Always()}, nil, shifts, now)
 	if err != nil {
 		t.Fatal(err)
@@ -170,6 +205,7 @@ func TestAFullRotaFits(t *testing.T) {
 	if n := len(desk.EncodeCommand(nil, &desk.SetCalendar{Calendar: calendar})); n > desk.MaxCommand {
 		t.Errorf("the calendar has %d bytes, at most %d go", n, desk.MaxCommand)
 	}
+
 	for _, at := range []time.Time{now, now.Add(25 * time.Hour)} {
 		if !calendar.On("somebody", desk.At(at)) {
 			t.Errorf("nobody is on at %s", at)

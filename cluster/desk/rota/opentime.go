@@ -9,16 +9,17 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// OpenTime tells for how long a department has been open since a moment.
+// OpenTime measures elapsed business hours of a department, up to a fixed time.
 type OpenTime struct {
-	open  []desk.Interval // in order, none after now
-	until []time.Duration // how long the department was open from an interval's beginning until now
+	open       []desk.Interval // sorted, and clipped to that time
+	suffixSums []time.Duration // suffixSums[i] is the total length of open[i:]
 }
 
-// oldest is how far back the opening hours of a department are looked at.
-const oldest = 366 * 24 * time.Hour
+// maxLookback limits how far back OpenTimeUntil counts.
+const maxLookback = 366 * 24 * time.Hour
 
-// workingHours are a department's opening hours. One without any is taken to keep those of an office: it answers e-mails all the same.
+// workingHours returns a department's opening hours, or Monday to Friday, 9:00 to 17:00, if it has
+// none. Such a department still answers email.
 func workingHours(d desk.Department) (week []desk.Opening) {
 	if len(d.Hours) > 0 {
 		return d.Hours
@@ -29,29 +30,35 @@ func workingHours(d desk.Department) (week []desk.Opening) {
 	return week
 }
 
-// OpenTimeUntil looks up a department's opening hours from a moment until now, a year of them at most. An unknown time zone is an error.
+// OpenTimeUntil returns an OpenTime for the period between from and now, capped at one year. It
+// fails if the time zone is unknown.
 func OpenTimeUntil(now time.Time, d desk.Department, special []Special, from time.Time) (*OpenTime, error) {
 	zone, err := zoneOf(d)
 	if err != nil {
 		return nil, err
 	}
+
 	d.Hours = workingHours(d)
-	if now.Sub(from) > oldest {
-		from = now.Add(-oldest)
+	if now.Sub(from) > maxLookback {
+		from = now.Add(-maxLookback)
 	}
+
 	var open []desk.Interval
 	for date, today := desk.DayOf(from.In(zone)), desk.DayOf(now.In(zone)); date <= today; date++ {
 		open = append(open, openOn(d, special, DateOf(date), zone)...)
 	}
+
 	x := &OpenTime{}
 	for _, i := range merge(open) {
-		if i.To = min(i.To, desk.At(now)); i.From < i.To {
+		i.To = min(i.To, desk.At(now))
+		if i.From < i.To {
 			x.open = append(x.open, i)
 		}
 	}
-	x.until = make([]time.Duration, len(x.open)+1)
+
+	x.suffixSums = make([]time.Duration, len(x.open)+1)
 	for n := len(x.open) - 1; n >= 0; n-- {
-		x.until[n] = x.until[n+1] + x.open[n].To.Sub(x.open[n].From)
+		x.suffixSums[n] = x.suffixSums[n+1] + x.open[n].To.Sub(x.open[n].From)
 	}
 	return x, nil
 }
@@ -62,12 +69,13 @@ func (x *OpenTime) Since(t desk.Time) time.Duration {
 	if n == len(x.open) {
 		return 0
 	}
-	return x.until[n] - max(0, t.Sub(x.open[n].From))
+	return x.suffixSums[n] - max(0, t.Sub(x.open[n].From))
 }
 
-// Workday is how long a department is open on an ordinary day.
+// Workday returns the mean opening time per open weekday.
 func Workday(d desk.Department) time.Duration {
-	minutes, days := 0, map[uint8]bool{}
+	minutes := 0
+	days := map[uint8]bool{}
 	for _, o := range workingHours(d) {
 		minutes += int(o.To - o.From)
 		days[o.Weekday] = true
@@ -75,7 +83,8 @@ func Workday(d desk.Department) time.Duration {
 	return time.Duration(minutes/len(days)) * time.Minute
 }
 
-// OpenDay returns the first date, from one on, on which a department is open. If it is closed for months, that is the date itself.
+// OpenDay returns the first date on or after from on which the department is open. If there is none
+// within 100 days, it returns from.
 func OpenDay(d desk.Department, special []Special, from time.Time) time.Time {
 	d.Hours = workingHours(d)
 	for i := range 100 {

@@ -14,16 +14,19 @@ func TestOpenTime(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	special, err := ParseSpecial("2026-12-25 closed\n2026-12-24 9:00-12:00")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	open := desk.Department{ID: "reference", TimeZone: "Europe/Berlin", Hours: hours}
 	mailOnly := desk.Department{ID: "mail", TimeZone: "Europe/Berlin"}
 	zone, err := time.LoadLocation("Europe/Berlin")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	at := func(text string) time.Time {
 		when, err := time.ParseInLocation("2006-01-02 15:04", text, zone)
 		if err != nil {
@@ -31,6 +34,7 @@ func TestOpenTime(t *testing.T) {
 		}
 		return when
 	}
+
 	for _, tc := range []struct {
 		rule       string
 		d          desk.Department
@@ -55,17 +59,20 @@ func TestOpenTime(t *testing.T) {
 			t.Errorf("%s: %v, want %v", tc.rule, got, tc.want)
 		}
 	}
+
 	if got := Workday(open); got != 7*time.Hour {
 		t.Errorf("an ordinary day has %v", got)
 	}
 	if got := Workday(mailOnly); got != 8*time.Hour {
 		t.Errorf("without opening hours, an ordinary day has %v", got)
 	}
+
 	for day, want := range map[string]string{"2026-12-23": "2026-12-23", "2026-12-25": "2026-12-26", "2026-12-27": "2026-12-28"} {
 		if got := OpenDay(open, special, at(day+" 00:00")).Format(time.DateOnly); got != want {
 			t.Errorf("the first open day from %s on is %s, want %s", day, got, want)
 		}
 	}
+
 	if got := OpenDay(mailOnly, nil, at("2026-12-26 00:00")).Format(time.DateOnly); got != "2026-12-28" {
 		t.Errorf("without opening hours, the next day after a weekend is %s", got)
 	}

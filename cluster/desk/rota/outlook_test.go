@@ -11,30 +11,36 @@ import (
 	"refdesk/cluster/desk/rota"
 )
 
-// TestOutlook looks at rotas before they are there: on a Monday at ten, in a department that opens from nine to five.
+// TestOutlook looks at rotas before they are there: on a Monday at ten, in a department that opens
+// from nine to five.
 func TestOutlook(t *testing.T) {
 	s := desktest.NewStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
+
 	hours, err := rota.ParseHours("mon-fri 9:00-17:00")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	d := desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: hours}
 	for _, c := range []desk.Command{&desk.RaiseLevel{Level: desk.Level}, &desk.SetDepartment{Department: d}} {
 		if err := s.Admin(c); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := rota.Refresh(t.Context(), s, desk.NodeActor("n0"), "reference", 0, s.Now().Std()); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, who := range []string{"ana", "ben"} {
 		if err := s.Connect(who); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	const weekdays = 0b0111110
 	for _, tc := range []struct {
 		name   string
@@ -65,18 +71,20 @@ func TestOutlook(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			var o rota.Outlook
 			err := s.View(t.Context(), desk.StaffActor("lena", desktest.SessionID("lena")), func(rd desk.Reader) (err error) {
-				o, err = rota.Look(rd, d, tc.shifts, s.Now().Std())
+				o, err = rota.Preview(rd, d, tc.shifts, s.Now().Std())
 				return err
 			})
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var days []string
 			for _, day := range o.Days[:2] {
 				days = append(days, day.Day+" "+strings.Join(day.On, "; "))
 			}
+
 			if got := strings.Join(days, "; "); o.Now != tc.now || got != tc.days || strings.Join(o.Gaps[:min(2, len(o.Gaps))], "; ") != tc.gaps {
-				t.Errorf("%s\n%s\n%v", o.Now, got, o.Gaps)
+				t.Errorf("got:\n%s\n%s\n%v\nwant:\n%s\n%s\n%s", o.Now, got, o.Gaps, tc.now, tc.days, tc.gaps)
 			}
 		})
 	}

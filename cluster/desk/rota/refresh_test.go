@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// library is a desk that is always open, at ten o'clock on a Monday, with its rota of the given shifts.
-func library(t *testing.T, shifts ...desk.Shift) *desktest.Store {
+// newStore returns an always-open desk with the given rota, at 10:00 on a Monday.
+func newStore(t *testing.T, shifts ...desk.Shift) *desktest.Store {
 	t.Helper()
 	s := desktest.NewStore()
 	if err := s.Library(); err != nil {
@@ -22,7 +22,8 @@ func library(t *testing.T, shifts ...desk.Shift) *desktest.Store {
 	if err := s.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Hours: Always()}}); err != nil {
 		t.Fatal(err)
 	}
-	put(t, s, 0, shifts...)
+
+	setRota(t, s, 0, shifts...)
 	for _, who := range []string{"ana", "ben", "lena"} {
 		if err := s.Connect(who); err != nil {
 			t.Fatal(err)
@@ -31,7 +32,7 @@ func library(t *testing.T, shifts ...desk.Shift) *desktest.Store {
 	return s
 }
 
-func put(t *testing.T, s *desktest.Store, edition uint64, shifts ...desk.Shift) {
+func setRota(t *testing.T, s *desktest.Store, edition uint64, shifts ...desk.Shift) {
 	t.Helper()
 	if err := s.Admin(&desk.SetRota{Department: "reference", Version: edition, Shifts: shifts}); err != nil {
 		t.Fatal(err)
@@ -41,7 +42,7 @@ func put(t *testing.T, s *desktest.Store, edition uint64, shifts ...desk.Shift) 
 	}
 }
 
-func on(t *testing.T, s *desktest.Store) string {
+func staffOnDuty(t *testing.T, s *desktest.Store) string {
 	t.Helper()
 	var free []string
 	if err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) (err error) {
@@ -50,30 +51,43 @@ func on(t *testing.T, s *desktest.Store) string {
 	}); err != nil {
 		t.Fatal(err)
 	}
+
 	return strings.Join(free, " ")
 }
 
-func TestWhoIsOnFollowsTheRota(t *testing.T) {
+func TestDutyFollowsRota(t *testing.T) {
 	today := desk.DayOf(desktest.Start.Std())
 	morning := desk.Shift{Staff: "ana", Days: 127, Every: 1, First: today - 7, From: 9 * 60, To: 12 * 60}
-	noon := desk.Shift{Staff: "ben", Days: 127, Every: 1, First: today - 7, From: 12 * 60, To: 14 * 60, Except: []desk.Day{today + 1}}
-	s := library(t, morning, noon)
+	noon := desk.Shift{
+		Staff:  "ben",
+		Days:   127,
+		Every:  1,
+		First:  today - 7,
+		From:   12 * 60,
+		To:     14 * 60,
+		Except: []desk.Day{today + 1},
+	}
+
+	s := newStore(t, morning, noon)
 	check := func(when, want string) {
 		t.Helper()
-		if got := on(t, s); got != want {
+		if got := staffOnDuty(t, s); got != want {
 			t.Errorf("%s: on are %q, want %q", when, got, want)
 		}
 	}
+
 	after := func(d time.Duration) {
 		t.Helper()
 		if err := s.Advance(d); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	check("at ten", "ana")
 	if _, err := s.Do(t.Context(), desk.Request{Actor: desk.StaffActor("lena", "s"), Command: &desk.SetDuty{On: true, For: time.Hour}}); err != nil {
 		t.Fatal(err)
 	}
+
 	check("with Lena, who said !on", "ana lena")
 	after(2 * time.Hour)
 	check("at noon", "ben")
@@ -81,46 +95,61 @@ func TestWhoIsOnFollowsTheRota(t *testing.T) {
 	check("at two", "")
 	after(22*time.Hour + time.Minute)
 	check("at noon of the day that Ben has off", "")
-	put(t, s, 1)
+	setRota(t, s, 1)
 	check("without a rota", "ana ben lena")
 }
 
-// racing changes the rota under the hands of whoever reads it first.
-type racing struct {
+// racingStore changes the rota once, between the caller's read and its write.
+type racingStore struct {
 	*desktest.Store
 	t    *testing.T
 	once bool
 }
 
-func (x *racing) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (x *racingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	if _, ok := r.Command.(*desk.SetCalendar); ok && !x.once {
 		x.once = true
-		put(x.t, x.Store, 1, desk.Shift{Staff: "ben", Days: 127, Every: 1, First: 1, To: 1440})
+		setRota(x.t, x.Store, 1, desk.Shift{Staff: "ben", Days: 127, Every: 1, First: 1, To: 1440})
 	}
 	return x.Store.Do(ctx, r)
 }
 
-func TestTheCalendarIsOfTheNewestRota(t *testing.T) {
-	s := library(t, desk.Shift{Staff: "ana", Days: 127, Every: 1, First: 1, To: 1440})
-	if err := Refresh(t.Context(), &racing{Store: s, t: t}, desk.NodeActor("n0"), "reference", 0, s.Now().Std()); err != nil {
+func TestRefreshRetriesAfterConcurrentChange(t *testing.T) {
+	s := newStore(t, desk.Shift{Staff: "ana", Days: 127, Every: 1, First: 1, To: 1440})
+	if err := Refresh(t.Context(), &racingStore{Store: s, t: t}, desk.NodeActor("n0"), "reference", 0, s.Now().Std()); err != nil {
 		t.Fatal(err)
 	}
-	if got := on(t, s); got != "ben" {
+	if got := staffOnDuty(t, s); got != "ben" {
 		t.Errorf("on are %q, want ben: his rota is the newest", got)
 	}
 }
 
 // Who is on for one department all the time is told all the same when a shift for another begins.
-func TestAShiftIsToldToWhoIsOnElsewhere(t *testing.T) {
-	s := library(t, desk.Shift{Staff: "ana", Days: 127, Every: 1, From: 11 * 60, To: 12 * 60}, desk.Shift{Staff: "ana", Days: 127, Every: 1, From: 12 * 60, To: 13 * 60})
+func TestShiftNotifiesStaffOnDutyElsewhere(t *testing.T) {
+	s := newStore(t, desk.Shift{
+		Staff: "ana",
+		Days:  127,
+		Every: 1,
+		From:  11 * 60,
+		To:    12 * 60,
+	}, desk.Shift{
+		Staff: "ana",
+		Days:  127,
+		Every: 1,
+		From:  12 * 60,
+		To:    13 * 60,
+	})
+
 	if err := s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: desk.RoleOperator, Departments: []string{"digital", "reference"}}}); err != nil {
 		t.Fatal(err)
 	}
+
 	told := func() (n int) {
 		for b, err := range s.Follow(t.Context(), desk.NodeActor("n0"), desk.TopicAccount("ana"), desk.Cursor{}) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			for _, e := range b.Events {
 				if e.Kind == desk.DutyChanged {
 					n++
@@ -130,6 +159,7 @@ func TestAShiftIsToldToWhoIsOnElsewhere(t *testing.T) {
 		}
 		return n
 	}
+
 	before := told()
 	for _, tc := range []struct {
 		when string

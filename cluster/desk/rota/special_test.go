@@ -20,6 +20,7 @@ func TestParseSpecial(t *testing.T) {
 		}
 		return d
 	}
+
 	for line, want := range map[string]struct{ on, off, says string }{
 		"25 Dec Christmas":                               {"2031-12-25", "2031-12-26", "closed (Christmas)"},
 		"December 25th: Christmas":                       {"2031-12-25", "2031-12-24", "closed (Christmas)"},
@@ -38,13 +39,14 @@ func TestParseSpecial(t *testing.T) {
 	} {
 		got, err := ParseSpecial("# a remark\n\n" + line + "\n")
 		if err != nil || len(got) != 1 {
-			t.Errorf("%s: %v, %v", line, got, err)
+			t.Errorf("%s: got %v, %v, want 1 special day", line, got, err)
 			continue
 		}
 		if s := &got[0]; !s.On(day(want.on)) || s.On(day(want.off)) || s.String() != want.says {
 			t.Errorf("%s: %q, on %v, off %v", line, s, s.On(day(want.on)), !s.On(day(want.off)))
 		}
 	}
+
 	for line, why := range map[string]string{
 		"Christmas":                   "doesn't begin with a date",
 		"3/2/2027":                    "could be 3 February or 2 March",
@@ -57,29 +59,38 @@ func TestParseSpecial(t *testing.T) {
 	} {
 		_, err := ParseSpecial("25 Dec\n" + line)
 		if err == nil || !strings.HasPrefix(err.Error(), "line 2, ") || !strings.Contains(err.Error(), why) {
-			t.Errorf("%s: %v", line, err)
+			t.Errorf("%s: got error %v, want %q on line 2", line, err, why)
 		}
 	}
 }
 
 // TestSpecialHours puts special days into a calendar, in the department's own time zone.
 func TestSpecialHours(t *testing.T) {
-	d := desk.Department{ID: "d", TimeZone: "Europe/Dublin", Hours: []desk.Opening{{Weekday: 4, From: 540, To: 1020}, {Weekday: 5, From: 540, To: 1020}}}
+	d := desk.Department{
+		ID:       "d",
+		TimeZone: "Europe/Dublin",
+		Hours:    []desk.Opening{{Weekday: 4, From: 540, To: 1020}, {Weekday: 5, From: 540, To: 1020}},
+	}
+
 	special, err := ParseSpecial("24 Dec 9-12 Christmas Eve\n25 Dec Christmas\n26 Dec 10-11 Sale")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	now := time.Date(2026, 12, 22, 12, 0, 0, 0, time.UTC)
 	calendar, err := Expand(d, special, nil, now)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var got []string
 	for _, i := range calendar.Open[:3] {
 		got = append(got, i.From.Std().UTC().Format("2 15:04")+"-"+i.To.Std().UTC().Format("15:04"))
 	}
-	if s := strings.Join(got, ", "); s != "24 09:00-12:00, 26 10:00-11:00, 31 09:00-17:00" {
-		t.Error(s)
+
+	want := "24 09:00-12:00, 26 10:00-11:00, 31 09:00-17:00"
+	if s := strings.Join(got, ", "); s != want {
+		t.Errorf("got %q, want %q", s, want)
 	}
 	if c := Coming(d, special, now); len(c) != 3 || c[1] != (ComingDay{"Fri 25 Dec", "closed (Christmas)"}) {
 		t.Errorf("coming: %v", c)
@@ -88,21 +99,22 @@ func TestSpecialHours(t *testing.T) {
 
 func FuzzParseSpecial(f *testing.F) {
 	f.Add("25 Dec Christmas\n2026-12-24 - 2027-01-01 9:00-12:00")
-	f.Fuzz(func(t *testing.T, text string) { readsItself(t, text) })
+	f.Fuzz(func(t *testing.T, text string) { checkSpecial(t, text) })
 }
 
 func TestSpecialReadsWhatItWrites(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		readsItself(rt, rapid.StringMatching(`([0-9]{1,2}|Dec|2026|-|/|\.| |closed|9:00-12:00|to|\n){1,30}`).Draw(rt, "text"))
+		checkSpecial(rt, rapid.StringMatching(`([0-9]{1,2}|Dec|2026|-|/|\.| |closed|9:00-12:00|to|\n){1,30}`).Draw(rt, "text"))
 	})
 }
 
-// readsItself reads a text, and asks each day that was found what it says of some dates.
-func readsItself(t interface{ Errorf(string, ...any) }, text string) {
+// checkSpecial parses arbitrary text and exercises each resulting special day.
+func checkSpecial(t interface{ Errorf(string, ...any) }, text string) {
 	all, err := ParseSpecial(text)
 	if err != nil && !strings.HasPrefix(err.Error(), "line ") {
-		t.Errorf("%q: %v", text, err)
+		t.Errorf("%q: got error %v, want one with a line number", text, err)
 	}
+
 	for _, s := range all {
 		date := s.First
 		if date.Year() == 0 {

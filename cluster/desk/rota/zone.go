@@ -11,52 +11,55 @@ import (
 	"time"
 )
 
-// observance is one of the two times that a VTIMEZONE has (RFC 5545 §3.6.5), standard or daylight.
+// observance is a STANDARD or DAYLIGHT component of a VTIMEZONE (RFC 5545 §3.6.5).
 type observance struct {
-	start  string // DTSTART
-	offset int    // TZOFFSETTO, seconds ahead of UTC
-	rule   string // RRULE: when it begins each year
-	known  bool
+	start     string // DTSTART
+	offset    int    // TZOFFSETTO, seconds ahead of UTC
+	rule      string // RRULE of the yearly transition
+	hasOffset bool
 }
 
-// definedZones are the time zones that a calendar defines, by their names in it. Outlook's have names that nobody else knows.
+// definedZones returns a calendar's VTIMEZONE definitions by TZID. They are needed because Outlook
+// uses non-standard zone names.
 func definedZones(text string) map[string]*time.Location {
 	out := map[string]*time.Location{}
 	name := ""
 	newest := map[string]observance{} // STANDARD and DAYLIGHT
-	var now *observance
+	var current *observance
+
 	for p := range properties(text) {
-		kind := strings.ToUpper(strings.TrimSpace(p.value))
+		value := strings.ToUpper(strings.TrimSpace(p.value))
 		switch {
-		case p.name == "BEGIN" && kind == "VTIMEZONE":
-			name, now = "", nil
+		case p.name == "BEGIN" && value == "VTIMEZONE":
+			name, current = "", nil
 			clear(newest)
-		case p.name == "BEGIN" && (kind == "STANDARD" || kind == "DAYLIGHT"):
-			now = &observance{}
-		case p.name == "END" && now != nil && (kind == "STANDARD" || kind == "DAYLIGHT"):
-			if now.known && now.start >= newest[kind].start {
-				newest[kind] = *now
+		case p.name == "BEGIN" && (value == "STANDARD" || value == "DAYLIGHT"):
+			current = &observance{}
+		case p.name == "END" && current != nil && (value == "STANDARD" || value == "DAYLIGHT"):
+			if current.hasOffset && current.start >= newest[value].start {
+				newest[value] = *current
 			}
-			now = nil
-		case p.name == "END" && kind == "VTIMEZONE":
-			if zone := location(name, newest["STANDARD"], newest["DAYLIGHT"]); zone != nil {
+			current = nil
+		case p.name == "END" && value == "VTIMEZONE":
+			if zone := buildLocation(name, newest["STANDARD"], newest["DAYLIGHT"]); zone != nil {
 				out[name] = zone
 			}
-		case p.name == "TZID" && now == nil:
+		case p.name == "TZID" && current == nil:
 			name = p.value
-		case now != nil && p.name == "DTSTART":
-			now.start = kind
-		case now != nil && p.name == "TZOFFSETTO":
-			now.offset, now.known = utcOffset(kind)
-		case now != nil && p.name == "RRULE":
-			now.rule = kind
+		case current != nil && p.name == "DTSTART":
+			current.start = value
+		case current != nil && p.name == "TZOFFSETTO":
+			current.offset, current.hasOffset = parseUTCOffset(value)
+		case current != nil && p.name == "RRULE":
+			current.rule = value
 		}
 	}
+
 	return out
 }
 
-// utcOffset reads an offset such as -0500.
-func utcOffset(s string) (seconds int, ok bool) {
+// parseUTCOffset parses an offset such as -0500.
+func parseUTCOffset(s string) (seconds int, ok bool) {
 	n, err := strconv.Atoi(strings.TrimLeft(s, "+-"))
 	if err != nil || len(s) < 5 {
 		return 0, false
@@ -64,6 +67,7 @@ func utcOffset(s string) (seconds int, ok bool) {
 	if len(s) < 7 { // without seconds
 		n *= 100
 	}
+
 	seconds = n/10000*3600 + n/100%100*60 + n%100
 	if strings.HasPrefix(s, "-") {
 		seconds = -seconds
@@ -71,21 +75,24 @@ func utcOffset(s string) (seconds int, ok bool) {
 	return seconds, seconds > -24*3600 && seconds < 24*3600
 }
 
-// location makes a time zone of its two times; nil if they can't be understood. A zone without daylight saving has the first alone.
-func location(name string, standard, daylight observance) *time.Location {
-	if !standard.known {
+// buildLocation builds a time zone from its observances, or returns nil if they are unsupported.
+// daylight is zero for a zone without DST.
+func buildLocation(name string, standard, daylight observance) *time.Location {
+	if !standard.hasOffset {
 		return nil
 	}
+
 	rules := posixOffset("STD", standard.offset)
-	if daylight.known && daylight.rule != "" {
-		begins, ok := posixDate(daylight)
-		ends, fine := posixDate(standard)
-		if !ok || !fine {
+	if daylight.hasOffset && daylight.rule != "" {
+		begins, beginsOK := posixDate(daylight)
+		ends, endsOK := posixDate(standard)
+		if !beginsOK || !endsOK {
 			return nil
 		}
 		rules += posixOffset("DST", daylight.offset) + "," + begins + "," + ends
 	}
-	// A file of the tz database (RFC 8536) that has no changes of its own, only the rules for all times.
+
+	// Build a TZif file (RFC 8536) with no transitions, only a POSIX TZ string in the footer.
 	header := func(version byte) []byte {
 		h := append([]byte("TZif"), version)
 		h = append(h, make([]byte, 15)...)
@@ -95,6 +102,7 @@ func location(name string, standard, daylight observance) *time.Location {
 		h = binary.BigEndian.AppendUint32(h, uint32(int32(standard.offset)))
 		return append(h, 0, 0, 'S', 'T', 'D', 0)
 	}
+
 	zone, err := time.LoadLocationFromTZData(name, append(append(header('2'), header('2')...), "\n"+rules+"\n"...))
 	if err != nil {
 		return nil
@@ -102,18 +110,22 @@ func location(name string, standard, daylight observance) *time.Location {
 	return zone
 }
 
-// posixOffset writes an offset as POSIX has it, where west is positive.
+// posixOffset formats an offset for a POSIX TZ string, in which west is positive.
 func posixOffset(name string, seconds int) string {
 	sign := "-"
 	if seconds < 0 {
-		sign, seconds = "", -seconds
+		sign = ""
+		seconds = -seconds
 	}
 	return fmt.Sprintf("%s%s%d:%02d:%02d", name, sign, seconds/3600, seconds/60%60, seconds%60)
 }
 
-// posixDate writes when a time begins each year, such as M3.2.0/2:00 for the second Sunday in March at two.
+// posixDate formats an observance's yearly transition for a POSIX TZ string, such as M3.2.0/2:00
+// for 2:00 on the second Sunday in March.
 func posixDate(o observance) (string, bool) {
-	month, week, day := 0, 0, -1
+	month := 0
+	week := 0
+	day := -1
 	for part := range strings.SplitSeq(o.rule, ";") {
 		name, value, _ := strings.Cut(part, "=")
 		switch name {
@@ -127,9 +139,11 @@ func posixDate(o observance) (string, bool) {
 			day = slices.Index(icsDays(), value[len(value)-2:])
 		}
 	}
+
 	if week == -1 {
 		week = 5
 	}
+
 	at, err := time.Parse("20060102T150405", o.start)
 	ok := month >= 1 && month <= 12 && week >= 1 && week <= 5 && day >= 0 && err == nil
 	return fmt.Sprintf("M%d.%d.%d/%d:%02d", month, week, day, at.Hour(), at.Minute()), ok

@@ -13,19 +13,26 @@ import (
 	"refdesk/cluster/desk/rota"
 )
 
-// swapping is a desk whose rota has Ana on mornings and Ben on afternoons, from a Monday at ten on.
-type swapping struct {
+// swapFixture is a desk with Ana on mornings and Ben on afternoons, starting at 10:00 on a Monday.
+type swapFixture struct {
 	t *testing.T
 	*desktest.Store
 	d desk.Department
 }
 
-func newSwapping(t *testing.T) *swapping {
+func newSwapFixture(t *testing.T) *swapFixture {
 	t.Helper()
-	s := &swapping{t, desktest.NewStore(), desk.Department{ID: "reference", Name: "Reference", TimeZone: "Europe/Dublin", Hours: rota.Always()}}
+	s := &swapFixture{t, desktest.NewStore(), desk.Department{
+		ID:       "reference",
+		Name:     "Reference",
+		TimeZone: "Europe/Dublin",
+		Hours:    rota.Always(),
+	}}
+
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []desk.Command{
 		&desk.RaiseLevel{Level: desk.Level}, &desk.SetDepartment{Department: s.d},
 		&desk.SetRota{Department: "reference", Shifts: []desk.Shift{
@@ -36,19 +43,20 @@ func newSwapping(t *testing.T) *swapping {
 			t.Fatal(err)
 		}
 	}
+
 	s.refresh()
 	return s
 }
 
-func (s *swapping) refresh() {
+func (s *swapFixture) refresh() {
 	s.t.Helper()
 	if err := rota.Refresh(s.t.Context(), s, desk.NodeActor("n0"), "reference", 0, s.Now().Std()); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
-// turns are the next turns of somebody, as many as asked for.
-func (s *swapping) turns(account string, n int) (out []desk.DatedShift) {
+// nextShifts returns the next n shifts of an account.
+func (s *swapFixture) nextShifts(account string, n int) (out []desk.DatedShift) {
 	s.t.Helper()
 	err := s.View(s.t.Context(), desk.NodeActor("n0"), func(rd desk.Reader) error {
 		calendar, err := rd.Calendar("reference")
@@ -56,24 +64,25 @@ func (s *swapping) turns(account string, n int) (out []desk.DatedShift) {
 			return err
 		}
 		all, err := rd.Rota("reference")
-		out = rota.Turns(&s.d, calendar, all, account, false, s.Now())
+		out = rota.UpcomingShifts(&s.d, calendar, all, account, false, s.Now())
 		return err
 	})
 	if err != nil {
 		s.t.Fatal(err)
 	}
+
 	return out[:n]
 }
 
-func (s *swapping) said(account string, n int) string {
+func (s *swapFixture) formatShifts(account string, n int) string {
 	var out []string
-	for _, t := range s.turns(account, n) {
-		out = append(out, rota.SayTurn(&s.d, t))
+	for _, t := range s.nextShifts(account, n) {
+		out = append(out, rota.FormatShift(&s.d, t))
 	}
 	return strings.Join(out, "; ")
 }
 
-func (s *swapping) do(account string, c desk.Command) *desk.Error {
+func (s *swapFixture) do(account string, c desk.Command) *desk.Error {
 	_, err := s.Do(s.t.Context(), desk.Request{Actor: desk.StaffActor(account, desktest.SessionID(account)), Command: c})
 	var refused *desk.Error
 	if err != nil && !errors.As(err, &refused) {
@@ -82,7 +91,7 @@ func (s *swapping) do(account string, c desk.Command) *desk.Error {
 	return refused
 }
 
-func (s *swapping) refuses(code desk.Code, account string, c desk.Command) {
+func (s *swapFixture) assertRefused(code desk.Code, account string, c desk.Command) {
 	s.t.Helper()
 	if e := s.do(account, c); e == nil || e.Code != code {
 		s.t.Errorf("%s by %s: %v, want %s", desk.CommandName(c), account, e, code)
@@ -90,54 +99,65 @@ func (s *swapping) refuses(code desk.Code, account string, c desk.Command) {
 }
 
 func TestAColleagueTakesAShift(t *testing.T) {
-	s := newSwapping(t)
-	give := s.turns("ana", 1)[0]
-	if got := s.said("ana", 2); got != "Tue 8 Sep 9:00-13:00; Wed 9 Sep 9:00-13:00" {
+	s := newSwapFixture(t)
+	give := s.nextShifts("ana", 1)[0]
+	if got := s.formatShifts("ana", 2); got != "Tue 8 Sep 9:00-13:00; Wed 9 Sep 9:00-13:00" {
 		t.Fatalf("Ana's shifts: %s", got)
 	}
+
 	offer := &desk.OfferShift{Offer: desk.ShiftOffer{Department: "reference", Give: give, To: "lena"}}
-	s.refuses(desk.NotAllowed, "ben", offer)
-	s.refuses(desk.NotFound, "ana", &desk.OfferShift{Offer: desk.ShiftOffer{Department: "reference", Give: give, To: "dora"}})
+	s.assertRefused(desk.NotAllowed, "ben", offer)
+	s.assertRefused(desk.NotFound, "ana", &desk.OfferShift{Offer: desk.ShiftOffer{
+		Department: "reference",
+		Give:       give,
+		To:         "dora",
+	}})
+
 	if e := s.do("ana", offer); e != nil {
 		t.Fatal(e)
 	}
+
 	answer := &desk.AnswerShift{Department: "reference", Give: give, Take: true}
-	s.refuses(desk.NotFound, "ben", answer)
-	s.refuses(desk.NotFound, "ana", answer)
-	if got := s.said("ana", 1); got != "Tue 8 Sep 9:00-13:00" {
+	s.assertRefused(desk.NotFound, "ben", answer)
+	s.assertRefused(desk.NotFound, "ana", answer)
+	if got := s.formatShifts("ana", 1); got != "Tue 8 Sep 9:00-13:00" {
 		t.Errorf("while Lena hasn't agreed Ana has %s", got)
 	}
 	if e := s.do("lena", answer); e != nil {
 		t.Fatal(e)
 	}
+
 	for range 2 { // the calendar that is made anew says the same
-		if ana, lena := s.said("ana", 1), s.said("lena", 1); ana != "Wed 9 Sep 9:00-13:00" || lena != "Tue 8 Sep 9:00-13:00" {
+		if ana, lena := s.formatShifts("ana", 1), s.formatShifts("lena", 1); ana != "Wed 9 Sep 9:00-13:00" || lena != "Tue 8 Sep 9:00-13:00" {
 			t.Errorf("Ana has %s, Lena %s", ana, lena)
 		}
 		s.refresh()
 	}
-	s.refuses(desk.NotFound, "lena", answer)
+	s.assertRefused(desk.NotFound, "lena", answer)
 }
 
 func TestTwoColleaguesSwapShifts(t *testing.T) {
-	s := newSwapping(t)
-	ana, ben := s.turns("ana", 2), s.turns("ben", 3)
+	s := newSwapFixture(t)
+	ana := s.nextShifts("ana", 2)
+	ben := s.nextShifts("ben", 3)
 	offer := func(want desk.DatedShift) *desk.OfferShift {
 		return &desk.OfferShift{Offer: desk.ShiftOffer{Department: "reference", Give: ana[0], To: "ben", Want: want}}
 	}
+
 	if e := s.do("ana", offer(ben[2])); e != nil { // Tuesday morning for Wednesday afternoon
 		t.Fatal(e)
 	}
 	if e := s.do("ben", &desk.AnswerShift{Department: "reference", Give: ana[0], Take: true}); e != nil {
 		t.Fatal(e)
 	}
-	if a, b := s.said("ana", 2), s.said("ben", 3); a != "Wed 9 Sep 9:00-13:00; Wed 9 Sep 13:00-17:00" || b != "Mon 7 Sep 13:00-17:00; Tue 8 Sep 9:00-13:00; Tue 8 Sep 13:00-17:00" {
+	if a, b := s.formatShifts("ana", 2), s.formatShifts("ben", 3); a != "Wed 9 Sep 9:00-13:00; Wed 9 Sep 13:00-17:00" || b != "Mon 7 Sep 13:00-17:00; Tue 8 Sep 9:00-13:00; Tue 8 Sep 13:00-17:00" {
 		t.Errorf("Ana has %s\nBen has %s", a, b)
 	}
-	s.refuses(desk.NotFound, "ana", offer(ben[1]))
+
+	s.assertRefused(desk.NotFound, "ana", offer(ben[1]))
 	late := &desk.OfferShift{Offer: desk.ShiftOffer{Department: "reference", Give: ana[1], To: "ben"}}
 	if err := s.Advance(48 * time.Hour); err != nil {
 		t.Fatal(err)
 	}
-	s.refuses(desk.Over, "ana", late)
+	s.assertRefused(desk.Over, "ana", late)
 }
