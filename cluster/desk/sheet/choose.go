@@ -10,15 +10,15 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// chosen says which sheet of a workbook is read.
-type chosen struct {
+// sheetChoice records which sheet of a workbook was read. The child process sends it as JSON.
+type sheetChoice struct {
 	Sheet string
-	First bool     // it is the first one
-	Alike []string // others with as many known headings, which aren't read
+	First bool     // it is the workbook's first sheet
+	Alike []string // unread sheets with equally many recognised headings
 }
 
-// note tells people which sheet was read, if they may expect another one.
-func (c chosen) note(r *Report) {
+// note adds a remark to r if the user may have expected a different sheet.
+func (c sheetChoice) note(r *Report) {
 	switch {
 	case len(c.Alike) > 0:
 		r.Note(0, "read from the sheet «%.60s» only, although «%.200s» looks the same. To import more than one sheet, save each as a file of its own",
@@ -28,61 +28,67 @@ func (c chosen) note(r *Report) {
 	}
 }
 
-// headed is how much a sheet looks like a table of a kind.
-type headed struct {
-	known int  // columns
-	below bool // there are rows below the headings
+// sheetScore rates how well a sheet matches a Kind.
+type sheetScore struct {
+	known   int  // number of recognised fields
+	hasData bool // there are rows below the headings
 }
 
-func (h headed) less(other headed) bool {
-	return h.known < other.known || h.known == other.known && !h.below && other.below
+func (h sheetScore) less(other sheetScore) bool {
+	return h.known < other.known || (h.known == other.known && !h.hasData && other.hasData)
 }
 
-// chooseSheet finds the sheet with the most known headings; the first of several, and the first with something in it if none has any.
-func chooseSheet(book *excelize.File, k Kind) (c chosen, err error) {
-	var best headed
-	var failed error
+// chooseSheet picks the non-empty sheet with the most recognised headings. The earliest wins a tie.
+func chooseSheet(book *excelize.File, k Kind) (c sheetChoice, err error) {
+	var best sheetScore
+	var firstErr error
 	for i, name := range book.GetSheetList() {
-		h, found, err := lookAt(book, name, k)
+		h, found, err := scoreSheet(book, name, k)
 		switch {
 		case err != nil:
-			failed = cmp.Or(failed, unreadable(name, err))
+			firstErr = cmp.Or(firstErr, sheetError(name, err))
 		case !found:
 		case c.Sheet == "" || best.less(h):
-			c, best = chosen{Sheet: name, First: i == 0}, h
-		case h == best && h.known > 0 && h.below:
+			c = sheetChoice{Sheet: name, First: i == 0}
+			best = h
+		case h == best && h.known > 0 && h.hasData:
 			c.Alike = append(c.Alike, name)
 		}
 	}
+
 	if c.Sheet == "" {
-		return c, cmp.Or(failed, errors.New("there is nothing in the workbook"))
+		return c, cmp.Or(firstErr, errors.New("there is nothing in the workbook"))
 	}
 	return c, nil
 }
 
-// lookAt reads the first rows of a sheet; found is false if the whole sheet is empty.
-func lookAt(book *excelize.File, name string, k Kind) (h headed, found bool, err error) {
+// scoreSheet rates a sheet by its first rows. found is false if the sheet is empty.
+func scoreSheet(book *excelize.File, name string, k Kind) (h sheetScore, found bool, err error) {
 	rows, err := book.Rows(name)
 	if err != nil {
 		return h, false, err
 	}
 	defer func() { err = errors.Join(err, rows.Close()) }()
-	for n := 0; n <= headRows && rows.Next(); {
-		cells, err := rows.Columns(options)
+
+	for n := 0; n <= maxHeaderRow && rows.Next(); {
+		cells, err := rows.Columns(excelOptions)
 		if err != nil {
 			return h, found, err
 		}
+
 		cells = cells[:min(len(cells), maxColumns)]
-		if blank(cells) {
+		if isBlankRow(cells) {
 			continue
 		}
+
 		n++
 		found = true
-		if known := len(k.columns(cells)); known > h.known && n <= headRows {
-			h = headed{known: known}
+		if known := len(k.mapColumns(cells)); known > h.known && n <= maxHeaderRow {
+			h = sheetScore{known: known}
 		} else {
-			h.below = true
+			h.hasData = true
 		}
 	}
+
 	return h, found, rows.Error()
 }

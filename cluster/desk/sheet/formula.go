@@ -16,13 +16,13 @@ const (
 	cellBreaks = ";\t\r\n"
 )
 
-// Plain prevents CSV injection: it inserts an apostrophe wherever a spreadsheet could see the start
+// EscapeFormulas prevents CSV injection: it inserts an apostrophe wherever a spreadsheet could see the start
 // of a formula. Row.Text removes the apostrophes again.
-func Plain(cell string) string {
+func EscapeFormulas(cell string) string {
 	return mapFormulas(cell, func(formula string) string { return "'" + formula })
 }
 
-// unescapeFormulas is the inverse of Plain.
+// unescapeFormulas is the inverse of EscapeFormulas.
 func unescapeFormulas(cell string) string {
 	if !strings.Contains(cell, "'") {
 		return cell
@@ -50,10 +50,11 @@ func mapFormulas(text string, f func(string) string) string {
 		out.WriteString(part)
 		start = end
 	}
+
 	return out.String()
 }
 
-// isPadding reports whether r may precede a formula. Apostrophes count, so that Plain is reversible.
+// isPadding reports whether r may precede a formula. Apostrophes count, so that EscapeFormulas is reversible.
 func isPadding(r rune) bool { return unicode.IsSpace(r) || r == '"' || r == '\'' }
 
 func isFormula(part string) bool {

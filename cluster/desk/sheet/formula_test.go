@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestPlainEscapesEveryPossibleCell(t *testing.T) {
+func TestEscapeFormulasCoversEveryCell(t *testing.T) {
 	for in, want := range map[string]string{
 		"=3+3":                "'=3+3",
 		"x;=3+3;y":            "x;'=3+3;y",
@@ -20,20 +20,20 @@ func TestPlainEscapesEveryPossibleCell(t *testing.T) {
 		"Bring:\n- your card": "Bring:\n- your card",
 		"a; b=c, e-mail":      "a; b=c, e-mail",
 	} {
-		if got := Plain(in); got != want {
-			t.Errorf("Plain(%q) = %q, want %q", in, got, want)
+		if got := EscapeFormulas(in); got != want {
+			t.Errorf("EscapeFormulas(%q) = %q, want %q", in, got, want)
 		}
 	}
 }
 
-func TestPlainIsSafeAndReversible(t *testing.T) {
+func TestEscapeFormulasIsSafeAndReversible(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		in := rapid.StringOf(rapid.RuneFrom([]rune("=;'\" -\n\tx("))).Draw(t, "cell")
-		escaped := Plain(in)
+		escaped := EscapeFormulas(in)
 
 		for _, cell := range strings.FieldsFunc(escaped, func(r rune) bool { return r == ';' || r < ' ' }) {
 			if strings.HasPrefix(strings.TrimLeft(cell, ` "`), "=") {
-				t.Errorf("Plain(%q) = %q contains a formula", in, escaped)
+				t.Errorf("EscapeFormulas(%q) = %q contains a formula", in, escaped)
 			}
 		}
 		if got := unescapeFormulas(escaped); got != in {

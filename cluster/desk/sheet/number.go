@@ -11,38 +11,42 @@ import (
 	"github.com/xuri/nfp"
 )
 
-// noFormat is the number of a format that nobody has: the library shows the value of such a cell as it is.
+// noFormat is an undefined number format ID, for which excelize returns the unformatted value.
 const noFormat = -1
 
-// showValues has the cells of a workbook read by their values, however they look there. Only dates, and numbers that a format fills up with
-// zeros, are read as they are shown.
-func showValues(book *excelize.File) {
+// dropNumberFormats removes a workbook's number formats so that cells are read as raw values. It
+// keeps the formats for dates and zero-padded numbers.
+func dropNumberFormats(book *excelize.File) {
 	if book.Styles == nil || book.Styles.CellXfs == nil {
 		return
 	}
-	shown := map[int]bool{}
+
+	keep := map[int]bool{}
 	for id := 14; id <= 81; id++ { // the built-in formats of dates and times
-		shown[id] = id <= 22 || id >= 27 && id <= 36 || id >= 45 && id <= 47 || id >= 50 && id <= 58 || id >= 71
+		keep[id] = id <= 22 || (id >= 27 && id <= 36) || (id >= 45 && id <= 47) || (id >= 50 && id <= 58) || id >= 71
 	}
+
 	if custom := book.Styles.NumFmts; custom != nil {
 		for _, f := range custom.NumFmt {
-			shown[f.NumFmtID] = asShown(cmp.Or(f.FormatCode16, f.FormatCode))
+			keep[f.NumFmtID] = isDateOrPadded(cmp.Or(f.FormatCode16, f.FormatCode))
 		}
 	}
+
 	for i := range book.Styles.CellXfs.Xf {
-		if id := book.Styles.CellXfs.Xf[i].NumFmtID; id == nil || !shown[*id] {
+		if id := book.Styles.CellXfs.Xf[i].NumFmtID; id == nil || !keep[*id] {
 			book.Styles.CellXfs.Xf[i].NumFmtID = new(noFormat)
 		}
 	}
 }
 
-// asShown reports whether a format makes dates of numbers, or fills them up with zeros: 00000.
-func asShown(code string) bool {
+// isDateOrPadded reports whether a format code displays a date or time, or pads with zeros (00000).
+func isDateOrPadded(code string) bool {
 	parser := nfp.NumberFormatParser()
 	sections := parser.Parse(code)
 	if len(sections) == 0 {
 		return false
 	}
+
 	zeros := 0
 	for _, token := range sections[0].Items {
 		switch token.TType {
@@ -56,51 +60,60 @@ func asShown(code string) bool {
 			zeros += len(token.TValue)
 		}
 	}
+
 	return zeros > 1
 }
 
-// longNumbers restores numbers of more than fifteen digits. The library shortens them, but for whoever asks for nothing but values.
+// longNumbers restores numbers of more than 15 digits, which excelize turns into scientific
+// notation unless RawCellValue is set.
 type longNumbers struct {
 	book  *excelize.File
 	sheet string
-	rows  *excelize.Rows // the same sheet again; nil until a number is short
-	at    int            // its row
+	rows  *excelize.Rows // second iterator over the sheet, opened on demand
+	row   int            // current row of that iterator
 }
 
-// restore writes the numbers of a row out that were shortened.
+// restore replaces numbers in scientific notation with their full digits.
 func (l *longNumbers) restore(row int, cells []string) error {
-	var whole []string
+	var raw []string
 	for i, c := range cells {
-		if !Shortened(c) {
+		if !IsScientific(c) {
 			continue
 		}
-		if whole == nil {
+
+		if raw == nil {
 			var err error
-			if whole, err = l.read(row); err != nil {
+			raw, err = l.readRaw(row)
+			if err != nil {
 				return err
 			}
 		}
-		if i >= len(whole) || whole[i] == c { // a text
+
+		if i >= len(raw) || raw[i] == c { // a text cell, not a number
 			continue
 		}
-		if n, err := strconv.ParseFloat(whole[i], 64); err == nil {
-			cells[i] = whole[i]
-			if Shortened(whole[i]) {
+
+		if n, err := strconv.ParseFloat(raw[i], 64); err == nil {
+			cells[i] = raw[i]
+			if IsScientific(raw[i]) {
 				cells[i] = strconv.FormatFloat(n, 'f', -1, 64)
 			}
 		}
 	}
+
 	return nil
 }
 
-// read reads the values of a row.
-func (l *longNumbers) read(row int) (cells []string, err error) {
+// readRaw advances to row and returns its raw values.
+func (l *longNumbers) readRaw(row int) (cells []string, err error) {
 	if l.rows == nil {
-		if l.rows, err = l.book.Rows(l.sheet); err != nil {
+		l.rows, err = l.book.Rows(l.sheet)
+		if err != nil {
 			return nil, err
 		}
 	}
-	for ; l.at < row; l.at++ {
+
+	for ; l.row < row; l.row++ {
 		if !l.rows.Next() {
 			return nil, errors.New("it ends too early")
 		}

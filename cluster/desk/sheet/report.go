@@ -8,32 +8,32 @@ import (
 	"strings"
 )
 
-// Report says how a file was understood, whatever it holds.
+// Report describes how an imported file was interpreted.
 type Report struct {
 	Encoding string // such as "UTF-8" or "Excel"
 	Columns  []Column
-	Unread   []string // headings of columns that nothing is known about
-	Remarks  []Remark // on the first rows that were left out, or read differently than they stand there
-	More     int      // remarks that were too many to keep
-	Skipped  int      // rows that were left out
+	Unread   []string // unrecognised headings
+	Remarks  []Remark // warnings about skipped or reinterpreted rows
+	More     int      // number of remarks dropped beyond maxRemarks
+	Skipped  int      // number of skipped rows
 }
 
-// Column is a heading with what its column holds.
+// Column maps a heading to the field that it holds, or to "" if it is unrecognised.
 type Column struct{ Heading, Holds string }
 
-// Remark is about the row that begins in a line.
+// Remark is a warning about a row or about the whole file.
 type Remark struct {
-	Line int // from 1; 0 = none in particular
+	Line int // first line of the row, from 1; 0 for the whole file
 	Text string
 }
 
 const (
-	maxRemarks = 1000
-	maxSkipped = 10_000 // rows, before a table is given up
-	leftOut    = "; left out"
+	maxRemarks    = 1000
+	maxSkipped    = 10_000 // skipped rows after which GiveUp fails
+	skippedSuffix = "; left out"
 )
 
-// Note adds a remark on a row that was read.
+// Note adds a remark without counting the row as skipped.
 func (r *Report) Note(line int, format string, args ...any) {
 	if len(r.Remarks) == maxRemarks {
 		r.More++
@@ -42,13 +42,13 @@ func (r *Report) Note(line int, format string, args ...any) {
 	r.Remarks = append(r.Remarks, Remark{Line: line, Text: fmt.Sprintf(format, args...)})
 }
 
-// Skip says why a row was left out.
+// Skip counts a row as skipped and records the reason.
 func (r *Report) Skip(line int, format string, args ...any) {
 	r.Skipped++
-	r.Note(line, format+leftOut, args...)
+	r.Note(line, format+skippedSuffix, args...)
 }
 
-// GiveUp returns an error once so many rows were left out that the file can't be meant for this.
+// GiveUp returns an error once so many rows were skipped that this must be the wrong kind of file.
 func (r *Report) GiveUp() error {
 	if r.Skipped < maxSkipped {
 		return nil
@@ -56,11 +56,12 @@ func (r *Report) GiveUp() error {
 	return r.Nothing(fmt.Sprintf("more than %d of its rows can't be read", maxSkipped))
 }
 
-// Nothing returns the error that a file without a single usable row gets: the text, and why the first row was left out.
+// Nothing returns the error for a file without usable rows: text, followed by the first remark
+// about a row.
 func (r *Report) Nothing(text string) error {
 	for _, m := range r.Remarks {
 		if m.Line > 0 {
-			return fmt.Errorf("%s: line %d: %s", text, m.Line, strings.TrimSuffix(m.Text, leftOut))
+			return fmt.Errorf("%s: line %d: %s", text, m.Line, strings.TrimSuffix(m.Text, skippedSuffix))
 		}
 	}
 	return errors.New(text)

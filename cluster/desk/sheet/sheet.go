@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sheet reads tables as people save them: text with commas, semicolons, tabs or bars between the cells, in whatever encoding, or a
-// workbook of Excel; with a title above, empty rows, and names of columns in the words of many systems.
+// Package sheet reads user-supplied tables: Excel workbooks, and text separated by commas,
+// semicolons, tabs or pipes in any common encoding. It skips title rows and blank rows, and maps
+// the column headings of many systems to field names.
 package sheet
 
 import (
@@ -17,100 +18,111 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Names are the headings that a column may have, by what it holds. They stand as Key writes them, with a space between. Columns with those
-// behind a bar only stand in for the others, wherever these stand in the table.
+// Names maps each field to its accepted headings, normalized with Key and separated by spaces.
+// Headings after a "|" are fallbacks, which have lower priority regardless of column order.
 type Names map[string]string
 
-// Kind says what tables of one kind look like.
+// Kind describes the columns and limits of one type of table.
 type Kind struct {
 	Names Names
-	Bytes int64  // the largest file
-	Large string // what to do with a larger one: "split it"
-	Lines int    // that one row may have, so that a stray quotation mark can't swallow the rest of the file; 0 = 20
-	// Given is where somebody knows better than Names; "" = nothing of use.
+	Bytes int64  // maximum file size
+	Large string // advice for the "file too large" error, such as "split it"
+	Lines int    // maximum lines per row, so that a stray quote cannot swallow the file; 0 means 20
+	// Given holds the user's overrides of Names.
 	Given Given
 }
 
-// Given says what columns hold by the keys of their headings.
+// Given maps headings, normalized with Key, to fields. The field "" ignores a column.
 type Given map[string]string
 
-// Table is read row by row.
+// Table iterates over the rows below the header row.
 type Table struct {
-	Heads []string         // the headings, as they stand there
-	at    map[string][]int // the columns by what they hold
-	rows  csvReader
-	kind  Kind
+	Heads   []string         // column headings as written
+	columns map[string][]int // field → column indexes, by priority
+	rows    csvReader
+	kind    Kind
 
-	encoding encodingOf
-	from     chosen // the sheet of a workbook
+	encoding encodingInfo
+	choice   sheetChoice // set for workbooks only
 }
 
-// headRows is how far down the headings may stand, below a title say.
-const headRows = 20
+// maxHeaderRow is the number of leading rows that are searched for the header.
+const maxHeaderRow = 20
 
-// Read reads a file up to the headings. These are the row, of the first twenty, in which the most columns are known, cells separated by
-// whichever character yields the most.
+// Read loads a file and locates its header. It picks the separator and the row, among the first 20,
+// that yield the most recognised columns.
 func Read(r io.Reader, k Kind) (*Table, error) {
 	data, err := k.ReadAll(r)
 	if err != nil {
 		return nil, err
 	}
+
 	separators := []byte{',', ';', '\t', '|'}
-	encoding := encodingOf{name: "Excel"}
-	text, from, err := fromWorkbook(data, k)
+	encoding := encodingInfo{name: "Excel"}
+	text, choice, err := fromWorkbook(data, k)
 	if err == nil && text != "" {
 		separators = separators[:1]
 	} else if err == nil {
 		text, encoding, err = decode(data)
 	}
+
 	if err == nil && isXML(text) {
-		separators, encoding.name = separators[:1], "Excel"
-		text, from, err = fromXML(text, k)
+		separators = separators[:1]
+		encoding.name = "Excel"
+		text, choice, err = fromXML(text, k)
 	}
+
 	if err != nil {
 		return nil, err
 	}
+
 	start := csvReader{text: text, next: 1, maxLines: cmp.Or(k.Lines, 20)}
-	start.unfence()
+	start.stripCodeFence()
 	first, below, _ := strings.Cut(start.text, "\n")
-	if sep, ok := strings.CutPrefix(strings.ToLower(first), "sep="); ok && len(sep) == 1 { // Excel's own
-		start.text, start.next, separators = below, start.next+1, []byte{sep[0]}
+	if sep, ok := strings.CutPrefix(strings.ToLower(first), "sep="); ok && len(sep) == 1 { // Excel's separator hint
+		start.text = below
+		start.next++
+		separators = []byte{sep[0]}
 	}
-	t, err := findHeads(start, separators, k)
+
+	t, err := findHeader(start, separators, k)
 	if err == nil {
-		t.encoding, t.from = encoding, from
+		t.encoding = encoding
+		t.choice = choice
 	}
 	return t, err
 }
 
-// ReadAll reads a file that is no larger than those of a kind may be.
+// ReadAll reads r, and fails if it is larger than k.Bytes.
 func (k Kind) ReadAll(r io.Reader) ([]byte, error) {
 	data, err := readUpTo(r, k.Bytes+1)
 	if err == nil && int64(len(data)) > k.Bytes {
-		err = fmt.Errorf("the file is larger than %s; %s", size(k.Bytes), k.Large)
+		err = fmt.Errorf("the file is larger than %s; %s", formatSize(k.Bytes), k.Large)
 	}
 	return data, err
 }
 
-// readUpTo reads no more than so many bytes. A reader that knows its length, as bytes.Reader does, needs room for them once, and a bytes.Buffer
-// gives away its own.
-func readUpTo(r io.Reader, most int64) ([]byte, error) {
+// readUpTo reads at most limit bytes. It allocates only once if r has a Len method, and takes the
+// bytes of a bytes.Buffer without copying.
+func readUpTo(r io.Reader, limit int64) ([]byte, error) {
 	if b, ok := r.(*bytes.Buffer); ok {
-		return b.Next(int(min(int64(b.Len()), most))), nil
+		return b.Next(int(min(int64(b.Len()), limit))), nil
 	}
-	limited := io.LimitReader(r, most)
-	known, ok := r.(interface{ Len() int })
+
+	limited := io.LimitReader(r, limit)
+	sized, ok := r.(interface{ Len() int })
 	if !ok {
 		return io.ReadAll(limited)
 	}
+
 	var b bytes.Buffer
-	b.Grow(int(min(int64(known.Len()), most)) + bytes.MinRead)
+	b.Grow(int(min(int64(sized.Len()), limit)) + bytes.MinRead)
 	_, err := b.ReadFrom(limited)
 	return b.Bytes(), err
 }
 
-// unfence passes over the marks of a code block around a table, which come with what was copied from a chat or a wiki.
-func (r *csvReader) unfence() {
+// stripCodeFence removes a Markdown code fence around a table that was pasted from a chat or wiki.
+func (r *csvReader) stripCodeFence() {
 	first, below, _ := strings.Cut(r.text, "\n")
 	if !strings.HasPrefix(strings.TrimSpace(first), "```") {
 		return
@@ -121,49 +133,56 @@ func (r *csvReader) unfence() {
 	}
 }
 
-func size(bytes int64) string {
+func formatSize(bytes int64) string {
 	if bytes < 1<<20 {
 		return fmt.Sprintf("%d KiB", bytes>>10)
 	}
 	return fmt.Sprintf("%d MiB", bytes>>20)
 }
 
-// findHeads looks for the headings.
-func findHeads(start csvReader, separators []byte, k Kind) (*Table, error) {
+// findHeader tries each separator and leading row, and returns a Table positioned after the best
+// header.
+func findHeader(start csvReader, separators []byte, k Kind) (*Table, error) {
 	var best *Table
-	most := -1
+	bestCount := -1
 	for _, separator := range separators {
 		rows := start
 		rows.separator = separator
-		for range headRows {
-			cells, whole, ok := rows.readRow()
+		for range maxHeaderRow {
+			cells, wellFormed, ok := rows.readRow()
 			if !ok {
 				break
 			}
-			if !whole || blank(cells) {
+			if !wellFormed || isBlankRow(cells) {
 				continue
 			}
-			at := k.columns(cells)
-			if known := len(at); known > most || known == most && known == 0 && len(cells) > len(best.Heads) {
-				best, most = &Table{Heads: cells, at: at, rows: rows, kind: k}, known
+
+			columns := k.mapColumns(cells)
+			known := len(columns)
+			widerFallback := known == 0 && bestCount == 0 && len(cells) > len(best.Heads)
+			if known > bestCount || widerFallback {
+				best = &Table{Heads: cells, columns: columns, rows: rows, kind: k}
+				bestCount = known
 			}
 		}
 	}
+
 	if best == nil {
 		return nil, errors.New("there is nothing in the file")
 	}
+
 	for i, h := range best.Heads {
-		best.Heads[i] = strings.Clone(Clean(h)) // a part of the text would keep all of it in memory for whoever keeps a heading
+		best.Heads[i] = strings.Clone(Clean(h)) // a substring would keep the whole file in memory
 	}
 	return best, nil
 }
 
-func blank(cells []string) bool {
+func isBlankRow(cells []string) bool {
 	return !slices.ContainsFunc(cells, func(c string) bool { return strings.TrimSpace(c) != "" })
 }
 
-// sum reports whether a row is "Total" and numbers.
-func sum(cells []string) bool {
+// isTotalRow reports whether a row consists of a word such as "Total" and numbers.
+func isTotalRow(cells []string) bool {
 	words := 0
 	for _, c := range cells {
 		switch k := Key(c[:min(len(c), maxHeading)]); {
@@ -174,71 +193,80 @@ func sum(cells []string) bool {
 			return false
 		}
 	}
+
 	return words == 1
 }
 
-// columns finds what each column holds.
-func (k Kind) columns(heads []string) map[string][]int {
-	at := map[string][]int{}
-	standIns := map[string]int{}
+// mapColumns returns the column indexes of each field, with fallback columns last.
+func (k Kind) mapColumns(heads []string) map[string][]int {
+	columns := map[string][]int{}
+	fallbacks := map[string]int{}
 	for i, h := range heads {
-		what := k.of(h)
-		if what == "" {
+		field := k.fieldOf(h)
+		if field == "" {
 			continue
 		}
-		if _, others, _ := strings.Cut(k.Names[what], "|"); strings.Contains(others+" ", " "+Key(h)+" ") && k.Given[Key(h)] == "" {
-			standIns[what]++
-			at[what] = append(at[what], i)
+
+		_, others, _ := strings.Cut(k.Names[field], "|")
+		isFallback := strings.Contains(others+" ", " "+Key(h)+" ") && k.Given[Key(h)] == ""
+		if isFallback {
+			fallbacks[field]++
+			columns[field] = append(columns[field], i)
 		} else {
-			at[what] = slices.Insert(at[what], len(at[what])-standIns[what], i)
+			columns[field] = slices.Insert(columns[field], len(columns[field])-fallbacks[field], i)
 		}
 	}
-	return at
+
+	return columns
 }
 
-// maxHeading bounds what may be a heading, in bytes.
+// maxHeading is the maximum length of a heading in bytes.
 const maxHeading = 1000
 
-// of says what a column with a heading holds; "" if that isn't known. Numbers in a name are ignored, since "E-mail 2" and "E-mail 2 - Value" are
-// further columns of the kind, and so is what stands in brackets behind it: "Last Name [Required]".
-func (k Kind) of(heading string) string {
+// fieldOf returns the field for a heading, or "" if it is unrecognised. It ignores digits, as in
+// "E-mail 2" and "E-mail 2 - Value", and a bracketed suffix, as in "Last Name [Required]".
+func (k Kind) fieldOf(heading string) string {
 	if len(heading) > maxHeading {
 		return ""
 	}
-	whole := Key(heading)
-	if what, ok := k.Given[whole]; ok && whole != "" {
-		return what
+
+	key := Key(heading)
+	if field, ok := k.Given[key]; ok && key != "" {
+		return field
 	}
+
 	bare, _, _ := strings.Cut(heading, "[")
-	for _, name := range []string{whole, Key(bare)} {
-		for _, name := range []string{name, strings.TrimRight(name, "0123456789"), strings.Map(noDigit, name)} {
-			for what, all := range k.Names {
+	for _, name := range []string{key, Key(bare)} {
+		for _, name := range []string{name, strings.TrimRight(name, "0123456789"), strings.Map(dropDigit, name)} {
+			for field, all := range k.Names {
 				if name != "" && strings.Contains(" "+all+" ", " "+name+" ") {
-					return what
+					return field
 				}
 			}
 		}
 	}
+
 	return ""
 }
 
-func noDigit(r rune) rune {
+func dropDigit(r rune) rune {
 	if r >= '0' && r <= '9' {
 		return -1
 	}
 	return r
 }
 
-// Has reports whether the table has a column that holds one of these.
-func (t *Table) Has(what ...string) bool {
-	return slices.ContainsFunc(what, func(w string) bool { return len(t.at[w]) > 0 })
+// Has reports whether the table has a column for any of the fields.
+func (t *Table) Has(fields ...string) bool {
+	return slices.ContainsFunc(fields, func(w string) bool { return len(t.columns[w]) > 0 })
 }
 
-// Report returns what is known before a row is read. Each heading is in it once.
+// Report returns an initial report with the encoding and the distinct columns.
 func (t *Table) Report() Report {
-	r, seen := Report{Encoding: t.encoding.name}, map[string]bool{}
+	r := Report{Encoding: t.encoding.name}
+	seen := map[string]bool{}
 	for _, h := range t.Heads {
-		holds := t.kind.of(h)
+		holds := t.kind.fieldOf(h)
 		if h != "" && holds == "" {
 			r.Unread = append(r.Unread, h)
 		}
@@ -247,12 +275,14 @@ func (t *Table) Report() Report {
 			r.Columns = append(r.Columns, Column{h, holds})
 		}
 	}
-	t.from.note(&r)
+
+	t.choice.note(&r)
 	t.encoding.note(&r)
 	return r
 }
 
-// Given reads what columns hold as people write it: "Heading=what", "Heading=" for nothing. What can't be held is an error.
+// Given parses column overrides of the form "Heading=field", or "Heading=" to ignore a column. An
+// unknown field is an error.
 func (n Names) Given(words []string) (Given, error) {
 	given := Given{}
 	for _, w := range words {
@@ -260,65 +290,74 @@ func (n Names) Given(words []string) (Given, error) {
 		if i < 0 || Key(w[:i]) == "" {
 			return nil, fmt.Errorf("%q says nothing of a column; write \"Heading=%s\"", w, slices.Sorted(maps.Keys(n))[0])
 		}
-		what := strings.ToLower(strings.TrimSpace(w[i+1:]))
-		if _, ok := n[what]; !ok && what != "" {
-			return nil, fmt.Errorf("no column holds %q; there are %s", what, strings.Join(slices.Sorted(maps.Keys(n)), ", "))
+
+		field := strings.ToLower(strings.TrimSpace(w[i+1:]))
+		if _, ok := n[field]; !ok && field != "" {
+			return nil, fmt.Errorf("no column holds %q; there are %s", field, strings.Join(slices.Sorted(maps.Keys(n)), ", "))
 		}
-		given[Key(w[:i])] = what
+		given[Key(w[:i])] = field
 	}
+
 	return given, nil
 }
 
 // Row is one row of a table.
 type Row struct {
-	Line  int  // where it begins in the file, from 1
-	Whole bool // false: its quotation marks don't match, and it has no cells
-	Place Place
-	cells []string
-	at    map[string][]int
+	Line    int  // first line in the file, from 1
+	Whole   bool // false if its quotes are unbalanced; it then has no cells
+	Place   Place
+	cells   []string
+	columns map[string][]int
 }
 
-// Place is where a row stands in its table, to read it again. It needs no memory beside the table's.
+// Place locates a row for Table.At. It shares the table's memory.
 type Place struct {
 	text string
 	line int
 }
 
-// At reads a row again.
+// At parses the row at p again.
 func (t *Table) At(p Place) Row {
 	rows := t.rows
-	rows.text, rows.next = p.text, p.line
-	cells, whole, _ := rows.readRow()
-	return Row{Line: p.line, Whole: whole, Place: p, cells: cells, at: t.at}
+	rows.text = p.text
+	rows.next = p.line
+	cells, wellFormed, _ := rows.readRow()
+	return Row{Line: p.line, Whole: wellFormed, Place: p, cells: cells, columns: t.columns}
 }
 
-// Next returns the next row that has something of its own; ok is false at the end. Sums at the foot of a table are passed over.
+// Next returns the next row, skipping blank rows and totals. ok is false at the end of the table.
 func (t *Table) Next() (r Row, ok bool) {
 	for {
 		text := t.rows.text
-		cells, whole, ok := t.rows.readRow()
+		cells, wellFormed, ok := t.rows.readRow()
 		if !ok {
 			return Row{}, false
 		}
-		if !whole || !blank(cells) && !sum(cells) {
+
+		if !wellFormed || (!isBlankRow(cells) && !isTotalRow(cells)) {
 			return Row{
-				Line: t.rows.line, Whole: whole, cells: cells, at: t.at, Place: Place{text[:len(text)-len(t.rows.text)], t.rows.line},
+				Line:    t.rows.line,
+				Whole:   wellFormed,
+				cells:   cells,
+				columns: t.columns,
+				Place:   Place{text[:len(text)-len(t.rows.text)], t.rows.line},
 			}, true
 		}
 	}
 }
 
-// maxCell is how much of a cell is read, in bytes. A spreadsheet has 32,767 characters in one at most.
+// maxCell is the length in bytes at which cells are truncated. Spreadsheets allow only 32,767
+// characters per cell.
 const maxCell = 2 << 20
 
-// Len is how long the row is in the file, in bytes.
+// Len returns the size of the row in bytes.
 func (p Place) Len() int { return len(p.text) }
 
-// Text returns what the row says, with its lines: the first cell with something in it, of all columns that may hold it.
-func (r Row) Text(what string) string {
-	for _, i := range r.at[what] {
+// Text returns the first non-empty cell among the columns of field, keeping line breaks.
+func (r Row) Text(field string) string {
+	for _, i := range r.columns[field] {
 		if i < len(r.cells) {
-			s := strings.TrimSpace(strings.ReplaceAll(unquoteFormula(beginning(r.cells[i])), "\v", "\n"))
+			s := strings.TrimSpace(strings.ReplaceAll(unquoteFormula(truncateCell(r.cells[i])), "\v", "\n"))
 			s = unescapeFormulas(s)
 			if s != "" {
 				return s
@@ -328,16 +367,18 @@ func (r Row) Text(what string) string {
 	return ""
 }
 
-// beginning is as much of a cell as is read.
-func beginning(cell string) string { return desk.CutBytes(cell, maxCell) }
+// truncateCell cuts a cell to maxCell bytes.
+func truncateCell(cell string) string { return desk.CutBytes(cell, maxCell) }
 
-// Cell is Text on one line, without characters that can't be seen.
-func (r Row) Cell(what string) string { return Clean(r.Text(what)) }
+// Cell is like Text, but returns a single line without invisible characters.
+func (r Row) Cell(field string) string { return Clean(r.Text(field)) }
 
-// Shortened reports whether a cell is a long number as spreadsheets spoil it: 2.1234E+13. What it was can't be known any more.
-func Shortened(cell string) bool {
+// IsScientific reports whether a cell is in scientific notation, such as 2.1234E+13. Spreadsheets do
+// this to long numbers, and the lost digits cannot be recovered.
+func IsScientific(cell string) bool {
 	digits, power, ok := strings.Cut(strings.ToUpper(cell), "E+")
-	return ok && digits != "" && power != "" && strings.Trim(digits, "0123456789.,") == "" && strings.Trim(power, "0123456789") == ""
+	return ok && digits != "" && power != "" &&
+		strings.Trim(digits, "0123456789.,") == "" && strings.Trim(power, "0123456789") == ""
 }
 
 // unquoteFormula removes the formula with which spreadsheets export digits as text: ="00123".

@@ -17,18 +17,24 @@ import (
 )
 
 func kind() Kind {
-	return Kind{Bytes: 1 << 20, Large: "split it", Names: Names{"name": "name surname", "note": "note remark", "card": "card barcode"}}
+	return Kind{
+		Bytes: 1 << 20,
+		Large: "split it",
+		Names: Names{"name": "name surname", "note": "note remark", "card": "card barcode"},
+	}
 }
 
-// said is what was read, a line for each row.
-func said(t *Table, err error) string {
+// formatResult formats a parsed table, one line per row.
+func formatResult(t *Table, err error) string {
 	if err != nil {
 		return "error: " + err.Error()
 	}
+
 	var b strings.Builder
 	for row, ok := t.Next(); ok; row, ok = t.Next() {
 		fmt.Fprintf(&b, "%d %t %q %q %q\n", row.Line, row.Whole, row.Cell("name"), row.Text("note"), row.Cell("card"))
 	}
+
 	if unread := t.Report().Unread; len(unread) > 0 {
 		fmt.Fprintf(&b, "unread %q\n", unread)
 	}
@@ -55,7 +61,7 @@ func TestRead(t *testing.T) {
 		"a web page":                    {"<html><table>", "error: this is a web page, whatever its name says; open it in a spreadsheet and save it as .xlsx or .csv"},
 		"a broken workbook":             {"PK\x03\x04xxxx", "error: the workbook can't be read; save it as .csv: zip: not a valid zip file"},
 	} {
-		if got := said(Read(strings.NewReader(tc.file), kind())); got != tc.want {
+		if got := formatResult(Read(strings.NewReader(tc.file), kind())); got != tc.want {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, tc.want)
 		}
 	}
@@ -64,9 +70,11 @@ func TestRead(t *testing.T) {
 func TestReadWorkbook(t *testing.T) {
 	book := excelize.NewFile()
 	defer book.Close()
+
 	if _, err := book.NewSheet("Staff"); err != nil {
 		t.Fatal(err)
 	}
+
 	for cell, value := range map[string]any{
 		"A1": "Staff", "B3": "Name", "C3": "Note", "D3": "Barcode", "B4": "Zoë, Ní", "C4": "a\nb", "D4": 21234000012345,
 		"B6": "Bo", "C6": time.Date(2027, 1, 16, 0, 0, 0, 0, time.UTC), "D6": "0042",
@@ -75,17 +83,20 @@ func TestReadWorkbook(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	var file bytes.Buffer
 	if err := book.Write(&file); err != nil {
 		t.Fatal(err)
 	}
+
 	want := "4 true \"Zoë, Ní\" \"a\\nb\" \"21234000012345\"\n6 true \"Bo\" \"2027-01-16\" \"0042\"\n"
-	if got := said(Read(&file, kind())); got != want {
+	if got := formatResult(Read(&file, kind())); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
 
-// A file may not say how its letters are encoded. People hear of the guess where another one is as likely.
+// A file may not say how its letters are encoded. People hear of the guess where another one is as
+// likely.
 func TestGuessedEncodings(t *testing.T) {
 	for name, tc := range map[string]struct{ file, want, encoding, remark string }{
 		"Croatian":                {"name,note\nKova\xe8i\xe6,x\nZo\xeb,\n", "Kovačić Zoë", "Windows 1250", ""},
@@ -99,22 +110,26 @@ func TestGuessedEncodings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		var names []string
 		for row, ok := table.Next(); ok; row, ok = table.Next() {
 			names = append(names, row.Cell("name"))
 		}
-		r, remark := table.Report(), ""
+
+		r := table.Report()
+		remark := ""
 		for _, m := range r.Remarks {
 			remark += m.Text
 		}
+
 		if got := strings.Join(names, " "); got != tc.want || r.Encoding != tc.encoding || remark != tc.remark {
-			t.Errorf("%s: %s, %s, %q", name, got, r.Encoding, remark)
+			t.Errorf("%s: got %s, %s, %q, want %s, %s, %q", name, got, r.Encoding, remark, tc.want, tc.encoding, tc.remark)
 		}
 	}
 }
 
 // The same table says the same, however it was saved.
-func TestHoweverItWasSaved(t *testing.T) {
+func TestReadAcceptsFormatVariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		cell := rapid.StringOfN(rapid.RuneFrom([]rune("aé ß,;|\"ü1")), 1, 8, -1) // no two of them are one letter of UTF-8, and all Latin code pages have them in one place
 		var rows [][3]string
@@ -124,6 +139,7 @@ func TestHoweverItWasSaved(t *testing.T) {
 			rows = append(rows, r)
 			want += fmt.Sprintf("true %q %q %q\n", Clean(r[0]), strings.TrimSpace(r[1]), r[2])
 		}
+
 		separator := rapid.SampledFrom([]string{",", ";", "\t", "|"}).Draw(t, "separator")
 		line := rapid.SampledFrom([]string{"\n", "\r\n", "\r"}).Draw(t, "line end")
 		text := strings.Repeat(line, rapid.IntRange(0, 2).Draw(t, "empty lines")) + rapid.SampledFrom([]string{"name", "Surname", " NAME "}).Draw(t, "heading") + separator + "Note" + separator + "Card" + line
@@ -133,19 +149,23 @@ func TestHoweverItWasSaved(t *testing.T) {
 			}
 			text += strings.Join(r[:], separator) + line
 		}
+
 		encode := rapid.SampledFrom([]func(string) (string, error){
 			func(s string) (string, error) { return s, nil }, func(s string) (string, error) { return "\ufeff" + s, nil },
 			charmap.Windows1252.NewEncoder().String, utf.UTF16(utf.LittleEndian, utf.UseBOM).NewEncoder().String, utf.UTF16(utf.BigEndian, utf.IgnoreBOM).NewEncoder().String,
 		}).Draw(t, "encoding")
+
 		file, err := encode(text)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got := ""
-		for l := range strings.Lines(said(Read(strings.NewReader(file), kind()))) {
+		for l := range strings.Lines(formatResult(Read(strings.NewReader(file), kind()))) {
 			_, rest, _ := strings.Cut(l, " ")
 			got += rest
 		}
+
 		if got != want {
 			t.Fatalf("got\n%swant\n%sof\n%q", got, want, file)
 		}
@@ -161,6 +181,7 @@ func FuzzRead(f *testing.F) {
 		if err != nil {
 			return
 		}
+
 		last := 0
 		for row, ok := table.Next(); ok; row, ok = table.Next() {
 			if row.Line <= last || strings.ContainsAny(row.Cell("name"), "\n\t\x00\u202e") {
@@ -171,8 +192,9 @@ func FuzzRead(f *testing.F) {
 	})
 }
 
-// TestDecodeLeavesTheFileAlone: whoever reads a file may still need its bytes. Line ends of every system are newlines in the text.
-func TestDecodeLeavesTheFileAlone(t *testing.T) {
+// TestDecodeDoesNotModifyInput: whoever reads a file may still need its bytes. Line ends of every
+// system are newlines in the text.
+func TestDecodeDoesNotModifyInput(t *testing.T) {
 	for file, want := range map[string]string{"\r\n\ra\r\n\nb\r\rc": "\n\na\n\nb\n\nc", "a\nb": "a\nb", "\r": "\n", "": ""} {
 		data := []byte(file)
 		if text, _, err := Decode(data); text != want || err != nil || string(data) != file {
@@ -181,7 +203,8 @@ func TestDecodeLeavesTheFileAlone(t *testing.T) {
 	}
 }
 
-// TestALargeFileIsInMemoryOnce: reading a table takes little more than its text, whatever its line ends, and a heading that is kept keeps none of it.
+// TestALargeFileIsInMemoryOnce: reading a table takes little more than its text, whatever its line
+// ends, and a heading that is kept keeps none of it.
 func TestALargeFileIsInMemoryOnce(t *testing.T) {
 	const size = 16 << 20
 	file := []byte("name,note\r\n" + strings.Repeat("Zoë,\"a\r\nb\"\r\n", size/16))
@@ -192,19 +215,23 @@ func TestALargeFileIsInMemoryOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	rows := 0
 	for row, ok := table.Next(); ok; row, ok = table.Next() {
-		if rows++; rows == 1 && row.Text("note") != "a\nb" {
+		rows++
+		if rows == 1 && row.Text("note") != "a\nb" {
 			t.Errorf("the first note is %q", row.Text("note"))
 		}
 		if rows == 10 {
 			break
 		}
 	}
+
 	runtime.ReadMemStats(&after)
 	if took := int(after.TotalAlloc - before.TotalAlloc); took > len(file)*5/4 {
 		t.Errorf("%d bytes took %d", len(file), took)
 	}
+
 	heads := table.Report().Columns
 	table = nil
 	runtime.GC()
@@ -212,6 +239,7 @@ func TestALargeFileIsInMemoryOnce(t *testing.T) {
 	if kept := int(after.HeapAlloc) - int(before.HeapAlloc); kept > len(file)/2 {
 		t.Errorf("%v keep %d bytes", heads, kept)
 	}
+
 	runtime.KeepAlive(file)
 	runtime.KeepAlive(heads)
 }

@@ -14,127 +14,149 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// The bounds of a workbook. It is a zip file: a small one can say that it holds any amount of text.
+// Limits that guard against zip bombs.
 const (
-	leastText   = 8 << 20   // of the text in it, where the kind's own bound is lower: a workbook is seldom cut down to what is needed
-	maxUnpacked = 512 << 20 // of all its parts
+	// minTextLimit replaces a lower Kind.Bytes as the limit on extracted text, because workbooks
+	// often have unneeded columns.
+	minTextLimit = 8 << 20
+	maxUnpacked  = 512 << 20 // total uncompressed size
 )
 
-const zipStart = "PK\x03\x04"
+const zipMagic = "PK\x03\x04"
 
-// fromWorkbook writes a workbook of Excel as text with commas, one line a row; "" if the file is no workbook. Files of other programs that
-// can't be read are refused with a way out.
-func fromWorkbook(data []byte, k Kind) (text string, from chosen, err error) {
+// fromWorkbook converts an XLSX workbook to CSV with one line per row. It returns "" if data is not
+// a workbook. For a recognised but unsupported format, the error explains how to convert it.
+func fromWorkbook(data []byte, k Kind) (text string, choice sheetChoice, err error) {
 	start := bytes.ToLower(bytes.TrimSpace(data[:min(len(data), 400)]))
+	isHTML := bytes.HasPrefix(start, []byte("<!doctype html")) ||
+		bytes.HasPrefix(start, []byte("<html")) || bytes.HasPrefix(start, []byte("<table"))
 	switch {
 	case bytes.HasPrefix(data, []byte{0xd0, 0xcf, 0x11, 0xe0}):
-		return "", from, errors.New("this is a file of an old Excel (.xls); save it as .xlsx or .csv")
-	case bytes.HasPrefix(start, []byte("<!doctype html")), bytes.HasPrefix(start, []byte("<html")), bytes.HasPrefix(start, []byte("<table")):
-		return "", from, errors.New("this is a web page, whatever its name says; open it in a spreadsheet and save it as .xlsx or .csv")
-	case !bytes.HasPrefix(data, []byte(zipStart)):
-		return "", from, nil
+		return "", choice, errors.New("this is a file of an old Excel (.xls); save it as .xlsx or .csv")
+	case isHTML:
+		return "", choice, errors.New("this is a web page, whatever its name says; open it in a spreadsheet and save it as .xlsx or .csv")
+	case !bytes.HasPrefix(data, []byte(zipMagic)):
+		return "", choice, nil
 	case bytes.Contains(start, []byte("opendocument")):
-		return "", from, errors.New("this is a file of LibreOffice (.ods); save it as .xlsx or .csv")
-	case bytes.Contains(data, []byte("PK\x05\x06")) && !bytes.Contains(data, []byte("xl/")) && !bytes.Contains(data, []byte("[Content_Types]")):
-		return "", from, errors.New("this is a zip archive; unpack it, and import the table in it")
+		return "", choice, errors.New("this is a file of LibreOffice (.ods); save it as .xlsx or .csv")
+	case bytes.Contains(data, []byte("PK\x05\x06")) &&
+		!bytes.Contains(data, []byte("xl/")) && !bytes.Contains(data, []byte("[Content_Types]")):
+		return "", choice, errors.New("this is a zip archive; unpack it, and import the table in it")
 	}
-	most := max(k.Bytes, leastText)
-	out := &bounded{left: most}
+
+	limit := max(k.Bytes, minTextLimit)
+	out := &limitedBuilder{left: limit}
 	err = readWorkbook(out, data, k)
 	if out.left < 0 {
-		return "", from, fmt.Errorf("the table in the workbook is larger than %s; %s", size(most), k.Large)
+		return "", choice, fmt.Errorf("the table in the workbook is larger than %s; %s", formatSize(limit), k.Large)
 	}
 	if err != nil {
-		return "", from, err
+		return "", choice, err
 	}
+
 	line, text, _ := strings.Cut(out.String(), "\n")
-
-	err = json.Unmarshal([]byte(line), &from)
-	return text, from, err
+	err = json.Unmarshal([]byte(line), &choice)
+	return text, choice, err
 }
 
-// bounded is a text that is no longer than it may be. A longer one is cut off at once.
-type bounded struct {
+// limitedBuilder is a strings.Builder whose Write fails once a size limit is exceeded.
+type limitedBuilder struct {
 	strings.Builder
-	left int64 // below 0 = there was more
+	left int64 // remaining bytes; negative after an overflow
 }
 
-var errLong = errors.New("the table is too long")
+var errTooLong = errors.New("the table is too long")
 
-func (b *bounded) Write(p []byte) (int, error) {
-	if b.left -= int64(len(p)); b.left < 0 {
-		return 0, errLong
+func (b *limitedBuilder) Write(p []byte) (int, error) {
+	b.left -= int64(len(p))
+	if b.left < 0 {
+		return 0, errTooLong
 	}
 	return b.Builder.Write(p)
 }
 
-// options say how workbooks and their cells are read.
-var options = excelize.Options{UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxUnpacked, ShortDatePattern: "yyyy-mm-dd", LongTimePattern: "hh:mm:ss"}
+// excelOptions sets excelize's size limits and date formats.
+var excelOptions = excelize.Options{
+	UnzipSizeLimit:    maxUnpacked,
+	UnzipXMLSizeLimit: maxUnpacked,
+	ShortDatePattern:  "yyyy-mm-dd",
+	LongTimePattern:   "hh:mm:ss",
+}
 
-// convert writes a line to head that says which sheet it has chosen, and then that sheet as a table to out. What out refuses ends it.
+// convert writes the sheetChoice to head as a line of JSON, and the chosen sheet to out as CSV. It
+// stops at the first write error.
 func convert(head, out io.Writer, data []byte, k Kind) error {
-	book, err := excelize.OpenReader(bytes.NewReader(data), options)
+	book, err := excelize.OpenReader(bytes.NewReader(data), excelOptions)
 	if err != nil {
 		return fmt.Errorf("the workbook can't be read; save it as .csv: %w", err)
 	}
 	defer func() { _ = book.Close() }()
-	showValues(book)
-	from, err := chooseSheet(book, k)
+
+	dropNumberFormats(book)
+	choice, err := chooseSheet(book, k)
 	if err != nil {
 		return err
 	}
-	err = json.NewEncoder(head).Encode(from)
+
+	err = json.NewEncoder(head).Encode(choice)
 	if err == nil {
-		err = writeSheet(out, book, from.Sheet)
+		err = writeSheet(out, book, choice.Sheet)
 	}
 	if err != nil {
-		return unreadable(from.Sheet, err)
+		return sheetError(choice.Sheet, err)
 	}
 	return nil
 }
 
-func unreadable(sheet string, err error) error {
+func sheetError(sheet string, err error) error {
 	return fmt.Errorf("the sheet «%.60s» can't be read; save it as .csv: %w", sheet, err)
 }
 
-// lineEnds keeps a cell on one line; Row.Text gives it its lines back.
-var lineEnds = strings.NewReplacer("\r\n", "\v", "\r", "\v", "\n", "\v")
+// escapeNewlines replaces line breaks in a cell with vertical tabs. Row.Text restores them.
+var escapeNewlines = strings.NewReplacer("\r\n", "\v", "\r", "\v", "\n", "\v")
 
-// writeSheet writes a sheet up to its last row with something in it.
+// writeSheet writes a sheet as CSV, omitting trailing blank rows.
 func writeSheet(out io.Writer, book *excelize.File, name string) (err error) {
 	rows, err := book.Rows(name)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, rows.Close()) }()
+
 	w := csv.NewWriter(out)
 	long := longNumbers{book: book, sheet: name}
 	defer func() { err = errors.Join(err, long.close()) }()
+
 	for n, empty := 1, 0; rows.Next(); n++ {
-		cells, err := rows.Columns(options)
+		cells, err := rows.Columns(excelOptions)
 		if err != nil {
 			return err
 		}
+
 		cells = cells[:min(len(cells), maxColumns)]
-		if blank(cells) {
+		if isBlankRow(cells) {
 			empty++
 			continue
 		}
 		if err := long.restore(n, cells); err != nil {
 			return err
 		}
-		for ; empty > 0; empty-- { // each row stays a line, with the row's number
+
+		for ; empty > 0; empty-- { // keep line numbers equal to row numbers
 			if err := w.Write([]string{""}); err != nil {
 				return err
 			}
 		}
+
 		for i, c := range cells {
-			cells[i] = lineEnds.Replace(c)
+			cells[i] = escapeNewlines.Replace(c)
 		}
+
 		if err := w.Write(cells); err != nil {
 			return err
 		}
 	}
+
 	w.Flush()
 	return errors.Join(rows.Error(), w.Error())
 }

@@ -26,8 +26,8 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// workbook makes a workbook of the XML of its rows and of its shared texts.
-func workbook(t testing.TB, rows, texts func(io.Writer)) []byte {
+// rawWorkbook builds a workbook from the XML of its rows and shared strings.
+func rawWorkbook(t testing.TB, rows, texts func(io.Writer)) []byte {
 	t.Helper()
 	const main = `xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"`
 	const offices = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
@@ -35,6 +35,7 @@ func workbook(t testing.TB, rows, texts func(io.Writer)) []byte {
 	as := func(text string) func(io.Writer) {
 		return func(w io.Writer) { _, _ = io.WriteString(w, text) }
 	}
+
 	var file bytes.Buffer
 	z := zip.NewWriter(&file)
 	for _, part := range []struct {
@@ -57,20 +58,21 @@ func workbook(t testing.TB, rows, texts func(io.Writer)) []byte {
 		name, _, _ := strings.Cut(part.root, " ")
 		fmt.Fprintf(w, "</%s>", name)
 	}
+
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
 	return file.Bytes()
 }
 
-// apartIn has this program read workbooks apart until the test ends.
-func apartIn(t testing.TB) {
+// enableSandbox parses workbooks in child processes until the test ends.
+func enableSandbox(t testing.TB) {
 	program, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
 	}
-	ReadApart(program)
-	t.Cleanup(func() { apart.Store(nil) })
+	UseSandbox(program)
+	t.Cleanup(func() { childProgram.Store(nil) })
 }
 
 func repeat(text string, n int) func(io.Writer) {
@@ -81,25 +83,25 @@ func repeat(text string, n int) func(io.Writer) {
 	}
 }
 
-// A small workbook can say that it holds any amount of text, cells, rows or parts. It is refused in a sentence, and this process takes no
-// more memory than for the longest table that there may be.
-func TestWorkbookThatGrows(t *testing.T) {
-	apartIn(t)
+// A small workbook can say that it holds any amount of text, cells, rows or parts. It is refused in
+// a sentence, and this process takes no more memory than for the longest table that there may be.
+func TestWorkbookZipBomb(t *testing.T) {
+	enableSandbox(t)
 	long := strings.Repeat("x", 32_000)
 	for name, tc := range map[string]struct {
 		file []byte
 		want string
 	}{
 		"every cell is one long text": {
-			workbook(t, repeat(`<row><c t="s"><v>0</v></c><c t="s"><v>0</v></c></row>`, 20_000), repeat("<si><t>"+long+"</t></si>", 1)),
+			rawWorkbook(t, repeat(`<row><c t="s"><v>0</v></c><c t="s"><v>0</v></c></row>`, 20_000), repeat("<si><t>"+long+"</t></si>", 1)),
 			"the table in the workbook is larger than 8 MiB; split it",
 		},
 		"one row of them": {
-			workbook(t, func(w io.Writer) { fmt.Fprintf(w, "<row>%s</row>", strings.Repeat(`<c t="s"><v>0</v></c>`, 100_000)) }, repeat("<si><t>"+long+"</t></si>", 1)),
+			rawWorkbook(t, func(w io.Writer) { fmt.Fprintf(w, "<row>%s</row>", strings.Repeat(`<c t="s"><v>0</v></c>`, 100_000)) }, repeat("<si><t>"+long+"</t></si>", 1)),
 			"the workbook takes too much memory or time; save it as .csv",
 		},
 		"the last column of each row": {
-			workbook(t, func(w io.Writer) {
+			rawWorkbook(t, func(w io.Writer) {
 				for n := range 100_000 {
 					fmt.Fprintf(w, `<row r="%d"><c r="XFD%[1]d"><v>1</v></c></row>`, n+1)
 				}
@@ -107,11 +109,11 @@ func TestWorkbookThatGrows(t *testing.T) {
 			"the workbook takes too much memory or time; save it as .csv",
 		},
 		"very many texts": {
-			workbook(t, repeat(`<row><c t="s"><v>0</v></c></row>`, 1), repeat("<si/>", 40_000_000)),
+			rawWorkbook(t, repeat(`<row><c t="s"><v>0</v></c></row>`, 1), repeat("<si/>", 40_000_000)),
 			"the workbook takes too much memory or time; save it as .csv",
 		},
 		"more than is unpacked": {
-			workbook(t, repeat(`<row><c><v>1</v></c></row>`, 1), repeat(strings.Repeat(" ", 1<<20), maxUnpacked>>20)),
+			rawWorkbook(t, repeat(`<row><c><v>1</v></c></row>`, 1), repeat(strings.Repeat(" ", 1<<20), maxUnpacked>>20)),
 			"the workbook can't be read; save it as .csv",
 		},
 	} {
@@ -122,9 +124,9 @@ func TestWorkbookThatGrows(t *testing.T) {
 			_, err := Read(bytes.NewReader(tc.file), kind())
 			runtime.ReadMemStats(&after)
 			if err == nil || !strings.Contains(err.Error(), tc.want) {
-				t.Errorf("%v", err)
+				t.Errorf("got error %v, want %q", err, tc.want)
 			}
-			if took := after.TotalAlloc - before.TotalAlloc; took > 8*leastText {
+			if took := after.TotalAlloc - before.TotalAlloc; took > 8*minTextLimit {
 				t.Errorf("%d bytes took %d", len(tc.file), took)
 			}
 		})
@@ -132,27 +134,30 @@ func TestWorkbookThatGrows(t *testing.T) {
 }
 
 // A workbook is read apart as it is here, up to the longest text that there may be.
-func TestWorkbookApart(t *testing.T) {
-	file := workbook(t, func(w io.Writer) {
+func TestWorkbookInSandbox(t *testing.T) {
+	file := rawWorkbook(t, func(w io.Writer) {
 		fmt.Fprint(w, `<row><c t="inlineStr"><is><t>Name</t></is></c><c t="inlineStr"><is><t>Note</t></is></c></row><row r="4"><c t="s"><v>0</v></c><c t="s"><v>1</v></c></row>`)
 	}, func(w io.Writer) {
-		fmt.Fprintf(w, "<si><t>Zoë</t></si><si><t>%s</t></si>", strings.Repeat("y", leastText-100))
+		fmt.Fprintf(w, "<si><t>Zoë</t></si><si><t>%s</t></si>", strings.Repeat("y", minTextLimit-100))
 	})
-	here := said(Read(bytes.NewReader(file), kind()))
-	apartIn(t)
-	if there := said(Read(bytes.NewReader(file), kind())); there != here || !strings.HasPrefix(here, `4 true "Zoë" "yyy`) {
+
+	here := formatResult(Read(bytes.NewReader(file), kind()))
+	enableSandbox(t)
+	if there := formatResult(Read(bytes.NewReader(file), kind())); there != here || !strings.HasPrefix(here, `4 true "Zoë" "yyy`) {
 		t.Errorf("%.100s, and here %.100s", there, here)
 	}
 }
 
-// book makes a workbook with excelize, whose cells have styles. The sheets are given by their names, each cell by its place.
-func book(t testing.TB, first string, fill func(b *excelize.File, style func(excelize.Style) int)) []byte {
+// styledWorkbook builds a workbook with styled cells, using excelize.
+func styledWorkbook(t testing.TB, first string, fill func(b *excelize.File, style func(excelize.Style) int)) []byte {
 	t.Helper()
 	b := excelize.NewFile()
 	defer b.Close()
+
 	if err := b.SetSheetName("Sheet1", first); err != nil {
 		t.Fatal(err)
 	}
+
 	fill(b, func(s excelize.Style) int {
 		id, err := b.NewStyle(&s)
 		if err != nil {
@@ -160,6 +165,7 @@ func book(t testing.TB, first string, fill func(b *excelize.File, style func(exc
 		}
 		return id
 	})
+
 	var file bytes.Buffer
 	if err := b.Write(&file); err != nil {
 		t.Fatal(err)
@@ -167,7 +173,8 @@ func book(t testing.TB, first string, fill func(b *excelize.File, style func(exc
 	return file.Bytes()
 }
 
-// A cell says what it holds, however it looks. Dates, and numbers that are filled up with zeros, say what people see.
+// A cell says what it holds, however it looks. Dates, and numbers that are filled up with zeros,
+// say what people see.
 func TestValuesOfCells(t *testing.T) {
 	custom := func(code string) excelize.Style { return excelize.Style{CustomNumFmt: &code} }
 	yellow := excelize.Style{Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{"FFFF00"}}}
@@ -190,7 +197,7 @@ func TestValuesOfCells(t *testing.T) {
 		"a date of its own":                {time.Date(2027, 1, 16, 9, 30, 0, 0, time.UTC), custom("dd.mm.yyyy hh:mm"), "16.01.2027 09:30"},
 		"an amount":                        {12.5, custom(`#,##0.00 "€"`), "12.5"},
 	} {
-		file := book(t, "Patrons", func(b *excelize.File, style func(excelize.Style) int) {
+		file := styledWorkbook(t, "Patrons", func(b *excelize.File, style func(excelize.Style) int) {
 			for cell, value := range map[string]any{"A1": "Name", "B1": "Card", "A2": "Zoë", "B2": tc.value} {
 				if err := b.SetCellValue("Patrons", cell, value); err != nil {
 					t.Fatal(err)
@@ -200,7 +207,7 @@ func TestValuesOfCells(t *testing.T) {
 				t.Fatal(err)
 			}
 		})
-		if got, want := said(Read(bytes.NewReader(file), kind())), fmt.Sprintf("2 true \"Zoë\" \"\" %q\n", tc.want); got != want {
+		if got, want := formatResult(Read(bytes.NewReader(file), kind())), fmt.Sprintf("2 true \"Zoë\" \"\" %q\n", tc.want); got != want {
 			t.Errorf("%s: got %s, want %s", name, got, want)
 		}
 	}
@@ -210,11 +217,12 @@ func TestValuesOfCells(t *testing.T) {
 func TestSheetWithTheHeadings(t *testing.T) {
 	file := func(sheets ...string) []byte { // "name: row; row", cells separated by commas
 		name := func(s string) string { name, _, _ := strings.Cut(s, ": "); return name }
-		return book(t, name(sheets[0]), func(b *excelize.File, _ func(excelize.Style) int) {
+		return styledWorkbook(t, name(sheets[0]), func(b *excelize.File, _ func(excelize.Style) int) {
 			for _, s := range sheets {
 				if _, err := b.NewSheet(name(s)); err != nil {
 					t.Fatal(err)
 				}
+
 				_, rows, _ := strings.Cut(s, ": ")
 				for i, row := range strings.Split(rows, "; ") {
 					cells := strings.Split(row, ",")
@@ -241,15 +249,17 @@ func TestSheetWithTheHeadings(t *testing.T) {
 		for _, apart := range []bool{false, true} {
 			t.Run(fmt.Sprint(name, ", apart ", apart), func(t *testing.T) {
 				if apart {
-					apartIn(t)
+					enableSandbox(t)
 				}
+
 				table, err := Read(bytes.NewReader(tc.file), kind())
-				got := said(table, err)
+				got := formatResult(table, err)
 				if err == nil {
 					for _, m := range table.Report().Remarks {
 						got += m.Text
 					}
 				}
+
 				if got != tc.want {
 					t.Errorf("got\n%s\nwant\n%s", got, tc.want)
 				}
@@ -260,11 +270,11 @@ func TestSheetWithTheHeadings(t *testing.T) {
 
 // An earlier release sends the workbook alone, and takes what comes for the table.
 func TestServeForAnEarlierRelease(t *testing.T) {
-	file := workbook(t, func(w io.Writer) {
+	file := rawWorkbook(t, func(w io.Writer) {
 		fmt.Fprint(w, `<row><c t="inlineStr"><is><t>Name</t></is></c></row><row><c t="inlineStr"><is><t>Zoë</t></is></c></row>`)
 	}, repeat("", 0))
 	var out strings.Builder
 	if err := Serve(bytes.NewReader(file), &out); err != nil || out.String() != "Name\nZoë\n" {
-		t.Errorf("%q, %v", out.String(), err)
+		t.Errorf("got %q, %v, want only the CSV", out.String(), err)
 	}
 }

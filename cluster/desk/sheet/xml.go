@@ -12,47 +12,52 @@ import (
 	"strings"
 )
 
-// isXML reports whether a text is XML, whatever its file is called.
+// isXML reports whether text starts like an XML document.
 func isXML(text string) bool {
 	text = strings.TrimSpace(text)
 	return strings.HasPrefix(text, "<?xml") || strings.HasPrefix(text, "<Workbook")
 }
 
-// xmlBook reads a workbook in the format "XML Spreadsheet 2003", which programs write in place of a real .xls.
+// xmlBook parses the "XML Spreadsheet 2003" format, which some systems export with an .xls
+// extension.
 type xmlBook struct {
-	kind Kind
-	from chosen
-	text string // of the sheet with the most known headings
-	most int    // of these
+	kind      Kind
+	choice    sheetChoice
+	text      string // CSV of the best sheet so far
+	bestCount int    // its number of recognised fields
 
-	sheet  string
-	sheets int
-	out    bounded
-	rows   *csv.Writer
-	cells  []string
-	data   strings.Builder // of the cell
-	merged int             // further columns that the cell covers
-	inData bool
-	aside  bool // in a comment
-	isDate bool
+	sheet     string
+	sheets    int
+	out       limitedBuilder
+	rows      *csv.Writer
+	cells     []string
+	data      strings.Builder // content of the current cell
+	merged    int             // further columns that the cell covers
+	inData    bool
+	inComment bool
+	isDate    bool
 }
 
-// fromXML does the same as fromWorkbook for such a workbook.
-func fromXML(text string, k Kind) (string, chosen, error) {
+// fromXML is like fromWorkbook for an XML Spreadsheet 2003 file.
+func fromXML(text string, k Kind) (string, sheetChoice, error) {
 	if !strings.Contains(text[:min(len(text), 2000)], "urn:schemas-microsoft-com:office:spreadsheet") {
-		return "", chosen{}, errors.New("this is XML, but no table; export it as .xlsx or .csv")
+		return "", sheetChoice{}, errors.New("this is XML, but no table; export it as .xlsx or .csv")
 	}
+
 	d := xml.NewDecoder(strings.NewReader(strings.Map(legalInXML, text)))
-	d.Strict, d.Entity = false, xml.HTMLEntity
+	d.Strict = false
+	d.Entity = xml.HTMLEntity
 	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // it is decoded already
-	b := &xmlBook{kind: k, most: -1, out: bounded{left: max(k.Bytes, leastText)}}
+	b := &xmlBook{kind: k, bestCount: -1, out: limitedBuilder{left: max(k.Bytes, minTextLimit)}}
 	b.rows = csv.NewWriter(&b.out)
+
 	for {
 		token, err := d.RawToken()
 		if err != nil {
 			line, _ := d.InputPos()
-			return "", chosen{}, fmt.Errorf("the workbook breaks off in line %d; export it again", line)
+			return "", sheetChoice{}, fmt.Errorf("the workbook breaks off in line %d; export it again", line)
 		}
+
 		switch t := token.(type) {
 		case xml.StartElement:
 			b.start(t)
@@ -62,18 +67,18 @@ func fromXML(text string, k Kind) (string, chosen, error) {
 			}
 		case xml.EndElement:
 			if t.Name.Local == "Workbook" {
-				return b.text, b.from, nil
+				return b.text, b.choice, nil
 			}
 			if b.end(t.Name.Local) != nil {
-				return "", chosen{}, fmt.Errorf("the table in the workbook is too large; %s", k.Large)
+				return "", sheetChoice{}, fmt.Errorf("the table in the workbook is too large; %s", k.Large)
 			}
 		}
 	}
 }
 
-// legalInXML makes blanks of the control characters that programs copy into such files.
+// legalInXML replaces characters that XML forbids, but exporters still write, with spaces.
 func legalInXML(r rune) rune {
-	if r < ' ' && r != '\n' && r != '\t' || r == 0xfffe || r == 0xffff {
+	if (r < ' ' && r != '\n' && r != '\t') || r == 0xfffe || r == 0xffff {
 		return ' '
 	}
 	return r
@@ -88,23 +93,25 @@ func (b *xmlBook) start(e xml.StartElement) {
 		}
 		return ""
 	}
+
 	switch e.Name.Local {
 	case "Worksheet":
 		b.sheet = attr("Name")
 	case "Cell":
-		column, _ := strconv.Atoi(attr("Index")) // from 1: those before it are empty
+		column, _ := strconv.Atoi(attr("Index")) // 1-based; skipped cells are empty
 		b.pad(column - 1)
 		b.merged, _ = strconv.Atoi(attr("MergeAcross"))
 	case "Comment":
-		b.aside = true
+		b.inComment = true
 	case "Data":
-		if !b.aside {
-			b.inData, b.isDate = true, attr("Type") == "DateTime"
+		if !b.inComment {
+			b.inData = true
+			b.isDate = attr("Type") == "DateTime"
 		}
 	}
 }
 
-// pad adds empty cells until the row has so many.
+// pad extends the row to n cells.
 func (b *xmlBook) pad(n int) {
 	for len(b.cells) < min(n, maxColumns) {
 		b.cells = append(b.cells, "")
@@ -114,28 +121,35 @@ func (b *xmlBook) pad(n int) {
 func (b *xmlBook) end(element string) (err error) {
 	switch element {
 	case "Comment":
-		b.aside = false
+		b.inComment = false
 	case "Data":
 		b.inData = false
 	case "Cell":
-		cell := lineEnds.Replace(b.data.String())
-		if b.data.Reset(); b.isDate {
-			cell = strings.Replace(strings.TrimSuffix(strings.TrimPrefix(cell, "1899-12-31T"), ".000"), "T", " ", 1) // that day is none
+		cell := escapeNewlines.Replace(b.data.String())
+		b.data.Reset()
+		if b.isDate {
+			cell = strings.TrimPrefix(cell, "1899-12-31T") // the date of time-only cells
+			cell = strings.Replace(strings.TrimSuffix(cell, ".000"), "T", " ", 1)
 		}
 		b.cells = append(b.cells[:min(len(b.cells), maxColumns)], cell)
 		b.pad(len(b.cells) + b.merged)
 	case "Row":
-		err, b.cells = b.rows.Write(b.cells), nil
+		err = b.rows.Write(b.cells)
+		b.cells = nil
 	case "Worksheet":
 		b.rows.Flush()
-		t, empty := findHeads(csvReader{text: b.out.String(), next: 1, maxLines: 1}, []byte{','}, b.kind)
-		switch b.sheets++; {
-		case empty != nil:
-		case len(t.at) > b.most:
-			b.text, b.most, b.from = b.out.String(), len(t.at), chosen{Sheet: b.sheet, First: b.sheets == 1}
-		case len(t.at) == b.most && b.most > 0:
-			b.from.Alike = append(b.from.Alike, b.sheet)
+		t, headerErr := findHeader(csvReader{text: b.out.String(), next: 1, maxLines: 1}, []byte{','}, b.kind)
+		b.sheets++
+		switch {
+		case headerErr != nil: // the sheet is empty
+		case len(t.columns) > b.bestCount:
+			b.text = b.out.String()
+			b.bestCount = len(t.columns)
+			b.choice = sheetChoice{Sheet: b.sheet, First: b.sheets == 1}
+		case len(t.columns) == b.bestCount && b.bestCount > 0:
+			b.choice.Alike = append(b.choice.Alike, b.sheet)
 		}
+
 		b.out.Reset()
 		err = b.rows.Error()
 	}

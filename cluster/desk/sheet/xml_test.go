@@ -23,7 +23,8 @@ func readLoans(file string) string {
 	if err != nil {
 		return err.Error()
 	}
-	out := t.from.Sheet
+
+	out := t.choice.Sheet
 	for row, ok := t.Next(); ok; row, ok = t.Next() {
 		out += fmt.Sprintf(" [%s|%s|%s]", row.Text("name"), row.Text("when"), row.Text("note"))
 	}
@@ -42,9 +43,9 @@ func TestXMLWorkbooks(t *testing.T) {
 	}
 }
 
-func TestColumnsThatStandIn(t *testing.T) {
-	if got := readLoans("Updated,When\nlate,early\nlate,\n"); got != " [|early|] [|late|]" {
-		t.Error(got)
+func TestFallbackColumns(t *testing.T) {
+	if got, want := readLoans("Updated,When\nlate,early\nlate,\n"), " [|early|] [|late|]"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
