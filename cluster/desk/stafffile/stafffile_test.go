@@ -41,15 +41,18 @@ func TestRead(t *testing.T) {
 			for _, p := range table.People {
 				out = append(out, fmt.Sprintf("%s %q %s %s %s %v", p.Account, p.Name, p.PublicName, p.Email, p.Role, p.Departments))
 			}
+
 			out = append(out, fmt.Sprint(table.Known, " known"))
 			for _, m := range table.Remarks {
 				out = append(out, fmt.Sprintf("%d: %s", m.Line, m.Text))
 			}
+
 			if len(table.Unread) > 0 {
 				out = append(out, fmt.Sprintf("unread %q", table.Unread))
 			}
 			got = strings.Join(out, "; ")
 		}
+
 		if got != tc.want {
 			t.Errorf("%s:\ngot  %s\nwant %s", name, got, tc.want)
 		}
@@ -63,10 +66,11 @@ func FuzzRead(f *testing.F) {
 		if err != nil {
 			return
 		}
+
 		seen := map[string]bool{}
 		for _, p := range table.People {
 			if seen[p.Account] || p.Account == "" || strings.Trim(p.Account, "abcdefghijklmnopqrstuvwxyz0123456789.-_") != "" || p.Role == desk.RoleAdmin {
-				t.Fatalf("%+v", p)
+				t.Fatalf("got %+v, want a non-admin with a valid, unique username", p)
 			}
 			seen[p.Account] = true
 		}
