@@ -18,77 +18,87 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// conversation is one as its rows have it. Who spoke isn't decided yet.
+// conversation is a parsed chat or ticket whose authors are not yet classified as patron or staff.
 type conversation struct {
 	desk.Conversation
-	answerer string // as the file names them
-	ticket   bool
-	apart    bool // each message has a row of its own
-	said     []said
+	assignee      string // the assignee's name in the file
+	ticket        bool
+	rowPerMessage bool
+	messages      []message
 }
 
-// said is what somebody said.
-type said struct {
-	at   time.Time
-	who  string // "" = the patron
-	side desk.From
-	note bool
-	text string
+// message is one message or note of a conversation.
+type message struct {
+	at     time.Time
+	author string // "" means the patron
+	from   desk.From
+	note   bool
+	text   string
 }
 
-// read reads the rows of a conversation.
-func (f *File) read(p place) *conversation {
-	row := f.table.At(p.rows[0])
+// parseConversation parses the rows of one conversation.
+func (f *File) parseConversation(g rowGroup) *conversation {
+	row := f.table.At(g.rows[0])
 	c := &conversation{ticket: f.Kind == desk.ImportedTickets}
-	c.Opened, c.answerer = desk.At(p.opened), f.answerer(row.Cell("staff"))
-	c.Staff = f.member(c.answerer)
-	c.Department = cmp.Or(f.o.Departments[sheet.Key(row.Cell("department"))], f.o.Departments[""])
+	c.Opened = desk.At(g.opened)
+	c.assignee = f.parseAssignee(row.Cell("staff"))
+	c.Staff = f.resolveStaff(c.assignee)
+	c.Department = cmp.Or(f.opts.Departments[sheet.Key(row.Cell("department"))], f.opts.Departments[""])
 	c.PageURL = row.Cell("page")
 	if len(c.PageURL) > 2000 {
 		c.PageURL = ""
 	}
+
 	contact := c.readPatron(row)
-	c.Tags = tags(row.Text("tags"))
-	c.Score = rating(row.Cell("rating"), f.heading("rating"))
-	c.Comment = plain(row.Text("comment"))
-	question, details := plain(row.Text("question")), plain(row.Text("details"))
+	c.Tags = parseTags(row.Text("tags"))
+	c.Score = parseRating(row.Cell("rating"), f.heading("rating"))
+	c.Comment = htmlToText(row.Text("comment"))
+	question := htmlToText(row.Text("question"))
+	details := htmlToText(row.Text("details"))
 	first := details
-	if f.apart {
-		c.said, c.apart = f.messages(p), true
+
+	if f.rowPerMessage {
+		c.messages = f.parseMessageRows(g)
+		c.rowPerMessage = true
 		if textColumn(f.table) == "comment" {
 			c.Comment = ""
 		}
 	} else {
 		text := row.Text("transcript")
-		for _, more := range p.rows[1:] {
+		for _, more := range g.rows[1:] {
 			text += "\n" + f.table.At(more).Text("transcript")
 		}
-		c.said = thread(plain(text), p.opened, f.o)
-		first = cmp.Or(details, plain(row.Text("message")), question)
+		c.messages = parseTranscript(htmlToText(text), g.opened, f.opts)
+		first = cmp.Or(details, htmlToText(row.Text("message")), question)
 	}
-	if first != "" && !c.has(first) {
-		c.said = append([]said{{at: p.opened, side: desk.FromPatron, text: first}}, c.said...)
+
+	if first != "" && !c.containsText(first) {
+		c.messages = append([]message{{at: g.opened, from: desk.FromPatron, text: first}}, c.messages...)
 	}
-	ended := c.end(row, f.o, p.opened)
-	if answer := plain(row.Text("answer")); answer != "" && !c.has(answer) {
-		c.said = append(c.said, said{at: ended, side: desk.FromStaff, who: c.answerer, text: answer})
+
+	ended := c.endTime(row, f.opts, g.opened)
+	if answer := htmlToText(row.Text("answer")); answer != "" && !c.containsText(answer) {
+		c.messages = append(c.messages, message{at: ended, from: desk.FromStaff, author: c.assignee, text: answer})
 	}
-	if len(c.said) == 0 {
+	if len(c.messages) == 0 {
 		return c
 	}
-	for _, note := range []string{contact, plain(row.Text("note"))} {
+
+	for _, note := range []string{contact, htmlToText(row.Text("note"))} {
 		if note != "" {
-			c.said = append(c.said, said{at: ended, side: desk.FromStaff, who: c.answerer, note: true, text: note})
+			c.messages = append(c.messages, message{at: ended, from: desk.FromStaff, author: c.assignee, note: true, text: note})
 		}
 	}
+
 	if c.ticket {
-		c.Subject = desk.CutBytes(sheet.Clean(cmp.Or(question, c.said[0].text)), 200)
+		c.Subject = desk.CutBytes(sheet.Clean(cmp.Or(question, c.messages[0].text)), 200)
 		c.State, _ = ticketState(row.Cell("state"))
 	}
 	if !c.ticket || c.State == desk.TicketClosed {
 		c.Ended = desk.At(ended)
 	}
-	if wait, ok := seconds(row.Cell("wait")); ok && c.Staff != "" {
+
+	if wait, ok := parseDuration(row.Cell("wait")); ok && c.Staff != "" {
 		c.Claimed = min(c.Opened.Add(wait), desk.At(ended))
 	} else if c.Staff != "" {
 		c.Claimed = c.Opened
@@ -96,33 +106,36 @@ func (f *File) read(p place) *conversation {
 	return c
 }
 
-// has reports whether somebody said a text already.
-func (c *conversation) has(text string) bool {
+// containsText reports whether any message already contains text.
+func (c *conversation) containsText(text string) bool {
 	key := sheet.Key(text)
-	return slices.ContainsFunc(c.said, func(s said) bool { return strings.Contains(sheet.Key(s.text), key) })
+	return slices.ContainsFunc(c.messages, func(msg message) bool { return strings.Contains(sheet.Key(msg.text), key) })
 }
 
-// end is when a conversation ended: as its row says, or with the last that was said.
-func (c *conversation) end(row sheet.Row, o Options, opened time.Time) time.Time {
+// endTime returns the later of the row's end time and the last message. It returns opened if that
+// is implausible.
+func (c *conversation) endTime(row sheet.Row, o Options, opened time.Time) time.Time {
 	ended := opened
 	if at, err := rota.ParseMoment(row.Cell("ended"), o.Dates, o.Zone); err == nil {
 		ended = at
-	} else if lasted, ok := seconds(row.Cell("duration")); ok {
+	} else if lasted, ok := parseDuration(row.Cell("duration")); ok {
 		ended = opened.Add(lasted)
 	}
-	for _, s := range c.said {
-		if s.at.After(ended) {
-			ended = s.at
+
+	for _, msg := range c.messages {
+		if msg.at.After(ended) {
+			ended = msg.at
 		}
 	}
+
 	if ended.Before(opened) || ended.After(o.Now) {
 		return opened
 	}
 	return ended
 }
 
-// seconds reads how long something took: in seconds, or as 0:02:30.
-func seconds(cell string) (time.Duration, bool) {
+// parseDuration parses a number of seconds or a duration such as 0:02:30.
+func parseDuration(cell string) (time.Duration, bool) {
 	total := 0.0
 	for part := range strings.SplitSeq(cell, ":") {
 		n, err := strconv.ParseFloat(strings.TrimSpace(part), 64)
@@ -131,67 +144,73 @@ func seconds(cell string) (time.Duration, bool) {
 		}
 		total = total*60 + n
 	}
+
 	return time.Duration(total * float64(time.Second)), total < 1e9
 }
 
-func tags(cell string) (out []string) {
+func parseTags(cell string) (out []string) {
 	for tag := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(",;|\n", r) }) {
-		if tag = desk.CutBytes(sheet.Clean(tag), 64); tag != "" && len(out) < 20 {
+		tag = desk.CutBytes(sheet.Clean(tag), 64)
+		if tag != "" && len(out) < 20 {
 			out = append(out, tag)
 		}
 	}
 	return out
 }
 
-// heading is how the column of something is called.
-func (f *File) heading(what string) string {
+// heading returns the heading of the first column for field.
+func (f *File) heading(field string) string {
 	for _, c := range f.Columns {
-		if c.Holds == what {
+		if c.Holds == field {
 			return c.Heading
 		}
 	}
 	return ""
 }
 
-// rating makes a rating one of 1 to 5. The heading may say how many there were.
-func rating(cell, heading string) uint64 {
-	number, best, _ := strings.Cut(cell, "/")
+// parseRating scales a rating to 1-5, or returns 0. The cell or heading may indicate a 4- or
+// 10-point scale.
+func parseRating(cell, heading string) uint64 {
+	number, outOf, _ := strings.Cut(cell, "/")
 	n, err := strconv.ParseFloat(strings.TrimSpace(number), 64)
 	if err != nil || n < 1 {
 		return 0
 	}
-	most := 5.0
-	for _, of := range []float64{4, 10} {
-		if said := strconv.Itoa(int(of)); strings.TrimSpace(best) == said || strings.HasSuffix(sheet.Key(heading), said) {
-			most = of
+
+	scale := 5.0
+	for _, points := range []float64{4, 10} {
+		if label := strconv.Itoa(int(points)); strings.TrimSpace(outOf) == label || strings.HasSuffix(sheet.Key(heading), label) {
+			scale = points
 		}
 	}
-	if n > most {
+
+	if n > scale {
 		return 0
 	}
-	return uint64(math.Round(1 + (n-1)*4/(most-1)))
+	return uint64(math.Round(1 + (n-1)*4/(scale-1)))
 }
 
 var (
-	address = regexp.MustCompile(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+$`)
-	link    = regexp.MustCompile(`(?is)<a\s[^>]*?href=["']?([^"'\s>]+)[^>]*>(.*?)</a>`)
-	newLine = regexp.MustCompile(`(?i)<br\s*/?>|</(?:p|div|li|tr)>`)
-	markup  = regexp.MustCompile(`(?i)</?[a-z][a-z0-9]*(?:\s[^>]*)?/?>`)
+	emailPattern = regexp.MustCompile(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+$`)
+	linkTag      = regexp.MustCompile(`(?is)<a\s[^>]*?href=["']?([^"'\s>]+)[^>]*>(.*?)</a>`)
+	breakTag     = regexp.MustCompile(`(?i)<br\s*/?>|</(?:p|div|li|tr)>`)
+	anyTag       = regexp.MustCompile(`(?i)</?[a-z][a-z0-9]*(?:\s[^>]*)?/?>`)
 )
 
-// plain is a text without the HTML that it is kept in elsewhere. Links keep their addresses.
-func plain(text string) string {
+// htmlToText converts HTML to plain text, keeping the URLs of links.
+func htmlToText(text string) string {
 	if strings.Contains(text, "<") {
-		text = link.ReplaceAllStringFunc(text, func(a string) string {
-			m := link.FindStringSubmatch(a)
-			said := strings.TrimSpace(markup.ReplaceAllString(m[2], ""))
-			if said == "" || said == m[1] || "mailto:"+said == m[1] {
+		text = linkTag.ReplaceAllStringFunc(text, func(a string) string {
+			m := linkTag.FindStringSubmatch(a)
+			label := strings.TrimSpace(anyTag.ReplaceAllString(m[2], ""))
+			if label == "" || label == m[1] || "mailto:"+label == m[1] {
 				return strings.TrimPrefix(m[1], "mailto:")
 			}
-			return said + " (" + m[1] + ")"
+			return label + " (" + m[1] + ")"
 		})
-		text = markup.ReplaceAllString(newLine.ReplaceAllString(text, "\n"), "")
+		text = anyTag.ReplaceAllString(breakTag.ReplaceAllString(text, "\n"), "")
 	}
+
 	return strings.TrimSpace(strings.Map(func(r rune) rune {
 		switch {
 		case r == '\u00a0':

@@ -12,12 +12,13 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// messagesApart reports whether a table has a row for each message instead of each conversation. Then it says who wrote it.
-func messagesApart(t *sheet.Table) bool {
+// hasRowPerMessage reports whether a table has one row per message rather than per conversation.
+// Such tables have an author column.
+func hasRowPerMessage(t *sheet.Table) bool {
 	return t.Has("id") && t.Has("author", "author id") && !t.Has("transcript") && textColumn(t) != ""
 }
 
-// textColumn names the column that has the messages; "" if there is none.
+// textColumn returns the field that holds the message text, or "".
 func textColumn(t *sheet.Table) string {
 	for _, column := range []string{"message", "comment", "details"} {
 		if t.Has(column) {
@@ -27,71 +28,79 @@ func textColumn(t *sheet.Table) string {
 	return ""
 }
 
-// sentAt reads when a message was written; ok is false if its row doesn't say it.
+// sentAt returns a message's timestamp. ok is false if it is missing, invalid or in the future.
 func (f *File) sentAt(row sheet.Row) (at time.Time, ok bool) {
-	at, err := rota.ParseMoment(cmp.Or(row.Cell("sent"), row.Cell("opened")), f.o.Dates, f.o.Zone)
-	return at, err == nil && !at.After(f.o.Now)
+	at, err := rota.ParseMoment(cmp.Or(row.Cell("sent"), row.Cell("opened")), f.opts.Dates, f.opts.Zone)
+	return at, err == nil && !at.After(f.opts.Now)
 }
 
-// sortMessages puts the rows of a conversation in the order in which its messages were written, those without a time last.
+// sortMessages sorts message rows chronologically, with undated ones last.
 func (f *File) sortMessages(rows []sheet.Place) {
-	type message struct {
+	type timedRow struct {
 		row sheet.Place
 		at  time.Time
 	}
-	all := make([]message, len(rows))
+
+	all := make([]timedRow, len(rows))
 	for i, row := range rows {
 		at, ok := f.sentAt(f.table.At(row))
 		if !ok {
-			at = f.o.Now
+			at = f.opts.Now
 		}
-		all[i] = message{row, at}
+		all[i] = timedRow{row, at}
 	}
-	slices.SortStableFunc(all, func(a, b message) int { return a.at.Compare(b.at) })
+
+	slices.SortStableFunc(all, func(a, b timedRow) int { return a.at.Compare(b.at) })
 	for i, m := range all {
 		rows[i] = m.row
 	}
 }
 
-// messages reads what was said in a conversation whose messages have rows of their own.
-func (f *File) messages(p place) (out []said) {
-	last, column := p.opened, textColumn(f.table)
-	for _, place := range p.rows {
+// parseMessageRows parses a conversation that has one row per message.
+func (f *File) parseMessageRows(g rowGroup) (out []message) {
+	last := g.opened
+	column := textColumn(f.table)
+	for _, place := range g.rows {
 		row := f.table.At(place)
 		if at, ok := f.sentAt(row); ok && at.After(last) {
 			last = at
 		}
-		text := plain(row.Text(column))
+
+		text := htmlToText(row.Text(column))
 		if text == "" {
 			continue
 		}
-		who, note := noted(cmp.Or(row.Cell("author"), row.Cell("author id")))
-		note = note || says(row.Cell("private"), true) || says(row.Cell("public"), false)
-		out = append(out, said{at: last, who: who, note: note, text: text})
+
+		author, note := cutNoteSuffix(cmp.Or(row.Cell("author"), row.Cell("author id")))
+		note = note || equalsBool(row.Cell("private"), true) || equalsBool(row.Cell("public"), false)
+		out = append(out, message{at: last, author: author, note: note, text: text})
 	}
+
 	return out
 }
 
-// says reports whether a cell says yes, or no.
-func says(cell string, yes bool) bool {
+// equalsBool reports whether a cell explicitly holds the boolean want.
+func equalsBool(cell string, want bool) bool {
 	switch sheet.Key(cell) {
 	case "true", "yes", "1", "t", "y":
-		return yes
+		return want
 	case "false", "no", "0", "f", "n":
-		return !yes
+		return !want
 	}
 	return false
 }
 
-// name takes from a message who the patron is, and who was the first to answer, where no column says it.
-func (c *conversation) name(s said, l *desk.ImportedLine) {
+// inferParticipants fills in the patron and the assignee from a message, if no column supplied
+// them.
+func (c *conversation) inferParticipants(msg message, l *desk.ImportedLine) {
 	switch {
 	case l.From == desk.FromPatron && c.Name == "":
-		c.Name = desk.CutBytes(s.who, 200)
-		if c.Email == "" && address.MatchString(s.who) {
-			c.Email = s.who
+		c.Name = desk.CutBytes(msg.author, 200)
+		if c.Email == "" && emailPattern.MatchString(msg.author) {
+			c.Email = msg.author
 		}
 	case l.From == desk.FromStaff && !l.Note && c.Staff == "":
-		c.Staff, c.Claimed = l.By, l.At
+		c.Staff = l.By
+		c.Claimed = l.At
 	}
 }

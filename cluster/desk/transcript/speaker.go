@@ -15,212 +15,243 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// begins matches the beginning of what somebody said: "10:02:33 - Mia: ", "[3/14/2026 10:02 AM] Ana Ruiz (note): ".
-var begins = regexp.MustCompile(`(?m)^[\[(]?(?:(\d{4}-\d{2}-\d{2}|\d{1,2}[/.-]\d{1,2}[/.-]\d{2,4}),?[ T]+)?(\d{1,2}:\d{2}(?::\d{2})?(?: ?[AaPp]\.?[Mm]\.?)?)[\])]?[ ,–—-]*([^:\n]{1,100}):(?: |$)`)
+// timedPrefix matches the start of a transcript message, such as "10:02:33 - Mia: " or "[3/14/2026
+// 10:02 AM] Ana Ruiz (note): ".
+var timedPrefix = regexp.MustCompile(`(?m)^[\[(]?(?:(\d{4}-\d{2}-\d{2}|\d{1,2}[/.-]\d{1,2}[/.-]\d{2,4}),?[ T]+)?(\d{1,2}:\d{2}(?::\d{2})?(?: ?[AaPp]\.?[Mm]\.?)?)[\])]?[ ,–—-]*([^:\n]{1,100}):(?: |$)`)
 
-// noTime matches the same without a time: "Mia: ".
-var noTime = regexp.MustCompile(`(?m)^([^:\n]{1,40}): `)
+// untimedPrefix matches the start of a message without a timestamp, such as "Mia: ".
+var untimedPrefix = regexp.MustCompile(`(?m)^([^:\n]{1,40}): `)
 
-// spoken takes a transcript apart.
-func spoken(text string, opened time.Time, o Options) (out []said) {
+// splitTranscript splits a transcript into messages.
+func splitTranscript(text string, opened time.Time, o Options) (out []message) {
 	if text == "" {
 		return nil
 	}
-	marks := begins.FindAllStringSubmatchIndex(text, -1)
-	if len(marks) == 0 {
-		return untimed(text, opened)
+
+	prefixes := timedPrefix.FindAllStringSubmatchIndex(text, -1)
+	if len(prefixes) == 0 {
+		return splitUntimed(text, opened)
 	}
-	if before := strings.TrimSpace(text[:marks[0][0]]); before != "" {
-		out = append(out, said{at: opened, side: desk.FromSystem, text: before})
+	if before := strings.TrimSpace(text[:prefixes[0][0]]); before != "" {
+		out = append(out, message{at: opened, from: desk.FromSystem, text: before})
 	}
+
 	at := opened
-	for i, m := range marks {
+	for i, m := range prefixes {
 		day := ""
 		if m[2] >= 0 {
 			day = text[m[2]:m[3]]
 		}
-		at = moment(day, text[m[4]:m[5]], at, o)
-		who, note := noted(text[m[6]:m[7]])
-		if words := unindent(behind(text, marks, i)); words != "" {
-			out = append(out, said{at: at, who: who, note: note, text: words})
+
+		at = messageTime(day, text[m[4]:m[5]], at, o)
+		author, note := cutNoteSuffix(text[m[6]:m[7]])
+		if words := unindent(bodyAfter(text, prefixes, i)); words != "" {
+			out = append(out, message{at: at, author: author, note: note, text: words})
 		}
 	}
+
 	return out
 }
 
-// behind returns the text between a mark and the next one.
-func behind(text string, marks [][]int, i int) string {
-	if i+1 < len(marks) {
-		text = text[:marks[i+1][0]]
+// bodyAfter returns the text between prefix i and the next prefix.
+func bodyAfter(text string, prefixes [][]int, i int) string {
+	if i+1 < len(prefixes) {
+		text = text[:prefixes[i+1][0]]
 	}
-	return text[marks[i][1]:]
+	return text[prefixes[i][1]:]
 }
 
-// unindent takes the blanks away with which the further lines of a message begin in refdesk's own export.
+// unindent removes the indentation of continuation lines in refdesk's own export.
 func unindent(text string) string {
 	return strings.TrimSpace(strings.ReplaceAll(text, "\n    ", "\n"))
 }
 
-// noted takes off a name what says that only staff read it.
-func noted(name string) (who string, note bool) {
+// cutNoteSuffix removes a suffix such as "(note)" from an author name, and reports whether there
+// was one.
+func cutNoteSuffix(name string) (author string, note bool) {
 	name = sheet.Clean(name)
-	for _, mark := range []string{"(note)", "(internal note)", "(internal)"} {
-		if bare, ok := strings.CutSuffix(strings.ToLower(name), mark); ok {
+	for _, suffix := range []string{"(note)", "(internal note)", "(internal)"} {
+		if bare, ok := strings.CutSuffix(strings.ToLower(name), suffix); ok {
 			return strings.TrimSpace(name[:len(bare)]), true
 		}
 	}
 	return name, false
 }
 
-// moment is a time of day in a transcript, after the one before.
-func moment(day, clock string, last time.Time, o Options) time.Time {
+// messageTime parses a transcript timestamp. last is the previous message's time, which supplies a
+// missing date and replaces an invalid timestamp.
+func messageTime(day, clock string, last time.Time, o Options) time.Time {
 	if day != "" {
 		if at, err := rota.ParseMoment(day+" "+clock, o.Dates, o.Zone); err == nil && !at.After(o.Now) {
 			return at
 		}
 		return last
 	}
+
 	last = last.In(o.Zone)
 	at, err := rota.ParseMoment(last.Format(time.DateOnly)+" "+clock, o.Dates, o.Zone)
 	if err != nil {
 		return last
 	}
-	if last.Sub(at) > 12*time.Hour { // it went on after midnight
+	if last.Sub(at) > 12*time.Hour { // the chat continued past midnight
 		at = at.AddDate(0, 0, 1)
 	}
 	if at.Before(last) || at.After(o.Now) {
 		return last
 	}
+
 	return at
 }
 
-// untimed takes a transcript apart that has names only. One that has neither stands as a whole.
-func untimed(text string, opened time.Time) (out []said) {
-	marks := noTime.FindAllStringSubmatchIndex(text, -1)
+// splitUntimed splits a transcript that has author names but no timestamps. If it has neither, it
+// becomes a single system message.
+func splitUntimed(text string, opened time.Time) (out []message) {
+	prefixes := untimedPrefix.FindAllStringSubmatchIndex(text, -1)
 	names := map[string]bool{}
-	for _, m := range marks {
+	for _, m := range prefixes {
 		names[text[m[2]:m[3]]] = true
 	}
-	if len(marks) < 2 || len(names) > 6 || marks[0][0] != 0 {
-		return []said{{at: opened, side: desk.FromSystem, text: text}}
+
+	if len(prefixes) < 2 || len(names) > 6 || prefixes[0][0] != 0 {
+		return []message{{at: opened, from: desk.FromSystem, text: text}}
 	}
-	for i, m := range marks {
-		who, note := noted(text[m[2]:m[3]])
-		if words := strings.TrimSpace(behind(text, marks, i)); words != "" {
-			out = append(out, said{at: opened, who: who, note: note, text: words})
+
+	for i, m := range prefixes {
+		author, note := cutNoteSuffix(text[m[2]:m[3]])
+		if words := strings.TrimSpace(bodyAfter(text, prefixes, i)); words != "" {
+			out = append(out, message{at: opened, author: author, note: note, text: words})
 		}
 	}
 	return out
 }
 
-// Names under which systems show their own messages, and patrons who gave none.
+// Author names that other systems use for automatic messages and for anonymous patrons.
 const (
-	systems = " system desk chatbot bot automessage automaticmessage libchat libanswers "
-	patrons = " patron guest visitor customer anonymous user student asker chatuser invitado visitante invite gast besucher nutzer "
+	systemNames    = " system desk chatbot bot automessage automaticmessage libchat libanswers "
+	anonymousNames = " patron guest visitor customer anonymous user student asker chatuser invitado visitante invite gast besucher nutzer "
 )
 
-// oftenHeard is in how many conversations somebody has to speak to be staff, unless they are the patron.
-const oftenHeard = 3
+// staffThreshold is the number of conversations in which an unknown author must appear to count as
+// staff.
+const staffThreshold = 3
 
-// lines decides who spoke.
+// lines attributes each message to the patron, staff or the system, and splits overlong messages.
 func (c *conversation) lines(f *File) (out []desk.ImportedLine) {
-	patron := "" // the one who is neither known nor staff
-	for _, s := range c.said {
-		if s.side == "" && patron == "" && c.side(f, s) == "" {
-			patron = sheet.Key(s.who)
+	patron := "" // the first unclassified author
+	for _, msg := range c.messages {
+		if msg.from == "" && patron == "" && c.classify(f, msg) == "" {
+			patron = sheet.Key(msg.author)
 		}
 	}
-	most := desk.MaxText
+
+	limit := desk.MaxText
 	if c.ticket {
-		most = desk.MaxBody / utf8.UTFMax
+		limit = desk.MaxBody / utf8.UTFMax
 	}
-	for _, s := range c.said {
-		l := desk.ImportedLine{At: desk.At(s.at), From: c.side(f, s), Note: s.note}
+
+	for _, msg := range c.messages {
+		l := desk.ImportedLine{At: desk.At(msg.at), From: c.classify(f, msg), Note: msg.note}
 		switch {
-		case l.From == "" && sheet.Key(s.who) == patron:
+		case l.From == "" && sheet.Key(msg.author) == patron:
 			l.From = desk.FromPatron
 		case l.From == "":
 			l.From = desk.FromStaff
 		}
+
 		if l.From == desk.FromStaff {
-			if l.By = f.member(s.who); partOf(s.who, c.answerer) {
+			l.By = f.resolveStaff(msg.author)
+			if matchesName(msg.author, c.assignee) {
 				l.By = c.Staff
 			}
 		}
-		if c.apart {
-			c.name(s, &l)
+
+		if c.rowPerMessage {
+			c.inferParticipants(msg, &l)
 		}
-		for text := range pieces(s.text, most) {
+
+		for text := range splitText(msg.text, limit) {
 			l.Text = text
 			out = append(out, l)
 		}
 	}
+
 	return out
 }
 
-// side says whose a message is; "" if that isn't known from its name alone.
-func (c *conversation) side(f *File, s said) desk.From {
-	name := sheet.Key(s.who)
+// classify returns the sender type of a message, or "" if the author's name does not determine it.
+func (c *conversation) classify(f *File, msg message) desk.From {
+	name := sheet.Key(msg.author)
 	switch {
-	case s.side != "":
-		return s.side
-	case s.note:
+	case msg.from != "":
+		return msg.from
+	case msg.note:
 		return desk.FromStaff
-	case name == "", name == sheet.Key(c.Name), name == sheet.Key(c.Email), strings.Contains(patrons, " "+strings.TrimRight(name, "0123456789")+" "):
+	case name == "", name == sheet.Key(c.Name), name == sheet.Key(c.Email),
+		strings.Contains(anonymousNames, " "+strings.TrimRight(name, "0123456789")+" "):
 		return desk.FromPatron
-	case strings.Contains(systems, " "+name+" "):
+	case strings.Contains(systemNames, " "+name+" "):
 		return desk.FromSystem
-	case partOf(s.who, c.answerer), f.isStaff(f.member(s.who)), f.heard[name] >= oftenHeard:
+	case matchesName(msg.author, c.assignee), f.isStaff(f.resolveStaff(msg.author)), f.authorCounts[name] >= staffThreshold:
 		return desk.FromStaff
 	}
+
 	return ""
 }
 
-// partOf reports whether a name is another one, or a word of it: many sign with their first names.
-func partOf(name, whole string) bool {
-	for word := range strings.FieldsSeq(whole) {
+// matchesName reports whether name equals fullName or one word of it, since staff often use only
+// their first name.
+func matchesName(name, fullName string) bool {
+	for word := range strings.FieldsSeq(fullName) {
 		if sheet.Key(name) == sheet.Key(word) {
 			return true
 		}
 	}
-	return sheet.Key(name) == sheet.Key(whole) && name != ""
+	return sheet.Key(name) == sheet.Key(fullName) && name != ""
 }
 
 func (f *File) isStaff(account string) bool {
-	return slices.ContainsFunc(f.o.Staff, func(p *desk.Staff) bool { return p.Account == account })
+	return slices.ContainsFunc(f.opts.Staff, func(p *desk.Staff) bool { return p.Account == account })
 }
 
-// member is the account of whom the file names, or the name where there is none. It never looks like an account that somebody may get.
-func (f *File) member(name string) string {
+// resolveStaff returns the account that matches name. Without a match it returns the name, altered
+// if necessary so that it cannot collide with a future account.
+func (f *File) resolveStaff(name string) string {
 	key := sheet.Key(name)
 	if key == "" {
 		return ""
 	}
-	local, _, mail := strings.Cut(strings.ToLower(name), "@")
+
+	local, _, isEmail := strings.Cut(strings.ToLower(name), "@")
 	last, first, _ := strings.Cut(name, ",")
-	turned := sheet.Key(first + last) // "Ruiz, Ana"
-	for _, p := range f.o.Staff {
-		if key == sheet.Key(p.Account) || turned == sheet.Key(p.Name) || key == sheet.Key(p.Name) || key == sheet.Key(p.PublicName) || strings.EqualFold(name, p.Email) || mail && local == p.Account {
+	reordered := sheet.Key(first + last) // "Ruiz, Ana"
+	for _, p := range f.opts.Staff {
+		sameName := reordered == sheet.Key(p.Name) || key == sheet.Key(p.Name) || key == sheet.Key(p.PublicName)
+		sameEmail := strings.EqualFold(name, p.Email) || (isEmail && local == p.Account)
+		if key == sheet.Key(p.Account) || sameName || sameEmail {
 			return p.Account
 		}
 	}
-	if name = desk.CutBytes(sheet.Clean(name), 150); strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789.-_") == "" {
+
+	name = desk.CutBytes(sheet.Clean(name), 150)
+	if strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789.-_") == "" {
 		return name + " (earlier)"
 	}
 	return name
 }
 
-// pieces cuts a text that is too long, at blanks if there are any.
-func pieces(text string, most int) iter.Seq[string] {
+// splitText yields text in chunks of at most limit runes, breaking at whitespace where possible.
+func splitText(text string, limit int) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		for utf8.RuneCountInString(text) > most {
+		for utf8.RuneCountInString(text) > limit {
 			end, n := 0, 0
 			for i := range text {
-				if n++; n > most {
+				n++
+				if n > limit {
 					end = i
 					break
 				}
 			}
+
 			if blank := strings.LastIndexAny(text[:end], " \n"); blank > end/2 {
 				end = blank
 			}

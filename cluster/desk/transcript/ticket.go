@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// ticketState reads how a ticket stands. Without a word, or with one that isn't known, it is over.
+// ticketState maps another system's status to a ticket state. Empty and unknown values mean closed.
 func ticketState(word string) (state desk.TicketState, known bool) {
 	key := sheet.Key(word)
 	for state, words := range map[desk.TicketState]string{
@@ -26,14 +26,16 @@ func ticketState(word string) (state desk.TicketState, known bool) {
 			return state, true
 		}
 	}
+
 	return desk.TicketClosed, key == ""
 }
 
-// mailbox matches an address in a list, with the name before it.
+// mailbox matches an email address with an optional display name.
 var mailbox = regexp.MustCompile(`(?:("[^"]*"|[^,;<>"@]*?)\s*<)?([^\s@<>,;:"()]+@[^\s@<>,;:"()]+)>?`)
 
-// addresses reads a cell such as "Mia Fenn <mia@example.org>, tom@example.org". name is that of the first.
-func addresses(cell string) (name string, all []string) {
+// parseAddresses parses a list such as "Mia Fenn <mia@example.org>, tom@example.org". name is the
+// first display name.
+func parseAddresses(cell string) (name string, all []string) {
 	for _, m := range mailbox.FindAllStringSubmatch(cell, 1+desk.MaxCc) {
 		if !desk.ValidEmail(m[2]) {
 			continue
@@ -46,55 +48,67 @@ func addresses(cell string) (name string, all []string) {
 	return name, all
 }
 
-// readPatron reads who asked, and who gets copies. It returns what is left of the cell for their address: a phone number, say.
+// readPatron sets the patron's name, email address and Cc list. It returns the contact cell if that
+// holds anything besides email addresses, such as a phone number.
 func (c *conversation) readPatron(row sheet.Row) (contact string) {
-	c.Name, contact = row.Cell("name"), row.Cell("email")
-	name, all := addresses(contact)
+	c.Name = row.Cell("name")
+	contact = row.Cell("email")
+	name, all := parseAddresses(contact)
 	if sheet.Key(mailbox.ReplaceAllString(contact, "")) == "" {
 		contact = ""
 	}
-	if len(all) == 0 && strings.Contains(c.Name, "<") { // a bare address there may be a chat's
-		if name, all = addresses(c.Name); len(all) > 0 {
+
+	if len(all) == 0 && strings.Contains(c.Name, "<") { // a bare address in the name column may be a JID
+		name, all = parseAddresses(c.Name)
+		if len(all) > 0 {
 			c.Name = ""
 		}
 	}
+
 	c.Name = desk.CutBytes(cmp.Or(c.Name, name), 200)
 	if len(all) > 0 {
-		c.Email, all = all[0], all[1:]
+		c.Email = all[0]
+		all = all[1:]
 	}
-	if _, copies := addresses(row.Cell("cc")); c.ticket {
-		c.Cc = append(all, copies...)
+	if c.ticket {
+		_, cc := parseAddresses(row.Cell("cc"))
+		c.Cc = append(all, cc...)
 	}
+
 	return contact
 }
 
-// answerer reads who dealt with a conversation; "" if the cell says that nobody did. Request Tracker writes "account (Name)".
-func (f *File) answerer(cell string) string {
-	if slices.Contains([]string{"nobody", "nobodyinparticular", "nobodynobodyinparticular", "unassigned", "noagent", "none"}, sheet.Key(cell)) {
+// parseAssignee returns the assignee named in a cell, or "" if unassigned. It understands Request
+// Tracker's "account (Name)".
+func (f *File) parseAssignee(cell string) string {
+	unassigned := []string{"nobody", "nobodyinparticular", "nobodynobodyinparticular", "unassigned", "noagent", "none"}
+	if slices.Contains(unassigned, sheet.Key(cell)) {
 		return ""
 	}
+
 	account, name, both := strings.Cut(strings.TrimSuffix(cell, ")"), " (")
 	switch {
-	case both && f.isStaff(f.member(account)):
+	case both && f.isStaff(f.resolveStaff(account)):
 		return account
-	case both && f.isStaff(f.member(name)):
+	case both && f.isStaff(f.resolveStaff(name)):
 		return name
 	}
 	return cell
 }
 
-// replyBy matches what HESK writes above a reply.
-var replyBy = regexp.MustCompile(`(?m)(?:\A|\n---\n)Reply by:? ([^\n]{1,100})\nDate:? (\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)\S*\n`)
+// heskReplyHeader matches the header that HESK writes above each reply.
+var heskReplyHeader = regexp.MustCompile(`(?m)(?:\A|\n---\n)Reply by:? ([^\n]{1,100})\nDate:? (\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)\S*\n`)
 
-// thread takes the transcript of a row apart. A number in its place only says how many messages there were.
-func thread(text string, opened time.Time, o Options) []said {
+// parseTranscript parses a transcript cell. A bare number is a message count and is ignored.
+func parseTranscript(text string, opened time.Time, o Options) []message {
 	if strings.Trim(text, "0123456789") == "" {
 		return nil
 	}
 	if !strings.HasPrefix(text, "Reply by") {
-		return spoken(text, opened, o)
+		return splitTranscript(text, opened, o)
 	}
-	out := spoken(replyBy.ReplaceAllString(strings.TrimSuffix(text, "\n---"), "\n$2 $3 $1: "), opened, o)
-	slices.SortStableFunc(out, func(a, b said) int { return a.at.Compare(b.at) }) // the newest may stand first
+
+	out := splitTranscript(heskReplyHeader.ReplaceAllString(strings.TrimSuffix(text, "\n---"), "\n$2 $3 $1: "), opened, o)
+	slices.SortStableFunc(out, func(a, b message) int { return a.at.Compare(b.at) }) // HESK may list the newest first
 	return out
 }

@@ -64,7 +64,7 @@ tickets 26-03-03 10:00:00 reference "Bo"  with  open "Fees" [] 0
 		},
 	} {
 		f, err := Read(strings.NewReader(tc.file), options())
-		if got := told(f, err); got != tc.want {
+		if got := formatResult(f, err); got != tc.want {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, tc.want)
 		} else if c, _ := f.At(0); !slices.Equal(c.Cc, tc.cc) {
 			t.Errorf("%s: copies to %q", name, c.Cc)

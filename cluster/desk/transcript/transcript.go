@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package transcript reads the chats and tickets that another system has exported as a table: a row for each, with all that was said in one
-// cell, or a row for each message. It knows the headings of LibAnswers, LibraryH3lp, Freshdesk, Zendesk, osTicket, Request Tracker, HESK
-// and refdesk's own export.
+// Package transcript imports chats and tickets from spreadsheet exports. A table has either one row
+// per conversation, with the transcript in one cell, or one row per message. The package recognises
+// the headings of LibAnswers, LibraryH3lp, Freshdesk, Zendesk, osTicket, Request Tracker, HESK and
+// refdesk's own export.
 package transcript
 
 import (
@@ -18,61 +19,63 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// The bounds of a file.
+// Per-file limits.
 const (
 	MaxFile = 128 << 20 // bytes
-	// maxTimes is how many dates are looked at to find out whether the day or the month stands first.
-	maxTimes = 20_000
-	maxRow   = 2 << 20 // bytes of one conversation: its text needs many times that while it is taken apart
-	maxHeard = 50_000  // speakers that are counted
+	// maxDateSamples is the number of rows examined to detect the day/month order.
+	maxDateSamples       = 20_000
+	maxConversationBytes = 2 << 20 // parsing takes many times this much memory
+	maxAuthors           = 50_000  // distinct names in File.authorCounts
 )
 
-// Options say how a file is to be read.
+// Options configures Read.
 type Options struct {
-	Kind        desk.ImportKind // "" = whatever the file looks like
+	Kind        desk.ImportKind // "" to detect it from the file
 	Columns     sheet.Given
 	Dates       rota.DateOrder
-	Zone        *time.Location    // of its times
-	Staff       []*desk.Staff     // whose names are theirs in the file, too
-	Departments map[string]string // ids by the keys of the names in the file; "" = of all others
-	Now         time.Time         // nothing has happened later
+	Zone        *time.Location    // for timestamps without a zone
+	Staff       []*desk.Staff     // accounts to match author names against
+	Departments map[string]string // sheet.Key of a name in the file → ID; the key "" is the default
+	Now         time.Time         // later timestamps are invalid
 }
 
-// File is a file that was read: what it has in general, and where each conversation stands.
+// File is a scanned export. It holds a summary and the location of each conversation, which At
+// parses on demand.
 type File struct {
 	sheet.Report
 	Kind        desk.ImportKind
 	Departments []Department
 
-	o     Options
-	table *sheet.Table
-	all   []place // by the time at which they were opened
-	heard map[string]int
-	apart bool // each message has a row of its own
+	opts   Options
+	table  *sheet.Table
+	groups []rowGroup // sorted by opening time
+	// authorCounts is the number of conversations in which each author appears.
+	authorCounts  map[string]int
+	rowPerMessage bool
 }
 
-// Department is one as the file names it.
+// Department summarizes a department named in the file.
 type Department struct {
 	Name string
-	ID   string // of the department here
-	// Ended is when its conversations ended; one that is open has 0.
+	ID   string // the local department that it maps to
+	// Ended holds the end time of each conversation, or 0 for an open one.
 	Ended []desk.Time
 }
 
-// place is where a conversation stands.
-type place struct {
+// rowGroup locates the rows of one conversation.
+type rowGroup struct {
 	opened time.Time
-	rows   []sheet.Place // of a long one, or one for each message
+	rows   []sheet.Place // the first row, then continuation rows or further messages
 }
 
-func (p place) len() (n int) {
-	for _, row := range p.rows {
+func (g rowGroup) size() (n int) {
+	for _, row := range g.rows {
 		n += row.Len()
 	}
 	return n
 }
 
-// Names are what the columns of such a table hold.
+// Names returns the recognised column headings for each field.
 func Names() sheet.Names {
 	return sheet.Names{
 		"id":         "id number chatid ticketid questionid transcriptid chatnumber ticketnumber trackingid nummer numero",
@@ -106,99 +109,120 @@ func Names() sheet.Names {
 	}
 }
 
-// Read reads a file up to what it has in general. With an error comes what is known of its columns, if they may be the reason. Dates
-// that may have the day or the month first are *rota.AmbiguousDates, unless the options say how they are meant.
+// Read scans an export. If required columns are missing, it returns the error together with a File
+// that describes the columns found. If o.Dates is unset and the day/month order is ambiguous, the
+// error is a *rota.AmbiguousDates.
 func Read(r io.Reader, o Options) (*File, error) {
 	t, err := sheet.Read(r, sheet.Kind{
-		Bytes: MaxFile, Large: "export a shorter time, and bring in one file after the other", Lines: 20_000, Names: Names(), Given: o.Columns,
+		Bytes: MaxFile,
+		Large: "export a shorter time, and bring in one file after the other",
+		Lines: 20_000,
+		Names: Names(),
+		Given: o.Columns,
 	})
 	if err != nil {
 		return nil, err
 	}
-	f := &File{Kind: o.Kind, Report: t.Report(), o: o, table: t, heard: map[string]int{}, apart: messagesApart(t)}
+
+	f := &File{Kind: o.Kind, Report: t.Report(), opts: o, table: t, authorCounts: map[string]int{}, rowPerMessage: hasRowPerMessage(t)}
 	if f.Kind == "" {
-		f.Kind = f.looksLike()
+		f.Kind = f.detectKind()
 	}
+
 	switch {
 	case !t.Has("opened"):
 		return f, fmt.Errorf("no column says when a conversation began; the headings are %.300q", t.Heads)
-	case !f.apart && !t.Has("transcript", "question", "details", "message"):
+	case !f.rowPerMessage && !t.Has("transcript", "question", "details", "message"):
 		return f, fmt.Errorf("no column has what was said; the headings are %.300q", t.Heads)
 	}
-	rows, err := f.rows()
+
+	rows, err := f.groupRows()
 	if err != nil {
 		return nil, err
 	}
-	if o.Kind == "" && !slices.ContainsFunc(rows, func(p place) bool { return sheet.Key(t.At(p.rows[0]).Cell("kind")) != "ticket" }) {
-		f.Kind = desk.ImportedTickets // every row says so, as in a desk's own table of tickets
+
+	notTicket := func(g rowGroup) bool { return sheet.Key(t.At(g.rows[0]).Cell("kind")) != "ticket" }
+	if o.Kind == "" && !slices.ContainsFunc(rows, notTicket) {
+		f.Kind = desk.ImportedTickets // as in refdesk's own ticket export
 	}
-	return f, f.place(rows)
+	return f, f.scan(rows)
 }
 
-// looksLike goes by what only tickets have: a subject with details or an answer, or a state without a wait.
-func (f *File) looksLike() desk.ImportKind {
+// detectKind infers chats or tickets from the columns. Wait times indicate chats. Details, answers,
+// or a status without a referring page indicate tickets.
+func (f *File) detectKind() desk.ImportKind {
 	t := f.table
 	if t.Has("wait", "duration") {
 		return desk.ImportedChats
 	}
-	if f.apart && !strings.Contains(sheet.Key(f.heading("id")), "chat") {
+	if f.rowPerMessage && !strings.Contains(sheet.Key(f.heading("id")), "chat") {
 		return desk.ImportedTickets
 	}
-	if t.Has("details", "answer") || t.Has("question") && t.Has("message") || t.Has("state") && !t.Has("page") {
+	if t.Has("details", "answer") || (t.Has("question") && t.Has("message")) || (t.Has("state") && !t.Has("page")) {
 		return desk.ImportedTickets
 	}
+
 	return desk.ImportedChats
 }
 
-// rows finds where the conversations stand.
-func (f *File) rows() (out []place, err error) {
+// groupRows groups the table's rows by conversation.
+func (f *File) groupRows() (out []rowGroup, err error) {
 	last := ""
-	known := map[string]int{} // by their numbers, if messages are apart
+	known := map[string]int{} // conversation ID → 1-based index in out, if rowPerMessage
 	for row, ok := f.table.Next(); ok; row, ok = f.table.Next() {
 		switch id := row.Cell("id"); {
 		case !row.Whole:
 			f.Skip(row.Line, "its quotation marks don't match")
-		case f.apart && known[id] > 0 && id != "":
-			p := &out[known[id]-1]
-			p.rows = append(p.rows, row.Place)
+		case f.rowPerMessage && known[id] > 0 && id != "":
+			g := &out[known[id]-1]
+			g.rows = append(g.rows, row.Place)
 		case len(out) > 0 && id != "" && id == last && row.Cell("opened") == "":
 			out[len(out)-1].rows = append(out[len(out)-1].rows, row.Place)
 		case len(out) == desk.MaxImported:
-			return nil, fmt.Errorf("there are more than %d conversations; export a shorter time, and bring in one file after the other", desk.MaxImported)
+			return nil, fmt.Errorf(
+				"there are more than %d conversations; export a shorter time, and bring in one file after the other",
+				desk.MaxImported)
 		default:
-			out, last = append(out, place{rows: []sheet.Place{row.Place}}), id
-			if f.apart {
+			out = append(out, rowGroup{rows: []sheet.Place{row.Place}})
+			last = id
+			if f.rowPerMessage {
 				known[id] = len(out)
 			}
 		}
 	}
+
 	if len(out) == 0 {
 		err = errors.New("there are no conversations in the file")
 	}
 	return out, err
 }
 
-// place reads the times of all conversations, and leaves out those that have none or say nothing.
-func (f *File) place(rows []place) error {
-	if f.o.Dates == rota.Unsure {
+// scan validates and sorts the conversations, and collects their authors and departments. It skips
+// those without a valid date or any message.
+func (f *File) scan(rows []rowGroup) error {
+	if f.opts.Dates == rota.Unsure {
 		var dates []string
-		for _, p := range rows[:min(len(rows), maxTimes)] {
-			row := f.table.At(p.rows[0])
+		for _, g := range rows[:min(len(rows), maxDateSamples)] {
+			row := f.table.At(g.rows[0])
 			dates = append(dates, row.Cell("opened"), row.Cell("ended"))
 		}
+
 		order, err := rota.OrderOf(dates)
 		if err != nil {
 			return err
 		}
-		f.o.Dates = order
+		f.opts.Dates = order
 	}
-	departments, unknown := map[string]*Department{}, map[string]bool{}
-	for _, p := range rows {
-		if f.apart {
-			f.sortMessages(p.rows)
+
+	departments := map[string]*Department{}
+	unknown := map[string]bool{}
+	for _, g := range rows {
+		if f.rowPerMessage {
+			f.sortMessages(g.rows)
 		}
-		row := f.table.At(p.rows[0])
-		opened, err := rota.ParseMoment(row.Cell("opened"), f.o.Dates, f.o.Zone)
+
+		row := f.table.At(g.rows[0])
+		opened, err := rota.ParseMoment(row.Cell("opened"), f.opts.Dates, f.opts.Zone)
 		switch {
 		case row.Cell("opened") == "":
 			f.Skip(row.Line, "there is no date")
@@ -206,33 +230,38 @@ func (f *File) place(rows []place) error {
 		case err != nil:
 			f.Skip(row.Line, "%s", err)
 			continue
-		case opened.After(f.o.Now):
+		case opened.After(f.opts.Now):
 			f.Skip(row.Line, "%s is still to come", row.Cell("opened"))
 			continue
 		}
-		if p.len() > maxRow {
-			f.Skip(row.Line, "it is longer than %d MB", maxRow>>20)
+
+		if g.size() > maxConversationBytes {
+			f.Skip(row.Line, "it is longer than %d MB", maxConversationBytes>>20)
 			continue
 		}
-		p.opened = opened
-		c := f.read(p)
-		if len(c.said) == 0 {
+
+		g.opened = opened
+		c := f.parseConversation(g)
+		if len(c.messages) == 0 {
 			f.Skip(row.Line, "nothing was said in it")
 			continue
 		}
+
 		counted := map[string]bool{}
-		for _, s := range c.said {
-			if name := sheet.Key(s.who); !counted[name] && (f.heard[name] > 0 || len(f.heard) < maxHeard) {
+		for _, s := range c.messages {
+			if name := sheet.Key(s.author); !counted[name] && (f.authorCounts[name] > 0 || len(f.authorCounts) < maxAuthors) {
 				counted[name] = true
-				f.heard[name]++
+				f.authorCounts[name]++
 			}
 		}
+
 		state := row.Cell("state")
 		if _, known := ticketState(state); c.ticket && !known && !unknown[state] {
 			unknown[state] = true
 			f.Note(row.Line, "the state «%.60s» isn't known, so tickets with it count as closed; if they aren't, write «open» there", state)
 		}
-		f.all = append(f.all, p)
+
+		f.groups = append(f.groups, g)
 		name := row.Cell("department")
 		d := departments[sheet.Key(name)]
 		if d == nil {
@@ -241,26 +270,29 @@ func (f *File) place(rows []place) error {
 		}
 		d.Ended = append(d.Ended, c.Ended)
 	}
-	slices.SortStableFunc(f.all, func(a, b place) int { return a.opened.Compare(b.opened) })
+
+	slices.SortStableFunc(f.groups, func(a, b rowGroup) int { return a.opened.Compare(b.opened) })
 	for _, d := range departments {
 		f.Departments = append(f.Departments, *d)
 	}
+
 	slices.SortFunc(f.Departments, func(a, b Department) int { return strings.Compare(a.Name, b.Name) })
-	if len(f.all) == 0 {
+	if len(f.groups) == 0 {
 		return f.Nothing("nothing in the file can be brought in")
 	}
 	return nil
 }
 
-// Zone is the time zone in which the file's times are read.
-func (f *File) Zone() *time.Location { return f.o.Zone }
+// Zone returns the time zone used to interpret the file's timestamps.
+func (f *File) Zone() *time.Location { return f.opts.Zone }
 
-// Len is how many conversations there are.
-func (f *File) Len() int { return len(f.all) }
+// Len returns the number of conversations.
+func (f *File) Len() int { return len(f.groups) }
 
-// At reads the conversation that was opened as the n-th, from 0, with what was said.
+// At parses conversation n, counting from 0 in order of opening time, and returns it with its
+// messages.
 func (f *File) At(n int) (desk.Conversation, []desk.ImportedLine) {
-	c := f.read(f.all[n])
+	c := f.parseConversation(f.groups[n])
 	lines := c.lines(f)
 	return c.Conversation, lines
 }

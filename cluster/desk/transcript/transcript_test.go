@@ -19,17 +19,26 @@ func options() Options {
 	if err != nil {
 		panic(err)
 	}
+
 	return Options{
-		Zone: dublin, Now: time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC), Departments: map[string]string{"": "reference", "maps": "maps"},
-		Staff: []*desk.Staff{{Account: "ana", Name: "Ana Ruiz", PublicName: "Ana", Email: "ana@library.example"}, {Account: "bea", Name: "Bea Lee"}},
+		Zone:        dublin,
+		Now:         time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC),
+		Departments: map[string]string{"": "reference", "maps": "maps"},
+		Staff: []*desk.Staff{{
+			Account:    "ana",
+			Name:       "Ana Ruiz",
+			PublicName: "Ana",
+			Email:      "ana@library.example",
+		}, {Account: "bea", Name: "Bea Lee"}},
 	}
 }
 
-// told is what was read, a line for each conversation and each thing said.
-func told(f *File, err error) string {
+// formatResult formats a parsed file, one line per conversation and message.
+func formatResult(f *File, err error) string {
 	if err != nil {
 		return "error: " + err.Error()
 	}
+
 	var b strings.Builder
 	for i := range f.Len() {
 		c, lines := f.At(i)
@@ -40,6 +49,7 @@ func told(f *File, err error) string {
 		if c.Claimed > c.Opened {
 			fmt.Fprintf(&b, ", waited %s", c.Claimed.Sub(c.Opened))
 		}
+
 		fmt.Fprintf(&b, " %s %q %q %d\n", c.State, c.Subject, c.Tags, c.Score)
 		for _, l := range lines {
 			note := ""
@@ -49,9 +59,11 @@ func told(f *File, err error) string {
 			fmt.Fprintf(&b, "  %s %s %s%s: %q\n", l.At.Std().Format("15:04:05"), l.From, l.By, note, l.Text)
 		}
 	}
+
 	for _, r := range f.Remarks {
 		fmt.Fprintf(&b, "line %d: %s\n", r.Line, r.Text)
 	}
+
 	if len(f.Unread) > 0 {
 		fmt.Fprintf(&b, "unread %q\n", f.Unread)
 	}
@@ -84,7 +96,7 @@ chats 26-03-15 09:00:00 reference "Guest"  with Rex for 10s, waited 5s  "" [] 0
   09:00:10 staff Rex note: "shelf B"
 unread ["Widget" "Message Count"]
 `
-	if got := told(Read(strings.NewReader(libchat), options())); got != want {
+	if got := formatResult(Read(strings.NewReader(libchat), options())); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
@@ -98,6 +110,7 @@ Ticket ID;Queue;Question;Details;Asked On;Status;Owner;Name;Email;Answer;Thread;
 3;;Hours;When are you open?;16/03/2026 10:00;Closed;Gone Person;;;From nine to five.;;
 4;;Later;?;16/03/2027 10:00;New;;;;;;
 `
+
 	want := `tickets 26-03-14 10:00:00 maps "Mia" mia@patron.test with ana for 23h0m0s closed "Atlas" ["maps"] 0
   10:00:00 patron : "Do you have the big atlas?\nMia"
   11:30:00 staff ana: "Yes, we do."
@@ -109,7 +122,8 @@ tickets 26-03-16 10:00:00 reference ""  with Gone Person for 0s closed "Hours" [
   10:00:00 staff Gone Person: "From nine to five."
 line 7: 16/03/2027 10:00 is still to come; left out
 `
-	if got := told(Read(strings.NewReader(file), options())); got != want {
+
+	if got := formatResult(Read(strings.NewReader(file), options())); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
@@ -124,6 +138,7 @@ func TestARowForEachMessage(t *testing.T) {
 12,Renewal,2026-03-15 08:00,Mia Fenn,Thank you.,true
 12,Renewal,2026-03-15 09:00,Mia Fenn,,true
 `
+
 	want := `tickets 26-03-14 10:00:00 reference "Mia Fenn"  with bea for 22h0m0s, waited 5m0s closed "Renewal" [] 0
   10:00:00 patron : "The button is grey."
   10:04:00 staff ana note: "She has fines."
@@ -132,12 +147,14 @@ func TestARowForEachMessage(t *testing.T) {
 tickets 26-03-14 11:00:00 reference "bo@patron.test" bo@patron.test with  for 0s closed "Hours" [] 0
   11:00:00 patron : "When do you close?"
 `
-	if got := told(Read(strings.NewReader(file), options())); got != want {
+
+	if got := formatResult(Read(strings.NewReader(file), options())); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
+
 	chats := "Chat ID,Sent at,Sender,Message,Started\n5,2026-03-14 10:00:07,Mia,Hello?,2026-03-14 10:00\n5,2026-03-14 10:01,Ana,Hello!,2026-03-14 10:00\n"
 	want = "chats 26-03-14 10:00:00 reference \"Mia\"  with ana for 1m0s, waited 1m0s  \"\" [] 0\n  10:00:07 patron : \"Hello?\"\n  10:01:00 staff ana: \"Hello!\"\n"
-	if got := told(Read(strings.NewReader(chats), options())); got != want {
+	if got := formatResult(Read(strings.NewReader(chats), options())); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
@@ -146,12 +163,12 @@ func TestFreshdesk(t *testing.T) {
 	file := "Ticket ID,Subject,Description,Status,Priority,Agent,Group,Created time,Resolved time,Closed time,Full name,Title,Email\n" +
 		"7,Lost card,My card is gone.,Closed,Low,Ana Ruiz,Maps,2026-03-14 10:00:00,2026-03-14 12:00:00,2026-03-16 12:00:00,Mia Fenn,Student,mia@patron.test\n"
 	want := "tickets 26-03-14 10:00:00 maps \"Mia Fenn\" mia@patron.test with ana for 2h0m0s closed \"Lost card\" [] 0\n  10:00:00 patron : \"My card is gone.\"\nunread [\"Priority\"]\n"
-	if got := told(Read(strings.NewReader(file), options())); got != want {
+	if got := formatResult(Read(strings.NewReader(file), options())); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
 
-func TestWhatIsAsked(t *testing.T) {
+func TestReadReportsProblems(t *testing.T) {
 	for name, tc := range map[string]struct{ file, want string }{
 		"no date":         {"Name,Transcript\nMia,Hello\n", "error: no column says when a conversation began"},
 		"nothing said":    {"Timestamp,Name\n2026-01-01,Mia\n", "error: no column has what was said"},
@@ -161,42 +178,48 @@ func TestWhatIsAsked(t *testing.T) {
 		"a text as such":  {"Timestamp,Transcript\n2026-01-01,They met at the desk.\n", `system : "They met at the desk."`},
 		"names, no times": {"Timestamp,Transcript\n2026-01-01,\"Mia: Hello?\nAna: Hello!\nMia: Bye\"\n", "patron : \"Hello?\"\n  00:00:00 staff ana: \"Hello!\"\n  00:00:00 patron : \"Bye\""},
 	} {
-		if got := told(Read(strings.NewReader(tc.file), options())); !strings.Contains(got, tc.want) {
-			t.Errorf("%s: %s", name, got)
+		if got := formatResult(Read(strings.NewReader(tc.file), options())); !strings.Contains(got, tc.want) {
+			t.Errorf("%s: got %s, want it to contain %q", name, got, tc.want)
 		}
 	}
+
 	o := options()
 	o.Columns = sheet.Given{"when": "opened", "log": "transcript"}
-	if got := told(Read(strings.NewReader("When,Log\n2026-01-01,Mia: a\n"), o)); !strings.Contains(got, "Mia: a") {
+	if got := formatResult(Read(strings.NewReader("When,Log\n2026-01-01,Mia: a\n"), o)); !strings.Contains(got, "Mia: a") {
 		t.Errorf("columns that were named: %s", got)
 	}
 }
 
-// Who speaks stays who they are, and nothing that was said is lost, however long and whatever it looks like.
-func TestNothingIsLost(t *testing.T) {
+// Who speaks stays who they are, and nothing that was said is lost, however long and whatever it
+// looks like.
+func TestImportKeepsAllText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		words := rapid.StringMatching(`[a-zé<&:,;"]{1,5}( [a-zé(){}\n]{1,5}){0,3}`)
 		at := time.Date(2026, 3, 1, 8, 0, 0, 0, time.UTC)
 		var log strings.Builder
 		var all []string
+
 		for i := range rapid.IntRange(1, 6).Draw(t, "messages") {
 			text := words.Draw(t, "text")
-			all = append(all, strings.Join(strings.Fields(plain(text)), " "))
+			all = append(all, strings.Join(strings.Fields(htmlToText(text)), " "))
 			fmt.Fprintf(&log, "%s - %s: %s\n", at.Add(time.Duration(i)*time.Minute).Format("15:04:05"), []string{"Mia", "Ana"}[i%2], text)
 		}
+
 		file := "Timestamp\tName\tTranscript\n2026-03-01 08:00\tMia\t\"" + strings.ReplaceAll(log.String(), `"`, `""`) + "\"\n"
 		f, err := Read(strings.NewReader(file), options())
 		if err != nil {
 			t.Fatalf("%v\n%s", err, file)
 		}
+
 		_, lines := f.At(0)
 		got := make([]string, len(lines))
 		for i, l := range lines {
 			got[i] = strings.Join(strings.Fields(l.Text), " ")
 			if (l.From == desk.FromPatron) != (l.By == "") {
-				t.Fatalf("%+v", l)
+				t.Fatalf("got %+v, want By to be empty exactly for patron lines", l)
 			}
 		}
+
 		if strings.Join(got, "|") != strings.Join(all, "|") {
 			t.Fatalf("got %q\nwant %q\nof %s", got, all, file)
 		}
@@ -208,11 +231,13 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte("Timestamp,Transcript\n20001,x\n40001,x\n"))
 	f.Add([]byte("id,created,author,comment,public\n1,2026-01-02,a,b,no\n1,2026-01-01,c,d,\n2,x,,e,\n"))
 	f.Add([]byte("Timestamp,Transcript\n2026-01-01,\"1:00 a:b\n2:00 a: <b\"\n"))
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		file, err := Read(strings.NewReader(string(data)), options())
 		if err != nil {
 			return
 		}
+
 		last := desk.Time(0)
 		for i := range file.Len() {
 			c, lines := file.At(i)
@@ -226,10 +251,10 @@ func FuzzRead(f *testing.F) {
 
 // A conversation of many megabytes is none. It costs the others nothing.
 func TestALongConversation(t *testing.T) {
-	long := strings.Repeat("a: b\nc: d\n", maxRow/10)
+	long := strings.Repeat("a: b\nc: d\n", maxConversationBytes/10)
 	file := "Timestamp,Transcript\n2026-01-01,\"" + strings.ReplaceAll(long, "\n", "\v") + "\"\n2026-01-02,Mia: Hello\n"
-	got := told(Read(strings.NewReader(file), options()))
+	got := formatResult(Read(strings.NewReader(file), options()))
 	if !strings.Contains(got, `"Mia: Hello"`) || !strings.Contains(got, "line 2: it is longer than 2 MB; left out\n") {
-		t.Errorf("%.300s", got)
+		t.Errorf("got %.300s, want the short conversation imported and the long one skipped", got)
 	}
 }
