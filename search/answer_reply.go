@@ -10,62 +10,75 @@ import (
 	"refdesk/search/faq"
 )
 
-// replies searches canned replies. Each account has its own, beside those of everybody, so that each has an index: made when it is asked
-// for, and again when the replies differ.
-type replies struct {
+// replyCache holds one index of saved replies per account, since accounts have personal replies as
+// well as shared ones. An index is built on first use and rebuilt when the replies change.
+type replyCache struct {
 	mu      sync.Mutex
 	indexes map[string]*replyIndex
 }
 
-// replyIndex is the index of the canned replies that one account can send.
+// replyIndex indexes the saved replies available to one account.
 type replyIndex struct {
-	of    uint64 // a hash of the replies
+	hash  uint64 // detects changes to the replies
 	index *faq.Index
 }
 
 const (
-	maxReplyIndexes = 200 // as many accounts have one at a time
-	maxReplyText    = 500 // bytes of a reply that are searched
+	maxReplyIndexes = 200 // cache size, in accounts
+	maxReplyText    = 500 // bytes of each reply that are indexed
 )
 
 var replySeed = maphash.MakeSeed()
 
-// propose lists the canned replies that an account has for a chat or ticket, and that fit a question.
-func (p *replies) propose(r desk.Reader, account string, number uint64, faqs *FAQs, question string) (out []desk.Proposal, err error) {
+// propose returns the saved replies that match a question, among those the account can use in the
+// given chat or ticket.
+func (c *replyCache) propose(
+	r desk.Reader, account string, number uint64, faqs *FAQs, question string,
+) (out []desk.Proposal, err error) {
 	all, err := r.CannedFor(number)
 	if desk.IgnoreHidden(err) != nil || len(all) == 0 {
 		return nil, desk.IgnoreHidden(err)
 	}
-	for _, m := range faqs.search(p.index(account, all, faqs), question, faq.Options{}).Matches {
-		if m.Confidence < minFit(faq.Possible, len(out)) {
+
+	for _, m := range faqs.search(c.index(account, all, faqs), question, faq.Options{}).Matches {
+		if m.Confidence < confidenceThreshold(faq.Possible, len(out)) {
 			continue
 		}
-		for _, k := range all {
-			if k.Name == m.ID {
-				out = append(out, desk.Proposal{Kind: desk.ProposedReply, Title: k.Name, Text: k.Text, Fit: m.Confidence})
+		for _, reply := range all {
+			if reply.Name == m.ID {
+				out = append(out, desk.Proposal{
+					Kind:  desk.ProposedReply,
+					Title: reply.Name,
+					Text:  reply.Text,
+					Fit:   m.Confidence,
+				})
 			}
 		}
 	}
+
 	return out, nil
 }
 
-func (p *replies) index(account string, all []*desk.Canned, faqs *FAQs) *faq.Index {
+func (c *replyCache) index(account string, all []*desk.Canned, faqs *FAQs) *faq.Index {
 	var h maphash.Hash
 	h.SetSeed(replySeed)
 	entries := make([]faq.Entry, len(all))
-	for i, k := range all {
-		_, _ = h.WriteString(k.Name + "\x00" + k.Text + "\x00")
-		entries[i] = faq.Entry{ID: k.Name, Question: k.Name, Answer: desk.CutBytes(k.Text, maxReplyText)}
+	for i, reply := range all {
+		_, _ = h.WriteString(reply.Name + "\x00" + reply.Text + "\x00")
+		entries[i] = faq.Entry{ID: reply.Name, Question: reply.Name, Answer: desk.CutBytes(reply.Text, maxReplyText)}
 	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if x := p.indexes[account]; x != nil && x.of == h.Sum64() {
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	if x := c.indexes[account]; x != nil && x.hash == h.Sum64() {
 		return x.index
 	}
-	if len(p.indexes) >= maxReplyIndexes {
-		clear(p.indexes)
+	if len(c.indexes) >= maxReplyIndexes {
+		clear(c.indexes)
 	}
+
 	x := &replyIndex{h.Sum64(), faq.New(entries, faqs.languages)}
-	p.indexes[account] = x
+	c.indexes[account] = x
 	return x.index
 }

@@ -12,32 +12,36 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// talk has a patron ask and ana answer, and ends the chat. Lines of ana begin with "ana: ".
-func (f *followed) talk(open *desk.OpenChat, lines ...string) uint64 {
-	f.t.Helper()
+// converse runs and closes a chat between a patron and ana, whose lines start with "ana: ".
+func (td *testDesk) converse(open *desk.OpenChat, lines ...string) uint64 {
+	td.t.Helper()
 	who := desk.PatronActor("patron-" + open.ID)
-	open.Department, open.Node = "reference", "n0"
-	n := f.do(who, open).Chat
-	f.do(ana, &desk.ClaimChat{Chat: n})
+	open.Department = "reference"
+	open.Node = "n0"
+	n := td.do(who, open).Chat
+	td.do(ana, &desk.ClaimChat{Chat: n})
+
 	for i, l := range lines {
 		if text, ours := strings.CutPrefix(l, "ana: "); ours {
-			f.do(ana, &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: text})
+			td.do(ana, &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: text})
 		} else {
-			f.do(who, &desk.PostLine{Chat: n, ID: string(rune('a' + i)), Kind: desk.TextLine, Text: l})
+			td.do(who, &desk.PostLine{Chat: n, ID: string(rune('a' + i)), Kind: desk.TextLine, Text: l})
 		}
 	}
-	f.do(ana, &desk.CloseChat{Chat: n, Tags: []string{"renewals"}})
+
+	td.do(ana, &desk.CloseChat{Chat: n, Tags: []string{"renewals"}})
 	return n
 }
 
-// texts asks for proposals and returns their texts by origin.
-func (f *followed) texts(account string, number uint64, question string) map[desk.ProposalKind][]string {
-	f.t.Helper()
-	f.caughtUp()
-	found, err := NewAnswers(f.finder, f.faqs).Propose(f.t.Context(), desk.StaffActor(account, ""), number, question)
+// proposalTexts returns the texts of the suggested answers, by kind.
+func (td *testDesk) proposalTexts(account string, number uint64, question string) map[desk.ProposalKind][]string {
+	td.t.Helper()
+	td.waitIndexed()
+	found, err := NewAnswers(td.finder, td.faqs).Propose(td.t.Context(), desk.StaffActor(account, ""), number, question)
 	if err != nil {
-		f.t.Fatal(err)
+		td.t.Fatal(err)
 	}
+
 	out := map[desk.ProposalKind][]string{}
 	for _, p := range found {
 		out[p.Kind] = append(out[p.Kind], p.Text)
@@ -45,33 +49,43 @@ func (f *followed) texts(account string, number uint64, question string) map[des
 	return out
 }
 
-func TestAnswersAreAtHand(t *testing.T) {
-	f := follow(t)
-	f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "renew", Question: "How do I renew a book?", Answer: "Under **My account**.", State: desk.FAQPublished}})
+func TestProposeSuggestsAnswers(t *testing.T) {
+	f := newTestDesk(t)
+	f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "renew",
+		Question: "How do I renew a book?",
+		Answer:   "Under **My account**.",
+		State:    desk.FAQPublished,
+	}})
 	f.do(admin, &desk.SetCanned{Canned: desk.Canned{Name: "renewals", Text: "You can renew what nobody waits for."}})
-	f.talk(&desk.OpenChat{ID: "1", Name: "Ida Quill", Question: "Ida here, can I renew the atlas online?"},
+	f.converse(&desk.OpenChat{ID: "1", Name: "Ida Quill", Question: "Ida here, can I renew the atlas online?"},
 		"ana: Hello Ida, one moment please.", "ana: Which one do you mean?", "the big one",
 		"ana: An atlas renews by itself, Ida, until somebody reserves it.", "ana: You get a mail then.",
 		"And where is the microfilm?", "ana: In the cellar, behind the door.", "Thanks!", "ana: You're welcome. Bye!")
-	f.talk(&desk.OpenChat{ID: "2", Question: "where are the toilets"}, "ana: On the second floor.")
-	waiting := f.do(patron, &desk.OpenChat{ID: "3", Department: "reference", Node: "n0", Question: "Hi! Can I renew an atlas?"}).Chat
+	f.converse(&desk.OpenChat{ID: "2", Question: "where are the toilets"}, "ana: On the second floor.")
+	waiting := f.do(patron, &desk.OpenChat{
+		ID:         "3",
+		Department: "reference",
+		Node:       "n0",
+		Question:   "Hi! Can I renew an atlas?",
+	}).Chat
 
 	want := map[desk.ProposalKind][]string{
 		desk.ProposedFAQ:    {"Under **My account**."},
 		desk.ProposedAnswer: {"An atlas renews by itself, until somebody reserves it.\nYou get a mail then."},
 		desk.ProposedReply:  {"You can renew what nobody waits for."},
 	}
-	if diff := cmp.Diff(want, f.texts("ana", waiting, "")); diff != "" {
-		t.Error(diff)
+	if diff := cmp.Diff(want, f.proposalTexts("ana", waiting, "")); diff != "" {
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
-	if got := f.texts("ana", 0, "where's the microfilm?")[desk.ProposedAnswer]; !cmp.Equal(got, []string{"In the cellar, behind the door."}) {
+	if got := f.proposalTexts("ana", 0, "where's the microfilm?")[desk.ProposedAnswer]; !cmp.Equal(got, []string{"In the cellar, behind the door."}) {
 		t.Errorf("a question in the middle of a chat: %q", got)
 	}
-	if got := f.texts("dora", 0, "Can I renew an atlas?"); got[desk.ProposedAnswer] != nil || got[desk.ProposedFAQ] == nil {
+	if got := f.proposalTexts("dora", 0, "Can I renew an atlas?"); got[desk.ProposedAnswer] != nil || got[desk.ProposedFAQ] == nil {
 		t.Errorf("dora, of another department: %q", got)
 	}
 	f.do(patron, &desk.PostLine{Chat: waiting, ID: "4", Kind: desk.TextLine, Text: "hello?"})
-	if got := f.texts("ana", waiting, ""); got[desk.ProposedAnswer] == nil {
+	if got := f.proposalTexts("ana", waiting, ""); got[desk.ProposedAnswer] == nil {
 		t.Errorf("after a line that asks nothing: %q", got)
 	}
 	_, err := NewAnswers(f.finder, f.faqs).Propose(t.Context(), desk.StaffActor("dora", ""), waiting, "")
@@ -81,21 +95,28 @@ func TestAnswersAreAtHand(t *testing.T) {
 }
 
 // What isn't to be kept, what was erased and what isn't over yet is proposed to nobody.
-func TestNoAnswerComesFromAClosedBook(t *testing.T) {
-	f := follow(t)
-	f.talk(&desk.OpenChat{ID: "1", Question: "Can I renew an atlas?", NoStore: true}, "ana: It renews by itself.")
-	erased := f.talk(&desk.OpenChat{ID: "2", Question: "Can I renew an atlas?"}, "ana: Of course you can renew it.")
+func TestProposeSkipsPrivateChats(t *testing.T) {
+	f := newTestDesk(t)
+	f.converse(&desk.OpenChat{ID: "1", Question: "Can I renew an atlas?", NoStore: true}, "ana: It renews by itself.")
+	erased := f.converse(&desk.OpenChat{ID: "2", Question: "Can I renew an atlas?"}, "ana: Of course you can renew it.")
 	f.do(admin, &desk.Erase{Chat: erased})
 	f.do(desk.NodeActor("n0"), &desk.ContinueErasure{})
-	open := f.do(patron, &desk.OpenChat{ID: "3", Department: "reference", Node: "n0", Question: "Can I renew an atlas?"}).Chat
+
+	open := f.do(patron, &desk.OpenChat{
+		ID:         "3",
+		Department: "reference",
+		Node:       "n0",
+		Question:   "Can I renew an atlas?",
+	}).Chat
+
 	f.do(ana, &desk.ClaimChat{Chat: open})
 	f.do(ana, &desk.PostLine{Chat: open, Kind: desk.TextLine, Text: "Yes, on our website."})
-	if got := f.texts("ana", 0, "Can I renew an atlas?"); len(got) != 0 {
-		t.Errorf("%q", got)
+	if got := f.proposalTexts("ana", 0, "Can I renew an atlas?"); len(got) != 0 {
+		t.Errorf("got %q, want no proposals", got)
 	}
 }
 
-func TestTheQuestionIsShownWithoutItsStory(t *testing.T) {
+func TestProposalTitleOmitsPreamble(t *testing.T) {
 	m := &masker{names: []string{"Ida"}}
 	story := "Good morning, I hope you are well. My daughter and I came by last week and had a lovely time in the garden. Where is the microfilm? Thanks, Ida"
 	for text, want := range map[string]string{
@@ -103,16 +124,16 @@ func TestTheQuestionIsShownWithoutItsStory(t *testing.T) {
 		"My card is blocked, I'm Ida": "My card is blocked",
 		"Can Ida renew?":              "Can renew?",
 	} {
-		if got := m.question(text); got != want {
+		if got := m.maskQuestion(text); got != want {
 			t.Errorf("%q: %q, want %q", text, got, want)
 		}
 	}
 }
 
-func TestAnswersTellNothingOfWhoAsked(t *testing.T) {
-	w := &writer{langs: NewFAQs(nil).languages, public: contacts{}}
-	w.public.read("Call (030) 123-456 or write to [us](mailto:desk@library.example).")
-	m := w.masker(party{names: []string{"Ida de la Quill"}}, []said{{patron: true, text: "My card is 00815 4711"}})
+func TestProposalsAreAnonymized(t *testing.T) {
+	w := &answerBuilder{langs: NewFAQs(nil).languages, public: contactSet{}}
+	w.public.addFrom("Call (030) 123-456 or write to [us](mailto:desk@library.example).")
+	m := w.newMasker(conversationInfo{names: []string{"Ida de la Quill"}}, []message{{fromPatron: true, text: "My card is 00815 4711"}})
 	for _, tc := range []struct{ what, text, want string }{
 		{"a greeting", "Hi Ida, you can renew it.", "you can renew it."},
 		{"a name", "It is yours, Ida, until Friday.", "It is yours, until Friday."},
@@ -128,7 +149,7 @@ func TestAnswersTellNothingOfWhoAsked(t *testing.T) {
 		{"a question back", "Which floor are you on?", ""},
 		{"thanks", "You're welcome, have a nice day!", ""},
 	} {
-		if got := w.useful(tc.text, m); got != tc.want {
+		if got := w.reusableText(tc.text, m); got != tc.want {
 			t.Errorf("%s: %q, want %q", tc.what, got, tc.want)
 		}
 	}

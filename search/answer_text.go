@@ -14,111 +14,125 @@ import (
 	"refdesk/search/meaning"
 )
 
-// writer composes answers from what staff answered to earlier questions.
-type writer struct {
+// answerBuilder turns staff replies to earlier questions into anonymized proposals.
+type answerBuilder struct {
 	r      desk.Reader
 	langs  []*analysis.Language
-	public contacts
+	public contactSet
 }
 
-// answers returns the answers to earlier questions, the most similar first. What stands among the proposals already is left out, and so is
-// the chat or ticket that it is wanted for.
-func (w *writer) answers(questions []alike, except uint64, have []desk.Proposal) (out []desk.Proposal, err error) {
-	known := make([]map[string]bool, 0, len(have))
-	for _, p := range have {
-		known = append(known, tellingWords(w.langs, p.Text))
+// answers returns the answers to questions, in the same order. It skips near-duplicates of existing
+// proposals, and the chat or ticket numbered except.
+func (b *answerBuilder) answers(questions []similarQuestion, except uint64, existing []desk.Proposal) (out []desk.Proposal, err error) {
+	known := make([]map[string]bool, 0, len(existing))
+	for _, p := range existing {
+		known = append(known, contentStems(b.langs, p.Text))
 	}
+
 	for _, q := range questions {
-		if q.chat == except || q.confidence < minFit(minSimilarFit, len(out)) {
+		if q.chat == except || q.confidence < confidenceThreshold(minSimilarConfidence, len(out)) {
 			continue
 		}
-		p, err := w.answer(q)
+
+		p, err := b.answer(q)
 		if desk.IgnoreHidden(err) != nil {
 			return nil, err
 		}
-		words := tellingWords(w.langs, p.Text)
-		if err != nil || len(words) == 0 || slices.ContainsFunc(known, func(k map[string]bool) bool { return sameWords(k, words) }) {
+
+		words := contentStems(b.langs, p.Text)
+		isDuplicate := func(k map[string]bool) bool { return nearDuplicates(k, words) }
+		if err != nil || len(words) == 0 || slices.ContainsFunc(known, isDuplicate) {
 			continue
 		}
+
 		known = append(known, words)
 		out = append(out, p)
 	}
-	for i := len(out) - 2; i >= 0; i-- { // they stay in their order
+
+	// Make Fit non-increasing, so that sorting by it preserves this order.
+	for i := len(out) - 2; i >= 0; i-- {
 		out[i].Fit = max(out[i].Fit, out[i+1].Fit)
 	}
 	return out, nil
 }
 
-// answer returns what staff wrote after one question, until its patron went on to something else.
-func (w *writer) answer(q alike) (desk.Proposal, error) {
-	talk, who, err := readTalk(w.r, q.chat)
-	at := slices.IndexFunc(talk, func(s said) bool { return s.id == q.id })
-	if err != nil || at < 0 || who.secret {
+// answer collects the staff replies to q, up to the patron's next message with content.
+func (b *answerBuilder) answer(q similarQuestion) (desk.Proposal, error) {
+	messages, info, err := readMessages(b.r, q.chat)
+	at := slices.IndexFunc(messages, func(msg message) bool { return msg.id == q.id })
+	if err != nil || at < 0 || info.private {
 		return desk.Proposal{}, err
 	}
-	m := w.masker(who, talk)
-	p := desk.Proposal{Kind: desk.ProposedAnswer, Number: q.chat, Ticket: who.ticket, Fit: q.confidence}
+
+	m := b.newMasker(info, messages)
+	p := desk.Proposal{Kind: desk.ProposedAnswer, Number: q.chat, Ticket: info.ticket, Fit: q.confidence}
 	var parts []string
-	for _, s := range talk[at+1:] {
-		if s.patron {
-			if len(parts) > 0 && tells(w.langs, s.text) {
+	for _, msg := range messages[at+1:] {
+		if msg.fromPatron {
+			if len(parts) > 0 && hasContent(b.langs, msg.text) {
 				break
 			}
 			continue
 		}
-		if text := w.useful(s.text, m); text != "" {
+		if text := b.reusableText(msg.text, m); text != "" {
 			parts = append(parts, text)
-			p.By, p.At = s.by, s.at
+			p.By, p.At = msg.by, msg.at
 		}
 	}
+
 	p.Text = strings.Join(parts, "\n")
 	if p.Text != "" {
-		p.Title = m.question(talk[at].text)
+		p.Title = m.maskQuestion(messages[at].text)
 	}
 	return p, nil
 }
 
 var (
-	// salutation matches how a message begins before it says anything.
+	// salutation matches an opening greeting.
 	salutation = regexp.MustCompile(`^(?i:hi|hello|hey|dear|good (?:morning|afternoon|evening)|hola|estimad[oa]|buen[oa]s (?:días|dias|tardes|noches)|bonjour|bonsoir|ch[eè]re?)\b[^,.!:?\n]{0,60}(?:[,.!:]|$)`)
-	// farewell matches the line from which on a letter only says goodbye.
-	farewell = regexp.MustCompile(`^(?i:(?:(?:with )?(?:kind|best|warm|many)[a-z ]*(?:regards|wishes)|regards|sincerely|yours|cheers|un saludo|saludos|atentamente|cordialement|bien à vous|sincères salutations)\b.{0,20}|--)$`)
-	// waiting matches how staff ask for a moment, or say what they are about to do.
-	waiting = regexp.MustCompile(`^(?i:(?:ok[,. ]+|sure[,. ]+|thanks[,. ]+)*(?:let me |give me |allow me |bear with|hold on|hang on|(?:just )?(?:one|a) (?:moment|second|sec|minute)|i(?:'|’)?ll (?:check|look|see|ask|find|have a)|i will (?:check|look|see|ask|find|have a)|i(?:'|’)?m (?:checking|looking|asking)|un moment|un instant|déjame|déjeme|permítame|voy a (?:ver|mirar|consultar|comprobar)|je (?:regarde|vérifie|cherche)|laissez-moi))`)
+	// signOff matches the closing line or signature separator of an email.
+	signOff = regexp.MustCompile(`^(?i:(?:(?:with )?(?:kind|best|warm|many)[a-z ]*(?:regards|wishes)|regards|sincerely|yours|cheers|un saludo|saludos|atentamente|cordialement|bien à vous|sincères salutations)\b.{0,20}|--)$`)
+	// holdingPhrase matches sentences such as "one moment" and "let me check".
+	holdingPhrase = regexp.MustCompile(`^(?i:(?:ok[,. ]+|sure[,. ]+|thanks[,. ]+)*(?:let me |give me |allow me |bear with|hold on|hang on|(?:just )?(?:one|a) (?:moment|second|sec|minute)|i(?:'|’)?ll (?:check|look|see|ask|find|have a)|i will (?:check|look|see|ask|find|have a)|i(?:'|’)?m (?:checking|looking|asking)|un moment|un instant|déjame|déjeme|permítame|voy a (?:ver|mirar|consultar|comprobar)|je (?:regarde|vérifie|cherche)|laissez-moi))`)
 )
 
-// useful returns the sentences that answer: no greeting, no "one moment", no question back, and nothing that is about one patron alone.
-func (w *writer) useful(text string, m *masker) string {
+// reusableText strips a staff message of greetings, holding phrases, questions and sentences with
+// patron-specific details.
+func (b *answerBuilder) reusableText(text string, m *masker) string {
 	var lines []string
-	text, stay := m.hide(text) // first: an address may have the marks that end sentences
+	text, keptContacts := m.replaceContacts(text) // before splitting, since URLs contain punctuation
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)
-		if farewell.MatchString(strings.TrimRight(line, ",.! ")) {
+		if signOff.MatchString(strings.TrimRight(line, ",.! ")) {
 			break
 		}
+
 		line = strings.TrimSpace(salutation.ReplaceAllString(line, ""))
 		var kept []string
-		for _, s := range wholeSentences(line) {
-			if strings.HasSuffix(s, "?") || waiting.MatchString(s) || !hasContact(s) && !tells(w.langs, s) {
+		for _, s := range splitSentences(line) {
+			if strings.HasSuffix(s, "?") || holdingPhrase.MatchString(s) || (!hasContact(s) && !hasContent(b.langs, s)) {
 				continue
 			}
-			if s = m.answer(s); s != "" {
+			s = m.maskAnswer(s)
+			if s != "" {
 				kept = append(kept, s)
 			}
 		}
+
 		if len(kept) > 0 {
 			lines = append(lines, strings.Join(kept, " "))
 		}
 	}
+
 	text = strings.Join(lines, "\n")
-	for i, s := range stay {
+	for i, s := range keptContacts {
 		text = strings.Replace(text, string(firstKept+rune(i)), s, 1)
 	}
 	return text
 }
 
-// wholeSentences splits a line into its sentences, each with the mark at its end.
-func wholeSentences(line string) (out []string) {
+// splitSentences is like faq.Sentences, but keeps the closing punctuation.
+func splitSentences(line string) (out []string) {
 	from := 0
 	starts := []int{}
 	for _, s := range faq.Sentences(line) {
@@ -126,6 +140,7 @@ func wholeSentences(line string) (out []string) {
 		starts = append(starts, from+i)
 		from += i + len(s)
 	}
+
 	for i, start := range starts {
 		end := len(line)
 		if i+1 < len(starts) {
@@ -136,27 +151,27 @@ func wholeSentences(line string) (out []string) {
 	return out
 }
 
-// fillers are words that staff use while they look something up, and to end a chat.
+// fillers are words that staff use to ask for time or to end a chat.
 var fillers = strings.Fields(`
 	moment second sec minute check checking hold bear wait waiting welcome glad happy pleasure bye goodbye perfect lovely cool awesome
 	wonderful nice day fine yes yeah yep no problem worries momento instante segundo espere enseguida nada perfecto vale adios instant patientez
 	plaisir parfait revoir oui si
 `)
 
-// tellingWords returns the stems of the words that say something.
-func tellingWords(langs []*analysis.Language, text string) map[string]bool {
+// contentStems returns the stems of text without stop words, fillers and other uninformative words.
+func contentStems(langs []*analysis.Language, text string) map[string]bool {
 	out := map[string]bool{}
 	table := meaning.For(text)
 	for _, t := range analysis.DetectLanguage(langs, text).Tokens(text) {
-		if table.Says(t) >= meaning.Something && !slices.Contains(fillers, t.Word) {
+		if table.Weight(t) >= meaning.MinContentWeight && !slices.Contains(fillers, t.Word) {
 			out[t.Term] = true
 		}
 	}
 	return out
 }
 
-// sameWords reports whether two texts have nearly the same words.
-func sameWords(a, b map[string]bool) bool {
+// nearDuplicates reports whether the sets share at least 80% of the smaller one.
+func nearDuplicates(a, b map[string]bool) bool {
 	both := 0
 	for w := range a {
 		if b[w] {
@@ -166,108 +181,118 @@ func sameWords(a, b map[string]bool) bool {
 	return both > 0 && 5*both >= 4*min(len(a), len(b))
 }
 
-// contact matches a web or e-mail address, or a number of four digits and more.
-var contact = regexp.MustCompile(`https?://[^\s<>"]+|[^\s@<>"(),;:]+@[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}|\p{Nd}{4,}`)
+// contactPattern matches a URL, an email address, or a number of four or more digits.
+var contactPattern = regexp.MustCompile(`https?://[^\s<>"]+|[^\s@<>"(),;:]+@[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}|\p{Nd}{4,}`)
 
-// contacts are addresses and numbers, squeezed, so that all their spellings are the same.
-type contacts map[string]bool
+// contactSet holds URLs, email addresses and numbers, normalized with alphanumeric.
+type contactSet map[string]bool
 
-func (c contacts) read(text string) {
-	for _, s := range contact.FindAllString(text, -1) {
-		c[squeeze(s)] = true
+func (c contactSet) addFrom(text string) {
+	for _, s := range contactPattern.FindAllString(text, -1) {
+		c[alphanumeric(s)] = true
 	}
 }
 
-// masker removes from texts what tells who asked.
+// masker removes details that could identify a patron.
 type masker struct {
-	names  []string
-	public contacts
-	given  contacts // what the patron wrote
+	names      []string
+	public     contactSet
+	fromPatron contactSet
 }
 
-func (w *writer) masker(who party, talk []said) *masker {
-	m := &masker{public: w.public, given: contacts{}}
-	for _, name := range who.names {
-		for _, t := range analysis.DetectLanguage(w.langs, name).Tokens(name) {
-			if !t.Stop { // "de la" is in every Spanish text
+func (b *answerBuilder) newMasker(info conversationInfo, messages []message) *masker {
+	m := &masker{public: b.public, fromPatron: contactSet{}}
+	for _, name := range info.names {
+		for _, t := range analysis.DetectLanguage(b.langs, name).Tokens(name) {
+			if !t.Stop { // otherwise "de la" would be masked in all Spanish text
 				m.names = append(m.names, name[t.Start:t.End])
 			}
 		}
 	}
-	for _, s := range talk {
-		if s.patron {
-			m.given.read(s.text)
+
+	for _, s := range messages {
+		if s.fromPatron {
+			m.fromPatron.addFrom(s.text)
 		}
 	}
 	return m
 }
 
-// longQuestion is the length from which on the beginning of a question is left out if it is only the story before it.
+// longQuestion is the length in bytes above which the sentences before the first question are
+// dropped.
 const longQuestion = 120
 
-// question masks what a patron asked.
-func (m *masker) question(text string) string {
+// maskQuestion shortens a patron's question and removes personal data from it.
+func (m *masker) maskQuestion(text string) string {
 	if len(text) > longQuestion {
-		all := wholeSentences(text)
+		all := splitSentences(text)
 		if i := slices.IndexFunc(all, func(s string) bool { return strings.HasSuffix(s, "?") }); i > 0 {
 			text = strings.Join(all[i:], " ")
 		}
 	}
-	return strings.TrimRight(dangling.ReplaceAllString(desk.RemovePersonalData(text, m.names...), ""), " ,;")
+	return strings.TrimRight(danglingIntro.ReplaceAllString(desk.RemovePersonalData(text, m.names...), ""), " ,;")
 }
 
-// dangling matches the end of an introduction whose name was removed.
-var dangling = regexp.MustCompile(`(?i:[,.;]?\s*\b(?:i am|i['’]m|it is|it['’]s|this is|soy|je suis))[,.]?$`)
+// danglingIntro matches a trailing "I am" or similar, left over after a name was removed.
+var danglingIntro = regexp.MustCompile(`(?i:[,.;]?\s*\b(?:i am|i['’]m|it is|it['’]s|this is|soy|je suis))[,.]?$`)
 
-// Placeholders for contacts while a text is taken apart: they are neither letters nor digits, and in no text.
+// Private-use characters that stand in for contact details while a text is split into sentences.
 const (
-	lostContact = '\uE000'
-	firstKept   = '\uE001' // each that stays has one of its own
-	lastKept    = '\uE3FF'
+	removedContact = '\uE000'
+	firstKept      = '\uE001' // each kept contact gets its own code point
+	lastKept       = '\uE3FF'
 )
 
-// hide replaces contacts with placeholders. The library's own and links stay.
-func (m *masker) hide(text string) (hidden string, stay []string) {
+// replaceContacts replaces contact details with placeholders. It returns the ones to restore
+// afterwards: those published in an FAQ, and URLs that do not identify the patron.
+func (m *masker) replaceContacts(text string) (hidden string, keptContacts []string) {
 	text = strings.Map(func(r rune) rune {
-		if r >= lostContact && r <= lastKept {
+		if r >= removedContact && r <= lastKept {
 			return -1
 		}
 		return r
 	}, text)
-	return contact.ReplaceAllStringFunc(text, func(s string) string {
-		own := strings.TrimRight(s, ".,;:!?)")
-		mark := firstKept + rune(len(stay))
-		if mark <= lastKept && (m.public[squeeze(own)] || strings.HasPrefix(own, "http") && !m.tellsWho(own)) {
-			stay = append(stay, own)
-			return string(mark) + s[len(own):]
+
+	hidden = contactPattern.ReplaceAllStringFunc(text, func(s string) string {
+		trimmed := strings.TrimRight(s, ".,;:!?)")
+		placeholder := firstKept + rune(len(keptContacts))
+		safeURL := strings.HasPrefix(trimmed, "http") && !m.identifiesPatron(trimmed)
+		if placeholder <= lastKept && (m.public[alphanumeric(trimmed)] || safeURL) {
+			keptContacts = append(keptContacts, trimmed)
+			return string(placeholder) + s[len(trimmed):]
 		}
-		return string(lostContact) + s[len(own):]
-	}), stay
+		return string(removedContact) + s[len(trimmed):]
+	})
+	return hidden, keptContacts
 }
 
 func hasContact(s string) bool {
 	return strings.ContainsFunc(s, func(r rune) bool { return r >= firstKept && r <= lastKept })
 }
 
-// answer masks a sentence of staff. One with a number or an address that isn't the library's own is about one patron, and without it
-// it would say something else: then nothing is left.
-func (m *masker) answer(text string) string {
-	if strings.ContainsRune(text, lostContact) || squeeze(desk.RemovePersonalData(text)) != squeeze(text) {
+// maskAnswer removes names from a staff sentence. It returns "" if the sentence has a non-public
+// number or address: it then concerns one patron, and cutting out the detail would change its
+// meaning.
+func (m *masker) maskAnswer(text string) string {
+	if strings.ContainsRune(text, removedContact) || alphanumeric(desk.RemovePersonalData(text)) != alphanumeric(text) {
 		return ""
 	}
-	return doubled.ReplaceAllString(desk.RemovePersonalData(text, m.names...), "$1")
+	return doubledPunctuation.ReplaceAllString(desk.RemovePersonalData(text, m.names...), "$1")
 }
 
-// doubled matches the commas on both sides of a name that was removed.
-var doubled = regexp.MustCompile(`,(?:\s*([,.;!]))+`)
+// doubledPunctuation matches the punctuation left on both sides of a removed name.
+var doubledPunctuation = regexp.MustCompile(`,(?:\s*([,.;!]))+`)
 
-// tellsWho reports whether a link contains a name of the patron, or a number or an address that they wrote.
-func (m *masker) tellsWho(link string) bool {
-	if strings.Contains(link, "@") || squeeze(desk.RemovePersonalData(letters(link), m.names...)) != squeeze(letters(link)) {
+// identifiesPatron reports whether a URL contains an email address, the patron's name, or contact
+// details that the patron gave.
+func (m *masker) identifiesPatron(link string) bool {
+	words := lettersOnly(link)
+	if strings.Contains(link, "@") || alphanumeric(desk.RemovePersonalData(words, m.names...)) != alphanumeric(words) {
 		return true
 	}
-	key := squeeze(link)
-	for c := range m.given {
+
+	key := alphanumeric(link)
+	for c := range m.fromPatron {
 		if len(c) >= 4 && strings.Contains(key, c) {
 			return true
 		}
@@ -275,7 +300,7 @@ func (m *masker) tellsWho(link string) bool {
 	return false
 }
 
-// letters returns a text without all that isn't a word.
-func letters(s string) string {
+// lettersOnly returns the runs of letters in s, separated by spaces.
+func lettersOnly(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsLetter(r) }), " ")
 }

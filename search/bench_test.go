@@ -37,7 +37,7 @@ const benchLines = 100_000
 
 // eachSize runs a benchmark for each number of lines.
 func eachSize(b *testing.B, run func(b *testing.B, lines int, queries []string)) {
-	queries := benchQueries(chatter(10_000, 1))
+	queries := benchQueries(syntheticLines(10_000, 1))
 	for _, size := range strings.Split(*benchSizes, ",") {
 		n, err := strconv.Atoi(size)
 		if err != nil {
@@ -47,12 +47,13 @@ func eachSize(b *testing.B, run func(b *testing.B, lines int, queries []string))
 	}
 }
 
-// benchDir returns the directory for what a benchmark loads.
+// benchDir returns the directory for a benchmark's data.
 func benchDir(b *testing.B, name string, lines int) string {
 	b.Helper()
 	if *benchData == "" {
 		return b.TempDir()
 	}
+
 	dir := filepath.Join(*benchData, fmt.Sprint(name, "-", lines))
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		b.Fatal(err)
@@ -60,32 +61,36 @@ func benchDir(b *testing.B, name string, lines int) string {
 	return dir
 }
 
-func benchDesk(b *testing.B, lines int) *library {
+func benchDesk(b *testing.B, lines int) *testIndex {
 	b.Helper()
 	dir := benchDir(b, "search", lines)
 	if lines > benchLines {
 		copyYears(b, dir, lines/benchLines)
 	}
+
 	d := openAt(b, dir)
 	if d.Applied() == 0 {
-		for part := range slices.Chunk(chatter(lines, 1), max(1000, lines/20)) {
+		for part := range slices.Chunk(syntheticLines(lines, 1), max(1000, lines/20)) {
 			d.add(part...)
 		}
 	}
+
 	d.search("ban", Options{}) // reads the numbers of the segments
-	if err := d.view(b.Context(), func(r *reading) { r.vocabularies() }); err != nil {
+	if err := d.view(b.Context(), func(r *snapshot) { r.vocabularies() }); err != nil {
 		b.Fatal(err)
 	}
 	return d
 }
 
-// copyYears makes an index of several years, each with the same lines: to load them takes an hour, and a search can't tell.
+// copyYears duplicates one shard for several years. Indexing them would take an hour, and searches
+// cost the same.
 func copyYears(b *testing.B, dir string, years int) {
 	b.Helper()
 	year := benchDesk(b, benchLines)
 	if err := year.Close(); err != nil {
 		b.Fatal(err)
 	}
+
 	generation := filepath.Join(dir, generationName(1))
 	for n := range years {
 		to := filepath.Join(generation, strconv.Itoa(day.Year()-n))
@@ -96,7 +101,8 @@ func copyYears(b *testing.B, dir string, years int) {
 			b.Fatal(err)
 		}
 	}
-	if err := os.WriteFile(filepath.Join(generation, currentFile), nil, 0o600); err != nil {
+
+	if err := os.WriteFile(filepath.Join(generation, completeMarker), nil, 0o600); err != nil {
 		b.Fatal(err)
 	}
 }
@@ -107,6 +113,7 @@ func benchFTS(b *testing.B, lines int) *sql.DB {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	b.Cleanup(func() { db.Close() })
 	db.SetMaxOpenConns(1)
 	if _, err := db.Exec(`create virtual table f using fts5(text, dept unindexed, staff unindexed, tag unindexed, tokenize='porter unicode61')`); err != nil {
@@ -115,24 +122,27 @@ func benchFTS(b *testing.B, lines int) *sql.DB {
 		}
 		b.Fatal(err)
 	}
+
 	tx, err := db.Begin()
 	if err != nil {
 		b.Fatal(err)
 	}
-	docs := chatter(min(lines, benchLines), 1)
+
+	docs := syntheticLines(min(lines, benchLines), 1)
 	for i := range lines {
 		d := docs[i%len(docs)]
 		if _, err := tx.Exec(`insert into f values(?,?,?,?)`, d.Text, d.Dept, d.Staff[0], d.Tags[0]); err != nil {
 			b.Fatal(err)
 		}
 	}
+
 	if err := tx.Commit(); err != nil {
 		b.Fatal(err)
 	}
 	return db
 }
 
-// benchQueries returns runs of three words out of lines, as people ask.
+// benchQueries returns three-word queries sampled from docs.
 func benchQueries(docs []Doc) (out []string) {
 	for i := 17; len(out) < 100; i += 97 {
 		if w := strings.Fields(docs[i%len(docs)].Text); len(w) > 4 {
@@ -142,11 +152,12 @@ func benchQueries(docs []Doc) (out []string) {
 	return out
 }
 
-// measure runs one query after the other. It reports the thread's processor time as well, which neither other programs nor what an index
-// does in the background change. What is read for the first search alone doesn't count.
+// measure runs the queries in turn, after a warm-up. It also reports thread CPU time, which other
+// processes and background merges do not affect.
 func measure(b *testing.B, queries []string, run func(query string)) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
+
 	run(queries[len(queries)-1])
 	b.ResetTimer()
 	before := cpuTime(b)
@@ -184,12 +195,14 @@ func BenchmarkSearch(b *testing.B) {
 				measure(b, qs, func(q string) { d.search(q, bc.o) })
 			})
 		}
+
 		b.Run("misspelt", func(b *testing.B) {
 			measure(b, qs, func(q string) { d.search(misspelt(q), Options{Mode: Any}) })
 		})
+
 		b.Run("answers", func(b *testing.B) {
 			measure(b, qs, func(q string) {
-				if _, err := d.alike(b.Context(), q+"?", []string{"dept1", "dept2", "dept3"}); err != nil {
+				if _, err := d.findSimilar(b.Context(), q+"?", []string{"dept1", "dept2", "dept3"}); err != nil {
 					b.Fatal(err)
 				}
 			})
@@ -237,6 +250,7 @@ func readAll(b *testing.B, db *sql.DB, query, match string) {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	for rows.Next() {
 	}
 	if err := rows.Close(); err != nil {
@@ -245,7 +259,7 @@ func readAll(b *testing.B, db *sql.DB, query, match string) {
 }
 
 func BenchmarkLoad(b *testing.B) {
-	docs := chatter(20_000, 2)
+	docs := syntheticLines(20_000, 2)
 	for b.Loop() {
 		d := open(b)
 		for i := 0; i < len(docs); i += 1000 {
@@ -264,6 +278,7 @@ func BenchmarkNewLine(b *testing.B) {
 		if err := d.Change(context.Background(), []Doc{line("new"+word, "a line "+word)}, nil, uint64(1000+n)); err != nil {
 			b.Fatal(err)
 		}
+
 		r, err := d.Search(context.Background(), query.Parse(word), Options{})
 		if err != nil || len(r.Hits) != 1 {
 			b.Fatalf("%v, %d hits", err, len(r.Hits))

@@ -13,20 +13,23 @@ import (
 // ErrClosed means that the index was closed.
 var ErrClosed = errors.New("the search index is closed")
 
-// Change adds documents or replaces those with the same IDs, removes those that are gone, and records that everything up to seq is indexed.
-// Searches see that as soon as it returns, but what is gone stays in the files until segments merge, or until Erase.
+// Change inserts or replaces docs, deletes the IDs in gone, and records seq as applied. The change
+// is visible to searches on return, but deleted content stays on disk until a segment merge or
+// Erase.
 //
-// What happens up to one seq belongs into one call: were it two, a crash between them could keep the number and lose the second.
+// All changes for one seq must be passed in one call. Otherwise a crash between calls could persist
+// seq and lose the later changes.
 func (x *Index) Change(ctx context.Context, docs []Doc, gone []string, seq uint64) error {
-	x.write.Lock()
-	defer x.write.Unlock()
+	x.writeMu.Lock()
+	defer x.writeMu.Unlock()
 	return x.change(ctx, x.generation(), docs, gone, seq)
 }
 
-func (x *Index) change(ctx context.Context, e *generation, docs []Doc, gone []string, seq uint64) error {
-	if e.closed.Load() {
+func (x *Index) change(ctx context.Context, g *generation, docs []Doc, gone []string, seq uint64) error {
+	if g.closed.Load() {
 		return ErrClosed
 	}
+
 	batches := map[string]*index.Batch{}
 	batch := func(name string) *index.Batch {
 		if batches[name] == nil {
@@ -34,92 +37,105 @@ func (x *Index) change(ctx context.Context, e *generation, docs []Doc, gone []st
 		}
 		return batches[name]
 	}
-	for name, p := range e.all() {
-		held, err := p.holds(gone)
+
+	for name, sh := range g.allShards() {
+		existing, err := sh.existingIDs(gone)
 		if err != nil {
 			return err
 		}
-		for _, id := range held {
+		for _, id := range existing {
 			batch(name).Delete(id)
 		}
 	}
+
 	for _, d := range docs {
-		if d.ID == "" || len(d.ID) > maxID || d.ID == tombstone {
+		if d.ID == "" || len(d.ID) > maxIDLength || d.ID == tombstone {
 			return fmt.Errorf("put %s into the search index: bad id %q", d.Kind, d.ID)
 		}
-		batch(partOf(d.Time)).Update(x.convert(d))
+		batch(shardName(d.Time)).Update(x.convert(d))
 	}
+
 	for name, b := range batches {
-		p, err := e.part(ctx, name, x.queue)
+		sh, err := g.ensureShard(ctx, name, x.queue)
 		if err != nil {
 			return err
 		}
-		if err := p.write(b, max(seq, p.noted)); err != nil {
+		if err := sh.write(b, max(seq, sh.checkpoint)); err != nil {
 			return err
 		}
 	}
-	return e.advance(seq)
+
+	return g.advance(seq)
 }
 
-// lag is how far an unchanged part may stay behind, in sequence numbers.
-const lag = 1024
+// maxCheckpointLag is how many sequence numbers an idle shard's checkpoint may fall behind.
+const maxCheckpointLag = 1024
 
-// advance records a sequence number once everything up to it is indexed.
-func (e *generation) advance(seq uint64) error {
-	seq = max(seq, e.applied.Load())
-	e.applied.Store(seq)
-	for _, p := range e.all() {
-		if p.noted+lag < seq {
-			if err := p.write(index.NewBatch(), seq); err != nil {
+// advance records seq as applied, and updates the checkpoints of shards that lag too far.
+func (g *generation) advance(seq uint64) error {
+	seq = max(seq, g.applied.Load())
+	g.applied.Store(seq)
+	for _, sh := range g.allShards() {
+		if sh.checkpoint+maxCheckpointLag < seq {
+			if err := sh.write(index.NewBatch(), seq); err != nil {
 				return err
 			}
 		}
 	}
+
 	return nil
 }
 
-// Erase returns when nothing is left in the files of the documents that are gone or replaced. It rewrites the parts that hold any of them.
+// Erase purges deleted and replaced documents from disk by rewriting the shards that contain them.
+// It blocks until they are gone.
 func (x *Index) Erase(ctx context.Context) error {
-	x.write.Lock()
-	defer x.write.Unlock()
-	e := x.generation()
-	if e.closed.Load() {
+	x.writeMu.Lock()
+	defer x.writeMu.Unlock()
+
+	g := x.generation()
+	if g.closed.Load() {
 		return ErrClosed
 	}
-	for _, p := range e.all() {
-		if err := p.erase(ctx); err != nil {
+
+	for _, sh := range g.allShards() {
+		if err := sh.erase(ctx); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// Rebuild fills a new generation beside the present one, and then replaces that. Searches go on meanwhile, on the old one; changes
-// wait. fill calls put as often as it likes; seq is what the documents it puts correspond to.
+// Rebuild builds a new generation and swaps it in. Meanwhile searches use the old generation and
+// changes block. fill may call put any number of times. seq is the sequence number that the
+// documents reflect.
 func (x *Index) Rebuild(ctx context.Context, seq uint64, fill func(put func([]Doc) error) error) error {
-	x.write.Lock()
-	defer x.write.Unlock()
+	x.writeMu.Lock()
+	defer x.writeMu.Unlock()
+
 	old := x.generation()
 	if old.closed.Load() {
 		return ErrClosed
 	}
+
 	next, err := x.newGeneration(old.number + 1)
 	if err != nil {
 		return err
 	}
+
 	err = fill(func(docs []Doc) error { return x.change(ctx, next, docs, nil, 0) })
 	if err == nil {
 		next.applied.Store(seq)
-		err = next.settle(ctx)
+		err = next.flush(ctx)
 	}
 	if err == nil {
-		err = next.complete()
+		err = next.markComplete()
 	}
 	if err != nil {
 		return errors.Join(err, next.close())
 	}
-	x.now.Store(next)
+
+	x.current.Store(next)
 	err = old.close()
-	x.sweep()
+	x.removeOldGenerations()
 	return err
 }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package search indexes transcripts, tickets and FAQs, and searches them.
+// Package search provides full-text search over transcripts, tickets and FAQs.
 //
-// An Index holds documents and the sequence number up to which it has followed the desk. It is derived: whatever
-// happens to it, it can be filled again from the store. Change takes a batch and its number, which is written
-// with the batch; after a crash Applied tells where to go on. Search ranks by BM25 over several fields, corrects words
-// that the index doesn't know, and answers in any order, by pages, grouped by chat, with counts beside.
+// An Index is derived data and can always be rebuilt from the store. Change writes each batch
+// together with its event sequence number, so after a crash Applied tells the Follower where to
+// resume. Search offers multi-field BM25 ranking, spelling correction, sorting by date, pagination,
+// grouping by chat, and facet counts.
 //
-// The postings live in bleve's scorch segments; ranking, spelling, paging and highlighting are done here, on the
-// segments themselves. DESIGN.md says why.
+// Postings are stored in bleve's scorch segments. Ranking, spelling, pagination and highlighting
+// are implemented here, directly on the segments; DESIGN.md explains why.
 package search

@@ -14,71 +14,73 @@ import (
 	"refdesk/search/analysis"
 )
 
-// Kind says what a document represents.
+// Kind is the type of record that a document represents.
 type Kind string
 
 // The kinds of documents.
 const (
 	Line   Kind = "line"   // one line of a chat
-	Chat   Kind = "chat"   // all lines of a closed chat, so that words in different lines meet
+	Chat   Kind = "chat"   // a whole chat, for matching words across lines
 	Entry  Kind = "entry"  // one message or note of a ticket
 	Ticket Kind = "ticket" // a ticket as a whole
 )
 
-// Doc is a document for the index. Putting a document replaces the one with the same ID.
+// Doc is a document to index. It replaces any document with the same ID.
 type Doc struct {
-	ID     string    // of at most 128 bytes; a fixed-width number keeps equal times in order
-	Kind   Kind      //
-	Time   time.Time // also decides the part; it never changes for an ID
+	ID     string // at most 128 bytes; breaks ties in Time, so use fixed-width numbers
+	Kind   Kind
+	Time   time.Time // selects the shard, so it must never change for an ID
 	Title  string    // the subject of a ticket
-	People []string  // names, addresses and numbers that it is known by
-	Text   string    // the line, the entry
-	Chat   uint64    // number of the chat; results are grouped by it
+	People []string  // searchable names, email addresses and numbers
+	Text   string    // message body
+	Chat   uint64    // chat or ticket number, used for grouping
 	Dept   string
-	Staff  []string // whoever took part; "" is nobody
-	Patron []string // names and addresses that patron: finds
-	Role   string   // who wrote it
+	Staff  []string // participating accounts; empty strings are ignored
+	Patron []string // names and email addresses for the patron: filter
+	Role   string   // the author's role, or "note"
 	Tags   []string
 	Has    []string // file, email, rating
 	Is     []string // missed, open, closed, ticket
 	Rating int      // 1 to 5, 0 for none
-	Bare   bool     // the text is searched but not kept: no excerpts, no phrases
-	Unread bool     // it has files whose text isn't in it yet
+	Bare   bool     // index Text without storing it, so no excerpts or phrase matches
+	Unread bool     // the text of its files has not been extracted yet
 }
 
-// The scored fields; title and people count three times.
+// fieldNames lists the scored fields. fieldWeights holds their boosts.
 var fieldNames = [...]string{"title", "people", "text"}
 
 var fieldWeights = [...]float64{3, 3, 1}
 
 const (
 	nFields   = len(fieldNames) * int(analysis.Scripts)
-	keyField  = "key"  // filters and counts: "tag=fines"
-	wordField = "word" // the words as they are written, for correcting spelling
-	colField  = "col"  // numbers of a document, see columns
+	keyField  = "key"  // filter and facet terms, such as "tag=fines"
+	wordField = "word" // unstemmed words, for spelling correction
+	colField  = "col"  // per-document numbers; see columns
 	timeTerm  = "time"
 	chatTerm  = "chat"
 )
 
-// fieldName returns the name of a scored field. Names begin with the script, so that the fields of one script lie side by side.
+// fieldName returns the name of scored field f. Field numbers are grouped by script.
 func fieldName(f int) string {
 	return fieldNames[f%len(fieldNames)] + analysis.Script(f/len(fieldNames)).Suffix()
 }
 
 func fieldOf(name int, s analysis.Script) int { return int(s)*len(fieldNames) + name }
 
-// partOf returns the name of the part that a document belongs to.
-func partOf(t time.Time) string { return strconv.Itoa(t.UTC().Year()) }
+// shardName returns the shard for documents dated t.
+func shardName(t time.Time) string { return strconv.Itoa(t.UTC().Year()) }
 
-const maxID = 128
+const maxIDLength = 128
 
-// convert returns a document in scorch's form. The text is analysed later, by the index's workers.
+// convert returns d as a scorch document. The analysis workers tokenize its text later.
 func (x *Index) convert(d Doc) *document.Document {
 	doc := document.NewDocument(d.ID)
-	a := &analysed{lang: x.langs[0]}
-	// Fields are analysed in this order, so the words and the lengths of the scored ones are known when their turn comes.
+	a := &docAnalysis{lang: x.langs[0]}
+
+	// Fields are analysed in the order added. The scored fields go first, because wordField and
+	// colField depend on their words and lengths.
 	for name, values := range [...][]string{{d.Title}, d.People, {d.Text}} {
-		for _, s := range scripts(values) {
+		for _, s := range scriptsIn(values) {
 			at := fieldOf(name, s)
 			doc.AddField(newField(fieldName(at), index.IndexField, func(f *field) {
 				a.addTerms(f, values, s)
@@ -86,19 +88,26 @@ func (x *Index) convert(d Doc) *document.Document {
 			}))
 		}
 	}
+
 	const uncounted = index.IndexField | index.SkipFreqNorm
-	doc.AddField(newField(wordField, uncounted, func(f *field) { f.list(a.words) }))
-	doc.AddField(newField(keyField, uncounted, func(f *field) { f.list(keysOf(d)) }))
+	doc.AddField(newField(wordField, uncounted, func(f *field) { f.setTerms(a.words) }))
+	doc.AddField(newField(keyField, uncounted, func(f *field) { f.setTerms(filterTerms(d)) }))
 	doc.AddField(newField(colField, index.IndexField, func(f *field) { a.addNumbers(f, d) }))
 	doc.AddField(document.NewTextFieldWithIndexingOptions(storedField, nil, pack(d), index.StoreField))
 	return doc
 }
 
-// keysOf returns the terms by which filters find a document.
-func keysOf(d Doc) []string {
+// filterTerms returns the keyField terms of a document.
+func filterTerms(d Doc) []string {
 	keys := []string{keyTerm("kind", string(d.Kind))}
 	for key, values := range map[string][]string{
-		"dept": {d.Dept}, "staff": d.Staff, "patron": patronKeys(d.Patron), "role": {d.Role}, "tag": d.Tags, "has": d.Has, "is": d.Is,
+		"dept":   {d.Dept},
+		"staff":  d.Staff,
+		"patron": patronKeys(d.Patron),
+		"role":   {d.Role},
+		"tag":    d.Tags,
+		"has":    d.Has,
+		"is":     d.Is,
 	} {
 		for _, v := range values {
 			if v != "" {
@@ -106,6 +115,7 @@ func keysOf(d Doc) []string {
 			}
 		}
 	}
+
 	if d.Rating > 0 {
 		keys = append(keys, keyTerm("rating", strconv.Itoa(d.Rating)))
 	}
@@ -115,7 +125,8 @@ func keysOf(d Doc) []string {
 	return keys
 }
 
-// patronKeys returns the values of patron: that find somebody: each name and address as a whole and each word of it.
+// patronKeys returns the values for the patron: filter: each full name or email address, and its
+// individual words.
 func patronKeys(names []string) (out []string) {
 	for _, n := range names {
 		words := analysis.Words(n)
@@ -124,19 +135,21 @@ func patronKeys(names []string) (out []string) {
 			out = append(out, words...)
 		}
 	}
+
 	slices.Sort(out)
 	return slices.Compact(out)
 }
 
-// keyTerm returns the term of a filter's value. Case doesn't count.
+// keyTerm returns the case-insensitive index term for a filter value.
 func keyTerm(key, value string) string { return key + "=" + strings.ToLower(analysis.Clip(value)) }
 
-// scripts returns the scripts in some texts.
-func scripts(values []string) []analysis.Script {
+// scriptsIn returns the scripts that occur in values.
+func scriptsIn(values []string) []analysis.Script {
 	var seen [analysis.Scripts]bool
 	for _, v := range values {
 		analysis.MarkScripts(v, &seen)
 	}
+
 	var out []analysis.Script
 	for s, occurs := range seen {
 		if occurs {
@@ -146,14 +159,14 @@ func scripts(values []string) []analysis.Script {
 	return out
 }
 
-// analysed is what the fields of one document share.
-type analysed struct {
+// docAnalysis is the state shared by a document's fields during analysis.
+type docAnalysis struct {
 	lang    *analysis.Language
 	lengths [nFields]int
 	words   []string // for wordField
 }
 
-// field is a field of a document on its way into the index, whose terms a function computes.
+// field is a bleve field whose terms are computed by a callback.
 type field struct {
 	*document.TextField
 	analyze func(*field)
@@ -162,15 +175,19 @@ type field struct {
 }
 
 func newField(name string, options index.FieldIndexingOptions, analyze func(*field)) *field {
-	return &field{TextField: document.NewTextFieldWithIndexingOptions(name, nil, nil, options), analyze: analyze, freqs: index.TokenFrequencies{}}
+	return &field{
+		TextField: document.NewTextFieldWithIndexingOptions(name, nil, nil, options),
+		analyze:   analyze,
+		freqs:     index.TokenFrequencies{},
+	}
 }
 
 func (f *field) Analyze()                                         { f.analyze(f) }
 func (f *field) AnalyzedLength() int                              { return f.length }
 func (f *field) AnalyzedTokenFrequencies() index.TokenFrequencies { return f.freqs }
 
-// list adds terms that aren't counted.
-func (f *field) list(terms []string) {
+// setTerms indexes terms without frequencies.
+func (f *field) setTerms(terms []string) {
 	f.length = len(terms)
 	for _, t := range terms {
 		f.freqs[t] = &index.TokenFreq{Term: []byte(t)}
@@ -178,19 +195,20 @@ func (f *field) list(terms []string) {
 }
 
 // addNumbers fills colField.
-func (a *analysed) addNumbers(f *field, d Doc) {
+func (a *docAnalysis) addNumbers(f *field, d Doc) {
 	f.length = 1
 	for i, n := range a.lengths {
-		f.number("len."+fieldName(i), n)
+		f.setFrequency("len."+fieldName(i), n)
 	}
-	f.number(chatTerm, int(d.Chat))
+	f.setFrequency(chatTerm, int(d.Chat))
 	if !d.Time.IsZero() {
-		f.number(timeTerm, int(max(d.Time.UnixMilli(), 1)))
+		f.setFrequency(timeTerm, int(max(d.Time.UnixMilli(), 1)))
 	}
 }
 
-// number stores a number as the frequency of a term: columns reads it back for a whole segment at once.
-func (f *field) number(name string, n int) {
+// setFrequency indexes a term with frequency n. colField uses this to store numbers that
+// readColumns can load for a whole segment in one pass.
+func (f *field) setFrequency(name string, n int) {
 	if n > 0 {
 		t := &index.TokenFreq{Term: []byte(name)}
 		t.SetFrequency(n)
@@ -198,21 +216,23 @@ func (f *field) number(name string, n int) {
 	}
 }
 
-// also adds a term that other spellings of a text share: two words written as one, a number without its blanks.
-func (f *field) also(term string) {
+// addVariant indexes a normalized variant, such as a joined compound or a number without spaces. It
+// does not count towards the field length.
+func (f *field) addVariant(term string) {
 	if f.freqs[term] == nil {
-		f.number(term, 1)
+		f.setFrequency(term, 1)
 	}
 }
 
-// addTerms fills a scored field with the terms that some texts have in a script.
-func (a *analysed) addTerms(f *field, texts []string, script analysis.Script) {
+// addTerms indexes the tokens of texts that belong to script.
+func (a *docAnalysis) addTerms(f *field, texts []string, script analysis.Script) {
 	for _, v := range texts {
 		tokens := a.lang.Tokens(v)
 		if len(f.freqs) == 0 {
 			f.freqs = make(index.TokenFrequencies, len(tokens))
 		}
-		slab := make([]index.TokenFreq, len(tokens)) // one allocation for all
+
+		slab := make([]index.TokenFreq, len(tokens)) // avoids one allocation per term
 		for i := range tokens {
 			t := &tokens[i]
 			if t.Script != script {
@@ -224,22 +244,25 @@ func (a *analysed) addTerms(f *field, texts []string, script analysis.Script) {
 			if !t.Stop && t.Script == analysis.Latin && !strings.ContainsAny(t.Word, "0123456789") {
 				a.words = append(a.words, t.Written(v))
 			}
+
 			known := f.freqs[t.Term]
 			if known == nil {
-				known, slab = &slab[0], slab[1:]
+				known = &slab[0]
+				slab = slab[1:]
 				known.Term = []byte(t.Term)
 				f.freqs[t.Term] = known
 			}
 			known.SetFrequency(known.Frequency() + 1)
 		}
+
 		if script == analysis.Latin {
 			for i := 1; i < len(tokens); i++ {
-				if both, ok := a.lang.Joined(v, tokens[i-1], tokens[i]); ok {
-					f.also(both)
+				if compound, ok := a.lang.Joined(v, tokens[i-1], tokens[i]); ok {
+					f.addVariant(compound)
 				}
 			}
 			for _, n := range analysis.Numbers(v) {
-				f.also(n.Term)
+				f.addVariant(n.Term)
 			}
 		}
 	}

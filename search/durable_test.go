@@ -23,17 +23,20 @@ import (
 
 const childDir = "REFDESK_SEARCH_CHILD"
 
-// TestKilledWriter is what the child of TestKill9 runs: it writes batches for as long as it lives. Batch n holds one
-// line that says n in either of two years; an even one takes out the line of batch n-10.
+// TestKilledWriter is what the child of TestKill9 runs: it writes batches for as long as it lives.
+// Batch n holds one line that says n in either of two years; an even one takes out the line of
+// batch n-10.
 func TestKilledWriter(t *testing.T) {
 	dir := os.Getenv(childDir)
 	if dir == "" {
 		t.Skip("only as a child of TestKill9")
 	}
+
 	x, err := Open(Config{Dir: dir})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for n := x.Applied() + 1; ; n++ {
 		writeBatch(t, x, n)
 		fmt.Println("batch", n)
@@ -52,11 +55,16 @@ func writeBatch(t *testing.T, x *Index, n uint64) {
 }
 
 func batchDoc(n uint64) Doc {
-	return Doc{ID: fmt.Sprintf("%08d", n), Kind: Line, Text: fmt.Sprintf("line number%d", n), Time: day.AddDate(int(n%2), 0, 0)}
+	return Doc{
+		ID:   fmt.Sprintf("%08d", n),
+		Kind: Line,
+		Text: fmt.Sprintf("line number%d", n),
+		Time: day.AddDate(int(n%2), 0, 0),
+	}
 }
 
-// TestKill9 kills a writer at random moments. The index opens every time; everything up to Applied is in it, and what
-// comes after is made whole by going on from there.
+// TestKill9 kills a writer at random moments. The index opens every time; everything up to Applied
+// is in it, and what comes after is made whole by going on from there.
 func TestKill9(t *testing.T) {
 	dir := t.TempDir()
 	last := uint64(0)
@@ -70,15 +78,18 @@ func TestKill9(t *testing.T) {
 		if err := cmd.Start(); err != nil {
 			t.Fatal(err)
 		}
+
 		left := 60 + rand.IntN(200)
 		acked := last
 		for s := bufio.NewScanner(out); s.Scan(); {
 			if _, err := fmt.Sscanf(s.Text(), "batch %d", &acked); err == nil {
-				if left--; left == 0 {
+				left--
+				if left == 0 {
 					break
 				}
 			}
 		}
+
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 		if left > 0 {
@@ -95,17 +106,20 @@ func checkSurvivor(t *testing.T, dir string, round int, acked uint64) uint64 {
 		t.Fatal(err)
 	}
 	defer x.Close()
+
 	applied := x.Applied()
 	t.Logf("round %d: %d acknowledged, %d on disk", round, acked, applied)
-	if applied == 0 && round > 2 || applied > acked+1 { // how soon something is on the disk is the machine's business
+	if (applied == 0 && round > 2) || applied > acked+1 { // how soon something is on the disk is the machine's business
 		t.Errorf("round %d: applied %d, though %d were acknowledged", round, applied, acked)
 	}
+
 	for n := uint64(1); n <= applied; n++ {
 		gone := n%2 == 0 && n+10 <= applied
-		if r := find1(t, x, n); r > 1 || r == 1 && gone || r == 0 && !gone && (n%2 == 1 || n+10 > acked) {
+		if r := find1(t, x, n); r > 1 || (r == 1 && gone) || (r == 0 && !gone && (n%2 == 1 || n+10 > acked)) {
 			t.Fatalf("round %d: line %d is there %d times, applied %d", round, n, r, applied)
 		}
 	}
+
 	for n := applied + 1; n <= acked; n++ { // follow again
 		writeBatch(t, x, n)
 		if r := find1(t, x, n); r != 1 {
@@ -124,33 +138,36 @@ func find1(t *testing.T, x *Index, n uint64) int {
 	return len(r.Hits)
 }
 
-func TestReopenKeepsNumberAndDocuments(t *testing.T) {
+func TestReopenKeepsCheckpointAndDocuments(t *testing.T) {
 	dir := t.TempDir()
 	d := openAt(t, dir)
-	d.lines("fee one", "fee two")
+	d.addLines("fee one", "fee two")
 	if err := d.Change(context.Background(), nil, nil, 77); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 2 {
 		if err := d.Close(); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := d.Change(context.Background(), nil, nil, 78); !errors.Is(err, ErrClosed) {
 		t.Errorf("a closed index took a batch: %v", err)
 	}
 	if _, err := d.Search(context.Background(), query.Parse("fee"), Options{}); !errors.Is(err, ErrClosed) {
 		t.Errorf("a closed index answered: %v", err)
 	}
+
 	again := openAt(t, dir)
 	if again.Applied() != 77 || again.find("fee", Options{}) != "l2 l1" {
 		t.Errorf("applied %d, found %q", again.Applied(), again.find("fee", Options{}))
 	}
 }
 
-func TestSecondOpenerIsToldSo(t *testing.T) {
+func TestOpenFailsWhenLocked(t *testing.T) {
 	d := open(t)
-	d.lines("fee")
+	d.addLines("fee")
 	if _, err := Open(Config{Dir: d.dir}); err == nil || !strings.Contains(err.Error(), "another program") {
 		t.Errorf("got %v", err)
 	}
@@ -159,37 +176,41 @@ func TestSecondOpenerIsToldSo(t *testing.T) {
 	}
 }
 
-func TestDamageMeansAnEmptyIndex(t *testing.T) {
+func TestCorruptIndexOpensEmpty(t *testing.T) {
 	dir := t.TempDir()
 	d := openAt(t, dir)
-	d.lines("fee one", "fee two")
+	d.addLines("fee one", "fee two")
 	if err := d.Close(); err != nil {
 		t.Fatal(err)
 	}
-	each(t, dir, func(name string) {
+
+	forEachFile(t, dir, func(name string) {
 		if strings.HasSuffix(name, "root.bolt") {
 			if err := os.WriteFile(name, bytes.Repeat([]byte("damaged!"), 1024), 0o600); err != nil {
 				t.Fatal(err)
 			}
 		}
 	})
+
 	again := openAt(t, dir)
 	if again.Applied() != 0 || again.find("fee", Options{}) != "" {
 		t.Errorf("applied %d, found %q", again.Applied(), again.find("fee", Options{}))
 	}
-	again.lines("fee three")
+
+	again.addLines("fee three")
 	if got := again.find("fee", Options{}); got != "l1" {
 		t.Errorf("got %q", got)
 	}
 }
 
-func TestOtherVersionsAreSweptAway(t *testing.T) {
+func TestOpenRemovesOtherVersions(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"v0-000001", "v1-000007"} { // an old layout; a rebuild that was never completed
 		if err := os.MkdirAll(filepath.Join(dir, name, "2026"), 0o700); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	openAt(t, dir)
 	entries, err := os.ReadDir(dir)
 	if err != nil || len(entries) != 1 {
@@ -197,7 +218,7 @@ func TestOtherVersionsAreSweptAway(t *testing.T) {
 	}
 }
 
-func each(t *testing.T, dir string, f func(name string)) {
+func forEachFile(t *testing.T, dir string, f func(name string)) {
 	t.Helper()
 	err := filepath.WalkDir(dir, func(name string, e fs.DirEntry, err error) error {
 		if err == nil && e.Type().IsRegular() {
@@ -210,14 +231,15 @@ func each(t *testing.T, dir string, f func(name string)) {
 	}
 }
 
-// TestEraseLeavesNoByte looks for the words of erased documents in all files, in the clear and as stems.
-func TestEraseLeavesNoByte(t *testing.T) {
-	traces := func(d *library) (out []string) {
-		each(t, d.dir, func(name string) {
+// TestErasePurgesFiles looks for the words of erased documents in all files, in the clear and as stems.
+func TestErasePurgesFiles(t *testing.T) {
+	traces := func(d *testIndex) (out []string) {
+		forEachFile(t, d.dir, func(name string) {
 			text, err := os.ReadFile(name)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			for _, w := range []string{"xylophon", "Xylophon", "secrettag", "secretid", "p-secret"} {
 				if bytes.Contains(text, []byte(w)) {
 					out = append(out, filepath.Base(name)+": "+w)
@@ -226,23 +248,32 @@ func TestEraseLeavesNoByte(t *testing.T) {
 		})
 		return out
 	}
+
 	secret := func(id string, years int) Doc {
-		return Doc{ID: id, Kind: Line, Text: "Xylophones of " + id, Time: day.AddDate(years, 0, 0), Tags: []string{"secrettag"}, Patron: []string{"p-secret"}}
+		return Doc{
+			ID:     id,
+			Kind:   Line,
+			Text:   "Xylophones of " + id,
+			Time:   day.AddDate(years, 0, 0),
+			Tags:   []string{"secrettag"},
+			Patron: []string{"p-secret"},
+		}
 	}
+
 	ctx := context.Background()
 	for _, tc := range []struct {
 		rule string
-		do   func(d *library)
+		do   func(d *testIndex)
 	}{
-		{"one segment", func(d *library) { d.add(append(chatter(50, 1), secret("secretid1", 0))...) }},
-		{"one document in all", func(d *library) { d.add(secret("secretid1", 0)) }},
-		{"many segments, replaced and in two years", func(d *library) {
-			for i, c := range chatter(60, 1) {
+		{"one segment", func(d *testIndex) { d.add(append(syntheticLines(50, 1), secret("secretid1", 0))...) }},
+		{"one document in all", func(d *testIndex) { d.add(secret("secretid1", 0)) }},
+		{"many segments, replaced and in two years", func(d *testIndex) {
+			for i, c := range syntheticLines(60, 1) {
 				d.add(c, secret(fmt.Sprintf("secretid%d", i%3), i%2))
 			}
 		}},
-		{"deleted before", func(d *library) {
-			d.add(append(chatter(50, 1), secret("secretid1", 0))...)
+		{"deleted before", func(d *testIndex) {
+			d.add(append(syntheticLines(50, 1), secret("secretid1", 0))...)
 			d.merge()
 			if err := d.Change(ctx, nil, []string{"secretid1"}, 9); err != nil {
 				t.Fatal(err)
@@ -259,6 +290,7 @@ func TestEraseLeavesNoByte(t *testing.T) {
 					t.Fatal("the words can't be found before: the test looks for the wrong thing")
 				}
 			}
+
 			if err := d.erase(ctx, []string{"secretid0", "secretid1", "secretid2", "nobody"}); err != nil {
 				t.Fatal(err)
 			}
@@ -271,6 +303,7 @@ func TestEraseLeavesNoByte(t *testing.T) {
 			if d.Applied() != before {
 				t.Errorf("the number went from %d to %d", before, d.Applied())
 			}
+
 			if tc.rule != "one document in all" && d.search("-zzz", Options{}).Total != uint64(map[bool]int{true: 60, false: 50}[strings.HasPrefix(tc.rule, "many")]) {
 				t.Errorf("%d other documents are left", d.search("-zzz", Options{}).Total)
 			}
@@ -280,8 +313,8 @@ func TestEraseLeavesNoByte(t *testing.T) {
 
 func TestEraseWaitsForReaders(t *testing.T) {
 	d := open(t)
-	d.lines("xylophone")
-	err := d.view(context.Background(), func(*reading) {
+	d.addLines("xylophone")
+	err := d.view(context.Background(), func(*snapshot) {
 		ctx, cancel := context.WithTimeout(context.Background(), 200*time.Millisecond) // either outcome is right
 		defer cancel()
 		_ = d.erase(ctx, []string{"l1"}) // may or may not be done: the reader still maps the old file
@@ -289,10 +322,12 @@ func TestEraseWaitsForReaders(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if err := d.erase(context.Background(), []string{"l1"}); err != nil {
 		t.Fatal(err)
 	}
-	each(t, d.dir, func(name string) {
+
+	forEachFile(t, d.dir, func(name string) {
 		if text, _ := os.ReadFile(name); bytes.Contains(text, []byte("xylophon")) {
 			t.Errorf("left in %s", filepath.Base(name))
 		}
@@ -301,9 +336,10 @@ func TestEraseWaitsForReaders(t *testing.T) {
 
 func TestRebuildUnderLoad(t *testing.T) {
 	d := open(t)
-	d.lines("fee old")
+	d.addLines("fee old")
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
+
 	for range 3 {
 		wg.Go(func() {
 			for ctx.Err() == nil {
@@ -315,6 +351,7 @@ func TestRebuildUnderLoad(t *testing.T) {
 			}
 		})
 	}
+
 	for n := range 15 {
 		err := d.Rebuild(ctx, uint64(100+n), func(put func([]Doc) error) error {
 			return put([]Doc{line(fmt.Sprintf("r%d", n), "fee new")})
@@ -323,11 +360,13 @@ func TestRebuildUnderLoad(t *testing.T) {
 			t.Error(err)
 		}
 	}
+
 	cancel()
 	wg.Wait()
 	if got := d.find("fee", Options{}); got != "r14" || d.Applied() != 114 {
 		t.Errorf("found %q, applied %d", got, d.Applied())
 	}
+
 	failed := d.Rebuild(context.Background(), 200, func(func([]Doc) error) error { return errors.New("no store") })
 	if failed == nil || d.find("fee", Options{}) != "r14" || d.Applied() != 114 {
 		t.Errorf("a rebuild that failed (%v) left %q, applied %d", failed, d.find("fee", Options{}), d.Applied())
@@ -335,6 +374,7 @@ func TestRebuildUnderLoad(t *testing.T) {
 	if err := d.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	again := openAt(t, d.dir)
 	if got := again.find("fee", Options{}); got != "r14" || again.Applied() != 114 {
 		t.Errorf("after reopening: found %q, applied %d", got, again.Applied())
@@ -344,7 +384,7 @@ func TestRebuildUnderLoad(t *testing.T) {
 func TestConcurrentUse(t *testing.T) {
 	d := open(t)
 	var wg sync.WaitGroup
-	docs := chatter(400, 4)
+	docs := syntheticLines(400, 4)
 	for w := range 2 {
 		wg.Go(func() {
 			for i := w * 10; i+10 <= len(docs); i += 20 {
@@ -362,6 +402,7 @@ func TestConcurrentUse(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if n := d.search("-zzz", Options{}).Total; n != 400 {
 		t.Errorf("%d documents, want 400", n)

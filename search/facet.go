@@ -12,64 +12,70 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// facetColumn says which values of a key each document of a segment has, as one number: that of a set. The lines of a chat, and many
-// chats, have the same set, so that there are few.
+// facetColumn maps each document of a segment to its set of values for one facet key. Sets are
+// interned: there are few distinct ones, because the lines of a chat, and many chats, share the
+// same values.
 type facetColumn struct {
-	values []string
-	sets   []valueSet // the first is the empty one
-	of     []uint32   // a set for each document
+	values  []string
+	sets    []valueSet // sets[0] is the empty set
+	docSets []uint32   // document number → index into sets
 }
 
-// valueSet is another set with one value more.
-type valueSet struct{ less, value uint32 }
+// valueSet is a linked-list node: sets[parent] plus values[value].
+type valueSet struct{ parent, value uint32 }
 
-// maxValues limits the values of a key that are counted.
-const maxValues = 100_000
+// maxFacetValues limits the distinct values of a key per segment.
+const maxFacetValues = 100_000
 
 // facetColumn returns the column of a key.
-func (s *seg) facetColumn(key string) *facetColumn {
-	l, _ := s.cols.values.LoadOrStore(key, new(lazy[facetColumn]))
-	return l.(*lazy[facetColumn]).get(s.r, func() *facetColumn { return s.readFacetColumn(key + "=") })
+func (s *segmentReader) facetColumn(key string) *facetColumn {
+	l, _ := s.cols.facets.LoadOrStore(key, new(lazy[facetColumn]))
+	return l.(*lazy[facetColumn]).get(s.snap, func() *facetColumn { return s.readFacetColumn(key + "=") })
 }
 
-func (s *seg) readFacetColumn(prefix string) *facetColumn {
-	x := &facetColumn{sets: make([]valueSet, 1), of: make([]uint32, s.data.Count())}
+func (s *segmentReader) readFacetColumn(prefix string) *facetColumn {
+	col := &facetColumn{sets: make([]valueSet, 1), docSets: make([]uint32, s.data.Count())}
 	known := map[valueSet]uint32{}
 	for term := range s.terms(keyField, prefix) {
-		if len(x.values) == maxValues {
+		if len(col.values) == maxFacetValues {
 			break
 		}
-		value := uint32(len(x.values))
-		x.values = append(x.values, strings.TrimPrefix(term, prefix))
-		for docs := bits(s.listExcept(keyField, term, nil)).Iterator(); docs.HasNext(); {
+
+		value := uint32(len(col.values))
+		col.values = append(col.values, strings.TrimPrefix(term, prefix))
+		for docs := bitmapOf(s.postingsExcept(keyField, term, nil)).Iterator(); docs.HasNext(); {
 			doc := docs.Next()
-			more := valueSet{x.of[doc], value}
-			set, ok := known[more]
+			extended := valueSet{col.docSets[doc], value}
+			set, ok := known[extended]
 			if !ok {
-				set = uint32(len(x.sets))
-				known[more] = set
-				x.sets = append(x.sets, more)
+				set = uint32(len(col.sets))
+				known[extended] = set
+				col.sets = append(col.sets, extended)
 			}
-			x.of[doc] = set
+
+			col.docSets[doc] = set
 		}
 	}
-	return x
+
+	return col
 }
 
-// addChats adds the chats and tickets of some documents to those of each of their values.
-func (x *facetColumn) addChats(m *matches, out map[string]*roaring.Bitmap) {
-	sets := make([]chatSet, len(x.sets))
+// addChats adds the chat or ticket number of each matching document to out, under each of the
+// document's values.
+func (col *facetColumn) addChats(m *matches, out map[string]*roaring.Bitmap) {
+	sets := make([]chatSet, len(col.sets))
 	for it := m.set.Iterator(); it.HasNext(); {
 		doc := it.Next()
-		sets[x.of[doc]].add(m.cols.chats[doc])
+		sets[col.docSets[doc]].add(m.cols.chats[doc])
 	}
-	for i, of := range sets {
-		for at := uint32(i); of.chats != nil && at > 0; at = x.sets[at].less {
-			value := x.values[x.sets[at].value]
+
+	for i, group := range sets {
+		for at := uint32(i); group.chats != nil && at > 0; at = col.sets[at].parent {
+			value := col.values[col.sets[at].value]
 			if out[value] == nil {
 				out[value] = roaring.New()
 			}
-			out[value].Or(of.chats)
+			out[value].Or(group.chats)
 		}
 	}
 }
@@ -77,7 +83,7 @@ func (x *facetColumn) addChats(m *matches, out map[string]*roaring.Bitmap) {
 // chatSet is a set of chat and ticket numbers.
 type chatSet struct {
 	chats *roaring.Bitmap // nil while it is empty
-	last  uint32          // that was added: the next document is often of the same chat
+	last  uint32          // most recently added; consecutive documents often share a chat
 }
 
 func (c *chatSet) add(chat uint32) {
@@ -90,8 +96,9 @@ func (c *chatSet) add(chat uint32) {
 	c.last = chat
 }
 
-// countMatches counts the documents that match or, with Group, the chats and tickets that these are of.
-func (s *searching) countMatches() (n uint64) {
+// countMatches returns the number of matching documents or, with Options.Group, of distinct chats
+// and tickets.
+func (s *searcher) countMatches() (n uint64) {
 	var all chatSet
 	for _, m := range s.sets {
 		if !s.opts.Group {
@@ -106,39 +113,45 @@ func (s *searching) countMatches() (n uint64) {
 			}
 		}
 	}
+
 	if all.chats != nil {
 		n += all.chats.GetCardinality()
 	}
 	return n
 }
 
-// facets counts the values of the requested keys among the matches, the commonest first. A chat or ticket counts once, however many of its
-// documents match.
-func (s *searching) facets() map[string][]desk.FacetCount {
+// facets counts the values of the requested keys among the matches, the commonest first. A chat or
+// ticket counts once, however many of its documents match.
+func (s *searcher) facets() map[string][]desk.FacetCount {
 	if len(s.opts.Facets) == 0 {
 		return nil
 	}
+
 	out := map[string][]desk.FacetCount{}
 	for _, key := range s.opts.Facets {
 		chats := map[string]*roaring.Bitmap{}
 		for _, m := range s.sets {
-			if s.r.over() {
+			if s.snap.aborted() {
 				return nil
 			}
 			if !m.set.IsEmpty() {
 				m.facetColumn(key).addChats(m, chats)
 			}
 		}
+
 		var all []desk.FacetCount
-		for value, of := range chats {
-			all = append(all, desk.FacetCount{Value: value, Docs: of.GetCardinality()})
+		for value, group := range chats {
+			all = append(all, desk.FacetCount{Value: value, Docs: group.GetCardinality()})
 		}
+
 		slices.SortFunc(all, func(a, b desk.FacetCount) int {
 			return cmp.Or(cmp.Compare(b.Docs, a.Docs), cmp.Compare(a.Value, b.Value))
 		})
+
 		if len(all) > 0 {
-			out[key] = all[:min(len(all), facetValues)]
+			out[key] = all[:min(len(all), facetLimit)]
 		}
 	}
+
 	return out
 }

@@ -13,13 +13,14 @@ import (
 )
 
 // "renew" finds a library's own rule and the shared ones, never a neighbour's.
-func TestAnswersOfOnesOwnLibrary(t *testing.T) {
+func TestAnswersAreScopedToLibrary(t *testing.T) {
 	f := NewFAQs(nil)
 	f.Set([]faq.Entry{
 		{ID: "shared", Question: "How do I renew my library card?", Answer: "Online."},
 		{ID: "north", Question: "How do I renew a book?", Answer: "Twice.", Library: "north"},
 		{ID: "south", Question: "How do I renew a book?", Answer: "Never.", Library: "south"},
 	})
+
 	for _, tc := range []struct{ libraries, want []string }{
 		{nil, []string{"shared"}},
 		{[]string{"north"}, []string{"north", "shared"}},
@@ -32,23 +33,37 @@ func TestAnswersOfOnesOwnLibrary(t *testing.T) {
 		for _, h := range a.Hits {
 			got = append(got, h.Slug)
 		}
-		if slices.Sort(got); !slices.Equal(got, tc.want) {
+
+		slices.Sort(got)
+		if !slices.Equal(got, tc.want) {
 			t.Errorf("%q finds %q, want %q", tc.libraries, got, tc.want)
 		}
 	}
 }
 
 func TestALibraryHasItsOwnSynonyms(t *testing.T) {
-	s, f := desktest.NewStore(), NewFAQs(nil)
+	s := desktest.NewStore()
+	f := NewFAQs(nil)
 	err := errors.Join(
 		s.Consortium(),
-		s.Admin(&desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North", Departments: []string{"north"}, Synonyms: "zoltan = photocopier"}}),
-		s.Admin(&desk.SetFAQ{FAQ: desk.FAQ{Slug: "copy", Question: "Where is the photocopier?", Answer: "By the door.", State: desk.FAQPublished}}),
-		(&Follower{store: s, node: desk.NodeActor("n0"), faqs: f, index: &Index{}}).readFAQs(t.Context()),
+		s.Admin(&desk.SetLibrary{Library: desk.Library{
+			ID:          "north",
+			Name:        "North",
+			Departments: []string{"north"},
+			Synonyms:    "zoltan = photocopier",
+		}}),
+		s.Admin(&desk.SetFAQ{FAQ: desk.FAQ{
+			Slug:     "copy",
+			Question: "Where is the photocopier?",
+			Answer:   "By the door.",
+			State:    desk.FAQPublished,
+		}}),
+		(&Follower{store: s, node: desk.NodeActor("n0"), faqs: f, index: &Index{}}).reloadFAQs(t.Context()),
 	)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for library, want := range map[string]bool{"north": true, "south": false} {
 		if got := f.Answer("zoltan", FAQOptions{Libraries: []string{library}}); got.Good != want {
 			t.Errorf("%s's patrons find %+v", library, got)

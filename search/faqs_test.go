@@ -21,6 +21,7 @@ func readFAQs(t testing.TB) (entries []faq.Entry, samples []sample) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	id := ""
 	for line := range strings.Lines(string(text)) {
 		kind, rest, _ := strings.Cut(strings.TrimSpace(line), ": ")
@@ -28,24 +29,32 @@ func readFAQs(t testing.TB) (entries []faq.Entry, samples []sample) {
 		case "F":
 			part := strings.Split(rest, " | ")
 			id = part[0]
-			entries = append(entries, faq.Entry{ID: id, Question: id, Also: strings.Split(part[1], ", "), Answer: part[2]})
+			entries = append(entries, faq.Entry{
+				ID:       id,
+				Question: id,
+				Also:     strings.Split(part[1], ", "),
+				Answer:   part[2],
+			})
 		case "Q":
 			samples = append(samples, sample{rest, id})
 		case "N":
 			samples = append(samples, sample{rest, ""})
 		}
 	}
+
 	return entries, samples
 }
 
-// right counts the samples that a threshold judges rightly, each side as a share of its own.
-func right(threshold float64, yes, no []float64) float64 {
+// balancedAccuracy returns the accuracy of a threshold, weighting positive and negative samples
+// equally.
+func balancedAccuracy(threshold float64, yes, no []float64) float64 {
 	above, below := 0, 0
 	for _, c := range yes {
 		if c >= threshold {
 			above++
 		}
 	}
+
 	for _, c := range no {
 		if c < threshold {
 			below++
@@ -54,13 +63,15 @@ func right(threshold float64, yes, no []float64) float64 {
 	return (float64(above)/float64(len(yes)) + float64(below)/float64(len(no))) / 2
 }
 
-// TestThreshold learns from the samples where to draw the line between answers and junk, and compares with the shipped one.
+// TestThreshold learns from the samples where to draw the line between answers and junk, and
+// compares with the shipped one.
 func TestThreshold(t *testing.T) {
 	f := NewFAQs(nil)
 	entries, samples := readFAQs(t)
 	f.Set(entries)
 	var yes, no []float64
 	first := 0
+
 	for _, s := range samples {
 		a := f.Answer(s.text, FAQOptions{})
 		if s.answer == "" {
@@ -70,26 +81,32 @@ func TestThreshold(t *testing.T) {
 			}
 			continue
 		}
+
 		yes = append(yes, a.Confidence)
 		if len(a.Hits) > 0 && a.Hits[0].Slug == s.answer {
 			first++
 		} else if len(a.Hits) > 0 {
 			t.Logf("%q finds %q first", s.text, a.Hits[0].Slug)
 		}
+
 		if !a.Good {
 			t.Logf("no answer to %q (%.2f)", s.text, a.Confidence)
 		}
 	}
-	best, lines := 0.0, []float64(nil)
+
+	best := 0.0
+	lines := []float64(nil)
 	for line := 0.05; line <= 1; line += 0.01 {
-		switch r := right(line, yes, no); {
+		switch r := balancedAccuracy(line, yes, no); {
 		case r > best+1e-9:
-			best, lines = r, []float64{line}
+			best = r
+			lines = []float64{line}
 		case math.Abs(r-best) < 1e-9:
 			lines = append(lines, line)
 		}
 	}
-	shipped := right(faq.Likely, yes, no)
+
+	shipped := balancedAccuracy(faq.Likely, yes, no)
 	t.Logf("learned %.2f to %.2f, judging %.1f %% rightly; shipped %.2f judges %.1f %%; the right FAQ is first for %d of %d",
 		slices.Min(lines), slices.Max(lines), 100*best, faq.Likely, 100*shipped, first, len(yes))
 	if shipped < 0.9 || shipped < best-0.05 {

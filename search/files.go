@@ -17,182 +17,203 @@ import (
 	"refdesk/search/extract"
 )
 
-// Files opens the desk's files.
+// Files gives access to uploaded files and email attachments.
 type Files interface {
-	// Open opens a file of a chat.
+	// Open opens a file that was sent in a chat.
 	Open(ctx context.Context, hash string) (io.ReadSeekCloser, int64, error)
-	// Attachment writes the file with the given number, from 0, of a mail.
+	// Attachment writes an email's attachment with the given zero-based index to w.
 	Attachment(ctx context.Context, hash string, file int, w io.Writer) error
 }
 
-// Extractor extracts the text of a file. A file without any is no error; after an error it is tried again.
+// Extractor returns the text of a file, or "" if it has none. An error causes a later retry.
 type Extractor func(ctx context.Context, name, mediaType string, file []byte) (string, error)
 
-// ReadFiles makes the follower index the text of files. It must be called before Run.
+// ReadFiles enables indexing of file contents. It must be called before Run.
 //
-// A line or an entry is indexed at once, with the names of its files, and marked in the index as having files to read. They are
-// read one after the other beside what else is indexed. Their text is kept with that of the line or entry and leaves the index with
-// it. What is marked outlasts a restart.
-func (f *Follower) ReadFiles(files Files, extractor Extractor) { f.files, f.extract = files, extractor }
-
-// retryFiles is the pause after which the follower tries again to read a file.
-const retryFiles = 5 * time.Minute
-
-// fileMark separates the text of a line or entry from the text of its files.
-const fileMark = "\f"
-
-// unread is a document with files to read.
-type unread struct {
-	id     string
-	number uint64 // of the chat or ticket
+// A line or entry is first indexed with only its file names and flagged as Unread. The flag is
+// stored in the index, so it survives a restart. A background goroutine then extracts the files one
+// at a time. Their text becomes part of the same document and is deleted with it.
+func (f *Follower) ReadFiles(files Files, extractor Extractor) {
+	f.files = files
+	f.extract = extractor
 }
 
-// readFiles reads the files of marked documents until ctx ends.
-func (f *Follower) readFiles(ctx context.Context) {
-	later := map[string]time.Time{}
+// extractRetryDelay is the wait before retrying a failed extraction.
+const extractRetryDelay = 5 * time.Minute
+
+// fileSeparator separates the text of a line or entry from the text of its files.
+const fileSeparator = "\f"
+
+// pendingDoc identifies a document whose files await extraction.
+type pendingDoc struct {
+	id     string
+	number uint64 // chat or ticket number
+}
+
+// extractLoop extracts the files of pending documents until ctx is done.
+func (f *Follower) extractLoop(ctx context.Context) {
+	retryAt := map[string]time.Time{}
 	for ctx.Err() == nil {
-		waiting, err := f.index.unread(ctx)
-		for _, u := range waiting {
-			if time.Now().Before(later[u.id]) || ctx.Err() != nil {
+		waiting, err := f.index.pendingDocs(ctx)
+		for _, doc := range waiting {
+			if time.Now().Before(retryAt[doc.id]) || ctx.Err() != nil {
 				continue
 			}
-			delete(later, u.id)
-			if one := f.readFilesOf(ctx, u); one != nil {
-				later[u.id] = time.Now().Add(retryFiles)
-				err = one
+			delete(retryAt, doc.id)
+			if docErr := f.extractFiles(ctx, doc); docErr != nil {
+				retryAt[doc.id] = time.Now().Add(extractRetryDelay)
+				err = docErr
 			}
 		}
+
 		if err != nil && ctx.Err() == nil {
 			f.log.Warn("files can't be searched yet; they are tried again", "err", err)
 		}
+
 		select {
-		case <-time.After(retryFiles):
-		case <-f.filesCame:
+		case <-time.After(extractRetryDelay):
+		case <-f.filesPending:
 		case <-ctx.Done():
 		}
 	}
 }
 
-// readFilesOf reads the files of one document and indexes its chat or ticket with them.
-func (f *Follower) readFilesOf(ctx context.Context, u unread) error {
-	b := gather(nil)
-	list, of := lineFile, b.chats
-	if strings.HasPrefix(u.id, "e") {
-		list, of = attachments, b.tickets
+// extractFiles extracts the files of one document and reindexes its chat or ticket.
+func (f *Follower) extractFiles(ctx context.Context, doc pendingDoc) error {
+	b := newBatch(nil)
+	list := lineFile
+	dirty := b.chats
+	if strings.HasPrefix(doc.id, "e") {
+		list = attachments
+		dirty = b.tickets
 	}
-	of[u.number] = true
-	files, err := desk.Read(ctx, f.store, f.node, func(r desk.Reader) ([]file, error) { return list(r, u) })
+
+	dirty[doc.number] = true
+	files, err := desk.Read(ctx, f.store, f.node, func(r desk.Reader) ([]fileRef, error) { return list(r, doc) })
 	if desk.IgnoreHidden(err) != nil {
 		return err
 	}
+
 	var text strings.Builder
 	for _, x := range files {
 		s, err := f.textOf(ctx, x)
 		if err != nil {
 			return err
 		}
-		if text.Len()+len(s) < maxWhole {
+		if text.Len()+len(s) < maxCombinedText {
 			text.WriteString(s + "\n")
 		}
 	}
-	f.docs.Lock()
-	defer f.docs.Unlock()
-	b.texts = f.keptFiles(ctx, u.id, text.String())
-	defer f.tell()
-	return f.change(ctx, b, 0)
+
+	f.indexMu.Lock()
+	defer f.indexMu.Unlock()
+
+	b.fileText = f.fileTextLookup(ctx, doc.id, text.String())
+	defer f.notifyWaiters()
+	return f.applyBatch(ctx, b, 0)
 }
 
-// file is the file of a line, or one that is attached to a mail.
-type file struct {
+// fileRef identifies a chat upload or an email attachment.
+type fileRef struct {
 	name, mediaType string
 	size            uint64
-	hash            string // of the file, or of its mail
-	attachment      int    // its number in the mail; -1 if it is a line's
+	hash            string // blob hash of the file, or of the enclosing email
+	attachment      int    // index within the email; -1 for a chat upload
 }
 
 // lineFile returns the file of a chat's line, if it still exists.
-func lineFile(r desk.Reader, u unread) ([]file, error) {
-	files, err := r.ChatFiles(u.number)
+func lineFile(r desk.Reader, doc pendingDoc) ([]fileRef, error) {
+	files, err := r.ChatFiles(doc.number)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, x := range files {
-		l, err := r.Line(u.number, x.Line)
+		l, err := r.Line(doc.number, x.Line)
 		if err != nil {
 			return nil, err
 		}
-		if lineID(l.Seq) == u.id && !x.Gone() {
-			return []file{{x.Name, x.Type, x.Size, x.Hash, -1}}, nil
+		if lineID(l.Seq) == doc.id && !x.Gone() {
+			return []fileRef{{x.Name, x.Type, x.Size, x.Hash, -1}}, nil
 		}
 	}
+
 	return nil, nil
 }
 
 // attachments returns the files of a ticket's entry.
-func attachments(r desk.Reader, u unread) (out []file, err error) {
-	entries, err := r.Entries(u.number, 0, 0)
+func attachments(r desk.Reader, doc pendingDoc) (out []fileRef, err error) {
+	entries, err := r.Entries(doc.number, 0, 0)
 	for _, e := range entries {
-		if entryID(e.Seq) != u.id {
+		if entryID(e.Seq) != doc.id {
 			continue
 		}
 		for i, x := range e.Files {
-			out = append(out, file{x.Name, x.Type, x.Size, e.Blob, i})
+			out = append(out, fileRef{x.Name, x.Type, x.Size, e.Blob, i})
 		}
 	}
+
 	return out, err
 }
 
-func (f *Follower) textOf(ctx context.Context, x file) (string, error) {
+func (f *Follower) textOf(ctx context.Context, x fileRef) (string, error) {
 	if x.size > extract.MaxFile {
 		return "", nil
 	}
+
 	var content bytes.Buffer
 	if err := f.load(ctx, x, &content); err != nil {
 		return "", fmt.Errorf("read a file to search in: %w", err)
 	}
+
 	text, err := f.extract(ctx, x.name, x.mediaType, content.Bytes())
-	return strings.ReplaceAll(text, fileMark, "\n"), err
+	return strings.ReplaceAll(text, fileSeparator, "\n"), err
 }
 
-func (f *Follower) load(ctx context.Context, x file, w io.Writer) error {
+func (f *Follower) load(ctx context.Context, x fileRef, w io.Writer) error {
 	if x.attachment >= 0 {
 		return f.files.Attachment(ctx, x.hash, x.attachment, w)
 	}
+
 	r, _, err := f.files.Open(ctx, x.hash)
 	if err != nil {
 		return err
 	}
+
 	_, err = io.Copy(w, r)
 	return errors.Join(err, r.Close())
 }
 
-// keptFiles returns a function that looks up the text of a document's files: what was read just now for one document, and what the index
-// has for the others. own is what the document says itself; if that has changed, the files are read again.
-func (f *Follower) keptFiles(ctx context.Context, id, text string) func(string, string) (string, bool, error) {
-	return func(of, own string) (string, bool, error) {
-		if of == id {
+// fileTextLookup returns a function for batch.fileText. It yields text for document id, and
+// previously indexed file text for other documents. If a document's body has changed, its file text
+// counts as unknown and is extracted again.
+func (f *Follower) fileTextLookup(ctx context.Context, id, text string) func(string, string) (string, bool, error) {
+	return func(docID, body string) (string, bool, error) {
+		if docID == id {
 			return text, true, nil
 		}
-		kept, err := f.index.text(ctx, of)
-		files, known := strings.CutPrefix(kept, own+fileMark)
+		kept, err := f.index.storedText(ctx, docID)
+		files, known := strings.CutPrefix(kept, body+fileSeparator)
 		return files, known && err == nil, err
 	}
 }
 
-// addFiles adds the text of its files to a document, or marks the document as one with unread files. It returns that text.
+// addFiles appends the extracted file text to d and returns it. If the text is not available yet,
+// it flags d as Unread.
 func (b *batch) addFiles(d *Doc) (string, error) {
-	if b.texts != nil {
-		text, known, err := b.texts(d.ID, d.Text)
+	if b.fileText != nil {
+		text, known, err := b.fileText(d.ID, d.Text)
 		if err != nil || known {
-			d.Text += fileMark + text
+			d.Text += fileSeparator + text
 			return text, err
 		}
 	}
+
 	d.Unread = true
 	return "", nil
 }
 
-// addLineFile does the same for a line with a file that still exists.
+// addLineFile calls addFiles if the line has a file that still exists.
 func (b *batch) addLineFile(r desk.Reader, l *desk.Line, d *Doc) (string, error) {
 	if l.Kind != desk.FileLine {
 		return "", nil
@@ -204,48 +225,51 @@ func (b *batch) addLineFile(r desk.Reader, l *desk.Line, d *Doc) (string, error)
 	return b.addFiles(d)
 }
 
-// addAttachments does the same for an entry whose mail has files. Their names are found at once.
+// addAttachments calls addFiles if the entry has attachments. Their names are indexed immediately.
 func (b *batch) addAttachments(e *desk.TicketEntry, d *Doc) (string, error) {
 	if len(e.Files) == 0 || e.Blob == "" {
 		return "", nil
 	}
+
 	var names strings.Builder
 	for _, x := range e.Files {
 		names.WriteString("\n" + x.Name)
 	}
+
 	d.Text += names.String()
 	text, err := b.addFiles(d)
 	return names.String() + "\n" + text, err
 }
 
-// withFiles adds the text of files to a whole chat or ticket, as far as it fits.
+// withFiles appends file texts to a chat or ticket document, skipping any that would exceed the
+// size limit.
 func withFiles(d Doc, texts []string) Doc {
 	for _, s := range texts {
-		if s != "" && len(d.Text)+len(s) < 2*maxWhole {
+		if s != "" && len(d.Text)+len(s) < 2*maxCombinedText {
 			d.Text += "\n" + s
 		}
 	}
 	return d
 }
 
-// unread lists the documents with unread files.
-func (x *Index) unread(ctx context.Context) (out []unread, err error) {
-	err = x.view(ctx, func(r *reading) {
-		for _, s := range r.segs {
-			for doc := range roaring.Values(s.having("unread", "file")) {
-				out = append(out, unread{s.id(doc), uint64(s.cols.chats[doc])})
+// pendingDocs lists the documents flagged as Unread.
+func (x *Index) pendingDocs(ctx context.Context) (out []pendingDoc, err error) {
+	err = x.view(ctx, func(snap *snapshot) {
+		for _, s := range snap.segments {
+			for doc := range roaring.Values(s.docsWithValue("unread", "file")) {
+				out = append(out, pendingDoc{s.id(doc), uint64(s.cols.chats[doc])})
 			}
 		}
 	})
 	return out, err
 }
 
-// text returns the stored text of a document, or "" if there is none.
-func (x *Index) text(ctx context.Context, id string) (text string, err error) {
-	err = x.view(ctx, func(r *reading) {
-		for _, s := range r.segs {
-			for doc := range roaring.Values(s.named(id)) {
-				if s.gone == nil || !s.gone.Contains(doc) {
+// storedText returns the stored text of a document, or "" if there is none.
+func (x *Index) storedText(ctx context.Context, id string) (text string, err error) {
+	err = x.view(ctx, func(snap *snapshot) {
+		for _, s := range snap.segments {
+			for doc := range roaring.Values(s.docsWithID(id)) {
+				if s.deleted == nil || !s.deleted.Contains(doc) {
 					text = s.stored(doc).text
 				}
 			}

@@ -20,97 +20,105 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// followed is a desk with an index behind it.
-type followed struct {
+// testDesk is an in-memory desk with a Follower and an index.
+type testDesk struct {
 	*desktest.Store
 	t      *testing.T
 	index  *Index
 	faqs   *FAQs
 	finder *Finder
-	files  *shelf
+	files  *fakeFiles
 	dir    string
 	stop   func()
 
 	follower *Follower
 }
 
-func follow(t *testing.T) *followed {
+func newTestDesk(t *testing.T) *testDesk {
 	t.Helper()
-	f := &followed{Store: desktest.NewStore(), t: t, dir: t.TempDir(), files: &shelf{files: map[string]string{}}}
+	f := &testDesk{Store: desktest.NewStore(), t: t, dir: t.TempDir(), files: &fakeFiles{files: map[string]string{}}}
 	if err := f.Library(); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, account := range []string{"ana", "dora"} {
 		if err := f.Connect(account); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	f.start()
 	t.Cleanup(func() { f.stop() })
 	return f
 }
 
 // start opens the index and follows until stop.
-func (f *followed) start() {
-	f.t.Helper()
-	x, err := Open(Config{Dir: f.dir})
+func (td *testDesk) start() {
+	td.t.Helper()
+	x, err := Open(Config{Dir: td.dir})
 	if err != nil {
-		f.t.Fatal(err)
+		td.t.Fatal(err)
 	}
-	f.faqs = NewFAQs(nil)
-	follower := NewFollower(x, f.faqs, f.Store, "n0", slog.New(slog.DiscardHandler))
-	follower.ReadFiles(f.files, f.files.text)
-	f.follower = follower
+
+	td.faqs = NewFAQs(nil)
+	follower := NewFollower(x, td.faqs, td.Store, "n0", slog.New(slog.DiscardHandler))
+	follower.ReadFiles(td.files, td.files.text)
+	td.follower = follower
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- follower.Run(ctx) }()
 	<-follower.Ready()
-	f.index, f.finder = x, NewFinder(follower)
-	f.stop = func() {
+	td.index, td.finder = x, NewFinder(follower)
+
+	td.stop = func() {
 		cancel()
 		if err := <-done; err != nil {
-			f.t.Error(err)
+			td.t.Error(err)
 		}
 		if err := x.Close(); err != nil {
-			f.t.Error(err)
+			td.t.Error(err)
 		}
 	}
 }
 
-func (f *followed) do(who desk.Actor, c desk.Command) desk.Reply {
-	f.t.Helper()
-	reply, err := f.Do(context.Background(), desk.Request{Actor: who, Command: c})
+func (td *testDesk) do(who desk.Actor, c desk.Command) desk.Reply {
+	td.t.Helper()
+	reply, err := td.Do(context.Background(), desk.Request{Actor: who, Command: c})
 	if err != nil {
-		f.t.Fatalf("%s: %v", desk.CommandName(c), err)
+		td.t.Fatalf("%s: %v", desk.CommandName(c), err)
 	}
 	return reply
 }
 
-// caughtUp waits until the index has everything.
-func (f *followed) caughtUp() {
-	f.t.Helper()
+// waitIndexed waits until all events are indexed.
+func (td *testDesk) waitIndexed() {
+	td.t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
 	defer cancel()
+
 	var at desk.Cursor
-	if err := f.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
+	if err := td.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
 		at = r.Cursor()
 		return nil
 	}); err != nil {
-		f.t.Fatal(err)
+		td.t.Fatal(err)
 	}
-	if f.follower.CatchUp(ctx); f.index.Applied() < at.Seq {
-		f.t.Fatalf("the index is at %d of %d", f.index.Applied(), at.Seq)
+
+	td.follower.CatchUp(ctx)
+	if td.index.Applied() < at.Seq {
+		td.t.Fatalf("the index is at %d of %d", td.index.Applied(), at.Seq)
 	}
 }
 
 // find lists the numbers of the chats and tickets that an account finds.
-func (f *followed) find(account, text string) (out []uint64) {
-	f.t.Helper()
-	f.caughtUp()
-	page, err := f.finder.Find(context.Background(), desk.StaffActor(account, ""), text, Options{})
+func (td *testDesk) find(account, text string) (out []uint64) {
+	td.t.Helper()
+	td.waitIndexed()
+	page, err := td.finder.Find(context.Background(), desk.StaffActor(account, ""), text, Options{})
 	if err != nil {
-		f.t.Fatal(err)
+		td.t.Fatal(err)
 	}
+
 	for _, x := range page.Hits {
 		out = append(out, x.Number)
 	}
@@ -123,16 +131,23 @@ var (
 	admin  = desk.Actor{Kind: desk.AdminKind, ID: "test"}
 )
 
-func (f *followed) chat() {
-	f.t.Helper()
-	f.do(patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "How do I renew an atlas?", Node: "n0", Name: "Ida"})
-	f.do(ana, &desk.ClaimChat{Chat: 1})
-	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "It renews by itself."})
-	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.NoteLine, Text: "she has the blue card"})
+func (td *testDesk) chat() {
+	td.t.Helper()
+	td.do(patron, &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Question:   "How do I renew an atlas?",
+		Node:       "n0",
+		Name:       "Ida",
+	})
+
+	td.do(ana, &desk.ClaimChat{Chat: 1})
+	td.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "It renews by itself."})
+	td.do(ana, &desk.PostLine{Chat: 1, Kind: desk.NoteLine, Text: "she has the blue card"})
 }
 
 func TestALineIsFoundOnceItIsCommitted(t *testing.T) {
-	f := follow(t)
+	f := newTestDesk(t)
 	f.chat()
 	for text, want := range map[string][]uint64{
 		"atlas":              {1},
@@ -148,6 +163,7 @@ func TestALineIsFoundOnceItIsCommitted(t *testing.T) {
 			t.Errorf("%s: found %v, want %v", text, got, want)
 		}
 	}
+
 	f.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
 	for _, text := range []string{"is:closed atlas", "tag:renewals atlas", "atlas card itself"} { // words of different lines
 		if got := f.find("ana", text); !cmp.Equal(got, []uint64{1}) {
@@ -156,8 +172,8 @@ func TestALineIsFoundOnceItIsCommitted(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatOneMayReadIsFound(t *testing.T) {
-	f := follow(t)
+func TestFindEnforcesPermissions(t *testing.T) {
+	f := newTestDesk(t)
 	f.chat()
 	if got := f.find("dora", "atlas"); got != nil {
 		t.Errorf("dora, of another department, found %v", got)
@@ -168,22 +184,26 @@ func TestOnlyWhatOneMayReadIsFound(t *testing.T) {
 	if got := f.find("nobody", "atlas"); got != nil {
 		t.Errorf("nobody found %v", got)
 	}
+
 	f.do(admin, &desk.SetStaff{Staff: desk.Staff{
 		Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleTrainee, Departments: []string{"reference"},
 	}})
+
 	if got := f.find("lena", "atlas"); got != nil {
 		t.Errorf("a trainee found %v", got)
 	}
 }
 
-// An urgent chat and its ticket are found by nobody until they are settled: colleagues would learn from a count that there is one.
+// An urgent chat and its ticket are found by nobody until they are settled: colleagues would learn
+// from a count that there is one.
 func TestUrgentChatsAreFoundOnceSettled(t *testing.T) {
-	f := follow(t)
+	f := newTestDesk(t)
 	f.do(admin, &desk.RaiseLevel{Level: desk.Level})
 	f.do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}})
 	f.chat()
 	f.do(ana, &desk.OpenTicket{Chat: 1, Subject: "Atlas of Kent"})
 	f.do(patron, &desk.SetContact{Chat: 1, Email: "ida@example.org"})
+
 	check := func(want []uint64) {
 		t.Helper()
 		for _, who := range []string{"ana", "lena"} {
@@ -192,10 +212,12 @@ func TestUrgentChatsAreFoundOnceSettled(t *testing.T) {
 			}
 		}
 	}
+
 	both := f.find("ana", "atlas")
 	if len(both) != 2 {
 		t.Fatalf("found %v before", both)
 	}
+
 	f.do(ana, &desk.MarkUrgent{Chat: 1})
 	check(nil)
 	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "The atlas can wait."})
@@ -205,10 +227,10 @@ func TestUrgentChatsAreFoundOnceSettled(t *testing.T) {
 	check(both)
 }
 
-func TestTheIndexGoesOnWhereItStopped(t *testing.T) {
-	f := follow(t)
+func TestFollowerResumesFromCheckpoint(t *testing.T) {
+	f := newTestDesk(t)
 	f.chat()
-	f.caughtUp()
+	f.waitIndexed()
 	f.stop()
 	f.do(patron, &desk.PostLine{Chat: 1, ID: "2", Kind: desk.TextLine, Text: "And the telescope?"})
 	f.start()
@@ -217,11 +239,17 @@ func TestTheIndexGoesOnWhereItStopped(t *testing.T) {
 	}
 }
 
-func TestALostIndexIsFilledFromTheRecords(t *testing.T) {
-	f := follow(t)
+func TestLostIndexIsRebuilt(t *testing.T) {
+	f := newTestDesk(t)
 	f.chat()
-	f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "borrow", Question: "How many books can I borrow?", Answer: "Twenty.", State: desk.FAQPublished}})
-	f.caughtUp()
+	f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "borrow",
+		Question: "How many books can I borrow?",
+		Answer:   "Twenty.",
+		State:    desk.FAQPublished,
+	}})
+
+	f.waitIndexed()
 	f.stop()
 	if err := os.RemoveAll(f.dir); err != nil {
 		t.Fatal(err)
@@ -229,6 +257,7 @@ func TestALostIndexIsFilledFromTheRecords(t *testing.T) {
 	if err := f.Advance(8 * 24 * time.Hour); err != nil {
 		t.Fatal(err)
 	}
+
 	f.do(desk.NodeActor("n0"), &desk.Expire{})
 	f.start()
 	if got := f.find("ana", "atlas"); !cmp.Equal(got, []uint64{1}) {
@@ -241,14 +270,20 @@ func TestALostIndexIsFilledFromTheRecords(t *testing.T) {
 
 // What was redacted is in no file of the index.
 func TestRedactedTextIsGoneFromTheFiles(t *testing.T) {
-	testGone(t, func(f *followed) { f.do(ana, &desk.RedactLine{Chat: 1, Word: "xylophonist77"}) })
+	testPurge(t, func(f *testDesk) { f.do(ana, &desk.RedactLine{Chat: 1, Word: "xylophonist77"}) })
 }
 
 // So is what was erased, with the ticket that was made of it.
 func TestErasedTextIsGoneFromTheFiles(t *testing.T) {
-	testGone(t, func(f *followed) {
-		f.do(ana, &desk.OpenTicket{Chat: 1, Subject: "xylophonist77", Email: "xylophonist77@b.example", Text: "xylophonist77"})
-		f.caughtUp()
+	testPurge(t, func(f *testDesk) {
+		f.do(ana, &desk.OpenTicket{
+			Chat:    1,
+			Subject: "xylophonist77",
+			Email:   "xylophonist77@b.example",
+			Text:    "xylophonist77",
+		})
+
+		f.waitIndexed()
 		f.do(admin, &desk.Erase{Chat: 1})
 		f.do(desk.NodeActor("n0"), &desk.ContinueErasure{})
 	})
@@ -256,11 +291,11 @@ func TestErasedTextIsGoneFromTheFiles(t *testing.T) {
 
 // So is an address whose term is over.
 func TestMaskedAddressIsGoneFromTheFiles(t *testing.T) {
-	testGone(t, func(f *followed) {
+	testPurge(t, func(f *testDesk) {
 		f.do(ana, &desk.RedactLine{Chat: 1, Word: "xylophonist77"})
 		f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "We write to xylophonist77@b.example."})
 		f.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}, Force: true})
-		f.wantFound("ana", []uint64{1}, "xylophonist77")
+		f.assertFound("ana", []uint64{1}, "xylophonist77")
 		if err := f.Advance(91 * 24 * time.Hour); err != nil {
 			t.Fatal(err)
 		}
@@ -268,30 +303,32 @@ func TestMaskedAddressIsGoneFromTheFiles(t *testing.T) {
 	})
 }
 
-// testGone has a word taken out of chat 1 and looks for it.
-func testGone(t *testing.T, takeOut func(f *followed)) {
-	f := follow(t)
+// testPurge runs assertPurged on a new desk with one chat.
+func testPurge(t *testing.T, remove func(f *testDesk)) {
+	f := newTestDesk(t)
 	f.chat()
 	f.do(patron, &desk.PostLine{Chat: 1, ID: "2", Kind: desk.TextLine, Text: "My word is xylophonist77."})
 	if got := f.find("ana", "xylophonist77"); !cmp.Equal(got, []uint64{1}) {
 		t.Fatalf("found %v", got)
 	}
-	f.gone(takeOut)
+	f.assertPurged(remove)
 }
 
-// gone has a word taken out and looks for it, also in the files of the index.
-func (f *followed) gone(takeOut func(f *followed)) {
-	t := f.t
+// assertPurged calls remove and checks that the word is gone from both search results and index
+// files.
+func (td *testDesk) assertPurged(remove func(td *testDesk)) {
+	t := td.t
 	t.Helper()
-	takeOut(f)
-	if got := f.find("ana", "xylophonist77"); got != nil {
+	remove(td)
+	if got := td.find("ana", "xylophonist77"); got != nil {
 		t.Errorf("found %v", got)
 	}
-	if err := f.follower.Forget(t.Context()); err != nil {
+	if err := td.follower.Forget(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	f.stop()
-	err := filepath.WalkDir(f.dir, func(path string, d fs.DirEntry, err error) error {
+
+	td.stop()
+	err := filepath.WalkDir(td.dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
 		}
@@ -304,20 +341,23 @@ func (f *followed) gone(takeOut func(f *followed)) {
 	if err != nil {
 		t.Error(err)
 	}
-	f.start()
+
+	td.start()
 }
 
 func TestFAQsAreFoundWhilePublished(t *testing.T) {
-	f := follow(t)
+	f := newTestDesk(t)
 	q := desk.FAQ{Slug: "borrow", Question: "How many books can I borrow?", Answer: "Twenty.", State: desk.FAQPublished}
 	ask := func() int {
-		f.caughtUp()
+		f.waitIndexed()
 		return len(f.faqs.Answer("borow books", FAQOptions{}).Hits)
 	}
+
 	f.do(admin, &desk.SetFAQ{FAQ: q})
 	if n := ask(); n != 1 {
 		t.Errorf("published: %d", n)
 	}
+
 	q.State = desk.FAQDraft
 	f.do(admin, &desk.SetFAQ{FAQ: q})
 	if n := ask(); n != 0 {
@@ -329,24 +369,24 @@ func TestFAQsAreFoundWhilePublished(t *testing.T) {
 }
 
 // Whoever searches finds what was done just before, although changes of the index are gathered.
-func TestWhatWasJustDoneIsFound(t *testing.T) {
-	f := follow(t)
-	f.finder.patience = time.Minute // a slow machine may need longer than people wait
+func TestFindWaitsForRecentChanges(t *testing.T) {
+	f := newTestDesk(t)
+	f.finder.catchUpTimeout = time.Minute // a slow machine may need longer than people wait
 	f.chat()
 	for i := range 5 {
 		word := fmt.Sprintf("marvel%d", i)
 		f.do(patron, &desk.PostLine{Chat: 1, ID: word, Kind: desk.TextLine, Text: "About " + word})
 		page, err := f.finder.Find(t.Context(), desk.StaffActor("ana", ""), word, Options{})
 		if err != nil || len(page.Hits) != 1 {
-			t.Errorf("%s: %+v, %v", word, page.Hits, err)
+			t.Errorf("Find(%q) = %+v, %v, want 1 hit", word, page.Hits, err)
 		}
 	}
 }
 
 // What nobody searches for is indexed too, so that the first search of the day has little to wait for.
-func TestIndexFollowsUnasked(t *testing.T) {
+func TestFollowerIndexesWithoutCatchUp(t *testing.T) {
 	t.Parallel()
-	f := follow(t)
+	f := newTestDesk(t)
 	f.chat()
 	at, err := f.follower.cursor(t.Context())
 	if err != nil {
@@ -356,31 +396,43 @@ func TestIndexFollowsUnasked(t *testing.T) {
 }
 
 // A patron's question doesn't wait for the index, so a changed FAQ must not be held back with the chats.
-func TestFAQsAreDueAtOnce(t *testing.T) {
+func TestFAQChangesSkipBatching(t *testing.T) {
 	t.Parallel()
-	f := follow(t)
+	f := newTestDesk(t)
 	due := func(change func()) bool {
 		at, err := f.follower.cursor(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
 		change()
-		return f.follower.due(t.Context(), at)
+		return f.follower.batchDue(t.Context(), at)
 	}
 	if due(f.chat) {
 		t.Error("a chat is due at once")
 	}
+
 	if !due(func() {
-		f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "borrow", Question: "How many books can I borrow?", Answer: "Twenty.", State: desk.FAQPublished}})
+		f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{
+			Slug:     "borrow",
+			Question: "How many books can I borrow?",
+			Answer:   "Twenty.",
+			State:    desk.FAQPublished,
+		}})
 	}) {
 		t.Error("an FAQ has to wait")
 	}
 }
 
-func TestSynonymsOfStaffHold(t *testing.T) {
-	f := follow(t)
+func TestStaffSynonymsApply(t *testing.T) {
+	f := newTestDesk(t)
 	f.chat()
-	f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "borrow", Question: "How many books can I borrow?", Answer: "Twenty.", State: desk.FAQPublished}})
+	f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "borrow",
+		Question: "How many books can I borrow?",
+		Answer:   "Twenty.",
+		State:    desk.FAQPublished,
+	}})
+
 	check := func(what string, chats []uint64, answered bool) {
 		t.Helper()
 		if got := f.find("ana", "zibaldone"); !cmp.Equal(got, chats) {
@@ -390,6 +442,7 @@ func TestSynonymsOfStaffHold(t *testing.T) {
 			t.Errorf("%s: the FAQs answer %+v", what, a)
 		}
 	}
+
 	check("no list", nil, false)
 	f.do(admin, &desk.SetSynonyms{Text: "zibaldone = atlas = borrow books"})
 	check("a list of one's own", []uint64{1}, true)

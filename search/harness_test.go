@@ -19,54 +19,55 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 var day = time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC)
 
-// library is an index under test.
-type library struct {
+// testIndex is an index under test.
+type testIndex struct {
 	*Index
 	t   testing.TB
 	dir string
 	seq uint64
 }
 
-func open(t testing.TB, langs ...string) *library {
+func open(t testing.TB, langs ...string) *testIndex {
 	t.Helper()
 	return openAt(t, t.TempDir(), langs...)
 }
 
-func openAt(t testing.TB, dir string, langs ...string) *library {
+func openAt(t testing.TB, dir string, langs ...string) *testIndex {
 	t.Helper()
 	x, err := Open(Config{Dir: dir, Languages: langs})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		if err := x.Close(); err != nil {
 			t.Error(err)
 		}
 	})
-	return &library{Index: x, t: t, dir: dir}
+	return &testIndex{Index: x, t: t, dir: dir}
 }
 
-func (d *library) add(docs ...Doc) {
-	d.t.Helper()
-	d.seq++
-	if err := d.Change(context.Background(), docs, nil, d.seq); err != nil {
-		d.t.Fatal(err)
+func (x *testIndex) add(docs ...Doc) {
+	x.t.Helper()
+	x.seq++
+	if err := x.Change(context.Background(), docs, nil, x.seq); err != nil {
+		x.t.Fatal(err)
 	}
 }
 
-// erase removes documents, and what is left of them in the files.
-func (d *library) erase(ctx context.Context, ids []string) error {
-	if err := d.Change(ctx, nil, ids, 0); err != nil {
+// erase deletes documents and purges them from disk.
+func (x *testIndex) erase(ctx context.Context, ids []string) error {
+	if err := x.Change(ctx, nil, ids, 0); err != nil {
 		return err
 	}
-	return d.Erase(ctx)
+	return x.Erase(ctx)
 }
 
-// lines puts lines, one a batch, so that each is a segment of its own at first. Their IDs are l1, l2 …
-func (d *library) lines(texts ...string) {
-	d.t.Helper()
+// addLines indexes each text in its own batch, and thus its own segment, with the IDs l1, l2, …
+func (x *testIndex) addLines(texts ...string) {
+	x.t.Helper()
 	for i, s := range texts {
-		d.add(line(fmt.Sprintf("l%d", i+1), s))
+		x.add(line(fmt.Sprintf("l%d", i+1), s))
 	}
 }
 
@@ -76,22 +77,23 @@ func titled(id, title, text string, people ...string) Doc {
 	return Doc{ID: id, Kind: Ticket, Title: title, Text: text, People: people}
 }
 
-func (d *library) search(q string, o Options) Result {
-	d.t.Helper()
+func (x *testIndex) search(q string, o Options) Result {
+	x.t.Helper()
 	if o.Now.IsZero() {
 		o.Now = day.AddDate(0, 0, 10)
 	}
-	res, err := d.Search(context.Background(), query.Parse(q), o)
+
+	res, err := x.Search(context.Background(), query.Parse(q), o)
 	if err != nil {
-		d.t.Fatalf("%q: %v", q, err)
+		x.t.Fatalf("%q: %v", q, err)
 	}
 	return res
 }
 
-// find returns the IDs of the hits with blanks between.
-func (d *library) find(q string, o Options) string {
-	d.t.Helper()
-	return ids(d.search(q, o))
+// find returns the IDs of the hits, separated by spaces.
+func (x *testIndex) find(q string, o Options) string {
+	x.t.Helper()
+	return ids(x.search(q, o))
 }
 
 func ids(r Result) string {
@@ -102,29 +104,39 @@ func ids(r Result) string {
 	return strings.Join(out, " ")
 }
 
-// chatter makes lines of made-up words whose frequencies fall off as those of a language do.
-func chatter(n int, seed uint64) []Doc {
+// syntheticLines generates n lines of artificial words with a natural frequency distribution.
+func syntheticLines(n int, seed uint64) []Doc {
 	r := rand.New(rand.NewPCG(seed, 1))
 	z := rand.NewZipf(r, 1.2, 4, 20_000)
 	out := make([]Doc, n)
 	var b strings.Builder
+
 	for i := range out {
 		b.Reset()
 		for range 4 + r.IntN(18) {
-			b.WriteString(madeUp(z.Uint64()))
+			b.WriteString(syntheticWord(z.Uint64()))
 			b.WriteByte(' ')
 		}
+
 		out[i] = Doc{
-			ID: fmt.Sprintf("%012d", i), Kind: Line, Text: b.String(), Chat: uint64(i/8 + 1), Time: day.Add(time.Duration(i) * time.Second),
-			Dept: fmt.Sprintf("dept%d", r.IntN(8)), Staff: []string{fmt.Sprintf("staff%d", r.IntN(40))}, Tags: []string{fmt.Sprintf("tag%d", r.IntN(60))},
-			Role: []string{"patron", "staff"}[i%2], Is: []string{"closed"},
+			ID:    fmt.Sprintf("%012d", i),
+			Kind:  Line,
+			Text:  b.String(),
+			Chat:  uint64(i/8 + 1),
+			Time:  day.Add(time.Duration(i) * time.Second),
+			Dept:  fmt.Sprintf("dept%d", r.IntN(8)),
+			Staff: []string{fmt.Sprintf("staff%d", r.IntN(40))},
+			Tags:  []string{fmt.Sprintf("tag%d", r.IntN(60))},
+			Role:  []string{"patron", "staff"}[i%2],
+			Is:    []string{"closed"},
 		}
 	}
+
 	return out
 }
 
-// madeUp spells a number in syllables.
-func madeUp(n uint64) string {
+// syntheticWord spells a number in syllables.
+func syntheticWord(n uint64) string {
 	n += 30
 	var s string
 	for ; n > 0; n /= 30 {

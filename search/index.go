@@ -25,58 +25,63 @@ import (
 
 // Config configures an index.
 type Config struct {
-	Dir       string   // made if it isn't there
-	Languages []string // that questions are asked in, first the one that documents are read in; default en
+	Dir       string   // created if missing
+	Languages []string // query languages; the first is used for indexing; default en
 }
 
-// Index is an index on the disk. Its methods may be called from several goroutines.
+// Index is an on-disk full-text index. It is safe for concurrent use.
 type Index struct {
 	cfg   Config
 	langs []*analysis.Language
 	queue *index.AnalysisQueue
 
-	write sync.Mutex // held while documents change
-	now   atomic.Pointer[generation]
+	writeMu sync.Mutex // serializes changes
+	current atomic.Pointer[generation]
 
-	synonyms atomic.Pointer[synonyms]
-	memory   sync.Pool // of *scratch
+	synonyms    atomic.Pointer[synonyms]
+	scratchPool sync.Pool // holds *scratch
 }
 
-// generation is a complete set of parts. A rebuild makes the next one beside it.
+// generation is a complete set of shards. Rebuild creates the next one alongside it.
 type generation struct {
-	number int
-	dir    string
-	use    sync.RWMutex // held for reading by whoever searches
+	number  int
+	dir     string
+	closeMu sync.RWMutex // read-locked by searches, write-locked by close
 
-	// These change only while Index.write is held.
-	parts   atomic.Pointer[map[string]*part] // replaced, never changed
+	// These change only while Index.writeMu is held.
+	shards  atomic.Pointer[map[string]*shard] // copy-on-write
 	applied atomic.Uint64
 	closed  atomic.Bool
 }
 
-// version is the version of the documents' layout; an index of another version is built anew. It is part of the directory's name.
-const version = 3
+// formatVersion is the version of the document layout, and part of each generation's directory
+// name. An index with another version is rebuilt.
+const formatVersion = 3
 
-// currentFile marks a generation as complete.
-const currentFile = "complete"
+// completeMarker marks a generation as complete.
+const completeMarker = "complete"
 
-// Open opens the index at cfg.Dir, or creates an empty one. An index of another version, or one that can't be read, is thrown away: Applied
-// is then 0. Only a directory that another program holds is an error.
+// Open opens the index at cfg.Dir, or creates an empty one. An unreadable index, or one of another
+// version, is discarded, and Applied then returns 0. Open fails if another process has the index
+// open.
 func Open(cfg Config) (*Index, error) {
 	if len(cfg.Languages) == 0 {
 		cfg.Languages = []string{"en"}
 	}
+
 	x := &Index{cfg: cfg, queue: index.NewAnalysisQueue(runtime.GOMAXPROCS(0))}
 	for _, tag := range cfg.Languages {
 		x.langs = append(x.langs, analysis.NewLanguage(tag))
 	}
-	e, err := x.newestGeneration()
+
+	g, err := x.newestGeneration()
 	if err != nil {
 		x.queue.Close()
 		return nil, err
 	}
-	x.now.Store(e)
-	x.sweep()
+
+	x.current.Store(g)
+	x.removeOldGenerations()
 	return x, nil
 }
 
@@ -85,29 +90,32 @@ func (x *Index) newestGeneration() (*generation, error) {
 	if err := os.MkdirAll(x.cfg.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make search directory %s: %w", x.cfg.Dir, err)
 	}
+
 	numbers, err := x.generations()
 	if err != nil {
 		return nil, err
 	}
+
 	next := 1
 	for _, n := range numbers {
-		e, err := x.openGeneration(n)
+		g, err := x.openGeneration(n)
 		if err == nil {
-			return e, nil
+			return g, nil
 		}
-		if strings.Contains(err.Error(), "timeout") { // bbolt's
+		if strings.Contains(err.Error(), "timeout") { // bbolt could not get the file lock
 			return nil, fmt.Errorf("open search directory %s: another program has it open: %w", x.cfg.Dir, err)
 		}
 		next = max(next, n+1)
 	}
-	e, err := x.newGeneration(next)
+
+	g, err := x.newGeneration(next)
 	if err != nil {
 		return nil, err
 	}
-	return e, e.complete()
+	return g, g.markComplete()
 }
 
-func generationName(n int) string { return fmt.Sprintf("v%d-%06d", version, n) }
+func generationName(n int) string { return fmt.Sprintf("v%d-%06d", formatVersion, n) }
 
 // generations lists the complete generations of this version, the newest first.
 func (x *Index) generations() ([]int, error) {
@@ -115,27 +123,31 @@ func (x *Index) generations() ([]int, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list search directory %s: %w", x.cfg.Dir, err)
 	}
+
 	var out []int
 	for _, e := range entries {
-		rest, ok := strings.CutPrefix(e.Name(), fmt.Sprintf("v%d-", version))
+		rest, ok := strings.CutPrefix(e.Name(), fmt.Sprintf("v%d-", formatVersion))
 		n, err := strconv.Atoi(rest)
 		if !ok || err != nil {
 			continue
 		}
-		if _, err := os.Stat(filepath.Join(x.cfg.Dir, e.Name(), currentFile)); err == nil {
+		if _, err := os.Stat(filepath.Join(x.cfg.Dir, e.Name(), completeMarker)); err == nil {
 			out = append(out, n)
 		}
 	}
+
 	slices.SortFunc(out, func(a, b int) int { return cmp.Compare(b, a) })
 	return out, nil
 }
 
-// sweep removes every generation but the present one. What can't be removed now is tried again at the next start.
-func (x *Index) sweep() {
+// removeOldGenerations deletes all but the current generation. Failures are retried at the next
+// start.
+func (x *Index) removeOldGenerations() {
 	entries, err := os.ReadDir(x.cfg.Dir)
 	if err != nil {
 		return
 	}
+
 	for _, e := range entries {
 		if e.IsDir() && e.Name() != generationName(x.generation().number) && strings.HasPrefix(e.Name(), "v") {
 			_ = os.RemoveAll(filepath.Join(x.cfg.Dir, e.Name()))
@@ -143,120 +155,132 @@ func (x *Index) sweep() {
 	}
 }
 
-// generationAt returns the generation with a number, without any part.
-func (x *Index) generationAt(n int) *generation {
-	e := &generation{number: n, dir: filepath.Join(x.cfg.Dir, generationName(n))}
-	e.parts.Store(&map[string]*part{})
-	return e
+// emptyGeneration returns generation n with no shards. It does not touch the disk.
+func (x *Index) emptyGeneration(n int) *generation {
+	g := &generation{number: n, dir: filepath.Join(x.cfg.Dir, generationName(n))}
+	g.shards.Store(&map[string]*shard{})
+	return g
 }
 
 func (x *Index) newGeneration(n int) (*generation, error) {
-	e := x.generationAt(n)
-	if err := os.RemoveAll(e.dir); err != nil {
-		return nil, fmt.Errorf("clear search generation %s: %w", e.dir, err)
+	g := x.emptyGeneration(n)
+	if err := os.RemoveAll(g.dir); err != nil {
+		return nil, fmt.Errorf("clear search generation %s: %w", g.dir, err)
 	}
-	if err := os.Mkdir(e.dir, 0o700); err != nil {
-		return nil, fmt.Errorf("make search generation %s: %w", e.dir, err)
+	if err := os.Mkdir(g.dir, 0o700); err != nil {
+		return nil, fmt.Errorf("make search generation %s: %w", g.dir, err)
 	}
-	return e, nil
+	return g, nil
 }
 
-// complete marks the generation as one to open at the next start.
-func (e *generation) complete() error {
-	if err := os.WriteFile(filepath.Join(e.dir, currentFile), nil, 0o600); err != nil {
-		return fmt.Errorf("complete search generation %s: %w", e.dir, err)
+// markComplete writes the marker file without which Open ignores the generation.
+func (g *generation) markComplete() error {
+	if err := os.WriteFile(filepath.Join(g.dir, completeMarker), nil, 0o600); err != nil {
+		return fmt.Errorf("complete search generation %s: %w", g.dir, err)
 	}
 	return nil
 }
 
-// openGeneration opens all parts. What each of them has seen is the least that all have.
+// openGeneration opens all shards of generation n. Its applied sequence number is the lowest of
+// their checkpoints.
 func (x *Index) openGeneration(n int) (*generation, error) {
-	e := x.generationAt(n)
-	entries, err := os.ReadDir(e.dir)
+	g := x.emptyGeneration(n)
+	entries, err := os.ReadDir(g.dir)
 	if err != nil {
-		return nil, fmt.Errorf("list search generation %s: %w", e.dir, err)
+		return nil, fmt.Errorf("list search generation %s: %w", g.dir, err)
 	}
+
 	for _, d := range entries {
 		if !d.IsDir() {
 			continue
 		}
-		p, err := openPart(filepath.Join(e.dir, d.Name()), x.queue)
+
+		sh, err := openShard(filepath.Join(g.dir, d.Name()), x.queue)
 		if err != nil {
-			return nil, errors.Join(err, e.close())
+			return nil, errors.Join(err, g.close())
 		}
-		e.add(p)
-		if len(e.all()) == 1 || p.noted < e.applied.Load() {
-			e.applied.Store(p.noted)
+
+		g.add(sh)
+		if len(g.allShards()) == 1 || sh.checkpoint < g.applied.Load() {
+			g.applied.Store(sh.checkpoint)
 		}
 	}
-	return e, nil
+
+	return g, nil
 }
 
-// closeWait limits how long Close waits for the disk. What isn't there by then is followed again at the next start.
-const closeWait = 10 * time.Second
+// closeTimeout limits how long Close waits for the disk. Unflushed events are reindexed at the next
+// start.
+const closeTimeout = 10 * time.Second
 
-// Close records how far every part has come, and closes the index. It may be called twice.
+// Close flushes and closes the index. It is idempotent.
 func (x *Index) Close() error {
-	x.write.Lock()
-	defer x.write.Unlock()
-	e := x.generation()
-	if e.closed.Load() {
+	x.writeMu.Lock()
+	defer x.writeMu.Unlock()
+
+	g := x.generation()
+	if g.closed.Load() {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), closeWait)
+
+	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
 	defer x.queue.Close()
-	return errors.Join(e.settle(ctx), e.close())
+	return errors.Join(g.flush(ctx), g.close())
 }
 
-// settle writes the sequence number into every part, and waits for the disk.
-func (e *generation) settle(ctx context.Context) (err error) {
-	for _, p := range e.all() {
-		err = errors.Join(err, p.settle(ctx, index.NewBatch(), max(e.applied.Load(), p.noted)))
+// flush checkpoints every shard and waits until it is persisted.
+func (g *generation) flush(ctx context.Context) (err error) {
+	for _, sh := range g.allShards() {
+		err = errors.Join(err, sh.writeSync(ctx, index.NewBatch(), max(g.applied.Load(), sh.checkpoint)))
 	}
 	return err
 }
 
-func (x *Index) generation() *generation { return x.now.Load() }
+func (x *Index) generation() *generation { return x.current.Load() }
 
-// Applied returns the sequence number up to which the index has followed the desk.
+// Applied returns the sequence number of the last indexed event.
 func (x *Index) Applied() uint64 { return x.generation().applied.Load() }
 
-// all returns the current parts.
-func (e *generation) all() map[string]*part { return *e.parts.Load() }
+// allShards returns the shards by name. The caller must not modify the map.
+func (g *generation) allShards() map[string]*shard { return *g.shards.Load() }
 
-func (e *generation) add(p *part) {
-	parts := maps.Clone(e.all())
-	parts[p.name] = p
-	e.parts.Store(&parts)
+func (g *generation) add(sh *shard) {
+	shards := maps.Clone(g.allShards())
+	shards[sh.name] = sh
+	g.shards.Store(&shards)
 }
 
-// part returns a part, and creates it if need be. A new one first gets the number of the others on disk: were it lost after a crash,
-// nothing but what followed would be missing.
-func (e *generation) part(ctx context.Context, name string, queue *index.AnalysisQueue) (*part, error) {
-	if p := e.all()[name]; p != nil {
-		return p, nil
+// ensureShard returns the named shard, creating it if needed. A new shard first persists the
+// current sequence number, so that after a crash only later events need reindexing.
+func (g *generation) ensureShard(ctx context.Context, name string, queue *index.AnalysisQueue) (*shard, error) {
+	if sh := g.allShards()[name]; sh != nil {
+		return sh, nil
 	}
-	p, err := openPart(filepath.Join(e.dir, name), queue)
+
+	sh, err := openShard(filepath.Join(g.dir, name), queue)
 	if err != nil {
 		return nil, err
 	}
-	if err := p.settle(ctx, index.NewBatch(), e.applied.Load()); err != nil {
-		return nil, errors.Join(err, p.close())
+	if err := sh.writeSync(ctx, index.NewBatch(), g.applied.Load()); err != nil {
+		return nil, errors.Join(err, sh.close())
 	}
-	e.add(p)
-	return p, nil
+
+	g.add(sh)
+	return sh, nil
 }
 
-func (e *generation) close() error {
-	e.use.Lock()
-	defer e.use.Unlock()
-	if e.closed.Swap(true) {
+func (g *generation) close() error {
+	g.closeMu.Lock()
+	defer g.closeMu.Unlock()
+
+	if g.closed.Swap(true) {
 		return nil
 	}
+
 	var err error
-	for _, p := range e.all() {
-		err = errors.Join(err, p.close())
+	for _, sh := range g.allShards() {
+		err = errors.Join(err, sh.close())
 	}
 	return err
 }

@@ -15,8 +15,9 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestLearnerProposesWhatAnFAQAnswered: whichever client an answer comes from, the patron's question before it is proposed.
-func TestLearnerProposesWhatAnFAQAnswered(t *testing.T) {
+// TestLearnerProposesPhrasings: whichever client an answer comes from, the patron's
+// question before it is proposed.
+func TestLearnerProposesPhrasings(t *testing.T) {
 	store := desktest.NewStore()
 	do := func(a desk.Actor, c desk.Command) desk.Reply {
 		t.Helper()
@@ -32,12 +33,24 @@ func TestLearnerProposesWhatAnFAQAnswered(t *testing.T) {
 	if err := store.Connect("ana"); err != nil {
 		t.Fatal(err)
 	}
-	ana, lena, patron := desk.StaffActor("ana", ""), desk.StaffActor("lena", ""), desk.PatronActor("p")
+	ana := desk.StaffActor("ana", "")
+	lena := desk.StaffActor("lena", "")
+	patron := desk.PatronActor("p")
 	answer := "You can renew **twice**, in [your account](https://library.example/account), until the day before."
-	do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "renew", Question: "How do I renew?", Answer: answer, State: desk.FAQPublished}})
-	do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "hours", Question: "When are you open?", Answer: "From 9 to 5.", State: desk.FAQPublished}})
+	do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "renew",
+		Question: "How do I renew?",
+		Answer:   answer,
+		State:    desk.FAQPublished,
+	}})
+	do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "hours",
+		Question: "When are you open?",
+		Answer:   "From 9 to 5.",
+		State:    desk.FAQPublished,
+	}})
 	faqs := NewFAQs(nil)
-	if err := NewFollower(&Index{}, faqs, store, "n0", slog.New(slog.DiscardHandler)).readFAQs(t.Context()); err != nil {
+	if err := NewFollower(&Index{}, faqs, store, "n0", slog.New(slog.DiscardHandler)).reloadFAQs(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 
@@ -65,12 +78,14 @@ func TestLearnerProposesWhatAnFAQAnswered(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			if len(got) >= len(want) {
 				if !slices.Equal(got, want) {
 					t.Errorf("proposed: %q, want %q", got, want)
 				}
 				return
 			}
+
 			select {
 			case <-changed:
 			case <-t.Context().Done():
@@ -85,12 +100,17 @@ func TestLearnerProposesWhatAnFAQAnswered(t *testing.T) {
 	do(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "You can renew twice, in your account (https://library.example/account), until the day before. Bye!"})
 	proposed("renew: can i keep it longer?")
 
-	ticket := do(ana, &desk.OpenTicket{Department: "reference", Email: "a@example.org", Text: "are you there on Sunday?"}).Ticket
+	ticket := do(ana, &desk.OpenTicket{
+		Department: "reference",
+		Email:      "a@example.org",
+		Text:       "are you there on Sunday?",
+	}).Ticket
 	do(ana, &desk.ReplyTicket{Ticket: ticket, State: desk.TicketPending, Text: "Please look at https://desk.example/faq/hours."})
 	proposed("hours: are you there on Sunday?", "renew: can i keep it longer?")
 }
 
-// TestLearnerKeepsUp has a crowd write more than fits into many batches: all of it is read after one pause.
+// TestLearnerKeepsUp has a crowd write more than fits into many batches: all of it is read after
+// one pause.
 func TestLearnerKeepsUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store := desktest.NewStore()
@@ -104,20 +124,36 @@ func TestLearnerKeepsUp(t *testing.T) {
 		if err := errors.Join(store.Library(), store.Connect("ana")); err != nil {
 			t.Fatal(err)
 		}
-		ana, lena := desk.StaffActor("ana", ""), desk.StaffActor("lena", "")
-		do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "hours", Question: "When are you open?", Answer: "From 9 to 5.", State: desk.FAQPublished}})
-		faqs, log := NewFAQs(nil), slog.New(slog.DiscardHandler)
-		if err := NewFollower(&Index{}, faqs, store, "n0", log).readFAQs(t.Context()); err != nil {
+		ana := desk.StaffActor("ana", "")
+		lena := desk.StaffActor("lena", "")
+		do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
+			Slug:     "hours",
+			Question: "When are you open?",
+			Answer:   "From 9 to 5.",
+			State:    desk.FAQPublished,
+		}})
+		faqs := NewFAQs(nil)
+		log := slog.New(slog.DiscardHandler)
+		if err := NewFollower(&Index{}, faqs, store, "n0", log).reloadFAQs(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		chat := do(desk.PatronActor("p"), &desk.OpenChat{ID: "1", Department: "reference", Question: "are you there on Sunday?"}).Chat
+		chat := do(desk.PatronActor("p"), &desk.OpenChat{
+			ID:         "1",
+			Department: "reference",
+			Question:   "are you there on Sunday?",
+		}).Chat
 		do(ana, &desk.ClaimChat{Chat: chat})
 		for i := range 500 {
-			do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "draft", Question: "Why?", Answer: fmt.Sprint("Because of ", i), State: desk.FAQDraft}})
+			do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
+				Slug:     "draft",
+				Question: "Why?",
+				Answer:   fmt.Sprint("Because of ", i),
+				State:    desk.FAQDraft,
+			}})
 		}
 		do(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Please look at https://desk.example/faq/hours."})
 
-		ctx, cancel := context.WithTimeout(t.Context(), learnEvery*3/2)
+		ctx, cancel := context.WithTimeout(t.Context(), learnInterval*3/2)
 		defer cancel()
 		if err := NewLearner(faqs, store, "n0", log).follow(ctx, desk.Cursor{}); !errors.Is(err, context.DeadlineExceeded) {
 			t.Fatal(err)

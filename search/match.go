@@ -15,154 +15,169 @@ import (
 
 // matches are the documents of one segment that match a plan.
 type matches struct {
-	*seg
+	*segmentReader
 	concepts []*roaring.Bitmap
 	set      *roaring.Bitmap
-	narrowed bool // the set leaves out documents that some concept has
+	narrowed bool // set is smaller than the union of concepts
 }
 
-// bits returns the documents of segment i that contain a concept.
-func (c *concept) bits(i int) *roaring.Bitmap {
+// docs returns the documents of segment i that contain a concept.
+func (c *concept) docs(i int) *roaring.Bitmap {
 	var sets []*roaring.Bitmap
 	for _, t := range c.terms {
-		if l := t.lists[i]; l != nil {
-			sets = append(sets, bits(l))
+		if l := t.postings[i]; l != nil {
+			sets = append(sets, bitmapOf(l))
 		}
 	}
-	for _, combo := range c.combos {
-		sets = append(sets, together(combo, i))
+
+	for _, synonym := range c.synonyms {
+		sets = append(sets, docsWithAll(synonym, i))
 	}
 	return union(sets)
 }
 
-// together returns the documents of segment i that contain every concept.
-func together(all []*concept, i int) *roaring.Bitmap {
+// docsWithAll returns the documents of segment i that contain every concept.
+func docsWithAll(all []*concept, i int) *roaring.Bitmap {
 	sets := make([]*roaring.Bitmap, len(all))
 	for n, c := range all {
-		if sets[n] = c.bits(i); sets[n].IsEmpty() {
+		sets[n] = c.docs(i)
+		if sets[n].IsEmpty() {
 			return roaring.New()
 		}
 	}
 	return roaring.FastAnd(sets...)
 }
 
-// match finds the documents that have all concepts; if there are none anywhere and any is allowed, those that have any of them. relaxed
-// says that it came to that.
-func (s *searching) match() (relaxed bool) {
+// match finds the matching documents according to Options.Mode. relaxed is true if no document had
+// all concepts and it fell back to matching any.
+func (s *searcher) match() (relaxed bool) {
 	s.sets = nil
-	for _, seg := range s.r.segs {
-		m := &matches{seg: seg}
+	for _, seg := range s.snap.segments {
+		m := &matches{segmentReader: seg}
 		for _, c := range s.plan.concepts {
-			m.concepts = append(m.concepts, c.bits(m.at))
+			m.concepts = append(m.concepts, c.docs(m.index))
 		}
 		s.sets = append(s.sets, m)
 	}
+
 	if s.opts.Mode == Any {
-		s.restrict(true)
+		s.computeSets(true)
 		return false
 	}
-	relaxed = !s.restrict(false) && s.opts.Mode == AllOrAny && len(s.plan.concepts) > 1
+
+	relaxed = !s.computeSets(false) && s.opts.Mode == AllOrAny && len(s.plan.concepts) > 1
 	if relaxed {
-		s.restrict(true)
+		s.computeSets(true)
 	}
 	return relaxed
 }
 
-// restrict computes the matching documents of each segment, and reports whether there are some.
-func (s *searching) restrict(any bool) (some bool) {
+// computeSets computes the matching documents of each segment and reports whether there are any.
+func (s *searcher) computeSets(matchAny bool) (nonEmpty bool) {
 	p := s.plan
 	for _, m := range s.sets {
 		switch {
-		case s.r.over():
+		case s.snap.aborted():
 			m.set = roaring.New()
 			continue
 		case len(p.concepts) == 0:
-			m.set = m.live()
-		case any:
+			m.set = m.liveDocs()
+		case matchAny:
 			m.set = roaring.FastOr(m.concepts...)
 		default:
 			m.set = roaring.FastAnd(m.concepts...)
 		}
-		m.narrowed = !any || len(p.phrases)+len(p.not)+len(p.filters) > 0 || s.opts.Kinds != nil || s.opts.Depts != nil
+
+		constrained := len(p.phrases)+len(p.excluded)+len(p.filters) > 0
+		scoped := s.opts.Kinds != nil || s.opts.Depts != nil
+		m.narrowed = !matchAny || constrained || scoped
+
 		for _, ph := range p.phrases {
-			if !ph.not {
-				m.set.And(together(ph.must, m.at))
+			if !ph.negated {
+				m.set.And(docsWithAll(ph.words, m.index))
 			}
 		}
-		for _, parts := range p.not {
-			m.set.AndNot(together(parts, m.at))
+
+		for _, parts := range p.excluded {
+			m.set.AndNot(docsWithAll(parts, m.index))
 		}
-		s.limit(m)
-		s.filter(m)
-		some = some || !m.set.IsEmpty()
+
+		s.applyScope(m)
+		s.applyFilters(m)
+		nonEmpty = nonEmpty || !m.set.IsEmpty()
 	}
-	return some
+
+	return nonEmpty
 }
 
-// limit reduces a set to the kinds that the options ask for, and to what the asker may see.
-func (s *searching) limit(m *matches) {
+// applyScope restricts m to the requested kinds and to the documents that the user may see.
+func (s *searcher) applyScope(m *matches) {
 	var kinds []string
 	for _, k := range s.opts.Kinds {
 		kinds = append(kinds, string(k))
 	}
+
 	if kinds != nil {
-		m.set.And(m.having("kind", kinds...))
+		m.set.And(m.docsWithValue("kind", kinds...))
 	}
 	if s.opts.Depts != nil && !m.set.IsEmpty() {
-		m.set.And(roaring.Or(m.having("dept", s.opts.Depts...), m.having("staff", s.opts.Staff)))
+		m.set.And(roaring.Or(m.docsWithValue("dept", s.opts.Depts...), m.docsWithValue("staff", s.opts.Staff)))
 	}
 }
 
-// filter applies the filters to a set. Filters of different keys all hold. Of the same key any does if a document has one value of it as a
-// rule, such as its department; of tags and states, which it has several of, all hold.
-func (s *searching) filter(m *matches) {
+// applyFilters restricts m by the query's filters. Repeated dept, staff, patron and id filters are
+// ORed, since a document usually has one such value. All others are ANDed.
+func (s *searcher) applyFilters(m *matches) {
 	either := map[query.Key][]*roaring.Bitmap{}
-	for _, x := range s.plan.filters {
+	for _, f := range s.plan.filters {
 		if m.set.IsEmpty() {
 			return
 		}
-		switch b := s.passing(m, x); {
-		case x.Not:
+		switch b := s.evalFilter(m, f); {
+		case f.Not:
 			m.set.AndNot(b)
-		case x.Key == query.Dept || x.Key == query.Staff || x.Key == query.Patron || x.Key == query.ID:
-			either[x.Key] = append(either[x.Key], b)
+		case f.Key == query.Dept || f.Key == query.Staff || f.Key == query.Patron || f.Key == query.ID:
+			either[f.Key] = append(either[f.Key], b)
 		default:
 			m.set.And(b)
 		}
 	}
+
 	for _, sets := range either {
 		m.set.And(union(sets))
 	}
 }
 
-// passing returns the documents that match a filter.
-func (s *searching) passing(m *matches, x query.Filter) *roaring.Bitmap {
-	switch x.Key {
+// evalFilter returns the documents that match a filter.
+func (s *searcher) evalFilter(m *matches, f query.Filter) *roaring.Bitmap {
+	switch f.Key {
 	case query.During, query.Since, query.Before, query.After, query.Last:
-		return m.between(x.Span(s.opts.Now, s.opts.Zone))
+		return m.between(f.Span(s.opts.Now, s.opts.Zone))
 	case query.ID:
-		return roaring.Or(m.named(x.Value), m.ofChat(x.Value))
+		return roaring.Or(m.docsWithID(f.Value), m.inChat(f.Value))
 	case query.Rating:
-		return m.having("rating", ratings(x)...)
+		return m.docsWithValue("rating", ratings(f)...)
 	case query.Patron:
-		return m.having("patron", strings.Join(analysis.Words(x.Value), " "))
+		return m.docsWithValue("patron", strings.Join(analysis.Words(f.Value), " "))
 	case query.Has:
-		if x.Value == "rating" {
-			return s.passing(m, query.Filter{Key: query.Rating, Op: ">=", Value: "1"})
+		if f.Value == "rating" {
+			return s.evalFilter(m, query.Filter{Key: query.Rating, Op: ">=", Value: "1"})
 		}
 	}
-	return m.having(string(x.Key), x.Value)
+	return m.docsWithValue(string(f.Key), f.Value)
 }
 
-// ratings returns those that a filter means.
-func ratings(x query.Filter) []string {
-	all, n := []string{"1", "2", "3", "4", "5"}, x.Number()
-	return map[string][]string{"<": all[:n-1], "<=": all[:n], "": all[n-1 : n], ">=": all[n-1:], ">": all[n:]}[x.Op]
+// ratings returns the ratings that satisfy a rating filter.
+func ratings(f query.Filter) []string {
+	all := []string{"1", "2", "3", "4", "5"}
+	n := f.Number()
+	return map[string][]string{"<": all[:n-1], "<=": all[:n], "": all[n-1 : n], ">=": all[n-1:], ">": all[n:]}[f.Op]
 }
 
-// between returns the documents of the set from a time (included) to another.
+// between returns the matches dated within [from, to). A zero time means unbounded.
 func (m *matches) between(from, to time.Time) *roaring.Bitmap {
-	lo, hi := from.UnixMilli(), to.UnixMilli()
+	lo := from.UnixMilli()
+	hi := to.UnixMilli()
 	var in []uint32
 	for it := m.set.Iterator(); it.HasNext(); {
 		doc := it.Next()
@@ -171,16 +186,18 @@ func (m *matches) between(from, to time.Time) *roaring.Bitmap {
 			in = append(in, doc)
 		}
 	}
+
 	return roaring.BitmapOf(in...)
 }
 
-// ofChat returns the documents of the set that belong to the chat with a number.
-func (m *matches) ofChat(number string) *roaring.Bitmap {
+// chatProposal returns the matches that belong to the chat or ticket with the given number.
+func (m *matches) inChat(number string) *roaring.Bitmap {
 	b := roaring.New()
 	n, err := strconv.ParseUint(strings.TrimPrefix(number, "#"), 10, 32)
 	if err != nil || n == 0 {
 		return b
 	}
+
 	for it := m.set.Iterator(); it.HasNext(); {
 		if doc := it.Next(); m.cols.chats[doc] == uint32(n) {
 			b.Add(doc)

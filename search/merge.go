@@ -14,21 +14,25 @@ import (
 	"refdesk/cluster/disk"
 )
 
-// gentleMerges writes scorch's merged segments to the disk in pieces. Scorch syncs each as a whole at its end, which may be 50 MB, and the
-// desk's log would wait for that.
-type gentleMerges struct{ *zap.ZapPlugin }
+// writeBehindPlugin flushes merged segments to disk incrementally. Scorch alone would fsync up to
+// 50 MB at the end of a merge, stalling the Raft log.
+type writeBehindPlugin struct{ *zap.ZapPlugin }
 
-// useGentleMerges tells scorch, which keeps its plugins for the whole process.
-var useGentleMerges = sync.OnceFunc(func() { scorch.RegisterSegmentPlugin(gentleMerges{&zap.ZapPlugin{}}, true) })
+// registerPlugin installs writeBehindPlugin in scorch's process-wide registry.
+var registerPlugin = sync.OnceFunc(func() {
+	scorch.RegisterSegmentPlugin(writeBehindPlugin{&zap.ZapPlugin{}}, true)
+})
 
 // MergeUsing implements scorch.SegmentPlugin.
-func (g gentleMerges) MergeUsing(
-	segments []segment.Segment, drops []*roaring.Bitmap, path string, closed chan struct{}, s segment.StatsReporter, config map[string]any,
+func (p writeBehindPlugin) MergeUsing(
+	segments []segment.Segment, drops []*roaring.Bitmap, path string, closed chan struct{},
+	s segment.StatsReporter, config map[string]any,
 ) ([][]uint64, uint64, error) {
-	ctx, end := context.WithCancel(context.Background())
-	var beside sync.WaitGroup
-	beside.Go(func() { disk.WriteBehind(ctx, path) })
-	defer beside.Wait()
-	defer end()
-	return g.ZapPlugin.MergeUsing(segments, drops, path, closed, s, config)
+	ctx, cancel := context.WithCancel(context.Background())
+	var wg sync.WaitGroup
+	wg.Go(func() { disk.WriteBehind(ctx, path) })
+	defer wg.Wait()
+	defer cancel()
+
+	return p.ZapPlugin.MergeUsing(segments, drops, path, closed, s, config)
 }

@@ -11,53 +11,56 @@ import (
 	"refdesk/search/query"
 )
 
-// names are what people call the colleagues and departments that the index knows by their ids.
-type names []name
+// nameDirectory maps the display names of staff and departments to the IDs used in the index.
+type nameDirectory []nameEntry
 
-type name struct {
-	key    query.Key
-	id     string
-	called []string
+type nameEntry struct {
+	key   query.Key
+	id    string
+	names []string
 }
 
-func readNames(r desk.Reader) (out names) {
+func readNames(r desk.Reader) (out nameDirectory) {
 	for _, d := range r.DepartmentNames() {
-		out = append(out, name{query.Dept, d.ID, []string{d.Name}})
+		out = append(out, nameEntry{query.Dept, d.ID, []string{d.Name}})
 	}
 	for _, p := range r.StaffList() {
-		out = append(out, name{query.Staff, p.Account, []string{p.Name, p.PublicName}})
+		out = append(out, nameEntry{query.Staff, p.Account, []string{p.Name, p.PublicName}})
 	}
 	return out
 }
 
-// parse parses a query in which staff: and dept: may have a name, or words of one. A whole name needs no quotation marks.
-func (all names) parse(text string) query.Query {
-	for _, n := range all {
-		whole := string(n.key) + ":" + strings.ToLower(n.called[0]) + " "
-		if lower := strings.ToLower(text) + " "; strings.Contains(n.called[0], " ") && strings.Contains(lower, whole) {
+// parse is like query.Parse, but accepts an unquoted full name after staff: or dept:.
+func (d nameDirectory) parse(text string) query.Query {
+	for _, n := range d {
+		whole := string(n.key) + ":" + strings.ToLower(n.names[0]) + " "
+		if lower := strings.ToLower(text) + " "; strings.Contains(n.names[0], " ") && strings.Contains(lower, whole) {
 			text = strings.ReplaceAll(lower, whole, string(n.key)+":"+n.id+" ")
 		}
 	}
 	return query.Parse(text)
 }
 
-// resolve adds to each filter with a name those with the ids of all who are called so. An id means nobody else.
-func (all names) resolve(filters []query.Filter) []query.Filter {
-	out := slices.Clone(filters) // they stay: imported chats name people who have no account
+// resolve adds an ID filter for every staff member or department whose name matches a filter's
+// value. A value that is already an ID is not expanded.
+func (d nameDirectory) resolve(filters []query.Filter) []query.Filter {
+	out := slices.Clone(filters) // keep the originals: imported chats name staff without accounts
 	for _, f := range filters {
-		if slices.ContainsFunc(all, func(n name) bool { return n.key == f.Key && strings.EqualFold(n.id, f.Value) }) {
+		if slices.ContainsFunc(d, func(n nameEntry) bool { return n.key == f.Key && strings.EqualFold(n.id, f.Value) }) {
 			continue
 		}
+
 		words := analysis.Words(f.Value)
-		for _, n := range all {
+		for _, n := range d {
 			if n.key != f.Key || len(words) == 0 {
 				continue
 			}
-			has := analysis.Words(strings.Join(n.called, " "))
+			has := analysis.Words(strings.Join(n.names, " "))
 			if !slices.ContainsFunc(words, func(w string) bool { return !slices.Contains(has, w) }) {
 				out = append(out, query.Filter{Key: f.Key, Value: n.id, Not: f.Not})
 			}
 		}
 	}
+
 	return out
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func TestFiltersTakeNames(t *testing.T) {
-	f := follow(t)
+	f := newTestDesk(t)
 	f.chat()
 	for text, want := range map[string]int{
 		"staff:lima": 1, `staff:"Ana Lima"`: 1, "staff:Ana Lima atlas": 1, "staff:okoro": 0, "-staff:Lima": 0, "owner:lima": 1,
@@ -23,15 +23,16 @@ func TestFiltersTakeNames(t *testing.T) {
 	}
 }
 
-func TestWordsThatNameATime(t *testing.T) {
-	f := follow(t)
+func TestDateExpressionsBecomeFilters(t *testing.T) {
+	f := newTestDesk(t)
 	f.chat()
 	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "The globe is from March 2001."})
-	f.caughtUp()
+	f.waitIndexed()
 	page, err := f.finder.Find(t.Context(), ana, "atlas", Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	at := page.Hits[0].At.Std()
 	for text, want := range map[string]struct{ found, remarks int }{
 		"atlas " + at.Format("January 2006"): {1, 1}, "atlas last month": {0, 1}, "globe march 2001": {1, 0},
@@ -44,11 +45,17 @@ func TestWordsThatNameATime(t *testing.T) {
 }
 
 func TestFAQsAreFoundBesideChats(t *testing.T) {
-	f := follow(t)
+	f := newTestDesk(t)
 	for slug, state := range map[string]desk.FAQState{"renew": desk.FAQPublished, "draft": desk.FAQDraft} {
-		f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: slug, Question: "How do I renew a book?", Answer: "In your account.", State: state}})
+		f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{
+			Slug:     slug,
+			Question: "How do I renew a book?",
+			Answer:   "In your account.",
+			State:    state,
+		}})
 	}
-	f.caughtUp()
+
+	f.waitIndexed()
 	for text, want := range map[string]string{"renew a book": "renew", "renew a book is:open": "", "zebra": ""} {
 		page, err := f.finder.Find(t.Context(), ana, text, Options{})
 		var got []string
@@ -56,26 +63,28 @@ func TestFAQsAreFoundBesideChats(t *testing.T) {
 			got = append(got, q.Slug)
 		}
 		if err != nil || !slices.Equal(got, strings.Fields(want)) {
-			t.Errorf("%s: %v, %v", text, got, err)
+			t.Errorf("%s: got %v, %v, want %q", text, got, err, want)
 		}
 	}
 }
 
 func TestWordsInDifferentLinesAreShown(t *testing.T) {
-	f := follow(t)
+	f := newTestDesk(t)
 	f.chat()
 	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Try the globe."})
 	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "It stands upstairs."})
 	f.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
-	f.caughtUp()
+	f.waitIndexed()
 	page, err := f.finder.Find(t.Context(), ana, "globe upstairs tag:renewals", Options{})
 	if err != nil || len(page.Hits) != 1 || page.Relaxed {
-		t.Fatalf("%+v, %v", page, err)
+		t.Fatalf("got %+v, %v, want 1 exact hit", page, err)
 	}
+
 	var got []string
 	for _, l := range page.Hits[0].Lines {
 		got = append(got, l.Text.Text)
 	}
+
 	if !slices.Equal(got, []string{"Try the globe.", "It stands upstairs."}) {
 		t.Errorf("shown: %q", got)
 	}

@@ -9,8 +9,9 @@ import (
 	"refdesk/search/query"
 )
 
-// soleNumber returns the term of the ISBN, phone or card number that a text consists of.
-func soleNumber(text string) (term string, ok bool) {
+// numberTerm returns the index term for text if it is exactly one ISBN, phone number or card
+// number.
+func numberTerm(text string) (term string, ok bool) {
 	text = strings.Trim(text, " +()#.,;")
 	for _, n := range analysis.Numbers(text) {
 		if n.Start == 0 && n.End == len(text) {
@@ -20,23 +21,24 @@ func soleNumber(text string) (term string, ok bool) {
 	return "", false
 }
 
-// joinNumbers joins words that are the groups of one number: 030 123 456 78.
+// joinNumbers merges consecutive clauses that form one number, such as 030 123 456 78.
 func joinNumbers(clauses []query.Clause) []query.Clause {
 	var out []query.Clause
 	for i := 0; i < len(clauses); i++ {
 		c := clauses[i]
-		for j, text := i+1, c.Text; j < len(clauses) && ofNumber(clauses[j-1]) && ofNumber(clauses[j]); j++ {
+		for j, text := i+1, c.Text; j < len(clauses) && isNumberPart(clauses[j-1]) && isNumberPart(clauses[j]); j++ {
 			text += " " + clauses[j].Text
-			if _, ok := soleNumber(text); ok {
+			if _, ok := numberTerm(text); ok {
 				c.Text, i = text, j
 			}
 		}
 		out = append(out, c)
 	}
+
 	return out
 }
 
-// ofNumber reports whether a clause may be a part of a number.
-func ofNumber(c query.Clause) bool {
+// isNumberPart reports whether a clause may be a part of a number.
+func isNumberPart(c query.Clause) bool {
 	return c.Kind == query.Word && !c.Not && strings.Trim(c.Text, "0123456789+-./()xX") == ""
 }

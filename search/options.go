@@ -9,31 +9,31 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Mode says how much of a query a document has to have.
+// Mode determines how many query words a document must match.
 type Mode uint8
 
 // The modes.
 const (
-	AllOrAny Mode = iota // all words; if nothing has them, any of them
+	AllOrAny Mode = iota // all words, falling back to any word if nothing matches
 	All
 	Any
 )
 
-// Options are the options of a search.
+// Options configures a search.
 type Options struct {
-	Limit   int    // hits on a page; default 20, at most 200
-	After   string // cursor of the page before
+	Limit   int    // hits per page; default 20, maximum 200
+	After   string // Result.Next of the previous page
 	Order   Order
 	Mode    Mode
-	Related bool     // if the words find little, those that mean nearly the same count too
-	Group   bool     // one hit a chat, with its best lines
-	Kinds   []Kind   // nil: all
-	Depts   []string // nil: all; the departments whose documents the asker may see
-	Staff   string   // an account that may see the chats and tickets of other departments in which it takes part, too; "" = none
+	Related bool     // if there are few matches, also search for similar words
+	Group   bool     // return one hit per chat or ticket, with its best lines
+	Kinds   []Kind   // nil means all
+	Depts   []string // departments that the user may see; nil means all
+	Staff   string   // if set, also include this account's chats and tickets outside Depts
 	Facets  []string // keys to count: dept, staff, tag, role, kind, is, has
 	Now     time.Time
 	Zone    *time.Location
-	Timeout time.Duration // default 2 s; what was found till then is the result
+	Timeout time.Duration // default 2 s; on expiry the result is Partial
 }
 
 const (
@@ -42,13 +42,14 @@ const (
 	defaultTimeout = 2 * time.Second
 	excerptSize    = 200 // characters
 	linesPerChat   = 3
-	facetValues    = 50
+	facetLimit     = 50
 )
 
 func (o Options) withDefaults() Options {
 	if o.Limit <= 0 {
 		o.Limit = defaultLimit
 	}
+
 	o.Limit = min(o.Limit, maxLimit)
 	if o.Timeout <= 0 {
 		o.Timeout = defaultTimeout
@@ -56,24 +57,29 @@ func (o Options) withDefaults() Options {
 	if o.Now.IsZero() {
 		o.Now = time.Now()
 	}
+
 	o.Zone = cmp.Or(o.Zone, time.UTC)
 	return o
 }
 
 // Result is a page of results.
 type Result struct {
-	Hits      []Hit
-	Total     uint64                       // documents that match; with Group, chats and tickets. Phrases are checked for it only with Facets
-	Relaxed   bool                         // nothing has all the words; these have some
-	Partial   bool                         // time was up
-	Corrected map[string]string            // unknown words and what was searched for instead
-	Related   []string                     // words that mean nearly the same, and stand in a match
-	Exact     bool                         // something has all the words themselves
-	Facets    map[string][]desk.FacetCount // as asked for, the commonest first
-	Next      string                       // cursor of the next page, "" on the last
+	Hits []Hit
+	// Total counts the matching documents or, with Group, chats and tickets. For phrase queries it
+	// is an upper bound unless Facets were requested.
+
+	Total uint64
+
+	Relaxed   bool                         // no document has all the words, so the hits have only some
+	Partial   bool                         // the search timed out
+	Corrected map[string]string            // misspelt word → correction
+	Related   []string                     // similar words that produced a match
+	Exact     bool                         // a document has all the words, without using Related
+	Facets    map[string][]desk.FacetCount // counts per requested key, most frequent first
+	Next      string                       // cursor of the next page; "" on the last page
 }
 
-// Hit is a document, or the best one of a chat.
+// Hit is a matching document or, with Group, the best document of a chat or ticket.
 type Hit struct {
 	ID    string
 	Kind  Kind
@@ -82,5 +88,5 @@ type Hit struct {
 	Score float64
 	Title desk.Excerpt
 	Text  desk.Excerpt
-	Lines []Hit // with Group: the best lines of the chat, in order of time
+	Lines []Hit // with Group, the best lines in chronological order
 }

@@ -12,94 +12,102 @@ import (
 // Order is the order of results.
 type Order uint8
 
-// The orders. Equal scores go by time, equal times by ID, the later first.
+// Sort orders. Ties are broken by time and then by ID, both descending.
 const (
 	ByRelevance Order = iota
 	ByDate
 )
 
-// queue returns documents in order. Only as much is sorted as is asked for.
-type queue struct {
-	r     *reading
+// resultHeap yields documents in result order, sorting only as many as are consumed.
+type resultHeap struct {
+	snap  *snapshot
 	order Order
-	all   []found
+	docs  []scoredDoc
 }
 
-func newQueue(r *reading, order Order, all []found) *queue {
-	q := &queue{r, order, all}
+func newResultHeap(r *snapshot, order Order, all []scoredDoc) *resultHeap {
+	q := &resultHeap{r, order, all}
 	heap.Init(q)
 	return q
 }
 
-func (q *queue) Len() int           { return len(q.all) }
-func (q *queue) Less(i, j int) bool { return q.before(&q.all[i], &q.all[j]) }
-func (q *queue) Swap(i, j int)      { q.all[i], q.all[j] = q.all[j], q.all[i] }
-func (q *queue) Push(x any)         { q.all = append(q.all, x.(found)) }
+func (h *resultHeap) Len() int           { return len(h.docs) }
+func (h *resultHeap) Less(i, j int) bool { return h.before(&h.docs[i], &h.docs[j]) }
+func (h *resultHeap) Swap(i, j int)      { h.docs[i], h.docs[j] = h.docs[j], h.docs[i] }
+func (h *resultHeap) Push(x any)         { h.docs = append(h.docs, x.(scoredDoc)) }
 
 // Pop implements heap.Interface.
-func (q *queue) Pop() any {
-	last := q.all[len(q.all)-1]
-	q.all = q.all[:len(q.all)-1]
+func (h *resultHeap) Pop() any {
+	last := h.docs[len(h.docs)-1]
+	h.docs = h.docs[:len(h.docs)-1]
 	return last
 }
 
-// drain takes the documents off the queue, and yields them in order.
-func (q *queue) drain(yield func(found) bool) {
-	for len(q.all) > 0 {
-		f, last := q.all[0], len(q.all)-1
-		q.all[0] = q.all[last]
-		q.all = q.all[:last] // heap.Pop would allocate
-		heap.Fix(q, 0)
+// drain pops and yields the documents in order.
+func (h *resultHeap) drain(yield func(scoredDoc) bool) {
+	for len(h.docs) > 0 {
+		f := h.docs[0]
+		last := len(h.docs) - 1
+		h.docs[0] = h.docs[last]
+		h.docs = h.docs[:last] // heap.Pop would allocate
+		heap.Fix(h, 0)
 		if !yield(f) {
 			return
 		}
 	}
 }
 
-func (q *queue) before(a, b *found) bool {
-	if q.order == ByRelevance && a.score != b.score {
+func (h *resultHeap) before(a, b *scoredDoc) bool {
+	if h.order == ByRelevance && a.score != b.score {
 		return a.score > b.score
 	}
 	if a.time != b.time {
 		return a.time > b.time
 	}
-	return q.id(a) > q.id(b)
+	return h.id(a) > h.id(b)
 }
 
-func (q *queue) id(f *found) string { return q.r.segs[f.at].id(f.doc) }
+func (h *resultHeap) id(f *scoredDoc) string { return h.snap.segments[f.segment].id(f.doc) }
 
-// after reports whether a document comes after a place.
-func (q *queue) after(f *found, c *place) bool {
-	if q.order == ByRelevance && f.score != c.score {
+// after reports whether f sorts after the cursor.
+func (h *resultHeap) after(f *scoredDoc, c *pageCursor) bool {
+	if h.order == ByRelevance && f.score != c.score {
 		return f.score < c.score
 	}
 	if f.time != c.time {
 		return f.time < c.time
 	}
-	return q.id(f) < c.id
+	return h.id(f) < c.id
 }
 
-// place is where a page ended. It names the last document, not a count, so what comes in meanwhile shifts nothing.
-type place struct {
+// pageCursor is the sort key of the last document on a page. Unlike an offset, it stays valid when
+// documents are added.
+type pageCursor struct {
 	score float64
 	time  int64
 	id    string
 }
 
-// String returns the cursor for callers.
-func (c place) String() string {
+// String encodes the cursor as an opaque token.
+func (c pageCursor) String() string {
 	b := binary.BigEndian.AppendUint64(nil, math.Float64bits(c.score))
 	b = binary.BigEndian.AppendUint64(b, uint64(c.time))
 	return base64.RawURLEncoding.EncodeToString(append(b, c.id...))
 }
 
-// readPlace parses a cursor. One that isn't ours means the beginning.
-func readPlace(s string) *place {
+// parsePageCursor decodes a token from String. It returns nil, meaning the first page, if s is
+// invalid.
+func parsePageCursor(s string) *pageCursor {
 	b, err := base64.RawURLEncoding.DecodeString(s)
-	if err != nil || len(b) < 16 || len(b) > 16+maxID {
+	if err != nil || len(b) < 16 || len(b) > 16+maxIDLength {
 		return nil
 	}
-	c := place{math.Float64frombits(binary.BigEndian.Uint64(b)), int64(binary.BigEndian.Uint64(b[8:])), string(b[16:])}
+
+	c := pageCursor{
+		score: math.Float64frombits(binary.BigEndian.Uint64(b)),
+		time:  int64(binary.BigEndian.Uint64(b[8:])),
+		id:    string(b[16:]),
+	}
 	if math.IsNaN(c.score) {
 		return nil
 	}

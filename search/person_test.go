@@ -10,14 +10,27 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// What librarians remember of a chat: who it was, its number, a number that was in it, that there was a file.
-func TestChatsAreFoundByWhatIsRemembered(t *testing.T) {
-	f := follow(t)
+// What librarians remember of a chat: who it was, its number, a number that was in it, that there
+// was a file.
+func TestFindByPatronDetails(t *testing.T) {
+	f := newTestDesk(t)
 	f.do(patron, &desk.OpenChat{
-		ID: "1", Department: "reference", Question: "Do you have 978-0-14-103614-4? Call me: (030) 123 456 78", Node: "n0",
-		Name: "Jürgen Müller", Email: "j.mueller@uni.example",
+		ID:         "1",
+		Department: "reference",
+		Question:   "Do you have 978-0-14-103614-4? Call me: (030) 123 456 78",
+		Node:       "n0",
+		Name:       "Jürgen Müller",
+		Email:      "j.mueller@uni.example",
 	})
-	f.do(desk.PatronActor("p2"), &desk.OpenChat{ID: "2", Department: "reference", Question: "The Wi-Fi in the car park", Node: "n0", Name: "Zoë"})
+
+	f.do(desk.PatronActor("p2"), &desk.OpenChat{
+		ID:         "2",
+		Department: "reference",
+		Question:   "The Wi-Fi in the car park",
+		Node:       "n0",
+		Name:       "Zoë",
+	})
+
 	for text, want := range map[string][]uint64{
 		"muller":                       {1},
 		"Müller":                       {1},
@@ -51,9 +64,9 @@ func TestChatsAreFoundByWhatIsRemembered(t *testing.T) {
 
 // A correction shows words of other chats: only those are told that the searcher may read.
 func TestCorrectionsShowNothingOfOtherDepartments(t *testing.T) {
-	f := follow(t)
+	f := newTestDesk(t)
 	f.do(patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "I am Zoltanovich", Node: "n0"})
-	f.caughtUp()
+	f.waitIndexed()
 	for account, want := range map[string]int{"ana": 1, "dora": 0} {
 		page, err := f.finder.Find(t.Context(), desk.StaffActor(account, ""), "zoltanovitch", Options{})
 		if err != nil || len(page.Remarks) != want {

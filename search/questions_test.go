@@ -35,27 +35,30 @@ type askedQuestion struct {
 	Unclear bool     `json:"unclear"` // people may disagree whether one answers
 }
 
-// tally counts how the questions of a kind went.
+// tally counts the outcomes for one kind of question.
 type tally struct{ answerable, first, shown, unanswerable, none int }
 
-// TestQuestions puts questions from a file to FAQs from others, and prints for each whether patrons are shown an answer, and the FAQ that comes
-// first. DESIGN.md has the command.
+// TestQuestions puts questions from a file to FAQs from others, and prints for each whether patrons
+// are shown an answer, and the FAQ that comes first. DESIGN.md has the command.
 func TestQuestions(t *testing.T) {
 	if *questionFile == "" {
 		t.Skip("no -questions")
 	}
+
 	f := NewFAQs(nil)
 	f.Set(readFAQFiles(t, strings.Split(*faqFiles, ",")))
 	kinds := map[string]*tally{}
 	for _, q := range readQuestions(t, *questionFile) {
 		a := f.Answer(q.Text, FAQOptions{Language: q.Lang})
-		first, said := "", "not shown"
+		first := ""
+		said := "not shown"
 		if len(a.Hits) > 0 {
 			first = a.Hits[0].Slug
 		}
 		if a.Good {
 			said = "shown"
 		}
+
 		judged := ""
 		if q.Answers != nil && !q.Unclear {
 			for _, kind := range []string{q.Kind, "all"} {
@@ -65,8 +68,10 @@ func TestQuestions(t *testing.T) {
 				judged = kinds[kind].add(q, first, a.Good)
 			}
 		}
+
 		fmt.Printf("%s\t%.2f\t%s\t%q\t%s\n", said, a.Confidence, first, q.Text, judged)
 	}
+
 	for _, kind := range slices.Sorted(maps.Keys(kinds)) {
 		k := kinds[kind]
 		fmt.Printf("%s: of %d with an answer it is first for %d, and shown for %d; no good answer for %d of %d without\n",
@@ -74,7 +79,7 @@ func TestQuestions(t *testing.T) {
 	}
 }
 
-// add counts a question, and says whether it went well.
+// add records a question's outcome and returns a label for it.
 func (k *tally) add(q askedQuestion, first string, good bool) string {
 	if len(q.Answers) == 0 {
 		k.unanswerable++
@@ -84,14 +89,17 @@ func (k *tally) add(q askedQuestion, first string, good bool) string {
 		k.none++
 		return "right"
 	}
+
 	k.answerable++
 	if !slices.Contains(q.Answers, first) {
 		return "should be " + q.Answers[0]
 	}
+
 	k.first++
 	if !good {
 		return "should be shown"
 	}
+
 	k.shown++
 	return "right"
 }
@@ -103,16 +111,25 @@ func readFAQFiles(t *testing.T, names []string) (entries []faq.Entry) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		table, err := faqfile.Read(file, sheet.Given{}, false)
 		if err := errors.Join(err, file.Close()); err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
+
 		for _, q := range table.FAQs {
 			if q.State != desk.FAQDraft {
-				entries = append(entries, faq.Entry{ID: q.Question, Question: q.Question, Also: q.Also, Answer: q.Answer, Language: q.Language})
+				entries = append(entries, faq.Entry{
+					ID:       q.Question,
+					Question: q.Question,
+					Also:     q.Also,
+					Answer:   q.Answer,
+					Language: q.Language,
+				})
 			}
 		}
 	}
+
 	return entries
 }
 
@@ -123,6 +140,7 @@ func readQuestions(t *testing.T, name string) (out []askedQuestion) {
 		t.Fatal(err)
 	}
 	defer file.Close()
+
 	for dec := json.NewDecoder(file); ; {
 		var q askedQuestion
 		if err := dec.Decode(&q); errors.Is(err, io.EOF) {

@@ -76,25 +76,27 @@ func TestScoreIsBM25(t *testing.T) {
 	}
 }
 
-// merge brings every part into one segment.
-func (d *library) merge() {
-	d.t.Helper()
+// merge merges each shard into one segment.
+func (x *testIndex) merge() {
+	x.t.Helper()
 	ctx := context.Background()
-	for _, p := range d.generation().all() {
-		if err := p.settle(ctx, index.NewBatch(), p.noted); err != nil {
-			d.t.Fatal(err)
+	for _, p := range x.generation().allShards() {
+		if err := p.writeSync(ctx, index.NewBatch(), p.checkpoint); err != nil {
+			x.t.Fatal(err)
 		}
 		for {
 			if err := p.ix.ForceMerge(ctx, &mergeplan.SingleSegmentMergePlanOptions); err != nil {
-				d.t.Fatal(err)
+				x.t.Fatal(err)
 			}
+
 			snap, err := p.snapshot()
 			if err != nil {
-				d.t.Fatal(err)
+				x.t.Fatal(err)
 			}
+
 			n := len(snap.Segments())
 			if err := snap.Close(); err != nil {
-				d.t.Fatal(err)
+				x.t.Fatal(err)
 			}
 			if n == 1 {
 				break
@@ -105,17 +107,20 @@ func (d *library) merge() {
 
 func TestRanksSurviveMergesAndDeletions(t *testing.T) {
 	d := open(t)
-	docs := chatter(600, 3)
+	docs := syntheticLines(600, 3)
 	for i := 0; i < len(docs); i += 25 {
 		d.add(docs[i : i+25]...)
 	}
+
 	var gone []string
 	for i := 0; i < len(docs); i += 3 {
 		gone = append(gone, docs[i].ID)
 	}
+
 	if err := d.Change(context.Background(), nil, gone, 100); err != nil {
 		t.Fatal(err)
 	}
+
 	look := func() (out []string) {
 		for i := range 40 {
 			words := strings.Fields(docs[i*7].Text)
@@ -125,10 +130,12 @@ func TestRanksSurviveMergesAndDeletions(t *testing.T) {
 		}
 		return out
 	}
+
 	before := look()
 	if len(before) < 200 {
 		t.Fatalf("only %d hits: the test asks for nothing", len(before))
 	}
+
 	d.merge()
 	if diff := cmp.Diff(before, look()); diff != "" {
 		t.Errorf("ranks changed with the merge:\n%s", diff)
@@ -154,6 +161,7 @@ func TestSpelling(t *testing.T) {
 			}
 		})
 	}
+
 	if got := d.search("borow", Options{}).Corrected; got["borow"] != "borrow" {
 		t.Errorf("what was corrected is not told: %v", got)
 	}
@@ -161,7 +169,7 @@ func TestSpelling(t *testing.T) {
 
 func TestCorrectionsAreWords(t *testing.T) {
 	d := open(t)
-	d.lines("Ordnance Survey maps", "the survey is online", "online again", "we can lend it", "can lend, yes", "see the calendar",
+	d.addLines("Ordnance Survey maps", "the survey is online", "online again", "we can lend it", "can lend, yes", "see the calendar",
 		"my dissertations", "el Préstamo", "to borrow", "a trial of Scopus", "a trail map", "the trail again", "I like the back room")
 	for q, want := range map[string]string{
 		"ordinance survey": "ordnance", "calender": "calendar", "disertation": "dissertations", "prestmao": "préstamo", "borowing": "borrow",
@@ -171,6 +179,7 @@ func TestCorrectionsAreWords(t *testing.T) {
 			t.Errorf("%q: got %v, want %q", q, got, want)
 		}
 	}
+
 	if got := d.find("ordinance survey", Options{}); got != "l1" {
 		t.Errorf("found %q", got)
 	}
@@ -182,6 +191,7 @@ func TestSynonyms(t *testing.T) {
 	if got := d.find("ill", Options{}); got != "b" {
 		t.Fatalf("without a list: %q", got)
 	}
+
 	d.synonyms.Store(&synonyms{shared: analysis.NewSynonyms(ParseSynonyms("ILL = document delivery, interlibrary loan\n\nlonely\nhold = reserve\n"))})
 	for _, tc := range []struct{ rule, q, want string }{
 		{"a word stands for several", "ill", "a b c"},
@@ -195,20 +205,22 @@ func TestSynonyms(t *testing.T) {
 			for _, id := range strings.Fields(d.find(tc.q, Options{Mode: Any})) {
 				got[id] = true
 			}
+
 			want := map[string]bool{}
 			for _, id := range strings.Fields(tc.want) {
 				want[id] = true
 			}
+
 			if diff := cmp.Diff(want, got); diff != "" {
-				t.Error(diff)
+				t.Errorf("mismatch (-want +got):\n%s", diff)
 			}
 		})
 	}
 }
 
-func TestNoQueryTakesLong(t *testing.T) {
+func TestQueryCostIsBounded(t *testing.T) {
 	d := open(t)
-	docs := chatter(3000, 5)
+	docs := syntheticLines(3000, 5)
 	d.add(docs...)
 	for _, q := range []string{
 		strings.Repeat("qxqxqxq1 ", 60), strings.Repeat("zqzqzqzx ", 900), strings.Repeat("ban* den* ", 40), strings.Repeat("a-", 2000), strings.Repeat(`"ban den" `, 64),
@@ -216,6 +228,7 @@ func TestNoQueryTakesLong(t *testing.T) {
 	} {
 		d.search(q, Options{Facets: []string{"dept", "tag"}, Group: true})
 	}
+
 	for _, c := range query.Parse(strings.Repeat("word ", 5)).Clauses {
 		if c.Text != "word" {
 			t.Errorf("clause %q", c.Text)
@@ -225,7 +238,7 @@ func TestNoQueryTakesLong(t *testing.T) {
 
 func TestWordsBrokenAtTheEndOfALine(t *testing.T) {
 	d := open(t)
-	d.lines("a well-\nknown palaeo \u2010\ngraphic hand", "die Fernleihbestell-\r\n  nummernverwaltung", "micro\nfiche")
+	d.addLines("a well-\nknown palaeo \u2010\ngraphic hand", "die Fernleihbestell-\r\n  nummernverwaltung", "micro\nfiche")
 	for q, want := range map[string]string{
 		"palaeographic": "l1", `"known palaeo graphic"`: "l1", `"palaeographic hand"`: "l1", `"well known"`: "l1",
 		"Fernleihbestellnummernverwaltung": "l2", "microfiche": "",
@@ -234,6 +247,7 @@ func TestWordsBrokenAtTheEndOfALine(t *testing.T) {
 			t.Errorf("%q: got %q, want %q", q, got, want)
 		}
 	}
+
 	if e := d.search("palaeographic", Options{}).Hits[0].Text; len(e.Marks) != 1 || e.Text[e.Marks[0].Start:e.Marks[0].End] != "palaeo \u2010\ngraphic" {
 		t.Errorf("marked: %+v", e)
 	}
@@ -242,12 +256,13 @@ func TestWordsBrokenAtTheEndOfALine(t *testing.T) {
 // What somebody may not see takes no part in the ranking, neither of their search nor of the next.
 func TestHiddenDocumentsLeaveNoScores(t *testing.T) {
 	d := open(t)
-	hidden, shown := line("hidden", "late fee"), line("shown", "late again")
+	hidden := line("hidden", "late fee")
+	shown := line("shown", "late again")
 	hidden.Dept, shown.Dept = "digital", "reference"
 	d.add(hidden, shown)
 	want := d.search("late fee", Options{Mode: Any}).Hits
 	d.search("late fee", Options{Mode: Any, Depts: []string{"reference"}})
 	if diff := cmp.Diff(want, d.search("late fee", Options{Mode: Any}).Hits); diff != "" {
-		t.Error(diff)
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
 }

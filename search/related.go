@@ -11,48 +11,52 @@ import (
 	"refdesk/search/meaning"
 )
 
-// fewMatches is the number of matching documents below which words that mean nearly the same are looked for as well.
-const fewMatches = 5
+// relatedThreshold is the match count below which a query is expanded with similar words.
+const relatedThreshold = 5
 
-// relatedWeight is the weight of such a word, beside that of the word itself.
+// relatedWeight is the weight of a similar word relative to the original.
 const relatedWeight = 0.5
 
-// addRelated lets each word of a plan also stand for those that mean nearly the same: "noise" for "loud".
+// addRelated expands each concept with similar words, such as "noise" for "loud".
 func (p *planner) addRelated() {
 	for _, c := range p.plan.concepts {
 		if c.stop {
 			continue
 		}
-		for _, kin := range meaning.Related(c.word) {
-			if stem := p.x.langs[0].Stem(kin.Word); !c.has(stem) {
-				terms := p.lookup(stem, analysis.Latin, relatedWeight*kin.Like)
-				c.terms, c.related = append(c.terms, terms...), append(c.related, &concept{word: kin.Word, terms: terms})
+		for _, neighbour := range meaning.Related(c.word) {
+			if stem := p.index.langs[0].Stem(neighbour.Word); !c.hasTerm(stem) {
+				terms := p.lookup(stem, analysis.Latin, relatedWeight*neighbour.Like)
+				c.terms = append(c.terms, terms...)
+				c.related = append(c.related, &concept{word: neighbour.Word, terms: terms})
 			}
 		}
 	}
-	p.mark(p.plan.concepts)
+	p.addHighlights(p.plan.concepts)
 }
 
-// exactBonus is more than any document scores.
+// exactBonus exceeds any BM25 score.
 const exactBonus = 1e4
 
-// putExactFirst raises the documents that have the words themselves above those that only have related ones.
-func (s *searching) putExactFirst(all []found) {
+// boostExact ranks documents that match the original words above those that match only similar
+// ones.
+func (s *searcher) boostExact(all []scoredDoc) {
 	if s.exact == nil {
 		return
 	}
 	for i, f := range all {
-		if s.exact[f.at].set.Contains(f.doc) {
+		if s.exact[f.segment].set.Contains(f.doc) {
 			all[i].score += exactBonus
 		}
 	}
 }
 
-// related returns the related words that stand in a match, and so in something that the searcher may read.
-func (s *searching) related() (words []string) {
+// relatedWords returns the similar words that occur in a match. Listing others could reveal words
+// from chats that the user may not read.
+func (s *searcher) relatedWords() (words []string) {
 	for _, c := range s.plan.concepts {
 		for _, r := range c.related {
-			if !slices.Contains(words, r.word) && slices.ContainsFunc(s.sets, func(m *matches) bool { return s.widened(m).Intersects(r.bits(m.at)) }) {
+			occursIn := func(m *matches) bool { return s.relatedOnly(m).Intersects(r.docs(m.index)) }
+			if !slices.Contains(words, r.word) && slices.ContainsFunc(s.sets, occursIn) {
 				words = append(words, r.word)
 			}
 		}
@@ -60,10 +64,10 @@ func (s *searching) related() (words []string) {
 	return words
 }
 
-// widened returns the matches of a segment that the words themselves didn't find.
-func (s *searching) widened(m *matches) *roaring.Bitmap {
+// relatedOnly returns the matches of a segment that the original words did not find.
+func (s *searcher) relatedOnly(m *matches) *roaring.Bitmap {
 	if s.exact == nil {
 		return m.set
 	}
-	return roaring.AndNot(m.set, s.exact[m.at].set)
+	return roaring.AndNot(m.set, s.exact[m.index].set)
 }

@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestRelatedWordsCountIfFewHaveTheWordItself(t *testing.T) {
-	f := follow(t)
+func TestRelatedWordsExpandSparseResults(t *testing.T) {
+	f := newTestDesk(t)
 	ask := func(n int, text string) {
 		id := strconv.Itoa(n)
 		f.do(desk.PatronActor("p"+id), &desk.OpenChat{ID: id, Department: "reference", Node: "n0", Question: text})
@@ -37,17 +37,17 @@ func TestRelatedWordsCountIfFewHaveTheWordItself(t *testing.T) {
 	check("ana", "noise", []uint64{3, 1}, "Related words count too: “loud”.")
 	check("ana", "noise -loud", []uint64{3})
 
-	for n := 4; n < 3+fewMatches; n++ {
+	for n := 4; n < 3+relatedThreshold; n++ {
 		ask(n, "noise")
 	}
 	check("ana", "noise", []uint64{7, 6, 5, 4, 3})
 }
 
 func TestEarlierAnswersAreFoundByMeaning(t *testing.T) {
-	f := follow(t)
-	f.talk(&desk.OpenChat{ID: "1", Question: "Where are the restrooms?"}, "ana: Behind the stairs on every floor.")
-	f.talk(&desk.OpenChat{ID: "2", Question: "Where is the microfilm?"}, "ana: In the cellar.")
-	if got := f.texts("ana", 0, "is there a toilet")[desk.ProposedAnswer]; !cmp.Equal(got, []string{"Behind the stairs on every floor."}) {
-		t.Errorf("%q", got)
+	f := newTestDesk(t)
+	f.converse(&desk.OpenChat{ID: "1", Question: "Where are the restrooms?"}, "ana: Behind the stairs on every floor.")
+	f.converse(&desk.OpenChat{ID: "2", Question: "Where is the microfilm?"}, "ana: In the cellar.")
+	if got := f.proposalTexts("ana", 0, "is there a toilet")[desk.ProposedAnswer]; !cmp.Equal(got, []string{"Behind the stairs on every floor."}) {
+		t.Errorf("got %q, want only the answer about the stairs", got)
 	}
 }

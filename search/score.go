@@ -9,93 +9,110 @@ import (
 	segment "github.com/blevesearch/scorch_segment_api/v2"
 )
 
-// The constants of BM25, as in the literature. They are not tuned to any collection.
+// Standard BM25 parameters, not tuned to any collection.
 const (
-	k1       = 1.2
-	byLength = 0.75 // called b there
+	k1         = 1.2
+	lengthNorm = 0.75 // BM25's b
 )
 
-// scratch is the memory in which one segment is scored, reused from search to search and always left zeroed.
+// scratch holds per-document accumulators for scoring one segment. It is pooled, and must be zeroed
+// after use.
 type scratch struct {
-	score   []float32
-	matched []uint8 // concepts that the document has
-	mark    []uint8 // 1 + the last of them
+	score       []float32
+	matched     []uint8 // number of concepts matched
+	lastConcept []uint8 // 1-based number of the last concept matched
 }
 
-func (s *scratch) fit(n uint64) {
+func (s *scratch) grow(n uint64) {
 	if uint64(len(s.score)) < n {
-		s.score, s.matched, s.mark = make([]float32, n), make([]uint8, n), make([]uint8, n)
+		s.score = make([]float32, n)
+		s.matched = make([]uint8, n)
+		s.lastConcept = make([]uint8, n)
 	}
 }
 
-// maxConcepts limits the concepts of a query; mark has to hold one more.
+// maxConcepts limits the concepts per query. It must fit in scratch.lastConcept.
 const maxConcepts = 64
 
-// found is a document that matches.
-type found struct {
-	score float64
-	time  int64
-	at    int32 // segment
-	doc   uint32
+// scoredDoc is a matching document with its sort keys.
+type scoredDoc struct {
+	score   float64
+	time    int64
+	segment int32 // index into snapshot.segments
+	doc     uint32
 
-	matched uint8 // concepts that it has
+	matched uint8 // number of concepts matched
 }
 
-// score ranks the documents of a segment: the sum of each concept's BM25 in all fields, times √(concepts it has / all
-// concepts), so that a document that answers the whole question beats one that harps on a part of it.
-func (r *reading) score(m *matches, p *plan, mem *scratch, out []found) []found {
-	if m.set.IsEmpty() || r.over() {
+// score appends the scored matches of a segment to out. A score is the sum of BM25 over concepts
+// and fields, times √(matched concepts / all concepts). That factor favours covering the whole
+// query over repeating part of it.
+func (sn *snapshot) score(m *matches, p *plan, mem *scratch, out []scoredDoc) []scoredDoc {
+	if m.set.IsEmpty() || sn.aborted() {
 		return out
 	}
-	mem.fit(m.data.Count())
+
+	mem.grow(m.data.Count())
 	for i, c := range p.concepts {
-		r.scoreConcept(m, c, uint8(i+1), mem)
+		sn.scoreConcept(m, c, uint8(i+1), mem)
 	}
+
 	all := float64(len(p.concepts))
 	for it := m.set.Iterator(); it.HasNext(); {
 		doc := it.Next()
 		s := float64(mem.score[doc]) * math.Sqrt(float64(mem.matched[doc])/all)
-		out = append(out, found{s, m.cols.times[doc], int32(m.at), doc, mem.matched[doc]})
-		mem.score[doc], mem.matched[doc], mem.mark[doc] = 0, 0, 0
+		out = append(out, scoredDoc{s, m.cols.times[doc], int32(m.index), doc, mem.matched[doc]})
+
+		mem.score[doc] = 0
+		mem.matched[doc] = 0
+		mem.lastConcept[doc] = 0
 	}
 	return out
 }
 
-func (r *reading) scoreConcept(m *matches, c *concept, mark uint8, mem *scratch) {
+func (sn *snapshot) scoreConcept(m *matches, c *concept, conceptNum uint8, mem *scratch) {
 	set := m.set
 	if !m.narrowed {
 		set = nil
 	}
+
 	for _, t := range c.terms {
-		r.scoreTerm(m, t, c.times, set, mark, mem)
+		sn.scoreTerm(m, t, c.count, set, conceptNum, mem)
 	}
-	for _, combo := range c.combos {
-		rest := roaring.And(together(combo, m.at), m.set)
+
+	for _, synonym := range c.synonyms {
+		rest := roaring.And(docsWithAll(synonym, m.index), m.set)
 		for it := rest.Clone().Iterator(); it.HasNext(); {
-			if doc := it.Next(); mem.mark[doc] == mark {
-				rest.Remove(doc) // said in so many words already
+			if doc := it.Next(); mem.lastConcept[doc] == conceptNum {
+				rest.Remove(doc) // already scored for this concept
 			}
 		}
-		for _, word := range combo {
+
+		for _, word := range synonym {
 			for _, t := range word.terms {
-				r.scoreTerm(m, t, c.times, rest, mark, mem)
+				sn.scoreTerm(m, t, c.count, rest, conceptNum, mem)
 			}
 		}
 	}
 }
 
-// scoreTerm adds the score of one term in one field. A set limits it to some documents; nil means all.
-func (r *reading) scoreTerm(m *matches, t *term, times float64, set *roaring.Bitmap, mark uint8, mem *scratch) {
-	list := t.lists[m.at]
+// scoreTerm accumulates the BM25 score of one term in one field, for the documents in set, or for
+// all if set is nil.
+func (sn *snapshot) scoreTerm(
+	m *matches, t *term, count float64, set *roaring.Bitmap, conceptNum uint8, mem *scratch,
+) {
+	list := t.postings[m.index]
 	if list == nil {
 		return
 	}
+
 	it := list.Iterator(true, false, false, nil)
 	if set != nil {
 		opt, ok := it.(segment.OptimizablePostingsIterator)
 		if !ok {
 			return
 		}
+
 		if doc, one := opt.DocNum1Hit(); one {
 			if !set.Contains(uint32(doc)) {
 				return
@@ -106,24 +123,28 @@ func (r *reading) scoreTerm(m *matches, t *term, times float64, set *roaring.Bit
 			opt.ReplaceActual(roaring.And(have, set))
 		}
 	}
-	st := r.stats[t.field]
+
+	st := sn.stats[t.field]
 	lengths := m.cols.lengths[t.field]
-	perWord := k1 * byLength * float64(st.docs) / float64(st.length)
-	worth := t.weight * t.idf * times * (k1 + 1)
+	perWord := k1 * lengthNorm * float64(st.docs) / float64(st.length)
+	weight := t.weight * t.idf * count * (k1 + 1)
+
 	for n := 1; ; n++ {
 		post, err := it.Next()
-		if r.failed(err) || post == nil || n%8192 == 0 && r.over() {
+		if sn.recordErr(err) || post == nil || (n%8192 == 0 && sn.aborted()) {
 			return
 		}
+
 		doc := post.Number()
 		tf := float64(post.Frequency())
 		length := 0.0
 		if lengths != nil {
 			length = float64(lengths[doc])
 		}
-		mem.score[doc] += float32(worth * tf / (tf + k1*(1-byLength) + perWord*length))
-		if mem.mark[doc] != mark {
-			mem.mark[doc] = mark
+
+		mem.score[doc] += float32(weight * tf / (tf + k1*(1-lengthNorm) + perWord*length))
+		if mem.lastConcept[doc] != conceptNum {
+			mem.lastConcept[doc] = conceptNum
 			mem.matched[doc]++
 		}
 	}

@@ -20,138 +20,162 @@ func (x *Index) Search(ctx context.Context, q query.Query, opts Options) (Result
 	opts = opts.withDefaults()
 	inner, cancel := context.WithTimeout(ctx, opts.Timeout)
 	defer cancel()
+
 	var res Result
-	err := x.view(inner, func(r *reading) { res = (&searching{x: x, r: r, opts: opts}).run(q) })
-	if ctx.Err() == nil && inner.Err() != nil && errors.Is(err, inner.Err()) {
-		err, res.Partial = nil, true
+	err := x.view(inner, func(snap *snapshot) { res = (&searcher{index: x, snap: snap, opts: opts}).run(q) })
+	timedOut := ctx.Err() == nil && inner.Err() != nil && errors.Is(err, inner.Err())
+	if timedOut {
+		err = nil
+		res.Partial = true
 	}
 	if err != nil {
 		return Result{}, fmt.Errorf("search: %w", err)
 	}
+
 	return res, nil
 }
 
-// searching is a running search.
-type searching struct {
-	x     *Index
-	r     *reading
-	opts  Options
-	plan  *plan
-	sets  []*matches
-	exact []*matches // the same before related words were added, if there were any
-	sure  bool       // phrases have been looked for in all documents
+// searcher holds the state of one search.
+type searcher struct {
+	index           *Index
+	snap            *snapshot
+	opts            Options
+	plan            *plan
+	sets            []*matches
+	exact           []*matches // matches before expansion with similar words, if there were any
+	phrasesVerified bool       // verifyAll has run
 }
 
-// run returns as much of the result as is certain when the reading is over.
-func (s *searching) run(q query.Query) (res Result) {
-	p := s.x.plan(s.r, q)
+// run executes q. If the search is aborted, it returns only the parts of the result that are
+// complete.
+func (s *searcher) run(q query.Query) (res Result) {
+	p := s.index.plan(s.snap, q)
 	s.plan = p.plan
 	s.plan.concepts = s.plan.concepts[:min(len(s.plan.concepts), maxConcepts)]
-	if len(s.plan.concepts)+len(s.plan.filters)+len(s.plan.not)+len(s.plan.phrases) == 0 {
-		return res // nothing, or words without a letter of any script
+	if len(s.plan.concepts)+len(s.plan.filters)+len(s.plan.excluded)+len(s.plan.phrases) == 0 {
+		return res // the query has no searchable tokens
 	}
+
 	relaxed := s.match()
 	total := s.countMatches()
 	exact := total > 0 && !relaxed
-	if s.opts.Related && len(s.plan.phrases) == 0 && (total < fewMatches || relaxed) {
+	if s.opts.Related && len(s.plan.phrases) == 0 && (total < relatedThreshold || relaxed) {
 		if exact {
 			s.exact = s.sets
 		}
 		p.addRelated()
 		relaxed = s.match()
 	}
+
 	if relaxed {
-		s.keepClose()
+		s.trimRelaxed()
 	}
 	if len(s.opts.Facets) > 0 && len(s.plan.phrases) > 0 {
 		s.verifyAll()
 	}
-	if s.r.over() {
+	if s.snap.aborted() {
 		return Result{Exact: exact}
 	}
+
 	res.Total = s.countMatches()
-	res.Exact, res.Relaxed = exact && res.Total > 0, relaxed && res.Total > 0
-	res.Corrected, res.Related, res.Facets = s.corrected(), s.related(), s.facets()
-	if all := s.rank(); !s.r.over() {
+	res.Exact = exact && res.Total > 0
+	res.Relaxed = relaxed && res.Total > 0
+	res.Corrected = s.corrections()
+	res.Related = s.relatedWords()
+	res.Facets = s.facets()
+
+	if all := s.collect(); !s.snap.aborted() {
 		res.Hits, res.Next = s.page(all)
 	}
 	return res
 }
 
-// What is shown where nothing has all the words: documents with half of them at least, that score half of the best one at least, and
-// no more than these.
-const maxClose = 20
+// maxRelaxedHits limits the results when no document has all the words.
+const maxRelaxedHits = 20
 
-// keepClose reduces the matches to those.
-func (s *searching) keepClose() {
-	all := slices.DeleteFunc(s.scored(), func(f found) bool { return 2*int(f.matched) < len(s.plan.concepts) })
-	slices.SortFunc(all, func(a, b found) int { return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(b.time, a.time)) })
+// trimRelaxed keeps the top maxRelaxedHits matches that have at least half of the concepts and half
+// of the best score.
+func (s *searcher) trimRelaxed() {
+	all := slices.DeleteFunc(s.scoreAll(), func(f scoredDoc) bool { return 2*int(f.matched) < len(s.plan.concepts) })
+	slices.SortFunc(all, func(a, b scoredDoc) int {
+		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(b.time, a.time))
+	})
+
 	for _, m := range s.sets {
-		m.set, m.narrowed = roaring.New(), true
+		m.set = roaring.New()
+		m.narrowed = true
 	}
-	for _, f := range all[:min(len(all), maxClose)] {
+
+	for _, f := range all[:min(len(all), maxRelaxedHits)] {
 		if 2*f.score >= all[0].score {
-			s.sets[f.at].set.Add(f.doc)
+			s.sets[f.segment].set.Add(f.doc)
 		}
 	}
 }
 
-// rank scores the matches, or only lists them if the order is by date.
-func (s *searching) rank() (all []found) {
+// collect lists the matches, scoring them only if the order requires it.
+func (s *searcher) collect() (all []scoredDoc) {
 	if s.opts.Order == ByDate || len(s.plan.concepts) == 0 {
 		for _, m := range s.sets {
 			all = slices.Grow(all, int(m.set.GetCardinality()))
 			for it := m.set.Iterator(); it.HasNext(); {
 				doc := it.Next()
-				all = append(all, found{time: m.cols.times[doc], at: int32(m.at), doc: doc})
+				all = append(all, scoredDoc{time: m.cols.times[doc], segment: int32(m.index), doc: doc})
 			}
 		}
 		return all
 	}
-	return s.scored()
+	return s.scoreAll()
 }
 
-// scored scores the matches.
-func (s *searching) scored() (all []found) {
-	mem, _ := s.x.memory.Get().(*scratch)
+// scoreAll scores the matches.
+func (s *searcher) scoreAll() (all []scoredDoc) {
+	mem, _ := s.index.scratchPool.Get().(*scratch)
 	if mem == nil {
 		mem = &scratch{}
 	}
-	defer s.x.memory.Put(mem)
+	defer s.index.scratchPool.Put(mem)
+
 	for _, m := range s.sets {
-		all = s.r.score(m, s.plan, mem, all)
+		all = s.snap.score(m, s.plan, mem, all)
 	}
-	s.putExactFirst(all)
+
+	s.boostExact(all)
 	return all
 }
 
-// page takes documents off the queue until the page is full, and returns them with the cursor of the next page.
-func (s *searching) page(all []found) (hits []Hit, next string) {
-	q := newQueue(s.r, s.opts.Order, all)
-	from := readPlace(s.opts.After)
-	chats := map[uint32]int{} // their place among the hits; -1 on an earlier page
-	var last found
+// page returns the hits after Options.After, up to the limit, and the cursor of the next page.
+func (s *searcher) page(all []scoredDoc) (hits []Hit, next string) {
+	q := newResultHeap(s.snap, s.opts.Order, all)
+	from := parsePageCursor(s.opts.After)
+	chats := map[uint32]int{} // chat → index in hits, or -1 if on an earlier page
+	var last scoredDoc
+
 	for f := range q.drain {
 		chat := s.groupOf(f)
-		past := from == nil || q.after(&f, from)
-		if !past && chat == 0 || !s.verified(s.r.segs[f.at], f.doc) {
+		afterCursor := from == nil || q.after(&f, from)
+		if (!afterCursor && chat == 0) || !s.matchesPhrases(s.snap.segments[f.segment], f.doc) {
 			continue
 		}
+
 		if i, known := chats[chat]; known {
 			if i >= 0 {
 				s.addLine(&hits[i], f)
 			}
 			continue
 		}
-		if !past {
+
+		if !afterCursor {
 			chats[chat] = -1
 			continue
 		}
+
 		if len(hits) == s.opts.Limit {
-			next = place{last.score, last.time, q.id(&last)}.String()
-			s.addLinesBelow(hits, q.all, chats)
+			next = pageCursor{last.score, last.time, q.id(&last)}.String()
+			s.addLinesBelow(hits, q.docs, chats)
 			break
 		}
+
 		h := s.hit(f)
 		if chat != 0 {
 			chats[chat] = len(hits)
@@ -159,37 +183,40 @@ func (s *searching) page(all []found) (hits []Hit, next string) {
 				h.Lines = []Hit{h}
 			}
 		}
-		hits, last = append(hits, h), f
+
+		hits = append(hits, h)
+		last = f
 	}
+
 	for _, h := range hits {
 		slices.SortFunc(h.Lines, func(a, b Hit) int { return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.ID, b.ID)) })
 	}
 	return hits, next
 }
 
-// groupOf returns the chat whose documents make one hit with this one; 0 if it stands alone.
-func (s *searching) groupOf(f found) uint32 {
+// groupOf returns the chat or ticket number under which f is grouped, or 0 if it is not grouped.
+func (s *searcher) groupOf(f scoredDoc) uint32 {
 	if !s.opts.Group {
 		return 0
 	}
-	return s.r.segs[f.at].cols.chats[f.doc]
+	return s.snap.segments[f.segment].cols.chats[f.doc]
 }
 
-// addLinesBelow finds further lines of the page's chats among the documents that rank below.
-func (s *searching) addLinesBelow(hits []Hit, below []found, chats map[uint32]int) {
-	needless := func(f found) bool {
+// addLinesBelow fills up the Lines of hits from documents that rank below the page.
+func (s *searcher) addLinesBelow(hits []Hit, below []scoredDoc, chats map[uint32]int) {
+	needless := func(f scoredDoc) bool {
 		i, known := chats[s.groupOf(f)]
 		return !known || i < 0 || len(hits[i].Lines) >= linesPerChat
 	}
-	for f := range newQueue(s.r, s.opts.Order, slices.DeleteFunc(below, needless)).drain {
-		if !needless(f) && s.verified(s.r.segs[f.at], f.doc) {
+	for f := range newResultHeap(s.snap, s.opts.Order, slices.DeleteFunc(below, needless)).drain {
+		if !needless(f) && s.matchesPhrases(s.snap.segments[f.segment], f.doc) {
 			s.addLine(&hits[chats[s.groupOf(f)]], f)
 		}
 	}
 }
 
 // addLine adds a line to the hit of its chat.
-func (s *searching) addLine(h *Hit, f found) {
+func (s *searcher) addLine(h *Hit, f scoredDoc) {
 	if len(h.Lines) >= linesPerChat {
 		return
 	}
@@ -198,14 +225,19 @@ func (s *searching) addLine(h *Hit, f found) {
 	}
 }
 
-// hit loads what is shown of a document.
-func (s *searching) hit(f found) Hit {
-	sg := s.r.segs[f.at]
+// hit loads a document and builds its excerpts.
+func (s *searcher) hit(f scoredDoc) Hit {
+	sg := s.snap.segments[f.segment]
 	d := sg.stored(f.doc)
 	h := Hit{
-		ID: sg.id(f.doc), Kind: d.kind, Chat: uint64(sg.cols.chats[f.doc]), Score: f.score,
-		Title: excerpt(s.x.langs, s.plan.words, d.title, len(d.title)), Text: excerpt(s.x.langs, s.plan.words, d.text, excerptSize),
+		ID:    sg.id(f.doc),
+		Kind:  d.kind,
+		Chat:  uint64(sg.cols.chats[f.doc]),
+		Score: f.score,
+		Title: excerpt(s.index.langs, s.plan.highlights, d.title, len(d.title)),
+		Text:  excerpt(s.index.langs, s.plan.highlights, d.text, excerptSize),
 	}
+
 	if f.time != 0 {
 		h.Time = time.UnixMilli(f.time).UTC()
 	}

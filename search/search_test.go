@@ -17,25 +17,94 @@ import (
 	"refdesk/search/query"
 )
 
-// furnished returns a desk with a little of everything.
-func furnished(t testing.TB) *library {
+// sampleIndex returns an index with a varied set of documents.
+func sampleIndex(t testing.TB) *testIndex {
 	d := open(t)
 	at := func(n int) time.Time { return day.Add(time.Duration(n) * time.Hour) }
 	d.add(
-		Doc{ID: "001", Kind: Line, Chat: 1, Time: at(1), Text: "How do I renew my books?", Dept: "reference", Staff: []string{"ana"}, Patron: []string{"p1"}, Role: "patron", Tags: []string{"loans", "web"}, Is: []string{"closed"}, Rating: 5},
-		Doc{ID: "002", Kind: Line, Chat: 1, Time: at(2), Text: "You can renew on the web", Dept: "reference", Staff: []string{"ana"}, Patron: []string{"p1"}, Role: "staff", Tags: []string{"loans", "web"}, Is: []string{"closed"}, Rating: 5},
-		Doc{ID: "003", Kind: Line, Chat: 2, Time: at(30), Text: "Is there a late fee for books?", Dept: "digital", Staff: []string{"ben"}, Role: "patron", Tags: []string{"Fines"}, Is: []string{"missed", "ticket"}, Has: []string{"email"}},
+		Doc{
+			ID:     "001",
+			Kind:   Line,
+			Chat:   1,
+			Time:   at(1),
+			Text:   "How do I renew my books?",
+			Dept:   "reference",
+			Staff:  []string{"ana"},
+			Patron: []string{"p1"},
+			Role:   "patron",
+			Tags:   []string{"loans", "web"},
+			Is:     []string{"closed"},
+			Rating: 5,
+		},
+		Doc{
+			ID:     "002",
+			Kind:   Line,
+			Chat:   1,
+			Time:   at(2),
+			Text:   "You can renew on the web",
+			Dept:   "reference",
+			Staff:  []string{"ana"},
+			Patron: []string{"p1"},
+			Role:   "staff",
+			Tags:   []string{"loans", "web"},
+			Is:     []string{"closed"},
+			Rating: 5,
+		},
+		Doc{
+			ID:    "003",
+			Kind:  Line,
+			Chat:  2,
+			Time:  at(30),
+			Text:  "Is there a late fee for books?",
+			Dept:  "digital",
+			Staff: []string{"ben"},
+			Role:  "patron",
+			Tags:  []string{"Fines"},
+			Is:    []string{"missed", "ticket"},
+			Has:   []string{"email"},
+		},
 	)
+
 	d.add(
-		Doc{ID: "004", Kind: Line, Chat: 3, Time: at(60), Text: "no late fees, and the fee was small", Dept: "digital", Staff: []string{"ana", "ben"}, Role: "staff", Tags: []string{"fines", "inter library"}, Is: []string{"open"}, Has: []string{"file"}, Rating: 2},
-		Doc{ID: "005", Kind: Chat, Chat: 1, Time: at(1), Text: "How do I renew my books? You can renew on the web", Dept: "reference", Is: []string{"closed"}, Bare: true},
-		Doc{ID: "006", Kind: Ticket, Time: at(100), Title: "Fee for a lost book", Text: "The patron lost a book", Dept: "reference"},
+		Doc{
+			ID:     "004",
+			Kind:   Line,
+			Chat:   3,
+			Time:   at(60),
+			Text:   "no late fees, and the fee was small",
+			Dept:   "digital",
+			Staff:  []string{"ana", "ben"},
+			Role:   "staff",
+			Tags:   []string{"fines", "inter library"},
+			Is:     []string{"open"},
+			Has:    []string{"file"},
+			Rating: 2,
+		},
+		Doc{
+			ID:   "005",
+			Kind: Chat,
+			Chat: 1,
+			Time: at(1),
+			Text: "How do I renew my books? You can renew on the web",
+			Dept: "reference",
+			Is:   []string{"closed"},
+			Bare: true,
+		},
+		Doc{
+			ID:    "006",
+			Kind:  Ticket,
+			Time:  at(100),
+			Title: "Fee for a lost book",
+			Text:  "The patron lost a book",
+			Dept:  "reference",
+		},
 	)
+
 	return d
 }
 
 func TestQueries(t *testing.T) {
-	d := furnished(t)
+	d := sampleIndex(t)
 	for _, tc := range []struct {
 		rule, q, want string
 		o             Options
@@ -83,14 +152,14 @@ func TestQueries(t *testing.T) {
 			got := strings.Fields(d.find(tc.q, tc.o))
 			slices.Sort(got)
 			if diff := cmp.Diff(strings.Fields(tc.want), got); diff != "" {
-				t.Errorf("%q: %s", tc.q, diff)
+				t.Errorf("%q (-want +got):\n%s", tc.q, diff)
 			}
 		})
 	}
 }
 
 func TestRelaxed(t *testing.T) {
-	d := furnished(t)
+	d := sampleIndex(t)
 	if r := d.search("late fee", Options{}); r.Relaxed {
 		t.Error("all words were found, and the result says otherwise")
 	}
@@ -100,6 +169,7 @@ func TestRelaxed(t *testing.T) {
 	if r := d.search("web scanner toner", Options{Facets: []string{"kind"}}); r.Relaxed || r.Total != 0 || r.Facets["kind"] != nil {
 		t.Errorf("fewer than half of the words: %+v", r)
 	}
+
 	if r := d.search("renew fee", Options{Mode: All}); r.Relaxed || r.Total != 0 {
 		t.Errorf("all words demanded: relaxed %v, %d documents", r.Relaxed, r.Total)
 	}
@@ -109,16 +179,17 @@ func TestRelaxed(t *testing.T) {
 }
 
 // A plain question that nothing answers wholly doesn't bring up everything that has a word of it.
-func TestFewHitsForAQuestionThatNothingFits(t *testing.T) {
+func TestRelaxedHitsAreLimited(t *testing.T) {
 	d := open(t)
 	var docs []Doc
 	for i := range 60 {
 		docs = append(docs, line(fmt.Sprintf("p%02d", i), "The printer is out of paper"), line(fmt.Sprintf("q%02d", i), "The paper is on the shelf"))
 	}
+
 	d.add(append(docs, line("best", "Colour posters come out of the big printer"))...)
 	for _, order := range []Order{ByRelevance, ByDate} {
 		r := d.search("which printer prints colour posters on photo paper", Options{Order: order, Limit: 100})
-		if !r.Relaxed || r.Total > maxClose || !slices.ContainsFunc(r.Hits, func(h Hit) bool { return h.ID == "best" }) {
+		if !r.Relaxed || r.Total > maxRelaxedHits || !slices.ContainsFunc(r.Hits, func(h Hit) bool { return h.ID == "best" }) {
 			t.Errorf("order %d: relaxed %v, %d documents: %s", order, r.Relaxed, r.Total, ids(r))
 		}
 	}
@@ -126,14 +197,22 @@ func TestFewHitsForAQuestionThatNothingFits(t *testing.T) {
 
 func TestOrderAndPages(t *testing.T) {
 	d := open(t)
-	docs := chatter(400, 9)
-	docs = append(docs, Doc{ID: "next-year", Kind: Line, Text: docs[0].Text, Time: day.AddDate(1, 0, 0)}, Doc{ID: "no time", Kind: Line, Text: docs[0].Text})
+	docs := syntheticLines(400, 9)
+	docs = append(docs, Doc{
+		ID:   "next-year",
+		Kind: Line,
+		Text: docs[0].Text,
+		Time: day.AddDate(1, 0, 0),
+	}, Doc{ID: "no time", Kind: Line, Text: docs[0].Text})
+
 	for i := 0; i < len(docs); i += 67 {
 		d.add(docs[i:min(i+67, len(docs))]...)
 	}
-	if n := len(d.generation().all()); n != 3 {
+
+	if n := len(d.generation().allShards()); n != 3 {
 		t.Errorf("%d parts, want one a year", n)
 	}
+
 	word := strings.Fields(docs[0].Text)[0]
 	for _, order := range []Order{ByRelevance, ByDate} {
 		o := Options{Mode: Any, Order: order, Limit: 200}
@@ -141,20 +220,25 @@ func TestOrderAndPages(t *testing.T) {
 		if all.Next != "" || len(all.Hits) < 30 {
 			t.Fatalf("%d hits, next %q: the test needs some pages", len(all.Hits), all.Next)
 		}
+
 		for i := 1; i < len(all.Hits); i++ {
-			a, b := all.Hits[i-1], all.Hits[i]
-			if order == ByDate && a.Time.Before(b.Time) || order == ByRelevance && a.Score < b.Score {
+			a := all.Hits[i-1]
+			b := all.Hits[i]
+			if (order == ByDate && a.Time.Before(b.Time)) || (order == ByRelevance && a.Score < b.Score) {
 				t.Errorf("order %d: hits %d and %d are the wrong way round", order, i-1, i)
 			}
 		}
+
 		var paged []Hit
 		for o.Limit = 7; ; {
 			r := d.search(word, o)
 			paged = append(paged, r.Hits...)
-			if o.After = r.Next; r.Next == "" {
+			o.After = r.Next
+			if r.Next == "" {
 				break
 			}
 		}
+
 		if diff := cmp.Diff(all.Hits, paged); diff != "" {
 			t.Errorf("order %d: pages differ from the whole:\n%s", order, diff)
 		}
@@ -163,7 +247,7 @@ func TestOrderAndPages(t *testing.T) {
 
 func TestNewLinesDoNotShiftPagesByDate(t *testing.T) {
 	d := open(t)
-	d.lines("fee one", "fee two", "fee three", "fee four")
+	d.addLines("fee one", "fee two", "fee three", "fee four")
 	o := Options{Order: ByDate, Limit: 2}
 	first := d.search("fee", o)
 	d.add(Doc{ID: "l9", Kind: Line, Text: "fee nine", Time: day.Add(time.Hour)})
@@ -177,13 +261,29 @@ func TestGroups(t *testing.T) {
 	d := open(t)
 	var docs []Doc
 	for i := range 60 {
-		docs = append(docs, Doc{ID: fmt.Sprintf("%03d", i), Kind: Line, Chat: uint64(i%12 + 1), Time: day.Add(time.Duration(i) * time.Minute), Text: "fee " + strings.Repeat("word ", i%7)})
+		docs = append(docs, Doc{
+			ID:   fmt.Sprintf("%03d", i),
+			Kind: Line,
+			Chat: uint64(i%12 + 1),
+			Time: day.Add(time.Duration(i) * time.Minute),
+			Text: "fee " + strings.Repeat("word ", i%7),
+		})
 	}
-	docs = append(docs, Doc{ID: "sum", Kind: Chat, Chat: 5, Time: day, Text: "fee", Bare: true}, Doc{ID: "alone", Kind: Ticket, Time: day, Text: "fee"})
+
+	docs = append(docs, Doc{
+		ID:   "sum",
+		Kind: Chat,
+		Chat: 5,
+		Time: day,
+		Text: "fee",
+		Bare: true,
+	}, Doc{ID: "alone", Kind: Ticket, Time: day, Text: "fee"})
+
 	d.add(docs...)
 	seen := map[uint64]bool{}
 	o := Options{Group: true, Limit: 5}
 	hits := 0
+
 	for {
 		r := d.search("fee", o)
 		for _, h := range r.Hits {
@@ -191,31 +291,36 @@ func TestGroups(t *testing.T) {
 			if h.Chat != 0 && seen[h.Chat] {
 				t.Errorf("chat %d comes twice", h.Chat)
 			}
+
 			seen[h.Chat] = true
 			if h.Chat != 0 && len(h.Lines) != linesPerChat {
 				t.Errorf("chat %d has %d lines", h.Chat, len(h.Lines))
 			}
+
 			for i, l := range h.Lines {
-				if l.Chat != h.Chat || l.Kind != Line || i > 0 && l.Time.Before(h.Lines[i-1].Time) {
+				if l.Chat != h.Chat || l.Kind != Line || (i > 0 && l.Time.Before(h.Lines[i-1].Time)) {
 					t.Errorf("chat %d: line %+v", h.Chat, l)
 				}
 			}
 		}
-		if o.After = r.Next; r.Next == "" {
+
+		o.After = r.Next
+		if r.Next == "" {
 			break
 		}
 	}
+
 	if hits != 13 {
 		t.Errorf("%d groups, want 12 chats and a ticket", hits)
 	}
 }
 
 func TestFacets(t *testing.T) {
-	d := furnished(t)
+	d := sampleIndex(t)
 	r := d.search("fee", Options{Facets: []string{"dept", "tag", "nonsense"}})
 	want := map[string][]desk.FacetCount{"dept": {{Value: "digital", Docs: 2}, {Value: "reference", Docs: 1}}, "tag": {{Value: "fines", Docs: 2}, {Value: "inter library", Docs: 1}}}
 	if diff := cmp.Diff(want, r.Facets); diff != "" {
-		t.Error(diff)
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
 	if r := d.search(`"late fee"`, Options{Facets: []string{"dept"}}); r.Total != 1 || r.Facets["dept"][0].Docs != 1 {
 		t.Errorf("phrases are not counted exactly: %+v", r)
@@ -227,13 +332,38 @@ func TestFacets(t *testing.T) {
 
 // Beside one hit a chat, the numbers are of chats and tickets too, not of their messages.
 func TestFacetsCountChatsOnce(t *testing.T) {
-	d := furnished(t)
+	d := sampleIndex(t)
 	d.add(
-		Doc{ID: "101", Kind: Entry, Chat: 9, Time: day, Text: "Ruler, please", Staff: []string{"ana"}, Tags: []string{"shop"}},
-		Doc{ID: "102", Kind: Entry, Chat: 9, Time: day.AddDate(1, 0, 0), Text: "Which ruler?", Staff: []string{"ana"}, Tags: []string{"shop", "post"}},
+		Doc{
+			ID:    "101",
+			Kind:  Entry,
+			Chat:  9,
+			Time:  day,
+			Text:  "Ruler, please",
+			Staff: []string{"ana"},
+			Tags:  []string{"shop"},
+		},
+		Doc{
+			ID:    "102",
+			Kind:  Entry,
+			Chat:  9,
+			Time:  day.AddDate(1, 0, 0),
+			Text:  "Which ruler?",
+			Staff: []string{"ana"},
+			Tags:  []string{"shop", "post"},
+		},
 		Doc{ID: "103", Kind: Entry, Chat: 8, Time: day, Text: "A ruler", Staff: []string{"ana", "ben"}},
-		Doc{ID: "104", Kind: Entry, Chat: 9, Time: day, Text: "The long ruler", Staff: []string{"ana"}, Tags: []string{"shop"}},
+		Doc{
+			ID:    "104",
+			Kind:  Entry,
+			Chat:  9,
+			Time:  day,
+			Text:  "The long ruler",
+			Staff: []string{"ana"},
+			Tags:  []string{"shop"},
+		},
 	)
+
 	r := d.search("ruler", Options{Group: true, Facets: []string{"staff", "tag"}})
 	want := map[string][]desk.FacetCount{"staff": {{Value: "ana", Docs: 2}, {Value: "ben", Docs: 1}}, "tag": {{Value: "post", Docs: 1}, {Value: "shop", Docs: 1}}}
 	if diff := cmp.Diff(want, r.Facets); diff != "" || r.Total != 2 || len(r.Hits) != 2 {
@@ -251,27 +381,40 @@ func TestExcerpts(t *testing.T) {
 		}
 		return out
 	}
+
 	a := d.search("overdue fine -café", Options{}).Hits[0].Text
 	if diff := cmp.Diff([]string{"overdue", "fine"}, marked(a)); diff != "" {
-		t.Error(diff)
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
 	if len(a.Text) > 220 || !a.Cut || !a.More || !strings.Contains(long, a.Text) || !strings.Contains(a.Text, "<b>fine</b>") {
 		t.Errorf("a bad piece: %+v", a)
 	}
 	if diff := cmp.Diff([]string{"Café", "fines", "fines"}, marked(d.search("cafe fine", Options{}).Hits[0].Text)); diff != "" {
-		t.Error(diff)
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
+
 	if diff := cmp.Diff([]string{"图书馆"}, marked(d.search("图书馆", Options{}).Hits[0].Text)); diff != "" {
-		t.Error(diff)
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
 }
 
 func TestScriptsAndLanguages(t *testing.T) {
 	d := open(t, "en", "es", "cy")
 	d.add(
-		line("zh", "我想续借图书馆的书"), line("ar", "كيف أجدد الكتب في المكتبة"), Doc{ID: "es", Kind: Line, Text: "Quiero renovar los préstamos", Time: day},
-		Doc{ID: "cy", Kind: Line, Text: "Mae’r llyfrgell ar gau yn yr ŵyl", Time: day}, line("mix", "library 図書館 مكتبة"), line("en", "The libraries are closed"),
+		line("zh", "我想续借图书馆的书"), line("ar", "كيف أجدد الكتب في المكتبة"), Doc{
+			ID:   "es",
+			Kind: Line,
+			Text: "Quiero renovar los préstamos",
+			Time: day,
+		},
+		Doc{
+			ID:   "cy",
+			Kind: Line,
+			Text: "Mae’r llyfrgell ar gau yn yr ŵyl",
+			Time: day,
+		}, line("mix", "library 図書館 مكتبة"), line("en", "The libraries are closed"),
 	)
+
 	for _, tc := range []struct{ q, want string }{
 		{"图书馆", "zh"}, {"图书", "zh"}, {"مكتبة", "mix ar"}, {"préstamo", "es"}, {"prestamos", "es"}, {"llyfrgell", "cy"}, {"wyl", "cy"}, {"ŵyl", "cy"}, {"LIBRARY", "mix en"}, {`"想续借"`, "zh"}, {"図書館 library", "mix"},
 	} {
@@ -280,7 +423,7 @@ func TestScriptsAndLanguages(t *testing.T) {
 		slices.Sort(got)
 		slices.Sort(want)
 		if diff := cmp.Diff(want, got); diff != "" {
-			t.Errorf("%s: %s", tc.q, diff)
+			t.Errorf("%s (-want +got):\n%s", tc.q, diff)
 		}
 	}
 }
@@ -291,29 +434,44 @@ func TestHostileText(t *testing.T) {
 		"", "\x00", "late\x00fee", "\xff\xfe\xfd", strings.Repeat("x", 10<<10), strings.Repeat("ab\x00", 9000), strings.Repeat("é", 10<<10), "<script>alert(1)</script>", "' OR 1=1 --", strings.Repeat("🙂", 999), "col\x00time len.text key=1", "\u202efee",
 	} {
 		id := fmt.Sprintf("h%02d", i)
-		d.add(Doc{ID: id, Kind: Line, Title: s, People: []string{s, s}, Text: s, Dept: s, Staff: []string{s}, Tags: []string{s}, Patron: []string{s}, Time: time.Unix(-1<<40, 0)})
+		d.add(Doc{
+			ID:     id,
+			Kind:   Line,
+			Title:  s,
+			People: []string{s, s},
+			Text:   s,
+			Dept:   s,
+			Staff:  []string{s},
+			Tags:   []string{s},
+			Patron: []string{s},
+			Time:   time.Unix(-1<<40, 0),
+		})
+
 		if got := d.find("id:"+id, Options{}); got != id {
 			t.Errorf("%.20q is not in the index: %q", s, got)
 		}
 		d.search(s, Options{Facets: []string{"dept", "tag", "staff"}, Group: true})
 	}
+
 	if got := d.find("late fee", Options{Mode: All}); got != "h02" {
 		t.Errorf("a nul byte swallowed words: %q", got)
 	}
-	for _, id := range []string{"", strings.Repeat("x", maxID+1), tombstone} {
+
+	for _, id := range []string{"", strings.Repeat("x", maxIDLength+1), tombstone} {
 		if err := d.Change(context.Background(), []Doc{{ID: id}}, nil, 99); err == nil {
 			t.Errorf("the id %.20q was taken", id)
 		}
 	}
 }
 
-func TestTimeIsUp(t *testing.T) {
+func TestSearchTimeout(t *testing.T) {
 	d := open(t)
-	d.add(chatter(500, 2)...)
+	d.add(syntheticLines(500, 2)...)
 	r := d.search("ban den gin", Options{Timeout: 1})
 	if !r.Partial {
 		t.Errorf("a search that had no time is said to be whole: %+v", r)
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	if _, err := d.Search(ctx, query.Parse("ban"), Options{}); !errors.Is(err, context.Canceled) {
@@ -323,13 +481,14 @@ func TestTimeIsUp(t *testing.T) {
 
 func TestBadCursorsStartAtTheBeginning(t *testing.T) {
 	d := open(t)
-	d.lines("fee one", "fee two")
+	d.addLines("fee one", "fee two")
 	for _, c := range []string{"x", "!!!", strings.Repeat("A", 4000), "f_gAAAAAAAAAAAAAAAAAAA"} {
 		if got := d.search("fee", Options{After: c}); len(got.Hits) != 2 {
 			t.Errorf("%.20q: %d hits", c, len(got.Hits))
 		}
 	}
-	if p := readPlace(place{1.5, 77, "id"}.String()); p == nil || *p != (place{1.5, 77, "id"}) {
+
+	if p := parsePageCursor(pageCursor{1.5, 77, "id"}.String()); p == nil || *p != (pageCursor{1.5, 77, "id"}) {
 		t.Errorf("a cursor comes back as %v", p)
 	}
 }
@@ -338,13 +497,15 @@ func FuzzSearch(f *testing.F) {
 	for _, s := range []string{`late "fee for" -web tag:fines`, "ren* -boo*", "is:open rating:<3 last:30d", "图书 مكتبة", "\x00\xff", "a-b-c -d-e", `-"how do i"`, "boks fes"} {
 		f.Add(s)
 	}
-	d := furnished(f)
+
+	d := sampleIndex(f)
 	f.Fuzz(func(t *testing.T, s string) {
 		for _, o := range []Options{{Facets: []string{"tag"}}, {Group: true, Mode: Any, Order: ByDate}, {}} {
 			r, err := d.Search(context.Background(), query.Parse(s), o)
 			if err != nil || r.Partial {
 				t.Fatalf("%q: %v, partial %v", s, err, r.Partial)
 			}
+
 			for _, h := range r.Hits {
 				for _, e := range []desk.Excerpt{h.Title, h.Text} {
 					for _, m := range e.Marks {

@@ -11,113 +11,130 @@ import (
 	"refdesk/search/analysis"
 )
 
-// Limits on what words may stand for, so that no query takes long.
+// Limits on query expansion, which bound the cost of a search.
 const (
-	maxCorrected  = 12     // unknown words of a query
-	maxExpansions = 48     // terms for one prefix
-	maxExpanded   = 192    // terms for all prefixes of a query
-	maxCounted    = 20_000 // terms among which those of a prefix are chosen
+	maxCorrected        = 12     // spelling corrections per query
+	maxExpansions       = 48     // terms per prefix
+	maxTotalExpansions  = 192    // terms for all prefixes together
+	maxPrefixCandidates = 20_000 // candidate terms scanned per prefix
 )
 
-// shortWord is the length up to which another first letter makes another word: "bike" is no slip for "like".
+// shortWord is the maximum length at which a correction must keep the first letter: "bike" is not a
+// typo for "like".
 const shortWord = 5
 
-// correct lets an unknown word stand for the words that it may be a misspelling of. Words that the index knows are never touched: that
-// costs more good results than it brings.
+// correct expands a word that is not in the index with its spelling corrections. Indexed words are
+// never corrected, because that loses more good results than it gains.
 func (p *planner) correct(c *concept, t analysis.Token) {
-	if t.Script != analysis.Latin || p.corrections == 0 || p.r.over() {
+	if t.Script != analysis.Latin || p.corrections == 0 || p.snap.aborted() {
 		return
 	}
+
 	p.corrections--
 	count := func(word string) (n int) {
-		for _, s := range p.r.segs {
-			if l := s.list(wordField, word); l != nil {
+		for _, s := range p.snap.segments {
+			if l := s.postings(wordField, word); l != nil {
 				n += int(l.Count())
 			}
 		}
 		return n
 	}
+
 	closest := func(word string) []analysis.Guess {
-		return slices.DeleteFunc(analysis.Closest(word, count, p.r.vocabularies()...), func(g analysis.Guess) bool {
+		return slices.DeleteFunc(analysis.Closest(word, count, p.snap.vocabularies()...), func(g analysis.Guess) bool {
 			return len(word) <= shortWord && analysis.Fold(g.Word)[0] != word[0]
 		})
 	}
+
 	c.guesses = closest(t.Word)
 	if len(c.guesses) == 0 && t.Term != t.Word { // "borowing", where only "borrow" occurs
 		c.guesses = closest(t.Term)
 	}
+
 	for _, g := range c.guesses {
 		for _, form := range slices.Concat(p.tokens(g.Word)...) {
-			if !c.has(form.Term) {
+			if !c.hasTerm(form.Term) {
 				c.terms = append(c.terms, p.lookup(form.Term, form.Script, g.Weight)...)
 			}
 		}
 	}
 }
 
-// vocabularies returns the words of each segment. They are kept in memory: a segment never changes, and to walk the dictionaries on the
-// disk takes longer than the rest of a search.
-func (r *reading) vocabularies() (all []*analysis.Vocabulary) {
-	for _, s := range r.segs {
-		if r.over() {
+// vocabularies returns each segment's word list. The lists are cached, because segments are
+// immutable and scanning their dictionaries takes longer than the rest of a search.
+func (sn *snapshot) vocabularies() (all []*analysis.Vocabulary) {
+	for _, s := range sn.segments {
+		if sn.aborted() {
 			break
 		}
-		all = append(all, s.cols.words.get(r, func() *analysis.Vocabulary { return analysis.NewVocabulary(s.terms(wordField, "")) }))
+		load := func() *analysis.Vocabulary { return analysis.NewVocabulary(s.terms(wordField, "")) }
+		all = append(all, s.cols.words.get(sn, load))
 	}
 	return all
 }
 
-// readWords reads the vocabularies of an index that has caught up: with a million lines that takes seconds, and whoever searches for a
-// misspelt word first shouldn't wait for it.
-func (f *Follower) readWords(ctx context.Context) {
-	if err := f.index.view(ctx, func(r *reading) { r.vocabularies() }); err != nil && ctx.Err() == nil {
+// warmVocabularies preloads the vocabularies, so that the first misspelt query does not have to.
+// Loading takes seconds for a million lines.
+func (f *Follower) warmVocabularies(ctx context.Context) {
+	if err := f.index.view(ctx, func(r *snapshot) { r.vocabularies() }); err != nil && ctx.Err() == nil {
 		f.log.Warn("the words for correcting searches are not read yet; the first search reads them", "err", err)
 	}
 }
 
-// corrected returns, for each unknown word, the likeliest guess that stands in a match. The index also knows words of chats that the
-// searcher may not read: those are never told.
-func (s *searching) corrected() map[string]string {
+// corrections maps each misspelt word to its best correction that occurs in a match. Reporting
+// others could reveal words from chats that the user may not read.
+func (s *searcher) corrections() map[string]string {
 	out := map[string]string{}
 	for _, c := range s.plan.concepts {
 		for _, g := range slices.Backward(c.guesses) {
-			if slices.ContainsFunc(s.sets, func(m *matches) bool { return m.set.Intersects(bits(m.list(wordField, g.Word))) }) {
+			occursIn := func(m *matches) bool { return m.set.Intersects(bitmapOf(m.postings(wordField, g.Word))) }
+			if slices.ContainsFunc(s.sets, occursIn) {
 				out[c.word] = g.Word
 			}
 		}
 	}
+
 	return out
 }
 
-// prefix adds a concept for the words with a prefix. What stands before the last word of it are ordinary words.
-func (p *planner) prefix(text string) {
+// addPrefix adds a prefix clause. Only the last token of text is a prefix; earlier ones are
+// ordinary words.
+func (p *planner) addPrefix(text string) {
 	all := p.tokens(text)
 	if len(all) == 0 {
 		return
 	}
+
 	last := all[len(all)-1][0]
-	p.word(text[:last.Start])
+	p.addWord(text[:last.Start])
 	c := p.concept(all[len(all)-1])
 	c.stop = false
-	p.expand(c, last)
+	p.expandPrefix(c, last)
 	if len(c.terms) == 0 {
 		p.correct(c, last)
 	}
+
 	p.plan.concepts = append(p.plan.concepts, c)
 }
 
-// expand adds the commonest terms that begin with a word. Those that it is the whole of are there already.
-func (p *planner) expand(c *concept, t analysis.Token) {
+// expandPrefix adds the most frequent terms that start with t to c, which already has the exact
+// term.
+func (p *planner) expandPrefix(c *concept, t analysis.Token) {
 	if p.expansions == 0 {
 		return
 	}
+
 	counts := map[string]uint64{}
 	for name := range fieldNames {
-		p.r.completions(fieldName(fieldOf(name, t.Script)), t.Word, counts, maxCounted)
+		p.snap.countCompletions(fieldName(fieldOf(name, t.Script)), t.Word, counts, maxPrefixCandidates)
 	}
+
 	delete(counts, t.Term)
-	all := slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b)) })
+	all := slices.SortedFunc(maps.Keys(counts), func(a, b string) int {
+		return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b))
+	})
 	all = all[:min(len(all), maxExpansions, p.expansions)]
+
 	p.expansions -= len(all)
 	for _, text := range all {
 		c.terms = append(c.terms, p.lookup(text, t.Script, 1)...)

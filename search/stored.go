@@ -4,7 +4,7 @@ package search
 
 import "encoding/binary"
 
-// storedField is the field with what a result shows about a document: kind, title, text and people, each after its length.
+// storedField holds a document's kind, title, text and people as length-prefixed strings.
 const storedField = "doc"
 
 func pack(d Doc) []byte {
@@ -12,6 +12,7 @@ func pack(d Doc) []byte {
 	if d.Bare {
 		text = ""
 	}
+
 	var b []byte
 	for _, s := range append([]string{string(d.Kind), d.Title, text}, d.People...) {
 		b = binary.AppendUvarint(b, uint64(len(s)))
@@ -20,15 +21,15 @@ func pack(d Doc) []byte {
 	return b
 }
 
-// stored is an unpacked storedField.
-type stored struct {
+// storedDoc is an unpacked storedField.
+type storedDoc struct {
 	kind        Kind
 	title, text string
 	people      []string
 }
 
-// unpack parses what pack has written, as far as it isn't damaged.
-func unpack(b []byte) stored {
+// unpack decodes the output of pack, stopping at the first corrupt length.
+func unpack(b []byte) storedDoc {
 	var all []string
 	for len(b) > 0 {
 		n, w := binary.Uvarint(b)
@@ -38,8 +39,9 @@ func unpack(b []byte) stored {
 		all = append(all, string(b[w:w+int(n)]))
 		b = b[w+int(n):]
 	}
+
 	if len(all) < 3 {
-		return stored{}
+		return storedDoc{}
 	}
-	return stored{kind: Kind(all[0]), title: all[1], text: all[2], people: all[3:]}
+	return storedDoc{kind: Kind(all[0]), title: all[1], text: all[2], people: all[3:]}
 }

@@ -10,65 +10,76 @@ import (
 	"refdesk/search/analysis"
 )
 
-// synonyms are the phrases that staff say mean the same. They are looked up when somebody searches, so nothing has to be indexed again.
+// synonyms holds the staff-defined synonym sets. They are applied at query time, so changing them
+// needs no reindexing.
 type synonyms struct {
-	shared analysis.Synonyms
-	own    map[string]analysis.Synonyms // further ones for its FAQs, by library
+	shared    analysis.Synonyms
+	byLibrary map[string]analysis.Synonyms // additional sets for a library's FAQs
 }
 
-// readSynonyms returns those of the records.
+// readSynonyms loads the synonyms from the store.
 func readSynonyms(r desk.Reader) *synonyms {
-	s := &synonyms{analysis.NewSynonyms(ParseSynonyms(r.Setting(desk.SynonymsSetting))), map[string]analysis.Synonyms{}}
+	s := &synonyms{
+		shared:    analysis.NewSynonyms(ParseSynonyms(r.Setting(desk.SynonymsSetting))),
+		byLibrary: map[string]analysis.Synonyms{},
+	}
 	for _, l := range r.Libraries() {
-		s.own[l.ID] = analysis.NewSynonyms(ParseSynonyms(l.Synonyms))
+		s.byLibrary[l.ID] = analysis.NewSynonyms(ParseSynonyms(l.Synonyms))
 	}
 	return s
 }
 
-// ParseSynonyms parses the list as staff edit it: a set on each line, with equal signs or commas between its phrases. What follows a # at
-// the start of a line is a comment.
+// ParseSynonyms parses a synonym list: one set per line, with phrases separated by "=" or ",".
+// Lines that start with # are comments.
 func ParseSynonyms(text string) [][]string {
+	isSeparator := func(r rune) bool { return r == '=' || r == ',' || r == '\n' || r == '\r' }
 	var out [][]string
 	for line := range strings.Lines(text) {
 		var set []string
 		if strings.HasPrefix(strings.TrimSpace(line), "#") {
 			continue
 		}
-		for _, p := range strings.FieldsFunc(line, func(r rune) bool { return r == '=' || r == ',' || r == '\n' || r == '\r' }) {
-			if p = strings.TrimSpace(p); p != "" {
+
+		for _, p := range strings.FieldsFunc(line, isSeparator) {
+			p = strings.TrimSpace(p)
+			if p != "" {
 				set = append(set, p)
 			}
 		}
+
 		if len(set) > 1 {
 			out = append(out, set)
 		}
 	}
+
 	return out
 }
 
-// addSynonyms lets the words of a query also stand for their synonyms. said are its words in order.
-func (p *planner) addSynonyms(said []analysis.Token) {
-	if s := p.x.synonyms.Load(); s != nil {
-		for phrase, other := range s.shared.In(p.lang, said) {
-			p.alternative(phrase, other)
+// addSynonyms expands the query with the synonyms of phrases in queryTokens.
+func (p *planner) addSynonyms(queryTokens []analysis.Token) {
+	if s := p.index.synonyms.Load(); s != nil {
+		for phrase, other := range s.shared.In(p.lang, queryTokens) {
+			p.addSynonym(phrase, other)
 		}
 	}
 }
 
-// alternative lets another phrase stand for the concepts of a form. Together they score as the phrase does once.
-func (p *planner) alternative(form []analysis.Token, other string) {
-	combo := slices.DeleteFunc(p.concepts(other), func(c *concept) bool { return c.stop })
-	for _, c := range combo {
+// addSynonym lets each word of original also match synonym. The weight is split among those words,
+// so that the synonym scores once.
+func (p *planner) addSynonym(original []analysis.Token, synonym string) {
+	concepts := slices.DeleteFunc(p.concepts(synonym), func(c *concept) bool { return c.stop })
+	for _, c := range concepts {
 		if len(c.terms) == 0 {
-			return // a word of it is nowhere
+			return // one of its words is not indexed, so it cannot match
 		}
 		for _, t := range c.terms {
-			t.weight /= float64(len(form))
+			t.weight /= float64(len(original))
 		}
 	}
-	for _, word := range form {
-		if c := p.known[word.Term]; c != nil && len(combo) > 0 {
-			c.combos = append(c.combos, combo)
+
+	for _, word := range original {
+		if c := p.byTerm[word.Term]; c != nil && len(concepts) > 0 {
+			c.synonyms = append(c.synonyms, concepts)
 		}
 	}
 }

@@ -10,47 +10,52 @@ import (
 	"refdesk/search/analysis"
 )
 
-// Positions are not in the index: they would make it half as large again. That the words of a phrase stand side by
-// side is looked up in the kept text, and only for documents that get onto the page.
+// Term positions are not indexed, since they would grow the index by half. Phrases are verified
+// against the stored text instead, and normally only for documents that reach the page.
 
-// verified reports whether a document has the phrases that it must have, and none that it must not.
-func (s *searching) verified(sg *seg, doc uint32) bool {
-	if s.sure || len(s.plan.phrases) == 0 {
+// matchesPhrases reports whether a document contains all required phrases and no excluded one.
+func (s *searcher) matchesPhrases(sg *segmentReader, doc uint32) bool {
+	if s.phrasesVerified || len(s.plan.phrases) == 0 {
 		return true
 	}
-	if s.r.over() {
+	if s.snap.aborted() {
 		return false
 	}
+
 	d := sg.stored(doc)
 	values := append([]string{d.title, d.text}, d.people...)
 	if whole := analysis.Unbroken(d.text); whole != d.text {
 		values = append(values, whole)
 	}
+
 	var texts [][]analysis.Token
 	for _, v := range values {
-		texts = append(texts, s.x.langs[0].Tokens(v))
+		texts = append(texts, s.index.langs[0].Tokens(v))
 	}
-	return !slices.ContainsFunc(s.plan.phrases, func(ph *phrase) bool { return slices.ContainsFunc(texts, ph.in) == ph.not })
+
+	violated := func(ph *phrase) bool { return slices.ContainsFunc(texts, ph.occursIn) == ph.negated }
+	return !slices.ContainsFunc(s.plan.phrases, violated)
 }
 
 // verifyAll checks the phrases in every document, for exact counts.
-func (s *searching) verifyAll() {
+func (s *searcher) verifyAll() {
 	for _, m := range s.sets {
 		kept := roaring.New()
 		for it := m.set.Iterator(); it.HasNext(); {
-			if doc := it.Next(); s.verified(m.seg, doc) {
+			if doc := it.Next(); s.matchesPhrases(m.segmentReader, doc) {
 				kept.Add(doc)
 			}
 		}
 		m.set = kept
 	}
-	s.sure = true
+	s.phrasesVerified = true
 }
 
-// in reports whether the words of a phrase stand side by side in a text.
-func (ph *phrase) in(text []analysis.Token) bool {
-	for i := range len(text) - len(ph.must) + 1 {
-		if slices.EqualFunc(text[i:i+len(ph.must)], ph.must, func(t analysis.Token, c *concept) bool { return t.Word == c.word }) {
+// occursIn reports whether text contains the phrase.
+func (ph *phrase) occursIn(text []analysis.Token) bool {
+	sameWord := func(t analysis.Token, c *concept) bool { return t.Word == c.word }
+	for i := range len(text) - len(ph.words) + 1 {
+		if slices.EqualFunc(text[i:i+len(ph.words)], ph.words, sameWord) {
 			return true
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"testing"
 )
 
-func TestHolds(t *testing.T) {
+func TestContains(t *testing.T) {
 	d := open(t)
-	d.lines("The Xylophones of Willowmere", "nothing else", "Straße")
+	d.addLines("The Xylophones of Willowmere", "nothing else", "Straße")
 	ctx := context.Background()
 	for _, tc := range []struct {
 		rule, word string
@@ -22,9 +22,10 @@ func TestHolds(t *testing.T) {
 		{"what nobody wrote", "zither", false},
 	} {
 		if got, err := d.Contains(ctx, tc.word); err != nil || got != tc.want {
-			t.Errorf("%s: %v, %v", tc.rule, got, err)
+			t.Errorf("%s: got %v, %v, want %v", tc.rule, got, err, tc.want)
 		}
 	}
+
 	if err := d.Change(ctx, nil, []string{"l1"}, 9); err != nil {
 		t.Fatal(err)
 	}

@@ -11,16 +11,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// maxWhole limits the text of a whole chat or ticket, in bytes.
-const maxWhole = 256 << 10
+// maxCombinedText limits the concatenated text of a chat or ticket, in bytes.
+const maxCombinedText = 256 << 10
 
 func lineID(seq uint64) string      { return fmt.Sprintf("l%016x", seq) }
 func entryID(seq uint64) string     { return fmt.Sprintf("e%016x", seq) }
 func chatID(number uint64) string   { return fmt.Sprintf("c%016x", number) }
 func ticketID(number uint64) string { return fmt.Sprintf("t%016x", number) }
 
-// states returns the values by which is: finds a chat.
-func states(chat *desk.Chat) []string {
+// isValues returns the values of the is: filter that match a chat.
+func isValues(chat *desk.Chat) []string {
 	switch chat.State {
 	case desk.Missed:
 		if chat.FollowUp == desk.InTicket {
@@ -37,8 +37,8 @@ func states(chat *desk.Chat) []string {
 	return []string{"open"}
 }
 
-// has returns the values by which has: finds a chat.
-func has(chat *desk.Chat) (out []string) {
+// hasValues returns the values of the has: filter that match a chat.
+func hasValues(chat *desk.Chat) (out []string) {
 	if chat.Email != "" {
 		out = append(out, "email")
 	}
@@ -48,11 +48,11 @@ func has(chat *desk.Chat) (out []string) {
 	return out
 }
 
-// umlauts replaces the letters that German names are also written without.
+// umlauts transliterates German umlauts, so that Mueller finds Müller.
 var umlauts = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "Ä", "Ae", "Ö", "Oe", "Ü", "Ue")
 
-// knownAs returns the names, addresses and numbers by which people search for somebody.
-func knownAs(names ...string) (out []string) {
+// nameVariants returns the non-empty names and their transliterations.
+func nameVariants(names ...string) (out []string) {
 	for _, n := range names {
 		if n == "" {
 			continue
@@ -65,55 +65,82 @@ func knownAs(names ...string) (out []string) {
 	return out
 }
 
-func about(chat *desk.Chat) Doc {
+func chatMetadata(chat *desk.Chat) Doc {
 	return Doc{
-		Chat: chat.Number, Dept: chat.Department, Staff: slices.Concat([]string{chat.Owner}, chat.Joined, chat.Watching), Patron: knownAs(chat.Name, chat.Email),
-		Tags: chat.Tags, Has: has(chat), Is: states(chat), Rating: int(chat.Score),
+		Chat:   chat.Number,
+		Dept:   chat.Department,
+		Staff:  slices.Concat([]string{chat.Owner}, chat.Joined, chat.Watching),
+		Patron: nameVariants(chat.Name, chat.Email),
+		Tags:   chat.Tags,
+		Has:    hasValues(chat),
+		Is:     isValues(chat),
+		Rating: int(chat.Score),
 	}
 }
 
 func lineDoc(chat *desk.Chat, l *desk.Line) Doc {
-	d := about(chat)
-	d.ID, d.Kind, d.Time, d.Text, d.Role = lineID(l.Seq), Line, l.At.Std(), l.Text, string(l.From)
+	d := chatMetadata(chat)
+	d.ID = lineID(l.Seq)
+	d.Kind = Line
+	d.Time = l.At.Std()
+	d.Text = l.Text
+	d.Role = string(l.From)
+
 	switch l.Kind {
 	case desk.NoteLine:
 		d.Role = "note"
 	case desk.FileLine:
 		d.Has = append(d.Has, "file")
 	}
+
 	return d
 }
 
-// chatDoc returns the document for a chat as a whole, so that words in different lines meet. Its text stands in its lines already.
+// chatDoc returns the document for a whole chat, which lets a query match words from different
+// lines. Its text is not stored, since the line documents have it.
 func chatDoc(chat *desk.Chat, lines []*desk.Line) Doc {
-	d := about(chat)
-	d.ID, d.Kind, d.Time, d.Bare = chatID(chat.Number), Chat, chat.Opened.Std(), true
+	d := chatMetadata(chat)
+	d.ID = chatID(chat.Number)
+	d.Kind = Chat
+	d.Time = chat.Opened.Std()
+	d.Bare = true
 	d.People = slices.Concat(d.Patron, []string{strconv.FormatUint(chat.Number, 10)})
+
 	if slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Kind == desk.FileLine }) {
 		d.Has = append(d.Has, "file")
 	}
-	d.Text = wholeText(lines, func(l *desk.Line) string { return l.Text })
+	d.Text = joinTexts(lines, func(l *desk.Line) string { return l.Text })
 	return d
 }
 
-// wholeText joins the texts of lines or entries, as far as they fit.
-func wholeText[T any](all []T, textOf func(T) string) string {
+// joinTexts concatenates the texts of lines or entries, up to maxCombinedText.
+func joinTexts[T any](all []T, textOf func(T) string) string {
 	var b strings.Builder
 	for _, x := range all {
-		if b.Len()+len(textOf(x)) > maxWhole {
+		if b.Len()+len(textOf(x)) > maxCombinedText {
 			break
 		}
 		b.WriteString(textOf(x))
 		b.WriteByte('\n')
 	}
+
 	return b.String()
 }
 
-func aboutTicket(t *desk.Ticket) Doc {
-	d := Doc{Chat: t.Number, Dept: t.Department, Patron: knownAs(t.Name, t.Email), Tags: t.Tags, Is: []string{"ticket", "open"}, Has: []string{"email"}}
+func ticketMetadata(t *desk.Ticket) Doc {
+	d := Doc{
+		Chat:   t.Number,
+		Dept:   t.Department,
+		Patron: nameVariants(t.Name, t.Email),
+		Tags:   t.Tags,
+		Is:     []string{"ticket", "open"},
+		Has:    []string{"email"},
+	}
+
 	if t.State == desk.TicketClosed {
 		d.Is[1] = "closed"
 	}
+
 	d.Staff = []string{t.Assignee}
 	if t.Email == "" {
 		d.Has = nil
@@ -122,24 +149,35 @@ func aboutTicket(t *desk.Ticket) Doc {
 }
 
 func entryDoc(t *desk.Ticket, e *desk.TicketEntry) Doc {
-	d := aboutTicket(t)
-	d.ID, d.Kind, d.Time, d.Text, d.Role = entryID(e.Seq), Entry, e.At.Std(), e.Text, string(e.From)
+	d := ticketMetadata(t)
+	d.ID = entryID(e.Seq)
+	d.Kind = Entry
+	d.Time = e.At.Std()
+	d.Text = e.Text
+	d.Role = string(e.From)
+
 	if e.Kind == desk.EntryNote {
 		d.Role = "note"
 	}
 	if len(e.Files) > 0 {
 		d.Has = append(d.Has, "file")
 	}
+
 	return d
 }
 
 func ticketDoc(t *desk.Ticket, entries []*desk.TicketEntry) Doc {
-	d := aboutTicket(t)
-	d.ID, d.Kind, d.Time, d.Title, d.Bare = ticketID(t.Number), Ticket, t.Opened.Std(), t.Subject, true
+	d := ticketMetadata(t)
+	d.ID = ticketID(t.Number)
+	d.Kind = Ticket
+	d.Time = t.Opened.Std()
+	d.Title = t.Subject
+	d.Bare = true
 	d.People = slices.Concat(d.Patron, []string{strconv.FormatUint(t.Number, 10)})
+
 	if slices.ContainsFunc(entries, func(e *desk.TicketEntry) bool { return len(e.Files) > 0 }) {
 		d.Has = append(d.Has, "file")
 	}
-	d.Text = wholeText(entries, func(e *desk.TicketEntry) string { return e.Text })
+	d.Text = joinTexts(entries, func(e *desk.TicketEntry) string { return e.Text })
 	return d
 }
