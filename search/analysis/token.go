@@ -225,5 +225,6 @@ func Words(text string) (out []string) {
 	return out
 }
 
-// plain tokenizes without stemming or stop words.
-var plain = NewLanguage("")
+// plain tokenizes without stemming or stop words. It avoids NewLanguage, which would parse every
+// locale file during package initialization.
+var plain = &Language{}
