@@ -167,7 +167,9 @@ func (a *Answers) patronQuestions(ctx context.Context, actor desk.Actor, number 
 		}
 	}
 
-	first := slices.IndexFunc(messages, func(msg message) bool { return msg.fromPatron && hasContent(a.faqs.languages, msg.text) })
+	first := slices.IndexFunc(messages, func(msg message) bool {
+		return msg.fromPatron && hasContent(a.faqs.languages, msg.text)
+	})
 	if first >= 0 {
 		out = []string{last, messages[first].text}
 	}

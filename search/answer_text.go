@@ -23,7 +23,9 @@ type answerBuilder struct {
 
 // answers returns the answers to questions, in the same order. It skips near-duplicates of existing
 // proposals, and the chat or ticket numbered except.
-func (b *answerBuilder) answers(questions []similarQuestion, except uint64, existing []desk.Proposal) (out []desk.Proposal, err error) {
+func (b *answerBuilder) answers(
+	questions []similarQuestion, except uint64, existing []desk.Proposal,
+) (out []desk.Proposal, err error) {
 	known := make([]map[string]bool, 0, len(existing))
 	for _, p := range existing {
 		known = append(known, contentStems(b.langs, p.Text))

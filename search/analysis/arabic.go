@@ -17,7 +17,7 @@ func arabicTerm(raw string) string {
 	w := strings.Map(func(r rune) rune {
 		switch {
 		case !unicode.IsLetter(r) && !unicode.IsDigit(r):
-			return -1 // vowel marks, and the blanks inside some ligatures
+			return -1 // vowel marks, and the spaces inside some ligatures
 		case r == 'أ' || r == 'إ' || r == 'آ' || r == 'ٱ':
 			return 'ا'
 		case r == 'ى' || r == 'ی':

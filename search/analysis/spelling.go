@@ -40,7 +40,7 @@ func NewVocabulary(words iter.Seq[string]) *Vocabulary {
 
 // Guess is a candidate spelling correction.
 type Guess struct {
-	Word   string  // as in the vocabulary
+	Word   string  // original spelling, with accents
 	Weight float64 // below 1; decreases with edit distance and rank
 
 	edits          int

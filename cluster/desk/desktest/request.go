@@ -160,7 +160,7 @@ func parseDuration(word string) time.Duration {
 	return d
 }
 
-// accountOrDepartment reads "ana" or "#reference".
+// accountOrDepartment parses "ana" or "#reference".
 func accountOrDepartment(word string) (account, department string) {
 	if id, ok := strings.CutPrefix(word, "#"); ok {
 		return "", id

@@ -105,7 +105,7 @@ func splitAtMidnight(day, from, to int) []desk.Opening {
 	return out
 }
 
-// parseDays reads "mon", "monday" or "mon-fri".
+// parseDays parses "mon", "monday" or "mon-fri".
 func parseDays(word string) ([]int, error) {
 	first, last, isRange := strings.Cut(word, "-")
 	from, err := parseDay(first)
@@ -139,7 +139,7 @@ func parseDay(word string) (int, error) {
 	return 0, fmt.Errorf("%q is no day; write mon, tue, wed, thu, fri, sat or sun", word)
 }
 
-// parseSpan reads "9:00-17:30" or "9-17" as minutes after midnight; the end may be 24:00.
+// parseSpan parses "9:00-17:30" or "9-17" as minutes after midnight; the end may be 24:00.
 func parseSpan(word string) (from, to int, err error) {
 	a, b, ok := strings.Cut(word, "-")
 	from, fromOK := parseMinute(a)

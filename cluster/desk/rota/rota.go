@@ -10,7 +10,7 @@ import (
 	"math"
 	"slices"
 	"time"
-	_ "time/tzdata" // a desk knows its time zones on any machine
+	_ "time/tzdata" // do not depend on the host's tz database
 
 	"refdesk/cluster/desk"
 )

@@ -64,7 +64,7 @@ func parseUTCOffset(s string) (seconds int, ok bool) {
 	if err != nil || len(s) < 5 {
 		return 0, false
 	}
-	if len(s) < 7 { // without seconds
+	if len(s) < 7 { // +hhmm rather than +hhmmss
 		n *= 100
 	}
 

@@ -16,8 +16,8 @@ const (
 	cellBreaks = ";\t\r\n"
 )
 
-// EscapeFormulas prevents CSV injection: it inserts an apostrophe wherever a spreadsheet could see the start
-// of a formula. Row.Text removes the apostrophes again.
+// EscapeFormulas prevents CSV injection: it inserts an apostrophe wherever a spreadsheet could see
+// the start of a formula. Row.Text removes the apostrophes again.
 func EscapeFormulas(cell string) string {
 	return mapFormulas(cell, func(formula string) string { return "'" + formula })
 }
@@ -54,7 +54,8 @@ func mapFormulas(text string, f func(string) string) string {
 	return out.String()
 }
 
-// isPadding reports whether r may precede a formula. Apostrophes count, so that EscapeFormulas is reversible.
+// isPadding reports whether r may precede a formula. Apostrophes count, so that EscapeFormulas is
+// reversible.
 func isPadding(r rune) bool { return unicode.IsSpace(r) || r == '"' || r == '\'' }
 
 func isFormula(part string) bool {

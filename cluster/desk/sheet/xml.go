@@ -47,7 +47,7 @@ func fromXML(text string, k Kind) (string, sheetChoice, error) {
 	d := xml.NewDecoder(strings.NewReader(strings.Map(legalInXML, text)))
 	d.Strict = false
 	d.Entity = xml.HTMLEntity
-	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // it is decoded already
+	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // the text is already UTF-8
 	b := &xmlBook{kind: k, bestCount: -1, out: limitedBuilder{left: max(k.Bytes, minTextLimit)}}
 	b.rows = csv.NewWriter(&b.out)
 

@@ -124,7 +124,14 @@ func Read(r io.Reader, o Options) (*File, error) {
 		return nil, err
 	}
 
-	f := &File{Kind: o.Kind, Report: t.Report(), opts: o, table: t, authorCounts: map[string]int{}, rowPerMessage: hasRowPerMessage(t)}
+	f := &File{
+		Kind:          o.Kind,
+		Report:        t.Report(),
+		opts:          o,
+		table:         t,
+		authorCounts:  map[string]int{},
+		rowPerMessage: hasRowPerMessage(t),
+	}
 	if f.Kind == "" {
 		f.Kind = f.detectKind()
 	}
