@@ -11,7 +11,6 @@ package account
 import (
 	"context"
 	"crypto/cipher"
-	"crypto/sha256"
 	"errors"
 	"log/slog"
 	"net/netip"
@@ -137,7 +136,7 @@ func (s *Service) Begin(mechanism string, remote netip.Addr) (Exchange, error) {
 	case mechanism == Plain:
 		return &plain{s: s, network: limit.Network(remote)}, nil
 	}
-	return newScram(s, mechanism, limit.Network(remote)), nil
+	return newSCRAMExchange(s, mechanism, limit.Network(remote)), nil
 }
 
 // Normalise turns the user name that a client sent into an account: its local part by the PRECIS profile UsernameCaseMapped
@@ -217,5 +216,5 @@ func (s *Service) decoyBytes(what, account string) []byte { return macOf(s.cfg.S
 
 // macOf returns the MAC of a purpose and an account.
 func macOf(key []byte, what, account string) []byte {
-	return hashFunc(sha256.New).mac(key, what+"\x00"+account)
+	return hmacSHA256(key, what+"\x00"+account)
 }

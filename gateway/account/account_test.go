@@ -276,7 +276,7 @@ func TestPasswords(t *testing.T) {
 
 // TestVectors are the examples of RFC 5802 §5 and RFC 7677 §3.
 func TestVectors(t *testing.T) {
-	s, _ := newService(t)
+	s, m := newService(t)
 	tests := []struct{ mech, salt, bare, first, final, proof, signature string }{
 		{
 			ScramSHA1, "QSXCR+Q6sek8bf92", "n=user,r=fyko+d2lbbFgONRv9qkxdawL",
@@ -298,15 +298,25 @@ func TestVectors(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		x := newScram(s, tt.mech, limit.Network(office))
-		x.devices, x.known = []*desk.Device{d}, true
-		got, signature := x.prove(proof, tt.bare+","+tt.first+","+tt.final)
-		if got != d || base64.StdEncoding.EncodeToString(signature) != tt.signature {
-			t.Errorf("%s: %v %x", tt.mech, got, signature)
+		m.devices["user"] = []*desk.Device{d}
+
+		_, clientNonce, _ := strings.Cut(tt.bare, ",r=")
+		authenticate := func() (string, error) {
+			x := newSCRAMExchange(s, tt.mech, limit.Network(office))
+			_, x.nonce, _ = strings.Cut(tt.final, clientNonce)
+			if got, _, err := x.Next(t.Context(), []byte("n,,"+tt.bare)); err != nil || string(got) != tt.first {
+				t.Fatalf("%s: got challenge %q, %v; want %q", tt.mech, got, err, tt.first)
+			}
+			got, _, err := x.Next(t.Context(), []byte(tt.final+",p="+base64.StdEncoding.EncodeToString(proof)))
+			return string(got), err
+		}
+
+		if got, err := authenticate(); err != nil || got != "v="+tt.signature {
+			t.Errorf("%s: got %q, %v; want v=%s", tt.mech, got, err, tt.signature)
 		}
 		proof[0] ^= 1
-		if got, _ := x.prove(proof, tt.bare+","+tt.first+","+tt.final); got != nil {
-			t.Errorf("%s: a wrong proof holds", tt.mech)
+		if _, err := authenticate(); condition(err) != NotAuthorized {
+			t.Errorf("%s: wrong proof: got %v, want %s", tt.mech, err, NotAuthorized)
 		}
 	}
 }

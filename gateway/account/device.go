@@ -4,13 +4,12 @@ package account
 
 import (
 	"crypto/hmac"
-	"crypto/pbkdf2"
 	"crypto/rand"
-	"crypto/sha1"
 	"crypto/sha256"
 	"errors"
-	"hash"
 	"strings"
+
+	"github.com/xdg-go/scram"
 
 	"refdesk/cluster/desk"
 )
@@ -74,34 +73,28 @@ func Derive(account, name, password string, salt []byte, iterations int) (*desk.
 	}
 	d := &desk.Device{Account: account, Name: name, Salt: salt, Iterations: uint32(iterations)}
 	var err error
-	if d.Stored1, d.Server1, err = hashFunc(sha1.New).keys(password, salt, iterations); err != nil {
+	if d.Stored1, d.Server1, err = deriveKeys(scram.SHA1, password, salt, iterations); err != nil {
 		return nil, err
 	}
-	if d.Stored256, d.Server256, err = hashFunc(sha256.New).keys(password, salt, iterations); err != nil {
+	if d.Stored256, d.Server256, err = deriveKeys(scram.SHA256, password, salt, iterations); err != nil {
 		return nil, err
 	}
 	return d, nil
 }
 
-// hashFunc is a hash function of SCRAM, with the computations that SCRAM does with it.
-type hashFunc func() hash.Hash
-
-func (h hashFunc) keys(password string, salt []byte, iterations int) (stored, server []byte, err error) {
-	salted, err := pbkdf2.Key(h, password, salt, iterations, h().Size())
+// deriveKeys returns the SCRAM StoredKey and ServerKey of a password, without applying SASLprep.
+func deriveKeys(hash scram.HashGeneratorFcn, password string, salt []byte, iterations int) (stored, server []byte, err error) {
+	client, err := hash.NewClientUnprepped("", password, "")
 	if err != nil {
 		return nil, nil, err
 	}
-	return h.sum(h.mac(salted, "Client Key")), h.mac(salted, "Server Key"), nil
+
+	credentials, err := client.GetStoredCredentialsWithError(scram.KeyFactors{Salt: string(salt), Iters: iterations})
+	return credentials.StoredKey, credentials.ServerKey, err
 }
 
-func (h hashFunc) sum(data []byte) []byte {
-	d := h()
-	d.Write(data)
-	return d.Sum(nil)
-}
-
-func (h hashFunc) mac(key []byte, text string) []byte {
-	m := hmac.New(h, key)
-	m.Write([]byte(text))
-	return m.Sum(nil)
+func hmacSHA256(key []byte, text string) []byte {
+	mac := hmac.New(sha256.New, key)
+	mac.Write([]byte(text))
+	return mac.Sum(nil)
 }

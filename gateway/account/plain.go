@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
-	"crypto/sha256"
 	"crypto/subtle"
 	"net/netip"
 	"strconv"
@@ -14,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	lru "github.com/hashicorp/golang-lru/v2"
+	"github.com/xdg-go/scram"
 	"golang.org/x/text/secure/precis"
 
 	"refdesk/cluster/desk"
@@ -108,7 +108,7 @@ func newPlainCache() *plainCache {
 
 func (c *plainCache) key(account, password string, d *desk.Device) [32]byte {
 	parts := []string{account, password, strconv.Itoa(int(d.Iterations)), string(d.Salt)} // none but the last can hold a NUL
-	return [32]byte(hashFunc(sha256.New).mac(c.secret[:], strings.Join(parts, "\x00")))
+	return [32]byte(hmacSHA256(c.secret[:], strings.Join(parts, "\x00")))
 }
 
 // stored returns the SCRAM-SHA-256 stored key of a password, with the salt of a device.
@@ -116,6 +116,6 @@ func (c *plainCache) stored(account, password string, d *desk.Device) ([]byte, e
 	if stored, ok := c.entries.Get(c.key(account, password, d)); ok {
 		return stored, nil
 	}
-	stored, _, err := hashFunc(sha256.New).keys(password, d.Salt, int(d.Iterations))
+	stored, _, err := deriveKeys(scram.SHA256, password, d.Salt, int(d.Iterations))
 	return stored, err
 }
