@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"mellium.im/xmpp/jid"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp/element"
@@ -101,7 +102,7 @@ func (a Archive) filter(q ArchiveQuery) (f desk.ArchiveFilter, found bool, bad *
 	after, knownAfter := a.IDs.Seq(q.AfterID)
 	before, knownBefore := a.IDs.Seq(q.BeforeID)
 	if q.AfterID != "" && !knownAfter || q.BeforeID != "" && !knownBefore {
-		return f, false, &StanzaError{Condition: ItemNotFound, Text: "this id is not of this archive"}
+		return f, false, &StanzaError{Condition: stanza.ItemNotFound, Text: "this id is not of this archive"}
 	}
 	f = desk.ArchiveFilter{After: after, Before: before, Back: q.Last, Limit: q.Max}
 	if !q.Start.IsZero() {
@@ -115,7 +116,7 @@ func (a Archive) filter(q ArchiveQuery) (f desk.ArchiveFilter, found bool, bad *
 	}
 	with, err := ParseJID(q.With)
 	if err != nil {
-		return f, false, &StanzaError{Condition: BadRequest, Text: "with is an address"}
+		return f, false, &StanzaError{Condition: stanza.BadRequest, Text: "with is an address"}
 	}
 	found, bad = a.Narrow(&f, with)
 	return f, found, bad
@@ -128,7 +129,7 @@ func (a Archive) pick(f desk.ArchiveFilter, ids []string) (page ArchivePage, bad
 		f.After, f.Before, f.Limit = max(seq, 1)-1, seq+1, 1
 		one, bad := a.Read(f)
 		if bad != nil || one.Empty() {
-			return page, cmp.Or(bad, &StanzaError{Condition: ItemNotFound, Text: "there is no such message in the archive, or no longer"})
+			return page, cmp.Or(bad, &StanzaError{Condition: stanza.ItemNotFound, Text: "there is no such message in the archive, or no longer"})
 		}
 		page.messages = append(page.messages, one.messages...)
 	}

@@ -8,6 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"mellium.im/xmpp/form"
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/gateway/xmpp/element"
 )
 
@@ -26,10 +29,21 @@ type ArchiveQuery struct {
 
 // ArchiveForm returns the form with the fields that a query may have (XEP-0313 §4.1.5).
 func ArchiveForm() *element.Element {
-	anyText := element.New(NSValidate, "validate").Set("datatype", "xs:string").Add(element.New(NSValidate, "open"))
-	return element.New(NSArchive, "query").Add(Form("form", NSArchive,
-		Field("with", "jid-single"), Field("start", "text-single"), Field("end", "text-single"),
-		Field("before-id", "text-single"), Field("after-id", "text-single"), Field("ids", "list-multi").Add(anyText)))
+	x := Marshal(form.New(
+		FormType(NSArchive),
+		form.JID("with"),
+		form.Text("start"),
+		form.Text("end"),
+		form.Text("before-id"),
+		form.Text("after-id"),
+		form.ListMulti("ids"),
+	))
+
+	// The ids field accepts any string (XEP-0122), which package form cannot express.
+	ids := x.Children[len(x.Children)-1].Element
+	ids.Add(element.New(NSValidate, "validate").Set("datatype", "xs:string").Add(element.New(NSValidate, "open")))
+
+	return element.New(NSArchive, "query").Add(x)
 }
 
 // ReadArchiveQuery parses a query. The error is the answer to an invalid one.
@@ -44,12 +58,12 @@ func ReadArchiveQuery(query *element.Element) (ArchiveQuery, *StanzaError) {
 	if most := page.Child(NSRSM, "max"); most != nil {
 		n, err := strconv.Atoi(most.Content())
 		if err != nil || n < 0 {
-			return q, &StanzaError{Condition: BadRequest, Text: "max is a number"}
+			return q, &StanzaError{Condition: stanza.BadRequest, Text: "max is a number"}
 		}
 		q.Max = min(n, maxPage)
 	}
 	if page.Child(NSRSM, "index") != nil {
-		return q, &StanzaError{Condition: NotImplemented, Text: "pages are asked for by id, not by number"}
+		return q, &StanzaError{Condition: stanza.FeatureNotImplemented, Text: "pages are asked for by id, not by number"}
 	}
 	// A page within the limits that the form has. The nearer limit is the one that a client has come to by paging.
 	before := page.Child(NSRSM, "before")
@@ -65,7 +79,7 @@ func (q *ArchiveQuery) take(field *element.Element) *StanzaError {
 	switch field.Attr("var") {
 	case "FORM_TYPE":
 		if value != NSArchive {
-			return &StanzaError{Condition: BadRequest, Text: "the form is for something else"}
+			return &StanzaError{Condition: stanza.BadRequest, Text: "the form is for something else"}
 		}
 	case "with":
 		q.With = value
@@ -83,10 +97,10 @@ func (q *ArchiveQuery) take(field *element.Element) *StanzaError {
 	case "ids":
 		q.IDs = append(q.IDs, FieldValues(field)...)
 	default:
-		return &StanzaError{Condition: NotImplemented, Text: "the archive can't be searched by " + field.Attr("var")}
+		return &StanzaError{Condition: stanza.FeatureNotImplemented, Text: "the archive can't be searched by " + field.Attr("var")}
 	}
 	if err != nil {
-		return &StanzaError{Condition: BadRequest, Text: "a time is written as in 2026-09-07T10:00:00Z"}
+		return &StanzaError{Condition: stanza.BadRequest, Text: "a time is written as in 2026-09-07T10:00:00Z"}
 	}
 	return nil
 }

@@ -5,52 +5,31 @@ package xmpp
 import (
 	"cmp"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/gateway/xmpp/element"
 )
 
-// Condition is a defined condition of a stanza error (RFC 6120 §8.3.3).
-type Condition string
-
-// The conditions that the desk uses.
-const (
-	BadRequest           Condition = "bad-request"
-	ConflictCondition    Condition = "conflict"
-	NotImplemented       Condition = "feature-not-implemented"
-	Forbidden            Condition = "forbidden"
-	Gone                 Condition = "gone"
-	InternalServerError  Condition = "internal-server-error"
-	ItemNotFound         Condition = "item-not-found"
-	JIDMalformed         Condition = "jid-malformed"
-	NotAcceptable        Condition = "not-acceptable"
-	NotAllowed           Condition = "not-allowed"
-	PolicyViolation      Condition = "policy-violation"
-	RecipientUnavailable Condition = "recipient-unavailable"
-	RegistrationRequired Condition = "registration-required"
-	RemoteServerNotFound Condition = "remote-server-not-found"
-	ResourceConstraint   Condition = "resource-constraint"
-	ServiceUnavailable   Condition = "service-unavailable"
-	UnexpectedRequest    Condition = "unexpected-request"
-)
-
-// Kind returns the default type of the condition, which says what the sender may do about it.
-func (c Condition) Kind() string {
+// defaultErrorType returns the error type that goes with a condition (RFC 6120 §8.3.3).
+func defaultErrorType(c stanza.Condition) stanza.ErrorType {
 	switch c {
-	case BadRequest, Gone, JIDMalformed, NotAcceptable, PolicyViolation:
-		return "modify"
-	case Forbidden, RegistrationRequired:
-		return "auth"
-	case RecipientUnavailable, ResourceConstraint, UnexpectedRequest:
-		return "wait"
+	case stanza.BadRequest, stanza.Gone, stanza.JIDMalformed, stanza.NotAcceptable, stanza.PolicyViolation:
+		return stanza.Modify
+	case stanza.Forbidden, stanza.RegistrationRequired:
+		return stanza.Auth
+	case stanza.RecipientUnavailable, stanza.ResourceConstraint, stanza.UnexpectedRequest:
+		return stanza.Wait
 	}
-	return "cancel"
+	return stanza.Cancel
 }
 
-// StanzaError is an error response as a Go error: handlers return it, streams write it.
+// StanzaError holds the arguments for a [stanza.Error], plus the application-specific condition
+// that mellium's type has no field for. Handlers return it as a Go error.
 type StanzaError struct {
-	Condition Condition
-	Type      string           // "auth cancel continue modify wait"; "" means Condition.Kind()
-	Text      string           // for people; "" for none
-	App       *element.Element // an application's own condition, or nil
+	Condition stanza.Condition
+	Type      stanza.ErrorType // defaults to the usual type for Condition
+	Text      string           // optional description, in English
+	App       *element.Element // optional application-specific condition
 }
 
 // Error names the condition and the text.
@@ -63,11 +42,11 @@ func (e *StanzaError) Error() string {
 
 // Element returns the error child of a stanza.
 func (e *StanzaError) Element() *element.Element {
-	el := element.New(NSClient, "error").Set("type", cmp.Or(e.Type, e.Condition.Kind())).Add(element.New(NSStanzas, string(e.Condition)))
-	if e.Text != "" {
-		el.Add(element.Text(NSStanzas, "text", e.Text).SetIn(element.NSXML, "lang", "en"))
-	}
-	return el.Add(e.App)
+	return Marshal(stanza.Error{
+		Type:      cmp.Or(e.Type, defaultErrorType(e.Condition)),
+		Condition: e.Condition,
+		Text:      map[string]string{"en": e.Text},
+	}).Add(e.App)
 }
 
 // ErrorReply returns the error response to a stanza. It returns nil where RFC 6120 §8.3.1 forbids a response: to an error, and
@@ -77,15 +56,19 @@ func ErrorReply(el *element.Element, e *StanzaError) *element.Element {
 	if kind == TypeError || el.Local == "iq" && kind == ResultType {
 		return nil
 	}
-	return stanza(el.Local, TypeError, el.Attr("to"), el.Attr("from"), el.Attr("id")).Add(e.Element())
+	return newStanza(el.Local, TypeError, el.Attr("to"), el.Attr("from"), el.Attr("id")).Add(e.Element())
 }
 
 // ReadError returns the condition of an error stanza, or "".
-func ReadError(el *element.Element) Condition {
-	for c := range el.Child(NSClient, "error").Elements() {
-		if c.Space == NSStanzas && c.Local != "text" {
-			return Condition(c.Local)
-		}
+func ReadError(el *element.Element) stanza.Condition {
+	child := el.Child(NSClient, "error")
+	if child == nil {
+		return ""
 	}
-	return ""
+
+	var e stanza.Error
+	if err := child.Decode(&e); err != nil {
+		return stanza.UndefinedCondition
+	}
+	return e.Condition
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"mellium.im/xmpp/delay"
+
 	"refdesk/gateway/xmpp/element"
 )
 
@@ -18,7 +20,9 @@ func Stamp(t time.Time) string { return t.UTC().Format(stampLayout) }
 
 // Delay returns the element that says that a stanza was first sent at t (XEP-0203). from is the entity that delayed it, or "".
 func Delay(t time.Time, from string) *element.Element {
-	return element.New(NSDelay, "delay").Set("from", from).Set("stamp", Stamp(t))
+	// mellium trims trailing zeros, but a stamp without a fraction stands for a whole second here
+	// (see ReadDelay), so keep all three digits.
+	return Marshal(delay.Delay{From: trustedJID(from), Time: t}).Set("stamp", Stamp(t))
 }
 
 // ReadDelay returns the time at which a stanza claims to have been sent. Clients put a stamp on stanzas that they send again,
@@ -45,7 +49,7 @@ func Displayed(id string) *element.Element { return element.New(NSMarkers, "disp
 // Carbon wraps a copy of a message that another resource of the account has "sent" or "received". from is the account's bare
 // address, to the full one (XEP-0280 §7, XEP-0297). The message is shared, not copied.
 func Carbon(direction string, message *element.Element, from, to string) *element.Element {
-	return stanza("message", message.Attr("type"), from, to, "").Add(
+	return newStanza("message", message.Attr("type"), from, to, "").Add(
 		element.New(NSCarbons, direction).Add(element.New(NSForward, "forwarded").Add(message)))
 }
 

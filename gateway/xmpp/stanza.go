@@ -7,6 +7,8 @@ import (
 	"encoding/hex"
 	"slices"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/gateway/xmpp/element"
 )
 
@@ -27,7 +29,7 @@ const (
 
 // Message returns a message; with an empty body it has no body element. kind is its type, "" for normal.
 func Message(kind, from, to, id, body string) *element.Element {
-	m := stanza("message", kind, from, to, id)
+	m := newStanza("message", kind, from, to, id)
 	if body != "" {
 		m.Add(element.Text(NSClient, "body", body))
 	}
@@ -35,7 +37,9 @@ func Message(kind, from, to, id, body string) *element.Element {
 }
 
 // Presence returns a presence; kind "" means available.
-func Presence(kind, from, to string) *element.Element { return stanza("presence", kind, from, to, "") }
+func Presence(kind, from, to string) *element.Element {
+	return newStanza("presence", kind, from, to, "")
+}
 
 // Available returns a presence with show ("", "away", "chat", "dnd", "xa") and status.
 func Available(from, to, show, status string) *element.Element {
@@ -51,12 +55,12 @@ func Available(from, to, show, status string) *element.Element {
 
 // IQ returns a request (Get or Set) with its payload.
 func IQ(kind, from, to, id string, payload *element.Element) *element.Element {
-	return stanza("iq", kind, from, to, id).Add(payload)
+	return newStanza("iq", kind, from, to, id).Add(payload)
 }
 
 // Result returns the result of an iq; payload may be nil.
 func Result(iq, payload *element.Element) *element.Element {
-	return stanza("iq", ResultType, iq.Attr("to"), iq.Attr("from"), iq.Attr("id")).Add(payload)
+	return newStanza("iq", ResultType, iq.Attr("to"), iq.Attr("from"), iq.Attr("id")).Add(payload)
 }
 
 // Answer returns the answer to a request: the error if there is one, and otherwise the result.
@@ -67,7 +71,7 @@ func Answer(iq, payload *element.Element, bad *StanzaError) *element.Element {
 	return Result(iq, payload)
 }
 
-func stanza(local, kind, from, to, id string) *element.Element {
+func newStanza(local, kind, from, to, id string) *element.Element {
 	e := &element.Element{Space: NSClient, Local: local, Attrs: make([]element.Attr, 0, 4)}
 	return e.Set("type", kind).Set("from", from).Set("to", to).Set("id", id)
 }
@@ -96,11 +100,11 @@ func Body(message *element.Element) string { return message.ChildText(NSClient, 
 func CheckIQ(iq *element.Element) *StanzaError {
 	switch {
 	case !IsRequest(iq) && !IsAnswer(iq):
-		return &StanzaError{Condition: BadRequest, Text: "an iq needs a type"}
+		return &StanzaError{Condition: stanza.BadRequest, Text: "an iq needs a type"}
 	case iq.Attr("id") == "":
-		return &StanzaError{Condition: BadRequest, Text: "an iq needs an id"}
+		return &StanzaError{Condition: stanza.BadRequest, Text: "an iq needs an id"}
 	case IsRequest(iq) && len(slices.Collect(iq.Elements())) != 1:
-		return &StanzaError{Condition: BadRequest, Text: "a request holds exactly one element"}
+		return &StanzaError{Condition: stanza.BadRequest, Text: "a request holds exactly one element"}
 	}
 	return nil
 }

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"mellium.im/xmpp/disco"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/gateway/xmpp/element"
 )
@@ -62,11 +64,8 @@ func TestTableOfExtensionsIsInOrder(t *testing.T) {
 
 // The example of XEP-0115 §5.2.
 func TestVerificationString(t *testing.T) {
-	i := Info{
-		Identities: []Identity{{Category: "client", Type: "pc", Name: "Exodus 0.9.1"}},
-		Features:   []string{NSDiscoItems, NSCaps, NSMUC, NSDiscoInfo},
-	}
-	if got := i.Ver(); got != "QgayPKawpkPSDYmwT/WM94uAlu0=" {
+	i := NewInfo(disco.ClientPC, "Exodus 0.9.1", NSDiscoItems, NSCaps, NSMUC, NSDiscoInfo)
+	if got := Caps("", i).Attr("ver"); got != "QgayPKawpkPSDYmwT/WM94uAlu0=" {
 		t.Errorf("got %s", got)
 	}
 }
@@ -188,14 +187,14 @@ func TestEncrypted(t *testing.T) {
 }
 
 func TestErrorsAreNotAnsweredWithErrors(t *testing.T) {
-	e := &StanzaError{Condition: ItemNotFound, Text: "no such chat"}
+	e := &StanzaError{Condition: stanza.ItemNotFound, Text: "no such chat"}
 	for _, kind := range []string{TypeError, ResultType} {
 		if got := ErrorReply(IQ(kind, "a@x", "b@x", "1", nil), e); got != nil {
 			t.Errorf("to an iq of type %s: %s", kind, got)
 		}
 	}
 	got := ErrorReply(Message(Chat, "a@x/1", "b@x", "1", "hello"), e)
-	if got.Attr("to") != "a@x/1" || got.Attr("from") != "b@x" || got.Attr("id") != "1" || ReadError(got) != ItemNotFound {
+	if got.Attr("to") != "a@x/1" || got.Attr("from") != "b@x" || got.Attr("id") != "1" || ReadError(got) != stanza.ItemNotFound {
 		t.Errorf("got %s", got)
 	}
 	if ReadError(Message(Chat, "a@x", "b@x", "1", "hello")) != "" {

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"mellium.im/xmpp/stream"
+
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -53,38 +55,38 @@ func TestBadInputIsToldAndTheNextLoginWorks(t *testing.T) {
 	}{
 		{"not XML", "connected", "GET / HTTP/1.1\r\n\r\n", "not-well-formed"},
 		{"broken XML", "connected", "<stream:stream <", "not-well-formed"},
-		{"another root", "connected", "<stream:nothing xmlns:stream='" + xmpp.NSStream + "'>", BadFormat},
-		{"another namespace", "connected", strings.Replace(head, "etherx", "example", 1), InvalidNamespace},
-		{"another content", "connected", strings.Replace(head, "jabber:client", "jabber:server", 1), InvalidNamespace},
-		{"another host", "connected", xmpptest.Header("other.example"), HostUnknown},
-		{"no host", "connected", strings.Replace(head, "to='"+domain+"'", "", 1), ImproperAddressing},
-		{"no version", "connected", strings.Replace(head, " version='1.0'>", ">", 1), UnsupportedVersion},
+		{"another root", "connected", "<stream:nothing xmlns:stream='" + xmpp.NSStream + "'>", stream.BadFormat.Err},
+		{"another namespace", "connected", strings.Replace(head, "etherx", "example", 1), stream.InvalidNamespace.Err},
+		{"another content", "connected", strings.Replace(head, "jabber:client", "jabber:server", 1), stream.InvalidNamespace.Err},
+		{"another host", "connected", xmpptest.Header("other.example"), stream.HostUnknown.Err},
+		{"no host", "connected", strings.Replace(head, "to='"+domain+"'", "", 1), stream.ImproperAddressing.Err},
+		{"no version", "connected", strings.Replace(head, " version='1.0'>", ">", 1), stream.UnsupportedVersion.Err},
 		{"another encoding", "connected", strings.Replace(head, "?>", " encoding='utf-16'?>", 1), "unsupported-encoding"},
-		{"stanza instead of a stream", "connected", message("xmlns='jabber:client'"), InvalidNamespace},
-		{"long header", "connected", "<stream:stream x='" + strings.Repeat("y", 17<<10), PolicyViolation},
+		{"stanza instead of a stream", "connected", message("xmlns='jabber:client'"), stream.InvalidNamespace.Err},
+		{"long header", "connected", "<stream:stream x='" + strings.Repeat("y", 17<<10), stream.PolicyViolation.Err},
 		{"comment", "opened", "<!-- x -->", "restricted-xml"},
 		{"processing instruction", "opened", "<?x y?>", "restricted-xml"},
 		{"document type", "opened", "<!DOCTYPE x [<!ENTITY a 'b'>]>", "restricted-xml"},
 		{"entity", "opened", "<x>&lol;</x>", "restricted-xml"},
 		{"bad UTF-8", "opened", "<x>\xff\xfe</x>", "not-well-formed"},
-		{"stanza before login", "opened", message("to='ana@desk.example'"), NotAuthorized},
-		{"stanza before login, encrypted", "encrypted", message("to='ana@desk.example'"), NotAuthorized},
-		{"stanza before bind", "signed in", message("to='ana@desk.example'"), NotAuthorized},
-		{"17 KiB before login", "encrypted", "<auth xmlns='" + xmpp.NSSASL + "'>" + strings.Repeat("A", 17<<10), PolicyViolation},
+		{"stanza before login", "opened", message("to='ana@desk.example'"), stream.NotAuthorized.Err},
+		{"stanza before login, encrypted", "encrypted", message("to='ana@desk.example'"), stream.NotAuthorized.Err},
+		{"stanza before bind", "signed in", message("to='ana@desk.example'"), stream.NotAuthorized.Err},
+		{"17 KiB before login", "encrypted", "<auth xmlns='" + xmpp.NSSASL + "'>" + strings.Repeat("A", 17<<10), stream.PolicyViolation.Err},
 		{"comment in a stanza", "bound", "<message><!-- x --></message>", "restricted-xml"},
 		{"bad UTF-8 in a stanza", "bound", "<message><body>\xc3\x28</body></message>", "not-well-formed"},
 		{"half a character", "bound", "<message><body>&#xD800;</body></message>", "not-well-formed"},
 		{"half a character in an attribute", "bound", "<message id='a&#57343;'/>", "not-well-formed"},
 		{"text between stanzas", "bound", "hello", "not-well-formed"},
 		{"end tag of another", "bound", "<message></presence>", "not-well-formed"},
-		{"12 MB stanza", "bound", "<message><body>" + strings.Repeat("x", 12_000_000) + "</body></message>", PolicyViolation},
-		{"depth 20,000", "bound", "<message>" + strings.Repeat("<a>", 20_000), PolicyViolation},
-		{"many attributes", "bound", "<message a='' b='' " + strings.Repeat("c='' ", 100) + "/>", PolicyViolation},
-		{"forged from", "bound", message("from='ben@desk.example/x'"), InvalidFrom},
-		{"forged from, own account", "bound", message("from='ana@desk.example/other'"), InvalidFrom},
-		{"from that is no address", "bound", message("from='@@'"), InvalidFrom},
-		{"another namespace of stanza", "bound", message("xmlns='jabber:server'"), InvalidNamespace},
-		{"no stanza", "bound", "<hello/>", UnsupportedStanzaType},
+		{"12 MB stanza", "bound", "<message><body>" + strings.Repeat("x", 12_000_000) + "</body></message>", stream.PolicyViolation.Err},
+		{"depth 20,000", "bound", "<message>" + strings.Repeat("<a>", 20_000), stream.PolicyViolation.Err},
+		{"many attributes", "bound", "<message a='' b='' " + strings.Repeat("c='' ", 100) + "/>", stream.PolicyViolation.Err},
+		{"forged from", "bound", message("from='ben@desk.example/x'"), stream.InvalidFrom.Err},
+		{"forged from, own account", "bound", message("from='ana@desk.example/other'"), stream.InvalidFrom.Err},
+		{"from that is no address", "bound", message("from='@@'"), stream.InvalidFrom.Err},
+		{"another namespace of stanza", "bound", message("xmlns='jabber:server'"), stream.InvalidNamespace.Err},
+		{"no stanza", "bound", "<hello/>", stream.UnsupportedStanzaType.Err},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
@@ -216,7 +218,7 @@ func TestFiveTriesAStream(t *testing.T) {
 		c.Send("<auth xmlns='" + xmpp.NSSASL + "' mechanism='NONE'/>")
 		c.Expect(xmpp.NSSASL, "failure")
 	}
-	c.ExpectStreamError(PolicyViolation)
+	c.ExpectStreamError(stream.PolicyViolation.Err)
 	r.works()
 }
 

@@ -6,6 +6,8 @@ import (
 	"context"
 	"errors"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -15,9 +17,9 @@ const maxResource = 190
 
 // bind passes the session to the handler, and answers the client once the handler has registered it. If the handler refuses,
 // the client may try again.
-func (st *stream) bind(ctx context.Context, iq *element.Element) (*Session, error) {
+func (st *xmlStream) bind(ctx context.Context, iq *element.Element) (*Session, error) {
 	if iq.Attr("id") == "" {
-		return nil, st.send(xmpp.ErrorReply(iq, &xmpp.StanzaError{Condition: xmpp.BadRequest}))
+		return nil, st.send(xmpp.ErrorReply(iq, &xmpp.StanzaError{Condition: stanza.BadRequest}))
 	}
 	s, err := st.propose(iq.Child(xmpp.NSBind, "bind").ChildText(xmpp.NSBind, "resource"))
 	if err == nil {
@@ -27,7 +29,7 @@ func (st *stream) bind(ctx context.Context, iq *element.Element) (*Session, erro
 		refusal, ok := errors.AsType[*xmpp.StanzaError](err)
 		if !ok {
 			st.srv.log.Warn("xmpp session not bound", "staff", st.login.Account, "err", err)
-			refusal = &xmpp.StanzaError{Condition: xmpp.InternalServerError, Type: "wait", Text: "not possible now, try again"}
+			refusal = &xmpp.StanzaError{Condition: stanza.InternalServerError, Type: stanza.Wait, Text: "not possible now, try again"}
 		}
 		return nil, st.send(xmpp.ErrorReply(iq, refusal))
 	}
@@ -39,7 +41,7 @@ func (st *stream) bind(ctx context.Context, iq *element.Element) (*Session, erro
 
 // propose returns the session for a resource. For the same resource it returns the same session again, so that a handler that
 // doesn't know whether its first commit succeeded can repeat it.
-func (st *stream) propose(resource string) (*Session, error) {
+func (st *xmlStream) propose(resource string) (*Session, error) {
 	if resource == "" || len(resource) > maxResource {
 		if st.session == nil || !st.session.generated {
 			st.session = newSession(st, xmpp.NewID()[:12])
@@ -49,7 +51,7 @@ func (st *stream) propose(resource string) (*Session, error) {
 	}
 	j, err := xmpp.ParseJID(st.login.Account + "@" + st.srv.cfg.Domain + "/" + resource)
 	if err != nil {
-		return nil, &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "bad resource"}
+		return nil, &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "bad resource"}
 	}
 	if st.session == nil || st.session.requested != j.Resourcepart() {
 		st.session = newSession(st, j.Resourcepart())

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"golang.org/x/time/rate"
+	"mellium.im/xmpp/stream"
 
 	"refdesk/gateway/account"
 	"refdesk/gateway/limit"
@@ -64,7 +65,7 @@ type Stream interface {
 	Resource() string
 	Grant(resource string)
 	Send(el *element.Element, token any) error
-	Close(condition string)
+	Close(reason stream.Error)
 	Done() <-chan struct{}
 }
 

@@ -9,6 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/stream"
+
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -42,12 +45,12 @@ func (s *Session) dispatch(el *element.Element, size int) error {
 	case el.Space == xmpp.NSCSI:
 		return nil
 	case el.Local != "message" && el.Local != "presence" && el.Local != "iq":
-		return newStreamError(UnsupportedStanzaType, "")
+		return stream.UnsupportedStanzaType
 	case el.Space != xmpp.NSClient:
-		return newStreamError(InvalidNamespace, "")
+		return stream.InvalidNamespace
 	}
 	if from := el.Attr("from"); from != "" && !s.owns(from) {
-		return newStreamError(InvalidFrom, "") // RFC 6120 §8.1.2.1
+		return stream.InvalidFrom // RFC 6120 §8.1.2.1
 	}
 	s.pong(el)
 	el.Set("from", s.JID())
@@ -81,7 +84,7 @@ func (s *Session) handle(ctx context.Context, in inbound) {
 		if p := recover(); p != nil {
 			s.srv.log.Error("xmpp handler panicked", "staff", s.Account(), "session", s.id, "panic", p, "stack", string(debug.Stack()))
 			s.in.dropping.Store(dropAll)
-			s.Close(InternalServerError)
+			s.Close(stream.InternalServerError)
 		}
 	}()
 	if !s.handleLocally(in.el) {
@@ -101,7 +104,7 @@ func (s *Session) handleLocally(el *element.Element) bool {
 			s.Send(xmpp.Result(el, nil), nil)
 			return true
 		case kind == xmpp.Set && el.Child(xmpp.NSBind, "bind") != nil:
-			refusal = &xmpp.StanzaError{Condition: xmpp.NotAllowed, Text: "a resource is bound already"}
+			refusal = &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "a resource is bound already"}
 		case xmpp.IsAnswer(el) && strings.HasPrefix(el.Attr("id"), pingPrefix):
 			return true
 		default:
@@ -110,7 +113,7 @@ func (s *Session) handleLocally(el *element.Element) bool {
 	}
 	if to := el.Attr("to"); to != "" && refusal == nil {
 		if _, err := xmpp.ParseJID(to); err != nil {
-			refusal = &xmpp.StanzaError{Condition: xmpp.JIDMalformed}
+			refusal = &xmpp.StanzaError{Condition: stanza.JIDMalformed}
 		}
 	}
 	if refusal == nil {
@@ -141,9 +144,9 @@ func (s *Session) finish(ctx context.Context, err error, stopWork func()) {
 	s.mu.Unlock()
 	if e, ok := toStreamError(err); ok && !ours {
 		if ctx.Err() != nil {
-			e = newStreamError(SystemShutdown, "")
+			e = stream.SystemShutdown
 		}
-		s.close(e)
+		s.close(&e)
 	} else if !ok && s.reading.Err() == nil {
 		s.abort()
 	}

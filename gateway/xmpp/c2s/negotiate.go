@@ -11,6 +11,9 @@ import (
 	"net"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/stream"
+
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -20,7 +23,7 @@ var errRestart = errors.New("stream restart")
 
 // negotiate prepares a connection until its session is bound: TLS, sign-in, resource (RFC 6120 §4.3). The reader skips white
 // space between elements; a deadline limits the whole negotiation.
-func (st *stream) negotiate(ctx context.Context, direct bool) (*Session, error) {
+func (st *xmlStream) negotiate(ctx context.Context, direct bool) (*Session, error) {
 	if direct {
 		if err := st.encrypt(ctx, st.srv.direct, st.raw); err != nil {
 			return nil, err
@@ -38,7 +41,7 @@ func (st *stream) negotiate(ctx context.Context, direct bool) (*Session, error) 
 }
 
 // features lists what the client may do next.
-func (st *stream) features() *element.Element {
+func (st *xmlStream) features() *element.Element {
 	f := element.New(xmpp.NSStream, "features")
 	if st.login.Account != "" {
 		f.Add(element.New(xmpp.NSBind, "bind"),
@@ -63,10 +66,10 @@ func (st *stream) features() *element.Element {
 	return f
 }
 
-func (st *stream) maySignIn() bool { return st.secure || st.srv.cfg.PlainSASL }
+func (st *xmlStream) maySignIn() bool { return st.secure || st.srv.cfg.PlainSASL }
 
 // serveStream serves one stream of the negotiation.
-func (st *stream) serveStream(ctx context.Context) (*Session, error) {
+func (st *xmlStream) serveStream(ctx context.Context) (*Session, error) {
 	for {
 		el, err := st.rd.Next()
 		if err != nil {
@@ -84,7 +87,7 @@ func (st *stream) serveStream(ctx context.Context) (*Session, error) {
 	}
 }
 
-func (st *stream) beforeLogin(ctx context.Context, el *element.Element) error {
+func (st *xmlStream) beforeLogin(ctx context.Context, el *element.Element) error {
 	switch {
 	case el.Is(xmpp.NSStartTLS, "starttls"):
 		return st.startTLS(ctx)
@@ -93,26 +96,26 @@ func (st *stream) beforeLogin(ctx context.Context, el *element.Element) error {
 	case el.Space == xmpp.NSSASL: // a response or abort to nothing
 		return st.saslFailed("malformed-request")
 	}
-	return newStreamError(NotAuthorized, "sign in first")
+	return withText(stream.NotAuthorized, "sign in first")
 }
 
 // afterLogin waits for the client to bind a resource. An attempt to resume is answered with how much of the lost session
 // was handled (XEP-0198 §5), after which the client binds.
-func (st *stream) afterLogin(ctx context.Context, el *element.Element) (*Session, error) {
+func (st *xmlStream) afterLogin(ctx context.Context, el *element.Element) (*Session, error) {
 	switch {
 	case el.Is(xmpp.NSClient, "iq") && el.Attr("type") == xmpp.Set && el.Child(xmpp.NSBind, "bind") != nil:
 		return st.bind(ctx, el)
 	case el.Is(xmpp.NSSM, "resume"):
 		return nil, st.resume(ctx, el)
 	case el.Space == xmpp.NSSM:
-		return nil, st.send(smFailed(xmpp.UnexpectedRequest))
+		return nil, st.send(smFailed(stanza.UnexpectedRequest))
 	}
-	return nil, newStreamError(NotAuthorized, "bind a resource first")
+	return nil, withText(stream.NotAuthorized, "bind a resource first")
 }
 
 // startTLS answers <starttls/> and performs the handshake. It discards plain text that arrived after <starttls/>, since an
 // attacker may have injected it (RFC 6120 §5.3.1).
-func (st *stream) startTLS(ctx context.Context) error {
+func (st *xmlStream) startTLS(ctx context.Context) error {
 	if st.secure || st.srv.starttls == nil {
 		st.send(element.New(xmpp.NSStartTLS, "failure"))
 		return element.ErrEnd
@@ -128,7 +131,7 @@ func (st *stream) startTLS(ctx context.Context) error {
 
 // encrypt performs the server's side of the TLS handshake. Afterwards it creates a new element reader, so that nothing that was
 // read ahead survives.
-func (st *stream) encrypt(ctx context.Context, cfg *tls.Config, below net.Conn) error {
+func (st *xmlStream) encrypt(ctx context.Context, cfg *tls.Config, below net.Conn) error {
 	if cfg == nil {
 		return io.ErrUnexpectedEOF
 	}

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"mellium.im/xmpp/stream"
+
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -147,7 +149,7 @@ func (s *Session) flush() (open bool) {
 }
 
 // take returns the data to write now, the connection for it, and whether the stream ends with it.
-func (s *Session) take() (st *stream, data []byte, ends bool) {
+func (s *Session) take() (st *xmlStream, data []byte, ends bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.state == dead {
@@ -264,7 +266,7 @@ func (s *Session) written(data []byte) {
 	}
 	s.mu.Unlock()
 	if tooMany {
-		s.close(newStreamError(PolicyViolation, "stanzas are not acknowledged"))
+		s.close(new(withText(stream.PolicyViolation, "stanzas are not acknowledged")))
 	}
 }
 
@@ -304,7 +306,7 @@ func (s *Session) checkAlive(now time.Time) bool {
 		s.stream().raw.Close() // wakes the reader
 		return false
 	case gone:
-		s.state, s.final = closing, newStreamError(ConnectionTimeout, "")
+		s.state, s.final = closing, new(stream.ConnectionTimeout)
 	case silent >= idleTime && !s.sm.pinged.After(lastRead):
 		s.sm.pinged = now
 		s.out.ping = true

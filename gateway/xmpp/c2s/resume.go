@@ -9,6 +9,9 @@ import (
 	"strconv"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/stream"
+
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -19,14 +22,14 @@ var errResumed = errors.New("session resumed")
 
 // comeback is a client that resumes its session on another connection.
 type comeback struct {
-	st     *stream
+	st     *xmlStream
 	h      uint32 // number of stanzas that it has received from us
 	answer chan error
 }
 
 // detach leaves a broken or abandoned connection, and keeps the session so that the client can resume it (XEP-0198 §5). It
 // returns false if the client can't resume: then the session is over.
-func (s *Session) detach(from *stream) bool {
+func (s *Session) detach(from *xmlStream) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.state != open || !s.sm.resumable {
@@ -41,7 +44,7 @@ func (s *Session) detach(from *stream) bool {
 
 // awaitReturn is the work of the reader while the session has no connection. It reports whether the client has returned.
 func (s *Session) awaitReturn(why error) bool {
-	_, ours := errors.AsType[*streamError](why)
+	_, ours := errors.AsType[stream.Error](why)
 	_, bad := errors.AsType[*element.Error](why)
 	if errors.Is(why, element.ErrEnd) || ours || bad || !s.detach(s.stream()) {
 		return false
@@ -112,22 +115,22 @@ func (s *Session) appendLate(data, stanza []byte, at time.Time) []byte {
 
 // resume answers <resume/>. A session of this node continues with everything that the client has missed. Any other session is
 // ended, so that each of its stanzas is either finished or not begun when the handler says how far it got.
-func (st *stream) resume(ctx context.Context, el *element.Element) error {
+func (st *xmlStream) resume(ctx context.Context, el *element.Element) error {
 	id := el.Attr("previd")
 	if old := st.srv.Session(id); old != nil && old.Account() == st.login.Account {
 		h, err := strconv.ParseUint(el.Attr("h"), 10, 32)
 		if err == nil && old.detach(old.stream()) {
 			err = old.resumeOn(ctx, st, uint32(h))
-			if _, refused := errors.AsType[*streamError](err); refused || errors.Is(err, errResumed) {
+			if _, refused := errors.AsType[stream.Error](err); refused || errors.Is(err, errResumed) {
 				return err
 			}
 		}
-		old.Close(Conflict)
+		old.Close(stream.Conflict)
 		if !lifetime.Wait(ctx, old.ended) {
-			return newStreamError(SystemShutdown, "")
+			return stream.SystemShutdown
 		}
 	}
-	failed := smFailed(xmpp.ItemNotFound)
+	failed := smFailed(stanza.ItemNotFound)
 	if h, ok := st.srv.handler.Resume(ctx, st.login.Account, id); ok {
 		failed.Set("h", formatH(h))
 	}
@@ -135,14 +138,14 @@ func (st *stream) resume(ctx context.Context, el *element.Element) error {
 }
 
 // resumeOn gives a detached session another connection. If that succeeds the error is errResumed.
-func (s *Session) resumeOn(ctx context.Context, st *stream, h uint32) error {
+func (s *Session) resumeOn(ctx context.Context, st *xmlStream, h uint32) error {
 	c := comeback{st, h, make(chan error, 1)}
 	select {
 	case s.back <- c:
 	case <-s.reading.Done():
 		return ErrClosed
 	case <-ctx.Done():
-		return newStreamError(SystemShutdown, "")
+		return stream.SystemShutdown
 	}
 	if err := <-c.answer; err != nil {
 		return err

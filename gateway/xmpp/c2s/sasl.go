@@ -7,6 +7,8 @@ import (
 	"encoding/base64"
 	"errors"
 
+	"mellium.im/xmpp/stream"
+
 	"refdesk/gateway/account"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -16,7 +18,7 @@ import (
 const maxFailedLogins = 5
 
 // signIn performs a SASL exchange that begins with <auth/> (RFC 6120 §6.4). After a failure the client can try again on the same stream.
-func (st *stream) signIn(ctx context.Context, el *element.Element) error {
+func (st *xmlStream) signIn(ctx context.Context, el *element.Element) error {
 	if !st.maySignIn() {
 		return st.saslFailed(account.EncryptionNeeded)
 	}
@@ -49,13 +51,13 @@ func (st *stream) signIn(ctx context.Context, el *element.Element) error {
 		case el.Space == xmpp.NSSASL:
 			return st.saslFailed(account.MalformedRequest)
 		default:
-			return newStreamError(NotAuthorized, "sign in first")
+			return withText(stream.NotAuthorized, "sign in first")
 		}
 	}
 }
 
 // signedIn tells the client about its success, and starts the stream in which it binds a resource.
-func (st *stream) signedIn(login account.Login, data []byte) error {
+func (st *xmlStream) signedIn(login account.Login, data []byte) error {
 	st.login = login
 	if err := st.send(encodeSASL("success", data)); err != nil {
 		return err
@@ -66,7 +68,7 @@ func (st *stream) signedIn(login account.Login, data []byte) error {
 }
 
 // saslError tells the client why its sign-in failed. Internal causes only go to the log.
-func (st *stream) saslError(err error) error {
+func (st *xmlStream) saslError(err error) error {
 	f, ok := errors.AsType[*account.Failure](err)
 	if !ok {
 		f = &account.Failure{Condition: account.TemporaryFailure, Err: err}
@@ -77,13 +79,13 @@ func (st *stream) saslError(err error) error {
 	return st.saslFailed(f.Condition)
 }
 
-func (st *stream) saslFailed(c account.Condition) error {
+func (st *xmlStream) saslFailed(c account.Condition) error {
 	st.failedLogins++
 	if err := st.send(element.New(xmpp.NSSASL, "failure").Add(element.New(xmpp.NSSASL, string(c)))); err != nil {
 		return err
 	}
 	if st.failedLogins >= maxFailedLogins {
-		return newStreamError(PolicyViolation, "too many attempts to sign in")
+		return withText(stream.PolicyViolation, "too many attempts to sign in")
 	}
 	return nil
 }

@@ -9,6 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"mellium.im/xmpp/stream"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway"
 	"refdesk/gateway/account"
@@ -18,7 +20,7 @@ import (
 // Session is a bound stream of a member of staff. Its methods may be called concurrently, even after it has ended, and none of
 // them blocks.
 type Session struct {
-	st        atomic.Pointer[stream]
+	st        atomic.Pointer[xmlStream]
 	back      chan comeback // to the reader, while there is no connection
 	srv       *Server
 	id        string
@@ -45,7 +47,7 @@ type Session struct {
 	out   outbound
 	sm    management
 	state state
-	final *streamError // if state is closing: the reason, nil for a normal end
+	final *stream.Error // if state is closing: the reason, nil for a normal end
 
 	endedByClient bool // the client has closed the stream first
 }
@@ -58,7 +60,7 @@ const (
 	dead          // nothing more is written
 )
 
-func newSession(st *stream, resource string) *Session {
+func newSession(st *xmlStream, resource string) *Session {
 	s := &Session{
 		back: make(chan comeback), srv: st.srv, id: xmpp.NewID(), login: st.login, requested: resource,
 		read: make(chan struct{}), flushed: make(chan struct{}), ended: make(chan struct{}),
@@ -70,7 +72,7 @@ func newSession(st *stream, resource string) *Session {
 	return s
 }
 
-func (s *Session) stream() *stream { return s.st.Load() }
+func (s *Session) stream() *xmlStream { return s.st.Load() }
 
 // ID returns 128 random bits in hex, unique on the desk. It is also the stream-management id, so that another node can look up
 // a resumed session without further replicated data.
@@ -97,19 +99,16 @@ func (s *Session) Resource() string { return strings.TrimPrefix(s.JID(), s.Bare(
 // Grant sets the resource, which must be valid. Only Handler.Bind may call it.
 func (s *Session) Grant(resource string) { s.jid.Store(new(s.Bare() + "/" + resource)) }
 
-// Close ends the stream after everything that is queued, with a stream error, or, if condition is "", without one. It has no
-// effect on a session that is already ending. It doesn't wait.
-func (s *Session) Close(condition string) {
-	var e *streamError
-	if condition != "" {
-		e = newStreamError(condition, "")
-		s.mu.Lock()
-		if s.sm.on { // waiting stanzas aren't started: the client sends them again
-			s.in.dropping.CompareAndSwap(dropNothing, dropNumbered)
-		}
-		s.mu.Unlock()
+// Close ends the stream with a stream error once the queued stanzas are written. It does not block,
+// and has no effect on a session that is already closing.
+func (s *Session) Close(reason stream.Error) {
+	s.mu.Lock()
+	if s.sm.on { // skip queued inbound stanzas: the client will resend them
+		s.in.dropping.CompareAndSwap(dropNothing, dropNumbered)
 	}
-	s.close(e)
+	s.mu.Unlock()
+
+	s.close(&reason)
 }
 
 // SignedOff reports whether a session has ended because the person went offline, or may no longer connect. Clients of all other
@@ -117,13 +116,13 @@ func (s *Session) Close(condition string) {
 func (s *Session) SignedOff() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.endedByClient || s.final != nil && s.final.condition == NotAuthorized
+	return s.endedByClient || s.final != nil && s.final.Is(stream.NotAuthorized)
 }
 
 // Done returns a channel that is closed when the session has ended and Handler.End has returned.
 func (s *Session) Done() <-chan struct{} { return s.ended }
 
-func (s *Session) close(e *streamError) {
+func (s *Session) close(e *stream.Error) {
 	s.mu.Lock()
 	if s.state == open {
 		s.state, s.final = closing, e
@@ -162,7 +161,7 @@ func (s *Session) serve(ctx context.Context) {
 	work, stopWork := context.WithCancel(context.WithoutCancel(ctx))
 	defer stopWork()
 	s.stream().raw.SetReadDeadline(time.Time{}) // that of the negotiation
-	stop := context.AfterFunc(ctx, func() { s.Close(SystemShutdown) })
+	stop := context.AfterFunc(ctx, func() { s.Close(stream.SystemShutdown) })
 	defer stop()
 	s.begin(work)
 	defer s.keepalive()()
@@ -194,7 +193,7 @@ func (s *Session) end() {
 	s.state = dead
 	reason := "closed"
 	if s.final != nil {
-		reason = s.final.condition
+		reason = s.final.Err
 	}
 	s.mu.Unlock()
 	s.srv.remove(s)

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/stream"
 
 	"refdesk/gateway/account"
 	"refdesk/gateway/xmpp"
@@ -27,7 +29,7 @@ func TestBindIsAnsweredAfterTheHandler(t *testing.T) {
 	h := newScript()
 	errs := []error{
 		errors.New("no quorum"),
-		&xmpp.StanzaError{Condition: xmpp.NotAllowed, Text: "disabled"},
+		&xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "disabled"},
 	}
 	var ids []string
 	h.bind = func(s Stream) error {
@@ -43,7 +45,7 @@ func TestBindIsAnsweredAfterTheHandler(t *testing.T) {
 	r := start(t, h, nil)
 	c := r.at("signed in")
 	bind := "<iq type='set' id='b'><bind xmlns='" + xmpp.NSBind + "'><resource>x</resource></bind></iq>"
-	for _, want := range []xmpp.Condition{xmpp.InternalServerError, xmpp.NotAllowed} {
+	for _, want := range []stanza.Condition{stanza.InternalServerError, stanza.NotAllowed} {
 		c.Send(bind)
 		if iq := c.Expect(xmpp.NSClient, "iq"); xmpp.ReadError(iq) != want || iq.Attr("id") != "b" {
 			t.Fatalf("got %s, want %s", iq, want)
@@ -84,7 +86,7 @@ func TestResources(t *testing.T) {
 	}
 	c := r.at("signed in")
 	c.Send("<iq type='set' id='b'><bind xmlns='" + xmpp.NSBind + "'><resource>a\u2028b</resource></bind></iq>")
-	if iq := c.Expect(xmpp.NSClient, "iq"); xmpp.ReadError(iq) != xmpp.BadRequest {
+	if iq := c.Expect(xmpp.NSClient, "iq"); xmpp.ReadError(iq) != stanza.BadRequest {
 		t.Errorf("got %s", iq)
 	}
 	c.Bind("good")
@@ -202,12 +204,12 @@ func TestCloseTellsAndEnds(t *testing.T) {
 	c, s := r.login("x")
 	c.Mute = true // an answered ping would confirm it
 	s.Send(xmpp.Message(xmpp.Chat, "c1@chat.desk.example", s.JID(), "last", "flushed before"), "t")
-	s.Close(Conflict)
-	s.Close(SystemShutdown) // too late
+	s.Close(stream.Conflict)
+	s.Close(stream.SystemShutdown) // too late
 	if el := c.Next(); el.Attr("id") != "last" {
 		t.Errorf("got %s", el)
 	}
-	c.ExpectStreamError(Conflict)
+	c.ExpectStreamError(stream.Conflict.Err)
 	<-s.Done()
 	if h.acked != nil || h.ended != 1 {
 		t.Errorf("acked %v, ended %d", h.acked, h.ended)
@@ -220,8 +222,8 @@ func TestShutdown(t *testing.T) {
 	c, s := r.login("x")
 	waiting := r.at("encrypted")
 	r.stop()
-	c.ExpectStreamError(SystemShutdown)
-	waiting.ExpectStreamError(SystemShutdown)
+	c.ExpectStreamError(stream.SystemShutdown.Err)
+	waiting.ExpectStreamError(stream.SystemShutdown.Err)
 	<-s.Done()
 	c.Conn.Close()
 	waiting.Conn.Close()
@@ -240,7 +242,7 @@ func TestHandlerThatPanicsEndsOneSession(t *testing.T) {
 	r := start(t, h, nil)
 	c, s := r.login("x")
 	c.Send(xmpptest.Message("c1@chat.desk.example", "boom", "x"))
-	c.ExpectStreamError(InternalServerError)
+	c.ExpectStreamError(stream.InternalServerError.Err)
 	<-s.Done()
 	r.works()
 }
@@ -329,7 +331,7 @@ func TestNegotiationHasItsTime(t *testing.T) {
 				if name == "silent" {
 					c.ReadHeader()
 				}
-				c.ExpectStreamError(ConnectionTimeout)
+				c.ExpectStreamError(stream.ConnectionTimeout.Err)
 				if took := time.Since(begin); took != 30*time.Second {
 					t.Errorf("after %v", took)
 				}
@@ -353,7 +355,7 @@ func TestKeepalivesDoNotProlongNegotiation(t *testing.T) {
 			}
 		}()
 		begin := time.Now()
-		c.ExpectStreamError(ConnectionTimeout)
+		c.ExpectStreamError(stream.ConnectionTimeout.Err)
 		if took := time.Since(begin); took > 30*time.Second {
 			t.Errorf("after %v", took)
 		}
@@ -373,7 +375,7 @@ func TestSilentClientIsAsked(t *testing.T) {
 		}
 		begin := time.Now()
 		c.Expect(xmpp.NSClient, "iq")
-		c.ExpectStreamError(ConnectionTimeout)
+		c.ExpectStreamError(stream.ConnectionTimeout.Err)
 		if took := time.Since(begin); took < 90*time.Second || took > 100*time.Second {
 			t.Errorf("after %v", took)
 		}
@@ -391,7 +393,7 @@ func TestMissingAckIsNoticed(t *testing.T) {
 		s.Send(xmpp.Message(xmpp.Chat, "c1@chat.desk.example", s.JID(), "m", "x"), "m")
 		c.Expect(xmpp.NSClient, "message")
 		c.Expect(xmpp.NSSM, "r")
-		c.ExpectStreamError(ConnectionTimeout)
+		c.ExpectStreamError(stream.ConnectionTimeout.Err)
 		if took := time.Since(begin); took < 30*time.Second || took > 42*time.Second {
 			t.Errorf("after %v", took)
 		}

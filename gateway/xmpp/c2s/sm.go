@@ -3,9 +3,14 @@
 package c2s
 
 import (
+	"encoding/xml"
 	"slices"
 	"strconv"
 	"time"
+
+	"mellium.im/xmlstream"
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/stream"
 
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -126,10 +131,10 @@ func (s *Session) manage(el *element.Element) error {
 		s.enable(el)
 	case el.Local == "r" && s.sm.on:
 		if s.sm.ackRequests++; s.sm.ackRequests > s.srv.cfg.QueueStanzas {
-			return newStreamError(PolicyViolation, "too many requests")
+			return withText(stream.PolicyViolation, "too many requests")
 		}
 	default:
-		s.nonza(smFailed(xmpp.UnexpectedRequest))
+		s.nonza(smFailed(stanza.UnexpectedRequest))
 	}
 	return nil
 }
@@ -149,7 +154,7 @@ func (s *Session) enable(el *element.Element) {
 func (s *Session) acknowledged(el *element.Element) error {
 	h, err := strconv.ParseUint(el.Attr("h"), 10, 32)
 	if err != nil {
-		return newStreamError(BadFormat, "an ack needs its h")
+		return withText(stream.BadFormat, "an ack needs its h")
 	}
 	s.mu.Lock()
 	n := uint32(h) - s.sm.acked
@@ -166,11 +171,15 @@ func (s *Session) acknowledged(el *element.Element) error {
 }
 
 // tooHigh returns the error for a client that acknowledges more than was ever sent (XEP-0198 §4).
-func tooHigh(h, sent uint32) *streamError {
-	return &streamError{
-		condition: UndefinedCondition, text: "more acknowledged than sent",
-		app: element.New(xmpp.NSSM, "handled-count-too-high").Set("h", formatH(h)).Set("send-count", formatH(sent)),
-	}
+func tooHigh(h, sent uint32) stream.Error {
+	detail := xmlstream.Wrap(nil, xml.StartElement{
+		Name: xml.Name{Space: xmpp.NSSM, Local: "handled-count-too-high"},
+		Attr: []xml.Attr{
+			{Name: xml.Name{Local: "h"}, Value: formatH(h)},
+			{Name: xml.Name{Local: "send-count"}, Value: formatH(sent)},
+		},
+	})
+	return withText(stream.UndefinedCondition, "more acknowledged than sent").ApplicationError(detail)
 }
 
 // finished records that the handler has finished a stanza.
@@ -184,7 +193,7 @@ func (s *Session) finished(num uint32) {
 	s.signal()
 }
 
-func smFailed(c xmpp.Condition) *element.Element {
+func smFailed(c stanza.Condition) *element.Element {
 	return element.New(xmpp.NSSM, "failed").Add(element.New(xmpp.NSStanzas, string(c)))
 }
 

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/stream"
 
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -143,7 +145,7 @@ func TestAPingConfirmsWhatWasWritten(t *testing.T) {
 	c.Send(xmpp.Result(ping, nil).String())
 	h.await(t, func() bool { return slices.Equal(h.acked, []any{"1"}) })
 	ping = c.Expect(xmpp.NSClient, "iq")
-	c.Send(xmpp.ErrorReply(ping, &xmpp.StanzaError{Condition: xmpp.ServiceUnavailable}).String())
+	c.Send(xmpp.ErrorReply(ping, &xmpp.StanzaError{Condition: stanza.ServiceUnavailable}).String())
 	h.await(t, func() bool { return slices.Equal(h.acked, []any{"1", "2", "3"}) })
 	send("4")
 	c.Conn.Close()
@@ -186,7 +188,7 @@ func TestASessionGoesOnWithAnotherConnection(t *testing.T) {
 		<-g.entered
 		g.pass <- struct{}{}
 	}()
-	late.ExpectStreamError(UndefinedCondition)
+	late.ExpectStreamError(stream.UndefinedCondition.Err)
 	for i := range 2 { // the second time the old connection looks open
 		again := r.at("signed in")
 		again.Send(fmt.Sprintf(resume, 1+i))
@@ -217,7 +219,7 @@ func TestTooHighAnAck(t *testing.T) {
 			r := start(t, newScript(), nil)
 			c, _ := r.login("x")
 			c.Send(send)
-			e := c.ExpectStreamError(UndefinedCondition)
+			e := c.ExpectStreamError(stream.UndefinedCondition.Err)
 			if e.Child(xmpp.NSSM, "handled-count-too-high") == nil {
 				t.Errorf("got %s", e)
 			}
@@ -247,7 +249,7 @@ func TestStreamManagementOutOfPlace(t *testing.T) {
 	c.Send(enable)
 	unexpected()
 	c.Send("<a xmlns='urn:xmpp:sm:3' h='nonsense'/>")
-	c.ExpectStreamError(BadFormat)
+	c.ExpectStreamError(stream.BadFormat.Err)
 	r.works()
 }
 
@@ -262,7 +264,7 @@ func TestResumeSaysWhatWasHandled(t *testing.T) {
 
 	again := r.at("signed in")
 	again.Send("<resume xmlns='urn:xmpp:sm:3' h='0' previd='" + s.ID() + "'/>")
-	c.ExpectStreamError(Conflict) // the old stream is over …
+	c.ExpectStreamError(stream.Conflict.Err) // the old stream is over …
 	g.pass <- struct{}{}
 	f := again.Expect(xmpp.NSSM, "failed")
 	if f.Attr("h") != "7" || f.Child(xmpp.NSStanzas, "item-not-found") == nil {
@@ -310,6 +312,6 @@ func TestUnacknowledgedIsBounded(t *testing.T) {
 		c.Expect(xmpp.NSClient, "presence")
 	}
 	s.Send(p, nil)
-	c.ExpectStreamError(PolicyViolation)
+	c.ExpectStreamError(stream.PolicyViolation.Err)
 	r.works()
 }

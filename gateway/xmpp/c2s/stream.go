@@ -12,15 +12,17 @@ import (
 	"sync/atomic"
 	"time"
 
+	"mellium.im/xmpp/stream"
+
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway/account"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
 
-// stream is one connection, with the XML streams that follow each other on it. Until the session is bound, a single goroutine
+// xmlStream is one connection, with the XML streams that follow each other on it. Until the session is bound, a single goroutine
 // reads and writes it.
-type stream struct {
+type xmlStream struct {
 	srv          *Server
 	raw          net.Conn
 	conn         net.Conn // raw, or the TLS on it
@@ -37,8 +39,8 @@ type stream struct {
 	left lifetime.Flag // set when a session leaves the connection
 }
 
-func newStream(s *Server, conn net.Conn) *stream {
-	st := &stream{srv: s, raw: conn, conn: conn, left: lifetime.NewFlag()}
+func newStream(s *Server, conn net.Conn) *xmlStream {
+	st := &xmlStream{srv: s, raw: conn, conn: conn, left: lifetime.NewFlag()}
 	if ap, err := netip.ParseAddrPort(conn.RemoteAddr().String()); err == nil {
 		st.remote = ap.Addr().Unmap()
 	}
@@ -50,7 +52,7 @@ func newStream(s *Server, conn net.Conn) *stream {
 }
 
 // Read reads from the connection for the element reader.
-func (st *stream) Read(p []byte) (int, error) {
+func (st *xmlStream) Read(p []byte) (int, error) {
 	n, err := st.conn.Read(p)
 	if n > 0 {
 		st.lastRead.Store(time.Now().UnixNano())
@@ -59,13 +61,13 @@ func (st *stream) Read(p []byte) (int, error) {
 }
 
 // interrupt makes the pending read return, and all later ones.
-func (st *stream) interrupt() { st.raw.SetReadDeadline(time.Unix(1, 0)) }
+func (st *xmlStream) interrupt() { st.raw.SetReadDeadline(time.Unix(1, 0)) }
 
 // chunkSize is how much is written at a time, so that the time limit for a write doesn't depend on how much is queued.
 const chunkSize = 32 << 10
 
 // write writes immediately.
-func (st *stream) write(data []byte) error {
+func (st *xmlStream) write(data []byte) error {
 	for chunk := range slices.Chunk(data, chunkSize) {
 		st.conn.SetWriteDeadline(time.Now().Add(st.srv.cfg.Write))
 		if _, err := st.conn.Write(chunk); err != nil {
@@ -76,12 +78,12 @@ func (st *stream) write(data []byte) error {
 }
 
 // send writes an element immediately.
-func (st *stream) send(el *element.Element) error {
+func (st *xmlStream) send(el *element.Element) error {
 	return st.write(element.AppendXML(nil, el, xmpp.NSClient))
 }
 
 // open reads the client's stream header and answers it, with the features that the client can use next (RFC 6120 §4.7, §4.3.2).
-func (st *stream) open() error {
+func (st *xmlStream) open() error {
 	st.opened = false
 	root, content, err := st.rd.Open()
 	if err != nil {
@@ -89,24 +91,24 @@ func (st *stream) open() error {
 	}
 	switch {
 	case root.Space != xmpp.NSStream || root.Local == "stream" && content != xmpp.NSClient:
-		return newStreamError(InvalidNamespace, "")
+		return stream.InvalidNamespace
 	case root.Local != "stream":
-		return newStreamError(BadFormat, "a stream was expected")
+		return withText(stream.BadFormat, "a stream was expected")
 	case root.Attr("to") == "":
-		return newStreamError(ImproperAddressing, "the stream header needs a to")
+		return withText(stream.ImproperAddressing, "the stream header needs a to")
 	}
 	if to, err := xmpp.ParseJID(root.Attr("to")); err != nil || to.String() != st.srv.cfg.Domain {
-		return newStreamError(HostUnknown, "")
+		return stream.HostUnknown
 	}
 	if v := root.Attr("version"); len(v) < 3 || v[0] < '1' || v[0] > '9' {
-		return newStreamError(UnsupportedVersion, "")
+		return stream.UnsupportedVersion
 	}
 	return st.header(root.Attr("from"), st.features())
 }
 
 // header writes our stream header and the element that follows it. from is the value in the client's header; it is echoed only
 // if it is a valid address.
-func (st *stream) header(from string, next *element.Element) error {
+func (st *xmlStream) header(from string, next *element.Element) error {
 	st.opened = true
 	b := []byte("<?xml version='1.0'?><stream:stream xmlns='jabber:client' xmlns:stream='" + xmpp.NSStream +
 		"' id='" + xmpp.NewID() + "' from='")
@@ -119,24 +121,24 @@ func (st *stream) header(from string, next *element.Element) error {
 }
 
 // fail ends a stream that has no session: it sends the reason, if the connection still works, and closes.
-func (st *stream) fail(ctx context.Context, err error) {
+func (st *xmlStream) fail(ctx context.Context, err error) {
 	if errors.Is(err, element.ErrEnd) {
 		st.write(appendEnd(nil, nil))
 		st.linger()
 		return
 	}
 	if ctx.Err() != nil {
-		err = newStreamError(SystemShutdown, "")
+		err = stream.SystemShutdown
 	}
 	e, ok := toStreamError(err)
 	if !ok {
 		return
 	}
-	st.srv.log.Debug("xmpp stream refused", "condition", e.condition, "text", e.text)
+	st.srv.log.Debug("xmpp stream refused", "condition", e.Err, "text", e.Text)
 	if !st.opened && st.header("", nil) != nil { // the error needs a stream around it (RFC 6120 §4.9.1.2)
 		return
 	}
-	if st.write(appendEnd(nil, e)) == nil {
+	if st.write(appendEnd(nil, &e)) == nil {
 		st.linger()
 	}
 }
@@ -149,7 +151,7 @@ const (
 
 // linger half-closes the connection and discards what still arrives, for a while. Closing a socket with unread bytes would
 // reset it, and a client that sends too much would never see the error that explains why the stream ended.
-func (st *stream) linger() {
+func (st *xmlStream) linger() {
 	if c, ok := st.conn.(interface{ CloseWrite() error }); ok && st.conn != st.raw {
 		st.conn.SetWriteDeadline(time.Now().Add(lingerTime))
 		c.CloseWrite() // the close_notify of TLS

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"mellium.im/xmpp/stream"
+
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -49,6 +51,13 @@ type conn struct {
 	way string // see Way
 }
 
+// maxStanzaBytes limits the size of a stanza from the server.
+const maxStanzaBytes = 1 << 20
+
+func newConn(raw net.Conn) *conn {
+	return &conn{Conn: raw, rd: element.NewReader(raw, element.Limits{Bytes: maxStanzaBytes})}
+}
+
 // Way identifies a way to a server: its address, the domains and the secret. Two configurations with the same way lead to the same link.
 func Way(cfg Config) (string, error) {
 	secret, err := cfg.Secret()
@@ -73,7 +82,8 @@ func dial(ctx context.Context, cfg Config) (*conn, error) {
 	}
 	stop := context.AfterFunc(ctx, func() { _ = raw.SetDeadline(time.Unix(1, 0)) })
 	_ = raw.SetDeadline(time.Now().Add(dialTime))
-	c := &conn{Conn: raw, rd: element.NewReader(raw, element.Limits{Bytes: 1 << 20}), way: way(cfg, secret)}
+	c := newConn(raw)
+	c.way = way(cfg, secret)
 	err = c.handshake(cfg, secret)
 	if !stop() {
 		err = ctx.Err()
@@ -121,18 +131,18 @@ func unanswered(cfg Config, err error) error {
 
 // refusal explains a stream error.
 func refusal(cfg Config, el *element.Element) error {
-	r := &Refusal{}
-	for c := range el.Elements() {
-		if c.Space == xmpp.NSStreamErrors && c.Local != "text" {
-			r.Condition = c.Local
-		}
+	var e stream.Error
+	if err := el.Decode(&e); err != nil {
+		return unanswered(cfg, err)
 	}
+
+	r := &Refusal{Condition: e.Err}
 	switch r.Condition {
-	case "not-authorized":
+	case stream.NotAuthorized.Err:
 		r.text = "the server has another secret for " + cfg.Domain + ", or no component of that name"
-	case "host-unknown":
+	case stream.HostUnknown.Err:
 		r.text = "the server has no component " + cfg.Domain + "; add it to its configuration"
-	case "conflict":
+	case stream.Conflict.Err:
 		r.text = "another program is connected as " + cfg.Domain + ", or a node that is gone; Prosody takes the newer one with component_conflict_resolve = \"kick_old\""
 	default:
 		r.text = "the server ended the link: " + r.Condition

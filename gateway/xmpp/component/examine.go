@@ -7,6 +7,9 @@ import (
 	"fmt"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/stream"
+
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -30,7 +33,7 @@ func Examine(ctx context.Context, cfg Config) (lacks []string, err error) {
 	switch {
 	case err == nil:
 		_ = second.Close()
-	case refusedWith(err) == "conflict": // it knows the domain and the secret, but has a link already
+	case refusedWith(err) == stream.Conflict.Err: // it knows the domain and the secret, but has a link already
 		lacks = append(lacks, fmt.Sprintf("the server lets a new link in only when the old one has ended, so that the desk may be without one for minutes after a node has failed; "+
 			"on Prosody write component_conflict_resolve = \"kick_old\" below Component %q", cfg.Domain))
 	default:
@@ -75,7 +78,7 @@ func programOf(answer *element.Element) string {
 // lacksAccounts reports whether the answer to a query of the staff's domain says that there is none. One that doesn't say what it is is there.
 func lacksAccounts(answer *element.Element) bool {
 	switch xmpp.ReadError(answer) {
-	case "", xmpp.ServiceUnavailable, xmpp.NotImplemented:
+	case "", stanza.ServiceUnavailable, stanza.FeatureNotImplemented:
 		return false
 	}
 	return true

@@ -8,6 +8,9 @@ import (
 	"sync"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/stream"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
@@ -134,7 +137,7 @@ func (p *person) take(el *element.Element, resource string) {
 // refuse tells the sender of a stanza that the desk has not confirmed it.
 func (p *person) refuse(el *element.Element) {
 	p.t.answer(xmpp.ErrorReply(el, &xmpp.StanzaError{
-		Condition: xmpp.ServiceUnavailable, Type: "wait", Text: "the desk can't confirm this now; look whether it has arrived, and try again in a moment",
+		Condition: stanza.ServiceUnavailable, Type: stanza.Wait, Text: "the desk can't confirm this now; look whether it has arrived, and try again in a moment",
 	}))
 }
 
@@ -196,12 +199,12 @@ func (p *person) end() {
 }
 
 // closed ends a session that the desk has closed. If the person is still online they get another one.
-func (p *person) closed(s *session, condition string) {
+func (p *person) closed(s *session, reason stream.Error) {
 	if p.session != s {
 		return
 	}
 	p.end()
-	if condition != c2s.NotAuthorized && lifetime.Sleep(p.t.work, firstPause) {
+	if !reason.Is(stream.NotAuthorized) && lifetime.Sleep(p.t.work, firstPause) {
 		p.update()
 	}
 }

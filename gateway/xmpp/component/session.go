@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"mellium.im/xmpp/stream"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
@@ -86,9 +88,9 @@ func (s *session) Follows(ctx context.Context, timer <-chan time.Time, fits func
 func (s *session) Done() <-chan struct{} { return s.done }
 
 // Close ends the session. It doesn't wait.
-func (s *session) Close(condition string) {
+func (s *session) Close(reason stream.Error) {
 	if s.over.CompareAndSwap(false, true) {
-		s.p.post(func() { s.p.closed(s, condition) })
+		s.p.post(func() { s.p.closed(s, reason) })
 	}
 }
 
@@ -106,7 +108,7 @@ func (s *session) Send(el *element.Element, token any) error {
 	}
 	err := s.p.t.out.add(s, el, token)
 	if err != nil {
-		s.Close(c2s.ResourceConstraint)
+		s.Close(stream.ResourceConstraint)
 	}
 	if _, rings := token.(ring); rings {
 		s.p.post(s.p.pingDevices)

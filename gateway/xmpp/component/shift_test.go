@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
@@ -434,7 +435,7 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 
 	eve := signIn(t, lib, "eve")
 	eve.Send(xmpptest.Message(bot, "m", "queue"))
-	if got := eve.Skip(xmpp.NSClient, "message"); xmpp.ReadError(got) != xmpp.Forbidden {
+	if got := eve.Skip(xmpp.NSClient, "message"); xmpp.ReadError(got) != stanza.Forbidden {
 		t.Errorf("somebody who isn't of the staff gets %s", got)
 	}
 	for _, device := range []*xmpptest.Slixmpp{ana, pc, tablet} {

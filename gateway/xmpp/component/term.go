@@ -12,6 +12,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -193,7 +195,7 @@ func (t *term) read(c *conn) error {
 // receive passes a stanza to the person who has sent it. Only the desk's staff are served.
 func (t *term) receive(el *element.Element) {
 	if id := el.Attr("id"); id != listID && xmpp.IsAnswer(el) && strings.HasPrefix(id, pingPrefix) {
-		if id == contactID && xmpp.ReadError(el) == xmpp.InternalServerError {
+		if id == contactID && xmpp.ReadError(el) == stanza.InternalServerError {
 			t.lists.Store(false) // ejabberd 23.01 says that it may be done, and fails
 		}
 		if id == serverID {
@@ -229,15 +231,15 @@ func (t *term) receive(el *element.Element) {
 	switch {
 	case p == nil:
 		t.turnAway(el, from.Bare().String())
-		refused = &xmpp.StanzaError{Condition: xmpp.Forbidden, Text: "this desk serves its own staff"}
+		refused = &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "this desk serves its own staff"}
 	case el.Local == "iq":
 		refused = xmpp.CheckIQ(el)
 	}
 	if _, err := xmpp.ParseJID(el.Attr("to")); err != nil && refused == nil {
-		refused = &xmpp.StanzaError{Condition: xmpp.JIDMalformed}
+		refused = &xmpp.StanzaError{Condition: stanza.JIDMalformed}
 	}
 	if refused == nil && !p.takeLater(el, from.Resourcepart()) {
-		refused = &xmpp.StanzaError{Condition: xmpp.ResourceConstraint, Text: "the desk is behind; try again in a moment"}
+		refused = &xmpp.StanzaError{Condition: stanza.ResourceConstraint, Text: "the desk is behind; try again in a moment"}
 	}
 	if refused != nil && (el.Local != "presence" || el.Attr("type") == xmpp.Subscribe) {
 		t.answer(xmpp.ErrorReply(el, refused))

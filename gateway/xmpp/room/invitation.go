@@ -5,6 +5,8 @@ package room
 import (
 	"context"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -19,11 +21,11 @@ func (s *Service) mediate(ctx context.Context, c Client, m Message) *xmpp.Stanza
 	x := m.El.Child(xmpp.NSMUCUser, "x").First()
 	to, err := xmpp.ParseJID(x.Attr("to"))
 	if err != nil || !x.Is(xmpp.NSMUCUser, "invite") && !x.Is(xmpp.NSMUCUser, "decline") {
-		return &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "an invitation names one colleague"}
+		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "an invitation names one colleague"}
 	}
 	account := s.cfg.Domains.Target(to).Account
 	if s.shutOut(ctx, desk.StaffActor(account, ""), room.Department) {
-		return &xmpp.StanzaError{Condition: xmpp.Forbidden, Text: "only those who serve the department can be invited"}
+		return &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "only those who serve the department can be invited"}
 	}
 	at := s.cfg.Domains.RoomAddress(room.Department)
 	passed := x.Copy().Set("to", "").Set("from", c.Bare())

@@ -4,9 +4,14 @@ package room
 
 import (
 	"context"
+	"slices"
 	"strconv"
 
+	"mellium.im/xmpp/disco"
+	"mellium.im/xmpp/disco/items"
+	"mellium.im/xmpp/form"
 	"mellium.im/xmpp/jid"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
@@ -23,17 +28,17 @@ func (s *Service) IQ(ctx context.Context, c Client, iq *element.Element, to jid.
 		case get && query.Is(xmpp.NSPing, "ping"):
 			answer(nil)
 		case get && query.Is(xmpp.NSDiscoInfo, "query") && node == "":
-			answer(info("Rooms").Element(""))
+			answer(xmpp.InfoResult("", info("Rooms")))
 		case get && query.Is(xmpp.NSDiscoItems, "query"):
-			answer(xmpp.Items(node, s.items(ctx, c)))
+			answer(xmpp.ItemsResult(node, s.items(ctx, c)))
 		default:
-			c.fail(iq, &xmpp.StanzaError{Condition: xmpp.ServiceUnavailable})
+			c.fail(iq, &xmpp.StanzaError{Condition: stanza.ServiceUnavailable})
 		}
 		return
 	}
 	room, err := s.access(ctx, c.Actor, to.Localpart())
 	if err != nil {
-		c.fail(iq, &xmpp.StanzaError{Condition: xmpp.ItemNotFound})
+		c.fail(iq, &xmpp.StanzaError{Condition: stanza.ItemNotFound})
 		return
 	}
 	switch {
@@ -42,11 +47,11 @@ func (s *Service) IQ(ctx context.Context, c Client, iq *element.Element, to jid.
 	case get && query.Is(xmpp.NSPing, "ping"):
 		answer(nil)
 	case get && query.Is(xmpp.NSDiscoInfo, "query") && node == "":
-		answer(s.roomInfo(ctx, room).Element(""))
+		answer(xmpp.InfoResult("", s.roomInfo(ctx, room)))
 	case get && query.Is(xmpp.NSDiscoInfo, "query") && node == "x-roomuser_item": // the nick that is kept for the client (§6.7)
-		answer(s.reserved(ctx, c).Element(node))
+		answer(xmpp.InfoResult(node, s.reserved(ctx, c)))
 	case get && query.Is(xmpp.NSDiscoItems, "query"): // who is there is for those in the room
-		answer(xmpp.Items(node, nil))
+		answer(xmpp.ItemsResult(node, nil))
 	case !get && query.Is(xmpp.NSArchive, "query"):
 		s.queryArchive(ctx, c, iq, room)
 	case get && query.Is(xmpp.NSArchive, "query"):
@@ -55,28 +60,28 @@ func (s *Service) IQ(ctx context.Context, c Client, iq *element.Element, to jid.
 		ends, bad := s.archive(ctx, c, room).Ends()
 		c.send(xmpp.Answer(iq, ends, bad))
 	case query.Is(xmpp.NSMUCOwner, "query"), query.Is(xmpp.NSMUCAdmin, "query"):
-		c.fail(iq, &xmpp.StanzaError{Condition: xmpp.Forbidden, Text: "who serves a department is set on the staff pages"})
+		c.fail(iq, &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "who serves a department is set on the staff pages"})
 	default:
-		c.fail(iq, &xmpp.StanzaError{Condition: xmpp.ServiceUnavailable})
+		c.fail(iq, &xmpp.StanzaError{Condition: stanza.ServiceUnavailable})
 	}
 }
 
 // info returns the common part of the service discovery of the rooms' domain and of each room.
-func info(name string) xmpp.Info {
-	return xmpp.Info{Identities: []xmpp.Identity{{Category: "conference", Type: "text", Name: name}}, Features: xmpp.Features(xmpp.OnRoom)}
+func info(name string, features ...string) disco.Info {
+	return xmpp.NewInfo(disco.ConferenceText, name, slices.Concat(xmpp.Features(xmpp.OnRoom), features)...)
 }
 
 // items returns the rooms that a client may enter.
-func (s *Service) items(ctx context.Context, c Client) (out []xmpp.Item) {
+func (s *Service) items(ctx context.Context, c Client) (out []items.Item) {
 	rooms, _ := desk.Get(ctx, s.cfg.Store, c.Actor, desk.Reader.Rooms)
 	for _, d := range rooms {
-		out = append(out, xmpp.Item{JID: s.cfg.Domains.RoomAddress(d.ID), Name: d.Name})
+		out = append(out, xmpp.NewItem(s.cfg.Domains.RoomAddress(d.ID), d.Name))
 	}
 	return out
 }
 
 // roomInfo returns a room's answer to disco#info (XEP-0045 §6.4).
-func (s *Service) roomInfo(ctx context.Context, room *desk.Room) xmpp.Info {
+func (s *Service) roomInfo(ctx context.Context, room *desk.Room) disco.Info {
 	name, people := room.Department, map[string]bool{}
 	s.view(ctx, func(r desk.Reader) error {
 		if d, err := r.Department(room.Department); err == nil {
@@ -88,20 +93,21 @@ func (s *Service) roomInfo(ctx context.Context, room *desk.Room) xmpp.Info {
 		}
 		return err
 	})
-	i := info(name)
-	i.Features = append(i.Features, "muc_hidden", "muc_membersonly", "muc_persistent", "muc_semianonymous", "muc_unmoderated", "muc_unsecured")
-	i.Forms = []*element.Element{xmpp.Form("result", xmpp.NSMUC+"#roominfo",
-		xmpp.Field("muc#maxhistoryfetch", "", strconv.Itoa(maxHistory)),
-		xmpp.Field("muc#roomconfig_roomname", "", name),
-		xmpp.Field("muc#roominfo_occupants", "", strconv.Itoa(len(people))),
-		xmpp.Field("muc#roominfo_subject", "", subject(room)),
+	i := info(name, "muc_hidden", "muc_membersonly", "muc_persistent", "muc_semianonymous", "muc_unmoderated", "muc_unsecured")
+	i.Form = []form.Data{*form.New(
+		form.Result,
+		xmpp.FormType(xmpp.NSMUC+"#roominfo"),
+		form.Text("muc#maxhistoryfetch", form.Value(strconv.Itoa(maxHistory))),
+		form.Text("muc#roomconfig_roomname", form.Value(name)),
+		form.Text("muc#roominfo_occupants", form.Value(strconv.Itoa(len(people)))),
+		form.Text("muc#roominfo_subject", form.Value(subject(room))),
 	)}
 	return i
 }
 
-func (s *Service) reserved(ctx context.Context, c Client) xmpp.Info {
+func (s *Service) reserved(ctx context.Context, c Client) disco.Info {
 	nicks, _ := desk.Get(ctx, s.cfg.Store, s.node, s.readNicks)
-	return xmpp.Info{Identities: []xmpp.Identity{{Category: "conference", Type: "text", Name: nicks[c.Account()]}}}
+	return xmpp.NewInfo(disco.ConferenceText, nicks[c.Account()])
 }
 
 // askOccupant answers in place of an occupant. By pinging its own nick, a client learns whether it is still in the room (XEP-0410).
@@ -109,12 +115,12 @@ func (s *Service) askOccupant(ctx context.Context, c Client, iq *element.Element
 	account, known := s.accountOf(ctx, to)
 	switch {
 	case !s.occupies(ctx, c, to):
-		c.fail(iq, &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Type: "cancel"})
+		c.fail(iq, &xmpp.StanzaError{Condition: stanza.NotAcceptable, Type: stanza.Cancel})
 	case !known:
-		c.fail(iq, &xmpp.StanzaError{Condition: xmpp.ItemNotFound})
+		c.fail(iq, &xmpp.StanzaError{Condition: stanza.ItemNotFound})
 	case account == c.Account() && iq.First().Is(xmpp.NSPing, "ping"):
 		c.send(xmpp.Result(iq, nil))
 	default:
-		c.fail(iq, &xmpp.StanzaError{Condition: xmpp.ServiceUnavailable})
+		c.fail(iq, &xmpp.StanzaError{Condition: stanza.ServiceUnavailable})
 	}
 }

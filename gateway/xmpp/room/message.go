@@ -7,6 +7,7 @@ import (
 	"context"
 
 	"mellium.im/xmpp/jid"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
@@ -41,14 +42,14 @@ func (s *Service) take(ctx context.Context, c Client, m Message) *xmpp.StanzaErr
 	case kind != groupchat && m.To.Resourcepart() == "" && m.El.Child(xmpp.NSMUCUser, "x") != nil:
 		return s.mediate(ctx, c, m)
 	case !s.occupies(ctx, c, m.To):
-		return &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Text: "you are not in this room; enter it first"}
+		return &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: "you are not in this room; enter it first"}
 	case m.To.Resourcepart() != "":
 		return s.refusePrivate(ctx, m)
 	case kind != groupchat:
-		return &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "a room takes messages of the type groupchat"}
+		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "a room takes messages of the type groupchat"}
 	}
 	if _, encrypted := xmpp.Encrypted(m.El); encrypted {
-		return &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Text: "in a room nobody could read an encrypted message; turn encryption off for it"}
+		return &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: "in a room nobody could read an encrypted message; turn encryption off for it"}
 	}
 	subject := m.El.Child(xmpp.NSClient, "subject")
 	switch {
@@ -66,10 +67,10 @@ func (s *Service) take(ctx context.Context, c Client, m Message) *xmpp.StanzaErr
 func (s *Service) say(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
 	why, err := s.cfg.CheckText(ctx, c.Actor, m.Body)
 	if err != nil {
-		return &xmpp.StanzaError{Condition: xmpp.InternalServerError}
+		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
 	}
 	if why != "" {
-		c.fail(m.El, &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Text: why})
+		c.fail(m.El, &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: why})
 		c.send(xmpp.Message(groupchat, m.To.Bare().String(), c.JID(), "", why)) // not every client shows an error's text
 		return nil
 	}
@@ -96,13 +97,13 @@ func (s *Service) commit(ctx context.Context, c Client, el *element.Element, x d
 // refusePrivate returns the refusal of a message to an occupant (XEP-0045 §7.5). It would get lost if they left.
 func (s *Service) refusePrivate(ctx context.Context, m Message) *xmpp.StanzaError {
 	if m.El.Attr("type") == groupchat {
-		return &xmpp.StanzaError{Condition: xmpp.BadRequest, Text: "write to the room, not to somebody in it"}
+		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "write to the room, not to somebody in it"}
 	}
 	account, ok := s.accountOf(ctx, m.To)
 	if !ok {
-		return &xmpp.StanzaError{Condition: xmpp.ItemNotFound, Text: "there is nobody of that name in the room"}
+		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "there is nobody of that name in the room"}
 	}
-	return &xmpp.StanzaError{Condition: xmpp.NotAllowed, Text: "to talk in private, write to " + s.cfg.Domains.Account(account)}
+	return &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "to talk in private, write to " + s.cfg.Domains.Account(account)}
 }
 
 // accountOf returns the account that has a nick in a room.

@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 
 	"mellium.im/xmpp/jid"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
@@ -34,7 +35,7 @@ func (s *Service) Presence(ctx context.Context, c Client, el *element.Element, t
 // join lets a client enter a room (XEP-0045 §7.2).
 func (s *Service) join(ctx context.Context, c Client, el *element.Element, to jid.JID) {
 	if to.Localpart() == "" || to.Resourcepart() == "" {
-		c.fail(el, &xmpp.StanzaError{Condition: xmpp.JIDMalformed, Text: "a room is entered with a nick: reference@" + s.cfg.Domains.Rooms + "/NICK"})
+		c.fail(el, &xmpp.StanzaError{Condition: stanza.JIDMalformed, Text: "a room is entered with a nick: reference@" + s.cfg.Domains.Rooms + "/NICK"})
 		return
 	}
 	if _, err := s.access(ctx, c.Actor, to.Localpart()); err != nil {
@@ -166,7 +167,7 @@ func (s *Service) update(ctx context.Context, c Client, el *element.Element, to 
 			return
 		}
 		if nick := to.Resourcepart(); nick != r.seats[c.ID()].asked && nick != r.occupants[c.Account()].nick {
-			c.fail(el, &xmpp.StanzaError{Condition: xmpp.NotAcceptable, Type: "cancel", Text: "in the rooms everybody has their public name"})
+			c.fail(el, &xmpp.StanzaError{Condition: stanza.NotAcceptable, Type: stanza.Cancel, Text: "in the rooms everybody has their public name"})
 		}
 	})
 }

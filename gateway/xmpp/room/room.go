@@ -16,6 +16,8 @@ import (
 	"sync"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
@@ -293,15 +295,15 @@ func refusal(err error) *xmpp.StanzaError {
 	refused, ok := err.(*desk.Error)
 	switch {
 	case !ok:
-		return &xmpp.StanzaError{Condition: xmpp.InternalServerError}
+		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
 	case refused.Code == desk.NotFound && refused.Field == "room":
-		return &xmpp.StanzaError{Condition: xmpp.ItemNotFound, Text: "rooms open when all nodes of the desk are upgraded"}
+		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "rooms open when all nodes of the desk are upgraded"}
 	case refused.Code == desk.NotFound:
-		return &xmpp.StanzaError{Condition: xmpp.ItemNotFound, Text: "there is no such room; each department has one"}
+		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "there is no such room; each department has one"}
 	case refused.Code == desk.NotAllowed:
-		return &xmpp.StanzaError{Condition: xmpp.RegistrationRequired, Text: "this room is for those who serve the department"}
+		return &xmpp.StanzaError{Condition: stanza.RegistrationRequired, Text: "this room is for those who serve the department"}
 	case refused.Code == desk.Busy:
-		return &xmpp.StanzaError{Condition: xmpp.ServiceUnavailable, Type: "wait", Text: "the room is full; try again later"}
+		return &xmpp.StanzaError{Condition: stanza.ServiceUnavailable, Type: stanza.Wait, Text: "the room is full; try again later"}
 	}
-	return &xmpp.StanzaError{Condition: xmpp.NotAcceptable}
+	return &xmpp.StanzaError{Condition: stanza.NotAcceptable}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
@@ -124,10 +125,10 @@ func TestASecondDeviceReadsTheChatSoFar(t *testing.T) {
 	if f := ben.archive("", "with", c1); len(f.texts) > 0 {
 		t.Errorf("ben reads %q", f.texts)
 	}
-	if f := ben.archive("", "after-id", all.ids[1]); xmpp.ReadError(f.fin) != xmpp.ItemNotFound {
+	if f := ben.archive("", "after-id", all.ids[1]); xmpp.ReadError(f.fin) != stanza.ItemNotFound {
 		t.Errorf("got %s", f.fin)
 	}
-	if f := ben.archive("", "colour", "red"); xmpp.ReadError(f.fin) != xmpp.NotImplemented {
+	if f := ben.archive("", "colour", "red"); xmpp.ReadError(f.fin) != stanza.FeatureNotImplemented {
 		t.Errorf("got %s", f.fin)
 	}
 	h.do(desk.StaffActor("ana", ""), &desk.RedactLine{Chat: 1, Word: "Quux"})

@@ -8,6 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
@@ -32,8 +34,8 @@ type client struct {
 	writing    map[deviceLine]uint64 // lines on which somebody is typing, with the newest event that they knew when they began
 	writingIn  uint64                // the ticket in which they are typing; 0 = none
 	paste      paste
-	written    []writtenID // the newest messages to chats
-	forms      []form      // ad-hoc commands in progress, the oldest first
+	written    []writtenID      // the newest messages to chats
+	forms      []commandSession // ad-hoc commands in progress, the oldest first
 
 	delivered *progress[uint64] // by chat: the newest event that the client has received
 
@@ -95,7 +97,7 @@ func (c *client) sendError(el *element.Element, e *xmpp.StanzaError) {
 }
 
 // fail answers a stanza with an error condition and a text for people.
-func (c *client) fail(el *element.Element, cond xmpp.Condition, text string) {
+func (c *client) fail(el *element.Element, cond stanza.Condition, text string) {
 	c.sendError(el, &xmpp.StanzaError{Condition: cond, Text: text})
 }
 
@@ -150,8 +152,8 @@ type sentLine struct {
 	displayed bool // XEP-0333: the page has shown it
 }
 
-// form is a command whose form a client is filling in.
-type form struct {
+// commandSession is a command whose form a client is filling in.
+type commandSession struct {
 	id    string // its sessionid
 	name  string
 	place console.Place

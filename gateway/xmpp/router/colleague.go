@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"mellium.im/xmpp/jid"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
@@ -34,7 +35,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	el.Remove(xmpp.NSStanzaID, "stanza-id") // only a server says these
 	switch {
 	case el.Attr("type") == "groupchat":
-		c.fail(el, xmpp.ServiceUnavailable, "this is no room")
+		c.fail(el, stanza.ServiceUnavailable, "this is no room")
 		return
 	case isFleeting(el):
 		c.forward(ctx, el, to)
@@ -53,7 +54,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	case c.r.keepsStanzas(ctx):
 		x = wholeMessage(el, to, id, body, encrypted)
 	case encrypted:
-		c.fail(el, xmpp.NotAcceptable, "encrypted messages ("+method+") can be passed on when all nodes of the desk are upgraded")
+		c.fail(el, stanza.NotAcceptable, "encrypted messages ("+method+") can be passed on when all nodes of the desk are upgraded")
 		return
 	default:
 		body = withAddress(el, body)

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -74,7 +76,7 @@ func TestColleaguesMessagesComeWhole(t *testing.T) {
 				t.Errorf("the receipt came as %s", el)
 			}
 			ana.write(bare, strings.Repeat("x", desk.MaxStanza))
-			if el := ana.Skip(xmpp.NSClient, "message"); xmpp.ReadError(el) != xmpp.NotAcceptable {
+			if el := ana.Skip(xmpp.NSClient, "message"); xmpp.ReadError(el) != stanza.NotAcceptable {
 				t.Errorf("got %.300s", el)
 			}
 		})

@@ -8,6 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"mellium.im/xmpp/form"
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
@@ -48,14 +51,14 @@ func (q request) begin(ctx context.Context, node string) {
 	}
 	fields, err := q.r.console.Form(ctx, q.actor, placeOf(q.target), node)
 	if desk.IsNotFound(err) {
-		q.fail(q.iq, xmpp.ItemNotFound, "that can't be done here now")
+		q.fail(q.iq, stanza.ItemNotFound, "that can't be done here now")
 		return
 	}
 	if err != nil {
-		q.fail(q.iq, xmpp.InternalServerError, "")
+		q.fail(q.iq, stanza.InternalServerError, "")
 		return
 	}
-	f := form{newStanzaID(), node, placeOf(q.target), time.Now()}
+	f := commandSession{newStanzaID(), node, placeOf(q.target), time.Now()}
 	if len(fields.Fields) == 0 {
 		q.submit(ctx, f)
 		return
@@ -66,7 +69,7 @@ func (q request) begin(ctx context.Context, node string) {
 }
 
 // submit runs a command with the completed form.
-func (q request) submit(ctx context.Context, f form) {
+func (q request) submit(ctx context.Context, f commandSession) {
 	values := formValues(q.query.Child(xmpp.NSForm, "x"))
 	a, _, ok := q.runConsole(ctx, q.iq, f.place, q.num, func(in console.Input) (console.Answer, error) {
 		a, err := q.r.console.Submit(ctx, in, f.name, values)
@@ -96,14 +99,14 @@ func (q request) step(node, id, status string) *element.Element {
 
 // badCommand answers with one of the conditions of XEP-0050 §4.4.
 func (q request) badCommand(condition string) {
-	q.sendError(q.iq, &xmpp.StanzaError{Condition: xmpp.BadRequest, App: element.New(xmpp.NSCommands, condition)})
+	q.sendError(q.iq, &xmpp.StanzaError{Condition: stanza.BadRequest, App: element.New(xmpp.NSCommands, condition)})
 }
 
 // takeForm ends the command in progress with a sessionid. ok is false if there is none, or it has expired.
-func (c *client) takeForm(id, node string) (f form, ok bool) {
-	i := slices.IndexFunc(c.forms, func(f form) bool { return f.id == id && f.name == node })
+func (c *client) takeForm(id, node string) (f commandSession, ok bool) {
+	i := slices.IndexFunc(c.forms, func(f commandSession) bool { return f.id == id && f.name == node })
 	if i < 0 {
-		return form{}, false
+		return commandSession{}, false
 	}
 	f = c.forms[i]
 	c.forms = slices.Delete(c.forms, i, i+1)
@@ -112,24 +115,48 @@ func (c *client) takeForm(id, node string) (f form, ok bool) {
 
 // formElement converts a form to an element (XEP-0004).
 func formElement(f console.Form) *element.Element {
-	x := element.New(xmpp.NSForm, "x").Set("type", "form").Add(element.Text(xmpp.NSForm, "title", f.Title))
-	if f.Instructions != "" {
-		x.Add(element.Text(xmpp.NSForm, "instructions", f.Instructions))
-	}
+	fields := []form.Field{form.Title(f.Title), form.Instructions(f.Instructions)}
 	for _, field := range f.Fields {
-		el := element.New(xmpp.NSForm, "field").Set("var", field.Var).Set("label", field.Label).Set("type", string(field.Type))
-		if field.Required {
-			el.Add(element.New(xmpp.NSForm, "required"))
-		}
-		for _, v := range field.Values {
-			el.Add(element.Text(xmpp.NSForm, "value", v))
-		}
-		for _, o := range field.Options {
-			el.Add(element.New(xmpp.NSForm, "option").Set("label", o.Label).Add(element.Text(xmpp.NSForm, "value", o.Value)))
-		}
-		x.Add(el)
+		fields = append(fields, formField(field))
+	}
+	x := xmpp.Marshal(form.New(fields...))
+
+	// form.Fixed takes no name, so set the names here.
+	for i, el := range slices.Collect(x.Named(xmpp.NSForm, "field")) {
+		el.Set("var", f.Fields[i].Var)
 	}
 	return x
+}
+
+// formField converts a console field to a data form field.
+func formField(f console.Field) form.Field {
+	options := []form.Option{form.Label(f.Label)}
+	if f.Required {
+		options = append(options, form.Required)
+	}
+	for _, v := range f.Values {
+		options = append(options, form.Value(v))
+	}
+	for _, o := range f.Options {
+		options = append(options, form.ListItem(o.Label, o.Value))
+	}
+
+	switch f.Type {
+	case console.TextMulti:
+		return form.TextMulti(f.Var, options...)
+	case console.ListSingle:
+		return form.List(f.Var, options...)
+	case console.ListMulti:
+		return form.ListMulti(f.Var, options...)
+	case console.Boolean:
+		return form.Boolean(f.Var, options...)
+	case console.Hidden:
+		return form.Hidden(f.Var, options...)
+	case console.Fixed:
+		return form.Fixed(options...)
+	default:
+		return form.Text(f.Var, options...)
+	}
 }
 
 // formValues reads a completed form. The lines of a text arrive as separate values, which it joins.

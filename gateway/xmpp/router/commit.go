@@ -7,6 +7,8 @@ import (
 	"errors"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
@@ -26,7 +28,7 @@ func (c *client) retry(ctx context.Context, el *element.Element, try func() erro
 		if !notified && time.Since(began) >= noticeAfter {
 			notified = true
 			c.sendError(el, &xmpp.StanzaError{
-				Condition: xmpp.ResourceConstraint, Type: "wait", Text: "the desk can't confirm this now; it goes on trying",
+				Condition: stanza.ResourceConstraint, Type: stanza.Wait, Text: "the desk can't confirm this now; it goes on trying",
 			})
 		}
 		if !lifetime.Sleep(ctx, retryEvery) {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
@@ -60,7 +62,7 @@ func (c *client) wrote(chat uint64, id string) bool {
 func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
 	if !c.r.keepsStanzas(ctx) {
 		const why = "messages can be corrected when all nodes of the desk are upgraded"
-		c.fail(el, xmpp.NotImplemented, why)
+		c.fail(el, stanza.FeatureNotImplemented, why)
 		c.say(from, "The old text stays: "+why+".")
 		return
 	}

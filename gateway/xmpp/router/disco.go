@@ -7,6 +7,12 @@ import (
 	"slices"
 	"strconv"
 
+	"mellium.im/xmpp/disco"
+	"mellium.im/xmpp/disco/info"
+	"mellium.im/xmpp/disco/items"
+	"mellium.im/xmpp/form"
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
@@ -37,51 +43,50 @@ func discoInfo(ctx context.Context, q request) {
 	switch {
 	case node == "" || node == capsNode+"#"+e.caps.Attr("ver"):
 	case node == xmpp.NSCommands:
-		info = xmpp.Info{Identities: []xmpp.Identity{{Category: "automation", Type: "command-list", Name: "Commands"}}}
+		info = xmpp.NewInfo(disco.AutomationCommandList, "Commands")
 	default:
 		commands := q.r.console.Commands(ctx, q.actor, placeOf(q.target))
 		i := slices.IndexFunc(commands, func(c console.CommandInfo) bool { return c.Name == node })
 		if i < 0 {
-			q.fail(q.iq, xmpp.ItemNotFound, "")
+			q.fail(q.iq, stanza.ItemNotFound, "")
 			return
 		}
-		info = xmpp.Info{
-			Identities: []xmpp.Identity{{Category: "automation", Type: "command-node", Name: commands[i].Label}},
-			Features:   []string{xmpp.NSCommands, xmpp.NSForm},
-		}
+		info = xmpp.NewInfo(disco.AutomationCommandNode, commands[i].Label, xmpp.NSCommands, xmpp.NSForm)
 	}
-	q.result(q.iq, info.Element(node))
+	q.result(q.iq, xmpp.InfoResult(node, info))
 }
 
 // discoItems answers disco#items (XEP-0030 §4). The server's items are the domains of the chats and of the rooms; those of the
 // chats' domain are the bot and the chats on the contact list. The node of XEP-0050 §2.2 lists the commands.
 func discoItems(ctx context.Context, q request) {
 	node := q.query.Attr("node")
-	bot := xmpp.Item{JID: q.r.domains.Bot(), Name: "Desk"}
-	var items []xmpp.Item
+	bot := xmpp.NewItem(q.r.domains.Bot(), "Desk")
+	var list []items.Item
 	switch {
 	case node == xmpp.NSCommands && q.target.Place != xmpp.AccountPlace:
 		for _, info := range q.r.console.Commands(ctx, q.actor, placeOf(q.target)) {
-			items = append(items, xmpp.Item{JID: q.iq.Attr("to"), Node: info.Name, Name: info.Label})
+			item := xmpp.NewItem(q.iq.Attr("to"), info.Label)
+			item.Node = info.Name
+			list = append(list, item)
 		}
 	case node != "":
 	case q.target.Place == xmpp.ServerPlace:
-		items = []xmpp.Item{{JID: q.r.domains.Chat, Name: "Chats"}, bot, {JID: q.r.domains.Rooms, Name: "Rooms"}}
+		list = []items.Item{xmpp.NewItem(q.r.domains.Chat, "Chats"), bot, xmpp.NewItem(q.r.domains.Rooms, "Rooms")}
 		if q.r.cfg.Files != nil {
-			items = append(items, xmpp.Item{JID: q.r.domains.Upload, Name: "Files"})
+			list = append(list, xmpp.NewItem(q.r.domains.Upload, "Files"))
 		}
 	case q.target.Place == xmpp.ChatDomain:
 		q.m.await(ctx, func(work context.Context) { // the tickets that the account has opened are the member's
-			items = []xmpp.Item{bot}
+			list = []items.Item{bot}
 			contacts, _ := read(work, q.m, q.m.conversations)
 			for _, k := range contacts {
-				items = append(items, xmpp.Item{JID: k.jid, Name: k.name})
+				list = append(list, xmpp.NewItem(k.jid, k.name))
 			}
-			q.result(q.iq, xmpp.Items(node, items))
+			q.result(q.iq, xmpp.ItemsResult(node, list))
 		})
 		return
 	}
-	q.result(q.iq, xmpp.Items(node, items))
+	q.result(q.iq, xmpp.ItemsResult(node, list))
 }
 
 // capsNode identifies the program in entity capabilities (XEP-0115 §4).
@@ -89,7 +94,7 @@ const capsNode = "https://refdesk.example/caps"
 
 // entityInfo is an entity's answer to disco#info, with the element that announces it.
 type entityInfo struct {
-	info xmpp.Info
+	info disco.Info
 	caps *element.Element
 }
 
@@ -97,19 +102,26 @@ type entityInfo struct {
 type entities struct{ server, account, bot, chat, upload entityInfo }
 
 func newEntities(version string) entities {
-	describe := func(on xmpp.Entity, category, kind, name string) xmpp.Info {
-		return xmpp.Info{Identities: []xmpp.Identity{{Category: category, Type: kind, Name: name}}, Features: xmpp.Features(on)}
+	describe := func(on xmpp.Entity, identity info.Identity, name string) disco.Info {
+		return xmpp.NewInfo(identity, name, xmpp.Features(on)...)
 	}
-	announce := func(i xmpp.Info) entityInfo { return entityInfo{i, i.Caps(capsNode)} }
-	upload := describe(xmpp.OnUpload, "store", "file", "Files")
-	upload.Forms = []*element.Element{xmpp.Form("result", xmpp.NSUpload, xmpp.Field("max-file-size", "", strconv.Itoa(desk.MaxFile)))} // XEP-0363 §4
-	account := describe(xmpp.OnAccount, "account", "registered", "")
-	account.Identities = append(account.Identities, xmpp.Identity{Category: "pubsub", Type: "pep"})
+	withCaps := func(i disco.Info) entityInfo { return entityInfo{i, xmpp.Caps(capsNode, i)} }
+
+	upload := describe(xmpp.OnUpload, disco.StoreFile, "Files")
+	upload.Form = []form.Data{*form.New( // XEP-0363 §4
+		form.Result,
+		xmpp.FormType(xmpp.NSUpload),
+		form.Text("max-file-size", form.Value(strconv.Itoa(desk.MaxFile))),
+	)}
+
+	account := describe(xmpp.OnAccount, disco.AccountRegistered, "")
+	account.Identity = append(account.Identity, disco.PubsubPEP)
+
 	return entities{
-		upload:  announce(upload),
-		account: announce(account),
-		server:  announce(describe(xmpp.OnServer, "server", "im", "refdesk "+version)),
-		bot:     announce(describe(xmpp.OnBot, "client", "bot", "Desk")),
-		chat:    announce(describe(xmpp.OnChat, "client", "web", "Patron")),
+		upload:  withCaps(upload),
+		account: withCaps(account),
+		server:  withCaps(describe(xmpp.OnServer, disco.ServerIM, "refdesk "+version)),
+		bot:     withCaps(describe(xmpp.OnBot, disco.ClientBot, "Desk")),
+		chat:    withCaps(describe(xmpp.OnChat, disco.ClientWeb, "Patron")),
 	}
 }

@@ -6,10 +6,11 @@ import (
 	"context"
 	"slices"
 
+	"mellium.im/xmpp/stream"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/c2s"
 )
 
 // HandleEvents takes events from the dispatcher. It drops the sign-ins of colleagues, who are shown only once they have sent
@@ -33,7 +34,7 @@ func (m *member) HandleGap(at desk.Cursor) {
 	m.post(func(context.Context) {
 		m.seq = at.Seq
 		for _, c := range m.allClients() {
-			c.s.Close(c2s.Reset)
+			c.s.Close(stream.Reset)
 		}
 	})
 }
@@ -117,10 +118,10 @@ func (m *member) closeStream(e desk.Event) {
 		}
 		switch e.Value {
 		case "disabled":
-			c.s.Close(c2s.NotAuthorized)
+			c.s.Close(stream.NotAuthorized)
 		case "lost": // this node was given up; it says that it is back, with its sessions
 		default:
-			c.s.Close(c2s.Conflict)
+			c.s.Close(stream.Conflict)
 		}
 	}
 }

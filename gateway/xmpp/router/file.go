@@ -5,8 +5,12 @@ package router
 import (
 	"context"
 	"errors"
+	"net/url"
 	"strconv"
 	"strings"
+
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/upload"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -83,25 +87,30 @@ func (c *client) shareFiles(ctx context.Context, el *element.Element, body strin
 
 // uploadSlot answers a request for an upload slot (XEP-0363 §5).
 func uploadSlot(ctx context.Context, q request) {
-	size, err := strconv.ParseUint(q.query.Attr("size"), 10, 63)
-	name := q.query.Attr("filename")
-	if err != nil || size == 0 || name == "" {
-		q.fail(q.iq, xmpp.BadRequest, "a slot needs the file's name and its size in bytes")
+	var file upload.File
+	if err := q.query.Decode(&file); err != nil || file.Size <= 0 || file.Name == "" {
+		q.fail(q.iq, stanza.BadRequest, "a slot needs the file's name and its size in bytes")
 		return
 	}
-	put, get, err := q.r.cfg.Files.Slot(ctx, q.m.account, name, q.query.Attr("content-type"), size)
+	put, get, err := q.r.cfg.Files.Slot(ctx, q.m.account, file.Name, file.Type, uint64(file.Size))
 	if err != nil {
 		q.sendError(q.iq, slotError(err))
 		return
 	}
-	q.result(q.iq, element.New(xmpp.NSUpload, "slot").Add(
-		element.New(xmpp.NSUpload, "put").Set("url", put), element.New(xmpp.NSUpload, "get").Set("url", get)))
+
+	putURL, putErr := url.Parse(put)
+	getURL, getErr := url.Parse(get)
+	if putErr != nil || getErr != nil {
+		q.fail(q.iq, stanza.InternalServerError, "")
+		return
+	}
+	q.result(q.iq, xmpp.Marshal(upload.Slot{PutURL: putURL, GetURL: getURL}))
 }
 
 // refuseOffer refuses a direct file transfer to a patron (XEP-0096), and says how to send the file. The client itself would
 // only say that something went wrong.
 func refuseOffer(_ context.Context, q request) {
-	q.fail(q.iq, xmpp.ServiceUnavailable, "")
+	q.fail(q.iq, stanza.ServiceUnavailable, "")
 	if q.r.cfg.Files != nil {
 		q.say(xmpp.Bare(q.iq.Attr("to")), "Not sent: patrons can't get files that way. Write !upload for a page that takes your file.")
 	}
@@ -111,17 +120,17 @@ func refuseOffer(_ context.Context, q request) {
 func slotError(err error) *xmpp.StanzaError {
 	switch refused, ok := errors.AsType[*desk.Error](err); {
 	case !ok:
-		return &xmpp.StanzaError{Condition: xmpp.InternalServerError}
+		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
 	case refused.Code == desk.Invalid && refused.Field == "size":
 		return &xmpp.StanzaError{
-			Condition: xmpp.NotAcceptable, Text: "a file may have " + strconv.Itoa(desk.MaxFile>>20) + " MB",
+			Condition: stanza.NotAcceptable, Text: "a file may have " + strconv.Itoa(desk.MaxFile>>20) + " MB",
 			App: element.New(xmpp.NSUpload, "file-too-large").Add(element.Text(xmpp.NSUpload, "max-file-size", strconv.Itoa(desk.MaxFile))),
 		}
 	case refused.Code == desk.Busy:
 		return &xmpp.StanzaError{
-			Condition: xmpp.ResourceConstraint, Text: "too many files at once; wait a moment",
+			Condition: stanza.ResourceConstraint, Text: "too many files at once; wait a moment",
 			App: element.New(xmpp.NSUpload, "retry").Set("stamp", xmpp.Stamp(refused.At.Std())),
 		}
 	}
-	return &xmpp.StanzaError{Condition: xmpp.NotAllowed}
+	return &xmpp.StanzaError{Condition: stanza.NotAllowed}
 }

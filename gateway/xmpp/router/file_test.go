@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/xmpp"
@@ -178,7 +180,7 @@ func TestAFileOfferedDirectlyIsRefusedInWords(t *testing.T) {
 	ana, _ := h.claimedChat()
 	ana.Send("<iq type='set' id='offer' to='" + c1 + "/patron'><si xmlns='http://jabber.org/protocol/si' id='a' " +
 		"profile='http://jabber.org/protocol/si/profile/file-transfer'/></iq>")
-	if got := ana.answer("offer"); xmpp.ReadError(got) != xmpp.ServiceUnavailable {
+	if got := ana.answer("offer"); xmpp.ReadError(got) != stanza.ServiceUnavailable {
 		t.Errorf("the client gets %s", got)
 	}
 	ana.receive(c1, "Write !upload")

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"mellium.im/xmpp/stream"
 	"pgregory.net/rapid"
 
 	"refdesk/cluster/desk"
@@ -55,7 +56,7 @@ func (d *lineDevice) Bare() string                { return "ana@" + domain }
 func (d *lineDevice) JID() string                 { return d.Bare() + "/" + d.name }
 func (d *lineDevice) Resource() string            { return d.name }
 func (d *lineDevice) Grant(string)                {}
-func (d *lineDevice) Close(string)                {}
+func (d *lineDevice) Close(stream.Error)          {}
 func (d *lineDevice) Done() <-chan struct{}       { return nil }
 func (d *lineDevice) Device() (string, desk.Time) { return "", 0 }
 

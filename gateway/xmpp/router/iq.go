@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"mellium.im/xmpp/jid"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
@@ -42,7 +43,7 @@ var services = []service{
 	{xmpp.NSPrivate, "query", "get", own, getPrivate},
 	{xmpp.NSPrivate, "query", "set", own, setPrivate},
 	{xmpp.NSBlocking, "blocklist", "get", own, answerWith(element.New(xmpp.NSBlocking, "blocklist"))}, // XEP-0191 §3.2
-	{xmpp.NSBlocking, "block", "set", own, refuse(xmpp.NotAllowed, "nobody of the desk can be blocked")},
+	{xmpp.NSBlocking, "block", "set", own, refuse(stanza.NotAllowed, "nobody of the desk can be blocked")},
 	{xmpp.NSBlocking, "unblock", "set", own, answerWith(nil)},
 	{xmpp.NSCarbons, "enable", "set", own, setCarbons},
 	{xmpp.NSCarbons, "disable", "set", own, setCarbons},
@@ -50,7 +51,7 @@ var services = []service{
 	{xmpp.NSArchive, "query", "get", xmpp.OnAccount, answerWith(xmpp.ArchiveForm())}, // XEP-0313 §4.1.5
 	{xmpp.NSArchive, "metadata", "get", xmpp.OnAccount, getArchiveEnds},
 	{xmpp.NSArchive, "prefs", "get", xmpp.OnAccount, answerWith(archivePreferences)},
-	{xmpp.NSArchive, "prefs", "set", xmpp.OnAccount, refuse(xmpp.NotAllowed, "the archive shows what the desk keeps; an admin sets for how long")},
+	{xmpp.NSArchive, "prefs", "set", xmpp.OnAccount, refuse(stanza.NotAllowed, "the archive shows what the desk keeps; an admin sets for how long")},
 	{xmpp.NSPubSub, "pubsub", "set", xmpp.OnAccount, setNode},
 	{xmpp.NSPubSub, "pubsub", "get", xmpp.OnAccount | xmpp.OnBot, getNode}, // of a colleague what everybody may see
 	{xmpp.NSPubSubOwner, "pubsub", "set", xmpp.OnAccount, clearNode},
@@ -93,7 +94,7 @@ func (c *client) handleIQ(ctx context.Context, el *element.Element, j jid.JID, n
 			return
 		}
 	}
-	c.fail(el, xmpp.ServiceUnavailable, "")
+	c.fail(el, stanza.ServiceUnavailable, "")
 }
 
 // entity returns what an address is to this client, or 0 if the client may not see anything there.
@@ -134,14 +135,14 @@ func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 	return 0
 }
 
-func noEntity(t xmpp.Target) xmpp.Condition {
+func noEntity(t xmpp.Target) stanza.Condition {
 	switch t.Place {
 	case xmpp.Elsewhere:
-		return xmpp.RemoteServerNotFound
+		return stanza.RemoteServerNotFound
 	case xmpp.AccountPlace:
-		return xmpp.ServiceUnavailable // RFC 6121 §8.5.1: the same for those who don't exist
+		return stanza.ServiceUnavailable // RFC 6121 §8.5.1: the same for those who don't exist
 	}
-	return xmpp.ItemNotFound
+	return stanza.ItemNotFound
 }
 
 // answerWith returns a handler whose result is always the same. payload may be nil.
@@ -150,7 +151,7 @@ func answerWith(payload *element.Element) func(context.Context, request) {
 }
 
 // refuse returns a handler that answers with an error.
-func refuse(cond xmpp.Condition, text string) func(context.Context, request) {
+func refuse(cond stanza.Condition, text string) func(context.Context, request) {
 	return func(_ context.Context, q request) { q.fail(q.iq, cond, text) }
 }
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -75,7 +77,7 @@ func TestWhatIsNotAnsweredBouncesAtOnce(t *testing.T) {
 		})
 	}
 	ana.write("someone@example.org", "hello")
-	if el := ana.Skip(xmpp.NSClient, "message"); xmpp.ReadError(el) != xmpp.RemoteServerNotFound {
+	if el := ana.Skip(xmpp.NSClient, "message"); xmpp.ReadError(el) != stanza.RemoteServerNotFound {
 		t.Errorf("a message to another server: %s", el)
 	}
 }
@@ -137,7 +139,7 @@ func TestContactsAreTheDesks(t *testing.T) {
 		}
 	}
 	two := ana.ask("", "set", "<query xmlns='jabber:iq:roster'><item jid='a@b.example'/><item jid='c@b.example'/></query>")
-	if xmpp.ReadError(two) != xmpp.BadRequest {
+	if xmpp.ReadError(two) != stanza.BadRequest {
 		t.Errorf("got %s", two)
 	}
 	ana.Send("<presence type='probe' to='" + bot + "'/>")

@@ -7,11 +7,12 @@ import (
 	"slices"
 	"sync"
 
+	"mellium.im/xmpp/stream"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/c2s"
 )
 
 // maxJobs limits the waiting jobs of a member. Beyond it the member's sessions end: their clients sign in again and get what
@@ -147,7 +148,7 @@ func (m *member) post(job func(context.Context)) {
 	m.worker.Wake()
 	if over {
 		for _, c := range clients {
-			c.s.Close(c2s.ResourceConstraint)
+			c.s.Close(stream.ResourceConstraint)
 		}
 	}
 }

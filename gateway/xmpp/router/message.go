@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mellium.im/xmpp/jid"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -31,9 +32,9 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 	case xmpp.RoomsPlace:
 		c.messageToRoom(ctx, el, j, num)
 	case xmpp.UploadPlace:
-		c.fail(el, xmpp.ServiceUnavailable, "files are sent to a chat's own address")
+		c.fail(el, stanza.ServiceUnavailable, "files are sent to a chat's own address")
 	default:
-		c.fail(el, xmpp.RemoteServerNotFound, "this desk exchanges no messages with other servers")
+		c.fail(el, stanza.RemoteServerNotFound, "this desk exchanges no messages with other servers")
 	}
 }
 
@@ -43,7 +44,7 @@ func placeOf(at xmpp.Target) console.Place { return console.Place{Chat: at.Chat,
 // messageToDesk handles a message to the bot, a chat, a line or a ticket.
 func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp.Target, from string, num uint32) {
 	if method, yes := xmpp.Encrypted(el); yes {
-		c.fail(el, xmpp.NotAcceptable, "the desk can't read encrypted messages")
+		c.fail(el, stanza.NotAcceptable, "the desk can't read encrypted messages")
 		c.say(from, notSent(method)+" "+decryptionHelp(c.s.Resource()))
 		return
 	}
@@ -52,7 +53,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 		return
 	}
 	if why := unsupportedChange(el); why != "" {
-		c.fail(el, xmpp.NotImplemented, why)
+		c.fail(el, stanza.FeatureNotImplemented, why)
 		c.say(from, "Nothing was changed: "+why+".")
 		return
 	}
@@ -130,22 +131,22 @@ func lineID(el *element.Element) string {
 }
 
 // condition returns the stanza error condition for a refusal.
-func condition(refused *desk.Error) xmpp.Condition {
+func condition(refused *desk.Error) stanza.Condition {
 	switch refused.Code {
 	case desk.Conflict:
-		return xmpp.ConflictCondition
+		return stanza.Conflict
 	case desk.NotFound:
-		return xmpp.ItemNotFound
+		return stanza.ItemNotFound
 	case desk.Invalid, desk.NewerLine, desk.NeedsTag, desk.NeedsEmail:
-		return xmpp.NotAcceptable
+		return stanza.NotAcceptable
 	case desk.Over:
-		return xmpp.Gone
+		return stanza.Gone
 	case desk.Offline:
-		return xmpp.RecipientUnavailable
+		return stanza.RecipientUnavailable
 	case desk.Busy:
-		return xmpp.ResourceConstraint
+		return stanza.ResourceConstraint
 	}
-	return xmpp.NotAllowed
+	return stanza.NotAllowed
 }
 
 // resendID returns what identifies a line that a client without stream management sends again after its connection broke.

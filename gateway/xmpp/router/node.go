@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -43,7 +45,7 @@ func setNode(ctx context.Context, q request) {
 	item := act.Child(xmpp.NSPubSub, "item")
 	switch {
 	case node == "" || len(node) > 200:
-		q.fail(q.iq, xmpp.BadRequest, "name a node")
+		q.fail(q.iq, stanza.BadRequest, "name a node")
 	case act.Is(xmpp.NSPubSub, "publish"):
 		q.publish(ctx, node, item)
 	case act.Is(xmpp.NSPubSub, "retract") && item.Attr("id") != "":
@@ -52,7 +54,7 @@ func setNode(ctx context.Context, q request) {
 			q.notifyNodeChange(ctx, node, element.New(xmpp.NSPubSubEvent, "retract").Set("id", item.Attr("id")))
 		}
 	default:
-		q.fail(q.iq, xmpp.NotImplemented, "items can be published and taken back")
+		q.fail(q.iq, stanza.FeatureNotImplemented, "items can be published and taken back")
 	}
 }
 
@@ -61,13 +63,13 @@ func (q request) publish(ctx context.Context, node string, item *element.Element
 	options := formValues(q.query.Child(xmpp.NSPubSub, "publish-options").Child(xmpp.NSForm, "x"))
 	if !accessFits(node, options["pubsub#access_model"]) {
 		q.sendError(q.iq, &xmpp.StanzaError{
-			Condition: xmpp.ConflictCondition, Text: "who may read this node is fixed", App: element.New(xmpp.NSPubSub+"#errors", "precondition-not-met"),
+			Condition: stanza.Conflict, Text: "who may read this node is fixed", App: element.New(xmpp.NSPubSub+"#errors", "precondition-not-met"),
 		})
 		return
 	}
 	payload := item.First()
 	if payload == nil {
-		q.fail(q.iq, xmpp.BadRequest, "an item has content")
+		q.fail(q.iq, stanza.BadRequest, "an item has content")
 		return
 	}
 	id, most := cmp.Or(item.Attr("id"), newStanzaID()), strings.Join(options["pubsub#max_items"], "")
@@ -121,10 +123,10 @@ func getNode(ctx context.Context, q request) {
 	node := ask.Attr("node")
 	switch {
 	case q.target.Place != xmpp.AccountPlace || !ask.Is(xmpp.NSPubSub, "items"):
-		q.fail(q.iq, xmpp.NotImplemented, "")
+		q.fail(q.iq, stanza.FeatureNotImplemented, "")
 		return
 	case q.target.Account != q.m.account && !isShown(node):
-		q.fail(q.iq, xmpp.ItemNotFound, "") // as if there were none
+		q.fail(q.iq, stanza.ItemNotFound, "") // as if there were none
 		return
 	}
 	var wanted []string
@@ -138,7 +140,7 @@ func getNode(ctx context.Context, q request) {
 		}
 	}
 	if list.First() == nil {
-		q.fail(q.iq, xmpp.ItemNotFound, "")
+		q.fail(q.iq, stanza.ItemNotFound, "")
 		return
 	}
 	q.result(q.iq, element.New(xmpp.NSPubSub, "pubsub").Add(list))
@@ -148,7 +150,7 @@ func getNode(ctx context.Context, q request) {
 func clearNode(ctx context.Context, q request) {
 	act := q.query.First()
 	if !act.Is(xmpp.NSPubSubOwner, "delete") && !act.Is(xmpp.NSPubSubOwner, "purge") {
-		q.fail(q.iq, xmpp.NotImplemented, "nodes have no settings")
+		q.fail(q.iq, stanza.FeatureNotImplemented, "nodes have no settings")
 		return
 	}
 	for _, x := range q.items(ctx, q.m.account, act.Attr("node")) {

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -63,7 +65,7 @@ func TestNodesOfAccounts(t *testing.T) {
 			t.Errorf("got %s, want %q", el, want)
 		}
 	}
-	refused := func(s *staffer, to, kind, payload string, want xmpp.Condition) {
+	refused := func(s *staffer, to, kind, payload string, want stanza.Condition) {
 		t.Helper()
 		if el := s.ask(to, kind, payload); xmpp.ReadError(el) != want {
 			t.Errorf("got %s, want %s", el, want)
@@ -83,7 +85,7 @@ func TestNodesOfAccounts(t *testing.T) {
 	if el := ana.ask("", "get", itemsOf(nodeBookmarks)); strings.Contains(el.String(), "Tea") {
 		t.Errorf("taken off the list, and still there: %s", el)
 	}
-	refused(ben, "ana@"+domain, "get", itemsOf(nodeBookmarks), xmpp.ItemNotFound)
+	refused(ben, "ana@"+domain, "get", itemsOf(nodeBookmarks), stanza.ItemNotFound)
 
 	ok(ana, "", "set", publish(nodeAvatar, "old", "<metadata xmlns='urn:xmpp:avatar:metadata'/>", ""), "old")
 	ben.wants(nodeAvatar)
@@ -94,12 +96,12 @@ func TestNodesOfAccounts(t *testing.T) {
 	lena.wants(nodeAvatar)
 	lena.told(nodeAvatar, "new")
 	ok(lena, "ana@"+domain, "get", itemsOf(nodeAvatar), "new")
-	refused(ana, "", "set", publish(nodeAvatar, "x", "<metadata xmlns='urn:xmpp:avatar:metadata'/>", private), xmpp.ConflictCondition)
+	refused(ana, "", "set", publish(nodeAvatar, "x", "<metadata xmlns='urn:xmpp:avatar:metadata'/>", private), stanza.Conflict)
 
 	const devices = "eu.siacs.conversations.axolotl.devicelist"
 	const open = "<field var='pubsub#access_model'><value>open</value></field>"
 	ok(ana, "", "set", publish(devices, "current", "<list xmlns='eu.siacs.conversations.axolotl'><device id='31'/></list>", open), "current")
 	ok(ben, "ana@"+domain, "get", itemsOf(devices), "31")
-	refused(ben, bot, "get", itemsOf(devices), xmpp.NotImplemented) // nobody encrypts to the desk
-	refused(ben, "ana@"+domain, "set", publish(nodeAvatar, "x", "<metadata xmlns='urn:xmpp:avatar:metadata'/>", ""), xmpp.ServiceUnavailable)
+	refused(ben, bot, "get", itemsOf(devices), stanza.FeatureNotImplemented) // nobody encrypts to the desk
+	refused(ben, "ana@"+domain, "set", publish(nodeAvatar, "x", "<metadata xmlns='urn:xmpp:avatar:metadata'/>", ""), stanza.ServiceUnavailable)
 }

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
@@ -146,7 +148,7 @@ func (c *client) directedPresence(ctx context.Context, el *element.Element, kind
 		return
 	case place == xmpp.Elsewhere:
 		if kind == "" || kind == xmpp.Subscribe {
-			c.fail(el, xmpp.RemoteServerNotFound, "this desk exchanges nothing with other servers")
+			c.fail(el, stanza.RemoteServerNotFound, "this desk exchanges nothing with other servers")
 		}
 		return
 	case kind == xmpp.Unsubscribe, kind == xmpp.Subscribe && c.entity(ctx, target) == 0:

@@ -6,6 +6,8 @@ import (
 	"cmp"
 	"context"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
@@ -17,7 +19,7 @@ import (
 func getPrivate(ctx context.Context, q request) {
 	asked := q.query.First()
 	if asked == nil || asked.Space == "" {
-		q.fail(q.iq, xmpp.NotAcceptable, "ask for one element of a namespace")
+		q.fail(q.iq, stanza.NotAcceptable, "ask for one element of a namespace")
 		return
 	}
 	answer := cmp.Or(q.loadElement(ctx, q.m.account, xmpp.NSPrivate, privateItem(asked)), element.New(asked.Space, asked.Local))
@@ -30,7 +32,7 @@ func getPrivate(ctx context.Context, q request) {
 func setPrivate(ctx context.Context, q request) {
 	el := q.query.First()
 	if el == nil || el.Space == "" || el.Space == xmpp.NSClient {
-		q.fail(q.iq, xmpp.NotAcceptable, "store one element of a namespace of its own")
+		q.fail(q.iq, stanza.NotAcceptable, "store one element of a namespace of its own")
 		return
 	}
 	if el.Is(nsBookmarks, "storage") {
@@ -81,9 +83,9 @@ func (q request) store(ctx context.Context, key desk.Key, x *desk.SetAccountData
 	case !ok || refused == nil:
 		return ok
 	case refused.Code == desk.Busy:
-		q.fail(q.iq, xmpp.ResourceConstraint, "the account keeps too many items")
+		q.fail(q.iq, stanza.ResourceConstraint, "the account keeps too many items")
 	default:
-		q.fail(q.iq, xmpp.NotAcceptable, unfit)
+		q.fail(q.iq, stanza.NotAcceptable, unfit)
 	}
 	return false
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"mellium.im/xmpp/jid"
+	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
@@ -31,7 +32,7 @@ func (c *client) routeIQ(ctx context.Context, el *element.Element, to jid.JID) {
 		return
 	}
 	if xmpp.IsRequest(el) && !c.relayIQ(ctx, el, to) {
-		c.fail(el, xmpp.ServiceUnavailable, "")
+		c.fail(el, stanza.ServiceUnavailable, "")
 	}
 }
 
@@ -64,12 +65,12 @@ func (c *client) relayIQ(ctx context.Context, el *element.Element, to jid.JID) b
 	el.Set("to", to.String())
 	q := RelayedIQ{Seq: max(at.Seq, c.opened), Stanza: element.AppendXML(nil, el, "")}
 	if len(q.Stanza) > element.DefaultLimits().Bytes {
-		c.fail(el, xmpp.PolicyViolation, "that is too large to be passed on")
+		c.fail(el, stanza.PolicyViolation, "that is too large to be passed on")
 		return true
 	}
 	if c.relayed.Add(1) > maxRelayed {
 		c.relayed.Add(-1)
-		c.fail(el, xmpp.ResourceConstraint, tooManyRelayed)
+		c.fail(el, stanza.ResourceConstraint, tooManyRelayed)
 		return true
 	}
 	iq := xmpp.IQ(el.Attr("type"), el.Attr("from"), el.Attr("to"), el.Attr("id"), nil) // all that an answer needs
@@ -85,19 +86,19 @@ const tooManyRelayed = "too many questions have no answer yet"
 
 // sendAnswer waits for the answer to a relayed request and sends it to the client.
 func (c *client) sendAnswer(iq *element.Element, answer func(context.Context) ([]byte, error)) {
-	stanza, err := answer(c.r.ctx)
+	data, err := answer(c.r.ctx)
 	if errors.Is(err, &desk.Error{Code: desk.Busy}) {
-		c.fail(iq, xmpp.ResourceConstraint, tooManyRelayed)
+		c.fail(iq, stanza.ResourceConstraint, tooManyRelayed)
 		return
 	}
 	if err == nil {
-		el, err := element.Parse(stanza, element.DefaultLimits())
+		el, err := element.Parse(data, element.DefaultLimits())
 		if err == nil && xmpp.IsAnswer(el) {
 			c.send(el.Set("from", iq.Attr("to")).Set("to", iq.Attr("from")).Set("id", iq.Attr("id")))
 			return
 		}
 	}
-	c.fail(iq, xmpp.ServiceUnavailable, "")
+	c.fail(iq, stanza.ServiceUnavailable, "")
 }
 
 // nodeOf returns the node on which a full address is connected by XMPP, "" if it is on none.

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -83,7 +85,7 @@ func TestWhoCantBeAskedOnAnotherNode(t *testing.T) {
 	h.do(desk.NodeActor("n1"), &desk.OpenSession{ID: "board-0123456789abcdef", Account: "lena", FrontEnd: "web", Node: "n1", Resource: "board"})
 	unavailable := func(what, to string) {
 		t.Helper()
-		if got := ana.ask(to, "get", ping); xmpp.ReadError(got) != xmpp.ServiceUnavailable {
+		if got := ana.ask(to, "get", ping); xmpp.ReadError(got) != stanza.ServiceUnavailable {
 			t.Errorf("%s: %s", what, got)
 		}
 	}
@@ -91,12 +93,12 @@ func TestWhoCantBeAskedOnAnotherNode(t *testing.T) {
 	unavailable("somebody on the staff pages", "lena@"+domain+"/board")
 
 	ana.Send(iqOf("get", ben.JID, "twice", ping) + iqOf("get", ben.JID, "twice", ping))
-	if got := ana.answer("twice"); xmpp.ReadError(got) != xmpp.ServiceUnavailable {
+	if got := ana.answer("twice"); xmpp.ReadError(got) != stanza.ServiceUnavailable {
 		t.Errorf("the second question with one id: %s", got)
 	}
 	ben.asked("twice")
 	ben.Send("</stream:stream>")
-	if got := ana.answer("twice"); xmpp.ReadError(got) != xmpp.ServiceUnavailable {
+	if got := ana.answer("twice"); xmpp.ReadError(got) != stanza.ServiceUnavailable {
 		t.Errorf("somebody who left without an answer: %s", got)
 	}
 
@@ -108,11 +110,11 @@ func TestWhoCantBeAskedOnAnotherNode(t *testing.T) {
 		unavailable("a node that answers "+bad, ben.JID)
 	}
 	h.fault = func() ([]byte, error) { return nil, &desk.Error{Code: desk.Busy} }
-	if got := ana.ask(ben.JID, "get", ping); xmpp.ReadError(got) != xmpp.ResourceConstraint {
+	if got := ana.ask(ben.JID, "get", ping); xmpp.ReadError(got) != stanza.ResourceConstraint {
 		t.Errorf("a busy node: %s", got)
 	}
 	h.fault = nil
-	if got := ana.ask(ben.JID, "get", "<x xmlns='x'>"+strings.Repeat(">", 100<<10)+"</x>"); xmpp.ReadError(got) != xmpp.PolicyViolation {
+	if got := ana.ask(ben.JID, "get", "<x xmlns='x'>"+strings.Repeat(">", 100<<10)+"</x>"); xmpp.ReadError(got) != stanza.PolicyViolation {
 		t.Errorf("what is too large when it is written out: %.200s", got)
 	}
 	if err := h.Admin(&desk.DisableStaff{Account: "ben"}); err != nil {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -172,7 +174,7 @@ func TestComingToARoomAndLeavingIt(t *testing.T) {
 		}
 	}
 	pc.tell("m2", "<body>Still here?</body>")
-	if el := pc.message("m2"); xmpp.ReadError(el) != xmpp.NotAcceptable {
+	if el := pc.message("m2"); xmpp.ReadError(el) != stanza.NotAcceptable {
 		t.Errorf("from outside: %s", el)
 	}
 	lena := h.online("lena", 0)
@@ -188,7 +190,7 @@ func TestComingToARoomAndLeavingIt(t *testing.T) {
 func TestWhatARoomAnswers(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, dora := h.online("ana", 0), h.online("dora", 0)
-	refused := func(s *staffer, stanza string, want xmpp.Condition) {
+	refused := func(s *staffer, stanza string, want stanza.Condition) {
 		t.Helper()
 		s.Send(stanza)
 		for {
@@ -201,11 +203,11 @@ func TestWhatARoomAnswers(t *testing.T) {
 		}
 	}
 	const muc = "<x xmlns='http://jabber.org/protocol/muc'/>"
-	refused(dora, "<presence to='"+reference+"/Dora'>"+muc+"</presence>", xmpp.RegistrationRequired)
-	refused(dora, "<presence to='none@rooms."+domain+"/Dora'>"+muc+"</presence>", xmpp.ItemNotFound)
-	refused(ana, "<presence to='"+reference+"'>"+muc+"</presence>", xmpp.JIDMalformed)
-	refused(ana, "<message type='groupchat' to='"+reference+"'><body>x</body></message>", xmpp.NotAcceptable)
-	refused(ana, "<iq type='get' id='p' to='"+reference+"/Ana'><ping xmlns='urn:xmpp:ping'/></iq>", xmpp.NotAcceptable)
+	refused(dora, "<presence to='"+reference+"/Dora'>"+muc+"</presence>", stanza.RegistrationRequired)
+	refused(dora, "<presence to='none@rooms."+domain+"/Dora'>"+muc+"</presence>", stanza.ItemNotFound)
+	refused(ana, "<presence to='"+reference+"'>"+muc+"</presence>", stanza.JIDMalformed)
+	refused(ana, "<message type='groupchat' to='"+reference+"'><body>x</body></message>", stanza.NotAcceptable)
+	refused(ana, "<iq type='get' id='p' to='"+reference+"/Ana'><ping xmlns='urn:xmpp:ping'/></iq>", stanza.NotAcceptable)
 	ana.Send("<presence to='" + reference + "/Ana'/>")
 	if el := ana.presence(reference); !slices.Equal(codes(el), []string{"110", "307", "333"}) {
 		t.Errorf("presence from outside: %s", el)
@@ -214,14 +216,14 @@ func TestWhatARoomAnswers(t *testing.T) {
 	h.patron("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	for _, text := range []string{"!close", "!note he owes £5", "! tag renewals", "note: she owes £5", "claim 1", "/claim 1", "1", "Look:\n!n private", ">>he owes £5", "！close"} {
-		refused(ana, "<message type='groupchat' to='"+reference+"'><body>"+xmpptest.Quote(text)+"</body></message>", xmpp.NotAcceptable)
+		refused(ana, "<message type='groupchat' to='"+reference+"'><body>"+xmpptest.Quote(text)+"</body></message>", stanza.NotAcceptable)
 	}
-	refused(ana, "<presence to='"+reference+"/Boss'/>", xmpp.NotAcceptable)
-	refused(ana, "<message type='chat' to='"+reference+"/Ben'><body>x</body></message>", xmpp.ItemNotFound)
-	refused(ana, "<message type='groupchat' to='"+reference+"'><body>"+strings.Repeat("x", desk.MaxStanza)+"</body></message>", xmpp.NotAcceptable)
-	refused(ana, "<message type='groupchat' to='"+reference+"'><encrypted xmlns='urn:xmpp:omemo:2'>QUJD</encrypted></message>", xmpp.NotAcceptable)
-	refused(ana, "<message to='"+reference+"'><x xmlns='http://jabber.org/protocol/muc#user'><invite to='dora@"+domain+"'/></x></message>", xmpp.Forbidden)
-	refused(ana, "<iq type='get' id='a' to='"+reference+"'><query xmlns='http://jabber.org/protocol/muc#admin'/></iq>", xmpp.Forbidden)
+	refused(ana, "<presence to='"+reference+"/Boss'/>", stanza.NotAcceptable)
+	refused(ana, "<message type='chat' to='"+reference+"/Ben'><body>x</body></message>", stanza.ItemNotFound)
+	refused(ana, "<message type='groupchat' to='"+reference+"'><body>"+strings.Repeat("x", desk.MaxStanza)+"</body></message>", stanza.NotAcceptable)
+	refused(ana, "<message type='groupchat' to='"+reference+"'><encrypted xmlns='urn:xmpp:omemo:2'>QUJD</encrypted></message>", stanza.NotAcceptable)
+	refused(ana, "<message to='"+reference+"'><x xmlns='http://jabber.org/protocol/muc#user'><invite to='dora@"+domain+"'/></x></message>", stanza.Forbidden)
+	refused(ana, "<iq type='get' id='a' to='"+reference+"'><query xmlns='http://jabber.org/protocol/muc#admin'/></iq>", stanza.Forbidden)
 	for _, text := range []string{"Note that we close at 5.", "Wait! I have it.", "help", "Is 42 yours?", "/me waves", "> quoted"} {
 		ana.tell("ok", "<body>"+xmpptest.Quote(text)+"</body>")
 		if got := xmpp.Body(ana.message("ok")); got != text {

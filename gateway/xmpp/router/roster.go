@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
@@ -246,7 +248,7 @@ func getRoster(ctx context.Context, q request) {
 	q.m.await(ctx, func(work context.Context) {
 		all, ok := q.m.readRoster(work)
 		if !ok {
-			q.fail(q.iq, xmpp.InternalServerError, "")
+			q.fail(q.iq, stanza.InternalServerError, "")
 			return
 		}
 		// The last groups go first: Pidgin doesn't sort them, and puts each new one above the others.
@@ -268,7 +270,7 @@ func setRoster(ctx context.Context, q request) {
 	item, items := q.query.First(), len(slices.Collect(q.query.Elements()))
 	j, err := xmpp.ParseJID(item.Attr("jid"))
 	if err != nil || items != 1 || !item.Is(xmpp.NSRoster, "item") || j.Resourcepart() != "" {
-		q.fail(q.iq, xmpp.BadRequest, "a roster set holds one item with a bare address")
+		q.fail(q.iq, stanza.BadRequest, "a roster set holds one item with a bare address")
 		return
 	}
 	jid, remove := j.String(), item.Attr("subscription") == "remove"

@@ -10,6 +10,9 @@ import (
 	"slices"
 	"time"
 
+	"mellium.im/xmpp/stanza"
+	"mellium.im/xmpp/stream"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway/xmpp"
@@ -67,7 +70,7 @@ func (r *Router) Bind(ctx context.Context, s c2s.Stream) error {
 // bindError returns the answer to a client whose session could not be opened.
 func bindError(err error) error {
 	if errors.Is(err, &desk.Error{Code: desk.NotAllowed}) || desk.IsNotFound(err) {
-		return &xmpp.StanzaError{Condition: xmpp.NotAllowed, Text: "this account may not sign in"}
+		return &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "this account may not sign in"}
 	}
 	return err
 }
@@ -164,7 +167,7 @@ func (r *Router) Stanza(ctx context.Context, s c2s.Stream, el *element.Element, 
 	}
 	switch to, err := xmpp.ParseJID(cmp.Or(el.Attr("to"), s.Bare())); { // without one it is for the own account (RFC 6120 §10.3)
 	case err != nil:
-		c.fail(el, xmpp.JIDMalformed, "")
+		c.fail(el, stanza.JIDMalformed, "")
 	case el.Local == "message":
 		c.handleMessage(ctx, el, to, num)
 	case el.Local == "iq":
@@ -236,7 +239,7 @@ func (m *member) endRevoked(ctx context.Context) {
 			continue
 		}
 		if !slices.ContainsFunc(devices, func(d *desk.Device) bool { return d.Name == name && d.Created == made }) {
-			c.s.Close(c2s.NotAuthorized)
+			c.s.Close(stream.NotAuthorized)
 		}
 	}
 }
