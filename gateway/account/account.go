@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package account signs staff in: with device passwords over XMPP, with web passwords on the staff pages. A device password is
-// random, belongs to one device, and can be revoked by itself; the desk keeps only its SCRAM keys. A Service checks PLAIN and
-// SCRAM logins against these keys, and slows down whoever guesses.
+// Package account authenticates staff: by device password over XMPP, and by web password on the
+// staff pages. A device password is random, belongs to one device and can be revoked individually;
+// only its SCRAM keys are stored. A Service verifies PLAIN and SCRAM logins against those keys and
+// throttles failed attempts.
 //
-// ProofFor says what people have to show before they change who gets in. What ends with such a change, and who is told of it, follows
-// from the change itself: see cluster/desk/staff_change.go.
+// ProofFor decides when a sensitive change requires re-authentication. For the revocations and
+// notifications that follow such a change, see cluster/desk/staff_change.go.
 package account
 
 import (
@@ -26,63 +27,66 @@ import (
 
 // Store looks up the device passwords of accounts.
 type Store interface {
-	// Devices returns those devices of an account that are not revoked, and whether the account exists and may sign in.
-	// The account is a normalised local part. An error means that nothing can be said now.
+	// Devices returns an account's unrevoked devices, and whether the account exists and may sign
+	// in. account is a normalised localpart. Errors are treated as temporary.
 	Devices(ctx context.Context, account string) (devices []*desk.Device, ok bool, err error)
 }
 
-// Config of a Service.
+// Config configures a Service.
 type Config struct {
-	Domain string // of the accounts, normalised
-	// Secret derives the salts of accounts that don't exist. It must be the same on all nodes and never change, or the
-	// difference tells who exists. At least 16 bytes.
+	Domain string // normalised domain of staff JIDs
+	// Secret derives decoy salts for unknown accounts. It must be at least 16 bytes, the same on
+	// all nodes, and never change; otherwise differing salts would allow user enumeration.
 	Secret []byte
-	// Passes signs the tokens of NewPass; it must be the same on all nodes. nil: it is derived from Secret.
+	// Passes is the key that signs NewPass tokens. It must be the same on all nodes, and defaults
+	// to Secret.
 	Passes []byte
-	// SecretBox encrypts stored second factors, and FormBox what forms and cookies carry. Both must
-	// generate their own nonces. The default is NewCipher(Secret).
+	// SecretBox encrypts stored TOTP secrets, and FormBox encrypts state in forms and cookies. Both
+	// must generate their own nonces. The default is NewCipher(Secret).
 	SecretBox, FormBox cipher.AEAD
-	// PlainOnly turns SCRAM off, and lets the passwords of the Directory sign XMPP clients in.
+	// PlainOnly disables SCRAM and lets XMPP clients use Directory passwords.
 	PlainOnly bool
-	Directory Directory    // nil: there is none
+	Directory Directory    // optional
 	Log       *slog.Logger // nil: discard
-	// Refused is told the name of every refused sign-in, be it an account's or not. It must not wait. nil: nobody is told.
+	// Refused, if set, is called with the username of every failed sign-in, even if no such account
+	// exists. It must not block.
 	Refused func(name string)
 }
 
-// Login says who has signed in, and with which device.
+// Login identifies an authenticated account and device.
 type Login struct {
 	Account string    // normalised local part
 	Device  string    // name of the device
-	Made    desk.Time // when it got its password: another device may have the name later
+	Made    desk.Time // the device's creation time, since names can be reused
 }
 
 // Exchange is one SASL exchange on one stream.
 type Exchange interface {
-	// Next takes the client's next message (nil if its first step had none) and returns the server's. done means that the
-	// client is authenticated; data then goes along with the success and may be nil. Errors are *Failure.
+	// Next takes the client's next message (nil for a missing initial response) and returns the
+	// server's. If done is set, the client is authenticated and data, which may be nil, accompanies
+	// the success. Errors are *Failure.
 	Next(ctx context.Context, response []byte) (data []byte, done bool, err error)
 	// Login returns who has signed in. It is valid only once Next has returned done.
 	Login() Login
 }
 
-// Service checks logins. Its methods may be called at any time by any number of goroutines.
+// Service verifies logins. It is safe for concurrent use.
 type Service struct {
-	cfg     Config
-	store   Store
-	devices *throttle // of device passwords, and of codes
-	web     *throttle // of web passwords
-	tries   *limit.Buckets
-	guesses *guesses // of web passwords
-	cache   *plainCache
-	hashing hashing
-	log     *slog.Logger
+	cfg            Config
+	store          Store
+	deviceThrottle *throttle // for device passwords and two-factor codes
+	webThrottle    *throttle // of web passwords
+	networkLimit   *limit.Buckets
+	guesses        *guessCounter // of web passwords
+	cache          *plainCache
+	hashing        hashLimiter
+	log            *slog.Logger
 
-	codeGuesses *guesses
+	codeGuesses *guessCounter
 }
 
-// The longest delay between two attempts after failures. Device passwords can't be guessed; there the delay only keeps a
-// program that holds an old password from costing anything.
+// Maximum delays between failed attempts. Device passwords are too random to guess, so their delay
+// only limits the load from a client that retries a revoked one.
 const (
 	maxDeviceDelay = 8 * time.Second
 	maxWebDelay    = 5 * time.Minute
@@ -107,8 +111,15 @@ func New(cfg Config, store Store) (*Service, error) {
 	}
 
 	return &Service{
-		cfg: cfg, store: store, log: cfg.Log, cache: newPlainCache(), guesses: newGuesses(), codeGuesses: newGuesses(),
-		devices: newThrottle(maxDeviceDelay), web: newThrottle(maxWebDelay), tries: limit.NewBuckets(tryEvery, tryBurst),
+		cfg:            cfg,
+		store:          store,
+		log:            cfg.Log,
+		cache:          newPlainCache(),
+		guesses:        newGuessCounter(),
+		codeGuesses:    newGuessCounter(),
+		deviceThrottle: newThrottle(maxDeviceDelay),
+		webThrottle:    newThrottle(maxWebDelay),
+		networkLimit:   limit.NewBuckets(attemptInterval, attemptBurst),
 	}, nil
 }
 
@@ -119,8 +130,8 @@ const (
 	ScramSHA256 = "SCRAM-SHA-256"
 )
 
-// Mechanisms lists the SASL mechanisms to offer, the best first (RFC 6120 §6.3.3). All of them need a stream that is encrypted,
-// or one whose plainness the configuration allows in words.
+// Mechanisms lists the SASL mechanisms in order of preference (RFC 6120 §6.3.3). All require TLS,
+// unless the configuration explicitly allows plaintext.
 func (s *Service) Mechanisms() []string {
 	if s.cfg.PlainOnly {
 		return []string{Plain}
@@ -134,29 +145,30 @@ func (s *Service) Begin(mechanism string, remote netip.Addr) (Exchange, error) {
 	case !slices.Contains(s.Mechanisms(), mechanism):
 		return nil, fail(InvalidMechanism)
 	case mechanism == Plain:
-		return &plain{s: s, network: limit.Network(remote)}, nil
+		return &plainExchange{s: s, network: limit.Network(remote)}, nil
 	}
 	return newSCRAMExchange(s, mechanism, limit.Network(remote)), nil
 }
 
-// Normalise turns the user name that a client sent into an account: its local part by the PRECIS profile UsernameCaseMapped
-// (RFC 8265 §3.3). Some clients give the whole address; its domain must be the desk's then.
+// Normalise converts a username to an account name, using the PRECIS profile UsernameCaseMapped
+// (RFC 8265 §3.3). It also accepts a bare JID in the desk's domain, which some clients send.
 func (s *Service) Normalise(username string) (account string, ok bool) {
-	if local, domain, whole := strings.Cut(username, "@"); whole {
+	if local, domain, isJID := strings.Cut(username, "@"); isJID {
 		if !strings.EqualFold(strings.TrimSuffix(domain, "."), s.cfg.Domain) {
 			return "", false
 		}
 		username = local
 	}
+
 	if len(username) > 1023 || strings.ContainsAny(username, "\"&'/:<>@") {
 		return "", false
 	}
+
 	account, err := precis.UsernameCaseMapped.String(username)
 	return account, err == nil && account != ""
 }
 
-// ownAuthzid reports whether an authorization identity is that of the account itself: empty, or the bare address (RFC 6120
-// §6.3.8).
+// ownAuthzid reports whether authzid is empty or the account's own bare JID (RFC 6120 §6.3.8).
 func (s *Service) ownAuthzid(authzid, account string) bool {
 	if authzid == "" {
 		return true
@@ -165,8 +177,9 @@ func (s *Service) ownAuthzid(authzid, account string) bool {
 	return ok && a == account && strings.Contains(authzid, "@")
 }
 
-// devicesOf returns the devices of an account. If it has none or doesn't exist, known is false and there is a decoy: its salt is the same at
-// any time and on every node, and no password fits its keys. So nobody can tell who exists.
+// devicesOf returns an account's devices. If there are none or the account doesn't exist, known is
+// false and it returns a decoy, to prevent user enumeration. The decoy has a stable salt and
+// matches no password.
 func (s *Service) devicesOf(ctx context.Context, account string) (devices []*desk.Device, known bool, err error) {
 	devices, exists, err := s.store.Devices(ctx, account)
 	switch {
@@ -175,27 +188,31 @@ func (s *Service) devicesOf(ctx context.Context, account string) (devices []*des
 	case exists && len(devices) > 0:
 		return devices, true, nil
 	}
-	d := &desk.Device{Account: account, Iterations: Iterations, Salt: s.decoyBytes("salt", account)[:saltSize]}
-	d.Stored256 = s.decoyBytes("stored", account)
-	d.Server256 = s.decoyBytes("server", account)
-	d.Stored1, d.Server1 = d.Stored256[:20], d.Server256[:20]
+
+	d := &desk.Device{Account: account, Iterations: Iterations, Salt: s.deriveBytes("salt", account)[:saltSize]}
+	d.Stored256 = s.deriveBytes("stored", account)
+	d.Server256 = s.deriveBytes("server", account)
+	d.Stored1 = d.Stored256[:20]
+	d.Server1 = d.Server256[:20]
 	return []*desk.Device{d}, false, nil
 }
 
-// deviceFailed delays the answer to a wrong device password, longer with each one, and returns err.
+// deviceFailed logs a wrong device password and waits out an increasing delay before returning err.
 func (s *Service) deviceFailed(ctx context.Context, account string, known bool, network netip.Prefix, err error) error {
 	f, ok := errors.AsType[*Failure](err)
 	if !ok || f.Condition != NotAuthorized {
 		return err
 	}
+
 	s.logFailure(account, known, network)
-	if err := s.devices.delayFailure(ctx, source{account, network.String()}); err != nil {
+	if err := s.deviceThrottle.delayFailure(ctx, source{account, network.String()}); err != nil {
 		return &Failure{Condition: TemporaryFailure, Err: err}
 	}
 	return f
 }
 
-// logFailure logs a refused sign-in. What isn't the name of an account may be a password that was typed into the wrong field.
+// logFailure logs a failed sign-in. Unknown usernames are omitted, because they may be passwords
+// typed into the wrong field.
 func (s *Service) logFailure(account string, known bool, network netip.Prefix) {
 	s.CountRefusal(account)
 	if !known {
@@ -204,17 +221,19 @@ func (s *Service) logFailure(account string, known bool, network netip.Prefix) {
 	s.log.Info("sign-in failed", "staff", account, "network", network.String())
 }
 
-// CountRefusal has a refused sign-in counted for the audit log.
+// CountRefusal reports a failed sign-in to Config.Refused, for the audit log.
 func (s *Service) CountRefusal(name string) {
 	if s.cfg.Refused != nil {
 		s.cfg.Refused(name)
 	}
 }
 
-// decoyBytes derives bytes that look random but are always the same for an account.
-func (s *Service) decoyBytes(what, account string) []byte { return macOf(s.cfg.Secret, what, account) }
+// deriveBytes returns deterministic pseudorandom bytes for a purpose and an account.
+func (s *Service) deriveBytes(purpose, account string) []byte {
+	return macOf(s.cfg.Secret, purpose, account)
+}
 
 // macOf returns the MAC of a purpose and an account.
-func macOf(key []byte, what, account string) []byte {
-	return hmacSHA256(key, what+"\x00"+account)
+func macOf(key []byte, purpose, account string) []byte {
+	return hmacSHA256(key, purpose+"\x00"+account)
 }

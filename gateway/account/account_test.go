@@ -23,21 +23,21 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const domain = "desk.example"
 
-// memory is a store that can fail and counts what it is asked.
-type memory struct {
+// fakeStore is a Store that counts lookups and can be made to fail.
+type fakeStore struct {
 	devices map[string][]*desk.Device
 	err     error
 	asked   atomic.Int64
 }
 
-func (m *memory) Devices(_ context.Context, account string) ([]*desk.Device, bool, error) {
+func (m *fakeStore) Devices(_ context.Context, account string) ([]*desk.Device, bool, error) {
 	m.asked.Add(1)
 	d, ok := m.devices[account]
 	return d, ok, m.err
 }
 
 // enrol gives an account n devices and returns their passwords.
-func (m *memory) enrol(t testing.TB, account string, n int) (passwords []string) {
+func (m *fakeStore) enrol(t testing.TB, account string, n int) (passwords []string) {
 	t.Helper()
 	for i := range n {
 		d, password, err := NewDevice(account, "device "+string(rune('a'+i)), m.devices[account])
@@ -47,12 +47,13 @@ func (m *memory) enrol(t testing.TB, account string, n int) (passwords []string)
 		m.devices[account] = append(m.devices[account], d)
 		passwords = append(passwords, password)
 	}
+
 	return passwords
 }
 
-func newService(t testing.TB) (*Service, *memory) {
+func newService(t testing.TB) (*Service, *fakeStore) {
 	t.Helper()
-	m := &memory{devices: map[string][]*desk.Device{}}
+	m := &fakeStore{devices: map[string][]*desk.Device{}}
 	s, err := New(Config{Domain: domain, Secret: []byte("0123456789abcdef")}, m)
 	if err != nil {
 		t.Fatal(err)
@@ -68,6 +69,7 @@ func plainLogin(ctx context.Context, s *Service, from netip.Addr, authzid, user,
 	if err != nil {
 		return Login{}, err
 	}
+
 	_, done, err := x.Next(ctx, []byte(authzid+"\x00"+user+"\x00"+password))
 	if err == nil && !done {
 		err = errors.New("not done")
@@ -75,31 +77,36 @@ func plainLogin(ctx context.Context, s *Service, from netip.Addr, authzid, user,
 	return x.Login(), err
 }
 
-// scramLogin signs in by SCRAM with somebody else's client.
+// scramLogin signs in with xdg-go/scram's client.
 func scramLogin(ctx context.Context, s *Service, mechanism, authzid, user, password string) (Login, error) {
 	h := xdg.SHA256
 	if mechanism == ScramSHA1 {
 		h = xdg.SHA1
 	}
+
 	c, err := h.NewClient(user, password, authzid)
 	if err != nil {
 		return Login{}, err
 	}
+
 	conv := c.NewConversation()
 	x, err := s.Begin(mechanism, office)
 	if err != nil {
 		return Login{}, err
 	}
+
 	var data []byte
 	for done := false; !done; {
 		out, err := conv.Step(string(data))
 		if err != nil {
 			return Login{}, err
 		}
-		if data, done, err = x.Next(ctx, []byte(out)); err != nil {
+		data, done, err = x.Next(ctx, []byte(out))
+		if err != nil {
 			return Login{}, err
 		}
 	}
+
 	if _, err := conv.Step(string(data)); err != nil || !conv.Valid() {
 		return Login{}, errors.Join(err, errors.New("the server is not who it should be"))
 	}
@@ -124,18 +131,21 @@ func TestEachDeviceSignsIn(t *testing.T) {
 				t.Errorf("%s: %v %v, want %v", mech, got, err, want)
 			}
 		}
+
 		for range 2 { // the second time from the cache
 			if got, err := plainLogin(t.Context(), s, office, "", "ana", p); err != nil || got != want {
 				t.Errorf("PLAIN: %v %v, want %v", got, err, want)
 			}
 		}
 	}
+
 	m.devices["ana"] = m.devices["ana"][1:] // revoked
 	for _, mech := range []string{ScramSHA1, ScramSHA256} {
 		if _, err := scramLogin(t.Context(), s, mech, "", "ana", passwords[0]); condition(err) != NotAuthorized {
 			t.Errorf("revoked, %s: %v", mech, err)
 		}
 	}
+
 	if _, err := plainLogin(t.Context(), s, office, "", "ana", passwords[0]); condition(err) != NotAuthorized {
 		t.Errorf("revoked, PLAIN from the cache: %v", err)
 	}
@@ -164,6 +174,7 @@ func TestNames(t *testing.T) {
 		{"with a blank", "", "a na", NotAuthorized},
 		{"with a slash", "", "ana/x", NotAuthorized},
 	}
+
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			if _, err := plainLogin(t.Context(), s, office, tt.authzid, tt.user, p); condition(err) != tt.want || (err != nil) != (tt.want != "") {
@@ -172,31 +183,35 @@ func TestNames(t *testing.T) {
 			if _, err := scramLogin(t.Context(), s, ScramSHA256, tt.authzid, tt.user, p); condition(err) != tt.want || (err != nil) != (tt.want != "") {
 				t.Errorf("SCRAM: %v", err)
 			}
-			s.devices = newThrottle(maxDeviceDelay) // its delays are not what this is about
+			s.deviceThrottle = newThrottle(maxDeviceDelay) // its delays are not what this is about
 		})
 	}
 }
 
-// TestNobodyLooksLikeSomebody: what a name that doesn't exist gets is of the same form, and always the same salt.
-func TestNobodyLooksLikeSomebody(t *testing.T) {
+// An unknown account gets a challenge of the usual form, with a stable salt.
+func TestUnknownAccountGetsDecoySalt(t *testing.T) {
 	s, m := newService(t)
 	m.enrol(t, "ana", 1)
 	other, err := New(Config{Domain: domain, Secret: []byte("0123456789abcdef")}, m) // another node
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	challenge := func(s *Service, mech, user string) (salt, iterations string) {
 		x, err := s.Begin(mech, office)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		data, _, err := x.Next(t.Context(), []byte("n,,n="+user+",r=abc"))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		parts := strings.Split(string(data), ",")
 		return parts[1], parts[2]
 	}
+
 	for _, mech := range []string{ScramSHA1, ScramSHA256} {
 		somebody, n := challenge(s, mech, "ana")
 		nobody, i := challenge(s, mech, "nobody")
@@ -217,19 +232,19 @@ func TestStoreThatFails(t *testing.T) {
 	if _, err := scramLogin(t.Context(), s, ScramSHA1, "", "ana", "x"); condition(err) != TemporaryFailure {
 		t.Errorf("SCRAM: %v", err)
 	}
-	if s.devices.failures.Len() != 0 {
+	if s.deviceThrottle.failures.Len() != 0 {
 		t.Error("a failure of ours was counted against the client")
 	}
 }
 
 func TestPlainOnly(t *testing.T) {
-	m := &memory{devices: map[string][]*desk.Device{}}
+	m := &fakeStore{devices: map[string][]*desk.Device{}}
 	s, err := New(Config{Domain: domain, Secret: make([]byte, 16), PlainOnly: true}, m)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, err := s.Begin(ScramSHA256, office); condition(err) != InvalidMechanism || len(s.Mechanisms()) != 1 {
-		t.Errorf("%v %v", s.Mechanisms(), err)
+		t.Errorf("got %v, %v; want only PLAIN and invalid-mechanism", s.Mechanisms(), err)
 	}
 	if _, err := New(Config{Secret: make([]byte, 15)}, m); err == nil {
 		t.Error("a short secret was taken")
@@ -241,17 +256,18 @@ func TestWithoutInitialResponse(t *testing.T) {
 	p := m.enrol(t, "ana", 1)[0]
 	x, _ := s.Begin(Plain, office)
 	if data, done, err := x.Next(t.Context(), nil); data == nil || len(data) != 0 || done || err != nil {
-		t.Fatalf("%v %v %v", data, done, err)
+		t.Fatalf("got %q, done = %v, %v; want an empty challenge", data, done, err)
 	}
 	if _, done, err := x.Next(t.Context(), []byte("\x00ana\x00"+p)); !done || err != nil {
-		t.Errorf("%v %v", done, err)
+		t.Errorf("got done = %v, %v; want success", done, err)
 	}
+
 	y, _ := s.Begin(ScramSHA256, office)
 	if data, done, err := y.Next(t.Context(), nil); data == nil || len(data) != 0 || done || err != nil {
-		t.Fatalf("%v %v %v", data, done, err)
+		t.Fatalf("got %q, done = %v, %v; want an empty challenge", data, done, err)
 	}
 	if data, _, err := y.Next(t.Context(), []byte("n,,n=ana,r=abc")); err != nil || !strings.HasPrefix(string(data), "r=abc") {
-		t.Errorf("%s %v", data, err)
+		t.Errorf("got %q, %v; want a challenge that starts with r=abc", data, err)
 	}
 }
 
@@ -269,13 +285,14 @@ func TestPasswords(t *testing.T) {
 			letters[r]++
 		}
 	}
+
 	if len(letters) != 33 || len(alphabet) != 32 {
 		t.Errorf("%d different characters", len(letters))
 	}
 }
 
-// TestVectors are the examples of RFC 5802 §5 and RFC 7677 §3.
-func TestVectors(t *testing.T) {
+// TestSCRAMVectors are the examples of RFC 5802 §5 and RFC 7677 §3.
+func TestSCRAMVectors(t *testing.T) {
 	s, m := newService(t)
 	tests := []struct{ mech, salt, bare, first, final, proof, signature string }{
 		{
@@ -291,6 +308,7 @@ func TestVectors(t *testing.T) {
 			"dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=", "6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=",
 		},
 	}
+
 	for _, tt := range tests {
 		salt, _ := base64.StdEncoding.DecodeString(tt.salt)
 		proof, _ := base64.StdEncoding.DecodeString(tt.proof)
@@ -340,13 +358,15 @@ func FuzzScram(f *testing.F) {
 	f.Add("y,a=ana@desk.example,n=ana,r=x", "c=,r=,p=")
 	f.Add("n,,n==2C=3D,r=x,e=f", ",p=")
 	f.Add("p=tls-exporter,,n=ana,r=x", "p=")
+
 	f.Fuzz(func(t *testing.T, first, final string) {
 		for _, mech := range []string{ScramSHA1, ScramSHA256, Plain} {
-			s.devices = newThrottle(maxDeviceDelay)
+			s.deviceThrottle = newThrottle(maxDeviceDelay)
 			x, err := s.Begin(mech, office)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			for _, msg := range []string{first, final, final} {
 				_, done, err := x.Next(t.Context(), []byte(msg))
 				if done {

@@ -14,69 +14,77 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Iterations is the number of PBKDF2 iterations for new device passwords: the least that RFC 7677 §4 allows. More would protect
-// passwords that people think up; these hold 80 random bits, which no number of iterations makes harder to guess. In SCRAM the
-// client does this work; with PLAIN the server does it at a device's first login, about a millisecond each, so that a thousand
-// logins stay within 1.2 seconds of CPU on either way.
+// Iterations is the PBKDF2 iteration count for new device passwords, the minimum that RFC 7677 §4
+// allows. A higher count only helps weak passwords, and these have 80 random bits. With SCRAM the
+// client does the work. With PLAIN the server spends about a millisecond on a device's first login,
+// so a thousand logins cost at most 1.2 seconds of CPU.
 const Iterations = 4096
 
-// saltSize is the length of salts in bytes, those of decoys included.
+// saltSize is the length in bytes of real and decoy salts.
 const saltSize = 16
 
 // alphabet has 32 characters, 5 bits each, and none that look alike.
 const alphabet = "abcdefghijkmnpqrstuvwxyz23456789"
 
-// NewPassword returns a random device password: four groups of four characters, 80 bits, as in "k7mp-x2ua-9crd-hh4w".
+// NewPassword returns a random device password: four groups of four characters, 80 bits, as in
+// "k7mp-x2ua-9crd-hh4w".
 func NewPassword() string {
 	var raw [16]byte
 	rand.Read(raw[:]) // never fails (crypto/rand)
 	for i, r := range raw {
 		raw[i] = alphabet[r%32]
 	}
-	return inFours(string(raw[:]), '-')
+	return groupByFour(string(raw[:]), '-')
 }
 
-// inFours writes a text in groups of four characters.
-func inFours(s string, between byte) string {
+// groupByFour inserts sep after every fourth character.
+func groupByFour(s string, sep byte) string {
 	var b strings.Builder
 	for i, r := range s {
 		if i > 0 && i%4 == 0 {
-			b.WriteByte(between)
+			b.WriteByte(sep)
 		}
 		b.WriteRune(r)
 	}
 	return b.String()
 }
 
-// NewDevice creates a random password for another device of an account, and the record that the desk keeps of it. existing are
-// the account's devices: SCRAM names salt and iterations before it knows which device signs in, so all devices of an account
-// share theirs. The password is shown once and stored nowhere.
+// NewDevice generates a password for a new device and returns it with the record to store. The
+// password itself is never stored. The new device reuses the salt and iteration count of the
+// existing ones, because SCRAM sends them before it knows which device is signing in.
 func NewDevice(account, name string, existing []*desk.Device) (device *desk.Device, password string, err error) {
-	salt, iterations := make([]byte, saltSize), Iterations
+	salt := make([]byte, saltSize)
+	iterations := Iterations
 	rand.Read(salt) // never fails (crypto/rand)
 	for _, d := range existing {
 		if len(d.Salt) > 0 && d.Iterations > 0 {
-			salt, iterations = d.Salt, int(d.Iterations)
+			salt = d.Salt
+			iterations = int(d.Iterations)
 			break
 		}
 	}
+
 	password = NewPassword()
 	device, err = Derive(account, name, password, salt, iterations)
 	return device, password, err
 }
 
-// Derive computes what the desk stores of a password: the stored key and the server key of SCRAM (RFC 5802 §3) for both hashes.
-// The password is taken as it is; device passwords are ASCII, which SASLprep leaves alone.
+// Derive computes a password's SCRAM StoredKey and ServerKey (RFC 5802 §3) for SHA-1 and SHA-256.
+// It skips SASLprep, which has no effect on ASCII device passwords.
 func Derive(account, name, password string, salt []byte, iterations int) (*desk.Device, error) {
 	if password == "" || len(salt) == 0 || iterations < 1 || iterations > 1_000_000 {
 		return nil, errors.New("account: derive keys: no password, no salt or a bad number of iterations")
 	}
+
 	d := &desk.Device{Account: account, Name: name, Salt: salt, Iterations: uint32(iterations)}
 	var err error
-	if d.Stored1, d.Server1, err = deriveKeys(scram.SHA1, password, salt, iterations); err != nil {
+	d.Stored1, d.Server1, err = deriveKeys(scram.SHA1, password, salt, iterations)
+	if err != nil {
 		return nil, err
 	}
-	if d.Stored256, d.Server256, err = deriveKeys(scram.SHA256, password, salt, iterations); err != nil {
+
+	d.Stored256, d.Server256, err = deriveKeys(scram.SHA256, password, salt, iterations)
+	if err != nil {
 		return nil, err
 	}
 	return d, nil

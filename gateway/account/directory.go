@@ -10,31 +10,31 @@ import (
 	"refdesk/gateway/limit"
 )
 
-// The errors of a Directory, besides the desk's refusals.
+// Errors that a Directory returns, in addition to *desk.Error.
 var (
 	ErrCredentials = errors.New("the directory knows no such name and password")
 	ErrNoAnswer    = errors.New("the directory can't be asked")
 )
 
-// Directory checks passwords that a directory keeps.
+// Directory verifies passwords against an external directory such as LDAP.
 type Directory interface {
-	// SignIn returns the account that a name and a password of the directory open. Unless owner is "", they are joined with that
-	// account first: its owner has asked for it, with its password.
+	// SignIn verifies directory credentials and returns the linked account. If owner is set, the
+	// entry is first linked to that account, whose own password the caller must have verified.
 	SignIn(ctx context.Context, username, password, owner string) (account string, err error)
-	// Opens is Identities.Joined for this directory.
+	// Opens reports whether account has a confirmed link to this directory. See Identities.Joined.
 	Opens(ctx context.Context, account string) (bool, error)
 }
 
-// askDirectory returns the account that the directory opens for a name and a password, or "" if they are wrong. An account that has a
-// password of the desk is asked about only if it is joined with the directory for certain, so that no namesake's password proves
-// anything about it. Errors are *Failure.
-func (s *Service) askDirectory(ctx context.Context, typed, password string, ownPassword bool) (account string, err error) {
-	ask := s.cfg.Directory != nil && typed != ""
-	if ask && ownPassword {
-		ask, err = s.cfg.Directory.Opens(ctx, typed)
+// checkDirectory returns the account for directory credentials, or "" if they are wrong. An account
+// with a local password is only checked if its link is confirmed, so that another person with the
+// same username cannot sign in to it. Errors are *Failure.
+func (s *Service) checkDirectory(ctx context.Context, username, password string, hasLocalPassword bool) (account string, err error) {
+	ask := s.cfg.Directory != nil && username != ""
+	if ask && hasLocalPassword {
+		ask, err = s.cfg.Directory.Opens(ctx, username)
 	}
 	if ask && err == nil {
-		account, err = s.cfg.Directory.SignIn(ctx, typed, password, "")
+		account, err = s.cfg.Directory.SignIn(ctx, username, password, "")
 	}
 	return account, directoryFailure(err)
 }
@@ -50,19 +50,23 @@ func directoryFailure(err error) error {
 	return &Failure{Condition: TemporaryFailure, Err: err}
 }
 
-// JoinDirectory joins an account with the entry of the directory whose name and password t has. The caller has checked the account's own
-// password. Errors are *Failure, and wrong passwords cost as much as in WebLogin.
+// JoinDirectory links an account to the directory entry whose credentials are in t. The caller must
+// have verified the account's own password. Failures are throttled as in WebLogin. Errors are
+// *Failure.
 func (s *Service) JoinDirectory(ctx context.Context, account string, t WebAttempt) error {
-	typed := strings.ToLower(strings.TrimSpace(t.Username))
-	if s.cfg.Directory == nil || len(typed) > maxName {
+	username := strings.ToLower(strings.TrimSpace(t.Username))
+	if s.cfg.Directory == nil || len(username) > maxName {
 		return fail(NotAuthorized)
 	}
-	try, err := s.web.begin(ctx, source{account, "joins the directory"}) // whatever names they try
+
+	try, err := s.webThrottle.begin(ctx, source{account, "joins the directory"}) // one limit for all usernames
 	if err != nil {
 		return tryLater(err)
 	}
 	defer try.end()
-	if _, err = s.cfg.Directory.SignIn(ctx, typed, t.Password, account); errors.Is(err, ErrCredentials) {
+
+	_, err = s.cfg.Directory.SignIn(ctx, username, t.Password, account)
+	if errors.Is(err, ErrCredentials) {
 		try.failed()
 		s.logFailure(account, true, limit.Network(t.From))
 		return fail(NotAuthorized)

@@ -19,11 +19,12 @@ const (
 	TemporaryFailure  Condition = "temporary-auth-failure"
 )
 
-// Failure is a sign-in that did not succeed. Wrong names, wrong passwords and disabled accounts all look the same.
+// Failure is a failed sign-in. It does not distinguish unknown usernames, wrong passwords and
+// disabled accounts.
 type Failure struct {
 	Condition Condition
 	Err       error // the cause, for the log; may be nil
-	// Wait is how long to wait before another attempt, if there were too many; 0 otherwise.
+	// Wait is the time until the next attempt is allowed, if this one was throttled.
 	Wait time.Duration
 }
 

@@ -9,54 +9,58 @@ import (
 	"github.com/hashicorp/golang-lru/v2/simplelru"
 )
 
-// Owners are warned when somebody guesses their password in browsers that aren't known: after this many wrong ones within a
-// day, and at most once a day.
+// An account's owner is alerted after guessAlertThreshold wrong passwords from unknown browsers
+// within guessWindow, at most once per window.
 const (
-	guessesToTell = 8
-	guessMemory   = 24 * time.Hour
-	guessAccounts = 4096
-	guessQueue    = 16 // owners to tell; further ones are told after the next guess
+	guessAlertThreshold = 8
+	guessWindow         = 24 * time.Hour
+	maxGuessAccounts    = 4096
+	guessAlertQueue     = 16 // if full, the next guess retries the alert
 )
 
-// guesses counts wrong passwords or codes by account, wherever they came from.
-type guesses struct {
-	tell chan string
+// guessCounter counts wrong passwords or codes per account, across all sources.
+type guessCounter struct {
+	alerts chan string
 
-	mu    sync.Mutex
-	found *simplelru.LRU[string, guessed]
+	mu     sync.Mutex
+	counts *simplelru.LRU[string, guessCount]
 }
 
-type guessed struct {
-	n     int
-	since time.Time
-	told  bool
+type guessCount struct {
+	n       int
+	since   time.Time
+	alerted bool
 }
 
-func newGuesses() *guesses {
-	return &guesses{tell: make(chan string, guessQueue), found: newLRU[string, guessed](guessAccounts)}
+func newGuessCounter() *guessCounter {
+	return &guessCounter{alerts: make(chan string, guessAlertQueue), counts: newLRU[string, guessCount](maxGuessAccounts)}
 }
 
-// Guessed returns the accounts whose owners should be warned that somebody is guessing their password.
-func (s *Service) Guessed() <-chan string { return s.guesses.tell }
+// Guessed yields the accounts whose owners should be alerted to password guessing.
+func (s *Service) Guessed() <-chan string { return s.guesses.alerts }
 
-// CodesGuessed returns the accounts whose owners should be warned that somebody who has their password is guessing codes.
-func (s *Service) CodesGuessed() <-chan string { return s.codeGuesses.tell }
+// CodesGuessed yields the accounts whose owners should be alerted to repeated wrong two-factor
+// codes after a correct password.
+func (s *Service) CodesGuessed() <-chan string { return s.codeGuesses.alerts }
 
-// add counts wrong guesses. With guessesToTell of them the owner is warned at once.
-func (g *guesses) add(account string, n int) {
+// add counts n wrong guesses and queues an alert once the threshold is reached.
+func (g *guessCounter) add(account string, n int) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	x, ok := g.found.Get(account)
-	if !ok || time.Since(x.since) > guessMemory {
-		x = guessed{since: time.Now()}
+
+	x, ok := g.counts.Get(account)
+	if !ok || time.Since(x.since) > guessWindow {
+		x = guessCount{since: time.Now()}
 	}
+
 	x.n += n
-	if x.n >= guessesToTell && !x.told {
+	if x.n >= guessAlertThreshold && !x.alerted {
 		select {
-		case g.tell <- account:
-			x.told = true
+		case g.alerts <- account:
+			x.alerted = true
 		default:
 		}
 	}
-	g.found.Add(account, x)
+
+	g.counts.Add(account, x)
 }

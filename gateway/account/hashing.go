@@ -12,49 +12,53 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// Web passwords are hashed a few at a time, which bounds memory. Each network may hash one at a time, so that a flood of
-// guesses from one leaves room for the others. Known browsers come first and aren't counted.
+// Concurrent password hashing is limited to bound memory. Each network gets one slot at a time, so
+// that a flood from one cannot starve the others. Known browsers go first and are exempt from the
+// network and queue limits.
 const (
 	maxHashes           = 2
-	maxQueuedPerNetwork = 16 // of one network
+	maxQueuedPerNetwork = 16
 	maxQueued           = 64
 )
 
 var errBusy = errors.New("too many passwords are waiting to be checked")
 
-// hashing limits how many passwords are hashed at the same time.
-type hashing struct {
+// hashLimiter limits how many passwords are hashed at the same time.
+type hashLimiter struct {
 	mu      sync.Mutex
-	running []*waiting
-	queue   []*waiting // in the order of arrival
+	running []*hashRequest
+	queue   []*hashRequest // in the order of arrival
 }
 
-type waiting struct {
+type hashRequest struct {
 	network netip.Prefix
 	known   bool
-	turn    chan struct{} // closed when it has a place
+	ready   chan struct{} // closed when it gets a slot
 }
 
-// take waits for a slot, which the caller returns with release. If too many are waiting it returns errBusy at once.
-func (h *hashing) take(ctx context.Context, network netip.Prefix, known bool) (release func(), err error) {
-	w := &waiting{network: network, known: known, turn: make(chan struct{})}
+// acquire waits for a slot, which the caller returns with release. If too many are waiting it returns
+// errBusy at once.
+func (h *hashLimiter) acquire(ctx context.Context, network netip.Prefix, known bool) (release func(), err error) {
+	w := &hashRequest{network: network, known: known, ready: make(chan struct{})}
 	h.mu.Lock()
-	if !known && (len(h.queue) >= maxQueued || count(h.queue, network) >= maxQueuedPerNetwork) {
+	if !known && (len(h.queue) >= maxQueued || countUnknown(h.queue, network) >= maxQueuedPerNetwork) {
 		h.mu.Unlock()
 		return nil, errBusy
 	}
+
 	h.queue = append(h.queue, w)
-	h.next()
+	h.dispatch()
 	h.mu.Unlock()
-	if !lifetime.Wait(ctx, w.turn) {
-		h.leave(w)
+
+	if !lifetime.Wait(ctx, w.ready) {
+		h.remove(w)
 		return nil, ctx.Err()
 	}
-	return func() { h.leave(w) }, nil
+	return func() { h.remove(w) }, nil
 }
 
-// count counts those of a list who come from a network in browsers that aren't known.
-func count(list []*waiting, network netip.Prefix) (n int) {
+// countUnknown counts the requests in list from unknown browsers on a network.
+func countUnknown(list []*hashRequest, network netip.Prefix) (n int) {
 	for _, w := range list {
 		if w.network == network && !w.known {
 			n++
@@ -63,28 +67,31 @@ func count(list []*waiting, network netip.Prefix) (n int) {
 	return n
 }
 
-// leave takes w out of the queue, or frees its slot.
-func (h *hashing) leave(w *waiting) {
+// remove takes w out of the queue, or frees its slot.
+func (h *hashLimiter) remove(w *hashRequest) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	same := func(o *waiting) bool { return o == w }
-	h.queue, h.running = slices.DeleteFunc(h.queue, same), slices.DeleteFunc(h.running, same)
-	h.next()
+
+	same := func(o *hashRequest) bool { return o == w }
+	h.queue = slices.DeleteFunc(h.queue, same)
+	h.running = slices.DeleteFunc(h.running, same)
+	h.dispatch()
 }
 
-// next gives free slots to those that wait. The caller holds mu.
-func (h *hashing) next() {
+// dispatch assigns free slots to queued requests. The caller must hold mu.
+func (h *hashLimiter) dispatch() {
 	for len(h.running) < maxHashes {
-		i := slices.IndexFunc(h.queue, func(w *waiting) bool { return w.known })
+		i := slices.IndexFunc(h.queue, func(w *hashRequest) bool { return w.known })
 		if i < 0 {
-			i = slices.IndexFunc(h.queue, func(w *waiting) bool { return count(h.running, w.network) == 0 })
+			i = slices.IndexFunc(h.queue, func(w *hashRequest) bool { return countUnknown(h.running, w.network) == 0 })
 		}
 		if i < 0 {
 			return
 		}
+
 		w := h.queue[i]
 		h.queue = slices.Delete(h.queue, i, i+1)
 		h.running = append(h.running, w)
-		close(w.turn)
+		close(w.ready)
 	}
 }

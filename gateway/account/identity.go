@@ -12,85 +12,116 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// ErrLeftGroups refuses somebody who has signed in at an issuer and is in none of the groups that may work at the desk.
+// ErrLeftGroups means that an externally authenticated user is in none of the permitted groups.
 var ErrLeftGroups = &desk.Error{Code: desk.NotAllowed, Field: "groups"}
 
-// ErrTaken refuses an identity that may not have the account of its name.
+// ErrTaken means that an identity's username belongs to an account that it may not be linked to.
 var ErrTaken = &desk.Error{Code: desk.Exists, Field: "account"}
 
-// Identities is the one way by which people of a provider or a directory reach an account, whether they sign in, join two accounts, or
-// are found by the comparison with the directory.
+// Identities maps single sign-on and directory identities to accounts. Sign-in, account linking and
+// directory sync all go through it.
 type Identities struct {
 	Store desk.Store
 	Node  string
 }
 
-// Admit commits what an issuer says about somebody, and returns their account. Whether they may have one that exists already is up to
-// desk.Reader.MayJoin. Somebody of the directory who may not is listed for the admins.
-func (i Identities) Admit(ctx context.Context, said *desk.AdmitIdentity) (account string, err error) {
-	x, directory := *said, desk.IsDirectory(said.Issuer)
-	// Apply asks as well, but only once every node has this program.
-	may, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) bool { return r.MayJoin(&x) })
+// Admit commits an issuer's claims about a user and returns their account. desk.Reader.MayJoin
+// decides whether they may use an existing account. If a directory user may not, the username
+// conflict is recorded for admins.
+func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (account string, err error) {
+	cmd := *claims
+	directory := desk.IsDirectory(claims.Issuer)
+
+	// Apply checks this too, but only once every node is upgraded.
+	mayLink, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) bool { return r.MayJoin(&cmd) })
 	if err != nil {
 		return "", err
 	}
-	x.Owner = x.Join || directory
-	request := desk.Request{Actor: desk.NodeActor(i.Node), Command: &x}
-	if !directory { // with a key it outlasts a change of leader; programs can sign in at the directory for every message, which is too many keys
+
+	cmd.Owner = cmd.Join || directory
+	request := desk.Request{Actor: desk.NodeActor(i.Node), Command: &cmd}
+	// An idempotency key lets the request survive a leader change. Directory logins get none: some
+	// XMPP clients sign in for every message, which would create too many keys.
+	if !directory {
 		request.Key = desk.Key{Kind: desk.KeyWeb, Principal: "page", ID: rand.Text()}
 	}
+
 	var reply desk.Reply
-	if err = ErrTaken; may {
+	err = ErrTaken
+	if mayLink {
 		reply, err = i.Store.Do(ctx, request)
 	}
+
 	switch {
-	case errors.Is(err, ErrTaken) && directory && !x.Join:
-		return "", i.refuseNamesake(ctx, &x)
+	case errors.Is(err, ErrTaken) && directory && !cmd.Join:
+		return "", i.recordConflict(ctx, &cmd)
 	case err != nil:
 		return "", err
 	case reply.Value == desk.NotVouched:
 		return "", ErrLeftGroups
 	}
-	_ = i.Store.WaitApplied(ctx, reply.Seq) // the next page reads it on this node; it is done, whatever comes of the wait
+
+	// The next page reads from this node. The command is committed even if the wait fails.
+	_ = i.Store.WaitApplied(ctx, reply.Seq)
 	return reply.Staff, nil
 }
 
-// Join is Admit for an identity that the owner of an account has asked for, with its password.
-func (i Identities) Join(ctx context.Context, said *desk.AdmitIdentity, account string) error {
-	x := *said
-	x.Account, x.Join = account, true
-	got, err := i.Admit(ctx, &x)
-	if err == nil && got != account { // below level 4
+// Join links an identity to account at its owner's request. The caller must have verified the
+// account's password.
+func (i Identities) Join(ctx context.Context, claims *desk.AdmitIdentity, account string) error {
+	cmd := *claims
+	cmd.Account = account
+	cmd.Join = true
+	got, err := i.Admit(ctx, &cmd)
+	if err == nil && got != account { // possible below feature level 4
 		return &desk.Error{Code: desk.Exists, Field: "identity"}
 	}
 	return err
 }
 
-// refuseNamesake lists somebody of the directory whose name is taken, unless their groups would keep them out anyway.
-func (i Identities) refuseNamesake(ctx context.Context, x *desk.AdmitIdentity) error {
-	if x.Managed && x.Role == 0 {
+// recordConflict records a directory user's username conflict and returns ErrTaken. It records
+// nothing if their groups exclude them anyway.
+func (i Identities) recordConflict(ctx context.Context, cmd *desk.AdmitIdentity) error {
+	if cmd.Managed && cmd.Role == 0 {
 		return ErrLeftGroups
 	}
-	n := desk.Namesake{Account: x.Account, Subject: x.Subject, Issuer: x.Issuer, Login: cmp.Or(x.Login, x.Account), Name: x.Name, Email: x.Email}
-	all, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) []*desk.Namesake { return r.Namesakes(x.Account) })
-	listed := slices.ContainsFunc(all, func(o *desk.Namesake) bool { return *o == n || o.Subject == n.Subject && !o.Waits() })
+
+	n := desk.Namesake{
+		Account: cmd.Account,
+		Subject: cmd.Subject,
+		Issuer:  cmd.Issuer,
+		Login:   cmp.Or(cmd.Login, cmd.Account),
+		Name:    cmd.Name,
+		Email:   cmd.Email,
+	}
+
+	all, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) []*desk.Namesake {
+		return r.Namesakes(cmd.Account)
+	})
+	listed := slices.ContainsFunc(all, func(o *desk.Namesake) bool {
+		return *o == n || (o.Subject == n.Subject && !o.Waits())
+	})
 	if err == nil && !listed {
 		_, err = i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: &desk.NoteNamesake{Namesake: n}})
 	}
-	if err == nil || errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) { // there are nodes of an older program yet
+	if err == nil || errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) { // older nodes can't record it
 		return ErrTaken
 	}
+
 	return err
 }
 
-// Joined reports whether an entry of a directory opens an account, and nobody doubts that it is its owner's.
+// Joined reports whether an account has a confirmed link to an entry in a directory.
 func (i Identities) Joined(ctx context.Context, directory, account string) (bool, error) {
-	return desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) bool { return r.JoinedForCertain(directory, account) })
+	return desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) bool {
+		return r.JoinedForCertain(directory, account)
+	})
 }
 
-// Refused returns the desk's reason for keeping somebody out, or nil if err says only that nothing could be decided.
+// Refused returns err as a *desk.Error if it is a definite rejection, and nil otherwise.
 func Refused(err error) *desk.Error {
-	if e, ok := errors.AsType[*desk.Error](err); ok && (e.Code == desk.NotAllowed || e.Code == desk.Exists || e.Code == desk.Invalid) {
+	e, ok := errors.AsType[*desk.Error](err)
+	if ok && (e.Code == desk.NotAllowed || e.Code == desk.Exists || e.Code == desk.Invalid) {
 		return e
 	}
 	return nil

@@ -42,29 +42,36 @@ func standings(t *rapid.T, s *desktest.Store) map[string]standing {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return out
 }
 
-// TestWhoMaySignInAsWhom: whatever a provider and a directory say, nobody gets an account that exists but by its owner's password, an admin's
-// word, or the name of an unused account in the directory; and the desk keeps an admin who can sign in. The first holds while older nodes keep the
-// level down, and both hold for commands that didn't come by way of Identities.
-func TestWhoMaySignInAsWhom(t *testing.T) {
+// TestIdentityLinkingRules: whatever a provider and a directory say, nobody gets an account that
+// exists but by its owner's password, an admin's word, or the name of an unused account in the
+// directory; and the desk keeps an admin who can sign in. The first holds while older nodes keep
+// the level down, and both hold for commands that didn't come by way of Identities.
+func TestIdentityLinkingRules(t *testing.T) {
 	device, _, err := NewDevice("", "phone", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var (
 		issuers  = rapid.SampledFrom([]string{"https://login.u.example", "ldaps://dc1.u.example", "ldaps://dc2.u.example"})
 		subjects = rapid.SampledFrom([]string{"1", "2", "3"})
 		accounts = rapid.SampledFrom([]string{"ana", "rosa", "maya"})
 		roles    = rapid.SampledFrom([]desk.Role{desk.RoleOperator, desk.RoleAdmin})
 	)
+
 	rapid.Check(t, func(t *rapid.T) {
-		s, level := desktest.NewStore(), rapid.SampledFrom([]uint64{4, desk.Level, desk.Level}).Draw(t, "level")
+		s := desktest.NewStore()
+		level := rapid.SampledFrom([]uint64{4, desk.Level, desk.Level}).Draw(t, "level")
 		if err := errors.Join(s.Library(), s.Admin(&desk.RaiseLevel{Level: level})); err != nil {
 			t.Fatal(err)
 		}
-		door, separated := Identities{Store: s, Node: "n0"}, map[[2]string]bool{}
+
+		door := Identities{Store: s, Node: "n0"}
+		separated := map[[2]string]bool{}
 		outside := func(t *rapid.T, asked bool, do func()) {
 			before := standings(t, s)
 			do()
@@ -74,7 +81,7 @@ func TestWhoMaySignInAsWhom(t *testing.T) {
 				had, has = had || was.runsTheDesk(), has || now.runsTheDesk()
 				for _, id := range now.joined {
 					same := func(i *desk.Identity) bool {
-						return i.Subject == id.Subject && (i.Issuer == id.Issuer || desk.IsDirectory(i.Issuer) && desk.IsDirectory(id.Issuer))
+						return i.Subject == id.Subject && (i.Issuer == id.Issuer || (desk.IsDirectory(i.Issuer) && desk.IsDirectory(id.Issuer)))
 					}
 					if was.Staff == nil || asked || slices.ContainsFunc(was.joined, same) {
 						continue
@@ -84,24 +91,37 @@ func TestWhoMaySignInAsWhom(t *testing.T) {
 					}
 				}
 			}
+
 			if had && !has && level > 4 {
 				t.Fatal("no admin is left")
 			}
 		}
+
 		said := func(t *rapid.T) *desk.AdmitIdentity {
 			return &desk.AdmitIdentity{
-				Issuer: issuers.Draw(t, "issuer"), Subject: subjects.Draw(t, "subject"), Account: accounts.Draw(t, "name"),
+				Issuer:  issuers.Draw(t, "issuer"),
+				Subject: subjects.Draw(t, "subject"),
+				Account: accounts.Draw(t, "name"),
 				Role:    rapid.SampledFrom([]desk.Role{0, desk.RoleOperator, desk.RoleAdmin}).Draw(t, "role"),
-				Managed: rapid.Bool().Draw(t, "managed"), SignIn: rapid.Bool().Draw(t, "signs in"), Owner: rapid.Bool().Draw(t, "claims it"),
+				Managed: rapid.Bool().Draw(t, "managed"),
+				SignIn:  rapid.Bool().Draw(t, "signs in"),
+				Owner:   rapid.Bool().Draw(t, "claims it"),
 			}
 		}
+
 		t.Repeat(map[string]func(*rapid.T){ // the desk may refuse each
 			"add": func(t *rapid.T) {
-				_ = s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: accounts.Draw(t, "account"), Name: "N", PublicName: "N", Role: roles.Draw(t, "role")}})
+				_ = s.Admin(&desk.SetStaff{Staff: desk.Staff{
+					Account:    accounts.Draw(t, "account"),
+					Name:       "N",
+					PublicName: "N",
+					Role:       roles.Draw(t, "role"),
+				}})
 			},
 			"use": func(t *rapid.T) {
 				d := *device
-				if d.Account = accounts.Draw(t, "account"); rapid.Bool().Draw(t, "in a chat program") {
+				d.Account = accounts.Draw(t, "account")
+				if rapid.Bool().Draw(t, "in a chat program") {
 					_ = s.Admin(&desk.AddDevice{Device: d})
 				} else {
 					_ = s.Admin(&desk.SetWebPassword{Account: d.Account, PHC: "$argon2id$v=19$x"})
@@ -122,7 +142,11 @@ func TestWhoMaySignInAsWhom(t *testing.T) {
 				})
 			},
 			"decide": func(t *rapid.T) {
-				x := &desk.DecideNamesake{Account: accounts.Draw(t, "account"), Subject: subjects.Draw(t, "subject"), Same: rapid.Bool().Draw(t, "same")}
+				x := &desk.DecideNamesake{
+					Account: accounts.Draw(t, "account"),
+					Subject: subjects.Draw(t, "subject"),
+					Same:    rapid.Bool().Draw(t, "same"),
+				}
 				if s.Admin(x) == nil {
 					separated[[2]string{x.Account, x.Subject}] = !x.Same
 				}

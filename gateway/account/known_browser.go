@@ -12,16 +12,16 @@ import (
 	"time"
 )
 
-// A browser that has signed in before carries a cookie that names its accounts. Its failures are counted separately, so that
-// somebody who guesses from the same network can't lock its owner out. The cookie by itself signs nobody in. A shared computer
-// at the desk has several accounts.
+// A browser that has signed in before carries a cookie with a MAC for each account used there; a
+// shared computer has several. Its failures are counted separately, so that an attacker on the same
+// network cannot lock the owner out. The cookie does not authenticate anyone.
 const (
-	browserID       = 16 // bytes
-	browserMark     = 12 // bytes of the MAC for each account
-	browserAccounts = 12 // the newest
+	browserIDBytes     = 16
+	browserMACBytes    = 12 // per account
+	maxBrowserAccounts = 12 // older accounts are dropped
 )
 
-// What somebody has proved in a browser.
+// MAC purposes, by the factor that was verified in the browser.
 const (
 	withPassword = "browser"
 	withCode     = "browser with code"
@@ -32,26 +32,30 @@ func (s *Service) RememberBrowser(cookie, account string) string {
 	return s.rememberBrowser(cookie, account, withPassword)
 }
 
-// RememberCode returns the cookie to set after a right code. Only a browser that has it is known to the second step.
+// RememberCode returns the cookie to set after a correct two-factor code. Only such browsers count
+// as known for two-factor authentication.
 func (s *Service) RememberCode(cookie, account string) string {
 	return s.rememberBrowser(cookie, account, withCode)
 }
 
-func (s *Service) rememberBrowser(cookie, account, with string) string {
-	id, marks := parseBrowser(cookie)
+func (s *Service) rememberBrowser(cookie, account, purpose string) string {
+	id, macs := parseBrowserCookie(cookie)
 	if id == "" {
-		raw := make([]byte, browserID)
+		raw := make([]byte, browserIDBytes)
 		rand.Read(raw) // never fails
-		id, marks = base64.RawURLEncoding.EncodeToString(raw), nil
+		id = base64.RawURLEncoding.EncodeToString(raw)
+		macs = nil
 	}
-	mark := s.browserMark(id, account, with)
-	marks = slices.DeleteFunc(marks, func(m string) bool { return m == mark || m == s.browserMark(id, account, withPassword) })
-	marks = append([]string{mark}, marks...)
-	return id + "." + strings.Join(marks[:min(len(marks), browserAccounts)], ".")
+
+	mac := s.browserMAC(id, account, purpose)
+	passwordMAC := s.browserMAC(id, account, withPassword)
+	macs = slices.DeleteFunc(macs, func(m string) bool { return m == mac || m == passwordMAC })
+	macs = append([]string{mac}, macs...)
+	return id + "." + strings.Join(macs[:min(len(macs), maxBrowserAccounts)], ".")
 }
 
-// knownBrowser returns the id of a browser that the account has signed in from, or "". Browsers that come by a link from NewWaitLink
-// count as one more.
+// knownBrowser returns the browser's ID if the account has signed in from it, or "". All browsers
+// that present a NewWaitLink token share one ID.
 func (s *Service) knownBrowser(t WebAttempt, account string) string {
 	id := cmp.Or(s.codeBrowser(t.Browser, account), s.browserWith(t.Browser, account, withPassword))
 	if id == "" && account != "" && s.WaitLinkOf(t.Link, t.Now) == account {
@@ -60,42 +64,45 @@ func (s *Service) knownBrowser(t WebAttempt, account string) string {
 	return id
 }
 
-// The link that takes the owner of an account past the wait that somebody else's guesses have caused. It signs nobody in.
+// A wait link lets an account's owner bypass throttling caused by an attacker's guesses. It does
+// not authenticate them.
 const (
 	waitLink     = "link past the wait"
 	WaitLinkLife = 24 * time.Hour
 )
 
-// NewWaitLink returns the token of such a link, for a mail to the account's owner.
+// NewWaitLink returns a wait link token, to be emailed to the account's owner.
 func (s *Service) NewWaitLink(account string, now time.Time) string {
 	return s.Seal(waitLink, account, now.Add(WaitLinkLife))
 }
 
-// WaitLinkOf returns the account of such a token, or "" if it is invalid or has expired.
+// WaitLinkOf returns the account of a wait link token, or "" if it is invalid or has expired.
 func (s *Service) WaitLinkOf(token string, now time.Time) string { return s.Open(waitLink, token, now) }
 
-// codeBrowser returns the id of a browser in which the account's owner has typed a right code, or "".
+// codeBrowser returns the browser's ID if the account has passed two-factor authentication in it,
+// or "".
 func (s *Service) codeBrowser(cookie, account string) string {
 	return s.browserWith(cookie, account, withCode)
 }
 
-func (s *Service) browserWith(cookie, account, with string) string {
-	id, marks := parseBrowser(cookie)
-	want := []byte(s.browserMark(id, account, with))
-	if account == "" || !slices.ContainsFunc(marks, func(m string) bool { return hmac.Equal([]byte(m), want) }) {
+func (s *Service) browserWith(cookie, account, purpose string) string {
+	id, macs := parseBrowserCookie(cookie)
+	want := []byte(s.browserMAC(id, account, purpose))
+	if account == "" || !slices.ContainsFunc(macs, func(m string) bool { return hmac.Equal([]byte(m), want) }) {
 		return ""
 	}
 	return id
 }
 
-func (s *Service) browserMark(id, account, with string) string {
-	return base64.RawURLEncoding.EncodeToString(s.decoyBytes(with+" "+id, account)[:browserMark])
+func (s *Service) browserMAC(id, account, purpose string) string {
+	return base64.RawURLEncoding.EncodeToString(s.deriveBytes(purpose+" "+id, account)[:browserMACBytes])
 }
 
-// parseBrowser splits a cookie into its parts. The id of a malformed one is "".
-func parseBrowser(cookie string) (id string, marks []string) {
+// parseBrowserCookie splits a cookie into its ID and MACs. id is empty if the cookie is malformed.
+func parseBrowserCookie(cookie string) (id string, macs []string) {
 	parts := strings.Split(cookie, ".")
-	if raw, err := base64.RawURLEncoding.DecodeString(parts[0]); err != nil || len(raw) != browserID || len(parts) > browserAccounts+1 {
+	raw, err := base64.RawURLEncoding.DecodeString(parts[0])
+	if err != nil || len(raw) != browserIDBytes || len(parts) > maxBrowserAccounts+1 {
 		return "", nil
 	}
 	return parts[0], parts[1:]

@@ -19,35 +19,38 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// plain is one exchange of SASL PLAIN (RFC 4616): authzid NUL authcid NUL password, in one message.
-type plain struct {
+// plainExchange is one exchange of SASL PLAIN (RFC 4616): authzid NUL authcid NUL password, in one message.
+type plainExchange struct {
 	s       *Service
 	network netip.Prefix
 	login   Login
 }
 
 // Login implements Exchange.
-func (p *plain) Login() Login { return p.login }
+func (p *plainExchange) Login() Login { return p.login }
 
 // Next implements Exchange.
-func (p *plain) Next(ctx context.Context, response []byte) (data []byte, done bool, err error) {
+func (p *plainExchange) Next(ctx context.Context, response []byte) (data []byte, done bool, err error) {
 	if response == nil {
 		return []byte{}, false, nil // an empty challenge: the client sends its message now
 	}
+
 	parts := strings.Split(string(response), "\x00")
 	if len(parts) != 3 || len(response) > 4096 || !utf8.Valid(response) || parts[1] == "" || parts[2] == "" {
 		return nil, false, fail(MalformedRequest)
 	}
+
 	account, ok := p.s.Normalise(parts[1])
 	if !ok {
-		account = parts[1] // nobody has this name; it fails as any wrong one
+		account = parts[1] // fails like any unknown account
 	}
 	if !p.s.ownAuthzid(parts[0], account) {
 		return nil, false, fail(InvalidAuthzid)
 	}
+
 	device, known, err := p.s.checkPlain(ctx, account, parts[2])
 	if err != nil && p.s.cfg.PlainOnly {
-		account, err := p.s.askDirectory(ctx, account, parts[2], false)
+		account, err := p.s.checkDirectory(ctx, account, parts[2], false)
 		if err != nil {
 			return nil, false, err
 		}
@@ -56,27 +59,34 @@ func (p *plain) Next(ctx context.Context, response []byte) (data []byte, done bo
 			return nil, true, nil
 		}
 	}
+
 	if err != nil {
 		return nil, false, p.s.deviceFailed(ctx, account, known, p.network, err)
 	}
+
 	p.login = Login{account, device.Name, device.Created}
 	return nil, true, nil
 }
 
-// checkPlain returns the device that a password belongs to. It derives keys once for each salt of the account's devices, which
-// share one, and as often for unknown names. known reports whether the account exists and has devices.
+// checkPlain returns the device that a password belongs to. It derives a key once per salt,
+// normally just once, and does the same work for unknown accounts. known reports whether the
+// account exists and has devices.
 func (s *Service) checkPlain(ctx context.Context, account, password string) (device *desk.Device, known bool, err error) {
 	devices, known, err := s.devicesOf(ctx, account)
 	if err != nil {
 		return nil, false, err
 	}
-	if password, err = precis.OpaqueString.String(password); err != nil {
+
+	password, err = precis.OpaqueString.String(password)
+	if err != nil {
 		return nil, known, fail(NotAuthorized)
 	}
+
 	var stored []byte
 	for i, d := range devices {
 		if i == 0 || !bytes.Equal(d.Salt, devices[i-1].Salt) || d.Iterations != devices[i-1].Iterations {
-			if stored, err = s.cache.stored(account, password, d); err != nil {
+			stored, err = s.cache.storedKey(account, password, d)
+			if err != nil {
 				return nil, known, &Failure{Condition: TemporaryFailure, Err: err}
 			}
 		}
@@ -85,15 +95,16 @@ func (s *Service) checkPlain(ctx context.Context, account, password string) (dev
 			return d, true, nil
 		}
 	}
+
 	return nil, known, fail(NotAuthorized)
 }
 
 // cacheSize is the number of entries in a plainCache; each takes about 200 bytes.
 const cacheSize = 4096
 
-// plainCache saves deriving the keys of passwords that have been right before: programs that use PLAIN sign in for every
-// message they send. It holds no password, only keyed hashes, and nothing of failed logins. What it yields is compared with the
-// devices of that moment, so that a revoked one is refused at once.
+// plainCache caches the derived keys of correct passwords, because some PLAIN clients sign in for
+// every message. It stores keyed hashes, not passwords, and never caches failures. Cached keys are
+// still compared with the current devices, so revocation takes effect immediately.
 type plainCache struct {
 	secret  [32]byte
 	entries *lru.Cache[[32]byte, []byte]
@@ -107,12 +118,12 @@ func newPlainCache() *plainCache {
 }
 
 func (c *plainCache) key(account, password string, d *desk.Device) [32]byte {
-	parts := []string{account, password, strconv.Itoa(int(d.Iterations)), string(d.Salt)} // none but the last can hold a NUL
+	parts := []string{account, password, strconv.Itoa(int(d.Iterations)), string(d.Salt)} // only the last can contain NUL
 	return [32]byte(hmacSHA256(c.secret[:], strings.Join(parts, "\x00")))
 }
 
-// stored returns the SCRAM-SHA-256 stored key of a password, with the salt of a device.
-func (c *plainCache) stored(account, password string, d *desk.Device) ([]byte, error) {
+// storedKey returns the SCRAM-SHA-256 stored key of a password, with the salt of a device.
+func (c *plainCache) storedKey(account, password string, d *desk.Device) ([]byte, error) {
 	if stored, ok := c.entries.Get(c.key(account, password, d)); ok {
 		return stored, nil
 	}

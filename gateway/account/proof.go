@@ -8,53 +8,55 @@ import (
 	"time"
 )
 
-// Change is a kind of change for which an open browser is not enough.
+// Change is a kind of sensitive change that requires re-authentication.
 type Change uint8
 
-// The kinds.
+// The kinds of change.
 const (
-	// OwnSignIn changes how somebody signs in themselves: their password, their second step, or their account at a provider. Erasing, which
-	// nobody can undo, takes the same proof.
+	// OwnSignIn changes the user's own password, two-factor setup or single sign-on link. Erasure,
+	// which is irreversible, requires the same proof.
 	OwnSignIn Change = iota
-	// NewAccess gives a way in that outlasts the browser: a password for a chat program, and whatever an admin does that opens an account,
-	// raises its role, or decides where its mail and its chats go.
+	// NewAccess grants access that outlasts the web session. That covers device passwords, and
+	// admin actions that give access to an account, raise its role, or redirect its email or chats.
 	NewAccess
 )
 
-// Shown is what somebody has lately shown in a browser, within ProofLife.
+// Shown is the authentication that a web session has completed within ProofLife.
 type Shown string
 
-// What can be shown.
+// The kinds of recent authentication.
 const (
 	ShownNothing    Shown = ""
-	ShownSignIn     Shown = "sign-in"  // all that signing in takes
-	ShownAtProvider Shown = "provider" // they were sent to the provider to sign in anew, and have made no change since
+	ShownSignIn     Shown = "sign-in"  // a full sign-in
+	ShownAtProvider Shown = "provider" // re-authenticated at the identity provider, with no change made since
 )
 
-// ProofLife is how long the same person is taken to be at a browser.
+// ProofLife is how long an authentication counts as recent.
 const ProofLife = 15 * time.Minute
 
-// Proof is what somebody has to show along with a change.
+// Proof lists the credentials that must accompany a change.
 type Proof struct {
-	SignIn bool // the password that opens the account, or a new sign-in at the provider
-	Code   bool // a code of its second step
+	SignIn bool // the password, or re-authentication at the identity provider
+	Code   bool // a two-factor code
 }
 
-// ProofFor is the rule: a change takes all that signing in takes, and only NewAccess may rely on what was shown minutes ago.
-func ProofFor(c Change, shown Shown, secondStep bool) Proof {
+// ProofFor returns the credentials that a change requires. These are the same as for signing in,
+// except that NewAccess accepts a recent authentication instead.
+func ProofFor(c Change, shown Shown, twoFactor bool) Proof {
 	if c == NewAccess && shown != ShownNothing {
 		return Proof{}
 	}
-	return Proof{SignIn: shown != ShownAtProvider, Code: secondStep}
+	return Proof{SignIn: shown != ShownAtProvider, Code: twoFactor}
 }
 
-// Seal encrypts what a form or a cookie carries from one page to the next. It opens for the same holder, such as a web session, until a
-// time.
+// Seal encrypts state for a form or cookie. The result is bound to holder, such as a web session,
+// and expires at until.
 func (s *Service) Seal(holder, text string, until time.Time) string {
 	return sealText(s.cfg.FormBox, "form of "+holder, strconv.FormatInt(until.Unix(), 10)+" "+text)
 }
 
-// Open returns what Seal has encrypted, or "" if it has expired, is somebody else's or is damaged.
+// Open decrypts the result of Seal. It returns "" if that has expired, is corrupt or belongs to
+// another holder.
 func (s *Service) Open(holder, sealed string, now time.Time) string {
 	opened, _ := openText(s.cfg.FormBox, "form of "+holder, sealed)
 	end, text, _ := strings.Cut(opened, " ")

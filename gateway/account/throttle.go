@@ -15,66 +15,69 @@ import (
 
 // The limits of a throttle.
 const (
-	freeFailures   = 3                      // without any delay
-	firstDelay     = 500 * time.Millisecond // doubles with each further failure
-	maxWait        = 15 * time.Second       // attempts that would wait longer are refused at once
-	maxInLine      = 4                      // attempts of one source that wait for each other
-	failureMemory  = 30 * time.Minute       // after the last failure
-	throttleMemory = 8192                   // sources
+	freeFailures      = 3                      // without any delay
+	firstDelay        = 500 * time.Millisecond // doubles with each further failure
+	maxWait           = 15 * time.Second       // attempts that would wait longer are refused at once
+	maxQueuedAttempts = 4                      // queued attempts per source
+	failureTTL        = 30 * time.Minute       // after the last failure
+	maxSources        = 8192
 )
 
-// throttledError refuses an attempt that would have to wait too long.
+// throttledError rejects an attempt that would have to wait too long.
 type throttledError struct{ wait time.Duration }
 
 func (e *throttledError) Error() string {
 	return fmt.Sprintf("too many attempts; the next one may come in %s", e.wait.Round(time.Second))
 }
 
-// source is what failures are counted by: an account together with the network or the known browser of an attempt.
+// source is the key for counting failures: an account plus a network or a known browser.
 type source struct{ account, from string }
 
-// throttle spaces out the attempts of a source after failures. A source has one attempt at a time. Its memory is bounded.
+// throttle applies exponential backoff to each source and serialises its attempts. Its memory is
+// bounded.
 type throttle struct {
-	longest time.Duration // between two attempts
+	maxDelay time.Duration // between two attempts
 
 	mu       sync.Mutex
 	failures *simplelru.LRU[source, *failures]
 }
 
 type failures struct {
-	turn    chan struct{} // holds one element while an attempt is under way
+	sem     chan struct{} // held during an attempt
 	waiting int
 	n       int
 	last    time.Time
 	next    time.Time // when the next attempt may begin
 }
 
-func newThrottle(longest time.Duration) *throttle {
-	return &throttle{longest: longest, failures: newLRU[source, *failures](throttleMemory)}
+func newThrottle(maxDelay time.Duration) *throttle {
+	return &throttle{maxDelay: maxDelay, failures: newLRU[source, *failures](maxSources)}
 }
 
 // entry returns the entry of a source. The caller holds mu.
 func (t *throttle) entry(s source, now time.Time) *failures {
 	f, ok := t.failures.Get(s)
 	if !ok {
-		f = &failures{turn: make(chan struct{}, 1)}
+		f = &failures{sem: make(chan struct{}, 1)}
 		t.failures.Add(s, f)
 	}
-	if now.Sub(f.last) > failureMemory {
+	if now.Sub(f.last) > failureTTL {
 		f.n = 0
 	}
+
 	return f
 }
 
-// begin waits until the source may make an attempt. The caller must call end on it.
+// begin waits until the source may make an attempt. The caller must call end on the result.
 func (t *throttle) begin(ctx context.Context, s source) (*attempt, error) {
 	now := time.Now()
 	t.mu.Lock()
 	f := t.entry(s, now)
-	if wait := f.next.Sub(now); wait > maxWait || f.waiting >= maxInLine {
+	if wait := f.next.Sub(now); wait > maxWait || f.waiting >= maxQueuedAttempts {
 		t.mu.Unlock()
 		return nil, &throttledError{max(wait, time.Second)}
 	}
+
 	f.waiting++
 	t.mu.Unlock()
 	defer func() {
@@ -82,16 +85,18 @@ func (t *throttle) begin(ctx context.Context, s source) (*attempt, error) {
 		defer t.mu.Unlock()
 		f.waiting--
 	}()
+
 	select {
-	case f.turn <- struct{}{}:
+	case f.sem <- struct{}{}:
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	a := &attempt{t: t, of: s, f: f}
+
+	a := &attempt{t: t, source: s, f: f}
 	t.mu.Lock()
 	wait := time.Until(f.next)
 	t.mu.Unlock()
-	if wait > maxWait { // those before it failed meanwhile
+	if wait > maxWait { // earlier attempts failed while this one was queued
 		a.end()
 		return nil, &throttledError{wait}
 	}
@@ -99,12 +104,13 @@ func (t *throttle) begin(ctx context.Context, s source) (*attempt, error) {
 		a.end()
 		return nil, err
 	}
+
 	return a, nil
 }
 
-// delayFailure counts a failure and delays its answer. It is for passwords that can't be guessed, which are checked before anything is
-// counted, so that whoever has the right one never waits for others. If a source has too many delayed answers, the next one is
-// refused at once.
+// delayFailure counts a failure and delays its response. It suits unguessable secrets, which are
+// verified before throttling so that a correct one never waits. It fails immediately if the delay
+// would exceed maxWait.
 func (t *throttle) delayFailure(ctx context.Context, s source) error {
 	now := time.Now()
 	t.mu.Lock()
@@ -114,18 +120,20 @@ func (t *throttle) delayFailure(ctx context.Context, s source) error {
 		t.mu.Unlock()
 		return &throttledError{wait}
 	}
-	f.n, f.last = f.n+1, now
-	f.next = now.Add(max(0, wait) + t.spacing(f.n))
+
+	f.n++
+	f.last = now
+	f.next = now.Add(max(0, wait) + t.backoff(f.n))
 	t.mu.Unlock()
 	return pause(ctx, wait)
 }
 
-// spacing returns the delay between two attempts after n failures.
-func (t *throttle) spacing(n int) time.Duration {
+// backoff returns the delay between two attempts after n failures.
+func (t *throttle) backoff(n int) time.Duration {
 	if n < freeFailures {
 		return 0
 	}
-	return min(t.longest, firstDelay<<min(n-freeFailures, 20))
+	return min(t.maxDelay, firstDelay<<min(n-freeFailures, 20))
 }
 
 // pause waits for d or until ctx ends.
@@ -136,20 +144,21 @@ func pause(ctx context.Context, d time.Duration) error {
 	return nil
 }
 
-// attempt is a sign-in that may be tried.
+// attempt is a sign-in that the throttle has admitted.
 type attempt struct {
-	t  *throttle
-	of source
-	f  *failures
+	t      *throttle
+	source source
+	f      *failures
 }
 
-// end lets the next attempt begin. A source without failures is forgotten, so that it doesn't push out one that has some.
+// end admits the next attempt. A source without failures is removed, so that it cannot evict one
+// that has some.
 func (a *attempt) end() {
 	a.t.mu.Lock()
 	defer a.t.mu.Unlock()
-	<-a.f.turn
-	if kept, _ := a.t.failures.Peek(a.of); kept == a.f && a.f.n == 0 && a.f.waiting == 0 {
-		a.t.failures.Remove(a.of)
+	<-a.f.sem
+	if current, _ := a.t.failures.Peek(a.source); current == a.f && a.f.n == 0 && a.f.waiting == 0 {
+		a.t.failures.Remove(a.source)
 	}
 }
 
@@ -157,16 +166,19 @@ func (a *attempt) end() {
 func (a *attempt) failed() {
 	a.t.mu.Lock()
 	defer a.t.mu.Unlock()
+
 	now := time.Now()
 	a.f.n++
-	a.f.last, a.f.next = now, now.Add(a.t.spacing(a.f.n))
+	a.f.last = now
+	a.f.next = now.Add(a.t.backoff(a.f.n))
 }
 
-// succeeded forgets the source's failures.
+// succeeded resets the source's failures.
 func (a *attempt) succeeded() {
 	a.t.mu.Lock()
 	defer a.t.mu.Unlock()
-	a.f.n, a.f.next = 0, time.Time{}
+	a.f.n = 0
+	a.f.next = time.Time{}
 }
 
 // newLRU returns a map of limited size that drops the least recently used entry.

@@ -24,6 +24,7 @@ func try(t *testing.T, th *throttle, s source, right bool) (waited time.Duration
 		return 0, true
 	}
 	defer a.end()
+
 	if right {
 		a.succeeded()
 	} else {
@@ -40,27 +41,32 @@ func TestDelaysGrow(t *testing.T) {
 			w, _ := try(t, th, anaAtWork, false)
 			got = append(got, w)
 		}
+
 		want := []time.Duration{0, 0, 0, 500, 1000, 2000, 4000, 8000, 8000}
 		for i := range want {
 			if got[i] != want[i]*time.Millisecond {
 				t.Fatalf("waited %v", got)
 			}
 		}
+
 		for _, other := range []source{{"ben", anaAtWork.from}, {"ana", "198.51.100.0/24"}} {
 			if w, _ := try(t, th, other, false); w != 0 {
 				t.Errorf("%v waited %v", other, w)
 			}
 		}
+
 		if w, _ := try(t, th, anaAtWork, true); w != 8*time.Second {
 			t.Errorf("the same source waited %v", w)
 		}
 		if w, _ := try(t, th, anaAtWork, false); w != 0 {
 			t.Errorf("a login does not forgive: %v", w)
 		}
+
 		for range 6 {
 			try(t, th, anaAtWork, false)
 		}
-		time.Sleep(failureMemory + time.Second)
+
+		time.Sleep(failureTTL + time.Second)
 		if w, _ := try(t, th, anaAtWork, false); w != 0 {
 			t.Errorf("after a while still %v", w)
 		}
@@ -84,9 +90,11 @@ func TestOneAttemptAtATime(t *testing.T) {
 					a.failed()
 					a.end()
 				}
+
 				results <- err
 			}()
 		}
+
 		refused := 0
 		for range cap(results) {
 			var many *throttledError
@@ -94,14 +102,15 @@ func TestOneAttemptAtATime(t *testing.T) {
 				refused++
 			}
 		}
-		if most != 1 || refused != cap(results)-maxInLine && refused != cap(results)-maxInLine-1 {
+
+		if most != 1 || (refused != cap(results)-maxQueuedAttempts && refused != cap(results)-maxQueuedAttempts-1) {
 			t.Errorf("%d at a time, %d refused", most, refused)
 		}
 	})
 }
 
-// TestRightDevicesNeverWait: a program that keeps trying an old password holds up itself alone.
-func TestRightDevicesNeverWait(t *testing.T) {
+// TestValidDevicePasswordIsNotThrottled: a program that keeps trying an old password holds up itself alone.
+func TestValidDevicePasswordIsNotThrottled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, m := newService(t)
 		password := m.enrol(t, "ana", 1)[0]
@@ -113,9 +122,11 @@ func TestRightDevicesNeverWait(t *testing.T) {
 			}
 			longest = max(longest, time.Since(begin))
 		}
+
 		if longest != maxDeviceDelay {
 			t.Errorf("the old password waited %v", longest)
 		}
+
 		begin := time.Now()
 		if _, err := plainLogin(t.Context(), s, office, "", "ana", password); err != nil || time.Since(begin) != 0 {
 			t.Errorf("PLAIN: %v after %v", err, time.Since(begin))
@@ -132,8 +143,10 @@ func TestWaitingEndsWithTheConnection(t *testing.T) {
 		for range 6 {
 			try(t, th, anaAtWork, false)
 		}
+
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
+
 		if _, err := th.begin(ctx, anaAtWork); !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("got %v", err)
 		}
@@ -145,23 +158,25 @@ func TestWaitingEndsWithTheConnection(t *testing.T) {
 
 func TestThrottleMemoryIsBounded(t *testing.T) {
 	th := newThrottle(time.Second)
-	for i := range throttleMemory + 100 {
+	for i := range maxSources + 100 {
 		try(t, th, source{fmt.Sprint("guess", i), "x"}, false)
 	}
-	if n := th.failures.Len(); n != throttleMemory {
+	if n := th.failures.Len(); n != maxSources {
 		t.Errorf("%d failures are kept", n)
 	}
 }
 
-func TestSignInsPushNoFailuresOut(t *testing.T) {
+func TestSuccessesDoNotEvictFailures(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		th := newThrottle(time.Second)
 		for range freeFailures {
 			try(t, th, anaAtWork, false)
 		}
-		for i := range throttleMemory {
+
+		for i := range maxSources {
 			try(t, th, source{"ben", fmt.Sprint("browser", i)}, true)
 		}
+
 		if n := th.failures.Len(); n != 1 {
 			t.Errorf("%d sources are kept, and one has failed", n)
 		}

@@ -19,7 +19,7 @@ func NewToken() (token, hash string) {
 	return token, HashToken(token)
 }
 
-// HashToken returns the hash by which the desk knows a token, or "" if it is malformed.
+// HashToken returns the stored form of a token, or "" if the token is malformed.
 func HashToken(token string) string {
 	if raw, err := base64.RawURLEncoding.DecodeString(token); err != nil || len(raw) != tokenBytes {
 		return ""

@@ -18,8 +18,8 @@ import (
 	"refdesk/gateway/internal/kdf"
 )
 
-// People choose web passwords themselves, so they are hashed with Argon2id (RFC 9106), at 19 MiB, two passes, one lane: the
-// least that is recommended, for a desk's own machine with two cores.
+// Users choose their own web passwords, so these are hashed with Argon2id (RFC 9106). The
+// parameters are the recommended minimum, to suit a two-core server.
 const (
 	argonTime   = 2
 	argonMemory = 19 << 10 // KiB
@@ -28,8 +28,8 @@ const (
 	argonKey    = 32 // bytes
 )
 
-// phcHead begins every hash, and names these parameters.
-var phcHead = fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=%d$", argon2.Version, argonMemory, argonTime, argonLanes)
+// phcPrefix starts every hash and encodes these parameters.
+var phcPrefix = fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=%d$", argon2.Version, argonMemory, argonTime, argonLanes)
 
 // The length limits of a web password, in code points.
 const (
@@ -51,6 +51,7 @@ func HashWebPassword(password string) (string, error) {
 	if err != nil {
 		return "", ErrInvalid
 	}
+
 	switch n := utf8.RuneCountInString(p); {
 	case n < MinWebPassword:
 		return "", ErrTooShort
@@ -59,21 +60,25 @@ func HashWebPassword(password string) (string, error) {
 	case isCommon(p):
 		return "", ErrCommon
 	}
+
 	salt := make([]byte, argonSalt)
 	rand.Read(salt) // never fails
 	b64 := base64.RawStdEncoding.EncodeToString
-	return phcHead + b64(salt) + "$" + b64(derive(p, salt)), nil
+	return phcPrefix + b64(salt) + "$" + b64(deriveArgon2(p, salt)), nil
 }
 
-// isCommon reports whether a password is one repeated character, a row of the keyboard, or among the words that every list of
-// passwords begins with.
+// isCommon reports whether a password is a single repeated character, or a common word or keyboard
+// row padded with digits and punctuation.
 func isCommon(p string) bool {
 	lower := strings.ToLower(p)
 	first, _ := utf8.DecodeRuneInString(lower)
 	if strings.Trim(lower, string(first)) == "" {
 		return true
 	}
-	for _, w := range []string{"password", "passwort", "contraseña", "motdepasse", "qwertyuiop", "1234567890", "letmein", "library", "welcome"} {
+
+	for _, w := range []string{
+		"password", "passwort", "contraseña", "motdepasse", "qwertyuiop", "1234567890", "letmein", "library", "welcome",
+	} {
 		rest := strings.Trim(strings.ReplaceAll(lower, w, ""), "0123456789!.-_ ")
 		if strings.Contains(lower, w) && rest == "" {
 			return true
@@ -82,33 +87,37 @@ func isCommon(p string) bool {
 	return false
 }
 
-// matches compares a password with a hash. An empty hash costs the same and never matches, so that the time doesn't tell who
-// exists.
-func matches(password, hash string) bool {
+// verifyPassword compares a password with a hash. An empty hash never matches but takes as long, so
+// that timing doesn't reveal which accounts exist.
+func verifyPassword(password, hash string) bool {
 	salt, want, ok := parsePHC(hash)
 	if !ok {
-		salt, want = make([]byte, argonSalt), make([]byte, argonKey)
+		salt = make([]byte, argonSalt)
+		want = make([]byte, argonKey)
 	}
+
 	p, err := precis.OpaqueString.String(password)
 	if err != nil || utf8.RuneCountInString(p) > MaxWebPassword {
-		p, ok = "", false
+		p = ""
+		ok = false
 	}
-	return subtle.ConstantTimeCompare(derive(p, salt), want) == 1 && ok
+	return subtle.ConstantTimeCompare(deriveArgon2(p, salt), want) == 1 && ok
 }
 
-// derive computes the key of a password, which keeps a processor busy for a while.
-func derive(password string, salt []byte) []byte {
+// deriveArgon2 computes a password's Argon2id key. It is CPU-intensive.
+func deriveArgon2(password string, salt []byte) []byte {
 	defer processors.LongWork()()
 	return kdf.Argon2id([]byte(password), salt, argonTime, argonMemory, argonLanes, argonKey)
 }
 
-// parsePHC parses a hash made by HashWebPassword. Other parameters than ours are not ours.
+// parsePHC parses a hash from HashWebPassword. It rejects any other parameters.
 func parsePHC(s string) (salt, key []byte, ok bool) {
-	rest, ours := strings.CutPrefix(s, phcHead)
-	s64, k64, two := strings.Cut(rest, "$")
-	if !ours || !two {
+	rest, hasPrefix := strings.CutPrefix(s, phcPrefix)
+	s64, k64, hasKey := strings.Cut(rest, "$")
+	if !hasPrefix || !hasKey {
 		return nil, nil, false
 	}
+
 	salt, err1 := base64.RawStdEncoding.DecodeString(s64)
 	key, err2 := base64.RawStdEncoding.DecodeString(k64)
 	return salt, key, err1 == nil && err2 == nil && len(salt) == argonSalt && len(key) == argonKey

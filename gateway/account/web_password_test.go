@@ -37,9 +37,10 @@ func TestHashLeavesNoGarbage(t *testing.T) { // not parallel: it measures the wh
 		metrics.Read(s)
 		return int64(s[0].Value.Uint64())
 	}
+
 	runtime.GC()
 	before := heap()
-	matches("a long enough password", "")
+	verifyPassword("a long enough password", "")
 	if left := heap() - before; left > argonMemory<<10/2 {
 		t.Errorf("a hash leaves %d bytes in the heap", left)
 	}
