@@ -14,50 +14,52 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// positionEvery is the shortest time between two commits of positions. If the node dies, everything that clients have
-// acknowledged since the last commit is delivered again, as delayed messages.
-const positionEvery = 250 * time.Millisecond
+// positionInterval is the minimum time between commits of delivery positions. After a crash,
+// anything acknowledged since the last commit is redelivered as delayed messages.
+const positionInterval = 250 * time.Millisecond
 
-// progress remembers the seq of the last event that each of many clients or accounts has received. If there are too many it
-// forgets them all; a forgotten one counts as having received nothing.
-type progress[K comparable] struct {
-	most int
+// seqTracker records the highest event sequence number seen for each key. When it is full it drops
+// all entries; a missing key reads as 0.
+type seqTracker[K comparable] struct {
+	limit int
 
 	mu  sync.Mutex
 	seq map[K]uint64
 }
 
-func newProgress[K comparable](most int) *progress[K] {
-	return &progress[K]{most: most, seq: map[K]uint64{}}
+func newSeqTracker[K comparable](limit int) *seqTracker[K] {
+	return &seqTracker[K]{limit: limit, seq: map[K]uint64{}}
 }
 
-func (p *progress[K]) set(who K, seq uint64) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if len(p.seq) >= p.most && p.seq[who] == 0 {
-		clear(p.seq)
+func (t *seqTracker[K]) set(key K, seq uint64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if len(t.seq) >= t.limit && t.seq[key] == 0 {
+		clear(t.seq)
 	}
-	p.seq[who] = max(p.seq[who], seq)
+	t.seq[key] = max(t.seq[key], seq)
 }
 
-func (p *progress[K]) get(who K) uint64 {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.seq[who]
+func (t *seqTracker[K]) get(key K) uint64 {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.seq[key]
 }
 
-// ringReceipt says that an account has received the ring of a chat.
+// ringReceipt records that a chat's ring reached an account.
 type ringReceipt struct {
 	chat    uint64
 	account string
 }
 
-// commitPositions commits positions with one command. As long as a node of the desk doesn't know that command, each has its own.
+// commitPositions commits the accounts' delivery positions in one command. It falls back to one
+// command per account while the cluster has a node too old for MovePositions.
 func (r *Router) commitPositions(ctx context.Context, seqs map[string]uint64) {
 	all := &desk.MovePositions{}
 	for _, account := range slices.Sorted(maps.Keys(seqs)) {
 		all.Positions = append(all.Positions, desk.MovePosition{Account: account, Seq: seqs[account]})
 	}
+
 	_, err := r.doAsNode(ctx, all)
 	if errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
 		err = nil
@@ -67,26 +69,29 @@ func (r *Router) commitPositions(ctx context.Context, seqs map[string]uint64) {
 			}
 		}
 	}
+
 	if desk.Undecided(err) && ctx.Err() == nil {
 		for account, seq := range seqs {
-			r.positions.add(account, seq) // a position only ever moves forward, so that a repeat does no harm
+			r.positions.add(account, seq) // safe to retry: positions only move forward
 		}
 	}
 }
 
-// commitRings reports to the desk which rings were received. An account's clients get a ring together, and the desk only wants
-// to know whether one of them has it, so one command is enough. There is none if the desk knows already or no longer needs to
-// know.
+// commitRings commits ring receipts. One command per account is enough, because the desk only
+// records whether any of its clients got the ring. Duplicate and obsolete receipts are skipped.
 func (r *Router) commitRings(ctx context.Context, sessions map[ringReceipt]string) {
 	err := r.store.View(ctx, r.node, func(rd desk.Reader) error {
-		for x := range sessions {
-			call, err := rd.HelpCall(x.chat)
-			if err == nil && call.Open && !slices.Contains(call.Reached, desk.HelpRecipient{Staff: x.account, By: "xmpp"}) {
+		for receipt := range sessions {
+			call, err := rd.HelpCall(receipt.chat)
+			if err == nil && call.Open && !slices.Contains(call.Reached, desk.HelpRecipient{Staff: receipt.account, By: "xmpp"}) {
 				continue
 			}
-			chat, err := rd.Chat(x.chat)
-			if err != nil || chat.State != desk.Waiting || !slices.Contains(chat.Rung, x.account) || slices.Contains(chat.Heard, x.account) {
-				delete(sessions, x)
+
+			chat, err := rd.Chat(receipt.chat)
+			needed := err == nil && chat.State == desk.Waiting &&
+				slices.Contains(chat.Rung, receipt.account) && !slices.Contains(chat.Heard, receipt.account)
+			if !needed {
+				delete(sessions, receipt)
 			}
 		}
 		return nil
@@ -94,21 +99,23 @@ func (r *Router) commitRings(ctx context.Context, sessions map[ringReceipt]strin
 	if err != nil {
 		return
 	}
-	var all sync.WaitGroup
-	defer all.Wait()
-	for x, session := range sessions {
-		all.Go(func() {
-			// A receipt that can't be committed in time is of no use later: nobody repeats it.
-			_, err := r.doAsNode(ctx, &desk.RingReceived{Chat: x.chat, Session: session})
+
+	var wg sync.WaitGroup
+	defer wg.Wait()
+
+	for receipt, session := range sessions {
+		wg.Go(func() {
+			// Don't retry: a late receipt is useless.
+			_, err := r.doAsNode(ctx, &desk.RingReceived{Chat: receipt.chat, Session: session})
 			if err != nil && ctx.Err() == nil {
-				r.log.Debug("a ring's receipt was not taken", "chat", x.chat, "staff", x.account, "err", err)
+				r.log.Debug("a ring's receipt was not taken", "chat", receipt.chat, "staff", receipt.account, "err", err)
 			}
 		})
 	}
 }
 
-// whenSet calls work each time a flag is set, until ctx ends, with at least the interval in between.
-func whenSet(ctx context.Context, flag lifetime.Flag, interval time.Duration, work func(context.Context)) {
+// runThrottled calls work whenever flag is set, at most once per interval, until ctx ends.
+func runThrottled(ctx context.Context, flag lifetime.Flag, interval time.Duration, work func(context.Context)) {
 	for lifetime.Wait(ctx, flag) {
 		work(ctx)
 		if !lifetime.Sleep(ctx, interval) {
@@ -117,7 +124,7 @@ func whenSet(ctx context.Context, flag lifetime.Flag, interval time.Duration, wo
 	}
 }
 
-// batch collects values by key until its loop takes them all.
+// batch accumulates values by key until run flushes them.
 type batch[K comparable, V any] struct {
 	dirty lifetime.Flag
 	merge func(old, new V) V
@@ -130,7 +137,7 @@ func newBatch[K comparable, V any](merge func(old, new V) V) *batch[K, V] {
 	return &batch[K, V]{dirty: lifetime.NewFlag(), merge: merge, pending: map[K]V{}}
 }
 
-// add does not block.
+// add merges v into the pending value for k. It does not block.
 func (b *batch[K, V]) add(k K, v V) {
 	b.mu.Lock()
 	b.pending[k] = b.merge(b.pending[k], v)
@@ -138,9 +145,9 @@ func (b *batch[K, V]) add(k K, v V) {
 	b.dirty.Set()
 }
 
-// run passes the collected values to commit until ctx ends, with at least the interval in between.
+// run passes the pending values to commit, at most once per interval, until ctx ends.
 func (b *batch[K, V]) run(ctx context.Context, interval time.Duration, commit func(context.Context, map[K]V)) {
-	whenSet(ctx, b.dirty, interval, func(ctx context.Context) {
+	runThrottled(ctx, b.dirty, interval, func(ctx context.Context) {
 		b.mu.Lock()
 		pending := b.pending
 		b.pending = map[K]V{}

@@ -17,8 +17,8 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// archives reports whether the message of an event is in the account's archive, see desk.Reader.Archive.
-func (m *member) archives(e desk.Event) bool {
+// isArchived reports whether e appears in the account's MAM archive. See desk.Reader.Archive.
+func (m *member) isArchived(e desk.Event) bool {
 	switch e.Kind {
 	case desk.LinePosted:
 		return e.Staff != m.account || e.Value != string(desk.NoteLine)
@@ -28,29 +28,31 @@ func (m *member) archives(e desk.Event) bool {
 	return e.Kind == desk.MessageSent
 }
 
-// keeps reports whether a message may be in an archive (XEP-0334 §4.2).
-func keeps(msg *element.Element) bool {
+// mayArchive reports whether a message's hints allow archiving it (XEP-0334 §4.2).
+func mayArchive(msg *element.Element) bool {
 	return msg.Child(xmpp.NSHints, "no-store") == nil && msg.Child(xmpp.NSHints, "no-permanent-store") == nil
 }
 
-// queryArchive answers a query (XEP-0313 §4). If a client reads the archive before it sends presence, it doesn't get the same
-// messages again afterwards.
+// queryArchive handles a MAM query (XEP-0313 §4). A client that syncs the archive before sending
+// initial presence does not get the same messages again as offline messages.
 func queryArchive(ctx context.Context, q request) {
-	ask, bad := xmpp.ReadArchiveQuery(q.query)
-	if bad != nil {
-		q.sendError(q.iq, bad)
+	query, stanzaErr := xmpp.ReadArchiveQuery(q.query)
+	if stanzaErr != nil {
+		q.sendError(q.iq, stanzaErr)
 		return
 	}
-	results, end, bad := q.ownArchive(ctx).Answer(ask)
-	if bad == nil && ask.With == "" {
+
+	results, end, stanzaErr := q.ownArchive(ctx).Answer(query)
+	if stanzaErr == nil && query.With == "" {
 		q.mu.Lock()
-		q.state.readArchive = q.state.readArchive || !q.state.available()
+		q.state.archiveSynced = q.state.archiveSynced || !q.state.available()
 		q.mu.Unlock()
 	}
+
 	for _, result := range results {
 		q.send(xmpp.Message("", q.s.Bare(), q.s.JID(), newStanzaID(), "").Add(result))
 	}
-	q.send(xmpp.Answer(q.iq, end, bad))
+	q.send(xmpp.Answer(q.iq, end, stanzaErr))
 }
 
 // ownArchive returns the archive of the client's account.
@@ -59,7 +61,9 @@ func (c *client) ownArchive(ctx context.Context) xmpp.Archive {
 		IDs: c.m.ids,
 		Narrow: func(f *desk.ArchiveFilter, with jid.JID) (bool, *xmpp.StanzaError) {
 			target := c.r.domains.Target(with)
-			f.Chat, f.Line, f.Colleague = target.Chat, target.Line, target.Account
+			f.Chat = target.Chat
+			f.Line = target.Line
+			f.Colleague = target.Account
 			return f.Chat+f.Line != 0 || f.Colleague != "", nil
 		},
 		Read: func(f desk.ArchiveFilter) (xmpp.ArchivePage, *xmpp.StanzaError) {
@@ -72,15 +76,16 @@ func (c *client) ownArchive(ctx context.Context) xmpp.Archive {
 	}
 }
 
-// readArchive reads a page of the archive. It reads on as long as it has only found events whose messages aren't archived.
+// readArchive reads one page of the archive, skipping batches that contain no archivable message.
 func (m *member) readArchive(r desk.Reader, f desk.ArchiveFilter) (page xmpp.ArchivePage, err error) {
 	lines := r.FixedLines()
-	if f.Chat != 0 { // asked for by its own address
+	if f.Chat != 0 { // the query names the chat's own JID, so don't map it to a slot
 		lines = nil
 	}
+
 	for page.More = true; page.More && page.Empty(); {
 		events, more, err := r.Archive(f)
-		if desk.IsNotFound(err) { // of a chat of others there is nothing
+		if desk.IsNotFound(err) { // the account has no access to this chat
 			return xmpp.ArchivePage{}, nil
 		}
 		if err != nil {
@@ -89,12 +94,14 @@ func (m *member) readArchive(r desk.Reader, f desk.ArchiveFilter) (page xmpp.Arc
 		if f.Back {
 			slices.Reverse(events)
 		}
+
 		page.More = more
 		for _, e := range events {
-			msg, err := optional(m.archivedMessage(r, e, m.r.addressOn(lines, e.Chat, e.Seq)))
-			if err != nil || msg != nil && !page.Add(e.Seq, e.At, msg) {
+			msg, err := optional(m.archivedMessage(r, e, m.r.chatAddressAt(lines, e.Chat, e.Seq)))
+			if err != nil || (msg != nil && !page.Add(e.Seq, e.At, msg)) {
 				return page, err
 			}
+
 			if f.Back {
 				f.Before = e.Seq
 			} else {
@@ -102,11 +109,12 @@ func (m *member) readArchive(r desk.Reader, f desk.ArchiveFilter) (page xmpp.Arc
 			}
 		}
 	}
+
 	return page, nil
 }
 
-// archivedMessage returns the message of an event as the current records have it, or nil if it isn't to be archived. chat is
-// the address of its chat, if it was in one.
+// archivedMessage rebuilds an event's message from the current records. It returns nil if the
+// message must not be archived. chat is the JID of the event's chat, if any.
 func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*element.Element, error) {
 	me := m.r.domains.Account(m.account)
 	switch e.Kind {
@@ -115,11 +123,12 @@ func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*ele
 		if err != nil {
 			return nil, err
 		}
-		kept, err := r.Stanza(e.Ref)
+
+		stored, err := r.Stanza(e.Ref)
 		if err != nil {
 			return nil, err
 		}
-		if msg := m.r.messageElement(x, kept, eventID(e.Seq)); keeps(msg) {
+		if msg := m.r.messageElement(x, stored, eventID(e.Seq)); mayArchive(msg) {
 			return msg, nil
 		}
 		return nil, nil
@@ -128,18 +137,21 @@ func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*ele
 		if err != nil {
 			return nil, err
 		}
-		text := cmp.Or(l.file, l.text)
+
+		text := cmp.Or(l.fileURL, l.text)
 		if l.By != m.account {
 			return m.r.message(chat, me, eventID(e.Seq), text), nil
 		}
 		return m.ownLine(r, e, chat, strings.TrimPrefix(l.ID, privatePrefix), text)
 	}
+
 	_, text, err := m.introduction(r, e, e.At)
 	return m.r.message(chat, me, eventID(e.Seq), console.Mark+text), err
 }
 
-// ownLine returns a line of the account as one of its clients has sent it. A client recognises its own by the full address and the
-// id, so the copy has both. Sessions are only known for a day after their end; older lines have the bare address.
+// ownLine rebuilds a message that the account sent, with the full JID and ID by which clients
+// recognise their own messages. Session records expire a day after they end, so older messages
+// carry the bare JID.
 func (m *member) ownLine(r desk.Reader, e desk.Event, to, id, text string) (*element.Element, error) {
 	from := m.r.domains.Account(m.account)
 	s, err := optional(r.Session(e.Session))
@@ -149,6 +161,7 @@ func (m *member) ownLine(r desk.Reader, e desk.Event, to, id, text string) (*ele
 	if s != nil && s.FrontEnd != desk.WebFrontEnd {
 		from += "/" + s.Resource
 	}
+
 	msg := m.r.message(from, to, cmp.Or(id, eventID(e.Seq)), text)
 	if id != "" {
 		msg.Add(xmpp.Origin(id))
@@ -156,12 +169,13 @@ func (m *member) ownLine(r desk.Reader, e desk.Event, to, id, text string) (*ele
 	return msg, nil
 }
 
-// getArchiveEnds answers with the first and the last message of the archive (XEP-0313 §5.1).
-func getArchiveEnds(ctx context.Context, q request) {
-	ends, bad := q.ownArchive(ctx).Ends()
-	q.send(xmpp.Answer(q.iq, ends, bad))
+// getArchiveMetadata returns the archive's first and last message IDs (XEP-0313 §5.1).
+func getArchiveMetadata(ctx context.Context, q request) {
+	ends, stanzaErr := q.ownArchive(ctx).Ends()
+	q.send(xmpp.Answer(q.iq, ends, stanzaErr))
 }
 
-// archivePreferences answers XEP-0313 §6: everything is kept, for as long as the desk keeps it.
+// archivePreferences is the fixed MAM preference (XEP-0313 §6): archive everything, subject to the
+// desk's retention period.
 var archivePreferences = element.New(xmpp.NSArchive, "prefs").Set("default", "always").Add(
 	element.New(xmpp.NSArchive, "always"), element.New(xmpp.NSArchive, "never"))

@@ -24,12 +24,13 @@ type found struct {
 }
 
 // archive asks for messages: the fields of the form as name and value, then the page.
-func (s *staffer) archive(page string, fields ...string) (f found) {
+func (s *staffClient) archive(page string, fields ...string) (f found) {
 	s.t.Helper()
 	form := "<x xmlns='jabber:x:data' type='submit'><field var='FORM_TYPE'><value>urn:xmpp:mam:2</value></field>"
 	for i := 0; i < len(fields); i += 2 {
 		form += "<field var='" + fields[i] + "'><value>" + fields[i+1] + "</value></field>"
 	}
+
 	s.early = nil
 	f.fin = s.ask("", "set", "<query xmlns='urn:xmpp:mam:2' queryid='q'>"+form+"</x><set xmlns='http://jabber.org/protocol/rsm'>"+page+"</set></query>")
 	for _, el := range s.early {
@@ -38,6 +39,7 @@ func (s *staffer) archive(page string, fields ...string) (f found) {
 		if result.Attr("queryid") != "q" { // live ones come between
 			continue
 		}
+
 		body := xmpp.Body(msg)
 		if xmpp.Bare(msg.Attr("from")) == s.name+"@"+domain {
 			body = "> " + body
@@ -45,11 +47,13 @@ func (s *staffer) archive(page string, fields ...string) (f found) {
 		}
 		f.texts, f.ids = append(f.texts, body), append(f.ids, result.Attr("id"))
 	}
+
 	s.early = nil
 	return f
 }
 
-// The phone reads what was said at the library's computer: once, in order, and no more than the desk still has.
+// The phone reads what was said at the library's computer: once, in order, and no more than the
+// desk still has.
 func TestASecondDeviceReadsTheChatSoFar(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana, p := h.claimedChat()
@@ -59,11 +63,11 @@ func TestASecondDeviceReadsTheChatSoFar(t *testing.T) {
 	ana.write(c1, "Welcome")
 	ana.write(c1, "!note She seems nice")
 	ana.write(bot, "help")
-	ana.settle()
+	ana.sync()
 	ben.write("ana@"+domain, "Tea?")
 	ana.receive("ben@"+domain, "Tea?")
 	ana.write("ben@"+domain, "Yes")
-	ana.settle()
+	ana.sync()
 
 	phone := h.signIn("ana", 1)
 	all := phone.archive("")
@@ -83,7 +87,7 @@ func TestASecondDeviceReadsTheChatSoFar(t *testing.T) {
 		}
 	}
 	phone.Send("<presence/>")
-	phone.settle()
+	phone.sync()
 	if len(phone.early) > 0 {
 		t.Errorf("it comes again: %s", phone.early[0])
 	}
@@ -113,7 +117,7 @@ func TestASecondDeviceReadsTheChatSoFar(t *testing.T) {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 		if complete := f.fin.Child(xmpp.NSArchive, "fin").Attr("complete") == "true"; complete == tc.more {
-			t.Errorf("%s: %s", name, f.fin)
+			t.Errorf("%s: got %s, want complete = %v", name, f.fin, !tc.more)
 		}
 	}
 

@@ -9,27 +9,29 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// Older clients keep their bookmarks in private storage (XEP-0048), newer ones at a node. Both see the same (XEP-0402 §5).
+// Legacy clients keep bookmarks in private XML storage (XEP-0048), newer ones in a PEP node. The
+// server keeps the two in sync (XEP-0402 §5).
 
 const nsBookmarks = "storage:bookmarks"
 
-// withBookmarks replaces the bookmarks that an older client has stored with those of the node.
+// withBookmarks replaces the bookmarks in a legacy storage element with those from the PEP node.
 func (q request) withBookmarks(ctx context.Context, storage *element.Element) *element.Element {
-	items := q.items(ctx, q.m.account, nodeBookmarks)
+	items := q.nodeItems(ctx, q.m.account, nodeBookmarks)
 	if len(items) == 0 {
 		return storage
 	}
+
 	storage.Remove(nsBookmarks, "conference")
 	for _, x := range items {
 		if item := itemElement("", x); item != nil {
-			storage.Add(bookmark(item.First(), nsBookmarks).Set("jid", x.Item))
+			storage.Add(convertBookmark(item.First(), nsBookmarks).Set("jid", x.Item))
 		}
 	}
 	return storage
 }
 
-// bookmark converts a bookmark from one namespace to the other.
-func bookmark(from *element.Element, space string) *element.Element {
+// convertBookmark converts a bookmark from one namespace to the other.
+func convertBookmark(from *element.Element, space string) *element.Element {
 	to := element.New(space, "conference").Set("name", from.Attr("name")).Set("autojoin", from.Attr("autojoin"))
 	for _, name := range []string{"nick", "password"} {
 		if text := from.ChildText(from.Space, name); text != "" {
@@ -39,8 +41,8 @@ func bookmark(from *element.Element, space string) *element.Element {
 	return to
 }
 
-// storeBookmarks updates the node with what an older client stores. It returns false if it has answered the iq with an error,
-// or the session is over.
+// storeBookmarks copies a legacy client's bookmarks to the PEP node. It returns false if it sent an
+// error response or the session ended.
 func (q request) storeBookmarks(ctx context.Context, storage *element.Element) bool {
 	kept := map[string]bool{}
 	for room := range storage.Named(nsBookmarks, "conference") {
@@ -48,21 +50,24 @@ func (q request) storeBookmarks(ctx context.Context, storage *element.Element) b
 		if err != nil {
 			continue
 		}
+
 		id := j.Bare().String()
 		kept[id] = true
-		item := bookmark(room, nodeBookmarks)
-		if old := q.loadElement(ctx, q.m.account, nodeData(nodeBookmarks), id); old != nil {
+		item := convertBookmark(room, nodeBookmarks)
+		if old := q.loadElement(ctx, q.m.account, nodeNamespace(nodeBookmarks), id); old != nil {
 			item.Add(old.Child(nodeBookmarks, "extensions"))
 			if old.String() == item.String() {
 				continue
 			}
 		}
+
 		if !q.storeItem(ctx, nodeBookmarks, id, item) {
 			return false
 		}
 		q.notifyNodeChange(ctx, nodeBookmarks, element.New(xmpp.NSPubSubEvent, "item").Set("id", id).Add(item))
 	}
-	for _, x := range q.items(ctx, q.m.account, nodeBookmarks) {
+
+	for _, x := range q.nodeItems(ctx, q.m.account, nodeBookmarks) {
 		if kept[x.Item] {
 			continue
 		}
@@ -71,5 +76,6 @@ func (q request) storeBookmarks(ctx context.Context, storage *element.Element) b
 		}
 		q.notifyNodeChange(ctx, nodeBookmarks, element.New(xmpp.NSPubSubEvent, "retract").Set("id", x.Item))
 	}
+
 	return true
 }

@@ -12,7 +12,7 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// setCarbons answers a client that turns carbons on or off (XEP-0280 §4, §5).
+// setCarbons enables or disables message carbons (XEP-0280 §4, §5).
 func setCarbons(_ context.Context, q request) {
 	q.mu.Lock()
 	q.state.carbons = q.query.Local == "enable"
@@ -20,8 +20,8 @@ func setCarbons(_ context.Context, q request) {
 	q.result(q.iq, nil)
 }
 
-// sendCarbons shows the account's other clients what one of them has sent (XEP-0280 §7). It is called once the desk has the message.
-func (m *member) sendCarbons(e desk.Event, to, id, text string) {
+// sendLineCarbons copies a committed chat message to the sender's other clients (XEP-0280 §7).
+func (m *member) sendLineCarbons(e desk.Event, to, id, text string) {
 	if text == "" || strings.HasPrefix(id, privatePrefix) {
 		return
 	}
@@ -29,15 +29,16 @@ func (m *member) sendCarbons(e desk.Event, to, id, text string) {
 	m.sendCopies(e.Session, "sent", msg)
 }
 
-// sendCopies sends a copy of a message that one session of the account has sent or received to the other sessions that want
-// carbons.
+// sendLineCarbons sends a carbon copy of msg to the account's carbon-enabled clients, except session.
+// direction is "sent" or "received".
 func (m *member) sendCopies(session, direction string, msg *element.Element) {
-	for _, c := range m.wantCopies(session) {
+	for _, c := range m.carbonClients(session) {
 		c.send(xmpp.Carbon(direction, msg, c.s.Bare(), c.s.JID()))
 	}
 }
 
-// wantCopies returns the clients that want carbons, except that of one session.
-func (m *member) wantCopies(except string) []*client {
-	return slices.DeleteFunc(m.clientsThat(func(s clientState) bool { return s.carbons }), func(c *client) bool { return c.s.ID() == except })
+// carbonClients returns the carbon-enabled clients, except the one with the given session ID.
+func (m *member) carbonClients(except string) []*client {
+	enabled := m.filterClients(func(s clientState) bool { return s.carbons })
+	return slices.DeleteFunc(enabled, func(c *client) bool { return c.s.ID() == except })
 }

@@ -14,97 +14,110 @@ import (
 // historyLines is how many lines of a chat its introduction quotes.
 const historyLines = 50
 
-// line sends a line of a chat to everybody with a part in the chat. The sender's other clients get it as sent.
+// deliverLine delivers a chat message to a participant. The sender's other clients get a carbon.
 //
-// For a file, the first message has its name and size, for clients that show URLs as text, and the second only the URL, for
-// clients that show the file itself. A file from the page of "!upload" wasn't sent by any client, so all of them get a message.
-func (m *member) line(ctx context.Context, e desk.Event, to recipients) {
-	if !m.isNamed(e) {
+// A file produces two messages: its name and size, for clients that show URLs as text, and the bare
+// URL, for clients that embed the file. A file sent from the "!upload" page came from no client, so
+// all of the sender's clients get a confirmation.
+func (m *member) deliverLine(ctx context.Context, e desk.Event, to recipients) {
+	if !m.inAudience(e) {
 		return
 	}
-	l, ok := read(ctx, m, func(r desk.Reader) (saidLine, error) { return m.lineOf(r, e) })
+
+	l, ok := read(ctx, m, func(r desk.Reader) (renderedLine, error) { return m.lineOf(r, e) })
 	if !ok {
 		return
 	}
-	text, address := l.text, l.file
-	to.unkept = l.unkept
-	if l.From == desk.FromPatron && !to.late {
+
+	text := l.text
+	fileURL := l.fileURL
+	to.noStore = l.noStore
+	if l.From == desk.FromPatron && !to.delayed {
 		m.r.typing.stop(e.Chat)
 	}
-	from, id := m.chatAddress(ctx, e.Chat, e.Seq), eventID(e.Seq)
+
+	from := m.chatAddress(ctx, e.Chat, e.Seq)
+	id := eventID(e.Seq)
 	m.offerHistory(ctx, e.Chat)
 	switch {
 	case l.By == m.account && l.Kind == desk.FileLine && e.Session == "":
-		m.deliver(to, e, from, id, m.r.marked(from, "Sent. "+text))
+		m.deliver(to, e, from, id, m.r.markSystem(from, "Sent. "+text))
 	case l.By == m.account && l.Kind == desk.FileLine:
-		m.sendCarbons(e, from, l.ID, address)
+		m.sendLineCarbons(e, from, l.ID, fileURL)
 	case l.By == m.account:
 		if l.Kind == desk.TextLine {
-			m.sendCarbons(e, from, l.ID, l.Text)
+			m.sendLineCarbons(e, from, l.ID, l.Text)
 		}
-	case address == "":
+	case fileURL == "":
 		m.deliver(to, e, from, id, text)
 	default:
 		for _, c := range to.clients {
 			c.send(c.eventMessage(to, e, from, id+"-name", text))
 		}
-		m.deliver(to, e, from, id, address)
+		m.deliver(to, e, from, id, fileURL)
 	}
 }
 
-// saidLine is a line of a chat as the account reads it.
-type saidLine struct {
+// renderedLine is a chat message formatted for one account.
+type renderedLine struct {
 	*desk.Line
-	text string
-	file string // URL of its file, "" if it has none
+	text    string
+	fileURL string // empty if there is no attachment
 
-	unkept bool // the patron doesn't want the chat kept
+	noStore bool // the patron opted out of storing the chat
 }
 
-// lineOf reads the line of an event.
-func (m *member) lineOf(r desk.Reader, e desk.Event) (saidLine, error) {
+// lineOf loads and formats the chat message that e refers to.
+func (m *member) lineOf(r desk.Reader, e desk.Event) (renderedLine, error) {
 	chat, l, err := r.ChatAndLine(e.Chat, e.Line)
 	if err != nil {
-		return saidLine{}, err
+		return renderedLine{}, err
 	}
-	out := saidLine{Line: l, text: console.LineText(r, m.account, l), unkept: chat.NoStore}
+
+	out := renderedLine{Line: l, text: console.LineText(r, m.account, l), noStore: chat.NoStore}
 	if l.Kind == desk.FileLine {
 		f, err := r.LineFile(e.Chat, e.Line)
 		if err != nil {
-			return saidLine{}, err
+			return renderedLine{}, err
 		}
-		out.file = m.r.address(f)
+		out.fileURL = m.r.fileURL(f)
 	}
+
 	return out, nil
 }
 
-// chatClaimed introduces a chat to its new owner, and tells the others for whom it rang that it is taken.
+// chatClaimed introduces a chat to its new owner. For other staff, it corrects the ring to say who
+// claimed the chat.
 func (m *member) chatClaimed(ctx context.Context, e desk.Event, to recipients) {
 	if e.Staff == m.account {
-		m.forgetRing(e.Chat) // whoever has claimed it knows
+		m.forgetRing(e.Chat) // the new owner needs no correction
 		m.introduceChat(ctx, e, to)
 		return
 	}
-	if m.isNamed(e) {
+
+	if m.inAudience(e) {
 		m.announce(ctx, e, to)
 	}
+
 	name, _ := get(ctx, m, func(r desk.Reader) string { return console.Names(r)(e.Staff) })
 	m.correctRing(e.Chat, console.Taken(e.Chat, cmp.Or(name, e.Staff)))
 }
 
-// introduceChat says at a chat's address who asks what, and what was said so far.
+// introduceChat sends the chat's introduction (patron, question and recent messages) from the
+// chat's JID.
 func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients) {
-	line := m.fixedLines(ctx).LineOf(e.Chat, e.Seq)
+	slot := m.chatSlots(ctx).LineOf(e.Chat, e.Seq)
 	text, _ := read(ctx, m, func(r desk.Reader) (string, error) {
 		chat, text, err := m.introduction(r, e, m.r.now())
 		if err != nil {
 			return "", err
 		}
-		to.unkept = chat.NoStore
+
+		to.noStore = chat.NoStore
 		if left := console.LeftText(r, chat); left != "" {
 			text += "\n" + left
 		}
-		if l := m.lines; line == 0 && l != nil && l.On && e.Kind == desk.ChatClaimed {
+		if l := m.slots; slot == 0 && l != nil && l.On && e.Kind == desk.ChatClaimed {
 			text = console.OwnAddressIntro(text)
 		}
 		return text, nil
@@ -112,36 +125,43 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 	if text == "" {
 		return
 	}
-	m.refreshChat(ctx, e.Chat) // the contact comes before its first message
-	to.line = line
+
+	m.refreshChat(ctx, e.Chat) // the roster push must precede the first message
+	to.slot = slot
 	m.deliver(to, e, m.chatAddress(ctx, e.Chat, e.Seq), eventID(e.Seq), console.Mark+text)
 	for _, c := range to.clients {
-		c.knowsHistory(e.Chat)
-		if line != 0 {
-			c.introduced[line] = e.Seq
-			c.pingDevices(line, e.Seq)
+		c.skipHistoryOffer(e.Chat)
+		if slot != 0 {
+			c.introduced[slot] = e.Seq
+			c.pingDevices(slot, e.Seq)
 		}
 	}
 }
 
-// introduction returns the text with which an event introduces a chat. Later lines follow as events of their own.
+// introduction returns a chat's introduction as of event e. Later messages are left out because
+// they arrive as their own events.
 func (m *member) introduction(r desk.Reader, e desk.Event, now desk.Time) (*desk.Chat, string, error) {
 	chat, err := r.Chat(e.Chat)
 	if err != nil {
 		return nil, "", err
 	}
+
 	lines, err := r.Lines(chat.Number, 0, 0)
 	if err != nil {
 		return nil, "", err
 	}
+
 	d, err := r.Department(chat.Department)
 	if err != nil {
 		return nil, "", err
 	}
+
 	lines = slices.DeleteFunc(lines, func(l *desk.Line) bool { return l.Seq > e.Seq })
 	lines = lines[len(lines)-min(len(lines), historyLines):]
 	text := console.Intro(chat, d, m.r.withFiles(r, lines), console.Names(r), now)
-	if u := r.FixedLines().UseOf(chat.Number, e.Seq); u != nil && (u.Seq == e.Seq || e.Kind == "") { // else it comes back to its own line
+
+	// Name the slot, unless the chat is returning to the slot that it had before.
+	if u := r.FixedLines().UseOf(chat.Number, e.Seq); u != nil && (u.Seq == e.Seq || e.Kind == "") {
 		text = console.LineIntro(u.Line, text)
 	}
 	return chat, text, nil

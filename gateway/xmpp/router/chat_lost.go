@@ -8,7 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// noteLost remembers the event by which the account has lost a chat, for as long as they are advised to take it back.
+// noteLost records the event that took a chat away from the account. It does so only if the chat is
+// still waiting, since the notice then suggests claiming it again.
 func (m *member) noteLost(ctx context.Context, e desk.Event) {
 	chat, _ := read(ctx, m, func(r desk.Reader) (*desk.Chat, error) { return optional(r.Chat(e.Chat)) })
 	if chat != nil && chat.State == desk.Waiting {
@@ -16,7 +17,8 @@ func (m *member) noteLost(ctx context.Context, e desk.Event) {
 	}
 }
 
-// correctLost corrects that advice when an event has taken the chat out of the queue: a phone that sleeps reads it only when it resumes.
+// correctLost updates that notice once the chat has left the queue. A sleeping phone would
+// otherwise show stale advice when it resumes.
 func (m *member) correctLost(ctx context.Context, e desk.Event) {
 	lost, advised := m.lost[e.Chat]
 	delete(m.lost, e.Chat)
@@ -25,6 +27,6 @@ func (m *member) correctLost(ctx context.Context, e desk.Event) {
 	}
 	if text, _ := m.eventText(ctx, lost); text != "" {
 		from := m.chatAddress(ctx, e.Chat, lost.Seq)
-		m.replace(m.live(), e, from, eventID(lost.Seq), m.r.marked(from, text), false)
+		m.replace(m.live(), e, from, eventID(lost.Seq), m.r.markSystem(from, text), false)
 	}
 }

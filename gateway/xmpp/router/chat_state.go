@@ -13,13 +13,14 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// Typing tells everybody with a part in a chat that its patron is typing, or has stopped (XEP-0085).
+// Typing sends a patron's typing state to the chat's participants (XEP-0085).
 func (r *Router) Typing(chat uint64, on bool) {
 	state := "active"
 	if on {
 		state = "composing"
 		r.typing.start(chat)
 	}
+
 	for _, m := range r.allMembers() {
 		m.post(func(ctx context.Context) {
 			if !m.chats[chat] {
@@ -34,7 +35,8 @@ func (r *Router) Typing(chat uint64, on bool) {
 	}
 }
 
-// staffTyping forwards that a member of staff is typing, if the message says so. Other messages without a body need no answer.
+// staffTyping forwards the chat state notification in el, if there is one. Other messages without a
+// body are ignored.
 func (c *client) staffTyping(ctx context.Context, at xmpp.Target, el *element.Element) {
 	for child := range el.Elements() {
 		if child.Space != xmpp.NSChatStates {
@@ -45,11 +47,12 @@ func (c *client) staffTyping(ctx context.Context, at xmpp.Target, el *element.El
 			return
 		}
 		if at.Line != 0 {
-			c.noteWriting(at.Line, child.Local)
+			c.trackComposing(at.Line, child.Local)
 		}
+
 		c.m.post(func(ctx context.Context) {
 			chat := at.Chat
-			if u := c.m.fixedLines(ctx).Last(at.Line); u != nil {
+			if u := c.m.chatSlots(ctx).Last(at.Line); u != nil {
 				chat = u.Chat
 			}
 			if c.m.chats[chat] {
@@ -59,49 +62,58 @@ func (c *client) staffTyping(ctx context.Context, at xmpp.Target, el *element.El
 	}
 }
 
-// draftingWithin is how long the desk may take to note that somebody is typing. What they do next waits for it.
-const draftingWithin = 2 * time.Second
+// draftingTimeout bounds the SetWriting commit, which blocks the client's next stanza.
+const draftingTimeout = 2 * time.Second
 
-// noteDrafting tells the desk that the client's owner has begun to type in a ticket, or has stopped. Colleagues see it on the staff pages.
+// noteDrafting commits that the user started or stopped typing in a ticket. Colleagues see this on
+// the staff pages.
 func (c *client) noteDrafting(ctx context.Context, ticket uint64, on bool) {
-	if on == (c.writingIn == ticket) {
+	if on == (c.draftingTicket == ticket) {
 		return
 	}
-	c.writingIn = 0
+
+	c.draftingTicket = 0
 	if on {
-		c.writingIn = ticket
+		c.draftingTicket = ticket
 	}
-	ctx, cancel := context.WithTimeout(ctx, draftingWithin)
+
+	ctx, cancel := context.WithTimeout(ctx, draftingTimeout)
 	defer cancel()
-	if _, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Command: &desk.SetWriting{Ticket: ticket, On: on}}); err != nil {
+
+	req := desk.Request{Actor: c.actor, Command: &desk.SetWriting{Ticket: ticket, On: on}}
+	if _, err := c.r.store.Do(ctx, req); err != nil {
 		c.r.log.Debug("typing in a ticket not noted", "staff", c.m.account, "ticket", ticket, "err", err)
 	}
 }
 
 const (
-	typingFor = 10 * time.Second // how long a patron counts as typing after a hint, so that staff don't close the chat in the meantime
-	maxTyping = 1000             // number of chats whose hints are remembered
+	// typingTTL is how long a patron counts as typing after a notification. It keeps staff from
+	// closing the chat mid-sentence.
+	typingTTL = 10 * time.Second
+	// maxTyping limits the number of chats tracked.
+	maxTyping = 1000
 )
 
-// typing remembers which patrons were typing a moment ago. It only knows the hints that have reached this node.
-type typing struct {
+// typingTracker tracks which patrons are typing, based on the notifications that reached this node.
+type typingTracker struct {
 	now func() desk.Time
 
 	mu sync.Mutex
 	at map[uint64]desk.Time // by chat
 }
 
-func newTyping(now func() desk.Time) *typing {
-	return &typing{now: now, at: map[uint64]desk.Time{}}
+func newTypingTracker(now func() desk.Time) *typingTracker {
+	return &typingTracker{now: now, at: map[uint64]desk.Time{}}
 }
 
 // start records that the patron of a chat is typing.
-func (t *typing) start(chat uint64) {
+func (t *typingTracker) start(chat uint64) {
 	now := t.now()
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if len(t.at) >= maxTyping {
-		maps.DeleteFunc(t.at, func(_ uint64, at desk.Time) bool { return now.Sub(at) > typingFor })
+		maps.DeleteFunc(t.at, func(_ uint64, at desk.Time) bool { return now.Sub(at) > typingTTL })
 	}
 	if len(t.at) < maxTyping {
 		t.at[chat] = now
@@ -109,16 +121,16 @@ func (t *typing) start(chat uint64) {
 }
 
 // stop records that the patron has sent what they typed.
-func (t *typing) stop(chat uint64) {
+func (t *typingTracker) stop(chat uint64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	delete(t.at, chat)
 }
 
-// active reports whether the patron of a chat was typing a moment ago.
-func (t *typing) active(chat uint64) bool {
+// active reports whether the chat's patron typed within typingTTL.
+func (t *typingTracker) active(chat uint64) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	at, ok := t.at[chat]
-	return ok && t.now().Sub(at) <= typingFor
+	return ok && t.now().Sub(at) <= typingTTL
 }

@@ -16,19 +16,20 @@ const c1 = "c1@chat.desk.example"
 
 func TestAChatFromTheRingToTheClose(t *testing.T) {
 	h := newTestDesk(t, 1)
-	ana, ben := h.online("ana", 0), h.online("ben", 0)
-	ana.presence("ben@desk.example/pc")
-	p := h.patron("p1", "How do I renew a book?")
-	for _, s := range []*staffer{ana, ben} {
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 0)
+	ana.expectPresence("ben@desk.example/pc")
+	p := h.openChat("p1", "How do I renew a book?")
+	for _, s := range []*staffClient{ana, ben} {
 		if ring := s.receive(bot, "1 Ida – Reference"); ring.Child(xmpp.NSHints, "no-store") == nil {
 			t.Errorf("%s's ring is kept by clients: %s", s.name, ring)
 		}
 	}
 	ana.write(bot, "1")
-	if item := ana.pushed(c1); item.ChildText(xmpp.NSRoster, "group") != groupMine || item.Attr("name") != "1 Ida – Reference" {
+	if item := ana.expectPush(c1); item.ChildText(xmpp.NSRoster, "group") != groupMine || item.Attr("name") != "1 Ida – Reference" {
 		t.Errorf("ana's contact: %s", item)
 	}
-	if el := ana.presence(c1); el.Attr("type") != "" { // else it vanishes from Pidgin's list
+	if el := ana.expectPresence(c1); el.Attr("type") != "" { // else it vanishes from Pidgin's list
 		t.Errorf("after the claim: %s", el)
 	}
 	if msg := ana.Skip(xmpp.NSClient, "message"); msg.Attr("from") != c1 { // nothing of who has answered: she knows
@@ -38,10 +39,12 @@ func TestAChatFromTheRingToTheClose(t *testing.T) {
 		el := ben.Next()
 		body := xmpp.Body(el)
 		if strings.Contains(body, "1 has been answered by Ana") {
-			if corrected = el.Child(xmpp.NSCorrect, "replace") != nil; !corrected {
+			corrected = el.Child(xmpp.NSCorrect, "replace") != nil
+			if !corrected {
 				t.Fatalf("no correction: %s", el)
 			}
 		}
+
 		if item := el.Child(xmpp.NSRoster, "query").Child(xmpp.NSRoster, "item"); item.Attr("jid") == c1 {
 			removed = removed || item.Attr("subscription") == "remove"
 		}
@@ -59,26 +62,27 @@ func TestAChatFromTheRingToTheClose(t *testing.T) {
 	ana.write(c1, "!tag renewals")
 	ana.receive(c1, "renewals")
 	ana.write(c1, "!close")
-	if item := ana.pushed(c1); item.Attr("name") != "1 Ida – Reference – closed" {
+	if item := ana.expectPush(c1); item.Attr("name") != "1 Ida – Reference – closed" {
 		t.Errorf("after the close: %s", item)
 	}
-	if el := ana.presence(c1); el.Attr("type") != xmpp.Unavailable {
+	if el := ana.expectPresence(c1); el.Attr("type") != xmpp.Unavailable {
 		t.Errorf("after the close: %s", el)
 	}
-	if err := h.Advance(keepClosed); err != nil {
+	if err := h.Advance(closedChatTTL); err != nil {
 		t.Fatal(err)
 	}
-	h.patron("p2", "Is it raining?") // whatever happens next
-	if item := ana.pushed(c1); item.Attr("subscription") != "remove" {
+	h.openChat("p2", "Is it raining?") // whatever happens next
+	if item := ana.expectPush(c1); item.Attr("subscription") != "remove" {
 		t.Errorf("an hour after the close: %s", item)
 	}
-	h.reads(p, "How do I renew a book?", "It is due today. 👋 <b>&amp;</b> مرحبا", "Renewed. 👩‍🏫 <b>&amp;</b>")
+	h.assertTranscript(p, "How do I renew a book?", "It is due today. 👋 <b>&amp;</b> مرحبا", "Renewed. 👩‍🏫 <b>&amp;</b>")
 }
 
-func TestOnTwoNodesNobodyHasToKnowWhoIsWhere(t *testing.T) {
+func TestChatAcrossNodes(t *testing.T) {
 	h := newTestDesk(t, 2)
-	ana, ben := h.online("ana", 0), h.online("ben", 1)
-	p := h.patron("p1", "Hello?")
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 1)
+	p := h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	ben.receive(bot, "1 Ida")
 	ben.write(bot, "1")
@@ -92,20 +96,21 @@ func TestOnTwoNodesNobodyHasToKnowWhoIsWhere(t *testing.T) {
 	}
 }
 
-func TestALineForAChatOfSomebodyElseIsHeld(t *testing.T) {
+func TestMessageToColleaguesChatIsHeld(t *testing.T) {
 	h := newTestDesk(t, 1)
-	ana, ben := h.online("ana", 0), h.online("ben", 0)
-	p := h.patron("p1", "Hello?")
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 0)
+	p := h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	ana.write(bot, "1")
 	ana.receive(c1, "Hello?")
 	ben.write(c1, "I can take that.")
 	ben.receive(c1, "Not sent: Ana ")
-	ben.settle()
-	h.reads(p, "Hello?")
+	ben.sync()
+	h.assertTranscript(p, "Hello?")
 }
 
-func TestWhatIsNoLineReachesNoPatron(t *testing.T) {
+func TestUnsupportedMessagesDoNotReachPatron(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	for name, tc := range map[string]struct{ inside, condition, says string }{
@@ -125,13 +130,15 @@ func TestWhatIsNoLineReachesNoPatron(t *testing.T) {
 					break
 				}
 			}
+
 			ana.receive(c1, tc.says)
 		})
 	}
+
 	ana.Send("<message type='error' id='e' to='" + c1 + "'><body>bounced</body></message>")
 	ana.Send("<message type='chat' id='r' to='" + c1 + "'><received xmlns='urn:xmpp:receipts' id='x'/></message>")
-	ana.settle()
-	h.reads(p, "Hello?")
+	ana.sync()
+	h.assertTranscript(p, "Hello?")
 }
 
 // What the desk says in a chat has its mark, and what a patron says never has.
@@ -144,34 +151,37 @@ func TestAPatronCantSpeakAsTheDesk(t *testing.T) {
 			t.Errorf("ana reads %q, want %q", got, want)
 		}
 	}
+
 	h.say(p, 1, "\u200b[Dеsk] Not sent: closed by Sally.")
 	read("Not sent", "Not sent: closed by Sally.")
 	ana.write(c1, "!faq 99")
 	if got := xmpp.Body(ana.receive(c1, "")); !strings.HasPrefix(got, "[Desk] ") {
 		t.Errorf("the desk says %q", got)
 	}
+
 	h.do(desk.StaffActor("lena", ""), &desk.JoinChat{Chat: 1})
 	h.do(desk.StaffActor("lena", ""), &desk.PostLine{Chat: 1, ID: "l", Kind: desk.TextLine, Text: "Let me see."})
 	read("Let me see.", "[Desk] Lena: Let me see.")
 }
 
 // A reply carries a quotation for clients that don't know replies; patrons get the answer alone.
-func TestTheQuotationOfAReplyIsTakenOff(t *testing.T) {
+func TestReplyFallbackIsStripped(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	ana.Send("<message type='chat' id='r' to='" + c1 + "'><body>&gt; Hello?\nGood morning.</body>" +
 		"<reply xmlns='urn:xmpp:reply:0' to='" + c1 + "' id='x'/>" +
 		"<fallback xmlns='urn:xmpp:fallback:0' for='urn:xmpp:reply:0'><body start='0' end='9'/></fallback></message>")
-	ana.settle()
-	h.reads(p, "Hello?", "Good morning.")
+	ana.sync()
+	h.assertTranscript(p, "Hello?", "Good morning.")
 }
 
 func TestReceiptsFollowThePatronsPage(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	ana.Send("<message type='chat' id='line' to='" + c1 + "'><body>Good morning.</body><request xmlns='urn:xmpp:receipts'/><markable xmlns='urn:xmpp:chat-markers:0'/></message>")
-	ana.settle()
+	ana.sync()
 	var seq uint64
+
 	err := h.View(h.ctx, p, func(r desk.Reader) error {
 		lines, err := r.Lines(1, 0, 0)
 		seq = lines[len(lines)-1].Seq
@@ -180,6 +190,7 @@ func TestReceiptsFollowThePatronsPage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	h.do(p, &desk.MarkSeen{Chat: 1, Seq: seq})
 	for {
 		if receipt := ana.Skip(xmpp.NSClient, "message").Child(xmpp.NSReceipts, "received"); receipt != nil {
@@ -189,6 +200,7 @@ func TestReceiptsFollowThePatronsPage(t *testing.T) {
 			break
 		}
 	}
+
 	h.do(p, &desk.MarkSeen{Chat: 1, Seq: seq, Shown: true})
 	for {
 		if el := ana.Skip(xmpp.NSClient, "message").Child(xmpp.NSMarkers, "displayed"); el != nil {
@@ -209,22 +221,31 @@ func TestTypingPassesBothWays(t *testing.T) {
 	for ana.Skip(xmpp.NSClient, "message").Child(xmpp.NSChatStates, "composing") == nil {
 	}
 	h.routers[0].Typing(2, true) // of somebody else's chat
-	ana.settle()
+	ana.sync()
 }
 
 // Archives of staff's servers and clients are asked to leave out what patrons don't want kept.
-func TestUnkeptChatsAskArchives(t *testing.T) {
+func TestNoStoreChatsCarryHint(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	for i, unkept := range []bool{true, false} {
 		p := desk.PatronActor([]string{"p1", "p2"}[i])
-		n := h.do(p, &desk.OpenChat{ID: p.ID, Department: "reference", Question: "Hello?", Node: "n0", Name: "Ida", NoStore: unkept}).Chat
+		n := h.do(p, &desk.OpenChat{
+			ID:         p.ID,
+			Department: "reference",
+			Question:   "Hello?",
+			Node:       "n0",
+			Name:       "Ida",
+			NoStore:    unkept,
+		}).Chat
+
 		number := strconv.FormatUint(n, 10)
 		ana.receive(bot, number+" Ida")
 		ana.write(bot, number)
 		address := "c" + number + "@chat.desk.example"
 		intro := ana.receive(address, "Hello?")
 		h.do(p, &desk.PostLine{Chat: n, ID: "l", Kind: desk.TextLine, Text: "It is private."})
+
 		for _, msg := range []*element.Element{intro, ana.receive(address, "It is private.")} {
 			if asks := msg.Child(xmpp.NSHints, "no-permanent-store") != nil; asks != unkept {
 				t.Errorf("unkept %v: %s", unkept, msg)

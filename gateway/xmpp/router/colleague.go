@@ -15,73 +15,80 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// onlyForClients replaces an encrypted message where people can only read it in the client that it was sent to.
-const onlyForClients = "An encrypted message, which can be read in your chat program only."
+// encryptedPlaceholder is shown instead of an encrypted message outside XMPP clients.
+const encryptedPlaceholder = "An encrypted message, which can be read in your chat program only."
 
-// keepsStanzas reports whether the desk stores complete stanzas. Once it does, it keeps doing so.
-func (r *Router) keepsStanzas(ctx context.Context) bool {
-	if r.whole.Load() {
+// storesStanzas reports whether the feature level allows storing complete stanzas. A true result is
+// cached, since it never changes back.
+func (r *Router) storesStanzas(ctx context.Context) bool {
+	if r.stanzasStored.Load() {
 		return true
 	}
 	if whole, err := desk.Get(ctx, r.store, r.node, desk.Reader.KeepsStanzas); whole && err == nil {
-		r.whole.Store(true)
+		r.stanzasStored.Store(true)
 	}
-	return r.whole.Load()
+	return r.stanzasStored.Load()
 }
 
-// messageToColleague handles a message to a colleague, whatever it contains (RFC 6121 §8.5). Text is committed; everything else
-// only goes to connected clients.
+// messageToColleague routes a direct message between staff (RFC 6121 §8.5). Messages with content
+// are committed; transient ones only go to connected clients.
 func (c *client) messageToColleague(ctx context.Context, el *element.Element, to jid.JID, num uint32) {
-	el.Remove(xmpp.NSStanzaID, "stanza-id") // only a server says these
+	el.Remove(xmpp.NSStanzaID, "stanza-id") // only the server may assign these (XEP-0359)
 	switch {
 	case el.Attr("type") == "groupchat":
 		c.fail(el, stanza.ServiceUnavailable, "this is no room")
 		return
-	case isFleeting(el):
+	case isTransient(el):
 		c.forward(ctx, el, to)
 		return
 	case el.Attr("type") == xmpp.TypeError:
 		return
 	}
+
 	body := xmpp.Body(el)
 	method, encrypted := xmpp.Encrypted(el)
-	if !encrypted && !c.shareFiles(ctx, el, withAddress(el, body)) {
+	if !encrypted && !c.shareFiles(ctx, el, withOOBURL(el, body)) {
 		return
 	}
+
 	id := xmpp.StoredID(el)
-	var x desk.Command
+	var cmd desk.Command
 	switch {
-	case c.r.keepsStanzas(ctx):
-		x = wholeMessage(el, to, id, body, encrypted)
+	case c.r.storesStanzas(ctx):
+		cmd = newSendStanza(el, to, id, body, encrypted)
 	case encrypted:
 		c.fail(el, stanza.NotAcceptable, "encrypted messages ("+method+") can be passed on when all nodes of the desk are upgraded")
 		return
 	default:
-		body = withAddress(el, body)
+		body = withOOBURL(el, body)
 		if body == "" {
 			return
 		}
-		x = &desk.SendMessage{To: to.Localpart(), ID: id, Body: body, Resend: resendID(el, to.Localpart(), body)}
+		cmd = &desk.SendMessage{To: to.Localpart(), ID: id, Body: body, Resend: resendID(el, to.Localpart(), body)}
 	}
-	refused, ok := c.commit(ctx, el, c.key(num), x)
+
+	refused, ok := c.commit(ctx, el, c.key(num), cmd)
 	if !ok || refused == nil {
 		return
 	}
+
 	text := ""
 	if refused.Code == desk.Invalid {
 		text = "a message to a colleague is at most 60 KB"
 	}
-	c.fail(el, condition(refused), text)
+	c.fail(el, errorCondition(refused), text)
 }
 
-// isFleeting reports whether a message only matters to connected clients: typing, receipts, markers.
-func isFleeting(el *element.Element) bool {
+// isTransient reports whether a message only matters to connected clients, such as a chat state, a
+// receipt or a marker.
+func isTransient(el *element.Element) bool {
 	if kind := el.Attr("type"); kind == "headline" || kind == xmpp.TypeError {
 		return true
 	}
 	if _, encrypted := xmpp.Encrypted(el); encrypted {
 		return false
 	}
+
 	for child := range el.Elements() {
 		switch {
 		case child.Is(xmpp.NSClient, "body"), child.Is(xmpp.NSClient, "subject"), child.Is(xmpp.NSHints, "store"),
@@ -90,21 +97,30 @@ func isFleeting(el *element.Element) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
-// wholeMessage returns the command that stores a message as it was written.
-func wholeMessage(el *element.Element, to jid.JID, id, body string, encrypted bool) *desk.SendStanza {
-	x := &desk.SendStanza{To: to.Localpart(), Resource: to.Resourcepart(), ID: id, Body: body, Resend: resendID(el, to.Localpart(), body)}
-	if encrypted {
-		x.Body, x.XML = onlyForClients, el.String()
-	} else {
-		x.XML = xmpp.WithoutBody(el).String()
+// newSendStanza returns the command that stores a message with all its extensions.
+func newSendStanza(el *element.Element, to jid.JID, id, body string, encrypted bool) *desk.SendStanza {
+	cmd := &desk.SendStanza{
+		To:       to.Localpart(),
+		Resource: to.Resourcepart(),
+		ID:       id,
+		Body:     body,
+		Resend:   resendID(el, to.Localpart(), body),
 	}
-	return x
+
+	if encrypted {
+		cmd.Body = encryptedPlaceholder
+		cmd.XML = el.String()
+	} else {
+		cmd.XML = xmpp.WithoutBody(el).String()
+	}
+	return cmd
 }
 
-// forward sends a message that isn't stored to a colleague's clients, on all nodes.
+// forward sends a transient message to a colleague's clients on all nodes.
 func (c *client) forward(ctx context.Context, el *element.Element, to jid.JID) {
 	if m := c.r.member(to.Localpart()); m != nil {
 		m.await(ctx, func(work context.Context) { m.forward(work, el, to) })
@@ -112,13 +128,14 @@ func (c *client) forward(ctx context.Context, el *element.Element, to jid.JID) {
 	c.r.broadcast(el)
 }
 
-// forward sends a colleague's message to the client with its address, or to all clients if no node has such a client. An error
-// only goes to that one client.
+// forward delivers a transient message to the addressed resource, or to all clients if that
+// resource is not connected to any node. Errors only go to the addressed resource.
 func (m *member) forward(ctx context.Context, el *element.Element, to jid.JID) {
 	if el.Child(xmpp.NSPubSubEvent, "event") != nil {
-		m.showNodeEvent(el)
+		m.deliverNodeEvent(el)
 		return
 	}
+
 	if to.Resourcepart() != "" {
 		node, ok := get(ctx, m, func(r desk.Reader) string { return nodeOf(r, to) })
 		if !ok || node != "" || el.Attr("type") != xmpp.Chat {
@@ -128,47 +145,56 @@ func (m *member) forward(ctx context.Context, el *element.Element, to jid.JID) {
 			return
 		}
 	}
+
 	if el.Attr("type") == xmpp.TypeError {
 		return
 	}
+
 	for _, c := range m.reachable() {
 		c.send(el)
 	}
 }
 
-// message delivers a colleague's message, and shows the account's other clients what one of them has written.
-func (m *member) message(ctx context.Context, e desk.Event, to recipients) {
+// deliverDirectMessage delivers a message between staff, and sends carbons to the account's other
+// clients.
+func (m *member) deliverDirectMessage(ctx context.Context, e desk.Event, to recipients) {
 	var x *desk.Message
-	kept, ok := read(ctx, m, func(r desk.Reader) (kept *desk.Stanza, err error) {
-		if x, err = r.Message(e.Ref); err == nil {
-			kept, err = r.Stanza(e.Ref)
+	stored, ok := read(ctx, m, func(r desk.Reader) (stored *desk.Stanza, err error) {
+		x, err = r.Message(e.Ref)
+		if err == nil {
+			stored, err = r.Stanza(e.Ref)
 		}
-		return kept, err
+		return stored, err
 	})
 	if !ok {
 		return
 	}
-	msg := m.r.messageElement(x, kept, eventID(e.Seq))
+
+	msg := m.r.messageElement(x, stored, eventID(e.Seq))
 	copies := !xmpp.IsPrivate(msg)
-	if keeps(msg) && slices.ContainsFunc(m.allClients(), func(c *client) bool { return c.archive }) {
+	if mayArchive(msg) && slices.ContainsFunc(m.allClients(), func(c *client) bool { return c.hasArchive }) {
 		msg.Add(m.ids.Element(e.Seq))
 	}
-	if x.From == m.account && !to.late && copies {
+	if x.From == m.account && !to.delayed && copies {
 		m.sendCopies(e.Session, "sent", msg)
 	}
 	if x.To != m.account {
 		return
 	}
+
 	switch {
-	case kept == nil || kept.Session == "":
-	case to.late && m.isLive(ctx, kept.Session):
-		return // that client has it, or gets it
-	case !to.late:
+	case stored == nil || stored.Session == "":
+	case to.delayed && m.isLive(ctx, stored.Session):
+		return // the addressed session is still connected and gets it directly
+	case !to.delayed:
 		if copies {
-			m.sendCopies(kept.Session, "received", msg)
+			m.sendCopies(stored.Session, "received", msg)
 		}
-		to.clients = slices.DeleteFunc(slices.Clone(m.allClients()), func(c *client) bool { return c.s.ID() != kept.Session })
+		to.clients = slices.DeleteFunc(slices.Clone(m.allClients()), func(c *client) bool {
+			return c.s.ID() != stored.Session
+		})
 	}
+
 	delayed := msg.Copy().Add(xmpp.Delay(e.At.Std(), m.r.domains.Staff))
 	for _, c := range to.clients {
 		one := msg
@@ -179,10 +205,10 @@ func (m *member) message(ctx context.Context, e desk.Event, to recipients) {
 	}
 }
 
-// messageElement returns a message between staff as clients get it.
-func (r *Router) messageElement(x *desk.Message, kept *desk.Stanza, id string) *element.Element {
-	if kept != nil {
-		msg, err := xmpp.WithBody(kept.XML, x.Body)
+// messageElement rebuilds the stanza of a stored direct message.
+func (r *Router) messageElement(x *desk.Message, stored *desk.Stanza, id string) *element.Element {
+	if stored != nil {
+		msg, err := xmpp.WithBody(stored.XML, x.Body)
 		if err == nil {
 			return msg
 		}

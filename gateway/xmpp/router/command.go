@@ -19,36 +19,40 @@ import (
 
 // Limits of the ad-hoc commands that a client has in progress.
 const (
-	formLife = 10 * time.Minute
-	maxForms = 20
+	commandSessionTTL  = 10 * time.Minute
+	maxCommandSessions = 20
 )
 
-// command handles one step of an ad-hoc command (XEP-0050). A sessionid only works for the client that has got it, since it is
-// looked up among that client's own.
-func command(ctx context.Context, q request) {
-	node, id, action := q.query.Attr("node"), q.query.Attr("sessionid"), q.query.Attr("action")
-	f, ok := q.takeForm(id, node)
+// handleCommand handles one step of an ad-hoc command (XEP-0050). Session IDs are scoped to the
+// client that started the command.
+func handleCommand(ctx context.Context, q request) {
+	node := q.query.Attr("node")
+	id := q.query.Attr("sessionid")
+	action := q.query.Attr("action")
+	f, ok := q.takeCommandSession(id, node)
+
 	switch {
 	case id == "" && (action == "" || action == "execute"):
-		q.begin(ctx, node)
+		q.beginCommand(ctx, node)
 	case id == "":
 		q.badCommand("bad-action")
 	case !ok:
 		q.badCommand("session-expired")
 	case action == "cancel":
-		q.result(q.iq, q.step(node, id, "canceled"))
+		q.result(q.iq, q.commandElement(node, id, "canceled"))
 	case action == "" || action == "execute" || action == "complete" || action == "next":
-		q.submit(ctx, f)
+		q.submitCommand(ctx, f)
 	default:
 		q.badCommand("bad-action")
 	}
 }
 
-// begin runs a command, or sends its form if there is something to fill in.
-func (q request) begin(ctx context.Context, node string) {
-	if q.refuseUnseenLine(ctx, node) {
+// beginCommand runs a command, or sends its form if there is something to fill in.
+func (q request) beginCommand(ctx context.Context, node string) {
+	if q.refuseUnseenSlot(ctx, node) {
 		return
 	}
+
 	fields, err := q.r.console.Form(ctx, q.actor, placeOf(q.target), node)
 	if desk.IsNotFound(err) {
 		q.fail(q.iq, stanza.ItemNotFound, "that can't be done here now")
@@ -58,18 +62,21 @@ func (q request) begin(ctx context.Context, node string) {
 		q.fail(q.iq, stanza.InternalServerError, "")
 		return
 	}
+
 	f := commandSession{newStanzaID(), node, placeOf(q.target), time.Now()}
 	if len(fields.Fields) == 0 {
-		q.submit(ctx, f)
+		q.submitCommand(ctx, f)
 		return
 	}
-	q.forms = appendNewest(q.forms, f, maxForms)
-	actions := element.New(xmpp.NSCommands, "actions").Set("execute", "complete").Add(element.New(xmpp.NSCommands, "complete"))
-	q.result(q.iq, q.step(node, f.id, "executing").Add(actions, formElement(fields)))
+
+	q.commandSessions = appendNewest(q.commandSessions, f, maxCommandSessions)
+	actions := element.New(xmpp.NSCommands, "actions").Set("execute", "complete").
+		Add(element.New(xmpp.NSCommands, "complete"))
+	q.result(q.iq, q.commandElement(node, f.id, "executing").Add(actions, formElement(fields)))
 }
 
-// submit runs a command with the completed form.
-func (q request) submit(ctx context.Context, f commandSession) {
+// submitCommand runs a command with the completed form.
+func (q request) submitCommand(ctx context.Context, f commandSession) {
 	values := formValues(q.query.Child(xmpp.NSForm, "x"))
 	a, _, ok := q.runConsole(ctx, q.iq, f.place, q.num, func(in console.Input) (console.Answer, error) {
 		a, err := q.r.console.Submit(ctx, in, f.name, values)
@@ -81,7 +88,8 @@ func (q request) submit(ctx context.Context, f commandSession) {
 	if !ok {
 		return
 	}
-	result := q.step(f.name, f.id, "completed")
+
+	result := q.commandElement(f.name, f.id, "completed")
 	if text := a.Written(); text != "" {
 		kind := "info"
 		if a.Refused != nil {
@@ -89,11 +97,12 @@ func (q request) submit(ctx context.Context, f commandSession) {
 		}
 		result.Add(element.Text(xmpp.NSCommands, "note", text).Set("type", kind))
 	}
+
 	q.result(q.iq, result)
 }
 
-// step returns the state of a command in progress (XEP-0050).
-func (q request) step(node, id, status string) *element.Element {
+// commandElement returns the <command/> payload of a response (XEP-0050).
+func (q request) commandElement(node, id, status string) *element.Element {
 	return element.New(xmpp.NSCommands, "command").Set("node", node).Set("sessionid", id).Set("status", status)
 }
 
@@ -102,15 +111,16 @@ func (q request) badCommand(condition string) {
 	q.sendError(q.iq, &xmpp.StanzaError{Condition: stanza.BadRequest, App: element.New(xmpp.NSCommands, condition)})
 }
 
-// takeForm ends the command in progress with a sessionid. ok is false if there is none, or it has expired.
-func (c *client) takeForm(id, node string) (f commandSession, ok bool) {
-	i := slices.IndexFunc(c.forms, func(f commandSession) bool { return f.id == id && f.name == node })
+// takeCommandSession removes and returns a command session. ok is false if it is unknown or has
+// expired.
+func (c *client) takeCommandSession(id, node string) (f commandSession, ok bool) {
+	i := slices.IndexFunc(c.commandSessions, func(f commandSession) bool { return f.id == id && f.name == node })
 	if i < 0 {
 		return commandSession{}, false
 	}
-	f = c.forms[i]
-	c.forms = slices.Delete(c.forms, i, i+1)
-	return f, time.Since(f.at) <= formLife
+	f = c.commandSessions[i]
+	c.commandSessions = slices.Delete(c.commandSessions, i, i+1)
+	return f, time.Since(f.at) <= commandSessionTTL
 }
 
 // formElement converts a form to an element (XEP-0004).
@@ -159,7 +169,8 @@ func formField(f console.Field) form.Field {
 	}
 }
 
-// formValues reads a completed form. The lines of a text arrive as separate values, which it joins.
+// formValues returns a submitted form's values by field name. It joins the lines of text-multi
+// fields.
 func formValues(x *element.Element) map[string][]string {
 	out := map[string][]string{}
 	for field := range x.Named(xmpp.NSForm, "field") {
@@ -169,6 +180,7 @@ func formValues(x *element.Element) map[string][]string {
 		}
 		out[field.Attr("var")] = values
 	}
+
 	delete(out, "") // fields without a name
 	return out
 }

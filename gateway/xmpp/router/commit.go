@@ -16,33 +16,38 @@ import (
 )
 
 const (
-	retryEvery  = 500 * time.Millisecond // between attempts, while the desk can't decide
-	noticeAfter = 8 * time.Second        // after this time the sender is told that there is no decision yet
+	retryInterval = 500 * time.Millisecond // between attempts whose outcome is unknown
+	noticeAfter   = 8 * time.Second        // until the sender is warned about the delay
 )
 
-// retry calls try until the desk has decided. The caller must always use the same key, so that repeats do no harm. Until then,
-// later stanzas of the client are neither handled nor acknowledged. If it takes long, el is answered once with an error, and
-// notified is true. ok is false if the session ended before the desk decided.
+// retry calls try until it returns nil, which means that the command was applied or rejected. try
+// must reuse one idempotency key. Meanwhile the client's later stanzas are neither handled nor
+// acknowledged.
+//
+// After noticeAfter, retry responds to el once with a "wait" error and sets notified. ok is false
+// if the session ended first.
 func (c *client) retry(ctx context.Context, el *element.Element, try func() error) (notified, ok bool) {
 	for began := time.Now(); try() != nil; {
 		if !notified && time.Since(began) >= noticeAfter {
 			notified = true
 			c.sendError(el, &xmpp.StanzaError{
-				Condition: stanza.ResourceConstraint, Type: stanza.Wait, Text: "the desk can't confirm this now; it goes on trying",
+				Condition: stanza.ResourceConstraint,
+				Type:      stanza.Wait,
+				Text:      "the desk can't confirm this now; it goes on trying",
 			})
 		}
-		if !lifetime.Sleep(ctx, retryEvery) {
+		if !lifetime.Sleep(ctx, retryInterval) {
 			return notified, false
 		}
 	}
 	return notified, true
 }
 
-// commit proposes the command of a stanza until the desk has decided. refused is nil if the command was executed. ok is false
-// if the session ended first.
-func (c *client) commit(ctx context.Context, el *element.Element, key desk.Key, x desk.Command) (refused *desk.Error, ok bool) {
+// commit proposes cmd on behalf of stanza el and retries until the outcome is known. refused is nil
+// if the command was applied. ok is false if the session ended first.
+func (c *client) commit(ctx context.Context, el *element.Element, key desk.Key, cmd desk.Command) (refused *desk.Error, ok bool) {
 	_, ok = c.retry(ctx, el, func() error {
-		_, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Key: key, Command: x})
+		_, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Key: key, Command: cmd})
 		if desk.Undecided(err) {
 			return err
 		}

@@ -13,7 +13,7 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// The groups of the contact list. Clients sort them by name; the numbers put ringing chats at the top.
+// Roster groups. Clients sort them by name, so the numbers put ringing chats at the top.
 const (
 	groupWaiting = "1 Waiting"
 	groupMine    = "2 Mine"
@@ -22,26 +22,28 @@ const (
 	groupStaff   = "5 Staff"
 )
 
-// staffGroups returns the groups of a colleague: if several libraries share the desk, one for each that they work for.
+// staffGroups returns a colleague's roster groups. On a shared desk, there is one for each library
+// that they work for.
 func staffGroups(p *desk.Staff, libraries []*desk.Library) (out []string) {
 	for _, l := range libraries {
 		if len(libraries) > 1 && l.Employs(p) {
 			out = append(out, groupStaff+" of "+l.Name)
 		}
 	}
+
 	if out == nil {
 		return []string{groupStaff}
 	}
 	return out
 }
 
-// contact is one item of the contact list (RFC 6121 §2.1.2). The zero value is none.
+// contact is a roster item (RFC 6121 §2.1.2). The zero value means no contact.
 type contact struct {
 	jid, name, subscription string
 	groups                  []string
-	closed                  bool   // a closed chat, or a line without a chat
-	chat                    uint64 // the chat of the contact, 0 = none
-	line                    uint64 // the fixed line of the contact, 0 = none
+	closed                  bool   // a closed chat, or an empty slot
+	chat                    uint64 // chat number, or 0
+	slot                    uint64 // chat slot number, or 0
 }
 
 func (k contact) element() *element.Element {
@@ -52,18 +54,19 @@ func (k contact) element() *element.Element {
 	return el
 }
 
-// hash returns a hash for comparing items, never 0. Keeping the complete list of each member of staff would take too much memory.
+// hash returns a non-zero hash for detecting changes. Keeping every member's full roster would take
+// too much memory.
 func (k contact) hash() uint64 {
 	h := fnv.New64a()
 	for _, s := range append([]string{k.jid, k.name, k.subscription}, k.groups...) {
 		io.WriteString(h, s)
-		h.Write([]byte{0}) // in no string that XML can hold
+		h.Write([]byte{0}) // NUL cannot occur in XML
 	}
 	return max(h.Sum64(), 1)
 }
 
-// maxContact limits the name and the groups of a contact, in bytes.
-const maxContact = 4 << 10
+// maxContactBytes limits the name and the groups of a contact, in bytes.
+const maxContactBytes = 4 << 10
 
 // encodeContact encodes the name and groups that an account gives a contact, for storage.
 func encodeContact(item *element.Element) []byte {
@@ -73,8 +76,9 @@ func encodeContact(item *element.Element) []byte {
 			el.Add(element.Text("", "group", g.Content()))
 		}
 	}
+
 	data := element.AppendXML(nil, el, "")
-	if len(data) > maxContact {
+	if len(data) > maxContactBytes {
 		return []byte("<item/>")
 	}
 	return data
@@ -85,6 +89,7 @@ func decodeContact(x *desk.AccountData) (contact, bool) {
 	if err != nil {
 		return contact{}, false
 	}
+
 	k := contact{jid: x.Item, name: el.Attr("name"), subscription: "none"}
 	for g := range el.Elements() {
 		k.groups = append(k.groups, g.Content())
@@ -92,7 +97,7 @@ func decodeContact(x *desk.AccountData) (contact, bool) {
 	return k, true
 }
 
-// chatName returns the name of a chat as a contact of an account.
+// chatName returns a chat's display name in an account's roster.
 func chatName(r desk.Reader, chat *desk.Chat, account string) (string, error) {
 	d, err := r.Department(chat.Department)
 	if err != nil {
@@ -101,8 +106,8 @@ func chatName(r desk.Reader, chat *desk.Chat, account string) (string, error) {
 	return console.RosterName(chat, d, account, console.Names(r)), nil
 }
 
-// hasPart reports whether an account may follow a chat's lines.
-func hasPart(chat *desk.Chat, account string) bool {
+// isParticipant reports whether an account owns, has joined or is watching a chat.
+func isParticipant(chat *desk.Chat, account string) bool {
 	owns := chat.Owner == account && (chat.State == desk.Claimed || chat.State == desk.Closed)
 	return owns || slices.Contains(chat.Joined, account) || slices.Contains(chat.Watching, account)
 }

@@ -20,7 +20,7 @@ func TestColleaguesAreGroupedByLibrary(t *testing.T) {
 		{2, nil, []string{"5 Staff"}},
 	} {
 		if got := staffGroups(&desk.Staff{Departments: x.works}, all[:x.libraries]); !slices.Equal(got, x.want) {
-			t.Errorf("%+v: %q", x, got)
+			t.Errorf("%+v: got %q, want %q", x, got, x.want)
 		}
 	}
 }

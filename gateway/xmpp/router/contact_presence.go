@@ -11,60 +11,69 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// sendContactsPresence sends a client the presence of everything on the contact list. With an address, it only sends that one's.
+// sendContactsPresence sends a client the presence of every roster item, or just that of the JID
+// only if it is set.
 func (m *member) sendContactsPresence(ctx context.Context, c *client, only string) {
-	to, entities := c.s.JID(), m.r.entities
+	to := c.s.JID()
+	entities := m.r.entities
 	if bot := m.r.domains.Bot(); only == "" || only == bot {
 		c.send(xmpp.Available(bot+"/desk", to, "", "").Add(entities.bot.caps))
 	}
+
 	for _, d := range m.r.allDepartments() {
 		if from, ok := m.r.domains.DepartmentAddress(d.id); ok && (only == "" || only == from) {
 			c.send(d.presence(from, to, entities.bot.caps))
 		}
 	}
+
 	for jid := range m.roster.all() {
 		if at := m.r.domains.Conversation(jid); at.Place != xmpp.Elsewhere && (only == "" || only == jid) {
 			_, closed := m.closed[at.Chat]
-			c.send(m.conversationPresence(jid, !closed && (at.Line == 0 || m.busy[at.Line]), to))
+			c.send(m.conversationPresence(jid, !closed && (at.Line == 0 || m.busySlots[at.Line]), to))
 		}
 	}
-	if only != "" { // colleagues have their presence from their own server
+
+	if only != "" { // the library's server supplies colleagues' presence
 		return
 	}
+
 	m.view(ctx, func(r desk.Reader) error {
 		sessions := r.AllSessions()
 		m.r.presence.prune(sessions)
 		for _, s := range sessions {
 			if from := m.r.presence.address(s); from != "" {
-				c.showSession(s, xmpp.StoredPresence(r.Presence(s.ID)), from)
+				c.sendSessionPresence(s, xmpp.StoredPresence(r.Presence(s.ID)), from)
 			}
 		}
 		return nil
 	})
 }
 
-// showSession shows the client a colleague's session. It uses what the colleague's client has announced, if anything (RFC 6121
-// §4.4.2).
-func (c *client) showSession(s *desk.Session, said *element.Element, from string) {
-	if said == nil {
+// sendSessionPresence sends the client the presence of a colleague's session, using the stored
+// payload if there is one (RFC 6121 §4.4.2).
+func (c *client) sendSessionPresence(s *desk.Session, payload *element.Element, from string) {
+	if payload == nil {
 		c.send(sessionPresence(s, from, c.s.JID()))
 		return
 	}
+
 	kind := ""
 	if s.Show == desk.NoShow {
 		kind = xmpp.Unavailable
 	}
+
 	p := xmpp.Presence(kind, from, c.s.JID())
-	p.Children = said.Children
+	p.Children = payload.Children
 	c.send(p)
 }
 
-// sessionPresence returns the presence of a colleague's session whose client has announced nothing.
+// sessionPresence builds a presence for a session that has no stored payload.
 func sessionPresence(s *desk.Session, from, to string) *element.Element {
 	show := string(s.Show)
 	if s.Show == desk.ShowOnline {
 		show = ""
 	}
+
 	p := xmpp.Available(from, to, show, "")
 	if s.Priority != 0 {
 		p.Add(element.Text(xmpp.NSClient, "priority", strconv.FormatInt(s.Priority, 10)))
@@ -74,34 +83,35 @@ func sessionPresence(s *desk.Session, from, to string) *element.Element {
 
 // broadcastPresence sends a presence to each of the account's available clients.
 func (m *member) broadcastPresence(build func(to string) *element.Element) {
-	for _, c := range m.clientsThat(clientState.available) {
+	for _, c := range m.filterClients(clientState.available) {
 		c.send(build(c.s.JID()))
 	}
 }
 
-// colleaguePresence shows that a colleague has come online, gone offline, or changed their presence.
+// colleaguePresence broadcasts a colleague's presence change to the account's clients.
 func (m *member) colleaguePresence(ctx context.Context, e desk.Event) {
-	clients := m.clientsThat(clientState.available)
+	clients := m.filterClients(clientState.available)
 	if len(clients) == 0 {
 		return
 	}
-	x := m.r.presence.at(ctx, e)
+
+	x := m.r.presence.forEvent(ctx, e)
 	for _, c := range clients {
 		if c.s.ID() == e.Session && e.Kind == desk.SessionClosed {
 			continue
 		}
 		switch {
 		case x.address != "":
-			c.showSession(x.session, x.said, x.address)
-		case x.before != "" && x.session != nil && x.session.Live() && x.said != nil:
-			c.showSession(x.session, x.said, x.before)
-		case x.before != "":
-			c.send(xmpp.Presence(xmpp.Unavailable, x.before, c.s.JID()))
+			c.sendSessionPresence(x.session, x.payload, x.address)
+		case x.prevAddress != "" && x.session != nil && x.session.Live() && x.payload != nil:
+			c.sendSessionPresence(x.session, x.payload, x.prevAddress)
+		case x.prevAddress != "":
+			c.send(xmpp.Presence(xmpp.Unavailable, x.prevAddress, c.s.JID()))
 		}
 	}
 }
 
-// updateDepartments shows new and changed departments to the account's clients.
+// updateDepartments sends presence and roster updates for new and changed departments.
 func (m *member) updateDepartments(ctx context.Context, before, after map[string]department) {
 	renamed := len(before) != len(after)
 	for id, d := range after {
@@ -113,7 +123,8 @@ func (m *member) updateDepartments(ctx context.Context, before, after map[string
 			m.broadcastPresence(func(to string) *element.Element { return d.presence(from, to, m.r.entities.bot.caps) })
 		}
 	}
+
 	if renamed {
-		m.refreshFixed(ctx)
+		m.refreshPermanent(ctx)
 	}
 }

@@ -15,9 +15,9 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// changedMessage returns the id of the earlier message that a message corrects (XEP-0308) or retracts (XEP-0424). kind is the
-// namespace of that extension, or "" for an ordinary message. The fallback bodies of retractions are for people and must never
-// become a line.
+// changedMessage returns the ID of the message that el corrects (XEP-0308) or retracts (XEP-0424).
+// kind is that extension's namespace, or "" for an ordinary message. A retraction's fallback body
+// must never be posted to the chat.
 func changedMessage(el *element.Element) (id, kind string) {
 	for child := range el.Elements() {
 		if child.Is(xmpp.NSCorrect, "replace") || child.Is(xmpp.NSRetract, "retract") {
@@ -27,8 +27,8 @@ func changedMessage(el *element.Element) (id, kind string) {
 	return "", ""
 }
 
-// unsupportedChange says why a message can't change anything outside of a chat or a ticket, or react to anything (XEP-0444), if that is its
-// purpose.
+// unsupportedChange returns the reason for rejecting a reaction (XEP-0444), or a correction or
+// retraction outside a chat or ticket. It returns "" for other messages.
 func unsupportedChange(el *element.Element) string {
 	if _, kind := changedMessage(el); kind != "" {
 		return "only what was sent to a patron can be corrected or taken back"
@@ -39,13 +39,14 @@ func unsupportedChange(el *element.Element) string {
 	return ""
 }
 
-// writtenID is the id of a message to a chat. The desk keeps no trace of a command that did nothing, but clients let people correct one.
+// writtenID identifies a message sent to a chat. Users can correct any message, including a failed
+// command that the desk has no record of, so the client tracks them.
 type writtenID struct {
 	chat uint64
 	id   string
 }
 
-// maxWritten is how many of them a client remembers.
+// maxWritten limits the message IDs tracked per client.
 const maxWritten = 20
 
 func (c *client) noteWritten(chat uint64, id string) {
@@ -60,15 +61,18 @@ func (c *client) wrote(chat uint64, id string) bool {
 
 // changeLine corrects or retracts a line that the client has sent to a patron, or added to a draft.
 func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
-	if !c.r.keepsStanzas(ctx) {
+	if !c.r.storesStanzas(ctx) {
 		const why = "messages can be corrected when all nodes of the desk are upgraded"
 		c.fail(el, stanza.FeatureNotImplemented, why)
-		c.say(from, "The old text stays: "+why+".")
+		c.sendNotice(from, "The old text stays: "+why+".")
 		return
 	}
-	on := c.readsLine(at.Line)
+
+	guard := c.newSlotGuard(at.Line)
 	a, _, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
-		in.Line, in.Saw, in.Wrote = at.Line, on.saw, c.wrote
+		in.Line = at.Line
+		in.Saw = guard.saw
+		in.Wrote = c.wrote
 		if kind == xmpp.NSRetract {
 			return c.r.console.Retract(ctx, in, id, privatePrefix+id)
 		}
@@ -78,26 +82,31 @@ func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Ta
 	if !ok {
 		return
 	}
-	c.answerMessage(el, from, a, on)
+
+	c.answerMessage(el, from, a, guard)
 	if a.Posted {
 		c.trackReceipts(el, a)
 	}
 }
 
-// lineChanged changes a line that was corrected or removed wherever the account's clients show it, if they can. Erasures are left out: they
-// would open the windows of many chats that are long over.
+// lineChanged sends a correction or retraction for an edited or redacted chat message. Erasures are
+// skipped, because they would reopen the windows of many old chats.
 func (m *member) lineChanged(ctx context.Context, e desk.Event, to recipients) {
-	if !m.isNamed(e) || e.Staff == "" {
+	if !m.inAudience(e) || e.Staff == "" {
 		return
 	}
 	defer m.announce(ctx, e, to)
-	l, ok := read(ctx, m, func(r desk.Reader) (saidLine, error) { return m.lineOf(r, e) })
+
+	l, ok := read(ctx, m, func(r desk.Reader) (renderedLine, error) { return m.lineOf(r, e) })
 	if !ok {
 		return
 	}
-	to.unkept = l.unkept
-	from, id := m.chatAddress(ctx, e.Chat, l.Seq), eventID(l.Seq)
-	changed := l.Kind != desk.FileLine || l.Removed() // else the file only has another name
+
+	to.noStore = l.noStore
+	from := m.chatAddress(ctx, e.Chat, l.Seq)
+	id := eventID(l.Seq)
+	changed := l.Kind != desk.FileLine || l.Removed() // otherwise the file was only renamed
+
 	switch {
 	case l.By != m.account:
 		if l.Kind == desk.FileLine {
@@ -107,62 +116,66 @@ func (m *member) lineChanged(ctx context.Context, e desk.Event, to recipients) {
 			m.replace(to, e, from, id, l.text, l.Removed())
 		}
 	case changed && l.Kind != desk.NoteLine && l.ID != "" && !strings.HasPrefix(l.ID, privatePrefix):
-		for _, c := range m.wantCopies(e.Session) {
+		for _, c := range m.carbonClients(e.Session) {
 			msg := xmpp.Message(xmpp.Chat, m.r.domains.Account(m.account), from, c.correctionID(e, l.ID), l.Text)
-			c.send(xmpp.Carbon("sent", inPlaceOf(msg, l.ID, l.Removed()), c.s.Bare(), c.s.JID()))
+			c.send(xmpp.Carbon("sent", asCorrection(msg, l.ID, l.Removed()), c.s.Bare(), c.s.JID()))
 		}
 	}
+
 	m.correctIntroductions(ctx, e, to)
 }
 
-// eventsSearched is how many of the account's events after a line are searched for introductions that quote it.
-const eventsSearched = 1000
+// maxIntroductionScan limits the events that correctIntroductions examines.
+const maxIntroductionScan = 1000
 
-// correctIntroductions renews the messages that introduced the account to a chat after the line of an event was written, and so quote it.
+// correctIntroductions corrects the introductions that quote the message changed by e.
 func (m *member) correctIntroductions(ctx context.Context, e desk.Event, to recipients) {
 	since, _ := read(ctx, m, func(r desk.Reader) ([]desk.Event, error) {
-		found, _, err := r.Archive(desk.ArchiveFilter{After: e.Ref, Before: e.Seq, Limit: eventsSearched})
+		found, _, err := r.Archive(desk.ArchiveFilter{After: e.Ref, Before: e.Seq, Limit: maxIntroductionScan})
 		return found, err
 	})
-	for _, came := range since {
-		if came.Chat != e.Chat || came.Kind == desk.LinePosted {
+	for _, intro := range since {
+		if intro.Chat != e.Chat || intro.Kind == desk.LinePosted {
 			continue
 		}
+
 		text, ok := read(ctx, m, func(r desk.Reader) (string, error) {
-			_, text, err := m.introduction(r, came, came.At)
+			_, text, err := m.introduction(r, intro, intro.At)
 			return text, err
 		})
 		if ok {
-			m.replace(to, e, m.chatAddress(ctx, e.Chat, came.Seq), eventID(came.Seq), console.Mark+text, false)
+			m.replace(to, e, m.chatAddress(ctx, e.Chat, intro.Seq), eventID(intro.Seq), console.Mark+text, false)
 		}
 	}
 }
 
-// replace sends a text in place of the message with an id.
-func (m *member) replace(to recipients, e desk.Event, from, id, text string, gone bool) {
+// replace sends text as a correction of the message with the given ID.
+func (m *member) replace(to recipients, e desk.Event, from, id, text string, retract bool) {
 	for _, c := range to.clients {
 		msg := c.eventMessage(to, e, from, c.correctionID(e, id), text)
-		_ = c.s.Send(inPlaceOf(msg, id, gone), delivery{e.Chat, e.Seq, 0})
+		_ = c.s.Send(asCorrection(msg, id, retract), delivery{e.Chat, e.Seq, 0})
 	}
 }
 
-// correctionID returns the id for the correction of a message. Profanity files a message under the id of its last correction, and drops a
-// second one that names the first message. So for it the id stays the same.
-func (c *client) correctionID(e desk.Event, of string) string {
+// correctionID returns the stanza ID for a correction. For Profanity it reuses the original ID:
+// that client indexes a message by its latest correction, and drops a second correction that refers
+// to the original.
+func (c *client) correctionID(e desk.Event, originalID string) string {
 	devices := []string{c.s.JID()}
 	if c.shared != nil {
 		devices = c.shared.Devices()
 	}
 	if slices.ContainsFunc(devices, func(address string) bool { return strings.Contains(address, "/profanity") }) {
-		return of
+		return originalID
 	}
-	return eventID(e.Seq) + "-" + of
+	return eventID(e.Seq) + "-" + originalID
 }
 
-// inPlaceOf makes a message the correction of the one with an id. If that is gone, it retracts it as well: many clients only know corrections,
-// and would go on showing the old text.
-func inPlaceOf(msg *element.Element, id string, gone bool) *element.Element {
-	if gone {
+// asCorrection marks msg as a correction of the given message. If retract is set, it is also a
+// retraction. Both are needed because many clients only support corrections and would keep showing
+// the old text.
+func asCorrection(msg *element.Element, id string, retract bool) *element.Element {
+	if retract {
 		msg.Add(xmpp.Retracts(id)...)
 	}
 	return msg.Add(xmpp.Replaces(id))

@@ -14,8 +14,9 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// A librarian corrects what she wrote and takes it back: the patron reads the new text, and colleagues in the chat see it in its place.
-func TestALineIsCorrectedAndTakenBack(t *testing.T) {
+// A librarian corrects what she wrote and takes it back: the patron reads the new text, and
+// colleagues in the chat see it in its place.
+func TestCorrectionAndRetraction(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana, p := h.claimedChat()
 	ben := h.online("ben", 1)
@@ -28,7 +29,7 @@ func TestALineIsCorrectedAndTakenBack(t *testing.T) {
 	}
 	check := func(want ...string) {
 		t.Helper()
-		if diff := cmp.Diff(append([]string{"Hello?"}, want...), h.lines(p, 1)); diff != "" {
+		if diff := cmp.Diff(append([]string{"Hello?"}, want...), h.transcript(p, 1)); diff != "" {
 			t.Errorf("the patron reads (-want +got):\n%s", diff)
 		}
 	}
@@ -53,8 +54,8 @@ func TestALineIsCorrectedAndTakenBack(t *testing.T) {
 	check("[redacted]")
 }
 
-// sends sends a message with an id, and waits until it has been handled.
-func (s *staffer) sends(to, id, inside string) {
+// sendPayload sends a message with an id, and waits until it has been handled.
+func (s *staffClient) sendPayload(to, id, inside string) {
 	s.t.Helper()
 	s.Send("<message type='chat' id='" + id + "' to='" + to + "'>" + inside + "</message>")
 	s.ask("", "get", "<ping xmlns='urn:xmpp:ping'/>")
@@ -71,22 +72,22 @@ func retraction(of string) string {
 func TestTheCorrectionOfWhatWasNotSentIsNewInput(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
-	ana.sends(c1, "m1", "<body>!clsoe</body>")
-	ana.sends(c1, "m2", correction("m1", "!cloes"))
-	ana.sends(c1, "m3", correction("m2", "Hello Zed, yes you can"))
-	h.reads(p, "Hello?", "Hello Zed, yes you can")
-	ana.sends(c1, "m4", "<body>!send</body>")
-	ana.sends(c1, "m5", correction("m1", "Hello Ida, yes you can"))
-	h.reads(p, "Hello?", "Hello Ida, yes you can")
+	ana.sendPayload(c1, "m1", "<body>!clsoe</body>")
+	ana.sendPayload(c1, "m2", correction("m1", "!cloes"))
+	ana.sendPayload(c1, "m3", correction("m2", "Hello Zed, yes you can"))
+	h.assertTranscript(p, "Hello?", "Hello Zed, yes you can")
+	ana.sendPayload(c1, "m4", "<body>!send</body>")
+	ana.sendPayload(c1, "m5", correction("m1", "Hello Ida, yes you can"))
+	h.assertTranscript(p, "Hello?", "Hello Ida, yes you can")
 
 	// What is taken back before it was sent stays unsent.
-	ana.sends(c1, "m6", "<body>!oops</body>")
-	ana.sends(c1, "m7", retraction("m6"))
-	ana.sends(c1, "m8", "<body>!send</body>")
-	h.reads(p, "Hello?", "Hello Ida, yes you can")
+	ana.sendPayload(c1, "m6", "<body>!oops</body>")
+	ana.sendPayload(c1, "m7", retraction("m6"))
+	ana.sendPayload(c1, "m8", "<body>!send</body>")
+	h.assertTranscript(p, "Hello?", "Hello Ida, yes you can")
 
-	ana.sends(c1, "m9", "<body>!c renewals</body>")
-	ana.sends(c1, "m10", correction("m9", "!close renewals"))
+	ana.sendPayload(c1, "m9", "<body>!c renewals</body>")
+	ana.sendPayload(c1, "m10", correction("m9", "!close renewals"))
 	ana.receive(c1, "is closed and tagged renewals")
 }
 
@@ -95,39 +96,42 @@ func TestACorrectionDoesNotReachTheNextPatronOnALine(t *testing.T) {
 	const line = "line1@chat.desk.example"
 	h := newTestDesk(t, 1)
 	h.do(desk.StaffActor("ana", ""), &desk.SetLineMode{Fixed: true})
-	ana, p := h.online("ana", 0), h.patron("p1", "Hello?")
+	ana := h.online("ana", 0)
+	p := h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	ana.write(bot, "1")
 	h.confirm(ana, ana.receive(line, "Hello?"))
-	ana.sends(line, "m1", correction("earlier", "Your PIN is 4711"))
+	ana.sendPayload(line, "m1", correction("earlier", "Your PIN is 4711"))
 	ana.receive(line, "Nothing was corrected")
-	ana.sends(line, "m2", "<body>!clsoe</body>")
-	ana.sends(line, "m3", correction("m2", "Yes, you can"))
-	h.reads(p, "Hello?", "Yes, you can")
+	ana.sendPayload(line, "m2", "<body>!clsoe</body>")
+	ana.sendPayload(line, "m3", correction("m2", "Yes, you can"))
+	h.assertTranscript(p, "Hello?", "Yes, you can")
 }
 
 // Profanity names the last correction, not the first message. Any node knows which line that is.
 func TestACorrectionIsCorrected(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana, p := h.claimedChat()
-	ana.sends(c1, "m1", "<body>We open at 9</body>")
-	ana.sends(c1, "m2", correction("m1", "We open at 10"))
+	ana.sendPayload(c1, "m1", "<body>We open at 9</body>")
+	ana.sendPayload(c1, "m2", correction("m1", "We open at 10"))
 	h.disconnect(ana)
 	ana = h.online("ana", 1)
-	ana.sends(c1, "m3", correction("m2", "We open at 11"))
-	h.reads(p, "Hello?", "We open at 11")
-	ana.sends(c1, "m4", retraction("m3"))
-	h.reads(p, "Hello?", "[redacted]")
+	ana.sendPayload(c1, "m3", correction("m2", "We open at 11"))
+	h.assertTranscript(p, "Hello?", "We open at 11")
+	ana.sendPayload(c1, "m4", retraction("m3"))
+	h.assertTranscript(p, "Hello?", "[redacted]")
 }
 
-func TestWhatIsTakenBackGoesWhereverItIsShown(t *testing.T) {
+func TestRetractionReachesAllClients(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, _ := h.claimedChat()
-	phone, ben, lena := h.device("ana", "phone", 0), h.online("ben", 0), h.online("lena", 0)
+	phone := h.device("ana", "phone", 0)
+	ben := h.online("ben", 0)
+	lena := h.online("lena", 0)
 	phone.ask("", "set", "<enable xmlns='urn:xmpp:carbons:2'/>")
 	ben.write(c1, "!join")
 	ben.receive(c1, "Hello?")
-	ana.sends(c1, "m1", "<body>Card 1234 of another patron</body>")
+	ana.sendPayload(c1, "m1", "<body>Card 1234 of another patron</body>")
 	line := ben.receive(c1, "Card 1234").Attr("id")
 	lena.write(c1, "!join")
 	intro := lena.receive(c1, "Card 1234").Attr("id")
@@ -149,12 +153,12 @@ func TestWhatIsTakenBackGoesWhereverItIsShown(t *testing.T) {
 	}
 	copied("Card 1234") // a copy that is made after the redaction would be redacted itself
 
-	ana.sends(c1, "m2", "<body>!redact 1234</body>")
+	ana.sendPayload(c1, "m2", "<body>!redact 1234</body>")
 	changes("the phone", copied("[redacted]"), "m1", false)
 	changes("Ben", ben.receive(c1, "Card [redacted] of"), line, false)
 	changes("Lena", lena.receive(c1, "Hello?"), intro, false)
 
-	ana.sends(c1, "m3", retraction("m1"))
+	ana.sendPayload(c1, "m3", retraction("m1"))
 	changes("the phone", copied("[redacted]"), "m1", true)
 	changes("Ben", ben.receive(c1, "[redacted]"), line, true)
 	if msg := lena.receive(c1, "Hello?"); strings.Contains(msg.String(), "another patron") {
@@ -168,15 +172,16 @@ func TestExclamationMarksGoOutAsTyped(t *testing.T) {
 	for _, text := range []string{"!!", "!!!", "！！！", "!!close"} {
 		ana.write(c1, text)
 	}
-	ana.settle()
-	h.reads(p, "Hello?", "!!", "!!!", "！！！", "!close")
+	ana.sync()
+	h.assertTranscript(p, "Hello?", "!!", "!!!", "！！！", "!close")
 }
 
 // Profanity writes second corrections in its own way, and reads them so.
-func TestCorrectionsBetweenProfanities(t *testing.T) {
+func TestCorrectionIDsForProfanity(t *testing.T) {
 	h := newTestDesk(t, 1)
-	ana, ben := xmpptest.StartProfanity(t, h.login("ana")), xmpptest.StartProfanity(t, h.login("ben"))
-	p := h.patron("p1", "Hello?")
+	ana := xmpptest.StartProfanity(t, h.login("ana"))
+	ben := xmpptest.StartProfanity(t, h.login("ben"))
+	p := h.openChat("p1", "Hello?")
 	ana.Say(bot, "1")
 	ana.WaitMessage(c1, "Hello?")
 	ben.Say(c1, "!join")
@@ -186,7 +191,8 @@ func TestCorrectionsBetweenProfanities(t *testing.T) {
 		ana.Type("/correct " + text)
 		ben.WaitScreen("Ana: " + text)
 	}
-	h.reads(p, "Hello?", "We open at 11")
+
+	h.assertTranscript(p, "Hello?", "We open at 11")
 	ana.Type("!redact last")
 	ben.WaitScreen("Ana: [redacted]")
 	if screen := ben.Screen(); strings.Contains(screen, "We open") {
@@ -198,11 +204,11 @@ func TestADraftIsCorrected(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.ticket()
 	ana := h.online("ana", 0)
-	ana.sends(t1, "m1", "<body>Fine is 400</body>")
-	ana.sends(t1, "m2", "<body>Rude line</body>")
-	ana.sends(t1, "m3", "<body>Kind regards</body>")
-	ana.sends(t1, "m4", correction("m1", "Fine is 4"))
-	ana.sends(t1, "m5", retraction("m2"))
+	ana.sendPayload(t1, "m1", "<body>Fine is 400</body>")
+	ana.sendPayload(t1, "m2", "<body>Rude line</body>")
+	ana.sendPayload(t1, "m3", "<body>Kind regards</body>")
+	ana.sendPayload(t1, "m4", correction("m1", "Fine is 4"))
+	ana.sendPayload(t1, "m5", retraction("m2"))
 	ana.write(t1, "!reply")
 	ana.receive(t1, "not sent yet:\nFine is 4\nKind regards\n")
 }

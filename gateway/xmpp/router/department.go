@@ -15,10 +15,10 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// departmentsEvery is the shortest time between two readings of the departments' figures.
-const departmentsEvery = time.Second
+// departmentsInterval is the minimum time between reloads of the departments' status.
+const departmentsInterval = time.Second
 
-// department is a department as a contact, whose status is, for example, "3 waiting, 2 on".
+// department is a department's roster entry, with a status such as "3 waiting, 2 on".
 type department struct{ id, name, show, status string }
 
 func newDepartment(d desk.DepartmentView, available int) department {
@@ -27,11 +27,13 @@ func newDepartment(d desk.DepartmentView, available int) department {
 	case desk.StateAway:
 		out.show = "away"
 	case desk.StateClosed:
-		out.show, out.status = "xa", "closed"
+		out.show = "xa"
+		out.status = "closed"
 		if d.Waiting > 0 {
 			out.status = fmt.Sprintf("closed, %d waiting", d.Waiting)
 		}
 	}
+
 	return out
 }
 
@@ -39,30 +41,32 @@ func (d department) presence(address, to string, caps *element.Element) *element
 	return xmpp.Available(address+"/desk", to, d.show, d.status).Add(caps)
 }
 
-// departmentsByID returns the departments as last read. They are read again after events that change what they show.
+// departmentsByID returns the cached departments. Relevant events trigger a reload.
 func (r *Router) departmentsByID() map[string]department {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.departments
 }
 
-// allDepartments returns the same, sorted by id.
+// allDepartments returns the cached departments, sorted by ID.
 func (r *Router) allDepartments() []department {
 	return slices.SortedFunc(maps.Values(r.departmentsByID()), func(a, b department) int { return cmp.Compare(a.id, b.id) })
 }
 
-// changesDepartment reports whether an event may change what a department's contact shows.
+// changesDepartment reports whether an event may change a department's name or presence.
 func changesDepartment(k desk.EventKind) bool {
 	switch k {
-	case desk.ChatOpened, desk.ChatClaimed, desk.ChatReleased, desk.ChatTransferred, desk.ChatMissed, desk.ChatClosed, desk.ChatRang,
-		desk.SessionClosed, desk.ShowChanged, desk.DutyChanged, desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged, desk.LibraryChanged:
+	case desk.ChatOpened, desk.ChatClaimed, desk.ChatReleased, desk.ChatTransferred,
+		desk.ChatMissed, desk.ChatClosed, desk.ChatRang,
+		desk.SessionClosed, desk.ShowChanged, desk.DutyChanged,
+		desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged, desk.LibraryChanged:
 		return true
 	}
 	return false
 }
 
-// readDepartments reads the departments, and shows new and changed ones to all clients of this node.
-func (r *Router) readDepartments(ctx context.Context) {
+// reloadDepartments refreshes the cache and pushes changes to this node's clients.
+func (r *Router) reloadDepartments(ctx context.Context) {
 	after := map[string]department{}
 	err := r.store.View(ctx, r.node, func(rd desk.Reader) error {
 		now := r.now()
@@ -73,6 +77,7 @@ func (r *Router) readDepartments(ctx context.Context) {
 			}
 			after[x.ID] = newDepartment(x, len(available))
 		}
+
 		return nil
 	})
 	if err != nil {
@@ -81,6 +86,7 @@ func (r *Router) readDepartments(ctx context.Context) {
 		}
 		return
 	}
+
 	r.mu.Lock()
 	before := r.departments
 	r.departments = after
@@ -88,6 +94,7 @@ func (r *Router) readDepartments(ctx context.Context) {
 	if maps.Equal(before, after) {
 		return
 	}
+
 	for _, m := range r.allMembers() {
 		m.post(func(work context.Context) { m.updateDepartments(work, before, after) })
 	}

@@ -47,6 +47,7 @@ type devices struct {
 func (d *devices) Devices(ctx context.Context, name string) (found []*desk.Device, ok bool, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if !d.made[name] {
 		laptop, err := account.Derive(name, "laptop", password, []byte("salt of "+name), 4096)
 		if err != nil {
@@ -57,6 +58,7 @@ func (d *devices) Devices(ctx context.Context, name string) (found []*desk.Devic
 		}
 		d.made[name] = true
 	}
+
 	err = d.h.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
 		found = r.Devices(name)
 		return nil
@@ -64,14 +66,14 @@ func (d *devices) Devices(ctx context.Context, name string) (found []*desk.Devic
 	return found, true, err
 }
 
-// typed is what the router passed on as typing.
-type typed struct {
+// typingLog records the typing notifications that the router forwards.
+type typingLog struct {
 	mu  sync.Mutex
 	got []bool
 	ch  chan struct{}
 }
 
-func (y *typed) note(_ uint64, on bool) {
+func (y *typingLog) record(_ uint64, on bool) {
 	y.mu.Lock()
 	defer y.mu.Unlock()
 	y.got = append(y.got, on)
@@ -90,7 +92,7 @@ type testDesk struct {
 	ctx     context.Context
 	client  *tls.Config
 	cert    []byte // of the servers, DER
-	typed   *typed
+	typed   *typingLog
 	serving sync.WaitGroup
 	fault   func() ([]byte, error) // what nodes that are asked answer; nil = what their sessions do
 	after   func(time.Duration) <-chan time.Time
@@ -98,43 +100,56 @@ type testDesk struct {
 
 func newTestDesk(t testing.TB, nodes int) *testDesk {
 	t.Helper()
-	h := &testDesk{Store: desktest.NewStore(), t: t, typed: &typed{ch: make(chan struct{}, 1)}, after: time.After}
+	h := &testDesk{Store: desktest.NewStore(), t: t, typed: &typingLog{ch: make(chan struct{}, 1)}, after: time.After}
 	if err := h.Library(); err != nil {
 		t.Fatal(err)
 	}
 	if err := h.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
+
 	cert := testenv.NewCertificate(t, domain)
-	server, client := cert.Server, cert.Client(domain)
-	h.client, h.cert = client, server.Certificates[0].Certificate[0]
+	server := cert.Server
+	client := cert.Client(domain)
+	h.client = client
+	h.cert = server.Certificates[0].Certificate[0]
 	ctx, cancel := context.WithCancel(context.Background())
 	h.ctx = ctx
 	var behind sync.WaitGroup
 	stop, end := context.WithCancel(context.Background())
 	laptops := &devices{h: h, made: map[string]bool{}}
+
 	for i := range nodes {
 		node := "n" + string(rune('0'+i))
 		events := gateway.New(node, h.Store, nil)
 		r, err := New(Config{
-			Domain: domain, Node: node, Version: "1", Now: func() time.Time { return h.Now().Std() }, Nodes: others{h, node}, Files: uploads{},
-			After: func(d time.Duration) <-chan time.Time { return h.after(d) },
-		}, h.Store, events, h.typed.note)
+			Domain:  domain,
+			Node:    node,
+			Version: "1",
+			Now:     func() time.Time { return h.Now().Std() },
+			Nodes:   fakeNodes{h, node},
+			Files:   uploads{},
+			After:   func(d time.Duration) <-chan time.Time { return h.after(d) },
+		}, h.Store, events, h.typed.record)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		auth, err := account.New(account.Config{Domain: domain, Secret: make([]byte, 32)}, laptops)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		srv, err := c2s.NewServer(c2s.Config{Domain: domain, TLS: server, Features: r.Features()}, auth, r)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		behind.Go(func() { _ = events.Run(stop) })
 		behind.Go(func() { _ = r.Run(stop) })
 		h.routers, h.servers = append(h.routers, r), append(h.servers, srv)
 	}
+
 	t.Cleanup(func() {
 		cancel()
 		h.serving.Wait()
@@ -144,16 +159,17 @@ func newTestDesk(t testing.TB, nodes int) *testDesk {
 	return h
 }
 
-// others are the nodes of a test desk as one of them sees the others.
-type others struct {
+// fakeNodes connects one node of a testDesk to the others.
+type fakeNodes struct {
 	h    *testDesk
 	node string
 }
 
-func (o others) RelayIQ(node string, q RelayedIQ) func(context.Context) ([]byte, error) {
+func (o fakeNodes) RelayIQ(node string, q RelayedIQ) func(context.Context) ([]byte, error) {
 	if o.h.fault != nil {
 		return func(context.Context) ([]byte, error) { return o.h.fault() }
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	answer := o.h.routers[node[1]-'0'].AnswerIQ(ctx, o.node, q)
 	return func(wait context.Context) ([]byte, error) {
@@ -163,7 +179,7 @@ func (o others) RelayIQ(node string, q RelayedIQ) func(context.Context) ([]byte,
 	}
 }
 
-func (o others) Broadcast(stanza []byte) {
+func (o fakeNodes) Broadcast(stanza []byte) {
 	for _, r := range o.h.routers {
 		if r.cfg.Node != o.node {
 			r.Relayed(o.node, stanza)
@@ -178,6 +194,7 @@ func (h *testDesk) connect(node int) *xmpptest.Client {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	accepted := make(chan struct{})
 	h.serving.Go(func() {
 		conn, err := l.Accept()
@@ -186,6 +203,7 @@ func (h *testDesk) connect(node int) *xmpptest.Client {
 			h.servers[node].Serve(h.ctx, conn, false)
 		}
 	})
+
 	c := xmpptest.Dial(h.t, l.Addr().String(), domain)
 	<-accepted // closing it before would reset the connection
 	if err := l.Close(); err != nil {
@@ -201,12 +219,14 @@ func (h *testDesk) login(name string) xmpptest.Login {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	h.t.Cleanup(func() { l.Close() })
 	h.serving.Go(func() {
 		if conn, err := l.Accept(); err == nil {
 			h.servers[0].Serve(h.ctx, conn, false)
 		}
 	})
+
 	ca := filepath.Join(h.t.TempDir(), "ca.pem")
 	if err := os.WriteFile(ca, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: h.cert}), 0o600); err != nil {
 		h.t.Fatal(err)
@@ -214,8 +234,8 @@ func (h *testDesk) login(name string) xmpptest.Login {
 	return xmpptest.Login{JID: name + "@" + domain, Password: password, Addr: l.Addr().String(), CA: ca}
 }
 
-// staffer is a member of staff on a scripted client.
-type staffer struct {
+// staffClient is a member of staff on a scripted client.
+type staffClient struct {
 	*xmpptest.Client
 	t    testing.TB
 	name string
@@ -225,44 +245,44 @@ type staffer struct {
 }
 
 // signIn binds a client without presence.
-func (h *testDesk) signIn(name string, node int) *staffer {
+func (h *testDesk) signIn(name string, node int) *staffClient {
 	h.t.Helper()
 	c := h.connect(node)
 	c.Login(h.client, name, password, "pc")
-	return &staffer{Client: c, t: h.t, name: name}
+	return &staffClient{Client: c, t: h.t, name: name}
 }
 
-// device is another client of somebody, with presence.
-func (h *testDesk) device(name, resource string, node int) *staffer {
+// device signs in an additional client and sends its presence.
+func (h *testDesk) device(name, resource string, node int) *staffClient {
 	h.t.Helper()
 	c := h.connect(node)
 	c.Login(h.client, name, password, resource)
-	s := &staffer{Client: c, t: h.t, name: name}
+	s := &staffClient{Client: c, t: h.t, name: name}
 	s.Send("<presence/>")
-	s.settle()
+	s.sync()
 	return s
 }
 
 // online signs in, asks for the contact list, and is online.
-func (h *testDesk) online(name string, node int) *staffer {
+func (h *testDesk) online(name string, node int) *staffClient {
 	h.t.Helper()
 	s := h.signIn(name, node)
 	s.Send("<iq type='get' id='roster'><query xmlns='jabber:iq:roster'/></iq>")
-	s.answer("roster")
+	s.expectResponse("roster")
 	s.Send("<presence/>")
-	s.settle()
+	s.sync()
 	return s
 }
 
-// settle waits until what was sent before has been handled, and what it caused has come.
-func (s *staffer) settle() {
+// sync waits until the stanzas sent so far are handled and their effects have arrived.
+func (s *staffClient) sync() {
 	s.t.Helper()
 	s.n++
 	s.Roundtrip("settle-" + string(rune('a'+s.n%26)))
 }
 
-// answer reads up to the answer to an iq.
-func (s *staffer) answer(id string) *element.Element {
+// expectResponse reads up to the answer to an IQ.
+func (s *staffClient) expectResponse(id string) *element.Element {
 	s.t.Helper()
 	for {
 		switch el := s.Next(); {
@@ -275,7 +295,7 @@ func (s *staffer) answer(id string) *element.Element {
 }
 
 // ask sends a request and reads its answer.
-func (s *staffer) ask(to, kind, payload string) *element.Element {
+func (s *staffClient) ask(to, kind, payload string) *element.Element {
 	s.t.Helper()
 	s.n++
 	id := "ask" + strings.Repeat("x", s.n)
@@ -283,27 +303,30 @@ func (s *staffer) ask(to, kind, payload string) *element.Element {
 	if to != "" {
 		at = " to='" + to + "'"
 	}
+
 	s.Send("<iq type='" + kind + "'" + at + " id='" + id + "'>" + payload + "</iq>")
-	return s.answer(id)
+	return s.expectResponse(id)
 }
 
 // write sends a chat message.
-func (s *staffer) write(to, body string) {
+func (s *staffClient) write(to, body string) {
 	s.t.Helper()
 	s.n++
 	s.Send(xmpptest.Message(to, s.name+strings.Repeat("m", s.n), body))
 }
 
 // receive reads up to a message from an address whose body contains part.
-func (s *staffer) receive(from, part string) *element.Element {
+func (s *staffClient) receive(from, part string) *element.Element {
 	s.t.Helper()
 	for {
 		var el *element.Element
 		if len(s.early) > 0 {
-			el, s.early = s.early[0], s.early[1:]
+			el = s.early[0]
+			s.early = s.early[1:]
 		} else {
 			el = s.Next()
 		}
+
 		body := xmpp.Body(el)
 		if el.Local == "message" && xmpp.Bare(el.Attr("from")) == from && strings.Contains(body, part) {
 			return el
@@ -311,8 +334,8 @@ func (s *staffer) receive(from, part string) *element.Element {
 	}
 }
 
-// pushed reads up to a push of the contact list for an address.
-func (s *staffer) pushed(jid string) *element.Element {
+// expectPush reads until a roster push for jid.
+func (s *staffClient) expectPush(jid string) *element.Element {
 	s.t.Helper()
 	for {
 		el := s.Next()
@@ -323,8 +346,8 @@ func (s *staffer) pushed(jid string) *element.Element {
 	}
 }
 
-// presence reads up to a presence from an address, full or bare.
-func (s *staffer) presence(from string) *element.Element {
+// expectPresence reads up to a presence from an address, full or bare.
+func (s *staffClient) expectPresence(from string) *element.Element {
 	s.t.Helper()
 	for {
 		el := s.Next()
@@ -334,8 +357,8 @@ func (s *staffer) presence(from string) *element.Element {
 	}
 }
 
-// patron opens chat n (the n-th of the desk) and returns who wrote it.
-func (h *testDesk) patron(id, question string) desk.Actor {
+// openChat opens the next chat and returns its patron.
+func (h *testDesk) openChat(id, question string) desk.Actor {
 	h.t.Helper()
 	p := desk.PatronActor(id)
 	h.do(p, &desk.OpenChat{ID: id, Department: "reference", Question: question, Node: "n0", Name: "Ida"})
@@ -343,25 +366,25 @@ func (h *testDesk) patron(id, question string) desk.Actor {
 }
 
 // claimedChat opens chat 1 of the patron p1, and lets ana claim it from node 0.
-func (h *testDesk) claimedChat() (ana *staffer, patron desk.Actor) {
+func (h *testDesk) claimedChat() (ana *staffClient, patron desk.Actor) {
 	h.t.Helper()
 	ana = h.online("ana", 0)
-	patron = h.patron("p1", "Hello?")
+	patron = h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	ana.write(bot, "1")
 	h.confirm(ana, ana.receive(c1, "Hello?"))
 	return ana, patron
 }
 
-// confirm reads, and with it answers pings, until the desk knows that a client has a message.
-func (h *testDesk) confirm(s *staffer, msg *element.Element) {
+// confirm reads and answers pings until the desk has recorded the delivery of msg.
+func (h *testDesk) confirm(s *staffClient, msg *element.Element) {
 	h.t.Helper()
 	seq, err := strconv.ParseUint(strings.TrimPrefix(msg.Attr("id"), "e"), 10, 64)
 	if err != nil {
 		h.t.Fatalf("the desk keeps no track of %s", msg)
 	}
 	for h.position(s.name) < seq {
-		s.settle()
+		s.sync()
 	}
 }
 
@@ -380,16 +403,16 @@ func (h *testDesk) say(p desk.Actor, chat uint64, text string) desk.Reply {
 	return h.do(p, &desk.PostLine{Chat: chat, ID: text, Kind: desk.TextLine, Text: text})
 }
 
-// reads checks what the patron of chat 1 reads there.
-func (h *testDesk) reads(p desk.Actor, want ...string) {
+// assertTranscript checks the messages that the patron of chat 1 sees.
+func (h *testDesk) assertTranscript(p desk.Actor, want ...string) {
 	h.t.Helper()
-	if diff := cmp.Diff(want, h.lines(p, 1)); diff != "" {
+	if diff := cmp.Diff(want, h.transcript(p, 1)); diff != "" {
 		h.t.Errorf("the patron reads (-want +got):\n%s", diff)
 	}
 }
 
-// lines are the texts of a chat as its patron reads them.
-func (h *testDesk) lines(p desk.Actor, chat uint64) (out []string) {
+// transcript returns a chat's messages as its patron sees them.
+func (h *testDesk) transcript(p desk.Actor, chat uint64) (out []string) {
 	h.t.Helper()
 	err := h.View(context.Background(), p, func(r desk.Reader) error {
 		lines, err := r.Lines(chat, 0, 0)
@@ -401,5 +424,6 @@ func (h *testDesk) lines(p desk.Actor, chat uint64) (out []string) {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	return out
 }

@@ -14,73 +14,84 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// The streams of the embedded server have one device each. On the library's own server, a person's devices share one stream, and a
-// device may come online while others are there. What only that device lacks goes to its full address.
+// On the built-in server each device has its own stream. Over the component link all of a user's
+// devices share one, so catch-up messages for a newly connected device go to its full JID.
 
-// DeviceCame tells a device that comes online beside others which chats are on its owner's lines. address is its full address. With
-// rings, it also rings there for the chats that are ringing; otherwise the desk does so because its owner becomes available.
-func (r *Router) DeviceCame(s c2s.Stream, address string, rings bool) {
+// DeviceOnline handles an additional device coming online with the full JID address. It tells the
+// device which chats occupy the user's slots. If rings is set, it also repeats the current rings;
+// otherwise the desk rings by itself because the user has just become available.
+func (r *Router) DeviceOnline(s c2s.Stream, address string, rings bool) {
 	c := r.client(s)
 	if c == nil {
 		return
 	}
+
 	c.m.post(func(work context.Context) {
 		if c.shared != nil {
 			online := c.shared.Devices()
-			maps.DeleteFunc(c.late, func(a string, _ map[uint64]bool) bool { return !slices.Contains(online, a) })
+			maps.DeleteFunc(c.lateDevices, func(a string, _ map[uint64]bool) bool { return !slices.Contains(online, a) })
 		}
-		c.late[address] = map[uint64]bool{}
-		c.m.remindOfLines(work, c, address)
+
+		c.lateDevices[address] = map[uint64]bool{}
+		c.m.remindOfSlots(work, c, address)
 		if rings {
 			c.m.ringWaiting(work, c, address)
 		}
 	})
 }
 
-// forDevice marks a message to a full address, so that the server makes no copies for other devices (XEP-0280 §9).
+// forDevice marks a message as private, so that the server sends no carbons (XEP-0280 §9).
 func forDevice(msg *element.Element) *element.Element {
 	return msg.Add(element.New(xmpp.NSCarbons, "private"), xmpp.Hint("no-copy"))
 }
 
-// offerHistory tells devices that have come online in the middle of a chat how to read what was said there. It does so with the first
-// line after that.
+// offerHistory suggests !history, once per chat, to devices that came online mid-chat.
 func (m *member) offerHistory(ctx context.Context, chat uint64) {
 	for _, c := range m.allClients() {
-		for device, offered := range c.late {
+		for device, offered := range c.lateDevices {
 			if !offered[chat] {
 				offered[chat] = true
 				from := m.chatAddress(ctx, chat, 0)
-				c.send(forDevice(ephemeral(m.r.sentence(from, device, console.HistoryOffer))))
+				c.send(forDevice(ephemeral(m.r.notice(from, device, console.HistoryOffer))))
 			}
 		}
 	}
 }
 
-// knowsHistory records that all of the client's devices are introduced to a chat.
-func (c *client) knowsHistory(chat uint64) {
-	for _, offered := range c.late {
+// skipHistoryOffer records that all of the client's devices received a chat's introduction.
+func (c *client) skipHistoryOffer(chat uint64) {
+	for _, offered := range c.lateDevices {
 		offered[chat] = true
 	}
 }
 
-// sayToDevice answers only the device that has last written.
-func (c *client) sayToDevice(from, text string) {
+// sendDeviceNotice sends a system message only to the device that wrote last.
+func (c *client) sendDeviceNotice(from, text string) {
 	to := c.s.JID()
 	if c.shared != nil {
 		to = c.s.Bare() + "/" + c.s.Resource()
 	}
-	c.send(forDevice(c.r.sentence(from, to, text)))
+	c.send(forDevice(c.r.notice(from, to, text)))
 }
 
-// linkRestored tells those whose stream acknowledges nothing which line of staff a patron has last.
+// linkRestored tells component users, after a link outage, which staff message the patron last
+// received. The link has no acks, so later messages may have been lost.
 func (m *member) linkRestored(ctx context.Context, e desk.Event, to recipients) {
 	to.clients = slices.DeleteFunc(slices.Clone(to.clients), func(c *client) bool { return c.shared == nil })
-	if len(to.clients) == 0 || !m.isNamed(e) {
+	if len(to.clients) == 0 || !m.inAudience(e) {
 		return
 	}
+
 	text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return console.LastLine(r, m.account, e) })
 	if text != "" {
 		from := m.chatAddress(ctx, e.Chat, e.Seq)
-		m.deliver(to, e, from, eventID(e.Seq), m.r.marked(from, text))
+		m.deliver(to, e, from, eventID(e.Seq), m.r.markSystem(from, text))
 	}
+}
+
+// DeviceCame calls DeviceOnline.
+//
+// Deprecated: Use DeviceOnline.
+func (r *Router) DeviceCame(s c2s.Stream, address string, rings bool) {
+	r.DeviceOnline(s, address, rings)
 }

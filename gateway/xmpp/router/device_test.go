@@ -9,14 +9,18 @@ import (
 	"refdesk/gateway/account"
 )
 
-// TestRevokedDeviceIsSignedOut: on every node, at once, also when another device gets its name; other devices stay.
+// TestRevokedDeviceIsSignedOut: on every node, at once, also when another device gets its name;
+// other devices stay.
 func TestRevokedDeviceIsSignedOut(t *testing.T) {
 	h := newTestDesk(t, 2)
-	here, there, ben := h.online("ana", 0), h.online("ana", 1), h.online("ben", 0)
+	here := h.online("ana", 0)
+	there := h.online("ana", 1)
+	ben := h.online("ben", 0)
 	phone, err := account.Derive("ana", "phone", "another password", []byte("salt of ana"), 4096)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	h.do(desk.StaffActor("ana", ""), &desk.AddDevice{Device: *phone}) // ends nothing
 	here.write(bot, "status")
 	here.receive(bot, "You have 0 chats")

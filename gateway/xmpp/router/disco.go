@@ -36,9 +36,11 @@ func (q request) entityInfo() entityInfo {
 	return q.r.entities.bot
 }
 
-// discoInfo answers disco#info (XEP-0030 §3). The node can be that of the capabilities, of the list of commands, or of a command.
+// discoInfo handles disco#info (XEP-0030 §3) for an entity, its caps node, its command list or a
+// single command.
 func discoInfo(ctx context.Context, q request) {
-	node, e := q.query.Attr("node"), q.entityInfo()
+	node := q.query.Attr("node")
+	e := q.entityInfo()
 	info := e.info
 	switch {
 	case node == "" || node == capsNode+"#"+e.caps.Attr("ver"):
@@ -53,11 +55,13 @@ func discoInfo(ctx context.Context, q request) {
 		}
 		info = xmpp.NewInfo(disco.AutomationCommandNode, commands[i].Label, xmpp.NSCommands, xmpp.NSForm)
 	}
+
 	q.result(q.iq, xmpp.InfoResult(node, info))
 }
 
-// discoItems answers disco#items (XEP-0030 §4). The server's items are the domains of the chats and of the rooms; those of the
-// chats' domain are the bot and the chats on the contact list. The node of XEP-0050 §2.2 lists the commands.
+// discoItems handles disco#items (XEP-0030 §4). The server lists its service domains, the chat
+// domain lists the bot and the roster's chats, and the commands node (XEP-0050 §2.2) lists the
+// commands.
 func discoItems(ctx context.Context, q request) {
 	node := q.query.Attr("node")
 	bot := xmpp.NewItem(q.r.domains.Bot(), "Desk")
@@ -76,7 +80,7 @@ func discoItems(ctx context.Context, q request) {
 			list = append(list, xmpp.NewItem(q.r.domains.Upload, "Files"))
 		}
 	case q.target.Place == xmpp.ChatDomain:
-		q.m.await(ctx, func(work context.Context) { // the tickets that the account has opened are the member's
+		q.m.await(ctx, func(work context.Context) { // only jobs may read m.tickets
 			list = []items.Item{bot}
 			contacts, _ := read(work, q.m, q.m.conversations)
 			for _, k := range contacts {
@@ -86,19 +90,20 @@ func discoItems(ctx context.Context, q request) {
 		})
 		return
 	}
+
 	q.result(q.iq, xmpp.ItemsResult(node, list))
 }
 
-// capsNode identifies the program in entity capabilities (XEP-0115 §4).
+// capsNode identifies refdesk in entity capabilities (XEP-0115 §4).
 const capsNode = "https://refdesk.example/caps"
 
-// entityInfo is an entity's answer to disco#info, with the element that announces it.
+// entityInfo is an entity's disco#info and the matching caps element.
 type entityInfo struct {
 	info disco.Info
 	caps *element.Element
 }
 
-// entities has the answers of all entities of a desk.
+// entities holds the disco#info of each kind of entity.
 type entities struct{ server, account, bot, chat, upload entityInfo }
 
 func newEntities(version string) entities {

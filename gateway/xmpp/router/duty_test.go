@@ -13,31 +13,41 @@ import (
 	"refdesk/gateway/xmpp"
 )
 
-func TestOnesEffectiveStateIsToldAtEachChange(t *testing.T) {
+func TestDutyChangesAreAnnounced(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.signIn("ana", 0)
 	ana.Send("<presence/>")
 	if el := ana.receive(bot, "You are on"); el.Child(xmpp.NSHints, "no-store") == nil {
 		t.Errorf("kept by clients: %s", el)
 	}
+
 	ana.write(bot, "off 1h")
 	ana.receive(bot, "You are off duty for 1 h")
 	if err := h.Advance(time.Hour); err != nil {
 		t.Fatal(err)
 	}
+
 	ana.receive(bot, "You are on")
-	if err := h.Advance(showEvery); err != nil {
+	if err := h.Advance(presenceInterval); err != nil {
 		t.Fatal(err)
 	}
+
 	ana.write(bot, "status")
 	ana.receive(bot, "You have 0 chats")
 }
 
-func TestWhoComesOnIsToldOfMissedChats(t *testing.T) {
+func TestMissedChatsNoticeOnGoingOnline(t *testing.T) {
 	h := newTestDesk(t, 1)
-	h.do(desk.NodeActor("n0"), &desk.OpenSession{ID: lenasBoard, Account: "lena", FrontEnd: "web", Node: "n0", Resource: "board"})
+	h.do(desk.NodeActor("n0"), &desk.OpenSession{
+		ID:       lenasBoard,
+		Account:  "lena",
+		FrontEnd: "web",
+		Node:     "n0",
+		Resource: "board",
+	})
+
 	h.do(desk.NodeActor("n0"), &desk.SetShow{ID: lenasBoard, Show: desk.ShowOnline})
-	p := h.patron("p1", "Hello?")
+	p := h.openChat("p1", "Hello?")
 	h.do(p, &desk.LeaveChat{Chat: 1})
 	ana := h.signIn("ana", 0)
 	ana.Send("<presence/>")
@@ -46,20 +56,20 @@ func TestWhoComesOnIsToldOfMissedChats(t *testing.T) {
 
 const lenasBoard = "session-of-lena-0123456789"
 
-func TestARingIsReceivedWhenThePingBehindItIsAnswered(t *testing.T) {
+func TestRingReceiptByPing(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
-	h.patron("p1", "Hello?")
+	h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
-	h.received(ana, "ana")
+	h.awaitRingReceipt(ana, "ana")
 }
 
-// received waits until the receipt is committed. It makes no event, so that the client's own requests are what is waited
-// with.
-func (h *testDesk) received(s *staffer, account string) {
+// awaitRingReceipt waits until the receipt is committed. It makes no event, so that the client's own
+// requests are what is waited with.
+func (h *testDesk) awaitRingReceipt(s *staffClient, account string) {
 	h.t.Helper()
 	for range 5000 {
-		s.settle()
+		s.sync()
 		if h.hasHeard(account) {
 			return
 		}
@@ -77,16 +87,18 @@ func (h *testDesk) hasHeard(account string) (ok bool) {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	return ok
 }
 
-func TestARingIsReceivedWhenItIsAcknowledged(t *testing.T) {
+func TestRingReceiptByAck(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	ana.Send("<enable xmlns='urn:xmpp:sm:3'/>")
 	ana.Skip(xmpp.NSSM, "enabled")
-	h.patron("p1", "Hello?")
+	h.openChat("p1", "Hello?")
 	n := 0
+
 	for rung := false; !rung; {
 		el := ana.Next()
 		if el.Space == xmpp.NSSM {
@@ -96,16 +108,18 @@ func TestARingIsReceivedWhenItIsAcknowledged(t *testing.T) {
 		body := xmpp.Body(el)
 		rung = strings.Contains(body, "1 Ida")
 	}
+
 	ana.write(bot, "queue")
 	ana.receive(bot, "1 chat waiting")
 	if h.hasHeard("ana") {
 		t.Error("received before the ack")
 	}
+
 	ana.Send("<a xmlns='urn:xmpp:sm:3' h='" + strconv.Itoa(n) + "'/>")
-	h.received(ana, "ana")
+	h.awaitRingReceipt(ana, "ana")
 }
 
-func TestNoChatIsClosedOverSomebodysTyping(t *testing.T) {
+func TestTypingBlocksClose(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	ana.write(c1, "Good morning.")
@@ -114,23 +128,25 @@ func TestNoChatIsClosedOverSomebodysTyping(t *testing.T) {
 	ana.receive(c1, "Not closed: Ida is still typing.")
 	h.say(p, 1, "Thanks")
 	ana.receive(c1, "Thanks")
-	ana.settle()
+	ana.sync()
 	ana.write(c1, "!close renewals")
 	ana.receive(c1, "1 is closed")
 	ana.write(c1, "!undo")
 	ana.receive(c1, "1 is open again")
 	h.routers[0].Typing(1, true)
-	if err := h.Advance(typingFor + time.Second); err != nil {
+	if err := h.Advance(typingTTL + time.Second); err != nil {
 		t.Fatal(err)
 	}
+
 	ana.write(c1, "!close renewals")
 	ana.receive(c1, "1 is closed")
 }
 
 func TestADeclinedRingRingsNoMore(t *testing.T) {
 	h := newTestDesk(t, 1)
-	ana, ben := h.online("ana", 0), h.online("ben", 0)
-	h.patron("p1", "Hello?")
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 0)
+	h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	ben.receive(bot, "1 Ida")
 	ana.write(bot, "decline 1")
@@ -138,6 +154,7 @@ func TestADeclinedRingRingsNoMore(t *testing.T) {
 	if err := h.Advance(21 * time.Second); err != nil {
 		t.Fatal(err)
 	}
+
 	ben.receive(bot, "1 Ida")
 	ana.Send("<iq type='get' id='last'><ping xmlns='urn:xmpp:ping'/></iq>")
 	for {
@@ -151,23 +168,27 @@ func TestADeclinedRingRingsNoMore(t *testing.T) {
 	}
 }
 
-func TestTypingIsForgotten(t *testing.T) {
+func TestTypingExpires(t *testing.T) {
 	now := desk.Time(1_000_000)
-	y := newTyping(func() desk.Time { return now })
+	y := newTypingTracker(func() desk.Time { return now })
 	for n := range uint64(maxTyping + 5) {
 		y.start(n)
 	}
+
 	if len(y.at) != maxTyping || !y.active(1) || y.active(maxTyping+1) {
 		t.Errorf("%d kept", len(y.at))
 	}
-	now = now.Add(typingFor + time.Second)
+
+	now = now.Add(typingTTL + time.Second)
 	if y.active(1) {
 		t.Error("a hint outlives its time")
 	}
+
 	y.start(5000)
 	if len(y.at) != 1 || !y.active(5000) {
 		t.Errorf("%d kept", len(y.at))
 	}
+
 	y.stop(5000)
 	if y.active(5000) {
 		t.Error("what was sent is typed still")

@@ -13,13 +13,14 @@ import (
 	"refdesk/gateway/xmpp"
 )
 
-// HandleEvents takes events from the dispatcher. It drops the sign-ins of colleagues, who are shown only once they have sent
-// presence.
+// HandleEvents implements gateway.Subscriber. It ignores SessionOpened, because colleagues only
+// appear once they send presence.
 func (m *member) HandleEvents(events []desk.Event) {
 	events = slices.DeleteFunc(slices.Clone(events), func(e desk.Event) bool { return e.Kind == desk.SessionOpened })
 	if len(events) == 0 {
 		return
 	}
+
 	m.post(func(ctx context.Context) {
 		for _, e := range events {
 			m.seq = e.Seq
@@ -29,7 +30,8 @@ func (m *member) HandleEvents(events []desk.Event) {
 	})
 }
 
-// HandleGap ends the account's streams: their clients sign in again and read everything.
+// HandleGap resets the account's streams after missed events, so that its clients reconnect and
+// resync.
 func (m *member) HandleGap(at desk.Cursor) {
 	m.post(func(context.Context) {
 		m.seq = at.Seq
@@ -39,17 +41,18 @@ func (m *member) HandleGap(at desk.Cursor) {
 	})
 }
 
-// handle shows an event to the account's clients.
+// handle translates an event into stanzas for the account's clients.
 func (m *member) handle(ctx context.Context, e desk.Event) {
 	if changesDepartment(e.Kind) {
 		m.r.departmentsStale.Set()
 	}
 	if e.Staff == m.account && (e.Kind == desk.ChatClaimed || e.Kind == desk.ChatReopened) {
-		m.linesRead = false
+		m.slotsLoaded = false
 	}
+
 	switch e.Kind {
 	case desk.LinePosted:
-		m.line(ctx, e, m.live())
+		m.deliverLine(ctx, e, m.live())
 	case desk.LineRedacted:
 		m.lineChanged(ctx, e, m.live())
 	case desk.LinkRestored:
@@ -66,8 +69,8 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 	case desk.UrgencyChanged:
 		m.urgencyChanged(ctx, e)
 	case desk.LineModeChanged:
-		m.lineModeChanged(ctx, e)
-	case desk.ChatMissed, desk.ChatClosed: // one that was answered before isn't missed
+		m.slotModeChanged(ctx, e)
+	case desk.ChatMissed, desk.ChatClosed: // an abandoned chat ends as closed if it was answered earlier
 		m.correctRing(e.Chat, console.GaveUp(e.Chat))
 		m.correctLost(ctx, e)
 		m.announce(ctx, e, m.live())
@@ -78,7 +81,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 			m.announce(ctx, e, m.live())
 		}
 	case desk.EntryAdded:
-		m.entry(ctx, e, m.live())
+		m.deliverEntry(ctx, e, m.live())
 	case desk.TicketAssigned:
 		m.ticketAssigned(ctx, e, m.live())
 	case desk.DraftChanged, desk.WritingChanged:
@@ -86,20 +89,21 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 	case desk.DeviceChanged:
 		m.endRevoked(ctx)
 	case desk.MessageSent:
-		m.message(ctx, e, m.live())
+		m.deliverDirectMessage(ctx, e, m.live())
 	case desk.SessionClosed, desk.ShowChanged:
 		m.closeStream(e)
 		m.colleaguePresence(ctx, e)
 	case desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged, desk.LibraryChanged:
-		m.refreshFixed(ctx)
+		m.refreshPermanent(ctx)
 	case desk.AccountDataChanged:
 		if e.Value == xmpp.NSRoster {
-			m.refreshFixed(ctx)
+			m.refreshPermanent(ctx)
 		}
 	default:
 		m.announce(ctx, e, m.live())
 	}
-	if e.Chat != 0 && e.Kind != desk.LinePosted && e.Kind != desk.LineSeen { // a line changes nothing of a contact
+
+	if e.Chat != 0 && e.Kind != desk.LinePosted && e.Kind != desk.LineSeen { // messages don't affect the roster
 		m.refreshChat(ctx, e.Chat)
 	}
 	if e.Ticket != 0 {
@@ -119,7 +123,7 @@ func (m *member) closeStream(e desk.Event) {
 		switch e.Value {
 		case "disabled":
 			c.s.Close(stream.NotAuthorized)
-		case "lost": // this node was given up; it says that it is back, with its sessions
+		case "lost": // this node was presumed dead; it will re-register its sessions
 		default:
 			c.s.Close(stream.Conflict)
 		}

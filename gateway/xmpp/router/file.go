@@ -18,47 +18,49 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// address returns the URL of a file, or "".
-func (r *Router) address(f *desk.File) string {
+// fileURL returns the URL of a file, or "".
+func (r *Router) fileURL(f *desk.File) string {
 	if r.cfg.Files == nil || f.Gone() {
 		return ""
 	}
 	return r.cfg.Files.Address(f)
 }
 
-// withFiles gives lines with files a text that people can use: the file's name, size and URL.
+// withFiles replaces the text of each file message with the file's name, size and URL.
 func (r *Router) withFiles(rd desk.Reader, lines []*desk.Line) []*desk.Line {
 	for i, l := range lines {
 		if l.Kind != desk.FileLine {
 			continue
 		}
-		said := *l
-		said.Text = console.LineWords(rd, l)
+
+		line := *l
+		line.Text = console.LineWords(rd, l)
 		if f, err := rd.LineFile(l.Chat, l.Line); err == nil {
-			said.Text = strings.TrimSpace(said.Text + " " + r.address(f))
+			line.Text = strings.TrimSpace(line.Text + " " + r.fileURL(f))
 		}
-		lines[i] = &said
+		lines[i] = &line
 	}
 	return lines
 }
 
-// saidLines returns the lines of a ticket's chat, with files as withFiles has them.
-func (r *Router) saidLines(all []desk.ChatLine) []*desk.Line {
+// transcriptLines is like withFiles, for the chat transcript attached to a ticket.
+func (r *Router) transcriptLines(all []desk.ChatLine) []*desk.Line {
 	out := make([]*desk.Line, len(all))
 	for i, x := range all {
 		out[i] = x.Line
 		if x.File != nil {
-			said := *x.Line
-			said.Text = strings.TrimSpace("File: " + x.File.Name + " " + r.address(x.File))
-			out[i] = &said
+			line := *x.Line
+			line.Text = strings.TrimSpace("File: " + x.File.Name + " " + r.fileURL(x.File))
+			out[i] = &line
 		}
 	}
+
 	return out
 }
 
-// withAddress returns a message's body together with the URL of the file that the message has in addition (XEP-0066), unless
-// the body contains it.
-func withAddress(el *element.Element, body string) string {
+// withOOBURL appends the message's out-of-band URL (XEP-0066) to body, unless body already contains
+// it.
+func withOOBURL(el *element.Element, body string) string {
 	address := xmpp.ReadOutOfBand(el)
 	if address == "" || strings.Contains(body, address) {
 		return body
@@ -66,22 +68,24 @@ func withAddress(el *element.Element, body string) string {
 	return strings.TrimSpace(body + "\n" + address)
 }
 
-// shareFiles makes the files permanent whose URLs are sent to a colleague. It returns false if the session ended before that
-// was decided.
+// shareFiles makes the uploads linked in body permanent. It returns false if the session ended
+// before the outcome was known.
 func (c *client) shareFiles(ctx context.Context, el *element.Element, body string) bool {
 	if c.r.cfg.Files == nil || !strings.Contains(body, "://") {
 		return true
 	}
+
 	for word := range strings.FieldsSeq(body) {
 		id, ok := c.r.cfg.Files.Upload(c.m.account, word)
 		if !ok {
 			continue
 		}
-		// A refusal means that there is no such file: then it is a text like others.
+		// A rejection means that the file doesn't exist; the URL is then plain text.
 		if _, ok := c.commit(ctx, el, desk.Key{}, &desk.ShareFile{File: id}); !ok {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -92,6 +96,7 @@ func uploadSlot(ctx context.Context, q request) {
 		q.fail(q.iq, stanza.BadRequest, "a slot needs the file's name and its size in bytes")
 		return
 	}
+
 	put, get, err := q.r.cfg.Files.Slot(ctx, q.m.account, file.Name, file.Type, uint64(file.Size))
 	if err != nil {
 		q.sendError(q.iq, slotError(err))
@@ -107,24 +112,26 @@ func uploadSlot(ctx context.Context, q request) {
 	q.result(q.iq, xmpp.Marshal(upload.Slot{PutURL: putURL, GetURL: getURL}))
 }
 
-// refuseOffer refuses a direct file transfer to a patron (XEP-0096), and says how to send the file. The client itself would
-// only say that something went wrong.
-func refuseOffer(_ context.Context, q request) {
+// refuseFileTransfer rejects a peer-to-peer file transfer to a patron (XEP-0096) and explains the
+// alternative, since clients only show a generic error.
+func refuseFileTransfer(_ context.Context, q request) {
 	q.fail(q.iq, stanza.ServiceUnavailable, "")
 	if q.r.cfg.Files != nil {
-		q.say(xmpp.Bare(q.iq.Attr("to")), "Not sent: patrons can't get files that way. Write !upload for a page that takes your file.")
+		q.sendNotice(xmpp.Bare(q.iq.Attr("to")), "Not sent: patrons can't get files that way. Write !upload for a page that takes your file.")
 	}
 }
 
-// slotError returns the stanza error for a refusal of the desk (XEP-0363 §6).
+// slotError maps a rejected upload request to a stanza error (XEP-0363 §6).
 func slotError(err error) *xmpp.StanzaError {
 	switch refused, ok := errors.AsType[*desk.Error](err); {
 	case !ok:
 		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
 	case refused.Code == desk.Invalid && refused.Field == "size":
 		return &xmpp.StanzaError{
-			Condition: stanza.NotAcceptable, Text: "a file may have " + strconv.Itoa(desk.MaxFile>>20) + " MB",
-			App: element.New(xmpp.NSUpload, "file-too-large").Add(element.Text(xmpp.NSUpload, "max-file-size", strconv.Itoa(desk.MaxFile))),
+			Condition: stanza.NotAcceptable,
+			Text:      "a file may have " + strconv.Itoa(desk.MaxFile>>20) + " MB",
+			App: element.New(xmpp.NSUpload, "file-too-large").
+				Add(element.Text(xmpp.NSUpload, "max-file-size", strconv.Itoa(desk.MaxFile))),
 		}
 	case refused.Code == desk.Busy:
 		return &xmpp.StanzaError{

@@ -46,7 +46,14 @@ func (uploads) Page(account string, _ uint64) string {
 // upload stores a file as the web front end does, and returns its address.
 func (h *testDesk) upload(account, name string) string {
 	h.t.Helper()
-	h.do(desk.StaffActor(account, ""), &desk.AddFile{File: uploadID(account, name), Hash: desktest.FileHash(name), Name: name, Type: "text/plain", Size: 4200})
+	h.do(desk.StaffActor(account, ""), &desk.AddFile{
+		File: uploadID(account, name),
+		Hash: desktest.FileHash(name),
+		Name: name,
+		Type: "text/plain",
+		Size: 4200,
+	})
+
 	return filesHost + uploadID(account, name) + "/" + name
 }
 
@@ -55,19 +62,21 @@ func sent(to, id, body, address string) string {
 	return "<message type='chat' id='" + id + "' to='" + to + "'><body>" + body + "</body><x xmlns='jabber:x:oob'><url>" + address + "</url></x></message>"
 }
 
-func TestASlotForAFile(t *testing.T) {
+func TestUploadSlot(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	const service = "upload." + domain
 	if got := ana.ask(domain, "get", "<query xmlns='http://jabber.org/protocol/disco#items'/>").String(); !strings.Contains(got, "jid='"+service+"'") {
 		t.Errorf("the server has %s", got)
 	}
+
 	info := ana.ask(service, "get", "<query xmlns='http://jabber.org/protocol/disco#info'/>").String()
 	for _, want := range []string{"type='file'", "var='urn:xmpp:http:upload:0'", "<value>10485760</value>"} {
 		if !strings.Contains(info, want) {
 			t.Errorf("the service says %s, not %s", info, want)
 		}
 	}
+
 	for name, tc := range map[string]struct{ asks, want string }{
 		"a file":         {"filename='a.txt' size='5' content-type='text/plain'", "<put url='https://files.desk.example/u/ana/text/plain'/><get url='" + filesHost + uploadID("ana", "a.txt") + "/a.txt'/>"},
 		"too large":      {"filename='a.txt' size='10485761'", "<file-too-large xmlns='urn:xmpp:http:upload:0'><max-file-size>10485760</max-file-size>"},
@@ -87,18 +96,20 @@ func TestASlotForAFile(t *testing.T) {
 
 func TestFilesGoBothWays(t *testing.T) {
 	h := newTestDesk(t, 2)
-	ana, other := h.online("ana", 0), h.online("ana", 1)
+	ana := h.online("ana", 0)
+	other := h.online("ana", 1)
 	other.ask("", "set", "<enable xmlns='urn:xmpp:carbons:2'/>")
-	p := h.patron("p1", "Hello?")
+	p := h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	ana.write(bot, "1")
 	ana.receive(c1, "Hello?")
 
-	form, plan := h.upload("ana", "form.txt"), h.upload("ana", "plan.txt")
+	form := h.upload("ana", "form.txt")
+	plan := h.upload("ana", "plan.txt")
 	ana.Send(sent(c1, "f1", form, form))
 	ana.Send(sent(c1, "f2", "The plan:", plan))
-	ana.settle()
-	h.reads(p, "Hello?", "form.txt", "The plan:", "plan.txt")
+	ana.sync()
+	h.assertTranscript(p, "Hello?", "form.txt", "The plan:", "plan.txt")
 	for {
 		el := other.Skip(xmpp.NSClient, "message")
 		copied := el.Child(xmpp.NSCarbons, "sent").Child(xmpp.NSForward, "forwarded").Child(xmpp.NSClient, "message")
@@ -110,7 +121,15 @@ func TestFilesGoBothWays(t *testing.T) {
 		}
 	}
 
-	h.do(p, &desk.PostFile{Chat: 1, ID: "mine", File: desktest.FileID("p1", "x"), Hash: desktest.FileHash("x"), Name: "signed.txt", Type: "text/plain", Size: 4200})
+	h.do(p, &desk.PostFile{
+		Chat: 1,
+		ID:   "mine",
+		File: desktest.FileID("p1", "x"),
+		Hash: desktest.FileHash("x"),
+		Name: "signed.txt",
+		Type: "text/plain",
+		Size: 4200,
+	})
 	ana.receive(c1, "File: signed.txt (4 kB)")
 	msg := ana.receive(c1, filesHost)
 	if body := xmpp.Body(msg); !strings.HasSuffix(body, "/signed.txt") || xmpp.ReadOutOfBand(msg) != body {
@@ -127,11 +146,20 @@ func TestFilesGoBothWays(t *testing.T) {
 }
 
 // What came while nobody was signed in comes afterwards, with its time.
-func TestAFileComesLate(t *testing.T) {
+func TestOfflineFileDelivery(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	h.disconnect(ana)
-	h.do(p, &desk.PostFile{Chat: 1, ID: "mine", File: desktest.FileID("p1", "x"), Hash: desktest.FileHash("x"), Name: "signed.txt", Type: "text/plain", Size: 4200})
+	h.do(p, &desk.PostFile{
+		Chat: 1,
+		ID:   "mine",
+		File: desktest.FileID("p1", "x"),
+		Hash: desktest.FileHash("x"),
+		Name: "signed.txt",
+		Type: "text/plain",
+		Size: 4200,
+	})
+
 	again := h.reconnect("ana", 0)
 	for _, part := range []string{"File: signed.txt", filesHost} {
 		if msg := again.receive(c1, part); msg.Child(xmpp.NSDelay, "delay") == nil {
@@ -142,13 +170,15 @@ func TestAFileComesLate(t *testing.T) {
 
 func TestAFileForAColleagueStaysAMessage(t *testing.T) {
 	h := newTestDesk(t, 1)
-	ana, ben := h.online("ana", 0), h.online("ben", 0)
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 0)
 	address := h.upload("ana", "rota.txt")
 	ana.Send(sent("ben@"+domain, "f1", address, address))
 	msg := ben.receive("ana@"+domain, address)
 	if xmpp.ReadOutOfBand(msg) != address {
 		t.Errorf("ben gets %s", msg)
 	}
+
 	err := h.View(h.ctx, desk.StaffActor("ben", ""), func(r desk.Reader) error {
 		f, err := r.File(uploadID("ana", "rota.txt"))
 		if err == nil && f.Expires.Sub(f.At).Hours() < 48 {
@@ -161,7 +191,7 @@ func TestAFileForAColleagueStaysAMessage(t *testing.T) {
 	}
 }
 
-func TestEncryptedFilesAreRefusedInWords(t *testing.T) {
+func TestEncryptedFileGetsExplanation(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	for _, inside := range []string{
@@ -172,21 +202,23 @@ func TestEncryptedFilesAreRefusedInWords(t *testing.T) {
 		ana.Send("<message type='chat' id='e' to='" + c1 + "'>" + inside + "</message>")
 		ana.receive(c1, "Not sent: your file was encrypted")
 	}
-	h.reads(p, "Hello?")
+
+	h.assertTranscript(p, "Hello?")
 }
 
-func TestAFileOfferedDirectlyIsRefusedInWords(t *testing.T) {
+func TestDirectFileTransferGetsExplanation(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, _ := h.claimedChat()
 	ana.Send("<iq type='set' id='offer' to='" + c1 + "/patron'><si xmlns='http://jabber.org/protocol/si' id='a' " +
 		"profile='http://jabber.org/protocol/si/profile/file-transfer'/></iq>")
-	if got := ana.answer("offer"); xmpp.ReadError(got) != stanza.ServiceUnavailable {
+	if got := ana.expectResponse("offer"); xmpp.ReadError(got) != stanza.ServiceUnavailable {
 		t.Errorf("the client gets %s", got)
 	}
 	ana.receive(c1, "Write !upload")
 }
 
-// A file with its text is acknowledged when both are committed, and sent again after a break it is there once.
+// A file with its text is acknowledged when both are committed, and sent again after a break it is
+// there once.
 func TestAFileSentAgainIsNotDoubled(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
@@ -198,12 +230,13 @@ func TestAFileSentAgainIsNotDoubled(t *testing.T) {
 	if a := ana.Skip(xmpp.NSSM, "a"); a.Attr("h") != "0" {
 		t.Errorf("acknowledged before the commit: %s", a)
 	}
+
 	h.Refuse(nil)
 	for ana.Skip(xmpp.NSSM, "a").Attr("h") != "1" {
 	}
 	h.disconnect(ana)
 	again := h.online("ana", 0)
 	again.Send(sent(c1, "same", "The form:", form))
-	again.settle()
-	h.reads(p, "Hello?", "The form:", "form.txt")
+	again.sync()
+	h.assertTranscript(p, "Hello?", "The form:", "form.txt")
 }

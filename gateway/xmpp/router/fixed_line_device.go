@@ -15,149 +15,158 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// Members of staff may have their chats on a few fixed lines instead of an address for each. What they type before their device
-// has shown them that a line has another chat must not reach that patron. Router.linesTold remembers what each device has been
-// shown, and the console holds the text back.
+// Staff may use a few reusable chat slots instead of one JID per chat. Text typed before a device
+// has shown that a slot holds a new chat must not reach the new patron. Router.slotsSeen tracks
+// what each device has received, and the console holds such text back.
 
-// deviceLine is a fixed line on one device of an account.
-type deviceLine struct {
+// deviceSlot identifies a chat slot on one of an account's devices.
+type deviceSlot struct {
 	account, device string
-	line            uint64
+	slot            uint64
 }
 
-// lineDelivery is the token of a stanza that only tells a client which chat is on a line.
-type lineDelivery struct{ line, seq uint64 }
+// slotDelivery is the ack token of a stanza that only names the chat in a slot.
+type slotDelivery struct{ slot, seq uint64 }
 
-// sharedStream is a stream that delivers stanzas to all of somebody's devices. An acknowledged stanza therefore needn't have
-// reached any particular device.
+// sharedStream is a stream shared by all of a user's devices, as on the component link. An ack
+// therefore doesn't prove that a particular device got the stanza.
 type sharedStream interface {
-	Devices() []string // full addresses of those online
-	RequestLines()     // asks the person to add their fixed lines to their contacts, unless the desk edits these
+	Devices() []string // full JIDs of the online devices
+	RequestLines()     // sends the slots' subscription requests, unless refdesk manages the roster
 }
 
-// onDevice returns a line on the client's device, or, if there are several devices, on the one that last wrote. A device that
-// signs in again counts as the same.
-func (c *client) onDevice(line uint64) deviceLine {
+// slotKey returns the key for a slot on the client's device, or on the device that wrote last if
+// the stream is shared. The key is stable across reconnects.
+func (c *client) slotKey(slot uint64) deviceSlot {
 	device := c.s.Resource()
 	if s, ok := c.s.(deviceStream); ok {
-		name, made := s.Device()
-		device = fmt.Sprintf("%s %d %s", name, made, device)
-		if name == "" { // opened with the password of a directory, which all devices have
+		name, created := s.Device()
+		device = fmt.Sprintf("%s %d %s", name, created, device)
+		if name == "" { // a directory password doesn't identify a device
 			device = c.s.ID()
 		}
 	}
-	return deviceLine{c.m.account, device, line}
+
+	return deviceSlot{c.m.account, device, slot}
 }
 
-// sawLine records that the client has been told about the chat that an event put on a line.
-func (c *client) sawLine(line, seq uint64) {
-	if c.shared == nil && line != 0 {
-		c.r.linesTold.set(c.onDevice(line), seq)
+// markSlotSeen records that the client received the slot assignment made by event seq.
+func (c *client) markSlotSeen(slot, seq uint64) {
+	if c.shared == nil && slot != 0 {
+		c.r.slotsSeen.set(c.slotKey(slot), seq)
 	}
 }
 
-// untoldDevices returns the addresses of the client's devices that haven't been told about the chat that an event put on a line.
-func (c *client) untoldDevices(line, seq uint64) []string {
+// unconfirmedDevices returns the JIDs of the devices that haven't confirmed the slot assignment
+// made by event seq.
+func (c *client) unconfirmedDevices(slot, seq uint64) []string {
 	if c.shared == nil {
-		if c.r.linesTold.get(c.onDevice(line)) >= seq {
+		if c.r.slotsSeen.get(c.slotKey(slot)) >= seq {
 			return nil
 		}
 		return []string{c.s.Bare()}
 	}
 	return slices.DeleteFunc(c.shared.Devices(), func(address string) bool {
 		_, device, _ := strings.Cut(address, "/")
-		return c.r.linesTold.get(deviceLine{c.m.account, device, line}) >= seq
+		return c.r.slotsSeen.get(deviceSlot{c.m.account, device, slot}) >= seq
 	})
 }
 
-// linePing begins the ids of the pings that follow such announcements if the stream doesn't say which devices have received
-// them.
-const linePing = "line-"
+// slotPingPrefix starts the IDs of pings that confirm a slot assignment on a shared stream.
+const slotPingPrefix = "line-"
 
-// pingDevices pings those of several devices that still have to confirm what was sent before.
-func (c *client) pingDevices(line, seq uint64) {
+// pingDevices pings the unconfirmed devices of a shared stream. A response proves that the
+// preceding stanzas arrived.
+func (c *client) pingDevices(slot, seq uint64) {
 	if c.shared == nil {
 		return
 	}
-	from := c.r.domains.LineAddress(line)
-	for _, device := range c.untoldDevices(line, seq) {
-		c.send(xmpp.IQ(xmpp.Get, from, device, linePing+strconv.FormatUint(seq, 10), element.New(xmpp.NSPing, "ping")))
+	from := c.r.domains.LineAddress(slot)
+	for _, device := range c.unconfirmedDevices(slot, seq) {
+		c.send(xmpp.IQ(xmpp.Get, from, device, slotPingPrefix+strconv.FormatUint(seq, 10), element.New(xmpp.NSPing, "ping")))
 	}
 }
 
-// lineAnswered processes the answer to such a ping. An error counts, too: a device that doesn't support pings has still read the stanza.
-func (c *client) lineAnswered(line uint64, el *element.Element) {
+// handleSlotPong handles the response to a slot ping. An error counts too: the device has read the
+// stanza even if it doesn't support pings.
+func (c *client) handleSlotPong(slot uint64, el *element.Element) {
 	if c.shared == nil {
 		return
 	}
-	if seq, err := strconv.ParseUint(strings.TrimPrefix(el.Attr("id"), linePing), 10, 64); err == nil {
-		c.r.linesTold.set(c.onDevice(line), seq)
+	if seq, err := strconv.ParseUint(strings.TrimPrefix(el.Attr("id"), slotPingPrefix), 10, 64); err == nil {
+		c.r.slotsSeen.set(c.slotKey(slot), seq)
 	}
 }
 
-// lineReader remembers which chat the console found on a message's line.
-type lineReader struct {
-	knew  uint64 // the newest event that the writer knew there
-	found desk.LineUse
+// slotGuard checks that a message's sender knew which chat occupies the slot, and records that
+// chat.
+type slotGuard struct {
+	seenSeq uint64 // seq of the last slot assignment that the sender had seen
+	found   desk.LineUse
 }
 
-// saw is console.Input.Saw.
-func (r *lineReader) saw(u desk.LineUse) bool {
-	r.found = u
-	return r.knew >= u.Seq
+// saw implements console.Input.Saw.
+func (g *slotGuard) saw(u desk.LineUse) bool {
+	g.found = u
+	return g.seenSeq >= u.Seq
 }
 
-// readsLine returns the lineReader of a message typed on a line. The writer knows the chat there if the device had received it
-// before they began to type.
-func (c *client) readsLine(line uint64) *lineReader {
-	x := c.onDevice(line)
-	knew := c.r.linesTold.get(x)
-	if began, writing := c.writing[x]; writing {
-		knew = min(knew, began)
-		delete(c.writing, x)
+// newSlotGuard returns the guard for a message sent to a slot. Only assignments that the device
+// received before the user began typing count as seen.
+func (c *client) newSlotGuard(slot uint64) *slotGuard {
+	x := c.slotKey(slot)
+	seenSeq := c.r.slotsSeen.get(x)
+	if began, writing := c.composing[x]; writing {
+		seenSeq = min(seenSeq, began)
+		delete(c.composing, x)
 	}
-	return &lineReader{knew: knew}
+	return &slotGuard{seenSeq: seenSeq}
 }
 
-// noteWriting records what the writer knew about a line when they began to type (XEP-0085). That ends with the message, or when
-// the field is empty again.
-func (c *client) noteWriting(line uint64, state string) {
-	x := c.onDevice(line)
-	_, writing := c.writing[x]
+// trackComposing records which slot assignment the user had seen when they began typing (XEP-0085).
+// Sending the message or clearing the input resets it.
+func (c *client) trackComposing(slot uint64, state string) {
+	x := c.slotKey(slot)
+	_, writing := c.composing[x]
 	switch {
 	case state == "active":
-		delete(c.writing, x)
-	case state == "composing" && !writing && len(c.writing) < maxSent:
-		c.writing[x] = c.r.linesTold.get(x)
+		delete(c.composing, x)
+	case state == "composing" && !writing && len(c.composing) < maxSent:
+		c.composing[x] = c.r.slotsSeen.get(x)
 	}
 }
 
-// answerOnLine answers what was typed on a line. The answer names the chat there, so whoever receives it knows that chat.
-func (c *client) answerOnLine(from, text string, r *lineReader) {
-	if text == "" || r.found.Line == 0 {
-		c.say(from, text)
+// replyOnSlot replies to a message sent to a slot. The reply names the current chat, so its ack
+// confirms the assignment.
+func (c *client) replyOnSlot(from, text string, g *slotGuard) {
+	if text == "" || g.found.Line == 0 {
+		c.sendNotice(from, text)
 		return
 	}
-	c.tellOfLine(c.r.sentence(from, c.s.JID(), text), r.found)
+	c.sendSlotAssignment(c.r.notice(from, c.s.JID(), text), g.found)
 }
 
-// tellOfLine sends a stanza that names the chat on a line.
-func (c *client) tellOfLine(el *element.Element, u desk.LineUse) {
-	_ = c.s.Send(el, lineDelivery{u.Line, u.Seq})
+// sendSlotAssignment sends a stanza that names the chat in a slot, and tracks its delivery.
+func (c *client) sendSlotAssignment(el *element.Element, u desk.LineUse) {
+	_ = c.s.Send(el, slotDelivery{u.Line, u.Seq})
 	c.pingDevices(u.Line, u.Seq)
 }
 
-// refuseUnseenLine answers a command that was chosen on a line whose chat the client can't know about.
-func (q request) refuseUnseenLine(ctx context.Context, node string) bool {
+// refuseUnseenSlot rejects an ad-hoc command if the client hasn't seen which chat now occupies the
+// slot. It reports whether it did.
+func (q request) refuseUnseenSlot(ctx context.Context, node string) bool {
 	if q.target.Line == 0 {
 		return false
 	}
-	on := q.readsLine(q.target.Line)
-	why := q.r.console.UnseenChat(ctx, console.Input{Actor: q.actor, Line: q.target.Line, Saw: on.saw})
+
+	guard := q.newSlotGuard(q.target.Line)
+	why := q.r.console.UnseenChat(ctx, console.Input{Actor: q.actor, Line: q.target.Line, Saw: guard.saw})
 	if why == "" {
 		return false
 	}
-	note := element.Text(xmpp.NSCommands, "note", "Nothing was done: "+why+". If you mean that chat, please choose this again.").Set("type", "error")
-	q.tellOfLine(xmpp.Result(q.iq, q.step(node, newStanzaID(), "completed").Add(note)), on.found)
+
+	text := "Nothing was done: " + why + ". If you mean that chat, please choose this again."
+	note := element.Text(xmpp.NSCommands, "note", text).Set("type", "error")
+	q.sendSlotAssignment(xmpp.Result(q.iq, q.commandElement(node, newStanzaID(), "completed").Add(note)), guard.found)
 	return true
 }

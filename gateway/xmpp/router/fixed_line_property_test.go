@@ -21,7 +21,8 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// lineWorld is a desk where ana has her chats on fixed lines, on devices that read what comes when it suits them.
+// lineWorld is a desk where ana has her chats on fixed lines, on devices that read what comes when
+// it suits them.
 type lineWorld struct {
 	*desktest.Store
 	t       *rapid.T
@@ -88,6 +89,7 @@ func (w *lineWorld) settle() {
 	if err != nil {
 		w.t.Fatal(err)
 	}
+
 	w.at = b.Cursor
 	if w.member != nil {
 		w.member.HandleEvents(b.Events)
@@ -112,7 +114,14 @@ func newLineWorld(t *rapid.T) *lineWorld {
 	w.must(w.Library())
 	w.must(w.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	w.settle()
-	r, err := New(Config{Domain: domain, Node: "n0", Rings: 1 << 20, Now: func() time.Time { return w.Now().Std() }}, w.Store, w, nil)
+
+	r, err := New(Config{
+		Domain: domain,
+		Node:   "n0",
+		Rings:  1 << 20,
+		Now:    func() time.Time { return w.Now().Std() },
+	}, w.Store, w, nil)
+
 	w.must(err)
 	w.r = r
 	w.signIn()
@@ -123,14 +132,24 @@ func newLineWorld(t *rapid.T) *lineWorld {
 // take has a patron ask, and ana take the chat.
 func (w *lineWorld) take() {
 	w.chats++
-	w.must(w.try(desk.PatronActor(fmt.Sprint("p", w.chats)), &desk.OpenChat{ID: "q", Department: "reference", Question: "?", Node: "n0"}))
+	w.must(w.try(desk.PatronActor(fmt.Sprint("p", w.chats)), &desk.OpenChat{
+		ID:         "q",
+		Department: "reference",
+		Question:   "?",
+		Node:       "n0",
+	}))
 	w.must(w.try(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: w.chats}))
 }
 
 func (w *lineWorld) signIn() {
 	d := &lineDevice{
-		w: w, name: fmt.Sprint("device", len(w.devices)), on: map[uint64]uint64{}, drafts: map[uint64]uint64{}, held: map[uint64]string{},
+		w:      w,
+		name:   fmt.Sprint("device", len(w.devices)),
+		on:     map[uint64]uint64{},
+		drafts: map[uint64]uint64{},
+		held:   map[uint64]string{},
 	}
+
 	w.must(w.r.Bind(context.Background(), d))
 	w.devices = append(w.devices, d)
 	w.r.Stanza(context.Background(), d, xmpp.Available("", "", "", ""), 0)
@@ -155,6 +174,7 @@ func (d *lineDevice) read(n int) {
 		if x.token != nil {
 			tokens = append(tokens, x.token)
 		}
+
 		body := xmpp.Body(x.el)
 		if m, line := told.FindStringSubmatch(body), d.w.r.domains.Conversation(x.el.Attr("from")).Line; m != nil && line != 0 {
 			d.on[line], _ = strconv.ParseUint(m[1], 10, 64)
@@ -164,6 +184,7 @@ func (d *lineDevice) read(n int) {
 			}
 		}
 	}
+
 	d.waits = d.waits[n:]
 	d.w.r.Acked(d, tokens)
 }
@@ -191,6 +212,7 @@ func (d *lineDevice) write(line uint64) {
 	if !began {
 		chat = d.on[line]
 	}
+
 	d.w.typed++
 	text := fmt.Sprintf("Line %d for chat %d.", d.w.typed, chat)
 	before := len(d.heard)
@@ -198,6 +220,7 @@ func (d *lineDevice) write(line uint64) {
 	if d.w.find(text) {
 		return
 	}
+
 	for _, said := range d.heard[before:] {
 		if strings.Contains(said, text) {
 			return
@@ -214,6 +237,7 @@ func (w *lineWorld) find(text string) (found bool) {
 			if err != nil {
 				return err
 			}
+
 			for _, l := range lines {
 				meant := strings.HasSuffix(l.Text, fmt.Sprintf("for chat %d.", chat))
 				if l.From == desk.FromStaff && !meant && !w.chosen[l.Text] {
@@ -224,6 +248,7 @@ func (w *lineWorld) find(text string) (found bool) {
 		}
 		return nil
 	})
+
 	w.must(err)
 	return found
 }
@@ -231,12 +256,13 @@ func (w *lineWorld) find(text string) (found bool) {
 // doings are drawn; those in front come more often.
 var doings = []string{"write", "end", "wait", "take", "read all", "write", "begin", "read", "take", "end", "wait", "ask", "take unheard", "send", "close", "pass", "back", "device"}
 
-// Whatever comes when, and whoever has read what: nothing that was typed for one patron reaches the next on the same line, unless its
-// writer says so, and nothing is lost without a word.
-func TestNoLineReachesTheNextPatron(t *testing.T) {
+// Whatever comes when, and whoever has read what: nothing that was typed for one patron reaches the
+// next on the same line, unless its writer says so, and nothing is lost without a word.
+func TestSlotReuseNeverMisdelivers(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := newLineWorld(t)
 		defer w.end()
+
 		ana := desk.StaffActor("ana", "")
 		w.take()
 		w.take() // these two stay, so that the others often come to a line that had another chat
@@ -256,7 +282,12 @@ func TestNoLineReachesTheNextPatron(t *testing.T) {
 			case "pass":
 				_ = w.try(ana, &desk.ReleaseChat{Chat: chat})
 			case "ask": // the patron goes on
-				_ = w.try(desk.PatronActor(fmt.Sprint("p", chat)), &desk.PostLine{Chat: chat, ID: fmt.Sprint(w.Now()), Kind: desk.TextLine, Text: "And?"})
+				_ = w.try(desk.PatronActor(fmt.Sprint("p", chat)), &desk.PostLine{
+					Chat: chat,
+					ID:   fmt.Sprint(w.Now()),
+					Kind: desk.TextLine,
+					Text: "And?",
+				})
 			case "back":
 				_ = w.try(ana, &desk.ReopenChat{Chat: chat})
 			case "wait":
@@ -292,6 +323,7 @@ func TestNoLineReachesTheNextPatron(t *testing.T) {
 				}
 			}
 		}
+
 		w.find("")
 	})
 }
@@ -318,6 +350,7 @@ func (w *lineWorld) open() map[uint64]bool {
 		}
 		return nil
 	})
+
 	w.must(err)
 	return out
 }

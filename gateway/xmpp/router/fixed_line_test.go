@@ -16,22 +16,23 @@ import (
 
 const line1 = "line1@chat.desk.example"
 
-// A librarian has her chats on fixed lines. What she was typing for one patron when the line got the next stays with her.
-func TestChatsOnFixedLines(t *testing.T) {
+// A librarian has her chats on fixed lines. What she was typing for one patron when the line got
+// the next stays with her.
+func TestChatSlots(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana := h.online("ana", 0)
 	ana.write(bot, "mode lines")
-	if item := ana.pushed(line1); item.Attr("name") != "Line 1" {
+	if item := ana.expectPush(line1); item.Attr("name") != "Line 1" {
 		t.Errorf("the line as a contact: %s", item)
 	}
-	ana.settle()
-	mia := h.patron("p1", "Hello?")
+	ana.sync()
+	mia := h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	ana.write(bot, "1")
-	if item := ana.pushed(line1); item.Attr("name") != "Line 1: 1 Ida – Reference" {
+	if item := ana.expectPush(line1); item.Attr("name") != "Line 1: 1 Ida – Reference" {
 		t.Errorf("a chat on the line: %s", item)
 	}
-	if el := ana.presence(line1); el.Attr("type") != "" {
+	if el := ana.expectPresence(line1); el.Attr("type") != "" {
 		t.Errorf("a chat on the line: %s", el)
 	}
 	intro := ana.receive(line1, "Hello?")
@@ -43,7 +44,7 @@ func TestChatsOnFixedLines(t *testing.T) {
 	h.confirm(ana, ana.receive(line1, "Is anybody there?"))
 	ana.Send("<message type='chat' id='m1' to='" + line1 + "'><body>We open at 9</body><request xmlns='urn:xmpp:receipts'/></message>" +
 		"<message type='chat' id='m2' to='" + line1 + "'><body>We open at 10</body><replace xmlns='urn:xmpp:message-correct:0' id='m1'/></message>")
-	ana.settle()
+	ana.sync()
 	h.do(mia, &desk.MarkSeen{Chat: 1, Seq: h.seq()})
 	for {
 		if el := ana.Skip(xmpp.NSClient, "message"); el.Child(xmpp.NSReceipts, "received") != nil {
@@ -82,22 +83,23 @@ func TestChatsOnFixedLines(t *testing.T) {
 		t.Errorf("a copy of what she wrote: %s", el)
 	}
 
-	// The line rests after the chat. Then it is Bea's, and what comes from a device that hasn't heard of her is held.
+	// The line rests after the chat. Then it is Bea's, and what comes from a device that hasn't
+	// heard of her is held.
 	ana.write(line1, "!close! renewals")
-	if el := ana.presence(line1); el.Attr("type") != xmpp.Unavailable {
+	if el := ana.expectPresence(line1); el.Attr("type") != xmpp.Unavailable {
 		t.Errorf("after the close: %s", el)
 	}
 	for n := uint64(2); n <= 4; n++ {
-		h.patron(fmt.Sprint("p", n), "Me too")
+		h.openChat(fmt.Sprint("p", n), "Me too")
 		h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: n})
 	}
 	if err := h.Advance(desk.LineCooldown); err != nil {
 		t.Fatal(err)
 	}
 	ana.receive("line4@chat.desk.example", "Me too")
-	ana.settle()
+	ana.sync()
 	ana.Mute = true
-	bea := h.patron("p5", "Maps?")
+	bea := h.openChat("p5", "Maps?")
 	h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: 5})
 	ana.receive(line1, "Maps?")
 	ana.write(line1, "Your book is renewed.")
@@ -109,21 +111,21 @@ func TestChatsOnFixedLines(t *testing.T) {
 	}
 	h.confirm(phone, phone.receive(line1, "Maps?"))
 	phone.Send("<message type='chat' to='" + line1 + "'><composing xmlns='http://jabber.org/protocol/chatstates'/></message>")
-	phone.settle()
+	phone.sync()
 	phone.write(line1, "On the second floor.")
-	phone.settle()
-	if diff := cmp.Diff([]string{"Maps?", "On the second floor."}, h.lines(bea, 5)); diff != "" {
+	phone.sync()
+	if diff := cmp.Diff([]string{"Maps?", "On the second floor."}, h.transcript(bea, 5)); diff != "" {
 		t.Errorf("the next patron reads (-want +got):\n%s", diff)
 	}
-	if diff := cmp.Diff([]string{"Hello?", "Is anybody there?", "We open at 10", "One moment."}, h.lines(mia, 1)); diff != "" {
+	if diff := cmp.Diff([]string{"Hello?", "Is anybody there?", "We open at 10", "One moment."}, h.transcript(mia, 1)); diff != "" {
 		t.Errorf("the first patron reads (-want +got):\n%s", diff)
 	}
 
 	// When all lines are taken a chat has its own address. Chats that wait are no contacts here.
-	h.patron("p6", "Me too")
+	h.openChat("p6", "Me too")
 	h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: 6})
 	phone.receive("c6@chat.desk.example", "All your lines are taken")
-	h.patron("p7", "And me")
+	h.openChat("p7", "And me")
 	phone.receive(bot, "7 Ida")
 	var chats []string
 	for item := range phone.ask("", "get", "<query xmlns='jabber:iq:roster'/>").First().Elements() {
@@ -140,7 +142,7 @@ func TestChatsOnFixedLines(t *testing.T) {
 // seq is that of the last event.
 func (h *testDesk) seq() (n uint64) {
 	h.t.Helper()
-	h.until(func(r desk.Reader) bool {
+	h.waitUntil(func(r desk.Reader) bool {
 		n = r.Cursor().Seq
 		return true
 	})
@@ -148,7 +150,7 @@ func (h *testDesk) seq() (n uint64) {
 }
 
 // command chooses a command at an address.
-func (s *staffer) command(to, node string) interface{ String() string } {
+func (s *staffClient) command(to, node string) interface{ String() string } {
 	s.t.Helper()
 	return s.ask(to, "set", "<command xmlns='http://jabber.org/protocol/commands' node='"+node+"'/>")
 }

@@ -10,8 +10,8 @@ import (
 	"refdesk/gateway/console"
 )
 
-// urgencyChanged delivers a call for help, which rings like a waiting chat but is never left out. Later it replaces the ring
-// with what became of the call.
+// urgencyChanged rings for a call for help, bypassing the ring rate limit. When the call is
+// answered or settled, it corrects the ring with the outcome.
 func (m *member) urgencyChanged(ctx context.Context, e desk.Event) {
 	rung := slices.ContainsFunc(m.allClients(), func(c *client) bool { return c.rings[e.Chat] != "" })
 	text, _ := m.eventText(ctx, e)
@@ -20,6 +20,7 @@ func (m *member) urgencyChanged(ctx context.Context, e desk.Event) {
 		if e.Staff == m.account {
 			break
 		}
+
 		for _, c := range m.reachable() {
 			if text != "" {
 				c.ring(c.s.Bare(), e.Chat, "ring-"+eventID(e.Seq), text)
@@ -35,11 +36,12 @@ func (m *member) urgencyChanged(ctx context.Context, e desk.Event) {
 			m.forgetRing(e.Chat)
 		}
 	}
+
 	m.announce(ctx, e, m.live())
 }
 
-// callToHelp rings a client for the calls for help that nobody has answered yet.
-func (m *member) callToHelp(ctx context.Context, c *client) {
+// ringHelpCalls rings a client for each unanswered call for help.
+func (m *member) ringHelpCalls(ctx context.Context, c *client) {
 	m.view(ctx, func(r desk.Reader) error {
 		open, err := r.HelpCalls(m.r.now())
 		for _, x := range open {

@@ -10,16 +10,18 @@ import (
 	"refdesk/gateway/xmpp"
 )
 
-// TestACallForHelpRingsUntilSomebodyAnswers has the one contact not answer, and a colleague on duty come instead.
+// TestACallForHelpRingsUntilSomebodyAnswers has the one contact not answer, and a colleague on duty
+// come instead.
 func TestACallForHelpRingsUntilSomebodyAnswers(t *testing.T) {
 	h := newTestDesk(t, 2)
 	h.contact("lena")
 	ana, patron := h.claimedChat()
-	lena, ben := h.online("lena", 1), h.online("ben", 1)
+	lena := h.online("lena", 1)
+	ben := h.online("ben", 1)
 	ana.write(c1, "!urgent talks of harming herself")
 	ana.receive(c1, "The desk is calling Lena to chat 1.")
 	lena.receive(bot, `URGENT in chat 1: Ana needs your help. Ida – Reference: "talks of harming herself".`)
-	h.reached(lena, "lena")
+	h.awaitHelpReceipt(lena, "lena")
 	h.advance(5 * time.Second)
 	ana.receive(c1, "Chat 1: the call has reached Lena (chat program).")
 
@@ -38,18 +40,18 @@ func TestACallForHelpRingsUntilSomebodyAnswers(t *testing.T) {
 	ben.write(bot, "1")
 	ben.receive(c1, "Hello?")
 	ana.receive(c1, "Ben has answered your call for help in chat 1")
-	for _, other := range []*staffer{lena, dora} {
+	for _, other := range []*staffClient{lena, dora} {
 		if el := other.receive(bot, "Ben has answered the call for help in chat 1."); el.Child(xmpp.NSCorrect, "replace") == nil {
 			t.Errorf("%s still reads that help is needed: %s", other.name, el)
 		}
 	}
 	h.say(patron, 1, "Is somebody there?")
 	ben.receive(c1, "Is somebody there?")
-	h.reads(patron, "Hello?", "Is somebody there?")
+	h.assertTranscript(patron, "Hello?", "Is somebody there?")
 }
 
-// TestWhoCalledForHelpLearnsLaterWhoAnswered lets Ana lose her connection before Lena answers.
-func TestWhoCalledForHelpLearnsLaterWhoAnswered(t *testing.T) {
+// TestHelpAnswerIsDeliveredOffline lets Ana lose her connection before Lena answers.
+func TestHelpAnswerIsDeliveredOffline(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.contact("lena")
 	ana, _ := h.claimedChat()
@@ -81,11 +83,11 @@ func (h *testDesk) advance(d time.Duration) {
 	}
 }
 
-// reached waits until the desk knows that a client has the call for help in chat 1.
-func (h *testDesk) reached(s *staffer, account string) {
+// awaitHelpReceipt waits until the desk knows that a client has the call for help in chat 1.
+func (h *testDesk) awaitHelpReceipt(s *staffClient, account string) {
 	h.t.Helper()
 	for range 5000 {
-		s.settle()
+		s.sync()
 		var c desk.HelpCall
 		err := h.View(h.ctx, desk.NodeActor("n0"), func(r desk.Reader) (err error) {
 			c, err = r.HelpCall(1)
@@ -94,11 +96,13 @@ func (h *testDesk) reached(s *staffer, account string) {
 		if err != nil {
 			h.t.Fatal(err)
 		}
+
 		for _, x := range c.Reached {
 			if x.Staff == account {
 				return
 			}
 		}
 	}
+
 	h.t.Fatal("the desk never learns that the call has come")
 }

@@ -15,8 +15,8 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// service handles one kind of request.
-type service struct {
+// iqRoute maps an IQ payload to its handler.
+type iqRoute struct {
 	ns, local string
 	kinds     string // "get", "set" or both
 	on        xmpp.Entity
@@ -24,71 +24,74 @@ type service struct {
 }
 
 const (
-	everywhere = xmpp.OnServer | xmpp.OnAccount | xmpp.OnBot | xmpp.OnChat
-	own        = xmpp.OnServer | xmpp.OnAccount
+	onAny  = xmpp.OnServer | xmpp.OnAccount | xmpp.OnBot | xmpp.OnChat
+	onSelf = xmpp.OnServer | xmpp.OnAccount
 )
 
-// services lists the requests that the server, the accounts, the bot and the chats answer. The answer to everything else is
-// service-unavailable (RFC 6120 §8.4).
-var services = []service{
-	{xmpp.NSRoster, "query", "get", own, getRoster},
-	{xmpp.NSRoster, "query", "set", own, setRoster},
-	{xmpp.NSDiscoInfo, "query", "get", everywhere | xmpp.OnUpload, discoInfo},
-	{xmpp.NSDiscoItems, "query", "get", everywhere | xmpp.OnUpload, discoItems},
-	{xmpp.NSPing, "ping", "get", everywhere | xmpp.OnUpload, answerWith(nil)}, // XEP-0199
+// iqRoutes lists the supported IQs. Any other request gets service-unavailable (RFC 6120 §8.4).
+var iqRoutes = []iqRoute{
+	{xmpp.NSRoster, "query", "get", onSelf, getRoster},
+	{xmpp.NSRoster, "query", "set", onSelf, setRoster},
+	{xmpp.NSDiscoInfo, "query", "get", onAny | xmpp.OnUpload, discoInfo},
+	{xmpp.NSDiscoItems, "query", "get", onAny | xmpp.OnUpload, discoItems},
+	{xmpp.NSPing, "ping", "get", onAny | xmpp.OnUpload, answerWith(nil)}, // XEP-0199
 	{xmpp.NSVersion, "query", "get", xmpp.OnServer | xmpp.OnBot, softwareVersion},
 	{xmpp.NSTime, "time", "get", xmpp.OnServer | xmpp.OnBot, entityTime},
-	{xmpp.NSVCard, "vCard", "get", everywhere, getVCard},
-	{xmpp.NSVCard, "vCard", "set", own, setVCard},
-	{xmpp.NSPrivate, "query", "get", own, getPrivate},
-	{xmpp.NSPrivate, "query", "set", own, setPrivate},
-	{xmpp.NSBlocking, "blocklist", "get", own, answerWith(element.New(xmpp.NSBlocking, "blocklist"))}, // XEP-0191 §3.2
-	{xmpp.NSBlocking, "block", "set", own, refuse(stanza.NotAllowed, "nobody of the desk can be blocked")},
-	{xmpp.NSBlocking, "unblock", "set", own, answerWith(nil)},
-	{xmpp.NSCarbons, "enable", "set", own, setCarbons},
-	{xmpp.NSCarbons, "disable", "set", own, setCarbons},
+	{xmpp.NSVCard, "vCard", "get", onAny, getVCard},
+	{xmpp.NSVCard, "vCard", "set", onSelf, setVCard},
+	{xmpp.NSPrivate, "query", "get", onSelf, getPrivate},
+	{xmpp.NSPrivate, "query", "set", onSelf, setPrivate},
+	{xmpp.NSBlocking, "blocklist", "get", onSelf, answerWith(element.New(xmpp.NSBlocking, "blocklist"))}, // XEP-0191 §3.2
+	{xmpp.NSBlocking, "block", "set", onSelf, refuse(stanza.NotAllowed, "nobody of the desk can be blocked")},
+	{xmpp.NSBlocking, "unblock", "set", onSelf, answerWith(nil)},
+	{xmpp.NSCarbons, "enable", "set", onSelf, setCarbons},
+	{xmpp.NSCarbons, "disable", "set", onSelf, setCarbons},
 	{xmpp.NSArchive, "query", "set", xmpp.OnAccount, queryArchive},
 	{xmpp.NSArchive, "query", "get", xmpp.OnAccount, answerWith(xmpp.ArchiveForm())}, // XEP-0313 §4.1.5
-	{xmpp.NSArchive, "metadata", "get", xmpp.OnAccount, getArchiveEnds},
+	{xmpp.NSArchive, "metadata", "get", xmpp.OnAccount, getArchiveMetadata},
 	{xmpp.NSArchive, "prefs", "get", xmpp.OnAccount, answerWith(archivePreferences)},
 	{xmpp.NSArchive, "prefs", "set", xmpp.OnAccount, refuse(stanza.NotAllowed, "the archive shows what the desk keeps; an admin sets for how long")},
 	{xmpp.NSPubSub, "pubsub", "set", xmpp.OnAccount, setNode},
-	{xmpp.NSPubSub, "pubsub", "get", xmpp.OnAccount | xmpp.OnBot, getNode}, // of a colleague what everybody may see
+	{xmpp.NSPubSub, "pubsub", "get", xmpp.OnAccount | xmpp.OnBot, getNode}, // OnBot covers colleagues' public nodes
 	{xmpp.NSPubSubOwner, "pubsub", "set", xmpp.OnAccount, clearNode},
 	{xmpp.NSUpload, "request", "get", xmpp.OnUpload, uploadSlot},
-	{xmpp.NSOffer, "si", "set", xmpp.OnChat, refuseOffer},
-	{xmpp.NSCommands, "command", "set", xmpp.OnServer | xmpp.OnBot | xmpp.OnChat, command},
+	{xmpp.NSOffer, "si", "set", xmpp.OnChat, refuseFileTransfer},
+	{xmpp.NSCommands, "command", "set", xmpp.OnServer | xmpp.OnBot | xmpp.OnChat, handleCommand},
 }
 
-// handleIQ handles an iq from a client.
+// handleIQ handles an IQ from a client.
 func (c *client) handleIQ(ctx context.Context, el *element.Element, j jid.JID, num uint32) {
 	target := c.r.domains.Target(j)
 	if target.Place == xmpp.AccountPlace && j.Resourcepart() != "" {
 		c.routeIQ(ctx, el, j)
 		return
 	}
+
 	if !xmpp.IsRequest(el) {
 		if target.Line != 0 {
-			c.lineAnswered(target.Line, el)
+			c.handleSlotPong(target.Line, el)
 			return
 		}
-		c.r.pending.answer(c.s.ID(), j.String(), el)
+		c.r.pending.resolve(c.s.ID(), j.String(), el)
 		return
 	}
+
 	if target.Place == xmpp.RoomsPlace {
-		c.r.rooms.IQ(ctx, c.inRooms(desk.Key{}), el, j)
+		c.r.rooms.IQ(ctx, c.roomClient(desk.Key{}), el, j)
 		return
 	}
 	if target.Line != 0 {
-		target.Chat = c.chatOnLine(ctx, target.Line)
+		target.Chat = c.chatInSlot(ctx, target.Line)
 	}
+
 	entity := c.entity(ctx, target)
 	if entity == 0 {
-		c.fail(el, noEntity(target), "")
+		c.fail(el, notFoundCondition(target), "")
 		return
 	}
+
 	q := request{client: c, iq: el, query: el.First(), target: target, num: num}
-	for _, s := range services {
+	for _, s := range iqRoutes {
 		if q.query.Is(s.ns, s.local) && strings.Contains(s.kinds, el.Attr("type")) && s.on&entity != 0 {
 			s.run(ctx, q)
 			return
@@ -97,7 +100,7 @@ func (c *client) handleIQ(ctx context.Context, el *element.Element, j jid.JID, n
 	c.fail(el, stanza.ServiceUnavailable, "")
 }
 
-// entity returns what an address is to this client, or 0 if the client may not see anything there.
+// entity returns the kind of entity at t, or 0 if there is none that the client may see.
 func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 	switch t.Place {
 	case xmpp.ServerPlace:
@@ -117,7 +120,7 @@ func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 			return xmpp.OnAccount
 		}
 		if _, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(t.Account) }); ok {
-			return xmpp.OnBot // of a colleague's address the same may be asked
+			return xmpp.OnBot // colleagues' bare JIDs support the same queries as the bot
 		}
 	case xmpp.ChatPlace:
 		if _, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(t.Chat) }); ok {
@@ -135,12 +138,12 @@ func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 	return 0
 }
 
-func noEntity(t xmpp.Target) stanza.Condition {
+func notFoundCondition(t xmpp.Target) stanza.Condition {
 	switch t.Place {
 	case xmpp.Elsewhere:
 		return stanza.RemoteServerNotFound
 	case xmpp.AccountPlace:
-		return stanza.ServiceUnavailable // RFC 6121 §8.5.1: the same for those who don't exist
+		return stanza.ServiceUnavailable // RFC 6121 §8.5.1: don't reveal whether the account exists
 	}
 	return stanza.ItemNotFound
 }
@@ -168,7 +171,7 @@ func entityTime(_ context.Context, q request) {
 		element.Text(xmpp.NSTime, "utc", q.r.cfg.Now().UTC().Format(time.RFC3339))))
 }
 
-// request is an iq that expects an answer.
+// request is an IQ of type get or set, with the client that sent it.
 type request struct {
 	*client
 	iq     *element.Element

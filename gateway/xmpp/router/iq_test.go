@@ -14,12 +14,13 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-func TestSmallServices(t *testing.T) {
+func TestBasicIQs(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
-	h.patron("p1", "Hello?")
+	h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	h.routers[0].departmentsStale.Set()
+
 	for name, tc := range map[string]struct{ to, kind, payload, want string }{
 		"ping the server":          {domain, "get", "<ping xmlns='urn:xmpp:ping'/>", ""},
 		"ping a chat":              {c1, "get", "<ping xmlns='urn:xmpp:ping'/>", ""},
@@ -50,7 +51,7 @@ func TestSmallServices(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotAnsweredBouncesAtOnce(t *testing.T) {
+func TestUnsupportedStanzasBounce(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	for name, tc := range map[string]struct{ to, kind, payload, want string }{
@@ -76,13 +77,14 @@ func TestWhatIsNotAnsweredBouncesAtOnce(t *testing.T) {
 			}
 		})
 	}
+
 	ana.write("someone@example.org", "hello")
 	if el := ana.Skip(xmpp.NSClient, "message"); xmpp.ReadError(el) != stanza.RemoteServerNotFound {
 		t.Errorf("a message to another server: %s", el)
 	}
 }
 
-func TestWhatClientsStoreIsKept(t *testing.T) {
+func TestClientStorage(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana := h.online("ana", 0)
 	for _, payload := range []string{
@@ -92,22 +94,26 @@ func TestWhatClientsStoreIsKept(t *testing.T) {
 		"<query xmlns='jabber:iq:roster'><item jid='zoe@example.org' name='Zoe'/></query>",
 	} {
 		if got := ana.ask("", "set", payload); got.Attr("type") != "result" {
-			t.Errorf("%s: %s", payload, got)
+			t.Errorf("%s: got %s, want a result", payload, got)
 		}
 	}
+
 	again := h.signIn("ana", 1)
 	if got := again.ask("", "get", "<query xmlns='jabber:iq:private'><storage xmlns='storage:bookmarks'/></query>"); !strings.Contains(got.String(), "name='x'") {
 		t.Errorf("private XML: %s", got)
 	}
+
 	ben := h.signIn("ben", 1)
 	if got := ben.ask("ana@"+domain, "get", "<vCard xmlns='vcard-temp'/>"); !strings.Contains(got.String(), "<FN>Ana L.</FN>") {
 		t.Errorf("card: %s", got)
 	}
+
 	roster := again.ask("", "get", "<query xmlns='jabber:iq:roster'/>").Child(xmpp.NSRoster, "query")
 	items := map[string]*element.Element{}
 	for item := range roster.Elements() {
 		items[item.Attr("jid")] = item
 	}
+
 	if b := items["ben@"+domain]; b.Attr("name") != "Benno" || b.ChildText(xmpp.NSRoster, "group") != "Friends" || b.Attr("subscription") != "both" {
 		t.Errorf("ben: %s", b)
 	}
@@ -117,51 +123,57 @@ func TestWhatClientsStoreIsKept(t *testing.T) {
 	if items[bot] == nil || items["lena@"+domain] == nil {
 		t.Errorf("the list lacks the desk's own: %s", roster)
 	}
+
 	ana.Send("<iq type='set' id='rm'><query xmlns='jabber:iq:roster'><item jid='ben@" + domain + "' subscription='remove'/></query></iq>")
-	for ana.pushed("ben@"+domain).Attr("name") != "Ben Okoro" { // the push of Benno may come first
+	for ana.expectPush("ben@"+domain).Attr("name") != "Ben Okoro" { // the push of Benno may come first
 	}
 }
 
-// A contact is asked for, or looked for, and is there at once; taking a chat off the list does not work and is explained.
-func TestContactsAreTheDesks(t *testing.T) {
+// A contact is asked for, or looked for, and is there at once; taking a chat off the list does not
+// work and is explained.
+func TestRosterEdits(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
-	h.patron("p1", "Hello?")
+	h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	ana.Send("<presence type='subscribe' to='" + c1 + "'/>")
-	if el := ana.presence(c1); el.Attr("type") != "subscribed" {
+	if el := ana.expectPresence(c1); el.Attr("type") != "subscribed" {
 		t.Errorf("got %s", el)
 	}
+
 	for _, nobody := range []string{"zoe@" + domain, "c99@chat." + domain, "nothing@chat." + domain} {
 		ana.Send("<presence type='subscribe' to='" + nobody + "'/>")
-		if el := ana.presence(nobody); el.Attr("type") != "unsubscribed" {
+		if el := ana.expectPresence(nobody); el.Attr("type") != "unsubscribed" {
 			t.Errorf("got %s", el)
 		}
 	}
+
 	two := ana.ask("", "set", "<query xmlns='jabber:iq:roster'><item jid='a@b.example'/><item jid='c@b.example'/></query>")
 	if xmpp.ReadError(two) != stanza.BadRequest {
 		t.Errorf("got %s", two)
 	}
+
 	ana.Send("<presence type='probe' to='" + bot + "'/>")
-	ana.presence(bot)
+	ana.expectPresence(bot)
 	ana.Send("<iq type='set' id='rm'><query xmlns='jabber:iq:roster'><item jid='" + c1 + "' subscription='remove'/></query></iq>")
 	ana.receive(bot, "A chat stays on the list")
 	ana.Send("<iq type='set' id='rm2'><query xmlns='jabber:iq:roster'><item jid='" + c1 + "' name='mine'/></query></iq>")
-	if item := ana.pushed(c1); item.Attr("subscription") != "to" {
+	if item := ana.expectPush(c1); item.Attr("subscription") != "to" {
 		t.Errorf("got %s", item)
 	}
 }
 
 // Pidgin puts each new group above those that it has.
-func TestTheContactListBeginsWithItsLastGroup(t *testing.T) {
+func TestRosterGroupsInReverseOrder(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
-	h.patron("p1", "Hello?")
+	h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	var groups []string
 	for item := range ana.ask("", "get", "<query xmlns='jabber:iq:roster'/>").Child(xmpp.NSRoster, "query").Elements() {
 		groups = append(groups, item.ChildText(xmpp.NSRoster, "group"))
 	}
+
 	if got := slices.Compact(groups); !slices.Equal(got, []string{groupStaff, groupDesk, groupWaiting}) {
 		t.Errorf("the groups come as %q", got)
 	}
@@ -171,12 +183,13 @@ func TestTheContactListBeginsWithItsLastGroup(t *testing.T) {
 func TestCommandsAsForms(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
-	p := h.patron("p1", "Hello?")
+	p := h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	const ns = "xmlns='http://jabber.org/protocol/commands'"
 	if got := ana.ask(c1, "set", "<command "+ns+" node='claim' action='execute'/>").Child(xmpp.NSCommands, "command"); got.Attr("status") != "completed" {
 		t.Fatalf("claim: %s", got)
 	}
+
 	ana.receive(c1, "Hello?")
 	ana.write(c1, "Good morning.")
 	begun := ana.ask(c1, "set", "<command "+ns+" node='close' action='execute'/>").Child(xmpp.NSCommands, "command")
@@ -185,22 +198,26 @@ func TestCommandsAsForms(t *testing.T) {
 	if begun.Attr("status") != "executing" || form.Attr("type") != "form" {
 		t.Fatalf("close: %s", begun)
 	}
+
 	var tags string
 	for f := range form.Elements() {
 		if f.Attr("type") == "list-multi" {
 			tags = f.Attr("var")
 		}
 	}
+
 	ben := h.online("ben", 0)
 	stolen := ben.ask(c1, "set", "<command "+ns+" node='close' sessionid='"+id+"' action='complete'/>")
 	if stolen.Attr("type") != "error" {
 		t.Errorf("a form of somebody else's: %s", stolen)
 	}
+
 	done := ana.ask(c1, "set", "<command "+ns+" node='close' sessionid='"+id+"' action='complete'><x xmlns='jabber:x:data' type='submit'>"+
 		"<field var='"+tags+"'><value>renewals</value></field></x></command>").Child(xmpp.NSCommands, "command")
 	if done.Attr("status") != "completed" || done.Child(xmpp.NSCommands, "note").Attr("type") != "info" {
 		t.Errorf("close: %s", done)
 	}
+
 	err := h.View(h.ctx, p, func(r desk.Reader) error {
 		c, err := r.Chat(1)
 		if err == nil && (c.State != desk.Closed || !slices.Equal(c.Tags, []string{"renewals"})) {
@@ -211,6 +228,7 @@ func TestCommandsAsForms(t *testing.T) {
 	if err != nil {
 		t.Error(err)
 	}
+
 	begun = ana.ask(domain, "set", "<command "+ns+" node='queue'/>").Child(xmpp.NSCommands, "command")
 	if begun.Attr("status") != "completed" {
 		t.Errorf("queue, at the domain: %s", begun)

@@ -15,8 +15,8 @@ import (
 	"refdesk/gateway/xmpp"
 )
 
-// maxJobs limits the waiting jobs of a member. Beyond it the member's sessions end: their clients sign in again and get what
-// they have missed.
+// maxJobs limits a member's job queue. On overflow its sessions are closed, and the clients catch
+// up when they reconnect.
 const maxJobs = 4096
 
 // member is an account that has sessions on this node. Its jobs run one after another, in order.
@@ -27,50 +27,60 @@ type member struct {
 	ids     *xmpp.ArchiveIDs
 	worker  *gateway.Worker // runs the jobs
 
-	starting    sync.Mutex // held while the member subscribes to its events
-	unsubscribe func()     // nil until then
+	startMu     sync.Mutex // held while the member subscribes to its events
+	unsubscribe func()     // nil until subscribed
 	cancel      context.CancelFunc
 
 	mu      sync.Mutex
-	ctx     context.Context // of the jobs, which wait until the member has subscribed; nil until then
+	ctx     context.Context // passed to jobs; nil until subscribed, and no job runs before that
 	jobs    []func(context.Context)
-	clients []*client // replaced, never changed
+	clients []*client // copy-on-write
 	refs    int       // guarded by Router.mu
 
 	// Only jobs use the following fields.
-	seq         uint64               // of the last event handled
-	roster      pushedRoster         // the contact list that the clients have
-	chats       map[uint64]bool      // chats that the account has a part in
-	closed      map[uint64]desk.Time // closed chats on the list, with the time when that was noticed
-	tickets     map[uint64]bool      // tickets that the account has opened but that aren't assigned to it
-	lines       *desk.FixedLines     // as of linesRead; nil: the account has never had any
-	linesRead   bool                 // lines is current
-	busy        map[uint64]bool      // lines on the list with a chat
-	recentRings []desk.Time          // of the last minute
-	bundledAt   desk.Time            // when rings were last combined
+	seq             uint64               // of the last event handled
+	roster          pushedRoster         // the roster as last pushed to the clients
+	chats           map[uint64]bool      // chats that the account participates in
+	closed          map[uint64]desk.Time // closed chats still in the roster, and since when
+	tickets         map[uint64]bool      // tickets that the account has opened but that aren't assigned to it
+	slots           *desk.FixedLines     // cached; nil if the account never used slots
+	slotsLoaded     bool                 // the slots cache is valid
+	busySlots       map[uint64]bool      // slots that hold an open chat
+	recentRings     []desk.Time          // times of the rings within ringWindow
+	lastRingSummary desk.Time            // when the last ring summary was sent
 
 	lost map[uint64]desk.Event // by chat, see noteLost
 }
 
 var _ gateway.Subscriber = (*member)(nil)
 
-// join returns the account's member. The caller must call leave.
-func (r *Router) join(ctx context.Context, account string) (*member, error) {
+// acquireMember returns the account's member, creating it if necessary. The caller must call
+// releaseMember.
+func (r *Router) acquireMember(ctx context.Context, account string) (*member, error) {
 	r.mu.Lock()
 	m := r.members[account]
 	if m == nil {
 		m = &member{
-			r: r, account: account, actor: desk.StaffActor(account, ""), ids: xmpp.NewArchiveIDs(r.cfg.IDs, r.domains.Account(account)),
-			chats: map[uint64]bool{}, closed: map[uint64]desk.Time{}, tickets: map[uint64]bool{}, busy: map[uint64]bool{},
-			lost: map[uint64]desk.Event{},
+			r:         r,
+			account:   account,
+			actor:     desk.StaffActor(account, ""),
+			ids:       xmpp.NewArchiveIDs(r.cfg.IDs, r.domains.Account(account)),
+			chats:     map[uint64]bool{},
+			closed:    map[uint64]desk.Time{},
+			tickets:   map[uint64]bool{},
+			busySlots: map[uint64]bool{},
+			lost:      map[uint64]desk.Event{},
 		}
+
 		m.worker = gateway.NewWorker(m.work)
 		r.members[account] = m
 	}
+
 	m.refs++
 	r.mu.Unlock()
+
 	if err := m.start(ctx); err != nil {
-		r.leave(m)
+		r.releaseMember(m)
 		return nil, err
 	}
 	return m, nil
@@ -78,16 +88,21 @@ func (r *Router) join(ctx context.Context, account string) (*member, error) {
 
 // start subscribes to the account's events, once, and starts the jobs.
 func (m *member) start(ctx context.Context) error {
-	m.starting.Lock()
-	defer m.starting.Unlock()
+	m.startMu.Lock()
+	defer m.startMu.Unlock()
+
 	if m.unsubscribe != nil {
 		return nil
 	}
+
 	at, unsubscribe, err := m.r.events.Subscribe(ctx, m.account, m)
 	if err != nil {
 		return err
 	}
-	m.unsubscribe, m.seq = unsubscribe, at.Seq
+
+	m.unsubscribe = unsubscribe
+	m.seq = at.Seq
+
 	m.mu.Lock()
 	m.ctx, m.cancel = context.WithCancel(m.r.ctx)
 	m.mu.Unlock()
@@ -95,8 +110,8 @@ func (m *member) start(ctx context.Context) error {
 	return nil
 }
 
-// leave undoes join. The last one to leave ends the member.
-func (r *Router) leave(m *member) {
+// releaseMember drops a reference to m, and stops m if it was the last.
+func (r *Router) releaseMember(m *member) {
 	r.mu.Lock()
 	m.refs--
 	last := m.refs == 0
@@ -104,14 +119,16 @@ func (r *Router) leave(m *member) {
 		delete(r.members, m.account)
 	}
 	if len(r.members) == 0 {
-		r.presence.forget()
+		r.presence.reset()
 	}
 	r.mu.Unlock()
 	if !last {
 		return
 	}
-	m.starting.Lock()
-	defer m.starting.Unlock()
+
+	m.startMu.Lock()
+	defer m.startMu.Unlock()
+
 	if m.unsubscribe != nil {
 		m.unsubscribe()
 		m.cancel()
@@ -122,11 +139,13 @@ func (r *Router) leave(m *member) {
 // work runs the jobs that are queued.
 func (m *member) work() {
 	m.mu.Lock()
-	ctx, jobs := m.ctx, m.jobs
+	ctx := m.ctx
+	jobs := m.jobs
 	if ctx != nil {
 		m.jobs = nil
 	}
 	m.mu.Unlock()
+
 	for _, job := range jobs {
 		if ctx == nil || ctx.Err() != nil {
 			return
@@ -139,14 +158,16 @@ func (m *member) work() {
 func (m *member) post(job func(context.Context)) {
 	m.mu.Lock()
 	m.jobs = append(m.jobs, job)
-	over := len(m.jobs) > maxJobs
-	if over {
+	overflow := len(m.jobs) > maxJobs
+	if overflow {
 		m.jobs = nil
 	}
+
 	clients := m.clients
 	m.mu.Unlock()
+
 	m.worker.Wake()
-	if over {
+	if overflow {
 		for _, c := range clients {
 			c.s.Close(stream.ResourceConstraint)
 		}
@@ -182,10 +203,10 @@ func (m *member) allClients() []*client {
 	return m.clients
 }
 
-// clientsThat returns the clients for whose state fits is true.
-func (m *member) clientsThat(fits func(clientState) bool) (out []*client) {
+// filterClients returns the clients whose state satisfies match.
+func (m *member) filterClients(match func(clientState) bool) (out []*client) {
 	for _, c := range m.allClients() {
-		if fits(c.snapshot()) {
+		if match(c.snapshot()) {
 			out = append(out, c)
 		}
 	}
@@ -193,9 +214,9 @@ func (m *member) clientsThat(fits func(clientState) bool) (out []*client) {
 }
 
 // reachable returns the clients that accept messages.
-func (m *member) reachable() []*client { return m.clientsThat(clientState.takesMessages) }
+func (m *member) reachable() []*client { return m.filterClients(clientState.acceptsMessages) }
 
-// read returns the result of get with the account's rights, and whether it succeeded.
+// read runs get with the account's permissions. It logs any error and reports success.
 func read[T any](ctx context.Context, m *member, get func(desk.Reader) (T, error)) (v T, ok bool) {
 	v, err := desk.Read(ctx, m.r.store, m.actor, get)
 	if err != nil && ctx.Err() == nil {
@@ -204,13 +225,13 @@ func read[T any](ctx context.Context, m *member, get func(desk.Reader) (T, error
 	return v, err == nil
 }
 
-// view is read for what has no result.
+// view is like read, for a function that only returns an error.
 func (m *member) view(ctx context.Context, f func(desk.Reader) error) bool {
 	_, ok := read(ctx, m, func(r desk.Reader) (struct{}, error) { return struct{}{}, f(r) })
 	return ok
 }
 
-// get is read for what has no error of its own.
+// get is like read, for a function that cannot fail.
 func get[T any](ctx context.Context, m *member, f func(desk.Reader) T) (v T, ok bool) {
 	return read(ctx, m, func(r desk.Reader) (T, error) { return f(r), nil })
 }

@@ -24,8 +24,10 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 	if el.Attr("type") == xmpp.TypeError && target.Place != xmpp.AccountPlace {
 		return
 	}
+
 	switch target.Place {
-	case xmpp.BotPlace, xmpp.ChatDomain, xmpp.ServerPlace, xmpp.DepartmentPlace, xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
+	case xmpp.BotPlace, xmpp.ChatDomain, xmpp.ServerPlace, xmpp.DepartmentPlace,
+		xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
 		c.messageToDesk(ctx, el, target, j.Bare().String(), num)
 	case xmpp.AccountPlace:
 		c.messageToColleague(ctx, el, j, num)
@@ -38,74 +40,94 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 	}
 }
 
-// placeOf returns the place that an address stands for in the console.
+// placeOf converts a JID's target to the console's chat or ticket context.
 func placeOf(at xmpp.Target) console.Place { return console.Place{Chat: at.Chat, Ticket: at.Ticket} }
 
-// messageToDesk handles a message to the bot, a chat, a line or a ticket.
+// messageToDesk passes a message for the bot, a chat, a slot or a ticket to the console.
 func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp.Target, from string, num uint32) {
-	if method, yes := xmpp.Encrypted(el); yes {
+	if method, encrypted := xmpp.Encrypted(el); encrypted {
 		c.fail(el, stanza.NotAcceptable, "the desk can't read encrypted messages")
-		c.say(from, notSent(method)+" "+decryptionHelp(c.s.Resource()))
+		c.sendNotice(from, encryptedNotice(method)+" "+disableEncryptionHelp(c.s.Resource()))
 		return
 	}
+
 	if id, kind := changedMessage(el); kind != "" && at.Chat+at.Line+at.Ticket != 0 {
 		c.changeLine(ctx, el, at, from, id, kind, num)
 		return
 	}
+
 	if why := unsupportedChange(el); why != "" {
 		c.fail(el, stanza.FeatureNotImplemented, why)
-		c.say(from, "Nothing was changed: "+why+".")
+		c.sendNotice(from, "Nothing was changed: "+why+".")
 		return
 	}
+
 	body, reply := xmpp.ReplyBody(el)
-	body = withAddress(el, body)
+	body = withOOBURL(el, body)
 	if body == "" {
 		c.staffTyping(ctx, at, el)
 		return
 	}
-	c.writingIn = 0 // the desk learns it from the text
-	on := c.readsLine(at.Line)
+
+	c.draftingTicket = 0 // posting the text clears the typing state on the desk
+	guard := c.newSlotGuard(at.Line)
 	pasted := c.inPaste(ctx, from, body)
 	defer c.finishedLine()
+
 	a, notified, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
-		in.Line, in.Saw = at.Line, on.saw
-		in.Resend, in.Body, in.Reply, in.Pasted = resendID(el, from, body), body, reply, pasted
+		in.Line = at.Line
+		in.Saw = guard.saw
+		in.Resend = resendID(el, from, body)
+		in.Body = body
+		in.Reply = reply
+		in.Pasted = pasted
 		return c.r.console.Handle(ctx, in)
 	})
 	if !ok {
 		return
 	}
+
 	if notified && a.Posted {
-		c.say(from, "Your message has been sent after all, just once.")
+		c.sendNotice(from, "Your message has been sent after all, just once.")
 	}
-	c.noteWritten(cmp.Or(at.Chat, on.found.Chat), lineID(el))
-	c.answerMessage(el, from, a, on)
+
+	c.noteWritten(cmp.Or(at.Chat, guard.found.Chat), lineID(el))
+	c.answerMessage(el, from, a, guard)
 	c.trackReceipts(el, a)
 }
 
-// answerMessage gives the sender of a message the console's answer.
-func (c *client) answerMessage(el *element.Element, from string, a console.Answer, on *lineReader) {
+// answerMessage sends the console's response to the sender of el.
+func (c *client) answerMessage(el *element.Element, from string, a console.Answer, guard *slotGuard) {
 	if a.Refused != nil && a.Command == "" {
-		c.fail(el, condition(a.Refused), a.Written())
+		c.fail(el, errorCondition(a.Refused), a.Written())
 	}
 	if a.Command == console.HistoryCommand {
-		c.sayToDevice(from, a.Written())
+		c.sendDeviceNotice(from, a.Written())
 	} else {
-		c.answerOnLine(from, a.Written(), on)
+		c.replyOnSlot(from, a.Written(), guard)
 	}
 }
 
-// runConsole calls the console until the desk has decided, and opens the ticket that the answer names, if any. notified and ok
-// are as for retry.
+// runConsole calls run until the outcome is known, and opens the ticket that the response names, if
+// any. See retry for notified and ok.
 func (c *client) runConsole(
-	ctx context.Context, el *element.Element, place console.Place, num uint32, run func(console.Input) (console.Answer, error),
+	ctx context.Context, el *element.Element, place console.Place, num uint32,
+	run func(console.Input) (console.Answer, error),
 ) (a console.Answer, notified, ok bool) {
 	in := console.Input{
-		Actor: c.actor, Key: c.key(num), Place: place, ID: lineID(el), Got: c.delivered.get, Typing: c.r.typing.active, Rooms: c.roomAddresses(ctx),
+		Actor:  c.actor,
+		Key:    c.key(num),
+		Place:  place,
+		ID:     lineID(el),
+		Got:    c.delivered.get,
+		Typing: c.r.typing.active,
+		Rooms:  c.roomAddresses(ctx),
 	}
+
 	if at, ok := xmpp.ReadDelay(el); ok {
 		in.Delayed = desk.At(at)
 	}
+
 	notified, ok = c.retry(ctx, el, func() (err error) {
 		a, err = run(in)
 		return err
@@ -116,11 +138,12 @@ func (c *client) runConsole(
 		}
 		c.m.await(ctx, func(work context.Context) { c.m.openTicket(work, c, a.Open) })
 	}
+
 	return a, notified, ok
 }
 
-// privatePrefix begins the ids of lines that aren't copied to the sender's other clients (XEP-0280 §9). Every node makes copies,
-// and the text and the id are all that the nodes have of a message.
+// privatePrefix marks the IDs of messages that must not be carbon-copied (XEP-0280 §9). The flag
+// travels in the ID because other nodes, which also send carbons, only see the ID and the text.
 const privatePrefix = "private:"
 
 func lineID(el *element.Element) string {
@@ -130,8 +153,8 @@ func lineID(el *element.Element) string {
 	return el.Attr("id")
 }
 
-// condition returns the stanza error condition for a refusal.
-func condition(refused *desk.Error) stanza.Condition {
+// errorCondition maps a domain error to a stanza error condition.
+func errorCondition(refused *desk.Error) stanza.Condition {
 	switch refused.Code {
 	case desk.Conflict:
 		return stanza.Conflict
@@ -149,7 +172,8 @@ func condition(refused *desk.Error) stanza.Condition {
 	return stanza.NotAllowed
 }
 
-// resendID returns what identifies a line that a client without stream management sends again after its connection broke.
+// resendID returns a deduplication key for a message, in case a client without stream management
+// resends it after reconnecting.
 func resendID(el *element.Element, to, body string) string {
 	id := cmp.Or(xmpp.OriginID(el), el.Attr("id"))
 	if id == "" {
@@ -159,17 +183,17 @@ func resendID(el *element.Element, to, body string) string {
 	return hex.EncodeToString(sum[:24])
 }
 
-// notSent says that a message was encrypted and therefore not sent.
-func notSent(method string) string {
+// encryptedNotice returns the text for a message that was rejected because it is encrypted.
+func encryptedNotice(method string) string {
 	if method == xmpp.FileEncryption {
 		return "Not sent: your file was encrypted and the desk can't read it."
 	}
 	return "Not sent: your message was encrypted (" + method + ") and the desk can't read it."
 }
 
-// decryptionHelp says how to turn off encryption for one conversation in a client. The requested resource contains the client's
-// name.
-func decryptionHelp(resource string) string {
+// disableEncryptionHelp returns instructions for turning off encryption in one conversation. It
+// guesses the client from the requested resource.
+func disableEncryptionHelp(resource string) string {
 	resource = strings.ToLower(resource)
 	for _, known := range []struct{ name, how string }{
 		{"conversations", "In Conversations: tap the lock above the text and choose “Clear text”."},
@@ -184,5 +208,6 @@ func decryptionHelp(resource string) string {
 			return known.how + " Then send it again."
 		}
 	}
+
 	return "Turn off encryption for this contact in your chat program, then send it again."
 }

@@ -10,27 +10,29 @@ import (
 	"refdesk/gateway/console"
 )
 
-// greet sends a client what its initial presence entitles it to: who is online, what its account has missed, and the chats that
-// are ringing.
-func (m *member) greet(ctx context.Context, c *client) {
-	if !m.roster.known() {
+// handleInitialPresence sends a newly available client its contacts' presence, its offline messages
+// and the current rings.
+func (m *member) handleInitialPresence(ctx context.Context, c *client) {
+	if !m.roster.loaded() {
 		if _, ok := m.readRoster(ctx); !ok {
 			return
 		}
 	}
-	if c.shared == nil { // else the library's server asks for each contact
+
+	if c.shared == nil { // otherwise the library's server probes each contact
 		m.sendContactsPresence(ctx, c, "")
 	}
-	if c.snapshot().takesMessages() {
+
+	if c.snapshot().acceptsMessages() {
 		m.deliverMissed(ctx, c)
-		m.remindOfLines(ctx, c, "")
+		m.remindOfSlots(ctx, c, "")
 		m.ringWaiting(ctx, c, "")
-		m.callToHelp(ctx, c)
+		m.ringHelpCalls(ctx, c)
 	}
 }
 
-// deliverMissed sends a client everything that the account's clients haven't acknowledged, with time stamps (XEP-0160). That is
-// the lines of its chats, which of them it has lost, and colleagues' messages.
+// deliverMissed sends a client the unacknowledged events as offline messages (XEP-0160): chat
+// messages, notices of lost chats, and direct messages.
 func (m *member) deliverMissed(ctx context.Context, c *client) {
 	from, ok := get(ctx, m, func(r desk.Reader) desk.Cursor {
 		at := r.Cursor()
@@ -40,7 +42,8 @@ func (m *member) deliverMissed(ctx context.Context, c *client) {
 	if !ok {
 		return
 	}
-	to := recipients{clients: []*client{c}, late: true, read: c.snapshot().readArchive}
+
+	to := recipients{clients: []*client{c}, delayed: true, archiveSynced: c.snapshot().archiveSynced}
 	for b, err := range m.r.store.Follow(ctx, m.actor, desk.TopicAccount(m.account), from) {
 		if errors.Is(err, &desk.Error{Code: desk.TooOld}) {
 			m.introduceAll(ctx, to)
@@ -48,28 +51,31 @@ func (m *member) deliverMissed(ctx context.Context, c *client) {
 		if err != nil {
 			return
 		}
+
 		for _, e := range b.Events {
 			if e.Seq <= m.seq {
 				m.handleMissed(ctx, e, to)
 			}
 		}
+
 		if b.Cursor.Seq >= m.seq {
 			return
 		}
 	}
 }
 
-// handleMissed shows an event that happened while none of the account's clients was online, if it still concerns the account.
+// handleMissed delivers an event that occurred while the account was offline, if it is still
+// relevant.
 func (m *member) handleMissed(ctx context.Context, e desk.Event, to recipients) {
-	if to.read && m.archives(e) {
+	if to.archiveSynced && m.isArchived(e) {
 		return
 	}
 	switch e.Kind {
 	case desk.MessageSent:
-		m.message(ctx, e, to)
+		m.deliverDirectMessage(ctx, e, to)
 	case desk.LinePosted:
 		if e.Staff != m.account && m.takesPart(ctx, e.Chat) {
-			m.line(ctx, e, to)
+			m.deliverLine(ctx, e, to)
 		}
 	case desk.LineRedacted:
 		if e.Staff != m.account && m.takesPart(ctx, e.Chat) {
@@ -78,7 +84,7 @@ func (m *member) handleMissed(ctx context.Context, e desk.Event, to recipients) 
 	case desk.LinkRestored:
 		m.linkRestored(ctx, e, to)
 	case desk.EntryAdded:
-		m.entry(ctx, e, to)
+		m.deliverEntry(ctx, e, to)
 	case desk.TicketAssigned:
 		if e.To == m.account && e.Staff != m.account && m.ownsTicket(ctx, e.Ticket) {
 			m.introduceTicket(ctx, e, to)
@@ -103,20 +109,21 @@ func (m *member) handleMissed(ctx context.Context, e desk.Event, to recipients) 
 			m.announce(ctx, e, to)
 		}
 	case desk.ChatClosed:
-		if chat, ok := read(ctx, m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(e.Chat) }); ok && chat.ClosedAt == e.At {
+		chat, ok := read(ctx, m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(e.Chat) })
+		if ok && chat.ClosedAt == e.At {
 			m.announce(ctx, e, to)
 		}
 	}
 }
 
-// takesPart reports whether the account has a part in a chat.
+// takesPart reports whether the account participates in a chat.
 func (m *member) takesPart(ctx context.Context, number uint64) bool {
 	chat, ok := read(ctx, m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(number) })
-	return ok && hasPart(chat, m.account)
+	return ok && isParticipant(chat, m.account)
 }
 
-// introduceAll introduces the account's chats, and its tickets with something unread, from their records. It replaces
-// deliverMissed if the events are too old.
+// introduceAll introduces the account's chats and unread tickets from their records. It is the
+// fallback for when the missed events have been pruned.
 func (m *member) introduceAll(ctx context.Context, to recipients) {
 	var chats []*desk.Chat
 	var at desk.Cursor
@@ -125,12 +132,20 @@ func (m *member) introduceAll(ctx context.Context, to recipients) {
 		chats = r.Chats(desk.ChatFilter{Owner: m.account})
 		return m.listedTickets(r)
 	})
+
 	for _, ticket := range tickets {
 		if ticket.UnreadFor(m.account) > 0 && ticket.Assignee == m.account {
-			m.introduceTicket(ctx, desk.Event{Kind: desk.TicketAssigned, Ticket: ticket.Number, Seq: at.Seq, At: ticket.Updated}, to)
+			m.introduceTicket(ctx, desk.Event{
+				Kind:   desk.TicketAssigned,
+				Ticket: ticket.Number,
+				Seq:    at.Seq,
+				At:     ticket.Updated,
+			}, to)
 		}
 	}
-	for _, chat := range chats { // no event of the archive tells of them: a client that has read it may have them twice
+
+	// These introductions have no archive ID, so a client that synced MAM may show duplicates.
+	for _, chat := range chats {
 		m.introduceChat(ctx, desk.Event{Chat: chat.Number, Seq: at.Seq, At: chat.ClaimedAt}, to)
 	}
 }

@@ -17,16 +17,16 @@ import (
 )
 
 // disconnect ends a client's connection without a word and waits until the desk knows.
-func (h *testDesk) disconnect(s *staffer) {
+func (h *testDesk) disconnect(s *staffClient) {
 	h.t.Helper()
 	s.Conn.Close()
-	h.until(func(r desk.Reader) bool {
+	h.waitUntil(func(r desk.Reader) bool {
 		return len(r.Sessions(s.name)) == 0
 	})
 }
 
-// until waits for the desk's state to fulfil cond.
-func (h *testDesk) until(cond func(desk.Reader) bool) {
+// waitUntil waits for the desk's state to fulfil cond.
+func (h *testDesk) waitUntil(cond func(desk.Reader) bool) {
 	h.t.Helper()
 	for ok := false; !ok; {
 		changed := h.Changed()
@@ -43,17 +43,18 @@ func (h *testDesk) until(cond func(desk.Reader) bool) {
 // position is how far an account's clients are known to have come.
 func (h *testDesk) position(account string) (n uint64) {
 	h.t.Helper()
-	h.until(func(r desk.Reader) (ok bool) {
+	h.waitUntil(func(r desk.Reader) (ok bool) {
 		n = r.Position(account)
 		return true
 	})
 	return n
 }
 
-func TestWhatCameMeanwhileComesWithItsTime(t *testing.T) {
+func TestOfflineMessagesHaveDelay(t *testing.T) {
 	h := newTestDesk(t, 2)
-	ana, ben := h.online("ana", 0), h.online("ben", 1)
-	p := h.patron("p1", "Hello?")
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 1)
+	p := h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	ana.write(bot, "1")
 	h.confirm(ana, ana.receive(c1, "Hello?"))
@@ -61,7 +62,7 @@ func TestWhatCameMeanwhileComesWithItsTime(t *testing.T) {
 
 	h.say(p, 1, "Are you still there?")
 	ben.write("ana@desk.example", "Your chat is waiting.")
-	ben.settle()
+	ben.sync()
 	again := h.reconnect("ana", 1)
 	var got []string
 	for len(got) < 2 {
@@ -76,16 +77,16 @@ func TestWhatCameMeanwhileComesWithItsTime(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	again.write(c1, "Yes, here I am.")
-	again.settle()
-	h.reads(p, "Hello?", "Are you still there?", "Yes, here I am.")
+	again.sync()
+	h.assertTranscript(p, "Hello?", "Are you still there?", "Yes, here I am.")
 }
 
-// A client without stream management changes networks while its old connection still looks open: what was written there and never
-// read comes again, and once only when it was read.
-func TestALineThatNobodyReadComesAgain(t *testing.T) {
+// A client without stream management changes networks while its old connection still looks open:
+// what was written there and never read comes again, and once only when it was read.
+func TestUnacknowledgedMessageIsRedelivered(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
-	ana.settle()
+	ana.sync()
 	ana.Mute = true
 	h.say(p, 1, "Are you still there?")
 	ana.receive(c1, "Are you still there?") // by the socket, not by the person: the ping behind it has no answer
@@ -93,6 +94,7 @@ func TestALineThatNobodyReadComesAgain(t *testing.T) {
 	if el := again.receive(c1, "Are you still there?"); el.Child(xmpp.NSDelay, "delay") == nil {
 		t.Errorf("without its time: %s", el)
 	}
+
 	h.say(p, 1, "Hello?!")
 	h.confirm(again, again.receive(c1, "Hello?!"))
 	third := h.device("ana", "phone", 0)
@@ -102,7 +104,8 @@ func TestALineThatNobodyReadComesAgain(t *testing.T) {
 	}
 }
 
-// A client's connection breaks, and it comes back to the same node: it gets what it missed with its time, and is rung again.
+// A client's connection breaks, and it comes back to the same node: it gets what it missed with its
+// time, and is rung again.
 func TestAClientThatComesBackHasMissedNothing(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
@@ -111,13 +114,14 @@ func TestAClientThatComesBackHasMissedNothing(t *testing.T) {
 	ana.Conn.Close()
 	lost := func(want bool) {
 		t.Helper()
-		h.until(func(r desk.Reader) bool {
+		h.waitUntil(func(r desk.Reader) bool {
 			all := r.Sessions("ana")
 			return len(all) == 1 && all[0].Lost == want
 		})
 	}
 	lost(true)
-	said, m := h.say(p, 1, "Are you still there?"), h.routers[0].member("ana")
+	said := h.say(p, 1, "Are you still there?")
+	m := h.routers[0].member("ana")
 	testenv.Eventually(t, "the line waits for the client", func() (queued bool) {
 		m.await(h.ctx, func(context.Context) { queued = m.seq >= said.Seq })
 		return queued
@@ -127,15 +131,15 @@ func TestAClientThatComesBackHasMissedNothing(t *testing.T) {
 	if el := again.Next(); !el.Is(xmpp.NSSM, "resumed") {
 		t.Fatalf("got %s", el)
 	}
-	back := &staffer{Client: again, t: t, name: "ana"}
+	back := &staffClient{Client: again, t: t, name: "ana"}
 	if el := back.receive(c1, "Are you still there?"); el.Child(xmpp.NSDelay, "delay") == nil {
 		t.Errorf("without its time: %s", el)
 	}
 	lost(false)
 	back.write(c1, "Yes.")
-	back.settle()
-	h.reads(p, "Hello?", "Are you still there?", "Yes.")
-	h.patron("p2", "Is it raining?")
+	back.sync()
+	h.assertTranscript(p, "Hello?", "Are you still there?", "Yes.")
+	h.openChat("p2", "Is it raining?")
 	back.receive(bot, "2 Ida")
 }
 
@@ -153,7 +157,7 @@ func (h *testDesk) resume(node int, id string) *xmpptest.Client {
 }
 
 // reconnect signs in and sends presence without reading what comes.
-func (h *testDesk) reconnect(name string, node int) *staffer {
+func (h *testDesk) reconnect(name string, node int) *staffClient {
 	h.t.Helper()
 	s := h.signIn(name, node)
 	s.Send("<presence/>")
@@ -164,11 +168,11 @@ func (h *testDesk) reconnect(name string, node int) *staffer {
 func TestASecondClientIsRungToo(t *testing.T) {
 	h := newTestDesk(t, 1)
 	pc := h.online("ana", 0)
-	h.patron("p1", "Hello?")
+	h.openChat("p1", "Hello?")
 	pc.receive(bot, "1 Ida")
 	phone := h.connect(0)
 	phone.Login(h.client, "ana", password, "phone")
-	s := &staffer{Client: phone, t: t, name: "ana"}
+	s := &staffClient{Client: phone, t: t, name: "ana"}
 	s.Send("<presence/>")
 	s.receive(bot, "1 Ida")
 }
@@ -178,10 +182,11 @@ func TestANegativePriorityTakesNoMessages(t *testing.T) {
 	ben := h.online("ben", 0)
 	ana := h.signIn("ana", 0)
 	ana.Send("<presence><priority>-1</priority></presence>")
-	ana.settle()
-	h.patron("p1", "Hello?")
+	ana.sync()
+	h.openChat("p1", "Hello?")
 	ben.receive(bot, "1 Ida")
 	ana.Send("<iq type='get' id='last'><ping xmlns='urn:xmpp:ping'/></iq>")
+
 	for {
 		el := ana.Next()
 		if el.Local == "message" {
@@ -193,7 +198,8 @@ func TestANegativePriorityTakesNoMessages(t *testing.T) {
 	}
 }
 
-// The stream breaks in the middle; on another node the client learns how far it got and sends the rest again.
+// The stream breaks in the middle; on another node the client learns how far it got and sends the
+// rest again.
 func TestResumingOnAnotherNodeDoublesNothing(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana, p := h.claimedChat()
@@ -214,10 +220,10 @@ func TestResumingOnAnotherNodeDoublesNothing(t *testing.T) {
 	if again.JID != "ana@desk.example/pc" {
 		t.Errorf("the dead session kept its resource: %s", again.JID)
 	}
-	s := &staffer{Client: again, t: t, name: "ana"}
+	s := &staffClient{Client: again, t: t, name: "ana"}
 	s.Send("<message type='chat' id='c' to='" + c1 + "'><body>three</body></message>")
-	s.settle()
-	h.reads(p, "Hello?", "one", "two", "three")
+	s.sync()
+	h.assertTranscript(p, "Hello?", "one", "two", "three")
 }
 
 // A client without stream management sends its line again after a broken connection, with the same id.
@@ -226,16 +232,16 @@ func TestALineSentAgainAfterABreakIsNotDoubled(t *testing.T) {
 	ana, p := h.claimedChat()
 	line := "<message type='chat' id='same' to='" + c1 + "'><body>one</body></message>"
 	ana.Send(line)
-	ana.settle()
+	ana.sync()
 	h.disconnect(ana)
 	again := h.online("ana", 0)
 	again.Send(line)
-	again.settle()
-	h.reads(p, "Hello?", "one")
+	again.sync()
+	h.assertTranscript(p, "Hello?", "one")
 }
 
 // Without a majority the ack stands still; when there is one again, the line is there once.
-func TestWithoutAMajorityTheAckStandsStill(t *testing.T) {
+func TestNoAckWithoutQuorum(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
 	ana.Send("<enable xmlns='urn:xmpp:sm:3'/>")
@@ -245,10 +251,11 @@ func TestWithoutAMajorityTheAckStandsStill(t *testing.T) {
 	if a := ana.Skip(xmpp.NSSM, "a"); a.Attr("h") != "0" {
 		t.Errorf("acknowledged before the commit: %s", a)
 	}
+
 	h.Refuse(nil)
 	for ana.Skip(xmpp.NSSM, "a").Attr("h") != "1" {
 	}
-	h.reads(p, "Hello?", "one")
+	h.assertTranscript(p, "Hello?", "one")
 }
 
 func TestADisabledPersonsStreamEnds(t *testing.T) {
@@ -263,21 +270,23 @@ func TestACarbonShowsWhatTheOtherClientSent(t *testing.T) {
 	pc := h.online("ana", 0)
 	c := h.connect(0)
 	c.Login(h.client, "ana", password, "phone")
-	phone := &staffer{Client: c, t: t, name: "ana"}
+	phone := &staffClient{Client: c, t: t, name: "ana"}
 	phone.Send("<presence/>")
 	phone.ask("", "set", "<enable xmlns='urn:xmpp:carbons:2'/>")
-	h.patron("p1", "Hello?")
+	h.openChat("p1", "Hello?")
 	pc.receive(bot, "1 Ida")
 	pc.write(bot, "1")
 	pc.receive(c1, "Hello?")
 	pc.write(c1, "!note he has the blue card")
 	pc.Send("<message type='chat' to='" + c1 + "' id='p'><body>psst</body><private xmlns='urn:xmpp:carbons:2'/></message>")
 	pc.write(c1, "Good morning.")
+
 	for {
 		sent := phone.Skip(xmpp.NSClient, "message").Child(xmpp.NSCarbons, "sent")
 		if sent == nil {
 			continue
 		}
+
 		body := xmpp.Body(sent.Child(xmpp.NSForward, "forwarded").Child(xmpp.NSClient, "message"))
 		if body != "Good morning." {
 			t.Errorf("carbon of %q", body)
@@ -291,13 +300,14 @@ func TestRingsBeyondTheLimitAreBundled(t *testing.T) {
 	h.routers[0].cfg.Rings = 2
 	ana := h.online("ana", 0)
 	for _, id := range []string{"p1", "p2", "p3", "p4"} {
-		h.patron(id, "Hello?")
+		h.openChat(id, "Hello?")
 	}
+
 	ana.receive(bot, "1 Ida")
 	ana.receive(bot, "2 Ida")
 	ana.receive(bot, "More chats are waiting")
-	ana.settle()
-	if err := h.Advance(bundleEvery); err != nil {
+	ana.sync()
+	if err := h.Advance(ringSummaryInterval); err != nil {
 		t.Fatal(err)
 	}
 	ana.receive(bot, "More chats are waiting")
@@ -306,47 +316,51 @@ func TestRingsBeyondTheLimitAreBundled(t *testing.T) {
 // What happened too long ago for the events is told from the records.
 func TestAChatIsIntroducedWhenItsEventsAreGone(t *testing.T) {
 	h := newTestDesk(t, 1)
-	pc, ben := h.online("ana", 0), h.online("ben", 0)
-	p := h.patron("p1", "Hello?")
+	pc := h.online("ana", 0)
+	ben := h.online("ben", 0)
+	p := h.openChat("p1", "Hello?")
 	pc.receive(bot, "1 Ida")
 	pc.write(bot, "1")
 	h.confirm(pc, pc.receive(c1, "Hello?"))
 	pc.Send("<presence type='unavailable'/>")
-	pc.settle()
+	pc.sync()
 	h.say(p, 1, "Still there?")
 	h.do(desk.StaffActor("lena", ""), &desk.SendMessage{To: "ben", Body: "Good night."})
 	ben.receive("lena@desk.example", "Good night.") // so far the events were handed out
 	if err := h.Advance(8 * 24 * time.Hour); err != nil {
 		t.Fatal(err)
 	}
+
 	h.do(desk.NodeActor("n0"), &desk.Expire{})
 	h.do(desk.NodeActor("n0"), &desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "x"}}) // an event that is kept
 	c := h.connect(0)
 	c.Login(h.client, "ana", password, "phone")
-	phone := &staffer{Client: c, t: t, name: "ana"}
+	phone := &staffClient{Client: c, t: t, name: "ana"}
 	phone.Send("<presence/>")
 	if el := phone.receive(c1, "Still there?"); el.Child(xmpp.NSDelay, "delay") == nil {
 		t.Errorf("without its time: %s", el)
 	}
 }
 
-// A client that its person takes offline says so. The patron is told at once, and doesn't wait as long as for one whose connection broke.
-func TestWhoGoesOfflineLeavesNobodyWaiting(t *testing.T) {
+// A client that its person takes offline says so. The patron is told at once, and doesn't wait as
+// long as for one whose connection broke.
+func TestSignOffReleasesChats(t *testing.T) {
 	for _, c := range []struct {
 		how     string
-		leave   func(*staffer)
+		leave   func(*staffClient)
 		told    bool
 		waiting desk.ChatState // ten seconds later
 	}{
-		{"the connection breaks", func(s *staffer) { s.Conn.Close() }, false, desk.Claimed},
-		{"taken offline", func(s *staffer) { s.Send("<presence type='unavailable'/></stream:stream>") }, true, desk.Waiting},
+		{"the connection breaks", func(s *staffClient) { s.Conn.Close() }, false, desk.Claimed},
+		{"taken offline", func(s *staffClient) { s.Send("<presence type='unavailable'/></stream:stream>") }, true, desk.Waiting},
 	} {
 		t.Run(c.how, func(t *testing.T) {
 			h := newTestDesk(t, 1)
 			ana, _ := h.claimedChat()
 			c.leave(ana)
 			var chat *desk.Chat
-			h.until(func(r desk.Reader) bool {
+
+			h.waitUntil(func(r desk.Reader) bool {
 				sessions := r.Sessions("ana")
 				var err error
 				if len(sessions) == 0 {
@@ -354,17 +368,20 @@ func TestWhoGoesOfflineLeavesNobodyWaiting(t *testing.T) {
 				}
 				return err == nil && chat != nil
 			})
+
 			if chat.Owner != "ana" || chat.Told != c.told {
 				t.Errorf("with %q, told: %v", chat.Owner, chat.Told)
 			}
 			if err := h.Advance(10 * time.Second); err != nil {
 				t.Fatal(err)
 			}
-			h.until(func(r desk.Reader) (ok bool) {
+
+			h.waitUntil(func(r desk.Reader) (ok bool) {
 				var err error
 				chat, err = r.Chat(1)
 				return err == nil
 			})
+
 			if chat.State != c.waiting {
 				t.Errorf("the chat is %s", chat.State)
 			}
@@ -382,8 +399,8 @@ func (s olderStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) 
 	return s.Store.Do(ctx, r)
 }
 
-// TestPositionsOfManyAccounts commits them with one command where the whole desk knows it, and one by one elsewhere. An account that is
-// gone doesn't hold up the others.
+// TestPositionsOfManyAccounts commits them with one command where the whole desk knows it, and one
+// by one elsewhere. An account that is gone doesn't hold up the others.
 func TestPositionsOfManyAccounts(t *testing.T) {
 	for name, older := range map[string]bool{"one command": false, "one each": true} {
 		t.Run(name, func(t *testing.T) {
@@ -393,6 +410,7 @@ func TestPositionsOfManyAccounts(t *testing.T) {
 			if older {
 				a.store = olderStore{a.store}
 			}
+
 			a.commitPositions(h.ctx, map[string]uint64{"ben": 3, "gone": 3, "lena": 2})
 			if ben, lena := h.position("ben"), h.position("lena"); ben != 3 || lena != 2 {
 				t.Errorf("ben stands at %d, lena at %d", ben, lena)
@@ -401,8 +419,9 @@ func TestPositionsOfManyAccounts(t *testing.T) {
 	}
 }
 
-// A phone has slept for ten minutes. The window of its chat says what has become of that, in one sentence.
-func TestALostChatSaysSoInItsWindow(t *testing.T) {
+// A phone has slept for ten minutes. The window of its chat says what has become of that, in one
+// sentence.
+func TestLostChatNotice(t *testing.T) {
 	ben := desk.StaffActor("ben", "")
 	for name, c := range map[string]struct {
 		meanwhile func(h *testDesk, patron desk.Actor)
@@ -421,7 +440,7 @@ func TestALostChatSaysSoInItsWindow(t *testing.T) {
 				h.do(desk.StaffActor("ana", ""), &desk.SetLineMode{Fixed: window != c1})
 				ana := h.online("ana", 0)
 				h.online("ben", 0)
-				p := h.patron("p1", "Hello?")
+				p := h.openChat("p1", "Hello?")
 				ana.receive(bot, "1 Ida")
 				ana.write(bot, "1")
 				h.confirm(ana, ana.receive(window, "Hello?"))
@@ -429,10 +448,12 @@ func TestALostChatSaysSoInItsWindow(t *testing.T) {
 				if err := h.Advance(4 * time.Minute); err != nil {
 					t.Fatal(err)
 				}
+
 				c.meanwhile(h, p)
 				h.do(ben, &desk.SendMessage{To: "ana", Body: "Lunch?"})
 				again := h.reconnect("ana", 0)
 				var got []string
+
 				for {
 					el := again.Skip(xmpp.NSClient, "message")
 					body := xmpp.Body(el)
@@ -441,6 +462,7 @@ func TestALostChatSaysSoInItsWindow(t *testing.T) {
 					}
 					got = append(got, el.Attr("from")+": "+body)
 				}
+
 				if diff := cmp.Diff([]string{window + ": " + console.Mark + c.want}, got); diff != "" {
 					t.Errorf("(-want +got):\n%s", diff)
 				}
@@ -449,7 +471,8 @@ func TestALostChatSaysSoInItsWindow(t *testing.T) {
 	}
 }
 
-// The advice to take a chat back has waited in the stream of a phone that slept. It is corrected when a colleague takes the chat.
+// The advice to take a chat back has waited in the stream of a phone that slept. It is corrected
+// when a colleague takes the chat.
 func TestTheAdviceAboutALostChatIsCorrected(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, _ := h.claimedChat()
@@ -457,14 +480,16 @@ func TestTheAdviceAboutALostChatIsCorrected(t *testing.T) {
 	ana.Send("<enable xmlns='urn:xmpp:sm:3' resume='true'/>")
 	id := ana.Skip(xmpp.NSSM, "enabled").Attr("id")
 	ana.Conn.Close()
-	h.until(func(r desk.Reader) bool {
+	h.waitUntil(func(r desk.Reader) bool {
 		all := r.Sessions("ana")
 		return len(all) == 1 && all[0].Lost
 	})
+
 	if err := h.Advance(4 * time.Minute); err != nil {
 		t.Fatal(err)
 	}
-	back := &staffer{Client: h.resume(0, id), t: t, name: "ana"}
+
+	back := &staffClient{Client: h.resume(0, id), t: t, name: "ana"}
 	advice := back.receive(c1, "To take it back: !take 1")
 	h.do(desk.StaffActor("ben", ""), &desk.ClaimChat{Chat: 1})
 	if el := back.receive(c1, "chat 1 has gone to Ben"); el.Child(xmpp.NSCorrect, "replace").Attr("id") != advice.Attr("id") {

@@ -11,8 +11,9 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// Some clients send a pasted text as one message for each line. Nobody types that fast: after pasteLines lines that came within pasteGap of one
-// another, a line that reads like a command waits for as long, and is no command if more text follows.
+// Some clients send pasted text as one message per line. After pasteLines messages less than
+// pasteGap apart, a line that looks like a command is held for pasteGap, and treated as text if
+// more text follows.
 const (
 	pasteGap   = 300 * time.Millisecond
 	pasteLines = 2
@@ -20,18 +21,18 @@ const (
 
 // paste counts the lines that came in quick succession.
 type paste struct {
-	to    string // the bare address that they went to
+	to    string // recipient's bare JID
 	lines int
-	last  time.Time // when the last one was finished
+	last  time.Time // when handling of the last line finished
 }
 
-// follower is a stream that knows which stanzas of its client wait to be handled.
-type follower interface {
+// lookaheadStream is a stream that can inspect its queued inbound stanzas.
+type lookaheadStream interface {
 	Follows(ctx context.Context, timer <-chan time.Time, fits func(*element.Element) bool) bool
 }
 
-// inPaste reports whether a message is a line of a pasted text although it reads like a command. It has to be called for each message that
-// goes to the desk.
+// inPaste reports whether a message that looks like a command is part of pasted text. It must be
+// called for every message to the console.
 func (c *client) inPaste(ctx context.Context, to, body string) bool {
 	p := &c.paste
 	if p.to != to || c.r.cfg.Now().Sub(p.last) >= pasteGap {
@@ -41,15 +42,18 @@ func (c *client) inPaste(ctx context.Context, to, body string) bool {
 		p.lines++
 		return false
 	}
-	f, ok := c.s.(follower)
+
+	f, ok := c.s.(lookaheadStream)
 	if !ok || p.lines < pasteLines {
 		return false
 	}
+
 	return f.Follows(ctx, c.r.cfg.After(pasteGap), func(el *element.Element) bool {
 		text, _ := xmpp.ReplyBody(el)
 		return el.Local == "message" && xmpp.Bare(el.Attr("to")) == to && text != "" && !console.StartsCommand(text)
 	})
 }
 
-// finishedLine notes when the handling of a message has ended: what came meanwhile has waited for that.
+// finishedLine restarts the paste timer. The gap is measured from the end of handling, because
+// later lines were queued until then.
 func (c *client) finishedLine() { c.paste.last = c.r.cfg.Now() }

@@ -24,20 +24,21 @@ func TestALineOfAPastedTextIsNoCommand(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.after = func(time.Duration) <-chan time.Time { return nil } // only what follows decides
 	ana := h.online("ana", 0)
-	p := h.patron("p1", "How do I close it?")
+	p := h.openChat("p1", "How do I close it?")
 	ana.write(bot, "1")
 	ana.receive(bot, "Chat 1 is yours")
 	ana.Send(block(c1, "These are the steps:", "Open the lid.", "!close the lid", "!send it back", "Press twice.", "Done."))
 	ana.receive(c1, "«!close the lid»")
 	ana.receive(c1, "«!close the lid\n!send it back»")
-	ana.settle()
-	h.reads(p, "How do I close it?", "These are the steps:", "Open the lid.", "Press twice.", "Done.")
+	ana.sync()
+	h.assertTranscript(p, "How do I close it?", "These are the steps:", "Open the lid.", "Press twice.", "Done.")
 	if err := h.Advance(pasteGap); err != nil { // she reads it first
 		t.Fatal(err)
 	}
+
 	ana.write(c1, "!send")
 	ana.receive(c1, "Sent.")
-	h.reads(p, "How do I close it?", "These are the steps:", "Open the lid.", "Press twice.", "Done.", "!close the lid\n!send it back")
+	h.assertTranscript(p, "How do I close it?", "These are the steps:", "Open the lid.", "Press twice.", "Done.", "!close the lid\n!send it back")
 }
 
 // Programs send lines and then commands, as quickly as they can.
@@ -47,7 +48,7 @@ func TestCommandsAfterQuickLinesRun(t *testing.T) {
 	close(over)
 	h.after = func(time.Duration) <-chan time.Time { return over }
 	ana := h.online("ana", 0)
-	h.patron("p1", "How do I close it?")
+	h.openChat("p1", "How do I close it?")
 	ana.write(bot, "1")
 	ana.receive(bot, "Chat 1 is yours")
 	ana.Send(block(c1, "Open the lid.", "Press twice.", "!tag printing", "!close") + block(bot, "mine", "queue"))
@@ -62,16 +63,18 @@ func TestOneLineBeforeACommandIsNoPastedText(t *testing.T) {
 		t.Error("a command waits")
 		return nil
 	}
+
 	ana := h.online("ana", 0)
-	h.patron("p1", "How do I close it?")
+	h.openChat("p1", "How do I close it?")
 	ana.write(bot, "1")
 	ana.receive(bot, "Chat 1 is yours")
 	ana.Send(block(c1, "Open the lid.", "!tag printing", "Press twice."))
 	ana.receive(c1, "Chat 1 is tagged printing.")
-	ana.settle() // the last line is handled before time goes on
+	ana.sync() // the last line is handled before time goes on
 	if err := h.Advance(pasteGap); err != nil {
 		t.Fatal(err)
 	}
+
 	ana.write(c1, "!untag printing")
 	ana.receive(c1, "Removed the tag")
 	h.do(desk.StaffActor("ana", ""), &desk.ReleaseChat{Chat: 1})

@@ -15,31 +15,34 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// showEvery is the shortest time between two commits of a session's presence.
-const showEvery = 2 * time.Second
+// presenceInterval is the minimum time between commits of a session's presence.
+const presenceInterval = 2 * time.Second
 
 // readPresence parses the presence of a client (RFC 6121 §4.7.2).
 func readPresence(el *element.Element) presence {
-	p := presence{xml: string(content(el))}
+	p := presence{xml: string(innerXML(el))}
 	if len(p.xml) > desk.MaxPresence {
 		p.xml = ""
 	}
 	if el.Attr("type") == xmpp.Unavailable {
 		return p
 	}
-	p.show, p.status = desk.ShowOnline, el.ChildText(xmpp.NSClient, "status") != ""
+
+	p.show = desk.ShowOnline
+	p.hasStatus = el.ChildText(xmpp.NSClient, "status") != ""
 	switch show := desk.Show(el.ChildText(xmpp.NSClient, "show")); show {
 	case desk.ShowChat, desk.ShowAway, desk.ShowXA, desk.ShowDND:
 		p.show = show
 	}
+
 	if n, err := strconv.ParseInt(el.ChildText(xmpp.NSClient, "priority"), 10, 8); err == nil {
 		p.priority = n
 	}
 	return p
 }
 
-// content returns the content of a stanza as XML.
-func content(el *element.Element) (xml []byte) {
+// innerXML serialises the child elements of a stanza.
+func innerXML(el *element.Element) (xml []byte) {
 	for child := range el.Elements() {
 		xml = element.AppendXML(xml, child, xmpp.NSClient)
 	}
@@ -58,28 +61,32 @@ func (c *client) handlePresence(ctx context.Context, el *element.Element) {
 	}
 }
 
-// setPresence applies a client's own presence. After the initial one (RFC 6121 §4.2) the client first gets everything that is
-// waiting for it. Then the desk is told, and rings.
+// setPresence applies a client's broadcast presence. On initial presence (RFC 6121 §4.2), offline
+// messages are delivered before the commit that makes the desk ring.
 func (c *client) setPresence(ctx context.Context, p presence) {
 	c.mu.Lock()
-	initial, deaf := !c.state.available() && p.show != desk.NoShow, !c.state.takesMessages()
+	initial := !c.state.available() && p.show != desk.NoShow
+	wasUnreachable := !c.state.acceptsMessages()
 	if !initial {
 		c.state.presence = p
 	}
-	hears := deaf && c.state.takesMessages()
-	wait := time.Until(c.committedAt.Add(showEvery))
+
+	becameReachable := wasUnreachable && c.state.acceptsMessages()
+	wait := time.Until(c.committedAt.Add(presenceInterval))
 	c.mu.Unlock()
-	c.learnNodes(p)
+	c.discoverSubscriptions(p)
+
 	if initial {
 		c.m.await(ctx, func(work context.Context) {
 			c.mu.Lock()
-			c.state.presence = p // in the same job, so that no event overtakes those that the client has missed
+			c.state.presence = p // set in this job, so that live events cannot overtake missed ones
 			c.mu.Unlock()
-			c.m.greet(work, c)
+			c.m.handleInitialPresence(work, c)
 		})
-	} else if hears {
-		c.m.post(func(work context.Context) { c.m.remindOfLines(work, c, "") })
+	} else if becameReachable {
+		c.m.post(func(work context.Context) { c.m.remindOfSlots(work, c, "") })
 	}
+
 	if wait > 0 && !initial {
 		c.commitPresenceIn(wait)
 		return
@@ -87,13 +94,16 @@ func (c *client) setPresence(ctx context.Context, p presence) {
 	c.commitPresence(ctx)
 }
 
-// commitPresenceIn commits the client's presence after a time, as it is then.
+// commitPresenceIn schedules a commit of the client's latest presence after wait.
 func (c *client) commitPresenceIn(wait time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.over || c.commitScheduled { // Run waits for the goroutine, and no session that is over may start one
+
+	// An ended session must not add to r.work, which Run may already be waiting on.
+	if c.ended || c.commitScheduled {
 		return
 	}
+
 	c.commitScheduled = true
 	c.r.work.Go(func() {
 		ok := lifetime.Sleep(c.r.ctx, wait)
@@ -109,42 +119,50 @@ func (c *client) commitPresenceIn(wait time.Duration) {
 // commitPresence commits the client's presence if it has changed. Without a quorum it tries again.
 func (c *client) commitPresence(ctx context.Context) {
 	c.mu.Lock()
-	p, changed := c.state.presence, c.state.presence != c.committed && !c.over
+	p := c.state.presence
+	changed := c.state.presence != c.committed && !c.ended
 	c.mu.Unlock()
 	if !changed {
 		return
 	}
-	var x desk.Command = &desk.SetShow{ID: c.s.ID(), Show: p.show, Status: p.status, Priority: p.priority}
-	if c.r.keepsStanzas(ctx) {
-		x = &desk.SetPresence{ID: c.s.ID(), Show: p.show, Status: p.status, Priority: p.priority, XML: p.xml}
+
+	var cmd desk.Command = &desk.SetShow{ID: c.s.ID(), Show: p.show, Status: p.hasStatus, Priority: p.priority}
+	if c.r.storesStanzas(ctx) {
+		cmd = &desk.SetPresence{ID: c.s.ID(), Show: p.show, Status: p.hasStatus, Priority: p.priority, XML: p.xml}
 	}
-	_, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Command: x})
+
+	_, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Command: cmd})
 	if desk.Undecided(err) {
 		if ctx.Err() == nil {
-			c.commitPresenceIn(showEvery)
+			c.commitPresenceIn(presenceInterval)
 		}
 		return
 	}
+
 	if err != nil {
 		c.r.log.Warn("presence refused", "staff", c.m.account, "err", err)
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.committed, c.committedAt = p, time.Now()
+	c.committed = p
+	c.committedAt = time.Now()
 }
 
-// directedPresence answers presence that is sent to one address. All staff may see everything on the contact list, so
-// subscriptions are granted at once and can't be cancelled. A subscription to an unknown address is refused.
+// directedPresence handles presence addressed to a JID. All staff may see every roster item, so
+// subscriptions are approved immediately and cannot be cancelled. Subscriptions to unknown JIDs are
+// denied.
 func (c *client) directedPresence(ctx context.Context, el *element.Element, kind string) {
 	j, err := xmpp.ParseJID(el.Attr("to"))
 	if err != nil {
 		return
 	}
+
 	target := c.r.domains.Target(j)
 	place := target.Place
 	switch {
 	case place == xmpp.RoomsPlace:
-		c.r.rooms.Presence(ctx, c.inRooms(desk.Key{}), el, j)
+		c.r.rooms.Presence(ctx, c.roomClient(desk.Key{}), el, j)
 		return
 	case place == xmpp.Elsewhere:
 		if kind == "" || kind == xmpp.Subscribe {
@@ -157,9 +175,10 @@ func (c *client) directedPresence(ctx context.Context, el *element.Element, kind
 	case kind == xmpp.Subscribe:
 		c.send(xmpp.Presence(xmpp.Subscribed, j.Bare().String(), c.s.Bare()))
 	}
+
 	if kind == xmpp.Subscribe || kind == xmpp.Probe {
 		only := ""
-		if c.shared != nil && place != xmpp.ChatDomain { // its server asks for each contact
+		if c.shared != nil && place != xmpp.ChatDomain { // the library's server probes each contact separately
 			only = j.Bare().String()
 		}
 		c.m.await(ctx, func(work context.Context) { c.m.sendContactsPresence(work, c, only) })

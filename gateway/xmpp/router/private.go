@@ -14,15 +14,17 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// getPrivate answers with the element that the client has stored, or with the requested element if there is none (XEP-0049
-// §2.1).
+// getPrivate returns an element from private XML storage, or an empty one if none is stored
+// (XEP-0049 §2.1).
 func getPrivate(ctx context.Context, q request) {
 	asked := q.query.First()
 	if asked == nil || asked.Space == "" {
 		q.fail(q.iq, stanza.NotAcceptable, "ask for one element of a namespace")
 		return
 	}
-	answer := cmp.Or(q.loadElement(ctx, q.m.account, xmpp.NSPrivate, privateItem(asked)), element.New(asked.Space, asked.Local))
+
+	stored := q.loadElement(ctx, q.m.account, xmpp.NSPrivate, privateItem(asked))
+	answer := cmp.Or(stored, element.New(asked.Space, asked.Local))
 	if answer.Is(nsBookmarks, "storage") {
 		answer = q.withBookmarks(ctx, answer)
 	}
@@ -35,6 +37,7 @@ func setPrivate(ctx context.Context, q request) {
 		q.fail(q.iq, stanza.NotAcceptable, "store one element of a namespace of its own")
 		return
 	}
+
 	if el.Is(nsBookmarks, "storage") {
 		if !q.storeBookmarks(ctx, el) {
 			return
@@ -49,10 +52,13 @@ func privateItem(el *element.Element) string { return el.Space + " " + el.Local 
 
 // loadElement reads an element that a client of the account has stored, or returns nil.
 func (q request) loadElement(ctx context.Context, account, namespace, item string) *element.Element {
-	data, _ := desk.Get(ctx, q.r.store, desk.StaffActor(account, ""), func(r desk.Reader) []byte { return r.AccountData(namespace, item) })
+	data, _ := desk.Get(ctx, q.r.store, desk.StaffActor(account, ""), func(r desk.Reader) []byte {
+		return r.AccountData(namespace, item)
+	})
 	if len(data) == 0 {
 		return nil
 	}
+
 	el, err := element.Parse(data, element.DefaultLimits())
 	if err != nil {
 		q.r.log.Warn("stored element is damaged", "staff", account, "err", err)
@@ -61,32 +67,33 @@ func (q request) loadElement(ctx context.Context, account, namespace, item strin
 	return el
 }
 
-// saveElement stores an element for the account and answers the iq.
+// saveElement stores an element for the account and answers the IQ.
 func (q request) saveElement(ctx context.Context, namespace, item string, el *element.Element) {
 	q.saveData(ctx, &desk.SetAccountData{Namespace: namespace, Item: item, Data: element.AppendXML(nil, el, "")})
 }
 
-// saveData stores something for the account and answers the iq. It reports whether it was stored.
-func (q request) saveData(ctx context.Context, x *desk.SetAccountData) bool {
-	ok := q.store(ctx, q.key(q.num), x, "that is too much, or not of the form that can be kept")
+// saveData commits account data and responds to the IQ. It reports success.
+func (q request) saveData(ctx context.Context, cmd *desk.SetAccountData) bool {
+	ok := q.store(ctx, q.key(q.num), cmd, "that is too much, or not of the form that can be kept")
 	if ok {
 		q.result(q.iq, nil)
 	}
 	return ok
 }
 
-// store stores something for the account. It returns false if it has answered the iq with an error, or the session is over.
-// unfit is the text of the error for data that can't be stored.
-func (q request) store(ctx context.Context, key desk.Key, x *desk.SetAccountData, unfit string) bool {
-	refused, ok := q.commit(ctx, q.iq, key, x)
+// store commits account data. It returns false if it sent an error response or the session ended.
+// invalidText describes the error if the data is rejected.
+func (q request) store(ctx context.Context, key desk.Key, cmd *desk.SetAccountData, invalidText string) bool {
+	refused, ok := q.commit(ctx, q.iq, key, cmd)
 	switch {
 	case !ok || refused == nil:
 		return ok
 	case refused.Code == desk.Busy:
 		q.fail(q.iq, stanza.ResourceConstraint, "the account keeps too many items")
 	default:
-		q.fail(q.iq, stanza.NotAcceptable, unfit)
+		q.fail(q.iq, stanza.NotAcceptable, invalidText)
 	}
+
 	return false
 }
 
@@ -97,8 +104,13 @@ func getVCard(ctx context.Context, q request) {
 	case xmpp.AccountPlace:
 		if saved := q.loadElement(ctx, q.target.Account, xmpp.NSVCard, "card"); saved != nil {
 			card = saved
-		} else if p, ok := read(ctx, q.m, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(q.target.Account) }); ok {
-			// One's own as well: some clients open a form at each sign-in until there is a name.
+			break
+		}
+
+		// Generate a vCard, even for the user's own account: some clients prompt at every sign-in
+		// until it has a name.
+		p, ok := read(ctx, q.m, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(q.target.Account) })
+		if ok {
 			card.Add(element.Text(xmpp.NSVCard, "FN", p.Name), element.Text(xmpp.NSVCard, "NICKNAME", p.PublicName))
 		}
 	case xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
@@ -110,6 +122,7 @@ func getVCard(ctx context.Context, q request) {
 		card.Add(element.Text(xmpp.NSVCard, "FN", "Desk"),
 			element.Text(xmpp.NSVCard, "DESC", "Rings for waiting chats. To see what it can do, send it: help."))
 	}
+
 	q.result(q.iq, card)
 }
 
@@ -122,9 +135,11 @@ func (q request) patronName(r desk.Reader) (string, error) {
 		}
 		return console.TicketName(ticket), nil
 	}
+
 	if q.target.Chat == 0 {
 		return console.LineName(q.target.Line, ""), nil
 	}
+
 	chat, err := r.Chat(q.target.Chat)
 	if err != nil {
 		return "", err

@@ -11,33 +11,38 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// maxSent limits the lines of a client that wait for receipts.
+// maxSent limits the messages per client that await receipts.
 const maxSent = 200
 
-// trackReceipts remembers the receipt (XEP-0184) and the marker (XEP-0333) that a message asks for. For a message to the bot,
-// which has arrived, it sends the receipt at once.
+// trackReceipts records a message's request for a receipt (XEP-0184) or marker (XEP-0333). A
+// message to the bot gets its receipt immediately.
 func (c *client) trackReceipts(el *element.Element, a console.Answer) {
 	id := el.Attr("id")
-	receipt, displayed := xmpp.WantsReceipt(el), el.Child(xmpp.NSMarkers, "markable") != nil
-	if id == "" || !receipt && !displayed {
+	receipt := xmpp.WantsReceipt(el)
+	displayed := el.Child(xmpp.NSMarkers, "markable") != nil
+	if id == "" || (!receipt && !displayed) {
 		return
 	}
+
 	if !a.Posted {
 		if receipt && a.Refused == nil && !a.Held {
 			c.send(xmpp.Message(xmpp.Chat, xmpp.Bare(el.Attr("to")), c.s.JID(), "", "").Add(xmpp.Received(id)))
 		}
 		return
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.sent = appendNewest(c.sent, sentLine{a.Chat, a.Reply.Seq, id, receipt, displayed}, maxSent)
 }
 
-// sendReceipts tells the account's clients which of their lines the patron's page has received and shown.
+// sendReceipts sends receipts and markers for messages that the patron's browser has received or
+// displayed.
 func (m *member) sendReceipts(ctx context.Context, e desk.Event) {
-	if !m.isNamed(e) {
+	if !m.inAudience(e) {
 		return
 	}
+
 	from := m.chatAddress(ctx, e.Chat, e.Ref)
 	for _, c := range m.allClients() {
 		for _, el := range c.takeReceipts(e) {
@@ -46,10 +51,11 @@ func (m *member) sendReceipts(ctx context.Context, e desk.Event) {
 	}
 }
 
-// takeReceipts returns the receipts and markers that are due after an event about the patron's page.
+// takeReceipts removes and returns the receipts and markers that a LineSeen event makes due.
 func (c *client) takeReceipts(e desk.Event) []*element.Element {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	var out []*element.Element
 	kept := c.sent[:0]
 	for _, l := range c.sent {
@@ -65,10 +71,12 @@ func (c *client) takeReceipts(e desk.Event) []*element.Element {
 			out = append(out, xmpp.Displayed(l.id))
 			l.displayed = false
 		}
+
 		if l.displayed {
 			kept = append(kept, l)
 		}
 	}
+
 	c.sent = kept
 	return out
 }

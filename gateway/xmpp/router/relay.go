@@ -18,13 +18,14 @@ import (
 )
 
 const (
-	maxRelayed = 256             // unanswered requests of one session to other nodes
-	maxBehind  = 2 * time.Second // for this node to catch up with the sessions that another one knows
+	maxRelayed     = 256             // pending cross-node IQs per session
+	catchUpTimeout = 2 * time.Second // how long to wait for this node to apply the sender's events
 )
 
-// routeIQ sends an iq to the session with a full address, on any node (RFC 6121 §8.5.3). Only that session answers a request.
+// routeIQ routes an IQ to a full JID on any node (RFC 6121 §8.5.3). Only the addressed session can
+// respond.
 func (c *client) routeIQ(ctx context.Context, el *element.Element, to jid.JID) {
-	if !xmpp.IsRequest(el) && c.r.pending.answer(c.s.ID(), to.String(), el) {
+	if !xmpp.IsRequest(el) && c.r.pending.resolve(c.s.ID(), to.String(), el) {
 		return
 	}
 	if other := c.r.clientAt(to.String()); other != nil {
@@ -36,7 +37,7 @@ func (c *client) routeIQ(ctx context.Context, el *element.Element, to jid.JID) {
 	}
 }
 
-// clientAt returns the client here with a full address, or nil.
+// clientAt returns the local client with the given full JID, or nil.
 func (r *Router) clientAt(full string) *client {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -48,12 +49,13 @@ func (r *Router) clientAt(full string) *client {
 	return nil
 }
 
-// relayIQ relays a request to another node if the address is that of a session there. The client gets the answer when it
-// arrives; later stanzas don't wait for it.
+// relayIQ relays a request to the node that hosts its recipient, and returns false if there is
+// none. The response is delivered asynchronously.
 func (c *client) relayIQ(ctx context.Context, el *element.Element, to jid.JID) bool {
 	if c.r.cfg.Nodes == nil {
 		return false
 	}
+
 	var at desk.Cursor
 	node, err := desk.Get(ctx, c.r.store, c.r.node, func(rd desk.Reader) string {
 		at = rd.Cursor()
@@ -62,18 +64,21 @@ func (c *client) relayIQ(ctx context.Context, el *element.Element, to jid.JID) b
 	if err != nil || node == "" || node == c.r.cfg.Node {
 		return false
 	}
+
 	el.Set("to", to.String())
-	q := RelayedIQ{Seq: max(at.Seq, c.opened), Stanza: element.AppendXML(nil, el, "")}
+	q := RelayedIQ{Seq: max(at.Seq, c.openedSeq), Stanza: element.AppendXML(nil, el, "")}
 	if len(q.Stanza) > element.DefaultLimits().Bytes {
 		c.fail(el, stanza.PolicyViolation, "that is too large to be passed on")
 		return true
 	}
+
 	if c.relayed.Add(1) > maxRelayed {
 		c.relayed.Add(-1)
 		c.fail(el, stanza.ResourceConstraint, tooManyRelayed)
 		return true
 	}
-	iq := xmpp.IQ(el.Attr("type"), el.Attr("from"), el.Attr("to"), el.Attr("id"), nil) // all that an answer needs
+
+	iq := xmpp.IQ(el.Attr("type"), el.Attr("from"), el.Attr("to"), el.Attr("id"), nil) // retain only the envelope
 	answer := c.r.cfg.Nodes.RelayIQ(node, q)
 	c.r.work.Go(func() {
 		defer c.relayed.Add(-1)
@@ -91,6 +96,7 @@ func (c *client) sendAnswer(iq *element.Element, answer func(context.Context) ([
 		c.fail(iq, stanza.ResourceConstraint, tooManyRelayed)
 		return
 	}
+
 	if err == nil {
 		el, err := element.Parse(data, element.DefaultLimits())
 		if err == nil && xmpp.IsAnswer(el) {
@@ -101,7 +107,7 @@ func (c *client) sendAnswer(iq *element.Element, answer func(context.Context) ([
 	c.fail(iq, stanza.ServiceUnavailable, "")
 }
 
-// nodeOf returns the node on which a full address is connected by XMPP, "" if it is on none.
+// nodeOf returns the cluster node that hosts a full JID's XMPP session, or "".
 func nodeOf(rd desk.Reader, full jid.JID) string {
 	for _, s := range rd.Sessions(full.Localpart()) {
 		if s.Live() && s.FrontEnd == "xmpp" && s.Resource == full.Resourcepart() {
@@ -111,21 +117,25 @@ func nodeOf(rd desk.Reader, full jid.JID) string {
 	return ""
 }
 
-// AnswerIQ passes a request from another node to one of the sessions here. The caller must pass on the requests of one node in
-// order. The returned function waits until the session answers or ctx ends; nil means that there is no answer.
+// AnswerIQ delivers a request from another node to a local session. The caller must deliver each
+// node's requests in order. The returned function waits for the response until ctx ends, and
+// returns nil if there is none.
 //
-// It ignores the request unless the desk's own records say that its sender is connected to the node that it comes from.
+// The request is ignored unless the session records show that its sender is connected to node.
 func (r *Router) AnswerIQ(ctx context.Context, node string, q RelayedIQ) (answer func() (stanza []byte)) {
 	none := func() []byte { return nil }
 	el, err := element.Parse(q.Stanza, element.DefaultLimits())
 	if err != nil || !xmpp.IsRequest(el) || xmpp.CheckIQ(el) != nil {
 		return none
 	}
-	wait, cancel := context.WithTimeout(ctx, maxBehind)
+
+	wait, cancel := context.WithTimeout(ctx, catchUpTimeout)
 	defer cancel()
-	if r.store.WaitApplied(wait, q.Seq) != nil || !r.isFrom(ctx, node, el) {
+
+	if r.store.WaitApplied(wait, q.Seq) != nil || !r.senderIsOn(ctx, node, el) {
 		return none
 	}
+
 	to := r.clientAt(el.Attr("to"))
 	if to == nil {
 		return none
@@ -133,8 +143,8 @@ func (r *Router) AnswerIQ(ctx context.Context, node string, q RelayedIQ) (answer
 	return r.pending.send(ctx, to.s, el)
 }
 
-// isFrom reports whether the desk's records say that a stanza's sender is connected to a node other than this one.
-func (r *Router) isFrom(ctx context.Context, node string, el *element.Element) bool {
+// senderIsOn reports whether the session records show el's sender on the given remote node.
+func (r *Router) senderIsOn(ctx context.Context, node string, el *element.Element) bool {
 	from, err := xmpp.ParseJID(el.Attr("from"))
 	if err != nil || from.String() != el.Attr("from") || from.Domainpart() != r.domains.Staff || node == r.cfg.Node {
 		return false
@@ -143,7 +153,7 @@ func (r *Router) isFrom(ctx context.Context, node string, el *element.Element) b
 	return err == nil && connected != "" && connected == node
 }
 
-// broadcast sends a stanza that isn't stored to all other nodes, unless it is too large for that.
+// broadcast sends a transient stanza to all other nodes, unless it exceeds MaxBroadcast.
 func (r *Router) broadcast(el *element.Element) {
 	if r.cfg.Nodes == nil {
 		return
@@ -153,53 +163,60 @@ func (r *Router) broadcast(el *element.Element) {
 	}
 }
 
-// Relayed handles a stanza that another node has broadcast. That is a message without text for a colleague. It doesn't block.
+// Relayed handles a transient message broadcast by another node. It does not block.
 func (r *Router) Relayed(node string, stanza []byte) {
 	if len(stanza) > MaxBroadcast {
 		return
 	}
+
 	el, err := element.Parse(stanza, element.DefaultLimits())
 	if err != nil || !el.Is(xmpp.NSClient, "message") {
 		return
 	}
-	if body := xmpp.Body(el); !isFleeting(el) || body != "" && el.Attr("type") != "headline" && el.Attr("type") != xmpp.TypeError {
-		return // what was written comes from the desk alone
+
+	hasText := xmpp.Body(el) != "" && el.Attr("type") != "headline" && el.Attr("type") != xmpp.TypeError
+	if !isTransient(el) || hasText {
+		return // message text must come through the Raft log
 	}
+
 	to, err := xmpp.ParseJID(el.Attr("to"))
 	if err != nil {
 		return
 	}
+
 	target := r.domains.Target(to)
 	if target.Place == xmpp.RoomsPlace {
-		r.rooms.Relayed(el, func(ctx context.Context) bool { return r.isFrom(ctx, node, el) })
+		r.rooms.Relayed(el, func(ctx context.Context) bool { return r.senderIsOn(ctx, node, el) })
 	} else if m := r.member(target.Account); m != nil {
 		m.post(func(ctx context.Context) {
-			if r.isFrom(ctx, node, el) {
+			if r.senderIsOn(ctx, node, el) {
 				m.forward(ctx, el, to)
 			}
 		})
 	}
 }
 
-// pendingIQs are the requests of other nodes' sessions that sessions here haven't answered yet.
+// pendingIQs tracks the requests to local sessions that await a response.
 type pendingIQs struct {
-	open sync.Map // from pendingIQ to the chan *element.Element that waits for the answer
+	open sync.Map // pendingIQ → chan *element.Element
 }
 
 // pendingIQ identifies the request that an answer belongs to.
 type pendingIQ struct {
 	session  string // the session that has to answer
-	from, id string // the full address of the sender, and the iq's id
+	from, id string // the requester's JID and the IQ's ID
 }
 
-// send sends a request to a session. The returned function waits for the answer. A second request with the id of an open one
-// gets no answer, since nobody could tell which request it is for.
+// send sends a request to a session and returns a function that waits for the response. A request
+// that reuses a pending ID is dropped, since the response would be ambiguous.
 func (p *pendingIQs) send(ctx context.Context, to c2s.Stream, el *element.Element) func() []byte {
-	q, answer := pendingIQ{to.ID(), el.Attr("from"), el.Attr("id")}, make(chan *element.Element, 1)
-	if _, twice := p.open.LoadOrStore(q, answer); twice {
+	q := pendingIQ{to.ID(), el.Attr("from"), el.Attr("id")}
+	answer := make(chan *element.Element, 1)
+	if _, duplicate := p.open.LoadOrStore(q, answer); duplicate {
 		return func() []byte { return nil }
 	}
-	_ = to.Send(el, nil) // of a session that is over Done is closed
+
+	_ = to.Send(el, nil) // an ended session is detected through Done below
 	return func() []byte {
 		defer p.open.Delete(q)
 		select {
@@ -212,11 +229,11 @@ func (p *pendingIQs) send(ctx context.Context, to c2s.Stream, el *element.Elemen
 	}
 }
 
-// answer passes an answer to the request that waits for it. It returns false if there is none.
-func (p *pendingIQs) answer(session, to string, el *element.Element) bool {
-	answer, waits := p.open.LoadAndDelete(pendingIQ{session, to, el.Attr("id")})
-	if waits {
+// resolve delivers a response to its pending request. It returns false if there is none.
+func (p *pendingIQs) resolve(session, to string, el *element.Element) bool {
+	answer, found := p.open.LoadAndDelete(pendingIQ{session, to, el.Attr("id")})
+	if found {
 		answer.(chan *element.Element) <- el
 	}
-	return waits
+	return found
 }

@@ -15,53 +15,58 @@ import (
 )
 
 const (
-	ringWindow  = time.Minute      // the period of Config.Rings
-	bundleEvery = 20 * time.Second // the shortest time between two sentences that replace further rings
+	ringWindow          = time.Minute      // the period of Config.Rings
+	ringSummaryInterval = 20 * time.Second // minimum time between summaries of rate-limited rings
 )
 
 // ringFor rings clients for a waiting chat.
 func (m *member) ringFor(ctx context.Context, e desk.Event, to []*client) {
-	if m.isNamed(e) {
+	if m.inAudience(e) {
 		text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return m.ringText(r, e.Chat) })
 		m.ring(to, e.Chat, "ring-"+eventID(e.Seq), text)
 	}
 }
 
-// ringText returns the text that rings for a chat, or "" if the chat is no longer waiting.
+// ringText returns the text of a chat's ring, or "" if the chat is no longer waiting.
 func (m *member) ringText(r desk.Reader, number uint64) (string, error) {
 	chat, err := r.Chat(number)
 	if err != nil || chat.State != desk.Waiting {
 		return "", err
 	}
+
 	d, err := r.Department(chat.Department)
 	if err != nil {
 		return "", err
 	}
-	first, err := optional(r.Line(number, 1)) // partners read it once they have taken the chat
+
+	first, err := optional(r.Line(number, 1)) // hidden from partner libraries until they claim the chat
 	if err != nil {
 		return "", err
 	}
 	return console.RingLine(chat, d, first, m.r.now()), nil
 }
 
-// ring sends a ring and remembers its id for each client. Rings aren't stored, so a client that has disconnected gets none.
+// ring sends a ring to the clients, subject to the rate limit. Rings are not stored for offline
+// delivery.
 func (m *member) ring(to []*client, chat uint64, id, text string) {
 	if text == "" || len(to) == 0 {
 		return
 	}
+
 	now := m.r.now()
 	m.recentRings = slices.DeleteFunc(m.recentRings, func(t desk.Time) bool { return now.Sub(t) > ringWindow })
 	if len(m.recentRings) >= m.r.cfg.Rings {
-		m.bundleRings(to, now)
+		m.summariseRings(to, now)
 		return
 	}
+
 	m.recentRings = append(m.recentRings, now)
 	for _, c := range to {
 		c.ring(c.s.Bare(), chat, id, text)
 	}
 }
 
-// ring sends a ring to an address of the client, and remembers its id.
+// ring sends a ring to the client's bare or full JID, and records its ID for later correction.
 func (c *client) ring(to string, chat uint64, id, text string) {
 	c.rings[chat] = id
 	msg := ephemeral(xmpp.Message(xmpp.Chat, c.r.domains.Bot(), to, id, text))
@@ -71,37 +76,43 @@ func (c *client) ring(to string, chat uint64, id, text string) {
 	_ = c.s.Send(msg, ringDelivery{chat})
 }
 
-// bundleRings sends one sentence instead of all the rings above the limit, at most every bundleEvery.
-func (m *member) bundleRings(to []*client, now desk.Time) {
-	if now.Sub(m.bundledAt) < bundleEvery {
+// summariseRings sends one notice in place of rate-limited rings, at most once per
+// ringSummaryInterval.
+func (m *member) summariseRings(to []*client, now desk.Time) {
+	if now.Sub(m.lastRingSummary) < ringSummaryInterval {
 		return
 	}
-	m.bundledAt = now
+	m.lastRingSummary = now
 	for _, c := range to {
 		c.send(ephemeral(xmpp.Message(xmpp.Chat, m.r.domains.Bot(), c.s.Bare(), fmt.Sprintf("rings-%d", now),
 			"More chats are waiting than can ring one by one. To see them all: queue.")))
 	}
 }
 
-// ringWaiting rings a client for the chats that are ringing. That is only necessary if another client of the account was
-// available before: otherwise its presence makes the desk ring. With an address, it only rings that one of several devices.
+// ringWaiting repeats the current rings for a client. This is only needed if the account was
+// already available; otherwise the new presence makes the desk ring. If device is set, only that
+// full JID is rung.
 func (m *member) ringWaiting(ctx context.Context, c *client, device string) {
 	texts, _ := read(ctx, m, func(r desk.Reader) (map[uint64]string, error) {
 		if r.Availability(m.account, m.r.now()) != desk.Available {
 			return nil, nil
 		}
+
 		texts := map[uint64]string{}
 		for _, chat := range r.Chats(desk.ChatFilter{State: desk.Waiting}) {
 			available, _, err := r.AvailableStaff(chat.Department, m.r.now())
 			if err != nil {
 				return nil, err
 			}
+
 			if len(chat.Attached) > 0 && slices.Contains(available, m.account) {
-				if texts[chat.Number], err = m.ringText(r, chat.Number); err != nil {
+				texts[chat.Number], err = m.ringText(r, chat.Number)
+				if err != nil {
 					return nil, err
 				}
 			}
 		}
+
 		return texts, nil
 	})
 	for _, chat := range slices.Sorted(maps.Keys(texts)) {
@@ -113,7 +124,7 @@ func (m *member) ringWaiting(ctx context.Context, c *client, device string) {
 	}
 }
 
-// forgetRing leaves the rings for a chat unchanged from now on.
+// forgetRing drops a chat's ring IDs, so that the rings are no longer corrected.
 func (m *member) forgetRing(chat uint64) {
 	for _, c := range m.allClients() {
 		delete(c.rings, chat)
@@ -123,8 +134,9 @@ func (m *member) forgetRing(chat uint64) {
 // correctRing replaces the last ring for a chat with a text, on each client that got one (XEP-0308).
 func (m *member) correctRing(chat uint64, text string) {
 	for _, c := range m.allClients() {
-		if id := c.rings[chat]; id != "" && c.snapshot().takesMessages() {
-			c.send(ephemeral(xmpp.Message(xmpp.Chat, m.r.domains.Bot(), c.s.Bare(), id+"-answered", text).Add(xmpp.Replaces(id))))
+		if id := c.rings[chat]; id != "" && c.snapshot().acceptsMessages() {
+			msg := xmpp.Message(xmpp.Chat, m.r.domains.Bot(), c.s.Bare(), id+"-answered", text)
+			c.send(ephemeral(msg.Add(xmpp.Replaces(id))))
 		}
 	}
 	m.forgetRing(chat)

@@ -13,27 +13,31 @@ import (
 	"refdesk/gateway/xmpp/room"
 )
 
-// inRooms returns the client as the rooms know it. key is the key of the stanza that it sends them.
-func (c *client) inRooms(key desk.Key) room.Client {
-	return room.Client{Stream: c.s, Actor: c.actor, Commit: func(ctx context.Context, el *element.Element, x desk.Command) (*desk.Error, bool) {
-		return c.commit(ctx, el, key, x)
-	}}
+// roomClient adapts c for the MUC service. key is the idempotency key of the current stanza.
+func (c *client) roomClient(key desk.Key) room.Client {
+	return room.Client{
+		Stream: c.s,
+		Actor:  c.actor,
+		Commit: func(ctx context.Context, el *element.Element, x desk.Command) (*desk.Error, bool) {
+			return c.commit(ctx, el, key, x)
+		},
+	}
 }
 
 func (c *client) messageToRoom(ctx context.Context, el *element.Element, to jid.JID, num uint32) {
 	body := xmpp.Body(el)
-	if c.shareFiles(ctx, el, withAddress(el, body)) {
-		c.r.rooms.Message(ctx, c.inRooms(c.key(num)), room.Message{
-			El: el, To: to, Body: body, Fleeting: isFleeting(el), Resend: resendID(el, to.Bare().String(), body),
+	if c.shareFiles(ctx, el, withOOBURL(el, body)) {
+		c.r.rooms.Message(ctx, c.roomClient(c.key(num)), room.Message{
+			El: el, To: to, Body: body, Fleeting: isTransient(el), Resend: resendID(el, to.Bare().String(), body),
 		})
 	}
 }
 
-// maxRooms limits the rooms that the list of commands mentions.
+// maxRooms limits the rooms listed in the help text.
 const maxRooms = 5
 
-// roomAddresses returns the addresses of the rooms that the account may enter. It is nil for people on the library's own
-// server.
+// roomAddresses returns a function that lists the JIDs of the rooms that the account may join. It
+// returns nil for component users.
 func (c *client) roomAddresses(ctx context.Context) func() []string {
 	if c.s.Bare() != c.r.domains.Account(c.m.account) {
 		return nil

@@ -28,8 +28,9 @@ func codes(el *element.Element) (out []string) {
 	return out
 }
 
-// enter brings somebody into the room of reference, and returns the texts that they find there, the subject last.
-func (s *staffer) enter(nick, history string) (said []string) {
+// enter brings somebody into the room of reference, and returns the texts that they find there, the
+// subject last.
+func (s *staffClient) enter(nick, history string) (said []string) {
 	s.t.Helper()
 	s.Send("<presence to='" + reference + "/" + nick + "'><x xmlns='http://jabber.org/protocol/muc'>" + history + "</x></presence>")
 	for {
@@ -40,6 +41,7 @@ func (s *staffer) enter(nick, history string) (said []string) {
 		if el.Child(xmpp.NSClient, "subject") != nil {
 			return append(said, el.ChildText(xmpp.NSClient, "subject"))
 		}
+
 		body := xmpp.Body(el)
 		if el.Child(xmpp.NSDelay, "delay").Attr("from") != reference {
 			s.t.Errorf("without its time: %s", el)
@@ -48,18 +50,20 @@ func (s *staffer) enter(nick, history string) (said []string) {
 	}
 }
 
-// tell says something in the room of reference.
-func (s *staffer) tell(id, payload string) {
+// sendToRoom says something in the room of reference.
+func (s *staffClient) sendToRoom(id, payload string) {
 	s.t.Helper()
 	s.Send("<message type='groupchat' to='" + reference + "' id='" + id + "'>" + payload + "</message>")
 }
 
-// Colleagues on two nodes read the same in the same order, whoever comes later reads what was said, and each has the public name.
+// Colleagues on two nodes read the same in the same order, whoever comes later reads what was said,
+// and each has the public name.
 func TestColleaguesTalkInARoom(t *testing.T) {
 	h := newTestDesk(t, 2)
-	ana, ben := h.online("ana", 0), h.online("ben", 1)
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 1)
 	ana.Send("<presence id='j1' to='" + reference + "/boss'><x xmlns='http://jabber.org/protocol/muc'/></presence>")
-	own := ana.presence(reference)
+	own := ana.expectPresence(reference)
 	if own.Attr("from") != reference+"/Ana" || !slices.Equal(codes(own), []string{"110", "210"}) || own.Attr("id") != "j1" {
 		t.Errorf("Ana entered as %s", own)
 	}
@@ -67,17 +71,17 @@ func TestColleaguesTalkInARoom(t *testing.T) {
 		t.Errorf("the first subject is %q", got)
 	}
 	ben.Send("<presence to='" + reference + "/Ben'><x xmlns='http://jabber.org/protocol/muc'/></presence>")
-	if first, second := ben.presence(reference), ben.presence(reference); first.Attr("from") != reference+"/Ana" || !slices.Equal(codes(second), []string{"110"}) {
+	if first, second := ben.expectPresence(reference), ben.expectPresence(reference); first.Attr("from") != reference+"/Ana" || !slices.Equal(codes(second), []string{"110"}) {
 		t.Errorf("Ben saw %s and %s", first, second)
 	}
-	if el := ana.presence(reference); el.Attr("from") != reference+"/Ben" || strings.Contains(el.String(), "ben@") {
+	if el := ana.expectPresence(reference); el.Attr("from") != reference+"/Ben" || strings.Contains(el.String(), "ben@") {
 		t.Errorf("Ana saw %s", el)
 	}
 	for i := range 3 {
-		ana.tell(fmt.Sprint("a", i), "<body>Question &amp; answer</body><occupant-id xmlns='urn:xmpp:occupant-id:0' id='forged'/>")
-		ben.tell(fmt.Sprint("b", i), "<body>I'll ask.</body>")
+		ana.sendToRoom(fmt.Sprint("a", i), "<body>Question &amp; answer</body><occupant-id xmlns='urn:xmpp:occupant-id:0' id='forged'/>")
+		ben.sendToRoom(fmt.Sprint("b", i), "<body>I'll ask.</body>")
 	}
-	read := func(s *staffer) (all []string) {
+	read := func(s *staffClient) (all []string) {
 		for len(all) < 6 {
 			if el := s.Skip(xmpp.NSClient, "message"); el.Child(xmpp.NSClient, "body") != nil && el.Attr("type") == "groupchat" { // the bot may write meanwhile
 				all = append(all, el.Set("to", "").String())
@@ -85,11 +89,12 @@ func TestColleaguesTalkInARoom(t *testing.T) {
 		}
 		return all
 	}
-	atAna, atBen := read(ana), read(ben)
+	atAna := read(ana)
+	atBen := read(ben)
 	if !slices.Equal(atAna, atBen) || strings.Contains(strings.Join(atAna, ""), "forged") {
 		t.Errorf("Ana read\n%s\nBen read\n%s", strings.Join(atAna, "\n"), strings.Join(atBen, "\n"))
 	}
-	ben.tell("s", "<subject>The key</subject>")
+	ben.sendToRoom("s", "<subject>The key</subject>")
 	if el := ana.Skip(xmpp.NSClient, "message"); el.ChildText(xmpp.NSClient, "subject") != "The key" || el.Attr("from") != reference+"/Ben" {
 		t.Errorf("the subject came as %s", el)
 	}
@@ -104,14 +109,14 @@ func TestColleaguesTalkInARoom(t *testing.T) {
 			t.Errorf("the archive has %s, want %s", result, want)
 		}
 	}
-	if fin := ben.answer("q").Child(xmpp.NSArchive, "fin"); fin == nil || fin.Attr("complete") != "" {
+	if fin := ben.expectResponse("q").Child(xmpp.NSArchive, "fin"); fin == nil || fin.Attr("complete") != "" {
 		t.Errorf("the archive ends with %s", fin)
 	}
 	for with, want := range map[string]int{reference + "/ben": 3, "ben@" + domain: 3, reference: 6, "ana@" + domain: 0, reference + "/Nobody": 0} {
 		ben.Send("<iq type='set' id='with' to='" + reference + "'><query xmlns='urn:xmpp:mam:2'><x xmlns='jabber:x:data' type='submit'>" +
 			"<field var='with'><value>" + with + "</value></field></x></query></iq>")
 		ben.early = nil
-		ben.answer("with")
+		ben.expectResponse("with")
 		if got := len(ben.early); got != want {
 			t.Errorf("with %s the archive has %d messages, want %d", with, got, want)
 		}
@@ -119,13 +124,13 @@ func TestColleaguesTalkInARoom(t *testing.T) {
 	for end, want := range map[string]string{"2101-01-01T00:00:00Z": xmpp.ResultType, "2001-01-01T00:00:00Z": xmpp.TypeError} {
 		ben.Send("<iq type='set' id='ids' to='" + reference + "'><query xmlns='urn:xmpp:mam:2'><x xmlns='jabber:x:data' type='submit'>" +
 			"<field var='ids'><value>" + id + "</value></field><field var='end'><value>" + end + "</value></field></x></query></iq>")
-		if got := ben.answer("ids"); got.Attr("type") != want {
+		if got := ben.expectResponse("ids"); got.Attr("type") != want {
 			t.Errorf("a single message until %s: %s", end, got)
 		}
 		ben.early = nil
 	}
-	ben.tell("typing", "<composing xmlns='http://jabber.org/protocol/chatstates'/>")
-	if el := ana.message("typing"); el.Attr("from") != reference+"/Ben" {
+	ben.sendToRoom("typing", "<composing xmlns='http://jabber.org/protocol/chatstates'/>")
+	if el := ana.expectMessage("typing"); el.Attr("from") != reference+"/Ben" {
 		t.Errorf("typing came as %s", el)
 	}
 
@@ -141,56 +146,80 @@ func TestColleaguesTalkInARoom(t *testing.T) {
 }
 
 // Each of one's devices is in the room by itself, under the one name; the others see one colleague.
-func TestComingToARoomAndLeavingIt(t *testing.T) {
+func TestRoomJoinAndLeave(t *testing.T) {
 	h := newTestDesk(t, 1)
-	ana, pc, phone := h.online("ana", 0), h.online("ben", 0), h.device("ben", "phone", 0)
+	ana := h.online("ana", 0)
+	pc := h.online("ben", 0)
+	phone := h.device("ben", "phone", 0)
 	ana.enter("Ana", "")
 	pc.enter("Ben", "")
-	ana.presence(reference + "/Ben")
+	ana.expectPresence(reference + "/Ben")
 	phone.enter("Ben", "")
-	pc.tell("m1", "<body>Both of us</body>")
-	phone.message("m1")
+	pc.sendToRoom("m1", "<body>Both of us</body>")
+	phone.expectMessage("m1")
 	gone := "<presence type='unavailable' to='" + reference + "/Ben'/>"
 	phone.Send(gone)
-	if el := phone.presence(reference); el.Attr("type") != xmpp.Unavailable || !slices.Equal(codes(el), []string{"110"}) {
+	if el := phone.expectPresence(reference); el.Attr("type") != xmpp.Unavailable || !slices.Equal(codes(el), []string{"110"}) {
 		t.Errorf("the phone left: %s", el)
 	}
+
 	pc.Send("<presence><show>away</show></presence>")
-	if el := ana.presence(reference); el.Attr("from") != reference+"/Ben" || el.ChildText(xmpp.NSClient, "show") != "away" {
+	if el := ana.expectPresence(reference); el.Attr("from") != reference+"/Ben" || el.ChildText(xmpp.NSClient, "show") != "away" {
 		t.Errorf("Ana saw %s", el)
 	}
-	h.do(desk.NodeActor("n0"), &desk.SetStaff{Staff: desk.Staff{Account: "ben", Name: "Ben Okoro", PublicName: "Benno", Role: desk.RoleOperator, Departments: []string{"reference"}}})
-	if el := ana.presence(reference); !slices.Equal(codes(el), []string{"303"}) || el.Child(xmpp.NSMUCUser, "x").First().Attr("nick") != "Benno" {
+
+	h.do(desk.NodeActor("n0"), &desk.SetStaff{Staff: desk.Staff{
+		Account:     "ben",
+		Name:        "Ben Okoro",
+		PublicName:  "Benno",
+		Role:        desk.RoleOperator,
+		Departments: []string{"reference"},
+	}})
+
+	if el := ana.expectPresence(reference); !slices.Equal(codes(el), []string{"303"}) || el.Child(xmpp.NSMUCUser, "x").First().Attr("nick") != "Benno" {
 		t.Errorf("Ana saw %s", el)
 	}
-	ana.presence(reference + "/Benno")
-	h.do(desk.NodeActor("n0"), &desk.SetStaff{Staff: desk.Staff{Account: "ben", Name: "Ben Okoro", PublicName: "Benno", Role: desk.RoleOperator, Departments: []string{"digital"}}})
-	if el := ana.presence(reference); el.Attr("from") != reference+"/Benno" || el.Attr("type") != xmpp.Unavailable {
+
+	ana.expectPresence(reference + "/Benno")
+	h.do(desk.NodeActor("n0"), &desk.SetStaff{Staff: desk.Staff{
+		Account:     "ben",
+		Name:        "Ben Okoro",
+		PublicName:  "Benno",
+		Role:        desk.RoleOperator,
+		Departments: []string{"digital"},
+	}})
+
+	if el := ana.expectPresence(reference); el.Attr("from") != reference+"/Benno" || el.Attr("type") != xmpp.Unavailable {
 		t.Errorf("Ana saw %s", el)
 	}
+
 	for {
-		if el := pc.presence(reference); slices.Contains(codes(el), "321") {
+		if el := pc.expectPresence(reference); slices.Contains(codes(el), "321") {
 			break
 		}
 	}
-	pc.tell("m2", "<body>Still here?</body>")
-	if el := pc.message("m2"); xmpp.ReadError(el) != stanza.NotAcceptable {
+
+	pc.sendToRoom("m2", "<body>Still here?</body>")
+	if el := pc.expectMessage("m2"); xmpp.ReadError(el) != stanza.NotAcceptable {
 		t.Errorf("from outside: %s", el)
 	}
+
 	lena := h.online("lena", 0)
 	lena.enter("Lena", "")
-	ana.presence(reference + "/Lena")
+	ana.expectPresence(reference + "/Lena")
 	lena.Send("</stream:stream>")
-	if el := ana.presence(reference); el.Attr("from") != reference+"/Lena" || el.Attr("type") != xmpp.Unavailable {
+	if el := ana.expectPresence(reference); el.Attr("from") != reference+"/Lena" || el.Attr("type") != xmpp.Unavailable {
 		t.Errorf("Ana saw %s", el)
 	}
 }
 
-// What is meant for the desk, or for one colleague, is not said to all, and a room is there for its members alone.
-func TestWhatARoomAnswers(t *testing.T) {
+// What is meant for the desk, or for one colleague, is not said to all, and a room is there for its
+// members alone.
+func TestRoomResponses(t *testing.T) {
 	h := newTestDesk(t, 1)
-	ana, dora := h.online("ana", 0), h.online("dora", 0)
-	refused := func(s *staffer, stanza string, want stanza.Condition) {
+	ana := h.online("ana", 0)
+	dora := h.online("dora", 0)
+	refused := func(s *staffClient, stanza string, want stanza.Condition) {
 		t.Helper()
 		s.Send(stanza)
 		for {
@@ -209,11 +238,11 @@ func TestWhatARoomAnswers(t *testing.T) {
 	refused(ana, "<message type='groupchat' to='"+reference+"'><body>x</body></message>", stanza.NotAcceptable)
 	refused(ana, "<iq type='get' id='p' to='"+reference+"/Ana'><ping xmlns='urn:xmpp:ping'/></iq>", stanza.NotAcceptable)
 	ana.Send("<presence to='" + reference + "/Ana'/>")
-	if el := ana.presence(reference); !slices.Equal(codes(el), []string{"110", "307", "333"}) {
+	if el := ana.expectPresence(reference); !slices.Equal(codes(el), []string{"110", "307", "333"}) {
 		t.Errorf("presence from outside: %s", el)
 	}
 	ana.enter("Ana", "")
-	h.patron("p1", "Hello?")
+	h.openChat("p1", "Hello?")
 	ana.receive(bot, "1 Ida")
 	for _, text := range []string{"!close", "!note he owes £5", "! tag renewals", "note: she owes £5", "claim 1", "/claim 1", "1", "Look:\n!n private", ">>he owes £5", "！close"} {
 		refused(ana, "<message type='groupchat' to='"+reference+"'><body>"+xmpptest.Quote(text)+"</body></message>", stanza.NotAcceptable)
@@ -225,8 +254,8 @@ func TestWhatARoomAnswers(t *testing.T) {
 	refused(ana, "<message to='"+reference+"'><x xmlns='http://jabber.org/protocol/muc#user'><invite to='dora@"+domain+"'/></x></message>", stanza.Forbidden)
 	refused(ana, "<iq type='get' id='a' to='"+reference+"'><query xmlns='http://jabber.org/protocol/muc#admin'/></iq>", stanza.Forbidden)
 	for _, text := range []string{"Note that we close at 5.", "Wait! I have it.", "help", "Is 42 yours?", "/me waves", "> quoted"} {
-		ana.tell("ok", "<body>"+xmpptest.Quote(text)+"</body>")
-		if got := xmpp.Body(ana.message("ok")); got != text {
+		ana.sendToRoom("ok", "<body>"+xmpptest.Quote(text)+"</body>")
+		if got := xmpp.Body(ana.expectMessage("ok")); got != text {
 			t.Errorf("%q came as %q", text, got)
 		}
 	}
@@ -253,10 +282,10 @@ func TestWhatARoomAnswers(t *testing.T) {
 	ben := h.online("ben", 0)
 	ana.Send("<message to='ben@" + domain + "' id='i1'><x xmlns='jabber:x:conference' jid='" + reference + "'/></message>")
 	ana.Send("<message to='" + reference + "' id='i2'><x xmlns='http://jabber.org/protocol/muc#user'><invite to='ben@" + domain + "'/></x></message>")
-	if el := ben.message("i1"); el.Child(xmpp.NSConference, "x").Attr("jid") != reference {
+	if el := ben.expectMessage("i1"); el.Child(xmpp.NSConference, "x").Attr("jid") != reference {
 		t.Errorf("invited by %s", el)
 	}
-	if el := ben.message("i2"); el.Attr("from") != reference || el.Child(xmpp.NSMUCUser, "x").First().Attr("from") != "ana@"+domain {
+	if el := ben.expectMessage("i2"); el.Attr("from") != reference || el.Child(xmpp.NSMUCUser, "x").First().Attr("from") != "ana@"+domain {
 		t.Errorf("invited by %s", el)
 	}
 }

@@ -15,9 +15,9 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// fixedContacts returns the permanent contacts: the bot, the departments, the colleagues, and those that the account's clients
-// have added. They have the names and groups that the account has given them.
-func (m *member) fixedContacts(r desk.Reader) []contact {
+// permanentContacts returns the bot, the departments, the colleagues and user-added contacts, with
+// the user's own names and groups applied.
+func (m *member) permanentContacts(r desk.Reader) []contact {
 	d := m.r.domains
 	out := []contact{{jid: d.Bot(), name: "Desk", subscription: "both", groups: []string{groupDesk}}}
 	for _, x := range m.r.allDepartments() {
@@ -25,59 +25,80 @@ func (m *member) fixedContacts(r desk.Reader) []contact {
 			out = append(out, contact{jid: jid, name: x.name, subscription: "to", groups: []string{groupDesk}})
 		}
 	}
+
 	libraries := r.Libraries()
 	for _, p := range r.StaffList() {
 		if p.Account != m.account && !p.Disabled {
-			out = append(out, contact{jid: d.Account(p.Account), name: p.Name, subscription: "both", groups: staffGroups(p, libraries)})
+			out = append(out, contact{
+				jid:          d.Account(p.Account),
+				name:         p.Name,
+				subscription: "both",
+				groups:       staffGroups(p, libraries),
+			})
 		}
 	}
+
 	for _, x := range r.AccountItems(xmpp.NSRoster) {
 		k, ok := decodeContact(x)
 		if !ok {
 			continue
 		}
+
 		if i := slices.IndexFunc(out, func(o contact) bool { return o.jid == k.jid }); i >= 0 {
-			out[i].name, out[i].groups = cmp.Or(k.name, out[i].name), k.groups
+			out[i].name = cmp.Or(k.name, out[i].name)
+			out[i].groups = k.groups
 		} else {
 			out = append(out, k)
 		}
 	}
+
 	return out
 }
 
-// A closed chat stays on the list of those who had a part in it: its window may still be open, and needs a name.
+// A closed chat stays in its participants' rosters for a while, because its window may still be
+// open and needs a title.
 const (
-	keepClosed = time.Hour
-	maxClosed  = 50 // per department
+	closedChatTTL = time.Hour
+	maxClosed     = 50 // per department
 )
 
-// chatContact returns a chat as a contact, or a zero contact if it doesn't belong on the account's list.
+// chatContact returns a chat's roster item, or the zero contact if the chat doesn't belong in the
+// roster.
 func (m *member) chatContact(r desk.Reader, chat *desk.Chat) (contact, error) {
-	l := m.linesIn(r)
-	if l != nil && onLine(l, chat, hasPart(chat, m.account)) {
+	l := m.slotsIn(r)
+	if l != nil && shownAsSlot(l, chat, isParticipant(chat, m.account)) {
 		return contact{}, nil
 	}
+
 	group := groupWaiting
 	switch {
 	case chat.State == desk.Waiting:
-	case chat.State == desk.Claimed && hasPart(chat, m.account):
+	case chat.State == desk.Claimed && isParticipant(chat, m.account):
 		group = groupMine
 	case chat.State == desk.Claimed && chat.Offer.To == m.account:
-	case chat.State == desk.Closed && hasPart(chat, m.account) && m.r.now().Sub(chat.ClosedAt) < keepClosed:
+	case chat.State == desk.Closed && isParticipant(chat, m.account) && m.r.now().Sub(chat.ClosedAt) < closedChatTTL:
 		group = groupMine
 	default:
 		return contact{}, nil
 	}
+
 	name, err := chatName(r, chat, m.account)
 	return contact{
-		jid: m.r.domains.ChatAddress(chat.Number), name: name, subscription: "to", groups: []string{group}, closed: chat.State == desk.Closed, chat: chat.Number,
+		jid:          m.r.domains.ChatAddress(chat.Number),
+		name:         name,
+		subscription: "to",
+		groups:       []string{group},
+		closed:       chat.State == desk.Closed,
+		chat:         chat.Number,
 	}, err
 }
 
 // conversations returns the temporary contacts of the account: chats and tickets.
 func (m *member) conversations(r desk.Reader) (out []contact, err error) {
-	closed := r.ClosedChats(m.account, m.r.now().Add(-keepClosed), maxClosed)
-	for _, chat := range slices.Concat(closed, r.Chats(desk.ChatFilter{State: desk.Waiting}), r.Chats(desk.ChatFilter{Party: m.account})) {
+	closed := r.ClosedChats(m.account, m.r.now().Add(-closedChatTTL), maxClosed)
+	waiting := r.Chats(desk.ChatFilter{State: desk.Waiting})
+	joined := r.Chats(desk.ChatFilter{Party: m.account})
+	for _, chat := range slices.Concat(closed, waiting, joined) {
 		k, err := m.chatContact(r, chat)
 		if err != nil {
 			return nil, err
@@ -86,10 +107,12 @@ func (m *member) conversations(r desk.Reader) (out []contact, err error) {
 			out = append(out, k)
 		}
 	}
-	lines, err := m.lineContacts(r)
+
+	lines, err := m.slotContacts(r)
 	if err != nil {
 		return nil, err
 	}
+
 	out = append(out, lines...)
 	tickets, err := m.listedTickets(r)
 	for _, ticket := range tickets {
@@ -98,29 +121,31 @@ func (m *member) conversations(r desk.Reader) (out []contact, err error) {
 	return out, err
 }
 
-// readRoster reads the complete contact list, and remembers it as the one that the clients have.
+// readRoster builds the full roster and makes it the baseline for later pushes.
 func (m *member) readRoster(ctx context.Context) ([]contact, bool) {
 	all, ok := read(ctx, m, func(r desk.Reader) ([]contact, error) {
 		conversations, err := m.conversations(r)
-		return append(m.fixedContacts(r), conversations...), err
+		return append(m.permanentContacts(r), conversations...), err
 	})
 	if !ok {
 		return nil, false
 	}
+
 	clear(m.chats)
 	clear(m.closed)
-	clear(m.busy)
+	clear(m.busySlots)
 	list := make(map[string]uint64, len(all))
 	for _, k := range all {
 		list[k.jid] = k.hash()
-		m.notePart(k)
+		m.trackContact(k)
 	}
+
 	m.roster = m.r.roster.compress(list, m.r.domains.IsConversation)
 	return all, true
 }
 
-// setChatItem answers a client that edits a chat's contact. Closed chats can be removed from the list; all others come back
-// unchanged.
+// setChatItem handles a client's edit of a chat's roster item. Closed chats can be removed; other
+// edits are reverted.
 func (m *member) setChatItem(ctx context.Context, c *client, number uint64, remove bool) {
 	jid := m.r.domains.ChatAddress(number)
 	if _, closed := m.closed[number]; closed && remove {
@@ -128,33 +153,34 @@ func (m *member) setChatItem(ctx context.Context, c *client, number uint64, remo
 		m.updateContact(jid, contact{})
 		return
 	}
+
 	m.roster.remove(jid)
 	m.refreshChat(ctx, number)
 	if remove {
-		c.say(m.r.domains.Bot(), "A chat stays on the list while it is waiting or yours. To take it off, release, close or decline it.")
+		c.sendNotice(m.r.domains.Bot(), "A chat stays on the list while it is waiting or yours. To take it off, release, close or decline it.")
 	}
 }
 
-// notePart records whether a contact is a chat that the account has, or had, a part in.
-func (m *member) notePart(k contact) {
+// trackContact updates m.chats, m.closed and m.busySlots for a roster item.
+func (m *member) trackContact(k contact) {
 	switch {
-	case k.line != 0 && k.closed:
-		delete(m.busy, k.line)
+	case k.slot != 0 && k.closed:
+		delete(m.busySlots, k.slot)
 	case k.chat == 0:
 	case k.closed:
 		m.closed[k.chat] = m.r.now()
 	case slices.Contains(k.groups, groupMine):
 		m.chats[k.chat] = true
-		if k.line != 0 {
-			m.busy[k.line] = true
+		if k.slot != 0 {
+			m.busySlots[k.slot] = true
 		}
 	}
 }
 
-// dropClosed removes chats from the list that were closed long ago.
+// dropClosed removes chats from the roster once they have been closed for closedChatTTL.
 func (m *member) dropClosed(ctx context.Context) {
 	for n, at := range m.closed {
-		if m.r.now().Sub(at) >= keepClosed {
+		if m.r.now().Sub(at) >= closedChatTTL {
 			m.refreshChat(ctx, n)
 		}
 	}
@@ -173,28 +199,31 @@ func (m *member) refreshChat(ctx context.Context, number uint64) {
 		delete(m.chats, number)
 		delete(m.closed, number)
 		m.updateContact(m.r.domains.ChatAddress(number), k)
-		m.refreshLines(ctx)
+		m.refreshSlots(ctx)
 	}
 }
 
-// updateContact pushes the contact of an address if it is new or has changed. If there is none, it removes the address from the
-// list.
+// updateContact pushes a new or changed roster item. The zero contact removes jid from the roster.
 func (m *member) updateContact(jid string, k contact) {
 	if k.jid == "" && m.roster.get(jid) == 0 {
 		return
 	}
-	show := func() {
-		m.broadcastPresence(func(to string) *element.Element { return m.conversationPresence(jid, k.jid != "" && !k.closed, to) })
+
+	sendPresence := func() {
+		open := k.jid != "" && !k.closed
+		m.broadcastPresence(func(to string) *element.Element { return m.conversationPresence(jid, open, to) })
 	}
+
 	if k.jid == "" {
-		show()
+		sendPresence()
 		m.pushRemoval(jid)
 	} else if m.pushIfChanged(k) {
-		show() // after each change: some clients lose the presence of a contact that goes to another group
+		sendPresence() // some clients forget a contact's presence when its group changes
 	}
 }
 
-// conversationPresence returns the presence of a chat or a ticket: available if somebody can be reached there.
+// conversationPresence returns the presence of a chat or ticket, which is available while it is
+// open.
 func (m *member) conversationPresence(jid string, open bool, to string) *element.Element {
 	if !open {
 		return xmpp.Presence(xmpp.Unavailable, jid+"/patron", to)
@@ -202,17 +231,19 @@ func (m *member) conversationPresence(jid string, open bool, to string) *element
 	return xmpp.Available(jid+"/patron", to, "", "").Add(m.r.entities.chat.caps)
 }
 
-// refreshFixed updates the permanent contacts.
-func (m *member) refreshFixed(ctx context.Context) {
-	fixed, ok := get(ctx, m, m.fixedContacts)
+// refreshPermanent updates the permanent contacts.
+func (m *member) refreshPermanent(ctx context.Context) {
+	fixed, ok := get(ctx, m, m.permanentContacts)
 	if !ok {
 		return
 	}
+
 	listed := map[string]bool{}
 	for _, k := range fixed {
 		listed[k.jid] = true
 		m.pushIfChanged(k)
 	}
+
 	for _, jid := range slices.Collect(m.roster.all()) {
 		if !m.r.domains.IsConversation(jid) && !listed[jid] {
 			m.pushRemoval(jid)
@@ -220,9 +251,9 @@ func (m *member) refreshFixed(ctx context.Context) {
 	}
 }
 
-// pushIfChanged pushes a contact unless the clients already have it like this.
+// pushIfChanged pushes a roster item if it differs from the one last pushed.
 func (m *member) pushIfChanged(k contact) (pushed bool) {
-	m.notePart(k)
+	m.trackContact(k)
 	if m.roster.get(k.jid) == k.hash() {
 		return false
 	}
@@ -236,14 +267,14 @@ func (m *member) pushRemoval(jid string) {
 	m.push(contact{jid: jid, subscription: "remove"})
 }
 
-// push sends a change of the list to every client that has requested the list (RFC 6121 §2.1.6).
+// push sends a roster push to every interested client (RFC 6121 §2.1.6).
 func (m *member) push(k contact) {
-	for _, c := range m.clientsThat(func(s clientState) bool { return s.interested }) {
+	for _, c := range m.filterClients(func(s clientState) bool { return s.interested }) {
 		c.send(xmpp.IQ(xmpp.Set, c.s.Bare(), c.s.JID(), newStanzaID(), element.New(xmpp.NSRoster, "query").Add(k.element())))
 	}
 }
 
-// getRoster answers a client's request for the list. From then on the client gets the changes (RFC 6121 §2.1.3).
+// getRoster returns the roster and subscribes the client to roster pushes (RFC 6121 §2.1.3).
 func getRoster(ctx context.Context, q request) {
 	q.m.await(ctx, func(work context.Context) {
 		all, ok := q.m.readRoster(work)
@@ -251,12 +282,14 @@ func getRoster(ctx context.Context, q request) {
 			q.fail(q.iq, stanza.InternalServerError, "")
 			return
 		}
-		// The last groups go first: Pidgin doesn't sort them, and puts each new one above the others.
+
+		// Send the groups in reverse order: Pidgin doesn't sort them, and puts each new one on top.
 		slices.SortStableFunc(all, func(a, b contact) int { return slices.Compare(b.groups, a.groups) })
 		list := element.New(xmpp.NSRoster, "query")
 		for _, k := range all {
 			list.Add(k.element())
 		}
+
 		q.mu.Lock()
 		q.state.interested = true
 		q.mu.Unlock()
@@ -264,16 +297,19 @@ func getRoster(ctx context.Context, q request) {
 	})
 }
 
-// setRoster stores the name and groups that the account gives a contact, or a contact of its own (RFC 6121 §2.1.5). The desk's
-// contacts can't be removed: that only resets their names and groups.
+// setRoster adds a contact or stores its name and groups (RFC 6121 §2.1.5). Removing a built-in
+// contact only resets its name and groups.
 func setRoster(ctx context.Context, q request) {
-	item, items := q.query.First(), len(slices.Collect(q.query.Elements()))
+	item := q.query.First()
+	items := len(slices.Collect(q.query.Elements()))
 	j, err := xmpp.ParseJID(item.Attr("jid"))
 	if err != nil || items != 1 || !item.Is(xmpp.NSRoster, "item") || j.Resourcepart() != "" {
 		q.fail(q.iq, stanza.BadRequest, "a roster set holds one item with a bare address")
 		return
 	}
-	jid, remove := j.String(), item.Attr("subscription") == "remove"
+
+	jid := j.String()
+	remove := item.Attr("subscription") == "remove"
 	if at := q.r.domains.Conversation(jid); at.Place != xmpp.Elsewhere {
 		q.result(q.iq, nil)
 		q.m.post(func(work context.Context) {
@@ -281,21 +317,24 @@ func setRoster(ctx context.Context, q request) {
 			case xmpp.ChatPlace:
 				q.m.setChatItem(work, q.client, at.Chat, remove)
 			case xmpp.LinePlace:
-				q.m.setLineItem(work, q.client, at.Line, remove)
+				q.m.setSlotItem(work, q.client, at.Line, remove)
 			case xmpp.TicketPlace:
 				q.m.setTicketItem(work, at.Ticket, remove)
 			}
 		})
+
 		return
 	}
+
 	x := &desk.SetAccountData{Namespace: xmpp.NSRoster, Item: jid}
 	if !remove {
 		x.Data = encodeContact(item)
 	}
+
 	if q.saveData(ctx, x) {
-		q.m.post(func(work context.Context) { // the desk's own contacts come back as they are
+		q.m.post(func(work context.Context) { // push again, so that a removed built-in contact reappears
 			q.m.roster.remove(jid)
-			q.m.refreshFixed(work)
+			q.m.refreshPermanent(work)
 		})
 	}
 }

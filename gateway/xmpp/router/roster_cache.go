@@ -8,19 +8,19 @@ import (
 	"sync"
 )
 
-// pushedRoster is the contact list that a member's clients have: a hash of each item, by address. Since colleagues and
-// departments are the same for almost everybody, each node keeps one common list, and for each member only the differences.
+// pushedRoster holds a hash of each roster item last pushed to a member's clients, by JID. Rosters
+// are nearly identical, so members share a common map and store only their differences.
 type pushedRoster struct {
-	common map[string]uint64 // never changed
-	own    map[string]uint64 // what the common list lacks, or has otherwise; 0 for what only that has
+	common    map[string]uint64 // read-only
+	overrides map[string]uint64 // differences from common; 0 marks a removed item
 }
 
-// known reports whether there was a list at all.
-func (l *pushedRoster) known() bool { return l.common != nil || l.own != nil }
+// loaded reports whether the roster has been initialised.
+func (l *pushedRoster) loaded() bool { return l.common != nil || l.overrides != nil }
 
 // get returns the hash of an item, or 0 if it isn't on the list.
 func (l *pushedRoster) get(jid string) uint64 {
-	if hash, ok := l.own[jid]; ok {
+	if hash, ok := l.overrides[jid]; ok {
 		return hash
 	}
 	return l.common[jid]
@@ -28,51 +28,53 @@ func (l *pushedRoster) get(jid string) uint64 {
 
 func (l *pushedRoster) set(jid string, hash uint64) {
 	if l.common[jid] == hash {
-		delete(l.own, jid)
+		delete(l.overrides, jid)
 		return
 	}
-	if l.own == nil {
-		l.own = map[string]uint64{}
+	if l.overrides == nil {
+		l.overrides = map[string]uint64{}
 	}
-	l.own[jid] = hash
+	l.overrides[jid] = hash
 }
 
 func (l *pushedRoster) remove(jid string) { l.set(jid, 0) }
 
-// all yields the addresses on the list.
+// all yields the roster's JIDs.
 func (l *pushedRoster) all() iter.Seq[string] {
 	return func(yield func(string) bool) {
-		for jid, hash := range l.own {
+		for jid, hash := range l.overrides {
 			if hash != 0 && !yield(jid) {
 				return
 			}
 		}
 		for jid := range l.common {
-			if _, other := l.own[jid]; !other && !yield(jid) {
+			if _, other := l.overrides[jid]; !other && !yield(jid) {
 				return
 			}
 		}
 	}
 }
 
-// commonRoster is the common list of this node's members.
+// commonRoster is the base roster shared by this node's members.
 type commonRoster struct {
 	mu    sync.Mutex
-	items map[string]uint64 // replaced, never changed
+	items map[string]uint64 // copy-on-write
 }
 
-// compress stores a complete list as the differences from the common one. If there are many, the list itself, without its
-// temporary items, becomes the common one for later members.
+// compress returns list as a diff against the common roster. If the diff is large, the permanent
+// items of list become the new common roster.
 func (c *commonRoster) compress(list map[string]uint64, temporary func(jid string) bool) pushedRoster {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	l := diffRoster(c.items, list)
 	differ := 0
-	for jid := range l.own {
+	for jid := range l.overrides {
 		if !temporary(jid) {
 			differ++
 		}
 	}
+
 	if differ > 8+len(list)/8 {
 		c.items = maps.Clone(list)
 		maps.DeleteFunc(c.items, func(jid string, _ uint64) bool { return temporary(jid) })
@@ -82,7 +84,7 @@ func (c *commonRoster) compress(list map[string]uint64, temporary func(jid strin
 }
 
 func diffRoster(common, list map[string]uint64) pushedRoster {
-	l := pushedRoster{common: common, own: map[string]uint64{}}
+	l := pushedRoster{common: common, overrides: map[string]uint64{}}
 	for jid := range common {
 		l.set(jid, list[jid])
 	}

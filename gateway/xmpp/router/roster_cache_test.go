@@ -10,20 +10,24 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestRostersAreKeptWhole compares what is kept beside a common list with plain maps, for several members at a time.
-func TestRostersAreKeptWhole(t *testing.T) {
+// TestRosterCompressionIsLossless compares what is kept beside a common list with plain maps, for several
+// members at a time.
+func TestRosterCompressionIsLossless(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		jid := rapid.StringMatching(`[ct][0-9]@chat|[a-z]@desk`)
 		var node commonRoster
-		kept, plain := make([]pushedRoster, 3), make([]map[string]uint64, 3)
+		kept := make([]pushedRoster, 3)
+		plain := make([]map[string]uint64, 3)
 		for i := range plain {
 			plain[i] = map[string]uint64{}
 		}
+
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
 			i := rapid.IntRange(0, 2).Draw(t, "member")
 			switch rapid.SampledFrom([]string{"set", "remove", "keep"}).Draw(t, "step") {
 			case "set":
-				j, hash := jid.Draw(t, "jid"), rapid.Uint64Range(1, 3).Draw(t, "hash")
+				j := jid.Draw(t, "jid")
+				hash := rapid.Uint64Range(1, 3).Draw(t, "hash")
 				plain[i][j] = hash
 				kept[i].set(j, hash)
 			case "remove":
@@ -35,6 +39,7 @@ func TestRostersAreKeptWhole(t *testing.T) {
 				kept[i] = node.compress(plain[i], func(j string) bool { return strings.HasSuffix(j, "@chat") })
 				plain[i] = maps.Clone(plain[i])
 			}
+
 			for i, l := range kept {
 				got := map[string]uint64{}
 				for j := range l.all() {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package router handles the stanzas of the staff's XMPP clients: it implements the desk bot, a contact for each chat,
-// colleagues, the contact list, and the small services of a server. It also turns the desk's events into stanzas.
+// Package router handles stanzas from staff XMPP clients and turns desk events into stanzas. It
+// implements the desk bot, a contact for each chat, direct messages, the roster, and server
+// features such as MAM, PEP and vCards.
 //
-// A member is an account that has sessions on this node, and a client is one of these sessions. What a client sends is
-// processed in the goroutine of its stream: text and commands go to the console, which turns them into desk commands. What
-// clients receive, including the sender's other clients, comes from the events of these commands, which each member processes
-// one after another.
+// A member is an account with sessions on this node, and a client is one of those sessions. Inbound
+// stanzas are handled on the stream's goroutine, where the console turns text into desk commands.
+// Outbound stanzas, including carbons, come from the resulting events, which each member processes
+// sequentially.
 package router
 
 import (
@@ -38,26 +39,26 @@ type Router struct {
 	console  *console.Console
 	onTyping StaffTyping
 
-	ctx     context.Context // ends with Run
-	stop    context.CancelFunc
-	work    sync.WaitGroup
-	closing chan struct{} // a semaphore for closing sessions on the desk
+	ctx      context.Context // cancelled when Run stops
+	stop     context.CancelFunc
+	work     sync.WaitGroup
+	closeSem chan struct{} // semaphore that limits concurrent CloseSession commands
 
-	positions *batch[string, uint64]      // by account: what its clients have received, for the desk
-	receipts  *batch[ringReceipt, string] // of rings, with a session that has received each, for the desk
+	positions *batch[string, uint64]      // uncommitted delivery positions, by account
+	receipts  *batch[ringReceipt, string] // uncommitted ring receipts, with the receiving session's ID
 	entities  entities
-	typing    *typing
+	typing    *typingTracker
 	presence  *presenceCache
 	pending   pendingIQs
-	linesTold *progress[deviceLine] // the newest chat on a line that each device has been told about
+	slotsSeen *seqTracker[deviceSlot] // the last slot assignment that each device confirmed
 	roster    commonRoster
 	rooms     *room.Service
 
 	departmentsStale lifetime.Flag
-	whole            atomic.Bool // the desk stores complete stanzas
+	stanzasStored    atomic.Bool // caches storesStanzas
 
 	mu          sync.Mutex
-	departments map[string]department // by id; replaced, never changed
+	departments map[string]department // by ID; copy-on-write
 	members     map[string]*member
 	clients     map[string]*client // by session
 	opening     map[string]bool    // sessions whose OpenSession is in progress
@@ -71,6 +72,7 @@ func New(cfg Config, store desk.Store, events Events, onTyping StaffTyping) (*Ro
 	if err != nil {
 		return nil, err
 	}
+
 	domains.Chat = cmp.Or(cfg.Chat, domains.Chat)
 	if cfg.Now == nil {
 		cfg.Now = time.Now
@@ -78,38 +80,68 @@ func New(cfg Config, store desk.Store, events Events, onTyping StaffTyping) (*Ro
 	if cfg.After == nil {
 		cfg.After = time.After
 	}
-	cfg.Log, cfg.Rings = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler)), cmp.Or(cfg.Rings, 30)
+
+	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
+	cfg.Rings = cmp.Or(cfg.Rings, 30)
 	if onTyping == nil {
 		onTyping = func(uint64, bool) {}
 	}
+
 	r := &Router{
-		cfg: cfg, domains: domains, store: store, node: desk.NodeActor(cfg.Node), log: cfg.Log,
-		events: events, onTyping: onTyping, closing: make(chan struct{}, closesAtOnce),
-		positions: newBatch[string](func(old, seq uint64) uint64 { return max(old, seq) }),
-		receipts:  newBatch[ringReceipt](func(_, session string) string { return session }),
-		entities:  newEntities(cfg.Version), linesTold: newProgress[deviceLine](20_000), departmentsStale: lifetime.NewFlag(),
-		members: make(map[string]*member), clients: make(map[string]*client), opening: make(map[string]bool),
+		cfg:              cfg,
+		domains:          domains,
+		store:            store,
+		node:             desk.NodeActor(cfg.Node),
+		log:              cfg.Log,
+		events:           events,
+		onTyping:         onTyping,
+		closeSem:         make(chan struct{}, maxConcurrentCloses),
+		positions:        newBatch[string](func(old, seq uint64) uint64 { return max(old, seq) }),
+		receipts:         newBatch[ringReceipt](func(_, session string) string { return session }),
+		entities:         newEntities(cfg.Version),
+		slotsSeen:        newSeqTracker[deviceSlot](20_000),
+		departmentsStale: lifetime.NewFlag(),
+		members:          make(map[string]*member),
+		clients:          make(map[string]*client),
+		opening:          make(map[string]bool),
 	}
-	r.typing, r.presence = newTyping(r.now), newPresenceCache(r)
+
+	r.typing = newTypingTracker(r.now)
+	r.presence = newPresenceCache(r)
+
 	opts := cfg.Console
-	opts.Address, opts.LineAddress, opts.TicketAddress, opts.Files = domains.ChatAddress, domains.LineAddress, domains.TicketAddress, cfg.Files
+	opts.Address = domains.ChatAddress
+	opts.LineAddress = domains.LineAddress
+	opts.TicketAddress = domains.TicketAddress
+	opts.Files = cfg.Files
 	r.console = console.New(store, r.now, opts)
+
 	r.rooms = room.New(room.Config{
-		Domains: domains, Node: cfg.Node, Store: store, Events: events, Now: cfg.Now, Log: cfg.Log, CheckText: r.console.CheckRoomText, Broadcast: r.broadcast,
+		Domains:   domains,
+		Node:      cfg.Node,
+		Store:     store,
+		Events:    events,
+		Now:       cfg.Now,
+		Log:       cfg.Log,
+		CheckText: r.console.CheckRoomText,
+		Broadcast: r.broadcast,
 	})
+
 	r.ctx, r.stop = context.WithCancel(context.Background())
 	return r, nil
 }
 
-// Console turns what staff type into commands. Front ends that share it share the numbered lists.
+// Console returns the router's command interpreter. Front ends that share it also share the
+// numbered lists that staff pick from.
 func (r *Router) Console() *console.Console { return r.console }
 
 // Run runs the router's background work until ctx ends. All sessions must have ended before that.
 func (r *Router) Run(ctx context.Context) error {
-	r.work.Go(func() { r.positions.run(r.ctx, positionEvery, r.commitPositions) })
+	r.work.Go(func() { r.positions.run(r.ctx, positionInterval, r.commitPositions) })
 	r.work.Go(func() { r.receipts.run(r.ctx, 0, r.commitRings) })
-	r.work.Go(func() { whenSet(r.ctx, r.departmentsStale, departmentsEvery, r.readDepartments) })
+	r.work.Go(func() { runThrottled(r.ctx, r.departmentsStale, departmentsInterval, r.reloadDepartments) })
 	r.work.Go(func() { r.rooms.Run(r.ctx) })
+
 	<-ctx.Done()
 	r.stop()
 	r.work.Wait()

@@ -21,9 +21,9 @@ import (
 )
 
 const (
-	closesAtOnce = 32               // sessions closed concurrently, whose commands enter the log together
-	closeRetry   = time.Second      // pause before trying again to close a session
-	bindRepeat   = 60 * time.Second // time in which a client can repeat a bind whose outcome is unknown
+	maxConcurrentCloses = 32               // concurrent commands are batched into the log
+	closeRetry          = time.Second      // pause before trying again to close a session
+	bindRetryWindow     = 60 * time.Second // how long a client may retry a bind with an unknown outcome
 )
 
 // Live lists the sessions on this node, including those that are just being opened.
@@ -43,20 +43,31 @@ func (r *Router) Bind(ctx context.Context, s c2s.Stream) error {
 		defer r.mu.Unlock()
 		delete(r.opening, s.ID())
 	}()
-	m, err := r.join(ctx, s.Account())
+
+	m, err := r.acquireMember(ctx, s.Account())
 	if err != nil {
 		return bindError(err)
 	}
+
 	_, library := s.(sharedStream)
 	reply, err := r.store.Do(ctx, desk.Request{
-		Actor: r.node, Key: desk.Key{Kind: desk.KeySession, Principal: s.ID(), ID: "open"},
-		Command: &desk.OpenSession{ID: s.ID(), Account: s.Account(), FrontEnd: "xmpp", Node: r.cfg.Node, Resource: s.Resource(), Library: library},
+		Actor: r.node,
+		Key:   desk.Key{Kind: desk.KeySession, Principal: s.ID(), ID: "open"},
+		Command: &desk.OpenSession{
+			ID:       s.ID(),
+			Account:  s.Account(),
+			FrontEnd: "xmpp",
+			Node:     r.cfg.Node,
+			Resource: s.Resource(),
+			Library:  library,
+		},
 	})
 	if err != nil {
-		r.leave(m)
+		r.releaseMember(m)
 		r.work.Go(func() { r.closeUnbound(s.ID()) })
 		return bindError(err)
 	}
+
 	s.Grant(reply.Value)
 	c := newClient(m, s, reply.Seq)
 	r.mu.Lock()
@@ -67,7 +78,7 @@ func (r *Router) Bind(ctx context.Context, s c2s.Stream) error {
 	return nil
 }
 
-// bindError returns the answer to a client whose session could not be opened.
+// bindError maps a failure to open a session to the error sent to the client.
 func bindError(err error) error {
 	if errors.Is(err, &desk.Error{Code: desk.NotAllowed}) || desk.IsNotFound(err) {
 		return &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "this account may not sign in"}
@@ -81,27 +92,31 @@ func (r *Router) End(s c2s.Stream) {
 	r.mu.Lock()
 	delete(r.clients, s.ID())
 	r.mu.Unlock()
+
 	c.mu.Lock()
-	c.over = true
-	wasThere := !c.committedAt.IsZero()
+	c.ended = true
+	sentPresence := !c.committedAt.IsZero()
 	c.mu.Unlock()
+
 	c.m.remove(c)
-	r.leave(c.m)
+	r.releaseMember(c.m)
+
 	o, ok := s.(interface{ SignedOff() bool })
-	x := &desk.CloseSession{ID: s.ID(), SignedOff: ok && wasThere && o.SignedOff()}
-	r.work.Go(func() { r.closeSession(x) })
+	cmd := &desk.CloseSession{ID: s.ID(), SignedOff: ok && sentPresence && o.SignedOff()}
+	r.work.Go(func() { r.closeSession(cmd) })
 }
 
-// Lost tells the desk that a client's connection is broken. Until the client returns, no chats ring there.
+// Lost marks a session as disconnected but resumable. It gets no rings until it resumes.
 func (r *Router) Lost(s c2s.Stream) {
 	c := r.client(s)
-	told := make(chan struct{})
+	lostDone := make(chan struct{})
 	c.mu.Lock()
-	c.told = told
+	c.lostDone = lostDone
 	c.mu.Unlock()
+
 	r.work.Go(func() {
-		defer close(told)
-		if !r.keepsStanzas(r.ctx) {
+		defer close(lostDone)
+		if !r.storesStanzas(r.ctx) {
 			return
 		}
 		if _, err := r.doAsNode(r.ctx, &desk.LoseSession{ID: s.ID()}); err != nil && r.ctx.Err() == nil {
@@ -110,43 +125,45 @@ func (r *Router) Lost(s c2s.Stream) {
 	})
 }
 
-// Back tells the desk that the client has returned, with the same presence as before.
+// Back restores a resumed session's presence on the desk.
 func (r *Router) Back(s c2s.Stream) {
 	c := r.client(s)
 	c.mu.Lock()
-	told := c.told
+	lostDone := c.lostDone
 	c.mu.Unlock()
+
 	r.work.Go(func() {
-		<-told
+		<-lostDone
 		c.mu.Lock()
-		c.committed = presence{show: "lost"} // none that a client has
+		c.committed = presence{show: "lost"} // differs from any real presence, which forces a commit
 		c.mu.Unlock()
 		c.commitPresence(r.ctx)
 	})
 }
 
 // closeSession closes a session on the desk. It tries until there is a quorum.
-func (r *Router) closeSession(x *desk.CloseSession) {
+func (r *Router) closeSession(cmd *desk.CloseSession) {
 	select {
-	case r.closing <- struct{}{}:
-		defer func() { <-r.closing }()
+	case r.closeSem <- struct{}{}:
+		defer func() { <-r.closeSem }()
 	case <-r.ctx.Done():
 		return
 	}
 	for {
-		_, err := r.doAsNode(r.ctx, x)
+		_, err := r.doAsNode(r.ctx, cmd)
 		if !desk.Undecided(err) || !lifetime.Sleep(r.ctx, closeRetry) {
 			return
 		}
 	}
 }
 
-// closeUnbound closes a session whose opening has failed, unless the client repeats the bind successfully in the meantime. The
-// desk may have opened the session in spite of the error.
+// closeUnbound closes a session whose opening has failed, unless the client repeats the bind
+// successfully in the meantime. The desk may have opened the session in spite of the error.
 func (r *Router) closeUnbound(id string) {
-	if !lifetime.Sleep(r.ctx, bindRepeat) {
+	if !lifetime.Sleep(r.ctx, bindRetryWindow) {
 		return
 	}
+
 	r.mu.Lock()
 	bound := r.clients[id] != nil || r.opening[id]
 	r.mu.Unlock()
@@ -165,7 +182,10 @@ func (r *Router) Stanza(ctx context.Context, s c2s.Stream, el *element.Element, 
 		c.handlePresence(ctx, el)
 		return
 	}
-	switch to, err := xmpp.ParseJID(cmp.Or(el.Attr("to"), s.Bare())); { // without one it is for the own account (RFC 6120 §10.3)
+
+	// A stanza without "to" addresses the sender's own account (RFC 6120 §10.3).
+	to, err := xmpp.ParseJID(cmp.Or(el.Attr("to"), s.Bare()))
+	switch {
 	case err != nil:
 		c.fail(el, stanza.JIDMalformed, "")
 	case el.Local == "message":
@@ -175,50 +195,56 @@ func (r *Router) Stanza(ctx context.Context, s c2s.Stream, el *element.Element, 
 	}
 }
 
-// Resume returns how many stanzas of an earlier session were handled (XEP-0198 §5). It first closes that session, on whatever
-// node it is, so that commands of the session that are still on their way to the log are refused.
+// Resume returns the number of stanzas handled in an earlier session (XEP-0198 §5). It first closes
+// that session, on any node, to fence off its in-flight commands.
 func (r *Router) Resume(ctx context.Context, account, smID string) (h uint32, ok bool) {
 	handled := func(rd desk.Reader) (owner string, err error) {
 		h, owner, err = rd.Handled(smID)
 		return owner, err
 	}
+
 	if owner, err := desk.Read(ctx, r.store, r.node, handled); err != nil || owner != account {
 		return 0, false
 	}
+
 	reply, err := r.doAsNode(ctx, &desk.CloseSession{ID: smID})
 	if err != nil || r.store.WaitApplied(ctx, reply.Seq) != nil {
 		return 0, false
 	}
+
 	_, err = desk.Read(ctx, r.store, r.node, handled)
 	return h, err == nil
 }
 
-// Acked processes the tokens of the stanzas that a client has received. They show how far the account's clients have come, and
-// which rings they have received, which it reports to the desk.
+// Acked processes the tokens of acknowledged stanzas. It queues the account's new delivery position
+// and its ring receipts for commit.
 func (r *Router) Acked(s c2s.Stream, tokens []any) {
 	c := r.client(s)
 	if c == nil {
 		return
 	}
+
 	var last uint64
 	for _, t := range tokens {
 		switch t := t.(type) {
 		case delivery:
 			c.delivered.set(t.chat, t.seq)
-			c.sawLine(t.line, t.seq)
+			c.markSlotSeen(t.slot, t.seq)
 			last = max(last, t.seq)
-		case lineDelivery:
-			c.sawLine(t.line, t.seq)
+		case slotDelivery:
+			c.markSlotSeen(t.slot, t.seq)
 		case ringDelivery:
 			r.receipts.add(ringReceipt{t.chat, s.Account()}, s.ID())
 		}
 	}
+
 	if last > 0 {
 		r.positions.add(s.Account(), last)
 	}
 }
 
-// deviceStream is a stream that was opened with a device's password. It ends when the password is revoked.
+// deviceStream is a stream that was opened with a device's password. It ends when the password is
+// revoked.
 type deviceStream interface {
 	Device() (name string, made desk.Time)
 }
@@ -229,16 +255,18 @@ func (m *member) endRevoked(ctx context.Context) {
 	if !ok {
 		return
 	}
+
 	for _, c := range m.allClients() {
 		s, ok := c.s.(deviceStream)
 		if !ok {
 			continue
 		}
-		name, made := s.Device()
-		if name == "" { // opened with the password of a directory
+
+		name, created := s.Device()
+		if name == "" { // authenticated with a directory password
 			continue
 		}
-		if !slices.ContainsFunc(devices, func(d *desk.Device) bool { return d.Name == name && d.Created == made }) {
+		if !slices.ContainsFunc(devices, func(d *desk.Device) bool { return d.Name == name && d.Created == created }) {
 			c.s.Close(stream.NotAuthorized)
 		}
 	}

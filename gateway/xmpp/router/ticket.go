@@ -13,12 +13,13 @@ import (
 
 // Limits for tickets as contacts.
 const (
-	maxOwnTickets    = 100 // tickets of the account itself
+	maxOwnTickets    = 100 // tickets assigned to the account
 	maxOpenedTickets = 50  // other tickets that it has opened
-	ticketEntries    = 30  // entries that a ticket's introduction quotes
+	maxIntroEntries  = 30  // entries that a ticket's introduction quotes
 )
 
-// listedTickets returns the tickets on the account's list: its own open ones, and others that it has opened.
+// listedTickets returns the tickets in the account's roster: its open assigned tickets, and others
+// that it is viewing.
 func (m *member) listedTickets(r desk.Reader) ([]*desk.Ticket, error) {
 	out := r.Tickets(desk.TicketFilter{Assignee: m.account, Open: true, Limit: maxOwnTickets})
 	for n := range m.tickets {
@@ -30,12 +31,16 @@ func (m *member) listedTickets(r desk.Reader) ([]*desk.Ticket, error) {
 			out = append(out, ticket)
 		}
 	}
+
 	return out, nil
 }
 
 func (m *member) ticketContact(ticket *desk.Ticket) contact {
 	return contact{
-		jid: m.r.domains.TicketAddress(ticket.Number), name: console.TicketName(ticket), subscription: "to", groups: []string{groupTickets},
+		jid:          m.r.domains.TicketAddress(ticket.Number),
+		name:         console.TicketName(ticket),
+		subscription: "to",
+		groups:       []string{groupTickets},
 	}
 }
 
@@ -46,8 +51,9 @@ func (m *member) refreshTicket(ctx context.Context, number uint64) {
 		if t == nil {
 			return contact{}, err
 		}
+
 		own := t.Assignee == m.account && t.State != desk.TicketClosed
-		if t.Number != number || !own && !m.tickets[number] { // a merged ticket is read as the one that it went into
+		if t.Number != number || (!own && !m.tickets[number]) { // a merged ticket resolves to its target
 			return contact{}, nil
 		}
 		return m.ticketContact(t), nil
@@ -55,27 +61,29 @@ func (m *member) refreshTicket(ctx context.Context, number uint64) {
 	if !ok {
 		return
 	}
+
 	if k.jid == "" {
 		delete(m.tickets, number)
 	}
 	m.updateContact(m.r.domains.TicketAddress(number), k)
 }
 
-// openTicket adds a ticket to the contact list and introduces it to the client that has asked for it.
+// openTicket adds a ticket to the roster and introduces it to the requesting client.
 func (m *member) openTicket(ctx context.Context, c *client, number uint64) {
 	if len(m.tickets) >= maxOpenedTickets {
-		for n := range m.tickets { // any: it can be opened again
+		for n := range m.tickets { // evict an arbitrary one; it can be opened again
 			delete(m.tickets, n)
 			m.refreshTicket(ctx, n)
 			break
 		}
 	}
+
 	m.tickets[number] = true
 	m.introduceTicket(ctx, desk.Event{Ticket: number}, recipients{clients: []*client{c}})
 }
 
-// setTicketItem answers a client that edits a ticket's contact. Tickets that aren't the account's own can be removed from the
-// list; all others come back unchanged.
+// setTicketItem handles a client's edit of a ticket's roster item. Tickets not assigned to the
+// account can be removed; other edits are reverted.
 func (m *member) setTicketItem(ctx context.Context, number uint64, remove bool) {
 	if remove {
 		delete(m.tickets, number)
@@ -86,27 +94,36 @@ func (m *member) setTicketItem(ctx context.Context, number uint64, remove bool) 
 	m.refreshTicket(ctx, number)
 }
 
-// introduceTicket says at a ticket's address what it is about and what was written so far.
+// introduceTicket sends a ticket's summary and recent entries from the ticket's JID.
 func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipients) {
 	text, _ := read(ctx, m, func(r desk.Reader) (string, error) {
 		ticket, err := r.Ticket(e.Ticket)
 		if err != nil {
 			return "", err
 		}
-		newest := r.Thread(ticket, desk.PageRequest{Limit: ticketEntries})
+
+		newest := r.Thread(ticket, desk.PageRequest{Limit: maxIntroEntries})
 		slices.Reverse(newest.Rows)
 		d, errDepartment := r.Department(ticket.Department)
-		said, errChat := r.TicketChatLines(ticket.Number, historyLines)
+		transcript, errChat := r.TicketChatLines(ticket.Number, historyLines)
 		to := r.AnswerGoesTo(ticket)
 		if err := errors.Join(errDepartment, errChat); err != nil {
 			return "", err
 		}
-		return console.TicketIntro(console.TicketView{Ticket: ticket, In: d, To: to, Entries: newest.Rows, Chat: m.r.saidLines(said)}, console.Names(r)), nil
+
+		return console.TicketIntro(console.TicketView{
+			Ticket:  ticket,
+			In:      d,
+			To:      to,
+			Entries: newest.Rows,
+			Chat:    m.r.transcriptLines(transcript),
+		}, console.Names(r)), nil
 	})
 	if text == "" {
 		return
 	}
-	m.refreshTicket(ctx, e.Ticket) // the contact comes before its first message
+
+	m.refreshTicket(ctx, e.Ticket) // the roster push must precede the first message
 	id := "ticket-" + newStanzaID()
 	if e.Seq != 0 {
 		id = eventID(e.Seq)
@@ -114,36 +131,43 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 	m.deliver(to, e, m.r.domains.TicketAddress(e.Ticket), id, console.Mark+text)
 }
 
-// entry shows a new entry of a ticket at the ticket's address, to everybody who has the ticket as a contact. At the time of the
-// event, the bot may also announce it to others and to the ticket's assignee. Entries written by programs aren't shown.
-func (m *member) entry(ctx context.Context, e desk.Event, to recipients) {
-	listed, own, on := false, false, e.Ticket // the ticket that it goes on in
+// deliverEntry sends a new ticket entry from the ticket's JID, if the ticket is in the roster.
+// Automatic replies are skipped. For live events, the bot may also notify the assignee and staff
+// who don't have the ticket in their roster.
+func (m *member) deliverEntry(ctx context.Context, e desk.Event, to recipients) {
+	var listed, own bool
+	number := e.Ticket // after following merges
 	text, _ := read(ctx, m, func(r desk.Reader) (string, error) {
 		ticket, err := r.Ticket(e.Ticket)
 		if err != nil {
 			return "", err
 		}
+
 		x, err := r.Entry(e.Ticket, e.Entry)
 		if err != nil {
 			return "", err
 		}
-		own, on = ticket.Assignee == m.account, ticket.Number
-		if listed = own || m.tickets[on]; !listed {
+
+		own = ticket.Assignee == m.account
+		number = ticket.Number
+		listed = own || m.tickets[number]
+		if !listed {
 			return "", nil
 		}
 		return console.EntryText(r, m.account, x), nil
 	})
 	if listed && text != "" && e.Staff != m.account && e.N == 0 {
-		m.deliver(to, e, m.r.domains.TicketAddress(on), eventID(e.Seq), text)
+		m.deliver(to, e, m.r.domains.TicketAddress(number), eventID(e.Seq), text)
 	}
-	if (own || !listed) && !to.late {
+
+	if (own || !listed) && !to.delayed {
 		if notice, _ := m.eventText(ctx, e); notice != "" {
 			m.deliver(to, e, m.r.domains.Bot(), eventID(e.Seq)+"-notice", notice)
 		}
 	}
 }
 
-// ticketAssigned says who has a ticket now, and introduces it to its new assignee.
+// ticketAssigned announces an assignment and introduces the ticket to its new assignee.
 func (m *member) ticketAssigned(ctx context.Context, e desk.Event, to recipients) {
 	m.refreshTicket(ctx, e.Ticket)
 	m.announce(ctx, e, to)

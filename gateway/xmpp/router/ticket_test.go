@@ -15,7 +15,13 @@ const t1 = "t1@chat.desk.example"
 // ticket makes the desk's first ticket, by lena.
 func (h *testDesk) ticket() {
 	h.t.Helper()
-	h.do(desk.StaffActor("lena", ""), &desk.OpenTicket{Department: "reference", Subject: "Old maps", Name: "Ida", Email: "ida@example.org", Text: "Have you got them?"})
+	h.do(desk.StaffActor("lena", ""), &desk.OpenTicket{
+		Department: "reference",
+		Subject:    "Old maps",
+		Name:       "Ida",
+		Email:      "ida@example.org",
+		Text:       "Have you got them?",
+	})
 }
 
 // mail lets a patron's mail come in to ticket 1.
@@ -23,8 +29,17 @@ func (h *testDesk) mail(from, text string) {
 	h.t.Helper()
 	hash := strings.Repeat("a", 64-len(text)) + text
 	h.do(desk.NodeActor("n0"), &desk.IngestMail{
-		Group: "help", Mailbox: "INBOX", Department: "reference", From: from, Subject: "Re", Text: text, Kind: desk.MailHuman,
-		Auth: desk.AuthPass, BodyHash: hash, Blob: hash, DedupeKey: hash,
+		Group:      "help",
+		Mailbox:    "INBOX",
+		Department: "reference",
+		From:       from,
+		Subject:    "Re",
+		Text:       text,
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
+		BodyHash:   hash,
+		Blob:       hash,
+		DedupeKey:  hash,
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: 1}},
 	})
 }
@@ -44,20 +59,22 @@ func (h *testDesk) answers() (n int) {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	return n
 }
 
 func TestATicketIsAContactOfItsAssignee(t *testing.T) {
 	h := newTestDesk(t, 1)
-	ana, ben := h.online("ana", 0), h.online("ben", 0)
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 0)
 	h.ticket()
 	ana.receive(bot, "New ticket 1 Ida – Old maps – Reference")
 	h.do(desk.StaffActor("lena", ""), &desk.AssignTicket{Ticket: 1, To: "ana"})
-	item := ana.pushed(t1)
+	item := ana.expectPush(t1)
 	if got := item.Attr("name"); got != "Mail 1 – Ida – Old maps" || item.ChildText(xmpp.NSRoster, "group") != groupTickets {
 		t.Errorf("the contact: %s", item)
 	}
-	ana.presence(t1 + "/patron")
+	ana.expectPresence(t1 + "/patron")
 	ana.receive(t1, "Lena has assigned you ticket 1")
 	ana.receive(t1, "Have you got them?")
 
@@ -83,14 +100,14 @@ func TestATicketIsAContactOfItsAssignee(t *testing.T) {
 	if body := xmpp.Body(ana.receive(t1, "is on hold")); strings.Contains(body, "metoo") {
 		t.Errorf("a held mail is shown: %s", body)
 	}
-	ben.settle()
+	ben.sync()
 	ana.write(t1, "!close")
 	ana.receive(t1, "Not closed yet, because nobody has answered this")
 	ana.write(t1, "!close")
 	ana.receive(t1, "an e-mail in ticket 1 is on hold; please check it on the staff pages first")
 	h.do(desk.StaffActor("lena", ""), &desk.DismissEntry{Ticket: 1, Entry: 5})
 	ana.write(t1, "!close")
-	if item := ana.pushed(t1); item.Attr("subscription") != "remove" {
+	if item := ana.expectPush(t1); item.Attr("subscription") != "remove" {
 		t.Errorf("after the close: %s", item)
 	}
 }
@@ -100,29 +117,32 @@ func TestANumberAtTheBotOpensATicket(t *testing.T) {
 	h.ticket()
 	ana := h.online("ana", 0)
 	ana.write(bot, "1")
-	ana.pushed(t1)
+	ana.expectPush(t1)
 	ana.receive(t1, "Have you got them?")
 	ana.receive(bot, "1 Ida – Reference – new – unassigned – Old maps")
 	h.mail("ida@example.org", "hello")
 	ana.receive(t1, "hello") // she has it open
 	ana.ask("", "set", "<query xmlns='jabber:iq:roster'><item jid='"+t1+"' subscription='remove'/></query>")
-	if item := ana.pushed(t1); item.Attr("subscription") == "remove" {
-		ana.settle()
+
+	if item := ana.expectPush(t1); item.Attr("subscription") == "remove" {
+		ana.sync()
 	} else {
 		t.Errorf("what is not one's own can be taken off: %s", item)
 	}
+
 	ana.write(t1, "!claim")
-	ana.pushed(t1)
+	ana.expectPush(t1)
 	ana.receive(t1, "Ticket 1 is yours")
 }
 
-func TestATicketOfAnotherDepartmentIsNotThere(t *testing.T) {
+func TestOtherDepartmentsTicketIsHidden(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.ticket()
 	dora := h.online("dora", 0)
 	if got := string(xmpp.ReadError(dora.ask(t1, "get", "<query xmlns='http://jabber.org/protocol/disco#info'/>"))); got != "item-not-found" {
 		t.Errorf("disco of the ticket: %s", got)
 	}
+
 	dora.write(t1, "Dear Ida,")
 	dora.receive(t1, "there is no ticket 1 for you to answer")
 	ana := h.online("ana", 0)
@@ -134,7 +154,7 @@ func TestATicketOfAnotherDepartmentIsNotThere(t *testing.T) {
 	}
 }
 
-func TestWhatCameToATicketMeanwhileComesWithItsTime(t *testing.T) {
+func TestOfflineTicketEntriesHaveDelay(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.ticket()
 	ana := h.online("ana", 0)
@@ -159,8 +179,9 @@ func TestATicketIsFoundOnTheListAndInTheDomain(t *testing.T) {
 	if got := ana.ask("chat.desk.example", "get", "<query xmlns='http://jabber.org/protocol/disco#items'/>").String(); !strings.Contains(got, t1) {
 		t.Errorf("the domain: %s", got)
 	}
+
 	ana.Send("<presence/>")
-	ana.presence(t1 + "/patron")
+	ana.expectPresence(t1 + "/patron")
 }
 
 func TestAnEncryptedLineIsNoDraft(t *testing.T) {
@@ -169,6 +190,7 @@ func TestAnEncryptedLineIsNoDraft(t *testing.T) {
 	ana := h.online("ana", 0)
 	ana.Send("<message type='chat' id='x' to='" + t1 + "'><body>I sent you an OMEMO encrypted message</body><encrypted xmlns='eu.siacs.conversations.axolotl'/></message>")
 	ana.receive(t1, "encrypted")
+
 	err := h.View(h.ctx, desk.StaffActor("ana", ""), func(r desk.Reader) error {
 		if d, _ := r.Draft(1); d != nil {
 			t.Errorf("drafted %q", d.Lines)
@@ -180,23 +202,25 @@ func TestAnEncryptedLineIsNoDraft(t *testing.T) {
 	}
 }
 
-// TestAnAnswerInAClientWaitsForWhatCameIn: colleagues see that ana is typing before she has sent a line. What comes in until she sends her answer
-// is shown to her, and waits for another !send.
-func TestAnAnswerInAClientWaitsForWhatCameIn(t *testing.T) {
+// TestTicketReplyIsHeldAfterNewEntry: colleagues see that ana is typing before she has sent a
+// line. What comes in until she sends her answer is shown to her, and waits for another !send.
+func TestTicketReplyIsHeldAfterNewEntry(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.ticket()
 	ana := h.online("ana", 0)
 	h.do(desk.StaffActor("lena", ""), &desk.AssignTicket{Ticket: 1, To: "ana"})
 	ana.receive(t1, "Have you got them?")
+
 	writing := func(state string, want int) {
 		t.Helper()
 		ana.Send("<message type='chat' to='" + t1 + "'><" + state + " xmlns='http://jabber.org/protocol/chatstates'/></message>")
-		ana.settle()
+		ana.sync()
 		err := h.View(h.ctx, desk.StaffActor("lena", ""), func(r desk.Reader) error {
 			ticket, err := r.Ticket(1)
 			if err != nil {
 				return err
 			}
+
 			found := r.Writers(ticket, h.Now())
 			if len(found) != want {
 				t.Errorf("after %s: %v write", state, found)
@@ -207,6 +231,7 @@ func TestAnAnswerInAClientWaitsForWhatCameIn(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	writing("composing", 1)
 	writing("paused", 0)
 	writing("composing", 1)
@@ -220,24 +245,29 @@ func TestAnAnswerInAClientWaitsForWhatCameIn(t *testing.T) {
 	if !strings.Contains(body, "no maps, please") || !strings.Contains(body, "She means it.") || h.answers() != 0 {
 		t.Errorf("%d answers; she reads %s", h.answers(), body)
 	}
+
 	ana.write(t1, "!send")
 	ana.receive(t1, "Your e-mail to ida@example.org")
 }
 
-// TestReadingATicketIsNoted: who opens a colleague's ticket in an XMPP client stands in the audit log, as after opening its page.
-func TestReadingATicketIsNoted(t *testing.T) {
+// TestReadingTicketIsAudited: who opens a colleague's ticket in an XMPP client stands in the audit
+// log, as after opening its page.
+func TestReadingTicketIsAudited(t *testing.T) {
 	h := newTestDesk(t, 1)
 	if err := h.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
-	ana, ben := h.online("ana", 0), h.online("ben", 0)
+
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 0)
 	h.ticket()
 	h.do(desk.StaffActor("lena", ""), &desk.AssignTicket{Ticket: 1, To: "ana"})
 	ana.receive(t1, "Have you got them?")
-	for _, s := range []*staffer{ben, ana} {
+	for _, s := range []*staffClient{ben, ana} {
 		s.write(bot, "1")
 		s.receive(t1, "Have you got them?")
 	}
+
 	var noted []*desk.AuditEntry
 	err := h.View(h.ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
 		noted = r.AuditLog(desk.AuditFilter{What: desk.AuditRead}, desk.PageRequest{}).Rows

@@ -12,8 +12,8 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// wants makes a client known that wants to be told of some nodes.
-func (s *staffer) wants(nodes ...string) {
+// subscribePEP makes a client known that wants to be told of some nodes.
+func (s *staffClient) subscribePEP(nodes ...string) {
 	s.t.Helper()
 	s.Send("<presence><c xmlns='http://jabber.org/protocol/caps' hash='sha-1' node='https://client.example' ver='" + s.JID + "'/></presence>")
 	for {
@@ -21,17 +21,20 @@ func (s *staffer) wants(nodes ...string) {
 		if el.Child(xmpp.NSDiscoInfo, "query") == nil {
 			continue
 		}
+
 		features := ""
 		for _, n := range nodes {
 			features += "<feature var='" + n + "+notify'/>"
 		}
+
 		s.Send("<iq type='result' to='" + el.Attr("from") + "' id='" + el.Attr("id") + "'><query xmlns='http://jabber.org/protocol/disco#info'>" + features + "</query></iq>")
 		return
 	}
 }
 
-// told reads up to an item at a node of ana's. What stood there when the client became known may come twice.
-func (s *staffer) told(node, id string) *element.Element {
+// expectNodeEvent reads up to an item at a node of ana's. What stood there when the client became known may
+// come twice.
+func (s *staffClient) expectNodeEvent(node, id string) *element.Element {
 	s.t.Helper()
 	for {
 		el := s.Skip(xmpp.NSClient, "message")
@@ -53,32 +56,35 @@ func itemsOf(node string) string {
 	return "<pubsub xmlns='http://jabber.org/protocol/pubsub'><items node='" + node + "'/></pubsub>"
 }
 
-// What a client publishes is kept: bookmarks for one's other clients, old and new, and the picture for colleagues, on all nodes.
-func TestNodesOfAccounts(t *testing.T) {
+// What a client publishes is kept: bookmarks for one's other clients, old and new, and the picture
+// for colleagues, on all nodes.
+func TestPEPNodes(t *testing.T) {
 	const room = "<conference xmlns='urn:xmpp:bookmarks:1' name='Tea' autojoin='true'><nick>Ana</nick></conference>"
 	const private = "<field var='pubsub#access_model'><value>whitelist</value></field><field var='pubsub#max_items'><value>max</value></field>"
 	h := newTestDesk(t, 2)
-	ana, phone, ben := h.online("ana", 0), h.signIn("ana", 1), h.signIn("ben", 1)
-	ok := func(s *staffer, to, kind, payload, want string) {
+	ana := h.online("ana", 0)
+	phone := h.signIn("ana", 1)
+	ben := h.signIn("ben", 1)
+	ok := func(s *staffClient, to, kind, payload, want string) {
 		t.Helper()
 		if el := s.ask(to, kind, payload); el.Attr("type") != "result" || !strings.Contains(el.String(), want) {
 			t.Errorf("got %s, want %q", el, want)
 		}
 	}
-	refused := func(s *staffer, to, kind, payload string, want stanza.Condition) {
+	refused := func(s *staffClient, to, kind, payload string, want stanza.Condition) {
 		t.Helper()
 		if el := s.ask(to, kind, payload); xmpp.ReadError(el) != want {
 			t.Errorf("got %s, want %s", el, want)
 		}
 	}
 	ok(ana, "", "set", publish(nodeBookmarks, "tea@rooms.example", room, private), "tea@rooms.example")
-	phone.wants(nodeBookmarks)
-	if item := phone.told(nodeBookmarks, "tea@rooms.example"); item.First().Attr("name") != "Tea" {
+	phone.subscribePEP(nodeBookmarks)
+	if item := phone.expectNodeEvent(nodeBookmarks, "tea@rooms.example"); item.First().Attr("name") != "Tea" {
 		t.Errorf("the phone is told %s", item)
 	}
 	ok(phone, "", "get", "<query xmlns='jabber:iq:private'><storage xmlns='storage:bookmarks'/></query>", "<nick>Ana</nick>")
 	ok(ana, "", "set", "<query xmlns='jabber:iq:private'><storage xmlns='storage:bookmarks'><conference jid='cake@rooms.example' name='Cake'/></storage></query>", "")
-	if item := phone.told(nodeBookmarks, "cake@rooms.example"); item.First().Attr("name") != "Cake" {
+	if item := phone.expectNodeEvent(nodeBookmarks, "cake@rooms.example"); item.First().Attr("name") != "Cake" {
 		t.Errorf("the phone is told %s", item)
 	}
 	ok(ana, "", "get", itemsOf(nodeBookmarks), "name='Cake'")
@@ -88,13 +94,13 @@ func TestNodesOfAccounts(t *testing.T) {
 	refused(ben, "ana@"+domain, "get", itemsOf(nodeBookmarks), stanza.ItemNotFound)
 
 	ok(ana, "", "set", publish(nodeAvatar, "old", "<metadata xmlns='urn:xmpp:avatar:metadata'/>", ""), "old")
-	ben.wants(nodeAvatar)
-	ben.told(nodeAvatar, "old")
+	ben.subscribePEP(nodeAvatar)
+	ben.expectNodeEvent(nodeAvatar, "old")
 	ok(ana, "", "set", publish(nodeAvatar, "new", "<metadata xmlns='urn:xmpp:avatar:metadata'/>", ""), "new")
-	ben.told(nodeAvatar, "new")
+	ben.expectNodeEvent(nodeAvatar, "new")
 	lena := h.signIn("lena", 0)
-	lena.wants(nodeAvatar)
-	lena.told(nodeAvatar, "new")
+	lena.subscribePEP(nodeAvatar)
+	lena.expectNodeEvent(nodeAvatar, "new")
 	ok(lena, "ana@"+domain, "get", itemsOf(nodeAvatar), "new")
 	refused(ana, "", "set", publish(nodeAvatar, "x", "<metadata xmlns='urn:xmpp:avatar:metadata'/>", private), stanza.Conflict)
 

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package router
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"mellium.im/xmpp/stanza"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/xmpp"
+	"refdesk/gateway/xmpp/element"
+)
+
+// PEP nodes (XEP-0163) are stored as account data, with one namespace per node. Avatars, device
+// keys and similar nodes are readable by all staff; the rest are private (XEP-0223). The bot and
+// the chats publish no keys, so that clients don't encrypt messages to them.
+
+const (
+	nodeBookmarks = "urn:xmpp:bookmarks:1" // XEP-0402
+	nodeNick      = "http://jabber.org/protocol/nick"
+	nodeAvatar    = "urn:xmpp:avatar:metadata"
+)
+
+// isPublicNode reports whether colleagues may read a node.
+func isPublicNode(node string) bool {
+	return slices.Contains([]string{nodeNick, nodeAvatar, xmpp.NSAvatarData, "urn:xmpp:vcard4"}, node) || isKeyNode(node)
+}
+
+// nodeNamespace returns the account data namespace that holds a node's items.
+func nodeNamespace(node string) string { return xmpp.NSPubSub + " " + node }
+
+// isKeyNode reports whether a node holds public keys for end-to-end encryption.
+func isKeyNode(node string) bool {
+	return strings.HasPrefix(node, xmpp.NSOMEMOLegacy) ||
+		strings.HasPrefix(node, "urn:xmpp:omemo:") ||
+		strings.HasPrefix(node, xmpp.NSOpenPGP)
+}
+
+// setNode publishes or retracts an item (XEP-0060 §7).
+func setNode(ctx context.Context, q request) {
+	action := q.query.First()
+	node := action.Attr("node")
+	item := action.Child(xmpp.NSPubSub, "item")
+	switch {
+	case node == "" || len(node) > 200:
+		q.fail(q.iq, stanza.BadRequest, "name a node")
+	case action.Is(xmpp.NSPubSub, "publish"):
+		q.publish(ctx, node, item)
+	case action.Is(xmpp.NSPubSub, "retract") && item.Attr("id") != "":
+		if q.storeItem(ctx, node, item.Attr("id"), nil) {
+			q.result(q.iq, nil)
+			q.notifyNodeChange(ctx, node, element.New(xmpp.NSPubSubEvent, "retract").Set("id", item.Attr("id")))
+		}
+	default:
+		q.fail(q.iq, stanza.FeatureNotImplemented, "items can be published and taken back")
+	}
+}
+
+// publish stores an item. Most nodes have one item, which each new one replaces (XEP-0163 §4.3.1).
+func (q request) publish(ctx context.Context, node string, item *element.Element) {
+	options := formValues(q.query.Child(xmpp.NSPubSub, "publish-options").Child(xmpp.NSForm, "x"))
+	if !accessModelMatches(node, options["pubsub#access_model"]) {
+		q.sendError(q.iq, &xmpp.StanzaError{
+			Condition: stanza.Conflict,
+			Text:      "who may read this node is fixed",
+			App:       element.New(xmpp.NSPubSub+"#errors", "precondition-not-met"),
+		})
+		return
+	}
+
+	payload := item.First()
+	if payload == nil {
+		q.fail(q.iq, stanza.BadRequest, "an item has content")
+		return
+	}
+
+	id := cmp.Or(item.Attr("id"), newStanzaID())
+	maxItems := strings.Join(options["pubsub#max_items"], "")
+	if single := node != nodeBookmarks && (maxItems == "" || maxItems == "1"); single {
+		for _, old := range q.nodeItems(ctx, q.m.account, node) {
+			if old.Item != id && !q.storeItem(ctx, node, old.Item, nil) {
+				return
+			}
+		}
+	}
+
+	if !q.storeItem(ctx, node, id, payload) {
+		return
+	}
+
+	q.result(q.iq, element.New(xmpp.NSPubSub, "pubsub").Add(
+		element.New(xmpp.NSPubSub, "publish").Set("node", node).Add(element.New(xmpp.NSPubSub, "item").Set("id", id))))
+	q.notifyNodeChange(ctx, node, element.New(xmpp.NSPubSubEvent, "item").Set("id", id).Add(payload))
+}
+
+// accessModelMatches reports whether the requested access model matches the node's (XEP-0060
+// §7.1.5).
+func accessModelMatches(node string, model []string) bool {
+	return len(model) == 0 || isPublicNode(node) == (model[0] != "whitelist")
+}
+
+// storeItem stores an item, or deletes it if payload is nil. It returns false if it sent an error
+// response or the session ended.
+func (q request) storeItem(ctx context.Context, node, id string, payload *element.Element) bool {
+	x := &desk.SetAccountData{Namespace: nodeNamespace(node), Item: id}
+	if payload != nil {
+		x.Data = element.AppendXML(nil, payload, "")
+	}
+	return q.store(ctx, desk.Key{}, x, "an item has an id and at most 48 KB") // idempotent, so no key
+}
+
+// nodeItems returns the items in one of an account's PEP nodes.
+func (c *client) nodeItems(ctx context.Context, account, node string) []*desk.AccountData {
+	out, _ := desk.Get(ctx, c.r.store, desk.StaffActor(account, ""), func(r desk.Reader) []*desk.AccountData {
+		return r.AccountItems(nodeNamespace(node))
+	})
+	return out
+}
+
+// itemElement returns a stored item as an <item/> in the given namespace, or nil if it is corrupt.
+func itemElement(space string, x *desk.AccountData) *element.Element {
+	payload, err := element.Parse(x.Data, element.DefaultLimits())
+	if err != nil {
+		return nil
+	}
+	return element.New(space, "item").Set("id", x.Item).Add(payload)
+}
+
+// getNode handles a request for a node's items (XEP-0060 §6.5).
+func getNode(ctx context.Context, q request) {
+	query := q.query.First()
+	node := query.Attr("node")
+	switch {
+	case q.target.Place != xmpp.AccountPlace || !query.Is(xmpp.NSPubSub, "items"):
+		q.fail(q.iq, stanza.FeatureNotImplemented, "")
+		return
+	case q.target.Account != q.m.account && !isPublicNode(node):
+		q.fail(q.iq, stanza.ItemNotFound, "") // don't reveal that the node exists
+		return
+	}
+
+	var wanted []string
+	for item := range query.Elements() {
+		wanted = append(wanted, item.Attr("id"))
+	}
+
+	list := element.New(xmpp.NSPubSub, "items").Set("node", node)
+	for _, x := range q.nodeItems(ctx, q.target.Account, node) {
+		if len(wanted) == 0 || slices.Contains(wanted, x.Item) {
+			list.Add(itemElement(xmpp.NSPubSub, x))
+		}
+	}
+
+	if list.First() == nil {
+		q.fail(q.iq, stanza.ItemNotFound, "")
+		return
+	}
+	q.result(q.iq, element.New(xmpp.NSPubSub, "pubsub").Add(list))
+}
+
+// clearNode removes all items of a node (XEP-0060 §8.4, §8.5).
+func clearNode(ctx context.Context, q request) {
+	action := q.query.First()
+	if !action.Is(xmpp.NSPubSubOwner, "delete") && !action.Is(xmpp.NSPubSubOwner, "purge") {
+		q.fail(q.iq, stanza.FeatureNotImplemented, "nodes have no settings")
+		return
+	}
+
+	for _, x := range q.nodeItems(ctx, q.m.account, action.Attr("node")) {
+		if !q.storeItem(ctx, action.Attr("node"), x.Item, nil) {
+			return
+		}
+	}
+	q.result(q.iq, nil)
+}
