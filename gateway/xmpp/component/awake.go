@@ -9,59 +9,64 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// A phone that sleeps still counts as online at its server. So a ring is followed by a ping to each device. A device that doesn't answer
-// within a minute makes nobody available, until it is heard again. Chats go on ringing there in the last step.
+// A sleeping phone still appears online to its server, so every ring is followed by a ping to each
+// device. A device that doesn't respond in time counts as away until it sends something. It is
+// still rung in the last escalation step.
 const (
-	awakeTime = time.Minute
-	awakeID   = "refdesk-awake"
-	asleep    = "hasn't answered the last ring" // the status that colleagues see
+	defaultAwakeTimeout = time.Minute
+	awakeID             = "refdesk-awake"
+	asleepStatus        = "hasn't answered the last ring" // the status that colleagues see
 
-	asleepReach = 2 // see device.reach: away with a status
+	asleepReachability = 2 // the reachability of "away" with a status text
 )
 
-// ring is the token of a stanza that rings.
-type ring interface{ Rings() }
+// ringToken matches the ack token of a ring.
+type ringToken interface{ Rings() }
 
-// pingDevices pings the devices that have a ring.
+// pingDevices pings each awake device that has no ping outstanding.
 func (p *person) pingDevices() {
 	for resource, d := range p.devices {
 		if d.pinged != 0 || d.asleep {
 			continue
 		}
+
 		p.pings++
 		ping := p.pings
 		d.pinged = ping
-		p.t.answer(xmpp.IQ(xmpp.Get, p.t.domains.Bot(), p.address+"/"+resource, awakeID, element.New(xmpp.NSPing, "ping")))
-		time.AfterFunc(p.t.cfg.AwakeTime, func() { p.post(func() { p.missDevice(resource, ping) }) })
+		p.t.send(xmpp.IQ(xmpp.Get, p.t.domains.Bot(), p.address+"/"+resource, awakeID, element.New(xmpp.NSPing, "ping")))
+		time.AfterFunc(p.t.cfg.AwakeTime, func() { p.post(func() { p.pingTimedOut(resource, ping) }) })
 	}
 }
 
-// missDevice notes that a device hasn't answered a ping.
-func (p *person) missDevice(resource string, ping uint64) {
+// pingTimedOut marks a device as asleep if the given ping is still unanswered.
+func (p *person) pingTimedOut(resource string, ping uint64) {
 	if d, online := p.devices[resource]; online && d.pinged == ping {
-		d.pinged, d.asleep = 0, true
-		p.update()
+		d.pinged = 0
+		d.asleep = true
+		p.syncSession()
 	}
 }
 
-// hear notes that a device has sent something. An error, too, shows that it has read what came before.
-func (p *person) hear(resource string) {
+// markAwake records activity from a device. Even an error shows that it is reading its stream.
+func (p *person) markAwake(resource string) {
 	d := p.devices[resource]
 	if d == nil {
 		return
 	}
+
 	d.pinged = 0
 	if d.asleep {
 		d.asleep = false
-		p.update()
+		p.syncSession()
 	}
 }
 
-// shown returns the presence that a device gives its owner.
-func (d device) shown() device {
+// effective returns the device's presence, downgraded to away if it is asleep.
+func (d device) effective() device {
 	out := device{show: d.show, status: d.status, priority: d.priority}
-	if d.asleep && d.reach() > asleepReach {
-		out.show, out.status = "away", asleep
+	if d.asleep && d.reachability() > asleepReachability {
+		out.show = "away"
+		out.status = asleepStatus
 	}
 	return out
 }

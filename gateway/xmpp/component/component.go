@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package component links the desk to the library's own XMPP server, where the staff have their accounts, as an external
-// component (XEP-0114). It serves the same handler as the embedded server: to the handler, a person who is online there is one
-// stream, whatever devices they have.
+// Package component connects refdesk to the library's own XMPP server as an external component
+// (XEP-0114). It drives the same handler as the built-in server, presenting each online user as one
+// stream, however many devices they have.
 //
-// The leading node holds the link. DESIGN.md explains what can get lost, and why so little.
+// The Raft leader holds the link. DESIGN.md describes the delivery guarantees.
 package component
 
 import (
@@ -23,28 +23,28 @@ import (
 // Config configures a Link.
 type Config struct {
 	Server        func() string          // host:port of the server's component port; called for each connection
-	Domain        string                 // of the bot and the chats
+	Domain        string                 // the component's domain, for the bot and the chats
 	Secret        func() (string, error) // called for each connection
-	StaffDomain   string                 // of the staff's accounts on that server
-	AccountDomain string                 // of the accounts on the desk itself
-	Archive       bool                   // the server may keep what patrons write in its archive
+	StaffDomain   string                 // domain of staff JIDs on the library's server
+	AccountDomain string                 // domain of staff JIDs on the built-in server
+	Archive       bool                   // allow the server to archive patrons' messages
 	Node          string                 // this node's id
 	Log           *slog.Logger           // nil discards
 
-	AwakeTime         time.Duration // for a device to answer a ring; 0 = a minute
-	SubscriptionPause time.Duration // between the requests that ejabberd takes at once; 0 = 61 s
+	AwakeTime         time.Duration // timeout of the ping after a ring; default 1 minute
+	SubscriptionPause time.Duration // pause between bursts of subscription stanzas; default 61 s
 }
 
 // Link is the connection to the library's XMPP server.
 type Link struct {
-	cfg     Config
-	domains xmpp.Domains
-	store   desk.Store
-	leader  desk.Leader
-	handler c2s.Handler
-	node    desk.Actor
-	log     *slog.Logger
-	worked  bool // the server has let this node in before; only for lead
+	cfg           Config
+	domains       xmpp.Domains
+	store         desk.Store
+	leader        desk.Leader
+	handler       c2s.Handler
+	node          desk.Actor
+	log           *slog.Logger
+	everConnected bool // this node has authenticated before; only used within lead
 
 	mu     sync.Mutex
 	status Status
@@ -53,20 +53,27 @@ type Link struct {
 // Status is the state of the link.
 type Status struct {
 	Leads     bool      // this node holds the link, or is trying to
-	Connected bool      //
-	Since     time.Time // of Connected
-	Problem   string    // a sentence on why it isn't connected, or is of no use
-	Way       string    // by which it is connected, see Way
-	Server    string    // host:port in that way
+	Connected bool      // the handshake has succeeded
+	Since     time.Time // when Connected last changed
+	Problem   string    // why the link is down or unusable, for admins
+	Way       string    // the Fingerprint of the configuration in use
+	Server    string    // host:port of the connected server
 }
 
 // New returns a link. The caller must call Run.
 func New(cfg Config, store desk.Store, leader desk.Leader, handler c2s.Handler) *Link {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
-	cfg.AwakeTime, cfg.SubscriptionPause = cmp.Or(cfg.AwakeTime, awakeTime), cmp.Or(cfg.SubscriptionPause, countedPause)
+	cfg.AwakeTime = cmp.Or(cfg.AwakeTime, defaultAwakeTimeout)
+	cfg.SubscriptionPause = cmp.Or(cfg.SubscriptionPause, defaultSubscriptionPause)
+
 	return &Link{
-		cfg: cfg, domains: xmpp.Domains{Staff: cfg.StaffDomain, Chat: cfg.Domain}, store: store, leader: leader, handler: handler,
-		node: desk.NodeActor(cfg.Node), log: cfg.Log,
+		cfg:     cfg,
+		domains: xmpp.Domains{Staff: cfg.StaffDomain, Chat: cfg.Domain},
+		store:   store,
+		leader:  leader,
+		handler: handler,
+		node:    desk.NodeActor(cfg.Node),
+		log:     cfg.Log,
 	}
 }
 
@@ -85,84 +92,98 @@ func (l *Link) Status() Status {
 	return l.status
 }
 
-// note stores the state of the link, and logs changes.
-func (l *Link) note(s Status) {
+// setStatus stores the link's status and logs changes.
+func (l *Link) setStatus(s Status) {
 	l.mu.Lock()
-	was := l.status
-	s.Since = was.Since
-	if s.Connected != was.Connected {
+	previous := l.status
+	s.Since = previous.Since
+	if s.Connected != previous.Connected {
 		s.Since = time.Now()
 	}
+
 	l.status = s
 	l.mu.Unlock()
+
 	switch {
-	case s.Connected && !was.Connected:
+	case s.Connected && !previous.Connected:
 		l.log.Info("connected to the library's XMPP server", "server", l.cfg.Server(), "domain", l.cfg.Domain)
-	case s.Problem != "" && s.Problem != was.Problem:
+	case s.Problem != "" && s.Problem != previous.Problem:
 		l.log.Warn("no link to the library's XMPP server: "+s.Problem, "server", l.cfg.Server())
 	}
 }
 
-// Pauses between attempts to connect, and how long people count as online without a link.
+// Reconnection backoff, and how long users stay online without a link.
 const (
-	firstPause = time.Second
-	shortPause = 3 * time.Second
-	longPause  = time.Minute
-	grace      = 30 * time.Second
+	minBackoff         = time.Second
+	maxBackoff         = 3 * time.Second
+	maxRejectedBackoff = time.Minute
+	offlineGrace       = 30 * time.Second
 )
 
-// nextPause returns how long to wait after an attempt to connect has failed. A server that is away may be back at any moment, and patrons
-// are turned away until the desk notices. Only one that refuses a node which it has never let in is asked rarely.
-func nextPause(last time.Duration, worked bool, err error) time.Duration {
-	most := shortPause
-	if !worked && refusedWith(err) != "" {
-		most = longPause
+// nextBackoff returns the delay after a failed connection attempt. It stays short, because patrons
+// are turned away while the link is down. It only grows long if the server rejects a node that has
+// never authenticated.
+func nextBackoff(last time.Duration, everConnected bool, err error) time.Duration {
+	limit := maxBackoff
+	if !everConnected && refusedWith(err) != "" {
+		limit = maxRejectedBackoff
 	}
-	return min(max(2*last, firstPause), most)
+	return min(max(2*last, minBackoff), limit)
 }
 
-// lead maintains the link during one term of this node.
+// lead maintains the link for one Raft term.
 func (l *Link) lead(ctx context.Context, number uint64) {
-	ctx, end := context.WithCancel(ctx)
+	ctx, cancel := context.WithCancel(ctx)
 	t := newTerm(ctx, l, number)
-	l.note(Status{Leads: true})
-	t.readPeople(ctx) // before the first stanza: whoever is unknown is turned away
+	l.setStatus(Status{Leads: true})
+	t.reloadPeople(ctx) // before the first stanza, since unknown senders are rejected
+
 	var watching sync.WaitGroup
 	watching.Go(func() { t.watchPeople(ctx) })
-	inOrder := t.connect(ctx, end)
+	clean := t.connect(ctx, cancel)
 	watching.Wait()
+
 	t.close()
-	if inOrder {
-		t.noteClosed()
+	if clean {
+		t.commitClosed()
 	}
-	l.note(Status{})
+
+	l.setStatus(Status{})
 }
 
-// connect makes one connection after another until ctx ends, and reports whether the last one has ended in good order. It calls end if the
-// desk knows of a later term.
-func (t *term) connect(ctx context.Context, end func()) (inOrder bool) {
-	defer end()
+// connect keeps reconnecting until ctx ends, and reports whether the last connection closed
+// cleanly. It calls cancel if the desk has seen a later term.
+func (t *term) connect(ctx context.Context, cancel func()) (clean bool) {
+	defer cancel()
 	lost := time.Now()
 	for wait := time.Duration(0); lifetime.Sleep(ctx, wait); {
-		t.settle() // what the last connection has brought must not arrive after staff were told to send it again
+		// Stanzas from the previous connection must not be committed after staff are told to
+		// resend.
+		t.drain()
 		conn, err := dial(ctx, t.cfg)
 		if err == nil {
-			t.worked, wait = true, 0
-			t.note(Status{Leads: true, Connected: true, Way: conn.way, Server: t.cfg.Server()})
-			noted := t.noteOpen(ctx, lost)
-			if !noted { // the server may have passed lines on already: they are refused
-				end()
+			t.everConnected = true
+			wait = 0
+			t.setStatus(Status{Leads: true, Connected: true, Way: conn.fingerprint, Server: t.cfg.Server()})
+			committed := t.commitOpen(ctx, lost)
+			if !committed { // reject anything that the server has already forwarded
+				cancel()
 				t.stopWork()
 			}
-			inOrder, err = t.serve(ctx, conn)
-			inOrder, lost = inOrder && noted, time.Now()
+
+			clean, err = t.serve(ctx, conn)
+			clean = clean && committed
+			lost = time.Now()
 		}
+
 		if ctx.Err() != nil {
 			break
 		}
-		t.note(Status{Leads: true, Problem: err.Error()})
-		t.lost()
-		wait = nextPause(wait, t.worked, err)
+
+		t.setStatus(Status{Leads: true, Problem: err.Error()})
+		t.disconnected()
+		wait = nextBackoff(wait, t.everConnected, err)
 	}
-	return inOrder
+
+	return clean
 }

@@ -23,17 +23,17 @@ import (
 const nsComponent = "jabber:component:accept"
 
 const (
-	dialTime  = 10 * time.Second // for the connection and the handshake
-	writeTime = 10 * time.Second // for each batch
+	dialTimeout  = 10 * time.Second // for the connection and the handshake
+	writeTimeout = 10 * time.Second // for each batch
 )
 
-// Refusal is the reason why the server doesn't let the desk in. Its text is meant for people.
+// Refusal is a connection failure, with a message for admins.
 type Refusal struct {
 	Condition string // of the stream error; "" if there was no answer
 	text      string
 }
 
-// Error returns a sentence that says what to do.
+// Error describes the failure and how to fix it.
 func (r *Refusal) Error() string { return r.text }
 
 // refusedWith returns the condition of a Refusal, or "".
@@ -47,8 +47,8 @@ func refusedWith(err error) string {
 // conn is an authenticated connection.
 type conn struct {
 	net.Conn
-	rd  *element.Reader
-	way string // see Way
+	rd          *element.Reader
+	fingerprint string // see Fingerprint
 }
 
 // maxStanzaBytes limits the size of a stanza from the server.
@@ -58,13 +58,19 @@ func newConn(raw net.Conn) *conn {
 	return &conn{Conn: raw, rd: element.NewReader(raw, element.Limits{Bytes: maxStanzaBytes})}
 }
 
-// Way identifies a way to a server: its address, the domains and the secret. Two configurations with the same way lead to the same link.
-func Way(cfg Config) (string, error) {
+// Way returns the Fingerprint of cfg.
+//
+// Deprecated: Use Fingerprint.
+func Way(cfg Config) (string, error) { return Fingerprint(cfg) }
+
+// Fingerprint hashes the server address, the domains and the secret. Configurations with the same
+// fingerprint describe the same link.
+func Fingerprint(cfg Config) (string, error) {
 	secret, err := cfg.Secret()
-	return way(cfg, secret), err
+	return fingerprint(cfg, secret), err
 }
 
-func way(cfg Config, secret string) string {
+func fingerprint(cfg Config, secret string) string {
 	sum := sha256.Sum256([]byte(strings.Join([]string{cfg.Server(), cfg.Domain, cfg.StaffDomain, secret}, "\x00")))
 	return hex.EncodeToString(sum[:])
 }
@@ -75,15 +81,23 @@ func dial(ctx context.Context, cfg Config) (*conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := net.Dialer{Timeout: dialTime, KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: 30 * time.Second, Interval: 10 * time.Second, Count: 3}}
+
+	d := net.Dialer{Timeout: dialTimeout, KeepAliveConfig: net.KeepAliveConfig{
+		Enable:   true,
+		Idle:     30 * time.Second,
+		Interval: 10 * time.Second,
+		Count:    3,
+	}}
+
 	raw, err := d.DialContext(ctx, "tcp", cfg.Server())
 	if err != nil {
 		return nil, &Refusal{text: fmt.Sprintf("%s doesn't answer; see whether the server runs and has a port for components there (%v)", cfg.Server(), err)}
 	}
+
 	stop := context.AfterFunc(ctx, func() { _ = raw.SetDeadline(time.Unix(1, 0)) })
-	_ = raw.SetDeadline(time.Now().Add(dialTime))
+	_ = raw.SetDeadline(time.Now().Add(dialTimeout))
 	c := newConn(raw)
-	c.way = way(cfg, secret)
+	c.fingerprint = fingerprint(cfg, secret)
 	err = c.handshake(cfg, secret)
 	if !stop() {
 		err = ctx.Err()
@@ -92,48 +106,54 @@ func dial(ctx context.Context, cfg Config) (*conn, error) {
 		_ = raw.Close()
 		return nil, err
 	}
+
 	return c, raw.SetDeadline(time.Time{})
 }
 
-// handshake performs the handshake (XEP-0114 §3).
+// handshake opens the stream and authenticates (XEP-0114 §3).
 func (c *conn) handshake(cfg Config, secret string) error {
-	if _, err := fmt.Fprintf(c, "<?xml version='1.0'?><stream:stream xmlns='%s' xmlns:stream='%s' to='%s'>", nsComponent, xmpp.NSStream, cfg.Domain); err != nil {
-		return unanswered(cfg, err)
+	const header = "<?xml version='1.0'?><stream:stream xmlns='%s' xmlns:stream='%s' to='%s'>"
+	if _, err := fmt.Fprintf(c, header, nsComponent, xmpp.NSStream, cfg.Domain); err != nil {
+		return notComponentPort(cfg, err)
 	}
+
 	root, content, err := c.rd.Open()
 	if err == nil && (!root.Is(xmpp.NSStream, "stream") || content != nsComponent) {
 		err = errors.New("this one speaks " + content)
 	}
 	if err != nil {
-		return unanswered(cfg, err)
+		return notComponentPort(cfg, err)
 	}
+
 	if id := root.Attr("id"); id != "" {
 		sum := sha1.Sum([]byte(id + secret))
 		if _, err := c.Write([]byte("<handshake>" + hex.EncodeToString(sum[:]) + "</handshake>")); err != nil {
-			return unanswered(cfg, err)
+			return notComponentPort(cfg, err)
 		}
 	}
+
 	answer, err := c.rd.Next()
 	switch {
 	case err != nil:
-		return unanswered(cfg, err)
+		return notComponentPort(cfg, err)
 	case answer.Is(xmpp.NSStream, "error"):
-		return refusal(cfg, answer)
+		return explainStreamError(cfg, answer)
 	case !answer.Is(nsComponent, "handshake"):
-		return unanswered(cfg, errors.New("it answers with "+answer.Local))
+		return notComponentPort(cfg, errors.New("it answers with "+answer.Local))
 	}
+
 	return nil
 }
 
-func unanswered(cfg Config, err error) error {
+func notComponentPort(cfg Config, err error) error {
 	return &Refusal{text: fmt.Sprintf("%s doesn't answer as a port for components does; staff's clients have another one (%v)", cfg.Server(), err)}
 }
 
-// refusal explains a stream error.
-func refusal(cfg Config, el *element.Element) error {
+// explainStreamError converts a stream error to a Refusal.
+func explainStreamError(cfg Config, el *element.Element) error {
 	var e stream.Error
 	if err := el.Decode(&e); err != nil {
-		return unanswered(cfg, err)
+		return notComponentPort(cfg, err)
 	}
 
 	r := &Refusal{Condition: e.Err}
@@ -146,20 +166,20 @@ func refusal(cfg Config, el *element.Element) error {
 		r.text = "another program is connected as " + cfg.Domain + ", or a node that is gone; Prosody takes the newer one with component_conflict_resolve = \"kick_old\""
 	default:
 		r.text = "the server ended the link: " + r.Condition
-		if said := el.ChildText(xmpp.NSStreamErrors, "text"); said != "" {
-			r.text += ", " + said
+		if text := el.ChildText(xmpp.NSStreamErrors, "text"); text != "" {
+			r.text += ", " + text
 		}
 	}
 	return r
 }
 
-// toClient gives a stanza from the link the namespace that stanzas have elsewhere.
-func toClient(el *element.Element) *element.Element {
+// toClientNamespace rewrites a stanza from the component namespace to jabber:client, in place.
+func toClientNamespace(el *element.Element) *element.Element {
 	if el.Space == nsComponent {
 		el.Space = xmpp.NSClient
 	}
 	for c := range el.Elements() {
-		toClient(c)
+		toClientNamespace(c)
 	}
 	return el
 }

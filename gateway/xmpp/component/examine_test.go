@@ -11,14 +11,17 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// examine wants a sentence with the given words for each mistake that people make, and one for each thing that a good configuration
-// could have besides.
+// examine wants a sentence with the given words for each mistake that people make, and one for each
+// thing that a good configuration could have besides.
 func examine(t *testing.T, lib *xmpptest.Library, lacks ...string) {
 	t.Helper()
 	right := component.Config{
-		Server: func() string { return lib.Component }, Domain: xmpptest.ComponentDomain, StaffDomain: xmpptest.LibraryDomain,
-		Secret: func() (string, error) { return xmpptest.ComponentSecret, nil },
+		Server:      func() string { return lib.Component },
+		Domain:      xmpptest.ComponentDomain,
+		StaffDomain: xmpptest.LibraryDomain,
+		Secret:      func() (string, error) { return xmpptest.ComponentSecret, nil },
 	}
+
 	silent := testenv.FreeAddr(t)
 	for name, tc := range map[string]struct {
 		change func(*component.Config)
@@ -33,13 +36,15 @@ func examine(t *testing.T, lib *xmpptest.Library, lacks ...string) {
 		c := right
 		tc.change(&c)
 		if _, err := examined(t, c); err == nil || !strings.Contains(err.Error(), tc.says) {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: got %v, want an error containing %q", name, err, tc.says)
 		}
 	}
+
 	got, err := examined(t, right)
 	if err != nil || len(got) != len(lacks) {
 		t.Fatalf("a good configuration: %q, %v; want %q", got, err, lacks)
 	}
+
 	for i, part := range lacks {
 		if !strings.Contains(got[i], part) {
 			t.Errorf("got %q, want %q", got[i], part)
@@ -50,7 +55,8 @@ func examine(t *testing.T, lib *xmpptest.Library, lacks ...string) {
 // examined is Examine, asked again while the server is too slow to answer, as on a busy machine.
 func examined(t *testing.T, c component.Config) (lacks []string, err error) {
 	_ = testenv.Poll(func() error { // the last error is returned
-		if lacks, err = component.Examine(t.Context(), c); err != nil && strings.Contains(err.Error(), "i/o timeout") {
+		lacks, err = component.Examine(t.Context(), c)
+		if err != nil && strings.Contains(err.Error(), "i/o timeout") {
 			return err
 		}
 		return nil

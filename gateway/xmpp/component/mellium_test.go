@@ -50,8 +50,10 @@ func TestMelliumComponentSession(t *testing.T) {
 		if err != nil {
 			return err
 		}
+
 		r := session.TokenReader()
 		defer r.Close()
+
 		if _, err := r.Token(); err != nil {
 			return err
 		}

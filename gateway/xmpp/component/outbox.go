@@ -14,7 +14,7 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// Limits of what waits for the server, or for its answer.
+// Limits on unsent and unconfirmed stanzas.
 const (
 	maxItems = 8192
 	maxBytes = 16 << 20
@@ -25,18 +25,18 @@ const pingPrefix = "refdesk-batch-"
 
 func pingID(batch uint64) string { return pingPrefix + strconv.FormatUint(batch, 10) }
 
-// item is one stanza on its way to the server.
+// item is a queued outbound stanza.
 type item struct {
-	s     *session // the session that it is for, or nil
-	xml   []byte
-	id    string // of the stanza
-	token any
-	keep  bool   // it is a message to a person, which is sent again after the connection broke
-	batch uint64 // the batch in which it was written, 0 = not written yet
+	s      *session // the session that it is for, or nil
+	xml    []byte
+	id     string // of the stanza
+	token  any
+	resend bool   // a text message, to be resent after a reconnect
+	batch  uint64 // the batch in which it was written, 0 = not written yet
 }
 
-// outbox is the queue to the server. The protocol has no acknowledgements. Instead each batch is followed by a ping, which the
-// server answers once it has processed everything before it.
+// outbox is the queue to the server. The protocol has no acknowledgements. Instead each batch is
+// followed by a ping, which the server answers once it has processed everything before it.
 type outbox struct {
 	wake lifetime.Flag // there is something to write
 	pong lifetime.Flag // a batch was confirmed
@@ -44,8 +44,8 @@ type outbox struct {
 	mu    sync.Mutex
 	items []item // in order; written ones come first
 	bytes int
-	batch uint64 // number of the newest
-	done  uint64 // number of the newest that the server has confirmed
+	batch uint64 // number of the last batch written
+	done  uint64 // number of the last batch confirmed
 }
 
 func newOutbox() *outbox { return &outbox{wake: lifetime.NewFlag(), pong: lifetime.NewFlag()} }
@@ -55,12 +55,14 @@ func hasText(el *element.Element) bool { return el.Local == "message" && xmpp.Bo
 
 // add queues a stanza.
 func (o *outbox) add(s *session, el *element.Element, token any) error {
-	it := item{s: s, xml: element.AppendXML(nil, el, xmpp.NSClient), id: el.Attr("id"), token: token, keep: hasText(el)}
+	it := item{s: s, xml: element.AppendXML(nil, el, xmpp.NSClient), id: el.Attr("id"), token: token, resend: hasText(el)}
 	o.mu.Lock()
 	defer o.mu.Unlock()
+
 	if len(o.items) >= maxItems || o.bytes+len(it.xml) > maxBytes {
 		return c2s.ErrOverflow
 	}
+
 	o.items = append(o.items, it)
 	o.bytes += len(it.xml)
 	o.wake.Set()
@@ -71,6 +73,7 @@ func (o *outbox) add(s *session, el *element.Element, token any) error {
 func (o *outbox) take() (data []byte, batch uint64) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+
 	o.batch++
 	for i := range o.items {
 		if it := &o.items[i]; it.batch == 0 {
@@ -81,12 +84,14 @@ func (o *outbox) take() (data []byte, batch uint64) {
 	return data, o.batch
 }
 
-// confirmed processes the answer to a batch's ping. It returns the tokens of everything that the server has processed.
-func (o *outbox) confirmed(id string) map[*session][]any {
+// confirm handles the response to a batch's ping. It removes the confirmed stanzas and returns
+// their ack tokens.
+func (o *outbox) confirm(id string) map[*session][]any {
 	n, err := strconv.ParseUint(strings.TrimPrefix(id, pingPrefix), 10, 64)
 	if err != nil {
 		return nil
 	}
+
 	got := map[*session][]any{}
 	o.remove(func(it *item) bool {
 		if it.batch == 0 || it.batch > n {
@@ -97,6 +102,7 @@ func (o *outbox) confirmed(id string) map[*session][]any {
 		}
 		return true
 	})
+
 	o.mu.Lock()
 	o.done = max(o.done, n)
 	o.mu.Unlock()
@@ -104,8 +110,8 @@ func (o *outbox) confirmed(id string) map[*session][]any {
 	return got
 }
 
-// await reports whether the server confirms a batch before the connection is over, and before it is late.
-func (o *outbox) await(batch uint64, over <-chan struct{}, late <-chan time.Time) bool {
+// await reports whether the server confirms a batch before the connection closes or timeout fires.
+func (o *outbox) await(batch uint64, closed <-chan struct{}, timeout <-chan time.Time) bool {
 	for {
 		o.mu.Lock()
 		done := o.done >= batch
@@ -113,17 +119,19 @@ func (o *outbox) await(batch uint64, over <-chan struct{}, late <-chan time.Time
 		if done {
 			return true
 		}
+
 		select {
 		case <-o.pong:
-		case <-over:
+		case <-closed:
 			return false
-		case <-late:
+		case <-timeout:
 			return false
 		}
 	}
 }
 
-// bounced drops the token of a message that the server could not deliver, so that the desk delivers it again.
+// bounced drops the token of a message that the server could not deliver, so that the desk delivers
+// it again.
 func (o *outbox) bounced(s *session, id string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -134,37 +142,41 @@ func (o *outbox) bounced(s *session, id string) {
 	}
 }
 
-// requeue queues what a broken connection has left unconfirmed once more, with the same ids. It does so only for messages:
-// presence is sent anew anyway, and the server has answered pending requests itself.
+// requeue marks unconfirmed messages for resending, with the same IDs. It drops the other stanzas:
+// presence is resent anyway, and the server has already answered pending IQs.
 func (o *outbox) requeue() {
 	o.remove(func(it *item) bool {
 		it.batch = 0
-		return !it.keep
+		return !it.resend
 	})
+
 	o.mu.Lock()
 	defer o.mu.Unlock()
+
 	if len(o.items) > 0 {
 		o.wake.Set()
 	}
 }
 
-// drop removes what is queued for a session that is over.
+// drop removes the queued stanzas of an ended session.
 func (o *outbox) drop(s *session) {
 	o.remove(func(it *item) bool { return it.s == s && (it.batch == 0 || it.token != nil) })
 }
 
-// remove removes the items for which is returns true. is may change the others.
-func (o *outbox) remove(is func(*item) bool) {
+// remove deletes the items that match. match may modify the items that it keeps.
+func (o *outbox) remove(match func(*item) bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+
 	kept := o.items[:0]
 	o.bytes = 0
 	for i := range o.items {
-		if it := &o.items[i]; !is(it) {
+		if it := &o.items[i]; !match(it) {
 			o.bytes += len(it.xml)
 			kept = append(kept, *it)
 		}
 	}
+
 	clear(o.items[len(kept):])
 	o.items = kept
 }

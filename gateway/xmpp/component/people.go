@@ -11,8 +11,7 @@ import (
 	"refdesk/gateway/xmpp"
 )
 
-// Address returns somebody's address on the library's server: the one in their record, or the one that matches the name of
-// their account.
+// Address returns a staff member's JID on the library's server. It defaults to ACCOUNT@staffDomain.
 func Address(x desk.StaffAddress, staffDomain string) string {
 	if x.Address != "" {
 		return x.Address
@@ -24,66 +23,74 @@ func Address(x desk.StaffAddress, staffDomain string) string {
 	return j.String()
 }
 
-// watchPeople keeps the people in line with the desk's records until ctx ends.
+// watchPeople keeps t.people in sync with the staff records until ctx ends.
 func (t *term) watchPeople(ctx context.Context) {
 	for ctx.Err() == nil {
 		err := desk.Watch(ctx, t.store, t.node, nil,
-			func(desk.Cursor, bool) { t.readPeople(ctx) },
+			func(desk.Cursor, bool) { t.reloadPeople(ctx) },
 			func(b desk.Batch) {
 				if slices.ContainsFunc(b.Events, changesPeople) {
-					t.readPeople(ctx)
+					t.reloadPeople(ctx)
 				}
 			})
 		if err != nil {
 			t.log.Warn("follow who is of the staff", "err", err)
-			lifetime.Sleep(ctx, firstPause)
+			lifetime.Sleep(ctx, minBackoff)
 		}
 	}
 }
 
-// changesPeople reports whether an event may change who is served.
+// changesPeople reports whether an event may change the set of linked accounts.
 func changesPeople(e desk.Event) bool {
 	return e.Kind == desk.StaffChanged || e.Kind == desk.StaffDisabled || e.Kind == desk.LevelRaised ||
-		e.Kind == desk.SettingChanged && e.Value == desk.StaffDomainSetting
+		(e.Kind == desk.SettingChanged && e.Value == desk.StaffDomainSetting)
 }
 
-// readPeople reads who may be served, and their addresses.
-func (t *term) readPeople(ctx context.Context) {
-	all, err := desk.Get(ctx, t.store, t.node, func(r desk.Reader) []*desk.StaffAddress { return r.StaffAddresses(t.cfg.StaffDomain) })
+// reloadPeople loads the linked accounts and their JIDs, and adds or removes people to match.
+func (t *term) reloadPeople(ctx context.Context) {
+	all, err := desk.Get(ctx, t.store, t.node, func(r desk.Reader) []*desk.StaffAddress {
+		return r.StaffAddresses(t.cfg.StaffDomain)
+	})
 	if err != nil {
 		if ctx.Err() == nil {
 			t.log.Warn("read who is of the staff", "err", err)
 		}
 		return
 	}
-	now, unconnected := map[string]desk.StaffAddress{}, map[string]string{}
+
+	linked := map[string]desk.StaffAddress{}
+	unlinked := map[string]string{}
 	for _, x := range all {
-		switch at := Address(*x, t.cfg.StaffDomain); {
-		case at == "":
+		switch address := Address(*x, t.cfg.StaffDomain); {
+		case address == "":
 		case x.State == desk.AddressNew || x.State == desk.AddressWaiting:
-			unconnected[at] = x.Account
-		case x.State == desk.AddressConnected && (now[at].Account == "" || x.Address != ""):
-			now[at] = *x // an address that was set for somebody goes before a name that happens to be the same
+			unlinked[address] = x.Account
+		case x.State == desk.AddressConnected && (linked[address].Account == "" || x.Address != ""):
+			linked[address] = *x // an explicit JID wins over a default one
 		}
 	}
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if ctx.Err() != nil {
-		return // the term is over, so nobody is added
+		return // the term has ended
 	}
-	t.unconnected = unconnected
-	for at, p := range t.people {
-		if now[at].Account != p.account {
-			delete(t.people, at)
-			t.leaving.Go(p.leave)
+
+	t.unlinked = unlinked
+	for address, p := range t.people {
+		if linked[address].Account != p.account {
+			delete(t.people, address)
+			t.background.Go(p.stop)
 		}
 	}
-	for at, x := range now {
-		if t.people[at] == nil {
-			p := newPerson(t, x, at)
-			t.people[at] = p
+
+	for address, x := range linked {
+		if t.people[address] == nil {
+			p := newPerson(t, x, address)
+			t.people[address] = p
 			if t.connected {
-				p.post(p.greet)
+				p.post(p.onConnect)
 			}
 		}
 	}

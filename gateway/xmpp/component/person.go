@@ -20,41 +20,51 @@ import (
 )
 
 const (
-	maxJobs   = 1000             // waiting jobs of one person
-	visitTime = 15 * time.Minute // how long somebody who has written counts as online, if the desk may not see their presence
+	// maxJobs limits a person's job queue.
+	maxJobs = 1000
+	// assumeOnlineFor is how long a user whose presence is hidden counts as online after a message.
+	assumeOnlineFor = 15 * time.Minute
 )
 
 // person is a member of staff on the library's server. Their jobs run one after another, in order.
 type person struct {
-	t       *term
-	account string
-	address string // bare
-	known   string // the address in the record, "" = the default
-	worker  *gateway.Worker
-	coming  xmpp.Coming // what they have sent
+	t             *term
+	account       string
+	address       string // bare JID
+	storedAddress string // the JID in the staff record; "" for the default
+	worker        *gateway.Worker
+	lookahead     xmpp.Lookahead // queued inbound stanzas
 
-	mu    sync.Mutex
-	jobs  []func()
-	going bool // accepts no more jobs
+	mu       sync.Mutex
+	jobs     []func()
+	stopping bool // accepts no more jobs
 
 	// Only jobs use the following fields.
-	subscription desk.Subscription
-	devices      map[string]*device // online devices, by resource
-	visiting     *time.Timer        // runs while the person counts as online because they have written
-	session      *session           // nil: offline
-	shown        device             // what the session was told
-	lines        lineRequests
-	pings        uint64 // sent to devices
+	subscription  desk.Subscription
+	devices       map[string]*device // online devices, by resource
+	assumedOnline *time.Timer        // set while a recent message makes the user count as online
+	session       *session           // nil: offline
+	lastPresence  device             // the presence last passed to the handler
+	slots         slotRequests
+	pings         uint64 // counter for device pings
 }
 
-// deviceHandler is a Handler that wants to know when another device of the same person comes online. rings says that the person was
-// available before, so nothing else rings there.
+// deviceHandler is an optional Handler interface, called when a user's additional device comes
+// online. rings means that the user was already available, so the desk will not ring by itself.
 type deviceHandler interface {
-	DeviceCame(s c2s.Stream, address string, rings bool)
+	DeviceOnline(s c2s.Stream, address string, rings bool)
 }
 
 func newPerson(t *term, x desk.StaffAddress, address string) *person {
-	p := &person{t: t, account: x.Account, address: address, known: x.Address, subscription: x.Subscription, devices: map[string]*device{}}
+	p := &person{
+		t:             t,
+		account:       x.Account,
+		address:       address,
+		storedAddress: x.Address,
+		subscription:  x.Subscription,
+		devices:       map[string]*device{},
+	}
+
 	p.worker = gateway.NewWorker(p.run)
 	return p
 }
@@ -64,15 +74,16 @@ func (p *person) run() {
 	jobs := p.jobs
 	p.jobs = nil
 	p.mu.Unlock()
+
 	for _, job := range jobs {
 		job()
 	}
 }
 
-// post queues a job. It returns false if there are too many.
+// post queues a job. It returns false if the queue is full or closed.
 func (p *person) post(job func()) bool {
 	p.mu.Lock()
-	ok := len(p.jobs) < maxJobs && !p.going
+	ok := len(p.jobs) < maxJobs && !p.stopping
 	if ok {
 		p.jobs = append(p.jobs, job)
 	}
@@ -81,36 +92,38 @@ func (p *person) post(job func()) bool {
 	return ok
 }
 
-// takeLater queues a stanza from one of the person's devices. It returns false if there are too many.
-func (p *person) takeLater(el *element.Element, resource string) bool {
-	p.coming.Add(el)
+// enqueue queues an inbound stanza. It returns false if the queue is full or closed.
+func (p *person) enqueue(el *element.Element, resource string) bool {
+	p.lookahead.Add(el)
 	ok := p.post(func() {
-		p.coming.Take(el)
-		p.take(el, resource)
+		p.lookahead.Take(el)
+		p.handleStanza(el, resource)
 	})
 	if !ok {
-		p.coming.Take(el)
+		p.lookahead.Take(el)
 	}
+
 	return ok
 }
 
-// leave ends the person's session after processing what they have sent, and waits for that.
-func (p *person) leave() {
+// stop handles the queued stanzas, ends the session and waits for the worker to exit.
+func (p *person) stop() {
 	p.mu.Lock()
 	p.jobs = append(p.jobs, p.goOffline)
-	p.going = true
+	p.stopping = true
 	p.mu.Unlock()
 	p.worker.Wake()
 	p.worker.Close()
 }
 
-// take processes a stanza from one of the person's devices.
-func (p *person) take(el *element.Element, resource string) {
+// handleStanza processes a stanza from one of the person's devices.
+func (p *person) handleStanza(el *element.Element, resource string) {
 	if el.Local == "presence" {
-		p.takePresence(el, resource)
+		p.handlePresence(el, resource)
 		return
 	}
-	p.hear(resource)
+
+	p.markAwake(resource)
 	switch {
 	case el.Local == "iq" && el.Attr("id") == awakeID && !xmpp.IsRequest(el):
 		return
@@ -118,15 +131,18 @@ func (p *person) take(el *element.Element, resource string) {
 		if el.Local == "message" && p.session != nil {
 			p.t.out.bounced(p.session, el.Attr("id"))
 		}
-		if _, here := p.devices[resource]; el.Local != "iq" || !here { // a device that doesn't know a request has got it
+		// An IQ error from an online device still proves delivery, so pass that on.
+		if _, here := p.devices[resource]; el.Local != "iq" || !here {
 			return
 		}
 	}
-	p.visit(el)
-	if !p.open() {
+
+	p.assumeOnline(el)
+	if !p.ensureSession() {
 		p.refuse(el)
 		return
 	}
+
 	p.session.sender.Store(&resource)
 	p.t.handler.Stanza(p.t.work, p.session, el, 0)
 	if p.t.work.Err() != nil {
@@ -134,77 +150,86 @@ func (p *person) take(el *element.Element, resource string) {
 	}
 }
 
-// refuse tells the sender of a stanza that the desk has not confirmed it.
+// refuse tells the sender that the stanza may not have been committed.
 func (p *person) refuse(el *element.Element) {
-	p.t.answer(xmpp.ErrorReply(el, &xmpp.StanzaError{
-		Condition: stanza.ServiceUnavailable, Type: stanza.Wait, Text: "the desk can't confirm this now; look whether it has arrived, and try again in a moment",
+	p.t.send(xmpp.ErrorReply(el, &xmpp.StanzaError{
+		Condition: stanza.ServiceUnavailable,
+		Type:      stanza.Wait,
+		Text:      "the desk can't confirm this now; look whether it has arrived, and try again in a moment",
 	}))
 }
 
-// update brings the session in line with the person's devices.
-func (p *person) update() {
-	best, online := p.best()
+// syncSession opens, updates or ends the session to match the devices' presence.
+func (p *person) syncSession() {
+	best, online := p.bestPresence()
 	if !online {
-		p.end()
+		p.endSession()
 		return
 	}
-	if !p.open() {
+	if !p.ensureSession() {
 		return
 	}
+
 	devices := make([]string, 0, len(p.devices))
 	for resource := range p.devices {
 		devices = append(devices, p.address+"/"+resource)
 	}
+
 	p.session.online.Store(&devices)
-	if p.shown == best {
+	if p.lastPresence == best {
 		return
 	}
-	p.shown = best
+
+	p.lastPresence = best
 	el := xmpp.Available(p.address, "", best.show, best.status)
 	el.Add(element.Text(xmpp.NSClient, "priority", strconv.FormatInt(best.priority, 10)))
 	p.t.handler.Stanza(p.t.work, p.session, el, 0)
 }
 
-// open starts a session unless there is one. It repeats that until the desk has decided.
-func (p *person) open() bool {
+// ensureSession binds a session if there is none, retrying until the outcome is known.
+func (p *person) ensureSession() bool {
 	if p.session != nil {
 		return true
 	}
+
 	s := newSession(p)
 	for {
 		err := p.t.handler.Bind(p.t.work, s)
 		if err == nil {
-			p.session, p.shown = s, device{priority: -129} // what no device shows
-			p.readList()
-			p.resumeLines()
+			p.session = s
+			p.lastPresence = device{priority: -129} // out of range, so the next presence always differs
+			p.fetchRoster()
+			p.resumeSlotRequests()
 			return true
 		}
-		if _, refused := errors.AsType[*xmpp.StanzaError](err); refused || !lifetime.Sleep(p.t.work, firstPause) {
+
+		if _, refused := errors.AsType[*xmpp.StanzaError](err); refused || !lifetime.Sleep(p.t.work, minBackoff) {
 			return false
 		}
 	}
 }
 
-// end ends the session, if there is one.
-func (p *person) end() {
+// endSession ends the session, if there is one.
+func (p *person) endSession() {
 	if s := p.session; s != nil {
 		p.session = nil
-		s.over.Store(true)
-		p.stopAsking()
-		p.lines = lineRequests{}
+		s.ended.Store(true)
+		p.stopSlotTimer()
+		p.slots = slotRequests{}
 		p.t.out.drop(s)
 		p.t.handler.End(s)
 		close(s.done)
 	}
 }
 
-// closed ends a session that the desk has closed. If the person is still online they get another one.
-func (p *person) closed(s *session, reason stream.Error) {
+// sessionClosed ends a session that the handler closed, and opens a new one if the user is still
+// online and authorised.
+func (p *person) sessionClosed(s *session, reason stream.Error) {
 	if p.session != s {
 		return
 	}
-	p.end()
-	if !reason.Is(stream.NotAuthorized) && lifetime.Sleep(p.t.work, firstPause) {
-		p.update()
+	p.endSession()
+	if !reason.Is(stream.NotAuthorized) && lifetime.Sleep(p.t.work, minBackoff) {
+		p.syncSession()
 	}
 }

@@ -19,29 +19,29 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// session is the time for which somebody is online, on any number of devices. Their server delivers what goes to the bare
-// address to all of them, to phones by push, and keeps it for later if allowed.
+// session represents an online user, across all their devices. Stanzas go to the bare JID; the
+// library's server handles fan-out, push notifications and offline storage.
 type session struct {
 	p      *person
 	id     string
 	done   chan struct{}
-	over   atomic.Bool
+	ended  atomic.Bool
 	sender atomic.Pointer[string] // the resource that last wrote
 	online atomic.Pointer[[]string]
 
-	mu     sync.Mutex
-	wanted map[string]bool   // addresses whose presence is sent to the person; false: the last one was that they are gone
-	caps   *element.Element  // of chats
-	listed map[string]string // the desk's contacts on the person's list, by contactKey; nil until the server has sent them
+	mu      sync.Mutex
+	watched map[string]bool   // JIDs whose presence is forwarded, and whether they are available
+	caps    *element.Element  // the chats' entity caps
+	roster  map[string]string // JID → contactKey of our items on the server; nil until fetched
 }
 
 var _ c2s.Stream = (*session)(nil)
 
-// resource is the name that the desk uses for this way of being connected.
+// resource is the resource under which component sessions are recorded.
 const resource = "library"
 
 func newSession(p *person) *session {
-	return &session{p: p, id: xmpp.NewID(), done: make(chan struct{}), wanted: map[string]bool{p.t.domains.Bot(): true}}
+	return &session{p: p, id: xmpp.NewID(), done: make(chan struct{}), watched: map[string]bool{p.t.domains.Bot(): true}}
 }
 
 // ID returns 128 random bits in hex.
@@ -50,13 +50,13 @@ func (s *session) ID() string { return s.id }
 // Account returns the account on the desk.
 func (s *session) Account() string { return s.p.account }
 
-// Bare returns the address on the library's server.
+// Bare returns the user's bare JID on the library's server.
 func (s *session) Bare() string { return s.p.address }
 
-// JID returns the bare address, too: the server knows best which device should get what.
+// JID also returns the bare JID, which leaves the choice of device to the server.
 func (s *session) JID() string { return s.p.address }
 
-// Resource returns the resource of the device that last wrote. Until then it returns a name that stands for all devices.
+// Resource returns the resource of the device that wrote last, or a placeholder if none has.
 func (s *session) Resource() string {
 	if r := s.sender.Load(); r != nil {
 		return *r
@@ -64,8 +64,7 @@ func (s *session) Resource() string {
 	return resource
 }
 
-// Devices returns the full addresses of the devices that are online, as far as the desk may see them, and of the one that last
-// wrote.
+// Devices returns the full JIDs of the devices known to be online, and of the one that wrote last.
 func (s *session) Devices() (out []string) {
 	if all := s.online.Load(); all != nil {
 		out = slices.Clone(*all)
@@ -76,12 +75,12 @@ func (s *session) Devices() (out []string) {
 	return out
 }
 
-// Grant does nothing: the devices have their resources from their server.
+// Grant does nothing, because the library's server assigns resources.
 func (s *session) Grant(string) {}
 
-// Follows reports whether the person has sent a stanza that fits after the one that is being handled, see xmpp.Coming.
-func (s *session) Follows(ctx context.Context, timer <-chan time.Time, fits func(*element.Element) bool) bool {
-	return s.p.coming.Follows(ctx, timer, fits)
+// Follows reports whether a matching stanza is queued behind the current one. See xmpp.Lookahead.
+func (s *session) Follows(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool {
+	return s.p.lookahead.Follows(ctx, timer, match)
 }
 
 // Done returns a channel that is closed when the session is over.
@@ -89,109 +88,120 @@ func (s *session) Done() <-chan struct{} { return s.done }
 
 // Close ends the session. It doesn't wait.
 func (s *session) Close(reason stream.Error) {
-	if s.over.CompareAndSwap(false, true) {
-		s.p.post(func() { s.p.closed(s, reason) })
+	if s.ended.CompareAndSwap(false, true) {
+		s.p.post(func() { s.p.sessionClosed(s, reason) })
 	}
 }
 
 // Send queues a stanza for the library's server, adapted for the link.
 func (s *session) Send(el *element.Element, token any) error {
-	if s.over.Load() {
+	if s.ended.Load() {
 		return c2s.ErrClosed
 	}
-	if el = s.outgoing(el); el == nil {
+
+	el = s.outgoing(el)
+	if el == nil {
 		return nil
 	}
 	if changesSubscription(el) {
-		s.p.t.answer(el)
+		s.p.t.send(el)
 		return nil
 	}
+
 	err := s.p.t.out.add(s, el, token)
 	if err != nil {
 		s.Close(stream.ResourceConstraint)
 	}
-	if _, rings := token.(ring); rings {
+	if _, rings := token.(ringToken); rings {
 		s.p.post(s.p.pingDevices)
 	}
 	return err
 }
 
-// outgoing adapts a stanza for the link: a component may only send from its own domain, and each message says whether the
-// server may store it. It returns nil for stanzas that stay here.
+// outgoing adapts a stanza for the link, or returns nil to drop it. A component may only send from
+// its own domain, and messages need a storage hint.
 func (s *session) outgoing(el *element.Element) *element.Element {
 	if el.Local == "iq" && el.Child(xmpp.NSRoster, "query") != nil {
-		s.list(el)
+		s.syncRoster(el)
 		return nil
 	}
-	from, own := xmpp.Bare(el.Attr("from")), s.p.t.domains.Chat
+
+	from := xmpp.Bare(el.Attr("from"))
+	own := s.p.t.domains.Chat
 	switch local, domain, _ := strings.Cut(from, "@"); {
 	case from == own || domain == own:
 	case hasText(el): // a colleague wrote it on the staff pages
 		from = s.p.t.domains.Bot()
-		el = xmpp.Message(xmpp.Chat, from, s.p.address, el.Attr("id"), s.p.t.name(local)+" writes: "+xmpp.Body(el))
+		el = xmpp.Message(xmpp.Chat, from, s.p.address, el.Attr("id"), s.p.t.displayName(local)+" writes: "+xmpp.Body(el))
 	default: // colleagues see each other on their server
 		return nil
 	}
+
 	switch {
 	case el.Local == "presence":
-		return s.presence(el, from)
+		return s.filterPresence(el, from)
 	case !hasText(el):
 		return el
 	}
-	s.introduce(from)
-	return s.p.t.notForArchive(el.Copy())
+
+	s.ensurePresence(from)
+	return s.p.t.addArchiveHint(el.Copy())
 }
 
-// notForArchive marks a message as one that the server may not archive, unless the configuration allows that. It changes the message.
-func (t *term) notForArchive(msg *element.Element) *element.Element {
+// addArchiveHint adds no-permanent-store to msg in place, unless Config.Archive is set.
+func (t *term) addArchiveHint(msg *element.Element) *element.Element {
 	if !t.cfg.Archive && msg.Child(xmpp.NSHints, "no-permanent-store") == nil {
 		msg.Add(xmpp.Hint("no-permanent-store"))
 	}
 	return msg
 }
 
-// presence lets through only presence that the person has asked for, or of chats that they write to: a phone needn't wake up
-// for somebody else's chat.
-func (s *session) presence(el *element.Element, from string) *element.Element {
+// filterPresence drops presence unless the user subscribes to the sender or is chatting with it, so
+// that other operators' chats don't wake their phone.
+func (s *session) filterPresence(el *element.Element, from string) *element.Element {
 	kind := el.Attr("type")
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if caps := el.Child(xmpp.NSCaps, "c"); caps != nil && s.p.t.domains.IsConversation(from) {
 		s.caps = caps
 	}
-	_, known := s.wanted[from]
+
+	_, known := s.watched[from]
 	if !known && kind != xmpp.Subscribed && kind != xmpp.Unsubscribed {
 		return nil
 	}
 	if known && (kind == "" || kind == xmpp.Unavailable) {
-		s.wanted[from] = kind == ""
+		s.watched[from] = kind == ""
 	}
 	return el
 }
 
-// maxWanted limits the addresses whose presence is sent to a person.
-const maxWanted = 500
+// maxWatched limits the JIDs whose presence is forwarded to one user.
+const maxWatched = 500
 
-// want adds an address whose presence is sent to the person from now on. It reports whether the address is new.
-func (s *session) want(address string) bool {
+// watch starts forwarding a JID's presence. It reports whether the JID was added.
+func (s *session) watch(address string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if _, known := s.wanted[address]; known {
+
+	if _, known := s.watched[address]; known {
 		return false
 	}
-	if len(s.wanted) >= maxWanted {
-		maps.DeleteFunc(s.wanted, func(_ string, online bool) bool { return !online })
+	if len(s.watched) >= maxWatched {
+		maps.DeleteFunc(s.watched, func(_ string, online bool) bool { return !online })
 	}
-	if len(s.wanted) >= maxWanted {
+	if len(s.watched) >= maxWatched {
 		return false
 	}
-	s.wanted[address] = true
+
+	s.watched[address] = true
 	return true
 }
 
-// introduce shows a chat as online before its first message.
-func (s *session) introduce(address string) {
-	if !s.want(address) {
+// ensurePresence sends a chat's available presence before its first message.
+func (s *session) ensurePresence(address string) {
+	if !s.watch(address) {
 		return
 	}
 	s.mu.Lock()
@@ -200,8 +210,8 @@ func (s *session) introduce(address string) {
 	_ = s.p.t.out.add(s, xmpp.Available(address+"/patron", s.p.address, "", "").Add(caps), nil)
 }
 
-// name returns the name by which colleagues know an account.
-func (t *term) name(account string) string {
+// displayName returns a staff member's name, falling back to the account.
+func (t *term) displayName(account string) string {
 	p, err := desk.Read(t.work, t.store, t.node, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(account) })
 	if err != nil {
 		return account

@@ -36,11 +36,11 @@ const (
 	l1  = "line1@" + xmpptest.ComponentDomain
 )
 
-// lead is a desk whose only node leads.
-type lead struct{}
+// soleLeader is a desk.Leader that always leads.
+type soleLeader struct{}
 
 // Lead implements desk.Leader.
-func (lead) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
+func (soleLeader) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
 	if err := f(ctx, desk.Term{Number: 1}); err != nil {
 		return err
 	}
@@ -48,27 +48,27 @@ func (lead) Lead(ctx context.Context, f func(context.Context, desk.Term) error) 
 	return nil
 }
 
-// linked is a desk whose staff are on a library's own server.
-type linked struct {
+// linkedDesk is a desk whose staff are on a library's own server.
+type linkedDesk struct {
 	*desktest.Store
 	t    testing.TB
 	link *component.Link
-	wire *wire
+	wire *proxy
 	stop func() // ends the link, as at the end of a term
 }
 
-// link starts such a desk. change changes its configuration.
-func link(t testing.TB, lib *xmpptest.Library, change ...func(*component.Config)) *linked {
+// startLinked starts a linkedDesk, applying change to its configuration.
+func startLinked(t testing.TB, lib *xmpptest.Library, change ...func(*component.Config)) *linkedDesk {
 	t.Helper()
 	h := newLinked(t, lib)
-	h.link, h.stop = h.startNode("n0", h.Store, lead{}, change...)
+	h.link, h.stop = h.startNode("n0", h.Store, soleLeader{}, change...)
 	return h
 }
 
-// newLinked returns such a desk without a node.
-func newLinked(t testing.TB, lib *xmpptest.Library) *linked {
+// newLinked returns a linkedDesk without any nodes.
+func newLinked(t testing.TB, lib *xmpptest.Library) *linkedDesk {
 	t.Helper()
-	h := &linked{Store: desktest.NewStore(), t: t, wire: newWire(t, lib.Component)}
+	h := &linkedDesk{Store: desktest.NewStore(), t: t, wire: newProxy(t, lib.Component)}
 	t.Cleanup(h.wire.close)
 	if err := errors.Join(h.Library(), h.Admin(&desk.RaiseLevel{Level: desk.Level})); err != nil {
 		t.Fatal(err)
@@ -78,37 +78,52 @@ func newLinked(t testing.TB, lib *xmpptest.Library) *linked {
 }
 
 // startNode starts a node, which runs until the test ends. stop ends its link before.
-func (h *linked) startNode(id string, store desk.Store, leader desk.Leader, change ...func(*component.Config)) (l *component.Link, stop func()) {
+func (h *linkedDesk) startNode(id string, store desk.Store, leader desk.Leader, change ...func(*component.Config)) (l *component.Link, stop func()) {
 	h.t.Helper()
 	events := gateway.New(id, store, nil)
 	r, err := router.New(router.Config{
-		Domain: "desk.example", Chat: xmpptest.ComponentDomain, Node: id, Version: "1", Now: func() time.Time { return h.Now().Std() },
+		Domain:  "desk.example",
+		Chat:    xmpptest.ComponentDomain,
+		Node:    id,
+		Version: "1",
+		Now:     func() time.Time { return h.Now().Std() },
 	}, store, events, nil)
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	cfg := component.Config{
-		Server: h.wire.Addr().String, Domain: xmpptest.ComponentDomain, StaffDomain: xmpptest.LibraryDomain, AccountDomain: "desk.example", Node: id,
-		Secret: func() (string, error) { return xmpptest.ComponentSecret, nil }, SubscriptionPause: time.Millisecond,
+		Server:            h.wire.Addr().String,
+		Domain:            xmpptest.ComponentDomain,
+		StaffDomain:       xmpptest.LibraryDomain,
+		AccountDomain:     "desk.example",
+		Node:              id,
+		Secret:            func() (string, error) { return xmpptest.ComponentSecret, nil },
+		SubscriptionPause: time.Millisecond,
 	}
+
 	for _, f := range change {
 		f(&cfg)
 	}
+
 	l = component.New(cfg, store, leader, r)
 	front, cancel := context.WithCancel(context.Background())
 	behind, end := context.WithCancel(context.Background())
 	var first, second sync.WaitGroup
 	second.Go(func() { _ = events.Run(behind) })
 	second.Go(func() { _ = r.Run(behind) })
+
 	first.Go(func() {
 		if err := l.Run(front); err != nil {
 			h.t.Errorf("the link ended: %v", err)
 		}
 	})
+
 	stop = func() {
 		cancel()
 		first.Wait()
 	}
+
 	h.t.Cleanup(func() {
 		stop()
 		end()
@@ -117,24 +132,26 @@ func (h *linked) startNode(id string, store desk.Store, leader desk.Leader, chan
 	return l, stop
 }
 
-// connect connects all of the staff with their accounts on the library's server.
-func (h *linked) connect() {
+// connect links all staff to their accounts on the library's server.
+func (h *linkedDesk) connect() {
 	h.t.Helper()
 	var staff []*desk.Staff
 	err := h.View(h.t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		staff = r.StaffList()
 		return nil
 	})
+
 	for _, p := range staff {
 		err = errors.Join(err, h.Admin(&desk.SetStaffAddress{Account: p.Account}))
 	}
+
 	if err != nil {
 		h.t.Fatal(err)
 	}
 }
 
-// ownAddresses has some of the staff want an address for each chat, like those whom an earlier release has connected.
-func (h *linked) ownAddresses(accounts ...string) {
+// disableSlots gives the accounts one JID per chat, like accounts linked by an earlier release.
+func (h *linkedDesk) disableSlots(accounts ...string) {
 	h.t.Helper()
 	for _, a := range accounts {
 		h.do(desk.StaffActor(a, ""), &desk.SetLineMode{Fixed: true})
@@ -142,8 +159,8 @@ func (h *linked) ownAddresses(accounts ...string) {
 	}
 }
 
-// wire is what the link goes through, and can be cut.
-type wire struct {
+// proxy relays the link's TCP connection, so that tests can cut it.
+type proxy struct {
 	net.Listener
 	to     string
 	mu     sync.Mutex
@@ -155,17 +172,17 @@ type wire struct {
 	missed strings.Builder
 }
 
-// Write takes what the server sends while the wire is deaf.
-func (w *wire) Write(b []byte) (int, error) {
+// Write swallows the server's output while the proxy is dropping it.
+func (w *proxy) Write(b []byte) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.missed.Write(b)
 }
 
-// toDesk is the way from the server to the desk.
+// toDesk is the server-to-desk direction of a proxy.
 type toDesk struct {
 	io.Writer
-	w *wire
+	w *proxy
 }
 
 func (d toDesk) Write(b []byte) (int, error) {
@@ -178,14 +195,15 @@ func (d toDesk) Write(b []byte) (int, error) {
 	return d.Writer.Write(b)
 }
 
-// lose has the desk miss a text that somebody of the staff writes, and their server take it for delivered.
-func (h *linked) lose(text string, write func()) {
+// lose drops a staff message after the server has forwarded it.
+func (h *linkedDesk) lose(text string, write func()) {
 	h.t.Helper()
 	w := h.wire
 	w.mu.Lock()
 	w.deaf = true
 	w.mu.Unlock()
 	write()
+
 	testenv.Eventually(h.t, "the server sends "+text, func() bool {
 		w.mu.Lock()
 		defer w.mu.Unlock()
@@ -193,12 +211,13 @@ func (h *linked) lose(text string, write func()) {
 	})
 }
 
-func newWire(t testing.TB, to string) *wire {
+func newProxy(t testing.TB, to string) *proxy {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &wire{Listener: l, to: to}
+
+	w := &proxy{Listener: l, to: to}
 	w.work.Go(func() {
 		for {
 			c, err := l.Accept()
@@ -208,23 +227,27 @@ func newWire(t testing.TB, to string) *wire {
 			w.join(c)
 		}
 	})
+
 	return w
 }
 
-func (w *wire) join(c net.Conn) {
+func (w *proxy) join(c net.Conn) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	s, err := net.Dial("tcp", w.to)
 	if err != nil || w.broken {
 		c.Close()
 		return
 	}
+
 	server := s.(*net.TCPConn)
 	w.open = append(w.open, server)
 	w.work.Go(func() {
 		_, _ = io.Copy(server, c)
 		_ = server.CloseWrite()
 	})
+
 	w.gone.Go(func() {
 		_, _ = io.Copy(toDesk{c, w}, server)
 		c.Close()
@@ -232,8 +255,8 @@ func (w *wire) join(c net.Conn) {
 	})
 }
 
-// cut breaks what is open and returns when the server has noticed; nothing comes through until mend.
-func (w *wire) cut() {
+// cut closes the connections and waits for the server to notice. New ones fail until restore.
+func (w *proxy) cut() {
 	w.mu.Lock()
 	w.broken = true
 	for _, s := range w.open {
@@ -244,32 +267,35 @@ func (w *wire) cut() {
 	w.gone.Wait()
 }
 
-func (w *wire) mend() {
+func (w *proxy) restore() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.broken, w.deaf = false, false
+	w.broken = false
+	w.deaf = false
 }
 
-func (w *wire) close() {
+func (w *proxy) close() {
 	w.Listener.Close()
 	w.cut()
 	w.work.Wait()
 }
 
-func (h *linked) do(who desk.Actor, c desk.Command) {
+func (h *linkedDesk) do(who desk.Actor, c desk.Command) {
 	h.t.Helper()
 	if _, err := h.Do(h.t.Context(), desk.Request{Actor: who, Command: c}); err != nil {
 		h.t.Fatal(err)
 	}
 }
 
-// await waits until the desk's records are as they should be.
-func (h *linked) await(what string, is func(desk.Reader) (bool, error)) {
+// await waits until the desk's records satisfy a condition.
+func (h *linkedDesk) await(what string, is func(desk.Reader) (bool, error)) {
 	h.t.Helper()
 	ctx, cancel := context.WithTimeout(h.t.Context(), xmpptest.Timeout)
 	defer cancel()
+
 	for {
-		changed, ok := h.Changed(), false
+		changed := h.Changed()
+		ok := false
 		err := h.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) (err error) {
 			ok, err = is(r)
 			return err
@@ -280,6 +306,7 @@ func (h *linked) await(what string, is func(desk.Reader) (bool, error)) {
 		if ok {
 			return
 		}
+
 		select {
 		case <-changed:
 		case <-ctx.Done():
@@ -291,20 +318,23 @@ func (h *linked) await(what string, is func(desk.Reader) (bool, error)) {
 // signIn signs a scripted client in, without presence.
 func signIn(t testing.TB, lib *xmpptest.Library, name string) *xmpptest.Client {
 	t.Helper()
-	c, l := xmpptest.Dial(t, lib.Clients, xmpptest.LibraryDomain), lib.Login(name)
+	c := xmpptest.Dial(t, lib.Clients, xmpptest.LibraryDomain)
+	l := lib.Login(name)
 	c.Login(lib.Trust(), name, l.Password, "pc")
 	return c
 }
 
-// cut cuts the link and returns when the server knows that the desk is gone: what somebody of the staff asks the desk gets an error.
-func (h *linked) cut(staff *xmpptest.Client) {
+// cut breaks the link and waits until the server bounces requests to the desk.
+func (h *linkedDesk) cut(staff *xmpptest.Client) {
 	h.t.Helper()
 	h.wire.cut()
 	for i := 0; ; i++ {
-		asked, here := "asked-"+strconv.Itoa(i), "here-"+strconv.Itoa(i)
+		asked := "asked-" + strconv.Itoa(i)
+		here := "here-" + strconv.Itoa(i)
 		for id, to := range map[string]string{asked: xmpptest.ComponentDomain, here: xmpptest.LibraryDomain} {
 			staff.Send(xmpp.IQ(xmpp.Get, "", to, id, element.New(xmpp.NSPing, "ping")).String())
 		}
+
 		for answer := (*element.Element)(nil); answer.Attr("id") != here; {
 			answer = staff.Skip(xmpp.NSClient, "iq")
 			if strings.HasPrefix(answer.Attr("id"), "asked-") && answer.Attr("type") == xmpp.TypeError {
@@ -314,21 +344,21 @@ func (h *linked) cut(staff *xmpptest.Client) {
 	}
 }
 
-// online waits until the desk can ring somebody.
-func (h *linked) online(account string, want desk.Availability) {
+// awaitAvailability waits until an account has the given availability.
+func (h *linkedDesk) awaitAvailability(account string, want desk.Availability) {
 	h.t.Helper()
 	h.await(account+" is online", func(r desk.Reader) (bool, error) {
 		return r.Availability(account, h.Now()) == want, nil
 	})
 }
 
-func (h *linked) says(p desk.Actor, text string) {
+func (h *linkedDesk) postAsPatron(p desk.Actor, text string) {
 	h.t.Helper()
 	h.do(p, &desk.PostLine{Chat: 1, ID: text, Kind: desk.TextLine, Text: text})
 }
 
-// patronReads waits until the patron of chat 1 has a line, and reports how often.
-func (h *linked) patronReads(text string) {
+// awaitPatronLine waits until the patron of chat 1 has a line, and reports how often.
+func (h *linkedDesk) awaitPatronLine(text string) {
 	h.t.Helper()
 	h.await("the patron reads "+text, func(r desk.Reader) (bool, error) {
 		lines, err := r.Lines(1, 0, 0)
@@ -338,6 +368,7 @@ func (h *linked) patronReads(text string) {
 				n++
 			}
 		}
+
 		if n > 1 {
 			h.t.Fatalf("%q came %d times", text, n)
 		}
@@ -345,8 +376,8 @@ func (h *linked) patronReads(text string) {
 	})
 }
 
-// once checks that a message came just once.
-func once(t testing.TB, ana *xmpptest.Slixmpp, text string) {
+// assertReceivedOnce checks that a message came just once.
+func assertReceivedOnce(t testing.TB, ana *xmpptest.Slixmpp, text string) {
 	t.Helper()
 	n := 0
 	for _, e := range ana.Events() {
@@ -354,22 +385,23 @@ func once(t testing.TB, ana *xmpptest.Slixmpp, text string) {
 			n++
 		}
 	}
+
 	if n != 1 {
 		t.Errorf("%q came %d times", text, n)
 	}
 }
 
-// A shift with the staff's accounts on the library's own server: be connected, be rung on each device, claim, read, answer, and go on when
-// the link has been cut.
+// A shift with the staff's accounts on the library's own server: be connected, be rung on each
+// device, claim, read, answer, and go on when the link has been cut.
 func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config)) {
 	t.Helper()
-	h := link(t, lib, append(change, func(c *component.Config) { c.AwakeTime = 3 * time.Second })...)
+	h := startLinked(t, lib, append(change, func(c *component.Config) { c.AwakeTime = 3 * time.Second })...)
 	phone := xmpptest.Dial(t, lib.Clients, xmpptest.LibraryDomain) // it never answers the desk, as if it slept
 	phone.Login(lib.Trust(), "ben", lib.Login("ben").Password, "phone")
 	phone.Send("<presence/><presence type='subscribed' to='" + bot + "'/>")
-	h.online("ben", desk.Available)
+	h.awaitAvailability("ben", desk.Available)
 	ana := xmpptest.StartSlixmpp(t, lib.Login("ana"))
-	h.online("ana", desk.Available)
+	h.awaitAvailability("ana", desk.Available)
 	ana.WaitMessage(bot, "Please accept their requests")
 	ana.WaitMessage(bot, "Line 1, Line 2, Line 3 and Line 4 are on your contact list now.")
 	ida := desk.PatronActor("ida")
@@ -380,7 +412,7 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 	pc := xmpptest.StartSlixmpp(t, lib.Login("ana"))
 	pc.WaitMessage(bot, "How do I renew?")
 	for _, contact := range []string{bot, l1} {
-		if n := heard(pc, contact); n > 1 {
+		if n := countPresences(pc, contact); n > 1 {
 			t.Errorf("%s sent %d presences at the sign-in", contact, n)
 		}
 	}
@@ -389,12 +421,12 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 		device.WaitMessage(l1, "How do I renew?")
 	}
 	ana.Say(l1, "Grüße 👋 which book?")
-	h.patronReads("Grüße 👋 which book?")
+	h.awaitPatronLine("Grüße 👋 which book?")
 
 	// A device that comes in the middle of a chat can read what was said.
 	tablet := xmpptest.StartSlixmpp(t, lib.Login("ana"))
 	tablet.WaitMessage(l1, "Line 1 is chat")
-	h.says(ida, "The red one.")
+	h.postAsPatron(ida, "The red one.")
 	ana.WaitMessage(l1, "The red one.")
 	tablet.WaitMessage(l1, "!history")
 	tablet.Say(l1, "!history")
@@ -413,25 +445,25 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 	// A line that gets lost without an error is told.
 	h.lose("It is due on Friday.", func() { ana.Say(l1, "It is due on Friday.") })
 	h.cut(signIn(t, lib, "ben"))
-	h.says(ida, "Are you there?")
+	h.postAsPatron(ida, "Are you there?")
 	ana.Say(l1, "One moment.")
 	ana.Wait("an error for what was typed without a link", func(e xmpptest.Event) bool {
 		return e.Event == "message" && e.Type == "error" && strings.HasPrefix(e.JID, l1)
 	})
-	h.wire.mend()
+	h.wire.restore()
 	ana.WaitMessage(l1, "The last message that Ida has is from you: «Grüße 👋 which book?»")
 	ana.WaitMessage(l1, "Are you there?")
 	ana.Say(l1, "Yes, it is renewed.")
-	h.patronReads("Yes, it is renewed.")
+	h.awaitPatronLine("Yes, it is renewed.")
 	for _, text := range []string{"The red one.", "Are you there?"} {
-		once(t, ana, text)
+		assertReceivedOnce(t, ana, text)
 	}
 	if n := len(slices.DeleteFunc(ana.Received(l1), func(s string) bool { return !strings.Contains(s, "was interrupted") })); n != 1 {
 		t.Errorf("the break was told %d times", n)
 	}
 
 	// Whoever has only a phone that sleeps keeps no department open.
-	h.online("ben", desk.Away)
+	h.awaitAvailability("ben", desk.Away)
 
 	eve := signIn(t, lib, "eve")
 	eve.Send(xmpptest.Message(bot, "m", "queue"))
@@ -441,11 +473,11 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 	for _, device := range []*xmpptest.Slixmpp{ana, pc, tablet} {
 		device.Show("away", "lunch")
 	}
-	h.online("ana", desk.Away)
+	h.awaitAvailability("ana", desk.Away)
 }
 
-// heard counts the presences that a client has got from a contact.
-func heard(c *xmpptest.Slixmpp, contact string) (n int) {
+// countPresences counts the presences that a client has got from a contact.
+func countPresences(c *xmpptest.Slixmpp, contact string) (n int) {
 	for _, e := range c.Events() {
 		if from, _, _ := strings.Cut(e.JID, "/"); e.Event == "presence" && from == contact {
 			n++
@@ -454,16 +486,18 @@ func heard(c *xmpptest.Slixmpp, contact string) (n int) {
 	return n
 }
 
-// Where Prosody lets the desk edit contact lists, nobody has to accept anything, and chats come and go there.
+// Where Prosody lets the desk edit contact lists, nobody has to accept anything, and chats come and
+// go there.
 func TestContactsWithoutARequest(t *testing.T) {
 	t.Parallel()
 	component := strings.Replace(xmpptest.Documented(t, "lua", 0), `component_conflict_resolve = "kick_old"`, `modules_enabled = { "privilege" }`, 1)
 	lib := xmpptest.StartProsody(t, []string{"ben"}, component, xmpptest.Documented(t, "lua", 1))
 	examine(t, lib, "kick_old")
-	h := link(t, lib)
+	h := startLinked(t, lib)
 	ben := signIn(t, lib, "ben")
 	ben.Send("<iq type='get' id='list'><query xmlns='jabber:iq:roster'/></iq><presence/>")
-	h.online("ben", desk.Available)
+	h.awaitAvailability("ben", desk.Available)
+
 	contact := func(jid, group string) {
 		t.Helper()
 		for {
@@ -473,7 +507,15 @@ func TestContactsWithoutARequest(t *testing.T) {
 			}
 		}
 	}
-	h.do(desk.PatronActor("ida"), &desk.OpenChat{ID: "ida", Department: "reference", Question: "How do I renew?", Node: "n0", Name: "Ida"})
+
+	h.do(desk.PatronActor("ida"), &desk.OpenChat{
+		ID:         "ida",
+		Department: "reference",
+		Question:   "How do I renew?",
+		Node:       "n0",
+		Name:       "Ida",
+	})
+
 	contact(c1, "Waiting")
 	ben.Send(xmpptest.Message(bot, "m1", "1"))
 	contact(c1, "Mine")

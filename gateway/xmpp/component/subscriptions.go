@@ -12,39 +12,44 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// ejabberd drops presence that changes subscriptions if there is much of it. With Debian's configuration (mod_pres_counter), it takes five
-// such stanzas from a component, and further ones only after a minute without any. It says nothing about those that it drops.
+// ejabberd rate-limits subscription stanzas. With Debian's configuration (mod_pres_counter) it
+// accepts five from a component, then silently drops the rest until a minute passes without any.
 const (
-	countedAtOnce = 5
-	countedPause  = 61 * time.Second
+	subscriptionBurst        = 5
+	defaultSubscriptionPause = 61 * time.Second
 )
 
 // changesSubscription reports whether a stanza changes a subscription (RFC 6121 §3).
 func changesSubscription(el *element.Element) bool {
-	return el.Local == "presence" && slices.Contains([]string{xmpp.Subscribe, xmpp.Subscribed, xmpp.Unsubscribe, xmpp.Unsubscribed}, el.Attr("type"))
+	types := []string{xmpp.Subscribe, xmpp.Subscribed, xmpp.Unsubscribe, xmpp.Unsubscribed}
+	return el.Local == "presence" && slices.Contains(types, el.Attr("type"))
 }
 
-// subscriptions sends presence that changes subscriptions, no more than any server takes. Answers go before requests.
-type subscriptions struct {
+// subscriptionQueue paces subscription stanzas to stay within that limit. Replies are sent before
+// requests.
+type subscriptionQueue struct {
 	send      func(*element.Element)
 	pause     time.Duration
-	unlimited atomic.Bool // the server is known not to count
+	unlimited atomic.Bool // the server is known to have no limit
 
 	mu                sync.Mutex
 	sent              int // since the last pause
 	last              time.Time
 	answers, requests []*element.Element // waiting
-	next              *time.Timer        // runs while something waits
+	next              *time.Timer        // set while stanzas are queued
 }
 
-// add sends a stanza as soon as the server takes it. A request that waits already isn't added again.
-func (q *subscriptions) add(el *element.Element) {
+// add queues a stanza, unless an identical one is already queued, and sends as much as the limit
+// allows.
+func (q *subscriptionQueue) add(el *element.Element) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+
 	to := &q.answers
 	if el.Attr("type") == xmpp.Subscribe {
 		to = &q.requests
 	}
+
 	if !slices.ContainsFunc(*to, func(o *element.Element) bool {
 		return o.Attr("type") == el.Attr("type") && o.Attr("from") == el.Attr("from") && o.Attr("to") == el.Attr("to")
 	}) {
@@ -53,21 +58,24 @@ func (q *subscriptions) add(el *element.Element) {
 	q.flush()
 }
 
-// flush sends what may be sent now. The caller holds mu.
-func (q *subscriptions) flush() {
+// flush sends as many stanzas as the limit allows. The caller must hold mu.
+func (q *subscriptionQueue) flush() {
 	now := time.Now()
 	if now.Sub(q.last) >= q.pause {
 		q.sent = 0
 	}
-	for len(q.answers)+len(q.requests) > 0 && (q.unlimited.Load() || q.sent < countedAtOnce) {
+
+	for len(q.answers)+len(q.requests) > 0 && (q.unlimited.Load() || q.sent < subscriptionBurst) {
 		from := &q.answers
 		if len(q.answers) == 0 {
 			from = &q.requests
 		}
 		q.send((*from)[0])
 		*from = (*from)[1:]
-		q.sent, q.last = q.sent+1, now
+		q.sent++
+		q.last = now
 	}
+
 	if len(q.answers)+len(q.requests) > 0 && q.next == nil {
 		q.next = time.AfterFunc(q.pause-now.Sub(q.last), func() {
 			q.mu.Lock()
@@ -80,20 +88,22 @@ func (q *subscriptions) flush() {
 	}
 }
 
-// connected begins a connection to a server. unlimited means that it is known not to count.
-func (q *subscriptions) connected(unlimited bool) {
+// setUnlimited records whether the connected server is known to have no rate limit.
+func (q *subscriptionQueue) setUnlimited(unlimited bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.unlimited.Store(unlimited); unlimited {
+	q.unlimited.Store(unlimited)
+	if unlimited {
 		q.flush()
 	}
 }
 
-// close drops what waits.
-func (q *subscriptions) close() {
+// close discards the queued stanzas.
+func (q *subscriptionQueue) close() {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.answers, q.requests = nil, nil
+	q.answers = nil
+	q.requests = nil
 	if q.next != nil {
 		q.next.Stop()
 		q.next = nil

@@ -20,63 +20,66 @@ import (
 )
 
 const (
-	pingEvery  = time.Minute      // on an idle link
-	answerTime = 30 * time.Second // for the server to answer a ping
-	drainTime  = 5 * time.Second  // at the end of a term, for answering what people sent before
+	pingInterval    = time.Minute      // on an idle link
+	responseTimeout = 30 * time.Second // for the server to answer a ping
+	drainTimeout    = 5 * time.Second  // for pending stanzas at the end of a term
 )
 
-// term is the state of one term in which this node leads: the staff as people on the library's server, and what is queued for
-// them. It outlives the connections.
+// term holds the link's state for one Raft term as leader: the linked users and their queues. It
+// survives reconnects.
 type term struct {
 	*Link
 	number   uint64
 	out      *outbox
-	work     context.Context // for processing what people sent; it ends a little later than the term
+	work     context.Context // for inbound stanzas; outlives the term by drainTimeout/2
 	stopWork context.CancelFunc
 
-	round atomic.Uint64 // number of the current or the last connection
-	lists atomic.Bool   // the desk may edit the staff's contact lists
+	generation   atomic.Uint64 // number of the current or the last connection
+	rosterAccess atomic.Bool   // the server grants roster access (XEP-0356)
 
-	subscriptions *subscriptions
-	written       atomic.Uint64 // messages that people have written, counted once they are queued
+	subscriptions *subscriptionQueue
+	userMessages  atomic.Uint64 // user messages queued so far
 
-	mu          sync.Mutex
-	people      map[string]*person // by bare address
-	connected   bool
-	unconnected map[string]string    // the accounts of strangers, by bare address; see turnAway
-	told        map[string]time.Time // when they were last turned away, by bare address
-	offline     *time.Timer          // runs while there is no link
-	leaving     sync.WaitGroup
+	mu         sync.Mutex
+	people     map[string]*person // by bare JID
+	connected  bool
+	unlinked   map[string]string    // bare JID → unlinked account; see notifyUnlinked
+	notifiedAt map[string]time.Time // when each unlinked JID was last notified
+	offline    *time.Timer          // takes all users offline after offlineGrace
+	background sync.WaitGroup
 }
 
 func newTerm(ctx context.Context, l *Link, number uint64) *term {
-	t := &term{Link: l, number: number, out: newOutbox(), people: map[string]*person{}, told: map[string]time.Time{}}
-	t.subscriptions = &subscriptions{pause: l.cfg.SubscriptionPause, send: func(el *element.Element) {
-		_ = t.out.add(nil, el, nil) // of a full queue nobody is told
+	t := &term{Link: l, number: number, out: newOutbox(), people: map[string]*person{}, notifiedAt: map[string]time.Time{}}
+	t.subscriptions = &subscriptionQueue{pause: l.cfg.SubscriptionPause, send: func(el *element.Element) {
+		_ = t.out.add(nil, el, nil) // dropped silently if the queue is full
 	}}
 	t.work, t.stopWork = context.WithCancel(context.WithoutCancel(ctx))
-	context.AfterFunc(ctx, func() { time.AfterFunc(drainTime/2, t.stopWork) })
+	context.AfterFunc(ctx, func() { time.AfterFunc(drainTimeout/2, t.stopWork) })
 	return t
 }
 
-// close ends all sessions after processing what people have sent.
+// close handles the queued stanzas and ends all sessions.
 func (t *term) close() {
 	t.mu.Lock()
 	if t.offline != nil {
 		t.offline.Stop()
 	}
+
 	for _, p := range t.people {
-		t.leaving.Go(p.leave)
+		t.background.Go(p.stop)
 	}
+
 	clear(t.people)
 	t.mu.Unlock()
-	t.leaving.Wait()
+
+	t.background.Wait()
 	t.stopWork()
 	t.subscriptions.close()
 }
 
-// everybody returns all people.
-func (t *term) everybody() []*person {
+// allPeople returns a snapshot of the linked users.
+func (t *term) allPeople() []*person {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return slices.Collect(maps.Values(t.people))
@@ -84,92 +87,103 @@ func (t *term) everybody() []*person {
 
 // postAll queues a job for each person.
 func (t *term) postAll(job func(*person)) {
-	for _, p := range t.everybody() {
+	for _, p := range t.allPeople() {
 		p.post(func() { job(p) })
 	}
 }
 
-// lost records that there is no link. Unless there is a new one soon, everybody counts as offline.
-func (t *term) lost() {
+// disconnected records that the link is down. All users go offline unless it returns within
+// offlineGrace.
+func (t *term) disconnected() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.connected = false
 	if t.offline == nil {
-		t.offline = time.AfterFunc(grace, func() { t.postAll((*person).goOffline) })
+		t.offline = time.AfterFunc(offlineGrace, func() { t.postAll((*person).goOffline) })
 	}
 }
 
-// serve exchanges stanzas with the server until the connection ends, and returns the reason. When ctx ends it closes the stream
-// properly, so that the server bounces what arrives later. inOrder reports that all that people have written has arrived, or was answered.
-func (t *term) serve(ctx context.Context, c *conn) (inOrder bool, err error) {
+// serve exchanges stanzas until the connection ends, and returns the reason. When ctx ends it
+// closes the stream, so that the server bounces later messages. clean reports that every user
+// message was committed or answered.
+func (t *term) serve(ctx context.Context, c *conn) (clean bool, err error) {
 	t.mu.Lock()
 	t.connected = true
-	round := t.round.Add(1)
+	generation := t.generation.Add(1)
 	if t.offline != nil {
 		t.offline.Stop()
 		t.offline = nil
 	}
 	t.mu.Unlock()
-	t.lists.Store(false)
-	t.subscriptions.connected(false)
+
+	t.rosterAccess.Store(false)
+	t.subscriptions.setUnlimited(false)
 	t.out.requeue()
-	t.answer(xmpp.IQ(xmpp.Get, t.domains.Bot(), t.cfg.StaffDomain, serverID, element.New(xmpp.NSDiscoInfo, "query")))
-	t.postAll((*person).greet)
-	// Who is online says so in answer to the probes. The others have gone while nobody looked.
-	settled := time.AfterFunc(answerTime, func() {
-		t.postAll(func(p *person) { p.forget(round) })
+	t.send(xmpp.IQ(xmpp.Get, t.domains.Bot(), t.cfg.StaffDomain, serverInfoID, element.New(xmpp.NSDiscoInfo, "query")))
+	t.postAll((*person).onConnect)
+
+	// Online devices respond to the probes. The rest went offline while the link was down.
+	settled := time.AfterFunc(responseTimeout, func() {
+		t.postAll(func(p *person) { p.dropStaleDevices(generation) })
 	})
 	defer settled.Stop()
 
-	over := make(chan struct{})
+	closed := make(chan struct{})
 	var writing sync.WaitGroup
 	var answered uint64
 	writing.Go(func() {
-		if t.write(ctx, c, over); ctx.Err() != nil {
-			answered, inOrder = t.finish(c, over)
+		t.write(ctx, c, closed)
+		if ctx.Err() != nil {
+			answered, clean = t.finish(c, closed)
 		}
 	})
+
 	err = t.read(c)
-	close(over)
+	close(closed)
 	_ = c.Close() // wakes the writer; the connection is dead
 	writing.Wait()
-	return inOrder && answered == t.written.Load() && errors.Is(err, errEnded), err
+
+	return clean && answered == t.userMessages.Load() && errors.Is(err, errEnded), err
 }
 
 // write writes the queue until the connection is over, or ctx ends.
-func (t *term) write(ctx context.Context, c *conn, over <-chan struct{}) {
-	idle := time.NewTimer(pingEvery)
+func (t *term) write(ctx context.Context, c *conn, closed <-chan struct{}) {
+	idle := time.NewTimer(pingInterval)
 	defer idle.Stop()
+
 	for {
 		select {
 		case <-t.out.wake:
 		case <-idle.C:
-		case <-over:
+		case <-closed:
 			return
 		case <-ctx.Done():
 			return
 		}
+
 		if _, err := t.flush(c); err != nil {
 			return
 		}
-		idle.Reset(pingEvery)
+		idle.Reset(pingInterval)
 	}
 }
 
-// flush writes what is queued as one batch, with a ping after it, which the server answers once it has processed everything before it.
-// If writing fails, it closes the connection.
+// flush writes what is queued as one batch, with a ping after it, which the server answers once it
+// has processed everything before it. If writing fails, it closes the connection.
 func (t *term) flush(c *conn) (batch uint64, err error) {
 	data, batch := t.out.take()
 	ping := xmpp.IQ(xmpp.Get, t.domains.Bot(), t.cfg.StaffDomain, pingID(batch), element.New(xmpp.NSPing, "ping"))
-	_ = c.SetWriteDeadline(time.Now().Add(writeTime))
-	_ = c.SetReadDeadline(time.Now().Add(answerTime))
-	if _, err = c.Write(element.AppendXML(data, ping, xmpp.NSClient)); err != nil {
+	_ = c.SetWriteDeadline(time.Now().Add(writeTimeout))
+	_ = c.SetReadDeadline(time.Now().Add(responseTimeout))
+	_, err = c.Write(element.AppendXML(data, ping, xmpp.NSClient))
+	if err != nil {
 		_ = c.Close() // wakes the reader
 	}
+
 	return batch, err
 }
 
-// errEnded is the reason of a link that the server has closed properly.
+// errEnded means that the server closed the stream normally.
 var errEnded = &Refusal{text: "the server has ended the link"}
 
 // read processes what the server sends until the stream ends.
@@ -182,76 +196,87 @@ func (t *term) read(c *conn) error {
 		case err != nil:
 			return &Refusal{text: "the link broke: " + err.Error()}
 		case el.Is(xmpp.NSStream, "error"):
-			return refusal(t.cfg, el)
+			return explainStreamError(t.cfg, el)
 		}
-		_ = c.SetReadDeadline(time.Now().Add(pingEvery + answerTime))
-		written := isWritten(toClient(el))
-		if t.receive(el); written {
-			t.written.Add(1)
+
+		_ = c.SetReadDeadline(time.Now().Add(pingInterval + responseTimeout))
+		fromUser := isUserMessage(toClientNamespace(el))
+		t.receive(el)
+		if fromUser {
+			t.userMessages.Add(1)
 		}
 	}
 }
 
-// receive passes a stanza to the person who has sent it. Only the desk's staff are served.
+// receive dispatches an inbound stanza to its sender's queue. Senders other than linked staff are
+// rejected.
 func (t *term) receive(el *element.Element) {
-	if id := el.Attr("id"); id != listID && xmpp.IsAnswer(el) && strings.HasPrefix(id, pingPrefix) {
-		if id == contactID && xmpp.ReadError(el) == stanza.InternalServerError {
-			t.lists.Store(false) // ejabberd 23.01 says that it may be done, and fails
+	if id := el.Attr("id"); id != rosterGetID && xmpp.IsAnswer(el) && strings.HasPrefix(id, pingPrefix) {
+		if id == rosterSetID && xmpp.ReadError(el) == stanza.InternalServerError {
+			t.rosterAccess.Store(false) // ejabberd 23.01 grants the privilege, but roster sets fail
 		}
-		if id == serverID {
-			if s := t.Status(); lacksAccounts(el) {
-				s.Problem = noAccounts(t.cfg)
-				t.note(s)
+
+		if id == serverInfoID {
+			if domainMissing(el) {
+				s := t.Status()
+				s.Problem = domainMissingText(t.cfg)
+				t.setStatus(s)
 			}
-			t.subscriptions.connected(programOf(el) == "Prosody")
+			t.subscriptions.setUnlimited(serverSoftware(el) == "Prosody")
 		}
-		for s, tokens := range t.out.confirmed(id) {
+
+		for s, tokens := range t.out.confirm(id) {
 			t.handler.Acked(s, tokens)
 		}
 		return
 	}
+
 	from, err := xmpp.ParseJID(el.Attr("from"))
 	if err != nil || !xmpp.IsStanza(el) {
 		return
 	}
+
 	if from.String() == t.cfg.StaffDomain && el.Local == "message" {
-		if mayEditLists(el) && !t.lists.Swap(true) {
-			t.postAll((*person).addBotToList)
+		if grantsRosterAccess(el) && !t.rosterAccess.Swap(true) {
+			t.postAll((*person).addBotToRoster)
 		}
 		return
 	}
+
 	t.mu.Lock()
 	p := t.people[from.Bare().String()]
 	t.mu.Unlock()
-	if p != nil && el.Local == "iq" && el.Attr("id") == listID && !xmpp.IsRequest(el) {
-		p.post(func() { p.takeList(el) })
+	if p != nil && el.Local == "iq" && el.Attr("id") == rosterGetID && !xmpp.IsRequest(el) {
+		p.post(func() { p.handleRoster(el) })
 		return
 	}
+
 	var refused *xmpp.StanzaError
 	switch {
 	case p == nil:
-		t.turnAway(el, from.Bare().String())
+		t.notifyUnlinked(el, from.Bare().String())
 		refused = &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "this desk serves its own staff"}
 	case el.Local == "iq":
 		refused = xmpp.CheckIQ(el)
 	}
+
 	if _, err := xmpp.ParseJID(el.Attr("to")); err != nil && refused == nil {
 		refused = &xmpp.StanzaError{Condition: stanza.JIDMalformed}
 	}
-	if refused == nil && !p.takeLater(el, from.Resourcepart()) {
+	if refused == nil && !p.enqueue(el, from.Resourcepart()) {
 		refused = &xmpp.StanzaError{Condition: stanza.ResourceConstraint, Text: "the desk is behind; try again in a moment"}
 	}
 	if refused != nil && (el.Local != "presence" || el.Attr("type") == xmpp.Subscribe) {
-		t.answer(xmpp.ErrorReply(el, refused))
+		t.send(xmpp.ErrorReply(el, refused))
 	}
 }
 
-// mayEditLists reports whether a message from the server allows the desk to edit the staff's contact lists (XEP-0356 §4).
-func mayEditLists(el *element.Element) bool {
+// grantsRosterAccess reports whether a privilege message allows editing rosters (XEP-0356 §4).
+func grantsRosterAccess(el *element.Element) bool {
 	for privilege := range el.Elements() {
 		for perm := range privilege.Elements() {
-			kind := perm.Attr("type")
-			if strings.HasPrefix(privilege.Space, nsPrivilege) && perm.Attr("access") == "roster" && (kind == "set" || kind == "both") {
+			writable := perm.Attr("type") == "set" || perm.Attr("type") == "both"
+			if strings.HasPrefix(privilege.Space, nsPrivilege) && perm.Attr("access") == "roster" && writable {
 				return true
 			}
 		}
@@ -259,17 +284,17 @@ func mayEditLists(el *element.Element) bool {
 	return false
 }
 
-// nsPrivilege begins the namespaces of XEP-0356, whose versions don't differ in what the desk needs.
+// nsPrivilege is the prefix of all XEP-0356 namespaces. The versions agree on roster access.
 const nsPrivilege = "urn:xmpp:privilege:"
 
-// answer sends a stanza that belongs to no session; nil is ignored.
-func (t *term) answer(el *element.Element) {
+// send sends a stanza that belongs to no session; nil is ignored.
+func (t *term) send(el *element.Element) {
 	switch {
 	case el == nil:
 	case changesSubscription(el):
 		t.subscriptions.add(el)
 	default:
-		_ = t.out.add(nil, el, nil) // of a full queue nobody is told
+		_ = t.out.add(nil, el, nil) // dropped silently if the queue is full
 	}
 }
 

@@ -12,29 +12,40 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// TestANameIsNotEnough: whoever has a librarian's name on the library's server gets no chats until an admin connects them. They are told whom
-// to ask, once, and the admins see that they wait.
-func TestANameIsNotEnough(t *testing.T) {
+// TestUnlinkedAccountIsRejected: whoever has a librarian's name on the library's server gets no chats until
+// an admin connects them. They are told whom to ask, once, and the admins see that they wait.
+func TestUnlinkedAccountIsRejected(t *testing.T) {
 	t.Parallel()
 	const ben = "ben@" + xmpptest.LibraryDomain
-	s := newScripted(t)
-	h := link(t, &xmpptest.Library{Component: s.l.Addr().String()})
+	s := newFakeServer(t)
+	h := startLinked(t, &xmpptest.Library{Component: s.l.Addr().String()})
 	s.accept()
 	request := func(to string) func(*element.Element) bool {
 		return func(el *element.Element) bool { return el.Attr("type") == xmpp.Subscribe && el.Attr("to") == to }
 	}
-	s.until("request to ben, who is connected", request(ben))
+	s.readUntil("request to ben, who is connected", request(ben))
 	for _, c := range []desk.Command{
 		&desk.RaiseLevel{Level: desk.Level},
-		&desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa Diaz", PublicName: "Rosa", Role: desk.RoleAdmin}, New: true},
-		&desk.SetStaff{Staff: desk.Staff{Account: "mia", Name: "Mia Bell", PublicName: "Mia", Role: desk.RoleOperator, Departments: []string{"reference"}}, New: true},
+		&desk.SetStaff{Staff: desk.Staff{
+			Account:    "rosa",
+			Name:       "Rosa Diaz",
+			PublicName: "Rosa",
+			Role:       desk.RoleAdmin,
+		}, New: true},
+		&desk.SetStaff{Staff: desk.Staff{
+			Account:     "mia",
+			Name:        "Mia Bell",
+			PublicName:  "Mia",
+			Role:        desk.RoleOperator,
+			Departments: []string{"reference"},
+		}, New: true},
 		&desk.SetStaffAddress{Account: "rosa"},
 	} {
 		if err := h.Admin(c); err != nil {
 			t.Fatal(err)
 		}
 	}
-	s.until("request to rosa, whom an admin has connected", request("rosa@"+xmpptest.LibraryDomain))
+	s.readUntil("request to rosa, whom an admin has connected", request("rosa@"+xmpptest.LibraryDomain))
 
 	const mia = "mia@" + xmpptest.LibraryDomain
 	say := func(id string) {
@@ -53,26 +64,27 @@ func TestANameIsNotEnough(t *testing.T) {
 				}
 				told = true
 			}
+
 			if request(mia)(el) && !is(el) {
 				t.Error("she is asked before an admin has said that it is her")
 			}
 			return is(el)
 		}
 	}
-	s.until("refusal", seen(refused("first")))
+	s.readUntil("refusal", seen(refused("first")))
 	h.await("she waits", func(r desk.Reader) (bool, error) {
 		x := r.StaffAddress("mia", xmpptest.LibraryDomain)
 		return x.State == desk.AddressWaiting && x.Since != 0, nil
 	})
 	say("second")
-	s.until("second refusal", seen(refused("second")))
+	s.readUntil("second refusal", seen(refused("second")))
 	if err := h.Admin(&desk.SetStaffAddress{Account: "mia"}); err != nil {
 		t.Fatal(err)
 	}
-	s.until("request to mia", seen(request(mia)))
+	s.readUntil("request to mia", seen(request(mia)))
 	if !told {
 		t.Error("nobody told her whom to ask")
 	}
-	s.presence(mia+"/pc", "")
-	h.online("mia", desk.Available)
+	s.sendPresence(mia+"/pc", "")
+	h.awaitAvailability("mia", desk.Available)
 }
