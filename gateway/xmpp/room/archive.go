@@ -19,54 +19,58 @@ func (s *Service) ids(room *desk.Room) *xmpp.ArchiveIDs {
 	return xmpp.NewArchiveIDs(room.Secret, s.cfg.Domains.RoomAddress(room.Department))
 }
 
-// archive returns a room's archive, with the rights of a client.
+// archive returns a room's MAM archive, read with the client's permissions.
 func (s *Service) archive(ctx context.Context, c Client, room *desk.Room) xmpp.Archive {
 	return xmpp.Archive{
 		IDs: s.ids(room),
-		Narrow: func(f *desk.ArchiveFilter, with jid.JID) (found bool, bad *xmpp.StanzaError) {
+		Narrow: func(f *desk.ArchiveFilter, with jid.JID) (found bool, stanzaErr *xmpp.StanzaError) {
 			if with.String() == s.cfg.Domains.RoomAddress(room.Department) {
 				return true, nil
 			}
-			f.Colleague, bad = s.occupantAt(ctx, c, room, with)
-			return f.Colleague != "", bad
+			f.Colleague, stanzaErr = s.resolveWith(ctx, c, room, with)
+			return f.Colleague != "", stanzaErr
 		},
 		Read: func(f desk.ArchiveFilter) (xmpp.ArchivePage, *xmpp.StanzaError) {
-			page, err := desk.Read(ctx, s.cfg.Store, c.Actor, func(r desk.Reader) (xmpp.ArchivePage, error) { return s.readArchive(r, room, f) })
-			return page, refusal(err)
+			page, err := desk.Read(ctx, s.cfg.Store, c.Actor, func(r desk.Reader) (xmpp.ArchivePage, error) {
+				return s.readArchive(r, room, f)
+			})
+			return page, toStanzaError(err)
 		},
 	}
 }
 
 // queryArchive answers a query to a room's archive (XEP-0313 §4).
 func (s *Service) queryArchive(ctx context.Context, c Client, iq *element.Element, room *desk.Room) {
-	ask, bad := xmpp.ReadArchiveQuery(iq.First())
-	if bad != nil {
-		c.fail(iq, bad)
+	query, stanzaErr := xmpp.ReadArchiveQuery(iq.First())
+	if stanzaErr != nil {
+		c.fail(iq, stanzaErr)
 		return
 	}
-	results, end, bad := s.archive(ctx, c, room).Answer(ask)
+
+	results, end, stanzaErr := s.archive(ctx, c, room).Answer(query)
 	for _, result := range results {
 		c.send(xmpp.Message("", s.cfg.Domains.RoomAddress(room.Department), c.JID(), "", "").Add(result))
 	}
-	c.send(xmpp.Answer(iq, end, bad))
+	c.send(xmpp.Answer(iq, end, stanzaErr))
 }
 
-// occupantAt returns the account that writes in a room under an address: a nick's, or the client's own bare one. It returns "" for
-// other addresses, since nobody learns who is behind a nick.
-func (s *Service) occupantAt(ctx context.Context, c Client, room *desk.Room, with jid.JID) (string, *xmpp.StanzaError) {
+// resolveWith maps a MAM "with" filter to an account. It accepts an occupant JID or the client's
+// own JID. Other JIDs yield "", so that queries cannot reveal who is behind a nick.
+func (s *Service) resolveWith(ctx context.Context, c Client, room *desk.Room, with jid.JID) (string, *xmpp.StanzaError) {
 	if with.Bare().String() == c.Bare() {
 		return c.Actor.ID, nil
 	}
 	if with.Bare().String() != s.cfg.Domains.RoomAddress(room.Department) {
 		return "", nil
 	}
+
 	nicks, err := desk.Get(ctx, s.cfg.Store, c.Actor, s.readNicks)
 	for account, nick := range nicks {
 		if strings.EqualFold(nick, with.Resourcepart()) {
 			return account, nil
 		}
 	}
-	return "", refusal(err)
+	return "", toStanzaError(err)
 }
 
 // readArchive reads a page of a room's messages.
@@ -78,6 +82,7 @@ func (s *Service) readArchive(r desk.Reader, room *desk.Room, f desk.ArchiveFilt
 	if f.Back {
 		slices.Reverse(events)
 	}
+
 	page.More = more
 	nicks := s.readNicks(r)
 	for _, e := range events {
@@ -86,5 +91,6 @@ func (s *Service) readArchive(r desk.Reader, room *desk.Room, f desk.ArchiveFilt
 			return page, err
 		}
 	}
+
 	return page, nil
 }

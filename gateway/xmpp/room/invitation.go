@@ -12,24 +12,29 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// mediate forwards an invitation into the room, or the answer to one (XEP-0045 §7.8.2). Only people who may enter can be invited.
-func (s *Service) mediate(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
+// forwardInvitation forwards a mediated invitation or decline (XEP-0045 §7.8.2). Only members of
+// the room can be invited.
+func (s *Service) forwardInvitation(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
 	room, err := s.access(ctx, c.Actor, m.To.Localpart())
 	if err != nil {
-		return refusal(err)
+		return toStanzaError(err)
 	}
+
 	x := m.El.Child(xmpp.NSMUCUser, "x").First()
 	to, err := xmpp.ParseJID(x.Attr("to"))
-	if err != nil || !x.Is(xmpp.NSMUCUser, "invite") && !x.Is(xmpp.NSMUCUser, "decline") {
+	if err != nil || (!x.Is(xmpp.NSMUCUser, "invite") && !x.Is(xmpp.NSMUCUser, "decline")) {
 		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "an invitation names one colleague"}
 	}
+
 	account := s.cfg.Domains.Target(to).Account
-	if s.shutOut(ctx, desk.StaffActor(account, ""), room.Department) {
+	if s.isDenied(ctx, desk.StaffActor(account, ""), room.Department) {
 		return &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "only those who serve the department can be invited"}
 	}
+
 	at := s.cfg.Domains.RoomAddress(room.Department)
 	passed := x.Copy().Set("to", "").Set("from", c.Bare())
-	msg := xmpp.Message("", at, s.cfg.Domains.Account(account), m.El.Attr("id"), "").Add(element.New(xmpp.NSMUCUser, "x").Add(passed))
+	msg := xmpp.Message("", at, s.cfg.Domains.Account(account), m.El.Attr("id"), "")
+	msg.Add(element.New(xmpp.NSMUCUser, "x").Add(passed))
 	if x.Local == "invite" {
 		msg.Add(element.New(xmpp.NSConference, "x").Set("jid", at))
 	}

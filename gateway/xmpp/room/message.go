@@ -22,25 +22,25 @@ type Message struct {
 	El       *element.Element
 	To       jid.JID
 	Body     string
-	Fleeting bool   // only matters to connected clients: typing, markers
-	Resend   string // as desk.PostLine.Resend
+	Fleeting bool   // transient, such as a chat state or a marker
+	Resend   string // deduplication key; see desk.PostLine.Resend
 }
 
 // Message handles a message to a room or to an occupant.
 func (s *Service) Message(ctx context.Context, c Client, m Message) {
-	if bad := s.take(ctx, c, m); bad != nil {
-		c.fail(m.El, bad)
+	if stanzaErr := s.handleMessage(ctx, c, m); stanzaErr != nil {
+		c.fail(m.El, stanzaErr)
 	}
 }
 
-// take does what a message asks for, or returns why not.
-func (s *Service) take(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
+// handleMessage dispatches a message and returns the error to respond with, if any.
+func (s *Service) handleMessage(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
 	kind := m.El.Attr("type")
 	switch {
 	case kind == xmpp.TypeError:
 		return nil
 	case kind != groupchat && m.To.Resourcepart() == "" && m.El.Child(xmpp.NSMUCUser, "x") != nil:
-		return s.mediate(ctx, c, m)
+		return s.forwardInvitation(ctx, c, m)
 	case !s.occupies(ctx, c, m.To):
 		return &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: "you are not in this room; enter it first"}
 	case m.To.Resourcepart() != "":
@@ -48,9 +48,11 @@ func (s *Service) take(ctx context.Context, c Client, m Message) *xmpp.StanzaErr
 	case kind != groupchat:
 		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "a room takes messages of the type groupchat"}
 	}
+
 	if _, encrypted := xmpp.Encrypted(m.El); encrypted {
 		return &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: "in a room nobody could read an encrypted message; turn encryption off for it"}
 	}
+
 	subject := m.El.Child(xmpp.NSClient, "subject")
 	switch {
 	case m.Fleeting:
@@ -58,43 +60,49 @@ func (s *Service) take(ctx context.Context, c Client, m Message) *xmpp.StanzaErr
 		s.cfg.Broadcast(m.El)
 		return nil
 	case subject != nil && m.El.Child(xmpp.NSClient, "body") == nil:
-		return s.commit(ctx, c, m.El, &desk.SetRoomSubject{Department: m.To.Localpart(), Subject: subject.Content()}, "a subject is at most 1,000 characters long")
+		cmd := &desk.SetRoomSubject{Department: m.To.Localpart(), Subject: subject.Content()}
+		return s.commit(ctx, c, m.El, cmd, "a subject is at most 1,000 characters long")
 	}
-	return s.say(ctx, c, m)
+
+	return s.postMessage(ctx, c, m)
 }
 
-// say commits a message. Everybody in the room gets it through its event.
-func (s *Service) say(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
+// postMessage commits a groupchat message. The resulting event delivers it to the occupants.
+func (s *Service) postMessage(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
 	why, err := s.cfg.CheckText(ctx, c.Actor, m.Body)
 	if err != nil {
 		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
 	}
+
 	if why != "" {
 		c.fail(m.El, &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: why})
 		c.send(xmpp.Message(groupchat, m.To.Bare().String(), c.JID(), "", why)) // not every client shows an error's text
 		return nil
 	}
-	kept := xmpp.WithoutBody(m.El).Set("from", "").Set("to", "")
-	stripRoomElements(kept)
+
+	stored := xmpp.WithoutBody(m.El).Set("from", "").Set("to", "")
+	stripRoomElements(stored)
 	return s.commit(ctx, c, m.El, &desk.SayInRoom{
-		Department: m.To.Localpart(), ID: xmpp.StoredID(m.El), Body: m.Body, Resend: m.Resend, XML: kept.String(),
+		Department: m.To.Localpart(), ID: xmpp.StoredID(m.El), Body: m.Body, Resend: m.Resend, XML: stored.String(),
 	}, "a message is at most 60 KB")
 }
 
-// commit proposes the command of a message. large is the text of the error if the message is too long.
-func (s *Service) commit(ctx context.Context, c Client, el *element.Element, x desk.Command, large string) *xmpp.StanzaError {
+// commit proposes a message's command. tooLargeText describes the error if the message is too long.
+func (s *Service) commit(ctx context.Context, c Client, el *element.Element, x desk.Command, tooLargeText string) *xmpp.StanzaError {
 	refused, ok := c.Commit(ctx, el, x)
 	if !ok || refused == nil {
 		return nil
 	}
-	e := refusal(refused)
+
+	e := toStanzaError(refused)
 	if refused.Code == desk.Invalid {
-		e.Text = large
+		e.Text = tooLargeText
 	}
 	return e
 }
 
-// refusePrivate returns the refusal of a message to an occupant (XEP-0045 §7.5). It would get lost if they left.
+// refusePrivate rejects a private message to an occupant (XEP-0045 §7.5), which would be lost if
+// they left.
 func (s *Service) refusePrivate(ctx context.Context, m Message) *xmpp.StanzaError {
 	if m.El.Attr("type") == groupchat {
 		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "write to the room, not to somebody in it"}
@@ -106,7 +114,7 @@ func (s *Service) refusePrivate(ctx context.Context, m Message) *xmpp.StanzaErro
 	return &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "to talk in private, write to " + s.cfg.Domains.Account(account)}
 }
 
-// accountOf returns the account that has a nick in a room.
+// accountOf returns the account behind an occupant JID.
 func (s *Service) accountOf(ctx context.Context, at jid.JID) (string, bool) {
 	account := ""
 	answered := s.await(ctx, func(context.Context) {
@@ -118,15 +126,17 @@ func (s *Service) accountOf(ctx context.Context, at jid.JID) (string, bool) {
 			}
 		}
 	})
+
 	return account, answered && account != ""
 }
 
-// said sends a new message to the clients of this node.
-func (s *Service) said(ctx context.Context, e desk.Event) {
+// deliverMessage sends a committed message to the room's local clients.
+func (s *Service) deliverMessage(ctx context.Context, e desk.Event) {
 	r := s.rooms[e.Department]
 	if r == nil {
 		return
 	}
+
 	s.viewRoom(ctx, r.id, func(rd desk.Reader, room *desk.Room) error {
 		m, err := rd.RoomMessage(r.id, e.Seq)
 		if err == nil {
@@ -136,23 +146,24 @@ func (s *Service) said(ctx context.Context, e desk.Event) {
 	})
 }
 
-// message returns a room's message as clients get it. nick is the sender's.
+// message rebuilds the stanza of a stored message, sent from nick.
 func (s *Service) message(nick string, room *desk.Room, m *desk.RoomMessage) *element.Element {
 	msg, err := xmpp.WithBody(m.XML, m.Body)
 	if err != nil {
 		msg = xmpp.Message(groupchat, "", "", m.ID, m.Body)
 	}
 	by := occupant{nick: cmp.Or(nick, m.From), id: occupantID(room, m.From)}
-	return by.sign(msg, s.cfg.Domains.RoomAddress(m.Department))
+	return by.setSender(msg, s.cfg.Domains.RoomAddress(m.Department))
 }
 
-// relay sends a stanza that isn't stored to the clients of this node.
+// relay sends a transient stanza to the room's local clients.
 func (s *Service) relay(el *element.Element) {
 	from, err := xmpp.ParseJID(el.Attr("from"))
 	to, toErr := xmpp.ParseJID(el.Attr("to"))
 	if err != nil || toErr != nil {
 		return
 	}
+
 	msg := el.Copy()
 	stripRoomElements(msg)
 	s.post(func(context.Context) {
@@ -161,16 +172,16 @@ func (s *Service) relay(el *element.Element) {
 			return
 		}
 		if by, in := r.occupants[from.Localpart()]; in {
-			send(by.sign(msg, r.jid), r.clients()...)
+			send(by.setSender(msg, r.jid), r.clients()...)
 		}
 	})
 }
 
-// Relayed handles a stanza for a room that another node has broadcast. It ignores the stanza unless from confirms that its
-// sender is connected to that node. It doesn't block.
-func (s *Service) Relayed(el *element.Element, from func(context.Context) bool) {
+// Relayed handles a transient stanza broadcast by another node, provided that verifySender confirms
+// that its sender is connected there. It does not block.
+func (s *Service) Relayed(el *element.Element, verifySender func(context.Context) bool) {
 	s.post(func(ctx context.Context) {
-		if len(s.rooms) > 0 && from(ctx) {
+		if len(s.rooms) > 0 && verifySender(ctx) {
 			s.relay(el)
 		}
 	})

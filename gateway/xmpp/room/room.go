@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package room implements the departments' rooms (XEP-0045), in which colleagues ask each other: reference@rooms.DOMAIN.
+// Package room implements a staff-only MUC room (XEP-0045) for each department, such as
+// reference@rooms.DOMAIN.
 //
-// The occupants of a room and its messages are records of the desk. A Service follows their events and tells the clients of its
-// node, so that people on all nodes read the same in the same order. Nicks are public names, and members are the staff of the
-// department, so rooms have nothing to configure.
+// Occupants and messages are replicated records. Each node's Service delivers their events to its
+// local clients, so every client sees the same order. Rooms have no configuration: nicks are public
+// names, and the members are the department's staff.
 package room
 
 import (
@@ -34,9 +35,9 @@ type Config struct {
 	Now     func() time.Time
 	Log     *slog.Logger
 
-	// CheckText says why a text is not posted in a room: it looks like a command for the desk. "" means that it is posted.
+	// CheckText returns a reason to reject text that looks like a desk command, or "" to allow it.
 	CheckText func(ctx context.Context, actor desk.Actor, text string) (why string, err error)
-	// Broadcast sends all other nodes a stanza that may get lost.
+	// Broadcast sends a stanza to all other nodes, best effort.
 	Broadcast func(el *element.Element)
 }
 
@@ -49,8 +50,8 @@ type Events interface {
 type Client struct {
 	c2s.Stream
 	Actor desk.Actor
-	// Commit proposes the command of a stanza until the desk has decided. refused is nil if the command was executed. ok is
-	// false if the session ended first.
+	// Commit proposes a stanza's command and retries until the outcome is known. refused is nil if
+	// the command was applied. ok is false if the session ended first.
 	Commit func(ctx context.Context, el *element.Element, x desk.Command) (refused *desk.Error, ok bool)
 }
 
@@ -59,46 +60,52 @@ type Service struct {
 	cfg    Config
 	node   desk.Actor
 	worker *gateway.Worker // runs the jobs, one at a time, in order
-	ready  chan struct{}   // closed once the service gets events
-	over   chan struct{}   // closed when it ends
+	ready  chan struct{}   // closed once subscribed to events
+	done   chan struct{}   // closed when Run stops
 
 	mu      sync.Mutex
-	ctx     context.Context // of the jobs
+	ctx     context.Context // passed to jobs
 	jobs    []func(context.Context)
-	joining map[seatKey]*seat // clients whose JoinRoom is in progress
+	joining map[joinKey]*localClient // clients whose JoinRoom is in progress
 
 	// Only jobs use the following fields.
-	rooms map[string]*room  // those with clients of this node, by department
+	rooms map[string]*room  // rooms with local clients, by department
 	nicks map[string]string // by account; nil: not read yet
 }
 
 var _ gateway.Subscriber = (*Service)(nil)
 
-// room is the room of a department, as the clients of this node know it.
+// room is this node's view of a department's room.
 type room struct {
 	id, jid   string
-	seats     map[string]*seat    // by session
-	occupants map[string]occupant // by account, on all nodes
+	local     map[string]*localClient // by session
+	occupants map[string]occupant     // by account, on all nodes
 }
 
-type seatKey struct{ session, department string }
+type joinKey struct{ session, department string }
 
-// seat is a client of this node in a room.
-type seat struct {
+// localClient is a session on this node that has joined a room.
+type localClient struct {
 	c2s.Stream
-	asked   string // the nick that the client requested
-	told    bool   // the client knows its actual nick
-	id      string // of the stanza that it joined with
-	history history
-	greeted chan struct{} // closed when the client has got everything
+	requestedNick string // the nick that the client requested
+	nickConfirmed bool   // the client has received its self-presence
+	joinID        string // ID of the join presence
+	history       historyLimits
+	joined        chan struct{} // closed when the join sequence has been sent
 }
 
 // New returns a service. The caller must call Run.
 func New(cfg Config) *Service {
 	s := &Service{
-		cfg: cfg, node: desk.NodeActor(cfg.Node), ready: make(chan struct{}), over: make(chan struct{}), ctx: context.Background(),
-		joining: map[seatKey]*seat{}, rooms: map[string]*room{},
+		cfg:     cfg,
+		node:    desk.NodeActor(cfg.Node),
+		ready:   make(chan struct{}),
+		done:    make(chan struct{}),
+		ctx:     context.Background(),
+		joining: map[joinKey]*localClient{},
+		rooms:   map[string]*room{},
 	}
+
 	s.worker = gateway.NewWorker(s.work)
 	return s
 }
@@ -108,19 +115,23 @@ func (s *Service) Run(ctx context.Context) {
 	s.mu.Lock()
 	s.ctx = ctx
 	s.mu.Unlock()
+
 	if _, err := s.cfg.Events.SubscribeAll(ctx, s); err == nil {
 		close(s.ready)
 		<-ctx.Done()
 	}
-	close(s.over)
+
+	close(s.done)
 	s.worker.Close()
 }
 
 func (s *Service) work() {
 	s.mu.Lock()
-	ctx, jobs := s.ctx, s.jobs
+	ctx := s.ctx
+	jobs := s.jobs
 	s.jobs = nil
 	s.mu.Unlock()
+
 	for _, job := range jobs {
 		if ctx.Err() != nil {
 			return
@@ -151,36 +162,39 @@ func (s *Service) wait(ctx context.Context, done <-chan struct{}) bool {
 	case <-done:
 		return true
 	case <-ctx.Done():
-	case <-s.over:
+	case <-s.done:
 	}
 	return false
 }
 
-// HandleEvents takes events from the dispatcher.
+// HandleEvents implements gateway.Subscriber.
 func (s *Service) HandleEvents(events []desk.Event) {
-	var mine []desk.Event
+	var relevant []desk.Event
 	for i := range events {
 		switch events[i].Kind {
 		case desk.RoomEntered, desk.RoomLeft, desk.RoomMessagePosted, desk.RoomSubjectSet,
 			desk.SessionClosed, desk.ShowChanged, desk.StaffChanged, desk.StaffDisabled, desk.NodeIsUp:
-			mine = append(mine, events[i])
+			relevant = append(relevant, events[i])
 		}
 	}
-	if len(mine) == 0 {
+
+	if len(relevant) == 0 {
 		return
 	}
+
 	s.post(func(ctx context.Context) {
-		for _, e := range mine {
+		for _, e := range relevant {
 			s.handle(ctx, e)
 		}
 	})
 }
 
-// HandleGap forgets the rooms: the streams of this node end, and their clients enter again.
+// HandleGap discards all room state after missed events. The router resets the streams, so the
+// clients rejoin.
 func (s *Service) HandleGap(desk.Cursor) {
 	s.mu.Lock()
 	for key, x := range s.joining {
-		close(x.greeted)
+		close(x.joined)
 		delete(s.joining, key)
 	}
 	s.mu.Unlock()
@@ -193,11 +207,11 @@ func (s *Service) HandleGap(desk.Cursor) {
 func (s *Service) handle(ctx context.Context, e desk.Event) {
 	switch e.Kind {
 	case desk.RoomEntered:
-		s.entered(ctx, e)
+		s.handleEntered(ctx, e)
 	case desk.RoomLeft:
-		s.left(ctx, e)
+		s.handleLeft(ctx, e)
 	case desk.RoomMessagePosted:
-		s.said(ctx, e)
+		s.deliverMessage(ctx, e)
 	case desk.RoomSubjectSet:
 		if r := s.rooms[e.Department]; r != nil {
 			s.sendSubject(ctx, r, false, r.clients()...)
@@ -205,12 +219,14 @@ func (s *Service) handle(ctx context.Context, e desk.Event) {
 	case desk.StaffChanged, desk.StaffDisabled:
 		s.nicks = nil
 		for _, r := range s.rooms {
-			s.dismiss(ctx, r, e.Staff)
+			s.evictNonMember(ctx, r, e.Staff)
 			s.refresh(ctx, r)
 		}
 	case desk.ShowChanged, desk.SessionClosed:
+		closed := e.Kind == desk.SessionClosed && e.Value != "lost"
+		unavailable := e.Kind == desk.ShowChanged && e.Value == string(desk.NoShow)
 		for _, r := range s.rooms {
-			if e.Kind == desk.SessionClosed && e.Value != "lost" || e.Kind == desk.ShowChanged && e.Value == string(desk.NoShow) {
+			if closed || unavailable {
 				s.remove(r, e.Session)
 			}
 			if _, in := r.occupants[e.Staff]; in {
@@ -226,19 +242,19 @@ func (s *Service) handle(ctx context.Context, e desk.Event) {
 
 // remove removes a client from a room, and the room itself after its last client.
 func (s *Service) remove(r *room, session string) {
-	delete(r.seats, session)
-	if len(r.seats) == 0 {
+	delete(r.local, session)
+	if len(r.local) == 0 {
 		delete(s.rooms, r.id)
 	}
 }
 
 // clients returns the room's clients on this node.
-func (r *room) clients() []*seat {
-	return slices.Collect(maps.Values(r.seats))
+func (r *room) clients() []*localClient {
+	return slices.Collect(maps.Values(r.local))
 }
 
-// send sends a stanza to clients, each at its own address. It skips clients whose session is over.
-func send(el *element.Element, to ...*seat) {
+// send sends a copy of el to each client's full JID. Ended sessions are skipped.
+func send(el *element.Element, to ...*localClient) {
 	for _, c := range to {
 		one := *el
 		one.Attrs = slices.Clone(el.Attrs)
@@ -246,7 +262,7 @@ func send(el *element.Element, to ...*seat) {
 	}
 }
 
-// view reads the desk with the rights of this node.
+// view runs f with the node's permissions. It logs any error and reports success.
 func (s *Service) view(ctx context.Context, f func(desk.Reader) error) bool {
 	err := s.cfg.Store.View(ctx, s.node, f)
 	if err != nil && ctx.Err() == nil {
@@ -255,7 +271,7 @@ func (s *Service) view(ctx context.Context, f func(desk.Reader) error) bool {
 	return err == nil
 }
 
-// viewRoom is view for what needs the record of a room.
+// viewRoom is like view, but also loads the room's record.
 func (s *Service) viewRoom(ctx context.Context, department string, f func(desk.Reader, *desk.Room) error) bool {
 	return s.view(ctx, func(rd desk.Reader) error {
 		room, err := rd.Room(department)
@@ -269,29 +285,30 @@ func (s *Service) viewRoom(ctx context.Context, department string, f func(desk.R
 // send queues a stanza. If the session is over the stanza is dropped.
 func (c Client) send(el *element.Element) { _ = c.Send(el, nil) }
 
-// fail answers a stanza with an error, if it may be answered.
+// fail responds to el with an error, unless el is itself an error or a result.
 func (c Client) fail(el *element.Element, e *xmpp.StanzaError) {
 	if reply := xmpp.ErrorReply(el, e); reply != nil {
 		c.send(reply)
 	}
 }
 
-// access returns the room of a department, or the reason why somebody may not be in it.
-func (s *Service) access(ctx context.Context, who desk.Actor, department string) (*desk.Room, error) {
-	return desk.Read(ctx, s.cfg.Store, who, func(r desk.Reader) (*desk.Room, error) { return r.Room(department) })
+// access returns a department's room, or an error if actor may not join it.
+func (s *Service) access(ctx context.Context, actor desk.Actor, department string) (*desk.Room, error) {
+	return desk.Read(ctx, s.cfg.Store, actor, func(r desk.Reader) (*desk.Room, error) { return r.Room(department) })
 }
 
-// shutOut reports whether somebody doesn't belong to the department of a room.
-func (s *Service) shutOut(ctx context.Context, who desk.Actor, department string) bool {
-	_, err := s.access(ctx, who, department)
+// isDenied reports whether actor lacks permission to join a department's room.
+func (s *Service) isDenied(ctx context.Context, actor desk.Actor, department string) bool {
+	_, err := s.access(ctx, actor, department)
 	return errors.Is(err, &desk.Error{Code: desk.NotAllowed})
 }
 
-// refusal returns the error for a client after the desk has refused something about a room.
-func refusal(err error) *xmpp.StanzaError {
+// toStanzaError maps a domain error to a stanza error. It returns nil for nil.
+func toStanzaError(err error) *xmpp.StanzaError {
 	if err == nil {
 		return nil
 	}
+
 	refused, ok := err.(*desk.Error)
 	switch {
 	case !ok:
@@ -303,7 +320,12 @@ func refusal(err error) *xmpp.StanzaError {
 	case refused.Code == desk.NotAllowed:
 		return &xmpp.StanzaError{Condition: stanza.RegistrationRequired, Text: "this room is for those who serve the department"}
 	case refused.Code == desk.Busy:
-		return &xmpp.StanzaError{Condition: stanza.ServiceUnavailable, Type: stanza.Wait, Text: "the room is full; try again later"}
+		return &xmpp.StanzaError{
+			Condition: stanza.ServiceUnavailable,
+			Type:      stanza.Wait,
+			Text:      "the room is full; try again later",
+		}
 	}
+
 	return &xmpp.StanzaError{Condition: stanza.NotAcceptable}
 }
