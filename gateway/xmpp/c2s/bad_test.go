@@ -14,42 +14,47 @@ import (
 )
 
 // at brings a client to the point where a case begins: connected, opened, encrypted, signed in, bound.
-func (r *rig) at(stage string) *xmpptest.Client {
+func (r *testServer) at(stage string) *xmpptest.Client {
 	r.t.Helper()
 	c := r.dial()
 	if stage == "connected" {
 		return c
 	}
+
 	c.Open()
 	if stage == "opened" {
 		return c
 	}
+
 	c.StartTLS(r.client)
 	c.Open()
 	if stage == "encrypted" {
 		return c
 	}
+
 	c.Plain("ana", password)
 	c.Restart()
 	if stage == "signed in" {
 		return c
 	}
+
 	c.Bind("bad")
 	return c
 }
 
 // in returns the rig for a subtest.
-func (r *rig) in(t *testing.T) *rig {
+func (r *testServer) in(t *testing.T) *testServer {
 	sub := *r
 	sub.t = t
 	return &sub
 }
 
-func TestBadInputIsToldAndTheNextLoginWorks(t *testing.T) {
-	h := newScript()
+func TestBadInputGetsStreamError(t *testing.T) {
+	h := newFakeHandler()
 	r := start(t, h, nil)
 	head := xmpptest.Header(domain)
 	message := func(attrs string) string { return "<message " + attrs + "><body>x</body></message>" }
+
 	tests := []struct {
 		name, stage, send, want string
 	}{
@@ -88,6 +93,7 @@ func TestBadInputIsToldAndTheNextLoginWorks(t *testing.T) {
 		{"another namespace of stanza", "bound", message("xmlns='jabber:server'"), stream.InvalidNamespace.Err},
 		{"no stanza", "bound", "<hello/>", stream.UnsupportedStanzaType.Err},
 	}
+
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			c := r.in(t).at(tt.stage)
@@ -96,15 +102,18 @@ func TestBadInputIsToldAndTheNextLoginWorks(t *testing.T) {
 				defer close(sent)
 				c.Conn.Write([]byte(tt.send))
 			}()
+
 			if tt.stage == "connected" {
 				c.ReadHeader()
 			}
+
 			c.ExpectStreamError(tt.want)
 			c.Conn.Close()
 			<-sent
-			r.works()
+			r.assertLoginWorks()
 		})
 	}
+
 	for _, id := range h.seen() {
 		if id != "works" {
 			t.Errorf("stanza %q reached the handler", id)
@@ -113,7 +122,7 @@ func TestBadInputIsToldAndTheNextLoginWorks(t *testing.T) {
 }
 
 func TestStartTLSDiscardsPlaintext(t *testing.T) {
-	r := start(t, newScript(), nil)
+	r := start(t, newFakeHandler(), nil)
 	inject := xmpptest.Header(domain) + "<auth xmlns='" + xmpp.NSSASL + "' mechanism='PLAIN'>" +
 		base64.StdEncoding.EncodeToString([]byte("\x00ben\x00"+password)) + "</auth>" + xmpptest.Message("c1@chat.desk.example", "evil", "x")
 	for name, behind := range map[string]string{"short": inject, "longer than any buffer": strings.Repeat(inject, 200)} {
@@ -126,6 +135,7 @@ func TestStartTLSDiscardsPlaintext(t *testing.T) {
 			if f := c.Open(); f.Child(xmpp.NSSASL, "mechanisms") == nil || f.Child(xmpp.NSBind, "bind") != nil {
 				t.Fatalf("features %s", f)
 			}
+
 			c.Plain("ana", password)
 			c.Restart()
 			c.Bind("x")
@@ -135,26 +145,28 @@ func TestStartTLSDiscardsPlaintext(t *testing.T) {
 			c.Roundtrip("after")
 		})
 	}
+
 	if got := r.h.seen(); len(got) != 2 || got[0] != "after" {
 		t.Errorf("stanzas %q", got)
 	}
 }
 
 func TestStartTLSOnlyOnce(t *testing.T) {
-	r := start(t, newScript(), nil)
+	r := start(t, newFakeHandler(), nil)
 	c := r.at("encrypted")
 	c.Send("<starttls xmlns='" + xmpp.NSStartTLS + "'/>")
 	c.Expect(xmpp.NSStartTLS, "failure")
 	c.ExpectEnd()
-	r.works()
+	r.assertLoginWorks()
 }
 
 func TestSASLGarbage(t *testing.T) {
-	r := start(t, newScript(), nil)
+	r := start(t, newFakeHandler(), nil)
 	b64 := func(s string) string { return base64.StdEncoding.EncodeToString([]byte(s)) }
 	auth := func(mechanism, content string) string {
 		return "<auth xmlns='" + xmpp.NSSASL + "' mechanism='" + mechanism + "'>" + content + "</auth>"
 	}
+
 	tests := []struct{ name, send, want string }{
 		{"no base64", auth("PLAIN", "!!!"), "incorrect-encoding"},
 		{"no mechanism", auth("", ""), "invalid-mechanism"},
@@ -176,6 +188,7 @@ func TestSASLGarbage(t *testing.T) {
 		{"response to nothing", "<response xmlns='" + xmpp.NSSASL + "'/>", "malformed-request"},
 		{"success", "<success xmlns='" + xmpp.NSSASL + "'/>", "malformed-request"},
 	}
+
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			c := r.in(t).at("encrypted")
@@ -186,10 +199,12 @@ func TestSASLGarbage(t *testing.T) {
 			if el := c.Plain("ana", password); !el.Is(xmpp.NSSASL, "success") { // on the same stream
 				t.Fatalf("then: %s", el)
 			}
+
 			c.Restart()
 			c.Bind("")
 		})
 	}
+
 	for _, second := range []struct{ name, send, want string }{
 		{"abort", "<abort xmlns='" + xmpp.NSSASL + "'/>", "aborted"},
 		{"auth within", auth("PLAIN", ""), "malformed-request"},
@@ -208,22 +223,23 @@ func TestSASLGarbage(t *testing.T) {
 			}
 		})
 	}
-	r.works()
+
+	r.assertLoginWorks()
 }
 
-func TestFiveTriesAStream(t *testing.T) {
-	r := start(t, newScript(), nil)
+func TestLoginAttemptLimit(t *testing.T) {
+	r := start(t, newFakeHandler(), nil)
 	c := r.at("encrypted")
 	for range 5 {
 		c.Send("<auth xmlns='" + xmpp.NSSASL + "' mechanism='NONE'/>")
 		c.Expect(xmpp.NSSASL, "failure")
 	}
 	c.ExpectStreamError(stream.PolicyViolation.Err)
-	r.works()
+	r.assertLoginWorks()
 }
 
 func TestNoSignInWithoutTLS(t *testing.T) {
-	r := start(t, newScript(), nil)
+	r := start(t, newFakeHandler(), nil)
 	c := r.dial()
 	f := c.Open()
 	if f.Child(xmpp.NSSASL, "mechanisms") != nil || f.Child(xmpp.NSStartTLS, "starttls").Child(xmpp.NSStartTLS, "required") == nil {
@@ -232,9 +248,9 @@ func TestNoSignInWithoutTLS(t *testing.T) {
 	if el := c.Plain("ana", password); el.Child(xmpp.NSSASL, "encryption-required") == nil {
 		t.Errorf("got %s", el)
 	}
-	r.works()
+	r.assertLoginWorks()
 
-	plain := start(t, newScript(), func(c *Config) { c.PlainSASL, c.TLS = true, nil })
+	plain := start(t, newFakeHandler(), func(c *Config) { c.PlainSASL, c.TLS = true, nil })
 	c = plain.dial()
 	if f := c.Open(); f.Child(xmpp.NSSASL, "mechanisms") == nil || f.Child(xmpp.NSStartTLS, "starttls") != nil {
 		t.Errorf("features %s", f)
@@ -245,7 +261,7 @@ func TestNoSignInWithoutTLS(t *testing.T) {
 }
 
 func TestHeaderEscapes(t *testing.T) {
-	r := start(t, newScript(), nil)
+	r := start(t, newFakeHandler(), nil)
 	c := r.dial()
 	c.Send(strings.Replace(xmpptest.Header(domain), "<stream:stream", `<stream:stream from="ana@desk.example/&apos;&lt;x&gt;"`, 1))
 	if h := c.ReadHeader(); h.Attr("to") != "ana@desk.example/'<x>" || h.Attr("from") != domain || len(h.Attr("id")) != 32 {

@@ -12,36 +12,46 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// maxResource is the longest resource that a client may choose, in bytes; a longer one is replaced (RFC 6120 §7.7.2.2).
+// maxResource is the longest resource that a client may choose, in bytes; a longer one is replaced
+// (RFC 6120 §7.7.2.2).
 const maxResource = 190
 
-// bind passes the session to the handler, and answers the client once the handler has registered it. If the handler refuses,
-// the client may try again.
+// bind passes the session to the handler, and answers the client once the handler has registered
+// it. If the handler refuses, the client may try again.
 func (st *xmlStream) bind(ctx context.Context, iq *element.Element) (*Session, error) {
 	if iq.Attr("id") == "" {
 		return nil, st.send(xmpp.ErrorReply(iq, &xmpp.StanzaError{Condition: stanza.BadRequest}))
 	}
-	s, err := st.propose(iq.Child(xmpp.NSBind, "bind").ChildText(xmpp.NSBind, "resource"))
+
+	s, err := st.sessionFor(iq.Child(xmpp.NSBind, "bind").ChildText(xmpp.NSBind, "resource"))
 	if err == nil {
 		err = st.srv.handler.Bind(ctx, s)
 	}
+
 	if err != nil {
-		refusal, ok := errors.AsType[*xmpp.StanzaError](err)
+		stanzaErr, ok := errors.AsType[*xmpp.StanzaError](err)
 		if !ok {
 			st.srv.log.Warn("xmpp session not bound", "staff", st.login.Account, "err", err)
-			refusal = &xmpp.StanzaError{Condition: stanza.InternalServerError, Type: stanza.Wait, Text: "not possible now, try again"}
+			stanzaErr = &xmpp.StanzaError{
+				Condition: stanza.InternalServerError,
+				Type:      stanza.Wait,
+				Text:      "not possible now, try again",
+			}
 		}
-		return nil, st.send(xmpp.ErrorReply(iq, refusal))
+
+		return nil, st.send(xmpp.ErrorReply(iq, stanzaErr))
 	}
+
 	st.srv.add(s)
-	answer := xmpp.IQ(xmpp.ResultType, "", "", iq.Attr("id"), element.New(xmpp.NSBind, "bind").Add(element.Text(xmpp.NSBind, "jid", s.JID())))
-	s.answer = element.AppendXML(nil, answer, xmpp.NSClient)
+	payload := element.New(xmpp.NSBind, "bind").Add(element.Text(xmpp.NSBind, "jid", s.JID()))
+	answer := xmpp.IQ(xmpp.ResultType, "", "", iq.Attr("id"), payload)
+	s.bindResult = element.AppendXML(nil, answer, xmpp.NSClient)
 	return s, nil
 }
 
-// propose returns the session for a resource. For the same resource it returns the same session again, so that a handler that
-// doesn't know whether its first commit succeeded can repeat it.
-func (st *xmlStream) propose(resource string) (*Session, error) {
+// sessionFor returns the session to bind for a resource. A retry with the same resource gets the
+// same session, so that the handler's commit is idempotent.
+func (st *xmlStream) sessionFor(resource string) (*Session, error) {
 	if resource == "" || len(resource) > maxResource {
 		if st.session == nil || !st.session.generated {
 			st.session = newSession(st, xmpp.NewID()[:12])
@@ -49,6 +59,7 @@ func (st *xmlStream) propose(resource string) (*Session, error) {
 		}
 		return st.session, nil
 	}
+
 	j, err := xmpp.ParseJID(st.login.Account + "@" + st.srv.cfg.Domain + "/" + resource)
 	if err != nil {
 		return nil, &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "bad resource"}

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package c2s is the stream layer of the embedded XMPP server (RFC 6120): listeners, TLS, sign-in, resource binding, stream
-// management (XEP-0198) and the orderly end of streams. What stanzas mean is up to its Handler.
+// Package c2s is the stream layer of the built-in XMPP server (RFC 6120): listeners, TLS, SASL,
+// resource binding, stream management (XEP-0198) and graceful shutdown. A Handler interprets the
+// stanzas.
 //
-// Once its session is bound, a connection has one goroutine, which reads. Two more exist only while there is something to do:
-// one passes stanzas to the handler, one after another, and one writes. Neither the handler nor other sessions ever wait for a
-// client's socket: sending puts bytes into a bounded queue, and if the queue overflows only that session ends.
+// An idle session has one goroutine, the reader. Two more start on demand: a worker that passes
+// stanzas to the handler in order, and a writer. Sending never blocks on a socket. It appends to a
+// bounded queue, and an overflow ends only that session.
 package c2s
 
 import (
@@ -26,37 +27,41 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// Handler processes the stanzas of all streams. Its methods are called from the goroutines of the sessions, some of them
-// concurrently for the same session (Acked while Stanza runs).
+// Handler processes the stanzas of all streams. Its methods are called from the goroutines of the
+// sessions, some of them concurrently for the same session (Acked while Stanza runs).
 type Handler interface {
-	// Bind registers the session; the client gets its answer when Bind returns, so it returns after the commit.
-	// Session.Resource is what the client asked for (or a random one); Session.Grant changes it. A *xmpp.StanzaError is
-	// given to the client as it is, any other error as internal-server-error; the client may try again on the same stream,
-	// with the same Session.ID if it asks for the same resource. A session whose Bind failed is never seen again
-	// otherwise: End is not called.
+	// Bind registers the session and returns once that is committed; the client then gets its
+	// response. Session.Resource is the requested or a random resource, which Session.Grant
+	// overrides.
+	//
+	// A *xmpp.StanzaError is sent to the client unchanged, and any other error as
+	// internal-server-error. The client may retry, and keeps its Session.ID if it requests the same
+	// resource. End is not called after a failed Bind.
 	Bind(ctx context.Context, s Stream) error
-	// Stanza handles one message, presence or iq from the client, in order, one at a time; it returns when the stanza is
-	// finished: committed, refused or answered. num is the stanza's number counted from <enable/> (XEP-0198 §4), 0 while
-	// stream management is off. The element's from is the session's full address; the handler owns the element. The
-	// stanza counts as finished when it returns.
+	// Stanza handles one message, presence or IQ. Calls for a session are sequential. The stanza is
+	// acknowledged when Stanza returns, so it must be committed, rejected or answered by then. num
+	// is its XEP-0198 §4 sequence number, or 0 without stream management. The handler owns el,
+	// whose "from" is the session's full JID.
 	Stanza(ctx context.Context, s Stream, el *element.Element, num uint32)
-	// Acked reports the tokens of outbound stanzas that the client has received: it has acknowledged them, or, without stream
-	// management, answered a later ping. It must not block.
+	// Acked reports the tokens of outbound stanzas that the client has received: it has
+	// acknowledged them, or, without stream management, answered a later ping. It must not block.
 	Acked(s Stream, tokens []any)
-	// End reports that the stream has ended, after the last call of Stanza. It is called exactly once for every session whose
-	// Bind succeeded. What Acked hasn't reported by then may not have arrived.
+	// End is called exactly once for every bound session, after the last call to Stanza. Outbound
+	// stanzas not yet reported to Acked may have been lost.
 	End(s Stream)
-	// Lost reports that the client's connection is broken. If the client returns within five minutes, Back is called,
-	// otherwise End. Until then stanzas are kept for the client, except those with the hint no-store. Neither method may block.
+	// Lost reports that a resumable session's connection broke. Back follows if the client resumes
+	// within five minutes, otherwise End. Meanwhile stanzas are queued, except those with a
+	// no-store hint. Neither method may block.
 	Lost(s Stream)
 	Back(s Stream)
-	// Resume answers an attempt to resume a session that this node can't continue. It returns how many stanzas of that earlier
-	// session of the account the desk has finished, on any node. ok is false if the desk doesn't know the session.
+	// Resume handles a request to resume a session that this node cannot continue. It returns the
+	// number of that session's stanzas that were handled, on any node. ok is false if the session
+	// is unknown.
 	Resume(ctx context.Context, account, smID string) (h uint32, ok bool)
 }
 
-// Stream is a connection to a member of staff, as a Handler sees it: a Session, or somebody on the library's own XMPP server.
-// Its methods are described at Session.
+// Stream is a Handler's view of a staff connection: either a Session or a user on the component
+// link. See Session for the methods.
 type Stream interface {
 	ID() string
 	Account() string
@@ -77,30 +82,33 @@ type Authenticator interface {
 	Begin(mechanism string, remote netip.Addr) (account.Exchange, error)
 }
 
-// Times and limits of all streams.
+// Timeouts and limits for all streams.
 const (
-	idleTime   = time.Minute      // of silence before the client is pinged
-	answerTime = 30 * time.Second // for the answer to that ping, and for acks
-	resumeTime = 5 * time.Minute  // for a client to return after its connection broke
-	drainTime  = 10 * time.Second // for handling the stanzas received before the end of the stream
+	idleTimeout     = time.Minute      // of silence before the client is pinged
+	responseTimeout = 30 * time.Second // for the answer to that ping, and for acks
+	resumeTimeout   = 5 * time.Minute  // for resuming after a broken connection
+	drainTimeout    = 10 * time.Second // for handling the stanzas received before the end of the stream
 
-	bytesBeforeSignIn = 16 << 10 // of a stanza
+	maxPreAuthBytes = 16 << 10 // stanza size limit before authentication
 )
 
 // Config configures a Server. Zero values mean the defaults given.
 type Config struct {
-	Domain string // of the accounts; streams to any other are refused
-	// TLS holds the certificates. Without it there is no STARTTLS, no direct TLS and, unless PlainSASL, no sign-in.
+	Domain string // streams to any other domain are rejected
+	// TLS holds the certificates. Without it there is no STARTTLS, no direct TLS and, unless
+	// PlainSASL, no sign-in.
 	TLS *tls.Config
-	// PlainSASL allows signing in without TLS. It is only for loopback, and only if the configuration says so explicitly.
+	// PlainSASL allows signing in without TLS. It is only for loopback, and only if the
+	// configuration says so explicitly.
 	PlainSASL bool
-	// Features are announced after sign-in, in addition to those of the stream layer: entity capabilities, roster versions.
+	// Features are announced after sign-in, in addition to those of the stream layer: entity
+	// capabilities, roster versions.
 	Features []*element.Element
 
-	After element.Limits // after sign-in; default 256 KiB per stanza
+	After element.Limits // parser limits after authentication; default 256 KiB per stanza
 
-	Negotiation time.Duration // from the connection to the bound session; default 30 s
-	Write       time.Duration // for each write; default 10 s
+	Negotiation time.Duration // timeout from accept to bind; default 30 s
+	Write       time.Duration // timeout for each write; default 10 s
 
 	QueueStanzas int // outbound; default 1,024
 	QueueBytes   int // outbound; default 4 MiB
@@ -108,8 +116,8 @@ type Config struct {
 	StanzaRate  rate.Limit // inbound stanzas per second, for a session and for all sessions of an account; default 50
 	StanzaBurst int        // default 500
 
-	// MaxStreams limits the streams that haven't signed in yet; a quarter of them may come from one network. Further
-	// connections are closed at once. Default 1,024.
+	// MaxStreams limits unauthenticated streams; one network may use a quarter of them. Excess
+	// connections are closed immediately. The default is 1,024.
 	MaxStreams int
 
 	Log *slog.Logger // default: discard
@@ -140,20 +148,25 @@ func NewServer(cfg Config, auth Authenticator, h Handler) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	cfg.Domain = domains.Staff
 	cfg = cfg.withDefaults()
 	if cfg.TLS == nil && !cfg.PlainSASL {
 		return nil, errors.New("c2s: neither TLS nor sign-in without it: nobody could sign in")
 	}
+
 	s := &Server{cfg: cfg, auth: auth, handler: h, log: cfg.Log, sessions: make(map[string]*Session)}
-	s.unauthenticated, s.strangers = limit.NewSlots(cfg.MaxStreams), limit.NewSlots(max(1, cfg.MaxStreams/4))
-	s.accounts.paces = make(map[string]*accountPace)
+	s.unauthenticated = limit.NewSlots(cfg.MaxStreams)
+	s.perNetwork = limit.NewSlots(max(1, cfg.MaxStreams/4))
+	s.accounts.limiters = make(map[string]*accountLimiter)
+
 	if cfg.TLS != nil {
 		s.starttls = cfg.TLS.Clone()
 		s.starttls.NextProtos = nil
 		s.starttls.MinVersion = max(s.starttls.MinVersion, tls.VersionTLS12) // RFC 7590 §3, RFC 9325
 		s.direct = s.starttls.Clone()
-		s.direct.NextProtos = []string{"xmpp-client"} // XEP-0368 §3; clients without ALPN are let in
+		s.direct.NextProtos = []string{"xmpp-client"} // XEP-0368 §3; ALPN is optional
 	}
+
 	return s, nil
 }

@@ -44,11 +44,12 @@ func newDevices(t testing.TB, accounts ...string) devices {
 		}
 		d[a] = []*desk.Device{dev}
 	}
+
 	return d
 }
 
-// script is a handler that does what a test says.
-type script struct {
+// fakeHandler is a Handler that records its calls and runs the test's hooks.
+type fakeHandler struct {
 	bind   func(Stream) error
 	stanza func(context.Context, Stream, *element.Element, uint32)
 	resume map[string]uint32
@@ -64,9 +65,9 @@ type script struct {
 	changed chan struct{}
 }
 
-func newScript() *script { return &script{changed: make(chan struct{})} }
+func newFakeHandler() *fakeHandler { return &fakeHandler{changed: make(chan struct{})} }
 
-func (h *script) note(f func()) {
+func (h *fakeHandler) update(f func()) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	f()
@@ -75,17 +76,20 @@ func (h *script) note(f func()) {
 }
 
 // await waits until cond holds; it is called with the lock held.
-func (h *script) await(t testing.TB, cond func() bool) {
+func (h *fakeHandler) await(t testing.TB, cond func() bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), xmpptest.Timeout)
 	defer cancel()
+
 	for {
 		h.mu.Lock()
-		ok, changed := cond(), h.changed
+		ok := cond()
+		changed := h.changed
 		h.mu.Unlock()
 		if ok {
 			return
 		}
+
 		select {
 		case <-changed:
 		case <-ctx.Done():
@@ -94,44 +98,46 @@ func (h *script) await(t testing.TB, cond func() bool) {
 	}
 }
 
-func (h *script) Bind(_ context.Context, s Stream) error {
+func (h *fakeHandler) Bind(_ context.Context, s Stream) error {
 	if h.bind != nil {
 		if err := h.bind(s); err != nil {
 			return err
 		}
 	}
-	h.note(func() { h.bound = append(h.bound, s) })
+	h.update(func() { h.bound = append(h.bound, s) })
 	return nil
 }
 
-func (h *script) Stanza(ctx context.Context, s Stream, el *element.Element, num uint32) {
+func (h *fakeHandler) Stanza(ctx context.Context, s Stream, el *element.Element, num uint32) {
 	if h.stanza != nil {
 		h.stanza(ctx, s, el, num)
 	}
-	h.note(func() {
+
+	h.update(func() {
 		h.stanzas = append(h.stanzas, el.Attr("id"))
 		h.nums = append(h.nums, num)
 	})
+
 	if xmpp.IsRequest(el) { // after the note: who has the answer may look
 		s.Send(xmpp.Result(el, nil), nil)
 	}
 }
 
-func (h *script) Acked(_ Stream, tokens []any) {
-	h.note(func() { h.acked = append(h.acked, tokens...) })
+func (h *fakeHandler) Acked(_ Stream, tokens []any) {
+	h.update(func() { h.acked = append(h.acked, tokens...) })
 }
 
-func (h *script) End(Stream) { h.note(func() { h.ended++ }) }
+func (h *fakeHandler) End(Stream) { h.update(func() { h.ended++ }) }
 
-func (h *script) Lost(Stream) { h.note(func() { h.lost++ }) }
-func (h *script) Back(Stream) { h.note(func() { h.back++ }) }
+func (h *fakeHandler) Lost(Stream) { h.update(func() { h.lost++ }) }
+func (h *fakeHandler) Back(Stream) { h.update(func() { h.back++ }) }
 
-func (h *script) Resume(_ context.Context, account, id string) (uint32, bool) {
+func (h *fakeHandler) Resume(_ context.Context, account, id string) (uint32, bool) {
 	n, ok := h.resume[account+" "+id]
 	return n, ok
 }
 
-func (h *script) session(t testing.TB, i int) *Session {
+func (h *fakeHandler) session(t testing.TB, i int) *Session {
 	t.Helper()
 	h.await(t, func() bool { return len(h.bound) > i })
 	h.mu.Lock()
@@ -139,17 +145,17 @@ func (h *script) session(t testing.TB, i int) *Session {
 	return h.bound[i].(*Session)
 }
 
-func (h *script) seen() []string {
+func (h *fakeHandler) seen() []string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return slices.Clone(h.stanzas)
 }
 
-// rig is a running server.
-type rig struct {
+// testServer is a running server.
+type testServer struct {
 	t       testing.TB
 	srv     *Server
-	h       *script
+	h       *fakeHandler
 	client  *tls.Config
 	plain   string // address with STARTTLS
 	direct  string // address with TLS
@@ -158,23 +164,27 @@ type rig struct {
 	stopped chan error
 }
 
-func start(t testing.TB, h *script, change func(*Config)) *rig {
+func start(t testing.TB, h *fakeHandler, change func(*Config)) *testServer {
 	t.Helper()
 	cert := testenv.NewCertificate(t, domain)
-	server, client := cert.Server, cert.Client(domain)
+	server := cert.Server
+	client := cert.Client(domain)
 	cfg := Config{Domain: domain, TLS: server, Negotiation: xmpptest.Timeout, Write: xmpptest.Timeout}
 	if change != nil {
 		change(&cfg)
 	}
+
 	auth, err := account.New(account.Config{Domain: domain, Secret: []byte("0123456789abcdef")}, newDevices(t, "ana", "ben"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	srv, err := NewServer(cfg, auth, h)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &rig{t: t, srv: srv, h: h, client: client, auth: auth, stopped: make(chan error, 1)}
+
+	r := &testServer{t: t, srv: srv, h: h, client: client, auth: auth, stopped: make(chan error, 1)}
 	ctx, cancel := context.WithCancel(context.Background())
 	var ls []Listener
 	for _, direct := range []bool{false, true} {
@@ -184,6 +194,7 @@ func start(t testing.TB, h *script, change func(*Config)) *rig {
 		}
 		ls = append(ls, Listener{l, direct})
 	}
+
 	r.plain, r.direct = ls[0].Addr().String(), ls[1].Addr().String()
 	r.stop = cancel
 	done := make(chan struct{})
@@ -191,6 +202,7 @@ func start(t testing.TB, h *script, change func(*Config)) *rig {
 		defer close(done)
 		r.stopped <- srv.Run(ctx, ls...)
 	}()
+
 	t.Cleanup(func() {
 		cancel()
 		<-done
@@ -198,14 +210,14 @@ func start(t testing.TB, h *script, change func(*Config)) *rig {
 	return r
 }
 
-// dial connects without saying anything.
-func (r *rig) dial() *xmpptest.Client {
+// dial connects without opening a stream.
+func (r *testServer) dial() *xmpptest.Client {
 	r.t.Helper()
 	return xmpptest.Dial(r.t, r.plain, domain)
 }
 
 // dialFrom dials from another network of this machine.
-func (r *rig) dialFrom(addr string) *xmpptest.Client {
+func (r *testServer) dialFrom(addr string) *xmpptest.Client {
 	r.t.Helper()
 	conn, err := (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(addr)}}).DialContext(r.t.Context(), "tcp", r.plain)
 	if err != nil {
@@ -215,7 +227,7 @@ func (r *rig) dialFrom(addr string) *xmpptest.Client {
 }
 
 // login returns a client with a bound session, and the session.
-func (r *rig) login(resource string) (*xmpptest.Client, *Session) {
+func (r *testServer) login(resource string) (*xmpptest.Client, *Session) {
 	r.t.Helper()
 	r.h.mu.Lock()
 	n := len(r.h.bound)
@@ -225,8 +237,8 @@ func (r *rig) login(resource string) (*xmpptest.Client, *Session) {
 	return c, r.h.session(r.t, n)
 }
 
-// works signs in once more: whatever happened before did no harm.
-func (r *rig) works() {
+// assertLoginWorks checks that the server still accepts a login.
+func (r *testServer) assertLoginWorks() {
 	r.t.Helper()
 	c, _ := r.login("after")
 	c.Roundtrip("works")

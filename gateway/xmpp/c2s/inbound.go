@@ -17,13 +17,14 @@ import (
 )
 
 // receive reads elements until the stream ends, and returns why it ended.
-func (s *Session) receive(account pace) error {
-	own := newPace(&s.srv.cfg)
+func (s *Session) receive(account limiter) error {
+	own := newLimiter(&s.srv.cfg)
 	for {
 		el, err := s.stream().rd.Next()
 		if err != nil {
 			return err
 		}
+
 		size := s.stream().rd.Size()
 		if err := own.wait(s.reading, size); err != nil {
 			return err
@@ -41,7 +42,7 @@ func (s *Session) receive(account pace) error {
 func (s *Session) dispatch(el *element.Element, size int) error {
 	switch {
 	case el.Space == xmpp.NSSM:
-		return s.manage(el)
+		return s.handleSM(el)
 	case el.Space == xmpp.NSCSI:
 		return nil
 	case el.Local != "message" && el.Local != "presence" && el.Local != "iq":
@@ -49,14 +50,17 @@ func (s *Session) dispatch(el *element.Element, size int) error {
 	case el.Space != xmpp.NSClient:
 		return stream.InvalidNamespace
 	}
+
 	if from := el.Attr("from"); from != "" && !s.owns(from) {
 		return stream.InvalidFrom // RFC 6120 §8.1.2.1
 	}
-	s.pong(el)
+
+	s.handlePong(el)
 	el.Set("from", s.JID())
+
 	s.mu.Lock()
 	var num uint32
-	if s.sm.on {
+	if s.sm.enabled {
 		s.sm.received++
 		num = s.sm.received
 	}
@@ -64,7 +68,7 @@ func (s *Session) dispatch(el *element.Element, size int) error {
 	return s.in.put(s.reading, inbound{el, num, size})
 }
 
-// owns reports whether the client may send from an address: its full or its bare one.
+// owns reports whether from is the session's full or bare JID.
 func (s *Session) owns(from string) bool {
 	if from == s.JID() || from == s.Bare() {
 		return true
@@ -73,63 +77,68 @@ func (s *Session) owns(from string) bool {
 	return err == nil && (j.String() == s.JID() || j.String() == s.Bare())
 }
 
-// Follows reports whether the client has sent a stanza that fits after the one that is being handled, see xmpp.Coming.
-func (s *Session) Follows(ctx context.Context, timer <-chan time.Time, fits func(*element.Element) bool) bool {
-	return s.in.coming.Follows(ctx, timer, fits)
+// Follows reports whether a matching stanza is queued behind the current one. See xmpp.Lookahead.
+func (s *Session) Follows(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool {
+	return s.in.lookahead.Follows(ctx, timer, match)
 }
 
-// handle processes one stanza. If the handler panics only this session ends; the stanza stays unfinished.
+// handle processes one stanza. A panic in the handler ends only this session and leaves the stanza
+// unacknowledged.
 func (s *Session) handle(ctx context.Context, in inbound) {
 	defer func() {
 		if p := recover(); p != nil {
-			s.srv.log.Error("xmpp handler panicked", "staff", s.Account(), "session", s.id, "panic", p, "stack", string(debug.Stack()))
-			s.in.dropping.Store(dropAll)
+			s.srv.log.Error("xmpp handler panicked",
+				"staff", s.Account(), "session", s.id, "panic", p, "stack", string(debug.Stack()))
+			s.in.dropMode.Store(dropAll)
 			s.Close(stream.InternalServerError)
 		}
 	}()
+
 	if !s.handleLocally(in.el) {
 		s.srv.handler.Stanza(ctx, s, in.el, in.num)
 	}
-	s.finished(in.num)
+	s.markHandled(in.num)
 }
 
-// handleLocally answers stanzas that only concern the stream: malformed ones, bad addresses, the session request of RFC 3921,
-// and the answers to our own pings. It reports whether it has done so.
+// handleLocally deals with stanzas that the Handler doesn't need to see: malformed IQs, invalid
+// JIDs, RFC 3921 session requests and responses to our pings. It reports whether el was one of
+// them.
 func (s *Session) handleLocally(el *element.Element) bool {
 	kind := el.Attr("type")
-	var refusal *xmpp.StanzaError
+	var stanzaErr *xmpp.StanzaError
 	if el.Local == "iq" {
 		switch {
 		case kind == xmpp.Set && el.Child(xmpp.NSSession, "session") != nil:
 			s.Send(xmpp.Result(el, nil), nil)
 			return true
 		case kind == xmpp.Set && el.Child(xmpp.NSBind, "bind") != nil:
-			refusal = &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "a resource is bound already"}
+			stanzaErr = &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "a resource is bound already"}
 		case xmpp.IsAnswer(el) && strings.HasPrefix(el.Attr("id"), pingPrefix):
 			return true
 		default:
-			refusal = xmpp.CheckIQ(el)
+			stanzaErr = xmpp.CheckIQ(el)
 		}
 	}
-	if to := el.Attr("to"); to != "" && refusal == nil {
+
+	if to := el.Attr("to"); to != "" && stanzaErr == nil {
 		if _, err := xmpp.ParseJID(to); err != nil {
-			refusal = &xmpp.StanzaError{Condition: stanza.JIDMalformed}
+			stanzaErr = &xmpp.StanzaError{Condition: stanza.JIDMalformed}
 		}
 	}
-	if refusal == nil {
+
+	if stanzaErr == nil {
 		return false
 	}
-	if reply := xmpp.ErrorReply(el, refusal); reply != nil {
+	if reply := xmpp.ErrorReply(el, stanzaErr); reply != nil {
 		s.Send(reply, nil)
 	}
 	return true
 }
 
-// finish ends the session's goroutines after the reader has stopped.
+// finish shuts down the session's goroutines after the reader has stopped.
 //
-// If the client has closed its stream, everything that it sent before is still processed and answered. If the connection broke,
-// the waiting stanzas are processed as well, unless stream management is on: then the client knows that they weren't, and sends
-// them again.
+// After a clean close, all queued stanzas are still handled and answered. After a broken connection
+// they are also handled, unless stream management is on, in which case the client will resend them.
 func (s *Session) finish(ctx context.Context, err error, stopWork func()) {
 	if errors.Is(err, element.ErrEnd) {
 		s.mu.Lock()
@@ -139,10 +148,13 @@ func (s *Session) finish(ctx context.Context, err error, stopWork func()) {
 		s.close(nil)
 		return
 	}
+
 	s.mu.Lock()
-	ours, managed := s.state != open, s.sm.on
+	closedByUs := s.state != open
+	managed := s.sm.enabled
 	s.mu.Unlock()
-	if e, ok := toStreamError(err); ok && !ours {
+
+	if e, ok := toStreamError(err); ok && !closedByUs {
 		if ctx.Err() != nil {
 			e = stream.SystemShutdown
 		}
@@ -150,20 +162,23 @@ func (s *Session) finish(ctx context.Context, err error, stopWork func()) {
 	} else if !ok && s.reading.Err() == nil {
 		s.abort()
 	}
+
 	if managed {
-		s.in.dropping.CompareAndSwap(dropNothing, dropNumbered)
+		s.in.dropMode.CompareAndSwap(dropNothing, dropNumbered)
 	}
 	s.drain(ctx, stopWork)
 }
 
-// drain waits until the worker has processed everything that was received. After drainTime it drops the rest.
+// drain waits until the worker has processed everything that was received. After drainTimeout it drops
+// the rest.
 func (s *Session) drain(ctx context.Context, stopWork func()) {
-	limit := drainTime
+	limit := drainTimeout
 	if ctx.Err() != nil {
 		limit = 2 * time.Second
 	}
+
 	timer := time.AfterFunc(limit, func() {
-		s.in.dropping.Store(dropAll)
+		s.in.dropMode.Store(dropAll)
 		stopWork()
 	})
 	defer timer.Stop()

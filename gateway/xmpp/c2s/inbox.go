@@ -20,7 +20,7 @@ type inbound struct {
 	size int // bytes
 }
 
-// Limits of what waits behind the stanza that is being processed. Beyond them the server stops reading from the client.
+// Limits of the inbound queue. When it is full, the server stops reading from the client.
 const (
 	inboxStanzas = 64
 	inboxBytes   = 1 << 20
@@ -28,17 +28,18 @@ const (
 
 // inbox is the queue between reader and worker. The worker takes one stanza at a time, in order.
 type inbox struct {
-	worker   *gateway.Worker
-	room     lifetime.Flag // a stanza has been processed
-	dropping atomic.Int32
-	coming   xmpp.Coming
+	worker     *gateway.Worker
+	spaceFreed lifetime.Flag // set when a stanza has been processed
+	dropMode   atomic.Int32
+	lookahead  xmpp.Lookahead
 
 	mu    sync.Mutex
 	queue []inbound
 	bytes int // waiting or being processed
 }
 
-// Which waiting stanzas are dropped instead of processed: none, those that stream management has numbered, or all.
+// Values of inbox.dropMode, which selects the queued stanzas to discard. dropNumbered discards
+// those counted by stream management.
 const (
 	dropNothing int32 = iota
 	dropNumbered
@@ -46,16 +47,16 @@ const (
 )
 
 func (b *inbox) drops(in inbound) bool {
-	d := b.dropping.Load()
-	return d == dropAll || d == dropNumbered && in.num != 0
+	d := b.dropMode.Load()
+	return d == dropAll || (d == dropNumbered && in.num != 0)
 }
 
 // open sets the function that processes the stanzas.
 func (b *inbox) open(handle func(inbound)) {
-	b.room = lifetime.NewFlag()
+	b.spaceFreed = lifetime.NewFlag()
 	b.worker = gateway.NewWorker(func() {
 		for in, ok := b.take(); ok; in, ok = b.take() {
-			b.coming.Take(in.el)
+			b.lookahead.Take(in.el)
 			if !b.drops(in) {
 				handle(in)
 			}
@@ -66,13 +67,14 @@ func (b *inbox) open(handle func(inbound)) {
 
 // put queues a stanza, waiting for room if necessary.
 func (b *inbox) put(ctx context.Context, in inbound) error {
-	b.coming.Add(in.el)
+	b.lookahead.Add(in.el)
 	for !b.add(in) {
-		if !lifetime.Wait(ctx, b.room) {
-			b.coming.Take(in.el)
+		if !lifetime.Wait(ctx, b.spaceFreed) {
+			b.lookahead.Take(in.el)
 			return ctx.Err()
 		}
 	}
+
 	b.worker.Wake()
 	return nil
 }
@@ -81,7 +83,7 @@ func (b *inbox) put(ctx context.Context, in inbound) error {
 func (b *inbox) add(in inbound) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if len(b.queue) >= inboxStanzas || b.bytes > 0 && b.bytes+in.size > inboxBytes {
+	if len(b.queue) >= inboxStanzas || (b.bytes > 0 && b.bytes+in.size > inboxBytes) {
 		return false
 	}
 	b.queue = append(b.queue, in)
@@ -92,19 +94,24 @@ func (b *inbox) add(in inbound) bool {
 func (b *inbox) take() (in inbound, ok bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+
 	if len(b.queue) == 0 {
 		b.queue = nil
 		return inbound{}, false
 	}
-	in, b.queue[0] = b.queue[0], inbound{}
+
+	in = b.queue[0]
+	b.queue[0] = inbound{}
 	b.queue = b.queue[1:]
 	return in, true
 }
 
-// settle waits until everything in the queue is processed, for at most drainTime. Nothing may be added meanwhile.
-func (b *inbox) settle(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, drainTime)
+// waitIdle waits until everything in the queue is processed, for at most drainTimeout. Nothing may be
+// added meanwhile.
+func (b *inbox) waitIdle(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, drainTimeout)
 	defer cancel()
+
 	for {
 		b.mu.Lock()
 		idle := len(b.queue) == 0 && b.bytes == 0
@@ -112,7 +119,7 @@ func (b *inbox) settle(ctx context.Context) bool {
 		if idle {
 			return true
 		}
-		if !lifetime.Wait(ctx, b.room) {
+		if !lifetime.Wait(ctx, b.spaceFreed) {
 			return false
 		}
 	}
@@ -122,7 +129,7 @@ func (b *inbox) done(in inbound) {
 	b.mu.Lock()
 	b.bytes -= in.size
 	b.mu.Unlock()
-	b.room.Set()
+	b.spaceFreed.Set()
 }
 
 // close waits until everything in the queue is processed or dropped.

@@ -23,12 +23,13 @@ import (
 
 // TestMelliumClient signs in with somebody else's client, by every mechanism and both ways of TLS.
 func TestMelliumClient(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	h.stanza = func(_ context.Context, s Stream, el *element.Element, _ uint32) {
 		if body := xmpp.Body(el); body != "" {
 			s.Send(xmpp.Message(xmpp.Chat, el.Attr("to"), s.JID(), "echo", body), nil)
 		}
 	}
+
 	r := start(t, h, nil)
 	for _, m := range []sasl.Mechanism{sasl.Plain, sasl.ScramSha1, sasl.ScramSha256} {
 		for _, direct := range []bool{false, true} {
@@ -36,13 +37,16 @@ func TestMelliumClient(t *testing.T) {
 			if direct {
 				name = m.Name + " direct TLS"
 			}
+
 			t.Run(name, func(t *testing.T) {
 				s := melliumLogin(t, r, m, direct)
 				defer s.Close()
+
 				// mellium v0.23.0 asks for an empty resource whatever it was given
 				if got := s.LocalAddr(); got.Bare().String() != "ana@desk.example" || got.Resourcepart() == "" {
 					t.Errorf("bound as %s", got)
 				}
+
 				echoed := make(chan string, 1)
 				served := make(chan error, 1)
 				go func() {
@@ -50,25 +54,31 @@ func TestMelliumClient(t *testing.T) {
 						if start.Name.Local != "message" {
 							return nil
 						}
+
 						var msg struct {
 							Body string `xml:"body"`
 						}
+
 						err := xml.NewTokenDecoder(xmlstream.MultiReader(xmlstream.Token(*start), t)).Decode(&msg)
 						echoed <- msg.Body
 						return err
 					}))
 				}()
+
 				ctx, cancel := context.WithTimeout(t.Context(), xmpptest.Timeout)
 				defer cancel()
+
 				if err := ping.Send(ctx, s, jid.MustParse(domain)); err != nil {
 					t.Errorf("ping: %v", err)
 				}
+
 				const text = "<b> & مرحبا 😀 ]]>"
 				err := s.Send(ctx, stanza.Message{To: jid.MustParse("c1@chat.desk.example"), Type: stanza.ChatMessage}.Wrap(
 					xmlstream.Wrap(xmlstream.Token(xml.CharData(text)), xml.StartElement{Name: xml.Name{Local: "body"}})))
 				if err != nil {
 					t.Fatal(err)
 				}
+
 				select {
 				case got := <-echoed:
 					if got != text {
@@ -77,6 +87,7 @@ func TestMelliumClient(t *testing.T) {
 				case <-ctx.Done():
 					t.Error("no echo")
 				}
+
 				s.Close()
 				s.Conn().Close()
 				<-served
@@ -85,10 +96,11 @@ func TestMelliumClient(t *testing.T) {
 	}
 }
 
-func melliumLogin(t *testing.T, r *rig, m sasl.Mechanism, direct bool) *client.Session {
+func melliumLogin(t *testing.T, r *testServer, m sasl.Mechanism, direct bool) *client.Session {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), xmpptest.Timeout)
 	defer cancel()
+
 	features := []client.StreamFeature{client.SASL("", password, m), client.BindResource()}
 	addr := r.plain
 	if direct {
@@ -96,14 +108,18 @@ func melliumLogin(t *testing.T, r *rig, m sasl.Mechanism, direct bool) *client.S
 	} else {
 		features = append([]client.StreamFeature{client.StartTLS(r.client)}, features...)
 	}
+
 	conn, err := net.Dial("tcp", addr)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var state client.SessionState
 	if direct {
-		conn, state = tls.Client(conn, r.client), client.Secure
+		conn = tls.Client(conn, r.client)
+		state = client.Secure
 	}
+
 	me := jid.MustParse("ana@desk.example/mellium")
 	s, err := client.NewSession(ctx, me.Domain(), me, conn, state,
 		client.NewNegotiator(func(*client.Session, *client.StreamConfig) client.StreamConfig {
@@ -112,5 +128,6 @@ func melliumLogin(t *testing.T, r *rig, m sasl.Mechanism, direct bool) *client.S
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return s
 }

@@ -21,11 +21,11 @@ import (
 // errRestart means that the client opens a new stream on the same connection.
 var errRestart = errors.New("stream restart")
 
-// negotiate prepares a connection until its session is bound: TLS, sign-in, resource (RFC 6120 §4.3). The reader skips white
-// space between elements; a deadline limits the whole negotiation.
+// negotiate prepares a connection until its session is bound: TLS, sign-in, resource (RFC 6120
+// §4.3). The reader skips white space between elements; a deadline limits the whole negotiation.
 func (st *xmlStream) negotiate(ctx context.Context, direct bool) (*Session, error) {
 	if direct {
-		if err := st.encrypt(ctx, st.srv.direct, st.raw); err != nil {
+		if err := st.handshakeTLS(ctx, st.srv.direct, st.raw); err != nil {
 			return nil, err
 		}
 	}
@@ -40,7 +40,7 @@ func (st *xmlStream) negotiate(ctx context.Context, direct bool) (*Session, erro
 	}
 }
 
-// features lists what the client may do next.
+// features returns the stream features for the current negotiation step.
 func (st *xmlStream) features() *element.Element {
 	f := element.New(xmpp.NSStream, "features")
 	if st.login.Account != "" {
@@ -49,6 +49,7 @@ func (st *xmlStream) features() *element.Element {
 			element.New(xmpp.NSSM, "sm"))
 		return f.Add(st.srv.cfg.Features...)
 	}
+
 	if !st.secure && st.srv.starttls != nil {
 		tls := element.New(xmpp.NSStartTLS, "starttls")
 		if !st.srv.cfg.PlainSASL {
@@ -56,6 +57,7 @@ func (st *xmlStream) features() *element.Element {
 		}
 		f.Add(tls)
 	}
+
 	if st.maySignIn() {
 		m := element.New(xmpp.NSSASL, "mechanisms")
 		for _, name := range st.srv.auth.Mechanisms() {
@@ -75,12 +77,14 @@ func (st *xmlStream) serveStream(ctx context.Context) (*Session, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		var session *Session
 		if st.login.Account == "" {
 			err = st.beforeLogin(ctx, el)
 		} else {
 			session, err = st.afterLogin(ctx, el)
 		}
+
 		if session != nil || err != nil {
 			return session, err
 		}
@@ -93,14 +97,14 @@ func (st *xmlStream) beforeLogin(ctx context.Context, el *element.Element) error
 		return st.startTLS(ctx)
 	case el.Is(xmpp.NSSASL, "auth"):
 		return st.signIn(ctx, el)
-	case el.Space == xmpp.NSSASL: // a response or abort to nothing
+	case el.Space == xmpp.NSSASL: // <response/> or <abort/> outside an exchange
 		return st.saslFailed("malformed-request")
 	}
 	return withText(stream.NotAuthorized, "sign in first")
 }
 
-// afterLogin waits for the client to bind a resource. An attempt to resume is answered with how much of the lost session
-// was handled (XEP-0198 §5), after which the client binds.
+// afterLogin handles an element between authentication and binding. After a failed resumption
+// (XEP-0198 §5), the client can still bind.
 func (st *xmlStream) afterLogin(ctx context.Context, el *element.Element) (*Session, error) {
 	switch {
 	case el.Is(xmpp.NSClient, "iq") && el.Attr("type") == xmpp.Set && el.Child(xmpp.NSBind, "bind") != nil:
@@ -113,8 +117,8 @@ func (st *xmlStream) afterLogin(ctx context.Context, el *element.Element) (*Sess
 	return nil, withText(stream.NotAuthorized, "bind a resource first")
 }
 
-// startTLS answers <starttls/> and performs the handshake. It discards plain text that arrived after <starttls/>, since an
-// attacker may have injected it (RFC 6120 §5.3.1).
+// startTLS answers <starttls/> and performs the handshake. It discards plain text that arrived
+// after <starttls/>, since an attacker may have injected it (RFC 6120 §5.3.1).
 func (st *xmlStream) startTLS(ctx context.Context) error {
 	if st.secure || st.srv.starttls == nil {
 		st.send(element.New(xmpp.NSStartTLS, "failure"))
@@ -123,31 +127,36 @@ func (st *xmlStream) startTLS(ctx context.Context) error {
 	if err := st.send(element.New(xmpp.NSStartTLS, "proceed")); err != nil {
 		return err
 	}
-	if err := st.encrypt(ctx, st.srv.starttls, &plaintextSkipper{Conn: st.raw}); err != nil {
+	if err := st.handshakeTLS(ctx, st.srv.starttls, &plaintextSkipper{Conn: st.raw}); err != nil {
 		return err
 	}
+
 	return errRestart
 }
 
-// encrypt performs the server's side of the TLS handshake. Afterwards it creates a new element reader, so that nothing that was
-// read ahead survives.
-func (st *xmlStream) encrypt(ctx context.Context, cfg *tls.Config, below net.Conn) error {
+// handshakeTLS performs the server's side of the TLS handshake. Afterwards it creates a new element
+// reader, so that nothing that was read ahead survives.
+func (st *xmlStream) handshakeTLS(ctx context.Context, cfg *tls.Config, transport net.Conn) error {
 	if cfg == nil {
 		return io.ErrUnexpectedEOF
 	}
-	conn := tls.Server(below, cfg)
+
+	conn := tls.Server(transport, cfg)
 	conn.SetWriteDeadline(time.Now().Add(st.srv.cfg.Negotiation))
 	if err := conn.HandshakeContext(ctx); err != nil {
 		st.srv.log.Debug("xmpp tls handshake", "err", err)
-		return io.ErrUnexpectedEOF // the connection can't even carry an error
+		return io.ErrUnexpectedEOF // no stream error can be sent
 	}
-	st.conn, st.secure = conn, true
-	st.rd = element.NewReader(st, element.Limits{Bytes: bytesBeforeSignIn})
+
+	st.conn = conn
+	st.secure = true
+	st.rd = element.NewReader(st, element.Limits{Bytes: maxPreAuthBytes})
 	return nil
 }
 
-// plaintextSkipper discards everything before the first TLS record. A client sends its handshake only after <proceed/>; plain
-// text sent after <starttls/> arrives before that. The two can't be confused: XML has no 0x16.
+// plaintextSkipper discards everything before the first TLS record. A client sends its handshake
+// only after <proceed/>; plain text sent after <starttls/> arrives before that. The two can't be
+// confused: XML has no 0x16.
 type plaintextSkipper struct {
 	net.Conn
 	begun   bool
@@ -167,7 +176,9 @@ func (c *plaintextSkipper) Read(p []byte) (int, error) {
 			c.begun = true
 			return copy(p, p[i:n]), err
 		}
-		if c.skipped += n; c.skipped > 256<<10 {
+
+		c.skipped += n
+		if c.skipped > 256<<10 {
 			return 0, io.ErrUnexpectedEOF
 		}
 		if err != nil {

@@ -17,20 +17,24 @@ import (
 // maxFailedLogins is how often a client may fail to sign in on one stream (RFC 6120 §6.4.5).
 const maxFailedLogins = 5
 
-// signIn performs a SASL exchange that begins with <auth/> (RFC 6120 §6.4). After a failure the client can try again on the same stream.
+// signIn performs a SASL exchange that begins with <auth/> (RFC 6120 §6.4). After a failure the
+// client can try again on the same stream.
 func (st *xmlStream) signIn(ctx context.Context, el *element.Element) error {
 	if !st.maySignIn() {
 		return st.saslFailed(account.EncryptionNeeded)
 	}
+
 	x, err := st.srv.auth.Begin(el.Attr("mechanism"), st.remote)
 	if err != nil {
 		return st.saslError(err)
 	}
+
 	for {
 		response, err := decodeSASL(el)
 		if err != nil {
 			return st.saslFailed(account.IncorrectEncoding)
 		}
+
 		data, done, err := x.Next(ctx, response)
 		if err != nil {
 			return st.saslError(err)
@@ -41,9 +45,12 @@ func (st *xmlStream) signIn(ctx context.Context, el *element.Element) error {
 		if err := st.send(encodeSASL("challenge", data)); err != nil {
 			return err
 		}
-		if el, err = st.rd.Next(); err != nil {
+
+		el, err = st.rd.Next()
+		if err != nil {
 			return err
 		}
+
 		switch {
 		case el.Is(xmpp.NSSASL, "response"):
 		case el.Is(xmpp.NSSASL, "abort"):
@@ -56,7 +63,7 @@ func (st *xmlStream) signIn(ctx context.Context, el *element.Element) error {
 	}
 }
 
-// signedIn tells the client about its success, and starts the stream in which it binds a resource.
+// signedIn sends <success/> and restarts the stream.
 func (st *xmlStream) signedIn(login account.Login, data []byte) error {
 	st.login = login
 	if err := st.send(encodeSASL("success", data)); err != nil {
@@ -90,8 +97,8 @@ func (st *xmlStream) saslFailed(c account.Condition) error {
 	return nil
 }
 
-// decodeSASL returns the message within <auth/> or <response/>. An <auth/> without content has none, and "=" stands for an
-// empty message (RFC 6120 §6.4.2).
+// decodeSASL returns the message within <auth/> or <response/>. An <auth/> without content has
+// none, and "=" stands for an empty message (RFC 6120 §6.4.2).
 func decodeSASL(el *element.Element) ([]byte, error) {
 	text := el.Content()
 	if text == "" && el.Local == "auth" {

@@ -26,25 +26,28 @@ type Server struct {
 	direct   *tls.Config
 
 	unauthenticated *limit.Slots // streams that have not signed in
-	strangers       *limit.Slots // the same, by network
-	accounts        accountPaces
-	buffers         buffers
+	perNetwork      *limit.Slots // the same, by network
+	accounts        accountLimiters
+	buffers         bufferPool
 
 	mu       sync.Mutex
 	sessions map[string]*Session // bound, by ID
 }
 
-// Listener is a listening socket. Direct means that connections start with a TLS handshake (XEP-0368) instead of using STARTTLS.
+// Listener is a listening socket. Direct means that connections start with a TLS handshake
+// (XEP-0368) instead of using STARTTLS.
 type Listener struct {
 	net.Listener
 	Direct bool
 }
 
-// Run serves the listeners until ctx ends. Then it closes them, ends every stream with system-shutdown, and returns nil when
-// all have ended. If a listener fails, everything ends and Run returns the error.
+// Run serves the listeners until ctx ends. Then it closes them, ends every stream with
+// system-shutdown, and returns nil when all have ended. If a listener fails, everything ends and
+// Run returns the error.
 func (s *Server) Run(ctx context.Context, listeners ...Listener) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
+
 	var wg sync.WaitGroup
 	for _, l := range listeners {
 		wg.Go(func() {
@@ -53,10 +56,12 @@ func (s *Server) Run(ctx context.Context, listeners ...Listener) error {
 			}
 		})
 	}
+
 	<-ctx.Done()
 	for _, l := range listeners {
-		l.Close() // an error would be that it is closed
+		l.Close() // can only fail if already closed
 	}
+
 	wg.Wait()
 	if err := context.Cause(ctx); !errors.Is(err, context.Canceled) && !errors.Is(err, context.DeadlineExceeded) {
 		return err
@@ -64,7 +69,7 @@ func (s *Server) Run(ctx context.Context, listeners ...Listener) error {
 	return nil
 }
 
-// accept serves one listener. If file descriptors run out it waits.
+// accept runs a listener's accept loop. It backs off on temporary errors such as EMFILE.
 func (s *Server) accept(ctx context.Context, wg *sync.WaitGroup, l Listener) error {
 	for wait := time.Duration(0); ; {
 		conn, err := l.Accept()
@@ -73,57 +78,71 @@ func (s *Server) accept(ctx context.Context, wg *sync.WaitGroup, l Listener) err
 			wg.Go(func() { s.Serve(ctx, conn, l.Direct) })
 			continue
 		}
+
 		if ctx.Err() != nil {
 			return nil
 		}
+
 		var temporary interface{ Temporary() bool }
 		if !errors.As(err, &temporary) || !temporary.Temporary() {
 			return err
 		}
+
 		wait = min(max(2*wait, 5*time.Millisecond), time.Second)
 		s.log.Warn("xmpp connection not accepted", "err", err)
 		lifetime.Sleep(ctx, wait)
 	}
 }
 
-// Serve serves one connection until it ends, and closes it. When ctx ends, the stream ends with system-shutdown.
+// Serve serves one connection until it ends, and closes it. When ctx ends, the stream ends with
+// system-shutdown.
 func (s *Server) Serve(ctx context.Context, conn net.Conn, direct bool) {
 	defer conn.Close()
-	leave, ok := s.unauthenticated.Take("")
+	release, ok := s.unauthenticated.Take("")
 	if !ok {
 		s.log.Warn("too many xmpp streams before sign-in")
 		return
 	}
-	defer leave()
+	defer release()
+
 	network := remoteNetwork(conn)
-	leaveNetwork, ok := s.strangers.Take(network)
+	releaseNetwork, ok := s.perNetwork.Take(network)
 	if !ok {
 		s.log.Debug("too many xmpp streams before sign-in from one network", "network", network)
 		return
 	}
-	defer leaveNetwork()
+	defer releaseNetwork()
+
 	if tcp, ok := conn.(*net.TCPConn); ok {
-		tcp.SetKeepAliveConfig(net.KeepAliveConfig{Enable: true, Idle: 30 * time.Second, Interval: 10 * time.Second, Count: 3})
+		tcp.SetKeepAliveConfig(net.KeepAliveConfig{
+			Enable:   true,
+			Idle:     30 * time.Second,
+			Interval: 10 * time.Second,
+			Count:    3,
+		})
 	}
+
 	st := newStream(s, conn)
 	stop := context.AfterFunc(ctx, st.interrupt)
 	defer stop()
+
 	session, err := st.negotiate(ctx, direct)
 	if err != nil && !errors.Is(err, errResumed) {
 		st.fail(ctx, err)
 		return
 	}
-	leave()
-	leaveNetwork()
+
+	release()
+	releaseNetwork()
 	stop()
-	if session == nil { // an earlier one has taken over the connection
-		<-st.left
+	if session == nil { // a resumed session took over the connection
+		<-st.released
 		return
 	}
 	session.serve(ctx)
 }
 
-// remoteNetwork returns the network by which streams that haven't signed in are counted.
+// remoteNetwork returns the peer's network prefix, the key for limiting unauthenticated streams.
 func remoteNetwork(conn net.Conn) string {
 	if a, ok := conn.RemoteAddr().(*net.TCPAddr); ok {
 		return limit.Network(a.AddrPort().Addr()).String()

@@ -26,11 +26,12 @@ import (
 )
 
 func TestBindIsAnsweredAfterTheHandler(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	errs := []error{
 		errors.New("no quorum"),
 		&xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "disabled"},
 	}
+
 	var ids []string
 	h.bind = func(s Stream) error {
 		ids = append(ids, s.ID())
@@ -42,6 +43,7 @@ func TestBindIsAnsweredAfterTheHandler(t *testing.T) {
 		s.Grant(s.Resource() + "-2")
 		return s.Send(xmpp.Presence("", s.Bare(), s.JID()), nil) // must come after the answer
 	}
+
 	r := start(t, h, nil)
 	c := r.at("signed in")
 	bind := "<iq type='set' id='b'><bind xmlns='" + xmpp.NSBind + "'><resource>x</resource></bind></iq>"
@@ -51,19 +53,23 @@ func TestBindIsAnsweredAfterTheHandler(t *testing.T) {
 			t.Fatalf("got %s, want %s", iq, want)
 		}
 	}
+
 	c.Send(bind)
 	iq := c.Expect(xmpp.NSClient, "iq")
 	if jid := iq.Child(xmpp.NSBind, "bind").ChildText(xmpp.NSBind, "jid"); jid != "ana@desk.example/x-2" {
 		t.Errorf("bound as %s", jid)
 	}
+
 	c.Expect(xmpp.NSClient, "presence")
 	if ids[0] != ids[2] {
 		t.Error("a repeated request proposes another session")
 	}
+
 	s := h.session(t, 0)
 	if r.srv.Session(s.ID()) != s || len(r.srv.sessions) != 1 {
 		t.Error("the session is not found")
 	}
+
 	c.Send("</stream:stream>")
 	c.ExpectEnd()
 	<-s.Done()
@@ -73,17 +79,18 @@ func TestBindIsAnsweredAfterTheHandler(t *testing.T) {
 }
 
 func TestResources(t *testing.T) {
-	r := start(t, newScript(), nil)
+	r := start(t, newFakeHandler(), nil)
 	for _, tt := range []struct{ ask, want string }{
 		{"Büro PC", "Büro PC"}, {"a/b@c", "a/b@c"}, {"ａ", "ａ"}, {"", ""}, {string(make191()), ""},
 	} {
 		c := r.at("signed in")
 		c.Bind(tt.ask)
 		s := r.h.session(t, len(r.h.bound)-1)
-		if tt.want != "" && c.JID != "ana@desk.example/"+tt.want || tt.want == "" && len(s.Resource()) != 12 || s.JID() != c.JID {
+		if (tt.want != "" && c.JID != "ana@desk.example/"+tt.want) || (tt.want == "" && len(s.Resource()) != 12) || s.JID() != c.JID {
 			t.Errorf("asked for %q, got %s", tt.ask, c.JID)
 		}
 	}
+
 	c := r.at("signed in")
 	c.Send("<iq type='set' id='b'><bind xmlns='" + xmpp.NSBind + "'><resource>a\u2028b</resource></bind></iq>")
 	if iq := c.Expect(xmpp.NSClient, "iq"); xmpp.ReadError(iq) != stanza.BadRequest {
@@ -101,7 +108,7 @@ func make191() []byte {
 }
 
 func TestStreamLayerAnswers(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	r := start(t, h, nil)
 	c, s := r.login("x")
 	for _, tt := range []struct{ send, kind, condition string }{
@@ -120,6 +127,7 @@ func TestStreamLayerAnswers(t *testing.T) {
 			t.Errorf("%s: got %s", tt.send, el)
 		}
 	}
+
 	c.Send("<iq type='result' id='" + pingPrefix + "1'/><active xmlns='urn:xmpp:csi:0'/>\n \n<message from='ana@desk.example' id='m'/>")
 	c.Roundtrip("end")
 	if d := cmp.Diff([]string{"m", "end"}, h.seen()); d != "" {
@@ -131,7 +139,7 @@ func TestStreamLayerAnswers(t *testing.T) {
 }
 
 func TestOneAtATimeInOrder(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	var mu sync.Mutex
 	running := 0
 	h.stanza = func(_ context.Context, _ Stream, _ *element.Element, _ uint32) {
@@ -145,6 +153,7 @@ func TestOneAtATimeInOrder(t *testing.T) {
 		running--
 		mu.Unlock()
 	}
+
 	r := start(t, h, nil)
 	c, _ := r.login("x")
 	var want []string
@@ -153,14 +162,16 @@ func TestOneAtATimeInOrder(t *testing.T) {
 		want = append(want, id)
 		c.Send(xmpptest.Message("c1@chat.desk.example", id, "x"))
 	}
+
 	c.Roundtrip("end")
 	if d := cmp.Diff(append(want, "end"), h.seen()); d != "" {
-		t.Error(d)
+		t.Errorf("mismatch (-want +got):\n%s", d)
 	}
 }
 
 func TestCleanEndHandlesWhatWasSent(t *testing.T) {
-	h, g := newScript(), newGate()
+	h := newFakeHandler()
+	g := newGate()
 	h.stanza = g.stanza
 	r := start(t, h, nil)
 	c, s := r.login("x")
@@ -170,18 +181,21 @@ func TestCleanEndHandlesWhatWasSent(t *testing.T) {
 		<-g.entered
 		g.pass <- struct{}{}
 	}
+
 	if el := c.Next(); el.Attr("id") != "3" {
 		t.Errorf("got %s", el)
 	}
+
 	c.ExpectEnd()
 	<-s.Done()
 	if d := cmp.Diff([]string{"1", "2", "3"}, h.seen()); d != "" {
-		t.Error(d)
+		t.Errorf("mismatch (-want +got):\n%s", d)
 	}
 }
 
 func TestBrokenConnectionHandlesWhatWasSent(t *testing.T) {
-	h, g := newScript(), newGate()
+	h := newFakeHandler()
+	g := newGate()
 	h.stanza = g.stanza
 	r := start(t, h, nil)
 	c, s := r.login("x")
@@ -198,8 +212,8 @@ func TestBrokenConnectionHandlesWhatWasSent(t *testing.T) {
 	}
 }
 
-func TestCloseTellsAndEnds(t *testing.T) {
-	h := newScript()
+func TestCloseSendsStreamError(t *testing.T) {
+	h := newFakeHandler()
 	r := start(t, h, nil)
 	c, s := r.login("x")
 	c.Mute = true // an answered ping would confirm it
@@ -209,6 +223,7 @@ func TestCloseTellsAndEnds(t *testing.T) {
 	if el := c.Next(); el.Attr("id") != "last" {
 		t.Errorf("got %s", el)
 	}
+
 	c.ExpectStreamError(stream.Conflict.Err)
 	<-s.Done()
 	if h.acked != nil || h.ended != 1 {
@@ -217,7 +232,7 @@ func TestCloseTellsAndEnds(t *testing.T) {
 }
 
 func TestShutdown(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	r := start(t, h, nil)
 	c, s := r.login("x")
 	waiting := r.at("encrypted")
@@ -233,18 +248,19 @@ func TestShutdown(t *testing.T) {
 }
 
 func TestHandlerThatPanicsEndsOneSession(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	h.stanza = func(_ context.Context, _ Stream, el *element.Element, _ uint32) {
 		if el.Attr("id") == "boom" {
 			panic("boom")
 		}
 	}
+
 	r := start(t, h, nil)
 	c, s := r.login("x")
 	c.Send(xmpptest.Message("c1@chat.desk.example", "boom", "x"))
 	c.ExpectStreamError(stream.InternalServerError.Err)
 	<-s.Done()
-	r.works()
+	r.assertLoginWorks()
 }
 
 func TestOverflowEndsThatSessionAlone(t *testing.T) {
@@ -253,24 +269,28 @@ func TestOverflowEndsThatSessionAlone(t *testing.T) {
 		"bytes":   func(c *Config) { c.QueueBytes = 256 << 10 },
 	} {
 		t.Run(name, func(t *testing.T) {
-			h := newScript()
+			h := newFakeHandler()
 			r := start(t, h, func(c *Config) {
 				c.Write = time.Hour
 				change(c)
 			})
+
 			_, slow := r.login("slow") // it never reads
 			c, fast := r.login("fast")
 			big := xmpp.Message(xmpp.Chat, "c1@chat.desk.example", slow.JID(), "big", string(make191())+string(make([]byte, 16<<10)))
 			var err error
 			sent := 0
+
 			for err == nil && sent < 100_000 {
 				if err = slow.Send(big, sent); err == nil {
 					sent++
 				}
 			}
+
 			if err != ErrOverflow {
 				t.Fatalf("%v after %d", err, sent)
 			}
+
 			<-slow.Done()
 			if h.acked != nil || h.ended != 1 {
 				t.Errorf("%d acked of %d, ended %d", len(h.acked), sent, h.ended)
@@ -290,14 +310,17 @@ func pipe(t *testing.T, h Handler, change func(*Config)) *xmpptest.Client {
 	if change != nil {
 		change(&cfg)
 	}
+
 	auth, err := account.New(account.Config{Domain: domain, Secret: []byte("0123456789abcdef")}, newDevices(t, "ana"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	srv, err := NewServer(cfg, auth, h)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	here, there := net.Pipe()
 	go srv.Serve(t.Context(), there, false)
 	c := xmpptest.New(t, here, domain)
@@ -305,7 +328,7 @@ func pipe(t *testing.T, h Handler, change func(*Config)) *xmpptest.Client {
 	return c
 }
 
-func (h *script) pipeLogin(t *testing.T, change func(*Config)) (*xmpptest.Client, *Session) {
+func (h *fakeHandler) pipeLogin(t *testing.T, change func(*Config)) (*xmpptest.Client, *Session) {
 	t.Helper()
 	c := pipe(t, h, change)
 	c.Open()
@@ -316,7 +339,7 @@ func (h *script) pipeLogin(t *testing.T, change func(*Config)) (*xmpptest.Client
 	return c, h.bound[0].(*Session)
 }
 
-func TestNegotiationHasItsTime(t *testing.T) {
+func TestNegotiationTimeout(t *testing.T) {
 	for name, steps := range map[string]func(*xmpptest.Client){
 		"silent":     func(c *xmpptest.Client) {},
 		"opened":     func(c *xmpptest.Client) { c.Open() },
@@ -326,11 +349,12 @@ func TestNegotiationHasItsTime(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				begin := time.Now()
-				c := pipe(t, newScript(), nil)
+				c := pipe(t, newFakeHandler(), nil)
 				steps(c)
 				if name == "silent" {
 					c.ReadHeader()
 				}
+
 				c.ExpectStreamError(stream.ConnectionTimeout.Err)
 				if took := time.Since(begin); took != 30*time.Second {
 					t.Errorf("after %v", took)
@@ -342,10 +366,12 @@ func TestNegotiationHasItsTime(t *testing.T) {
 
 func TestKeepalivesDoNotProlongNegotiation(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := pipe(t, newScript(), nil)
+		c := pipe(t, newFakeHandler(), nil)
 		c.Open()
-		ticks, stopped := time.NewTicker(time.Second), make(chan struct{})
+		ticks := time.NewTicker(time.Second)
+		stopped := make(chan struct{})
 		defer func() { <-stopped }()
+
 		go func() {
 			defer close(stopped)
 			for range ticks.C {
@@ -354,6 +380,7 @@ func TestKeepalivesDoNotProlongNegotiation(t *testing.T) {
 				}
 			}
 		}()
+
 		begin := time.Now()
 		c.ExpectStreamError(stream.ConnectionTimeout.Err)
 		if took := time.Since(begin); took > 30*time.Second {
@@ -362,9 +389,9 @@ func TestKeepalivesDoNotProlongNegotiation(t *testing.T) {
 	})
 }
 
-func TestSilentClientIsAsked(t *testing.T) {
+func TestIdleClientIsPinged(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c, _ := newScript().pipeLogin(t, nil)
+		c, _ := newFakeHandler().pipeLogin(t, nil)
 		c.Mute = true
 		for range 3 { // one that answers stays
 			ping := c.Expect(xmpp.NSClient, "iq")
@@ -373,6 +400,7 @@ func TestSilentClientIsAsked(t *testing.T) {
 			}
 			c.Send(xmpp.Result(ping, nil).String())
 		}
+
 		begin := time.Now()
 		c.Expect(xmpp.NSClient, "iq")
 		c.ExpectStreamError(stream.ConnectionTimeout.Err)
@@ -384,7 +412,7 @@ func TestSilentClientIsAsked(t *testing.T) {
 
 func TestMissingAckIsNoticed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := newScript()
+		h := newFakeHandler()
 		c, s := h.pipeLogin(t, nil)
 		c.Send(enable)
 		c.Expect(xmpp.NSSM, "enabled")
@@ -397,6 +425,7 @@ func TestMissingAckIsNoticed(t *testing.T) {
 		if took := time.Since(begin); took < 30*time.Second || took > 42*time.Second {
 			t.Errorf("after %v", took)
 		}
+
 		<-s.Done()
 		if h.acked != nil {
 			t.Errorf("acked %v", h.acked)
@@ -404,9 +433,9 @@ func TestMissingAckIsNoticed(t *testing.T) {
 	})
 }
 
-func TestStuckSocketIsGivenUp(t *testing.T) {
+func TestWriteTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := newScript()
+		h := newFakeHandler()
 		_, s := h.pipeLogin(t, nil)
 		begin := time.Now()
 		s.Send(xmpp.Message(xmpp.Chat, "c1@chat.desk.example", s.JID(), "m", "x"), "m")
@@ -420,9 +449,9 @@ func TestStuckSocketIsGivenUp(t *testing.T) {
 	})
 }
 
-func TestStuckHandlerIsGivenUp(t *testing.T) {
+func TestDrainTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := newScript()
+		h := newFakeHandler()
 		h.stanza = func(ctx context.Context, _ Stream, _ *element.Element, _ uint32) { <-ctx.Done() }
 		c, s := h.pipeLogin(t, nil)
 		c.Send(xmpptest.Message("c1@chat.desk.example", "m", "x"))
@@ -437,12 +466,13 @@ func TestStuckHandlerIsGivenUp(t *testing.T) {
 
 func TestRates(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := newScript()
+		h := newFakeHandler()
 		c, _ := h.pipeLogin(t, func(c *Config) { c.StanzaRate, c.StanzaBurst = 10, 20 })
 		begin := time.Now()
 		for i := range 50 {
 			c.Send(xmpptest.Message("c1@chat.desk.example", strconv.Itoa(i), "x"))
 		}
+
 		synctest.Wait()
 		if took := time.Since(begin); took < 2*time.Second || took > 4*time.Second {
 			t.Errorf("50 stanzas took %v", took)
@@ -452,7 +482,7 @@ func TestRates(t *testing.T) {
 }
 
 func TestDirectTLS(t *testing.T) {
-	r := start(t, newScript(), nil)
+	r := start(t, newFakeHandler(), nil)
 	for name, protos := range map[string][]string{"without ALPN": nil, "xmpp-client": {"xmpp-client"}, "one of several": {"h2", "xmpp-client"}} {
 		t.Run(name, func(t *testing.T) {
 			cfg := r.client.Clone()
@@ -462,34 +492,39 @@ func TestDirectTLS(t *testing.T) {
 			if f := c.Open(); f.Child(xmpp.NSStartTLS, "starttls") != nil || f.Child(xmpp.NSSASL, "mechanisms") == nil {
 				t.Errorf("features %s", f)
 			}
+
 			c.Plain("ana", password)
 			c.Restart()
 			c.Bind("x")
 		})
 	}
+
 	cfg := r.client.Clone()
 	cfg.NextProtos = []string{"h2"}
 	if conn, err := tls.Dial("tcp", r.direct, cfg); err == nil {
 		conn.Close()
 		t.Error("another protocol was let in")
 	}
+
 	plain := xmpptest.Dial(t, r.direct, domain)
 	plain.Send(xmpptest.Header(domain))
 	if n, err := plain.Conn.Read(make([]byte, 100)); err == nil && n > 7 { // at most a TLS alert
 		t.Errorf("%d bytes to a client without TLS", n)
 	}
-	r.works()
+	r.assertLoginWorks()
 }
 
 func TestTooManyStreamsBeforeSignIn(t *testing.T) {
-	r := start(t, newScript(), func(c *Config) { c.MaxStreams = 8 })
-	a, b := r.dial(), r.dial()
+	r := start(t, newFakeHandler(), func(c *Config) { c.MaxStreams = 8 })
+	a := r.dial()
+	b := r.dial()
 	a.Open()
 	b.Open()
 	c := r.dial()
 	if _, err := c.Conn.Read(make([]byte, 1)); err == nil {
 		t.Error("a third stream from one network was opened")
 	}
+
 	elsewhere := r.dialFrom("127.7.7.7")
 	elsewhere.Open()
 	a.Conn.Close()
@@ -498,10 +533,11 @@ func TestTooManyStreamsBeforeSignIn(t *testing.T) {
 }
 
 func TestManyLogins(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	r := start(t, h, nil)
 	const clients = 200
 	var wg sync.WaitGroup
+
 	for i := range clients {
 		wg.Go(func() {
 			c := r.dial()
@@ -514,6 +550,7 @@ func TestManyLogins(t *testing.T) {
 			c.ExpectEnd()
 		})
 	}
+
 	wg.Wait()
 	h.await(t, func() bool { return h.ended == clients })
 	slices.Sort(h.stanzas)

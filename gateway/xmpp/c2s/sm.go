@@ -16,33 +16,35 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// unackedFactor limits the stanzas that a client hasn't acknowledged, as a multiple of the queue's length.
+// unackedFactor limits the stanzas that a client hasn't acknowledged, as a multiple of the queue's
+// length.
 const unackedFactor = 4
 
-// management is the state of a session's stream management (XEP-0198). Guarded by Session.mu. Its counters run modulo 2^32.
-type management struct {
-	on bool
+// smState is a session's stream management state (XEP-0198). Counters wrap at 2^32. Guarded by
+// Session.mu.
+type smState struct {
+	enabled bool
 
 	received    uint32 // stanzas read since <enable/>
-	finished    uint32 // those that the handler has finished: the value of <a/>
+	handled     uint32 // stanzas handled: the h of our <a/>
 	ackRequests int    // number of <r/> without an answer yet
-	ackDue      bool   // more stanzas are finished than the client was told
+	ackDue      bool   // handled has advanced since our last <a/>
 
-	sent   uint32      // stanzas written since <enabled/>
-	acked  uint32      // those that the client has acknowledged
-	tokens []sentToken // of unacknowledged stanzas; most stanzas have none
-	asked  time.Time   // when the client was asked for an <a/> that hasn't arrived
-	pinged time.Time
+	sent           uint32      // stanzas written since <enabled/>
+	acked          uint32      // those that the client has acknowledged
+	tokens         []sentToken // of unacknowledged stanzas; most stanzas have none
+	ackRequestedAt time.Time   // when the outstanding <r/> was sent
+	pingedAt       time.Time
 
-	resumable bool         // the client may return on another connection
-	parked    bool         // there is no connection at the moment
-	kept      []byte       // the unacknowledged stanzas, if resumable
-	sizes     []keptStanza // of these stanzas
-	replay    []byte       // to write first
+	resumable      bool            // the client requested resumption
+	detached       bool            // waiting for the client to resume
+	unackedXML     []byte          // the unacknowledged stanzas, if resumable
+	unackedStanzas []unackedStanza // one per stanza in unackedXML
+	replay         []byte          // written first after resuming
 }
 
-// keptStanza is the size of an unacknowledged stanza, and its time as in item.
-type keptStanza struct {
+// unackedStanza describes a stanza in unackedXML. See item for the fields.
+type unackedStanza struct {
 	size int
 	at   time.Time
 }
@@ -53,11 +55,12 @@ type sentToken struct {
 	token any
 }
 
-// write records that a stanza is being written.
-func (m *management) write(stanza []byte, token any, at time.Time) {
+// recordSent records that a stanza is being written.
+func (m *smState) recordSent(stanza []byte, token any, at time.Time) {
 	m.sent++
 	if m.resumable {
-		m.kept, m.sizes = append(m.kept, stanza...), append(m.sizes, keptStanza{len(stanza), at})
+		m.unackedXML = append(m.unackedXML, stanza...)
+		m.unackedStanzas = append(m.unackedStanzas, unackedStanza{len(stanza), at})
 	}
 	if token != nil {
 		m.tokens = append(m.tokens, sentToken{m.sent, token})
@@ -65,77 +68,90 @@ func (m *management) write(stanza []byte, token any, at time.Time) {
 }
 
 // unacked returns the number of stanzas that were written but not acknowledged.
-func (m *management) unacked() uint32 { return m.sent - m.acked }
+func (m *smState) unacked() uint32 { return m.sent - m.acked }
 
 // ack returns the tokens of the next n stanzas, which the client has acknowledged.
-func (m *management) ack(n uint32) (tokens []any) {
+func (m *smState) ack(n uint32) (tokens []any) {
 	i := 0
 	for ; i < len(m.tokens) && m.tokens[i].num-m.acked <= n; i++ {
 		tokens = append(tokens, m.tokens[i].token)
 	}
+
 	m.acked += n
 	if m.resumable {
-		m.forget(int(n))
+		m.discard(int(n))
 	}
-	if m.tokens = slices.Delete(m.tokens, 0, i); len(m.tokens) == 0 {
+
+	m.tokens = slices.Delete(m.tokens, 0, i)
+	if len(m.tokens) == 0 {
 		m.tokens = nil
 	}
 	return tokens
 }
 
-// forget drops the oldest n of the kept stanzas.
-func (m *management) forget(n int) {
+// discard drops the n oldest stanzas from the resend buffer.
+func (m *smState) discard(n int) {
 	size := 0
-	for _, x := range m.sizes[:n] {
+	for _, x := range m.unackedStanzas[:n] {
 		size += x.size
 	}
-	if n == len(m.sizes) {
-		m.kept, m.sizes = nil, nil
+
+	if n == len(m.unackedStanzas) {
+		m.unackedXML = nil
+		m.unackedStanzas = nil
 		return
 	}
-	m.kept, m.sizes = slices.Delete(m.kept, 0, size), slices.Delete(m.sizes, 0, n)
+
+	m.unackedXML = slices.Delete(m.unackedXML, 0, size)
+	m.unackedStanzas = slices.Delete(m.unackedStanzas, 0, n)
 }
 
 // appendRequest asks the client for an <a/>.
-func (m *management) appendRequest(b []byte) []byte {
-	if m.asked.IsZero() {
-		m.asked = time.Now()
+func (m *smState) appendRequest(b []byte) []byte {
+	if m.ackRequestedAt.IsZero() {
+		m.ackRequestedAt = time.Now()
 	}
 	return append(b, "<r xmlns='urn:xmpp:sm:3'/>"...)
 }
 
-func (m *management) appendAcks(b []byte) []byte {
+func (m *smState) appendAcks(b []byte) []byte {
 	if m.ackDue {
 		m.ackRequests = max(m.ackRequests, 1)
 	}
+
 	for ; m.ackRequests > 0; m.ackRequests-- {
 		b = append(b, "<a xmlns='urn:xmpp:sm:3' h='"...)
-		b = strconv.AppendUint(b, uint64(m.finished), 10)
+		b = strconv.AppendUint(b, uint64(m.handled), 10)
 		b = append(b, "'/>"...)
 	}
+
 	m.ackDue = false
 	return b
 }
 
-// manage processes an element of stream management from the client. It runs in the reader's goroutine, so it also works while a
-// stanza waits for its commit.
-func (s *Session) manage(el *element.Element) error {
+// handleSM handles a stream management element. It runs on the reader goroutine, so acks flow even
+// while a stanza waits for its commit.
+func (s *Session) handleSM(el *element.Element) error {
 	if el.Local == "a" {
-		return s.acknowledged(el)
+		return s.handleAck(el)
 	}
+
 	s.mu.Lock()
-	defer s.signal()
+	defer s.wakeWriter()
 	defer s.mu.Unlock()
+
 	switch {
-	case el.Local == "enable" && !s.sm.on:
+	case el.Local == "enable" && !s.sm.enabled:
 		s.enable(el)
-	case el.Local == "r" && s.sm.on:
-		if s.sm.ackRequests++; s.sm.ackRequests > s.srv.cfg.QueueStanzas {
+	case el.Local == "r" && s.sm.enabled:
+		s.sm.ackRequests++
+		if s.sm.ackRequests > s.srv.cfg.QueueStanzas {
 			return withText(stream.PolicyViolation, "too many requests")
 		}
 	default:
-		s.nonza(smFailed(stanza.UnexpectedRequest))
+		s.queueNonza(smFailed(stanza.UnexpectedRequest))
 	}
+
 	return nil
 }
 
@@ -144,34 +160,36 @@ func (s *Session) enable(el *element.Element) {
 	enabled := element.New(xmpp.NSSM, "enabled").Set("id", s.id)
 	if r := el.Attr("resume"); r == "true" || r == "1" {
 		s.sm.resumable = true
-		enabled.Set("resume", "true").Set("max", strconv.Itoa(int(resumeTime.Seconds())))
+		enabled.Set("resume", "true").Set("max", strconv.Itoa(int(resumeTimeout.Seconds())))
 	}
-	s.nonza(enabled)
-	s.sm.on = true
+	s.queueNonza(enabled)
+	s.sm.enabled = true
 }
 
-// acknowledged processes <a/> from the client.
-func (s *Session) acknowledged(el *element.Element) error {
+// handleAck processes <a/> from the client.
+func (s *Session) handleAck(el *element.Element) error {
 	h, err := strconv.ParseUint(el.Attr("h"), 10, 32)
 	if err != nil {
 		return withText(stream.BadFormat, "an ack needs its h")
 	}
+
 	s.mu.Lock()
 	n := uint32(h) - s.sm.acked
-	if !s.sm.on || n > s.sm.unacked() {
+	if !s.sm.enabled || n > s.sm.unacked() {
 		sent := s.sm.sent
 		s.mu.Unlock()
-		return tooHigh(uint32(h), sent)
+		return handledCountTooHigh(uint32(h), sent)
 	}
+
 	tokens := s.sm.ack(n)
-	s.sm.asked = time.Time{}
+	s.sm.ackRequestedAt = time.Time{}
 	s.mu.Unlock()
 	s.acked(tokens)
 	return nil
 }
 
-// tooHigh returns the error for a client that acknowledges more than was ever sent (XEP-0198 §4).
-func tooHigh(h, sent uint32) stream.Error {
+// handledCountTooHigh returns the error for a client that acknowledges more than was ever sent (XEP-0198 §4).
+func handledCountTooHigh(h, sent uint32) stream.Error {
 	detail := xmlstream.Wrap(nil, xml.StartElement{
 		Name: xml.Name{Space: xmpp.NSSM, Local: "handled-count-too-high"},
 		Attr: []xml.Attr{
@@ -182,15 +200,16 @@ func tooHigh(h, sent uint32) stream.Error {
 	return withText(stream.UndefinedCondition, "more acknowledged than sent").ApplicationError(detail)
 }
 
-// finished records that the handler has finished a stanza.
-func (s *Session) finished(num uint32) {
+// markHandled records that the handler has finished a stanza.
+func (s *Session) markHandled(num uint32) {
 	if num == 0 {
 		return
 	}
 	s.mu.Lock()
-	s.sm.finished, s.sm.ackDue = num, true
+	s.sm.handled = num
+	s.sm.ackDue = true
 	s.mu.Unlock()
-	s.signal()
+	s.wakeWriter()
 }
 
 func smFailed(c stanza.Condition) *element.Element {

@@ -49,8 +49,9 @@ func (g gate) stanza(ctx context.Context, _ Stream, el *element.Element, _ uint3
 	}
 }
 
-func TestAcksSayWhatIsFinished(t *testing.T) {
-	h, g := newScript(), newGate()
+func TestAcksCountHandledStanzas(t *testing.T) {
+	h := newFakeHandler()
+	g := newGate()
 	h.stanza = g.stanza
 	r := start(t, h, nil)
 	c, s := r.login("x")
@@ -61,6 +62,7 @@ func TestAcksSayWhatIsFinished(t *testing.T) {
 	if en.Attr("id") != s.ID() || en.Attr("resume") != "true" || en.Attr("max") != "300" {
 		t.Fatalf("enabled: %s", en)
 	}
+
 	c.Send(xmpptest.Message("c1@chat.desk.example", "one", "1") + xmpptest.Message("c1@chat.desk.example", "two", "2") + request)
 	expectAck(c, "0") // at once, though nothing is finished
 	g.pass <- struct{}{}
@@ -77,15 +79,16 @@ func TestAcksSayWhatIsFinished(t *testing.T) {
 	expectAck(c, "2")
 	h.await(t, func() bool { return len(h.stanzas) == 3 })
 	if d := cmp.Diff([]string{"before", "one", "two"}, h.stanzas); d != "" {
-		t.Error(d)
+		t.Errorf("mismatch (-want +got):\n%s", d)
 	}
+
 	if d := cmp.Diff([]uint32{0, 1, 2}, h.nums); d != "" {
-		t.Error(d)
+		t.Errorf("mismatch (-want +got):\n%s", d)
 	}
 }
 
 func TestAckedTokens(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	r := start(t, h, nil)
 	c, s := r.login("x")
 	msg := func(id string) *element.Element {
@@ -112,7 +115,7 @@ func TestAckedTokens(t *testing.T) {
 	c.Conn.Close()
 	h.await(t, func() bool { return h.ended == 1 })
 	if d := cmp.Diff([]any{1, 2, 3}, h.acked); d != "" {
-		t.Error(d)
+		t.Errorf("mismatch (-want +got):\n%s", d)
 	}
 	<-s.Done()
 	if err := s.Send(msg("late"), 6); err != ErrClosed {
@@ -120,12 +123,14 @@ func TestAckedTokens(t *testing.T) {
 	}
 }
 
-// Without stream management a client has what was written before a ping that it answered. There is one ping at a time.
+// Without stream management a client has what was written before a ping that it answered. There is
+// one ping at a time.
 func TestAPingConfirmsWhatWasWritten(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	r := start(t, h, nil)
 	c, s := r.login("x")
 	c.Mute = true
+
 	send := func(id string) {
 		t.Helper()
 		s.Send(xmpp.Message(xmpp.Chat, "c1@chat.desk.example", s.JID(), id, "hello"), id)
@@ -133,6 +138,7 @@ func TestAPingConfirmsWhatWasWritten(t *testing.T) {
 			t.Fatalf("got %s", el)
 		}
 	}
+
 	send("1")
 	ping := c.Expect(xmpp.NSClient, "iq")
 	send("2")
@@ -151,13 +157,15 @@ func TestAPingConfirmsWhatWasWritten(t *testing.T) {
 	c.Conn.Close()
 	h.await(t, func() bool { return h.ended == 1 })
 	if d := cmp.Diff([]any{"1", "2", "3"}, h.acked); d != "" {
-		t.Error(d)
+		t.Errorf("mismatch (-want +got):\n%s", d)
 	}
 }
 
-// A client whose connection broke goes on where it was: nothing that either side sent is missing, and nothing comes twice.
-func TestASessionGoesOnWithAnotherConnection(t *testing.T) {
-	h, g := newScript(), newGate()
+// A client whose connection broke goes on where it was: nothing that either side sent is missing,
+// and nothing comes twice.
+func TestSessionResumption(t *testing.T) {
+	h := newFakeHandler()
+	g := newGate()
 	h.stanza = g.stanza
 	r := start(t, h, nil)
 	c, s := r.login("x")
@@ -195,11 +203,13 @@ func TestASessionGoesOnWithAnotherConnection(t *testing.T) {
 		if el := again.Expect(xmpp.NSSM, "resumed"); el.Attr("h") != fmt.Sprint(2+i) || el.Attr("previd") != s.ID() {
 			t.Fatalf("got %s", el)
 		}
+
 		for _, id := range []string{"2", "3"}[i:] {
 			if el := again.Skip(xmpp.NSClient, "message"); el.Attr("id") != id {
 				t.Fatalf("got %s, want %s", el, id)
 			}
 		}
+
 		again.Roundtrip(fmt.Sprint("ping", i))
 		if i == 1 {
 			again.Send(ack(5) + "</stream:stream>") // three messages and two answers
@@ -213,23 +223,23 @@ func TestASessionGoesOnWithAnotherConnection(t *testing.T) {
 	}
 }
 
-func TestTooHighAnAck(t *testing.T) {
+func TestHandledCountTooHigh(t *testing.T) {
 	for name, send := range map[string]string{"too high": enable + ack(1), "not enabled": ack(0)} {
 		t.Run(name, func(t *testing.T) {
-			r := start(t, newScript(), nil)
+			r := start(t, newFakeHandler(), nil)
 			c, _ := r.login("x")
 			c.Send(send)
 			e := c.ExpectStreamError(stream.UndefinedCondition.Err)
 			if e.Child(xmpp.NSSM, "handled-count-too-high") == nil {
 				t.Errorf("got %s", e)
 			}
-			r.works()
+			r.assertLoginWorks()
 		})
 	}
 }
 
 func TestStreamManagementOutOfPlace(t *testing.T) {
-	r := start(t, newScript(), nil)
+	r := start(t, newFakeHandler(), nil)
 	c := r.at("signed in")
 	unexpected := func() {
 		t.Helper()
@@ -237,6 +247,7 @@ func TestStreamManagementOutOfPlace(t *testing.T) {
 			t.Fatalf("got %s", f)
 		}
 	}
+
 	c.Send(enable) // before bind
 	unexpected()
 	c.Bind("x")
@@ -250,11 +261,12 @@ func TestStreamManagementOutOfPlace(t *testing.T) {
 	unexpected()
 	c.Send("<a xmlns='urn:xmpp:sm:3' h='nonsense'/>")
 	c.ExpectStreamError(stream.BadFormat.Err)
-	r.works()
+	r.assertLoginWorks()
 }
 
-func TestResumeSaysWhatWasHandled(t *testing.T) {
-	h, g := newScript(), newGate()
+func TestFailedResumeReportsHandledCount(t *testing.T) {
+	h := newFakeHandler()
+	g := newGate()
 	h.stanza = g.stanza
 	r := start(t, h, nil)
 	c, s := r.login("x")
@@ -282,8 +294,8 @@ func TestResumeSaysWhatWasHandled(t *testing.T) {
 	again.Bind("x")
 }
 
-func TestNobodyResumesForAnother(t *testing.T) {
-	h := newScript()
+func TestResumeRequiresSameAccount(t *testing.T) {
+	h := newFakeHandler()
 	r := start(t, h, nil)
 	_, s := r.login("x")
 	c := r.at("encrypted")
@@ -293,25 +305,28 @@ func TestNobodyResumesForAnother(t *testing.T) {
 	if f := c.Expect(xmpp.NSSM, "failed"); f.Attr("h") != "" {
 		t.Errorf("got %s", f)
 	}
+
 	if err := s.Send(xmpp.Presence("", s.Bare(), s.JID()), nil); err != nil {
 		t.Errorf("ana's session: %v", err)
 	}
 }
 
 func TestUnacknowledgedIsBounded(t *testing.T) {
-	h := newScript()
+	h := newFakeHandler()
 	r := start(t, h, func(c *Config) { c.QueueStanzas = 8 })
 	c, s := r.login("x")
 	c.Send(enable)
 	c.Expect(xmpp.NSSM, "enabled")
 	p := xmpp.Presence("", s.Bare(), s.JID())
+
 	for range unackedFactor * 8 {
 		if err := s.Send(p, nil); err != nil {
 			t.Fatal(err)
 		}
 		c.Expect(xmpp.NSClient, "presence")
 	}
+
 	s.Send(p, nil)
 	c.ExpectStreamError(stream.PolicyViolation.Err)
-	r.works()
+	r.assertLoginWorks()
 }

@@ -19,32 +19,35 @@ import (
 // Subprotocol is the WebSocket subprotocol of XMPP (RFC 7395 §3.1).
 const Subprotocol = "xmpp"
 
-// encrypted is a connection that needs no TLS of its own: the layer below is encrypted, or doesn't leave the machine.
-type encrypted struct {
+// secureConn marks a connection that needs no STARTTLS, because its transport is encrypted or
+// local.
+type secureConn struct {
 	net.Conn
 	remote net.Addr
 }
 
 // RemoteAddr implements net.Conn.
-func (c encrypted) RemoteAddr() net.Addr { return c.remote }
+func (c secureConn) RemoteAddr() net.Addr { return c.remote }
 
-// ServeWebSocket is Serve for a client that sends each element in its own message (RFC 7395). The caller has accepted the
-// handshake from remote, over an encrypted connection or on this machine.
+// ServeWebSocket is like Serve, for XMPP over WebSocket (RFC 7395). The caller must have accepted
+// the handshake over TLS or loopback.
 func (s *Server) ServeWebSocket(ctx context.Context, ws *websocket.Conn, remote net.Addr) {
-	near, far := net.Pipe()
+	streamSide, socketSide := net.Pipe()
 	ws.SetReadLimit(int64(s.cfg.After.Bytes))
 	reading, stop := context.WithCancel(context.WithoutCancel(ctx))
-	var both sync.WaitGroup
-	both.Go(func() {
-		defer far.Close()
-		receiveFrames(reading, ws, far)
+	var wg sync.WaitGroup
+	wg.Go(func() {
+		defer socketSide.Close()
+		receiveFrames(reading, ws, socketSide)
 	})
-	both.Go(func() {
+
+	wg.Go(func() {
 		defer stop()
-		s.sendFrames(reading, ws, far)
+		s.sendFrames(reading, ws, socketSide)
 	})
-	s.Serve(ctx, encrypted{near, remote}, false)
-	both.Wait()
+
+	s.Serve(ctx, secureConn{streamSide, remote}, false)
+	wg.Wait()
 	_ = ws.CloseNow()
 }
 
@@ -55,22 +58,25 @@ func receiveFrames(ctx context.Context, ws *websocket.Conn, to net.Conn) {
 		if err != nil || kind != websocket.MessageText {
 			return
 		}
+
 		if bytes.Contains(data, []byte(xmpp.NSFraming)) {
 			if el, err := element.Parse(data, element.Limits{}); err == nil && el.Space == xmpp.NSFraming {
 				data = streamTag(el)
 			}
 		}
+
 		if _, err := to.Write(data); err != nil {
 			return
 		}
 	}
 }
 
-// streamTag returns the stream's start or end tag that <open/> or <close/> stands for.
+// streamTag converts <open/> or <close/> to the equivalent stream tag.
 func streamTag(el *element.Element) []byte {
 	if el.Local == "close" {
 		return []byte("</stream:stream>")
 	}
+
 	b := []byte("<stream:stream xmlns='jabber:client' xmlns:stream='" + xmpp.NSStream + "'")
 	for _, name := range []string{"to", "from", "version"} {
 		if v := el.Attr(name); v != "" {
@@ -88,16 +94,20 @@ func (s *Server) sendFrames(ctx context.Context, ws *websocket.Conn, from net.Co
 		defer cancel()
 		return ws.Write(ctx, websocket.MessageText, data)
 	}
+
 	rd := element.NewReader(from, element.Limits{Bytes: s.cfg.QueueBytes, Elements: s.cfg.QueueBytes})
 	for {
 		root, _, err := rd.Open()
 		if err != nil {
 			return
 		}
-		root.Space, root.Local = xmpp.NSFraming, "open"
+
+		root.Space = xmpp.NSFraming
+		root.Local = "open"
 		if send(element.AppendXML(nil, root, "")) != nil {
 			return
 		}
+
 		for restart := false; !restart; {
 			el, err := rd.Next()
 			if errors.Is(err, element.ErrEnd) {
@@ -105,17 +115,19 @@ func (s *Server) sendFrames(ctx context.Context, ws *websocket.Conn, from net.Co
 				_ = ws.Close(websocket.StatusNormalClosure, "")
 				return
 			}
+
 			if err != nil || send(frame(el)) != nil {
 				return
 			}
 			restart = el.Is(xmpp.NSSASL, "success")
 		}
+
 		rd.Restart()
 	}
 }
 
-// frame returns an element as a document of its own. Elements of the stream namespace keep their prefix, since some clients
-// look for it.
+// frame serialises el as a standalone document. Stream-level elements keep their prefix, which some
+// clients require.
 func frame(el *element.Element) []byte {
 	if el.Space != xmpp.NSStream {
 		return element.AppendXML(nil, el, "")
