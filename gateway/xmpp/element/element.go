@@ -2,9 +2,9 @@
 
 // Package element reads and writes the XML of XMPP streams as small trees.
 //
-// Reader reads one stanza at a time from a connection. It refuses what RFC 6120 §11 forbids (comments, processing instructions,
-// DTDs, entities) and whatever is larger or deeper than its limits, before it takes up memory. Element is the tree. AppendXML
-// writes a tree to a reused buffer without allocating.
+// Reader parses one stanza at a time into an Element. It rejects what RFC 6120 §11 forbids
+// (comments, processing instructions, DTDs and entities), and enforces size and depth limits while
+// reading. AppendXML serialises a tree into a reusable buffer without allocating.
 package element
 
 import (
@@ -16,26 +16,28 @@ import (
 // NSXML is the namespace that the prefix xml is always bound to (xml:lang).
 const NSXML = "http://www.w3.org/XML/1998/namespace"
 
-// Attr is an attribute. Space is "" for one without prefix. Namespace declarations are never attributes here.
+// Attr is an attribute. Space is empty if it has no prefix. Namespace declarations are not
+// represented as attributes.
 type Attr struct {
 	Space, Local, Value string
 }
 
-// Node is one piece of an element's content: a child element when Element is set, otherwise a run of text.
+// Node is one piece of an element's content: a child element when Element is set, otherwise a run
+// of text.
 type Node struct {
 	Element *Element
 	Text    string
 }
 
-// Element is an XML element with its content in order. Space is the namespace itself, not a prefix; "" means that the
-// element is in no namespace (it does not mean "as the parent").
+// Element is an XML element. Space is the namespace URI, not a prefix. An empty Space means no
+// namespace; it is not inherited from the parent.
 type Element struct {
 	Space, Local string
 	Attrs        []Attr
 	Children     []Node
 }
 
-// New returns an empty element of a namespace.
+// New returns an empty element.
 func New(space, local string) *Element {
 	return &Element{Space: space, Local: local}
 }
@@ -50,17 +52,18 @@ func (e *Element) Is(space, local string) bool {
 	return e != nil && e.Local == local && e.Space == space
 }
 
-// Attr returns the value of the attribute without namespace, or "".
+// Attr returns the value of an unprefixed attribute, or "".
 func (e *Element) Attr(local string) string {
 	v, _ := e.Lookup("", local)
 	return v
 }
 
-// Lookup returns the value of an attribute and whether it is there.
+// Lookup returns an attribute's value and whether it is present.
 func (e *Element) Lookup(space, local string) (value string, ok bool) {
 	if e == nil {
 		return "", false
 	}
+
 	for i := range e.Attrs {
 		if a := &e.Attrs[i]; a.Local == local && a.Space == space {
 			return a.Value, true
@@ -69,12 +72,12 @@ func (e *Element) Lookup(space, local string) (value string, ok bool) {
 	return "", false
 }
 
-// Set sets the attribute without namespace, or removes it when value is "". It returns e.
+// Set sets an unprefixed attribute, or removes it if value is empty. It returns e.
 func (e *Element) Set(local, value string) *Element {
 	return e.SetIn("", local, value)
 }
 
-// SetIn sets an attribute of a namespace (NSXML for xml:lang), or removes it when value is "". It returns e.
+// SetIn is like Set, for a namespaced attribute such as xml:lang.
 func (e *Element) SetIn(space, local, value string) *Element {
 	for i := range e.Attrs {
 		if a := &e.Attrs[i]; a.Local == local && a.Space == space {
@@ -86,6 +89,7 @@ func (e *Element) SetIn(space, local, value string) *Element {
 			return e
 		}
 	}
+
 	if value != "" {
 		e.Attrs = append(e.Attrs, Attr{Space: space, Local: local, Value: value})
 	}
@@ -111,11 +115,13 @@ func (e *Element) AddText(text string) *Element {
 		e.Children[n-1].Text += text
 		return e
 	}
+
 	e.Children = append(e.Children, Node{Text: text})
 	return e
 }
 
-// Remove removes every child element of this name. An element that shares the content with e keeps them.
+// Remove removes all children with the given name. Other elements that share the Children slice are
+// unaffected.
 func (e *Element) Remove(space, local string) {
 	if e.Child(space, local) != nil {
 		e.Children = slices.DeleteFunc(slices.Clone(e.Children), func(n Node) bool { return n.Element.Is(space, local) })
@@ -147,7 +153,8 @@ func (e *Element) Named(space, local string) iter.Seq[*Element] {
 	}
 }
 
-// Child returns the first child element of this name, or nil. It may be called on nil, so that look-ups chain.
+// Child returns the first child element of this name, or nil. It may be called on nil, so that
+// look-ups chain.
 func (e *Element) Child(space, local string) *Element {
 	for c := range e.Elements() {
 		if c.Is(space, local) {
@@ -173,6 +180,7 @@ func (e *Element) Content() string {
 	if len(e.Children) == 1 {
 		return e.Children[0].Text
 	}
+
 	var b strings.Builder
 	for i := range e.Children {
 		b.WriteString(e.Children[i].Text)
@@ -185,7 +193,7 @@ func (e *Element) ChildText(space, local string) string {
 	return e.Child(space, local).Content()
 }
 
-// Copy returns a copy that shares nothing with e.
+// Copy returns a deep copy of e.
 func (e *Element) Copy() *Element {
 	if e == nil {
 		return nil
@@ -197,7 +205,7 @@ func (e *Element) Copy() *Element {
 	return c
 }
 
-// String returns the element as a document of its own. It is for stored XML, logs at trace level and tests.
+// String serialises e as a standalone document.
 func (e *Element) String() string {
 	return string(AppendXML(nil, e, ""))
 }

@@ -4,7 +4,7 @@ package element
 
 import "errors"
 
-// Kind says what is wrong with the XML. The values are the stream errors of RFC 6120 §4.9.3 that the peer is sent.
+// Kind classifies an Error. Its values are stream error conditions (RFC 6120 §4.9.3).
 type Kind string
 
 // The kinds of bad XML.
@@ -15,7 +15,8 @@ const (
 	Encoding   Kind = "unsupported-encoding" // declared as anything but UTF-8
 )
 
-// Error is bad input. Reason is for logs and the peer; it never quotes what was read.
+// Error describes invalid XML. Reason never quotes the input, so it is safe to log and to send to
+// the peer.
 type Error struct {
 	Kind   Kind
 	Reason string

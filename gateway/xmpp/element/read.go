@@ -28,14 +28,19 @@ func DefaultLimits() Limits {
 
 func (l Limits) withDefaults() Limits {
 	d := DefaultLimits()
-	return Limits{Bytes: cmp.Or(l.Bytes, d.Bytes), Depth: cmp.Or(l.Depth, d.Depth), Attrs: cmp.Or(l.Attrs, d.Attrs), Elements: cmp.Or(l.Elements, d.Elements)}
+	return Limits{
+		Bytes:    cmp.Or(l.Bytes, d.Bytes),
+		Depth:    cmp.Or(l.Depth, d.Depth),
+		Attrs:    cmp.Or(l.Attrs, d.Attrs),
+		Elements: cmp.Or(l.Elements, d.Elements),
+	}
 }
 
-// largeStanza is the size in bytes from which on the tokenizer's buffers aren't reused.
+// largeStanza is the size in bytes above which the tokenizer's buffers are discarded after use.
 const largeStanza = 4 << 10
 
-// Reader reads stanzas from a stream. It must not be used concurrently. Errors of the connection are returned unchanged, all
-// others are an *Error. After an error only Restart is possible, provided that the connection works.
+// Reader reads stanzas from a stream. It is not safe for concurrent use. I/O errors are returned
+// unchanged, and all others as *Error. After a parse error, only Restart may be called.
 type Reader struct {
 	in     input
 	dec    *xml.Decoder
@@ -56,24 +61,29 @@ func NewReader(r io.Reader, limits Limits) *Reader {
 // SetLimits changes the limits, starting with the next stanza.
 func (r *Reader) SetLimits(l Limits) { r.limits = l.withDefaults() }
 
-// Size returns the bytes of the stanza that Next returned last.
+// Size returns the size in bytes of the last stanza that Next returned.
 func (r *Reader) Size() int { return r.in.count }
 
-// Restart starts a new document with the next byte, as after SASL (RFC 6120 §6.4.6). Bytes that were read ahead are kept.
+// Restart starts a new document with the next byte, as after SASL (RFC 6120 §6.4.6). Bytes that
+// were read ahead are kept.
 func (r *Reader) Restart() {
-	r.refresh()
-	r.scope, r.open, r.prolog = r.scope[:0], false, true
+	r.resetDecoder()
+	r.scope = r.scope[:0]
+	r.open = false
+	r.prolog = true
 }
 
-// refresh replaces the tokenizer, whose buffers may have grown. Between two stanzas it has no other state.
-func (r *Reader) refresh() { r.dec = xml.NewDecoder(&r.in) }
+// resetDecoder replaces the tokenizer, whose buffers may have grown. Between two stanzas it has no other
+// state.
+func (r *Reader) resetDecoder() { r.dec = xml.NewDecoder(&r.in) }
 
-// Open reads the start tag of the root, a stream header, and returns it without content, and the default namespace that
-// it declares for its content.
+// Open reads the stream header. It returns the root element, without children, and the default
+// namespace that it declares.
 func (r *Reader) Open() (root *Element, content string, err error) {
-	if err := r.begin(); err != nil {
+	if err := r.seekTag(); err != nil {
 		return nil, "", err
 	}
+
 	tok, err := r.token()
 	if err != nil {
 		return nil, "", err
@@ -82,34 +92,41 @@ func (r *Reader) Open() (root *Element, content string, err error) {
 		r.prolog = false
 		return r.Open()
 	}
+
 	start, ok := tok.(xml.StartElement)
 	if !ok {
-		return nil, "", refuse(tok)
+		return nil, "", unexpectedToken(tok)
 	}
-	root, err = r.start(start)
+
+	root, err = r.startElement(start)
 	if err != nil {
 		return nil, "", err
 	}
-	r.root, r.open, r.prolog = start.Name, true, false
+
+	r.root = start.Name
+	r.open = true
+	r.prolog = false
 	content, _ = r.scope.lookup("")
 	return root, content, nil
 }
 
-// Next returns the next complete child of the root. The error is ErrEnd after the root's end tag, io.EOF if the connection ends
-// between two stanzas, and io.ErrUnexpectedEOF within one.
+// Next returns the next complete child of the root. The error is ErrEnd after the root's end tag,
+// io.EOF if the connection ends between two stanzas, and io.ErrUnexpectedEOF within one.
 func (r *Reader) Next() (*Element, error) {
-	if err := r.begin(); err != nil {
+	if err := r.seekTag(); err != nil {
 		return nil, err
 	}
+
 	tok, err := r.token()
 	if err != nil {
 		return nil, err
 	}
+
 	switch tag := tok.(type) {
 	case xml.StartElement:
-		el, err := r.tree(tok)
+		el, err := r.readTree(tok)
 		if r.in.count > largeStanza {
-			r.refresh()
+			r.resetDecoder()
 		}
 		return el, err
 	case xml.EndElement:
@@ -119,12 +136,13 @@ func (r *Reader) Next() (*Element, error) {
 		r.open = false
 		return nil, ErrEnd
 	}
-	return nil, refuse(tok)
+
+	return nil, unexpectedToken(tok)
 }
 
-// begin advances to the next tag. It refuses anything else outside of a stanza at the first byte, so that a peer that doesn't
-// speak XML is told at once.
-func (r *Reader) begin() error {
+// seekTag advances to the next tag and resets the byte count. It rejects other input at the first
+// byte, so that a non-XML peer fails immediately.
+func (r *Reader) seekTag() error {
 	b, err := r.in.peek()
 	if err != nil {
 		return err
@@ -132,18 +150,21 @@ func (r *Reader) begin() error {
 	if b != '<' {
 		return malformed("text outside of a stanza")
 	}
-	r.in.count, r.in.limit = 0, r.limits.Bytes
+
+	r.in.count = 0
+	r.in.limit = r.limits.Bytes
 	return nil
 }
 
-// tree reads the element that begins with a start tag. It counts the depth and has its own stack, so that deep trees can't
-// exhaust that of the goroutine.
-func (r *Reader) tree(tok xml.Token) (*Element, error) {
+// readTree reads the element that starts with tok. It uses an explicit stack, so that deep nesting
+// cannot grow the goroutine's.
+func (r *Reader) readTree(tok xml.Token) (*Element, error) {
 	type level struct {
-		el   *Element
-		name xml.Name
-		mark int // length of the scope outside of the element
+		el       *Element
+		name     xml.Name
+		scopeLen int // len(r.scope) before this element's declarations
 	}
+
 	var stack []level
 	for elements := 0; ; {
 		top := len(stack) - 1
@@ -152,78 +173,91 @@ func (r *Reader) tree(tok xml.Token) (*Element, error) {
 			if len(stack) >= r.limits.Depth {
 				return nil, tooLarge("elements nested too deep")
 			}
-			if elements++; elements > r.limits.Elements {
+
+			elements++
+			if elements > r.limits.Elements {
 				return nil, tooLarge("too many elements")
 			}
-			mark := len(r.scope)
-			el, err := r.start(tok)
+
+			scopeLen := len(r.scope)
+			el, err := r.startElement(tok)
 			if err != nil {
 				return nil, err
 			}
 			if top >= 0 {
 				stack[top].el.Add(el)
 			}
-			stack = append(stack, level{el, tok.Name, mark})
+
+			stack = append(stack, level{el, tok.Name, scopeLen})
 		case xml.CharData:
 			stack[top].el.AddText(string(tok))
 		case xml.EndElement:
 			if tok.Name != stack[top].name {
 				return nil, malformed("end tag of another element")
 			}
-			r.scope = r.scope[:stack[top].mark]
+			r.scope = r.scope[:stack[top].scopeLen]
 			if top == 0 {
 				return stack[top].el, nil
 			}
 			stack = stack[:top]
 		default:
-			return nil, refuse(tok)
+			return nil, unexpectedToken(tok)
 		}
+
 		var err error
-		if tok, err = r.token(); err != nil {
+		tok, err = r.token()
+		if err != nil {
 			return nil, err
 		}
 	}
 }
 
-// start converts a start tag to an element and resolves its prefixes.
-func (r *Reader) start(t xml.StartElement) (*Element, error) {
+// startElement converts a start tag to an element and resolves its prefixes.
+func (r *Reader) startElement(t xml.StartElement) (*Element, error) {
 	if len(t.Attr) > r.limits.Attrs {
 		return nil, tooLarge("too many attributes")
 	}
+
 	var err error
-	if r.scope, err = r.scope.declare(t.Attr); err != nil {
+	r.scope, err = r.scope.declare(t.Attr)
+	if err != nil {
 		return nil, err
 	}
+
 	space, ok := r.scope.lookup(t.Name.Space)
-	if !ok || !isLocal(t.Name) {
+	if !ok || !validLocalName(t.Name) {
 		return nil, malformed("bad name or unbound prefix")
 	}
+
 	el := &Element{Space: space, Local: t.Name.Local}
 	for i, a := range t.Attr {
 		if slices.ContainsFunc(t.Attr[:i], func(b xml.Attr) bool { return a.Name == b.Name }) {
 			return nil, malformed("attribute given twice")
 		}
-		if a.Name.Space == "xmlns" || a.Name.Space == "" && a.Name.Local == "xmlns" {
+		if a.Name.Space == "xmlns" || (a.Name.Space == "" && a.Name.Local == "xmlns") {
 			continue
 		}
+
 		space := ""
 		if a.Name.Space != "" {
 			space, ok = r.scope.lookup(a.Name.Space)
 		}
-		if !ok || !isLocal(a.Name) {
+		if !ok || !validLocalName(a.Name) {
 			return nil, malformed("bad name or unbound prefix")
 		}
-		if _, twice := el.Lookup(space, a.Name.Local); twice {
+		if _, duplicate := el.Lookup(space, a.Name.Local); duplicate {
 			return nil, malformed("attribute given twice")
 		}
+
 		el.Attrs = append(el.Attrs, Attr{Space: space, Local: a.Name.Local, Value: a.Value})
 	}
+
 	return el, nil
 }
 
-// isLocal reports whether the local part of a name is itself a valid name. The tokenizer only checks prefix and local part
-// together, and treats a second colon as a letter.
-func isLocal(n xml.Name) bool {
+// validLocalName reports whether the local part of a name is itself a valid name. The tokenizer only
+// checks prefix and local part together, and treats a second colon as a letter.
+func validLocalName(n xml.Name) bool {
 	if strings.Contains(n.Local, ":") {
 		return false
 	}
@@ -231,29 +265,32 @@ func isLocal(n xml.Name) bool {
 		return true
 	}
 	if c := n.Local[0]; c < utf8.RuneSelf {
-		return c == '_' || 'a' <= c|0x20 && c|0x20 <= 'z'
+		return c == '_' || ('a' <= c|0x20 && c|0x20 <= 'z')
 	}
+
 	_, err := xml.NewDecoder(strings.NewReader("<" + n.Local + "/>")).RawToken()
 	return err == nil
 }
 
-// token reads a raw token and classifies errors. The tokenizer sometimes hides the errors of its reader, so token checks the
-// input first.
+// token reads a raw token and classifies errors. The tokenizer sometimes hides the errors of its
+// reader, so token checks the input first.
 func (r *Reader) token() (xml.Token, error) {
 	tok, err := r.dec.RawToken()
 	if err == nil && tok != nil {
-		if r.in.surrogate && replaced(tok) {
+		if r.in.surrogate && hasReplacementChar(tok) {
 			return nil, malformed("reference to half a character")
 		}
 		r.in.surrogate = false
 		return tok, nil
 	}
+
 	if r.in.err != nil {
 		if errors.Is(r.in.err, io.EOF) {
 			return nil, io.ErrUnexpectedEOF
 		}
 		return nil, r.in.err
 	}
+
 	syntax, ok := errors.AsType[*xml.SyntaxError](err)
 	if !ok {
 		if err != nil && strings.Contains(err.Error(), "encoding") {
@@ -261,6 +298,7 @@ func (r *Reader) token() (xml.Token, error) {
 		}
 		return nil, malformed("bad XML declaration")
 	}
+
 	if name, ok := strings.CutPrefix(syntax.Msg, "invalid character entity &"); ok &&
 		!strings.HasPrefix(name, "#") && strings.HasSuffix(name, ";") && name != ";" {
 		return nil, restricted("entity reference")
@@ -268,9 +306,9 @@ func (r *Reader) token() (xml.Token, error) {
 	return nil, malformed("syntax error")
 }
 
-// replaced reports whether a text or an attribute contains the character with which the tokenizer replaces surrogates. A CDATA
-// section may contain the text of such a reference without being one.
-func replaced(tok xml.Token) bool {
+// hasReplacementChar reports whether tok contains U+FFFD. That distinguishes a real surrogate
+// reference from the same characters inside a CDATA section.
+func hasReplacementChar(tok xml.Token) bool {
 	switch tok := tok.(type) {
 	case xml.CharData:
 		return bytes.ContainsRune(tok, utf8.RuneError)
@@ -280,8 +318,8 @@ func replaced(tok xml.Token) bool {
 	return false
 }
 
-// refuse returns the error for a token where an element was expected.
-func refuse(tok xml.Token) *Error {
+// unexpectedToken returns the error for a token where an element was expected.
+func unexpectedToken(tok xml.Token) *Error {
 	switch tok.(type) {
 	case xml.Comment:
 		return restricted("comment")
@@ -293,7 +331,8 @@ func refuse(tok xml.Token) *Error {
 	return malformed("an element was expected")
 }
 
-// Parse parses a document that consists of one element. It is for WebSocket frames (RFC 7395), stored XML and tests.
+// Parse parses a document that consists of one element. It is for WebSocket frames (RFC 7395),
+// stored XML and tests.
 func Parse(doc []byte, limits Limits) (*Element, error) {
 	r := NewReader(bytes.NewReader(doc), limits)
 	el, err := r.Next()
@@ -305,6 +344,7 @@ func Parse(doc []byte, limits Limits) (*Element, error) {
 	case err != nil:
 		return nil, err
 	}
+
 	if _, err := r.in.peek(); err != io.EOF {
 		return nil, malformed("something behind the element")
 	}

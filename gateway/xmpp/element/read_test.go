@@ -16,7 +16,7 @@ import (
 
 const header = "<?xml version='1.0'?><stream:stream xmlns='jabber:client' xmlns:stream='" + NSStream + "' to='desk.example' version='1.0'>"
 
-func TestReaderTakesAStreamApart(t *testing.T) {
+func TestReaderParsesStream(t *testing.T) {
 	in := header + " \n<message to='a@b' xml:lang='de'><body>x &amp; <b>y</b>&#x41;<![CDATA[<z>&#xD800;]]></body></message>\n" +
 		"<r xmlns='urn:xmpp:sm:3'/> </stream:stream>"
 	for name, src := range map[string]io.Reader{
@@ -28,14 +28,16 @@ func TestReaderTakesAStreamApart(t *testing.T) {
 			if err != nil || !root.Is(NSStream, "stream") || content != "jabber:client" || root.Attr("to") != "desk.example" {
 				t.Fatalf("Open: %v %q %v", root, content, err)
 			}
+
 			msg, err := r.Next()
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			want := New("jabber:client", "message").Set("to", "a@b").SetIn(NSXML, "lang", "de").Add(
 				New("jabber:client", "body").AddText("x & ").Add(Text("jabber:client", "b", "y")).AddText("A<z>&#xD800;"))
 			if d := cmp.Diff(want, msg); d != "" {
-				t.Fatal(d)
+				t.Fatalf("mismatch (-want +got):\n%s", d)
 			}
 			if lang, _ := msg.Lookup(NSXML, "lang"); lang != "de" {
 				t.Fatalf("lang %q", lang)
@@ -43,6 +45,7 @@ func TestReaderTakesAStreamApart(t *testing.T) {
 			if el, err := r.Next(); err != nil || !el.Is("urn:xmpp:sm:3", "r") {
 				t.Fatalf("second: %v %v", el, err)
 			}
+
 			if _, err := r.Next(); err != ErrEnd {
 				t.Fatalf("end: %v", err)
 			}
@@ -59,11 +62,13 @@ func TestReaderResolvesNamespaces(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	want := New("one", "a").Add(
 		New("two", "b").SetIn("one", "k", "v").Set("k", "w"),
 		New("three", "c").Add(New("three", "d")), New("one", "e"), New("", "f"))
+
 	if d := cmp.Diff(want, got); d != "" {
-		t.Fatal(d)
+		t.Fatalf("mismatch (-want +got):\n%s", d)
 	}
 }
 
@@ -117,6 +122,7 @@ func TestReaderRefuses(t *testing.T) {
 		{"too long a comment", "<a><!--" + strings.Repeat("x", 256<<10), TooLarge},
 		{"too long a name", "<" + strings.Repeat("x", 256<<10), TooLarge},
 	}
+
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			_, err := NewReader(strings.NewReader(tt.in), Limits{}).Next()
@@ -141,12 +147,14 @@ func TestReaderAtItsLimits(t *testing.T) {
 	fits := []string{
 		"<a>" + strings.Repeat("x", 93) + "</a>", "<a><b><c/></b></a>", "<a b='1' c='2'/>", "<a><b/><b/><b/></a>",
 	}
+
 	r := NewReader(strings.NewReader(strings.Join(fits, strings.Repeat(" ", 1000))), l)
 	for _, doc := range fits { // one reader: the counts begin anew with every stanza
 		if _, err := r.Next(); err != nil {
 			t.Errorf("%s: %v", doc, err)
 		}
 	}
+
 	for _, doc := range []string{
 		"<a>" + strings.Repeat("x", 94) + "</a>", "<a><b><c><d/></c></b></a>", "<a b='1' c='2' d='3'/>", "<a><b/><b/><b/><b/></a>",
 	} {
@@ -182,12 +190,13 @@ func TestReaderMemoryIsBounded(t *testing.T) {
 	if got := after.TotalAlloc - before.TotalAlloc; got > 4<<20 {
 		t.Errorf("%d bytes allocated", got)
 	}
+
 	if src.sent > 256<<10+inputSize {
 		t.Errorf("%d bytes read", src.sent)
 	}
 }
 
-func TestReaderTellsHowTheConnectionEnded(t *testing.T) {
+func TestReaderEOFErrors(t *testing.T) {
 	for in, want := range map[string]error{
 		"": io.EOF, " \n": io.EOF, "<a/>": nil, "<a>": io.ErrUnexpectedEOF, "<a": io.ErrUnexpectedEOF,
 		"<a>text": io.ErrUnexpectedEOF, "<a><![CDATA[x": io.ErrUnexpectedEOF, "<a b='": io.ErrUnexpectedEOF,
@@ -196,6 +205,7 @@ func TestReaderTellsHowTheConnectionEnded(t *testing.T) {
 			t.Errorf("%q: %v, want %v", in, err, want)
 		}
 	}
+
 	broken := errors.New("broken")
 	_, err := NewReader(io.MultiReader(strings.NewReader("<a>"), iotest.ErrReader(broken)), Limits{}).Next()
 	if err != broken {
@@ -210,7 +220,7 @@ func TestReaderRestarts(t *testing.T) {
 			t.Fatal(err)
 		}
 		if el, err := r.Next(); err != nil || el.Local != want {
-			t.Fatalf("%v %v", el, err)
+			t.Fatalf("got %v, %v; want <%s/>", el, err, want)
 		}
 		r.Restart()
 	}
@@ -219,7 +229,7 @@ func TestReaderRestarts(t *testing.T) {
 func TestParseTakesOneElement(t *testing.T) {
 	for _, doc := range []string{"", " ", "<a/><b/>", "<a/>x", "<a>", "</a>"} {
 		if el, err := Parse([]byte(doc), Limits{}); !errors.Is(err, &Error{Kind: Malformed}) {
-			t.Errorf("%q: %v %v", doc, el, err)
+			t.Errorf("%q: got %v, %v; want not-well-formed", doc, el, err)
 		}
 	}
 }
@@ -236,10 +246,12 @@ func FuzzReader(f *testing.F) {
 		if root, _, err := NewReader(bytes.NewReader(doc), Limits{}).Open(); (root == nil) == (err == nil) {
 			t.Fatalf("Open: %v and %v", root, err)
 		}
+
 		el, err := Parse(doc, Limits{})
 		if err != nil {
 			return
 		}
+
 		for _, space := range []string{"", "jabber:client"} {
 			out := "<w xmlns='" + space + "' xmlns:stream='" + NSStream + "'>" + string(AppendXML(nil, el, space)) + "</w>"
 			back, err := Parse([]byte(out), Limits{Bytes: 1 << 20, Depth: 65, Attrs: 200, Elements: 1 << 16})

@@ -10,7 +10,7 @@ type binding struct {
 	prefix, space string
 }
 
-// scope has the namespace declarations in effect, the outermost first.
+// scope holds the namespace declarations in effect, outermost first.
 type scope []binding
 
 // declare adds the declarations of a start tag. The caller removes them at the end tag.
@@ -50,6 +50,7 @@ func (s scope) lookup(prefix string) (space string, ok bool) {
 			return s[i].space, true
 		}
 	}
+
 	if prefix == "xml" {
 		return NSXML, true
 	}

@@ -36,6 +36,7 @@ func TestAppendXML(t *testing.T) {
 		{"what XML can't hold", client, "<a>\uFFFD\uFFFD\uFFFDé😀\uFFFD</a>", Text(client, "a", "\x00\x1b\xffé😀\uFFFE")},
 		{"nil children", client, "<a/>", New(client, "a").Add(nil).AddText("")},
 	}
+
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			if got := string(AppendXML(nil, tt.el, tt.space)); got != tt.want {
@@ -45,30 +46,32 @@ func TestAppendXML(t *testing.T) {
 	}
 }
 
-func TestTextAndAttributesComeBack(t *testing.T) {
+func TestTextAndAttributesRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`[\t\n\r -\x{D7FF}\x{E000}-\x{FFFD}\x{10000}-\x{1F9FF}]{0,40}`).Draw(t, "text")
 		el := Text("jabber:client", "body", text)
 		if text != "" {
 			el.Set("k", text)
 		}
+
 		back, err := Parse(AppendXML(nil, el, ""), Limits{})
 		if err != nil {
 			t.Fatal(err)
 		}
 		if d := cmp.Diff(el, back); d != "" {
-			t.Fatal(d)
+			t.Fatalf("mismatch (-want +got):\n%s", d)
 		}
 	})
 }
 
-func TestElementIsChanged(t *testing.T) {
+func TestElementMutators(t *testing.T) {
 	e := New("n", "e").Set("a", "1").Set("b", "2").Add(New("n", "x"), New("m", "x"), New("n", "y")).AddText("t").AddText("u")
 	c := e.Copy()
 	e.Remove("n", "x")
 	if e.Child("n", "x") != nil || e.Child("m", "x") == nil {
 		t.Error("Remove")
 	}
+
 	e.Set("a", "").Set("b", "3")
 	if got, want := e.String(), "<e xmlns='n' b='3'><x xmlns='m'/><y/>tu</e>"; got != want {
 		t.Errorf("got %s, want %s", got, want)
@@ -79,6 +82,7 @@ func TestElementIsChanged(t *testing.T) {
 	if c.First().Local != "x" || c.Content() != "tu" || c.ChildText("n", "y") != "" {
 		t.Error("look-ups")
 	}
+
 	var none *Element
 	if none.Child("a", "b").Child("c", "d").Attr("e") != "" || none.First() != nil || none.Copy() != nil || none.Is("", "") {
 		t.Error("look-ups on nil")
@@ -93,14 +97,16 @@ func message() *Element {
 }
 
 func TestAppendXMLDoesNotAllocate(t *testing.T) {
-	m, buf := message(), make([]byte, 0, 4096)
+	m := message()
+	buf := make([]byte, 0, 4096)
 	if n := testing.AllocsPerRun(100, func() { buf = AppendXML(buf[:0], m, "jabber:client") }); n != 0 {
 		t.Errorf("%v allocations a message", n)
 	}
 }
 
 func BenchmarkAppendXML(b *testing.B) {
-	m, buf := message(), []byte(nil)
+	m := message()
+	buf := []byte(nil)
 	b.ReportAllocs()
 	for b.Loop() {
 		buf = AppendXML(buf[:0], m, "jabber:client")
@@ -117,8 +123,16 @@ func BenchmarkMarshalPeer(b *testing.B) {
 		Body    string   `xml:"body"`
 		Request struct{} `xml:"urn:xmpp:receipts request"`
 	}
+
 	e := message()
-	m := msg{To: e.Attr("to"), From: e.Attr("from"), Type: "chat", ID: e.Attr("id"), Body: e.ChildText("jabber:client", "body")}
+	m := msg{
+		To:   e.Attr("to"),
+		From: e.Attr("from"),
+		Type: "chat",
+		ID:   e.Attr("id"),
+		Body: e.ChildText("jabber:client", "body"),
+	}
+
 	b.ReportAllocs()
 	for b.Loop() {
 		if _, err := xml.Marshal(m); err != nil {
