@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package xmpptest helps to test the XMPP front end: it has a scripted client that sends whatever a test wants, byte for byte,
-// and starts real clients. It is imported by tests only.
+// Package xmpptest provides test helpers for the XMPP front end: a raw client that sends exact
+// bytes, and drivers for real clients and servers.
 package xmpptest
 
 import (
@@ -19,17 +19,18 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// Timeout is how long a Client waits for anything. It is so long that it only ends what hangs, even on a slow machine.
+// Timeout bounds every wait. It is generous, so that it only fires on a hang, even on a slow
+// machine.
 var Timeout = testenv.Patience
 
-// Client is a scripted client. Its methods fail the test if anything other than expected happens. Only the test's goroutine may
-// call them.
+// Client is a raw XMPP client. Its methods fail the test on any unexpected response, and must be
+// called from the test's goroutine.
 type Client struct {
 	T      testing.TB
 	Domain string
 	Conn   net.Conn
-	JID    string // full address, after Bind
-	Mute   bool   // the server's pings are not answered but returned by Next
+	JID    string // full JID, set by Bind
+	Mute   bool   // Next returns the server's pings instead of answering them
 	rd     *element.Reader
 }
 
@@ -55,7 +56,7 @@ func (c *Client) use(conn net.Conn) {
 	conn.SetDeadline(time.Now().Add(Timeout))
 }
 
-// Send sends the bytes given.
+// Send writes raw XML.
 func (c *Client) Send(xml string) {
 	c.T.Helper()
 	if _, err := c.Conn.Write([]byte(xml)); err != nil {
@@ -93,7 +94,7 @@ func (c *Client) ReadHeader() *element.Element {
 	return root
 }
 
-// Next returns the next element, whatever it is, and answers the server's pings before it.
+// Next returns the next element. Unless Mute is set, it answers and skips the server's pings.
 func (c *Client) Next() *element.Element {
 	c.T.Helper()
 	for {
@@ -128,8 +129,8 @@ func (c *Client) Skip(space, local string) *element.Element {
 	}
 }
 
-// ExpectStreamError reads a stream error with this condition, the end of the stream and of the connection. Elements
-// before it are dropped.
+// ExpectStreamError skips to a stream error, checks its condition, and expects the stream and the
+// connection to close.
 func (c *Client) ExpectStreamError(condition string) *element.Element {
 	c.T.Helper()
 	e := c.Skip(xmpp.NSStream, "error")
@@ -192,6 +193,7 @@ func (c *Client) Bind(resource string) {
 	if resource != "" {
 		bind.Add(element.Text(xmpp.NSBind, "resource", resource))
 	}
+
 	c.Send(xmpp.IQ(xmpp.Set, "", "", "bind", bind).String())
 	iq := c.Skip(xmpp.NSClient, "iq")
 	c.JID = iq.Child(xmpp.NSBind, "bind").ChildText(xmpp.NSBind, "jid")
@@ -200,7 +202,7 @@ func (c *Client) Bind(resource string) {
 	}
 }
 
-// Login does everything from the stream header to the bound resource, by STARTTLS and PLAIN.
+// Login negotiates STARTTLS, authenticates with PLAIN and binds a resource.
 func (c *Client) Login(cfg *tls.Config, user, password, resource string) {
 	c.T.Helper()
 	c.Open()
@@ -209,6 +211,7 @@ func (c *Client) Login(cfg *tls.Config, user, password, resource string) {
 	if el := c.Plain(user, password); !el.Is(xmpp.NSSASL, "success") {
 		c.T.Fatalf("sign-in: %s", el)
 	}
+
 	c.Restart()
 	c.Bind(resource)
 }

@@ -20,13 +20,13 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// Converse is Converse.js in Chromium, signed in, on a page of its own site.
+// Converse drives a signed-in Converse.js in Chromium.
 type Converse struct {
 	*webtest.Browser
 	tb testing.TB
 }
 
-// conversePage signs in by itself. The test finds the client's state in window.staff.
+// conversePage signs in automatically and exposes the client's state as window.staff.
 const conversePage = `<!doctype html>
 <meta charset="utf-8"><title>Staff</title>
 <link rel="stylesheet" href="converse.min.css">
@@ -48,33 +48,40 @@ converse.initialize({
 </script>
 `
 
-// StartConverse signs in over a WebSocket. login.Addr is the desk's HTTP listener, which Chromium considers secure on this
-// machine. The page is at login.Site. It ends with the test.
+// StartConverse signs in over a WebSocket. login.Addr is the desk's HTTP listener, which Chromium
+// considers secure on this machine. The page is at login.Site. It stops when the test ends.
 func StartConverse(tb testing.TB, login Login) *Converse {
 	tb.Helper()
-	dist := filepath.Join(webtest.Root(tb), packages, "node_modules/converse.js/dist")
-	need(tb, "converse.js", exists(dist))
-	page := fmt.Sprintf(conversePage, toJSON(tb, login.JID), toJSON(tb, login.Password), toJSON(tb, "ws://"+login.named(tb)+"/xmpp-websocket"))
+	dist := filepath.Join(webtest.Root(tb), npmDir, "node_modules/converse.js/dist")
+	requireInstalled(tb, "converse.js", exists(dist))
+
+	socketURL := "ws://" + login.namedAddr(tb) + "/xmpp-websocket"
+	page := fmt.Sprintf(conversePage, toJSON(tb, login.JID), toJSON(tb, login.Password), toJSON(tb, socketURL))
 	mux := http.NewServeMux()
 	mux.Handle("/", http.FileServer(http.Dir(dist)))
 	mux.HandleFunc("/staff", func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, page) })
+
 	l, err := net.Listen("tcp", login.Site)
 	check(tb, err)
 	site := &httptest.Server{Listener: l, Config: &http.Server{Handler: mux}}
 	site.Start()
 	tb.Cleanup(site.Close)
 	c := &Converse{webtest.Start(tb), tb}
+
 	tb.Cleanup(func() {
 		if tb.Failed() {
 			text, err := chromedp.Run(c.Ctx, chromedp.Evaluate[string](`document.body.innerText`))
 			tb.Logf("Converse shows: %v\n%s", err, text)
 		}
 	})
-	// Uploads go by HTTPS, and Chromium can't be told of the demo's authority.
+
+	// Uploads use HTTPS, and Chromium cannot be given the test CA.
 	c.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
-		_, err := cdp.Call(ctx, target, security.SetIgnoreCertificateErrors, security.SetIgnoreCertificateErrorsParams{Ignore: true})
+		params := security.SetIgnoreCertificateErrorsParams{Ignore: true}
+		_, err := cdp.Call(ctx, target, security.SetIgnoreCertificateErrors, params)
 		return err
 	}))
+
 	c.Do(chromedp.Navigate("http://" + login.Site + "/staff"))
 	if err := c.Until(`staff.state.session && staff.api.connection.connected() && staff.state.roster`); err != nil {
 		tb.Fatalf("Converse is not signed in: %v", err)
@@ -82,8 +89,9 @@ func StartConverse(tb testing.TB, login Login) *Converse {
 	return c
 }
 
-// run calls a JavaScript function with one argument, as a user's click would, and returns the result of its promise.
-func run[T any](c *Converse, function string, arg any) T {
+// evalJS calls a JavaScript function with one argument, as a user's click would, and returns the
+// result of its promise.
+func evalJS[T any](c *Converse, function string, arg any) T {
 	c.tb.Helper()
 	got, err := chromedp.Run(c.Ctx, chromedp.Evaluate[T]("("+function+")("+toJSON(c.tb, arg)+")", chromedp.EvalAwaitPromise))
 	if err != nil {
@@ -95,27 +103,27 @@ func run[T any](c *Converse, function string, arg any) T {
 // Say sends one message to a bare JID.
 func (c *Converse) Say(jid, text string) {
 	c.tb.Helper()
-	run[bool](c, `async ([jid, body]) => { const chat = await staff.api.chats.open(jid, {}, true); await chat.sendMessage({ body }); return true; }`, []string{jid, text})
+	evalJS[bool](c, `async ([jid, body]) => { const chat = await staff.api.chats.open(jid, {}, true); await chat.sendMessage({ body }); return true; }`, []string{jid, text})
 }
 
-// Join enters a room.
+// Join joins a room.
 func (c *Converse) Join(room, nick string) {
 	c.tb.Helper()
-	run[bool](c, `async ([room, nick]) => { await staff.api.rooms.open(room, { nick }, true); return true; }`, []string{room, nick})
+	evalJS[bool](c, `async ([room, nick]) => { await staff.api.rooms.open(room, { nick }, true); return true; }`, []string{room, nick})
 }
 
 // SendFile sends a file to a bare JID.
 func (c *Converse) SendFile(jid, path string) {
 	c.tb.Helper()
-	run[bool](c, `async ([jid, name, content]) => {
+	evalJS[bool](c, `async ([jid, name, content]) => {
 		const file = new File([Uint8Array.from(atob(content), (c) => c.charCodeAt(0))], name, { type: "text/plain" });
 		(await staff.api.chats.open(jid, {}, true)).sendFiles([file]);
 		return true;
 	}`, []string{jid, filepath.Base(path), base64.StdEncoding.EncodeToString([]byte(readFile(c.tb, path)))})
 }
 
-// Received returns the texts that came from a bare JID.
+// Received returns the messages from a bare JID.
 func (c *Converse) Received(jid string) []string {
 	c.tb.Helper()
-	return run[[]string](c, `(jid) => (staff.state.chatboxes.get(jid)?.messages ?? []).filter((m) => m.get("sender") === "them" && m.get("body")).map((m) => m.get("body"))`, jid)
+	return evalJS[[]string](c, `(jid) => (staff.state.chatboxes.get(jid)?.messages ?? []).filter((m) => m.get("sender") === "them" && m.get("body")).map((m) => m.get("body"))`, jid)
 }

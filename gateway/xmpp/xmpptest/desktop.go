@@ -17,16 +17,17 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// Desktop is a virtual screen with everything that a graphical program expects. It has a window manager, a session bus, a home,
-// and a certificate store in which the desk's authority is the only one.
+// Desktop is a virtual X display for graphical clients, with a window manager, a session bus, a
+// home directory, and a trust store that holds only the desk's CA.
 type Desktop struct {
-	folder // the home
+	folder // the home directory
 	certs  string
 	env    []string
-	said   lockedBuffer // what the programs print
+	output lockedBuffer // stdout and stderr of all programs
 }
 
-// sessionBus starts no services: nothing of the machine's own desktop takes part.
+// sessionBus is a D-Bus configuration that activates no services, which isolates tests from the
+// host's desktop.
 const sessionBus = `<busconfig>
 <type>session</type>
 <listen>unix:path=%s</listen>
@@ -39,14 +40,17 @@ const sessionBus = `<busconfig>
 </busconfig>
 `
 
-// openDesktop starts a Desktop. It is closed when the test ends; if the test has failed, it leaves a picture of the screen.
+// openDesktop starts a Desktop that closes with the test. A failed test leaves a screenshot.
 func openDesktop(tb testing.TB, login Login) *Desktop {
 	tb.Helper()
-	xvfb := program(tb, "Xvfb", "openbox", "dbus-daemon", "gdbus", "xdotool", "xclip", "import", "unshare") // make e2e-desktop installs them
-	d, runtime := &Desktop{folder: nobodysFolder(tb)}, nobodysFolder(tb)
-	d.certs = d.trust(login)
+	// make e2e-desktop installs these.
+	xvfb := requireProgram(tb, "Xvfb", "openbox", "dbus-daemon", "gdbus", "xdotool", "xclip", "import", "unshare")
+	d := &Desktop{folder: newUnprivilegedFolder(tb)}
+	runtime := newUnprivilegedFolder(tb)
+	d.certs = d.writeTrustStore(login)
 	d.env = []string{
-		"PATH=/usr/bin:/bin", "LC_ALL=C.UTF-8", "HOME=" + d.dir, "XDG_CONFIG_HOME=" + d.file("config"), "XDG_DATA_HOME=" + d.file("data"),
+		"PATH=/usr/bin:/bin", "LC_ALL=C.UTF-8", "HOME=" + d.dir,
+		"XDG_CONFIG_HOME=" + d.file("config"), "XDG_DATA_HOME=" + d.file("data"),
 		"XDG_CACHE_HOME=" + d.file("cache"), "XDG_RUNTIME_DIR=" + runtime.dir, "NO_AT_BRIDGE=1",
 	}
 
@@ -57,15 +61,17 @@ func openDesktop(tb testing.TB, login Login) *Desktop {
 	x.ExtraFiles = []*os.File{number}
 	d.start(x)
 	number.Close()
+
 	var display int
 	if _, err := fmt.Fscan(numbers, &display); err != nil {
-		tb.Fatalf("the X server has no display: %v: %s", err, d.said.String())
+		tb.Fatalf("the X server has no display: %v: %s", err, d.output.String())
 	}
+
 	bus := runtime.file("bus")
 	d.env = append(d.env, fmt.Sprintf("DISPLAY=:%d", display), "DBUS_SESSION_BUS_ADDRESS=unix:path="+bus)
 	conf := d.write("bus.conf", fmt.Sprintf(sessionBus, bus))
 	d.start(d.command("dbus-daemon", "--nofork", "--config-file", conf))
-	until(d.tb, func() bool { return exists(bus) }, func() string { return "no session bus: " + d.said.String() })
+	waitUntil(d.tb, func() bool { return exists(bus) }, func() string { return "no session bus: " + d.output.String() })
 	d.start(d.command("openbox"))
 	return d
 }
@@ -73,7 +79,7 @@ func openDesktop(tb testing.TB, login Login) *Desktop {
 // run starts a client, which sees the desktop's certificates instead of the machine's.
 func (d *Desktop) run(argv ...string) {
 	d.tb.Helper()
-	d.start(testenv.Command("unshare", trusting(d.certs, slices.Concat(asNobody(), argv))...))
+	d.start(testenv.Command("unshare", withTrustStore(d.certs, slices.Concat(asNobody(), argv))...))
 	d.tb.Cleanup(func() {
 		if d.tb.Failed() {
 			picture := filepath.Join(os.TempDir(), "refdesk-"+filepath.Base(argv[0])+".png")
@@ -83,9 +89,9 @@ func (d *Desktop) run(argv ...string) {
 	})
 }
 
-// trusting returns the arguments of unshare for running a program that sees the certificates in a folder instead of the
-// machine's.
-func trusting(certs string, argv []string) []string {
+// withTrustStore returns the unshare arguments that run argv with certs mounted over
+// /etc/ssl/certs.
+func withTrustStore(certs string, argv []string) []string {
 	args := []string{"--mount"}
 	if os.Geteuid() != 0 {
 		args = append(args, "--map-root-user")
@@ -102,38 +108,42 @@ func (d *Desktop) command(name string, args ...string) *exec.Cmd {
 // start starts a program that belongs to the desktop.
 func (d *Desktop) start(cmd *exec.Cmd) {
 	d.tb.Helper()
-	cmd.Env, cmd.Dir, cmd.Stdout, cmd.Stderr = d.env, d.dir, &d.said, &d.said
-	background(d.tb, cmd, endGrace)
+	cmd.Env = d.env
+	cmd.Dir = d.dir
+	cmd.Stdout = &d.output
+	cmd.Stderr = &d.output
+	startBackground(d.tb, cmd, endGrace)
 }
 
 // tool runs a program that controls the desktop, and returns its output.
 func (d *Desktop) tool(name string, args ...string) (string, error) {
 	cmd := d.command(name, args...)
-	cmd.Env, cmd.Dir = d.env, d.dir
+	cmd.Env = d.env
+	cmd.Dir = d.dir
 	return output(cmd)
 }
 
-// window waits until a window with a title is open and has the focus.
-func (d *Desktop) window(title string) {
+// waitWindow waits until a window with a title is open and has the focus.
+func (d *Desktop) waitWindow(title string) {
 	d.tb.Helper()
-	until(d.tb, func() bool {
+	waitUntil(d.tb, func() bool {
 		out, err := d.tool("xdotool", "getactivewindow", "getwindowname")
 		return err == nil && strings.Contains(out, title)
 	}, func() string { return "no window " + title })
 }
 
-// enterUntilSent presses Enter until there is one more of what sent returns: clients take their time before there is something to send, and
-// send nothing without it.
-func (d *Desktop) enterUntilSent(sent func() []string, otherwise string) {
+// enterUntilSent presses Enter until sent returns one more item. Clients ignore Enter until they
+// have processed the input.
+func (d *Desktop) enterUntilSent(sent func() []string, failure string) {
 	d.tb.Helper()
 	before := len(sent())
-	until(d.tb, func() bool {
+	waitUntil(d.tb, func() bool {
 		if len(sent()) > before {
 			return true
 		}
 		d.key("Return")
 		return false
-	}, func() string { return otherwise })
+	}, func() string { return failure })
 }
 
 // key presses a key, by its name in xdotool.
@@ -153,39 +163,43 @@ func (d *Desktop) xdotool(args ...string) string {
 // paste inserts a text at the cursor.
 func (d *Desktop) paste(text string) {
 	d.tb.Helper()
-	clip := d.command("xclip", "-selection", "clipboard") // goes on in the background until something else is copied
-	clip.Env, clip.Stdin = d.env, strings.NewReader(text)
+	clip := d.command("xclip", "-selection", "clipboard") // keeps running until the clipboard changes
+	clip.Env = d.env
+	clip.Stdin = strings.NewReader(text)
 	if err := clip.Run(); err != nil {
 		d.tb.Fatalf("xclip: %v", err)
 	}
 	d.key("ctrl+v")
 }
 
-// database opens a database of a program, which may be running.
+// database opens a client's SQLite database, even while the client runs.
 func (d *Desktop) database(name string) *sql.DB {
 	d.tb.Helper()
 	file := d.file(name)
 	if !exists(file) {
-		d.write(name, "") // which is an empty database, and the user's
+		d.write(name, "") // an empty database, owned by the client's user
 	}
+
 	db, err := sql.Open("sqlite", "file:"+file+"?_pragma=busy_timeout(5000)")
 	check(d.tb, err)
 	d.tb.Cleanup(func() { _ = db.Close() })
 	return db
 }
 
-// texts returns the one column of a query.
-func (d *Desktop) texts(db *sql.DB, query string, args ...any) []string {
+// queryStrings runs a single-column query.
+func (d *Desktop) queryStrings(db *sql.DB, query string, args ...any) []string {
 	d.tb.Helper()
 	rows, err := db.Query(query, args...)
 	check(d.tb, err)
 	defer rows.Close()
+
 	var got []string
 	for rows.Next() {
 		var text string
 		check(d.tb, rows.Scan(&text))
 		got = append(got, text)
 	}
+
 	check(d.tb, rows.Err())
 	return got
 }

@@ -12,15 +12,17 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// alone starts a program in a network that has only its own loopback interface, with ports that lead to addresses outside. It
-// needs root.
-func (d *Desktop) alone(ports map[string]string, start func()) {
+// inNetNamespace calls start in a new, loopback-only network namespace. ports maps local ports to
+// the outside addresses that they relay to. It requires root.
+func (d *Desktop) inNetNamespace(ports map[string]string, start func()) {
 	d.tb.Helper()
-	runtime.LockOSThread() // the network is the thread's
+	runtime.LockOSThread() // namespaces are per thread
 	defer runtime.UnlockOSThread()
+
 	outside, err := os.Open("/proc/thread-self/ns/net")
 	check(d.tb, err)
 	defer outside.Close()
+
 	if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 		d.tb.Fatalf("a network of its own: %v", err)
 	}
@@ -29,7 +31,8 @@ func (d *Desktop) alone(ports map[string]string, start func()) {
 			panic(err) // nothing else may run on this thread
 		}
 	}()
-	// Programs take a machine without a default route for one without a network.
+
+	// Without a default route, clients assume that they are offline.
 	mustRun(d.tb, testenv.Command("sh", "-c", "ip link set lo up && ip route add default dev lo"))
 	for port, to := range ports {
 		l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", port))

@@ -9,17 +9,18 @@ import (
 	"testing"
 )
 
-// nobody is the user and the group with no rights.
+// nobody is the unprivileged user and group ID.
 const nobody = 65534
 
-// folder holds the files of a program. It is deleted when the test ends.
+// folder is a program's temporary directory, removed when the test ends.
 type folder struct {
-	tb      testing.TB
-	dir     string
-	nobodys bool // the program runs asNobody
+	tb           testing.TB
+	dir          string
+	unprivileged bool // the program runs as nobody
 }
 
-// newFolder creates a folder. It isn't below the test's own, which may lie where only its user gets, and is too long for the names of sockets.
+// newFolder creates a folder. It avoids tb.TempDir, which other users may be unable to enter and
+// whose path is too long for Unix sockets.
 func newFolder(tb testing.TB) folder {
 	tb.Helper()
 	dir, err := os.MkdirTemp("", "refdesk")
@@ -28,19 +29,19 @@ func newFolder(tb testing.TB) folder {
 	return folder{tb: tb, dir: dir}
 }
 
-// nobodysFolder creates a folder for a program that runs asNobody.
-func nobodysFolder(tb testing.TB) folder {
+// newUnprivilegedFolder creates a folder for a program that runs as nobody.
+func newUnprivilegedFolder(tb testing.TB) folder {
 	tb.Helper()
 	f := newFolder(tb)
-	f.nobodys = true
-	f.give(f.dir)
+	f.unprivileged = true
+	f.chown(f.dir)
 	return f
 }
 
-// give makes a file belong to the user under whom the program runs.
-func (f folder) give(file string) {
+// chown makes the program's user the owner of file.
+func (f folder) chown(file string) {
 	f.tb.Helper()
-	if f.nobodys && os.Geteuid() == 0 {
+	if f.unprivileged && os.Geteuid() == 0 {
 		check(f.tb, os.Chown(file, nobody, nobody))
 	}
 }
@@ -48,14 +49,14 @@ func (f folder) give(file string) {
 // file returns the path of a file in the folder.
 func (f folder) file(name string) string { return filepath.Join(f.dir, name) }
 
-// mkdir creates a folder within, and those above it, and returns its path.
+// mkdir creates a subdirectory and its parents, and returns its path.
 func (f folder) mkdir(name string) string {
 	f.tb.Helper()
 	dir := f.dir
 	for part := range strings.SplitSeq(name, "/") {
 		dir = filepath.Join(dir, part)
 		check(f.tb, os.MkdirAll(dir, 0o700))
-		f.give(dir)
+		f.chown(dir)
 	}
 	return dir
 }
@@ -66,7 +67,7 @@ func (f folder) write(name, text string) string {
 	f.mkdir(filepath.Dir(name))
 	file := f.file(name)
 	check(f.tb, os.WriteFile(file, []byte(text), 0o600))
-	f.give(file)
+	f.chown(file)
 	return file
 }
 
@@ -76,10 +77,10 @@ func (f folder) copyOf(path string) string {
 	return f.write(filepath.Join("files", filepath.Base(path)), readFile(f.tb, path))
 }
 
-// trust writes a folder of certificates in which the desk's authority is the only one, and returns its path.
-func (f folder) trust(login Login) string {
+// writeTrustStore creates a certificate directory with only the desk's CA, and returns its path.
+func (f folder) writeTrustStore(login Login) string {
 	f.tb.Helper()
-	for _, name := range []string{"ca-certificates.crt", "desk.pem"} { // programs read either the one or all others
+	for _, name := range []string{"ca-certificates.crt", "desk.pem"} { // clients read either the bundle or the individual files
 		f.write("certs/"+name, readFile(f.tb, login.CA))
 	}
 	return f.file("certs")
@@ -103,6 +104,7 @@ func readLogs(tb testing.TB, patterns ...string) string {
 			all.WriteString(readFile(tb, file))
 		}
 	}
+
 	return all.String()
 }
 

@@ -18,7 +18,7 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// What a Library's server is configured with.
+// The configuration of a Library server.
 const (
 	LibraryDomain   = "library.example"
 	ComponentDomain = "desk.library.example"
@@ -26,18 +26,18 @@ const (
 	libraryPassword = "pw-of-staff"
 )
 
-// EjabberdPause is how long ejabberd drops presence that changes subscriptions after five such stanzas. Debian's configuration has a
-// minute instead of a second.
+// EjabberdPause is how long to wait after five subscription stanzas for ejabberd's rate limit to
+// reset. The test interval is one second; Debian's is a minute.
 const EjabberdPause = 2100 * time.Millisecond
 
-// Library is a library's own XMPP server: a real one as packaged by Debian, with accounts and a port for the desk. It only
-// listens on loopback, doesn't connect to other servers, ignores the machine's own configuration, and is deleted when the test
-// ends.
+// Library runs Debian's Prosody or ejabberd as a library's own XMPP server, with accounts and a
+// component port. It listens only on loopback, doesn't federate, ignores the host's configuration,
+// and is removed when the test ends.
 type Library struct {
 	folder
 	Component string // host:port for components
 	Clients   string // host:port for clients
-	Web       string // host:port for clients in browsers, of Prosody
+	Web       string // host:port for WebSocket clients; Prosody only
 	CA        string // PEM file
 	client    *tls.Config
 }
@@ -47,21 +47,23 @@ func (l *Library) Login(name string) Login {
 	return Login{JID: name + "@" + LibraryDomain, Password: libraryPassword, Addr: l.Clients, CA: l.CA}
 }
 
-// StartProsody starts Prosody with some accounts. component is added at the end of its configuration. privileges, if any, go
-// before the hosts; they need the module for privileges.
+// StartProsody starts Prosody with the given accounts. component is appended to its configuration.
+// privileges, if set, goes in the global section and requires mod_privilege.
 func StartProsody(tb testing.TB, accounts []string, component, privileges string) *Library {
 	tb.Helper()
-	path := program(tb, "prosody")
+	path := requireProgram(tb, "prosody")
 	module := ""
 	if privileges != "" {
-		need(tb, "prosody-modules", exists("/usr/lib/prosody/modules/mod_privilege"))
+		requireInstalled(tb, "prosody-modules", exists("/usr/lib/prosody/modules/mod_privilege"))
 		module = `, "privilege"`
 	}
+
 	l := newLibrary(tb)
 	data := filepath.Join("data", strings.ReplaceAll(LibraryDomain, ".", "%2e"), "accounts")
 	for _, a := range accounts {
 		l.write(filepath.Join(data, a+".dat"), fmt.Sprintf("return { [\"password\"] = %q; };\n", libraryPassword))
 	}
+
 	conf := l.write("prosody.cfg.lua", fmt.Sprintf(`
 run_as_root = true
 data_path = "%[1]s/data"
@@ -82,18 +84,20 @@ authentication = "internal_plain"
 ssl = { certificate = "%[1]s/server.pem", key = "%[1]s/server.pem" }
 VirtualHost "%[4]s"
 %[5]s`, l.dir, portOf(l.Clients), portOf(l.Component), LibraryDomain, component, module, privileges, portOf(l.Web)))
+
 	l.run(testenv.Command(path, "--config", conf, "-F"))
 	return l
 }
 
-// StartEjabberd starts ejabberd with some accounts. component is an item for its listen section with the port 5347, which is
-// replaced with a free one.
+// StartEjabberd starts ejabberd with some accounts. component is an item for its listen section
+// with the port 5347, which is replaced with a free one.
 func StartEjabberd(tb testing.TB, accounts []string, component string) *Library {
 	tb.Helper()
 	apps, _ := filepath.Glob("/usr/lib/*/ejabberd-*/ebin/ejabberd.app")
-	need(tb, "ejabberd", len(apps) > 0)
-	erl := program(tb, "erl")
+	requireInstalled(tb, "ejabberd", len(apps) > 0)
+	erl := requireProgram(tb, "erl")
 	l := newLibrary(tb)
+
 	conf := l.write("ejabberd.yml", fmt.Sprintf(`
 hosts: ["%[4]s"]
 certfiles: ["%[1]s/server.pem"]
@@ -111,35 +115,47 @@ modules:
   mod_roster: {}
   mod_stream_mgmt: {}
 `, l.dir, portOf(l.Clients), strings.Replace(component, "5347", portOf(l.Component), 1), LibraryDomain))
+
 	var register strings.Builder
 	for _, a := range accounts {
 		fmt.Fprintf(&register, "ok = ejabberd_auth:try_register(<<%q>>, <<%q>>, <<%q>>), ", a, LibraryDomain, libraryPassword)
 	}
-	cmd := testenv.Command(erl, "+S", "1", "+P", "50000", "+Q", "4096", "-noinput", "-mnesia", "dir", `"`+l.file("db")+`"`, "-s", "ejabberd",
+
+	cmd := testenv.Command(erl, "+S", "1", "+P", "50000", "+Q", "4096", "-noinput",
+		"-mnesia", "dir", `"`+l.file("db")+`"`, "-s", "ejabberd",
 		"-eval", register.String()+`ok = file:write_file("`+l.file("ready")+`", "")`)
 	libs, _ := filepath.Glob("/usr/lib/*/ejabberd-*")
-	cmd.Env = append(os.Environ(), "ERL_LIBS="+filepath.Dir(libs[0]), "EJABBERD_CONFIG_PATH="+conf, "EJABBERD_LOG_PATH="+l.file("server.log"),
+	cmd.Env = append(os.Environ(), "ERL_LIBS="+filepath.Dir(libs[0]),
+		"EJABBERD_CONFIG_PATH="+conf, "EJABBERD_LOG_PATH="+l.file("server.log"),
 		"HOME="+l.dir, "ERL_CRASH_DUMP_BYTES=0")
 	l.run(cmd)
-	until(tb, func() bool { return exists(l.file("ready")) }, func() string { return "ejabberd has no accounts" })
+	waitUntil(tb, func() bool { return exists(l.file("ready")) }, func() string { return "ejabberd has no accounts" })
 	return l
 }
 
-// Documented returns the n-th example in a language from docs/xmpp-server.md, counting from 0.
+// Documented returns the nth code block (from 0) in the given language from docs/xmpp-server.md.
 func Documented(tb testing.TB, language string, n int) string {
 	tb.Helper()
 	text := readFile(tb, filepath.Join(webtest.Root(tb), "docs/xmpp-server.md"))
 	parts := strings.Split(text, "```"+language+"\n")
-	if n++; len(parts) <= n {
+	n++
+	if len(parts) <= n {
 		tb.Fatalf("docs/xmpp-server.md has no example %d in %s", n, language)
 	}
+
 	example, _, _ := strings.Cut(parts[n], "```")
 	return example
 }
 
 func newLibrary(tb testing.TB) *Library {
 	tb.Helper()
-	l := &Library{folder: newFolder(tb), Clients: testenv.FreeAddr(tb), Web: testenv.FreeAddr(tb), Component: testenv.FreeAddr(tb)}
+	l := &Library{
+		folder:    newFolder(tb),
+		Clients:   testenv.FreeAddr(tb),
+		Web:       testenv.FreeAddr(tb),
+		Component: testenv.FreeAddr(tb),
+	}
+
 	cert := testenv.NewCertificate(tb, LibraryDomain)
 	l.client = cert.Client(LibraryDomain)
 	l.CA = l.write("ca.pem", string(cert.PEM))
@@ -153,17 +169,21 @@ func (l *Library) Trust() *tls.Config { return l.client.Clone() }
 // run runs the server until the end of the test, and waits until it listens.
 func (l *Library) run(cmd *exec.Cmd) {
 	l.tb.Helper()
-	var said bytes.Buffer
-	cmd.Dir, cmd.Stdout, cmd.Stderr = l.dir, &said, &said
+	var out bytes.Buffer
+	cmd.Dir = l.dir
+	cmd.Stdout = &out
+	cmd.Stderr = &out
+
 	l.tb.Cleanup(func() { // after the server has ended
 		if l.tb.Failed() {
 			log, _ := os.ReadFile(l.file("server.log"))
-			l.tb.Logf("the server said:\n%s%s", said.String(), log[max(0, len(log)-8000):])
+			l.tb.Logf("the server said:\n%s%s", out.String(), log[max(0, len(log)-8000):])
 		}
 	})
-	background(l.tb, cmd, 100*time.Millisecond)
+
+	startBackground(l.tb, cmd, 100*time.Millisecond)
 	for _, addr := range []string{l.Component, l.Clients} {
-		until(l.tb, func() bool {
+		waitUntil(l.tb, func() bool {
 			c, err := net.Dial("tcp", addr)
 			if err == nil {
 				_ = c.Close()

@@ -12,12 +12,12 @@ import (
 type Login struct {
 	JID      string // bare
 	Password string // a device password
-	Addr     string // host:port of the listener that the client uses: for STARTTLS, unless its starter says otherwise
-	Host     string // the server's name for clients that connect by it; "" = the domain of the JID
-	CA       string // PEM file of the authority that signed the server's certificate
-	Site     string // host:port where a client in a browser may have its page
-	Proxy    string // URL of the proxy by which files are sent and read, "" for none: for clients that don't find the desk's host names
-	Web      string // host:port of the desk's web pages over TLS, "" for none: for clients that have a network of their own
+	Addr     string // host:port of the STARTTLS listener, unless the Start function says otherwise
+	Host     string // server host name; defaults to the JID's domain
+	CA       string // PEM file of the server's CA
+	Site     string // host:port on which to serve a browser client
+	Proxy    string // optional proxy URL for file transfers, if the client can't resolve the desk's hosts
+	Web      string // optional host:port of the HTTPS listener, for clients in a network namespace
 }
 
 func (l Login) user() string {

@@ -12,23 +12,23 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// packages is the folder of the clients from npm, from the top of the repository. make e2e-clients installs them.
-const packages = "gateway/xmpp/xmpptest/testdata/npm"
+// npmDir holds the npm clients, relative to the repository root. make e2e-clients installs them.
+const npmDir = "gateway/xmpp/xmpptest/testdata/npm"
 
-// StartXMPPJS signs in with @xmpp/client over STARTTLS, checking the server's certificate, and waits until it is online. It ends with the
-// test, as the others below do.
+// StartXMPPJS signs in with @xmpp/client over verified STARTTLS and waits until it is online. Like
+// all clients here, it stops when the test ends.
 func StartXMPPJS(tb testing.TB, login Login) *Scripted {
 	tb.Helper()
 	return startNode(tb, "xmppjs.js", login, "xmpp://"+login.Addr)
 }
 
-// StartXMPPJSDirect does the same over direct TLS: login.Addr is the listener for it.
+// StartXMPPJSDirect is like StartXMPPJS, but login.Addr is a direct TLS listener.
 func StartXMPPJSDirect(tb testing.TB, login Login) *Scripted {
 	tb.Helper()
-	return startNode(tb, "xmppjs.js", login, "xmpps://"+login.named(tb))
+	return startNode(tb, "xmppjs.js", login, "xmpps://"+login.namedAddr(tb))
 }
 
-// StartXMPPJSWeb does the same over a WebSocket: login.Addr is the desk's HTTPS listener.
+// StartXMPPJSWeb is like StartXMPPJS, but uses a WebSocket to the HTTPS listener at login.Addr.
 func StartXMPPJSWeb(tb testing.TB, login Login) *Scripted {
 	tb.Helper()
 	return startNode(tb, "xmppjs.js", login, login.webSocket(tb))
@@ -48,12 +48,12 @@ func StartStanza(tb testing.TB, login Login) *Scripted {
 
 func (l Login) webSocket(tb testing.TB) string {
 	tb.Helper()
-	return "wss://" + l.named(tb) + "/xmpp-websocket"
+	return "wss://" + l.namedAddr(tb) + "/xmpp-websocket"
 }
 
-// named returns the address with the domain as its host, which is the name in the certificate. The domain of a demo resolves to
-// this machine.
-func (l Login) named(tb testing.TB) string {
+// namedAddr returns Addr with the host name from the certificate. A demo desk's domain resolves to
+// loopback.
+func (l Login) namedAddr(tb testing.TB) string {
 	tb.Helper()
 	_, port := l.hostPort(tb)
 	return net.JoinHostPort(cmp.Or(l.Host, l.domain()), port)
@@ -61,9 +61,9 @@ func (l Login) named(tb testing.TB) string {
 
 func startNode(tb testing.TB, script string, login Login, address string) *Scripted {
 	tb.Helper()
-	node := program(tb, "node")
-	dir := filepath.Join(webtest.Root(tb), packages)
-	need(tb, packages+"/node_modules", exists(filepath.Join(dir, "node_modules")))
+	node := requireProgram(tb, "node")
+	dir := filepath.Join(webtest.Root(tb), npmDir)
+	requireInstalled(tb, npmDir+"/node_modules", exists(filepath.Join(dir, "node_modules")))
 	cmd := testenv.Command(node, filepath.Join(dir, script), login.JID, login.Password, address)
 	cmd.Env = []string{"HOME=" + tb.TempDir(), "PATH=/usr/bin:/bin", "NODE_EXTRA_CA_CERTS=" + login.CA}
 	return startScripted(tb, script, login, cmd)

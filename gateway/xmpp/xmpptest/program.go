@@ -18,8 +18,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// need skips the test, or fails it if CI=true, unless something is installed.
-func need(tb testing.TB, name string, installed bool) {
+// requireInstalled skips the test if installed is false, or fails it if CI=true.
+func requireInstalled(tb testing.TB, name string, installed bool) {
 	tb.Helper()
 	testenv.Integration(tb)
 	testenv.NeedRealClock(tb)
@@ -28,18 +28,18 @@ func need(tb testing.TB, name string, installed bool) {
 	}
 }
 
-// program needs an executable in PATH and those that drive it, and returns the path of the first.
-func program(tb testing.TB, name string, drivers ...string) string {
+// requireProgram requires name and its helper programs in PATH, and returns the path of name.
+func requireProgram(tb testing.TB, name string, drivers ...string) string {
 	tb.Helper()
 	for _, d := range drivers {
-		program(tb, d)
+		requireProgram(tb, d)
 	}
 	path, err := exec.LookPath(name)
-	need(tb, name, err == nil)
+	requireInstalled(tb, name, err == nil)
 	return path
 }
 
-// check ends the test if there is an error.
+// check fails the test if err is not nil.
 func check(tb testing.TB, err error) {
 	tb.Helper()
 	if err != nil {
@@ -54,7 +54,7 @@ func toJSON(tb testing.TB, value any) string {
 	return string(text)
 }
 
-// output runs a command and returns what it prints, which is part of the error, too.
+// output runs cmd and returns its combined output, which it also includes in any error.
 func output(cmd *exec.Cmd) (string, error) {
 	out, err := cmd.CombinedOutput()
 	if err != nil {
@@ -63,7 +63,7 @@ func output(cmd *exec.Cmd) (string, error) {
 	return string(out), err
 }
 
-// mustRun is output for commands that must succeed.
+// mustRun is like output, but fails the test on error.
 func mustRun(tb testing.TB, cmd *exec.Cmd) string {
 	tb.Helper()
 	out, err := output(cmd)
@@ -71,24 +71,25 @@ func mustRun(tb testing.TB, cmd *exec.Cmd) string {
 	return out
 }
 
-// until waits until cond is true. If that takes longer than a program may, the test fails with the text of describe.
-func until(tb testing.TB, cond func() bool, describe func() string) {
+// waitUntil polls cond. After Timeout it fails the test with the message from describe.
+func waitUntil(tb testing.TB, cond func() bool, describe func() string) {
 	tb.Helper()
 	if !poll(Timeout, cond) {
 		tb.Fatalf("after %s: %s", Timeout, describe())
 	}
 }
 
-// waitText waits until what a program has written contains part, and returns all of it.
+// waitText waits until a program's output contains part, and returns the output.
 func waitText(tb testing.TB, part string, written func() string) string {
 	tb.Helper()
-	until(tb, func() bool { return strings.Contains(written(), part) }, func() string {
+	waitUntil(tb, func() bool { return strings.Contains(written(), part) }, func() string {
 		return fmt.Sprintf("no %q in:\n%s", part, written())
 	})
 	return written()
 }
 
-// poll calls cond about ten times a second until it returns true or the time is over. Real programs don't signal their progress in any other way.
+// poll calls cond about ten times a second until it returns true or the time is over. Real programs
+// don't signal their progress in any other way.
 func poll(limit time.Duration, cond func() bool) bool {
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
@@ -100,8 +101,8 @@ func poll(limit time.Duration, cond func() bool) bool {
 	return true
 }
 
-// background starts a program that runs until the test ends. It then gets SIGTERM, and some time to heed that.
-func background(tb testing.TB, cmd *exec.Cmd, grace time.Duration) {
+// startBackground runs cmd until the test ends, then sends SIGTERM and allows it grace to exit.
+func startBackground(tb testing.TB, cmd *exec.Cmd, grace time.Duration) {
 	tb.Helper()
 	check(tb, cmd.Start())
 	tb.Cleanup(func() {
@@ -114,13 +115,15 @@ func background(tb testing.TB, cmd *exec.Cmd, grace time.Duration) {
 // endGrace is how long a program that was told to exit may take before it gets a signal.
 const endGrace = 5 * time.Second
 
-// endProcess waits until a program that was told to exit has exited. Until then it may still write to the test's folders. One
-// that doesn't end within the grace gets SIGTERM, and after another grace SIGKILL. It reports whether the program is gone.
+// endProcess waits for a process that was asked to exit, since it may still write to the test's
+// directories. It sends SIGTERM after one grace period and SIGKILL after another, and reports
+// whether the process is gone.
 func endProcess(p *os.Process, grace time.Duration) bool {
 	gone := func() bool {
 		_, err := os.Readlink("/proc/" + strconv.Itoa(p.Pid) + "/exe")
 		return err != nil
 	}
+
 	for _, signal := range []os.Signal{syscall.SIGTERM, syscall.SIGKILL} {
 		if poll(grace, gone) {
 			return true
@@ -130,8 +133,7 @@ func endProcess(p *os.Process, grace time.Duration) bool {
 	return poll(Timeout, gone)
 }
 
-// asNobody returns the start of a command line that runs a program as a user without any rights. Some clients don't start for
-// root.
+// asNobody returns a command prefix that drops root privileges. Some clients refuse to run as root.
 func asNobody() []string {
 	if os.Geteuid() != 0 {
 		return nil

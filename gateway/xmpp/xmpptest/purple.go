@@ -13,21 +13,21 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// Purple is a client built on libpurple, as Pidgin and finch are: signed in, and controlled over a session bus.
+// Purple drives a signed-in libpurple client (Pidgin or Finch) over D-Bus.
 type Purple struct {
 	tb      testing.TB
 	name    string
 	dir     string // of its configuration and logs
-	bus     object
-	account string // libpurple's number for it
+	bus     dbusObject
+	account string // libpurple's account ID
 	login   Login
 }
 
-// StartPidgin signs in on a desktop of its own, over STARTTLS, checking the server's certificate, and waits until it is online. It ends with
-// the test.
+// StartPidgin signs in on a desktop of its own, over STARTTLS, checking the server's certificate,
+// and waits until it is online. It stops when the test ends.
 func StartPidgin(tb testing.TB, login Login) *Purple {
 	tb.Helper()
-	path := program(tb, "pidgin")
+	path := requireProgram(tb, "pidgin")
 	d := openDesktop(tb, login)
 	p := newPurple(d.folder, login, "pidgin", "gtk-gaim")
 	d.run(path, "--config", p.dir)
@@ -35,19 +35,21 @@ func StartPidgin(tb testing.TB, login Login) *Purple {
 	return p
 }
 
-// StartFinch does the same on a text screen.
+// StartFinch is like StartPidgin, for the terminal client Finch.
 func StartFinch(tb testing.TB, login Login) *Purple {
 	tb.Helper()
-	path := program(tb, "finch", "dbus-daemon", "gdbus", "unshare")
+	path := requireProgram(tb, "finch", "dbus-daemon", "gdbus", "unshare")
 	home := newFolder(tb)
 	p := newPurple(home, login, "finch", "gnt-purple")
 
 	bus := home.file("bus")
-	daemon := testenv.Command("dbus-daemon", "--nofork", "--config-file", home.write("bus.conf", fmt.Sprintf(sessionBus, bus)))
-	background(tb, daemon, endGrace)
-	until(tb, func() bool { return exists(bus) }, func() string { return "no session bus" })
+	conf := home.write("bus.conf", fmt.Sprintf(sessionBus, bus))
+	daemon := testenv.Command("dbus-daemon", "--nofork", "--config-file", conf)
+	startBackground(tb, daemon, endGrace)
+	waitUntil(tb, func() bool { return exists(bus) }, func() string { return "no session bus" })
+
 	env := []string{"HOME=" + home.dir, "DBUS_SESSION_BUS_ADDRESS=unix:path=" + bus}
-	openTerminal(tb, env, append([]string{"unshare"}, trusting(home.trust(login), []string{path, "-c", p.dir})...))
+	openTerminal(tb, env, append([]string{"unshare"}, withTrustStore(home.writeTrustStore(login), []string{path, "-c", p.dir})...))
 	p.await(func(program string, args ...string) (string, error) {
 		cmd := testenv.Command(program, args...)
 		cmd.Env = append(env, "PATH=/usr/bin:/bin", "LC_ALL=C.UTF-8")
@@ -56,8 +58,8 @@ func StartFinch(tb testing.TB, login Login) *Purple {
 	return p
 }
 
-// newPurple writes the files that a client needs in its home before the first start. name is also the XMPP resource, ui is the program that
-// the account's settings are for.
+// newPurple writes the files that a client needs in its home before the first start. name is also
+// the XMPP resource, ui is the program that the account's settings are for.
 func newPurple(home folder, login Login, name, ui string) *Purple {
 	home.tb.Helper()
 	host, port := login.hostPort(home.tb)
@@ -72,6 +74,7 @@ func newPurple(home folder, login Login, name, ui string) *Purple {
 <settings ui='%s'><setting name='auto-login' type='bool'>1</setting></settings>
 </account></account>
 `, Quote(login.JID), name, Quote(login.Password), host, port, ui))
+
 	home.write("purple/prefs.xml", `<?xml version='1.0' encoding='UTF-8' ?>
 <pref version='1' name='/'><pref name='purple'><pref name='logging'>
 <pref name='log_ims' type='bool' value='1'/><pref name='log_chats' type='bool' value='1'/><pref name='format' type='string' value='html'/>
@@ -83,24 +86,31 @@ func newPurple(home folder, login Login, name, ui string) *Purple {
 // await waits until a client that was started is online.
 func (p *Purple) await(run func(name string, args ...string) (string, error)) {
 	p.tb.Helper()
-	p.bus = object{p.tb, run, "im.pidgin.purple.PurpleService", "/im/pidgin/purple/PurpleObject", "im.pidgin.purple.PurpleInterface"}
-	p.until(func() bool {
+	p.bus = dbusObject{
+		tb:    p.tb,
+		run:   run,
+		name:  "im.pidgin.purple.PurpleService",
+		path:  "/im/pidgin/purple/PurpleObject",
+		iface: "im.pidgin.purple.PurpleInterface",
+	}
+
+	p.waitUntil(func() bool {
 		out, err := p.bus.try("PurpleAccountsGetAllActive")
 		p.account = digits.FindString(out)
 		return err == nil && p.account != ""
 	}, "has no account")
-	p.online()
+	p.waitOnline()
 }
 
-// until waits until cond holds, as long as a program with windows may take.
-func (p *Purple) until(cond func() bool, otherwise string) {
+// waitUntil polls cond, and fails the test after Timeout.
+func (p *Purple) waitUntil(cond func() bool, failure string) {
 	p.tb.Helper()
-	until(p.tb, cond, func() string { return p.name + " " + otherwise })
+	waitUntil(p.tb, cond, func() string { return p.name + " " + failure })
 }
 
-func (p *Purple) online() {
+func (p *Purple) waitOnline() {
 	p.tb.Helper()
-	p.until(func() bool { return p.number("PurpleAccountIsConnected", p.account) == "1" }, "is not signed in")
+	p.waitUntil(func() bool { return p.number("PurpleAccountIsConnected", p.account) == "1" }, "is not signed in")
 }
 
 // number calls a method that returns a number.
@@ -109,7 +119,7 @@ func (p *Purple) number(method string, args ...string) string {
 	return digits.FindString(p.bus.call(method, args...))
 }
 
-// Say sends one message to a bare JID, or to a room that was entered.
+// Say sends one message to a bare JID, or to a joined room.
 func (p *Purple) Say(jid, text string) {
 	p.tb.Helper()
 	text = variant(strings.ReplaceAll(html.EscapeString(text), "\n", "<br>"))
@@ -117,49 +127,51 @@ func (p *Purple) Say(jid, text string) {
 		p.bus.call("PurpleConvChatSend", p.number("PurpleConversationGetChatData", room), text)
 		return
 	}
-	window := p.number("PurpleConversationNew", "1", p.account, variant(jid)) // the one that is there, if there is one
+	window := p.number("PurpleConversationNew", "1", p.account, variant(jid)) // reuses an open conversation
 	p.bus.call("PurpleConvImSend", p.number("PurpleConversationGetImData", window), text)
 }
 
-// room returns libpurple's number of a room's window, or 0.
+// room returns libpurple's conversation ID for a room, or "0".
 func (p *Purple) room(jid string) string {
 	p.tb.Helper()
 	return p.number("PurpleFindConversationWithAccount", "2", variant(jid), p.account)
 }
 
-// Join enters a room under the nick that the room gives.
+// Join joins a room under the nick that the room gives.
 func (p *Purple) Join(room, _ string) {
 	p.tb.Helper()
 	p.bus.call("PurpleGotProtocolHandlerUri", variant("xmpp:"+room+"?join"))
-	p.until(func() bool { return p.room(room) != "0" }, "is not in "+room)
+	p.waitUntil(func() bool { return p.room(room) != "0" }, "is not in "+room)
 }
 
-// Back signs in again. By itself libpurple does so after a time that keeps growing.
+// Back reconnects without waiting for libpurple's backoff.
 func (p *Purple) Back() {
 	p.tb.Helper()
-	p.until(func() bool { return p.number("PurpleAccountIsConnected", p.account) == "0" }, "takes itself for connected")
+	p.waitUntil(func() bool { return p.number("PurpleAccountIsConnected", p.account) == "0" }, "takes itself for connected")
 	if p.number("PurpleAccountIsConnecting", p.account) == "0" {
 		p.bus.call("PurpleAccountConnect", p.account)
 	}
-	p.online()
+	p.waitOnline()
 }
 
 var (
-	// purpleReceived is what the log has before a message that came.
+	// purpleReceived matches the log prefix of an incoming message.
 	purpleReceived = regexp.MustCompile(`^<span style="color: #A82F2F"><span style="font-size: smaller">[^<]*</span> <b>.*?</b></span> `)
 	purpleMarkup   = regexp.MustCompile(`<[^>]*>`)
 )
 
-// Received returns the texts that came from a bare JID, a room's included.
+// Received returns the messages from a contact or room.
 func (p *Purple) Received(jid string) []string {
 	p.tb.Helper()
 	var got []string
 	logs := filepath.Join(p.dir, "logs/jabber", p.login.JID)
-	for l := range strings.Lines(readLogs(p.tb, filepath.Join(logs, jid, "*.html"), filepath.Join(logs, jid+".chat", "*.html"))) {
+	text := readLogs(p.tb, filepath.Join(logs, jid, "*.html"), filepath.Join(logs, jid+".chat", "*.html"))
+	for l := range strings.Lines(text) {
 		if head := purpleReceived.FindString(l); head != "" && strings.HasSuffix(l, "<br>\n") {
 			text := strings.ReplaceAll(strings.TrimSuffix(l[len(head):], "<br>\n"), "<br/>", "\n")
 			got = append(got, html.UnescapeString(purpleMarkup.ReplaceAllString(text, "")))
 		}
 	}
+
 	return got
 }

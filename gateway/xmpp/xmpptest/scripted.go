@@ -18,34 +18,35 @@ import (
 	"refdesk/gateway/xmpp"
 )
 
-// Event is something that has happened in a Scripted client. Which fields are set depends on Event: "online", "resumed",
-// "message", "presence", "roster", "commands", "archive", "answer", "entered", "refused", "disconnected".
+// Event is something that has happened in a Scripted client. Which fields are set depends on Event:
+// "online", "resumed", "message", "presence", "roster", "commands", "archive", "answer", "entered",
+// "refused", "disconnected".
 type Event struct {
 	Event     string   `json:"event"`
-	JID       string   `json:"jid"` // whom it is about; of "online" one's own full JID
+	JID       string   `json:"jid"` // the peer; for "online", the client's own full JID
 	Type      string   `json:"type"`
 	ID        string   `json:"id"`
 	Text      string   `json:"text"`      // body, status, name or reason
-	Condition string   `json:"condition"` // of a message of type "error", and of such an answer
-	Groups    []string `json:"groups"`    // of a roster item; of "commands" the nodes; of "archive" and "entered" the texts
+	Condition string   `json:"condition"` // error condition of a message or IQ
+	Groups    []string `json:"groups"`    // roster groups, command nodes, or texts for "archive" and "entered"
 }
 
-// Scripted is a client library in a small program, which reads commands as lines of JSON from standard input and writes events
-// to standard output. It ends with its input.
+// Scripted drives a client library through a small program that reads JSON commands from stdin and
+// writes JSON events to stdout. The program exits when stdin closes.
 type Scripted struct {
-	tb     testing.TB
-	name   string
-	in     io.Writer
-	stderr lockedBuffer
-	known  int               // how many events Back has seen
-	more   *lifetime.Changes // of the events
-	ended  chan struct{}     // closed at the end of the output
+	tb       testing.TB
+	name     string
+	in       io.Writer
+	stderr   lockedBuffer
+	consumed int               // how many events Back has seen
+	more     *lifetime.Changes // signals new events
+	ended    chan struct{}     // closed at the end of the output
 
 	mu     sync.Mutex
 	events []Event
 }
 
-// startScripted starts the program and waits until it has signed in. It ends with the test.
+// startScripted starts the program and waits until it has signed in. It stops when the test ends.
 func startScripted(tb testing.TB, name string, login Login, cmd *exec.Cmd) *Scripted {
 	tb.Helper()
 	s := &Scripted{tb: tb, name: name, more: lifetime.NewChanges(), ended: make(chan struct{})}
@@ -55,8 +56,10 @@ func startScripted(tb testing.TB, name string, login Login, cmd *exec.Cmd) *Scri
 	out, err := cmd.StdoutPipe()
 	check(tb, err)
 	check(tb, cmd.Start())
+
 	s.in = in
 	go s.read(out)
+
 	tb.Cleanup(func() {
 		in.Close() // the program ends with its input
 		kill := time.AfterFunc(endGrace, func() { _ = cmd.Process.Kill() })
@@ -67,6 +70,7 @@ func startScripted(tb testing.TB, name string, login Login, cmd *exec.Cmd) *Scri
 			tb.Logf("%s as %s saw:\n%s%s", name, login.user(), s.transcript(), s.stderr.String())
 		}
 	})
+
 	s.Wait("sign-in", func(e Event) bool { return e.Event == "online" })
 	return s
 }
@@ -93,23 +97,26 @@ func (s *Scripted) Events() []Event {
 	return slices.Clone(s.events)
 }
 
-// Wait returns the first event, past ones included, for which match returns true. what describes it in the failure message.
+// Wait returns the first event, past ones included, for which match returns true. what describes it
+// in the failure message.
 func (s *Scripted) Wait(what string, match func(Event) bool) Event {
 	s.tb.Helper()
-	late := time.After(Timeout)
+	timeout := time.After(Timeout)
 	for ended := false; ; {
-		more, events := s.more.Next(), s.Events()
+		more := s.more.Next()
+		events := s.Events()
 		if i := slices.IndexFunc(events, match); i >= 0 {
 			return events[i]
 		}
 		if ended {
 			s.tb.Fatalf("%s ended before %s: %s", s.name, what, s.stderr.String())
 		}
+
 		select {
 		case <-more:
 		case <-s.ended:
 			ended = true
-		case <-late:
+		case <-timeout:
 			s.tb.Fatalf("no %s after %s; so far:\n%s", what, Timeout, s.transcript())
 		}
 	}
@@ -129,7 +136,7 @@ func (s *Scripted) Say(jid, text string) {
 	s.do(map[string]string{"do": "send", "jid": jid, "text": text})
 }
 
-// Received returns the texts that came from a bare JID.
+// Received returns the messages from a bare JID.
 func (s *Scripted) Received(jid string) []string {
 	var got []string
 	for _, e := range s.Events() {
@@ -140,7 +147,7 @@ func (s *Scripted) Received(jid string) []string {
 	return got
 }
 
-// Join enters a room.
+// Join joins a room.
 func (s *Scripted) Join(room, nick string) {
 	s.tb.Helper()
 	s.do(map[string]string{"do": "enter", "jid": room, "text": nick})
@@ -150,24 +157,24 @@ func (s *Scripted) Join(room, nick string) {
 func (s *Scripted) Back() {
 	s.tb.Helper()
 	s.next("end of the connection", "disconnected")
-	s.do(map[string]string{"do": "back"}) // some do it by themselves
+	s.do(map[string]string{"do": "back"}) // some libraries reconnect by themselves
 	s.next("return", "online", "resumed")
 }
 
 // next waits for one of these events after the last one that next returned.
 func (s *Scripted) next(what string, names ...string) {
 	s.tb.Helper()
-	until(s.tb, func() bool {
+	waitUntil(s.tb, func() bool {
 		events := s.Events()
-		i := slices.IndexFunc(events[s.known:], func(e Event) bool { return slices.Contains(names, e.Event) })
-		s.known += i + 1
+		i := slices.IndexFunc(events[s.consumed:], func(e Event) bool { return slices.Contains(names, e.Event) })
+		s.consumed += i + 1
 		return i >= 0
 	}, func() string { return "no " + what + " of " + s.name + "; it saw:\n" + s.transcript() })
 }
 
-func (s *Scripted) do(order map[string]string) {
+func (s *Scripted) do(command map[string]string) {
 	s.tb.Helper()
-	if err := json.NewEncoder(s.in).Encode(order); err != nil {
+	if err := json.NewEncoder(s.in).Encode(command); err != nil {
 		s.tb.Fatalf("%s: %v: %s", s.name, err, s.stderr.String())
 	}
 }

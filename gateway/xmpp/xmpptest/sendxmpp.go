@@ -10,15 +10,15 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// Sendxmpp is somebody who listens with go-sendxmpp, and signs in once more for each message.
+// Sendxmpp drives go-sendxmpp, with one listening process and a new login for each message sent.
 type Sendxmpp struct {
 	tb    testing.TB
 	login Login
-	out   lockedBuffer // what the listener has printed: "TIME JID: text" each
+	out   lockedBuffer // the listener's output, as "TIME JID: text"
 }
 
-// StartSendxmpp signs in over STARTTLS, checking the server's certificate, and waits until the server has bound its resource. It ends with
-// the test.
+// StartSendxmpp signs in over STARTTLS, checking the server's certificate, and waits until the
+// server has bound its resource. It stops when the test ends.
 func StartSendxmpp(tb testing.TB, login Login) *Sendxmpp {
 	tb.Helper()
 	s := &Sendxmpp{tb: tb, login: login}
@@ -34,29 +34,32 @@ func (s *Sendxmpp) Say(jid, text string) {
 	mustRun(s.tb, cmd)
 }
 
-// SendFile uploads a file and sends its address to a bare JID.
+// SendFile uploads a file and sends its URL to a bare JID.
 func (s *Sendxmpp) SendFile(jid, path string) {
 	s.tb.Helper()
 	SendFile(s.tb, s.login, path, jid)
 }
 
-// Received returns what came from a bare JID, "TIME JID: text" each.
+// Received returns the messages from a bare JID, each as "TIME JID: text".
 func (s *Sendxmpp) Received(jid string) []string {
-	return entries(s.out.String(), func(said string) bool { return strings.HasPrefix(said, jid+": ") })
+	return parseTimestampedLog(s.out.String(), func(entry string) bool { return strings.HasPrefix(entry, jid+": ") })
 }
 
-// Back starts a listener; the one before has ended with its connection.
+// Back starts a new listener. The previous one exits when its connection closes.
 func (s *Sendxmpp) Back() {
 	s.tb.Helper()
 	var stream lockedBuffer
 	cmd := sendxmpp(s.tb, s.login, "-l", "-d")
-	cmd.Stdout, cmd.Stderr = &s.out, &stream
+	cmd.Stdout = &s.out
+	cmd.Stderr = &stream
+
 	s.tb.Cleanup(func() {
 		if s.tb.Failed() {
 			s.tb.Logf("go-sendxmpp received:\n%s", stream.String())
 		}
 	})
-	background(s.tb, cmd, endGrace)
+
+	startBackground(s.tb, cmd, endGrace)
 	waitText(s.tb, "</jid>", stream.String)
 }
 
@@ -66,20 +69,20 @@ func (s *Sendxmpp) WaitMessage(part string) string {
 	return waitText(s.tb, part, s.out.String)
 }
 
-// SendFile signs in with go-sendxmpp, uploads a file (XEP-0363) and sends its address to a bare JID.
+// SendFile signs in with go-sendxmpp, uploads a file (XEP-0363) and sends its URL to a bare JID.
 func SendFile(tb testing.TB, login Login, file, jid string) {
 	tb.Helper()
 	cmd := sendxmpp(tb, login, "-h", file, jid)
 	if login.Proxy != "" {
-		cmd.Env = append(cmd.Env, "HTTPS_PROXY="+login.Proxy, "NO_PROXY=127.0.0.1") // not for the stream
+		cmd.Env = append(cmd.Env, "HTTPS_PROXY="+login.Proxy, "NO_PROXY=127.0.0.1") // the XMPP stream is direct
 	}
 	mustRun(tb, cmd)
 }
 
-// sendxmpp prepares go-sendxmpp.
+// sendxmpp builds a go-sendxmpp command.
 func sendxmpp(tb testing.TB, login Login, args ...string) *exec.Cmd {
 	tb.Helper()
-	path := program(tb, "go-sendxmpp")
+	path := requireProgram(tb, "go-sendxmpp")
 	cmd := testenv.Command(path, append([]string{"-u", login.JID, "-p", login.Password, "-j", login.Addr}, args...)...)
 	cmd.Env = []string{"HOME=" + tb.TempDir(), "SSL_CERT_FILE=" + login.CA, "PATH=/usr/bin:/bin"}
 	return cmd

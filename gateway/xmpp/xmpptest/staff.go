@@ -8,19 +8,20 @@ import (
 	"strings"
 )
 
-// Staff is a member of staff with a real client. Clients that can do more also implement one of the interfaces below.
+// Staff is a member of staff with a real client. Clients that can do more also implement one of the
+// interfaces below.
 type Staff interface {
 	// Say sends one message to a bare JID.
 	Say(jid, text string)
 
-	// Received returns what came from a bare JID, a room's included, oldest first, as the client keeps or shows it: each with the whole
-	// text, whatever stands around it.
+	// Received returns the messages from a contact or room, oldest first. Each contains the full
+	// text, possibly with the client's own decoration.
 	Received(jid string) []string
 }
 
-// Joiner is a client that enters rooms.
+// Joiner is a client that joins rooms.
 type Joiner interface {
-	// Join enters a room. The room may give the client another nick than this.
+	// Join joins a room, which may assign a different nick.
 	Join(room, nick string)
 }
 
@@ -30,16 +31,17 @@ type FileSender interface {
 	SendFile(jid, path string)
 }
 
-// Returner is a client that doesn't reconnect by itself after its connection broke, or only slowly. The test has to tell it to.
+// Returner is a client that must be told to reconnect, because it does so slowly or not at all.
 type Returner interface {
-	// Back signs in again and returns when that is done.
+	// Back reconnects and waits until the client is signed in.
 	Back()
 }
 
 var loggedAt = regexp.MustCompile(`(?m)^\d{4}-\d\d-\d\dT\S+ `)
 
-// entries returns the messages in a log that has a time before each. Only those are returned whose text behind the time is wanted.
-func entries(log string, wanted func(string) bool) []string {
+// parseTimestampedLog splits a log at its timestamps, and returns the entries whose text satisfies
+// wanted.
+func parseTimestampedLog(log string, wanted func(string) bool) []string {
 	var got []string
 	starts := loggedAt.FindAllStringIndex(log, -1)
 	for i, at := range starts {
@@ -51,11 +53,13 @@ func entries(log string, wanted func(string) bool) []string {
 			got = append(got, log[at[0]:end])
 		}
 	}
+
 	return got
 }
 
-// counted returns the messages in a log of lines "MR TIME 000 text" and others, with the number of further lines that belong to each.
-func counted(log string) []string {
+// parseCountedLog returns the received messages in a log of "MR TIME NNN text" entries, where NNN
+// is the number of continuation lines.
+func parseCountedLog(log string) []string {
 	var got []string
 	lines := strings.Split(strings.TrimSuffix(log, "\n"), "\n")
 	for len(lines) > 0 {
@@ -63,11 +67,13 @@ func counted(log string) []string {
 		if head := strings.SplitN(lines[0], " ", 4); len(head) == 4 {
 			more, _ = strconv.Atoi(head[2])
 		}
+
 		more = min(more, len(lines)-1) // the file may be only half written
 		if strings.HasPrefix(lines[0], "MR ") {
 			got = append(got, strings.Join(lines[:1+more], "\n"))
 		}
 		lines = lines[1+more:]
 	}
+
 	return got
 }

@@ -14,7 +14,7 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// Terminal is a program with a text screen, running in its own tmux.
+// Terminal is a terminal program running in its own tmux server.
 type Terminal struct {
 	tb   testing.TB
 	tmux string
@@ -23,17 +23,23 @@ type Terminal struct {
 
 const screenLines = 50
 
-// openTerminal runs argv with the environment env (nothing else but PATH) on a screen of 200 × 50 characters. It ends with the test.
+// openTerminal runs argv with the environment env (nothing else but PATH) on a screen of 200 × 50
+// characters. It stops when the test ends.
 func openTerminal(tb testing.TB, env, argv []string) *Terminal {
 	tb.Helper()
-	t := &Terminal{tb, program(tb, "tmux"), "refdesk-" + rand.Text()}
-	args := []string{"-f", "/dev/null", "-u", "new-session", "-d", "-x", "200", "-y", strconv.Itoa(screenLines), "env", "-i", "PATH=/usr/bin:/bin", "TERM=screen", "LC_ALL=C.UTF-8"}
+	t := &Terminal{tb, requireProgram(tb, "tmux"), "refdesk-" + rand.Text()}
+	args := []string{
+		"-f", "/dev/null", "-u", "new-session", "-d", "-x", "200", "-y", strconv.Itoa(screenLines),
+		"env", "-i", "PATH=/usr/bin:/bin", "TERM=screen", "LC_ALL=C.UTF-8",
+	}
 	testenv.Finally(tb, t.tmux, "-L", t.name, "kill-server")
 	t.run("", append(append(args, env...), argv...)...)
+
 	pid, err := strconv.Atoi(strings.TrimSpace(t.run("", "display-message", "-p", "#{pane_pid}")))
 	if err != nil {
 		tb.Fatalf("tmux: process id of %s: %v", argv[0], err)
 	}
+
 	process, err := os.FindProcess(pid)
 	check(tb, err)
 	tb.Cleanup(func() {
@@ -42,11 +48,13 @@ func openTerminal(tb testing.TB, env, argv []string) *Terminal {
 				tb.Logf("screen of %s:\n%s", filepath.Base(argv[0]), strings.TrimSpace(screen))
 			}
 		}
-		_ = t.tmuxCommand("", "kill-server").Run() // hangs up on the program; it may have ended, and tmux with it
+
+		_ = t.tmuxCommand("", "kill-server").Run() // sends SIGHUP; fails if the program has already exited
 		if !endProcess(process, endGrace) {
 			tb.Logf("%s doesn't end", filepath.Base(argv[0]))
 		}
 	})
+
 	return t
 }
 

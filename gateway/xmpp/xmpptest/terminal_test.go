@@ -12,7 +12,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// Everything that staff type has to reach the program as it is, or the tests that drive real clients test nothing.
+// Everything that staff type has to reach the program as it is, or the tests that drive real
+// clients test nothing.
 func TestTerminalTypesEveryByte(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "typed")
 	term := openTerminal(t, nil, []string{"/usr/bin/tee", file})
@@ -20,8 +21,9 @@ func TestTerminalTypesEveryByte(t *testing.T) {
 	for _, l := range lines {
 		term.Type(l)
 	}
+
 	want := strings.Join(lines, "\n") + "\n"
-	until(t, func() bool { b, _ := os.ReadFile(file); return len(b) >= len(want) }, term.Screen)
+	waitUntil(t, func() bool { b, _ := os.ReadFile(file); return len(b) >= len(want) }, term.Screen)
 	b, err := os.ReadFile(file)
 	if err != nil || string(b) != want {
 		t.Errorf("got %q, %v; want %q", b, err, want)
@@ -30,7 +32,7 @@ func TestTerminalTypesEveryByte(t *testing.T) {
 }
 
 // A client that hangs at its end must not fail a test that is about something else.
-func TestAProgramThatDoesNotEndIsEnded(t *testing.T) {
+func TestStuckProgramIsKilled(t *testing.T) {
 	for name, ignored := range map[string]string{"hears SIGTERM": "HUP", "hears SIGKILL alone": "HUP TERM"} {
 		t.Run(name, func(t *testing.T) {
 			cmd := testenv.Command("/bin/sh", "-c", "trap '' "+ignored+"; echo ready; while :; do read line; done")
@@ -39,6 +41,7 @@ func TestAProgramThatDoesNotEndIsEnded(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer input.Close()
+
 			out, err := cmd.StdoutPipe()
 			if err != nil {
 				t.Fatal(err)
@@ -49,6 +52,7 @@ func TestAProgramThatDoesNotEndIsEnded(t *testing.T) {
 			if _, err := out.Read(make([]byte, 6)); err != nil {
 				t.Fatal(err)
 			}
+
 			if !endProcess(cmd.Process, time.Millisecond) {
 				t.Error("it is still there")
 			}
@@ -69,14 +73,15 @@ func TestNeed(t *testing.T) {
 			var inner *testing.T
 			t.Run("inner", func(t *testing.T) {
 				inner = t
-				program(t, "no-such-program")
+				requireProgram(t, "no-such-program")
 			})
+
 			if !tc.want(inner) {
 				t.Error("the test went on")
 			}
 		})
 	}
-	if path := program(t, "sh"); path == "" {
+	if path := requireProgram(t, "sh"); path == "" {
 		t.Error("sh was not found")
 	}
 }
