@@ -13,7 +13,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// ParseJID parses and normalises an address (RFC 7622): PRECIS for local part and resource, IDNA for the domain.
+// ParseJID parses and normalises a JID (RFC 7622), using PRECIS for the localpart and resource, and
+// IDNA for the domain.
 func ParseJID(s string) (jid.JID, error) {
 	if len(s) > 3071 {
 		return jid.JID{}, errors.New("xmpp: bad address")
@@ -25,7 +26,7 @@ func ParseJID(s string) (jid.JID, error) {
 	return j, nil
 }
 
-// Bare removes the resource from a valid address.
+// Bare strips the resource from a valid JID.
 func Bare(address string) string {
 	bare, _, _ := strings.Cut(address, "/")
 	return bare
@@ -34,7 +35,7 @@ func Bare(address string) string {
 // botLocal is the local part of the desk bot.
 const botLocal = "desk"
 
-// Domains are the domains of a desk.
+// Domains holds the XMPP domains that a desk serves.
 type Domains struct {
 	Staff  string // accounts: ana@desk.example
 	Chat   string // the bot and the chats: desk@chat.desk.example, c42@chat.desk.example
@@ -42,7 +43,7 @@ type Domains struct {
 	Upload string // the upload service (XEP-0363)
 }
 
-// NewDomains derives the domains from that of the accounts, normalised.
+// NewDomains normalises the staff domain and derives the service domains from it.
 func NewDomains(staff string) (Domains, error) {
 	j, err := ParseJID(staff)
 	if err != nil || j.Localpart() != "" || j.Resourcepart() != "" {
@@ -52,29 +53,30 @@ func NewDomains(staff string) (Domains, error) {
 	return Domains{Staff: d, Chat: "chat." + d, Rooms: "rooms." + d, Upload: "upload." + d}, nil
 }
 
-// Bot returns the bare address of the desk bot.
+// Bot returns the bare JID of the desk bot.
 func (d Domains) Bot() string { return botLocal + "@" + d.Chat }
 
-// Account returns the bare address of a member of staff.
+// Account returns the bare JID of a member of staff.
 func (d Domains) Account(account string) string { return account + "@" + d.Staff }
 
-// ChatAddress returns the bare address of a chat by its number.
+// ChatAddress returns the bare JID of a chat by its number.
 func (d Domains) ChatAddress(number uint64) string {
 	return "c" + strconv.FormatUint(number, 10) + "@" + d.Chat
 }
 
-// LineAddress returns the bare address of a fixed line. Each member of staff has their own chats there.
+// LineAddress returns the bare JID of a chat slot. The same JID leads to a different chat for each
+// staff member.
 func (d Domains) LineAddress(line uint64) string {
 	return "line" + strconv.FormatUint(line, 10) + "@" + d.Chat
 }
 
-// TicketAddress returns the bare address of a ticket by its number.
+// TicketAddress returns the bare JID of a ticket by its number.
 func (d Domains) TicketAddress(number uint64) string {
 	return "t" + strconv.FormatUint(number, 10) + "@" + d.Chat
 }
 
-// DepartmentAddress returns the bare address of a department's contact. It returns false for a department whose id looks like
-// the address of the bot, a chat, a line or a ticket.
+// DepartmentAddress returns a department's bare JID. It returns false if id collides with the
+// localpart of the bot, a chat, a slot or a ticket.
 func (d Domains) DepartmentAddress(id string) (string, bool) {
 	if chatTarget(id).Place != DepartmentPlace {
 		return "", false
@@ -82,28 +84,28 @@ func (d Domains) DepartmentAddress(id string) (string, bool) {
 	return id + "@" + d.Chat, true
 }
 
-// RoomAddress returns the bare address of a department's room.
+// RoomAddress returns the bare JID of a department's room.
 func (d Domains) RoomAddress(department string) string { return department + "@" + d.Rooms }
 
-// Place says what an address of a desk stands for.
+// Place is the kind of entity that a JID refers to.
 type Place uint8
 
-// The kinds of places.
+// The kinds of entity.
 const (
-	Elsewhere Place = iota // not an address of this desk
+	Elsewhere Place = iota // a foreign JID
 	ServerPlace
 	AccountPlace // Account is set
 	ChatDomain   // the chat domain itself
 	BotPlace
 	ChatPlace       // Chat is set
 	DepartmentPlace // Department is set; there may be no such department
-	RoomsPlace      // the domain of the rooms, or an address in it
+	RoomsPlace      // the MUC service or any JID in it
 	TicketPlace     // Ticket is set
 	UploadPlace     // the upload service
-	LinePlace       // Line is set
+	LinePlace       // a chat slot; Line is set
 )
 
-// Target is a parsed address of a desk.
+// Target is the entity that a JID refers to.
 type Target struct {
 	Place      Place
 	Account    string
@@ -113,7 +115,7 @@ type Target struct {
 	Line       uint64
 }
 
-// Target returns what j stands for. The resource doesn't matter.
+// Target resolves j, ignoring its resource.
 func (d Domains) Target(j jid.JID) Target {
 	local := j.Localpart()
 	switch j.Domainpart() {
@@ -131,10 +133,11 @@ func (d Domains) Target(j jid.JID) Target {
 			return Target{Place: UploadPlace}
 		}
 	}
+
 	return Target{}
 }
 
-// chatTarget returns what a local part stands for in the domain of the chats.
+// chatTarget resolves a localpart in the chat domain.
 func chatTarget(local string) Target {
 	switch local {
 	case "":
@@ -142,6 +145,7 @@ func chatTarget(local string) Target {
 	case botLocal:
 		return Target{Place: BotPlace}
 	}
+
 	if n, ok := numberAfter(local, "c"); ok {
 		return Target{Place: ChatPlace, Chat: n}
 	}
@@ -151,12 +155,14 @@ func chatTarget(local string) Target {
 	if n, ok := numberAfter(local, "line"); ok && n <= desk.FixedLineCount {
 		return Target{Place: LinePlace, Line: n}
 	}
+
 	return Target{Place: DepartmentPlace, Department: local}
 }
 
-// Conversation returns the chat, line or ticket with a bare address, or a zero Target for other addresses.
+// Conversation resolves the bare JID of a chat, slot or ticket. It returns the zero Target for any
+// other JID.
 func (d Domains) Conversation(address string) Target {
-	if !strings.HasSuffix(address, "@"+d.Chat) { // most don't, and cost no more
+	if !strings.HasSuffix(address, "@"+d.Chat) { // fast path that avoids parsing
 		return Target{}
 	}
 	j, err := ParseJID(address)
@@ -166,10 +172,11 @@ func (d Domains) Conversation(address string) Target {
 	return Target{}
 }
 
-// IsConversation reports whether a bare address is that of a chat, a line or a ticket.
+// IsConversation reports whether a bare JID belongs to a chat, slot or ticket.
 func (d Domains) IsConversation(address string) bool { return d.Conversation(address) != Target{} }
 
-// numberAfter parses a local part such as c42. Only the canonical spelling counts, so that a chat has one address.
+// numberAfter parses a local part such as c42. Only the canonical spelling counts, so that a chat
+// has one address.
 func numberAfter(local, prefix string) (uint64, bool) {
 	digits, ok := strings.CutPrefix(local, prefix)
 	if !ok || digits == "" || digits[0] == '0' || digits[0] == '+' {

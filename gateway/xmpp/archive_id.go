@@ -13,26 +13,27 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// ArchiveIDs creates the ids of the messages in one archive (XEP-0359). An id is the encrypted seq of the message: it is the
-// same on all nodes, it doesn't reveal how busy the desk is, and an archive can find the place by it even after the message was
-// deleted.
+// ArchiveIDs generates the stanza IDs for one archive (XEP-0359). An ID is the message's encrypted
+// sequence number, so it is the same on all nodes, hides the desk's traffic volume, and still works
+// as a paging cursor after the message is deleted.
 type ArchiveIDs struct {
 	by    string
 	block cipher.Block
 }
 
-// NewArchiveIDs returns the ids for the archive of a bare address. All nodes must have the same key.
+// NewArchiveIDs returns the ID generator for the archive at the bare JID by. All nodes must use the
+// same key.
 func NewArchiveIDs(key []byte, by string) *ArchiveIDs {
 	m := hmac.New(sha256.New, key)
 	m.Write([]byte(by))
 	block, err := aes.NewCipher(m.Sum(nil)[:16])
 	if err != nil {
-		panic(err) // 16 bytes are a key
+		panic(err) // unreachable: the key length is valid
 	}
 	return &ArchiveIDs{by: by, block: block}
 }
 
-// ID returns the id of the message with a seq.
+// ID returns the stanza ID for a sequence number.
 func (a *ArchiveIDs) ID(seq uint64) string {
 	var b [aes.BlockSize]byte
 	binary.BigEndian.PutUint64(b[8:], seq)
@@ -50,7 +51,7 @@ func (a *ArchiveIDs) Seq(id string) (seq uint64, ok bool) {
 	return binary.BigEndian.Uint64(b[8:]), binary.BigEndian.Uint64(b) == 0
 }
 
-// Element returns the element that contains the id of a message.
+// Element returns the <stanza-id/> for a sequence number.
 func (a *ArchiveIDs) Element(seq uint64) *element.Element {
 	return element.New(NSStanzaID, "stanza-id").Set("by", a.by).Set("id", a.ID(seq))
 }

@@ -14,20 +14,20 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// ArchiveQuery asks an archive for messages (XEP-0313 §4).
+// ArchiveQuery is a parsed MAM query (XEP-0313 §4).
 type ArchiveQuery struct {
 	ID         string    // queryid
-	With       string    // "" = everybody
+	With       string    // JID to filter by, or ""
 	Start, End time.Time // inclusive
 	BeforeID   string
 	AfterID    string
 	IDs        []string
-	Max        int  // 1 to maxPage, or 0: only ask whether there are messages
+	Max        int  // page size, from 0 to maxPage
 	Last       bool // the last page of the results instead of the first (XEP-0059 §2.5)
 	Flip       bool // newest first
 }
 
-// ArchiveForm returns the form with the fields that a query may have (XEP-0313 §4.1.5).
+// ArchiveForm returns the form that lists the supported query fields (XEP-0313 §4.1.5).
 func ArchiveForm() *element.Element {
 	x := Marshal(form.New(
 		FormType(NSArchive),
@@ -46,34 +46,40 @@ func ArchiveForm() *element.Element {
 	return element.New(NSArchive, "query").Add(x)
 }
 
-// ReadArchiveQuery parses a query. The error is the answer to an invalid one.
+// ReadArchiveQuery parses a MAM query. It returns the error to respond with if the query is
+// invalid.
 func ReadArchiveQuery(query *element.Element) (ArchiveQuery, *StanzaError) {
 	q := ArchiveQuery{ID: query.Attr("queryid"), Max: maxPage, Flip: query.Child(NSArchive, "flip-page") != nil}
 	for field := range query.Child(NSForm, "x").Named(NSForm, "field") {
-		if bad := q.take(field); bad != nil {
-			return q, bad
+		if stanzaErr := q.parseField(field); stanzaErr != nil {
+			return q, stanzaErr
 		}
 	}
+
 	page := query.Child(NSRSM, "set")
-	if most := page.Child(NSRSM, "max"); most != nil {
-		n, err := strconv.Atoi(most.Content())
+	if limit := page.Child(NSRSM, "max"); limit != nil {
+		n, err := strconv.Atoi(limit.Content())
 		if err != nil || n < 0 {
 			return q, &StanzaError{Condition: stanza.BadRequest, Text: "max is a number"}
 		}
 		q.Max = min(n, maxPage)
 	}
+
 	if page.Child(NSRSM, "index") != nil {
 		return q, &StanzaError{Condition: stanza.FeatureNotImplemented, Text: "pages are asked for by id, not by number"}
 	}
-	// A page within the limits that the form has. The nearer limit is the one that a client has come to by paging.
+
+	// RSM cursors override the form's bounds: the client reached them by paging within those
+	// bounds.
 	before := page.Child(NSRSM, "before")
 	q.AfterID = cmp.Or(page.ChildText(NSRSM, "after"), q.AfterID)
-	q.BeforeID, q.Last = cmp.Or(before.Content(), q.BeforeID), before != nil
+	q.BeforeID = cmp.Or(before.Content(), q.BeforeID)
+	q.Last = before != nil
 	return q, nil
 }
 
-// take parses a field of the form.
-func (q *ArchiveQuery) take(field *element.Element) *StanzaError {
+// parseField applies one form field to q.
+func (q *ArchiveQuery) parseField(field *element.Element) *StanzaError {
 	value := field.ChildText(NSForm, "value")
 	var err error
 	switch field.Attr("var") {
@@ -87,7 +93,7 @@ func (q *ArchiveQuery) take(field *element.Element) *StanzaError {
 		q.Start, err = time.Parse(time.RFC3339Nano, value)
 	case "end":
 		q.End, err = time.Parse(time.RFC3339Nano, value)
-		if !strings.Contains(value, ".") { // poezio leaves the fraction out when it asks for what came before a message
+		if !strings.Contains(value, ".") { // poezio omits the fraction when it pages backwards
 			q.End = q.End.Add(time.Second - time.Nanosecond)
 		}
 	case "before-id":
@@ -99,6 +105,7 @@ func (q *ArchiveQuery) take(field *element.Element) *StanzaError {
 	default:
 		return &StanzaError{Condition: stanza.FeatureNotImplemented, Text: "the archive can't be searched by " + field.Attr("var")}
 	}
+
 	if err != nil {
 		return &StanzaError{Condition: stanza.BadRequest, Text: "a time is written as in 2026-09-07T10:00:00Z"}
 	}

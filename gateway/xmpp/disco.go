@@ -31,9 +31,11 @@ func InfoResult(node string, i disco.Info) *element.Element {
 	for _, identity := range i.Identity {
 		query.Add(Marshal(identity))
 	}
+
 	for _, feature := range i.Features {
 		query.Add(Marshal(feature))
 	}
+
 	for _, data := range i.Form {
 		query.Add(Marshal(&data))
 	}

@@ -9,12 +9,12 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// FileEncryption is the method that Encrypted returns for a file that can only be opened with its key.
+// FileEncryption is the method that Encrypted reports for a link to an encrypted file.
 const FileEncryption = "file"
 
-// Encrypted reports whether a message is end-to-end encrypted, and returns the common name of the method. The desk can't read
-// such a message and must not forward its fallback text. It checks the method's own elements, the announcement of XEP-0380, and
-// the texts that clients put into the body for those who can't decrypt.
+// Encrypted reports whether a message is end-to-end encrypted, and by which method. The desk cannot
+// read such a message and must not forward its fallback body. Detection uses the method's elements,
+// XEP-0380, and well-known fallback texts.
 func Encrypted(message *element.Element) (method string, ok bool) {
 	for c := range message.Elements() {
 		if name := encryptionName(c.Space); name != "" && c.Local != "request" {
@@ -24,21 +24,23 @@ func Encrypted(message *element.Element) (method string, ok bool) {
 			return cmp.Or(encryptionName(c.Attr("namespace")), c.Attr("name"), "encryption"), true
 		}
 	}
+
 	if encryptedFile(message) {
 		return FileEncryption, true
 	}
 	return encryptedBody(Body(message))
 }
 
-// encryptedFile reports whether a message links to a file that can only be opened with its key. The key is in the URL, or in an
-// element of XEP-0448.
+// encryptedFile reports whether a message links to an encrypted file, through an aesgcm: URL or
+// XEP-0448.
 func encryptedFile(message *element.Element) bool {
 	for _, address := range []string{strings.TrimSpace(Body(message)), ReadOutOfBand(message)} {
 		if len(address) > 7 && strings.EqualFold(address[:7], "aesgcm:") {
 			return true
 		}
 	}
-	return message.Child(NSFileSharing, "file-sharing").Child(NSFileSharing, "sources").Child(NSEncFile, "encrypted") != nil
+	sources := message.Child(NSFileSharing, "file-sharing").Child(NSFileSharing, "sources")
+	return sources.Child(NSEncFile, "encrypted") != nil
 }
 
 // encryptionName returns the name of the method that a namespace belongs to, or "".
@@ -54,8 +56,8 @@ func encryptionName(space string) string {
 	return ""
 }
 
-// encryptedBody recognises the fallback texts of encrypted messages. OTR (XEP-0364) has no element at all: its messages begin
-// with "?OTR".
+// encryptedBody recognises the fallback texts of encrypted messages. OTR (XEP-0364) has no element
+// at all: its messages begin with "?OTR".
 func encryptedBody(body string) (method string, ok bool) {
 	body = strings.TrimSpace(body)
 	switch {
@@ -66,6 +68,7 @@ func encryptedBody(body string) (method string, ok bool) {
 	case len(body) > 300:
 		return "", false
 	}
+
 	lower := strings.ToLower(body)
 	for _, f := range []struct{ method, start string }{
 		{"OMEMO", "i sent you an omemo encrypted message"},
@@ -82,5 +85,6 @@ func encryptedBody(body string) (method string, ok bool) {
 			return f.method, true
 		}
 	}
+
 	return "", false
 }

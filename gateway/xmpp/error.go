@@ -49,11 +49,11 @@ func (e *StanzaError) Element() *element.Element {
 	}).Add(e.App)
 }
 
-// ErrorReply returns the error response to a stanza. It returns nil where RFC 6120 §8.3.1 forbids a response: to an error, and
-// to an iq result.
+// ErrorReply returns the error response to a stanza. It returns nil where RFC 6120 §8.3.1 forbids a
+// response: to an error, and to an IQ result.
 func ErrorReply(el *element.Element, e *StanzaError) *element.Element {
 	kind := el.Attr("type")
-	if kind == TypeError || el.Local == "iq" && kind == ResultType {
+	if kind == TypeError || (el.Local == "iq" && kind == ResultType) {
 		return nil
 	}
 	return newStanza(el.Local, TypeError, el.Attr("to"), el.Attr("from"), el.Attr("id")).Add(e.Element())

@@ -18,16 +18,17 @@ const stampLayout = "2006-01-02T15:04:05.000Z"
 // Stamp formats a time as in XEP-0082.
 func Stamp(t time.Time) string { return t.UTC().Format(stampLayout) }
 
-// Delay returns the element that says that a stanza was first sent at t (XEP-0203). from is the entity that delayed it, or "".
+// Delay returns a <delay/> with the original send time t (XEP-0203). from is the JID that delayed
+// the stanza, or "".
 func Delay(t time.Time, from string) *element.Element {
 	// mellium trims trailing zeros, but a stamp without a fraction stands for a whole second here
 	// (see ReadDelay), so keep all three digits.
 	return Marshal(delay.Delay{From: trustedJID(from), Time: t}).Set("stamp", Stamp(t))
 }
 
-// ReadDelay returns the time at which a stanza claims to have been sent. Clients put a stamp on stanzas that they send again,
-// and many leave out the fraction of the second. ReadDelay then returns the end of that second, so that earlier events in the
-// same second don't look later.
+// ReadDelay returns a stanza's delay stamp, which clients add when they resend. A stamp without a
+// fraction is rounded up to the end of its second, so that earlier events in that second don't
+// appear to be later.
 func ReadDelay(el *element.Element) (t time.Time, ok bool) {
 	stamp := el.Child(NSDelay, "delay").Attr("stamp")
 	t, err := time.Parse(time.RFC3339Nano, stamp)
@@ -43,17 +44,17 @@ func WantsReceipt(message *element.Element) bool { return message.Child(NSReceip
 // Received returns the receipt for the message with the given id.
 func Received(id string) *element.Element { return element.New(NSReceipts, "received").Set("id", id) }
 
-// Displayed returns the marker that somebody has seen the message with the given id (XEP-0333).
+// Displayed returns the displayed marker for a message ID (XEP-0333).
 func Displayed(id string) *element.Element { return element.New(NSMarkers, "displayed").Set("id", id) }
 
-// Carbon wraps a copy of a message that another resource of the account has "sent" or "received". from is the account's bare
-// address, to the full one (XEP-0280 §7, XEP-0297). The message is shared, not copied.
+// Carbon wraps message as a "sent" or "received" carbon (XEP-0280 §7, XEP-0297), from the account's
+// bare JID to a full JID. It does not copy message.
 func Carbon(direction string, message *element.Element, from, to string) *element.Element {
 	return newStanza("message", message.Attr("type"), from, to, "").Add(
 		element.New(NSCarbons, direction).Add(element.New(NSForward, "forwarded").Add(message)))
 }
 
-// IsPrivate reports whether a message is only for the addressed client, so that no copies are made (XEP-0280 §9, XEP-0334).
+// IsPrivate reports whether a message opts out of carbons (XEP-0280 §9, XEP-0334).
 func IsPrivate(message *element.Element) bool {
 	return message.Child(NSCarbons, "private") != nil || message.Child(NSHints, "no-copy") != nil
 }
@@ -64,39 +65,43 @@ func Hint(name string) *element.Element { return element.New(NSHints, name) }
 // Replaces returns the element that marks a message as the correction of an earlier one (XEP-0308).
 func Replaces(id string) *element.Element { return element.New(NSCorrect, "replace").Set("id", id) }
 
-// Retracts returns the elements that make a message the retraction of an earlier one (XEP-0424). Its body is for clients that don't know them.
+// Retracts returns the elements that retract a message (XEP-0424) and mark the body as a fallback.
 func Retracts(id string) []*element.Element {
-	return []*element.Element{element.New(NSRetract, "retract").Set("id", id), element.New(NSFallback, "fallback").Set("for", NSRetract)}
+	return []*element.Element{
+		element.New(NSRetract, "retract").Set("id", id),
+		element.New(NSFallback, "fallback").Set("for", NSRetract),
+	}
 }
 
-// Origin returns the element that has the sender's own id of a message (XEP-0359).
+// Origin returns an <origin-id/> (XEP-0359).
 func Origin(id string) *element.Element {
 	return element.New(NSStanzaID, "origin-id").Set("id", id)
 }
 
-// OriginID returns the sender's own id of a message, or "" (XEP-0359).
+// OriginID returns a message's origin ID (XEP-0359), or "".
 func OriginID(message *element.Element) string {
 	return message.Child(NSStanzaID, "origin-id").Attr("id")
 }
 
-// OutOfBand returns the element that says that a message's body is the URL of a file (XEP-0066 §3). Clients then show the file
-// instead of the text.
+// OutOfBand returns the OOB element for a file's URL (XEP-0066 §3), which makes clients embed the
+// file.
 func OutOfBand(address string) *element.Element {
 	return element.New(NSOOB, "x").Add(element.Text(NSOOB, "url", address))
 }
 
-// ReadOutOfBand returns the URL that a message has in addition to its body, or "".
+// ReadOutOfBand returns a message's OOB URL, or "".
 func ReadOutOfBand(message *element.Element) string {
 	return strings.TrimSpace(message.Child(NSOOB, "x").ChildText(NSOOB, "url"))
 }
 
-// ReplyBody returns a message's body without the quotation for clients that don't support replies, which XEP-0461 §3.1 marks as
-// a fallback (XEP-0428). reply reports whether the message replies to another one.
+// ReplyBody returns a message's body without the fallback quotation of a reply (XEP-0461 §3.1,
+// XEP-0428), and whether the message is a reply.
 func ReplyBody(message *element.Element) (body string, reply bool) {
 	body = Body(message)
 	if message.Child(NSReply, "reply") == nil {
 		return body, false
 	}
+
 	for f := range message.Named(NSFallback, "fallback") {
 		if b := f.Child(NSFallback, "body"); b != nil && f.Attr("for") == NSReply {
 			return cutRange(body, b.Attr("start"), b.Attr("end")), true
@@ -105,8 +110,8 @@ func ReplyBody(message *element.Element) (body string, reply bool) {
 	return body, true
 }
 
-// cutRange removes the code points from start up to end from s. It ignores an invalid range, or one that ends beyond s: better
-// to keep a quotation than to lose a word.
+// cutRange removes the code points from start up to end from s. It ignores an invalid range, or one
+// that ends beyond s: better to keep a quotation than to lose a word.
 func cutRange(s, start, end string) string {
 	from, err1 := strconv.ParseUint(start, 10, 31)
 	to, err2 := strconv.ParseUint(end, 10, 31)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package xmpp is the vocabulary of the XMPP front end: addresses of a desk, namespaces, builders of stanzas and errors,
-// entity capabilities, and the one table of extensions (XEPs) that service discovery and the documentation are made from. It
-// opens no connection.
+// Package xmpp holds what the XMPP packages share: JIDs, namespaces, stanza builders, adapters for
+// mellium's types, and the table of XEPs from which service discovery and the documentation are
+// generated. It does no I/O. DESIGN.md gives an overview.
 package xmpp
 
 // Namespaces of RFC 6120 and RFC 6121.

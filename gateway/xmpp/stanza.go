@@ -58,15 +58,16 @@ func IQ(kind, from, to, id string, payload *element.Element) *element.Element {
 	return newStanza("iq", kind, from, to, id).Add(payload)
 }
 
-// Result returns the result of an iq; payload may be nil.
+// Result returns the result of an IQ; payload may be nil.
 func Result(iq, payload *element.Element) *element.Element {
 	return newStanza("iq", ResultType, iq.Attr("to"), iq.Attr("from"), iq.Attr("id")).Add(payload)
 }
 
-// Answer returns the answer to a request: the error if there is one, and otherwise the result.
-func Answer(iq, payload *element.Element, bad *StanzaError) *element.Element {
-	if bad != nil {
-		return ErrorReply(iq, bad)
+// Answer returns the response to an IQ: an error if stanzaErr is set, otherwise a result with
+// payload.
+func Answer(iq, payload *element.Element, stanzaErr *StanzaError) *element.Element {
+	if stanzaErr != nil {
+		return ErrorReply(iq, stanzaErr)
 	}
 	return Result(iq, payload)
 }
@@ -81,13 +82,13 @@ func IsStanza(el *element.Element) bool {
 	return el != nil && el.Space == NSClient && (el.Local == "message" || el.Local == "presence" || el.Local == "iq")
 }
 
-// IsRequest reports whether el is an iq that must be answered.
+// IsRequest reports whether el is an IQ of type get or set.
 func IsRequest(el *element.Element) bool {
 	kind := el.Attr("type")
 	return el.Is(NSClient, "iq") && (kind == Get || kind == Set)
 }
 
-// IsAnswer reports whether el is an iq that answers a request.
+// IsAnswer reports whether el is an IQ of type result or error.
 func IsAnswer(el *element.Element) bool {
 	kind := el.Attr("type")
 	return el.Is(NSClient, "iq") && (kind == ResultType || kind == TypeError)
@@ -96,7 +97,7 @@ func IsAnswer(el *element.Element) bool {
 // Body returns the text of a message, or "".
 func Body(message *element.Element) string { return message.ChildText(NSClient, "body") }
 
-// CheckIQ returns what is wrong with the structure of an iq, or nil (RFC 6120 §8.2.3).
+// CheckIQ validates the structure of an IQ (RFC 6120 §8.2.3).
 func CheckIQ(iq *element.Element) *StanzaError {
 	switch {
 	case !IsRequest(iq) && !IsAnswer(iq):

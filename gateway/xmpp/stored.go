@@ -7,21 +7,22 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// StoredID returns the id of a message, as much of it as the desk stores.
+// StoredID returns a message's ID, truncated for storage.
 func StoredID(message *element.Element) string {
 	return desk.CutBytes(message.Attr("id"), 256)
 }
 
-// WithoutBody returns a copy of a message as the desk stores it. The text goes into a separate field, and an empty element stays in its place.
+// WithoutBody returns a copy of a message with an empty <body/>. The text is stored separately.
 func WithoutBody(message *element.Element) *element.Element {
-	kept := message.Copy()
-	if b := kept.Child(NSClient, "body"); b != nil {
+	stored := message.Copy()
+	if b := stored.Child(NSClient, "body"); b != nil {
 		b.Children = nil
 	}
-	return kept
+	return stored
 }
 
-// WithBody returns a stored message with its text. It may be damaged: an erasure may have taken out more than text.
+// WithBody parses a stored message and restores its body. Parsing can fail if an erasure removed
+// part of the markup.
 func WithBody(xml, body string) (*element.Element, error) {
 	message, err := element.Parse([]byte(xml), element.DefaultLimits())
 	if b := message.Child(NSClient, "body"); b != nil && len(b.Children) == 0 {
@@ -30,7 +31,8 @@ func WithBody(xml, body string) (*element.Element, error) {
 	return message, err
 }
 
-// StoredPresence returns a presence with a stored content, or nil if there is none or an erasure has damaged it.
+// StoredPresence wraps a stored payload in a presence. It returns nil if the payload is empty or an
+// erasure has corrupted it.
 func StoredPresence(xml string) *element.Element {
 	if xml == "" {
 		return nil

@@ -14,13 +14,13 @@ const (
 	Planned  Status = "planned"  // nothing yet, and nothing is announced
 )
 
-// Entity is a set of the entities whose service discovery announces a feature.
+// Entity is a bit set of the kinds of entity that advertise a feature.
 type Entity uint8
 
 // The entities.
 const (
 	OnServer  Entity = 1 << iota // the accounts' domain
-	OnAccount                    // a member of staff's own bare address
+	OnAccount                    // a member of staff's own bare JID
 	OnBot                        // the desk bot, and the domain of the chats
 	OnChat                       // a chat's address
 	OnUpload                     // the upload service
@@ -43,8 +43,8 @@ type XEP struct {
 	Features []Feature
 }
 
-// XEPs returns the table of extensions, by number. Service discovery, docs/xeps.md and the DOAP file are generated from it.
-// Features are announced unless their extension is Planned.
+// XEPs returns the table of extensions, by number. Service discovery, docs/xeps.md and the DOAP
+// file are generated from it. Features are announced unless their extension is Planned.
 func XEPs() []XEP {
 	everywhere := OnServer | OnAccount | OnBot | OnChat
 	on := func(e Entity, ns ...string) (fs []Feature) {
@@ -53,10 +53,15 @@ func XEPs() []XEP {
 		}
 		return fs
 	}
+
 	pubsub := on(OnAccount, NSPubSub)
-	for _, f := range []string{"publish", "publish-options", "auto-create", "retrieve-items", "delete-items", "persistent-items", "filtered-notifications", "last-published"} {
+	for _, f := range []string{
+		"publish", "publish-options", "auto-create", "retrieve-items",
+		"delete-items", "persistent-items", "filtered-notifications", "last-published",
+	} {
 		pubsub = append(pubsub, Feature{NSPubSub + "#" + f, OnAccount})
 	}
+
 	return []XEP{
 		{4, "Data Forms", "2.13.1", Partial, "In ad-hoc commands.", on(OnServer|OnBot|OnChat, NSForm)},
 		{30, "Service Discovery", "2.5rc3", Complete, "", on(everywhere|OnUpload|OnRoom, NSDiscoInfo, NSDiscoItems)},
@@ -123,6 +128,7 @@ func Features(on Entity) []string {
 			}
 		}
 	}
+
 	slices.Sort(out)
 	return slices.Compact(out)
 }

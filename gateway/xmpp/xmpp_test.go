@@ -27,15 +27,18 @@ func TestTableOfExtensionsIsDocumented(t *testing.T) {
 		"This page is made from the table in `gateway/xmpp/xeps.go`, and service discovery announces the same.\n\n" +
 		"The core protocol: RFC 6120, RFC 6121 (between client and server), RFC 7395, RFC 7590, RFC 7622.\n\n" +
 		"| XEP | name | version | status | note |\n| --- | --- | --- | --- | --- |\n")
+
 	for _, x := range XEPs() {
 		fmt.Fprintf(&b, "| [%04d](https://xmpp.org/extensions/xep-%04d.html) | %s | %s | %s | %s |\n",
 			x.Number, x.Number, x.Name, x.Version, x.Status, strings.ReplaceAll(x.Note, "|", "\\|"))
 	}
+
 	if *update {
 		if err := os.WriteFile(file, []byte(b.String()), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	got, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -49,6 +52,7 @@ func TestTableOfExtensionsIsInOrder(t *testing.T) {
 	if !slices.IsSortedFunc(XEPs(), func(a, b XEP) int { return a.Number - b.Number }) {
 		t.Error("not by number")
 	}
+
 	for _, x := range XEPs() {
 		if x.Status == Planned && slices.ContainsFunc(x.Features, func(f Feature) bool { return f.On != 0 }) {
 			t.Errorf("XEP-%04d is planned and announces a feature", x.Number)
@@ -57,6 +61,7 @@ func TestTableOfExtensionsIsInOrder(t *testing.T) {
 			t.Errorf("XEP-%04d lacks its name or version", x.Number)
 		}
 	}
+
 	if got := Features(OnServer); !slices.IsSorted(got) || !slices.Contains(got, NSPing) || slices.Contains(got, NSArchive) {
 		t.Errorf("the server announces %q", got)
 	}
@@ -88,6 +93,7 @@ func TestTargets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for address, want := range map[string]Target{
 		"desk.example":                        {Place: ServerPlace},
 		"ana@desk.example":                    {Place: AccountPlace, Account: "ana"},
@@ -113,14 +119,17 @@ func TestTargets(t *testing.T) {
 			t.Errorf("%s: got %+v, want %+v", address, got, want)
 		}
 	}
+
 	for _, id := range []string{"", "desk", "c1", "t1"} {
 		if a, ok := d.DepartmentAddress(id); ok {
 			t.Errorf("department %q has the address %s", id, a)
 		}
 	}
+
 	if a, _ := d.DepartmentAddress("reference"); a != "reference@chat.desk.example" || d.ChatAddress(42) != "c42@chat.desk.example" || d.TicketAddress(57) != "t57@chat.desk.example" {
 		t.Errorf("got %s", a)
 	}
+
 	for _, bad := range []string{"", "ana@desk.example", "desk.example/x", "a b"} {
 		if _, err := NewDomains(bad); err == nil {
 			t.Errorf("%q was taken for a domain", bad)
@@ -142,6 +151,7 @@ func TestReplyBody(t *testing.T) {
 	fallback := func(start, end string) string {
 		return "<fallback xmlns='urn:xmpp:fallback:0' for='urn:xmpp:reply:0'><body start='" + start + "' end='" + end + "'/></fallback>"
 	}
+
 	for name, tc := range map[string]struct {
 		inner, body string
 		reply       bool
@@ -193,6 +203,7 @@ func TestErrorsAreNotAnsweredWithErrors(t *testing.T) {
 			t.Errorf("to an iq of type %s: %s", kind, got)
 		}
 	}
+
 	got := ErrorReply(Message(Chat, "a@x/1", "b@x", "1", "hello"), e)
 	if got.Attr("to") != "a@x/1" || got.Attr("from") != "b@x" || got.Attr("id") != "1" || ReadError(got) != stanza.ItemNotFound {
 		t.Errorf("got %s", got)
@@ -202,7 +213,7 @@ func TestErrorsAreNotAnsweredWithErrors(t *testing.T) {
 	}
 }
 
-func TestDelayOfAWholeSecondIsItsEnd(t *testing.T) {
+func TestDelayWithoutFractionRoundsUp(t *testing.T) {
 	m := parse(t, "<delay xmlns='urn:xmpp:delay' stamp='2026-12-01T08:00:05Z'/>")
 	want := time.Date(2026, 12, 1, 8, 0, 5, 999e6, time.UTC)
 	if got, ok := ReadDelay(m); !ok || !got.Equal(want) {
@@ -210,12 +221,13 @@ func TestDelayOfAWholeSecondIsItsEnd(t *testing.T) {
 	}
 }
 
-func TestDelayIsReadAsItIsWritten(t *testing.T) {
+func TestDelayRoundTrip(t *testing.T) {
 	at := time.Date(2026, 9, 7, 10, 0, 0, 123e6, time.UTC)
 	m := Message(Chat, "a@x", "b@x", "", "hello").Add(Delay(at, "x"))
 	if got, ok := ReadDelay(m); !ok || !got.Equal(at) {
 		t.Errorf("got %s", got)
 	}
+
 	for _, inner := range []string{"<body>x</body>", "<delay xmlns='urn:xmpp:delay' stamp='yesterday'/>", "<delay xmlns='urn:xmpp:delay'/>"} {
 		if _, ok := ReadDelay(parse(t, inner)); ok {
 			t.Errorf("%s has a time", inner)
