@@ -61,7 +61,7 @@ func TestClientsOnDifferentNodesAskEachOther(t *testing.T) {
 		began := time.Now()
 		got := ana.Ask(self(ben), ping)
 		t.Logf("%s: %q after %s", what, got.Condition, time.Since(began))
-		if got.Condition != string(xmpp.ServiceUnavailable) {
+		if got.Condition != "service-unavailable" {
 			t.Errorf("%s: %+v", what, got)
 		}
 	}

@@ -47,7 +47,7 @@ func ways() []way {
 			{"cluster/desk", "PostLine.apply state.patronLine state.patronSays state.addLine", "PostLine", "The chat reopens if it has to, and gets the line. The event `LinePosted` names it; events never carry text."},
 			{"gateway", "Dispatcher.Run Dispatcher.dispatch", "-", "On each node, every event goes to the members of staff who are signed in there, if it concerns them."},
 			{"gateway/xmpp/router", "member.HandleEvents member.handle", "", "The kind of the event says what to show."},
-			{"gateway/xmpp/router", "member.line", "", "The line's text is read."},
+			{"gateway/xmpp/router", "member.deliverLine", "", "The line's text is read."},
 			{"gateway/xmpp/router", "member.deliver", "", "Each chat program of the chat's owner gets it (`gateway/xmpp/c2s`)."},
 			{"gateway/xmpp/router", "client.handleMessage client.messageToDesk", "-", "The owner replies to the chat's own address."},
 			{"gateway/console", "Console.Handle commandContext.answer", "", "The text is a command such as `!close`, or it is meant for the patron."},

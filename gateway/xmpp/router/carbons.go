@@ -26,12 +26,12 @@ func (m *member) sendLineCarbons(e desk.Event, to, id, text string) {
 		return
 	}
 	msg := m.r.message(m.r.domains.Account(m.account), to, id, text).Add(m.ids.Element(e.Seq))
-	m.sendCopies(e.Session, "sent", msg)
+	m.sendCarbons(e.Session, "sent", msg)
 }
 
-// sendLineCarbons sends a carbon copy of msg to the account's carbon-enabled clients, except session.
+// sendCarbons sends a carbon copy of msg to the account's carbon-enabled clients, except session.
 // direction is "sent" or "received".
-func (m *member) sendCopies(session, direction string, msg *element.Element) {
+func (m *member) sendCarbons(session, direction string, msg *element.Element) {
 	for _, c := range m.carbonClients(session) {
 		c.send(xmpp.Carbon(direction, msg, c.s.Bare(), c.s.JID()))
 	}

@@ -176,7 +176,7 @@ func (m *member) deliverDirectMessage(ctx context.Context, e desk.Event, to reci
 		msg.Add(m.ids.Element(e.Seq))
 	}
 	if x.From == m.account && !to.delayed && copies {
-		m.sendCopies(e.Session, "sent", msg)
+		m.sendCarbons(e.Session, "sent", msg)
 	}
 	if x.To != m.account {
 		return
@@ -188,7 +188,7 @@ func (m *member) deliverDirectMessage(ctx context.Context, e desk.Event, to reci
 		return // the addressed session is still connected and gets it directly
 	case !to.delayed:
 		if copies {
-			m.sendCopies(stored.Session, "received", msg)
+			m.sendCarbons(stored.Session, "received", msg)
 		}
 		to.clients = slices.DeleteFunc(slices.Clone(m.allClients()), func(c *client) bool {
 			return c.s.ID() != stored.Session
