@@ -17,8 +17,8 @@ import (
 	"github.com/xdg-go/scram"
 )
 
-// account is an account with which clients sign in. The keys derived from the password are kept, as clients keep them, so that a sign-in
-// costs the server's work alone.
+// account holds XMPP credentials. The SCRAM client caches the derived keys, as real clients do, so
+// that logins measure only the server's work.
 type account struct {
 	name, password string
 	scram          *scram.Client
@@ -37,31 +37,45 @@ type client struct {
 	m      *meter
 	ended  chan struct{} // closed when serve returns
 
-	mu      sync.Mutex
-	acked   uint32 // stanzas since <enable/>
-	pending []int  // numbers of the messages under way by stanza since acked; 0 = no message
-	got     uint32
-	waiting map[string]chan struct{} // by what a message's from begins with
+	mu       sync.Mutex
+	acked    uint32 // stanzas acknowledged by the server
+	pending  []int  // message number of each unacknowledged stanza, or 0
+	received uint32
+	waiting  map[string]chan struct{} // by the sender's bare JID; see expect
 }
 
-// patience limits how long each step of a client may take.
-const patience = time.Minute
+// stepTimeout limits how long each step of a client may take.
+const stepTimeout = time.Minute
 
-// secure returns the clients' TLS settings. Curves are those that today's XMPP clients offer; resumption is off, for a real reconnect storm
-// comes from clients that were restarted or have no tickets.
-func secure(domain string) *tls.Config {
-	return &tls.Config{ServerName: domain, InsecureSkipVerify: true, CurvePreferences: []tls.CurveID{tls.X25519}, SessionTicketsDisabled: true}
+// tlsConfig offers the curve that current XMPP clients use. Session resumption is off, because a
+// real reconnect storm comes from clients that have restarted or have no tickets.
+func tlsConfig(domain string) *tls.Config {
+	return &tls.Config{
+		ServerName:             domain,
+		InsecureSkipVerify:     true,
+		CurvePreferences:       []tls.CurveID{tls.X25519},
+		SessionTicketsDisabled: true,
+	}
 }
 
 // dial opens a stream and reads its features.
 func dial(addr, domain string, m *meter) (*client, error) {
-	raw, err := net.DialTimeout("tcp", addr, patience)
+	raw, err := net.DialTimeout("tcp", addr, stepTimeout)
 	if err != nil {
 		return nil, err
 	}
-	_ = raw.SetDeadline(time.Now().Add(patience))
-	conn := tls.Client(raw, secure(domain))
-	c := &client{conn: conn, rd: newFramer(conn), domain: domain, m: m, ended: make(chan struct{}), waiting: map[string]chan struct{}{}}
+
+	_ = raw.SetDeadline(time.Now().Add(stepTimeout))
+	conn := tls.Client(raw, tlsConfig(domain))
+	c := &client{
+		conn:    conn,
+		rd:      newFramer(conn),
+		domain:  domain,
+		m:       m,
+		ended:   make(chan struct{}),
+		waiting: map[string]chan struct{}{},
+	}
+
 	if _, err := c.header(); err != nil {
 		conn.Close()
 		return nil, err
@@ -83,7 +97,8 @@ func (c *client) write(s string) error {
 	return err
 }
 
-// await reads up to an element with the name, and returns an error for an element that refuses.
+// await skips to the next element with the given name. It fails on a SASL, stream or stream
+// management error.
 func (c *client) await(want string) ([]byte, error) {
 	for {
 		name, raw, err := c.rd.next()
@@ -95,49 +110,60 @@ func (c *client) await(want string) ([]byte, error) {
 		case name == "failure" || name == "stream:error" || name == "failed":
 			return nil, errors.New(string(raw))
 		}
+
 		c.count(name)
 	}
 }
 
-// login signs in by SCRAM-SHA-1, binds a resource and begins to count stanzas.
+// login authenticates with SCRAM-SHA-1, binds a resource and enables stream management.
 func (c *client) login(who *account, resource string) error {
-	talk := who.scram.NewConversation()
-	first, err := talk.Step("")
+	conversation := who.scram.NewConversation()
+	first, err := conversation.Step("")
 	if err != nil {
 		return err
 	}
+
 	sasl := func(el, text string) string {
-		return "<" + el + " xmlns='urn:ietf:params:xml:ns:xmpp-sasl' mechanism='SCRAM-SHA-1'>" + base64.StdEncoding.EncodeToString([]byte(text)) + "</" + el + ">"
+		return "<" + el + " xmlns='urn:ietf:params:xml:ns:xmpp-sasl' mechanism='SCRAM-SHA-1'>" +
+			base64.StdEncoding.EncodeToString([]byte(text)) + "</" + el + ">"
 	}
+
 	if err := c.write(sasl("auth", first)); err != nil {
 		return err
 	}
+
 	for _, el := range []string{"challenge", "success"} {
 		raw, err := c.await(el)
 		if err != nil {
 			return fmt.Errorf("sign in as %s: %w", who.name, err)
 		}
+
 		text, err := base64.StdEncoding.DecodeString(content(raw))
 		if err != nil {
 			return err
 		}
-		answer, err := talk.Step(string(text))
+
+		answer, err := conversation.Step(string(text))
 		if err != nil {
 			return err
 		}
+
 		if el == "challenge" {
 			if err := c.write(strings.Replace(sasl("response", answer), " mechanism='SCRAM-SHA-1'", "", 1)); err != nil {
 				return err
 			}
 		}
 	}
+
 	if _, err := c.header(); err != nil {
 		return err
 	}
+
 	bind := "<iq type='set' id='bind'><bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'><resource>" + resource + "</resource></bind></iq>"
 	if err := c.write(bind); err != nil {
 		return err
 	}
+
 	raw, err := c.await("iq")
 	if err != nil || !bytes.Contains(raw, []byte("<jid>")) {
 		return fmt.Errorf("bind: %w: %s", err, raw)
@@ -145,14 +171,17 @@ func (c *client) login(who *account, resource string) error {
 	if err := c.write("<enable xmlns='urn:xmpp:sm:3' resume='true'/>"); err != nil {
 		return err
 	}
-	if _, err = c.await("enabled"); err != nil {
+
+	_, err = c.await("enabled")
+	if err != nil {
 		return err
 	}
-	c.got = 0
+
+	c.received = 0
 	return nil
 }
 
-// content returns the text of an element that holds nothing else.
+// content returns the text of an element without children.
 func content(raw []byte) string {
 	_, rest, _ := bytes.Cut(raw, []byte(">"))
 	text, _, _ := bytes.Cut(rest, []byte("<"))
@@ -165,6 +194,7 @@ func connect(addr, domain string, who *account, resource string, m *meter) (*cli
 	if err != nil {
 		return nil, err
 	}
+
 	err = c.login(who, resource)
 	if err == nil {
 		err = c.write("<iq type='get' id='roster'><query xmlns='jabber:iq:roster'/></iq><presence/><r xmlns='urn:xmpp:sm:3'/>")
@@ -176,14 +206,15 @@ func connect(addr, domain string, who *account, resource string, m *meter) (*cli
 		c.conn.Close()
 		return nil, err
 	}
+
 	c.pending = []int{0, 0}
 	_ = c.conn.SetDeadline(time.Time{})
 	go c.serve()
 	return c, nil
 }
 
-// say sends message number n and asks for its ack.
-func (c *client) say(to string, n int) error {
+// sendMessage sends message number n and asks for its ack.
+func (c *client) sendMessage(to string, n int) error {
 	return c.post("<message type='chat' to='"+to+"' id='m"+strconv.Itoa(n)+"'><body>"+textOf(n)+"</body></message>", n)
 }
 
@@ -196,7 +227,7 @@ func (c *client) post(stanza string, n int) error {
 
 func (c *client) count(name string) {
 	if name == "message" || name == "iq" || name == "presence" {
-		c.got++
+		c.received++
 	}
 }
 
@@ -209,29 +240,32 @@ func (c *client) serve() {
 			c.conn.Close()
 			return
 		}
+
 		c.count(name)
 		switch name {
 		case "message":
 			numbers(raw, c.m.receive)
-			c.came(attr(raw, "from"))
+			c.notifyWaiter(attr(raw, "from"))
 		case "r":
 			c.mu.Lock()
-			_ = c.write("<a xmlns='urn:xmpp:sm:3' h='" + strconv.FormatUint(uint64(c.got), 10) + "'/>")
+			_ = c.write("<a xmlns='urn:xmpp:sm:3' h='" + strconv.FormatUint(uint64(c.received), 10) + "'/>")
 			c.mu.Unlock()
 		case "a":
 			h, _ := strconv.ParseUint(attr(raw, "h"), 10, 32)
-			c.settled(uint32(h))
+			c.handleAck(uint32(h))
 		}
 	}
 }
 
-// settled handles the server's ack of the first h stanzas.
-func (c *client) settled(h uint32) {
+// handleAck handles the server's ack of the first h stanzas.
+func (c *client) handleAck(h uint32) {
 	c.mu.Lock()
 	n := min(int(h-c.acked), len(c.pending))
 	done := c.pending[:n]
-	c.pending, c.acked = c.pending[n:], h
+	c.pending = c.pending[n:]
+	c.acked = h
 	c.mu.Unlock()
+
 	for _, x := range done {
 		if x > 0 {
 			c.m.ack(x)
@@ -239,7 +273,7 @@ func (c *client) settled(h uint32) {
 	}
 }
 
-// expect returns a channel that is closed when a message comes from an address with a prefix.
+// expect returns a channel that is closed when a message arrives from the given bare JID.
 func (c *client) expect(from string) <-chan struct{} {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -248,12 +282,14 @@ func (c *client) expect(from string) <-chan struct{} {
 	return ch
 }
 
-func (c *client) came(from string) {
+func (c *client) notifyWaiter(from string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if len(c.waiting) == 0 {
 		return
 	}
+
 	bare, _, _ := strings.Cut(from, "/")
 	if ch := c.waiting[bare]; ch != nil {
 		close(ch)
@@ -261,14 +297,14 @@ func (c *client) came(from string) {
 	}
 }
 
-// close ends the stream politely.
+// close closes the stream cleanly.
 func (c *client) close() {
 	_ = c.write("</stream:stream>")
 	c.conn.Close()
 }
 
-// cut breaks the connection as a lost network does.
-func (c *client) cut() { reset(c.conn.(*tls.Conn).NetConn()) }
+// abort drops the connection with a TCP reset.
+func (c *client) abort() { reset(c.conn.(*tls.Conn).NetConn()) }
 
 func reset(conn net.Conn) {
 	if t, ok := conn.(*net.TCPConn); ok {

@@ -9,14 +9,14 @@ import (
 	"io"
 )
 
-// framer splits an XML stream into its first-level elements without parsing them. The clients of the bench have to cost as little as they
-// can, for they share the processors with what they measure; the servers' XML is taken to be well-formed.
+// framer splits an XML stream into top-level elements without parsing them, and assumes that it is
+// well-formed. The clients must be cheap, because they share the CPUs with the server.
 type framer struct {
-	r    io.Reader
-	buf  []byte
-	from int // where the current element begins
-	at   int // how far buf has been looked at
-	end  int
+	r     io.Reader
+	buf   []byte
+	start int // where the current element begins
+	pos   int // offset of the first unscanned byte
+	end   int
 }
 
 // maxElement limits the size of an element, in bytes.
@@ -29,19 +29,20 @@ var (
 
 func newFramer(r io.Reader) *framer { return &framer{r: r, buf: make([]byte, 2048)} }
 
-// next returns the name of the next element and its bytes, which are valid until the next call. Stream headers and XML
-// declarations are passed over.
+// next returns the name of the next element and its bytes, which are valid until the next call.
+// Stream headers and XML declarations are skipped.
 func (f *framer) next() (name string, raw []byte, err error) {
 	depth := 0
-	f.from = f.at
+	f.start = f.pos
 	for {
 		tag, err := f.tag()
 		if err != nil {
 			return "", nil, err
 		}
+
 		switch {
 		case tag[1] == '?' || bytes.HasPrefix(tag, []byte("<stream:stream")):
-			f.from = f.at
+			f.start = f.pos
 			continue
 		case tag[1] == '/':
 			if depth == 0 {
@@ -51,20 +52,21 @@ func (f *framer) next() (name string, raw []byte, err error) {
 		case tag[len(tag)-2] != '/':
 			depth++
 		}
+
 		if depth == 0 {
-			raw := bytes.TrimLeft(f.buf[f.from:f.at], " \r\n\t")
+			raw := bytes.TrimLeft(f.buf[f.start:f.pos], " \r\n\t")
 			return nameOf(raw), raw, nil
 		}
 	}
 }
 
-// tag returns the next tag with its brackets, and moves behind it.
+// tag consumes the next tag and returns it, including the angle brackets.
 func (f *framer) tag() ([]byte, error) {
 	for {
-		if open := bytes.IndexByte(f.buf[f.at:f.end], '<'); open >= 0 {
-			if n := closing(f.buf[f.at+open : f.end]); n > 0 {
-				tag := f.buf[f.at+open : f.at+open+n]
-				f.at += open + n
+		if open := bytes.IndexByte(f.buf[f.pos:f.end], '<'); open >= 0 {
+			if n := tagLength(f.buf[f.pos+open : f.end]); n > 0 {
+				tag := f.buf[f.pos+open : f.pos+open+n]
+				f.pos += open + n
 				return tag, nil
 			}
 		}
@@ -74,8 +76,9 @@ func (f *framer) tag() ([]byte, error) {
 	}
 }
 
-// closing returns the length of the tag that b begins with, 0 when its end is not there yet. Quotes may hold a '>'.
-func closing(b []byte) int {
+// tagLength returns the length of the tag at the start of b, or 0 if it is incomplete. Quoted
+// values may contain '>'.
+func tagLength(b []byte) int {
 	var quote byte
 	for i, c := range b {
 		switch {
@@ -89,22 +92,25 @@ func closing(b []byte) int {
 			return i + 1
 		}
 	}
+
 	return 0
 }
 
 // fill reads more of the stream.
 func (f *framer) fill() error {
-	if f.from > 0 {
-		f.end = copy(f.buf, f.buf[f.from:f.end])
-		f.at -= f.from
-		f.from = 0
+	if f.start > 0 {
+		f.end = copy(f.buf, f.buf[f.start:f.end])
+		f.pos -= f.start
+		f.start = 0
 	}
+
 	if f.end == len(f.buf) {
 		if f.end >= maxElement {
 			return errHuge
 		}
 		f.buf = append(f.buf, make([]byte, len(f.buf))...)
 	}
+
 	n, err := f.r.Read(f.buf[f.end:])
 	f.end += n
 	if n > 0 {
@@ -113,7 +119,7 @@ func (f *framer) fill() error {
 	return cmp.Or(err, io.ErrNoProgress)
 }
 
-// nameOf returns the name of the element that raw begins with, its prefix included.
+// nameOf returns the qualified name of the element in raw.
 func nameOf(raw []byte) string {
 	n := bytes.IndexAny(raw, " />\t\r\n")
 	if n < 1 {
@@ -122,9 +128,9 @@ func nameOf(raw []byte) string {
 	return string(raw[1:n])
 }
 
-// attr returns the value of an attribute of the element that raw begins with, "" when it has none.
+// attr returns an attribute of the element in raw, or "" if it is absent.
 func attr(raw []byte, name string) string {
-	head := raw[:closing(raw)]
+	head := raw[:tagLength(raw)]
 	for _, q := range []string{"'", "\""} {
 		if _, rest, ok := bytes.Cut(head, []byte(" "+name+"="+q)); ok {
 			value, _, _ := bytes.Cut(rest, []byte(q))

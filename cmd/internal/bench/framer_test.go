@@ -20,6 +20,7 @@ func TestFramer(t *testing.T) {
 		"a <a h='3'/>",
 		"r <r xmlns='urn:xmpp:sm:3'/>",
 	}
+
 	for name, f := range map[string]*framer{
 		"all at once":  newFramer(strings.NewReader(stream)),
 		"byte by byte": newFramer(iotest.OneByteReader(strings.NewReader(stream))),
@@ -35,6 +36,7 @@ func TestFramer(t *testing.T) {
 			}
 			got = append(got, name+" "+string(raw))
 		}
+
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}

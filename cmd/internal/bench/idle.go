@@ -7,38 +7,37 @@ import (
 	"time"
 )
 
-// idle measures what idle people cost, and how long all of them take to reconnect after they were cut off at once.
-func idle(s server, sc scale) (figures, error) {
-	if err := s.start(); err != nil {
-		return nil, err
-	}
-	defer s.stop()
-	f := figures{}
+// measureIdle measures the memory per idle connection and the duration of a reconnect storm.
+func measureIdle(s server, sc scale, f results) error {
+	sc.settle *= 6 // allow time for garbage collection
 	if d, ok := s.(*desk); ok {
-		return f, d.idle(sc, f)
+		return d.measureIdle(sc, f)
 	}
-	before := atRest(s, sc)
+
+	before := waitIdle(s, sc)
 	m := newMeter()
 	all, err := signInAll(s, 0, sc.staff, m)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	f["per staff"] = float64(atRest(s, sc)-before) / float64(sc.staff)
-	stormed := sc.stormed + sc.stormedStaff
+
+	f["per staff"] = float64(waitIdle(s, sc)-before) / float64(sc.staff)
+	stormed := sc.stormPatrons + sc.stormStaff
 	more, err := signInAll(s, sc.staff, max(sc.staff, stormed), m)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return f, storm(s, sc, leave(append(all, more...), stormed), nil, m, f)
+	return measureStorm(s, sc, keepFirst(append(all, more...), stormed), nil, m, f)
 }
 
-// atRest waits until a server has used less than a tenth of a core for a while, long enough to collect its garbage. One that never rests is
-// measured when the patience ends. It returns the memory without the pages of files, which come and go whoever is connected.
-func atRest(s server, sc scale) int {
-	for end := time.Now().Add(patience); time.Now().Before(end); {
-		before := sum(processors(s.pids()))
-		time.Sleep(2 * sc.settle)
-		if sum(processors(s.pids()))-before < 2*sc.settle/10 {
+// waitIdle waits until the server uses under 10% of a core for sc.settle, giving up after four
+// tries. It returns the anonymous RSS in KiB, because file-backed pages vary independently of the
+// connections.
+func waitIdle(s server, sc scale) int {
+	for range 4 {
+		before := sum(cpuTimes(s.pids()))
+		time.Sleep(sc.settle)
+		if sum(cpuTimes(s.pids()))-before < sc.settle/10 {
 			break
 		}
 	}
@@ -47,86 +46,97 @@ func atRest(s server, sc scale) int {
 
 // signIn signs staff client number i in. Five or more share an account, each with a resource of its own.
 func signIn(s server, i int, resource string, m *meter) (*client, error) {
-	addr, domain := s.reach(i)
-	return connect(addr, domain, s.people()[i%accounts], resource+fmt.Sprint(i/accounts), m)
+	addr, domain := s.endpoint(i)
+	return connect(addr, domain, s.accounts()[i%accountCount], resource+fmt.Sprint(i/accountCount), m)
 }
 
-// signInAll does so for a range of numbers.
+// signInAll signs in the clients with numbers in [from, to).
 func signInAll(s server, from, to int, m *meter) ([]*client, error) {
 	all := make([]*client, to-from)
-	return all, each(len(all), 8, func(i int) (err error) {
+	return all, parallel(len(all), 8, func(i int) (err error) {
 		all[i], err = signIn(s, from+i, "r", m)
 		return err
 	})
 }
 
-// leave signs out everybody beyond the first n.
-func leave(all []*client, n int) []*client {
+// keepFirst closes all clients but the first n, and returns those.
+func keepFirst(all []*client, n int) []*client {
 	for _, c := range all[min(n, len(all)):] {
 		c.close()
 	}
 	return all[:min(n, len(all))]
 }
 
-// idle does the same for a desk, where patrons and operators differ. They are spread over all nodes, and the memory is that of all nodes.
-func (d *desk) idle(sc scale, f figures) error {
+// measureIdle measures patrons and operators separately. They are spread over the nodes, whose
+// memory is summed.
+func (d *desk) measureIdle(sc scale, f results) error {
 	m := newMeter()
-	owners, err := d.operators(0, receivers, d.at, m)
+	owners, err := d.operators(0, receiverCount, d.member, m)
 	if err != nil {
 		return err
 	}
-	passing, err := d.attend(sc.patrons/5, owners, d.at, m) // what grows once only is not theirs
+
+	warmUp, err := d.openChats(sc.patrons/5, owners, d.member, m) // exclude one-time allocations
 	if err != nil {
 		return err
 	}
-	for _, p := range passing {
-		p.cut()
+
+	for _, p := range warmUp {
+		p.abort()
 	}
-	before := atRest(d, sc)
-	patrons, err := d.attend(sc.patrons, owners, d.at, m)
+
+	before := waitIdle(d, sc)
+	patrons, err := d.openChats(sc.patrons, owners, d.member, m)
 	if err != nil {
 		return err
 	}
+
 	d.patrons = append(d.patrons, patrons...)
-	after := atRest(d, sc)
+	after := waitIdle(d, sc)
 	f["per patron"] = float64(after-before) / float64(sc.patrons)
 	staff, err := signInAll(d, 0, sc.staff, m)
 	if err != nil {
 		return err
 	}
-	f["per staff"] = float64(atRest(d, sc)-after) / float64(sc.staff)
-	return storm(d, sc, leave(staff, sc.stormedStaff), patrons[:sc.stormed], m, f)
+
+	f["per staff"] = float64(waitIdle(d, sc)-after) / float64(sc.staff)
+	return measureStorm(d, sc, keepFirst(staff, sc.stormStaff), patrons[:sc.stormPatrons], m, f)
 }
 
-// storm cuts all connections at once and lets everybody reconnect, as many at a time as there are people, under another resource:
-// ejabberd makes a client wait that takes the name of one whose session might be resumed.
-func storm(s server, sc scale, staff []*client, patrons []*patron, m *meter, f figures) error {
-	atRest(s, sc)
+// measureStorm resets all connections and times their concurrent reconnection. Clients bind a new
+// resource, because ejabberd delays one that conflicts with a resumable session.
+func measureStorm(s server, sc scale, staff []*client, patrons []*patron, m *meter, f results) error {
+	waitIdle(s, sc)
 	for _, c := range staff {
-		c.cut()
+		c.abort()
 	}
+
 	for _, p := range patrons {
-		p.cut()
+		p.abort()
 	}
+
 	for _, c := range staff {
 		<-c.ended
 	}
+
 	for _, p := range patrons {
 		<-p.ended
 	}
+
 	began := time.Now()
 	n := len(staff) + len(patrons)
 	back := make([]*client, len(staff))
-	err := each(n, n, func(i int) (err error) {
+	err := parallel(n, n, func(i int) (err error) {
 		if i < len(staff) {
 			back[i], err = signIn(s, i, "back", m)
 			return err
 		}
-		return patrons[i-len(staff)].comeBack()
+		return patrons[i-len(staff)].reconnect()
 	})
 	if err == nil {
 		f["storm"] = time.Since(began).Seconds()
 	}
+
 	for _, c := range back {
 		if c != nil {
 			c.conn.Close()

@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Command bench measures a refdesk of one node and one of three beside the last release and the XMPP servers that a library could run
-// instead, on this machine, and prints one table and how refdesk stands to its goals. `make bench` installs those servers and runs it.
-//
-// Every server is measured in turn, several times, alone on the machine, from the same data each time; the table has the
-// median of the rounds. The clients run in this process, whose processor time is not counted.
+// Command bench compares one and three refdesk nodes with the last release, Prosody and ejabberd.
+// `make bench` installs those servers and runs it. See docs/performance.md for the method.
 package main
 
 import (
+	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"refdesk/cmd/internal/compat"
@@ -29,125 +28,134 @@ func main() {
 	}
 }
 
-func run() (err error) {
-	short := flag.Bool("quick", false, "one short round, to see that it works")
-	only := flag.String("only", "", "servers to measure, as `NAMES` with commas; all by default")
-	parts := flag.String("parts", "shift,messages,logins,kill,crowd", "what to measure")
-	bin := flag.String("refdesk", "", "the `PROGRAM` to measure; built by default")
-	sync := flag.Bool("syncs", false, "only count with strace what three nodes sync to disk")
-	write := flag.String("write", "", "also put the tables into a `FILE`, between its marks")
+// options holds the command-line flags.
+type options struct {
+	quick    bool
+	syncs    bool
+	only     string
+	parts    string
+	binary   string
+	release  string
+	document string
+}
+
+func parseFlags() (o options) {
+	flag.BoolVar(&o.quick, "quick", false, "run one short round as a smoke test")
+	flag.BoolVar(&o.syncs, "syncs", false, "only count the fsync calls of three nodes, with strace")
+	flag.StringVar(&o.only, "only", "", "comma-separated `NAMES` of the servers to measure (default all)")
+	flag.StringVar(&o.parts, "parts", "messages,logins,kill", "what to measure, out of "+allParts)
+	flag.StringVar(&o.binary, "refdesk", "", "the `BINARY` to measure (default: build the working tree)")
+	flag.StringVar(&o.release, "release", "", "the last release's `BINARY` (default: build it from git)")
+	flag.StringVar(&o.document, "write", "", "update the results in `FILE` after each measurement")
 	flag.Parse()
+	return o
+}
+
+func run() (err error) {
+	o := parseFlags()
 	sc := full()
-	if *short {
+	if o.quick {
 		sc = quick()
 	}
-	if *write != "" {
-		if _, _, err := place(*write); err != nil {
+	selected, err := parseParts(o.parts)
+	if err != nil {
+		return err
+	}
+	if o.document != "" {
+		if _, _, err := splitDocument(o.document); err != nil {
 			return err
 		}
 	}
+
 	dir, err := os.MkdirTemp("", "refdesk-bench-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	if *bin == "" {
-		*bin = filepath.Join(dir, "refdesk")
-		build := exec.Command("go", "build", "-trimpath", "-o", *bin, "refdesk/cmd/refdesk")
-		build.Env = append(os.Environ(), "CGO_ENABLED=0")
-		if out, err := build.CombinedOutput(); err != nil {
-			return fmt.Errorf("build refdesk: %w\n%s", err, out)
+
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	context.AfterFunc(ctx, stop) // a second signal exits immediately
+
+	if o.binary == "" {
+		fmt.Fprintln(os.Stderr, "building refdesk")
+		o.binary = filepath.Join(dir, "refdesk")
+		if err := compat.Compile(".", "refdesk/cmd/refdesk", o.binary); err != nil {
+			return err
 		}
 	}
-	chosen, err := servers(dir, *bin, *only)
+
+	if o.syncs {
+		d := newDesk(threeNodes, 3, dir, o.binary)
+		defer d.stop()
+
+		if err := d.prepare(ctx); err != nil {
+			return err
+		}
+		if err := d.start(ctx); err != nil {
+			return err
+		}
+		return countSyncs(d, sc, os.Stdout)
+	}
+
+	servers, err := selectServers(dir, o)
 	if err != nil {
 		return err
 	}
-	if *sync {
-		d := (&desk{title: threeNodes, nodes: 3}).in(dir, *bin)
-		if err := d.prepare(); err != nil {
-			return err
-		}
-		return syncs(d, sc, os.Stdout)
-	}
-	t := newTable(sc)
-	for _, s := range chosen {
-		if err := s.prepare(); err != nil {
-			return fmt.Errorf("prepare %s: %w", s.name(), err)
-		}
-	}
-	for round := range sc.rounds {
-		for _, s := range chosen {
-			if time.Since(t.began) > sc.budget {
-				break // the rounds before have the servers all alike
-			}
-			part := func(name string) bool { return strings.Contains(*parts, name) && s.takes(name, round) }
-			if part("messages") || part("logins") || part("kill") {
-				t.record(s, "speed", func() (figures, error) { return speed(s, sc, part) })
-			}
-			if round == 0 && part("crowd") {
-				t.record(s, "crowd", func() (figures, error) { return idle(s, sc) })
-			}
-		}
-		for _, s := range chosen {
-			if d, ok := s.(*desk); ok && strings.Contains(*parts, "shift") && s.takes("shift", round) {
-				t.record(s, "shift", func() (figures, error) { return d.shift(sc) })
-			}
-		}
-		slices.Reverse(chosen) // so that no server always follows the same one
-	}
-	t.print(os.Stdout)
-	if *write != "" {
-		return t.write(*write)
-	}
-	return nil
+
+	r := runner{table: newTable(sc, servers), parts: selected, document: o.document, progress: os.Stderr}
+	r.run(ctx)
+	r.table.print(os.Stdout)
+	return errors.Join(r.errs...)
 }
 
-// The desks of this program.
+// Server names, as used by -only and in the table.
 const (
 	oneNode    = "one node"
 	threeNodes = "three nodes"
 )
 
-// Desks with an earlier release are named after its commit, and have one node unless they say otherwise.
-var (
-	lastRelease = compat.LastRelease[:7]    // nothing is to become worse than it
-	lastOnThree = lastRelease + " on three" // nor is a desk of three nodes
-	baseline    = compat.SecondRelease[:7]  // two goals ask for a gain on it
-)
-
-// servers returns what is to be measured: refdesk first.
-func servers(dir, bin, only string) ([]server, error) {
+// selectServers returns the servers that are both requested and available, refdesk first.
+func selectServers(dir string, o options) ([]server, error) {
 	cert, key, both, err := certificate(dir)
 	if err != nil {
 		return nil, err
 	}
-	list, missing := peers(dir, cert, key, both)
-	var desks []server
-	for _, d := range []*desk{
-		{title: oneNode, nodes: 1},
-		{title: lastRelease, nodes: 1, commit: compat.LastRelease},
-		{title: baseline, nodes: 1, commit: compat.SecondRelease},
-		{title: threeNodes, nodes: 3},
-		{title: lastOnThree, nodes: 3, commit: compat.LastRelease},
-	} {
-		if d.commit != "" && !compat.HasCommit(".", d.commit) {
-			missing = append(missing, d.title+" (the repository's history doesn't reach back to it)")
+	installed, missing := peers(dir, cert, key, both)
+
+	release := compat.LastRelease[:7]
+	all := append([]server{
+		newDesk(oneNode, 1, dir, o.binary),
+		newDesk(release, 1, dir, o.release),
+		newDesk(threeNodes, 3, dir, o.binary),
+		newDesk(release+" on three", 3, dir, o.release),
+	}, installed...)
+
+	var selected []server
+	for _, s := range all {
+		matches := func(name string) bool { return strings.EqualFold(s.name(), strings.TrimSpace(name)) }
+		if o.only != "" && !slices.ContainsFunc(strings.Split(o.only, ","), matches) {
 			continue
 		}
-		desks = append(desks, d.in(dir, bin))
+
+		if d, ok := s.(*desk); ok && d.bin == "" {
+			fmt.Fprintln(os.Stderr, "building", d.title)
+			d.bin, err = compat.Build(".", compat.LastRelease)
+			if err != nil {
+				missing = append(missing, fmt.Sprintf("%s (%v)", d.title, err))
+				continue
+			}
+		}
+		selected = append(selected, s)
 	}
+
 	for _, m := range missing {
-		fmt.Fprintln(os.Stderr, "left out:", m)
+		fmt.Fprintln(os.Stderr, "skipping", m)
 	}
-	list = slices.DeleteFunc(append(desks, list...), func(s server) bool {
-		named := func(name string) bool { return strings.EqualFold(s.name(), strings.TrimSpace(name)) }
-		return only != "" && !slices.ContainsFunc(strings.Split(only, ","), named)
-	})
-	if len(list) == 0 {
-		return nil, fmt.Errorf("nothing is called %q here", only)
+	if len(selected) == 0 {
+		return nil, fmt.Errorf("no available server matches %q", o.only)
 	}
-	return list, nil
+	return selected, nil
 }
 
 // certificate creates a certificate for the peers, of the same kind as the demo's for refdesk.
@@ -156,7 +164,11 @@ func certificate(dir string) (cert, key, both string, err error) {
 	if err != nil {
 		return "", "", "", err
 	}
+
 	p, err := authority.Server([]string{peerDomain}, time.Now())
 	cert, key, both = filepath.Join(dir, "cert.pem"), filepath.Join(dir, "key.pem"), filepath.Join(dir, "both.pem")
-	return cert, key, both, errors.Join(err, os.WriteFile(cert, p.Cert, 0o600), os.WriteFile(key, p.Key, 0o600), os.WriteFile(both, append(p.Cert, p.Key...), 0o600))
+	return cert, key, both, errors.Join(err,
+		os.WriteFile(cert, p.Cert, 0o600),
+		os.WriteFile(key, p.Key, 0o600),
+		os.WriteFile(both, append(p.Cert, p.Key...), 0o600))
 }

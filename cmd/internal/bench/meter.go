@@ -13,42 +13,44 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// meter records when each message was sent, acknowledged and received. A message carries its number in its text.
+// meter records when each message was sent, acknowledged and received. A message carries its number
+// in its text.
 type meter struct {
-	base  time.Time
-	notes []timing
-	next  atomic.Int64
+	base    time.Time
+	timings []timing
+	next    atomic.Int64
 }
 
 // timing has the times of one message, in nanoseconds since the meter's base; 0 = not yet.
 type timing struct {
 	sent, acked, got atomic.Int64
-	left             atomic.Int32 // of ack and receipt, what is still missing
-	lane             *lane
+	left             atomic.Int32 // counts down from 2: ack and delivery
+	sender           *sender
 }
 
-// lane is a sender with one message under way at a time, or with many if it doesn't have to wait.
-type lane struct {
+// sender is a client that sends numbered messages.
+type sender struct {
 	send func(number int) error
 	free lifetime.Flag // a message has been acknowledged and received
 }
 
-func newLane(send func(int) error) *lane { return &lane{send: send, free: lifetime.NewFlag()} }
+func newSender(send func(int) error) *sender { return &sender{send: send, free: lifetime.NewFlag()} }
 
 const maxMessages = 1 << 18
 
-func newMeter() *meter { return &meter{base: time.Now(), notes: make([]timing, maxMessages)} }
+func newMeter() *meter { return &meter{base: time.Now(), timings: make([]timing, maxMessages)} }
 
 func (m *meter) now() int64 { return int64(time.Since(m.base)) + 1 }
 
-// post sends the lane's next message.
-func (m *meter) post(l *lane) error {
+// post sends the sender's next message.
+func (m *meter) post(l *sender) error {
 	n := int(m.next.Add(1))
-	if n >= len(m.notes) {
-		return fmt.Errorf("more than %d messages", len(m.notes))
+	if n >= len(m.timings) {
+		return fmt.Errorf("more than %d messages", len(m.timings))
 	}
-	x := &m.notes[n]
-	x.lane = l
+
+	x := &m.timings[n]
+	x.sender = l
 	x.left.Store(2)
 	x.sent.Store(m.now())
 	return l.send(n)
@@ -62,9 +64,9 @@ func (m *meter) mark(n int, field func(*timing) *atomic.Int64) {
 	if n <= 0 || n > int(m.next.Load()) {
 		return
 	}
-	x := &m.notes[n]
+	x := &m.timings[n]
 	if field(x).CompareAndSwap(0, m.now()) && x.left.Add(-1) == 0 {
-		x.lane.free.Set()
+		x.sender.free.Set()
 	}
 }
 
@@ -80,10 +82,12 @@ func numbers(b []byte, found func(int)) {
 		if !ok {
 			return
 		}
+
 		digits, after, ok := bytes.Cut(rest, []byte("~"))
 		if !ok {
 			return
 		}
+
 		if n, err := strconv.Atoi(string(digits)); err == nil {
 			found(n)
 			b = after
@@ -93,30 +97,31 @@ func numbers(b []byte, found func(int)) {
 	}
 }
 
-// open reports whether a message from..to is still to be acknowledged or received.
-func (m *meter) open(from, to int) bool {
+// inFlight reports whether a message from..to is still to be acknowledged or received.
+func (m *meter) inFlight(from, to int) bool {
 	for n := from; n <= to; n++ {
-		if m.notes[n].left.Load() > 0 {
+		if m.timings[n].left.Load() > 0 {
 			return true
 		}
 	}
 	return false
 }
 
-// delays returns how long each of the messages from..to took until the event that until picks, sorted; messages without it are left out.
+// delays returns the sorted latencies of messages from..to, up to the timestamp that until selects.
+// It skips messages without that timestamp.
 func (m *meter) delays(from, to int, until func(*timing) int64) []time.Duration {
 	var out []time.Duration
 	for n := from; n <= to; n++ {
-		if at := until(&m.notes[n]); at > 0 {
-			out = append(out, time.Duration(at-m.notes[n].sent.Load()))
+		if at := until(&m.timings[n]); at > 0 {
+			out = append(out, time.Duration(at-m.timings[n].sent.Load()))
 		}
 	}
 	slices.Sort(out)
 	return out
 }
 
-// centile returns the p-th percentile of sorted values; 0 when there are none.
-func centile(sorted []time.Duration, p int) time.Duration {
+// percentile returns the p-th percentile of sorted values; 0 when there are none.
+func percentile(sorted []time.Duration, p int) time.Duration {
 	if len(sorted) == 0 {
 		return 0
 	}

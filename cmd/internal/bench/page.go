@@ -15,10 +15,11 @@ import (
 	"refdesk/cmd/internal/demo"
 )
 
-// openPage signs somebody in on a node's staff pages, loads the board, and connects its socket.
+// openPage signs an operator in on a node's staff pages, loads the board, and connects its socket.
 func openPage(on demo.Member, who demo.Operator) (*socket, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
+
 	host := strings.Replace(strings.TrimPrefix(on.HTTP, "http://"), "127.0.0.1", "staff.localhost", 1)
 	visit := &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	head := http.Header{"Origin": {"http://" + host}}
@@ -27,37 +28,45 @@ func openPage(on demo.Member, who demo.Operator) (*socket, error) {
 		if err != nil {
 			return err
 		}
+
 		r.Host, r.Header = host, head.Clone()
 		if form != nil {
 			r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 		}
+
 		res, err := visit.Do(r)
 		if err != nil {
 			return err
 		}
 		defer res.Body.Close()
+
 		if res.StatusCode != want {
 			return fmt.Errorf("%s %s: %s", method, path, res.Status)
 		}
+
 		for _, c := range res.Cookies() {
 			head.Add("Cookie", c.Name+"="+c.Value)
 		}
 		return nil
 	}
+
 	account, _, _ := strings.Cut(who.JID, "@")
 	signedIn := false
 	hello := `{"type":"hello","page":"page-of-` + account + `","show":"online","changes":true}`
 	board := &socket{}
-	return board, insist(100*time.Millisecond, func() error { // as people do; a follower may not know yet who has signed in
+
+	return board, retry(100*time.Millisecond, func() error { // a follower may not have applied the sign-in yet
 		if !signedIn {
 			if err := ask(http.MethodPost, "/sign-in", url.Values{"username": {account}, "password": {who.WebPassword}}, http.StatusSeeOther); err != nil {
 				return err
 			}
 			signedIn = true
 		}
+
 		if err := ask(http.MethodGet, "/board", nil, http.StatusOK); err != nil {
 			return err
 		}
+
 		options := &websocket.DialOptions{Host: host, HTTPHeader: head, Subprotocols: []string{"refdesk.board.v1"}}
 		return board.open(ctx, on.HTTP+"/board/socket", options, hello, func([]byte) {})
 	})

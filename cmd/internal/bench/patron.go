@@ -21,13 +21,13 @@ import (
 	"github.com/coder/websocket"
 )
 
-// patron is a patron with a chat, on a socket of refdesk's API.
+// patron is a client of the widget API with one open chat.
 type patron struct {
 	socket
 	base        string // URL of their node
 	token, chat string
 	m           *meter
-	conn        net.Conn // below the socket
+	conn        net.Conn // the WebSocket's TCP connection
 }
 
 // openChat asks the first question over HTTP.
@@ -35,27 +35,29 @@ func openChat(base string, m *meter) (*patron, error) {
 	var secret [32]byte
 	rand.Read(secret[:])
 	p := &patron{base: base, token: base64.RawURLEncoding.EncodeToString(secret[:]), m: m}
-	body, err := json.Marshal(map[string]string{"id": numbered(0), "token": p.token, "department": "reference", "question": "How many books can I borrow?"})
+	body, err := json.Marshal(map[string]string{"id": messageID(0), "token": p.token, "department": "reference", "question": "How many books can I borrow?"})
 	if err != nil {
 		return nil, err
 	}
-	for end := time.Now().Add(patience); ; time.Sleep(100 * time.Millisecond) {
-		status, said, err := answer(http.Post(base+"/api/v1/chats", "application/json", bytes.NewReader(body)))
+
+	for end := time.Now().Add(stepTimeout); ; time.Sleep(100 * time.Millisecond) {
+		status, output, err := readResponse(http.Post(base+"/api/v1/chats", "application/json", bytes.NewReader(body)))
 		if status == http.StatusServiceUnavailable && time.Now().Before(end) {
-			continue // the same again, as the answer says
+			continue // the request is idempotent
 		}
 		if err != nil || status >= 300 {
-			return nil, fmt.Errorf("open a chat: %d %s %w", status, said, err)
+			return nil, fmt.Errorf("open a chat: %d %s %w", status, output, err)
 		}
+
 		var got struct{ Chat string }
-		err = json.Unmarshal(said, &got)
+		err = json.Unmarshal(output, &got)
 		p.chat = got.Chat
 		return p, err
 	}
 }
 
-// answer returns the status and the body of the response to a request.
-func answer(res *http.Response, err error) (status int, body []byte, _ error) {
+// readResponse returns the status and the body of the response to a request.
+func readResponse(res *http.Response, err error) (status int, body []byte, _ error) {
 	if err != nil {
 		return 0, nil, err
 	}
@@ -75,21 +77,21 @@ func (p *patron) connect() error {
 	})
 }
 
-// comeBack reconnects, if need be again and again, as the widget does.
-func (p *patron) comeBack() error { return insist(100*time.Millisecond, p.connect) }
+// reconnect retries connect until it succeeds, as the widget does.
+func (p *patron) reconnect() error { return retry(100*time.Millisecond, p.connect) }
 
-// say sends line n.
-func (p *patron) say(n int) error {
-	return p.write(`{"type":"message","id":"` + numbered(n) + `","text":"` + textOf(n) + `"}`)
+// sendMessage sends line n.
+func (p *patron) sendMessage(n int) error {
+	return p.write(`{"type":"message","id":"` + messageID(n) + `","text":"` + textOf(n) + `"}`)
 }
 
-// idHead is the beginning of every id; the number of the message is its end.
-const idHead = "00000000-0000-4000-8000-"
+// idPrefix and a 12-digit message number form a message's UUID.
+const idPrefix = "00000000-0000-4000-8000-"
 
-func numbered(n int) string { return idHead + fmt.Sprintf("%012d", n) }
+func messageID(n int) string { return idPrefix + fmt.Sprintf("%012d", n) }
 
 func numberOf(frame []byte) int {
-	_, rest, ok := bytes.Cut(frame, []byte(idHead))
+	_, rest, ok := bytes.Cut(frame, []byte(idPrefix))
 	if !ok || len(rest) < 12 {
 		return 0
 	}
@@ -103,16 +105,18 @@ func (p *patron) history(base string, found func(int)) error {
 	if err != nil {
 		return err
 	}
+
 	req.Header.Set("Authorization", "Bearer "+p.token)
-	status, data, err := answer(http.DefaultClient.Do(req))
+	status, data, err := readResponse(http.DefaultClient.Do(req))
 	if err != nil || status != http.StatusOK {
 		return errors.Join(fmt.Errorf("history of chat %s: %d %s", p.chat, status, http.StatusText(status)), err)
 	}
+
 	numbers(data, found)
 	return nil
 }
 
-func (p *patron) cut() { reset(p.conn) }
+func (p *patron) abort() { reset(p.conn) }
 
-// hostPort returns the host and port of a base URL on localhost, as an address that needs no name server.
-func hostPort(base string) string { return strings.Replace(base, "localhost", "127.0.0.1", 1) }
+// numericURL replaces localhost in a URL with 127.0.0.1, to avoid name lookups.
+func numericURL(base string) string { return strings.Replace(base, "localhost", "127.0.0.1", 1) }

@@ -4,6 +4,7 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -14,64 +15,65 @@ import (
 	"time"
 )
 
-// xmppPeer is an XMPP server of another project: messages go from client to client. What its stream management acknowledges (XEP-0198)
-// counts as acknowledged, and what its archive holds (XEP-0313) as kept.
+// xmppPeer is a third-party XMPP server. Messages go from client to client. They count as
+// acknowledged by XEP-0198, and as stored if MAM (XEP-0313) returns them.
 type xmppPeer struct {
-	title  string
-	syncs  bool   // what it acknowledges outlives a power cut, as with refdesk
-	dir    string // seed and run lie below
-	port   int
-	file   string // of its configuration, in run
-	config func(port string) string
-	argv   []string // starts it
-	env    []string
-	proc   *child
-	who    []*account
-	online []*client // receivers and senders
+	title      string
+	syncs      bool   // fsyncs before it acknowledges
+	dir        string // contains the seed and run directories
+	port       int
+	configFile string // in the run directory
+	config     func(port string) string
+	argv       []string
+	env        []string
+	proc       *child
+	users      []*account
+	online     []*client // receivers and senders
 }
 
 const peerDomain = "localhost"
 
-func (p *xmppPeer) name() string               { return p.title }
-func (p *xmppPeer) run() string                { return filepath.Join(p.dir, "run") }
-func (p *xmppPeer) people() []*account         { return p.who }
-func (p *xmppPeer) sides() []string            { return []string{""} }
-func (p *xmppPeer) pids() []int                { return []int{p.proc.pid()} }
-func (p *xmppPeer) reach(int) (string, string) { return loopback(p.port), peerDomain }
+func (p *xmppPeer) name() string                  { return p.title }
+func (p *xmppPeer) runDir() string                { return filepath.Join(p.dir, "run") }
+func (p *xmppPeer) accounts() []*account          { return p.users }
+func (p *xmppPeer) placements() []string          { return []string{""} }
+func (p *xmppPeer) pids() []int                   { return []int{p.proc.pid()} }
+func (p *xmppPeer) endpoint(int) (string, string) { return loopback(p.port), peerDomain }
 
-// takes reports whether to measure a part in a round. The speed of a server that doesn't sync is only a limit to look at, and one round
-// shows it.
-func (p *xmppPeer) takes(part string, round int) bool {
-	return part != "shift" && (p.syncs && fullRound(round) || round == 0 && (part == "messages" || part == "kill"))
-}
+func (p *xmppPeer) durable() bool { return p.syncs }
 
-// prepare registers the accounts, as new users do (XEP-0077).
-func (p *xmppPeer) prepare() (err error) {
-	if p.port, err = freePort(); err != nil {
+// prepare registers the accounts in-band (XEP-0077).
+func (p *xmppPeer) prepare(ctx context.Context) (err error) {
+	p.port, err = freePort()
+	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(filepath.Join(p.run(), "data"), 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Join(p.runDir(), "data"), 0o700); err != nil {
 		return err
 	}
-	if err := os.WriteFile(p.file, []byte(p.config(strconv.Itoa(p.port))), 0o600); err != nil {
+	if err := os.WriteFile(p.configFile, []byte(p.config(strconv.Itoa(p.port))), 0o600); err != nil {
 		return err
 	}
-	for i := range accounts {
+
+	for i := range accountCount {
 		a, err := newAccount("u"+strconv.Itoa(i), "secret")
 		if err != nil {
 			return err
 		}
-		p.who = append(p.who, a)
+		p.users = append(p.users, a)
 	}
-	if err := p.restart(); err != nil {
+
+	if err := p.restart(ctx); err != nil {
 		return err
 	}
-	err = insist(100*time.Millisecond, func() error { return p.register(p.who[0]) }) // it listens before it registers anybody
+
+	err = retry(100*time.Millisecond, func() error { return p.register(p.users[0]) }) // the port opens before registration works
 	if err == nil {
-		err = each(accounts-1, 8, func(i int) error { return p.register(p.who[1+i]) })
+		err = parallel(accountCount-1, 8, func(i int) error { return p.register(p.users[1+i]) })
 	}
-	p.proc.end()
-	return errors.Join(err, os.Rename(p.run(), filepath.Join(p.dir, "seed")))
+
+	p.proc.stop()
+	return errors.Join(err, os.Rename(p.runDir(), filepath.Join(p.dir, "seed")))
 }
 
 func (p *xmppPeer) register(a *account) error {
@@ -80,10 +82,12 @@ func (p *xmppPeer) register(a *account) error {
 		return err
 	}
 	defer c.close()
+
 	if err := c.write("<iq type='set' id='reg'><query xmlns='jabber:iq:register'><username>" + a.name + "</username><password>" +
 		a.password + "</password></query></iq>"); err != nil {
 		return err
 	}
+
 	raw, err := c.await("iq")
 	if err == nil && attr(raw, "type") != "result" {
 		err = fmt.Errorf("register %s: %s", a.name, raw)
@@ -91,22 +95,24 @@ func (p *xmppPeer) register(a *account) error {
 	return err
 }
 
-func (p *xmppPeer) start() error {
-	if err := copySeed(filepath.Join(p.dir, "seed"), p.run()); err != nil {
+func (p *xmppPeer) start(ctx context.Context) error {
+	if err := copySeed(filepath.Join(p.dir, "seed"), p.runDir()); err != nil {
 		return err
 	}
-	return p.restart()
+	return p.restart(ctx)
 }
 
-func (p *xmppPeer) restart() (err error) {
+func (p *xmppPeer) restart(ctx context.Context) (err error) {
 	log := filepath.Join(p.dir, "log")
-	if p.proc, err = launch(log, p.env, p.argv...); err != nil {
+	p.proc, err = launch(ctx, log, p.env, p.argv...)
+	if err != nil {
 		return err
 	}
-	if err := p.proc.answers(loopback(p.port)); err != nil {
-		said, _ := os.ReadFile(log)
+
+	if err := p.proc.waitListening(loopback(p.port)); err != nil {
+		output, _ := os.ReadFile(log)
 		p.proc.kill()
-		return fmt.Errorf("%s: %w: %s", p.title, err, said[max(0, len(said)-2000):])
+		return fmt.Errorf("%s: %w: %s", p.title, err, output[max(0, len(output)-2000):])
 	}
 	return nil
 }
@@ -116,7 +122,9 @@ func (p *xmppPeer) stop() {
 		c.conn.Close()
 	}
 	p.online = nil
-	p.proc.end()
+	if p.proc != nil {
+		p.proc.stop()
+	}
 }
 
 func (p *xmppPeer) kill() error {
@@ -124,21 +132,22 @@ func (p *xmppPeer) kill() error {
 	return nil
 }
 
-// lanes connects 16 receivers and 128 senders, each on an account of its own.
-func (p *xmppPeer) lanes(_ int, m *meter) ([]*lane, error) {
-	all := make([]*client, receivers+senders)
-	err := each(len(all), 8, func(i int) (err error) {
-		all[i], err = connect(loopback(p.port), peerDomain, p.who[i], "bench", m)
+// connectSenders connects 16 receivers and 128 senders, each on an account of its own.
+func (p *xmppPeer) connectSenders(_ int, m *meter) ([]*sender, error) {
+	all := make([]*client, receiverCount+senderCount)
+	err := parallel(len(all), 8, func(i int) (err error) {
+		all[i], err = connect(loopback(p.port), peerDomain, p.users[i], "bench", m)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	p.online = all
-	var out []*lane
-	for i, c := range all[receivers:] {
-		to := p.who[i%receivers].name + "@" + peerDomain
-		out = append(out, newLane(func(n int) error { return c.say(to, n) }))
+	var out []*sender
+	for i, c := range all[receiverCount:] {
+		to := p.users[i%receiverCount].name + "@" + peerDomain
+		out = append(out, newSender(func(n int) error { return c.sendMessage(to, n) }))
 	}
 	return out, nil
 }
@@ -148,15 +157,17 @@ const pageSize = 250
 
 // stored reads the senders' archives page by page.
 func (p *xmppPeer) stored(found func(int)) error {
-	return each(senders, 4, func(i int) error {
+	return parallel(senderCount, 4, func(i int) error {
 		c, err := dial(loopback(p.port), peerDomain, nil)
 		if err != nil {
 			return err
 		}
 		defer c.conn.Close()
-		if err := c.login(p.who[receivers+i], "check"); err != nil {
+
+		if err := c.login(p.users[receiverCount+i], "check"); err != nil {
 			return err
 		}
+
 		for after := ""; ; {
 			page := "<set xmlns='http://jabber.org/protocol/rsm'><max>" + strconv.Itoa(pageSize) + "</max>"
 			if after != "" {
@@ -165,6 +176,7 @@ func (p *xmppPeer) stored(found func(int)) error {
 			if err := c.write("<iq type='set' id='mam'><query xmlns='urn:xmpp:mam:2'>" + page + "</set></query></iq>"); err != nil {
 				return err
 			}
+
 			last, complete, err := c.page(found)
 			if err != nil {
 				return err
@@ -184,6 +196,7 @@ func (c *client) page(found func(int)) (last string, complete bool, err error) {
 		if err != nil {
 			return "", false, err
 		}
+
 		switch {
 		case name == "message":
 			numbers(raw, found)
@@ -198,16 +211,20 @@ func (c *client) page(found func(int)) (last string, complete bool, err error) {
 	}
 }
 
-// prosody returns Debian's Prosody with a kind of storage. Its modules are those that Debian switches on, and the archive.
+// prosody returns Debian's Prosody with SQLite or its default storage. Its modules are Debian's
+// defaults plus MAM.
 func prosody(dir, cert, key string, sqlite bool) *xmppPeer {
-	title, storage := "Prosody", "storage = 'internal'"
+	title := "Prosody"
+	storage := "storage = 'internal'"
 	if sqlite {
-		title, storage = "Prosody SQLite", "storage = 'sql'; sql = { driver = 'SQLite3', database = 'prosody.sqlite' }"
+		title = "Prosody SQLite"
+		storage = "storage = 'sql'; sql = { driver = 'SQLite3', database = 'prosody.sqlite' }"
 	}
+
 	run := filepath.Join(dir, "run")
 	file := filepath.Join(run, "prosody.cfg.lua")
 	return &xmppPeer{
-		title: title, syncs: sqlite, dir: dir, file: file, argv: []string{"prosody", "-F", "--config", file},
+		title: title, syncs: sqlite, dir: dir, configFile: file, argv: []string{"prosody", "-F", "--config", file},
 		config: func(port string) string {
 			return strings.Join([]string{
 				"run_as_root = true; daemonize = false",
@@ -225,17 +242,20 @@ func prosody(dir, cert, key string, sqlite bool) *xmppPeer {
 	}
 }
 
-// ejabberd returns Debian's ejabberd with a kind of storage.
+// ejabberd returns Debian's ejabberd with SQLite or its default storage.
 func ejabberd(dir, both string, sqlite bool) *xmppPeer {
 	run := filepath.Join(dir, "run")
-	file, data := filepath.Join(run, "ejabberd.yml"), filepath.Join(run, "data")
-	title, storage := "ejabberd", "default_db: mnesia\nauth_method: internal\n"
+	file := filepath.Join(run, "ejabberd.yml")
+	data := filepath.Join(run, "data")
+	title := "ejabberd"
+	storage := "default_db: mnesia\nauth_method: internal\n"
 	if sqlite {
 		title = "ejabberd SQLite"
 		storage = "default_db: sql\nauth_method: sql\nsql_type: sqlite\nsql_database: " + filepath.Join(run, "ejabberd.sqlite") + "\n"
 	}
+
 	return &xmppPeer{
-		title: title, syncs: sqlite, dir: dir, file: file,
+		title: title, syncs: sqlite, dir: dir, configFile: file,
 		config: func(port string) string {
 			return "hosts: [localhost]\nloglevel: error\n" +
 				"certfiles: [" + both + "]\nauth_password_format: scram\nregistration_timeout: infinity\n" + storage +
@@ -267,6 +287,7 @@ func peers(dir, cert, key, both string) (out []server, missing []string) {
 		}
 		out = append(out, p)
 	}
+
 	at := func(name string) string { return filepath.Join(dir, name) }
 	for _, sqlite := range []bool{true, false} {
 		storage := map[bool]string{true: "sqlite", false: "files"}[sqlite]

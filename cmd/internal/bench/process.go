@@ -15,13 +15,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// processors returns the processor time that each process has used so far. /proc/PID/stat would round it to 10 ms, which is a third of what
-// an idle node takes while it is watched.
-func processors(pids []int) []time.Duration {
+// cpuTimes returns the CPU time of each process. It avoids /proc/PID/stat, which rounds to 10 ms.
+func cpuTimes(pids []int) []time.Duration {
 	out := make([]time.Duration, len(pids))
 	for i, pid := range pids {
 		var used unix.Timespec
-		_ = unix.ClockGettime(int32(^pid<<3|2), &used) // the clock that clock_getcpuclockid(3) names; a process that has ended counts nothing
+		_ = unix.ClockGettime(int32(^pid<<3|2), &used) // see clock_getcpuclockid(3); 0 after exit
 		out[i] = time.Duration(used.Nano())
 	}
 	return out
@@ -37,7 +36,7 @@ func sum[T time.Duration | float64](list []T) (all T) {
 // resident returns the memory of all processes together, in KiB.
 func resident(pids []int) int { return memoryOf(pids, "VmRSS:") }
 
-// memoryOf returns one kind of it, as proc_pid_status(5) names them.
+// memoryOf sums a field of /proc/PID/status, in KiB.
 func memoryOf(pids []int, kind string) (all int) {
 	for _, pid := range pids {
 		data, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
@@ -50,13 +49,13 @@ func memoryOf(pids []int, kind string) (all int) {
 	return all
 }
 
-// startAsService starts a refdesk whose threads may wake a millisecond late, as refdesk.service does (TimerSlackNSec). A process inherits that
-// from the thread that starts it.
+// startAsService starts cmd with the 1 ms timer slack of refdesk.service. A process inherits the
+// slack from the thread that starts it.
 func startAsService(cmd *exec.Cmd) error {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	if err := unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(time.Millisecond), 0, 0, 0); err != nil {
 		return fmt.Errorf("set the slack of timers: %w", err)
 	}
-	return errors.Join(cmd.Start(), unix.Prctl(unix.PR_SET_TIMERSLACK, 0, 0, 0, 0)) // 0 is the thread's own
+	return errors.Join(cmd.Start(), unix.Prctl(unix.PR_SET_TIMERSLACK, 0, 0, 0, 0)) // 0 restores the default
 }

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net"
@@ -15,33 +16,44 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// How much is put on a server.
+// Size of the workload.
 const (
-	accounts  = 200 // people who can sign in
-	senders   = 128 // of messages
-	receivers = 16  // each has as many senders
+	accountCount  = 200
+	senderCount   = 128
+	receiverCount = 16 // the senders are divided evenly among them
 )
 
-// server is a server to be measured. Every round starts it anew on the same data, alone on the machine, so that no server pays for another.
+// server is a system under test. Its processes are terminated when the context that started them is done.
 type server interface {
 	name() string
-	takes(part string, round int) bool // whether the part is measured with this server in a round
-	prepare() error                    // once: make the data that every round begins with
-	start() error
-	stop()
-	kill() error    // all of its processes at once, SIGKILL
-	restart() error // start with the data that the kill has left
+	durable() bool                 // acknowledged messages survive a power failure
+	prepare(context.Context) error // creates the seed data, once
+	start(context.Context) error   // starts from a fresh copy of the seed data
+	restart(context.Context) error // starts from the data that kill left behind
+	stop()                         // safe to call in any state
+	kill() error                   // sends SIGKILL to all processes
 	pids() []int
-	people() []*account
+	accounts() []*account
 
-	// sides are the places where senders and receivers can be; what is measured on the first is compared.
-	sides() []string
-	// lanes connects senders and receivers. Each lane's messages go to m.
-	lanes(side int, m *meter) ([]*lane, error)
-	// stored calls found for each message that the senders of the first side find kept after restart.
+	// placements names the ways to distribute clients over nodes. Servers are compared on the first.
+	placements() []string
+	// connectSenders connects senders and receivers, which report to m.
+	connectSenders(side int, m *meter) ([]*sender, error)
+	// stored calls found with the number of each stored message of the first placement.
 	stored(found func(int)) error
-	// reach is where the i-th staff client connects, and its domain.
-	reach(i int) (addr, domain string)
+	// endpoint returns the address and domain for the i-th XMPP client.
+	endpoint(i int) (addr, domain string)
+}
+
+// stopTimeout is the time between SIGTERM and SIGKILL.
+const stopTimeout = 10 * time.Second
+
+// command is like exec.CommandContext, but sends SIGTERM first, so that a demo stops its nodes.
+func command(ctx context.Context, name string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, name, args...)
+	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
+	cmd.WaitDelay = stopTimeout
+	return cmd
 }
 
 // child is a process that we have started.
@@ -50,19 +62,22 @@ type child struct {
 	done chan struct{}
 }
 
-// launch starts a program with room for many connections, and writes its output to a file.
-func launch(log string, env []string, argv ...string) (*child, error) {
+// launch starts a program with a raised file descriptor limit, and writes its output to a file.
+func launch(ctx context.Context, log string, env []string, argv ...string) (*child, error) {
 	out, err := os.OpenFile(log, os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
 	if err != nil {
 		return nil, err
 	}
 	defer out.Close()
-	cmd := exec.Command("/bin/sh", append([]string{"-c", `ulimit -n 65536; exec "$0" "$@"`}, argv...)...)
-	cmd.Stdout, cmd.Stderr = out, out
+
+	cmd := command(ctx, "/bin/sh", append([]string{"-c", `ulimit -n 65536; exec "$0" "$@"`}, argv...)...)
+	cmd.Stdout = out
+	cmd.Stderr = out
 	cmd.Env = append(os.Environ(), env...)
 	if err := cmd.Start(); err != nil {
 		return nil, fmt.Errorf("start %s: %w", argv[0], err)
 	}
+
 	c := &child{cmd, make(chan struct{})}
 	go func() {
 		_ = cmd.Wait()
@@ -73,12 +88,12 @@ func launch(log string, env []string, argv ...string) (*child, error) {
 
 func (c *child) pid() int { return c.cmd.Process.Pid }
 
-// end asks the process to end, and kills it if it doesn't.
-func (c *child) end() {
+// stop sends SIGTERM, followed by SIGKILL after stopTimeout.
+func (c *child) stop() {
 	_ = c.cmd.Process.Signal(syscall.SIGTERM)
 	select {
 	case <-c.done:
-	case <-time.After(10 * time.Second):
+	case <-time.After(stopTimeout):
 		c.kill()
 	}
 }
@@ -88,15 +103,15 @@ func (c *child) kill() {
 	<-c.done
 }
 
-// answers waits until something listens at an address.
-func (c *child) answers(addr string) error {
-	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
+// waitListening waits until addr accepts connections.
+func (c *child) waitListening(addr string) error {
+	for end := time.Now().Add(stepTimeout); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
 		conn, err := net.Dial("tcp", addr)
 		if err == nil {
 			return conn.Close()
 		}
 		if lifetime.Closed(c.done) {
-			return errors.New("it ended at once")
+			return errors.New("the process exited")
 		}
 	}
 	return fmt.Errorf("nothing listens on %s", addr)
@@ -125,9 +140,9 @@ func copySeed(seed, run string) error {
 	return nil
 }
 
-// insist calls try, with pauses between, until it succeeds or the patience ends. It returns the last error.
-func insist(pause time.Duration, try func() error) (err error) {
-	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(pause) {
+// retry calls try until it succeeds or stepTimeout has passed, and returns the last error.
+func retry(pause time.Duration, try func() error) (err error) {
+	for end := time.Now().Add(stepTimeout); time.Now().Before(end); time.Sleep(pause) {
 		if err = try(); err == nil {
 			return nil
 		}

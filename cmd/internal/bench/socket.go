@@ -12,21 +12,24 @@ import (
 	"github.com/coder/websocket"
 )
 
-// socket is the WebSocket of a page: a patron's, or a board.
+// socket is the WebSocket of a patron's widget or a staff page.
 type socket struct {
-	ws          *websocket.Conn
-	ended       chan struct{}
-	heard, said atomic.Int64 // when a frame came, and when one that wasn't only an answer; Unix ms
+	ws                      *websocket.Conn
+	ended                   chan struct{}
+	lastFrame, lastActivity atomic.Int64 // Unix ms; pongs are not activity
 }
 
-// open connects, says hello and waits for ready. From then on each frame goes to receive, until the connection ends.
+// open connects, says hello and waits for ready. From then on each frame goes to receive, until the
+// connection ends.
 func (s *socket) open(ctx context.Context, url string, o *websocket.DialOptions, hello string, receive func([]byte)) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
+
 	ws, _, err := websocket.Dial(ctx, url, o)
 	if err != nil {
 		return err
 	}
+
 	ws.SetReadLimit(maxElement)
 	for err = ws.Write(ctx, websocket.MessageText, []byte(hello)); err == nil; {
 		var frame []byte
@@ -36,11 +39,12 @@ func (s *socket) open(ctx context.Context, url string, o *websocket.DialOptions,
 			err = fmt.Errorf("%s: %s", url, frame)
 		case bytes.Contains(frame, []byte(`"type":"ready"`)):
 			s.ws, s.ended = ws, make(chan struct{})
-			s.hear(frame)
+			s.recordFrame(frame)
 			go s.serve(receive)
 			return nil
 		}
 	}
+
 	_ = ws.CloseNow()
 	return err
 }
@@ -52,16 +56,16 @@ func (s *socket) serve(receive func([]byte)) {
 		if err != nil {
 			return
 		}
-		s.hear(frame)
+		s.recordFrame(frame)
 		receive(frame)
 	}
 }
 
-func (s *socket) hear(frame []byte) {
+func (s *socket) recordFrame(frame []byte) {
 	now := time.Now().UnixMilli()
-	s.heard.Store(now)
+	s.lastFrame.Store(now)
 	if !bytes.Contains(frame, []byte(`"type":"pong"`)) {
-		s.said.Store(now)
+		s.lastActivity.Store(now)
 	}
 }
 
@@ -69,20 +73,21 @@ func (s *socket) write(frame string) error {
 	return s.ws.Write(context.Background(), websocket.MessageText, []byte(frame))
 }
 
-// pingIfDue asks whether the node is still there, as a page does when it has heard nothing for a while. It then counts as answered.
-func (s *socket) pingIfDue(quiet, calm time.Duration) {
+// pingIfDue imitates a page's keepalive. It pings after activeInterval without a frame, or after
+// idleInterval once the chat is idle.
+func (s *socket) pingIfDue(activeInterval, idleInterval time.Duration) {
 	now := time.Now().UnixMilli()
-	if now-s.said.Load() > calmAfter.Milliseconds() {
-		quiet = calm
+	if now-s.lastActivity.Load() > idleAfter.Milliseconds() {
+		activeInterval = idleInterval
 	}
-	if now-s.heard.Load() >= quiet.Milliseconds() {
-		s.heard.Store(now)
+	if now-s.lastFrame.Load() >= activeInterval.Milliseconds() {
+		s.lastFrame.Store(now)
 		_ = s.write(`{"type":"ping"}`)
 	}
 }
 
-// leave closes the socket, if it was ever opened.
-func (s *socket) leave() {
+// close closes the socket, if it was ever opened.
+func (s *socket) close() {
 	if s != nil && s.ws != nil {
 		_ = s.ws.CloseNow()
 		<-s.ended

@@ -17,33 +17,31 @@ import (
 	_ "modernc.org/sqlite"
 )
 
-// syncs counts what is synced to disk on each node while messages go: at one sender after the other, each message is a
-// batch of its own; with many, messages share a batch. strace slows the nodes down, so that no time is measured with it.
-func syncs(d *desk, sc scale, w io.Writer) error {
-	if err := d.start(); err != nil {
-		return err
-	}
-	defer d.stop()
+// countSyncs counts the fsync calls of each node under several loads, to show how well log entries
+// are batched. It measures no times, because strace slows the nodes down.
+func countSyncs(d *desk, sc scale, w io.Writer) error {
 	m := newMeter()
-	lanes, err := d.lanes(0, m)
+	senders, err := d.connectSenders(0, m)
 	if err != nil {
 		return err
 	}
+
 	fmt.Fprintf(w, "strace -f -y -e trace=fsync,fdatasync; leader, follower, follower\n\n"+
 		"| | messages | log entries | syncs of the log | other syncs |\n| --- | --- | --- | --- | --- |\n")
 	for _, x := range []struct {
 		title string
-		run   func() (load, error)
+		run   func() (phaseResult, error)
 	}{
-		{"one sender, the next line after the ack", func() (load, error) { return m.flood(lanes[:1], sc.flood, nil) }},
-		{fmt.Sprintf("%d a second", calmRate), func() (load, error) { return m.steady(lanes[:25], calmRate, sc.flood, nil) }},
-		{fmt.Sprintf("%d a second", mustRate), func() (load, error) { return m.steady(lanes, mustRate, sc.flood, nil) }},
-		{fmt.Sprintf("%d senders", len(lanes)), func() (load, error) { return m.flood(lanes, sc.flood, nil) }},
+		{"one sender, the next line after the ack", func() (phaseResult, error) { return m.flood(senders[:1], sc.floodPhase, nil) }},
+		{fmt.Sprintf("%d a second", lowRate), func() (phaseResult, error) { return m.steady(senders[:25], lowRate, sc.floodPhase, nil) }},
+		{fmt.Sprintf("%d a second", highRate), func() (phaseResult, error) { return m.steady(senders, highRate, sc.floodPhase, nil) }},
+		{fmt.Sprintf("%d senders", len(senders)), func() (phaseResult, error) { return m.flood(senders, sc.floodPhase, nil) }},
 	} {
-		before, err := d.entries()
+		before, err := d.appliedIndex()
 		if err != nil {
 			return err
 		}
+
 		var tracers []*tracer
 		for _, pid := range d.pids() {
 			t, err := trace(pid)
@@ -52,25 +50,29 @@ func syncs(d *desk, sc scale, w io.Writer) error {
 			}
 			tracers = append(tracers, t)
 		}
+
 		l, err := x.run()
 		if err != nil {
 			return err
 		}
+
 		var logs, others []string
 		for _, t := range tracers {
-			log, other := t.end()
+			log, other := t.stop()
 			logs, others = append(logs, strconv.Itoa(log)), append(others, strconv.Itoa(other))
 		}
-		after, err := d.entries()
+
+		after, err := d.appliedIndex()
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(w, "| %s | %d | %d | %s | %s |\n", x.title, l.got, after-before, strings.Join(logs, ", "), strings.Join(others, ", "))
+		fmt.Fprintf(w, "| %s | %d | %d | %s | %s |\n", x.title, l.received, after-before, strings.Join(logs, ", "), strings.Join(others, ", "))
 	}
+
 	return nil
 }
 
-// tracer is an strace at work.
+// tracer is a running strace process.
 type tracer struct {
 	cmd *exec.Cmd
 	out bytes.Buffer
@@ -86,14 +88,14 @@ func trace(pid int) (*tracer, error) {
 	return t, nil
 }
 
-// end returns how often files of the log were synced, and all others.
-func (t *tracer) end() (log, other int) {
+// stop detaches and returns the number of syncs of the Raft log and of other files.
+func (t *tracer) stop() (log, other int) {
 	_ = t.cmd.Process.Signal(syscall.SIGINT)
 	_ = t.cmd.Wait()
 	return callsIn(t.out.String())
 }
 
-// callsIn counts the calls by the file that they name. One that strace saw begin and end apart is counted at its beginning.
+// callsIn counts the sync calls in strace output. An unfinished call and its resumption count once.
 func callsIn(trace string) (log, other int) {
 	for line := range strings.Lines(trace) {
 		switch {
@@ -107,14 +109,15 @@ func callsIn(trace string) (log, other int) {
 	return log, other
 }
 
-// entries returns how many log entries the leader has applied, as its database says.
-func (d *desk) entries() (n int, err error) {
-	path := filepath.Join(d.run(), d.at(0).ID, "data", "desk.db")
+// appliedIndex reads the applied index from the leader's database.
+func (d *desk) appliedIndex() (n int, err error) {
+	path := filepath.Join(d.runDir(), d.member(0).ID, "data", "desk.db")
 	db, err := sql.Open("sqlite", "file:"+path+"?mode=ro")
 	if err != nil {
 		return 0, err
 	}
 	defer db.Close()
+
 	if err := db.QueryRow("SELECT idx FROM applied").Scan(&n); err != nil {
 		return 0, fmt.Errorf("read how far the leader has applied: %w", err)
 	}

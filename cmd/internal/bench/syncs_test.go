@@ -22,7 +22,8 @@ func TestCallsIn(t *testing.T) {
 	}
 }
 
-// A process's clock agrees with what the process is told about itself, and one that doesn't exist has used nothing.
+// A process's clock agrees with what the process is told about itself, and one that doesn't exist
+// has used nothing.
 func TestProcessorTime(t *testing.T) {
 	own := func() time.Duration {
 		var used unix.Timespec
@@ -31,8 +32,11 @@ func TestProcessorTime(t *testing.T) {
 		}
 		return time.Duration(used.Nano())
 	}
+
 	const noProcess = 1<<22 + 1 // beyond the highest pid
-	before, got, after := own(), processors([]int{os.Getpid(), noProcess}), own()
+	before := own()
+	got := cpuTimes([]int{os.Getpid(), noProcess})
+	after := own()
 	if got[0] < before || got[0] > after || got[1] != 0 {
 		t.Errorf("%v, want between %s and %s, and 0", got, before, after)
 	}
@@ -43,13 +47,15 @@ func TestCentile(t *testing.T) {
 	for i := range 100 {
 		d = append(d, time.Duration(i))
 	}
+
 	for p, want := range map[int]time.Duration{50: 50, 95: 95, 99: 99, 100: 99} {
-		if got := centile(d, p); got != want {
+		if got := percentile(d, p); got != want {
 			t.Errorf("percentile %d is %d, want %d", p, got, want)
 		}
 	}
-	if centile(nil, 50) != 0 {
-		t.Error("of nothing something")
+
+	if percentile(nil, 50) != 0 {
+		t.Error("got a nonzero percentile of no samples, want 0")
 	}
 }
 
@@ -59,7 +65,7 @@ func TestNumbers(t *testing.T) {
 	if len(got) != 2 || got[0] != 7 || got[1] != 12 {
 		t.Errorf("found %v, want 7 and 12", got)
 	}
-	if n := numberOf([]byte(`{"type":"ack","id":"` + numbered(34) + `","seq":9}`)); n != 34 {
+	if n := numberOf([]byte(`{"type":"ack","id":"` + messageID(34) + `","seq":9}`)); n != 34 {
 		t.Errorf("an ack of %d, want 34", n)
 	}
 }

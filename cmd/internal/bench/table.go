@@ -8,6 +8,7 @@ import (
 	"math"
 	"os"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -17,117 +18,85 @@ import (
 	"golang.org/x/text/message"
 )
 
-// table gathers the figures of all rounds.
+// table collects the results of all rounds.
 type table struct {
-	sc     scale
-	began  time.Time
-	order  []server
-	seen   map[string]map[string][]float64 // by server, by figure
-	wrong  []string
-	rounds int // of the figure that has most
+	sc      scale
+	began   time.Time
+	servers []server
+	samples map[sampleKey][]float64
+	rounds  int      // largest number of samples of any result
+	failed  []string // labels of failed steps
 }
 
-func newTable(sc scale) *table {
-	return &table{sc: sc, began: time.Now(), seen: map[string]map[string][]float64{}}
+type sampleKey struct{ server, result string }
+
+func newTable(sc scale, servers []server) *table {
+	return &table{sc: sc, began: time.Now(), servers: servers, samples: map[sampleKey][]float64{}}
 }
 
-// record keeps the figures of a round. One that fails is named and leaves a gap.
-func (t *table) record(s server, part string, measure func() (figures, error)) {
-	name := s.name()
-	if t.seen[name] == nil {
-		t.seen[name] = map[string][]float64{}
-		t.order = append(t.order, s)
+// record adds the results of one round.
+func (t *table) record(s server, f results) {
+	for name, value := range f {
+		key := sampleKey{s.name(), name}
+		t.samples[key] = append(t.samples[key], value)
+		t.rounds = max(t.rounds, len(t.samples[key]))
 	}
-	began := time.Now()
-	f, err := measure()
-	if err != nil {
-		t.wrong = append(t.wrong, fmt.Sprintf("%s, %s: %v", name, part, err))
-	}
-	for k, v := range f {
-		t.seen[name][k] = append(t.seen[name][k], v)
-		t.rounds = max(t.rounds, len(t.seen[name][k]))
-	}
-	fmt.Fprintf(os.Stderr, "%s %s: %.0f s %v\n", name, part, time.Since(began).Seconds(), err)
 }
 
-// median of a figure, NaN when there is none.
-func (t *table) median(name, figure string) float64 {
-	v := slices.Sorted(slices.Values(t.seen[name][figure]))
+// median returns the median of a result, or NaN if it was not measured.
+func (t *table) median(s server, result string) float64 {
+	v := slices.Sorted(slices.Values(t.samples[sampleKey{s.name(), result}]))
 	if len(v) == 0 {
 		return math.NaN()
 	}
-	return v[len(v)/2]
+	return (v[(len(v)-1)/2] + v[len(v)/2]) / 2
 }
 
-// sum of a figure over all rounds.
-func (t *table) sum(name, figure string) float64 {
-	if len(t.seen[name][figure]) == 0 {
-		return math.NaN()
-	}
-	return sum(t.seen[name][figure])
+// throughputKey names the result by which servers are compared.
+func throughputKey(s server) string { return s.placements()[0] + " flood rate" }
+
+// column shows one result, or several separated by slashes.
+type column struct {
+	title   string
+	digits  int
+	results []string
 }
 
-// column is one column of the table: a server, and of a desk a side.
-type column struct{ server, side, title string }
-
-func (t *table) columns() (out []column) {
-	for _, s := range t.order {
-		for _, side := range s.sides() {
-			c := column{server: s.name(), title: s.name()}
-			if side != "" {
-				c.side, c.title = side+" ", s.name()+", "+side
-			}
-			out = append(out, c)
-		}
-	}
-	return out
+// messageColumns are measured for each placement of the clients.
+var messageColumns = []column{
+	{"Messages/s", 0, []string{"flood rate"}},
+	{fmt.Sprintf("p50 / p99 at %d/s (ms)", lowRate), 1, []string{"calm p50", "calm p99"}},
+	{fmt.Sprintf("p50 / p99 at %d/s (ms)", highRate), 1, []string{"busy p50", "busy p99"}},
+	{fmt.Sprintf("CPU per message at %d/s / saturated (ms)", lowRate), 2, []string{"calm cpu", "flood cpu"}},
 }
 
-// row is one line of the table. With side the figure is one of each side; else it is the whole server's.
+// serverColumns are measured once for each server.
+var serverColumns = []column{
+	{"Logins/s", 0, []string{"logins"}},
+	{"CPU per login (ms)", 1, []string{"login cpu"}},
+	{"RSS per process at start (MiB)", 0, []string{"rss"}},
+	{"Acknowledged / lost after kill -9", 0, []string{"killed acked", "killed missing"}},
+	{"Idle patron / XMPP session (KiB)", 0, []string{"per patron", "per staff"}},
+	{"Reconnect storm (s)", 1, []string{"storm"}},
+	{"Shift: CPU (% of a core)", 0, []string{"shift cpu"}},
+	{"Shift: p99 ack (ms)", 0, []string{"shift acked p99"}},
+}
+
 type row struct {
-	title string
-	side  bool
-	show  func(figure func(string) float64) string
+	title  string
+	server server
+	prefix string // prepended to the names of results
 }
 
-func rows(sc scale) []row {
-	delays := func(phase string) func(func(string) float64) string {
-		return func(f func(string) float64) string {
-			return join(" / ", number(f(phase+" p50"), 1), number(f(phase+" p99"), 1))
-		}
+func (t *table) cell(r row, c column) string {
+	var numbers []string
+	for _, name := range c.results {
+		numbers = append(numbers, number(t.median(r.server, r.prefix+name), c.digits))
 	}
-	cpu := func(phase string) func(func(string) float64) string {
-		return func(f func(string) float64) string {
-			all, first := f(phase+" cpu"), f(phase+" first cpu")
-			if math.Abs(all-first) < 1e-9 || math.IsNaN(all) {
-				return number(all, 2)
-			}
-			return number(all, 2) + " (" + number(first, 2) + ")"
-		}
-	}
-	pair := func(one string, digits int, other string, digitsToo int) func(func(string) float64) string {
-		return func(f func(string) float64) string {
-			return join("; ", number(f(one), digits), number(f(other), digitsToo))
-		}
-	}
-	return []row{
-		{fmt.Sprintf("one way at %d/s, p50 / p99, ms", calmRate), true, delays("calm")},
-		{fmt.Sprintf("one way at %d/s, p50 / p99, ms", mustRate), true, delays("busy")},
-		{"saturation, messages/s", true, func(f func(string) float64) string { return number(f("flood rate"), 0) }},
-		{"one way at saturation, p50 / p99, ms", true, delays("flood")},
-		{fmt.Sprintf("CPU s per 1,000 at %d/s, all (leader)", calmRate), true, cpu("calm")},
-		{fmt.Sprintf("CPU s per 1,000 at %d/s, all (leader)", mustRate), true, cpu("busy")},
-		{"CPU s per 1,000 at saturation, all (leader)", true, cpu("flood")},
-		{"a shift: % of a core; 99 % of the acks within ms", false, pair("shift cpu", 0, "shift acked p99", 0)},
-		{"memory in a shift; after it (before: 1)", false, pair("shift memory", 2, "left memory", 2)},
-		{"sign-ins/s; CPU s per 1,000", false, pair("logins", 0, "login cpu", 2)},
-		{"a fresh process, MB; idle, all, % of a core", false, pair("rss", 0, "idle cpu", 1)},
-		{fmt.Sprintf("KiB per idle patron; per idle XMPP session (%s each)", number(float64(sc.patrons), 0)), false, pair("per patron", 0, "per staff", 0)},
-		{fmt.Sprintf("%s + %d cut, all back after, s", number(float64(sc.stormed), 0), sc.stormedStaff), false, func(f func(string) float64) string { return number(f("storm"), 2) }},
-	}
+	return join(" / ", numbers...)
 }
 
-// join puts numbers into one cell, which is "–" if there is none of them.
+// join joins the numbers of one cell, or returns a single dash if none was measured.
 func join(sep string, numbers ...string) string {
 	if !slices.ContainsFunc(numbers, func(s string) bool { return s != "–" }) {
 		return "–"
@@ -135,7 +104,7 @@ func join(sep string, numbers ...string) string {
 	return strings.Join(numbers, sep)
 }
 
-// number formats a whole number with commas between the thousands.
+// number formats v with thousands separators, or as a dash if it is not finite.
 func number(v float64, digits int) string {
 	if math.IsNaN(v) || math.IsInf(v, 0) {
 		return "–"
@@ -143,85 +112,109 @@ func number(v float64, digits int) string {
 	return message.NewPrinter(language.English).Sprintf("%.*f", digits, v)
 }
 
-// print shows the tables, and what went wrong.
+// print writes the report as Markdown.
 func (t *table) print(w io.Writer) {
-	t.tables(w)
-	for _, x := range t.wrong {
-		fmt.Fprintln(w, "FAILED:", x)
+	var messageRows, serverRows []row
+	for _, s := range t.servers {
+		serverRows = append(serverRows, row{s.name(), s, ""})
+		for _, placement := range s.placements() {
+			messageRows = append(messageRows, row{strings.TrimSuffix(s.name()+", "+placement, ", "), s, placement + " "})
+		}
+	}
+	t.printGrid(w, messageRows, messageColumns)
+	t.printGrid(w, serverRows, serverColumns)
+	t.printRatios(w)
+
+	fmt.Fprintf(w, "Measured on %s with %d CPUs (%s/%s). Duration: %.0f min. Rounds: %d.\n",
+		t.began.Format(time.DateOnly), runtime.NumCPU(), runtime.GOOS, runtime.GOARCH,
+		time.Since(t.began).Minutes(), t.rounds)
+	if len(t.failed) > 0 {
+		fmt.Fprintf(w, "Failed steps: %s.\n", strings.Join(t.failed, "; "))
 	}
 }
 
-// tables writes the figures and the goals.
-func (t *table) tables(w io.Writer) {
+// printGrid writes one Markdown table, omitting empty columns.
+func (t *table) printGrid(w io.Writer, rows []row, columns []column) {
+	columns = slices.DeleteFunc(slices.Clone(columns), func(c column) bool {
+		return !slices.ContainsFunc(rows, func(r row) bool { return t.cell(r, c) != "–" })
+	})
+	if len(columns) == 0 {
+		return
+	}
+
 	tw := tabwriter.NewWriter(w, 0, 0, 1, ' ', 0)
-	columns := t.columns()
-	line := func(cells ...string) { fmt.Fprintln(tw, "| "+strings.Join(cells, "\t| ")+"\t|") }
-	head, rule := []string{""}, []string{"---"}
-	for _, c := range columns {
-		head, rule = append(head, c.title), append(rule, "---")
-	}
-	line(head...)
-	line(rule...)
-	for _, r := range rows(t.sc) {
-		cells := []string{r.title}
-		for i, c := range columns {
-			if !r.side && i > 0 && columns[i-1].server == c.server {
-				cells = append(cells, "〃")
-				continue
-			}
-			cells = append(cells, r.show(func(name string) float64 {
-				if r.side {
-					name = c.side + name
-				}
-				return t.median(c.server, name)
-			}))
+	line := func(title string, cell func(column) string) {
+		fmt.Fprint(tw, "| ", title)
+		for _, c := range columns {
+			fmt.Fprint(tw, "\t| ", cell(c))
 		}
-		if slices.ContainsFunc(cells[1:], func(c string) bool { return c != "–" && c != "〃" }) {
-			line(cells...)
-		}
+		fmt.Fprintln(tw, "\t|")
 	}
-	cells := []string{"kill -9 of all: acknowledged; missing"}
-	for i, c := range columns {
-		if i > 0 && columns[i-1].server == c.server {
-			cells = append(cells, "〃")
-			continue
-		}
-		cells = append(cells, join("; ", number(t.sum(c.server, "killed acked"), 0), number(t.sum(c.server, "killed missing"), 0)))
+
+	line("Server", func(c column) string { return c.title })
+	line("---", func(column) string { return "---" })
+	for _, r := range rows {
+		line(r.title, func(c column) string { return t.cell(r, c) })
 	}
-	line(cells...)
 	tw.Flush()
-	t.goals(w)
-	fmt.Fprintf(w, "\nOne run of %.0f minutes; medians of %d rounds.\n", time.Since(t.began).Minutes(), t.rounds)
+	fmt.Fprintln(w)
 }
 
+// printRatios compares each desk's throughput with that of the fastest durable peer.
+func (t *table) printRatios(w io.Writer) {
+	var best server
+	var bestRate float64
+	for _, s := range t.servers {
+		_, isPeer := s.(*xmppPeer)
+		if rate := t.median(s, throughputKey(s)); isPeer && s.durable() && rate > bestRate {
+			best = s
+			bestRate = rate
+		}
+	}
+	if best == nil {
+		fmt.Fprint(w, "No durable peer's throughput was measured.\n\n")
+		return
+	}
+
+	fmt.Fprintf(w, "Throughput as a multiple of the best durable peer's (%s):\n\n", best.name())
+	for _, s := range t.servers {
+		if _, isDesk := s.(*desk); isDesk {
+			fmt.Fprintf(w, "- %s: %s\n", s.name(), number(t.median(s, throughputKey(s))/bestRate, 1))
+		}
+	}
+	fmt.Fprintln(w)
+}
+
+// Markers around the generated part of the document.
 const (
-	tablesStart = "<!-- figures: made by cmd/internal/bench, make bench BENCH=\"-write cluster/DESIGN.md\" -->\n"
-	tablesEnd   = "<!-- end of figures -->"
+	tablesStart = "<!-- results: generated by make bench BENCH=\"-write docs/performance.md\" -->\n"
+	tablesEnd   = "<!-- end of results -->"
 )
 
-// place finds what stands before and behind the tables in a file.
-func place(file string) (before, after string, err error) {
+// splitDocument returns the text before and after the generated part of a file.
+func splitDocument(file string) (before, after string, err error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return "", "", err
 	}
+
 	before, rest, began := strings.Cut(string(text), tablesStart)
 	_, after, ended := strings.Cut(rest, tablesEnd)
 	if !began || !ended {
-		return "", "", fmt.Errorf("%s has no place for the tables, between %q and %q", file, tablesStart, tablesEnd)
+		return "", "", fmt.Errorf("%s lacks the markers %q and %q", file, tablesStart, tablesEnd)
 	}
 	return before, after, nil
 }
 
 var padding = regexp.MustCompile(" {2,}")
 
-// write puts the tables into their place in a file.
+// write replaces the generated part of a file with the report.
 func (t *table) write(file string) error {
-	before, after, err := place(file)
+	before, after, err := splitDocument(file)
 	if err != nil {
 		return err
 	}
 	var b strings.Builder
-	t.tables(&b)
+	t.print(&b)
 	return os.WriteFile(file, []byte(before+tablesStart+padding.ReplaceAllString(b.String(), " ")+tablesEnd+after), 0o644)
 }

@@ -3,52 +3,82 @@
 package main
 
 import (
+	"context"
+	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 )
 
-func TestTablesHaveTheirPlace(t *testing.T) {
-	design, err := os.ReadFile("../../../cluster/DESIGN.md")
+func assertContains(t *testing.T, got string, wants ...string) {
+	t.Helper()
+	for _, want := range wants {
+		if !strings.Contains(got, want) {
+			t.Errorf("got:\n%s\nwant it to contain %q", got, want)
+		}
+	}
+}
+
+func TestRatiosUseBestDurablePeer(t *testing.T) {
+	servers := []server{
+		newDesk(oneNode, 1, "", ""), newDesk(threeNodes, 3, "", ""),
+		prosody("", "", "", true), ejabberd("", "", true), prosody("", "", "", false),
+	}
+	report := newTable(quick(), servers)
+	for i, rates := range [][]float64{{100, 2000, 2100}, {800, 1000}, {150}, {200}, {1100}} {
+		for _, rate := range rates {
+			report.record(servers[i], results{throughputKey(servers[i]): rate})
+		}
+	}
+
+	var got strings.Builder
+	report.print(&got)
+	assertContains(t, got.String(), "(ejabberd SQLite)", "- one node: 10.0\n", "- three nodes: 4.5\n", "Rounds: 3.")
+}
+
+// fakeServer starts no process.
+type fakeServer struct {
+	desk
+	stops int
+}
+
+func (s *fakeServer) start(context.Context) error { return nil }
+func (s *fakeServer) stop()                       { s.stops++ }
+
+func TestFailedMeasurementKeepsResults(t *testing.T) {
+	before, after, err := splitDocument("../../../docs/performance.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	file := filepath.Join(t.TempDir(), "DESIGN.md")
-	if err := os.WriteFile(file, design, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	results := newTable(quick())
-	for name, f := range map[string]figures{
-		oneNode: {"calm cpu": 1.5, "calm p50": 1, "calm p99": 2}, baseline: {"calm p99": 4}, lastRelease: {"calm cpu": 1.2},
-		threeNodes: {"followers calm cpu": 3, "leader calm cpu": 9}, lastOnThree: {"followers calm cpu": 4, "leader calm cpu": 1},
-		"Prosody SQLite": {"calm cpu": 3}, "Prosody": {"calm cpu": 1},
+
+	for name, fail := range map[string]func(context.Context) error{
+		"error":   func(context.Context) error { return errors.New("connection lost") },
+		"panic":   func(context.Context) error { panic("bug") },
+		"timeout": func(ctx context.Context) error { <-ctx.Done(); return ctx.Err() },
 	} {
-		var s server = &desk{title: name, nodes: 1}
-		if strings.HasPrefix(name, "Prosody") {
-			s = prosody("", "", "", name != "Prosody")
-		}
-		results.record(s, "speed", func() (figures, error) { return f, nil })
-	}
-	if err := results.write(file); err != nil {
-		t.Fatal(err)
-	}
-	got, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, want := range []string{
-		"| one node | CPU per message at 50/s, to Prosody SQLite's | 0.50 | ≤ 0.5 | reached |\n",
-		"| one node | one way at 50/s, p99, to 16f7b82's | 0.50 | ≤ 0.67 | reached |\n",
-		"| one node | CPU per message at 50/s, to a891815's | 1.25 | ≤ 1.1 | not reached |\n",
-		"| three nodes | CPU per message at 50/s, to a891815's | 0.75 | ≤ 1.1 | reached |\n",
-	} {
-		if !strings.Contains(string(got), want) {
-			t.Errorf("%q is missing", want)
-		}
-	}
-	before, after, err := place("../../../cluster/DESIGN.md")
-	if err != nil || !strings.HasPrefix(string(got), before) || !strings.HasSuffix(string(got), after) {
-		t.Errorf("what stands around the tables has changed, %v", err)
+		t.Run(name, func(t *testing.T) {
+			file := filepath.Join(t.TempDir(), "performance.md")
+			if err := os.WriteFile(file, []byte(before+tablesStart+tablesEnd+after), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			s := &fakeServer{desk: desk{title: oneNode, nodes: 1}}
+			r := runner{table: newTable(quick(), []server{s}), document: file, progress: io.Discard}
+
+			r.measure(t.Context(), s, "round 1", 0, func(ctx context.Context, f results) error {
+				f[throughputKey(s)] = 1234
+				return fail(ctx)
+			})
+
+			got, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			assertContains(t, string(got), before, after, "| one node | 1,234 |", "Failed steps: one node, round 1.")
+			if len(r.errs) != 1 || s.stops != 1 {
+				t.Errorf("got errors %v and %d stops, want one of each", r.errs, s.stops)
+			}
+		})
 	}
 }
