@@ -43,6 +43,7 @@ func (s saved) source(t *testing.T) Source {
 	if err := os.WriteFile(path, s.db, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	src := Source{Database: path, Open: func(h blob.Hash) (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(s.files[h])), nil }}
 	for h, c := range s.files {
 		src.Files = append(src.Files, blob.Ref{Hash: h, Size: int64(len(c))})
@@ -76,17 +77,22 @@ func read(dir string, k []byte) (saved, error) {
 	if err != nil {
 		return out, err
 	}
+
 	tmp, err := os.MkdirTemp("", "backup-test-")
 	if err != nil {
 		return out, err
 	}
 	defer os.RemoveAll(tmp)
+
 	if err := b.Database(context.Background(), filepath.Join(tmp, "db")); err != nil {
 		return out, err
 	}
-	if out.db, err = os.ReadFile(filepath.Join(tmp, "db")); err != nil {
+
+	out.db, err = os.ReadFile(filepath.Join(tmp, "db"))
+	if err != nil {
 		return out, err
 	}
+
 	return out, b.Files(context.Background(), func(ref blob.Ref, r io.Reader) error {
 		c, err := io.ReadAll(r)
 		out.files[ref.Hash] = c
@@ -94,7 +100,7 @@ func read(dir string, k []byte) (saved, error) {
 	})
 }
 
-func TestWhatIsWrittenIsRead(t *testing.T) {
+func TestBackupRoundTrip(t *testing.T) {
 	for _, tc := range []struct {
 		rule  string
 		saved saved
@@ -115,11 +121,13 @@ func TestWhatIsWrittenIsRead(t *testing.T) {
 			if !bytes.Equal(got.db, tc.saved.db) || len(got.files) != len(tc.saved.files) {
 				t.Errorf("%d bytes and %d files are read", len(got.db), len(got.files))
 			}
+
 			for h, c := range tc.saved.files {
 				if !bytes.Equal(got.files[h], c) {
 					t.Errorf("file %s differs", h)
 				}
 			}
+
 			if _, err := read(dir, key(2)); !errors.Is(err, ErrKey) {
 				t.Errorf("with another key: %v", err)
 			}
@@ -130,25 +138,27 @@ func TestWhatIsWrittenIsRead(t *testing.T) {
 	}
 }
 
-func TestABackupShowsNothing(t *testing.T) {
+func TestBackupContainsNoPlaintext(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "b")
 	s := draw(10, 10)
 	s.db = bytes.Repeat([]byte("needle "), 20000)
 	s.write(t, dir)
+
 	for _, name := range append(partNames(), manifestName) {
 		data, err := os.ReadFile(filepath.Join(dir, name))
 		if err != nil || bytes.Contains(data, []byte("needle")) {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: got plaintext or a read error (%v), want ciphertext", name, err)
 		}
 	}
 }
 
 // Whatever is changed in a backup is found: by its sums, and without regard to them by its seals.
-func TestHarmIsFound(t *testing.T) {
+func TestCorruptionIsDetected(t *testing.T) {
 	whole := filepath.Join(t.TempDir(), "b")
 	draw(3*chunkSize, 100, chunkSize).write(t, whole)
 	cut := func(n int) func([]byte) []byte { return func(d []byte) []byte { return d[:len(d)-n] } }
 	flip := func(at int) func([]byte) []byte { return func(d []byte) []byte { d[at] ^= 4; return d } }
+
 	for rule, harm := range map[string]func([]byte) []byte{
 		"a flipped bit at the start":  flip(7),
 		"a flipped bit in the middle": flip(chunkSize),
@@ -175,6 +185,7 @@ func TestHarmIsFound(t *testing.T) {
 				if err := os.CopyFS(dir, os.DirFS(whole)); err != nil {
 					t.Fatal(err)
 				}
+
 				data, err := os.ReadFile(filepath.Join(dir, name))
 				if err == nil {
 					err = os.WriteFile(filepath.Join(dir, name), harm(data), 0o600)
@@ -185,6 +196,7 @@ func TestHarmIsFound(t *testing.T) {
 				if _, err := read(dir, key(1)); err == nil || !strings.Contains(err.Error(), "is damaged") {
 					t.Errorf("its sum: %v", err)
 				}
+
 				b, err := Open(dir)
 				if err == nil {
 					err = b.Unlock(key(1))
@@ -192,6 +204,7 @@ func TestHarmIsFound(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
+
 				err = errors.Join(
 					b.Database(t.Context(), filepath.Join(t.TempDir(), "db")),
 					b.Files(t.Context(), func(blob.Ref, io.Reader) error { return nil }),
@@ -202,11 +215,13 @@ func TestHarmIsFound(t *testing.T) {
 			})
 		}
 	}
+
 	t.Run("a manifest with another seq", func(t *testing.T) {
 		dir := t.TempDir()
 		if err := os.CopyFS(dir, os.DirFS(whole)); err != nil {
 			t.Fatal(err)
 		}
+
 		path := filepath.Join(dir, manifestName)
 		data, err := os.ReadFile(path)
 		if err == nil {
@@ -229,27 +244,33 @@ func TestInterruptedBackup(t *testing.T) {
 			dir := filepath.Join(t.TempDir(), "b")
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
+
 			if steps == 0 {
 				cancel()
 			}
+
 			n := 0
 			_, err := Write(ctx, dir, key(1), facts(), s.source(t), func(int64, int64) {
-				if n++; n == steps {
+				n++
+				if n == steps {
 					cancel()
 				}
 			})
 			if !errors.Is(err, context.Canceled) {
 				t.Fatalf("got %v", err)
 			}
+
 			if there, err := os.ReadDir(filepath.Dir(dir)); err != nil || len(there) > 0 {
 				t.Errorf("there stand %v, %v", there, err)
 			}
+
 			s.write(t, dir)
 			if _, err := read(dir, key(1)); err != nil {
 				t.Error(err)
 			}
 		})
 	}
+
 	t.Run("by kill -9", func(t *testing.T) {
 		base := t.TempDir()
 		partial := filepath.Join(base, ".b.partial")
@@ -259,6 +280,7 @@ func TestInterruptedBackup(t *testing.T) {
 		if _, err := Open(filepath.Join(base, "b")); err == nil || !strings.Contains(err.Error(), "is no backup") {
 			t.Errorf("half a backup: %v", err)
 		}
+
 		s.write(t, filepath.Join(base, "b"))
 		if _, err := read(filepath.Join(base, "b"), key(1)); err != nil {
 			t.Error(err)
@@ -266,12 +288,13 @@ func TestInterruptedBackup(t *testing.T) {
 	})
 }
 
-func TestRefusedPlaces(t *testing.T) {
+func TestInvalidDestinations(t *testing.T) {
 	s := draw(10)
 	write := func(dir string) error {
 		_, err := Write(t.Context(), dir, key(1), facts(), s.source(t), nobody)
 		return err
 	}
+
 	full := t.TempDir()
 	if err := os.WriteFile(filepath.Join(full, "x"), nil, 0o600); err != nil {
 		t.Fatal(err)
@@ -282,12 +305,14 @@ func TestRefusedPlaces(t *testing.T) {
 	if err := write(filepath.Join(full, "x")); err == nil || !strings.Contains(err.Error(), "name a directory") {
 		t.Errorf("a file: %v", err)
 	}
+
 	if err := write(filepath.Join(full, "x", "y")); err == nil {
 		t.Error("below a file")
 	}
 	if err := write(filepath.Join(t.TempDir(), "new", "b")); err != nil {
 		t.Errorf("below what isn't there yet: %v", err)
 	}
+
 	empty := t.TempDir()
 	if err := write(empty); err != nil {
 		t.Errorf("an empty directory: %v", err)
@@ -295,7 +320,8 @@ func TestRefusedPlaces(t *testing.T) {
 	if err := write(empty); err == nil {
 		t.Error("a backup is written over")
 	}
-	_, release, err := begin(filepath.Join(full, "b"))
+
+	_, release, err := createStaging(filepath.Join(full, "b"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -322,24 +348,29 @@ func FuzzParseManifest(f *testing.F) {
 	for _, n := range partNames() {
 		m.Parts = append(m.Parts, Part{n, 1, strings.Repeat("ef", 32)})
 	}
+
 	good, err := m.encode()
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	f.Add(good)
 	f.Add([]byte(`{"version":2}`))
 	f.Add([]byte(`{"version":1,"parts":[{"name":"../x"}]}`))
 	f.Add([]byte(`[`))
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		m, err := ParseManifest(data)
 		if err != nil {
 			return
 		}
+
 		for i, p := range m.Parts {
 			if p.Name != partNames()[i] {
 				t.Errorf("a part is named %q", p.Name)
 			}
 		}
+
 		again, err := m.encode()
 		if err != nil {
 			t.Fatal(err)
@@ -360,16 +391,19 @@ func FuzzOpen(f *testing.F) {
 	if err := errors.Join(err, s.Close()); err != nil {
 		f.Fatal(err)
 	}
+
 	want := bytes.Repeat([]byte("text"), 30000)
 	f.Add(sealed.Bytes())
 	f.Add(sealed.Bytes()[:100])
 	f.Add([]byte("RDBK\x01"))
 	f.Add([]byte("RDBK\x02"))
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		o, err := newOpener(bytes.NewReader(data), key(3))
 		if err != nil {
 			return
 		}
+
 		got, err := io.ReadAll(o)
 		if !bytes.HasPrefix(want, got) {
 			t.Error("it gives what was not sealed")

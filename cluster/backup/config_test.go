@@ -23,6 +23,7 @@ func TestTheConfigurationIsKeptAndSealed(t *testing.T) {
 			if manifest, err := os.ReadFile(filepath.Join(dir, manifestName)); err != nil || bytes.Contains(manifest, []byte("S3CRET")) {
 				t.Errorf("the manifest shows it, or: %v", err)
 			}
+
 			b, err := Open(dir)
 			if err == nil {
 				err = b.Unlock(key(1))

@@ -37,14 +37,17 @@ func Open(dir string) (*Backup, error) {
 		return nil, fmt.Errorf("read the backup: %w", err)
 	}
 	defer f.Close()
+
 	data, err := io.ReadAll(io.LimitReader(f, maxManifest+1))
 	if err != nil {
 		return nil, fmt.Errorf("read the backup: %w", err)
 	}
+
 	m, err := ParseManifest(data)
 	if err != nil {
 		return nil, fmt.Errorf("the backup in %s: %w", dir, err)
 	}
+
 	salt, err := hex.DecodeString(m.Salt)
 	return &Backup{Manifest: *m, dir: dir, salt: salt}, err
 }
@@ -57,14 +60,15 @@ func (b *Backup) Size() (n int64) {
 	return n
 }
 
-// CheckSums reads all parts and checks their sums. It needs no key.
+// CheckSums verifies the size and SHA-256 of each part. It needs no key.
 func (b *Backup) CheckSums(ctx context.Context, progress func(done, total int64)) error {
-	read := &meter{ctx: ctx, total: b.Size(), progress: progress}
+	read := &progressWriter{ctx: ctx, total: b.Size(), progress: progress}
 	for _, p := range b.Manifest.Parts {
 		f, err := os.Open(filepath.Join(b.dir, p.Name))
 		if err != nil {
 			return fmt.Errorf("the backup in %s is not whole: %w", b.dir, err)
 		}
+
 		sum := sha256.New()
 		n, err := io.Copy(io.MultiWriter(sum, read), io.LimitReader(f, p.Size+1))
 		if err := errors.Join(err, f.Close()); err != nil {
@@ -74,21 +78,22 @@ func (b *Backup) CheckSums(ctx context.Context, progress func(done, total int64)
 			return fmt.Errorf("the backup in %s is damaged: %s is not what the manifest says; use another backup", b.dir, p.Name)
 		}
 	}
+
 	return nil
 }
 
-// Unlock checks the manifest's seal with the desk's key, which the other methods need. It must be called before Configuration, Database and
-// Files.
+// Unlock authenticates the manifest and stores the desk key for decryption. It must be called
+// before Configuration, Database and Files.
 func (b *Backup) Unlock(key []byte) error {
-	if err := b.Manifest.check(key); err != nil {
+	if err := b.Manifest.authenticate(key); err != nil {
 		return err
 	}
 	b.key = key
 	return nil
 }
 
-// unseal returns a reader of the content of a part.
-func (b *Backup) unseal(sealed io.Reader, name string) (io.Reader, error) {
+// decrypt returns a reader for a part's plaintext.
+func (b *Backup) decrypt(sealed io.Reader, name string) (io.Reader, error) {
 	key, err := partKey(b.key, b.salt, name)
 	if err != nil {
 		return nil, err
@@ -102,9 +107,10 @@ func (b *Backup) readPart(ctx context.Context, name string, read func(io.Reader)
 	if err != nil {
 		return fmt.Errorf("the backup is not whole: %w", err)
 	}
-	r, err := b.unseal(f, name)
+
+	r, err := b.decrypt(f, name)
 	if err == nil {
-		err = read(io.TeeReader(r, &meter{ctx: ctx, progress: func(_, _ int64) {}}))
+		err = read(io.TeeReader(r, &progressWriter{ctx: ctx, progress: func(_, _ int64) {}}))
 	}
 	if err := errors.Join(err, f.Close()); err != nil {
 		return fmt.Errorf("%s: %w", name, err)
@@ -117,10 +123,12 @@ func (b *Backup) Configuration() (string, error) {
 	if len(b.Manifest.Config) == 0 {
 		return "", nil
 	}
-	o, err := b.unseal(bytes.NewReader(b.Manifest.Config), configPart)
+
+	o, err := b.decrypt(bytes.NewReader(b.Manifest.Config), configPart)
 	if err != nil {
 		return "", fmt.Errorf("the configuration in the backup: %w", err)
 	}
+
 	text, err := io.ReadAll(o)
 	if err != nil {
 		return "", fmt.Errorf("the configuration in the backup: %w", err)
@@ -136,11 +144,11 @@ func (b *Backup) Database(ctx context.Context, path string) error {
 			return err
 		}
 		_, err = io.Copy(&disk.Writer{Ctx: ctx, File: f}, r)
-		return explain(errors.Join(err, f.Sync(), f.Close()))
+		return explainDiskFull(errors.Join(err, f.Sync(), f.Close()))
 	})
 }
 
-// Files calls f with each file. The reader ends with the file's size; what f leaves of it is skipped.
+// Files calls f with the content of each file. Any bytes that f leaves unread are skipped.
 func (b *Backup) Files(ctx context.Context, f func(ref blob.Ref, r io.Reader) error) error {
 	return b.readPart(ctx, filesPart, func(r io.Reader) error {
 		n, err := readFiles(r, f)
@@ -160,11 +168,13 @@ func readFiles(r io.Reader, f func(ref blob.Ref, r io.Reader) error) (n int, err
 		} else if err != nil {
 			return n, fmt.Errorf("the head of file %d: %w", n+1, err)
 		}
+
 		ref := blob.Ref{Hash: blob.Hash(head[:sha256.Size])}
 		size := binary.BigEndian.Uint64(head[sha256.Size:])
 		if size > blob.MaxSize {
 			return n, fmt.Errorf("file %d claims %d bytes, more than any may have", n+1, size)
 		}
+
 		ref.Size = int64(size)
 		content := &io.LimitedReader{R: r, N: ref.Size}
 		if err := f(ref, content); err != nil {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package backup writes and reads backups of a desk. A backup is a directory with a manifest, the database and the files, sealed
-// with keys derived from the desk's key. That key is not part of the backup.
+// Package backup writes and reads backups. A backup is a directory with a manifest, the database
+// and the files. They are encrypted with keys derived from the desk key, which is not included.
 //
-// A backup is written under a temporary name next to its destination, synced and renamed, so that it is never there in part.
+// A backup appears atomically: it is written under a temporary name, synced and renamed.
 package backup
 
 import (
@@ -25,7 +25,7 @@ import (
 	"refdesk/cluster/disk"
 )
 
-// Source is what a backup is made of: a copy of the database that nobody writes to, and the files by their hashes.
+// Source is the input of a backup: an immutable copy of the database, and its files.
 type Source struct {
 	Database string // path
 	Config   string // the desk's configuration; may be ""
@@ -33,9 +33,11 @@ type Source struct {
 	Open     func(blob.Hash) (io.ReadCloser, error)
 }
 
-// Write writes a backup to dir, which must not exist or be empty. Facts holds the fields of the manifest that the caller knows.
-// Progress is called with bytes.
-func Write(ctx context.Context, dir string, key []byte, facts Manifest, from Source, progress func(done, total int64)) (_ *Manifest, err error) {
+// Write writes a backup to dir, which must be absent or empty. It completes the manifest that the
+// caller has started in base, and reports progress in bytes.
+func Write(
+	ctx context.Context, dir string, key []byte, base Manifest, from Source, progress func(done, total int64),
+) (_ *Manifest, err error) {
 	dir, err = filepath.Abs(dir)
 	if err != nil {
 		return nil, err
@@ -43,63 +45,78 @@ func Write(ctx context.Context, dir string, key []byte, facts Manifest, from Sou
 	if err := checkEmpty(dir); err != nil {
 		return nil, err
 	}
-	partial, release, err := begin(dir)
+
+	partial, release, err := createStaging(dir)
 	if err != nil {
 		return nil, err
 	}
 	defer release()
 	defer func() {
 		if err != nil {
-			err = errors.Join(explain(err), os.RemoveAll(partial))
+			err = errors.Join(explainDiskFull(err), os.RemoveAll(partial))
 		}
 	}()
-	w := &writer{meter: meter{ctx: ctx, progress: progress}, dir: partial, key: key, salt: make([]byte, 32)}
+
+	w := &writer{meter: progressWriter{ctx: ctx, progress: progress}, dir: partial, key: key, salt: make([]byte, 32)}
 	_, _ = rand.Read(w.salt) // never fails
-	m := facts
-	m.Version, m.Salt, m.Files, m.Parts = Version, hex.EncodeToString(w.salt), len(from.Files), nil
-	if w.meter.total, err = from.size(); err != nil {
+	m := base
+	m.Version = Version
+	m.Salt = hex.EncodeToString(w.salt)
+	m.Files = len(from.Files)
+	m.Parts = nil
+	w.meter.total, err = from.size()
+	if err != nil {
 		return nil, err
 	}
-	if m.Config, err = w.config(from.Config); err != nil {
+
+	m.Config, err = w.sealConfig(from.Config)
+	if err != nil {
 		return nil, err
 	}
+
 	for _, name := range partNames() {
-		content := from.database
+		content := from.writeDatabase
 		if name == filesPart {
-			content = from.files
+			content = from.writeFiles
 		}
-		p, err := w.part(name, content)
+
+		p, err := w.writePart(name, content)
 		if err != nil {
 			return nil, err
 		}
 		m.Parts = append(m.Parts, p)
 	}
+
 	return &m, w.finish(&m, dir)
 }
 
 // checkEmpty refuses a destination that exists and isn't an empty directory.
 func checkEmpty(dir string) error {
-	there, err := os.ReadDir(dir)
+	entries, err := os.ReadDir(dir)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err != nil:
 		return fmt.Errorf("look at the place of the backup: %w; name a directory that doesn't exist yet", err)
-	case len(there) > 0:
+	case len(entries) > 0:
 		return fmt.Errorf("%s is not empty; name a directory that doesn't exist yet", dir)
 	}
+
 	return nil
 }
 
-// begin creates the temporary directory of a backup, and locks it for this process. It removes what an interrupted backup left there.
-func begin(dir string) (partial string, release func(), err error) {
+// createStaging creates and locks the temporary directory, clearing any leftovers of an interrupted
+// backup.
+func createStaging(dir string) (partial string, release func(), err error) {
 	if err := os.MkdirAll(filepath.Dir(dir), 0o700); err != nil {
 		return "", nil, fmt.Errorf("make the place of the backup: %w", err)
 	}
+
 	partial = filepath.Join(filepath.Dir(dir), "."+filepath.Base(dir)+".partial")
 	if err := os.Mkdir(partial, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
 		return "", nil, fmt.Errorf("make the place of the backup: %w; choose a directory that you may write to", err)
 	}
+
 	f, err := os.Open(partial)
 	if err != nil {
 		return "", nil, fmt.Errorf("make the place of the backup: %w", err)
@@ -110,6 +127,7 @@ func begin(dir string) (partial string, release func(), err error) {
 	if err := disk.Empty(partial); err != nil {
 		return "", nil, errors.Join(fmt.Errorf("remove what an interrupted backup left: %w", err), disk.Unlock(f))
 	}
+
 	return partial, func() { _ = disk.Unlock(f) }, nil
 }
 
@@ -119,6 +137,7 @@ func (s *Source) size() (int64, error) {
 	if err != nil {
 		return 0, fmt.Errorf("read the copy of the database: %w", err)
 	}
+
 	total := info.Size()
 	for _, f := range s.Files {
 		total += f.Size
@@ -126,7 +145,7 @@ func (s *Source) size() (int64, error) {
 	return total, nil
 }
 
-func (s *Source) database(w io.Writer) error {
+func (s *Source) writeDatabase(w io.Writer) error {
 	f, err := os.Open(s.Database)
 	if err != nil {
 		return fmt.Errorf("read the copy of the database: %w", err)
@@ -136,26 +155,27 @@ func (s *Source) database(w io.Writer) error {
 	return err
 }
 
-// files writes hash (32 bytes), size (8) and content of each.
-func (s *Source) files(w io.Writer) error {
+// writeFiles writes each file's hash (32 bytes), size (8 bytes) and content.
+func (s *Source) writeFiles(w io.Writer) error {
 	for _, ref := range s.Files {
 		head := binary.BigEndian.AppendUint64(append([]byte{}, ref.Hash[:]...), uint64(ref.Size))
 		if _, err := w.Write(head); err != nil {
 			return err
 		}
-		if err := s.file(w, ref); err != nil {
+		if err := s.writeFile(w, ref); err != nil {
 			return fmt.Errorf("save file %s: %w", ref.Hash, err)
 		}
 	}
 	return nil
 }
 
-func (s *Source) file(w io.Writer, ref blob.Ref) error {
+func (s *Source) writeFile(w io.Writer, ref blob.Ref) error {
 	f, err := s.Open(ref.Hash)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
+
 	sum := sha256.New()
 	n, err := io.Copy(io.MultiWriter(w, sum), f)
 	if err == nil && (n != ref.Size || blob.Hash(sum.Sum(nil)) != ref.Hash) {
@@ -166,7 +186,7 @@ func (s *Source) file(w io.Writer, ref blob.Ref) error {
 
 // writer writes the parts of one backup.
 type writer struct {
-	meter     meter
+	meter     progressWriter
 	dir       string
 	key, salt []byte
 }
@@ -177,6 +197,7 @@ func (w *writer) seal(out io.Writer, name string, content func(io.Writer) error)
 	if err != nil {
 		return err
 	}
+
 	s, err := newSealer(out, key)
 	if err != nil {
 		return err
@@ -187,11 +208,12 @@ func (w *writer) seal(out io.Writer, name string, content func(io.Writer) error)
 	return s.Close()
 }
 
-// config encrypts the configuration for the manifest.
-func (w *writer) config(text string) ([]byte, error) {
+// sealConfig encrypts the configuration for the manifest.
+func (w *writer) sealConfig(text string) ([]byte, error) {
 	if text == "" {
 		return nil, nil
 	}
+
 	var out bytes.Buffer
 	err := w.seal(&out, configPart, func(s io.Writer) error {
 		_, err := io.WriteString(s, text)
@@ -200,13 +222,14 @@ func (w *writer) config(text string) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// part writes one part, durably.
-func (w *writer) part(name string, content func(io.Writer) error) (Part, error) {
+// writePart writes one part, durably.
+func (w *writer) writePart(name string, content func(io.Writer) error) (Part, error) {
 	f, err := os.OpenFile(filepath.Join(w.dir, name), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err != nil {
 		return Part{}, err
 	}
 	defer f.Close()
+
 	sum := sha256.New()
 	out := io.MultiWriter(&disk.Writer{Ctx: w.meter.ctx, File: f}, sum)
 	err = w.seal(out, name, func(s io.Writer) error { return content(io.MultiWriter(s, &w.meter)) })
@@ -216,41 +239,46 @@ func (w *writer) part(name string, content func(io.Writer) error) (Part, error) 
 	if err != nil {
 		return Part{}, err
 	}
+
 	size, err := f.Seek(0, io.SeekCurrent)
 	return Part{Name: name, Size: size, SHA256: hex.EncodeToString(sum.Sum(nil))}, errors.Join(err, f.Close())
 }
 
 // finish writes the manifest, and moves the backup into its place.
 func (w *writer) finish(m *Manifest, dir string) (err error) {
-	if m.Seal, err = m.seal(w.key); err != nil {
+	m.Seal, err = m.mac(w.key)
+	if err != nil {
 		return err
 	}
+
 	data, err := m.encode()
 	if err != nil {
 		return err
 	}
+
 	f, err := os.OpenFile(filepath.Join(w.dir, manifestName), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}
+
 	_, err = f.Write(data)
 	if err := errors.Join(err, f.Sync(), f.Close(), disk.SyncDir(w.dir)); err != nil {
 		return err
 	}
-	if err := syscall.Rename(w.dir, dir); err != nil { // unlike os.Rename it takes the place of an empty directory
+	if err := syscall.Rename(w.dir, dir); err != nil { // unlike os.Rename, this replaces an empty directory
 		return fmt.Errorf("give the backup its name: %w", err)
 	}
 	return disk.SyncDir(filepath.Dir(dir))
 }
 
-// meter reports how many bytes were written to it, and fails once its context has ended.
-type meter struct {
+// progressWriter reports how many bytes were written to it, and fails once its context has ended.
+type progressWriter struct {
 	ctx         context.Context
 	done, total int64
 	progress    func(done, total int64)
 }
 
-func (m *meter) Write(p []byte) (int, error) {
+func (m *progressWriter) Write(p []byte) (int, error) {
 	if err := m.ctx.Err(); err != nil {
 		return 0, err
 	}
@@ -259,21 +287,23 @@ func (m *meter) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// explain says what to do when the disk is full.
-func explain(err error) error {
+// explainDiskFull adds advice to a disk-full error.
+func explainDiskFull(err error) error {
 	if disk.IsFull(err) {
 		return fmt.Errorf("the disk is full: %w; make room, or choose another disk", err)
 	}
 	return err
 }
 
-// Remove deletes a backup: what Write has written there, and then the directory unless it contains anything else.
+// Remove deletes a backup: what Write has written there, and then the directory unless it contains
+// anything else.
 func Remove(dir string) error {
-	for _, name := range append(partNames(), manifestName) { // without its manifest it is no backup any more
+	for _, name := range append(partNames(), manifestName) { // the manifest goes last
 		if err := os.Remove(filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("delete a backup: %w", err)
 		}
 	}
+
 	if err := os.Remove(dir); err != nil {
 		return fmt.Errorf("delete a backup: %w", err)
 	}
