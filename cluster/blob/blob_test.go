@@ -59,6 +59,7 @@ func content(s *Store, h Hash) (string, error) {
 		return "", err
 	}
 	defer f.Close()
+
 	data, err := io.ReadAll(f)
 	if err == nil && int64(len(data)) != size {
 		err = fmt.Errorf("%d bytes of %d", len(data), size)
@@ -71,7 +72,7 @@ func lies(t *testing.T, s *Store) []string {
 	t.Helper()
 	var out []string
 	err := filepath.WalkDir(s.dir, func(path string, d fs.DirEntry, err error) error {
-		if err == nil && !d.IsDir() && d.Name() != scrubbed {
+		if err == nil && !d.IsDir() && d.Name() != scrubFile {
 			name, _ := filepath.Rel(s.dir, path)
 			out = append(out, name)
 		}
@@ -80,13 +81,14 @@ func lies(t *testing.T, s *Store) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return out
 }
 
 func TestPut(t *testing.T) {
 	s := newStore(t)
 	for name, text := range map[string]string{
-		"empty": "", "short": "How many books?", "one chunk": strings.Repeat("x", chunk), "one more": strings.Repeat("y", chunk+1),
+		"empty": "", "short": "How many books?", "one chunk": strings.Repeat("x", chunkSize), "one more": strings.Repeat("y", chunkSize+1),
 	} {
 		t.Run(name, func(t *testing.T) {
 			ref := put(t, s, text)
@@ -99,9 +101,11 @@ func TestPut(t *testing.T) {
 			if size, ok := s.Has(ref.Hash); !ok || size != ref.Size {
 				t.Errorf("Has: %d, %v", size, ok)
 			}
+
 			if err := s.Verify(t.Context(), ref.Hash); err != nil {
 				t.Error(err)
 			}
+
 			name := ref.Hash.String()
 			info, err := os.Stat(filepath.Join(s.dir, name[:2], name[2:]))
 			if err != nil || info.Mode() != 0o600 {
@@ -118,11 +122,12 @@ func TestGetSeeks(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer f.Close()
+
 	if _, err := f.Seek(7, io.SeekStart); err != nil {
 		t.Fatal(err)
 	}
 	if got, err := io.ReadAll(f); err != nil || string(got) != "789" {
-		t.Errorf("%q, %v", got, err)
+		t.Errorf("got %q, %v, want %q", got, err, "789")
 	}
 }
 
@@ -139,7 +144,7 @@ func TestPutFails(t *testing.T) {
 		want  error
 	}{
 		{"one byte more than the limit", nil, strings.NewReader("12345"), 4, ErrTooLarge},
-		{"endless input", nil, endless{}, 3 * chunk, ErrTooLarge},
+		{"endless input", nil, endless{}, 3 * chunkSize, ErrTooLarge},
 		{"input that breaks off", nil, io.MultiReader(strings.NewReader("12"), iotest.ErrReader(broken)), 0, broken},
 		{"input cut short by its sender", nil, io.MultiReader(strings.NewReader("12"), iotest.ErrReader(io.ErrUnexpectedEOF)), 0, io.ErrUnexpectedEOF},
 		{"an end that is wrapped is no end", nil, io.MultiReader(strings.NewReader("12"), iotest.ErrReader(fmt.Errorf("tls: %w", io.EOF))), 0, io.EOF},
@@ -159,6 +164,7 @@ func TestPutFails(t *testing.T) {
 			}
 		})
 	}
+
 	s := newStore(t)
 	if _, err := s.Put(t.Context(), strings.NewReader("1234"), 4); err != nil {
 		t.Errorf("as large as the limit: %v", err)
@@ -185,14 +191,14 @@ func (f idle) Read([]byte) (int, error) { f(); return 0, nil }
 
 func TestPutInSmallPieces(t *testing.T) {
 	s := newStore(t)
-	text := strings.Repeat("pieces", chunk/4)
+	text := strings.Repeat("pieces", chunkSize/4)
 	ref, err := s.Put(t.Context(), iotest.HalfReader(iotest.DataErrReader(strings.NewReader(text))), 0)
 	if err != nil || ref.Hash != sha256.Sum256([]byte(text)) {
-		t.Errorf("%v, %v", ref, err)
+		t.Errorf("got %v, %v, want the hash of the text", ref, err)
 	}
 }
 
-func TestTake(t *testing.T) {
+func TestPutRef(t *testing.T) {
 	text := "from another node"
 	right := Ref{Hash: sha256.Sum256([]byte(text)), Size: int64(len(text))}
 	for _, tc := range []struct {
@@ -226,22 +232,25 @@ func TestTake(t *testing.T) {
 
 func TestSameContentAtOnceIsOneFile(t *testing.T) {
 	s := newStore(t)
-	text := strings.Repeat("the same ", chunk)
+	text := strings.Repeat("the same ", chunkSize)
 	var wg sync.WaitGroup
 	for range 20 {
 		wg.Go(func() {
 			ref, err := s.Put(context.Background(), strings.NewReader(text), 0)
 			if err == nil {
 				var got string
-				if got, err = content(s, ref.Hash); err == nil && got != text {
+				got, err = content(s, ref.Hash)
+				if err == nil && got != text {
 					err = errors.New("other content")
 				}
 			}
+
 			if err != nil {
 				t.Error(err)
 			}
 		})
 	}
+
 	wg.Wait()
 	if got := lies(t, s); len(got) != 1 {
 		t.Errorf("there lie %v", got)
@@ -251,28 +260,30 @@ func TestSameContentAtOnceIsOneFile(t *testing.T) {
 func TestOpenRemovesWhatACrashLeft(t *testing.T) {
 	s := newStore(t)
 	kept := put(t, s, "kept")
-	half := filepath.Join(s.dir, incoming, "123456")
+	half := filepath.Join(s.dir, incomingDir, "123456")
 	if err := os.WriteFile(half, []byte("half a fi"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	again := reopen(t, s.dir)
 	if _, err := os.Stat(half); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("half a file is still there: %v", err)
 	}
 	if got, err := content(again, kept.Hash); err != nil || got != "kept" {
-		t.Errorf("%q, %v", got, err)
+		t.Errorf("got %q, %v, want %q", got, err, "kept")
 	}
 }
 
-func TestOpenMakesWhatACopyLacks(t *testing.T) {
+func TestOpenRecreatesMissingDirectories(t *testing.T) {
 	s := newStore(t)
 	ref := put(t, s, "kept")
 	for _, name := range directories() { // copying programs may leave empty directories out
 		_ = os.Remove(filepath.Join(s.dir, name))
 	}
+
 	again := reopen(t, s.dir)
 	if got, err := content(again, ref.Hash); err != nil || got != "kept" {
-		t.Errorf("%q, %v", got, err)
+		t.Errorf("got %q, %v, want %q", got, err, "kept")
 	}
 	put(t, again, "something else")
 }
@@ -298,8 +309,9 @@ func hashes() []string {
 func TestParseHash(t *testing.T) {
 	want := Hash(sha256.Sum256([]byte("x")))
 	if h, err := ParseHash(want.String()); err != nil || h != want {
-		t.Errorf("%s, %v", h, err)
+		t.Errorf("got %s, %v, want %s", h, err, want)
 	}
+
 	for _, bad := range hashes() {
 		if h, err := ParseHash(bad); !errors.Is(err, ErrHash) || h != (Hash{}) {
 			t.Errorf("%.80q is read as %s, %v", bad, h, err)
@@ -311,6 +323,7 @@ func FuzzParseHash(f *testing.F) {
 	for _, s := range hashes() {
 		f.Add(s[:min(len(s), 100)])
 	}
+
 	f.Add(Hash{1, 2, 3}.String())
 	s := &Store{dir: "/base"}
 	f.Fuzz(func(t *testing.T, text string) {
@@ -328,11 +341,12 @@ func FuzzParseHash(f *testing.F) {
 }
 
 // Something else than a file at a file's place is no file, and doesn't hold whoever opens it.
-func TestWhatIsNoFile(t *testing.T) {
+func TestNonRegularFiles(t *testing.T) {
 	outside := filepath.Join(t.TempDir(), "outside")
 	if err := os.WriteFile(outside, []byte("secret"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	for what, make := range map[string]func(path string) error{
 		"a directory": func(path string) error { return os.Mkdir(path, 0o700) },
 		"a link":      func(path string) error { return os.Symlink(outside, path) },
@@ -350,6 +364,7 @@ func TestWhatIsNoFile(t *testing.T) {
 			if got, err := content(s, h); !errors.Is(err, ErrNotFound) {
 				t.Errorf("read %q, %v", got, err)
 			}
+
 			if err := s.Walk(func(r Ref) error { return fmt.Errorf("found %s", r.Hash) }); err != nil {
 				t.Error(err)
 			}
@@ -363,9 +378,11 @@ func TestWalk(t *testing.T) {
 	for i := range 300 {
 		want[put(t, s, fmt.Sprint("file ", i))] = true
 	}
+
 	if err := os.WriteFile(filepath.Join(s.dir, "ab", "notes.txt"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	got := map[Ref]bool{}
 	last := ""
 	if err := s.Walk(func(r Ref) error {
@@ -377,10 +394,13 @@ func TestWalk(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
+
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
-	stop, n := errors.New("enough"), 0
+
+	stop := errors.New("enough")
+	n := 0
 	if err := s.Walk(func(Ref) error { n++; return stop }); !errors.Is(err, stop) || n != 1 {
 		t.Errorf("%v after %d", err, n)
 	}
@@ -392,11 +412,13 @@ func TestRemove(t *testing.T) {
 	if err := s.Remove(ref.Hash); !errors.Is(err, ErrPinned) {
 		t.Fatalf("a file that was just put: %v", err)
 	}
+
 	f, _, err := s.Get(ref.Hash)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer f.Close()
+
 	if err := s.Unpin(ref.Hash); err != nil {
 		t.Fatal(err)
 	}
@@ -409,6 +431,7 @@ func TestRemove(t *testing.T) {
 	if got := lies(t, s); len(got) > 0 {
 		t.Errorf("left %v", got)
 	}
+
 	if _, err := content(s, ref.Hash); !errors.Is(err, ErrNotFound) {
 		t.Errorf("Get: %v", err)
 	}
@@ -430,6 +453,7 @@ func TestForget(t *testing.T) {
 	if !s.PinnedWithin(ref.Hash, Grace) || s.PinnedWithin(ref.Hash, Grace/2) {
 		t.Error("the age of the pin is wrong")
 	}
+
 	now = now.Add(2 * time.Second)
 	if !s.PinnedWithin(ref.Hash, PinTime) {
 		t.Error("it is not pinned for others any more")
@@ -448,6 +472,7 @@ func TestPins(t *testing.T) {
 	at := func(d time.Duration) { s.now = func() time.Time { return base.Add(d) } }
 	at(0)
 	ref := put(t, s, "pinned")
+
 	for _, step := range []struct {
 		rule string
 		at   time.Duration
@@ -475,10 +500,12 @@ func TestPins(t *testing.T) {
 			}
 			at(step.at)
 		}
+
 		if got := s.PinnedWithin(ref.Hash, PinTime); got != step.want {
-			t.Errorf("%s: %v", step.rule, got)
+			t.Errorf("%s: got pinned %v, want %v", step.rule, got, step.want)
 		}
 	}
+
 	if err := s.Pin(Hash{1}); !errors.Is(err, ErrNotFound) {
 		t.Errorf("pin what isn't here: %v", err)
 	}
@@ -487,7 +514,7 @@ func TestPins(t *testing.T) {
 	}
 }
 
-func TestPinsThatHaveEndedAreForgotten(t *testing.T) {
+func TestExpiredPinsAreSwept(t *testing.T) {
 	s := newStore(t)
 	ref := put(t, s, "pinned")
 	base := time.Now()
@@ -498,12 +525,13 @@ func TestPinsThatHaveEndedAreForgotten(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if len(s.pins) > 200 {
 		t.Errorf("%d pins are kept", len(s.pins))
 	}
 }
 
-func TestDamagedFilesAreSetAside(t *testing.T) {
+func TestDamagedFilesAreQuarantined(t *testing.T) {
 	for how, harm := range map[string]func(data []byte) []byte{
 		"cut short":    func(d []byte) []byte { return d[:len(d)-1] },
 		"emptied":      func([]byte) []byte { return nil },
@@ -512,12 +540,14 @@ func TestDamagedFilesAreSetAside(t *testing.T) {
 	} {
 		t.Run(how, func(t *testing.T) {
 			s := newStore(t)
-			text := strings.Repeat("good ", chunk)
-			good, bad := put(t, s, "good"), put(t, s, text)
+			text := strings.Repeat("good ", chunkSize)
+			good := put(t, s, "good")
+			bad := put(t, s, text)
 			data, err := os.ReadFile(s.path(bad.Hash))
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			data = harm(data)
 			if err := os.WriteFile(s.path(bad.Hash), data, 0o600); err != nil {
 				t.Fatal(err)
@@ -525,6 +555,7 @@ func TestDamagedFilesAreSetAside(t *testing.T) {
 			if err := s.Verify(t.Context(), bad.Hash); !errors.Is(err, ErrDamaged) {
 				t.Errorf("Verify: %v", err)
 			}
+
 			before := s.Scrubbed()
 			s.now = func() time.Time { return before.Add(time.Hour) }
 			var found []Ref
@@ -537,6 +568,7 @@ func TestDamagedFilesAreSetAside(t *testing.T) {
 			if !s.Scrubbed().After(before) {
 				t.Error("the time of the scrub was not kept")
 			}
+
 			if _, err := content(s, bad.Hash); !errors.Is(err, ErrNotFound) {
 				t.Errorf("it is still read: %v", err)
 			}
@@ -546,6 +578,7 @@ func TestDamagedFilesAreSetAside(t *testing.T) {
 			if got, err := content(s, good.Hash); err != nil || got != "good" {
 				t.Errorf("the good one: %q, %v", got, err)
 			}
+
 			put(t, s, text)
 			if err := s.Verify(t.Context(), bad.Hash); err != nil {
 				t.Errorf("put again: %v", err)
@@ -554,12 +587,13 @@ func TestDamagedFilesAreSetAside(t *testing.T) {
 	}
 }
 
-func TestPutMendsADamagedFile(t *testing.T) {
+func TestPutRepairsDamagedFile(t *testing.T) {
 	s := newStore(t)
 	ref := put(t, s, "text")
 	if err := os.WriteFile(s.path(ref.Hash), []byte("tex"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	put(t, s, "text")
 	if err := s.Check(t.Context(), ref.Hash); err != nil {
 		t.Error(err)
@@ -573,16 +607,18 @@ func TestCheckSparesANewerFile(t *testing.T) {
 	if err := os.WriteFile(s.path(ref.Hash), []byte("tex"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	read, err := s.verify(t.Context(), ref.Hash, 0)
 	if !errors.Is(err, ErrDamaged) {
 		t.Fatal(err)
 	}
+
 	put(t, s, "text")
 	if err := s.quarantine(ref.Hash, read); err != nil {
 		t.Fatal(err)
 	}
 	if got, err := content(s, ref.Hash); err != nil || got != "text" {
-		t.Errorf("%q, %v", got, err)
+		t.Errorf("got %q, %v, want %q", got, err, "text")
 	}
 }
 
@@ -592,11 +628,13 @@ func TestScrubStops(t *testing.T) {
 	before := s.Scrubbed()
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
+
 	for _, rest := range []time.Duration{0, time.Hour} {
 		if err := s.Scrub(ctx, rest, func(Ref) { t.Error("found something") }); !errors.Is(err, context.Canceled) {
 			t.Errorf("got %v", err)
 		}
 	}
+
 	if !s.Scrubbed().Equal(before) {
 		t.Error("it counts as done")
 	}
@@ -606,13 +644,14 @@ func TestScrubStops(t *testing.T) {
 func TestReserve(t *testing.T) {
 	s := newStore(t)
 	ref := put(t, s, "already here")
-	s.free = func(string) (int64, error) { return fileReserves*Reserve + 1<<20, nil }
+	s.free = func(string) (int64, error) { return fileReserveFactor*Reserve + 1<<20, nil }
 	put(t, s, "small")
 	err := s.PutRef(t.Context(), Ref{Hash{1}, 2 << 20}, endless{})
 	if !errors.Is(err, ErrFull) || !strings.Contains(err.Error(), s.dir) {
 		t.Errorf("larger than what is free: %v", err)
 	}
-	s.free = func(string) (int64, error) { return fileReserves*Reserve - 1, nil }
+
+	s.free = func(string) (int64, error) { return fileReserveFactor*Reserve - 1, nil }
 	if _, err := s.Put(t.Context(), strings.NewReader("x"), 0); !errors.Is(err, ErrFull) {
 		t.Errorf("into the reserve: %v", err)
 	}
@@ -622,19 +661,20 @@ func TestReserve(t *testing.T) {
 	if got, err := content(s, ref.Hash); err != nil || got != "already here" {
 		t.Errorf("reading on a full disk: %q, %v", got, err)
 	}
-	left := int64(fileReserves*Reserve + 6<<20)
+
+	left := int64(fileReserveFactor*Reserve + 6<<20)
 	s.free = func(string) (int64, error) { left -= 3 << 20; return left, nil }
 	if _, err := s.Put(t.Context(), endless{}, 0); !errors.Is(err, ErrFull) {
 		t.Errorf("that fills up on the way: %v", err)
 	}
-	if !errors.Is(explain(&fs.PathError{Err: syscall.ENOSPC}), ErrFull) || errors.Is(explain(syscall.EIO), ErrFull) {
+	if !errors.Is(writeError(&fs.PathError{Err: syscall.ENOSPC}), ErrFull) || errors.Is(writeError(syscall.EIO), ErrFull) {
 		t.Error("a full disk isn't told from a broken one")
 	}
 }
 
 func TestFreeSpace(t *testing.T) {
 	if n, err := disk.Free(t.TempDir()); err != nil || n <= 0 {
-		t.Errorf("%d, %v", n, err)
+		t.Errorf("got %d free bytes, %v, want more than 0", n, err)
 	}
 	if _, err := disk.Free(filepath.Join(t.TempDir(), "nowhere")); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("nowhere: %v", err)

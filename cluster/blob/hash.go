@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package blob stores the files of a desk on one node, by the SHA-256 of their content: equal files are stored once, and what is
-// read can be verified.
+// Package blob is a node's content-addressed file store. Files are named by their SHA-256, so
+// duplicates are stored once and content can be verified.
 //
-// A file is written under a temporary name, synced and renamed into place, so that a file with a hash for its name is complete.
-// Who may see a file, how long it is needed and how many nodes have it is decided elsewhere.
+// Writes are atomic: a file is written under a temporary name, synced and renamed. Access control,
+// retention and replication are up to the caller.
 package blob
 
 import (
@@ -24,10 +24,11 @@ type Ref struct {
 	Size int64
 }
 
-// String returns the hash in lower-case hexadecimal digits, as records and addresses have it.
+// String returns the hash in lower-case hex, as used in records and URLs.
 func (h Hash) String() string { return hex.EncodeToString(h[:]) }
 
-// ParseHash reads the 64 lower-case hexadecimal digits of a hash. There is one spelling, so that strings can be compared.
+// ParseHash parses 64 hex digits. It accepts only lower case, so that hashes can be compared as
+// strings.
 func ParseHash(s string) (Hash, error) {
 	var h Hash
 	if len(s) != 2*len(h) {
@@ -39,7 +40,7 @@ func ParseHash(s string) (Hash, error) {
 	return h, nil
 }
 
-// What can be wrong with a file.
+// Errors returned by this package.
 var (
 	ErrHash     = errors.New("blob: not a hash")
 	ErrNotFound = errors.New("blob: not on this node")
@@ -49,7 +50,7 @@ var (
 	ErrFull     = errors.New("blob: the disk has no room for files")
 )
 
-// Sum hashes everything that r gives.
+// Sum returns the hash of r's content.
 func Sum(r io.Reader) (Hash, error) {
 	h := sha256.New()
 	_, err := io.Copy(h, r)

@@ -14,15 +14,17 @@ import (
 	"refdesk/cluster/disk"
 )
 
-// PinTime is how long a file is kept that no record refers to yet. A command that refers to it must be committed within it.
+// PinTime is how long a file is kept that no record refers to yet. A command that refers to it must
+// be committed within it.
 const PinTime = time.Hour
 
-// Grace is how long a file is kept at least after it was put or pinned, even if no record refers to it: a command that refers to
-// it may be on its way.
+// Grace is the minimum time that a file is kept after Put or Pin, because a command that references
+// it may be in flight.
 const Grace = 30 * time.Second
 
-// Pin protects a file from removal for PinTime. Pins are kept in memory and, to survive a restart, as the file's modification time. When
-// Pin returns, the file is on the disk, even if a Put of it is still under way. A file that isn't here is ErrNotFound.
+// Pin protects a file from removal for PinTime. The pin is also stored as the file's mtime, to
+// survive a restart. When Pin returns, the file is durable, even if a concurrent Put has not
+// finished. It returns ErrNotFound if the file is missing.
 func (s *Store) Pin(h Hash) error {
 	s.mu.Lock()
 	err := s.pin(h)
@@ -35,10 +37,11 @@ func (s *Store) Pin(h Hash) error {
 
 func (s *Store) pin(h Hash) error {
 	now := s.now()
-	if len(s.pins) >= s.sweep {
+	if len(s.pins) >= s.sweepAt {
 		maps.DeleteFunc(s.pins, func(_ Hash, until time.Time) bool { return until.Before(now) })
-		s.sweep = 2*len(s.pins) + 64
+		s.sweepAt = 2*len(s.pins) + 64
 	}
+
 	err := os.Chtimes(s.path(h), now, now)
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%w: %s", ErrNotFound, h)
@@ -46,11 +49,12 @@ func (s *Store) pin(h Hash) error {
 	if err != nil {
 		return fmt.Errorf("pin file %s: %w", h, err)
 	}
+
 	s.pins[h] = now.Add(PinTime)
 	return nil
 }
 
-// Unpin ends a pin early, for tests that can't wait.
+// Unpin removes a pin early. It is for tests.
 func (s *Store) Unpin(h Hash) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -62,14 +66,14 @@ func (s *Store) Unpin(h Hash) error {
 	return nil
 }
 
-// PinnedWithin reports whether a file was put or pinned within the last d, at most PinTime, and not unpinned since.
+// PinnedWithin reports whether the file was put or pinned within d, which must not exceed PinTime.
 func (s *Store) PinnedWithin(h Hash, d time.Duration) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.pinnedWithin(h, d)
 }
 
-// pinnedWithin reports whether the last pin is younger than d, which is PinTime or less.
+// pinnedWithin implements PinnedWithin. The caller holds mu.
 func (s *Store) pinnedWithin(h Hash, d time.Duration) bool {
 	now := s.now()
 	if until, ok := s.pins[h]; ok && now.Before(until.Add(d-PinTime)) {

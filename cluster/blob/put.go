@@ -15,32 +15,32 @@ import (
 )
 
 const (
-	chunk           = 64 << 10 // bytes of a file in memory while it is copied
+	chunkSize       = 64 << 10 // size of the copy buffer
 	checkSpaceEvery = 4 << 20  // bytes written between two checks of the free space
 )
 
-// Put reads a file to its end, stores it and pins it. When it returns, the file is on the disk. A file larger than limit is refused
-// as soon as that is known; a limit of 0 means MaxSize. A file that is here already is written again, which repairs a damaged
-// one.
+// Put durably stores and pins the content of r. It returns ErrTooLarge as soon as limit is
+// exceeded; 0 means MaxSize. An existing file is overwritten, which repairs corruption.
 func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (Ref, error) {
 	if limit <= 0 || limit > MaxSize {
 		limit = MaxSize
 	}
-	if err := s.checkFile(0); err != nil {
+	if err := s.checkFileSpace(0); err != nil {
 		return Ref{}, err
 	}
 	return s.write(ctx, r, limit, nil)
 }
 
-// PutRef does the same as Put, for a file whose hash and size are known, such as one from another node. Other content is ErrDamaged and is
-// not stored.
+// PutRef is like Put for a file of known hash and size. If the content does not match, it stores
+// nothing and returns ErrDamaged.
 func (s *Store) PutRef(ctx context.Context, want Ref, r io.Reader) error {
 	if want.Size < 0 || want.Size > MaxSize {
 		return fmt.Errorf("%w: %d bytes", ErrTooLarge, want.Size)
 	}
-	if err := s.checkFile(want.Size); err != nil {
+	if err := s.checkFileSpace(want.Size); err != nil {
 		return err
 	}
+
 	_, err := s.write(ctx, r, want.Size, &want)
 	if errors.Is(err, ErrTooLarge) {
 		err = fmt.Errorf("%w: longer than %d bytes", ErrDamaged, want.Size)
@@ -49,16 +49,17 @@ func (s *Store) PutRef(ctx context.Context, want Ref, r io.Reader) error {
 }
 
 func (s *Store) write(ctx context.Context, r io.Reader, limit int64, want *Ref) (_ Ref, err error) {
-	f, err := os.CreateTemp(filepath.Join(s.dir, incoming), "") // 0600
+	f, err := os.CreateTemp(filepath.Join(s.dir, incomingDir), "") // 0600
 	if err != nil {
-		return Ref{}, explain(err)
+		return Ref{}, writeError(err)
 	}
 	defer func() {
 		if err != nil {
 			f.Close()
-			os.Remove(f.Name()) // fails when it was renamed already; Open takes what stays
+			os.Remove(f.Name()) // best effort; Open removes leftovers
 		}
 	}()
+
 	ref, err := s.copy(ctx, f, r, limit)
 	if err != nil {
 		return Ref{}, err
@@ -67,13 +68,14 @@ func (s *Store) write(ctx context.Context, r io.Reader, limit int64, want *Ref) 
 		return Ref{}, fmt.Errorf("%w: %s came with %d bytes of %d and as %s", ErrDamaged, want.Hash, ref.Size, want.Size, ref.Hash)
 	}
 	if err := errors.Join(f.Sync(), f.Close()); err != nil {
-		return Ref{}, explain(err)
+		return Ref{}, writeError(err)
 	}
-	return ref, s.place(f.Name(), ref.Hash)
+
+	return ref, s.commit(f.Name(), ref.Hash)
 }
 
-// place moves a complete file to the path for its hash.
-func (s *Store) place(temp string, h Hash) error {
+// commit renames a complete temporary file to its final path and pins it.
+func (s *Store) commit(temp string, h Hash) error {
 	s.mu.Lock()
 	err := os.Rename(temp, s.path(h))
 	if err == nil {
@@ -81,9 +83,11 @@ func (s *Store) place(temp string, h Hash) error {
 	}
 	s.mu.Unlock()
 	if err != nil {
-		return explain(err)
+		return writeError(err)
 	}
-	// Not under the lock, but by everyone who puts: another's rename of the same content may not be durable yet.
+
+	// Every caller syncs, outside the lock: a concurrent rename of the same content may not be
+	// durable yet.
 	return disk.SyncDir(filepath.Dir(s.path(h)))
 }
 
@@ -91,24 +95,28 @@ func (s *Store) place(temp string, h Hash) error {
 func (s *Store) copy(ctx context.Context, f io.Writer, r io.Reader, limit int64) (Ref, error) {
 	var ref Ref
 	sum := sha256.New()
-	buf := make([]byte, chunk)
-	for looked := int64(0); ; {
+	buf := make([]byte, chunkSize)
+	for checkedAt := int64(0); ; {
 		n, end, err := fill(ctx, r, buf)
 		if err != nil {
 			return Ref{}, fmt.Errorf("read what is to be kept: %w", err)
 		}
-		if ref.Size += int64(n); ref.Size > limit {
+
+		ref.Size += int64(n)
+		if ref.Size > limit {
 			return Ref{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 		}
-		if ref.Size-looked > checkSpaceEvery {
-			if err := s.checkFile(0); err != nil {
+
+		if ref.Size-checkedAt > checkSpaceEvery {
+			if err := s.checkFileSpace(0); err != nil {
 				return Ref{}, err
 			}
-			looked = ref.Size
+			checkedAt = ref.Size
 		}
+
 		sum.Write(buf[:n])
 		if _, err := f.Write(buf[:n]); err != nil {
-			return Ref{}, explain(err)
+			return Ref{}, writeError(err)
 		}
 		if end {
 			sum.Sum(ref.Hash[:0])
@@ -117,15 +125,17 @@ func (s *Store) copy(ctx context.Context, f io.Writer, r io.Reader, limit int64)
 	}
 }
 
-// fill reads until buf is full or r ends. Unlike io.ReadFull it looks at ctx between reads, which may be small or empty.
+// fill reads until buf is full or r ends. Unlike io.ReadFull it looks at ctx between reads, which
+// may be small or empty.
 func fill(ctx context.Context, r io.Reader, buf []byte) (n int, end bool, err error) {
 	for n < len(buf) {
 		if err := ctx.Err(); err != nil {
 			return n, false, err
 		}
+
 		m, err := r.Read(buf[n:])
 		n += m
-		if err == io.EOF { // itself: one that is wrapped tells of something that broke off
+		if err == io.EOF { // not errors.Is: a wrapped EOF means an interrupted transfer
 			return n, true, nil
 		}
 		if err != nil {
@@ -135,8 +145,8 @@ func fill(ctx context.Context, r io.Reader, buf []byte) (n int, end bool, err er
 	return n, false, nil
 }
 
-// explain says what went wrong when a file was written.
-func explain(err error) error {
+// writeError wraps a write error, mapping a full disk to ErrFull.
+func writeError(err error) error {
 	if disk.IsFull(err) {
 		return fmt.Errorf("%w: %w", ErrFull, err)
 	}

@@ -17,21 +17,23 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// Verify reads a file and compares it with its hash. ErrDamaged also means that the disk can't read it.
+// Verify returns ErrDamaged if a file is unreadable or does not match its hash.
 func (s *Store) Verify(ctx context.Context, h Hash) error {
 	_, err := s.verify(ctx, h, 0)
 	return err
 }
 
-// verify does the same, and returns which file it has read. It pauses for delay before each chunk.
+// verify implements Verify and returns the FileInfo of the file it read. It sleeps for delay before
+// each chunk.
 func (s *Store) verify(ctx context.Context, h Hash, delay time.Duration) (fs.FileInfo, error) {
 	f, info, err := s.open(h)
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
+
 	sum := sha256.New()
-	buf := make([]byte, chunk)
+	buf := make([]byte, chunkSize)
 	for end := false; !end; {
 		if delay > 0 {
 			lifetime.Sleep(ctx, delay)
@@ -39,46 +41,50 @@ func (s *Store) verify(ctx context.Context, h Hash, delay time.Duration) (fs.Fil
 		if err := ctx.Err(); err != nil {
 			return info, err
 		}
+
 		n, err := f.Read(buf)
 		sum.Write(buf[:n])
-		if end = errors.Is(err, io.EOF); err != nil && !end {
+		end = errors.Is(err, io.EOF)
+		if err != nil && !end {
 			return info, fmt.Errorf("%w: %s: %w", ErrDamaged, h, err)
 		}
 	}
+
 	if Hash(sum.Sum(nil)) != h {
 		return info, fmt.Errorf("%w: %s, %d bytes", ErrDamaged, h, info.Size())
 	}
 	return info, nil
 }
 
-// Check verifies a file. A damaged one is moved to quarantine, so that it can be fetched again from another node, and the error is
-// ErrDamaged.
+// Check verifies a file. A damaged one is moved to quarantine, so that it can be fetched again from
+// another node, and the error is ErrDamaged.
 func (s *Store) Check(ctx context.Context, h Hash) error { return s.check(ctx, h, 0) }
 
 func (s *Store) check(ctx context.Context, h Hash, delay time.Duration) error {
-	read, err := s.verify(ctx, h, delay)
+	verified, err := s.verify(ctx, h, delay)
 	if !errors.Is(err, ErrDamaged) {
 		return err
 	}
-	return errors.Join(err, s.quarantine(h, read))
+	return errors.Join(err, s.quarantine(h, verified))
 }
 
 // quarantine moves a damaged file aside, unless it was replaced since it was read.
-func (s *Store) quarantine(h Hash, read fs.FileInfo) error {
+func (s *Store) quarantine(h Hash, verified fs.FileInfo) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	now, err := os.Lstat(s.path(h))
-	if err != nil || !os.SameFile(read, now) {
+
+	current, err := os.Lstat(s.path(h))
+	if err != nil || !os.SameFile(verified, current) {
 		return nil
 	}
 	if err := os.Rename(s.path(h), s.quarantinePath(h)); err != nil {
 		return fmt.Errorf("set file %s aside: %w", h, err)
 	}
-	return errors.Join(disk.SyncDir(filepath.Dir(s.path(h))), disk.SyncDir(filepath.Join(s.dir, damaged)))
+	return errors.Join(disk.SyncDir(filepath.Dir(s.path(h))), disk.SyncDir(filepath.Join(s.dir, quarantineDir)))
 }
 
-// Scrub checks all files, and calls found for each damaged one, which is in quarantine by then. It pauses for delay before each chunk of 64
-// KiB, to leave the disk to others.
+// Scrub verifies all files, quarantines the damaged ones and calls found for each of those. To
+// limit I/O, it sleeps for delay before each 64 KiB.
 func (s *Store) Scrub(ctx context.Context, delay time.Duration, found func(Ref)) error {
 	err := s.Walk(func(r Ref) error {
 		err := s.check(ctx, r.Hash, delay)
@@ -89,27 +95,29 @@ func (s *Store) Scrub(ctx context.Context, delay time.Duration, found func(Ref))
 		case err != nil:
 			return err
 		}
+
 		return nil
 	})
 	if err != nil {
 		return err
 	}
+
 	now := s.now()
-	return os.Chtimes(filepath.Join(s.dir, scrubbed), now, now)
+	return os.Chtimes(filepath.Join(s.dir, scrubFile), now, now)
 }
 
-// Scrubbed returns when the last scrub ended; before the first one, when the store was made.
+// Scrubbed returns when the last scrub finished or, if there was none, when the store was created.
 func (s *Store) Scrubbed() time.Time {
-	info, err := os.Stat(filepath.Join(s.dir, scrubbed))
+	info, err := os.Stat(filepath.Join(s.dir, scrubFile))
 	if err != nil {
 		return time.Time{}
 	}
 	return info.ModTime()
 }
 
-// createScrubMark creates the file whose modification time is that of the last scrub.
-func (s *Store) createScrubMark() error {
-	f, err := os.OpenFile(filepath.Join(s.dir, scrubbed), os.O_CREATE|os.O_WRONLY, 0o600)
+// createScrubFile creates the file whose modification time is that of the last scrub.
+func (s *Store) createScrubFile() error {
+	f, err := os.OpenFile(filepath.Join(s.dir, scrubFile), os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
 		return fmt.Errorf("the directory of files can't be written: %w; change the owner of %s", err, s.dir)
 	}

@@ -16,74 +16,76 @@ import (
 	"refdesk/cluster/disk"
 )
 
-// MaxSize is the largest file that a store takes, in bytes, whatever its callers allow.
+// MaxSize is the hard limit on a file's size, in bytes.
 const MaxSize = 256 << 20
 
-// Reserve is how many bytes of the disk stay free, unless SetReserve changes it. The raft log is on the same disk, and a node
-// stops when it can't write that.
+// Reserve is how many bytes of the disk stay free, unless SetReserve changes it. The raft log is on
+// the same disk, and a node stops when it can't write that.
 const Reserve = 512 << 20
 
-// fileReserves is how many times the reserve files leave free: patrons may send some, and when no more fit the log still has room
-// for staff to sign in and tidy up.
-const fileReserves = 4
+// fileReserveFactor multiplies the reserve for file writes. If patrons' uploads fill the disk, the
+// log must still have room for staff to sign in and delete data.
+const fileReserveFactor = 4
 
-// Directories beside those of the files, which are named after the first byte of the hash.
+// Entries of the store's directory, besides the 256 shards named after a hash's first byte.
 const (
-	incoming = "incoming" // files that are being written
-	damaged  = "damaged"  // files whose content has changed on the disk
-	scrubbed = "scrubbed" // a file; its time is that of the last scrub
+	incomingDir   = "incoming" // files that are being written
+	quarantineDir = "damaged"  // corrupt files
+	scrubFile     = "scrubbed" // its mtime is the time of the last scrub
 )
 
-// Store stores files in a directory. Its methods may be called at once from anywhere.
+// Store stores files in a directory. It is safe for concurrent use.
 type Store struct {
 	dir     string
 	reserve int64 // bytes of the disk that stay free
 	free    func(dir string) (int64, error)
 	now     func() time.Time
 
-	mu    sync.Mutex // held to rename, remove and pin: what is pinned can't vanish
-	pins  map[Hash]time.Time
-	sweep int // the number of pins at which expired ones are deleted
+	mu      sync.Mutex // serializes rename, remove and pin, so a pinned file cannot be removed
+	pins    map[Hash]time.Time
+	sweepAt int // the number of pins at which expired ones are deleted
 }
 
-// Open opens the store in dir, and creates the directory if need be. It removes what an interrupted process left half written. The caller
-// must make sure that no other process has the directory open.
+// Open opens or creates the store in dir and removes partial writes. The caller must ensure that no
+// other process uses the directory.
 func Open(dir string) (*Store, error) {
 	s := &Store{dir: dir, reserve: Reserve, free: disk.Free, now: time.Now, pins: map[Hash]time.Time{}}
-	// All directories are made now, so that a file has one directory to sync and not two.
+	// Create all shards up front, so that a write has to sync only one directory.
 	for _, name := range directories() {
 		if err := os.MkdirAll(filepath.Join(dir, name), 0o700); err != nil {
 			return nil, fmt.Errorf("make the directory of files: %w; change the owner of %s", err, dir)
 		}
 	}
+
 	if err := errors.Join(disk.SyncDir(dir), disk.SyncDir(filepath.Dir(dir))); err != nil {
 		return nil, err
 	}
-	if err := disk.Empty(filepath.Join(dir, incoming)); err != nil {
+	if err := disk.Empty(filepath.Join(dir, incomingDir)); err != nil {
 		return nil, fmt.Errorf("tidy the directory of files: %w", err)
 	}
-	return s, s.createScrubMark()
+	return s, s.createScrubFile()
 }
 
-// SetReserve sets how many bytes of the disk stay free, instead of Reserve; none if it is negative. It must be called before the store is
-// used.
+// SetReserve sets how many bytes of the disk stay free, instead of Reserve; none if it is negative.
+// It must be called before the store is used.
 func (s *Store) SetReserve(reserve int64) { s.reserve = max(0, reserve) }
 
 func directories() []string {
-	out := []string{incoming, damaged}
+	out := []string{incomingDir, quarantineDir}
 	for b := range 256 {
 		out = append(out, fmt.Sprintf("%02x", b))
 	}
 	return out
 }
 
-// path returns the path of the file with a hash. A Hash is 32 bytes, so the path never holds text that a user chose.
+// path returns the path of the file with a hash. A Hash is 32 bytes, so the path never holds text
+// that a user chose.
 func (s *Store) path(h Hash) string {
 	name := h.String()
 	return filepath.Join(s.dir, name[:2], name[2:])
 }
 
-func (s *Store) quarantinePath(h Hash) string { return filepath.Join(s.dir, damaged, h.String()) }
+func (s *Store) quarantinePath(h Hash) string { return filepath.Join(s.dir, quarantineDir, h.String()) }
 
 // Has reports whether the store has a file, and returns its size.
 func (s *Store) Has(h Hash) (int64, bool) {
@@ -94,7 +96,7 @@ func (s *Store) Has(h Hash) (int64, bool) {
 	return info.Size(), true
 }
 
-// Get opens a file. It doesn't check the content: Verify does. A file that is removed meanwhile can be read to its end.
+// Get opens a file without verifying it. The reader stays valid if the file is removed.
 func (s *Store) Get(h Hash) (io.ReadSeekCloser, int64, error) {
 	f, info, err := s.open(h)
 	if err != nil {
@@ -104,7 +106,7 @@ func (s *Store) Get(h Hash) (io.ReadSeekCloser, int64, error) {
 }
 
 func (s *Store) open(h Hash) (*os.File, fs.FileInfo, error) {
-	// Something else than a file may lie there, and opening a pipe would wait for ever.
+	// The path may not be a regular file, and opening a FIFO would block.
 	f, err := os.OpenFile(s.path(h), os.O_RDONLY|syscall.O_NONBLOCK|syscall.O_NOFOLLOW, 0)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ELOOP) {
 		return nil, nil, fmt.Errorf("%w: %s", ErrNotFound, h)
@@ -112,6 +114,7 @@ func (s *Store) open(h Hash) (*os.File, fs.FileInfo, error) {
 	if err != nil {
 		return nil, nil, fmt.Errorf("open file %s: %w", h, err)
 	}
+
 	info, err := f.Stat()
 	if err == nil && !info.Mode().IsRegular() {
 		err = fmt.Errorf("%w: %s", ErrNotFound, h)
@@ -122,7 +125,8 @@ func (s *Store) open(h Hash) (*os.File, fs.FileInfo, error) {
 	return f, info, nil
 }
 
-// Link makes a hard link to a file at a path outside the store, on the same disk, so that the file survives its removal here.
+// Link makes a hard link to a file at a path outside the store, on the same disk, so that the file
+// survives its removal here.
 func (s *Store) Link(h Hash, path string) error {
 	if _, ok := s.Has(h); !ok {
 		return fmt.Errorf("%w: %s", ErrNotFound, h)
@@ -133,14 +137,16 @@ func (s *Store) Link(h Hash, path string) error {
 	return nil
 }
 
-// Remove durably deletes a file that no record refers to, and its damaged copy in quarantine. A file that isn't here is no error; one
-// with a pin younger than Grace is ErrPinned.
+// Remove durably deletes a file and its quarantined copy, if they exist. It returns ErrPinned if
+// the file was pinned within Grace.
 func (s *Store) Remove(h Hash) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.pinnedWithin(h, Grace) {
 		return fmt.Errorf("%w: %s", ErrPinned, h)
 	}
+
 	for _, path := range []string{s.path(h), s.quarantinePath(h)} {
 		err := os.Remove(path)
 		if err == nil {
@@ -150,11 +156,12 @@ func (s *Store) Remove(h Hash) error {
 			return fmt.Errorf("remove file %s: %w", h, err)
 		}
 	}
+
 	return nil
 }
 
-// Walk calls f for each file, in the order of the hashes, until it returns an error. Files that come or go meanwhile may be
-// missed or not.
+// Walk calls f for each file in hash order, stopping at the first error. Files added or removed
+// concurrently may or may not be visited.
 func (s *Store) Walk(f func(Ref) error) error {
 	for b := range 256 {
 		dir := fmt.Sprintf("%02x", b)
@@ -162,11 +169,13 @@ func (s *Store) Walk(f func(Ref) error) error {
 		if err != nil {
 			return fmt.Errorf("read the directory of files: %w", err)
 		}
+
 		for _, e := range entries {
 			h, err := ParseHash(dir + e.Name())
 			if err != nil {
 				continue // not ours
 			}
+
 			size, ok := s.Has(h)
 			if !ok {
 				continue
@@ -182,8 +191,10 @@ func (s *Store) Walk(f func(Ref) error) error {
 // CheckSpace returns ErrFull if size more bytes would not leave the reserve free.
 func (s *Store) CheckSpace(size int64) error { return s.checkSpace(size, s.reserve) }
 
-// checkFile does the same as CheckSpace, for a file.
-func (s *Store) checkFile(size int64) error { return s.checkSpace(size, fileReserves*s.reserve) }
+// checkFileSpace is like CheckSpace, with the larger reserve for files.
+func (s *Store) checkFileSpace(size int64) error {
+	return s.checkSpace(size, fileReserveFactor*s.reserve)
+}
 
 func (s *Store) checkSpace(size, reserve int64) error {
 	free, err := s.free(s.dir)
