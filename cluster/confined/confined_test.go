@@ -51,6 +51,7 @@ func works() map[string]func(io.Reader, io.Writer) error {
 			if runtime.GOMAXPROCS(0) > maxProcessors {
 				return errors.New("it uses as many threads as it likes")
 			}
+
 			_, err = io.WriteString(out, "nothing")
 			return err
 		},
@@ -62,6 +63,7 @@ func TestWork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for word, want := range map[string]struct {
 		out string
 		err error
@@ -72,12 +74,19 @@ func TestWork(t *testing.T) {
 		if runtime.GOOS != "linux" && (word == "grow" || word == "look") {
 			continue
 		}
+
 		var out strings.Builder
-		err := Task{Program: program, Subcommand: word, Memory: 256 << 20, Time: time.Second}.Run(t.Context(), strings.NewReader("a file"), &out)
+		err := Task{
+			Program:    program,
+			Subcommand: word,
+			Memory:     256 << 20,
+			Time:       time.Second,
+		}.Run(t.Context(), strings.NewReader("a file"), &out)
 		if out.String() != want.out || !errors.Is(err, want.err) {
 			t.Errorf("%s: %q, %.100v", word, out.String(), err)
 		}
 	}
+
 	if err := (Task{Program: program + "-not-there", Time: time.Second}).Run(t.Context(), strings.NewReader(""), io.Discard); err == nil || errors.Is(err, ErrFailed) {
 		t.Errorf("a program that isn't there: %v", err)
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// limit does nothing: elsewhere only the time is bounded, by the process that started this one.
+// limit does nothing. Outside Linux, only the parent's timeout applies.
 func limit(uint64, time.Duration) error { return nil }
 
 func available() uint64 { return math.MaxUint64 }
