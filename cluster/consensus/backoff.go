@@ -5,20 +5,21 @@ package consensus
 import "time"
 
 const (
-	calmStep  = time.Minute // each one without a false alarm takes one off the count
-	maxAlarms = 3           // more aren't counted
+	decayInterval = time.Minute // the count drops by one after each interval without a false alarm
+	maxAlarms     = 3           // cap on the count
 )
 
-// backoff is the rule for how long nodes wait for a silent leader. A false alarm is a term that ended although its leader was only
-// slow. One changes nothing; each further one doubles the timeouts, up to four times their usual length; and each calm minute takes
-// one back. The zero value is a calm desk.
+// backoff computes the election timeout multiplier. A false alarm is a term that ended although its
+// leader was only slow. The first has no effect, and each further one doubles the timeout, up to a
+// factor of four. The count decays by one per minute. The zero value is ready to use.
 type backoff struct {
-	count int       // of the false alarms, at the last one
-	term  uint64    // of the last one
-	last  time.Time // when it was added
+	count int       // false alarms, before decay
+	term  uint64    // term of the last false alarm
+	last  time.Time // time of the last false alarm
 }
 
-// add counts a false alarm, and reports whether it is news. Several nodes may report the same term, and some of them late.
+// add counts a false alarm and reports whether it is new. Several nodes may report the same term,
+// some of them late.
 func (b *backoff) add(term uint64, now time.Time) bool {
 	if term <= b.term {
 		return false
@@ -28,10 +29,14 @@ func (b *backoff) add(term uint64, now time.Time) bool {
 }
 
 // alarms returns how many false alarms still count.
-func (b *backoff) alarms(now time.Time) int { return max(0, b.count-int(now.Sub(b.last)/calmStep)) }
+func (b *backoff) alarms(now time.Time) int {
+	return max(0, b.count-int(now.Sub(b.last)/decayInterval))
+}
 
-// factor returns by how much the usual timeouts are multiplied.
+// factor returns the timeout multiplier.
 func (b *backoff) factor(now time.Time) int { return 1 << max(0, b.alarms(now)-1) }
 
-// nextStep returns how long it is until the current calm minute is over.
-func (b *backoff) nextStep(now time.Time) time.Duration { return calmStep - now.Sub(b.last)%calmStep }
+// untilDecay returns the time until the count next decays.
+func (b *backoff) untilDecay(now time.Time) time.Duration {
+	return decayInterval - now.Sub(b.last)%decayInterval
+}

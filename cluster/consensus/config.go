@@ -17,28 +17,29 @@ import (
 type Config struct {
 	ID      string
 	Dir     string   // data directory
-	Members []string // ids of the nodes with which a new desk starts, including this one, sorted
-	Joined  bool     // this node was admitted to a desk: it waits for that desk's log and never creates a desk of its own
-	CanGrow bool     // it has a port to other nodes
+	Members []string // sorted IDs of the bootstrap nodes, including this one
+	Joined  bool     // the node joined an existing cluster and must not bootstrap
+	CanGrow bool     // the node has a peer port
 	Reserve int64    // bytes of the disk that stay free for the log; negative = none
-	Level   uint64   // the newest feature level that this program knows
+	Level   uint64   // highest feature level that this binary supports
 	Log     *slog.Logger
 	Now     func() time.Time
 
-	// Election is how long a follower doesn't hear from its leader before it starts an election, on a calm desk.
+	// Election is the base election timeout, before backoff.
 	Election time.Duration
-	// Calendars returns the commands that update the calendars. It is called daily on the leader. nil = none.
+	// Calendars returns the commands that update the calendars. It is called daily on the leader.
+	// nil = none.
 	Calendars func(ctx context.Context, now time.Time) ([]desk.Command, error)
 	// Free returns how many bytes are free on the disk of a directory.
 	Free func(dir string) (int64, error)
-	Tune func(*raft.Config) // tests; nil = leave raft's settings as they are
+	Tune func(*raft.Config) // test hook; optional
 }
 
-// commitTimeout is how long the leader waits for further entries before it sends the commit index to the followers. DESIGN.md
-// says how it was chosen.
+// commitTimeout is how long the leader waits for further entries before it sends the commit index
+// to the followers. DESIGN.md says how it was chosen.
 const commitTimeout = time.Millisecond
 
-// servers returns the voters with which a new desk starts. Within raft, a node's address is its id.
+// servers returns the bootstrap configuration. Node IDs double as Raft addresses.
 func (c *Config) servers() raft.Configuration {
 	var out raft.Configuration
 	for _, id := range c.Members {
@@ -47,18 +48,24 @@ func (c *Config) servers() raft.Configuration {
 	return out
 }
 
-// raft returns raft's configuration. alone says that this node is the only one for now.
+// raft returns the Raft configuration. alone is true for a single-node cluster.
 func (c *Config) raft(alone bool) *raft.Config {
 	r := raft.DefaultConfig()
 	r.LocalID = raft.ServerID(c.ID)
 	r.Logger = raftlog.NewLogger(c.Log)
-	r.HeartbeatTimeout, r.ElectionTimeout, r.LeaderLeaseTimeout = c.Election, c.Election, c.Election // raft allows no longer lease
+	r.HeartbeatTimeout = c.Election
+	r.ElectionTimeout = c.Election
+	r.LeaderLeaseTimeout = c.Election // the maximum that Raft allows
+
 	if alone {
-		// There is nobody to wait for. When elections.run shortens these, raft looks for a leader at once, and elects this node.
-		r.HeartbeatTimeout, r.ElectionTimeout = 2*c.Election, 2*c.Election
+		// A single node need not wait for a timeout. Start with doubled values: when elections.run
+		// lowers them, Raft holds an election immediately.
+		r.HeartbeatTimeout = 2 * c.Election
+		r.ElectionTimeout = 2 * c.Election
 	}
+
 	r.CommitTimeout = commitTimeout
-	r.MaxAppendEntries = 128 // raft makes room for so many with every append, also an empty one
+	r.MaxAppendEntries = 128 // Raft allocates this many slots even for an empty append
 	r.BatchApplyCh = true
 	r.ShutdownOnRemove = true
 	r.TrailingLogs = 50000
@@ -67,5 +74,6 @@ func (c *Config) raft(alone bool) *raft.Config {
 	if c.Tune != nil {
 		c.Tune(r)
 	}
+
 	return r
 }

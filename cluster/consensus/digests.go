@@ -16,39 +16,40 @@ import (
 	"refdesk/cluster/wire"
 )
 
-// The kinds of the hints with which nodes ask for digests and answer.
+// Hint kinds for comparing digests.
 const (
-	digestQuestion = "digest?"
-	digestAnswer   = "digest"
+	digestRequestHint = "digest?"
+	digestReportHint  = "digest"
 )
 
-// How long the others have to answer, and how often they are asked.
+// Timing of CompareDigests.
 const (
-	compareTime = 10 * time.Second
-	askAgain    = 200 * time.Millisecond
+	compareTimeout     = 10 * time.Second
+	digestPollInterval = 200 * time.Millisecond
 )
 
 // NodeDigest is the digest of one node's records. Only digests of the same log entry can be compared.
 type NodeDigest struct {
 	ID      string
-	Applied uint64 // its last entry when it answered
+	Applied uint64 // the node's applied index when it responded
 	Check   uint64 // number of the digest check
 	Digest  []byte // of its records at that check; empty if the node didn't answer
 }
 
-const digestAnswerSize = 8 + 8 + 32
+const digestReportSize = 8 + 8 + 32
 
-// reportDigest sends this node's digest at the last check to the others. Only the leader proposes new checks: a check carries the
-// leader's digest, and a node with another one stops.
+// reportDigest handles a digest request by broadcasting this node's digest at the last check. Only
+// the leader proposes checks, because a node whose digest differs from the proposer's stops.
 func (n *Node) reportDigest(wanted []byte) {
 	d, err := n.ownDigest(n.ctx)
 	if err != nil || len(wanted) != 8 {
 		return
 	}
+
 	n.requestCheck(d.Check, binary.BigEndian.Uint64(wanted))
 	data := binary.BigEndian.AppendUint64(nil, d.Applied)
 	data = append(binary.BigEndian.AppendUint64(data, d.Check), d.Digest...)
-	if err := n.Hint(wire.Hint{Kind: digestAnswer, Data: data}); err != nil {
+	if err := n.Hint(wire.Hint{Kind: digestReportHint, Data: data}); err != nil {
 		n.log.Debug("tell of a digest", "err", err)
 	}
 }
@@ -65,81 +66,92 @@ func (n *Node) ownDigest(ctx context.Context) (NodeDigest, error) {
 
 // digestReports collects the nodes' answers during a comparison.
 type digestReports struct {
-	mu   sync.Mutex
-	said map[string][]NodeDigest // by node; nil = no comparison in progress
+	mu     sync.Mutex
+	byNode map[string][]NodeDigest // by node; nil = no comparison in progress
 }
 
 // receive records another node's answer.
 func (r *digestReports) receive(from string, data []byte) {
-	if len(data) != digestAnswerSize {
+	if len(data) != digestReportSize {
 		return
 	}
 	r.add(NodeDigest{
-		ID: from, Applied: binary.BigEndian.Uint64(data), Check: binary.BigEndian.Uint64(data[8:]), Digest: slices.Clone(data[16:]),
+		ID:      from,
+		Applied: binary.BigEndian.Uint64(data),
+		Check:   binary.BigEndian.Uint64(data[8:]),
+		Digest:  slices.Clone(data[16:]),
 	})
 }
 
 func (r *digestReports) add(x NodeDigest) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.said == nil || len(r.said[x.ID]) > 1000 {
+	if r.byNode == nil || len(r.byNode[x.ID]) > 1000 {
 		return
 	}
-	if !slices.ContainsFunc(r.said[x.ID], func(y NodeDigest) bool { return y.Check == x.Check }) {
-		r.said[x.ID] = append(r.said[x.ID], x)
+	if !slices.ContainsFunc(r.byNode[x.ID], func(y NodeDigest) bool { return y.Check == x.Check }) {
+		r.byNode[x.ID] = append(r.byNode[x.ID], x)
 	}
 }
 
-// agreed returns the digests of the newest check for which all nodes have answered.
-func (r *digestReports) agreed(nodes []string) []NodeDigest {
+// newestComplete returns the digests of the newest check that all nodes have reported.
+func (r *digestReports) newestComplete(nodes []string) []NodeDigest {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for _, x := range slices.Backward(r.said[nodes[0]]) {
+
+	for _, x := range slices.Backward(r.byNode[nodes[0]]) {
 		all := []NodeDigest{}
 		for _, id := range nodes {
-			if i := slices.IndexFunc(r.said[id], func(y NodeDigest) bool { return y.Check == x.Check }); i >= 0 {
-				all = append(all, r.said[id][i])
+			if i := slices.IndexFunc(r.byNode[id], func(y NodeDigest) bool { return y.Check == x.Check }); i >= 0 {
+				all = append(all, r.byNode[id][i])
 			}
 		}
+
 		if len(all) == len(nodes) {
 			return all
 		}
 	}
+
 	return nil
 }
 
 func (r *digestReports) begin() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.said != nil {
+	if r.byNode != nil {
 		return errors.New("somebody else asks the nodes just now; try again")
 	}
-	r.said = map[string][]NodeDigest{}
+	r.byNode = map[string][]NodeDigest{}
 	return nil
 }
 
 func (r *digestReports) end() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.said = nil
+	r.byNode = nil
 }
 
-// CompareDigests returns the digest of every node's records at the same log entry. Nodes that don't answer have no digest.
+// CompareDigests returns the digest of every node's records at the same log entry. Nodes that don't
+// answer have no digest.
 func (n *Node) CompareDigests(ctx context.Context) ([]NodeDigest, error) {
 	if err := n.digests.begin(); err != nil {
 		return nil, err
 	}
 	defer n.digests.end()
-	ctx, cancel := context.WithTimeout(ctx, compareTime)
+
+	ctx, cancel := context.WithTimeout(ctx, compareTimeout)
 	defer cancel()
+
 	first, err := n.ownDigest(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	check := first.Check + 1
 	nodes := append([]string{n.cfg.ID}, slices.DeleteFunc(n.nodes(), func(id string) bool { return id == n.cfg.ID })...)
-	tick := time.NewTicker(askAgain)
+	tick := time.NewTicker(digestPollInterval)
 	defer tick.Stop()
+
 	for {
 		if own, err := n.ownDigest(ctx); err == nil {
 			n.requestCheck(own.Check, check)
@@ -147,10 +159,11 @@ func (n *Node) CompareDigests(ctx context.Context) ([]NodeDigest, error) {
 				n.digests.add(own)
 			}
 		}
-		if all := n.digests.agreed(nodes); all != nil {
+
+		if all := n.digests.newestComplete(nodes); all != nil {
 			return all, nil
 		}
-		if err := n.Hint(wire.Hint{Kind: digestQuestion, Data: binary.BigEndian.AppendUint64(nil, check)}); err != nil {
+		if err := n.Hint(wire.Hint{Kind: digestRequestHint, Data: binary.BigEndian.AppendUint64(nil, check)}); err != nil {
 			return nil, err
 		}
 		if !lifetime.Wait(ctx, tick.C) {
@@ -159,40 +172,45 @@ func (n *Node) CompareDigests(ctx context.Context) ([]NodeDigest, error) {
 	}
 }
 
-// CatchUp waits until this node has applied everything that any node has acknowledged so far. Without a majority it returns early:
-// nothing can be acknowledged then.
+// CatchUp waits until this node has applied everything that any node has acknowledged so far.
+// Without a majority it returns early: nothing can be acknowledged then.
 func (n *Node) CatchUp(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
+
 	first, err := n.ownDigest(ctx)
 	if err != nil {
 		return
 	}
-	// The next check may be in the log already; the one after it isn't.
+
+	// The next check may have been proposed before this call, so wait for the one after it.
 	for want := first.Check + 2; ; {
 		d, err := n.ownDigest(ctx)
 		if err != nil || d.Check >= want {
 			return
 		}
 		n.requestCheck(d.Check, want)
-		if err := n.Hint(wire.Hint{Kind: digestQuestion, Data: binary.BigEndian.AppendUint64(nil, want)}); err != nil || !lifetime.Sleep(ctx, pauseMost) {
+		err = n.Hint(wire.Hint{Kind: digestRequestHint, Data: binary.BigEndian.AppendUint64(nil, want)})
+		if err != nil || !lifetime.Sleep(ctx, maxRetryDelay) {
 			return
 		}
 	}
 }
 
-// latest returns the last answer of each node, for when some haven't answered.
+// latest returns each node's last report, or an empty one if it has not responded.
 func (r *digestReports) latest(nodes []string) []NodeDigest {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	var out []NodeDigest
 	for _, id := range nodes {
 		w := NodeDigest{ID: id}
-		if said := r.said[id]; len(said) > 0 {
-			w = said[len(said)-1]
+		if reports := r.byNode[id]; len(reports) > 0 {
+			w = reports[len(reports)-1]
 		}
 		out = append(out, w)
 	}
+
 	return out
 }
 
@@ -212,7 +230,8 @@ func (n *Node) requestCheck(has, wanted uint64) {
 	}
 }
 
-// Differing returns the nodes whose records differ from the first one's. It ignores nodes that didn't answer.
+// Differing returns the nodes whose records differ from the first one's. It ignores nodes that
+// didn't answer.
 func Differing(all []NodeDigest) (out []string) {
 	for _, w := range all {
 		if len(w.Digest) > 0 && w.Check == all[0].Check && !bytes.Equal(w.Digest, all[0].Digest) {

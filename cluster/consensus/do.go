@@ -16,20 +16,23 @@ import (
 // DoTimeout is how long Do keeps trying if its context has no deadline.
 const DoTimeout = 10 * time.Second
 
-// How long Do waits before it tries again, unless the leader changes earlier.
+// Bounds of Do's exponential backoff. A leader change cuts the delay short.
 const (
-	pauseFirst = 5 * time.Millisecond
-	pauseMost  = 100 * time.Millisecond
+	minRetryDelay = 5 * time.Millisecond
+	maxRetryDelay = 100 * time.Millisecond
 )
 
-// Do proposes a command and returns after it was committed by a majority and applied on the leader. What certainly did not
-// reach the log is tried again, on whichever node leads then, until ctx ends; what may have reached it only
-// with a key, which makes the repeat harmless. NoQuorum means that ctx's deadline came first, or that a command without
-// a key has an unknown outcome. A command that refers to a file which no node has is NotFound (Field "file").
+// Do proposes a command and returns once it is committed and applied on the leader.
+//
+// A command that certainly did not reach the log is retried on the current leader until ctx is
+// done. One whose outcome is unknown is retried only if it has an idempotency key. Do returns
+// NoQuorum if the deadline passes or an unkeyed command's outcome is unknown, and NotFound (Field
+// "file") if the command references a file that no node has.
 func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	if r.Command == nil || len(desk.EncodeCommand(nil, r.Command)) > desk.MaxCommand {
 		return desk.Reply{}, &desk.Error{Code: desk.Invalid, Field: "command"}
 	}
+
 	if files := desk.CommandFiles(r.Command); len(files) > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, DoTimeout)
@@ -38,9 +41,11 @@ func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 			return desk.Reply{}, err
 		}
 	}
+
 	ctx, cancel := lifetime.DefaultTimeout(ctx, DoTimeout)
 	defer cancel()
-	for pause := pauseFirst; ; pause = min(2*pause, pauseMost) {
+
+	for pause := minRetryDelay; ; pause = min(2*pause, maxRetryDelay) {
 		changed := n.leaderChanges.Next()
 		res, outcome := n.attempt(ctx, r)
 		switch {
@@ -49,33 +54,39 @@ func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 		case outcome == wire.Done:
 			return res.reply, nil
 		case outcome == wire.Unreadable:
-			return desk.Reply{}, olderNodes() // one of them leads: it can't read this
+			return desk.Reply{}, olderNodes() // the leader runs an older release
 		case outcome == wire.Unknown && r.Key == (desk.Key{}) && ctx.Err() == nil && n.ctx.Err() == nil:
 			return desk.Reply{}, NoQuorum()
 		}
+
 		if err := n.awaitRetry(ctx, changed, pause); err != nil {
 			return desk.Reply{}, err
 		}
 	}
 }
 
-// attempt tries once. If this node leads, it proposes the command; if not, the leader gets it in Forwarded.
+// attempt proposes the command if this node is the leader, and otherwise forwards it to the
+// leader's Forwarded.
 func (n *Node) attempt(ctx context.Context, r desk.Request) (result, wire.Outcome) {
 	if ctx.Err() != nil || n.ctx.Err() != nil {
 		return result{}, wire.NotInLog
 	}
+
 	desk.DropLaterFields(r.Command, n.level.Load())
 	if l := n.leadership.Load(); l != nil {
 		return n.propose(ctx, l, r)
 	}
-	to, leads := n.Leader()
-	if to == "" || to == n.cfg.ID || n.port == nil {
+
+	leader, leaderCtx := n.Leader()
+	if leader == "" || leader == n.cfg.ID || n.port == nil {
 		return result{}, wire.NotInLog
 	}
+
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(leads, cancel)() // a leader who is gone won't answer
-	reply, err := n.port.Forward(ctx, to, r)
+	defer context.AfterFunc(leaderCtx, cancel)() // stop waiting if the leader changes
+
+	reply, err := n.port.Forward(ctx, leader, r)
 	switch {
 	case err == nil:
 		return result{reply: reply.Reply, refusal: reply.Refusal}, reply.Outcome
@@ -85,7 +96,8 @@ func (n *Node) attempt(ctx context.Context, r desk.Request) (result, wire.Outcom
 	return result{}, wire.Unknown
 }
 
-// Forwarded proposes a command that another node forwards, if this one leads.
+// Forwarded proposes a command received from a follower. It reports NotInLog unless this node is
+// the leader.
 func (n *Node) Forwarded(ctx context.Context, _ string, r wire.Request) wire.Reply {
 	l := n.leadership.Load()
 	if l == nil {
@@ -95,7 +107,8 @@ func (n *Node) Forwarded(ctx context.Context, _ string, r wire.Request) wire.Rep
 	return wire.Reply{Outcome: outcome, Reply: res.reply, Refusal: res.refusal}
 }
 
-// awaitRetry waits a moment for another leader. It returns an error if there is no time left or the node is stopping.
+// awaitRetry waits for a leader change, for at most pause. It fails if ctx is done or the node is
+// stopping.
 func (n *Node) awaitRetry(ctx context.Context, changed <-chan struct{}, pause time.Duration) error {
 	select {
 	case <-changed:
@@ -103,6 +116,7 @@ func (n *Node) awaitRetry(ctx context.Context, changed <-chan struct{}, pause ti
 	case <-ctx.Done():
 	case <-n.ctx.Done():
 	}
+
 	if n.ctx.Err() != nil || n.life.HasFailed() {
 		return Stopping()
 	}

@@ -14,25 +14,25 @@ import (
 	"refdesk/cluster/wire"
 )
 
-// The kinds of the hints with which nodes tell a slow leader from a dead one. Both carry a term.
+// Hint kinds that distinguish a slow leader from a dead one. The payload is a term.
 const (
-	deposedHint    = "deposed"     // the sender lost the leadership against its will, and is alive
-	falseAlarmHint = "false alarm" // the sender heard that so soon that the leader was only slow
+	deposedHint    = "deposed"     // the sender lost leadership involuntarily but is alive
+	falseAlarmHint = "false alarm" // the sender confirms that the deposed leader was only slow
 )
 
-// termHint is a hint of one of these kinds that has arrived.
+// termHint is a received deposedHint or falseAlarmHint.
 type termHint struct {
 	kind, from string
 	term       uint64
 }
 
-// elections keeps a desk calm whose nodes are slow: it finds the false alarms, and sets raft's timeouts as backoff says. DESIGN.md
-// explains why it takes these steps.
+// elections keeps leadership stable when nodes are slow. It detects needless elections (false
+// alarms) and scales Raft's timeouts according to backoff. See DESIGN.md.
 type elections struct {
-	id    string
-	usual time.Duration // timeout of a calm desk
-	log   *slog.Logger
-	hints chan termHint
+	id          string
+	baseTimeout time.Duration
+	log         *slog.Logger
+	hints       chan termHint
 
 	// Set before run.
 	raft   *raft.Raft
@@ -40,18 +40,18 @@ type elections struct {
 	send   func(wire.Hint) error
 	reload func(change func(*raft.ReloadableConfig)) error
 
-	resigned atomic.Uint64 // the last term in which this node offered the leadership to others
-	factor   atomic.Int64  // what backoff said last
+	resignedTerm atomic.Uint64 // last term in which this node started a leadership transfer
+	factor       atomic.Int64  // current timeout multiplier
 
 	// Only run uses these.
-	backoff backoff
-	leader  string    // the last one known, even if it has been given up
-	since   time.Time // when it became known
-	led     uint64    // the last term in which this node led
+	backoff     backoff
+	leader      string // last known leader; kept while there is none
+	leaderSince time.Time
+	ledTerm     uint64 // the last term in which this node led
 }
 
 func newElections(cfg Config) *elections {
-	e := &elections{id: cfg.ID, usual: cfg.Election, log: cfg.Log, hints: make(chan termHint, 16)}
+	e := &elections{id: cfg.ID, baseTimeout: cfg.Election, log: cfg.Log, hints: make(chan termHint, 16)}
 	e.factor.Store(1)
 	return e
 }
@@ -67,7 +67,7 @@ func (e *elections) receive(from string, h wire.Hint) {
 	}
 }
 
-// run follows the leaders and the hints until ctx ends.
+// run handles leader changes and hints until ctx is done.
 func (e *elections) run(ctx context.Context) {
 	changes := observeLeader(e.raft)
 	_, leader := e.raft.LeaderWithID()
@@ -81,68 +81,77 @@ func (e *elections) run(ctx context.Context) {
 			e.leaderChanged(string(before), string(leader))
 		case h := <-e.hints:
 			e.handle(h)
-		case <-time.After(e.backoff.nextStep(time.Now())):
+		case <-time.After(e.backoff.untilDecay(time.Now())):
 		case <-ctx.Done():
 			return
 		}
 	}
 }
 
-// leaderChanged notes who leads, and tells the others if this node was deposed. "" is nobody.
-func (e *elections) leaderChanged(before, now string) {
-	if before == e.id && e.resigned.Load() < e.led && e.raft.State() != raft.Shutdown {
-		e.tell(deposedHint, e.led)
+// leaderChanged records the new leader ("" for none), and notifies the peers if this node was
+// deposed.
+func (e *elections) leaderChanged(before, current string) {
+	if before == e.id && e.resignedTerm.Load() < e.ledTerm && e.raft.State() != raft.Shutdown {
+		e.broadcast(deposedHint, e.ledTerm)
 	}
-	if now != "" {
-		e.leader, e.since = now, time.Now()
+	if current != "" {
+		e.leader, e.leaderSince = current, time.Now()
 	}
-	if now == e.id {
-		e.led = e.raft.CurrentTerm()
+	if current == e.id {
+		e.ledTerm = e.raft.CurrentTerm()
 	}
 }
 
-// handle counts a false alarm. A leader that speaks up long after it was replaced was as good as dead: no timeout would have waited for it.
+// handle counts a false alarm. It ignores a deposed leader that reports long after it was replaced,
+// because no longer timeout would have prevented that election.
 func (e *elections) handle(h termHint) {
 	if h.kind == deposedHint {
-		if h.from != e.leader && time.Since(e.since) > 2*e.usual {
+		if h.from != e.leader && time.Since(e.leaderSince) > 2*e.baseTimeout {
 			return
 		}
-		e.tell(falseAlarmHint, h.term)
+		e.broadcast(falseAlarmHint, h.term)
 	}
-	if e.backoff.add(h.term, time.Now()) && h.term == e.led {
-		e.standAgain()
+	if e.backoff.add(h.term, time.Now()) && h.term == e.ledTerm {
+		e.campaign()
 	}
 }
 
-// standAgain starts an election at once, unless one has begun since this node's term. The others would wait for a leader who has
-// stepped down. Raft has no method for this, so the node sends itself the request with which a leader hands over.
-func (e *elections) standAgain() {
-	if e.raft.CurrentTerm() != e.led || e.raft.State() != raft.Follower {
+// campaign starts an election immediately, unless a newer term has begun. Otherwise the followers
+// would wait out their timeout for a leader that has stepped down. Raft has no API for this, so the
+// node sends itself a TimeoutNow RPC.
+func (e *elections) campaign() {
+	if e.raft.CurrentTerm() != e.ledTerm || e.raft.State() != raft.Follower {
 		return
 	}
 	request := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}
-	if err := e.trans.TimeoutNow(raft.ServerID(e.id), raft.ServerAddress(e.id), request, &raft.TimeoutNowResponse{}); err != nil {
+	err := e.trans.TimeoutNow(raft.ServerID(e.id), raft.ServerAddress(e.id), request, &raft.TimeoutNowResponse{})
+	if err != nil {
 		e.log.Debug("stand for election again", "err", err)
 	}
 }
 
-// setTimeouts gives raft the timeouts that are due. The leader keeps the usual ones, because raft spaces its heartbeats by them, and
-// with fewer heartbeats its lease would run out.
+// setTimeouts applies the backoff to Raft's timeouts. The leader keeps the base values: Raft
+// derives the heartbeat interval from them, and with fewer heartbeats the lease would expire.
 func (e *elections) setTimeouts() {
 	factor := e.backoff.factor(time.Now())
-	timeout := time.Duration(factor) * e.usual
+	timeout := time.Duration(factor) * e.baseTimeout
 	if e.factor.Swap(int64(factor)) != int64(factor) {
-		e.log.Info("the nodes change how long they wait for a slow leader", "timeout", timeout.String(), "usual", e.usual.String())
+		e.log.Info("the nodes change how long they wait for a slow leader", "timeout", timeout.String(), "usual", e.baseTimeout.String())
 	}
 	if e.leader == e.id {
-		timeout = e.usual
+		timeout = e.baseTimeout
 	}
-	if err := e.reload(func(c *raft.ReloadableConfig) { c.HeartbeatTimeout, c.ElectionTimeout = timeout, timeout }); err != nil {
+
+	err := e.reload(func(c *raft.ReloadableConfig) {
+		c.HeartbeatTimeout = timeout
+		c.ElectionTimeout = timeout
+	})
+	if err != nil {
 		e.log.Error("set the timeouts of elections", "err", err)
 	}
 }
 
-func (e *elections) tell(kind string, term uint64) {
+func (e *elections) broadcast(kind string, term uint64) {
 	if err := e.send(wire.Hint{Kind: kind, Data: binary.BigEndian.AppendUint64(nil, term)}); err != nil {
 		e.log.Warn("tell the other nodes", "err", err)
 	}

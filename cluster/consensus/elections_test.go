@@ -36,27 +36,35 @@ func withTrio(t *testing.T, f func(t *testing.T, d *trio)) {
 		ids := []string{"n0", "n1", "n2"}
 		for _, id := range ids {
 			cfg := Config{ID: id, Members: ids, Election: usualTimeout, Log: slog.New(slog.DiscardHandler)}
-			conf, store, snaps := cfg.raft(false), raft.NewInmemStore(), raft.NewInmemSnapshotStore()
+			conf := cfg.raft(false)
+			store := raft.NewInmemStore()
+			snaps := raft.NewInmemSnapshotStore()
 			conf.CommitTimeout = time.Hour // only heartbeats keep the lease, as on a quiet desk
 			_, trans := raft.NewInmemTransport(raft.ServerAddress(id))
 			if err := raft.BootstrapCluster(conf, store, store, snaps, trans, cfg.servers()); err != nil {
 				t.Fatal(err)
 			}
+
 			r, err := raft.NewRaft(conf, &raft.MockFSM{}, store, store, snaps, trans)
 			if err != nil {
 				t.Fatal(err)
 			}
 			defer func() { _ = r.Shutdown().Error() }()
+
 			n := &Node{cfg: cfg, raft: r, elections: newElections(cfg)}
-			n.elections.raft, n.elections.trans, n.elections.reload = r, trans, n.reload
+			n.elections.raft = r
+			n.elections.trans = trans
+			n.elections.reload = n.reload
 			n.elections.send = func(h wire.Hint) error { return d.send(n, h) }
 			d.nodes, d.trans = append(d.nodes, n), append(d.trans, trans)
 		}
+
 		d.cutOff(nil)
 		ctx, stop := context.WithCancel(t.Context())
 		var running sync.WaitGroup
 		defer running.Wait()
 		defer stop()
+
 		for _, n := range d.nodes {
 			running.Go(func() { n.elections.run(ctx) })
 		}
@@ -67,6 +75,7 @@ func withTrio(t *testing.T, f func(t *testing.T, d *trio)) {
 func (d *trio) send(from *Node, h wire.Hint) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	for _, to := range d.nodes {
 		deliver := func() { to.HandleHint(from.cfg.ID, h) }
 		switch {
@@ -77,6 +86,7 @@ func (d *trio) send(from *Node, h wire.Hint) error {
 			deliver()
 		}
 	}
+
 	return nil
 }
 
@@ -84,6 +94,7 @@ func (d *trio) send(from *Node, h wire.Hint) error {
 func (d *trio) cutOff(away *Node) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	d.away = away
 	for i, from := range d.nodes {
 		for j, to := range d.nodes {
@@ -94,6 +105,7 @@ func (d *trio) cutOff(away *Node) {
 			}
 		}
 	}
+
 	for _, deliver := range d.delayed {
 		deliver()
 	}
@@ -127,28 +139,31 @@ func (d *trio) want(when string, factor int) {
 	leader := d.leader()
 	for _, n := range d.nodes {
 		timeout := n.raft.ReloadableConfig().HeartbeatTimeout
-		if n.TimeoutFactor() != factor || n != leader && timeout != time.Duration(factor)*usualTimeout {
+		if n.TimeoutFactor() != factor || (n != leader && timeout != time.Duration(factor)*usualTimeout) {
 			d.t.Fatalf("%s: %s has the factor %d and the timeout %s, want the factor %d", when, n.cfg.ID, n.TimeoutFactor(), timeout, factor)
 		}
 	}
 }
 
-func TestASlowLeaderIsGivenTimeUntilTheDeskIsCalm(t *testing.T) {
+func TestSlowLeaderRaisesTimeoutsTemporarily(t *testing.T) {
 	withTrio(t, func(t *testing.T, d *trio) {
 		for _, factor := range []int{1, 2, 4} {
 			d.stall(time.Second)
 			d.want("after a stall", factor)
 		}
+
 		slow := d.stall(800 * time.Millisecond) // longer than its lease
 		if slow.raft.State() != raft.Leader {
 			t.Error("the others have waited for the slow leader, but it doesn't lead again at once")
 		}
+
 		term := slow.raft.CurrentTerm()
 		d.want("after yet another stall", 4)
 		for _, factor := range []int{2, 1} {
-			time.Sleep(calmStep)
+			time.Sleep(decayInterval)
 			d.want("a minute later", factor)
 		}
+
 		if now := slow.raft.CurrentTerm(); now != term {
 			t.Errorf("a calm desk went from term %d to %d", term, now)
 		}

@@ -14,10 +14,11 @@ import (
 // batchSize is the maximum number of events in a batch.
 const batchSize = 256
 
-// refreshCursor is how often the cursor of a quiet topic moves on, so that it doesn't become too old.
-const refreshCursor = time.Hour
+// cursorRefreshInterval is how often an idle subscriber's cursor is advanced to keep it from
+// expiring.
+const cursorRefreshInterval = time.Hour
 
-// View calls f with one consistent state of this node. f must not call View.
+// View calls f with a consistent snapshot of the local records. f must not call View.
 func (n *Node) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
 	return n.Read(ctx, func(src desk.Source) error { return desk.View(src, actor, f) })
 }
@@ -30,7 +31,7 @@ func (n *Node) Read(ctx context.Context, f func(desk.Source) error) error {
 	return n.store.View(ctx, f)
 }
 
-// Get returns what get finds in one Read.
+// Get runs get in a read transaction and returns its result.
 func Get[T any](ctx context.Context, n *Node, get func(desk.Source) T) (found T, err error) {
 	err = n.Read(ctx, func(src desk.Source) error {
 		found = get(src)
@@ -39,11 +40,11 @@ func Get[T any](ctx context.Context, n *Node, get func(desk.Source) T) (found T,
 	return found, err
 }
 
-// Follow yields the events of a topic after the cursor as they are applied here. The first batch comes at once, even if it is
-// empty. The last element has the error: that of ctx, TooOld, or that the node is stopping.
+// Follow yields a topic's events after the cursor as this node applies them. The first batch is
+// yielded immediately, even if it is empty. The sequence ends with ctx's error, TooOld or Stopping.
 func (n *Node) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
 	return func(yield func(desk.Batch, error) bool) {
-		var wake lifetime.Flag // nil until the follower has to wait: many want only what is there
+		var wake lifetime.Flag // subscribed lazily, since many callers only read the backlog
 		var tick *time.Ticker
 		for first := true; ; first = false {
 			b, full, err := n.batch(ctx, actor, topic, after)
@@ -51,6 +52,7 @@ func (n *Node) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, a
 				yield(desk.Batch{}, err)
 				return
 			}
+
 			after = b.Cursor
 			if (first || len(b.Events) > 0) && !yield(b, nil) {
 				return
@@ -58,14 +60,16 @@ func (n *Node) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, a
 			if full {
 				continue
 			}
+
 			if wake == nil {
 				var stop func()
 				wake, stop = n.topics.subscribe(topic)
 				defer stop()
-				tick = time.NewTicker(refreshCursor)
+				tick = time.NewTicker(cursorRefreshInterval)
 				defer tick.Stop()
 				continue // there may have been events before the subscription
 			}
+
 			select {
 			case <-wake:
 			case <-tick.C:
@@ -92,13 +96,16 @@ func (n *Node) batch(ctx context.Context, actor desk.Actor, topic desk.Topic, af
 		})
 		return b, full, err
 	}
+
 	err = n.Read(ctx, func(src desk.Source) (err error) {
-		if b, err = desk.EventsAfter(src, actor, topic, after, batchSize); err != nil {
+		b, err = desk.EventsAfter(src, actor, topic, after, batchSize)
+		if err != nil {
 			return err
 		}
 		full = b.Cursor.Seq < desk.CurrentCursor(src).Seq
 		return nil
 	})
+
 	return b, full, err
 }
 
@@ -107,13 +114,16 @@ func (n *Node) WaitApplied(ctx context.Context, seq uint64) error {
 	if n.seq.Load() >= seq {
 		return nil
 	}
+
 	wake, stop := n.topics.subscribe(desk.TopicAll())
 	defer stop()
+
 	for {
 		at, err := Get(ctx, n, desk.CurrentCursor)
 		if err != nil || at.Seq >= seq {
 			return err
 		}
+
 		select {
 		case <-wake:
 		case <-ctx.Done():

@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Await waits for a future of raft until ctx ends. Futures that are still queued when raft shuts down are never answered; the
-// goroutine that waits for one holds no resources and ends with the process.
+// Await waits for a Raft future until ctx is done. Futures still queued at shutdown never resolve,
+// which leaks the waiting goroutine; it holds no other resources.
 func Await(ctx context.Context, f raft.Future) error {
 	done := make(chan error, 1)
 	go func() { done <- f.Error() }()

@@ -21,8 +21,11 @@ func TestTransportClosesAfterItsHeartbeats(t *testing.T) {
 		}
 		return x
 	}
-	leader, follower := listen(), &transport{NetworkTransport: listen()}
+
+	leader := listen()
+	follower := &transport{NetworkTransport: listen()}
 	defer leader.Close()
+
 	begun := make(chan struct{})
 	var handled atomic.Bool
 	follower.SetHeartbeatHandler(func(raft.RPC) {
@@ -35,12 +38,15 @@ func TestTransportClosesAfterItsHeartbeats(t *testing.T) {
 		}
 		handled.Store(true)
 	})
+
 	var sending sync.WaitGroup
 	defer sending.Wait()
+
 	sending.Go(func() {
 		heartbeat := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{Addr: []byte("leader")}, Term: 1}
 		_ = leader.AppendEntries("follower", follower.LocalAddr(), heartbeat, &raft.AppendEntriesResponse{}) // it is never answered
 	})
+
 	<-begun
 	if err := follower.Close(); err != nil || !handled.Load() {
 		t.Errorf("closed with %v, the heartbeat was handled: %v", err, handled.Load())

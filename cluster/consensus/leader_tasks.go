@@ -10,16 +10,16 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// When the leader does its regular work.
+// Scheduling of the leader's periodic tasks.
 const (
-	fireBatch    = 64                     // timers that are read at the same time
-	timersWait   = 200 * time.Millisecond // between an event and reading the timers again, because a busy desk always has events
-	checkEvery   = 1000                   // log entries between two digest checks
-	expireEvery  = time.Hour
-	expireFirst  = time.Minute          // after the election
-	expirePause  = 5 * time.Millisecond // between two parts, so that chats can go on meanwhile
-	refreshEvery = 24 * time.Hour
-	retryTask    = 10 * time.Second
+	timerBatchSize   = 64                     // timers read per query
+	timerDebounce    = 200 * time.Millisecond // delay between an event and rereading the timers
+	entriesPerCheck  = 1000                   // log entries between two digest checks
+	expireInterval   = time.Hour
+	firstExpireDelay = time.Minute          // after the election
+	expirePause      = 5 * time.Millisecond // between batches, to let other commands through
+	calendarInterval = 24 * time.Hour
+	taskRetryDelay   = 10 * time.Second
 )
 
 // Self returns this node as an actor.
@@ -38,6 +38,7 @@ func (n *Node) DoOwn(ctx context.Context, command desk.Command) (desk.Reply, boo
 func (n *Node) fireTimers(l *Leadership) {
 	wake, stop := n.topics.subscribe(desk.TopicAll())
 	defer stop()
+
 	for {
 		sleep, err := n.fireDue(l)
 		if l.ctx.Err() != nil {
@@ -47,21 +48,24 @@ func (n *Node) fireTimers(l *Leadership) {
 			n.log.Warn("read the timers", "err", err)
 			sleep = time.Second
 		}
+
 		select {
 		case <-time.After(sleep):
 		case <-wake:
-			lifetime.Sleep(l.ctx, min(sleep, timersWait))
+			lifetime.Sleep(l.ctx, min(sleep, timerDebounce))
 		case <-l.ctx.Done():
 		}
 	}
 }
 
-// fireDue proposes FireTimer for timers that are due. It returns how long until the next one, but at most a minute.
+// fireDue proposes FireTimer for timers that are due. It returns how long until the next one, but
+// at most a minute.
 func (n *Node) fireDue(l *Leadership) (time.Duration, error) {
-	due, err := Get(l.ctx, n, func(src desk.Source) []desk.Due { return desk.NextDue(src, fireBatch) })
+	due, err := Get(l.ctx, n, func(src desk.Source) []desk.Due { return desk.NextDue(src, timerBatchSize) })
 	if err != nil {
 		return 0, err
 	}
+
 	for _, d := range due {
 		if wait := d.At.Sub(l.Now()); wait > 0 {
 			return min(wait, time.Minute), nil
@@ -70,16 +74,18 @@ func (n *Node) fireDue(l *Leadership) (time.Duration, error) {
 			return time.Second, l.ctx.Err()
 		}
 	}
-	if len(due) == fireBatch {
+
+	if len(due) == timerBatchSize {
 		return 0, nil
 	}
 	return time.Minute, nil
 }
 
-// checkDigests compares the nodes' records every checkEvery log entries.
+// checkDigests compares the nodes' records every entriesPerCheck log entries.
 func (n *Node) checkDigests(l *Leadership) {
 	wake, stop := n.topics.subscribe(desk.TopicAll())
 	defer stop()
+
 	last := n.entries.Load()
 	for {
 		asked := false
@@ -90,9 +96,11 @@ func (n *Node) checkDigests(l *Leadership) {
 		case <-l.ctx.Done():
 			return
 		}
-		if n.entries.Load()-last < checkEvery && !asked {
+
+		if n.entries.Load()-last < entriesPerCheck && !asked {
 			continue
 		}
+
 		last = n.entries.Load()
 		if check, err := Get(l.ctx, n, desk.NextDigestCheck); err == nil {
 			n.DoOwn(l.ctx, check)
@@ -102,7 +110,7 @@ func (n *Node) checkDigests(l *Leadership) {
 
 // expire removes expired records hourly.
 func (n *Node) expire(l *Leadership) {
-	for wait := expireFirst; lifetime.Sleep(l.ctx, wait); wait = expireEvery {
+	for wait := firstExpireDelay; lifetime.Sleep(l.ctx, wait); wait = expireInterval {
 		for more := true; more && lifetime.Sleep(l.ctx, expirePause); {
 			reply, ok := n.DoOwn(l.ctx, &desk.Expire{})
 			more = ok && reply.Value == "more"
@@ -116,17 +124,19 @@ func (n *Node) setCalendars(l *Leadership) {
 		return
 	}
 	for {
-		wait := refreshEvery
+		wait := calendarInterval
 		commands, err := n.cfg.Calendars(l.ctx, l.Now().Std())
 		if err != nil && l.ctx.Err() == nil {
 			n.log.Warn("make the calendars", "err", err)
-			wait = retryTask
+			wait = taskRetryDelay
 		}
+
 		for _, x := range commands {
 			if _, ok := n.DoOwn(l.ctx, x); !ok {
-				wait = retryTask
+				wait = taskRetryDelay
 			}
 		}
+
 		if !lifetime.Sleep(l.ctx, wait) {
 			return
 		}

@@ -21,11 +21,11 @@ type Leadership struct {
 	clock clock
 }
 
-// Context ends when this node no longer leads.
+// Context returns a context that is cancelled when this node loses leadership.
 func (l *Leadership) Context() context.Context { return l.ctx }
 
-// clock is the desk's time, which only the leader has. It starts at the later of the last command's time and the wall clock, and
-// then follows the monotonic clock, so that it never jumps or goes back.
+// clock provides the leader's command timestamps. It starts at the later of the last timestamp and
+// the wall clock, and then follows the monotonic clock, so it never jumps or runs backwards.
 type clock struct {
 	base  desk.Time
 	since time.Time
@@ -34,10 +34,11 @@ type clock struct {
 // Now returns the desk's time.
 func (l *Leadership) Now() desk.Time { return l.clock.base.Add(time.Since(l.clock.since)) }
 
-// leadWhenElected follows this node's elections and does the leader's work while it leads.
+// leadWhenElected starts and stops the leader tasks as this node gains and loses leadership.
 func (n *Node) leadWhenElected() {
 	end := func() {}
 	defer func() { end() }()
+
 	retry := lifetime.NewFlag()
 	for {
 		leads := false
@@ -48,12 +49,14 @@ func (n *Node) leadWhenElected() {
 		case <-n.ctx.Done():
 			return
 		}
+
 		end()
 		end = func() {}
 		n.proposals.abandon()
 		if !leads {
 			continue
 		}
+
 		l, stop, err := n.becomeLeader()
 		if err != nil {
 			n.log.Debug("elected, but not for long", "err", err)
@@ -62,39 +65,46 @@ func (n *Node) leadWhenElected() {
 			}
 			continue
 		}
+
 		end = n.startLeading(l, stop)
 	}
 }
 
-// becomeLeader waits until this node has applied everything committed before its election, and sets the clock.
+// becomeLeader waits until this node has applied everything committed before its election, and sets
+// the clock.
 func (n *Node) becomeLeader() (*Leadership, context.CancelFunc, error) {
 	term, err := n.barrier()
 	if err != nil {
 		return nil, nil, err
 	}
+
 	last, errLast := Get(n.ctx, n, desk.LastStamp)
 	start, errStart := Get(n.ctx, n, desk.CurrentCursor)
 	if err := errors.Join(errLast, errStart); err != nil {
 		return nil, nil, err
 	}
+
 	l := &Leadership{term: desk.Term{Number: term, Start: start}}
 	now := desk.At(n.cfg.Now()).Add(n.host.ClockOffset())
 	if last > now.Add(time.Second) {
 		n.log.Warn("the desk's clock is ahead of this node's; it goes on from there", "ahead", last.Sub(now).String())
 	}
+
 	l.clock = clock{base: max(last, now), since: time.Now()}
 	var stop context.CancelFunc
 	l.ctx, stop = context.WithCancel(n.ctx)
 	return l, stop, nil
 }
 
-// barrier appends an empty entry to the log and waits until it is applied here. It returns the entry's term.
+// barrier appends an empty entry to the log and waits until it is applied here. It returns the
+// entry's term.
 func (n *Node) barrier() (uint64, error) {
 	p := newProposal(desk.Request{})
 	term := n.raft.CurrentTerm()
-	n.raft.ApplyLog(raft.Log{Extensions: n.proposals.mark(p)}, 0)
-	tick := time.NewTicker(pauseMost)
+	n.raft.ApplyLog(raft.Log{Extensions: n.proposals.register(p)}, 0)
+	tick := time.NewTicker(maxRetryDelay)
 	defer tick.Stop()
+
 	for {
 		select {
 		case <-p.applied:
@@ -111,7 +121,7 @@ func (n *Node) barrier() (uint64, error) {
 	}
 }
 
-// startLeading starts a leadership. The returned function ends it and waits until its work has stopped.
+// startLeading starts the leader tasks. The returned function stops them and waits for them.
 func (n *Node) startLeading(l *Leadership, stop context.CancelFunc) (end func()) {
 	n.log.Info("this node leads", "term", l.term.Number)
 	n.leadership.Store(l)
@@ -121,6 +131,7 @@ func (n *Node) startLeading(l *Leadership, stop context.CancelFunc) (end func())
 	for _, task := range append(own, n.host.LeaderTasks()...) {
 		work.Go(func() { task(l) })
 	}
+
 	return func() {
 		n.leadership.Store(nil)
 		stop()
@@ -133,7 +144,7 @@ func (n *Node) startLeading(l *Leadership, stop context.CancelFunc) (end func())
 // Leads reports whether this node leads and accepts commands.
 func (n *Node) Leads() bool { return n.leadership.Load() != nil }
 
-// HandOver transfers the leadership before this node stops, so that the others don't have to notice its absence first.
+// HandOver transfers leadership before shutdown, sparing the cluster an election timeout.
 func (n *Node) HandOver() {
 	if n.port == nil || len(n.Voters()) < 2 || n.leadership.Swap(nil) == nil {
 		return
@@ -145,29 +156,32 @@ func (n *Node) HandOver() {
 	}
 }
 
-// Resign transfers the leadership to another node. The election that follows doesn't count as a false alarm.
+// Resign transfers the leadership to another node. The election that follows doesn't count as a
+// false alarm.
 func (n *Node) Resign(ctx context.Context) error {
-	n.elections.resigned.Store(n.raft.CurrentTerm())
+	n.elections.resignedTerm.Store(n.raft.CurrentTerm())
 	return Await(ctx, n.raft.LeadershipTransfer())
 }
 
-// TimeoutFactor returns how many times as long as usual the nodes wait for a silent leader. It is 1 on a calm desk.
+// TimeoutFactor returns the current election timeout multiplier, normally 1.
 func (n *Node) TimeoutFactor() int { return int(n.elections.factor.Load()) }
 
-// Lead calls f whenever this node becomes the leader, until ctx ends. f's context ends with the term; f should return then, and
-// isn't called again before it has. If f returns early, it isn't called again in that term. Lead returns the first error of f that
-// isn't caused by the end of its term, or nil when ctx ends or the node stops.
+// Lead calls f whenever this node becomes the leader, until ctx ends. f's context ends with the
+// term; f should return then, and isn't called again before it has. If f returns early, it isn't
+// called again in that term. Lead returns the first error of f that isn't caused by the end of its
+// term, or nil when ctx ends or the node stops.
 func (n *Node) Lead(ctx context.Context, f func(ctx context.Context, term desk.Term) error) error {
 	var served desk.Term
 	for {
 		changed := n.leaderChanges.Next()
 		if l := n.leadership.Load(); l != nil && l.term != served {
 			served = l.term
-			if err := n.during(ctx, l, f); err != nil && ctx.Err() == nil && !HasCode(err, desk.Stopping) {
+			if err := n.runForTerm(ctx, l, f); err != nil && ctx.Err() == nil && !HasCode(err, desk.Stopping) {
 				return err
 			}
 			continue
 		}
+
 		select {
 		case <-changed:
 		case <-ctx.Done():
@@ -178,18 +192,18 @@ func (n *Node) Lead(ctx context.Context, f func(ctx context.Context, term desk.T
 	}
 }
 
-func (n *Node) during(ctx context.Context, l *Leadership, f func(ctx context.Context, term desk.Term) error) error {
+func (n *Node) runForTerm(ctx context.Context, l *Leadership, f func(ctx context.Context, term desk.Term) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(l.ctx, cancel)()
 	err := f(ctx, l.term)
 	if l.ctx.Err() != nil && (errors.Is(err, context.Canceled) || HasCode(err, desk.NoQuorum)) {
-		return nil // what the end of the term causes
+		return nil // expected when leadership is lost
 	}
 	return err
 }
 
-// knownLeader is the leader that this node knows.
+// knownLeader is this node's view of the current leader.
 type knownLeader struct {
 	mu     sync.Mutex
 	id     string
@@ -197,7 +211,8 @@ type knownLeader struct {
 	cancel context.CancelFunc
 }
 
-// observeLeader returns a channel with a raft.LeaderObservation for each change of the leader from now on.
+// observeLeader returns a channel with a raft.LeaderObservation for each change of the leader from
+// now on.
 func observeLeader(r *raft.Raft) <-chan raft.Observation {
 	changes := make(chan raft.Observation, 64)
 	r.RegisterObserver(raft.NewObserver(changes, false, func(o *raft.Observation) bool {
@@ -211,26 +226,28 @@ func observeLeader(r *raft.Raft) <-chan raft.Observation {
 func (n *Node) trackLeader() {
 	changes := observeLeader(n.raft)
 	for {
-		n.noteLeader()
+		n.updateLeader()
 		if !lifetime.Wait(n.ctx, changes) {
 			return
 		}
 	}
 }
 
-// noteLeader records who leads, and wakes goroutines that wait for a change.
-func (n *Node) noteLeader() {
-	_, now := n.raft.LeaderWithID()
+// updateLeader records the current leader and wakes goroutines that wait for a change.
+func (n *Node) updateLeader() {
+	_, current := n.raft.LeaderWithID()
 	l := &n.leader
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.ctx != nil && l.id == string(now) {
+
+	if l.ctx != nil && l.id == string(current) {
 		return
 	}
 	if l.cancel != nil {
 		l.cancel()
 	}
-	l.id = string(now)
+
+	l.id = string(current)
 	l.ctx, l.cancel = context.WithCancel(n.ctx)
 	n.leaderChanges.Tell()
 }

@@ -11,16 +11,17 @@ import (
 // cachedEntries is how many of the log's newest entries are kept in memory.
 const cachedEntries = 1024
 
-// cachedLog is the log as raft uses it. It keeps the newest entries in memory, and notifies the senders of new ones.
+// cachedLog is the raft.LogStore. It caches the newest entries and wakes the replication pipelines
+// after each append.
 type cachedLog struct {
 	*raftlog.Log
-	news  *news
-	cache *raft.LogCache
+	notifier *logNotifier
+	cache    *raft.LogCache
 }
 
-func newCachedLog(log *raftlog.Log, news *news) *cachedLog {
+func newCachedLog(log *raftlog.Log, notifier *logNotifier) *cachedLog {
 	cache, _ := raft.NewLogCache(cachedEntries, log) // fails only for a size below 1
-	return &cachedLog{Log: log, news: news, cache: cache}
+	return &cachedLog{Log: log, notifier: notifier, cache: cache}
 }
 
 // GetLog implements raft.LogStore.
@@ -36,6 +37,6 @@ func (l *cachedLog) StoreLog(e *raft.Log) error { return l.StoreLogs([]*raft.Log
 
 // StoreLogs implements raft.LogStore.
 func (l *cachedLog) StoreLogs(all []*raft.Log) error {
-	defer l.news.announce()
+	defer l.notifier.notify()
 	return l.cache.StoreLogs(all)
 }

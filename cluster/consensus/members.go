@@ -13,7 +13,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Servers returns raft's members and whether they vote. Before raft runs, the database has them.
+// Servers maps each Raft member's ID to whether it is a voter. Before Start, it uses the
+// configuration stored in the database.
 func (n *Node) Servers() map[string]bool {
 	out := map[string]bool{}
 	var conf raft.Configuration
@@ -22,21 +23,22 @@ func (n *Node) Servers() map[string]bool {
 	} else if a := n.store.Applied(); a.ConfigIndex > 0 {
 		conf = raft.DecodeConfiguration(a.Config)
 	}
+
 	for _, s := range conf.Servers {
 		out[string(s.ID)] = s.Suffrage == raft.Voter
 	}
 	return out
 }
 
-// Members returns the ids of raft's members or, before a new desk has any, of the nodes with which it starts.
+// Members returns the sorted IDs of the Raft members, or the configured ones before bootstrap.
 func (n *Node) Members() []string {
-	if has := n.Servers(); len(has) > 0 {
-		return slices.Sorted(maps.Keys(has))
+	if servers := n.Servers(); len(servers) > 0 {
+		return slices.Sorted(maps.Keys(servers))
 	}
 	return n.cfg.Members
 }
 
-// Recorded returns the desk's nodes as the records have them, and those that were removed.
+// Recorded returns the current and removed nodes according to the replicated records.
 func (n *Node) Recorded(ctx context.Context) (nodes, removed []*desk.Node, err error) {
 	err = n.View(ctx, n.Self(), func(r desk.Reader) error {
 		nodes, removed = r.Nodes(), r.RemovedNodes()
@@ -45,67 +47,71 @@ func (n *Node) Recorded(ctx context.Context) (nodes, removed []*desk.Node, err e
 	return nodes, removed, err
 }
 
-// Alone reports whether this node is the whole desk.
+// Alone reports whether this is a single-node cluster.
 func (n *Node) Alone() bool { return !n.cfg.Joined && len(n.Members()) == 1 }
 
-// checkMembers refuses a node that would split the desk in two: one whose configuration names nodes that the desk never had, or
-// that isn't part of the desk.
+// checkMembers guards against split brain. It fails if this node is not a member, or if its
+// configuration names nodes that never were.
 func (n *Node) checkMembers() error {
 	if n.store.Applied().ConfigIndex == 0 {
-		return nil // a new desk, or one that was joined and has sent nothing yet
+		return nil // not bootstrapped, or joined but nothing replicated yet
 	}
-	has := n.Members()
-	if len(has) > 1 && !n.cfg.CanGrow {
-		return fmt.Errorf("the desk in %s has the nodes %v, and this one has no port to the others; write cluster.listen and the certificate into the configuration", n.cfg.Dir, has)
+
+	members := n.Members()
+	if len(members) > 1 && !n.cfg.CanGrow {
+		return fmt.Errorf("the desk in %s has the nodes %v, and this one has no port to the others; write cluster.listen and the certificate into the configuration", n.cfg.Dir, members)
 	}
 	if n.cfg.Joined {
-		return nil // it may still be reading how the desk began
+		return nil // it may still be replaying entries from before it joined
 	}
-	if !slices.Contains(has, n.cfg.ID) {
-		return fmt.Errorf("the desk in %s has the nodes %v, and not %q; write the id that this node has always had (cluster.id)", n.cfg.Dir, has, n.cfg.ID)
+	if !slices.Contains(members, n.cfg.ID) {
+		return fmt.Errorf("the desk in %s has the nodes %v, and not %q; write the id that this node has always had (cluster.id)", n.cfg.Dir, members, n.cfg.ID)
 	}
+
 	nodes, removed, err := n.Recorded(n.ctx)
 	if err != nil {
 		return fmt.Errorf("read who the desk's nodes are: %w", err)
 	}
-	known := slices.Clone(has)
+
+	known := slices.Clone(members)
 	for _, x := range slices.Concat(nodes, removed) {
 		known = append(known, x.ID)
 	}
+
 	for _, id := range n.cfg.Members {
 		if !slices.Contains(known, id) {
 			return fmt.Errorf("the desk in %s has the nodes %v, and the configuration names %v; name those that it has, and add others with refdesk join",
-				n.cfg.Dir, has, n.cfg.Members)
+				n.cfg.Dir, members, n.cfg.Members)
 		}
 	}
 	return nil
 }
 
-// checkLevel reads the desk's feature level, and refuses one that this program doesn't know.
+// checkLevel loads the desk's feature level and fails if this binary does not support it.
 func (n *Node) checkLevel() error {
 	return n.Read(n.ctx, func(src desk.Source) error {
 		level := desk.FeatureLevel(src)
 		n.level.Store(level)
 		if level > n.cfg.Level {
-			return tooOld(level, n.cfg.Level)
+			return unsupportedLevel(level, n.cfg.Level)
 		}
 		return nil
 	})
 }
 
-// checkRaise refuses a feature level that this program doesn't know before the raise is stored, so that a later program can
-// continue from there.
-func (n *Node) checkRaise(events []desk.Event) error {
+// checkLevelRaise fails before an unsupported feature level is stored, so that a newer release can
+// resume from that entry.
+func (n *Node) checkLevelRaise(events []desk.Event) error {
 	for _, e := range events {
 		if e.Kind == desk.LevelRaised && e.N > n.cfg.Level {
-			return tooOld(e.N, n.cfg.Level)
+			return unsupportedLevel(e.N, n.cfg.Level)
 		}
 	}
 	return nil
 }
 
-func tooOld(has, knows uint64) error {
-	return fmt.Errorf("the desk is at feature level %d, and this program knows up to %d; start a later refdesk", has, knows)
+func unsupportedLevel(level, supported uint64) error {
+	return fmt.Errorf("the desk is at feature level %d, and this program knows up to %d; start a later refdesk", level, supported)
 }
 
 // Voters returns the nodes that vote.

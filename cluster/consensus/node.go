@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package consensus gives the nodes of a desk one order of commands and the same records.
+// Package consensus replicates the desk's state machine with Raft.
 //
-// Commands are appended to a raft log; every node applies them with desk.Apply to its SQLite file (cluster/store); and they are
-// answered when the leader has applied them. Other nodes forward commands to the leader (cluster/peer). Only the leader stamps
-// commands with the time and fires timers. To follow a command, read do.go, propose.go and state_machine.go.
+// Followers forward commands to the leader (cluster/peer), which timestamps them and appends them
+// to the log. Every node applies committed entries to its SQLite database (cluster/store) with
+// desk.Apply. The caller gets its reply once the leader has applied the command. Only the leader
+// fires timers. To trace a command, read do.go, propose.go and state_machine.go.
 //
-// The packages above, for the desk's files and the membership of its nodes, are reached through Host.
+// File replication and membership build on this package, which calls them through Host.
 package consensus
 
 import (
@@ -32,38 +33,39 @@ import (
 
 // Host is what a node needs from the packages above this one. Only Secure may block.
 type Host interface {
-	// Secure makes sure that a majority has the files that a command refers to, and protects them until it is committed.
+	// Secure replicates a command's files to a majority and pins them until it is committed.
 	Secure(ctx context.Context, hashes []string) error
 	// ClockOffset returns how far the median of the nodes' wall clocks is ahead of this node's.
 	ClockOffset() time.Duration
-	// Applied is called with each event, in the order of the log, before followers are woken.
+	// Applied is called for each event in log order, before subscribers are woken.
 	Applied(e desk.Event)
-	// Refused is called after a command was refused: the log contains the command, but the records nothing of it.
+	// Refused is called after the state machine rejected a command, whose data is then in the log
+	// but not in the records.
 	Refused()
-	// Replaced is called when a received copy has replaced the records, any of which may have changed.
+	// Replaced is called after a snapshot was installed. Any record may have changed.
 	Replaced()
-	// LeaderTasks returns functions that run in goroutines of their own while this node leads. They must return soon after the
-	// leadership's context ends.
+	// LeaderTasks returns functions that run in goroutines of their own while this node leads. They
+	// must return soon after the leadership's context ends.
 	LeaderTasks() []func(*Leadership)
 }
 
-// Node is this node's part of the desk's log and records.
+// Node is one member of the Raft cluster, with its log and state machine.
 type Node struct {
-	cfg    Config
-	log    *slog.Logger
-	host   Host
-	life   *lifetime.Lifetime
-	ctx    context.Context // ends with the node
-	store  *store.Store
-	wal    *raftlog.Log
-	snaps  *snapshot.Store
-	raft   *raft.Raft         // nil before Start
-	end    func() raft.Future // shuts raft down; every call returns the future that waits for its goroutines
-	trans  io.Closer
-	news   news
-	cached *cachedLog // wal, for raft
-	recent recent
-	port   *peer.Port // nil on a single node that can't grow
+	cfg          Config
+	log          *slog.Logger
+	host         Host
+	life         *lifetime.Lifetime
+	ctx          context.Context // ends with the node
+	store        *store.Store
+	wal          *raftlog.Log
+	snaps        *snapshot.Store
+	raft         *raft.Raft         // nil before Start
+	shutdownRaft func() raft.Future // idempotent: always returns the first call's future
+	trans        io.Closer
+	notifier     logNotifier
+	cached       *cachedLog // wraps wal
+	recent       eventCache
+	port         *peer.Port // nil on a standalone node
 
 	leadership    atomic.Pointer[Leadership] // nil when this node doesn't lead
 	leaderChanges *lifetime.Changes
@@ -77,32 +79,45 @@ type Node struct {
 	digests       digestReports
 	checkNow      lifetime.Flag // a digest check was requested
 
-	copies  atomic.Uint64 // copies of the database installed since the start
-	entries atomic.Uint64 // commands applied since the start
-	seq     atomic.Uint64 // of the last event applied here
-	level   atomic.Uint64 // feature level of the desk, as applied here
+	installs atomic.Uint64 // snapshots installed since startup
+	entries  atomic.Uint64 // commands applied since the start
+	seq      atomic.Uint64 // sequence number of the last applied event
+	level    atomic.Uint64 // feature level of the desk, as applied here
 }
 
-// New returns a node with its open records and log. Call Prepare, Connect if there are other nodes, Start and Run next; and
-// Shutdown, Disconnect and Close at the end.
+// New returns a node that uses the given open store and log. To start it, call Prepare, Connect (if
+// it has a peer port), Start and Run. To stop it, call Shutdown, Disconnect and Close.
 func New(cfg Config, life *lifetime.Lifetime, records *store.Store, log *raftlog.Log, host Host) *Node {
 	n := &Node{
-		cfg: cfg, log: cfg.Log, host: host, life: life, ctx: life.Context(), store: records, wal: log, elections: newElections(cfg),
-		leaderChanges: lifetime.NewChanges(), proposals: newProposals(), topics: newTopicHub(), checkNow: lifetime.NewFlag(),
+		cfg:           cfg,
+		log:           cfg.Log,
+		host:          host,
+		life:          life,
+		ctx:           life.Context(),
+		store:         records,
+		wal:           log,
+		elections:     newElections(cfg),
+		leaderChanges: lifetime.NewChanges(),
+		proposals:     newProposals(),
+		topics:        newTopicHub(),
+		checkNow:      lifetime.NewFlag(),
 	}
-	n.cached = newCachedLog(log, &n.news)
+
+	n.cached = newCachedLog(log, &n.notifier)
 	return n
 }
 
-// Prepare checks that log, database and snapshot marker fit together, and that this node may serve the desk.
+// Prepare checks that the log, database and snapshot marker are consistent, and validates
+// membership and feature level.
 func (n *Node) Prepare() (err error) {
-	if n.snaps, err = snapshot.Open(n.cfg.Dir, n.store); err != nil {
+	n.snaps, err = snapshot.Open(n.cfg.Dir, n.store)
+	if err != nil {
 		return err
 	}
-	if err := n.beginRestored(); err != nil {
+	if err := n.bootstrapRestored(); err != nil {
 		return err
 	}
-	return errors.Join(n.checkFit(n.snaps.Newest()), n.checkMembers(), n.checkLevel())
+	return errors.Join(n.checkConsistency(n.snaps.Newest()), n.checkMembers(), n.checkLevel())
 }
 
 // Connect sets the port to the other nodes.
@@ -114,9 +129,10 @@ func (n *Node) Start() error {
 	conf := n.cfg.raft(n.Alone())
 	conf.NoSnapshotRestoreOnStart = newest == nil || n.store.Applied().Index >= newest.Applied
 	trans := n.transport(conf)
-	if err := n.noteSeq(n.Read); err != nil {
+	if err := n.loadCursor(n.Read); err != nil {
 		return err
 	}
+
 	exists, err := raft.HasExistingState(n.cached, n.wal, n.snaps)
 	if err == nil && !exists && !n.cfg.Joined {
 		err = raft.BootstrapCluster(conf, n.cached, n.wal, n.snaps, trans, n.cfg.servers())
@@ -124,16 +140,22 @@ func (n *Node) Start() error {
 	if err != nil {
 		return fmt.Errorf("the log in %s: %w", n.cfg.Dir, err)
 	}
+
 	n.raft, err = raft.NewRaft(conf, &stateMachine{n}, n.cached, n.wal, n.snaps, trans)
 	if err != nil {
 		return fmt.Errorf("start from the log in %s: %w", n.cfg.Dir, err)
 	}
-	n.end = sync.OnceValue(n.raft.Shutdown) // raft's own second call waits for nothing
-	n.elections.raft, n.elections.trans, n.elections.send, n.elections.reload = n.raft, trans, n.Hint, n.reload
+
+	n.shutdownRaft = sync.OnceValue(n.raft.Shutdown) // a second raft.Shutdown would not wait
+	n.elections.raft = n.raft
+	n.elections.trans = trans
+	n.elections.send = n.Hint
+	n.elections.reload = n.reload
 	return nil
 }
 
-// reload changes some of raft's settings. Raft replaces all of them at once, so two changes must not overlap.
+// reload changes some of raft's settings. Raft replaces all of them at once, so two changes must
+// not overlap.
 func (n *Node) reload(change func(*raft.ReloadableConfig)) error {
 	n.reloading.Lock()
 	defer n.reloading.Unlock()
@@ -142,7 +164,7 @@ func (n *Node) reload(change func(*raft.ReloadableConfig)) error {
 	return n.raft.ReloadConfig(c)
 }
 
-// Run starts the goroutines that run beside raft.
+// Run starts the node's background goroutines.
 func (n *Node) Run() {
 	n.life.Go(n.trackLeader)
 	n.life.Go(func() { n.elections.run(n.ctx) })
@@ -151,19 +173,25 @@ func (n *Node) Run() {
 	n.life.Go(n.watchReserve)
 }
 
-// transportTimeout is the time limit for an exchange between the rafts of two nodes.
+// transportTimeout is the timeout of a Raft RPC.
 const transportTimeout = 5 * time.Second
 
-// transport returns raft's transport to the other nodes. On a single node without a port, it reaches nobody.
+// transport creates the Raft transport. A standalone node gets an unconnected in-memory one.
 func (n *Node) transport(conf *raft.Config) raft.Transport {
 	if n.port == nil {
 		_, t := raft.NewInmemTransport(raft.ServerAddress(n.cfg.ID))
 		n.trans = t
 		return t
 	}
-	t := &transport{news: &n.news, NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: n.port.Raft(), MaxPool: 3, Timeout: transportTimeout, Logger: conf.Logger, MsgpackUseNewTimeFormat: true,
+
+	t := &transport{notifier: &n.notifier, NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+		Stream:                  n.port.Raft(),
+		MaxPool:                 3,
+		Timeout:                 transportTimeout,
+		Logger:                  conf.Logger,
+		MsgpackUseNewTimeFormat: true,
 	})}
+
 	n.trans = t
 	return t
 }
@@ -171,8 +199,8 @@ func (n *Node) transport(conf *raft.Config) raft.Transport {
 // Commands returns how many commands this node has applied since its start.
 func (n *Node) Commands() uint64 { return n.entries.Load() }
 
-// noteSeq reads the seq of the last event in the records.
-func (n *Node) noteSeq(view func(context.Context, func(desk.Source) error) error) error {
+// loadCursor initializes seq and the event cache from the database.
+func (n *Node) loadCursor(view func(context.Context, func(desk.Source) error) error) error {
 	return view(context.Background(), func(src desk.Source) error {
 		at := desk.CurrentCursor(src)
 		n.seq.Store(at.Seq)
@@ -181,22 +209,25 @@ func (n *Node) noteSeq(view func(context.Context, func(desk.Source) error) error
 	})
 }
 
-// Silence shuts raft down without waiting for it. Proposals that it doesn't get to are returned. A leader whose disk hangs can't be
-// shut down and keeps sending heartbeats, so its port has to be closed as well.
+// Silence starts Raft's shutdown without waiting for it. Pending proposals fail. A leader with a
+// hung disk keeps sending heartbeats regardless, so the caller must also close the peer port.
 func (n *Node) Silence() {
-	n.news.end()
-	n.end()
+	n.notifier.close()
+	n.shutdownRaft()
 }
 
-// Shutdown shuts raft down. It doesn't wait for ever, because a hanging disk could block raft. Pipelines that are stuck end sooner.
+// Shutdown stops Raft. It gives up after a timeout, because a hung disk can block Raft forever. The
+// timeout is long enough for stuck pipelines to close themselves.
 func (n *Node) Shutdown() error {
 	if n.raft == nil {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), transportTimeout+2*time.Second)
 	defer cancel()
-	n.news.end()
-	err := Await(ctx, n.end())
+
+	n.notifier.close()
+	err := Await(ctx, n.shutdownRaft())
 	if ctx.Err() != nil {
 		n.log.Warn("raft does not end; it is left")
 		return nil
@@ -212,8 +243,8 @@ func (n *Node) Disconnect() error {
 	return n.trans.Close()
 }
 
-// Close releases what is left after all goroutines have ended. It reports whether raft ran, in which case the log was closed
-// cleanly.
+// Close releases what is left after all goroutines have ended. It reports whether raft ran, in
+// which case the log was closed cleanly.
 func (n *Node) Close() (ran bool) {
 	if n.snaps != nil {
 		n.snaps.Close()
@@ -230,10 +261,11 @@ func (n *Node) Snapshots() *snapshot.Store { return n.snaps }
 // Level returns the desk's feature level, as applied here.
 func (n *Node) Level() uint64 { return n.level.Load() }
 
-// Copies returns how many copies of the database this node has installed since its start.
-func (n *Node) Copies() uint64 { return n.copies.Load() }
+// Copies returns the number of snapshots installed since startup.
+func (n *Node) Copies() uint64 { return n.installs.Load() }
 
-// Hint sends a message to all other nodes, which may not arrive. It never blocks.
+// Hint broadcasts an ephemeral message to the other nodes. Delivery is best effort, and it never
+// blocks.
 func (n *Node) Hint(h wire.Hint) error {
 	if n.port == nil {
 		return wire.CheckHint(h)
@@ -241,12 +273,13 @@ func (n *Node) Hint(h wire.Hint) error {
 	return n.port.Hint(h)
 }
 
-// HandleHint handles a hint from another node if it is about digests or elections, and reports whether it was.
+// HandleHint handles a hint from another node if it is about digests or elections, and reports
+// whether it was.
 func (n *Node) HandleHint(from string, h wire.Hint) bool {
 	switch h.Kind {
-	case digestQuestion:
+	case digestRequestHint:
 		n.reportDigest(h.Data)
-	case digestAnswer:
+	case digestReportHint:
 		n.digests.receive(from, h.Data)
 	case deposedHint, falseAlarmHint:
 		n.elections.receive(from, h)

@@ -13,27 +13,33 @@ import (
 	"refdesk/cluster/store"
 )
 
-// checkFit refuses a log, a database and a snapshot marker that don't belong together: one of them was lost, replaced or is older.
-func (n *Node) checkFit(newest *snapshot.Marker) error {
+// checkConsistency fails if the log, database and snapshot marker do not match, because one of them
+// was lost, replaced or rolled back.
+func (n *Node) checkConsistency(newest *snapshot.Marker) error {
 	last, err := n.wal.LastIndex()
 	if err != nil {
 		return fmt.Errorf("the log in %s: %w", n.wal.Dir(), err)
 	}
+
 	applied := n.store.Applied()
 	if newest != nil && newest.Copy == "" && applied.Index < newest.Applied {
 		return fmt.Errorf("the database in %s is lost or too old: it ends at entry %d, before %d, which it once held; %s",
 			n.cfg.Dir, applied.Index, newest.Applied, raftlog.Rejoin)
 	}
+
 	if newest != nil && last < newest.Index {
-		// A copy was received. Raft drops the log then, since it must have no gaps, but may have had no time to.
+		// Raft clears the log after receiving a snapshot, to avoid a gap, but the node may have
+		// crashed before that.
 		if err := n.wal.Drop(last); err != nil {
 			return err
 		}
 		last = newest.Index
 	}
-	if err := n.mendMarker(newest, applied); err != nil {
+
+	if err := n.repairMarker(newest, applied); err != nil {
 		return err
 	}
+
 	term, err := n.wal.Term()
 	if err != nil {
 		return fmt.Errorf("the log in %s: %w", n.wal.Dir(), err)
@@ -46,12 +52,13 @@ func (n *Node) checkFit(newest *snapshot.Marker) error {
 		return fmt.Errorf("the log in %s is lost or cut off: it ends at entry %d of term %d, and the database has entry %d of term %d; %s",
 			n.cfg.Dir, last, term, applied.Index, applied.Term, raftlog.Rejoin)
 	}
+
 	return n.wal.Check(min(applied.Index, newest.End()))
 }
 
-// mendMarker creates a new marker of the database if the log starts after the existing one, because raft reads the log from its
-// snapshot on. It refuses a database that ends before the log starts.
-func (n *Node) mendMarker(newest *snapshot.Marker, applied store.Applied) error {
+// repairMarker writes a new snapshot marker if there is a gap between the current one and the log,
+// because Raft replays from its snapshot. It fails if the database also ends before the log starts.
+func (n *Node) repairMarker(newest *snapshot.Marker, applied store.Applied) error {
 	first, err := n.wal.FirstIndex()
 	if err != nil {
 		return fmt.Errorf("the log in %s: %w", n.wal.Dir(), err)
@@ -62,19 +69,27 @@ func (n *Node) mendMarker(newest *snapshot.Marker, applied store.Applied) error 
 	if applied.Index+1 < first || applied.ConfigIndex == 0 {
 		return fmt.Errorf("the log in %s begins at entry %d, and the database ends at %d; %s", n.cfg.Dir, first, applied.Index, raftlog.Rejoin)
 	}
+
 	return n.snaps.Keep(&snapshot.Marker{
-		Version: snapshot.Version, ID: fmt.Sprintf("mended-%d", applied.Index), Index: applied.Index, Term: applied.Term, Applied: applied.Index,
-		Config: raft.DecodeConfiguration(applied.Config), ConfigIndex: applied.ConfigIndex,
+		Version:     snapshot.Version,
+		ID:          fmt.Sprintf("mended-%d", applied.Index),
+		Index:       applied.Index,
+		Term:        applied.Term,
+		Applied:     applied.Index,
+		Config:      raft.DecodeConfiguration(applied.Config),
+		ConfigIndex: applied.ConfigIndex,
 	})
 }
 
-// beginRestored creates the log of a restored desk. The log starts after an entry that nobody has, so that nodes that join get a
-// copy of the records, which are in no log. If it is interrupted, the next start repeats it.
-func (n *Node) beginRestored() error {
+// bootstrapRestored initializes Raft for a restored desk. The restored records are in no log, so it
+// writes a snapshot marker at index 1, which forces joining nodes to install a snapshot. If it is
+// interrupted, the next start repeats it.
+func (n *Node) bootstrapRestored() error {
 	last, err := n.wal.LastIndex()
 	if err != nil {
 		return fmt.Errorf("the log in %s: %w", n.wal.Dir(), err)
 	}
+
 	at, err := Get(n.ctx, n, desk.CurrentCursor)
 	if err != nil {
 		return err
@@ -85,9 +100,11 @@ func (n *Node) beginRestored() error {
 	if !n.Alone() {
 		return fmt.Errorf("the desk in %s was restored and starts as one node; take cluster.peers out of its configuration, and let other nodes join it", n.cfg.Dir)
 	}
+
 	if err := n.wal.SetTerm(1); err != nil {
 		return err
 	}
+
 	return n.snaps.Keep(&snapshot.Marker{
 		Version: snapshot.Version, ID: "restored", Index: 1, Term: 1,
 		Config: n.cfg.servers(), ConfigIndex: 1,

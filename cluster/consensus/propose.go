@@ -17,10 +17,11 @@ import (
 	"refdesk/cluster/wire"
 )
 
-// This file follows a command through the leader, from top to bottom. Three goroutines take turns: the caller's queues it and waits
-// (propose), the leader's appends it to the log (appendBatches), and raft's applies it and wakes the caller (answer).
+// This file follows a command through the leader, from top to bottom. Three goroutines take turns:
+// the caller's queues it and waits (propose), the leader's appends it to the log (appendBatches),
+// and raft's applies it and wakes the caller (answer).
 
-// proposal is a command on its way through the log.
+// proposal is a command waiting to be committed and applied.
 type proposal struct {
 	request desk.Request
 	applied chan struct{} // closed when result is set
@@ -31,15 +32,15 @@ func newProposal(r desk.Request) *proposal {
 	return &proposal{request: r, applied: make(chan struct{})}
 }
 
-// proposals holds the commands that are on their way. Each is first queued, and then appended.
+// proposals tracks the commands in flight. Each is first queued and then appended.
 type proposals struct {
-	nonce   [8]byte       // tells this process's log entries from those of others
+	nonce   [8]byte       // distinguishes this process's log entries
 	arrived lifetime.Flag // something was queued
 
 	mu       sync.Mutex
 	queued   []*proposal
-	appended map[string]*proposal // by the mark on their log entries
-	marks    uint64               // how many have been given out
+	appended map[string]*proposal // by proposal ID
+	lastID   uint64
 }
 
 func newProposals() *proposals {
@@ -55,9 +56,11 @@ func (n *Node) propose(ctx context.Context, l *Leadership, r desk.Request) (resu
 	} else if refuse {
 		return result{refusal: diskFull()}, wire.Done
 	}
+
 	if desk.RequiredLevel(r.Command) > n.level.Load() {
 		return result{refusal: olderNodes()}, wire.Done
 	}
+
 	p := n.proposals.queue(r)
 	select {
 	case <-p.applied:
@@ -66,6 +69,7 @@ func (n *Node) propose(ctx context.Context, l *Leadership, r desk.Request) (resu
 	case <-ctx.Done():
 	case <-n.life.Failed():
 	}
+
 	if n.proposals.withdraw(p) {
 		return result{}, wire.NotInLog
 	}
@@ -82,7 +86,8 @@ func (ps *proposals) queue(r desk.Request) *proposal {
 	return p
 }
 
-// withdraw removes a command that is still queued, and reports whether it was. If not, the command may be in the log.
+// withdraw removes a command that is still queued, and reports whether it was. If not, the command
+// may be in the log.
 func (ps *proposals) withdraw(p *proposal) bool {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
@@ -93,73 +98,79 @@ func (ps *proposals) withdraw(p *proposal) bool {
 	return i >= 0
 }
 
-// Each append costs a sync, a round of messages and a transaction on every node, whether it holds one entry or a hundred. So
-// commands enter the log in batches: those that arrive while a batch is on its way wait until it has been applied here. On a quiet
-// desk nobody waits; on a busy one the batches grow until the nodes keep up.
+// Commands are appended in batches (group commit), because each append costs an fsync, a round trip
+// and a transaction on every node regardless of its size. Commands that arrive while a batch is in
+// flight wait until it is applied. An idle cluster adds no delay; under load, batches grow until
+// the nodes keep up.
 const (
-	batchEvery = 8 * time.Millisecond  // between two batches, if there is more than one command
-	batchWait  = 25 * time.Millisecond // how long a batch waits at most for the one before it
+	batchInterval = 8 * time.Millisecond  // minimum spacing after a batch of several commands
+	maxBatchWait  = 25 * time.Millisecond // longest wait for the previous batch
 )
 
-// appendBatches stamps the queued commands and appends them to the log, batch by batch, as long as this node leads. No other
-// goroutine stamps commands, so time never goes back in the log.
+// appendBatches stamps the queued commands and appends them to the log, batch by batch, as long as
+// this node leads. No other goroutine stamps commands, so time never goes back in the log.
 func (n *Node) appendBatches(l *Leadership) {
 	for l.ctx.Err() == nil {
 		batch := n.proposals.nextBatch(l.ctx)
 		if len(batch) == 0 {
 			continue
 		}
+
 		began := time.Now()
 		for _, p := range batch {
 			frame := wire.AppendEnvelope(nil, desk.Envelope{Request: p.request, Stamp: l.Now()})
-			n.raft.ApplyLog(raft.Log{Data: frame, Extensions: n.proposals.mark(p)}, 0)
+			n.raft.ApplyLog(raft.Log{Data: frame, Extensions: n.proposals.register(p)}, 0)
 		}
+
 		select {
 		case <-batch[len(batch)-1].applied:
-		case <-time.After(batchWait):
+		case <-time.After(maxBatchWait):
 		case <-l.ctx.Done():
 		}
+
 		if len(batch) > 1 {
-			lifetime.Sleep(l.ctx, batchEvery-time.Since(began))
+			lifetime.Sleep(l.ctx, batchInterval-time.Since(began))
 		}
 	}
 }
 
-// nextBatch waits until something is queued, and takes all of it. The batch is empty if that was withdrawn, or if ctx ends.
+// nextBatch waits for proposals and drains the queue. The batch is empty if they were withdrawn or
+// ctx is done.
 func (ps *proposals) nextBatch(ctx context.Context) (batch []*proposal) {
 	if !lifetime.Wait(ctx, ps.arrived) {
 		return nil
 	}
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
-	batch, ps.queued = ps.queued, nil
+	batch = ps.queued
+	ps.queued = nil
 	return batch
 }
 
-// mark returns the mark for a proposal's log entry, by which answer finds it again. Raft's own futures wouldn't do, because those
-// that are queued when raft shuts down are never answered.
-func (ps *proposals) mark(p *proposal) []byte {
+// register returns an ID to store in the proposal's log entry, by which answer finds it. Raft's
+// futures cannot be used, because those queued at shutdown never resolve.
+func (ps *proposals) register(p *proposal) []byte {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
-	ps.marks++
-	mark := binary.BigEndian.AppendUint64(ps.nonce[:], ps.marks)
-	ps.appended[string(mark)] = p
-	return mark
+	ps.lastID++
+	id := binary.BigEndian.AppendUint64(ps.nonce[:], ps.lastID)
+	ps.appended[string(id)] = p
+	return id
 }
 
-// answer wakes those who wait for the entry with a mark, if it was proposed here. Raft has copied the entry to a majority by now,
-// and stateMachine.ApplyBatch has applied it.
-func (ps *proposals) answer(mark []byte, r result) {
+// answer delivers the result of an applied entry to its proposer, if that is in this process.
+func (ps *proposals) answer(id []byte, r result) {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
-	if p := ps.appended[string(mark)]; p != nil {
-		delete(ps.appended, string(mark))
+	if p := ps.appended[string(id)]; p != nil {
+		delete(ps.appended, string(id))
 		p.result = r
 		close(p.applied)
 	}
 }
 
-// abandon forgets what was appended and not answered, when a leadership is over. The next leader may drop those entries.
+// abandon drops the unanswered proposals when leadership changes, since the next leader may discard
+// their entries.
 func (ps *proposals) abandon() {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()

@@ -14,21 +14,25 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// purgeTime is the time limit of a purge whose context has no deadline.
-const purgeTime = 30 * time.Second
+// purgeTimeout is the time limit of a purge whose context has no deadline.
+const purgeTimeout = 30 * time.Second
 
-// Purge makes everything unreadable on this node that was erased so far: it truncates the database's write-ahead log, removes all
-// entries from the raft log, and destroys the keys of what was in it. It needs a majority, for one entry.
+// Purge makes erased data unrecoverable on this node. It truncates the Raft log, destroys the keys
+// of its entries and truncates SQLite's WAL. It commits one entry, so it needs a quorum.
 func (n *Node) Purge(ctx context.Context) error {
-	ctx, cancel := lifetime.DefaultTimeout(ctx, purgeTime)
+	ctx, cancel := lifetime.DefaultTimeout(ctx, purgeTimeout)
 	defer cancel()
+
 	n.purging.Lock()
 	defer n.purging.Unlock()
-	// A single entry that stays in the log would keep the old key, and with it all that the key opens.
+
+	// Every entry under the old key must go, or the key would be kept and could decrypt the others.
 	until := max(n.wal.NewKey(), n.raft.LastIndex())
-	if _, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: &desk.Expire{}}); err != nil { // there has to be something new for a snapshot
+	// Raft only takes a snapshot if there is a new entry.
+	if _, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: &desk.Expire{}}); err != nil {
 		return fmt.Errorf("purge the log: %w", err)
 	}
+
 	trailing := n.raft.ReloadableConfig().TrailingLogs
 	if err := n.reload(func(c *raft.ReloadableConfig) { c.TrailingLogs = 0 }); err != nil {
 		return fmt.Errorf("purge the log: %w", err)
@@ -38,6 +42,7 @@ func (n *Node) Purge(ctx context.Context) error {
 			n.log.Error("the log is kept too short", "err", err)
 		}
 	}()
+
 	for {
 		err := Await(ctx, n.raft.Snapshot())
 		if err != nil && !errors.Is(err, raft.ErrNothingNewToSnapshot) {
@@ -50,5 +55,6 @@ func (n *Node) Purge(ctx context.Context) error {
 			return fmt.Errorf("purge the log: %w", errors.Join(ctx.Err(), err))
 		}
 	}
+
 	return n.store.TruncateLog(ctx)
 }

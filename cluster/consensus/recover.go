@@ -22,51 +22,60 @@ import (
 	"refdesk/cluster/store"
 )
 
-// recovery records that this node was made the whole desk by force, until its records say so.
-type recovery struct {
-	ID string // of this recovery, so that it is done only once
+// recoveryMarker is the content of recover.json, which exists from a forced recovery until
+// FinishRecovery has committed it.
+type recoveryMarker struct {
+	ID string // idempotency key
 }
 
 func recoveryFile(dir string) string { return filepath.Join(dir, "recover.json") }
 
-// Recovery says what a forced recovery does, or would do.
+// Recovery describes the effect of a forced recovery.
 type Recovery struct {
 	ID      string
-	Lost    []string // the nodes that would be removed for ever
+	Lost    []string // nodes to be removed permanently
 	Last    uint64   // the last entry of this node's log
 	Applied uint64
 }
 
-// Recover examines the data of a stopped node and, with force, makes that node the whole desk, for when a majority is lost for
-// ever. Whatever only the other nodes had is lost. key is desk.key, and older are the desk's previous keys.
+// Recover turns a stopped node into a single-node cluster after a permanent loss of quorum. Entries
+// that only the other nodes had are lost. Without force, it only reports what it would do. key is
+// desk.key, and older holds the previous keys.
 func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recovery, err error) {
 	if _, err := os.Stat(filepath.Join(dir, "log")); err != nil {
 		return r, fmt.Errorf("there is no desk in %s: %w", dir, err)
 	}
+
 	s, err := store.Open(dir)
 	if err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	w, err := raftlog.Open(raftlog.Options{Dir: dir, Key: key, Older: older, Log: slog.New(slog.DiscardHandler)}, func(error) {}) // each call returns its error as well
+
+	options := raftlog.Options{Dir: dir, Key: key, Older: older, Log: slog.New(slog.DiscardHandler)}
+	w, err := raftlog.Open(options, func(error) {}) // failures are also returned by each call
 	if err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, w.Close(err == nil)) }()
-	last, term, conf, err := lastOf(w, s)
+
+	last, term, conf, err := readRaftState(w, s)
 	if err != nil {
 		return r, fmt.Errorf("the log in %s: %w", dir, err)
 	}
-	marks, err := snapshot.Open(dir, s)
+
+	snapshots, err := snapshot.Open(dir, s)
 	if err != nil {
 		return r, err
 	}
-	defer marks.Close()
-	if m := marks.Newest(); m != nil && m.Copy != "" {
+	defer snapshots.Close()
+
+	if m := snapshots.Newest(); m != nil && m.Copy != "" {
 		return r, errors.New("this node was receiving a copy of the desk when it stopped; start it once, stop it, then try again")
 	} else if m != nil {
 		last = max(last, m.Index)
 	}
+
 	r = Recovery{ID: id, Last: last, Applied: s.Applied().Index}
 	found := false
 	for _, x := range conf.Servers {
@@ -76,6 +85,7 @@ func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recover
 			r.Lost = append(r.Lost, string(x.ID))
 		}
 	}
+
 	slices.Sort(r.Lost)
 	switch {
 	case !found:
@@ -85,22 +95,27 @@ func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recover
 	case !force:
 		return r, nil
 	}
+
 	return r, recoverLog(dir, id, w, last, term)
 }
 
-// lastOf returns the last entry of the log, the highest term, and the members from the newest entry that lists them.
-func lastOf(w *raftlog.Log, s *store.Store) (last, term uint64, conf raft.Configuration, err error) {
+// readRaftState returns the last log index, the current term and the latest configuration.
+func readRaftState(w *raftlog.Log, s *store.Store) (last, term uint64, conf raft.Configuration, err error) {
 	a := s.Applied()
 	if a.ConfigIndex > 0 {
 		conf = raft.DecodeConfiguration(a.Config)
 	}
+
 	first, last, err := w.Bounds()
 	if err != nil {
 		return 0, 0, conf, err
 	}
-	if term, err = w.Term(); err != nil {
+
+	term, err = w.Term()
+	if err != nil {
 		return 0, 0, conf, err
 	}
+
 	for i := max(first, a.ConfigIndex+1); i <= last && i > 0; i++ {
 		var l raft.Log
 		if err = w.GetLog(i, &l); err != nil {
@@ -110,50 +125,64 @@ func lastOf(w *raftlog.Log, s *store.Store) (last, term uint64, conf raft.Config
 			conf = raft.DecodeConfiguration(l.Data)
 		}
 	}
+
 	if last < a.Index {
 		return 0, 0, conf, fmt.Errorf("it ends at entry %d, and the database has entry %d", last, a.Index)
 	}
 	return last, term, conf, nil
 }
 
-// recoverLog appends an entry that makes this node the only member. Raft uses the newest such entry, committed or not, so the node
-// elects itself and commits everything it has.
+// recoverLog appends an entry that makes this node the only member. Raft uses the newest such
+// entry, committed or not, so the node elects itself and commits everything it has.
 func recoverLog(dir, id string, w *raftlog.Log, last, term uint64) error {
-	note, err := json.Marshal(recovery{ID: rand.Text()})
+	marker, err := json.Marshal(recoveryMarker{ID: rand.Text()})
 	if err != nil {
 		return err
 	}
-	if err := disk.WriteFile(recoveryFile(dir), note, 0o600); err != nil {
+	if err := disk.WriteFile(recoveryFile(dir), marker, 0o600); err != nil {
 		return fmt.Errorf("note the recovery: %w", err)
 	}
-	// A term of its own: whatever the lost nodes may have at this index is another entry.
+
+	// Use a new term, so that this entry cannot match one that a lost node has at the same index.
 	if err := w.SetTerm(term + 1); err != nil {
 		return fmt.Errorf("write the term: %w", err)
 	}
+
 	alone := raft.Configuration{Servers: []raft.Server{{ID: raft.ServerID(id), Address: raft.ServerAddress(id)}}}
-	err = w.StoreLogs([]*raft.Log{{Index: last + 1, Term: term + 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(alone)}})
+	err = w.StoreLogs([]*raft.Log{{
+		Index: last + 1,
+		Term:  term + 1,
+		Type:  raft.LogConfiguration,
+		Data:  raft.EncodeConfiguration(alone),
+	}})
 	if err != nil {
 		return fmt.Errorf("write the log: %w", err)
 	}
+
 	return nil
 }
 
-// FinishRecovery records that this node is the whole desk now.
+// FinishRecovery commits RecoverDesk if a forced recovery is pending.
 func (n *Node) FinishRecovery(l *Leadership) {
 	file := recoveryFile(n.cfg.Dir)
 	data, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return
 	}
-	var note recovery
+
+	var marker recoveryMarker
 	if err == nil {
-		err = json.Unmarshal(data, &note)
+		err = json.Unmarshal(data, &marker)
 	}
+
 	if err == nil {
 		_, err = n.Do(l.ctx, desk.Request{
-			Actor: n.Self(), Key: desk.Key{Kind: desk.KeyAdmin, Principal: "recover", ID: note.ID}, Command: &desk.RecoverDesk{Keep: n.cfg.ID},
+			Actor:   n.Self(),
+			Key:     desk.Key{Kind: desk.KeyAdmin, Principal: "recover", ID: marker.ID},
+			Command: &desk.RecoverDesk{Keep: n.cfg.ID},
 		})
 	}
+
 	if err == nil {
 		err = os.Remove(file)
 	}

@@ -15,7 +15,7 @@ import (
 	"refdesk/cluster/wire"
 )
 
-// stateMachine is the desk's records as raft sees them. Raft calls it from one goroutine.
+// stateMachine implements raft.FSM on the SQLite store. Raft calls it from one goroutine.
 type stateMachine struct{ n *Node }
 
 var _ raft.BatchingFSM = (*stateMachine)(nil)
@@ -30,25 +30,29 @@ type result struct {
 // Apply implements raft.FSM. Raft calls ApplyBatch instead.
 func (m *stateMachine) Apply(l *raft.Log) any { return m.ApplyBatch([]*raft.Log{l})[0] }
 
-// ApplyBatch applies several entries in one transaction, together with the index of the last one. It skips entries that the
-// database contains already: after a start, raft begins at the newest marker, which is older than the database.
+// ApplyBatch applies several entries in one transaction, together with the index of the last one.
+// It skips entries that the database contains already: after a start, raft begins at the newest
+// marker, which is older than the database.
 func (m *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 	out := make([]any, len(logs)) // raft's futures are not used
-	m.n.news.announce()
+	m.n.notifier.notify()
 	done := m.n.store.Applied().Index
 	if m.n.life.HasFailed() || logs[len(logs)-1].Index <= done {
 		return out
 	}
+
 	results := make([]result, len(logs))
 	events, err := m.apply(logs, done, results)
 	if err != nil {
 		m.n.life.Fail(err)
 		return out
 	}
+
 	m.publish(events, len(logs))
 	if slices.ContainsFunc(results, func(r result) bool { return r.refusal != nil }) {
 		m.n.host.Refused()
 	}
+
 	for i, l := range logs {
 		m.n.proposals.answer(l.Extensions, results[i])
 	}
@@ -62,95 +66,108 @@ func (m *stateMachine) apply(logs []*raft.Log, done uint64, results []result) ([
 		return nil, err
 	}
 	defer tx.Rollback()
+
 	var events []desk.Event
 	for i, l := range logs {
 		if l.Index <= done {
 			continue
 		}
+
 		switch l.Type {
 		case raft.LogConfiguration:
 			tx.SetConfig(l.Index, l.Data)
 		case raft.LogCommand:
 			r, more, err := applyOne(tx, l)
 			if err == nil {
-				err = m.n.checkRaise(more)
+				err = m.n.checkLevelRaise(more)
 			}
 			if err != nil {
 				return nil, fmt.Errorf("log entry %d: %w", l.Index, err)
 			}
+
 			results[i] = r
 			events = append(events, more...)
 		}
+
 		tx.SetApplied(l.Index, l.Term)
 	}
+
 	return events, tx.Commit()
 }
 
-// applyOne applies a log entry. An error means that the node can't continue. New leaders append an entry without data to learn that
-// everything before it is applied.
+// applyOne applies a log entry. An error is fatal to the node. An empty entry is a new leader's
+// barrier.
 func applyOne(tx *store.Tx, l *raft.Log) (result, []desk.Event, error) {
 	if len(l.Data) == 0 {
 		return result{term: l.Term}, nil, nil
 	}
+
 	env, err := wire.ParseEnvelope(l.Data)
 	if err != nil {
 		return result{}, nil, err
 	}
+
 	env.Term = l.Term
 	reply, events, err := desk.Apply(tx, env)
-	refusal, refused := err.(*desk.Error) // one that is wrapped has failed the transaction
+	refusal, refused := err.(*desk.Error) // not errors.As: a wrapped one means that the transaction failed
 	if err != nil && !refused {
 		return result{}, nil, err
 	}
 	return result{reply: reply, refusal: refusal, term: l.Term}, events, nil
 }
 
-// publish passes the events on and wakes the followers.
+// publish passes the events to the host and wakes the subscribers.
 func (m *stateMachine) publish(events []desk.Event, entries int) {
 	m.n.entries.Add(uint64(entries))
 	if len(events) > 0 {
 		m.n.seq.Store(events[len(events)-1].Seq)
 	}
+
 	for _, e := range events {
 		if e.Kind == desk.LevelRaised {
 			m.n.level.Store(e.N)
 		}
 		m.n.host.Applied(e)
 	}
+
 	m.n.recent.add(events)
 	m.n.topics.notify(events)
 }
 
-// Snapshot prepares a marker: the database itself is the snapshot. Entries from here on are encrypted with another key, so that the
-// previous keys can be destroyed when the log is truncated.
+// Snapshot prepares a marker: the database itself is the snapshot. Entries from here on are
+// encrypted with another key, so that the previous keys can be destroyed when the log is truncated.
 func (m *stateMachine) Snapshot() (raft.FSMSnapshot, error) {
 	m.n.wal.NewKey()
 	return m.n.snaps.Take(), nil
 }
 
-// Restore installs a copy of the database that another node has sent, unless this node has more.
+// Restore installs a snapshot received from the leader, unless the local database is newer.
 func (m *stateMachine) Restore(from io.ReadCloser) error {
 	path, ok := snapshot.ReceivedCopy(from)
 	if !ok {
 		return fmt.Errorf("cluster: a copy can't be read from a %T", from)
 	}
+
 	installed, err := m.n.store.Install(path)
 	if err != nil {
 		err = fmt.Errorf("install the copy received: %w", err)
 		m.n.life.Fail(err)
 		return err
 	}
+
 	if installed {
-		m.n.copies.Add(1)
+		m.n.installs.Add(1)
 	}
+
 	m.n.log.Info("received a copy of the desk", "index", m.n.store.Applied().Index, "installed", installed)
-	err = m.n.noteSeq(m.n.store.View)
-	if level := m.n.checkLevel(); err == nil && level != nil {
-		err = level
-		if m.n.ctx.Err() == nil { // else the node is being closed, which is no failure
+	err = m.n.loadCursor(m.n.store.View)
+	if levelErr := m.n.checkLevel(); err == nil && levelErr != nil {
+		err = levelErr
+		if m.n.ctx.Err() == nil { // errors during shutdown are not failures
 			m.n.life.Fail(err)
 		}
 	}
+
 	m.n.host.Replaced()
 	m.n.topics.notifyAll()
 	return err

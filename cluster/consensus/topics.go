@@ -9,7 +9,8 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// topicHub wakes followers when events of their topic have been applied. Followers then read the events from the store.
+// topicHub wakes subscribers when events of their topic are applied. They then read the events
+// themselves.
 type topicHub struct {
 	mu      sync.Mutex
 	waiters map[desk.Topic]map[lifetime.Flag]struct{}
@@ -22,9 +23,11 @@ func (h *topicHub) subscribe(t desk.Topic) (wake lifetime.Flag, stop func()) {
 	wake = lifetime.NewFlag()
 	h.mu.Lock()
 	defer h.mu.Unlock()
+
 	if h.waiters[t] == nil {
 		h.waiters[t] = map[lifetime.Flag]struct{}{}
 	}
+
 	h.waiters[t][wake] = struct{}{}
 	return wake, func() {
 		h.mu.Lock()
@@ -36,28 +39,32 @@ func (h *topicHub) subscribe(t desk.Topic) (wake lifetime.Flag, stop func()) {
 	}
 }
 
-// notify wakes the followers of every topic that one of the events belongs to.
+// notify wakes the subscribers of each event's topics.
 func (h *topicHub) notify(events []desk.Event) {
 	if len(events) == 0 {
 		return
 	}
+
 	h.mu.Lock()
 	defer h.mu.Unlock()
+
 	h.wake(desk.TopicAll())
 	for _, e := range events {
 		if e.Chat != 0 {
 			h.wake(desk.TopicChat(e.Chat))
 		}
+
 		for _, a := range e.Audience.Staff {
 			h.wake(desk.TopicAccount(a))
 		}
+
 		for _, d := range e.Audience.Departments {
 			h.wake(desk.TopicDepartment(d))
 		}
 	}
 }
 
-// notifyAll wakes every follower, because the whole state may have changed.
+// notifyAll wakes every subscriber, after a snapshot install.
 func (h *topicHub) notifyAll() {
 	h.mu.Lock()
 	defer h.mu.Unlock()

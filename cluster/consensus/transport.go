@@ -9,15 +9,15 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// transport is raft's network transport, with pipelines that always end.
+// transport wraps raft.NetworkTransport to break a pipeline deadlock.
 //
-// In raft v1.7.3 the sender of a pipeline and the reader of its answers can deadlock: after an unsuccessful answer nobody reads the
-// next one, and a full pipeline accepts nothing more (netPipeline.AppendEntries). The follower then gets nothing more from this
-// leader, and the leader can't be shut down.
+// In raft v1.7.3, responses are no longer consumed after an unsuccessful one, so
+// netPipeline.AppendEntries blocks once the pipeline is full. Replication to that follower then
+// stops, and the leader cannot shut down.
 type transport struct {
 	*raft.NetworkTransport
-	news       *news
-	heartbeats sync.RWMutex // read-locked while one is handled
+	notifier   *logNotifier
+	heartbeats sync.RWMutex // read-locked by running heartbeat handlers
 }
 
 // SetHeartbeatHandler implements raft.Transport.
@@ -29,8 +29,8 @@ func (t *transport) SetHeartbeatHandler(handle func(raft.RPC)) {
 	})
 }
 
-// Close also waits for heartbeats that are being handled, unless a disk hangs. Raft's shutdown doesn't, and one that brings a new term
-// panics if the log has been closed meanwhile.
+// Close also waits for running heartbeat handlers, for up to transportTimeout. Raft's shutdown does
+// not, and a heartbeat with a new term panics if the log is already closed.
 func (t *transport) Close() error {
 	err := t.NetworkTransport.Close()
 	handled := make(chan struct{})
@@ -39,6 +39,7 @@ func (t *transport) Close() error {
 		defer t.heartbeats.Unlock()
 		close(handled)
 	}()
+
 	select {
 	case <-handled:
 	case <-time.After(transportTimeout):
@@ -52,40 +53,45 @@ func (t *transport) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddres
 	if err != nil {
 		return nil, err
 	}
-	return &pipeline{AppendPipeline: p, news: t.news}, nil
+	return &pipeline{AppendPipeline: p, notifier: t.notifier}, nil
 }
 
-// pipeline closes itself if nothing can be sent for as long as an answer may take. Raft continues without it.
+// pipeline closes itself if a send blocks for transportTimeout, and Raft then falls back to
+// unpipelined replication.
 //
-// A follower learns with the next append what is committed, so raft sends one every commitTimeout, although there is usually
-// nothing new. The pipeline skips these, because heartbeats already show that the leader is there. Its sender sleeps until there is
-// news, so that a quiet desk doesn't wake up a thousand times a second.
+// It also drops the empty appends that Raft sends every commitTimeout if the commit index is
+// unchanged; heartbeats already show that the leader is alive. It blocks until the log changes, so
+// that an idle cluster does not wake a thousand times a second.
 type pipeline struct {
 	raft.AppendPipeline
-	news      *news
-	seen      uint64 // how much news there was at the last append
+	notifier  *logNotifier
+	seen      uint64 // notification count at the last append
 	committed uint64 // the commit index that was sent last
-	told      time.Time
+	lastSent  time.Time
 }
 
-// tellAgain is how often an append is sent although there is nothing new.
-const tellAgain = time.Second
+// idleAppendInterval is how often an empty append is sent anyway.
+const idleAppendInterval = time.Second
 
 // AppendEntries implements raft.AppendPipeline. Raft calls it from one goroutine and ignores the future.
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
 	now := time.Now()
-	seen, next := p.news.since(p.seen)
+	seen, next := p.notifier.since(p.seen)
 	p.seen = seen
-	if rest := tellAgain - now.Sub(p.told); len(args.Entries) == 0 && args.LeaderCommitIndex == p.committed && rest > 0 {
+	remaining := idleAppendInterval - now.Sub(p.lastSent)
+	redundant := len(args.Entries) == 0 && args.LeaderCommitIndex == p.committed
+	if redundant && remaining > 0 {
 		if next != nil {
 			select {
 			case <-next:
-			case <-time.After(rest):
+			case <-time.After(remaining):
 			}
 		}
 		return nil, nil
 	}
-	p.committed, p.told = args.LeaderCommitIndex, now
+
+	p.committed = args.LeaderCommitIndex
+	p.lastSent = now
 	stuck := time.AfterFunc(transportTimeout, func() { _ = p.Close() })
 	defer stuck.Stop()
 	return p.AppendPipeline.AppendEntries(args, resp)

@@ -28,7 +28,7 @@ func (s *stuck) Close() error {
 
 func TestAStuckPipelineClosesItself(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := &pipeline{AppendPipeline: &stuck{closed: make(chan struct{})}, news: &news{}}
+		p := &pipeline{AppendPipeline: &stuck{closed: make(chan struct{})}, notifier: &logNotifier{}}
 		if _, err := p.AppendEntries(&raft.AppendEntriesRequest{}, nil); err != raft.ErrPipelineShutdown {
 			t.Errorf("it ended with %v", err)
 		}
@@ -46,10 +46,10 @@ func (s *sent) AppendEntries(*raft.AppendEntriesRequest, *raft.AppendEntriesResp
 	return nil, nil
 }
 
-func TestOnlyNewsIsSent(t *testing.T) {
+func TestPipelineSkipsRedundantAppends(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		to := &sent{}
-		p := &pipeline{AppendPipeline: to, news: &news{}}
+		p := &pipeline{AppendPipeline: to, notifier: &logNotifier{}}
 		entry := []*raft.Log{{Index: 7}}
 		for _, step := range []struct {
 			what    string
@@ -62,8 +62,8 @@ func TestOnlyNewsIsSent(t *testing.T) {
 			{what: "the same again", commit: 6},
 			{what: "an entry", entries: entry, commit: 6, sent: true},
 			{what: "that it is committed", commit: 7, sent: true},
-			{what: "the same again", commit: 7, after: tellAgain / 2},
-			{what: "the same after a while", commit: 7, after: tellAgain, sent: true},
+			{what: "the same again", commit: 7, after: idleAppendInterval / 2},
+			{what: "the same after a while", commit: 7, after: idleAppendInterval, sent: true},
 		} {
 			time.Sleep(step.after)
 			before := to.n
@@ -78,10 +78,10 @@ func TestOnlyNewsIsSent(t *testing.T) {
 }
 
 // A sender with nothing new to say sleeps until there is news or the node ends, and never misses any.
-func TestASenderSleepsUntilThereIsNews(t *testing.T) {
+func TestPipelineBlocksUntilLogChanges(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		n := &news{}
-		p := &pipeline{AppendPipeline: &sent{}, news: n}
+		n := &logNotifier{}
+		p := &pipeline{AppendPipeline: &sent{}, notifier: n}
 		took := func(what string, want time.Duration) {
 			t.Helper()
 			began := time.Now()
@@ -92,14 +92,15 @@ func TestASenderSleepsUntilThereIsNews(t *testing.T) {
 				t.Errorf("%s: %s, want %s", what, got, want)
 			}
 		}
-		p.told = time.Now()
+
+		p.lastSent = time.Now()
 		const soon = 10 * time.Millisecond
-		time.AfterFunc(soon, n.announce)
+		time.AfterFunc(soon, n.notify)
 		took("news while it sleeps", soon)
 		took("news since it looked", 0)
-		took("nothing", tellAgain-soon)
-		p.told = time.Now()
-		n.end()
+		took("nothing", idleAppendInterval-soon)
+		p.lastSent = time.Now()
+		n.close()
 		took("the end", 0)
 		took("after the end", 0)
 	})
