@@ -23,13 +23,15 @@ func TestChunks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		w := &Writer{Ctx: ctx, File: f}
 		piece := bytes.Repeat([]byte("refdesk "), 50_000)
 		for range 7 {
 			if n, err := w.Write(piece); n != len(piece) || err != nil {
-				t.Fatalf("%s: %d, %v", name, n, err)
+				t.Fatalf("%s: wrote %d bytes, %v, want %d", name, n, err, len(piece))
 			}
 		}
+
 		if err := errors.Join(SyncInChunks(ctx, f), f.Close()); err != nil {
 			t.Error(name, err)
 		}
@@ -57,27 +59,31 @@ func TestWriteBehind(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "growing")
 	ctx, end := context.WithCancel(t.Context())
-	came, done := make(chan int64), make(chan struct{})
+	came := make(chan int64)
+	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		writeBehind(ctx, path, func(_ context.Context, _ *os.File, at int64) { came <- at })
+		writeBehind(ctx, path, func(_ context.Context, _ *os.File, offset int64) { came <- offset })
 	}()
+
 	f, err := os.Create(path)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	next := int64(0)
 	for _, chunks := range []int{1, 3} {
-		if _, err := f.Write(make([]byte, chunks*chunk)); err != nil {
+		if _, err := f.Write(make([]byte, chunks*chunkSize)); err != nil {
 			t.Fatal(err)
 		}
 		for range chunks {
-			if at := <-came; at != next {
-				t.Errorf("chunk at %d, want %d", at, next)
+			if offset := <-came; offset != next {
+				t.Errorf("chunk at %d, want %d", offset, next)
 			}
-			next += chunk
+			next += chunkSize
 		}
 	}
+
 	end()
 	<-done
 	if err := f.Close(); err != nil {

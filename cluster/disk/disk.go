@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package disk offers what Go's library lacks: it makes directories durable, locks them, writes large files in chunks, and tells how much room is left.
+// Package disk provides file system helpers: directory fsync, locking, atomic writes, paced
+// writeback and free space.
 package disk
 
 import (
@@ -13,7 +14,8 @@ import (
 	"github.com/google/renameio/v2"
 )
 
-// SyncDir makes the entries of a directory durable: a file that was created, renamed or removed in it stays so after a power cut.
+// SyncDir makes the entries of a directory durable: a file that was created, renamed or removed in
+// it stays so after a power cut.
 func SyncDir(dir string) error {
 	d, err := os.Open(dir)
 	if err != nil {
@@ -25,7 +27,7 @@ func SyncDir(dir string) error {
 	return nil
 }
 
-// WriteFile replaces a file as a whole. When it returns, the new one stays after a power cut.
+// WriteFile replaces a file atomically and durably.
 func WriteFile(name string, data []byte, mode os.FileMode) error {
 	if err := renameio.WriteFile(name, data, mode, renameio.WithTempDir(filepath.Dir(name))); err != nil {
 		return err
@@ -33,7 +35,7 @@ func WriteFile(name string, data []byte, mode os.FileMode) error {
 	return SyncDir(filepath.Dir(name))
 }
 
-// Free returns how many bytes an ordinary user may still write to the disk of a directory.
+// Free returns the bytes available to unprivileged users on dir's file system.
 func Free(dir string) (int64, error) {
 	var s syscall.Statfs_t
 	if err := syscall.Statfs(dir, &s); err != nil {
@@ -47,17 +49,19 @@ func IsFull(err error) bool { return errors.Is(err, syscall.ENOSPC) || errors.Is
 
 // Empty removes everything in a directory. It goes on after an error.
 func Empty(dir string) error {
-	left, err := os.ReadDir(dir)
-	for _, e := range left {
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
 		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
 	}
 	return err
 }
 
-// Lock locks an open file or directory until Unlock, or until the process ends, however it does. If another has it, the error is EWOULDBLOCK.
+// Lock takes an exclusive flock on a file or directory, held until Unlock or process exit. It
+// returns EWOULDBLOCK if the lock is taken.
 func Lock(f *os.File) error { return syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) }
 
-// Unlock unlocks and closes a file. Closing isn't enough: a program that is just being started shares all open files, and their locks.
+// Unlock unlocks and closes f. Closing alone is not enough, because a child between fork and exec
+// shares the descriptor and its lock.
 func Unlock(f *os.File) error {
 	return errors.Join(syscall.Flock(int(f.Fd()), syscall.LOCK_UN), f.Close())
 }

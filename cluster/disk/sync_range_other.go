@@ -6,5 +6,6 @@ package disk
 
 import "os"
 
-// syncRange does nothing: only Linux can write out a part of a file. The fsync that follows does all the work.
+// syncRange does nothing: only Linux can write out a part of a file. The fsync that follows does
+// all the work.
 func syncRange(*os.File, int64, int64) {}
