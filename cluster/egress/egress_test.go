@@ -24,11 +24,13 @@ func TestIsPublic(t *testing.T) {
 	}
 }
 
-// TestInnerAddresses: a name may lead anywhere, so the connection itself is refused, unless the address is allowed.
-func TestInnerAddresses(t *testing.T) {
+// TestPrivateAddresses: a name may lead anywhere, so the connection itself is refused, unless the
+// address is allowed.
+func TestPrivateAddresses(t *testing.T) {
 	asked := 0
 	srv := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { asked++ }))
 	defer srv.Close()
+
 	for _, allowed := range []bool{false, true} {
 		c := NewClient(time.Second, func(netip.Addr) bool { return allowed })
 		res, err := c.Get(srv.URL)
@@ -38,6 +40,7 @@ func TestInnerAddresses(t *testing.T) {
 		if errors.Is(err, ErrNotPublic) == allowed || (asked == 1) != allowed {
 			t.Errorf("allowed %v: %v, asked %d times", allowed, err, asked)
 		}
+
 		c.CloseIdleConnections()
 	}
 }
