@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package files stores the files of a desk: on a majority of the nodes before a file is acknowledged, then on all. It deletes them
-// from every disk once no record refers to them.
+// Package files replicates a desk's files. A file is stored on a majority of the nodes before it is
+// acknowledged, and on the rest asynchronously. It is deleted everywhere once no record references
+// it.
 package files
 
 import (
@@ -23,12 +24,12 @@ import (
 )
 
 const (
-	pullTime   = 10 * time.Minute // for one file, however large
-	pullLimit  = 8                // files that are pulled at once
-	askTime    = 2 * time.Second  // to hear whether a node has a file
-	scrubEvery = 7 * 24 * time.Hour
-	scrubLook  = time.Hour            // how often to see whether that is over
-	scrubRest  = 5 * time.Millisecond // after each 64 KiB
+	pullTimeout        = 10 * time.Minute // per file
+	maxConcurrentPulls = 8
+	lookupTimeout      = 2 * time.Second // for asking a peer whether it has a file
+	scrubInterval      = 7 * 24 * time.Hour
+	scrubPollInterval  = time.Hour            // how often to check whether a scrub is due
+	scrubPause         = 5 * time.Millisecond // after each 64 KiB
 )
 
 // Files manages this node's copies of the desk's files, and shares them with the other nodes.
@@ -38,26 +39,26 @@ type Files struct {
 	life  *lifetime.Lifetime
 	ctx   context.Context // ends with the node
 	node  *consensus.Node
-	port  *peer.Port // nil on a desk of one that can't grow
+	port  *peer.Port // nil on a standalone node
 	store *blob.Store
-	slots chan struct{} // one token per file that is pulled
+	slots chan struct{} // semaphore for pulls
 
 	mu          sync.Mutex
 	pulls       map[blob.Hash]*pull
-	replicators map[string]*replicator // by the node that they bring files to
+	replicators map[string]*replicator // by destination node
 
 	recordsChanged lifetime.Flag // the records may refer to other files now
 	removals       removals
-	shared         sharing // with which nodes this one has shared all its files
+	shared         fullCopies
 }
 
-// New returns the files of a node from those on its disk. Call Connect next if there are other nodes, then Run.
+// New returns a Files backed by store. Call Connect if the node has a peer port, and then Run.
 func New(id string, log *slog.Logger, life *lifetime.Lifetime, node *consensus.Node, store *blob.Store) *Files {
 	return &Files{
 		id: id, log: log, life: life, ctx: life.Context(), node: node, store: store,
-		slots: make(chan struct{}, pullLimit), pulls: map[blob.Hash]*pull{}, replicators: map[string]*replicator{},
+		slots: make(chan struct{}, maxConcurrentPulls), pulls: map[blob.Hash]*pull{}, replicators: map[string]*replicator{},
 		recordsChanged: lifetime.NewFlag(), removals: removals{all: map[blob.Hash]*removal{}, wake: lifetime.NewFlag()},
-		shared: sharing{done: map[string]bool{}, busy: map[string]bool{}},
+		shared: fullCopies{done: map[string]bool{}, busy: map[string]bool{}},
 	}
 }
 
@@ -67,20 +68,20 @@ func (fs *Files) Connect(port *peer.Port) { fs.port = port }
 // Run starts the goroutines that maintain the files. ready has to be closed once this node has caught up.
 func (fs *Files) Run(ready <-chan struct{}) {
 	fs.life.Go(fs.scrubRegularly)
-	fs.life.Go(func() { fs.matchRecords(ready) })
+	fs.life.Go(func() { fs.reconcile(ready) })
 	fs.life.Go(fs.runRemovals)
 }
 
-// RecordsChanged announces that the records may refer to other files than single events have said.
+// RecordsChanged triggers a full reconciliation, for changes that produced no per-file events.
 func (fs *Files) RecordsChanged() { fs.recordsChanged.Set() }
 
-// scrubRegularly checks all files for damage every scrubEvery.
+// scrubRegularly checks all files for damage every scrubInterval.
 func (fs *Files) scrubRegularly() {
-	for lifetime.Sleep(fs.ctx, scrubLook) {
-		if time.Since(fs.store.Scrubbed()) < scrubEvery {
+	for lifetime.Sleep(fs.ctx, scrubPollInterval) {
+		if time.Since(fs.store.Scrubbed()) < scrubInterval {
 			continue
 		}
-		if err := fs.Scrub(fs.ctx, scrubRest); err != nil && fs.ctx.Err() == nil {
+		if err := fs.Scrub(fs.ctx, scrubPause); err != nil && fs.ctx.Err() == nil {
 			fs.log.Error("look for damaged files", "err", err)
 		}
 	}
@@ -93,8 +94,8 @@ func (fs *Files) replicator(id string) *replicator {
 	return fs.replicators[id]
 }
 
-// others returns the nodes to which files are copied.
-func (fs *Files) others() []string {
+// peerIDs returns the nodes to which files are copied.
+func (fs *Files) peerIDs() []string {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
 	return slices.Sorted(maps.Keys(fs.replicators))
@@ -106,14 +107,17 @@ func (fs *Files) Stop() {
 	defer fs.mu.Unlock()
 }
 
-// Put stores a file and returns when it is on the disks of a majority of the voters, including this node. The others get it
-// afterwards. If it is larger than limit, the refusal is Invalid (Field "size"). NoQuorum means that no majority had it before
-// ctx's deadline, or within 10 s after it was here; records must not refer to it then. The same content can be put again at any
-// time.
+// Put stores a file and returns once it is durable on this node and on a majority of the voters.
+// The others receive it asynchronously. Put is idempotent.
+//
+// It returns Invalid (Field "size") if the file exceeds limit. It returns NoQuorum if replication
+// misses ctx's deadline (by default 10 s after the local write); records must not reference the
+// file then.
 func (fs *Files) Put(ctx context.Context, r io.Reader, limit int64) (hash string, size int64, err error) {
 	if fs.ctx.Err() != nil || fs.life.HasFailed() {
 		return "", 0, consensus.Stopping()
 	}
+
 	ref, err := fs.store.Put(ctx, r, limit)
 	if err == nil {
 		err = fs.replicate(ctx, ref.Hash)
@@ -131,8 +135,10 @@ func (fs *Files) replicate(ctx context.Context, h blob.Hash) error {
 	if slices.Contains(voters, fs.id) {
 		need--
 	}
+
 	ctx, cancel := lifetime.DefaultTimeout(ctx, consensus.DoTimeout)
 	defer cancel()
+
 	stored := make(chan struct{}, len(voters))
 	var asked []*replicator
 	for _, id := range voters {
@@ -140,6 +146,7 @@ func (fs *Files) replicate(ctx context.Context, h blob.Hash) error {
 			asked = append(asked, r)
 		}
 	}
+
 	err := fs.awaitStored(ctx, stored, need)
 	for _, r := range asked {
 		r.release(h, stored, err == nil)
@@ -147,7 +154,7 @@ func (fs *Files) replicate(ctx context.Context, h blob.Hash) error {
 	return err
 }
 
-// awaitStored waits until so many nodes have stored a file.
+// awaitStored waits for need acknowledgements.
 func (fs *Files) awaitStored(ctx context.Context, stored <-chan struct{}, need int) error {
 	for range need {
 		select {
@@ -163,19 +170,22 @@ func (fs *Files) awaitStored(ctx context.Context, stored <-chan struct{}, need i
 	return nil
 }
 
-// Open opens a file by its hash. If it isn't here, Open first fetches it from another node and verifies it. NotFound means that no
-// node has the file; NoQuorum that none of the nodes that answered has it.
+// Open opens a file by its hash. If it isn't here, Open first fetches it from another node and
+// verifies it. NotFound means that no node has the file; NoQuorum that none of the nodes that
+// answered has it.
 func (fs *Files) Open(ctx context.Context, hash string) (io.ReadSeekCloser, int64, error) {
 	h, err := blob.ParseHash(hash)
 	if err != nil {
 		return nil, 0, fileError(err)
 	}
+
 	f, size, err := fs.store.Get(h)
 	if errors.Is(err, blob.ErrNotFound) {
 		if err = fs.pull(ctx, h); err == nil {
 			f, size, err = fs.store.Get(h)
 		}
 	}
+
 	if err != nil {
 		return nil, 0, fileError(err)
 	}
@@ -193,8 +203,8 @@ func (fs *Files) Has(hash string) bool {
 }
 
 // Scrub verifies all files of this node, and replaces damaged ones with copies from other nodes.
-func (fs *Files) Scrub(ctx context.Context, rest time.Duration) error {
-	return fs.store.Scrub(ctx, rest, func(r blob.Ref) {
+func (fs *Files) Scrub(ctx context.Context, pause time.Duration) error {
+	return fs.store.Scrub(ctx, pause, func(r blob.Ref) {
 		fs.log.Error("a file is damaged on the disk and was set aside", "file", r.Hash.String())
 		if err := fs.pull(ctx, r.Hash); err != nil {
 			fs.log.Error("get a damaged file from another node", "file", r.Hash.String(), "err", err)
@@ -202,7 +212,7 @@ func (fs *Files) Scrub(ctx context.Context, rest time.Duration) error {
 	})
 }
 
-// fileError turns an error of package blob into a refusal if it is one.
+// fileError maps the errors of package blob to desk errors, and returns others unchanged.
 func fileError(err error) error {
 	switch {
 	case errors.Is(err, blob.ErrHash):
@@ -230,12 +240,14 @@ func (fs *Files) SetNodes(ids iter.Seq[string]) {
 	wanted := slices.Collect(ids)
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
+
 	for id, r := range fs.replicators {
 		if !slices.Contains(wanted, id) {
-			r.end()
+			r.cancel()
 			delete(fs.replicators, id)
 		}
 	}
+
 	for _, id := range wanted {
 		if id == fs.id || fs.replicators[id] != nil {
 			continue

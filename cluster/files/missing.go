@@ -13,37 +13,44 @@ import (
 )
 
 const (
-	matchEvery  = time.Hour             // how often the records' files are compared with those on the disk
-	matchAgain  = time.Minute           // after an attempt that failed
-	missingRest = 20 * time.Millisecond // between two files that are fetched, and between two checks of a hundred
-	missingPage = 500
+	reconcileInterval   = time.Hour
+	reconcileRetryDelay = time.Minute
+	reconcilePause      = 20 * time.Millisecond // between two pulls, or two batches of reference checks
+	reconcilePageSize   = 500
 )
 
-// matchRecords makes this node's files match the records: it fetches missing files and deletes those that no record refers to. It
-// does so when the node has caught up after its start, after it has received a copy of the records, and hourly.
-func (fs *Files) matchRecords(ready <-chan struct{}) {
+// reconcile makes this node's files match the records: it fetches missing files and deletes
+// those that no record refers to. It does so when the node has caught up after its start, after it
+// has received a copy of the records, and hourly.
+func (fs *Files) reconcile(ready <-chan struct{}) {
 	if !lifetime.Wait(fs.ctx, ready) {
 		return
 	}
-	// What was said to be gone while this node was away went from the others at once: no hour of waiting here.
-	pin := blob.Grace
+
+	// Other nodes have already deleted the files that were removed while this one was down, so use
+	// the short grace period instead of PinTime.
+	minAge := blob.Grace
 	for {
-		wait := matchEvery
+		wait := reconcileInterval
 		err := fs.pullMissing(fs.ctx)
-		if _, errForget := fs.ForgetUnreferenced(pin); err == nil {
+		if _, errForget := fs.ForgetUnreferenced(minAge); err == nil {
 			err = errForget
 		}
 		if fs.ctx.Err() != nil {
 			return
 		}
-		if pin = blob.PinTime; err != nil {
+
+		minAge = blob.PinTime
+		if err != nil {
 			fs.log.Debug("compare the files with the records", "err", err)
-			wait, pin = matchAgain, blob.Grace
+			wait = reconcileRetryDelay
+			minAge = blob.Grace
 		}
+
 		select {
 		case <-time.After(wait):
 		case <-fs.recordsChanged:
-			pin = blob.Grace
+			minAge = blob.Grace
 		case <-fs.ctx.Done():
 		}
 	}
@@ -51,25 +58,30 @@ func (fs *Files) matchRecords(ready <-chan struct{}) {
 
 // pullMissing fetches the files that this node's records refer to and that it lacks, one after another.
 func (fs *Files) pullMissing(ctx context.Context) error {
-	if len(fs.others()) == 0 {
+	if len(fs.peerIDs()) == 0 {
 		return nil
 	}
-	var last error
+
+	var lastErr error
 	for after := ""; ; {
-		some, err := consensus.Get(ctx, fs.node, func(src desk.Source) []string { return desk.ReferencedFiles(src, after, missingPage) })
+		hashes, err := consensus.Get(ctx, fs.node, func(src desk.Source) []string {
+			return desk.ReferencedFiles(src, after, reconcilePageSize)
+		})
 		if err != nil {
 			return err
 		}
-		if len(some) == 0 {
-			return last
+		if len(hashes) == 0 {
+			return lastErr
 		}
-		for _, hash := range some {
+
+		for _, hash := range hashes {
 			after = hash
-			if h, bad := blob.ParseHash(hash); bad == nil {
+			if h, parseErr := blob.ParseHash(hash); parseErr == nil {
 				if err := fs.pullMissingFile(ctx, h); err != nil {
-					last = err // the others first
+					lastErr = err // continue with the other files
 				}
 			}
+
 			if ctx.Err() != nil {
 				return ctx.Err()
 			}
@@ -81,13 +93,15 @@ func (fs *Files) pullMissingFile(ctx context.Context, h blob.Hash) error {
 	if _, ok := fs.store.Has(h); ok {
 		return nil
 	}
-	// It may have been forgotten since the page was read. One that is forgotten on its way here is looked for again when no copy
-	// can arrive any more (removal.last).
+
+	// The reference may be gone since the page was read. If it goes during the pull, the file is
+	// deleted again at removal.final.
 	if referenced, err := fs.referenced(h); err != nil || !referenced {
 		return err
 	}
+
 	err := fs.pull(ctx, h)
-	lifetime.Sleep(ctx, missingRest)
+	lifetime.Sleep(ctx, reconcilePause)
 	switch {
 	case err == nil:
 		fs.log.Info("got a file that this node lacked", "file", h.String())
@@ -95,10 +109,11 @@ func (fs *Files) pullMissingFile(ctx context.Context, h blob.Hash) error {
 		fs.log.Error("no node has a file that the records refer to", "file", h.String())
 		return nil
 	}
+
 	return err
 }
 
-// Secure makes sure that a majority has the files that a command refers to, and protects them until it is committed.
+// Secure replicates a command's files to a majority and pins them until it is committed.
 func (fs *Files) Secure(ctx context.Context, hashes []string) error {
 	for _, hash := range hashes {
 		h, err := blob.ParseHash(hash)
@@ -111,6 +126,7 @@ func (fs *Files) Secure(ctx context.Context, hashes []string) error {
 		if err = fs.store.Pin(h); err == nil {
 			err = fs.replicate(ctx, h)
 		}
+
 		if err != nil {
 			return fileError(err)
 		}

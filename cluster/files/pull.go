@@ -13,22 +13,25 @@ import (
 	"refdesk/cluster/consensus"
 )
 
-// pull is a file that is being fetched from another node. Everybody who needs it waits for the same pull.
+// pull is a download from another node, shared by all callers that need the file.
 type pull struct {
 	done chan struct{}
 	err  error
 }
 
-// pull fetches a file from another node. The transfer continues when ctx ends, because others may be waiting for it.
+// pull fetches a file from another node. The transfer continues when ctx ends, because others may
+// be waiting for it.
 func (fs *Files) pull(ctx context.Context, h blob.Hash) error {
-	if len(fs.others()) == 0 {
+	if len(fs.peerIDs()) == 0 {
 		return fmt.Errorf("%w: %s", blob.ErrNotFound, h)
 	}
+
 	fs.mu.Lock()
-	if fs.ctx.Err() != nil { // under the lock: Close must not be waiting yet
+	if fs.ctx.Err() != nil { // checked under mu, so that no goroutine starts after Stop
 		fs.mu.Unlock()
 		return consensus.Stopping()
 	}
+
 	p := fs.pulls[h]
 	if p == nil {
 		p = &pull{done: make(chan struct{})}
@@ -36,6 +39,7 @@ func (fs *Files) pull(ctx context.Context, h blob.Hash) error {
 		fs.life.Go(func() { fs.runPull(h, p) })
 	}
 	fs.mu.Unlock()
+
 	select {
 	case <-p.done:
 		return p.err
@@ -45,8 +49,9 @@ func (fs *Files) pull(ctx context.Context, h blob.Hash) error {
 }
 
 func (fs *Files) runPull(h blob.Hash, p *pull) {
-	ctx, cancel := context.WithTimeout(fs.ctx, pullTime)
+	ctx, cancel := context.WithTimeout(fs.ctx, pullTimeout)
 	defer cancel()
+
 	select {
 	case fs.slots <- struct{}{}:
 		p.err = fs.pullFromAny(ctx, h)
@@ -54,9 +59,11 @@ func (fs *Files) runPull(h blob.Hash, p *pull) {
 	case <-ctx.Done():
 		p.err = consensus.NoQuorum()
 	}
+
 	if fs.ctx.Err() != nil && p.err != nil {
 		p.err = consensus.Stopping()
 	}
+
 	fs.mu.Lock()
 	delete(fs.pulls, h)
 	fs.mu.Unlock()
@@ -72,115 +79,136 @@ type holder struct {
 // pullFromAny fetches a file from any node that has it.
 func (fs *Files) pullFromAny(ctx context.Context, h blob.Hash) error {
 	ctx, cancel := context.WithCancel(ctx)
-	var asking sync.WaitGroup
-	defer asking.Wait()
+	var lookups sync.WaitGroup
+	defer lookups.Wait()
 	defer cancel()
-	next, silent := fs.holders(ctx, h, &asking)
-	met, err := tryHolders(next, func(first holder, rest func() (holder, bool)) error { return fs.takeFrom(ctx, h, first, rest) })
+
+	next, unreachable := fs.findHolders(ctx, h, &lookups)
+	seen, err := tryHolders(next, func(first holder, rest func() (holder, bool)) error {
+		return fs.fetchFrom(ctx, h, first, rest)
+	})
 	switch {
-	case met > 0 && (err == nil || errors.Is(err, blob.ErrFull)):
+	case seen > 0 && (err == nil || errors.Is(err, blob.ErrFull)):
 		return err
-	case met == 0 && silent() == 0:
+	case seen == 0 && unreachable() == 0:
 		return fmt.Errorf("%w: %s", blob.ErrNotFound, h)
-	case met > 0 && ctx.Err() == nil:
+	case seen > 0 && ctx.Err() == nil:
 		fs.log.Warn("get a file from another node", "file", h.String(), "err", err)
 	}
+
 	return consensus.NoQuorum()
 }
 
-// tryHolders calls take for a file's holders, one after another, until it succeeds. It returns how many holders there were, and the
-// last error.
-func tryHolders(next func() (holder, bool), take func(first holder, rest func() (holder, bool)) error) (int, error) {
-	var met []holder
-	meet := func() (holder, bool) {
+// tryHolders calls fetch for each holder until one succeeds. It returns the number of holders seen
+// and the last error.
+func tryHolders(next func() (holder, bool), fetch func(first holder, rest func() (holder, bool)) error) (int, error) {
+	var seen []holder
+	nextAndRecord := func() (holder, bool) {
 		x, ok := next()
 		if ok {
-			met = append(met, x)
+			seen = append(seen, x)
 		}
 		return x, ok
 	}
+
 	var err error
-	for first, ok := meet(); ok; first, ok = meet() {
-		if err = take(first, meet); err == nil || errors.Is(err, blob.ErrFull) {
-			return len(met), err
+	for first, ok := nextAndRecord(); ok; first, ok = nextAndRecord() {
+		if err = fetch(first, nextAndRecord); err == nil || errors.Is(err, blob.ErrFull) {
+			return len(seen), err
 		}
 	}
-	if len(met) < 2 {
-		return len(met), err
+
+	if len(seen) < 2 {
+		return len(seen), err
 	}
-	// One of them sent rubbish before it broke off, or has less than there is: each by itself now.
-	for _, x := range met {
-		if err = take(x, none); err == nil {
+
+	// One holder may have spoiled a resumed download with corrupt or truncated data. Try each on
+	// its own.
+	for _, x := range seen {
+		if err = fetch(x, noMoreHolders); err == nil {
 			break
 		}
 	}
-	return len(met), err
+	return len(seen), err
 }
 
-func none() (holder, bool) { return holder{}, false }
+func noMoreHolders() (holder, bool) { return holder{}, false }
 
-// takeFrom fetches a file from a node. If the connection breaks, it continues with the holders that next returns.
-func (fs *Files) takeFrom(ctx context.Context, h blob.Hash, first holder, next func() (holder, bool)) error {
-	s := &source{size: first.size, from: first, next: next, open: func(id string, offset int64) (io.ReadCloser, int64, error) {
-		return fs.port.PullBlob(ctx, id, h, offset)
-	}}
+// fetchFrom fetches a file from a node. If the connection breaks, it continues with the holders that
+// next returns.
+func (fs *Files) fetchFrom(ctx context.Context, h blob.Hash, first holder, next func() (holder, bool)) error {
+	s := &resumingReader{
+		size: first.size,
+		from: first,
+		next: next,
+		open: func(id string, offset int64) (io.ReadCloser, int64, error) {
+			return fs.port.PullBlob(ctx, id, h, offset)
+		},
+	}
 	defer s.close()
+
 	return fs.store.PutRef(ctx, blob.Ref{Hash: h, Size: s.size}, s)
 }
 
-// holders asks all other nodes at once whether they have a file. next returns those that do, as they answer, and false at the end;
-// after that, silent returns how many didn't answer.
-func (fs *Files) holders(ctx context.Context, h blob.Hash, asking *sync.WaitGroup) (next func() (holder, bool), silent func() int) {
+// findHolders asks all peers concurrently whether they have a file. next yields those that do, in
+// response order. Once it has returned false, unreachable returns how many did not respond.
+func (fs *Files) findHolders(
+	ctx context.Context, h blob.Hash, lookups *sync.WaitGroup,
+) (next func() (holder, bool), unreachable func() int) {
 	type answer struct {
 		holder
 		has bool
 		err error
 	}
-	others := fs.others()
+
+	others := fs.peerIDs()
 	answers := make(chan answer, len(others))
 	for _, id := range others {
-		asking.Go(func() {
-			ctx, cancel := context.WithTimeout(ctx, askTime)
+		lookups.Go(func() {
+			ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 			defer cancel()
 			size, has, err := fs.port.HasBlob(ctx, id, h)
 			answers <- answer{holder{id, size}, has, err}
 		})
 	}
-	left, quiet := len(others), 0
+
+	left := len(others)
+	failures := 0
 	return func() (holder, bool) {
 		for ; left > 0; left-- {
 			a := <-answers
 			if a.err != nil {
-				quiet++
+				failures++
 			} else if a.has {
 				left--
 				return a.holder, true
 			}
 		}
 		return holder{}, false
-	}, func() int { return quiet }
+	}, func() int { return failures }
 }
 
-// source reads a file from one node and, if the connection breaks, the rest from the next.
-type source struct {
+// resumingReader reads a file from one node and, if the connection breaks, the rest from the next.
+type resumingReader struct {
 	size int64
-	from holder // the node to read from; "" = the one that next returns
+	from holder // the first node to try; zero once used
 	next func() (holder, bool)
 	open func(id string, offset int64) (io.ReadCloser, int64, error)
 
-	at  int64
-	now io.ReadCloser
-	err error // why reading from the last one failed
+	offset  int64
+	current io.ReadCloser
+	err     error // last connection error
 }
 
 // Read reads the next bytes from any node that has them.
-func (s *source) Read(b []byte) (int, error) {
-	for s.at < s.size {
-		if s.now == nil && !s.connect() {
-			return 0, errors.Join(s.err, errBrokeOff)
+func (s *resumingReader) Read(b []byte) (int, error) {
+	for s.offset < s.size {
+		if s.current == nil && !s.connect() {
+			return 0, errors.Join(s.err, errIncomplete)
 		}
-		n, err := s.now.Read(b)
-		s.at += int64(n)
+
+		n, err := s.current.Read(b)
+		s.offset += int64(n)
 		if err != nil {
 			s.err = err
 			s.close()
@@ -192,37 +220,41 @@ func (s *source) Read(b []byte) (int, error) {
 	return 0, io.EOF
 }
 
-var errBrokeOff = errors.New("no node sends the rest of the file")
+var errIncomplete = errors.New("no node sends the rest of the file")
 
 // connect continues with the next node that has the file in the same size.
-func (s *source) connect() bool {
+func (s *resumingReader) connect() bool {
 	for {
 		x := s.from
 		s.from = holder{}
 		if x.id == "" {
 			var ok bool
-			if x, ok = s.next(); !ok {
+			x, ok = s.next()
+			if !ok {
 				return false
 			}
 		}
+
 		if x.size != s.size {
 			continue
 		}
-		r, size, err := s.open(x.id, s.at)
+
+		r, size, err := s.open(x.id, s.offset)
 		if err == nil && size == s.size {
-			s.now = r
+			s.current = r
 			return true
 		}
 		if err == nil {
 			r.Close()
 		}
+
 		s.err = err
 	}
 }
 
-func (s *source) close() {
-	if s.now != nil {
-		s.now.Close()
-		s.now = nil
+func (s *resumingReader) close() {
+	if s.current != nil {
+		s.current.Close()
+		s.current = nil
 	}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // What breaks off at one node goes on at the next, from there.
-func TestSourceGoesOnElsewhere(t *testing.T) {
+func TestPullResumesFromAnotherNode(t *testing.T) {
 	const text = "0123456789"
 	broken := errors.New("the line broke")
 	gives := map[string]func(offset int64) (io.ReadCloser, int64, error){
@@ -31,6 +31,7 @@ func TestSourceGoesOnElsewhere(t *testing.T) {
 			return io.NopCloser(strings.NewReader(text[at:])), 10, nil
 		},
 	}
+
 	for _, tc := range []struct {
 		nodes []holder
 		want  string
@@ -39,13 +40,13 @@ func TestSourceGoesOnElsewhere(t *testing.T) {
 		{[]holder{{"is well", 10}}, text, nil},
 		{[]holder{{"breaks", 10}, {"ends", 10}, {"is well", 10}}, text, nil},
 		{[]holder{{"breaks", 10}, {"is dead", 10}, {"is another size by now", 10}, {"breaks", 10}, {"is well", 10}}, text, nil},
-		{[]holder{{"ends", 10}, {"is well", 12}}, "0", errBrokeOff},
+		{[]holder{{"ends", 10}, {"is well", 12}}, "0", errIncomplete},
 		{[]holder{{"breaks", 10}, {"is dead", 10}}, "0123", broken},
-		{[]holder{{"is dead", 10}}, "", errBrokeOff},
+		{[]holder{{"is dead", 10}}, "", errIncomplete},
 		{[]holder{{"is well", 0}}, "", nil},
 	} {
 		rest := tc.nodes[1:]
-		s := &source{size: tc.nodes[0].size, from: tc.nodes[0], next: func() (holder, bool) {
+		s := &resumingReader{size: tc.nodes[0].size, from: tc.nodes[0], next: func() (holder, bool) {
 			if len(rest) == 0 {
 				return holder{}, false
 			}
@@ -53,8 +54,9 @@ func TestSourceGoesOnElsewhere(t *testing.T) {
 			rest = rest[1:]
 			return x, true
 		}, open: func(id string, offset int64) (io.ReadCloser, int64, error) { return gives[id](offset) }}
+
 		if got, err := io.ReadAll(s); string(got) != tc.want || !errors.Is(err, tc.err) {
-			t.Errorf("%v: %q, %v", tc.nodes, got, err)
+			t.Errorf("%v: got %q, %v, want %q, %v", tc.nodes, got, err, tc.want, tc.err)
 		}
 		s.close()
 	}
@@ -87,7 +89,7 @@ func TestTryHolders(t *testing.T) {
 			left = left[1:]
 			return x, true
 		}, func(first holder, rest func() (holder, bool)) error {
-			s := &source{size: first.size, from: first, next: rest, open: func(id string, offset int64) (io.ReadCloser, int64, error) {
+			s := &resumingReader{size: first.size, from: first, next: rest, open: func(id string, offset int64) (io.ReadCloser, int64, error) {
 				sent := strings.NewReader(sends[id])
 				if _, err := sent.Seek(min(offset, sent.Size()), io.SeekStart); err != nil {
 					return nil, 0, err
@@ -95,6 +97,7 @@ func TestTryHolders(t *testing.T) {
 				return io.NopCloser(io.MultiReader(sent, iotest.ErrReader(io.ErrUnexpectedEOF))), first.size, nil
 			}}
 			defer s.close()
+
 			got, err := io.ReadAll(s)
 			if err == nil && string(got) != text {
 				err = blob.ErrDamaged
@@ -105,6 +108,7 @@ func TestTryHolders(t *testing.T) {
 			t.Errorf("%q: met %d, %v", tc.nodes, met, err)
 		}
 	}
+
 	calls := 0
 	_, err := tryHolders(func() (holder, bool) { return holder{"n1", 1}, true }, func(holder, func() (holder, bool)) error {
 		calls++

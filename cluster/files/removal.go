@@ -18,10 +18,10 @@ import (
 )
 
 const (
-	removeAgain = time.Second         // after a file that is pinned or couldn't be removed
-	removeLate  = pushTime + pullTime // how long such a file can still arrive from a node that was sending it
-	waitAgain   = time.Second         // between two checks of WaitRemoved
-	waitMost    = 2 * time.Minute     // of WaitRemoved: the bytes of a file stay for blob.Grace after it was put
+	removeRetryDelay    = time.Second               // for a pinned file
+	lateArrivalWindow   = pushTimeout + pullTimeout // how long a transfer in flight can still deliver a deleted file
+	removalPollInterval = time.Second               // for WaitRemoved
+	removalTimeout      = 2 * time.Minute           // for WaitRemoved; must exceed blob.Grace
 )
 
 // removals are the files that this node is deleting because no record refers to them any more.
@@ -33,8 +33,8 @@ type removals struct {
 
 // removal is a file that is being deleted.
 type removal struct {
-	next time.Time // when to delete it
-	last time.Time // when no more copies of it can arrive
+	next  time.Time // next attempt
+	final time.Time // last attempt, after all transfers in flight have ended
 }
 
 // Remove deletes a file from this node soon, because no record refers to it any more.
@@ -43,15 +43,16 @@ func (fs *Files) Remove(hash string) {
 	if err != nil {
 		return
 	}
+
 	now := time.Now()
 	l := &fs.removals
 	l.mu.Lock()
-	l.all[h] = &removal{next: now, last: now.Add(removeLate)}
+	l.all[h] = &removal{next: now, final: now.Add(lateArrivalWindow)}
 	l.mu.Unlock()
 	l.wake.Set()
 }
 
-// runRemovals deletes such files until the node stops.
+// runRemovals processes scheduled removals until the node stops.
 func (fs *Files) runRemovals() {
 	for {
 		select {
@@ -66,31 +67,36 @@ func (fs *Files) runRemovals() {
 // removeDue deletes the files that are due, and returns how long until the next one is.
 func (fs *Files) removeDue() time.Duration {
 	l := &fs.removals
-	now, wait := time.Now(), time.Hour
+	now := time.Now()
+	wait := time.Hour
 	l.mu.Lock()
 	all := maps.Clone(l.all)
 	l.mu.Unlock()
+
 	for h, p := range all {
 		if d := p.next.Sub(now); d > 0 {
 			wait = min(wait, d)
 			continue
 		}
-		next, stays := fs.removeOne(h, p, now)
+
+		next, retry := fs.removeOne(h, p, now)
 		l.mu.Lock()
 		switch {
-		case l.all[h] != p: // it was said again meanwhile
-		case stays:
-			l.all[h] = &removal{next: next, last: p.last}
+		case l.all[h] != p: // rescheduled concurrently
+		case retry:
+			l.all[h] = &removal{next: next, final: p.final}
 			wait = min(wait, next.Sub(now))
 		default:
 			delete(l.all, h)
 		}
 		l.mu.Unlock()
 	}
+
 	return max(wait, 0)
 }
 
-// removeOne deletes a file, unless records refer to it again. If it has to be tried again, it returns when.
+// removeOne deletes a file, unless records refer to it again. If it has to be tried again, it
+// returns when.
 func (fs *Files) removeOne(h blob.Hash, p *removal, now time.Time) (next time.Time, again bool) {
 	referenced, err := fs.referenced(h)
 	if err == nil && referenced {
@@ -99,16 +105,18 @@ func (fs *Files) removeOne(h blob.Hash, p *removal, now time.Time) (next time.Ti
 	if err == nil {
 		err = fs.store.Remove(h)
 	}
+
 	switch {
 	case errors.Is(err, blob.ErrPinned):
-		return now.Add(removeAgain), true
+		return now.Add(removeRetryDelay), true
 	case err != nil:
 		if fs.ctx.Err() == nil {
 			fs.log.Warn("a file that nobody refers to is still on this node's disk; it is tried again", "file", h.String(), "err", err)
 		}
 		return now.Add(time.Minute), true
 	}
-	return p.last, now.Before(p.last)
+
+	return p.final, now.Before(p.final)
 }
 
 // referenced reports whether a record refers to a file, as far as this node has applied the log.
@@ -116,48 +124,55 @@ func (fs *Files) referenced(h blob.Hash) (bool, error) {
 	return consensus.Get(fs.ctx, fs.node, func(src desk.Source) bool { return desk.FileReferenced(src, h.String()) })
 }
 
-// ForgetUnreferenced reports to the desk those files of this node that none of its records refers to and that weren't pinned within
-// the last pin. It returns how many there were. Because this node may lag behind, the desk decides about them and tells all nodes.
-func (fs *Files) ForgetUnreferenced(pin time.Duration) (int, error) {
+// ForgetUnreferenced proposes ForgetFiles for local files that are unreferenced and were not pinned
+// within minAge, and returns their number. It does not delete them itself, because this node may
+// lag: the state machine decides for all nodes.
+func (fs *Files) ForgetUnreferenced(minAge time.Duration) (int, error) {
 	if fs.node.Level() < desk.RequiredLevel(&desk.ForgetFiles{}) {
 		return 0, nil
 	}
-	var some []string
+
+	var hashes []string
 	n := 0
-	ask := func() error {
-		lifetime.Sleep(fs.ctx, missingRest)
+	flush := func() error {
+		lifetime.Sleep(fs.ctx, reconcilePause)
 		err := fs.node.Read(fs.ctx, func(src desk.Source) error {
-			some = slices.DeleteFunc(some, func(h string) bool { return desk.FileReferenced(src, h) })
+			hashes = slices.DeleteFunc(hashes, func(h string) bool { return desk.FileReferenced(src, h) })
 			return nil
 		})
-		if err != nil || len(some) == 0 {
+		if err != nil || len(hashes) == 0 {
 			return err
 		}
-		n += len(some)
-		_, err = fs.node.Do(fs.ctx, desk.Request{Actor: fs.node.Self(), Command: &desk.ForgetFiles{Hashes: some}})
-		some = nil
+
+		n += len(hashes)
+		_, err = fs.node.Do(fs.ctx, desk.Request{Actor: fs.node.Self(), Command: &desk.ForgetFiles{Hashes: hashes}})
+		hashes = nil
 		return err
 	}
+
 	err := fs.store.Walk(func(r blob.Ref) error {
-		if fs.store.PinnedWithin(r.Hash, pin) {
+		if fs.store.PinnedWithin(r.Hash, minAge) {
 			return fs.ctx.Err()
 		}
-		if some = append(some, r.Hash.String()); len(some) < desk.MaxForgetFiles {
+		hashes = append(hashes, r.Hash.String())
+		if len(hashes) < desk.MaxForgetFiles {
 			return fs.ctx.Err()
 		}
-		return ask()
+		return flush()
 	})
 	if err == nil {
-		err = ask()
+		err = flush()
 	}
+
 	return n, err
 }
 
-// WaitRemoved waits until this node has deleted all files that no record refers to any more, including those that became unused
-// while it was away.
+// WaitRemoved waits until this node has deleted all files that no record refers to any more,
+// including those that became unused while it was away.
 func (fs *Files) WaitRemoved(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, waitMost)
+	ctx, cancel := context.WithTimeout(ctx, removalTimeout)
 	defer cancel()
+
 	for {
 		n, err := fs.ForgetUnreferenced(blob.Grace)
 		if err != nil {
@@ -166,7 +181,7 @@ func (fs *Files) WaitRemoved(ctx context.Context) error {
 		if n == 0 && !fs.removing() {
 			return nil
 		}
-		if !lifetime.Sleep(ctx, waitAgain) {
+		if !lifetime.Sleep(ctx, removalPollInterval) {
 			return fmt.Errorf("remove files: %w", ctx.Err())
 		}
 	}
@@ -177,6 +192,7 @@ func (fs *Files) removing() bool {
 	l := &fs.removals
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	for h := range l.all {
 		if _, here := fs.store.Has(h); here {
 			return true

@@ -15,21 +15,21 @@ import (
 
 const (
 	pushersPerNode = 4    // files that are sent to a node at the same time
-	maxTransfers   = 4096 // files that are waiting for a node
-	pushTime       = 10 * time.Minute
-	pushFirst      = 50 * time.Millisecond // before the next attempt
-	pushMost       = time.Second
+	maxTransfers   = 4096 // queue limit per node
+	pushTimeout    = 10 * time.Minute
+	minPushBackoff = 50 * time.Millisecond
+	maxPushBackoff = time.Second
 )
 
-// replicator copies files to another node, retrying each until it is stored or no longer needed there. Every node has its own
-// replicator, so that one that hangs doesn't delay the others.
+// replicator copies files to another node, retrying each until it is stored or no longer needed
+// there. Every node has its own replicator, so that one that hangs doesn't delay the others.
 type replicator struct {
-	fs   *Files
-	ctx  context.Context // ends when the node is no longer part of the desk
-	end  context.CancelFunc
-	to   string
-	push func(context.Context, blob.Hash) error
-	wake chan struct{}
+	fs     *Files
+	ctx    context.Context // ends when the node is no longer part of the desk
+	cancel context.CancelFunc
+	to     string
+	push   func(context.Context, blob.Hash) error
+	wake   chan struct{}
 
 	mu        sync.Mutex
 	transfers map[blob.Hash]*transfer
@@ -38,25 +38,31 @@ type replicator struct {
 
 // transfer is a file on its way to a node.
 type transfer struct {
-	hash    blob.Hash
-	waiting []chan<- struct{} // of callers that count the nodes with the file
-	owed    bool              // a majority has it, so the node gets it even if nobody waits
-	active  bool
+	hash     blob.Hash
+	waiting  []chan<- struct{} // notified when the node has stored the file
+	required bool              // a majority has it, so deliver it even without waiters
+	active   bool
 }
 
 func newReplicator(fs *Files, to string) *replicator {
-	ctx, end := context.WithCancel(fs.ctx)
+	ctx, cancel := context.WithCancel(fs.ctx)
 	return &replicator{
-		fs: fs, ctx: ctx, end: end, to: to, wake: make(chan struct{}, pushersPerNode), transfers: map[blob.Hash]*transfer{},
-		push: func(ctx context.Context, h blob.Hash) error { return fs.port.PushBlob(ctx, to, h) },
+		fs:        fs,
+		ctx:       ctx,
+		cancel:    cancel,
+		to:        to,
+		wake:      make(chan struct{}, pushersPerNode),
+		transfers: map[blob.Hash]*transfer{},
+		push:      func(ctx context.Context, h blob.Hash) error { return fs.port.PushBlob(ctx, to, h) },
 	}
 }
 
-// add queues a file and sends to stored, once, when the node has it. stored must have room for that. It returns false if too many
-// files are waiting already.
+// add queues a file. When the node has it, one value is sent on stored, which must have buffer
+// space. add returns false if the queue is full.
 func (r *replicator) add(h blob.Hash, stored chan<- struct{}) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	t := r.transfers[h]
 	if t == nil {
 		if len(r.transfers) >= maxTransfers && !r.evict() {
@@ -66,6 +72,7 @@ func (r *replicator) add(h blob.Hash, stored chan<- struct{}) bool {
 		r.transfers[h] = t
 		r.queue = append(r.queue, t)
 	}
+
 	t.waiting = append(t.waiting, stored)
 	select {
 	case r.wake <- struct{}{}:
@@ -85,19 +92,21 @@ func (r *replicator) evict() bool {
 	return true
 }
 
-// release stops notifying stored about a file. With owed, the file is still copied.
-func (r *replicator) release(h blob.Hash, stored chan<- struct{}, owed bool) {
+// release removes a waiter. If required is true, the file is still delivered.
+func (r *replicator) release(h blob.Hash, stored chan<- struct{}, required bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	t := r.transfers[h]
 	if t == nil {
 		return
 	}
-	t.owed = t.owed || owed
+
+	t.required = t.required || required
 	if i := slices.Index(t.waiting, stored); i >= 0 {
 		t.waiting = slices.Delete(t.waiting, i, i+1)
 	}
-	if !t.active && !t.owed && len(t.waiting) == 0 {
+	if !t.active && !t.required && len(t.waiting) == 0 {
 		r.forget(t)
 	}
 }
@@ -111,28 +120,31 @@ func (r *replicator) forget(t *transfer) {
 
 // run copies one file after another until the node stops.
 func (r *replicator) run() {
-	pause := pushFirst
+	pause := minPushBackoff
 	for {
 		t := r.next()
 		if t == nil {
 			return
 		}
-		ctx, cancel := context.WithTimeout(r.ctx, pushTime)
+
+		ctx, cancel := context.WithTimeout(r.ctx, pushTimeout)
 		err := r.push(ctx, t.hash)
 		cancel()
 		if errors.Is(err, blob.ErrDamaged) {
-			// What came there isn't what the hash says. If it lies here like that, it is set aside.
-			r.fs.log.Error("a node got a damaged file", "node", r.to, "file", t.hash.String(), "here", r.fs.store.Check(r.ctx, t.hash))
+			// The peer saw a hash mismatch. Check quarantines the local copy if that is the cause.
+			localErr := r.fs.store.Check(r.ctx, t.hash)
+			r.fs.log.Error("a node got a damaged file", "node", r.to, "file", t.hash.String(), "here", localErr)
 		}
 		if r.finish(t, err) {
-			pause = pushFirst
+			pause = minPushBackoff
 			continue
 		}
+
 		r.fs.log.Debug("bring a file to a node", "node", r.to, "file", t.hash.String(), "err", err)
 		if !r.backoff(pause) {
 			return
 		}
-		pause = min(2*pause, pushMost)
+		pause = min(2*pause, maxPushBackoff)
 	}
 }
 
@@ -147,7 +159,8 @@ func (fs *Files) Owed(to string) int {
 	return len(r.transfers)
 }
 
-// next takes a file from the queue; those that somebody is waiting for come first. It returns nil when the node stops.
+// next dequeues a transfer, preferring those with waiters. It returns nil when the replicator
+// stops.
 func (r *replicator) next() *transfer {
 	for {
 		r.mu.Lock()
@@ -170,18 +183,21 @@ func (r *replicator) next() *transfer {
 func (r *replicator) finish(t *transfer, err error) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	t.active = false
-	// Removed here, or damaged, here or in the other node's memory: another attempt helps nobody.
-	hopeless := errors.Is(err, blob.ErrNotFound) || errors.Is(err, blob.ErrDamaged)
-	if err != nil && !hopeless && (t.owed || len(t.waiting) > 0) {
+	// Retrying does not help if the file was removed or corrupted.
+	permanent := errors.Is(err, blob.ErrNotFound) || errors.Is(err, blob.ErrDamaged)
+	if err != nil && !permanent && (t.required || len(t.waiting) > 0) {
 		r.queue = append(r.queue, t)
 		return false
 	}
+
 	if err == nil {
 		for _, w := range t.waiting {
 			w <- struct{}{}
 		}
 	}
+
 	r.forget(t)
 	return true
 }

@@ -23,7 +23,7 @@ func newTestReplicator(t *testing.T) *replicator {
 	return newReplicator(New("n0", log, life, nil, nil), "n1")
 }
 
-func TestReplicatorTakesSoMuch(t *testing.T) {
+func TestReplicatorQueueIsBounded(t *testing.T) {
 	r := newTestReplicator(t)
 	name := func(i int) blob.Hash { return blob.Hash{byte(i), byte(i >> 8), 1} }
 	there := make(chan struct{}, 2*maxTransfers)
@@ -32,9 +32,11 @@ func TestReplicatorTakesSoMuch(t *testing.T) {
 			t.Fatalf("file %d is refused", i)
 		}
 	}
+
 	if r.add(name(maxTransfers), there) {
 		t.Error("one more is taken, though somebody waits for each")
 	}
+
 	r.release(name(7), there, true)
 	if !r.add(name(maxTransfers), there) {
 		t.Error("one more is refused, though nobody waits for one")
@@ -44,12 +46,13 @@ func TestReplicatorTakesSoMuch(t *testing.T) {
 	}
 }
 
-func TestReplicatorTakesFirstWhatSomebodyWaitsFor(t *testing.T) {
+func TestReplicatorPrioritizesAwaitedFiles(t *testing.T) {
 	r := newTestReplicator(t)
 	there := make(chan struct{}, 3)
 	for i := range byte(3) {
 		r.add(blob.Hash{i}, there)
 	}
+
 	r.release(blob.Hash{0}, there, true)
 	var order []byte
 	for range 3 {
@@ -57,6 +60,7 @@ func TestReplicatorTakesFirstWhatSomebodyWaitsFor(t *testing.T) {
 		order = append(order, l.hash[0])
 		r.finish(l, nil)
 	}
+
 	if !bytes.Equal(order, []byte{1, 2, 0}) {
 		t.Errorf("order %v", order)
 	}
@@ -91,6 +95,7 @@ func TestReplicatorKeepsTrying(t *testing.T) {
 			if r.finish(l, tc.err) == tc.again || (len(r.queue) == 1) != tc.again || (len(r.transfers) == 1) != tc.again {
 				t.Errorf("%d queued, %d in all", len(r.queue), len(r.transfers))
 			}
+
 			if (len(there) == 1) != (tc.err == nil) {
 				t.Errorf("%d are told", len(there))
 			}
@@ -105,16 +110,19 @@ func TestReplicatorIsWokenByAFile(t *testing.T) {
 	if !r.backoff(time.Hour) {
 		t.Error("the node goes on, and rest says that it stops")
 	}
+
 	r.fs.life.Stop()
 	if r.backoff(time.Hour) {
 		t.Error("the node stops, and rest says that it goes on")
 	}
 }
 
-// A file in somebody's hand that nobody wants any more and then somebody wants again is still carried once.
+// A file in somebody's hand that nobody wants any more and then somebody wants again is still
+// carried once.
 func TestReplicatorSendsAFileOnce(t *testing.T) {
 	r := newTestReplicator(t)
-	first, second := make(chan struct{}, 1), make(chan struct{}, 1)
+	first := make(chan struct{}, 1)
+	second := make(chan struct{}, 1)
 	r.add(blob.Hash{1}, first)
 	l := r.next()
 	r.release(blob.Hash{1}, first, false)
@@ -122,6 +130,7 @@ func TestReplicatorSendsAFileOnce(t *testing.T) {
 	if len(r.queue) != 0 || len(r.transfers) != 1 {
 		t.Errorf("%d queued, %d in all", len(r.queue), len(r.transfers))
 	}
+
 	r.finish(l, nil)
 	if len(first) != 0 || len(second) != 1 {
 		t.Errorf("told: %d of those who left, %d of those who wait", len(first), len(second))
