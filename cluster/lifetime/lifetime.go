@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package lifetime manages the goroutines of a node: they end together, and the first fatal error stops them all. It also has what
-// they use to wait: for a time, a flag or a change.
+// Package lifetime manages a node's goroutines as a group that stops on the first fatal error. It
+// also provides context-aware waiting and signalling.
 package lifetime
 
 import (
@@ -11,7 +11,8 @@ import (
 	"time"
 )
 
-// Lifetime is the time from a node's start to its end. Whoever creates it must call Stop and then Wait.
+// Lifetime holds a node's context, goroutines and first fatal error. Its owner must call Stop and
+// then Wait.
 type Lifetime struct {
 	log    *slog.Logger
 	ctx    context.Context
@@ -36,29 +37,29 @@ func (l *Lifetime) Context() context.Context { return l.ctx }
 // Over reports whether the node is stopping.
 func (l *Lifetime) Over() bool { return l.ctx.Err() != nil }
 
-// Go runs f in a goroutine for which Wait waits. After Stop, only such goroutines may call it.
+// Go runs f in a goroutine of the group. After Stop, it may be called only from within the group.
 func (l *Lifetime) Go(f func()) { l.wg.Go(f) }
 
-// Stop ends the context.
+// Stop cancels the context.
 func (l *Lifetime) Stop() { l.cancel() }
 
 // Wait returns when all goroutines have ended.
 func (l *Lifetime) Wait() { l.wg.Wait() }
 
-// Fail stops the node because of a fatal error, for example because its log or database can't be trusted any more. Only the first
-// error counts.
+// Fail stops the node because of a fatal error, for example because its log or database can't be
+// trusted any more. Only the first error counts.
 func (l *Lifetime) Fail(err error) {
 	l.end(err, func() { l.log.Error("the node stops", "err", err) })
 }
 
-// End stops the node like Fail, but on purpose.
+// End is like Fail for an intentional stop, which is not logged as an error.
 func (l *Lifetime) End(err error) {
 	l.end(err, func() { l.log.Info("the node stops", "why", err) })
 }
 
-func (l *Lifetime) end(err error, say func()) {
+func (l *Lifetime) end(err error, logReason func()) {
 	l.failOnce.Do(func() {
-		say()
+		logReason()
 		l.err = err
 		close(l.failed)
 	})
@@ -80,8 +81,8 @@ func Sleep(ctx context.Context, d time.Duration) bool {
 	return Wait(ctx, timer.C)
 }
 
-// Tick returns a channel that receives once, when the clock next shows a whole multiple of d. What is done regularly waits for this, so that it
-// all happens at the same moments: waking an idle process costs more than most of that work.
+// Tick returns a channel that fires once, at the next wall-clock multiple of d. Periodic tasks use
+// it to share wake-ups, which cost an idle process more than most of the tasks do.
 func Tick(d time.Duration) <-chan time.Time {
 	now := time.Now()
 	return time.After(now.Truncate(d).Add(d).Sub(now))
@@ -110,7 +111,7 @@ func Closed(ch <-chan struct{}) bool {
 	}
 }
 
-// DefaultTimeout is context.WithTimeout for a context that has no deadline. One that has stays as it is.
+// DefaultTimeout applies a timeout to ctx unless it already has a deadline.
 func DefaultTimeout(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
 	if _, ok := ctx.Deadline(); ok {
 		return ctx, func() {}
@@ -118,8 +119,7 @@ func DefaultTimeout(ctx context.Context, d time.Duration) (context.Context, cont
 	return context.WithTimeout(ctx, d)
 }
 
-// Flag tells a goroutine that there is something to do. Setting it twice before it is seen has the same effect as once. Receiving
-// from it clears it.
+// Flag is a coalescing wake-up signal for one goroutine. Receiving from it clears it.
 type Flag chan struct{}
 
 // NewFlag returns a flag that isn't set.
@@ -133,13 +133,13 @@ func (f Flag) Set() {
 	}
 }
 
-// Changes wakes all goroutines that wait for the next change of something.
+// Changes broadcasts change notifications to any number of waiters.
 type Changes struct {
 	mu sync.Mutex
 	ch chan struct{}
 }
 
-// NewChanges returns a Changes for which nobody waits.
+// NewChanges returns an initialized Changes.
 func NewChanges() *Changes { return &Changes{ch: make(chan struct{})} }
 
 // Next returns a channel that is closed at the next change.
@@ -149,7 +149,7 @@ func (c *Changes) Next() <-chan struct{} {
 	return c.ch
 }
 
-// Tell announces a change.
+// Tell wakes all current waiters.
 func (c *Changes) Tell() {
 	c.mu.Lock()
 	defer c.mu.Unlock()

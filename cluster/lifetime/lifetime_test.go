@@ -11,13 +11,14 @@ import (
 )
 
 // Whenever a loop begins, and however long its rounds take, it wakes at whole multiples of its period.
-func TestEveryKeepsInStep(t *testing.T) {
+func TestEveryAlignsToClock(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		const ms = time.Millisecond
 		midnight := time.Now()
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour+ms)
 		defer cancel()
+
 		var woke []time.Duration
 		for _, work := range []time.Duration{70 * ms, 0, 249 * ms, 600 * ms} {
 			Sleep(ctx, work)
@@ -25,6 +26,7 @@ func TestEveryKeepsInStep(t *testing.T) {
 				woke = append(woke, time.Since(midnight))
 			}
 		}
+
 		if want := []time.Duration{250 * ms, 500 * ms, 750 * ms, 1500 * ms}; !slices.Equal(woke, want) {
 			t.Errorf("woke at %v, want %v", woke, want)
 		}
