@@ -17,30 +17,31 @@ import (
 	"refdesk/cluster/wire"
 )
 
-// pingEvery is how often a node sends its status and its time to the others.
-const pingEvery = 500 * time.Millisecond
+// pingInterval is how often a node sends its status and its time to the others.
+const pingInterval = 500 * time.Millisecond
 
-// pingKind marks the hints that the nodes themselves exchange.
+// pingKind is the hint kind of a ping.
 const pingKind = "ping"
 
 // ping sends this node's status to the others.
 func (m *Members) ping() {
-	for ok := true; ok; ok = lifetime.Every(m.ctx, pingEvery) {
+	for ok := true; ok; ok = lifetime.Every(m.ctx, pingInterval) {
 		if err := m.port.Hint(wire.Hint{Kind: pingKind, Data: m.ownStatus().append(nil)}); err != nil {
 			m.log.Warn("tell the other nodes", "err", err)
 		}
-		m.heard.tick(time.Now())
+		m.tracker.tick(time.Now())
 	}
 }
 
-// HandleHint handles a hint from another node, which shows that the node is alive. It reports whether the hint was a ping.
+// HandleHint handles a hint from another node, which shows that the node is alive. It reports
+// whether the hint was a ping.
 func (m *Members) HandleHint(from string, h wire.Hint) bool {
-	m.heard.note(from, time.Now())
+	m.tracker.markSeen(from, time.Now())
 	if h.Kind != pingKind {
 		return false
 	}
 	if s, ok := parseStatus(h.Data); ok {
-		m.heard.setStatus(from, s, time.UnixMilli(s.clock).Sub(m.cfg.Now()))
+		m.tracker.setStatus(from, s, time.UnixMilli(s.clock).Sub(m.cfg.Now()))
 	}
 	return true
 }
@@ -50,16 +51,19 @@ type nodeStatus struct {
 	clock         int64 // in Unix milliseconds
 	applied, last uint64
 	free          uint64 // bytes on the disk
-	trouble       string // what needs somebody's attention
+	problem       string // see Config.Problem
 }
 
-// maxProblem is how much of a nodeStatus.trouble is sent, in bytes.
+// maxProblem limits the problem text in a ping, in bytes.
 const maxProblem = 1000
 
 func (m *Members) ownStatus() nodeStatus {
 	return nodeStatus{
-		clock: m.cfg.Now().UnixMilli(), applied: m.node.Raft().AppliedIndex(), last: m.node.Raft().LastIndex(), free: freeBytes(m.cfg.Dir),
-		trouble: m.cfg.Problem(),
+		clock:   m.cfg.Now().UnixMilli(),
+		applied: m.node.Raft().AppliedIndex(),
+		last:    m.node.Raft().LastIndex(),
+		free:    freeBytes(m.cfg.Dir),
+		problem: m.cfg.Problem(),
 	}
 }
 
@@ -67,85 +71,101 @@ func (s nodeStatus) append(b []byte) []byte {
 	for _, v := range []uint64{uint64(s.clock), s.applied, s.last, s.free} {
 		b = binary.BigEndian.AppendUint64(b, v)
 	}
-	return append(b, s.trouble[:min(len(s.trouble), maxProblem)]...)
+	return append(b, s.problem[:min(len(s.problem), maxProblem)]...)
 }
 
-// parseStatus parses a ping. Pings of earlier programs end before the trouble.
+// parseStatus parses a ping. Earlier releases send no problem text.
 func parseStatus(b []byte) (nodeStatus, bool) {
 	if len(b) < 32 {
 		return nodeStatus{}, false
 	}
+
 	n := func(i int) uint64 { return binary.BigEndian.Uint64(b[8*i:]) }
-	return nodeStatus{clock: int64(n(0)), applied: n(1), last: n(2), free: n(3), trouble: strings.ToValidUTF8(string(b[32:]), "")}, true
+	return nodeStatus{
+		clock:   int64(n(0)),
+		applied: n(1),
+		last:    n(2),
+		free:    n(3),
+		problem: strings.ToValidUTF8(string(b[32:]), ""),
+	}, true
 }
 
-// heardNodes is what this node knows about the others from their pings.
-type heardNodes struct {
-	mu     sync.Mutex
-	last   map[string]time.Time
-	ahead  map[string]time.Duration // how far it is ahead of our wall clock
-	status map[string]nodeStatus
-	awake  time.Time // when this process last started to run without a gap
-	ticked time.Time
+// peerTracker records the liveness, clock offset and status of the other nodes.
+type peerTracker struct {
+	mu           sync.Mutex
+	lastSeen     map[string]time.Time
+	ahead        map[string]time.Duration // peer's wall clock minus ours
+	status       map[string]nodeStatus
+	runningSince time.Time // when this process started or last resumed from a stall
+	lastTick     time.Time
 }
 
-func newHeardNodes() *heardNodes {
+func newPeerTracker() *peerTracker {
 	now := time.Now()
-	return &heardNodes{last: map[string]time.Time{}, ahead: map[string]time.Duration{}, status: map[string]nodeStatus{}, awake: now, ticked: now}
-}
-
-// tick records that this process is running. After a gap, in which it couldn't hear anybody, the silence of all others counts from
-// now.
-func (h *heardNodes) tick(now time.Time) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if now.Sub(h.ticked) > 2*pingEvery {
-		h.awake = now
+	return &peerTracker{
+		lastSeen:     map[string]time.Time{},
+		ahead:        map[string]time.Duration{},
+		status:       map[string]nodeStatus{},
+		runningSince: now,
+		lastTick:     now,
 	}
-	h.ticked = now
 }
 
-func (h *heardNodes) note(from string, now time.Time) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.last[from] = now
+// tick records that this process is running. After a stall, silence is counted afresh, since no
+// pings could be received.
+func (t *peerTracker) tick(now time.Time) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if now.Sub(t.lastTick) > 2*pingInterval {
+		t.runningSince = now
+	}
+	t.lastTick = now
 }
 
-func (h *heardNodes) setStatus(from string, s nodeStatus, ahead time.Duration) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.ahead[from], h.status[from] = ahead, s
+func (t *peerTracker) markSeen(from string, now time.Time) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.lastSeen[from] = now
 }
 
-// statusOf returns the status that a node sent last, and how long ago it was heard; false if it never was.
-func (h *heardNodes) statusOf(node string, now time.Time) (nodeStatus, time.Duration, bool) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	last, ok := h.last[node]
-	return h.status[node], now.Sub(last), ok
+func (t *peerTracker) setStatus(from string, s nodeStatus, ahead time.Duration) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.ahead[from] = ahead
+	t.status[from] = s
+}
+
+// statusOf returns a node's last status, the time since it was last seen, and whether it ever was.
+func (t *peerTracker) statusOf(node string, now time.Time) (nodeStatus, time.Duration, bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	last, ok := t.lastSeen[node]
+	return t.status[node], now.Sub(last), ok
 }
 
 // silence returns how long a node has been silent while this process could have heard it.
-func (h *heardNodes) silence(node string, now time.Time) time.Duration {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	since := h.awake
-	if last := h.last[node]; last.After(since) {
+func (t *peerTracker) silence(node string, now time.Time) time.Duration {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	since := t.runningSince
+	if last := t.lastSeen[node]; last.After(since) {
 		since = last
 	}
 	return now.Sub(since)
 }
 
 // clockOffset returns how far the median of the nodes' wall clocks is ahead of ours.
-func (h *heardNodes) clockOffset() time.Duration {
-	h.mu.Lock()
-	defer h.mu.Unlock()
+func (t *peerTracker) clockOffset() time.Duration {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+
 	all := []time.Duration{0}
-	for node, d := range h.ahead {
-		if time.Since(h.last[node]) < 10*pingEvery {
+	for node, d := range t.ahead {
+		if time.Since(t.lastSeen[node]) < 10*pingInterval {
 			all = append(all, d)
 		}
 	}
+
 	slices.Sort(all)
 	return all[(len(all)-1)/2]
 }
@@ -155,22 +175,23 @@ func (m *Members) watchNodes(l *consensus.Leadership) {
 	if m.port == nil {
 		return
 	}
-	for lifetime.Every(l.Context(), pingEvery/2) {
+	for lifetime.Every(l.Context(), pingInterval/2) {
 		var nodes []*desk.Node
-		var most time.Duration
+		var timeout time.Duration
 		err := m.node.View(l.Context(), m.node.Self(), func(r desk.Reader) error {
-			most = r.Clock(desk.ClockNodeDown)
+			timeout = r.Clock(desk.ClockNodeDown)
 			nodes = r.Nodes()
 			return nil
 		})
 		if err != nil {
 			continue
 		}
+
 		for _, n := range nodes {
-			if n.ID == m.cfg.ID || n.Down || m.heard.silence(n.ID, time.Now()) < most {
+			if n.ID == m.cfg.ID || n.Down || m.tracker.silence(n.ID, time.Now()) < timeout {
 				continue
 			}
-			m.log.Warn("a node is silent", "node", n.ID, "for", most.String())
+			m.log.Warn("a node is silent", "node", n.ID, "for", timeout.String())
 			m.node.DoOwn(l.Context(), &desk.NodeDown{Node: n.ID, Incarnation: n.Incarnation})
 		}
 	}
@@ -186,19 +207,22 @@ func (m *Members) announceUp() {
 				return
 			}
 		}
+
 		if !lifetime.Closed(m.up) {
 			if !m.cfg.BeforeReady() {
 				return
 			}
 			close(m.up)
 		}
+
 		if !lifetime.Wait(m.ctx, m.down) {
 			return
 		}
 	}
 }
 
-// proposeUp proposes NodeUp until it is accepted, and waits until it is applied here. It returns false if the node is stopping.
+// proposeUp proposes NodeUp until it is accepted, and waits until it is applied here. It returns
+// false if the node is stopping.
 func (m *Members) proposeUp(incarnation string) bool {
 	for m.ctx.Err() == nil && !m.life.HasFailed() {
 		sessions, chats := m.cfg.Live()
@@ -210,6 +234,7 @@ func (m *Members) proposeUp(incarnation string) bool {
 		if ok {
 			ok = m.node.WaitApplied(ctx, reply.Seq) == nil
 		}
+
 		cancel()
 		if ok {
 			return true

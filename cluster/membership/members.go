@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package membership manages the nodes of a desk: how they join and leave, which ones are alive, and which ones vote.
+// Package membership manages the nodes of a desk: how they join and leave, which ones are alive,
+// and which ones vote.
 package membership
 
 import (
@@ -32,11 +33,11 @@ var ErrLeft = errors.New("this node has left the desk; its directory is of no us
 type Config struct {
 	ID      string
 	Dir     string               // data directory
-	Address string               // host:port, as the others reach this node
-	URL     string               // as patrons' pages reach it; may be ""
+	Address string               // advertised host:port
+	URL     string               // public URL for the chat widget; optional
 	Peers   map[string]string    // host:port by id, from the configuration; takes precedence over the records
-	Joined  map[string]string    // the addresses of the desk that this node was admitted to; nil = it wasn't
-	Level   uint64               // the newest feature level that this program knows
+	Joined  map[string]string    // host:port by ID in the cluster that this node joined; nil if it bootstrapped
+	Level   uint64               // feature level to advertise
 	Lapse   func() time.Duration // how long until an admitted node that never served is removed
 	Log     *slog.Logger
 	Now     func() time.Time
@@ -45,34 +46,34 @@ type Config struct {
 	Live func() (sessions []string, chats []uint64)
 	// Changed is called when the desk's nodes may have changed. It must not block. May be nil.
 	Changed func()
-	// Problem says in a sentence what on this node needs a person; "" = nothing.
+	// Problem describes a local problem that needs an admin's attention, or returns "".
 	Problem func() string
-	// BeforeReady does what has to be done once the desk knows that this node is up, and before its front ends start. It reports
-	// false at the node's end.
+	// BeforeReady runs after the first NodeUp is applied and before Ready is closed. It returns
+	// false if the node is stopping.
 	BeforeReady func() bool
 }
 
-// Members manages the desk's nodes as this one knows them, and this node's own membership.
+// Members tracks the cluster's nodes and manages this node's own membership.
 type Members struct {
-	cfg   Config
-	log   *slog.Logger
-	life  *lifetime.Lifetime
-	ctx   context.Context // ends with the node
-	node  *consensus.Node
-	files *files.Files
-	port  *peer.Port // nil on a desk of one that can't grow
-	heard *heardNodes
+	cfg     Config
+	log     *slog.Logger
+	life    *lifetime.Lifetime
+	ctx     context.Context // ends with the node
+	node    *consensus.Node
+	files   *files.Files
+	port    *peer.Port // nil on a standalone node
+	tracker *peerTracker
 
-	changed lifetime.Flag // the desk's nodes may have changed
-	down    lifetime.Flag // the desk may have declared this node down
-	up      chan struct{} // closed when this node's first NodeUp is committed
-	quits   atomic.Bool   // this node has asked to be removed; its records may not show that yet
+	changed        lifetime.Flag // the desk's nodes may have changed
+	down           lifetime.Flag // the desk may have declared this node down
+	up             chan struct{} // closed when this node's first NodeUp is committed
+	leaveRequested atomic.Bool   // this node has asked to be removed; its records may not show that yet
 }
 
 // New returns the Members of a node. Call Connect next if there can be other nodes, then Run.
 func New(cfg Config, life *lifetime.Lifetime, node *consensus.Node, files *files.Files) *Members {
 	return &Members{
-		cfg: cfg, log: cfg.Log, life: life, ctx: life.Context(), node: node, files: files, heard: newHeardNodes(),
+		cfg: cfg, log: cfg.Log, life: life, ctx: life.Context(), node: node, files: files, tracker: newPeerTracker(),
 		changed: lifetime.NewFlag(), down: lifetime.NewFlag(), up: make(chan struct{}),
 	}
 }
@@ -83,8 +84,9 @@ func (m *Members) Peers() (map[string]string, error) {
 	return b.peers, err
 }
 
-// Connect sets the port to the other nodes. It fails if another process runs with this node's id, because both would vote. It
-// checks the address that the desk knows for this node and the one in its configuration.
+// Connect sets the port to the other nodes. It fails if another process runs with this node's id,
+// because both would vote. It checks the address that the desk knows for this node and the one in
+// its configuration.
 func (m *Members) Connect(port *peer.Port, peers map[string]string) error {
 	m.port = port
 	m.files.SetNodes(maps.Keys(peers))
@@ -96,7 +98,8 @@ func (m *Members) Connect(port *peer.Port, peers map[string]string) error {
 	return nil
 }
 
-// Run starts the goroutines that manage the members. With learning, this node only catches up, without announcing that it is up.
+// Run starts the goroutines that manage the members. With learning, this node only catches up,
+// without announcing that it is up.
 func (m *Members) Run(learning bool) {
 	if !learning {
 		m.life.Go(m.announceUp)
@@ -107,7 +110,7 @@ func (m *Members) Run(learning bool) {
 	}
 }
 
-// LeaderTasks returns what the leader does for the members.
+// LeaderTasks returns the membership tasks that run on the leader.
 func (m *Members) LeaderTasks() []func(*consensus.Leadership) {
 	return []func(*consensus.Leadership){m.watchNodes, m.reconcileMembers}
 }
@@ -116,7 +119,7 @@ func (m *Members) LeaderTasks() []func(*consensus.Leadership) {
 func (m *Members) Ready() <-chan struct{} { return m.up }
 
 // ClockOffset returns how far the median of the nodes' wall clocks is ahead of this node's.
-func (m *Members) ClockOffset() time.Duration { return m.heard.clockOffset() }
+func (m *Members) ClockOffset() time.Duration { return m.tracker.clockOffset() }
 
 // Applied handles each event as it is applied here.
 func (m *Members) Applied(e desk.Event) {
@@ -130,7 +133,7 @@ func (m *Members) Applied(e desk.Event) {
 	}
 }
 
-// Replaced is called when a received copy has replaced the records.
+// Replaced must be called after a snapshot was installed.
 func (m *Members) Replaced() {
 	m.down.Set()
 	m.changed.Set()
@@ -139,37 +142,41 @@ func (m *Members) Replaced() {
 // addressBook lists the other nodes.
 type addressBook struct {
 	peers   map[string]string // host:port by id, this node's included
-	removed []string          // nodes that raft no longer has either
+	removed []string          // removed from both the records and the Raft configuration
 	leaving bool              // this node is being removed
 	// This node was admitted and doesn't know the others yet, so any leader may connect.
 	learning bool
 }
 
-// addressBook combines what configuration and records say about the nodes. A removed node stays in the book as long as raft has it,
-// because a leader has to hand over first, and followers have to learn about the removal.
+// addressBook combines what configuration and records say about the nodes. A removed node stays in
+// the book as long as raft has it, because a leader has to hand over first, and followers have to
+// learn about the removal.
 func (m *Members) addressBook() (addressBook, error) {
 	b := addressBook{peers: map[string]string{}}
 	maps.Copy(b.peers, m.cfg.Joined)
-	nodes, gone, err := m.node.Recorded(m.ctx)
+	nodes, removed, err := m.node.Recorded(m.ctx)
 	if err != nil {
 		return b, fmt.Errorf("read who the desk's nodes are: %w", err)
 	}
-	for _, n := range slices.Concat(nodes, gone) {
+
+	for _, n := range slices.Concat(nodes, removed) {
 		if n.Address != "" {
 			b.peers[n.ID] = n.Address
 		}
 	}
+
 	maps.Copy(b.peers, m.cfg.Peers)
-	still := m.node.Servers()
-	for _, n := range gone {
+	servers := m.node.Servers()
+	for _, n := range removed {
 		b.leaving = b.leaving || n.ID == m.cfg.ID
-		if _, ok := still[n.ID]; !ok {
+		if _, ok := servers[n.ID]; !ok {
 			b.removed = append(b.removed, n.ID)
 			delete(b.peers, n.ID)
 		}
 	}
-	_, in := still[m.cfg.ID]
-	b.learning = m.cfg.Joined != nil && !in
+
+	_, isMember := servers[m.cfg.ID]
+	b.learning = m.cfg.Joined != nil && !isMember
 	return b, nil
 }
 
@@ -194,38 +201,41 @@ func (m *Members) watchMembers() {
 				warned = true
 				m.log.Warn("this node is being taken out of the desk", "node", m.cfg.ID)
 			}
-			if _, in := m.node.Servers()[m.cfg.ID]; b.leaving && !in {
+
+			if _, isMember := m.node.Servers()[m.cfg.ID]; b.leaving && !isMember {
 				m.life.End(ErrLeft)
 				return
 			}
 		}
+
 		select {
 		case <-m.changed:
-		case <-lifetime.Tick(time.Second): // what raft decides isn't in the records
+		case <-lifetime.Tick(time.Second): // Raft configuration changes produce no events
 		case <-m.ctx.Done():
 			return
 		}
 	}
 }
 
-// silentAfter is how long a node can be silent before List reports it as down.
-const silentAfter = 3 * time.Second
+// silenceTimeout is how long a node can be silent before List reports it as down.
+const silenceTimeout = 3 * time.Second
 
-// Removed is called when another node says that this one was removed. Raft doesn't tell a node about its removal, because the
-// leader just stops sending. This node believes it if it has asked for it, if its records say so or if it doesn't hear from a leader,
-// because a node that was made the whole desk by force says it to all others.
+// Removed handles a peer's claim that this node was removed. Raft itself gives no notice; the
+// leader just stops sending. A force-recovered node makes this claim to all others, so it is
+// trusted only if this node asked to leave, its records agree, or it has lost contact with the
+// leader.
 func (m *Members) Removed(by string) {
 	b, err := m.addressBook()
 	switch {
 	case err != nil || m.node.Leads():
-	case b.leaving || m.quits.Load():
+	case b.leaving || m.leaveRequested.Load():
 		m.life.End(ErrLeft)
-	case time.Since(m.node.Raft().LastContact()) > silentAfter:
+	case time.Since(m.node.Raft().LastContact()) > silenceTimeout:
 		m.life.Fail(fmt.Errorf("this node, %s, was removed from the desk (node %s says so); empty its directory and join again with a new id", m.cfg.ID, by))
 	}
 }
 
-// freeBytes returns the free bytes on the disk of a directory; 0 if that is unknown, so that a full disk has 1.
+// freeBytes returns the free space for dir. It is at least 1, because 0 means unknown.
 func freeBytes(dir string) uint64 {
 	free, err := disk.Free(dir)
 	if err != nil {
@@ -234,20 +244,20 @@ func freeBytes(dir string) uint64 {
 	return uint64(max(free, 1))
 }
 
-// Member is a node of the desk as this one knows it.
+// Member is this node's view of a cluster member.
 type Member struct {
 	ID       string
 	Address  string // host:port between nodes
-	URL      string // as patrons' pages reach it
+	URL      string // public URL for the chat widget
 	Voter    bool   // false: it is still catching up, or about to leave
 	Leads    bool
 	Up       bool          // this node has heard from it recently
 	Silent   time.Duration // how long it has been silent; 0 if it is up, -1 if it was never heard
-	Applied  uint64        // the last log entry that it had applied when it was last heard
+	Applied  uint64        // applied index in its last ping
 	Lag      uint64        // how many log entries it is behind the most advanced node
-	Level    uint64        // the newest feature level that its program knows
+	Level    uint64        // advertised feature level
 	DiskFree uint64        // bytes, at least 1; 0 = unknown
-	Problem  string        // what needs somebody's attention there; "" = nothing
+	Problem  string        // see Config.Problem
 }
 
 // List returns the desk's nodes as this one knows them, by id. It needs no majority.
@@ -257,7 +267,9 @@ func (m *Members) List(ctx context.Context) ([]Member, error) {
 	for _, n := range recorded {
 		nodes[n.ID] = n
 	}
-	servers, now := m.node.Servers(), time.Now()
+
+	servers := m.node.Servers()
+	now := time.Now()
 	ids := slices.AppendSeq(slices.Collect(maps.Keys(servers)), maps.Keys(nodes))
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
@@ -265,29 +277,37 @@ func (m *Members) List(ctx context.Context) ([]Member, error) {
 	own := m.ownStatus()
 	furthest := own.last
 	out := make([]Member, 0, len(ids))
+
 	for _, id := range ids {
 		x := Member{ID: id, Voter: servers[id], Leads: id == leader, Address: m.cfg.Peers[id]}
 		if n := nodes[id]; n != nil {
-			x.Level, x.URL = n.Level, n.URL
+			x.Level = n.Level
+			x.URL = n.URL
 			x.Address = cmp.Or(x.Address, n.Address)
 		}
-		s, silent, heard := m.heard.statusOf(id, now)
+
+		s, silent, heard := m.tracker.statusOf(id, now)
 		switch {
 		case id == m.cfg.ID:
-			s, x.Up = own, true
+			s = own
+			x.Up = true
 		case !heard:
 			x.Silent = -1
-		case silent < silentAfter:
+		case silent < silenceTimeout:
 			x.Up = true
 		default:
 			x.Silent = silent
 		}
-		x.Applied, x.DiskFree, x.Problem = s.applied, s.free, s.trouble
+
+		x.Applied = s.applied
+		x.DiskFree = s.free
+		x.Problem = s.problem
 		if x.Up {
 			furthest = max(furthest, s.last)
 		}
 		out = append(out, x)
 	}
+
 	for i := range out {
 		if out[i].Applied < furthest {
 			out[i].Lag = furthest - out[i].Applied
