@@ -16,14 +16,15 @@ import (
 	"time"
 )
 
-// How long certificates hold, and how far they reach back for clocks that are behind.
+// Certificate validity periods.
 const (
 	authorityYears   = 10
 	certificateYears = 5
-	clockSlack       = 24 * time.Hour // nodes' clocks may differ
+	clockSlack       = 24 * time.Hour // NotBefore is backdated by this much
 )
 
-// Authority is the certificate authority of one desk: it issues certificates to nodes and, in a demo, to their web and XMPP servers.
+// Authority is the certificate authority of one desk: it issues certificates to nodes and, in a
+// demo, to their web and XMPP servers.
 type Authority struct {
 	cert *x509.Certificate
 	key  *ecdsa.PrivateKey
@@ -38,13 +39,17 @@ func NewAuthority(name string, now time.Time) (*Authority, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	t := template(name, now, authorityYears)
-	t.IsCA, t.BasicConstraintsValid, t.MaxPathLenZero = true, true, true
+	t.IsCA = true
+	t.BasicConstraintsValid = true
+	t.MaxPathLenZero = true
 	t.KeyUsage = x509.KeyUsageCertSign | x509.KeyUsageCRLSign
 	der, err := x509.CreateCertificate(rand.Reader, t, t, &key.PublicKey, key)
 	if err != nil {
 		return nil, fmt.Errorf("make the authority's certificate: %w", err)
 	}
+
 	cert, err := x509.ParseCertificate(der)
 	return &Authority{cert: cert, key: key}, err
 }
@@ -56,14 +61,17 @@ func LoadAuthority(p Pair) (*Authority, error) {
 	if c == nil || k == nil {
 		return nil, errors.New("the authority's files are not PEM")
 	}
+
 	cert, err := x509.ParseCertificate(c.Bytes)
 	if err != nil {
 		return nil, fmt.Errorf("read the authority's certificate: %w", err)
 	}
+
 	key, err := x509.ParsePKCS8PrivateKey(k.Bytes)
 	if err != nil {
 		return nil, fmt.Errorf("read the authority's key: %w", err)
 	}
+
 	ec, ok := key.(*ecdsa.PrivateKey)
 	if !ok || !cert.IsCA || !ec.PublicKey.Equal(cert.PublicKey) {
 		return nil, errors.New("the authority's certificate and key don't belong together")
@@ -71,15 +79,15 @@ func LoadAuthority(p Pair) (*Authority, error) {
 	return &Authority{cert: cert, key: ec}, nil
 }
 
-// Pair returns the authority's own certificate and key, to be stored. Its certificate is what others trust.
+// Pair returns the CA's certificate and private key for storage.
 func (a *Authority) Pair() (Pair, error) { return pair(certificatePEM(a.cert.Raw), a.key) }
 
-// Node issues the certificate that identifies a node to the others. It serves and dials with it.
+// Node issues a node's certificate, for use as both TLS client and server.
 func (a *Authority) Node(id string, now time.Time) (Pair, error) {
 	return newPair(func(public *ecdsa.PublicKey) ([]byte, error) { return a.signNode(id, public, now) })
 }
 
-// signNode issues a node's certificate for a public key. A URI names the node in it.
+// signNode issues a node certificate with the ID in a URI SAN.
 func (a *Authority) signNode(id string, public *ecdsa.PublicKey, now time.Time) ([]byte, error) {
 	if id == "" || len(id) > 64 {
 		return nil, fmt.Errorf("%.70q is no node id: 1 to 64 bytes", id)
@@ -90,7 +98,8 @@ func (a *Authority) signNode(id string, public *ecdsa.PublicKey, now time.Time) 
 	return a.sign(t, public)
 }
 
-// Server issues a certificate for the web and XMPP servers. Hosts are DNS names (wildcards too) and IP addresses.
+// Server issues a certificate for the web and XMPP servers. Hosts are DNS names (wildcards too) and
+// IP addresses.
 func (a *Authority) Server(hosts []string, now time.Time) (Pair, error) {
 	if len(hosts) == 0 {
 		return Pair{}, errors.New("a server's certificate needs a name")
@@ -98,12 +107,13 @@ func (a *Authority) Server(hosts []string, now time.Time) (Pair, error) {
 	return newPair(func(public *ecdsa.PublicKey) ([]byte, error) { return a.signServer(hosts, public, now) })
 }
 
-// newPair makes a key, and has sign issue its certificate.
+// newPair generates a key and calls sign to issue its certificate.
 func newPair(sign func(*ecdsa.PublicKey) ([]byte, error)) (Pair, error) {
 	key, err := newKey()
 	if err != nil {
 		return Pair{}, err
 	}
+
 	cert, err := sign(&key.PublicKey)
 	if err != nil {
 		return Pair{}, err
@@ -121,11 +131,13 @@ func (a *Authority) signServer(hosts []string, public *ecdsa.PublicKey, now time
 			t.DNSNames = append(t.DNSNames, h)
 		}
 	}
+
 	t.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 	return a.sign(t, public)
 }
 
-// Renew renews a server certificate for the same key and these hosts, in PEM. It returns nil if the authority didn't issue the old one.
+// Renew returns a new PEM certificate for old's key and the given hosts. It returns nil if this CA
+// did not issue old.
 func (a *Authority) Renew(old *x509.Certificate, hosts []string, now time.Time) ([]byte, error) {
 	public, ok := old.PublicKey.(*ecdsa.PublicKey)
 	if !ok || len(hosts) == 0 || old.CheckSignatureFrom(a.cert) != nil {
@@ -134,7 +146,7 @@ func (a *Authority) Renew(old *x509.Certificate, hosts []string, now time.Time) 
 	return a.signServer(hosts, public, now)
 }
 
-// sign issues a certificate, PEM, for a public key.
+// sign issues a PEM certificate for a public key.
 func (a *Authority) sign(t *x509.Certificate, public *ecdsa.PublicKey) ([]byte, error) {
 	t.KeyUsage = x509.KeyUsageDigitalSignature
 	t.BasicConstraintsValid = true
@@ -147,7 +159,11 @@ func (a *Authority) sign(t *x509.Certificate, public *ecdsa.PublicKey) ([]byte, 
 
 // template returns what all certificates have in common. Package x509 adds a random serial number.
 func template(name string, now time.Time, years int) *x509.Certificate {
-	return &x509.Certificate{Subject: pkix.Name{CommonName: name}, NotBefore: now.Add(-clockSlack), NotAfter: now.AddDate(years, 0, 0)}
+	return &x509.Certificate{
+		Subject:   pkix.Name{CommonName: name},
+		NotBefore: now.Add(-clockSlack),
+		NotAfter:  now.AddDate(years, 0, 0),
+	}
 }
 
 func newKey() (*ecdsa.PrivateKey, error) {

@@ -9,22 +9,24 @@ import (
 	"time"
 )
 
-// duplicateTime bounds the search for a duplicate. A start takes so much longer where the node can't reach its own address.
-const duplicateTime = time.Second
+// duplicateTimeout bounds HasDuplicate. It delays startup if the node cannot reach its own address.
+const duplicateTimeout = time.Second
 
-// HasDuplicate reports whether another process answers with this node's certificate at the address where the others reach this
-// node: somebody has copied a node's directory, or started it from an old disk. Both would vote in raft.
+// HasDuplicate reports whether another process presents this node's certificate at addr. That
+// happens if a data directory was copied or an old disk was started, and both would vote in Raft.
 func (p *Port) HasDuplicate(ctx context.Context, addr string) bool {
-	ctx, cancel := context.WithTimeout(ctx, duplicateTime)
+	ctx, cancel := context.WithTimeout(ctx, duplicateTimeout)
 	defer cancel()
+
 	raw, err := (&net.Dialer{}).DialContext(ctx, "tcp", addr)
 	if err != nil {
 		return false
 	}
 	defer raw.Close()
-	config := p.cfg.Identity.client(p.cfg.ID)
+
+	config := p.cfg.Identity.clientConfig(p.cfg.ID)
 	config.ServerName = p.selfName
-	p.heardSelf.Store(false)
-	// The server has seen the name before it shows its certificate.
-	return tls.Client(raw, config).HandshakeContext(ctx) == nil && !p.heardSelf.Load()
+	p.reachedSelf.Store(false)
+	// If we dialled ourselves, our listener saw the SNI name before the handshake finished.
+	return tls.Client(raw, config).HandshakeContext(ctx) == nil && !p.reachedSelf.Load()
 }

@@ -15,6 +15,7 @@ func TestDuplicate(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		p := Open(Config{ID: id, Listener: l, Identity: identity(t, a, id), Log: slog.New(slog.DiscardHandler)})
 		t.Cleanup(func() {
 			if err := p.Close(); err != nil {
@@ -23,6 +24,7 @@ func TestDuplicate(t *testing.T) {
 		})
 		return p, l.Addr().String()
 	}
+
 	p, own := open(a, "n1")
 	_, copied := open(a, "n1")
 	_, other := open(a, "n2")
@@ -31,10 +33,12 @@ func TestDuplicate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	silent := l.Addr().String()
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	for rule, tc := range map[string]struct {
 		addr string
 		want bool

@@ -16,11 +16,13 @@ import (
 // frameBuffer is how many bytes of frames are read or written at a time.
 const frameBuffer = 32 << 10
 
-// frameHandler handles a frame that has arrived. ctx ends with the connection, and an error ends the connection.
+// frameHandler handles a frame that has arrived. ctx ends with the connection, and an error ends
+// the connection.
 type frameHandler func(ctx context.Context, kind wire.Kind, payload []byte) error
 
-// exchangeFrames writes first, which may be nil, and the frames from out to a connection, and hands those that arrive to handle, one after
-// the other. When either direction fails or ctx ends, it closes the connection and returns the reason.
+// exchangeFrames writes first (optional) and the frames from out, and passes incoming frames to
+// handle in order. When either direction fails or ctx is done, it closes the connection and returns
+// the cause.
 func exchangeFrames(ctx context.Context, conn net.Conn, first []byte, out <-chan []byte, handle frameHandler) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	var running sync.WaitGroup
@@ -32,7 +34,8 @@ func exchangeFrames(ctx context.Context, conn net.Conn, first []byte, out <-chan
 	return context.Cause(ctx)
 }
 
-// hangUp closes a connection below TLS, whose Close would wait for a peer that hangs.
+// hangUp closes the underlying TCP connection, because tls.Conn.Close can block on an unresponsive
+// peer.
 func hangUp(conn net.Conn) {
 	if c, ok := conn.(*tls.Conn); ok {
 		conn = c.NetConn()
@@ -53,11 +56,12 @@ func readFrames(ctx context.Context, conn net.Conn, handle frameHandler) error {
 	}
 }
 
-// writeFrames writes next and then frames as they come, flushing when none is left. It returns when ctx ends or a write fails.
+// writeFrames writes next and then frames as they come, flushing when none is left. It returns when
+// ctx ends or a write fails.
 func writeFrames(ctx context.Context, conn net.Conn, next []byte, frames <-chan []byte) error {
 	w := bufio.NewWriterSize(conn, frameBuffer)
 	for {
-		err := conn.SetWriteDeadline(time.Now().Add(lostAfter))
+		err := conn.SetWriteDeadline(time.Now().Add(writeTimeout))
 		if err == nil {
 			_, err = w.Write(next)
 		}
@@ -67,6 +71,7 @@ func writeFrames(ctx context.Context, conn net.Conn, next []byte, frames <-chan 
 		if err != nil {
 			return err
 		}
+
 		select {
 		case next = <-frames:
 		case <-ctx.Done():
@@ -75,7 +80,7 @@ func writeFrames(ctx context.Context, conn net.Conn, next []byte, frames <-chan 
 	}
 }
 
-// queue adds a frame to those that are written, unless the connection ends first.
+// queue sends frame on out unless ctx is done first.
 func queue(ctx context.Context, out chan<- []byte, frame []byte) {
 	select {
 	case out <- frame:

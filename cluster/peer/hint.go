@@ -20,14 +20,17 @@ const (
 	maxRetry = time.Second
 )
 
-// Hint sends a hint to all other nodes. It never blocks; what can't be sent now is lost.
+// Hint broadcasts an ephemeral message. It never blocks, and drops the message for peers whose
+// queue is full.
 func (p *Port) Hint(h wire.Hint) error {
 	if err := wire.CheckHint(h); err != nil {
 		return err
 	}
+
 	frame := wire.AppendHint(nil, h)
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	for _, n := range p.peers {
 		select {
 		case n.hints <- frame:
@@ -47,6 +50,7 @@ func (n *remote) sendHints() {
 		case <-n.ctx.Done():
 			return
 		}
+
 		conn, err := n.port.dial(n.ctx, n.id, hintByte)
 		if err == nil {
 			wait = minRetry
@@ -55,16 +59,19 @@ func (n *remote) sendHints() {
 		if n.ctx.Err() != nil {
 			return
 		}
+
 		n.port.cfg.Log.Debug("a peer can't be told", "node", n.id, "err", err)
 		if !lifetime.Sleep(n.ctx, wait) {
 			return
 		}
+
 		wait = min(2*wait, maxRetry)
 		discard(n.hints) // they are too old
 	}
 }
 
-// hintsRefused handles a refusal, the only frame that comes back for hints. The peer may say that this node was removed from the desk.
+// hintsRefused handles a refusal, the only frame that comes back for hints. The peer may say that
+// this node was removed from the desk.
 func (n *remote) hintsRefused(_ context.Context, kind wire.Kind, why []byte) error {
 	if kind != wire.RefusalKind {
 		return wire.ErrDamaged

@@ -22,30 +22,30 @@ import (
 	"time"
 )
 
-// joinProtocol is the name of the protocol for machines that want to join, for ALPN. It has no certificate yet.
+// joinProtocol is the ALPN protocol of joining nodes, which have no certificate yet.
 const joinProtocol = "refdesk-join/1"
 
-// Limits on connections of machines that want to join.
+// Limits on join connections.
 const (
-	joinsAtOnce = 4
-	joinBytes   = 64 << 10
-	joinTime    = 30 * time.Second
+	maxConcurrentJoins = 4
+	maxJoinRequest     = 64 << 10
+	joinTimeout        = 30 * time.Second
 )
 
 // JoinRequest asks a desk to admit a machine as a new node.
 type JoinRequest struct {
-	Secret  string // of the token
+	Secret  string // from the join token
 	Node    string
-	Address string // host:port, as the other nodes will reach it
-	URL     string // as patrons' pages will reach it; may be ""
+	Address string // advertised host:port
+	URL     string // public URL for the chat widget; optional
 	CSR     []byte // DER; its public key is the node's
-	Level   uint64 // the newest feature level that its program knows
+	Level   uint64 // highest feature level that it supports
 }
 
 // JoinReply contains what a new node needs.
 type JoinReply struct {
 	CA, Cert []byte            // PEM
-	Server   []byte            `json:"Door"` // PEM: the desk's own certificate for the new node's web and XMPP servers, for the same key
+	Server   []byte            `json:"Door"` // PEM certificate for HTTPS and XMPP, with the same key
 	DeskKey  []byte            // the secret that all nodes share
 	Members  map[string]string // host:port by id, the new node included
 	Shared   string            // the configuration that all nodes share, TOML
@@ -56,72 +56,85 @@ type joinAnswer struct {
 	Refusal string `json:",omitempty"`
 }
 
-// ErrJoinRefused means that the desk refuses the machine: another node would say the same.
+// ErrJoinRefused means that the cluster rejected the request. Trying another node will not help.
 var ErrJoinRefused = errors.New("the desk refuses")
 
-// joining returns the TLS configuration for machines without a certificate that want to join. They are shown the authority's certificate
-// too, whose fingerprint is in their token.
-func (i *Identity) joining() *tls.Config {
+// joinConfig returns the TLS configuration for joining nodes. It requires no client certificate,
+// and sends the CA certificate, whose fingerprint is in the join token.
+func (i *Identity) joinConfig() *tls.Config {
 	cert := i.cert
-	cert.Certificate = append(slices.Clone(cert.Certificate), i.ca)
+	cert.Certificate = append(slices.Clone(cert.Certificate), i.caDER)
 	return &tls.Config{
-		Certificates: []tls.Certificate{cert}, MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol}, SessionTicketsDisabled: true,
+		Certificates:           []tls.Certificate{cert},
+		MinVersion:             tls.VersionTLS13,
+		NextProtos:             []string{joinProtocol},
+		SessionTicketsDisabled: true,
 	}
 }
 
-// serveJoin answers one machine that wants to join.
+// serveJoin handles one join request.
 func (p *Port) serveJoin(conn *tls.Conn) {
 	select {
-	case p.join <- struct{}{}:
-		defer func() { <-p.join }()
+	case p.joinSlots <- struct{}{}:
+		defer func() { <-p.joinSlots }()
 	default:
 		return
 	}
-	_ = conn.SetDeadline(time.Now().Add(joinTime))
+
+	_ = conn.SetDeadline(time.Now().Add(joinTimeout))
 	var q JoinRequest
 	var a joinAnswer
-	err := readJSON(conn, joinBytes, &q)
+	err := readJSON(conn, maxJoinRequest, &q)
 	if err != nil {
 		p.cfg.Log.Info("what a machine says that wants to join can't be read", "remote", conn.RemoteAddr().String(), "err", err)
 		return
 	}
-	ctx, cancel := context.WithTimeout(p.ctx, joinTime)
+
+	ctx, cancel := context.WithTimeout(p.ctx, joinTimeout)
 	defer cancel()
-	if a.JoinReply, err = p.cfg.Joining(ctx, q); err != nil {
+
+	a.JoinReply, err = p.cfg.Joining(ctx, q)
+	if err != nil {
 		a = joinAnswer{Refusal: err.Error()}
 		p.cfg.Log.Warn("a machine may not join", "remote", conn.RemoteAddr().String(), "node", fmt.Sprintf("%.70q", q.Node), "err", err)
 	}
 	if err := json.NewEncoder(conn).Encode(a); err != nil {
 		p.cfg.Log.Info("answer a machine that wants to join", "err", err)
 	}
+
 	_ = conn.CloseWrite()
 }
 
-// Join asks a node to admit this machine to its desk, whose authority has the given fingerprint. A refusal of the desk is ErrJoinRefused;
-// after other errors another node may be asked.
+// Join sends a join request to the node at addr, whose CA must have the given fingerprint. After
+// any error but ErrJoinRefused, the caller may try another node.
 func Join(ctx context.Context, addr, fingerprint string, q JoinRequest) (JoinReply, error) {
-	ctx, cancel := context.WithTimeout(ctx, joinTime)
+	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
-	raw, err := (&net.Dialer{Timeout: dialTime}).DialContext(ctx, "tcp", addr)
+
+	raw, err := (&net.Dialer{Timeout: dialTimeout}).DialContext(ctx, "tcp", addr)
 	if err != nil {
 		return JoinReply{}, err
 	}
 	defer raw.Close()
+
 	if end, ok := ctx.Deadline(); ok {
 		_ = raw.SetDeadline(end)
 	}
+
 	conn := tls.Client(raw, &tls.Config{
 		MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol}, InsecureSkipVerify: true, // pinned instead
-		VerifyConnection: func(s tls.ConnectionState) error { return pinned(s, fingerprint) },
+		VerifyConnection: func(s tls.ConnectionState) error { return verifyPinned(s, fingerprint) },
 	})
+
 	if err := conn.HandshakeContext(ctx); err != nil {
 		return JoinReply{}, err
 	}
 	if err := json.NewEncoder(conn).Encode(q); err != nil {
 		return JoinReply{}, err
 	}
+
 	var a joinAnswer
-	if err := readJSON(conn, 4*joinBytes, &a); err != nil {
+	if err := readJSON(conn, 4*maxJoinRequest, &a); err != nil {
 		return JoinReply{}, fmt.Errorf("read the answer: %w", err)
 	}
 	if a.Refusal != "" {
@@ -139,11 +152,13 @@ func readJSON(r io.Reader, limit int64, v any) error {
 	return json.Unmarshal(line, v)
 }
 
-// pinned checks that the other side is a node of the authority with the fingerprint.
-func pinned(s tls.ConnectionState, fingerprint string) error {
+// verifyPinned checks that the server has a node certificate from the CA with the given
+// fingerprint.
+func verifyPinned(s tls.ConnectionState, fingerprint string) error {
 	if s.NegotiatedProtocol != joinProtocol {
 		return errors.New("what answers there is no node that takes others in")
 	}
+
 	for _, c := range s.PeerCertificates {
 		if Fingerprint(c.Raw) != fingerprint {
 			continue
@@ -153,6 +168,7 @@ func pinned(s tls.ConnectionState, fingerprint string) error {
 		_, err := verify(roots, s.PeerCertificates[:1], x509.ExtKeyUsageServerAuth)
 		return err
 	}
+
 	return errors.New("what answers there is not of the desk that the token is for")
 }
 
@@ -165,22 +181,25 @@ func Fingerprint(der []byte) string {
 // Fingerprint returns the fingerprint of the authority's certificate.
 func (a *Authority) Fingerprint() string { return Fingerprint(a.cert.Raw) }
 
-// NewRequest creates a request for a node's certificate, with a new key or with the one that is given, PEM. It returns the request, DER,
-// and the key, PEM.
+// NewRequest returns a DER certificate signing request for a node, and its PEM key. It generates a
+// key if key is nil.
 func NewRequest(id string, key []byte) (csr, keyPEM []byte, err error) {
 	if key == nil {
 		made, err := newKey()
 		if err != nil {
 			return nil, nil, err
 		}
-		if key, err = privateKeyPEM(made); err != nil {
+		key, err = privateKeyPEM(made)
+		if err != nil {
 			return nil, nil, err
 		}
 	}
+
 	block, _ := pem.Decode(key)
 	if block == nil {
 		return nil, nil, errors.New("the node's key is not PEM")
 	}
+
 	private, err := x509.ParsePKCS8PrivateKey(block.Bytes)
 	if err != nil {
 		return nil, nil, fmt.Errorf("read the node's key: %w", err)
@@ -188,15 +207,17 @@ func NewRequest(id string, key []byte) (csr, keyPEM []byte, err error) {
 	if _, ok := private.(*ecdsa.PrivateKey); !ok {
 		return nil, nil, errors.New("the node's key is of another kind")
 	}
-	csr, err = x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{Subject: pkix.Name{CommonName: "node " + id}}, private)
+
+	request := &x509.CertificateRequest{Subject: pkix.Name{CommonName: "node " + id}}
+	csr, err = x509.CreateCertificateRequest(rand.Reader, request, private)
 	if err != nil {
 		return nil, nil, fmt.Errorf("make a request for a certificate: %w", err)
 	}
 	return csr, key, nil
 }
 
-// Admit issues a node's certificate from its request, and one with the same key for its web and XMPP servers, which are reached
-// at hosts. It also returns the SHA-256 of the public key, in hex.
+// Admit issues a node's certificate from its request, and one with the same key for its web and
+// XMPP servers, which are reached at hosts. It also returns the SHA-256 of the public key, in hex.
 func (a *Authority) Admit(id string, csr []byte, hosts []string, now time.Time) (cert, serverCert []byte, key string, err error) {
 	r, err := x509.ParseCertificateRequest(csr)
 	if err == nil {
@@ -205,14 +226,19 @@ func (a *Authority) Admit(id string, csr []byte, hosts []string, now time.Time) 
 	if err != nil {
 		return nil, nil, "", fmt.Errorf("the request for a certificate can't be read: %w", err)
 	}
+
 	public, ok := r.PublicKey.(*ecdsa.PublicKey)
 	if !ok {
 		return nil, nil, "", errors.New("the request for a certificate has a key of another kind")
 	}
-	if cert, err = a.signNode(id, public, now); err != nil {
+
+	cert, err = a.signNode(id, public, now)
+	if err != nil {
 		return nil, nil, "", err
 	}
-	if serverCert, err = a.signServer(hosts, public, now); err != nil {
+
+	serverCert, err = a.signServer(hosts, public, now)
+	if err != nil {
 		return nil, nil, "", err
 	}
 	return cert, serverCert, Fingerprint(r.RawSubjectPublicKeyInfo), nil

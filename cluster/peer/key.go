@@ -15,17 +15,20 @@ import (
 	"time"
 )
 
-// A connection for a key of the desk carries its SHA-256, 32 bytes, one way and the key, 32 bytes, the other; nothing if the node
-// hasn't got it.
+// keySize is the size of a desk key. On a key connection, the client sends the key's SHA-256, and
+// the server responds with the key, or with nothing if it lacks it.
 const keySize = 32
 
-// TrustAuthorities makes the node trust its own authority and those given, PEM, and no others. Connections of others end.
+// TrustAuthorities sets the PEM CA certificates to trust besides the node's own CA, and closes
+// incoming connections that are no longer trusted.
 func (p *Port) TrustAuthorities(others ...[]byte) error {
 	if err := p.cfg.Identity.TrustAuthorities(others...); err != nil {
 		return err
 	}
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	for c, a := range p.conns {
 		if a.from == "" {
 			continue
@@ -34,6 +37,7 @@ func (p *Port) TrustAuthorities(others ...[]byte) error {
 			c.Close()
 		}
 	}
+
 	return nil
 }
 
@@ -43,16 +47,18 @@ func (p *Port) FetchKey(ctx context.Context, hash string) ([]byte, error) {
 	if err != nil || len(sum) != sha256.Size {
 		return nil, fmt.Errorf("%.70q is no SHA-256", hash)
 	}
+
 	p.mu.Lock()
 	peers := slices.Collect(maps.Keys(p.peers))
 	p.mu.Unlock()
 	err = errors.New("no other node has the key")
+
 	for _, id := range peers {
-		key, failed := p.fetchKey(ctx, id, sum)
-		if failed == nil {
+		key, fetchErr := p.fetchKey(ctx, id, sum)
+		if fetchErr == nil {
 			return key, nil
 		}
-		err = errors.Join(err, fmt.Errorf("node %s: %w", id, failed))
+		err = errors.Join(err, fmt.Errorf("node %s: %w", id, fetchErr))
 	}
 	return nil, err
 }
@@ -63,9 +69,11 @@ func (p *Port) fetchKey(ctx context.Context, from string, sum []byte) ([]byte, e
 		return nil, err
 	}
 	defer conn.Close()
-	_ = conn.SetDeadline(time.Now().Add(p.handshakeTime))
+
+	_ = conn.SetDeadline(time.Now().Add(p.handshakeTimeout))
 	key := make([]byte, keySize)
-	if _, err = conn.Write(sum); err == nil {
+	_, err = conn.Write(sum)
+	if err == nil {
 		_, err = io.ReadFull(conn, key)
 	}
 	if err != nil {
@@ -74,18 +82,20 @@ func (p *Port) fetchKey(ctx context.Context, from string, sum []byte) ([]byte, e
 	if got := sha256.Sum256(key); string(got[:]) != string(sum) {
 		return nil, errors.New("it answered with something else")
 	}
+
 	return key, nil
 }
 
-// serveKey gives another node the key whose hash it names.
+// serveKey handles one key request.
 func (p *Port) serveKey(conn *tls.Conn) {
-	_ = conn.SetDeadline(time.Now().Add(p.handshakeTime))
+	_ = conn.SetDeadline(time.Now().Add(p.handshakeTimeout))
 	sum := make([]byte, sha256.Size)
 	if _, err := io.ReadFull(conn, sum); err != nil {
 		return
 	}
 	if key := p.cfg.Key(hex.EncodeToString(sum)); key != nil {
-		_, _ = conn.Write(key) // the other side asks again
+		_, _ = conn.Write(key) // the peer retries
 	}
+
 	_ = conn.CloseWrite()
 }

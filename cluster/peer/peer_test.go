@@ -53,10 +53,12 @@ func identity(t testing.TB, a *Authority, id string) *Identity {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	pair, err := a.Node(id, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	i, err := NewIdentity(id, own.Cert, pair)
 	if err != nil {
 		t.Fatal(err)
@@ -67,11 +69,19 @@ func identity(t testing.TB, a *Authority, id string) *Identity {
 func start(t testing.TB, hello time.Duration) *net3 { return startWith(t, hello, func(*Config) {}) }
 
 func startWith(t testing.TB, hello time.Duration, set func(*Config)) *net3 {
-	n := &net3{t: t, authority: newAuthority(t), addrs: map[string]string{}, ports: map[string]*Port{}, hinted: make(chan string, 10000)}
+	n := &net3{
+		t:         t,
+		authority: newAuthority(t),
+		addrs:     map[string]string{},
+		ports:     map[string]*Port{},
+		hinted:    make(chan string, 10000),
+	}
+
 	n.forwarded = func(_ context.Context, from string, r wire.Request) wire.Reply {
 		line := r.Request.Command.(*desk.PostLine)
 		return wire.Reply{Outcome: wire.Done, Reply: desk.Reply{Line: line.Chat, Value: from + ": " + line.Text}}
 	}
+
 	listeners := map[string]net.Listener{}
 	for _, id := range []string{"n0", "n1", "n2"} {
 		l, err := net.Listen("tcp", testenv.FreeAddr(t))
@@ -80,15 +90,22 @@ func startWith(t testing.TB, hello time.Duration, set func(*Config)) *net3 {
 		}
 		listeners[id], n.addrs[id] = l, l.Addr().String()
 	}
+
 	for id, l := range listeners {
 		cfg := Config{
-			ID: id, Listener: l, Peers: n.addrs, Identity: identity(t, n.authority, id), Log: slog.New(slog.DiscardHandler),
+			ID:        id,
+			Listener:  l,
+			Peers:     n.addrs,
+			Identity:  identity(t, n.authority, id),
+			Log:       slog.New(slog.DiscardHandler),
 			Forwarded: func(ctx context.Context, from string, r wire.Request) wire.Reply { return n.forwarded(ctx, from, r) },
 			Hinted:    func(from string, h wire.Hint) { n.hinted <- from + " to " + id + ": " + h.Kind + " " + string(h.Data) },
 		}
+
 		set(&cfg)
 		n.ports[id] = open(cfg, hello)
 	}
+
 	t.Cleanup(func() {
 		for _, p := range n.ports {
 			if err := errors.Join(p.Close(), p.Close()); err != nil {
@@ -110,16 +127,17 @@ func (n *net3) ask(from, to string, r desk.Request) (wire.Reply, error) {
 }
 
 func TestForwardManyAtOnce(t *testing.T) {
-	n := start(t, handshakeTime)
+	n := start(t, handshakeTimeout)
 	var wg sync.WaitGroup
 	for i := range uint64(300) {
 		wg.Go(func() {
 			reply, err := n.ask("n1", "n0", line(i, fmt.Sprint("line ", i)))
 			if err != nil || reply.Outcome != wire.Done || reply.Reply.Line != i || reply.Reply.Value != fmt.Sprint("n1: line ", i) {
-				t.Errorf("%d: %+v, %v", i, reply, err)
+				t.Errorf("got %+v, %v, want the reply for line %d", reply, err, i)
 			}
 		})
 	}
+
 	wg.Wait()
 	if got := len(n.ports["n0"].conns); got != 1 {
 		t.Errorf("%d connections carried them, want 1", got)
@@ -127,7 +145,7 @@ func TestForwardManyAtOnce(t *testing.T) {
 }
 
 func TestAnswersComeInAnyOrder(t *testing.T) {
-	n := start(t, handshakeTime)
+	n := start(t, handshakeTimeout)
 	second := make(chan struct{})
 	n.forwarded = func(ctx context.Context, _ string, r wire.Request) wire.Reply {
 		if r.Request.Command.(*desk.PostLine).Chat == 1 {
@@ -138,14 +156,17 @@ func TestAnswersComeInAnyOrder(t *testing.T) {
 		}
 		return wire.Reply{Outcome: wire.Done}
 	}
+
 	first := make(chan error, 1)
 	go func() {
 		_, err := n.ask("n1", "n0", line(1, ""))
 		first <- err
 	}()
+
 	if _, err := n.ask("n1", "n0", line(2, "")); err != nil {
 		t.Fatal(err)
 	}
+
 	close(second)
 	if err := <-first; err != nil {
 		t.Error(err)
@@ -153,18 +174,20 @@ func TestAnswersComeInAnyOrder(t *testing.T) {
 }
 
 func TestForwardAfterTheOtherSideWasAway(t *testing.T) {
-	n := start(t, handshakeTime)
+	n := start(t, handshakeTimeout)
 	working := make(chan struct{})
 	n.forwarded = func(ctx context.Context, _ string, _ wire.Request) wire.Reply {
 		close(working)
 		<-ctx.Done()
 		return wire.Reply{Outcome: wire.Unknown}
 	}
+
 	broken := make(chan error, 1)
 	go func() {
 		_, err := n.ask("n1", "n0", line(1, ""))
 		broken <- err
 	}()
+
 	<-working
 	if err := n.ports["n0"].Close(); err != nil {
 		t.Fatal(err)
@@ -175,10 +198,12 @@ func TestForwardAfterTheOtherSideWasAway(t *testing.T) {
 	if _, err := n.ask("n1", "n0", line(1, "")); !errors.Is(err, ErrUnsent) {
 		t.Errorf("the other side is away: %v, want ErrUnsent", err)
 	}
+
 	l, err := net.Listen("tcp", n.addrs["n0"])
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cfg := n.ports["n0"].cfg
 	cfg.Listener = l
 	cfg.Forwarded = func(context.Context, string, wire.Request) wire.Reply { return wire.Reply{Outcome: wire.NotInLog} }
@@ -189,11 +214,12 @@ func TestForwardAfterTheOtherSideWasAway(t *testing.T) {
 }
 
 func TestHintsReachAllOthers(t *testing.T) {
-	n := start(t, handshakeTime)
+	n := start(t, handshakeTimeout)
 	want := map[string]bool{"n2 to n0: typing 7": true, "n2 to n1: typing 7": true}
 	limit := time.After(patience)
 	tick := time.NewTicker(10 * time.Millisecond) // hints may get lost: say it again
 	defer tick.Stop()
+
 	for len(want) > 0 {
 		select {
 		case got := <-n.hinted:
@@ -209,10 +235,11 @@ func TestHintsReachAllOthers(t *testing.T) {
 }
 
 func TestHintsNeverBlock(t *testing.T) {
-	n := start(t, handshakeTime)
+	n := start(t, handshakeTimeout)
 	if err := n.ports["n1"].Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 10 * hintQueue {
 		if err := n.ports["n0"].Hint(wire.Hint{Kind: "typing", Data: make([]byte, wire.MaxHint)}); err != nil {
 			t.Fatal(err)
@@ -221,34 +248,40 @@ func TestHintsNeverBlock(t *testing.T) {
 }
 
 func TestRaftReachesItself(t *testing.T) {
-	n := start(t, handshakeTime)
+	n := start(t, handshakeTimeout)
 	trans := raft.NewNetworkTransport(n.ports["n0"].Raft(), 1, patience, io.Discard)
 	defer trans.Close()
+
 	answered := make(chan error, 1)
 	go func() {
 		answered <- trans.TimeoutNow("n0", "n0", &raft.TimeoutNowRequest{}, &raft.TimeoutNowResponse{})
 	}()
+
 	select {
 	case rpc := <-trans.Consumer():
 		rpc.Respond(&raft.TimeoutNowResponse{}, nil)
 	case err := <-answered:
 		t.Fatalf("the request didn't arrive: %v", err)
 	}
+
 	if err := <-answered; err != nil {
 		t.Error(err)
 	}
 }
 
 func TestRaftRunsOverThePort(t *testing.T) {
-	n := start(t, handshakeTime)
-	a, b := n.ports["n0"].Raft(), n.ports["n1"].Raft()
+	n := start(t, handshakeTimeout)
+	a := n.ports["n0"].Raft()
+	b := n.ports["n1"].Raft()
 	if a.Addr().String() != "n0" {
 		t.Errorf("the address of n0 is %s", a.Addr())
 	}
+
 	out, err := a.Dial(raft.ServerAddress("n1"), patience)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	in, err := b.Accept()
 	if err != nil {
 		t.Fatal(err)
@@ -256,6 +289,7 @@ func TestRaftRunsOverThePort(t *testing.T) {
 	if _, err := out.Write([]byte("vote")); err != nil {
 		t.Fatal(err)
 	}
+
 	got := make([]byte, 4)
 	if _, err := io.ReadFull(in, got); err != nil || string(got) != "vote" {
 		t.Errorf("got %q, %v", got, err)
@@ -269,42 +303,49 @@ func TestRaftRunsOverThePort(t *testing.T) {
 }
 
 // Whoever isn't a node of this desk is turned away, and the port serves the others as before.
-func TestStrangers(t *testing.T) {
+func TestUntrustedClientsAreRejected(t *testing.T) {
 	n := start(t, 200*time.Millisecond)
 	addr := n.addrs["n0"]
 	other := newAuthority(t)
 	dialAs := func(i *Identity, set func(*tls.Config)) error {
-		cfg := i.client("n0")
+		cfg := i.clientConfig("n0")
 		if set != nil {
 			set(cfg)
 		}
+
 		c, err := tls.Dial("tcp", addr, cfg)
 		if err != nil {
 			return err
 		}
 		defer c.Close()
+
 		_ = c.SetDeadline(time.Now().Add(patience))
-		if _, err = c.Write([]byte{forwardByte}); err == nil {
+		_, err = c.Write([]byte{forwardByte})
+		if err == nil {
 			_, err = c.Read(make([]byte, 1)) // in TLS 1.3 the server's verdict comes with the first read
 		}
 		return err
 	}
+
 	raw := func(send string) error {
 		c, err := net.Dial("tcp", addr)
 		if err != nil {
 			return err
 		}
 		defer c.Close()
+
 		_ = c.SetDeadline(time.Now().Add(patience))
 		if _, err := io.WriteString(c, send); err != nil {
 			return err
 		}
+
 		_, err = io.Copy(io.Discard, c) // until the port closes it
 		if err == nil {
 			err = io.EOF
 		}
 		return err
 	}
+
 	for _, tc := range []struct {
 		who string
 		try func() error
@@ -336,18 +377,20 @@ func TestStrangers(t *testing.T) {
 			}
 		})
 	}
+
 	if _, err := n.ask("n1", "n0", line(1, "still here")); err != nil {
 		t.Errorf("afterwards a node isn't served: %v", err)
 	}
 }
 
 // A server certificate is of the same authority, but no node's.
-func TestDoorCertificateIsNoNode(t *testing.T) {
-	n := start(t, handshakeTime)
+func TestServerCertificateIsNotANodeCertificate(t *testing.T) {
+	n := start(t, handshakeTimeout)
 	pair, err := n.authority.Server([]string{"n1", "127.0.0.1", "*.localhost"}, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	own, err := n.authority.Pair()
 	if err != nil {
 		t.Fatal(err)
@@ -355,10 +398,12 @@ func TestDoorCertificateIsNoNode(t *testing.T) {
 	if _, err := NewIdentity("n1", own.Cert, pair); err == nil {
 		t.Error("a server certificate passes as a node's")
 	}
+
 	cert, err := tls.X509KeyPair(pair.Cert, pair.Key)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	pool := x509.NewCertPool()
 	pool.AppendCertsFromPEM(own.Cert)
 	for _, host := range []string{"n1", "127.0.0.1", "staff.localhost"} {
@@ -369,17 +414,19 @@ func TestDoorCertificateIsNoNode(t *testing.T) {
 }
 
 func TestWrongNodeAnswers(t *testing.T) {
-	n := start(t, handshakeTime)
+	n := start(t, handshakeTimeout)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	// n1 believes that n0 is where n2 is.
 	p := Open(Config{
 		ID: "n1", Listener: l, Peers: map[string]string{"n0": n.addrs["n2"]}, Identity: identity(t, n.authority, "n1"),
 		Log: slog.New(slog.DiscardHandler),
 	})
 	defer p.Close()
+
 	_, err = p.Forward(context.Background(), "n0", line(1, ""))
 	if !errors.Is(err, ErrUnsent) || !strings.Contains(err.Error(), `node "n2" answers where "n0" should`) {
 		t.Errorf("got %v", err)
@@ -388,7 +435,7 @@ func TestWrongNodeAnswers(t *testing.T) {
 
 // Nodes whose frames are damaged, or who speak of what isn't known here, are cut off.
 func TestBadPeers(t *testing.T) {
-	n := start(t, handshakeTime)
+	n := start(t, handshakeTimeout)
 	for _, tc := range []struct {
 		what    string
 		purpose byte
@@ -406,20 +453,24 @@ func TestBadPeers(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer conn.Close()
+
 			_ = conn.SetDeadline(time.Now().Add(patience))
 			if _, err := conn.Write(tc.send); err != nil {
 				t.Fatal(err)
 			}
+
 			if tc.answer != 0 {
 				if kind, _, err := wire.Read(conn); err != nil || kind != tc.answer {
 					t.Errorf("got kind %d, %v", kind, err)
 				}
 			}
+
 			if _, err := conn.Read(make([]byte, 1)); err == nil || errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("the connection goes on: %v", err)
 			}
 		})
 	}
+
 	if _, err := n.ask("n1", "n0", line(1, "still here")); err != nil {
 		t.Errorf("afterwards a node isn't served: %v", err)
 	}
@@ -431,10 +482,12 @@ func TestAuthorityIsKept(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	again, err := LoadAuthority(pair)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	node, err := again.Node("n1", time.Now())
 	if err != nil {
 		t.Fatal(err)
@@ -445,10 +498,12 @@ func TestAuthorityIsKept(t *testing.T) {
 	if _, err := NewIdentity("n2", pair.Cert, node); err == nil {
 		t.Error("n1's certificate passes as n2's")
 	}
+
 	b, err := newAuthority(t).Pair()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, bad := range []Pair{{}, {Cert: pair.Cert}, {Cert: pair.Cert, Key: b.Key}, {Cert: node.Cert, Key: node.Key}} {
 		if _, err := LoadAuthority(bad); err == nil {
 			t.Error("a broken pair passes")
@@ -462,9 +517,12 @@ func BenchmarkForward(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	own, _ := a.Pair()
 	ports := map[string]*Port{}
-	listeners, addrs := map[string]net.Listener{}, map[string]string{}
+	listeners := map[string]net.Listener{}
+	addrs := map[string]string{}
+
 	for _, id := range []string{"n0", "n1"} {
 		l, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
@@ -472,21 +530,25 @@ func BenchmarkForward(b *testing.B) {
 		}
 		listeners[id], addrs[id] = l, l.Addr().String()
 	}
+
 	for id, l := range listeners {
 		pair, err := a.Node(id, time.Now())
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		i, err := NewIdentity(id, own.Cert, pair)
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		ports[id] = Open(Config{
 			ID: id, Listener: l, Peers: addrs, Identity: i, Log: slog.New(slog.DiscardHandler),
 			Forwarded: func(context.Context, string, wire.Request) wire.Reply { return wire.Reply{Outcome: wire.Done} },
 		})
 		defer ports[id].Close()
 	}
+
 	b.SetParallelism(25)
 	b.RunParallel(func(pb *testing.PB) {
 		for pb.Next() {

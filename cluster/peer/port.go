@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package peer connects the nodes of a desk. Each node has one TLS port for all of this traffic.
+// Package peer is the transport between nodes. All traffic uses one port, with mutual TLS 1.3 under
+// the desk's own CA.
 //
-// Both sides prove which node they are by a certificate of the desk's own authority (mutual TLS 1.3). The first byte
-// that a caller sends says what the connection is for: raft, forwarded commands, hints, files, questions of the staff's XMPP
-// clients, a new key of the desk. A byte that this version doesn't know is refused with a sentence.
+// The first byte of a connection selects its purpose: Raft, forwarded commands, hints (ephemeral
+// messages), files, relayed XMPP IQs or key distribution. An unknown purpose gets a refusal frame.
 package peer
 
 import (
@@ -38,105 +38,116 @@ const (
 	blobByte    = 'B'
 	relayByte   = 'Q'
 	keyByte     = 'K'
-	joinByte    = 'J' // never sent: those who join have a protocol of their own
+	joinByte    = 'J' // never sent; joins are selected by ALPN
 )
 
 // Limits on connections.
 const (
-	handshakeTime = 5 * time.Second // for the handshake and the first byte
-	maxHandshakes = 64              // connections that haven't proved yet who they are from
-	dialTime      = 2 * time.Second
-	keepAlive     = 5 * time.Second
-	lostAfter     = 10 * time.Second // unacknowledged data
-	raftBacklog   = 16
-	forwardLimit  = 1024 // commands of one peer that are worked on at once
+	handshakeTimeout = 5 * time.Second // for the handshake and the first byte
+	maxHandshakes    = 64              // concurrent unauthenticated connections
+	dialTimeout      = 2 * time.Second
+	keepAlive        = 5 * time.Second
+	writeTimeout     = 10 * time.Second
+	raftBacklog      = 16
+	forwardLimit     = 1024 // concurrent forwarded commands per connection
 )
 
-// Config configures a Port. Of it, only the peers change while the port is open (SetPeers).
+// Config configures a Port. Only the peers can be changed later, with SetPeers.
 type Config struct {
 	ID       string
 	Listener net.Listener      // where the others reach this node
 	Peers    map[string]string // host:port by node id; this node may be among them
 	Identity *Identity
-	// Removed is called when another node says that this one was removed from the desk. nil = it is only logged.
+	// Removed is called when another node says that this one was removed from the desk. nil = it is
+	// only logged.
 	Removed func(by string)
-	// Joining answers a machine that wants to become a node. Its error is a sentence that is shown there. nil = nobody can
-	// join through this node.
+	// Joining handles a join request. Its error text is shown on the joining machine. If it is nil,
+	// joins are not accepted.
 	Joining func(ctx context.Context, r JoinRequest) (JoinReply, error)
 	// Forwarded answers a command that another node forwards. It may block; many calls run at once.
 	Forwarded func(ctx context.Context, from string, r wire.Request) wire.Reply
 	// Hinted is called with each hint from another node. It must not block.
 	Hinted func(from string, h wire.Hint)
-	// Asked delivers a question from a session on another node to a session here. Calls come one after the other, in order.
-	// The function that it returns waits for the answer, and many of those run at once; it returns nil if there is no such
-	// session, or no answer by the end of ctx. nil = questions are refused.
+	// Asked delivers a relayed IQ request to a local session. Calls for one peer are sequential and
+	// in order. The returned function, which runs concurrently with others, waits for the response.
+	// It returns nil if there is no such session or ctx is done first. If Asked is nil, requests
+	// are rejected.
 	Asked func(ctx context.Context, from string, s wire.Stanza) (answer func() (xml []byte))
-	// Key returns a key of the desk by its SHA-256 in hex, for a node that lacks it; nil if there is none. It may be nil.
+	// Key looks up a desk key by its hex SHA-256, returning nil if it is unknown. Optional.
 	Key func(hash string) []byte
 	// Blobs are this node's files, which others push and pull; nil = requests for files are refused.
 	Blobs *blob.Store
 	Log   *slog.Logger
 }
 
-// Port is the one port on which a node talks to the others, with its connections to them.
+// Port is a node's peer listener, together with its connections to other nodes.
 type Port struct {
-	cfg           Config
-	handshakeTime time.Duration // for the handshake and the first byte
-	blobTime      time.Duration // for a chunk of a file to pass
-	relayTime     time.Duration // for the answer to a question
-	ctx           context.Context
-	cancel        context.CancelFunc
-	wg            sync.WaitGroup
-	raft          chan net.Conn
-	handshakes    chan struct{} // one token per connection that hasn't proved yet who it is from
+	cfg              Config
+	handshakeTimeout time.Duration // for the handshake and the first byte
+	chunkTimeout     time.Duration // for transferring one chunk of a file
+	relayTimeout     time.Duration // for the response to a relayed IQ
+	ctx              context.Context
+	cancel           context.CancelFunc
+	wg               sync.WaitGroup
+	raft             chan net.Conn
+	handshakes       chan struct{} // semaphore for unauthenticated connections
 
-	join chan struct{} // one token per machine that wants to join
+	joinSlots chan struct{} // semaphore for join requests
 
-	// A port recognises a connection from itself by a server name that nobody else knows.
-	selfName  string
-	heardSelf atomic.Bool
+	// A random SNI name lets HasDuplicate recognise a connection to this same port.
+	selfName    string
+	reachedSelf atomic.Bool
 
 	mu      sync.Mutex
-	conns   map[net.Conn]accepted // to be closed at the end
-	peers   map[string]*remote    // by node
-	removed map[string]bool       // nodes that were removed from the desk
+	conns   map[net.Conn]connIdentity // to be closed at the end
+	peers   map[string]*remote        // by node
+	removed map[string]bool           // nodes that were removed from the desk
 
 	acceptUnknown bool // see AcceptUnknown
 }
 
-// accepted says who is at the other end of a connection, once that is known.
-type accepted struct {
+// connIdentity identifies the remote end of a connection. It is zero before authentication.
+type connIdentity struct {
 	from  string // node
 	chain []*x509.Certificate
 }
 
-// remote is another node, with what sends to it and the limits on what it may ask.
+// remote holds the outgoing connections to one peer, and the limits on its requests.
 type remote struct {
-	port *Port
-	id   string
-	addr string          // guarded by Port.mu
-	ctx  context.Context // ends when the node stops being a peer
-	end  context.CancelFunc
+	port   *Port
+	id     string
+	addr   string          // guarded by Port.mu
+	ctx    context.Context // ends when the node stops being a peer
+	cancel context.CancelFunc
 
 	dialling sync.Mutex // guards forward
 	forward  *session
 	hints    chan []byte // frames
 	relay    *relay
 
-	blobs chan struct{} // one token per exchange about a file
-	asked chan struct{} // one token per question that it waits for
-	pace  *rate.Limiter // of its questions
+	blobSlots    chan struct{} // semaphore for its blob requests
+	relaySlots   chan struct{} // semaphore for its relayed IQs
+	relayLimiter *rate.Limiter
 }
 
 // Open starts to listen.
-func Open(cfg Config) *Port { return open(cfg, handshakeTime) }
+func Open(cfg Config) *Port { return open(cfg, handshakeTimeout) }
 
-func open(cfg Config, limit time.Duration) *Port {
+func open(cfg Config, timeout time.Duration) *Port {
 	p := &Port{
-		cfg: cfg, handshakeTime: limit, raft: make(chan net.Conn, raftBacklog), handshakes: make(chan struct{}, maxHandshakes),
-		conns: map[net.Conn]accepted{}, peers: map[string]*remote{}, removed: map[string]bool{}, blobTime: 2 * limit,
-		relayTime: 2 * limit, join: make(chan struct{}, joinsAtOnce), selfName: strings.ToLower(rand.Text()) + ".refdesk",
+		cfg:              cfg,
+		handshakeTimeout: timeout,
+		raft:             make(chan net.Conn, raftBacklog),
+		handshakes:       make(chan struct{}, maxHandshakes),
+		conns:            map[net.Conn]connIdentity{},
+		peers:            map[string]*remote{},
+		removed:          map[string]bool{},
+		chunkTimeout:     2 * timeout,
+		relayTimeout:     2 * timeout,
+		joinSlots:        make(chan struct{}, maxConcurrentJoins),
+		selfName:         strings.ToLower(rand.Text()) + ".refdesk",
 	}
+
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	p.SetPeers(cfg.Peers, nil)
 	p.wg.Go(p.accept)
@@ -150,12 +161,14 @@ func (p *Port) Close() error {
 	if errors.Is(err, net.ErrClosed) {
 		err = nil
 	}
+
 	p.mu.Lock()
 	for c := range p.conns {
 		c.Close()
 	}
 	p.mu.Unlock()
 	p.wg.Wait()
+
 	for {
 		select {
 		case c := <-p.raft:
@@ -178,28 +191,32 @@ func (p *Port) spawn(f func()) bool {
 }
 
 func (p *Port) accept() {
-	config, joining := p.cfg.Identity.server(p.known), p.cfg.Identity.joining()
+	config := p.cfg.Identity.serverConfig(p.mayConnect)
+	joining := p.cfg.Identity.joinConfig()
 	config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 		if hello.ServerName == p.selfName {
-			p.heardSelf.Store(true)
+			p.reachedSelf.Store(true)
 		}
 		if p.cfg.Joining != nil && slices.Contains(hello.SupportedProtos, joinProtocol) {
 			return joining, nil
 		}
 		return nil, nil
 	}
+
 	for {
 		select {
 		case p.handshakes <- struct{}{}:
 		case <-p.ctx.Done():
 			return
 		}
+
 		conn, err := p.cfg.Listener.Accept()
 		if err != nil {
 			<-p.handshakes
 			if p.ctx.Err() != nil {
 				return
 			}
+
 			// Out of descriptors, most likely: let others close some.
 			p.cfg.Log.Warn("accept a peer's connection", "err", err)
 			if !lifetime.Sleep(p.ctx, 100*time.Millisecond) {
@@ -207,6 +224,7 @@ func (p *Port) accept() {
 			}
 			continue
 		}
+
 		if !p.track(conn) {
 			<-p.handshakes
 			conn.Close()
@@ -216,14 +234,15 @@ func (p *Port) accept() {
 	}
 }
 
-// track records an accepted connection, so that Close can close it. It reports false when the port is closing.
+// track records an accepted connection, so that Close can close it. It reports false when the port
+// is closing.
 func (p *Port) track(c net.Conn) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.ctx.Err() != nil {
 		return false
 	}
-	p.conns[c] = accepted{}
+	p.conns[c] = connIdentity{}
 	return true
 }
 
@@ -237,10 +256,11 @@ func (p *Port) untrack(c net.Conn) {
 func (p *Port) serveConn(raw net.Conn, config *tls.Config) {
 	conn, from, purpose, err := p.handshake(raw, config)
 	<-p.handshakes
-	if err == nil && from != "" && !p.from(raw, accepted{from, conn.ConnectionState().PeerCertificates}) {
+	if err == nil && from != "" && !p.identify(raw, connIdentity{from, conn.ConnectionState().PeerCertificates}) {
 		p.refuse(conn, removedText)
 		err = fmt.Errorf("node %s was removed from the desk", from)
 	}
+
 	if err == nil && purpose == raftByte {
 		select {
 		case p.raft <- &closeNotifier{Conn: conn, done: func() { p.untrack(raw) }}:
@@ -250,8 +270,9 @@ func (p *Port) serveConn(raw net.Conn, config *tls.Config) {
 	}
 	defer p.untrack(raw)
 	defer raw.Close()
+
 	switch {
-	case err != nil: // turned away
+	case err != nil: // logged below
 	case purpose == joinByte:
 		p.serveJoin(conn)
 	case purpose == forwardByte:
@@ -268,26 +289,28 @@ func (p *Port) serveConn(raw net.Conn, config *tls.Config) {
 		p.cfg.Log.Info("peer asks for what this program doesn't know", "node", from, "purpose", int(purpose))
 		p.refuse(conn, "this node doesn't know what the connection is for; upgrade it")
 	}
+
 	if err != nil && p.ctx.Err() == nil && !errors.Is(err, io.EOF) {
 		p.cfg.Log.Debug("a connection is turned away or breaks", "node", from, "remote", raw.RemoteAddr().String(), "err", err)
 	}
 }
 
-// refuse sends the reason. It then reads what the other side has sent already: closing at once would reset the connection, and
-// the reason could get lost.
+// refuse sends the reason. It then reads what the other side has sent already: closing at once
+// would reset the connection, and the reason could get lost.
 func (p *Port) refuse(conn *tls.Conn, why string) {
-	_ = conn.SetDeadline(time.Now().Add(p.handshakeTime))
+	_ = conn.SetDeadline(time.Now().Add(p.handshakeTimeout))
 	_, _ = conn.Write(wire.AppendRefusal(nil, why))
 	_ = conn.CloseWrite()
 	_, _ = io.Copy(io.Discard, io.LimitReader(conn, 64<<10))
 }
 
-// handshake does the TLS handshake and reads the purpose, both within handshakeTime.
+// handshake does the TLS handshake and reads the purpose, both within handshakeTimeout.
 func (p *Port) handshake(raw net.Conn, config *tls.Config) (*tls.Conn, string, byte, error) {
 	setKeepAlive(raw)
-	if err := raw.SetDeadline(time.Now().Add(p.handshakeTime)); err != nil {
+	if err := raw.SetDeadline(time.Now().Add(p.handshakeTimeout)); err != nil {
 		return nil, "", 0, err
 	}
+
 	conn := tls.Server(raw, config)
 	if err := conn.HandshakeContext(p.ctx); err != nil {
 		return nil, "", 0, err
@@ -295,6 +318,7 @@ func (p *Port) handshake(raw net.Conn, config *tls.Config) (*tls.Conn, string, b
 	if conn.ConnectionState().NegotiatedProtocol == joinProtocol {
 		return conn, "", joinByte, raw.SetDeadline(time.Time{})
 	}
+
 	var purpose [1]byte
 	if _, err := conn.Read(purpose[:]); err != nil {
 		return nil, "", 0, err
@@ -302,6 +326,7 @@ func (p *Port) handshake(raw net.Conn, config *tls.Config) (*tls.Conn, string, b
 	if purpose[0] == joinByte {
 		return nil, "", 0, errors.New("a node of the desk wants to join it")
 	}
+
 	from := nodeOf(conn.ConnectionState().PeerCertificates[0])
 	return conn, from, purpose[0], raw.SetDeadline(time.Time{})
 }
@@ -312,14 +337,17 @@ func (p *Port) dial(ctx context.Context, to string, purpose byte) (*tls.Conn, er
 	if addr == "" {
 		return nil, fmt.Errorf("node %q is not of this desk", to)
 	}
-	ctx, cancel := context.WithTimeout(ctx, dialTime)
+
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
+
 	raw, err := (&net.Dialer{}).DialContext(ctx, "tcp", addr)
 	if err != nil {
 		return nil, err
 	}
+
 	setKeepAlive(raw)
-	conn := tls.Client(raw, p.cfg.Identity.client(to))
+	conn := tls.Client(raw, p.cfg.Identity.clientConfig(to))
 	err = conn.HandshakeContext(ctx)
 	if err == nil {
 		_, err = conn.Write([]byte{purpose})
@@ -328,6 +356,7 @@ func (p *Port) dial(ctx context.Context, to string, purpose byte) (*tls.Conn, er
 		raw.Close()
 		return nil, fmt.Errorf("connect to node %s: %w", to, err)
 	}
+
 	return conn, nil
 }
 
@@ -344,7 +373,7 @@ type closeNotifier struct {
 	done func()
 }
 
-func (o *closeNotifier) Close() error {
-	o.done()
-	return o.Conn.Close()
+func (c *closeNotifier) Close() error {
+	c.done()
+	return c.Conn.Close()
 }

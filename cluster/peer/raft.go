@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Address is a node's address within raft: its id. Host and port are the configuration's business alone, so that a node
-// can move without a change of raft's members.
+// Address is a node's Raft address, which is its ID. Host and port are resolved separately, so a
+// node can move without a Raft configuration change.
 type Address string
 
 // Network returns the name of the address family.
@@ -21,13 +21,13 @@ func (Address) Network() string { return "refdesk" }
 // String returns the node's id.
 func (a Address) String() string { return string(a) }
 
-// Raft returns the layer that raft's transport runs on.
-func (p *Port) Raft() raft.StreamLayer { return &layer{p} }
+// Raft returns the stream layer for Raft's network transport.
+func (p *Port) Raft() raft.StreamLayer { return &streamLayer{p} }
 
-type layer struct{ p *Port }
+type streamLayer struct{ p *Port }
 
 // Accept waits for the next connection that another node's raft has made.
-func (l *layer) Accept() (net.Conn, error) {
+func (l *streamLayer) Accept() (net.Conn, error) {
 	select {
 	case c := <-l.p.raft:
 		return c, nil
@@ -36,14 +36,16 @@ func (l *layer) Accept() (net.Conn, error) {
 	}
 }
 
-// Dial connects to the raft of a node, named by its id. The connection ends with the port at the latest: a leader that
-// can't be shut down, because its disk hangs, would go on sending over it.
-func (l *layer) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
+// Dial opens a Raft connection to the node with the given ID. Closing the port closes it, since a
+// leader with a hung disk would otherwise keep sending heartbeats.
+func (l *streamLayer) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(l.p.ctx, timeout)
 	defer cancel()
+
 	if string(to) == l.p.cfg.ID {
 		return l.dialSelf(ctx)
 	}
+
 	conn, err := l.p.dial(ctx, string(to), raftByte)
 	if err != nil {
 		return nil, err
@@ -51,8 +53,8 @@ func (l *layer) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, er
 	return l.tracked(conn, conn.NetConn())
 }
 
-// tracked returns conn, and has the port close raw, on which it runs, at its end.
-func (l *layer) tracked(conn, raw net.Conn) (net.Conn, error) {
+// tracked registers conn's underlying connection, raw, to be closed with the port.
+func (l *streamLayer) tracked(conn, raw net.Conn) (net.Conn, error) {
 	if !l.p.track(raw) {
 		return nil, errors.Join(net.ErrClosed, raw.Close())
 	}
@@ -60,7 +62,7 @@ func (l *layer) tracked(conn, raw net.Conn) (net.Conn, error) {
 }
 
 // dialSelf connects this node's raft to itself, without the network.
-func (l *layer) dialSelf(ctx context.Context) (net.Conn, error) {
+func (l *streamLayer) dialSelf(ctx context.Context) (net.Conn, error) {
 	here, there := net.Pipe()
 	select {
 	case l.p.raft <- there:
@@ -70,8 +72,8 @@ func (l *layer) dialSelf(ctx context.Context) (net.Conn, error) {
 	}
 }
 
-// Close is the port's business.
-func (l *layer) Close() error { return nil }
+// Close does nothing. The Port owns the listener.
+func (l *streamLayer) Close() error { return nil }
 
 // Addr returns this node's id.
-func (l *layer) Addr() net.Addr { return Address(l.p.cfg.ID) }
+func (l *streamLayer) Addr() net.Addr { return Address(l.p.cfg.ID) }

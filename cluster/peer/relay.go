@@ -12,85 +12,90 @@ import (
 	"refdesk/cluster/wire"
 )
 
-// Limits on the questions that sessions on one node ask those on another. Both sides enforce them: the asking node to bound its
-// own memory, the answering one because it doesn't rely on that.
+// Per-peer limits on relayed IQ requests. The sender enforces limits to bound its memory, and the
+// receiver does not rely on that.
 const (
-	relayQueue = 256     // that wait to be sent
-	relayLimit = 1024    // that have no answer yet
-	relayBytes = 8 << 20 // of those together
-	relayUnit  = 4 << 10 // bytes of a question that cost as much as the question itself
-	relayRate  = 1000    // a second, in that cost
+	relayQueue = 256     // requests waiting to be sent
+	relayLimit = 1024    // requests awaiting a response
+	relayBytes = 8 << 20 // total size of those
+	relayUnit  = 4 << 10 // a request costs one token, plus one per this many bytes
+	relayRate  = 1000    // tokens per second
 	relayBurst = 4000
-	relayRetry = 30 * time.Second // until a node that refused questions is asked again
+	relayRetry = 30 * time.Second // before redialling a peer that refused the connection
 )
 
-// ErrOverloaded means that too many questions to the other node have no answer yet.
+// ErrOverloaded means that a limit on relayed requests was exceeded.
 var ErrOverloaded = errors.New("peer: too many questions")
 
 // ErrUnanswered means that the other node has no such session, or that the session didn't answer in time.
 var ErrUnanswered = errors.New("peer: no answer")
 
-// Waiter waits for the answer to a question, at most ten seconds after it was asked. It must be called once. Its errors are
-// ErrUnsent, ErrBroken, ErrOverloaded, ErrUnanswered, and that of ctx.
+// Waiter waits for the response to a relayed request, for up to ten seconds from Ask. It must be
+// called exactly once. It can fail with ErrUnsent, ErrBroken, ErrOverloaded, ErrUnanswered or ctx's
+// error.
 type Waiter func(ctx context.Context) (xml []byte, err error)
 
-// Ask sends another node a stanza for one of its sessions. It returns at once. Questions to one node arrive there in the order
-// in which they were asked.
+// Ask relays an IQ request to a session on another node, without blocking. Requests to one node
+// arrive in order.
 func (p *Port) Ask(to string, s wire.Stanza) Waiter {
 	n := p.remote(to)
 	if n == nil {
-		return notAsked(ErrUnsent)
+		return failedWaiter(ErrUnsent)
 	}
 	return n.relay.ask(s)
 }
 
-func notAsked(err error) Waiter { return func(context.Context) ([]byte, error) { return nil, err } }
+func failedWaiter(err error) Waiter { return func(context.Context) ([]byte, error) { return nil, err } }
 
-// relay sends questions to one peer. It connects when there is one to send.
+// relay sends IQ requests to one peer, connecting on demand.
 type relay struct {
 	to           *remote
 	queue        chan []byte // frames
-	refusedUntil time.Time   // no connection before; used by run only
+	refusedUntil time.Time   // do not dial before this; used only by run
 
 	mu      sync.Mutex
-	last    uint64
-	waiting map[uint64]*pendingQuestion
-	bytes   int // of those that wait
+	lastID  uint64
+	waiting map[uint64]*pendingRequest
+	bytes   int // total size of the pending requests
 }
 
-// pendingQuestion is a question that has no answer yet.
-type pendingQuestion struct {
+// pendingRequest is a relayed request awaiting its response.
+type pendingRequest struct {
 	size   int
-	answer chan wire.Answer // closed when there won't be one
+	answer chan wire.Answer // closed if the connection fails
 }
 
 func (r *relay) ask(s wire.Stanza) Waiter {
-	q := &pendingQuestion{size: len(s.XML), answer: make(chan wire.Answer, 1)}
+	q := &pendingRequest{size: len(s.XML), answer: make(chan wire.Answer, 1)}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	switch {
 	case r.to.ctx.Err() != nil || q.size > wire.MaxStanza:
-		return notAsked(ErrUnsent)
+		return failedWaiter(ErrUnsent)
 	case len(r.waiting) >= relayLimit || r.bytes+q.size > relayBytes:
-		return notAsked(ErrOverloaded)
+		return failedWaiter(ErrOverloaded)
 	}
-	r.last++
-	s.ID = r.last
+
+	r.lastID++
+	s.ID = r.lastID
 	select {
 	case r.queue <- wire.AppendStanza(nil, s):
 	default:
-		return notAsked(ErrOverloaded)
+		return failedWaiter(ErrOverloaded)
 	}
+
 	r.waiting[s.ID] = q
 	r.bytes += q.size
-	late := time.NewTimer(r.to.port.relayTime)
+	timeout := time.NewTimer(r.to.port.relayTimeout)
 	return func(ctx context.Context) ([]byte, error) {
-		defer late.Stop()
+		defer timeout.Stop()
 		defer r.take(s.ID)
+
 		select {
 		case a, ok := <-q.answer:
-			return verdict(a, ok)
-		case <-late.C:
+			return waiterResult(a, ok)
+		case <-timeout.C:
 			return nil, ErrUnanswered
 		case <-ctx.Done():
 			return nil, ctx.Err()
@@ -98,8 +103,8 @@ func (r *relay) ask(s wire.Stanza) Waiter {
 	}
 }
 
-// verdict turns an answer into a Waiter's result; ok is false when none came.
-func verdict(a wire.Answer, ok bool) ([]byte, error) {
+// waiterResult converts a response to a Waiter's result. ok is false if the connection failed.
+func waiterResult(a wire.Answer, ok bool) ([]byte, error) {
 	switch {
 	case !ok:
 		return nil, ErrBroken
@@ -111,8 +116,8 @@ func verdict(a wire.Answer, ok bool) ([]byte, error) {
 	return a.XML, nil
 }
 
-// take removes a question from those that wait, and returns it; nil if it isn't there.
-func (r *relay) take(id uint64) *pendingQuestion {
+// take removes and returns a pending request, or nil if there is none with this ID.
+func (r *relay) take(id uint64) *pendingRequest {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	q := r.waiting[id]
@@ -123,24 +128,24 @@ func (r *relay) take(id uint64) *pendingQuestion {
 	return q
 }
 
-// run sends questions until the node stops being a peer.
+// run sends requests until the peer is removed or the port closes.
 func (r *relay) run() {
-	defer r.giveUp()
+	defer r.failPending()
 	for {
 		select {
 		case first := <-r.queue:
 			if err := r.send(first); err != nil && r.to.ctx.Err() == nil {
 				r.to.port.cfg.Log.Debug("a peer can't be asked", "node", r.to.id, "err", err)
 			}
-			r.giveUp()
+			r.failPending()
 		case <-r.to.ctx.Done():
 			return
 		}
 	}
 }
 
-// giveUp fails all questions that have no answer.
-func (r *relay) giveUp() {
+// failPending fails all queued and unanswered requests.
+func (r *relay) failPending() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	discard(r.queue)
@@ -151,7 +156,7 @@ func (r *relay) giveUp() {
 	r.bytes = 0
 }
 
-// send connects and sends questions until the connection ends.
+// send dials and sends requests until the connection closes.
 func (r *relay) send(first []byte) error {
 	if time.Now().Before(r.refusedUntil) {
 		return ErrUnsent
@@ -163,13 +168,14 @@ func (r *relay) send(first []byte) error {
 	return exchangeFrames(r.to.ctx, conn, first, r.queue, r.receive)
 }
 
-// receive delivers an answer to its question.
+// receive passes a response to its Waiter.
 func (r *relay) receive(_ context.Context, kind wire.Kind, payload []byte) error {
 	if kind == wire.RefusalKind {
 		r.to.port.cfg.Log.Info("a peer takes no questions of the staff's clients", "node", r.to.id, "why", string(payload))
 		r.refusedUntil = time.Now().Add(relayRetry)
 		return ErrRefused
 	}
+
 	a, err := wire.ParseAnswer(payload)
 	if kind != wire.AnswerKind || err != nil {
 		return wire.ErrDamaged
@@ -180,16 +186,18 @@ func (r *relay) receive(_ context.Context, kind wire.Kind, payload []byte) error
 	return nil
 }
 
-// serveStanzas answers the questions of another node, until the connection ends and all answers are done. It delivers each before it
-// reads the next, so that they stay in order; the answers may arrive in any order.
+// serveStanzas handles a peer's relayed requests until the connection closes. Requests are
+// delivered in order, but may be answered in any order.
 func (p *Port) serveStanzas(conn net.Conn, from string) error {
 	n := p.remote(from)
 	if n == nil {
 		return errors.New("the node is not known yet")
 	}
+
 	out := make(chan []byte, 64)
 	var work sync.WaitGroup
 	defer work.Wait()
+
 	return exchangeFrames(p.ctx, conn, nil, out, func(ctx context.Context, kind wire.Kind, payload []byte) error {
 		s, err := wire.ParseStanza(payload)
 		if kind != wire.StanzaKind || err != nil {
@@ -199,34 +207,36 @@ func (p *Port) serveStanzas(conn net.Conn, from string) error {
 			queue(ctx, out, wire.AppendAnswer(nil, wire.Answer{ID: s.ID, Verdict: wire.Overloaded}))
 			return nil
 		}
+
 		answer := p.dispatch(ctx, n, from, s)
 		work.Go(func() { queue(ctx, out, wire.AppendAnswer(nil, answer())) })
 		return nil
 	})
 }
 
-// allow reports whether the peer may ask another question, and counts it.
+// allow applies the rate and concurrency limits, and takes a slot on success.
 func (n *remote) allow(s wire.Stanza) bool {
-	if !n.pace.AllowN(time.Now(), 1+len(s.XML)/relayUnit) {
+	if !n.relayLimiter.AllowN(time.Now(), 1+len(s.XML)/relayUnit) {
 		return false
 	}
 	select {
-	case n.asked <- struct{}{}:
+	case n.relaySlots <- struct{}{}:
 		return true
 	default:
 		return false
 	}
 }
 
-// dispatch delivers a question that was allowed. The function that it returns waits for the answer.
+// dispatch delivers a request. The returned function waits for the response and releases the slot.
 func (p *Port) dispatch(ctx context.Context, n *remote, from string, s wire.Stanza) func() wire.Answer {
-	ctx, cancel := context.WithTimeout(ctx, p.relayTime)
+	ctx, cancel := context.WithTimeout(ctx, p.relayTimeout)
 	answer := p.cfg.Asked(ctx, from, s)
 	return func() wire.Answer {
 		defer func() {
 			cancel()
-			<-n.asked
+			<-n.relaySlots
 		}()
+
 		xml := answer()
 		if len(xml) == 0 || len(xml) > wire.MaxStanza {
 			return wire.Answer{ID: s.ID, Verdict: wire.Unanswered}

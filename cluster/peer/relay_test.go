@@ -29,7 +29,8 @@ func startAsking(t testing.TB) *asking {
 	a := &asking{answer: func(_ context.Context, from string, s wire.Stanza) func() []byte {
 		return func() []byte { return fmt.Appendf(nil, "%s asked %s after %d", from, s.XML, s.Seq) }
 	}}
-	a.net3 = startWith(t, handshakeTime, func(c *Config) {
+
+	a.net3 = startWith(t, handshakeTimeout, func(c *Config) {
 		c.Asked = func(ctx context.Context, from string, s wire.Stanza) func() []byte {
 			a.mu.Lock()
 			defer a.mu.Unlock()
@@ -41,7 +42,7 @@ func startAsking(t testing.TB) *asking {
 
 func ask(xml string) wire.Stanza { return wire.Stanza{Seq: 7, XML: []byte(xml)} }
 
-func TestQuestionsAreAnswered(t *testing.T) {
+func TestRelayRoundTrip(t *testing.T) {
 	a := startAsking(t)
 	large := bytes.Repeat([]byte("x"), wire.MaxStanza)
 	a.answer = func(_ context.Context, from string, s wire.Stanza) func() []byte {
@@ -52,6 +53,7 @@ func TestQuestionsAreAnswered(t *testing.T) {
 			return fmt.Appendf(nil, "%s asked %s after %d", from, s.XML, s.Seq)
 		}
 	}
+
 	var wg sync.WaitGroup
 	for i := range 200 {
 		wg.Go(func() {
@@ -61,6 +63,7 @@ func TestQuestionsAreAnswered(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	a.ports["n0"].mu.Lock()
 	got := len(a.ports["n0"].conns)
@@ -71,6 +74,7 @@ func TestQuestionsAreAnswered(t *testing.T) {
 	if xml, err := a.ports["n2"].Ask("n0", wire.Stanza{XML: large})(t.Context()); err != nil || !bytes.Equal(xml, large) {
 		t.Errorf("the largest: %d bytes, %v", len(xml), err)
 	}
+
 	if _, err := a.ports["n2"].Ask("n0", wire.Stanza{XML: append(large, 'x')})(t.Context()); !errors.Is(err, ErrUnsent) {
 		t.Errorf("one byte more: %v", err)
 	}
@@ -80,30 +84,33 @@ func TestQuestionsAreAnswered(t *testing.T) {
 }
 
 // The answers may come in any order; what was asked arrives in its own.
-func TestQuestionsStayInOrder(t *testing.T) {
+func TestRelayKeepsOrder(t *testing.T) {
 	a := startAsking(t)
 	var got []string
 	a.answer = func(_ context.Context, _ string, s wire.Stanza) func() []byte {
 		got = append(got, string(s.XML))
 		return func() []byte { return []byte("yes") }
 	}
+
 	var waiters []Waiter
 	var want []string
 	for i := range 200 {
 		want = append(want, fmt.Sprint(i))
 		waiters = append(waiters, a.ports["n1"].Ask("n0", ask(want[i])))
 	}
+
 	for _, wait := range waiters {
 		if _, err := wait(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("arrived as %v", got)
 	}
 }
 
-func TestQuestionsWithoutAnswer(t *testing.T) {
+func TestRelayWithoutResponse(t *testing.T) {
 	a := startAsking(t)
 	a.answer = func(ctx context.Context, _ string, s wire.Stanza) func() []byte {
 		switch string(s.XML) {
@@ -117,34 +124,40 @@ func TestQuestionsWithoutAnswer(t *testing.T) {
 			return nil
 		}
 	}
+
 	for _, question := range []string{"who", "long"} {
 		if _, err := a.ports["n1"].Ask("n0", ask(question))(t.Context()); !errors.Is(err, ErrUnanswered) {
-			t.Errorf("%s: %v", question, err)
+			t.Errorf("%s: got %v, want ErrUnanswered", question, err)
 		}
 	}
-	a.ports["n0"].relayTime = time.Millisecond
+
+	a.ports["n0"].relayTimeout = time.Millisecond
 	if _, err := a.ports["n1"].Ask("n0", ask("silence"))(t.Context()); !errors.Is(err, ErrUnanswered) {
 		t.Errorf("the other side's patience is over: %v", err)
 	}
-	a.ports["n0"].relayTime, a.ports["n2"].relayTime = patience, time.Millisecond
+
+	a.ports["n0"].relayTimeout, a.ports["n2"].relayTimeout = patience, time.Millisecond
 	if _, err := a.ports["n2"].Ask("n0", ask("silence"))(t.Context()); !errors.Is(err, ErrUnanswered) {
 		t.Errorf("our patience is over: %v", err)
 	}
+
 	gone, cancel := context.WithCancel(t.Context())
 	cancel()
 	if _, err := a.ports["n1"].Ask("n0", ask("silence"))(gone); !errors.Is(err, context.Canceled) {
 		t.Errorf("whoever asked is gone: %v", err)
 	}
+
 	r := a.ports["n1"].remote("n0").relay
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	if len(r.waiting) != 0 || r.bytes != 0 {
 		t.Errorf("%d questions of %d bytes are still counted", len(r.waiting), r.bytes)
 	}
 }
 
 // Whoever asks a node that dies, is away, or is asked no more, is told at once.
-func TestQuestionsToADeadNode(t *testing.T) {
+func TestRelayToDeadNode(t *testing.T) {
 	a := startAsking(t)
 	working := make(chan struct{})
 	a.answer = func(ctx context.Context, _ string, _ wire.Stanza) func() []byte {
@@ -154,7 +167,8 @@ func TestQuestionsToADeadNode(t *testing.T) {
 			return nil
 		}
 	}
-	a.ports["n1"].relayTime = time.Hour
+
+	a.ports["n1"].relayTimeout = time.Hour
 	wait := a.ports["n1"].Ask("n0", ask("x"))
 	<-working
 	if err := a.ports["n0"].Close(); err != nil {
@@ -166,6 +180,7 @@ func TestQuestionsToADeadNode(t *testing.T) {
 	if _, err := a.ports["n1"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrBroken) {
 		t.Errorf("it is away: %v", err)
 	}
+
 	a.ports["n1"].SetPeers(a.addrs, []string{"n0"})
 	if _, err := a.ports["n1"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrUnsent) {
 		t.Errorf("it was removed: %v", err)
@@ -178,21 +193,23 @@ func TestQuestionsToADeadNode(t *testing.T) {
 	}
 }
 
-// A program that doesn't know what to do with questions refuses the connection. It is left alone for a while then.
-func TestQuestionsToAnOlderNode(t *testing.T) {
-	n := start(t, handshakeTime)
-	n.ports["n1"].relayTime = time.Hour
+// A program that doesn't know what to do with questions refuses the connection. It is left alone
+// for a while then.
+func TestRelayToOlderNode(t *testing.T) {
+	n := start(t, handshakeTimeout)
+	n.ports["n1"].relayTimeout = time.Hour
 	for range 2 {
 		if _, err := n.ports["n1"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrBroken) {
 			t.Errorf("got %v", err)
 		}
 	}
+
 	if r := n.ports["n1"].remote("n0").relay; !r.refusedUntil.After(time.Now()) {
 		t.Error("it would be asked again at once")
 	}
 }
 
-func TestTooManyQuestions(t *testing.T) {
+func TestRelayLimits(t *testing.T) {
 	a := startAsking(t)
 	a.answer = func(ctx context.Context, _ string, _ wire.Stanza) func() []byte {
 		return func() []byte {
@@ -200,7 +217,9 @@ func TestTooManyQuestions(t *testing.T) {
 			return nil
 		}
 	}
-	asker, r := a.ports["n1"], a.ports["n1"].remote("n0").relay
+
+	asker := a.ports["n1"]
+	r := a.ports["n1"].remote("n0").relay
 	large := wire.Stanza{XML: make([]byte, wire.MaxStanza)}
 	gone, cancel := context.WithCancel(t.Context())
 	cancel()
@@ -208,34 +227,41 @@ func TestTooManyQuestions(t *testing.T) {
 	for range relayBytes / wire.MaxStanza {
 		waiters = append(waiters, asker.Ask("n0", large))
 	}
+
 	if _, err := asker.Ask("n0", large)(t.Context()); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("more than %d bytes: %v", relayBytes, err)
 	}
+
 	for _, wait := range waiters {
 		if _, err := wait(gone); !errors.Is(err, context.Canceled) {
 			t.Fatal(err)
 		}
 	}
+
 	r.mu.Lock()
 	for i := range uint64(relayLimit) {
-		r.waiting[1<<32+i] = &pendingQuestion{answer: make(chan wire.Answer, 1)}
+		r.waiting[1<<32+i] = &pendingRequest{answer: make(chan wire.Answer, 1)}
 	}
 	r.mu.Unlock()
 	if _, err := asker.Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("more than %d: %v", relayLimit, err)
 	}
+
 	// The other side counts for itself.
 	w := a.ports["n0"].remote("n2")
 	for range relayLimit {
-		w.asked <- struct{}{}
+		w.relaySlots <- struct{}{}
 	}
+
 	if _, err := a.ports["n2"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("the other side has %d under way: %v", relayLimit, err)
 	}
+
 	for range relayLimit {
-		<-w.asked
+		<-w.relaySlots
 	}
-	w.pace.SetBurst(0)
+
+	w.relayLimiter.SetBurst(0)
 	if _, err := a.ports["n2"].Ask("n0", ask("x"))(t.Context()); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("faster than the other side takes them: %v", err)
 	}
@@ -250,15 +276,17 @@ func FuzzServeStanzas(f *testing.F) {
 	f.Add(wire.AppendAnswer(nil, wire.Answer{ID: 1, Verdict: wire.Unanswered}))
 	f.Add(wire.AppendHint(nil, wire.Hint{Kind: "typing"}))
 	f.Add([]byte("GET / HTTP/1.1\r\n\r\n"))
-	p := &Port{relayTime: patience, ctx: context.Background(), peers: map[string]*remote{
-		"n1": {asked: make(chan struct{}, 2), pace: rate.NewLimiter(rate.Inf, 0)},
+	p := &Port{relayTimeout: patience, ctx: context.Background(), peers: map[string]*remote{
+		"n1": {relaySlots: make(chan struct{}, 2), relayLimiter: rate.NewLimiter(rate.Inf, 0)},
 	}}
+
 	p.cfg = Config{Log: slog.New(slog.DiscardHandler), Asked: func(_ context.Context, _ string, s wire.Stanza) func() []byte {
 		return func() []byte { return s.XML }
 	}}
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		_ = p.serveStanzas(&closing{pipe{in: bytes.NewReader(data)}}, "n1")
-		if len(p.remote("n1").asked) != 0 {
+		if len(p.remote("n1").relaySlots) != 0 {
 			t.Error("a question is still counted")
 		}
 	})
@@ -274,7 +302,7 @@ var _ net.Conn = (*closing)(nil)
 // BenchmarkAsk is a question and its answer, many at a time.
 func BenchmarkAsk(b *testing.B) {
 	a := startAsking(b)
-	a.ports["n0"].remote("n1").pace.SetLimit(rate.Inf)
+	a.ports["n0"].remote("n1").relayLimiter.SetLimit(rate.Inf)
 	b.SetParallelism(25)
 	b.RunParallel(func(pb *testing.PB) {
 		for pb.Next() {
