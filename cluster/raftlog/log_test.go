@@ -19,8 +19,8 @@ import (
 	"refdesk/cluster/seal"
 )
 
-// raft-wal v0.4.0 can't be opened again after an uncommitted end of the log was cut off, which every change of leaders
-// may do. Whoever changes its version must see this pass.
+// raft-wal v0.4.0 can't be opened again after an uncommitted end of the log was cut off, which
+// every change of leaders may do. Whoever changes its version must see this pass.
 func TestLogOpensAfterItsEndWasCutOff(t *testing.T) {
 	dir := t.TempDir()
 	open := func() *wal.WAL {
@@ -31,19 +31,23 @@ func TestLogOpensAfterItsEndWasCutOff(t *testing.T) {
 		}
 		return w
 	}
+
 	entry := func(i uint64, text string) *raft.Log {
 		return &raft.Log{Index: i, Term: 1, Data: []byte(text + strings.Repeat(".", 200))}
 	}
+
 	w := open()
 	for i := uint64(1); i <= 60; i++ { // several segments
 		if err := w.StoreLog(entry(i, "old")); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	for cut := uint64(60); cut > 7; cut -= 7 {
 		if err := errors.Join(w.DeleteRange(cut-6, cut), w.Close()); err != nil {
 			t.Fatalf("cut at %d: %v", cut-6, err)
 		}
+
 		w = open()
 		last, err := w.LastIndex()
 		if err != nil || last != cut-7 {
@@ -52,6 +56,7 @@ func TestLogOpensAfterItsEndWasCutOff(t *testing.T) {
 		if err := errors.Join(w.StoreLog(entry(cut-6, "new")), w.Close()); err != nil {
 			t.Fatal(err)
 		}
+
 		w = open()
 		var l raft.Log
 		if err := w.GetLog(cut-6, &l); err != nil || !bytes.HasPrefix(l.Data, []byte("new")) {
@@ -61,6 +66,7 @@ func TestLogOpensAfterItsEndWasCutOff(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -74,6 +80,7 @@ func openTest(t *testing.T) (*Log, <-chan error) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		if err := w.Close(false); err != nil {
 			t.Error(err)
@@ -94,8 +101,8 @@ func TestFailedWriteStopsTheNode(t *testing.T) {
 // A write that hangs stops it too.
 func TestHungWriteStopsTheNode(t *testing.T) {
 	w, failed := openTest(t)
-	w.start = w.start.Add(-3 * hangs)
-	w.since.Store(int64(w.now() - 2*hangs))
+	w.start = w.start.Add(-3 * writeTimeout)
+	w.writeStart.Store(int64(w.now() - 2*writeTimeout))
 	w.Watch(t.Context())
 	if err := <-failed; !strings.Contains(err.Error(), "has not ended within 5s") {
 		t.Errorf("it failed with %v", err)
@@ -103,29 +110,36 @@ func TestHungWriteStopsTheNode(t *testing.T) {
 }
 
 // A write that was under way while the process was stopped has had no time to end.
-func TestAPauseIsNoHang(t *testing.T) {
-	const tick = hangs / 10
-	var w hangWatch
+func TestProcessStallIsNotAHungWrite(t *testing.T) {
+	const tick = writeTimeout / 10
+	var w hangDetector
 	now := tick
 	began := now
+
 	for range 5 {
-		if now += tick; w.hung(now, began) {
+		now += tick
+		if w.hung(now, began) {
 			t.Fatalf("hung after %s", now-began)
 		}
 	}
+
 	now += 30 * time.Second
 	for range 10 {
-		if now += tick; w.hung(now, began) {
+		now += tick
+		if w.hung(now, began) {
 			t.Fatalf("hung %s after a pause", now-began-30*time.Second)
 		}
 	}
+
 	for range 10 {
 		now += tick
 		if w.hung(now, 0) {
 			t.Fatal("hung without a write")
 		}
 	}
-	if now += tick; !w.hung(now, began) {
+
+	now += tick
+	if !w.hung(now, began) {
 		t.Error("a write that takes for ever is not seen")
 	}
 }
@@ -140,14 +154,17 @@ func BenchmarkAppend(b *testing.B) {
 					b.Fatal(err)
 				}
 				defer w.Close()
+
 				keys, err := seal.OpenEpochs(b.TempDir(), nil, 0)
 				if err != nil {
 					b.Fatal(err)
 				}
+
 				var log raft.LogStore = w
 				if sealed {
 					log = &Log{WAL: w, keys: keys, fail: func(err error) { b.Error(err) }}
 				}
+
 				data := bytes.Repeat([]byte("x"), 400)
 				index := uint64(0)
 				b.SetBytes(int64(batch * len(data)))
@@ -155,8 +172,15 @@ func BenchmarkAppend(b *testing.B) {
 					logs := make([]*raft.Log, batch)
 					for i := range logs {
 						index++
-						logs[i] = &raft.Log{Index: index, Term: 1, Data: data, Extensions: data[:16], AppendedAt: time.Now()}
+						logs[i] = &raft.Log{
+							Index:      index,
+							Term:       1,
+							Data:       data,
+							Extensions: data[:16],
+							AppendedAt: time.Now(),
+						}
 					}
+
 					if err := log.StoreLogs(logs); err != nil {
 						b.Fatal(err)
 					}
@@ -166,8 +190,9 @@ func BenchmarkAppend(b *testing.B) {
 	}
 }
 
-// An entry that is being written isn't in the log yet, but it needs the old key. A purge has to wait for it too.
-func TestNewKeyCountsAnEntryOnItsWay(t *testing.T) {
+// An entry that is being written isn't in the log yet, but it needs the old key. A purge has to
+// wait for it too.
+func TestNewKeyIncludesEntryInFlight(t *testing.T) {
 	w, _ := openTest(t)
 	err := w.StoreLog(&raft.Log{Index: 1, Term: 1, Data: []byte("erased")})
 	onItsWay, errSeal := w.keys.Seal(&raft.Log{Index: 2, Term: 1, Data: []byte("later")})
@@ -175,18 +200,19 @@ func TestNewKeyCountsAnEntryOnItsWay(t *testing.T) {
 	if err := errors.Join(err, errSeal, w.WAL.StoreLog(onItsWay), w.StoreLog(&raft.Log{Index: 3, Term: 1}), w.DeleteRange(1, until)); err != nil {
 		t.Fatal(err)
 	}
+
 	var l raft.Log
 	if err := w.Read(1, &l); !errors.Is(err, raft.ErrLogNotFound) {
 		t.Errorf("after a cut at %d, entry 1 reads %q, %v", until, l.Data, err)
 	}
 }
 
-func TestAKeyServesForAnHour(t *testing.T) {
+func TestKeyRotatesHourly(t *testing.T) {
 	w, _ := openTest(t)
 	for i, step := range []struct {
 		after time.Duration
 		keys  int
-	}{{0, 1}, {newKeyEvery / 2, 1}, {newKeyEvery, 2}, {newKeyEvery / 2, 2}} {
+	}{{0, 1}, {keyRotationInterval / 2, 1}, {keyRotationInterval, 2}, {keyRotationInterval / 2, 2}} {
 		w.start = w.start.Add(-step.after)
 		err := w.StoreLog(&raft.Log{Index: uint64(i + 1), Term: 1})
 		keys, errKeys := filepath.Glob(filepath.Join(w.Dir(), "..", "epochs", "*.key"))

@@ -10,7 +10,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 )
 
-// logger passes the messages of raft and its log to slog at level debug. The node itself logs what matters.
+// logger forwards the messages of raft and raft-wal to slog at debug level. The node logs important
+// events itself.
 type logger struct {
 	hclog.Logger // does nothing; for the methods that raft doesn't call
 	to           *slog.Logger
@@ -23,6 +24,7 @@ func (l *logger) write(level hclog.Level, msg string, args []any) {
 	if !l.to.Enabled(context.Background(), slog.LevelDebug) {
 		return
 	}
+
 	for i, a := range args {
 		switch v := a.(type) {
 		case hclog.Format:
@@ -31,6 +33,7 @@ func (l *logger) write(level hclog.Level, msg string, args []any) {
 			args[i] = v.String()
 		}
 	}
+
 	l.to.Debug(msg, append([]any{"component", "raft", "says", level.String()}, args...)...)
 }
 

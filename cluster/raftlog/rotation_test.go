@@ -42,14 +42,16 @@ func openSmall(t *testing.T, dir string, files types.VFS, fail func(error)) *Log
 	return w
 }
 
-// continues checks that the log in dir has the entries from first to last, and takes enough others to fill several files.
+// continues checks that the log in dir has the entries from first to last, and takes enough others
+// to fill several files.
 func continues(t *testing.T, dir string, first, last uint64) {
 	t.Helper()
 	for range 2 {
 		w := openSmall(t, dir, nil, func(error) {})
-		if f, l, err := w.Bounds(); err != nil || l != last || f != first && l > 0 {
+		if f, l, err := w.Bounds(); err != nil || l != last || (f != first && l > 0) {
 			t.Fatalf("the log has entries %d to %d (%v), want %d to %d", f, l, err, first, last)
 		}
+
 		for range 2 {
 			var batch []*raft.Log
 			for range 20 {
@@ -58,6 +60,7 @@ func continues(t *testing.T, dir string, first, last uint64) {
 			}
 			must(t, w.StoreLogs(batch))
 		}
+
 		for i := first; i <= last; i++ {
 			var l raft.Log
 			if err := w.GetLog(i, &l); err != nil || !bytes.Equal(l.Data, entryAt(i).Data) {
@@ -68,7 +71,8 @@ func continues(t *testing.T, dir string, first, last uint64) {
 	}
 }
 
-// Wherever a write that seals a file is cut off, the log keeps all that was written whole, and takes more.
+// Wherever a write that seals a file is cut off, the log keeps all that was written whole, and
+// takes more.
 func TestStopWhileAFileIsSealed(t *testing.T) {
 	fill := func(w *Log, last uint64) error {
 		var batch []*raft.Log
@@ -111,6 +115,7 @@ func TestStopWhileAFileIsSealed(t *testing.T) {
 				must(t, os.CopyFS(stopped, os.DirFS(dir)))
 				must(t, os.WriteFile(filepath.Join(stopped, "log", list), listed, 0o600))
 				must(t, os.WriteFile(filepath.Join(stopped, "log", file), append(bytes.Clone(sealed[:len(sealed)-lost]), make([]byte, 64)...), 0o600))
+
 				// A start that was cut off too has left this behind.
 				must(t, os.Mkdir(filepath.Join(stopped, "log", "unsealed"), 0o700))
 				must(t, os.WriteFile(filepath.Join(stopped, "log", "unsealed", file), sealed[:100], 0o600))
@@ -137,9 +142,12 @@ func (d *fullDisk) Create(dir, name string, size uint64) (types.WritableFile, er
 	return d.VFS.Create(dir, name, size)
 }
 
-// Without room for its next file, the log says so while it runs and when it starts, and continues when there is room.
+// Without room for its next file, the log says so while it runs and when it starts, and continues
+// when there is room.
 func TestNoRoomForTheNextFile(t *testing.T) {
-	dir, files, failed := t.TempDir(), &fullDisk{VFS: fs.New()}, make(chan error, 2)
+	dir := t.TempDir()
+	files := &fullDisk{VFS: fs.New()}
+	failed := make(chan error, 2)
 	w := openSmall(t, dir, files, func(err error) { failed <- err })
 	files.full.Store(true)
 	var last uint64
@@ -163,7 +171,8 @@ func TestNoRoomForTheNextFile(t *testing.T) {
 
 // Damage in the copy of a sealed file is reported as in any other file, and doesn't empty the log.
 func TestDamageInAnUnsealedFileIsFound(t *testing.T) {
-	dir, files := t.TempDir(), &fullDisk{VFS: fs.New()}
+	dir := t.TempDir()
+	files := &fullDisk{VFS: fs.New()}
 	w := openSmall(t, dir, files, func(error) {})
 	files.full.Store(true)
 	var last uint64
