@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package seal encrypts the entries of a node's raft log. Each epoch of the log has a key of its own, which can be destroyed.
+// Package seal encrypts the entries of a node's raft log. Each epoch of the log has a key of its
+// own, which can be destroyed.
 //
-// An entry is sealed with AES-256-GCM. That makes erasure possible: entries that were truncated stay on the disk for a long
-// time, but without their key they can't be read. It also detects every flipped bit, which the log's own format does not.
+// An entry is sealed with AES-256-GCM. That makes erasure possible: entries that were truncated
+// stay on the disk for a long time, but without their key they can't be read. It also detects every
+// flipped bit, which the log's own format does not.
 package seal
 
 import (
@@ -21,8 +23,8 @@ import (
 //	magic (4) · version (1) · epoch (8) · number within the epoch (8) · sealed: length of the extensions (uvarint),
 //	extensions, data · tag (16)
 //
-// The number, big-endian, makes the nonce. It never repeats under one key, because every process makes a key of its own before
-// it writes. Index, term, type and time of the entry are authenticated with it.
+// The number, big-endian, is the nonce. It never repeats under one key, because each process
+// generates a new key before writing. The entry's index, term, type and time are authenticated too.
 const (
 	magic      = "\xe5rds"
 	version    = 1
@@ -32,7 +34,7 @@ const (
 	Overhead = headerSize + tagSize + binary.MaxVarintLen64
 )
 
-// What can be wrong with an entry.
+// Errors returned by Epochs.Open.
 var (
 	ErrDamaged = errors.New("it is not what was written")
 	ErrNoKey   = errors.New("the key of its epoch is gone")
@@ -69,7 +71,7 @@ func (h header) nonce() []byte {
 	return binary.BigEndian.AppendUint64(b, h.number)
 }
 
-// additionalData is what the seal authenticates besides the entry's content.
+// additionalData returns the AEAD's associated data for an entry.
 func (h header) additionalData(l *raft.Log) []byte {
 	b := h.append(make([]byte, 0, headerSize+25))
 	b = binary.BigEndian.AppendUint64(b, l.Index)
@@ -78,38 +80,43 @@ func (h header) additionalData(l *raft.Log) []byte {
 	return binary.BigEndian.AppendUint64(b, uint64(l.AppendedAt.UnixNano()))
 }
 
-// sealEntry returns the entry as it is written to the disk. It does not change l.
+// sealEntry returns an encrypted copy of l.
 func sealEntry(aead cipher.AEAD, h header, l *raft.Log) *raft.Log {
-	clear := make([]byte, 0, binary.MaxVarintLen64+len(l.Extensions)+len(l.Data))
-	clear = binary.AppendUvarint(clear, uint64(len(l.Extensions)))
-	clear = append(append(clear, l.Extensions...), l.Data...)
+	plaintext := make([]byte, 0, binary.MaxVarintLen64+len(l.Extensions)+len(l.Data))
+	plaintext = binary.AppendUvarint(plaintext, uint64(len(l.Extensions)))
+	plaintext = append(append(plaintext, l.Extensions...), l.Data...)
 	out := *l
 	out.Extensions = nil
-	out.Data = aead.Seal(h.append(make([]byte, 0, headerSize+len(clear)+tagSize)), h.nonce(), clear, h.additionalData(l))
+	out.Data = aead.Seal(h.append(make([]byte, 0, headerSize+len(plaintext)+tagSize)), h.nonce(), plaintext, h.additionalData(l))
 	return &out
 }
 
-// openEntry turns an entry as it was read from the disk back into the one that was sealed.
+// openEntry decrypts sealed into l's Data and Extensions.
 func openEntry(aead cipher.AEAD, h header, sealed []byte, l *raft.Log) error {
 	if len(l.Extensions) > 0 {
 		return ErrDamaged
 	}
-	clear, err := aead.Open(nil, h.nonce(), sealed, h.additionalData(l))
+
+	plaintext, err := aead.Open(nil, h.nonce(), sealed, h.additionalData(l))
 	if err != nil {
 		return ErrDamaged
 	}
-	n, used := binary.Uvarint(clear)
-	if used <= 0 || n > uint64(len(clear)-used) {
+
+	n, used := binary.Uvarint(plaintext)
+	if used <= 0 || n > uint64(len(plaintext)-used) {
 		return ErrDamaged
 	}
-	rest := clear[used:]
-	l.Extensions, l.Data = nil, nil
+
+	rest := plaintext[used:]
+	l.Extensions = nil
+	l.Data = nil
 	if n > 0 {
 		l.Extensions = rest[:n:n]
 	}
 	if uint64(len(rest)) > n {
 		l.Data = rest[n:]
 	}
+
 	return nil
 }
 

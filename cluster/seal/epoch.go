@@ -23,20 +23,21 @@ import (
 	"refdesk/cluster/disk"
 )
 
-// Files in the directory of epochs, beside a file per key.
+// File names in the epochs directory.
 const (
 	stateFile = "state.json"
-	cleanFile = "clean.json" // exists only while no process has the log open and the last one closed it in order
+	cleanFile = "clean.json" // exists only between a clean shutdown and the next start
 	keySuffix = ".key"
 )
 
 // state is written once, when the log is first opened with keys.
 type state struct {
 	Version int
-	Plain   uint64 // entries with a lower index were written before entries were sealed
+	Plain   uint64 // entries below this index predate encryption
 }
 
-// closeRecord is written when the log is closed cleanly, so that the next process doesn't have to read the whole log.
+// closeRecord is written when the log is closed cleanly, so that the next process doesn't have to
+// read the whole log.
 type closeRecord struct {
 	Version     int
 	First, Last uint64
@@ -45,25 +46,25 @@ type closeRecord struct {
 
 const fileVersion = 1
 
-// A key's file: magic (8) · epoch (8) · nonce (12) · sealed key (32) · tag (16).
+// Key file layout: magic (8) · epoch (8) · nonce (12) · wrapped key (32) · tag (16).
 const (
 	keyMagic    = "RDEPOCH1"
 	keyFileSize = len(keyMagic) + 8 + 12 + 32 + tagSize
 )
 
-// epoch is one key.
+// epoch is one log encryption key and its usage.
 type epoch struct {
-	id   uint64
-	aead cipher.AEAD
-	high uint64 // the highest index sealed under it, truncated entries included
-	used uint64 // how many entries were sealed under it by this process
+	id       uint64
+	aead     cipher.AEAD
+	maxIndex uint64 // the highest index sealed under it, truncated entries included
+	used     uint64 // how many entries were sealed under it by this process
 }
 
 // Epochs holds the keys of one node's log. They are generated here and never leave the node.
 type Epochs struct {
 	dir   string
-	wrap  cipher.AEAD   // seals the keys' files
-	older []cipher.AEAD // sealed them before
+	wrap  cipher.AEAD   // encrypts the key files
+	older []cipher.AEAD // derived from previous desk keys
 
 	mu      sync.RWMutex
 	state   state
@@ -72,22 +73,25 @@ type Epochs struct {
 	closed  *closeRecord
 }
 
-// OpenEpochs reads the keys in dir, or creates the directory. The keys are encrypted with secret, the desk's key; those that are
-// still encrypted with an older key are encrypted again. last is the index of the log's last entry: logs of older versions have
-// plain entries, which are accepted up to last.
+// OpenEpochs loads the keys in dir, creating it if needed. Keys are wrapped with secret, the desk
+// key; those wrapped with an older one are rewrapped. last is the log's last index. On first use,
+// entries up to it are accepted as plaintext from an earlier release.
 func OpenEpochs(dir string, secret []byte, last uint64, older ...[]byte) (*Epochs, error) {
 	e := &Epochs{dir: dir, byID: map[uint64]*epoch{}}
 	var err error
-	if e.wrap, err = wrapping(secret); err != nil {
+	e.wrap, err = newWrapCipher(secret)
+	if err != nil {
 		return nil, err
 	}
+
 	for _, s := range older {
-		w, err := wrapping(s)
+		w, err := newWrapCipher(s)
 		if err != nil {
 			return nil, err
 		}
 		e.older = append(e.older, w)
 	}
+
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the directory of the log's keys: %w; change the owner of %s", err, filepath.Dir(dir))
 	}
@@ -97,8 +101,8 @@ func OpenEpochs(dir string, secret []byte, last uint64, older ...[]byte) (*Epoch
 	return e, nil
 }
 
-// wrapping returns the cipher that encrypts the keys' files, derived from a key of the desk.
-func wrapping(secret []byte) (cipher.AEAD, error) {
+// newWrapCipher derives the key-wrapping cipher from a desk key.
+func newWrapCipher(secret []byte) (cipher.AEAD, error) {
 	key, err := hkdf.Key(sha256.New, secret, nil, "refdesk epoch keys", 32)
 	if err != nil {
 		return nil, fmt.Errorf("derive a key: %w", err)
@@ -120,6 +124,7 @@ func (e *Epochs) readState(last uint64) error {
 	if err == nil && e.state.Version > fileVersion {
 		err = fmt.Errorf("it is of version %d, this program knows up to %d; start a later refdesk", e.state.Version, fileVersion)
 	}
+
 	if err != nil {
 		return fmt.Errorf("read %s: %w", e.path(stateFile), err)
 	}
@@ -142,48 +147,57 @@ func (e *Epochs) readKeys() error {
 	if err != nil {
 		return fmt.Errorf("read the log's keys: %w", err)
 	}
+
 	for _, f := range files {
 		if !strings.HasSuffix(f.Name(), keySuffix) {
 			continue
 		}
+
 		data, err := os.ReadFile(e.path(f.Name()))
 		if err != nil {
 			return fmt.Errorf("read the log's keys: %w", err)
 		}
+
 		id, key, err := unwrap(e.wrap, data)
 		for _, w := range e.older {
-			if !errors.Is(err, errSealed) {
+			if !errors.Is(err, errWrongKey) {
 				break
 			}
-			if id, key, err = unwrap(w, data); err == nil {
+			id, key, err = unwrap(w, data)
+			if err == nil {
 				err = e.writeKey(id, key)
 			}
 		}
+
 		if err == nil && f.Name() != keyName(id) {
 			err = errors.New("it has another's name")
 		}
+
 		if errors.Is(err, errDestroyed) { // interrupted between wiping it and removing it
 			if err := errors.Join(os.Remove(e.path(f.Name())), disk.SyncDir(e.dir)); err != nil {
 				return fmt.Errorf("destroy a key of the log: %w", err)
 			}
 			continue
 		}
+
 		if err != nil {
 			return fmt.Errorf("the log's key %s can't be opened: %w; is %s the one that this node has always had? If it is lost, join the desk again with a new id, or restore a backup",
 				e.path(f.Name()), err, filepath.Join(filepath.Dir(e.dir), "desk.key"))
 		}
+
 		aead, err := newAEAD(key)
 		if err != nil {
 			return err
 		}
 		e.byID[id] = &epoch{id: id, aead: aead}
 	}
+
 	return nil
 }
 
 var (
 	errDestroyed = errors.New("it is destroyed")
-	errSealed    = errors.New("it was sealed with another key")
+	errWrongKey  = errors.New("it was sealed with another key")
 )
 
 func keyName(id uint64) string { return fmt.Sprintf("%016x%s", id, keySuffix) }
@@ -196,10 +210,13 @@ func unwrap(wrap cipher.AEAD, data []byte) (uint64, []byte, error) {
 	if len(data) != keyFileSize || string(data[:len(keyMagic)]) != keyMagic {
 		return 0, nil, errors.New("it is no key's file")
 	}
-	head, nonce, sealed := data[:16], data[16:28], data[28:]
+
+	head := data[:16]
+	nonce := data[16:28]
+	sealed := data[28:]
 	key, err := wrap.Open(nil, nonce, sealed, head)
 	if err != nil {
-		return 0, nil, errSealed
+		return 0, nil, errWrongKey
 	}
 	return binary.BigEndian.Uint64(head[8:]), key, nil
 }
@@ -213,20 +230,22 @@ func (e *Epochs) readCloseRecord() error {
 	if err != nil {
 		return fmt.Errorf("read %s: %w", e.path(cleanFile), err)
 	}
+
 	var r closeRecord
 	if json.Unmarshal(data, &r) == nil && r.Version == fileVersion {
 		e.closed = &r
 		for id, high := range r.High {
 			if k := e.byID[id]; k != nil {
-				k.high = high
+				k.maxIndex = high
 			}
 		}
 	}
+
 	return nil
 }
 
-// MarkInUse removes the record of the last process, because this one may not close the log in order. The caller must first have
-// checked the log against LastAtClose: without the record, a later start could not refuse a log that lacks entries.
+// MarkInUse removes the clean-shutdown record. The caller must first check the log against
+// LastAtClose, because a later start cannot detect missing entries without it.
 func (e *Epochs) MarkInUse() error {
 	if _, err := os.Stat(e.path(cleanFile)); errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -237,12 +256,14 @@ func (e *Epochs) MarkInUse() error {
 	return nil
 }
 
-// Clean reports whether the last process closed the log cleanly, with these bounds. If not, the caller must open every entry once.
+// Clean reports whether the last process closed the log cleanly, with these bounds. If not, the
+// caller must open every entry once.
 func (e *Epochs) Clean(first, last uint64) bool {
 	return e.closed != nil && e.closed.First == first && e.closed.Last == last
 }
 
-// LastAtClose returns the index of the log's last entry when the last process closed it; 0 if it didn't do so cleanly.
+// LastAtClose returns the index of the log's last entry when the last process closed it; 0 if it
+// didn't do so cleanly.
 func (e *Epochs) LastAtClose() uint64 {
 	if e.closed == nil {
 		return 0
@@ -250,7 +271,7 @@ func (e *Epochs) LastAtClose() uint64 {
 	return e.closed.Last
 }
 
-// Seal returns an entry as it is written to the disk.
+// Seal returns an encrypted copy of l.
 func (e *Epochs) Seal(l *raft.Log) (*raft.Log, error) {
 	e.mu.Lock()
 	if e.current == nil {
@@ -259,32 +280,36 @@ func (e *Epochs) Seal(l *raft.Log) (*raft.Log, error) {
 			return nil, err
 		}
 	}
+
 	k := e.current
 	k.used++
-	k.high = max(k.high, l.Index)
+	k.maxIndex = max(k.maxIndex, l.Index)
 	h := header{epoch: k.id, number: k.used}
 	e.mu.Unlock()
 	return sealEntry(k.aead, h, l), nil
 }
 
-// Open turns an entry as it was read from the disk back into the one that was given to Seal.
+// Open decrypts l in place.
 func (e *Epochs) Open(l *raft.Log) error {
 	if !isSealed(l.Data) && l.Index < e.state.Plain {
 		return nil // from before entries were sealed
 	}
+
 	h, sealed, err := parseHeader(l.Data)
 	if err != nil {
 		return err
 	}
+
 	e.mu.Lock()
 	k := e.byID[h.epoch]
 	if k != nil {
-		k.high = max(k.high, l.Index)
+		k.maxIndex = max(k.maxIndex, l.Index)
 	}
 	e.mu.Unlock()
 	if k == nil {
 		return ErrNoKey
 	}
+
 	return openEntry(k.aead, h, sealed, l)
 }
 
@@ -294,15 +319,18 @@ func (e *Epochs) newEpoch() error {
 	for old := range e.byID {
 		id = max(id, old+1)
 	}
+
 	key := make([]byte, 32)
 	_, _ = rand.Read(key) // never fails
 	if err := e.writeKey(id, key); err != nil {
 		return err
 	}
+
 	aead, err := newAEAD(key)
 	if err != nil {
 		return err
 	}
+
 	clear(key)
 	e.current = &epoch{id: id, aead: aead}
 	e.byID[id] = e.current
@@ -321,26 +349,31 @@ func (e *Epochs) writeKey(id uint64, key []byte) error {
 	return nil
 }
 
-// Rotate makes the next entry start a new epoch, unless the current one has no entries yet. It returns the highest index sealed so far.
+// Rotate makes the next entry start a new epoch, unless the current one has no entries yet. It
+// returns the highest index sealed so far.
 func (e *Epochs) Rotate() (high uint64) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+
 	if e.current != nil && e.current.used > 0 {
 		e.current = nil
 	}
+
 	for _, k := range e.byID {
-		high = max(high, k.high)
+		high = max(high, k.maxIndex)
 	}
 	return high
 }
 
-// Trim destroys the keys that no entry from first on needs. Older entries that are still on the disk can't be read afterwards.
+// Trim destroys the keys used only by entries before first, making any such entries left on disk
+// unreadable.
 func (e *Epochs) Trim(first uint64) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+
 	var errs []error
 	for id, k := range e.byID {
-		if k == e.current || k.high >= first {
+		if k == e.current || k.maxIndex >= first {
 			continue
 		}
 		if err := e.destroy(keyName(id)); err != nil {
@@ -349,6 +382,7 @@ func (e *Epochs) Trim(first uint64) error {
 		}
 		delete(e.byID, id)
 	}
+
 	if len(errs) > 0 {
 		return fmt.Errorf("destroy keys of the log: %w", errors.Join(errs...))
 	}
@@ -364,6 +398,7 @@ func (e *Epochs) destroy(name string) error {
 	if err != nil {
 		return err
 	}
+
 	_, err = f.Write(make([]byte, keyFileSize))
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return err
@@ -377,7 +412,7 @@ func (e *Epochs) Close(first, last uint64) error {
 	defer e.mu.Unlock()
 	r := closeRecord{Version: fileVersion, First: first, Last: last, High: map[uint64]uint64{}}
 	for id, k := range e.byID {
-		r.High[id] = k.high
+		r.High[id] = k.maxIndex
 	}
 	return e.save(cleanFile, r)
 }

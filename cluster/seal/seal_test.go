@@ -25,7 +25,14 @@ func epochs(t testing.TB, dir string, last uint64) *Epochs {
 }
 
 func entry(i uint64, data string) *raft.Log {
-	return &raft.Log{Index: i, Term: 3, Type: raft.LogCommand, Data: []byte(data), Extensions: []byte("mark"), AppendedAt: time.Unix(17, 5).UTC()}
+	return &raft.Log{
+		Index:      i,
+		Term:       3,
+		Type:       raft.LogCommand,
+		Data:       []byte(data),
+		Extensions: []byte("mark"),
+		AppendedAt: time.Unix(17, 5).UTC(),
+	}
 }
 
 func sealed(t testing.TB, e *Epochs, l *raft.Log) *raft.Log {
@@ -55,6 +62,7 @@ func TestEntries(t *testing.T) {
 			if len(s.Data) > len(l.Data)+len(l.Extensions)+Overhead {
 				t.Errorf("%d bytes became %d", len(l.Data), len(s.Data))
 			}
+
 			for range 2 { // with the keys in memory, and read again
 				got := *s
 				if err := e.Open(&got); err != nil {
@@ -70,7 +78,7 @@ func TestEntries(t *testing.T) {
 }
 
 // Every flipped bit is found, wherever it lies.
-func TestEveryBit(t *testing.T) {
+func TestEveryBitFlipIsDetected(t *testing.T) {
 	e := epochs(t, t.TempDir(), 0)
 	l := entry(7, "short")
 	s := sealed(t, e, l)
@@ -82,6 +90,7 @@ func TestEveryBit(t *testing.T) {
 			t.Fatalf("bit %d of %d may flip", i, 8*len(s.Data))
 		}
 	}
+
 	for name, change := range map[string]func(*raft.Log){
 		"index":      func(l *raft.Log) { l.Index++ },
 		"term":       func(l *raft.Log) { l.Term++ },
@@ -111,12 +120,14 @@ func TestEpochs(t *testing.T) {
 			e.Rotate() // one without entries goes on
 		}
 	}
+
 	if len(e.byID) != 3 {
 		t.Fatalf("%d keys", len(e.byID))
 	}
 	if err := e.Close(1, 9); err != nil {
 		t.Fatal(err)
 	}
+
 	e = epochs(t, dir, 9)
 	if !e.Clean(1, 9) || e.LastAtClose() != 9 {
 		t.Error("an orderly end is not seen")
@@ -127,6 +138,7 @@ func TestEpochs(t *testing.T) {
 	if err := errors.Join(e.MarkInUse(), e.MarkInUse()); err != nil {
 		t.Fatal(err)
 	}
+
 	if epochs(t, dir, 9).Clean(1, 9) {
 		t.Error("an orderly end is believed twice")
 	}
@@ -136,19 +148,22 @@ func TestEpochs(t *testing.T) {
 	if err := e.Trim(6); err != nil { // 1–3 go, 4–6 are still needed
 		t.Fatal(err)
 	}
+
 	for i, l := range logs {
 		x := *l
-		if err := e.Open(&x); (err == nil) != (i >= 3) || i < 3 && !errors.Is(err, ErrNoKey) {
+		if err := e.Open(&x); (err == nil) != (i >= 3) || (i < 3 && !errors.Is(err, ErrNoKey)) {
 			t.Errorf("entry %d: %v", i+1, err)
 		}
 	}
+
 	if files, _ := filepath.Glob(filepath.Join(dir, "*.key")); len(files) != 2 {
 		t.Errorf("files of keys: %v", files)
 	}
 }
 
-// The keys of the log outlive a change of the desk's key: they are sealed anew, also after a crash half way.
-func TestKeysAreSealedAnew(t *testing.T) {
+// The keys of the log outlive a change of the desk's key: they are sealed anew, also after a crash
+// half way.
+func TestKeysAreRewrapped(t *testing.T) {
 	dir := t.TempDir()
 	e := epochs(t, dir, 0)
 	var logs []*raft.Log
@@ -156,6 +171,7 @@ func TestKeysAreSealedAnew(t *testing.T) {
 		logs = append(logs, sealed(t, e, entry(i+1, "x")))
 		e.Rotate()
 	}
+
 	files, _ := filepath.Glob(filepath.Join(dir, "*.key"))
 	half, err := os.ReadFile(files[1])
 	if err != nil {
@@ -167,15 +183,19 @@ func TestKeysAreSealedAnew(t *testing.T) {
 	if _, err := OpenEpochs(dir, []byte("new"), 3, []byte("wrong"), []byte("secret")); err != nil {
 		t.Fatal(err)
 	}
+
 	if err := os.WriteFile(files[1], half, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := OpenEpochs(dir, []byte("new"), 3, []byte("secret")); err != nil {
 		t.Fatal(err)
 	}
-	if e, err = OpenEpochs(dir, []byte("new"), 3); err != nil {
+
+	e, err = OpenEpochs(dir, []byte("new"), 3)
+	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i, l := range logs {
 		if err := e.Open(l); err != nil {
 			t.Errorf("entry %d: %v", i+1, err)
@@ -183,7 +203,8 @@ func TestKeysAreSealedAnew(t *testing.T) {
 	}
 }
 
-// An entry that was cut off at the end and written again later, at the same place, doesn't take the older epoch's key away.
+// An entry that was cut off at the end and written again later, at the same place, doesn't take the
+// older epoch's key away.
 func TestRewrittenEnd(t *testing.T) {
 	e := epochs(t, t.TempDir(), 0)
 	first := sealed(t, e, entry(5, "old"))
@@ -193,6 +214,7 @@ func TestRewrittenEnd(t *testing.T) {
 	if err := e.Trim(5); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, l := range []*raft.Log{first, again} {
 		if err := e.Open(l); err != nil {
 			t.Error(err)
@@ -242,6 +264,7 @@ func TestOpenEpochsRefuses(t *testing.T) {
 			}
 		})
 	}
+
 	dir := t.TempDir()
 	e := epochs(t, dir, 0)
 	sealed(t, e, entry(1, "x"))
@@ -249,7 +272,9 @@ func TestOpenEpochsRefuses(t *testing.T) {
 	if err := os.WriteFile(keys[0], make([]byte, keyFileSize), 0o600); err != nil { // wiped, and then interrupted
 		t.Fatal(err)
 	}
-	if e = epochs(t, dir, 1); len(e.byID) != 0 {
+
+	e = epochs(t, dir, 1)
+	if len(e.byID) != 0 {
 		t.Error("a destroyed key lives")
 	}
 }
@@ -259,6 +284,7 @@ func FuzzOpen(f *testing.F) {
 	f.Add(sealed(f, e, entry(1, "words")).Data, uint64(1))
 	f.Add([]byte(magic), uint64(9))
 	f.Add([]byte{}, uint64(9))
+
 	f.Fuzz(func(t *testing.T, data []byte, index uint64) {
 		l := &raft.Log{Index: index, Term: 3, Data: data}
 		if err := e.Open(l); err == nil && isSealed(data) && string(l.Data) != "words" {
@@ -273,6 +299,7 @@ func BenchmarkSeal(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	l := &raft.Log{Index: 1, Term: 1, Data: make([]byte, 400), Extensions: make([]byte, 16)}
 	for b.Loop() {
 		if _, err := keys.Seal(l); err != nil {
