@@ -18,8 +18,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// crowd is patrons who write, staff who claim and release the same chats, and followers, each on a node drawn anew for
-// every try.
+// crowd is patrons who write, staff who claim and release the same chats, and followers, each on a
+// node drawn anew for every try.
 type crowd struct {
 	w    *world
 	stop context.CancelFunc
@@ -46,16 +46,19 @@ func gather(w *world, patrons, contested int) *crowd {
 		}
 		fought = append(fought, reply.Chat)
 	}
+
 	for i := range patrons {
 		r := rand.New(rand.NewPCG(w.seed, uint64(i)))
 		c.wg.Go(func() { c.write(ctx, r, fmt.Sprintf("p%d", i)) })
 	}
+
 	for i, account := range staff() {
 		for k := range 2 {
 			r := rand.New(rand.NewPCG(w.seed, uint64(2000+10*i+k)))
 			c.wg.Go(func() { c.fight(ctx, r, account, 10*i+k, fought) })
 		}
 	}
+
 	for i := range 3 {
 		r := rand.New(rand.NewPCG(w.seed, uint64(3000+i)))
 		c.wg.Go(func() { c.follow(ctx, r) })
@@ -78,16 +81,19 @@ func (c *crowd) insist(r *rand.Rand, q desk.Request) (desk.Reply, error) {
 			time.Sleep(time.Millisecond) // it is down
 			continue
 		}
+
 		ctx, cancel := context.WithTimeout(context.Background(), time.Duration(200+r.IntN(1300))*time.Millisecond) // callers give up, and ask again
 		reply, err := x.Do(ctx, q)
 		cancel()
 		var refusal *desk.Error
-		if errors.As(err, &refusal) && (refusal.Code == desk.NoQuorum || refusal.Code == desk.Stopping) || errors.Is(err, context.DeadlineExceeded) {
+		if (errors.As(err, &refusal) && (refusal.Code == desk.NoQuorum || refusal.Code == desk.Stopping)) || errors.Is(err, context.DeadlineExceeded) {
 			last = err
 			continue
 		}
+
 		return reply, err
 	}
+
 	return desk.Reply{}, fmt.Errorf("%s is stuck: %w", desk.CommandName(q.Command), last)
 }
 
@@ -105,6 +111,7 @@ func (c *crowd) write(ctx context.Context, r *rand.Rand, patron string) {
 		c.object("%s: %v", patron, err)
 		return
 	}
+
 	chat := reply.Chat
 	for n := 0; ctx.Err() == nil; n++ {
 		id := fmt.Sprint("l", n)
@@ -112,11 +119,13 @@ func (c *crowd) write(ctx context.Context, r *rand.Rand, patron string) {
 			Actor: desk.PatronActor(patron), Key: desk.Key{Kind: desk.KeyPatron, Principal: patron, ID: id},
 			Command: &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: "line " + id + " of " + patron},
 		}
+
 		reply, err := c.insist(r, q)
 		if err != nil {
 			c.object("%s: line %s: %v", patron, id, err)
 			return
 		}
+
 		c.mu.Lock()
 		c.acked, c.lines = append(c.acked, Ack{Chat: chat, ID: id, Seq: reply.Seq}), append(c.lines, q)
 		c.mu.Unlock()
@@ -142,16 +151,20 @@ func (c *crowd) fight(ctx context.Context, r *rand.Rand, account string, client 
 	for n := 0; ctx.Err() == nil; n++ {
 		t := tussle{chat: chats[r.IntN(len(chats))], account: account, claim: r.IntN(2) == 0}
 		q := desk.Request{
-			Actor: desk.StaffActor(account, session), Key: desk.Key{Kind: desk.KeyWeb, Principal: session, ID: fmt.Sprintf("%d-%d", client, n)},
+			Actor:   desk.StaffActor(account, session),
+			Key:     desk.Key{Kind: desk.KeyWeb, Principal: session, ID: fmt.Sprintf("%d-%d", client, n)},
 			Command: &desk.ClaimChat{Chat: t.chat},
 		}
+
 		if !t.claim {
 			q.Command = &desk.ReleaseChat{Chat: t.chat}
 		}
+
 		began := time.Since(c.w.epochs)
 		_, err := c.insist(r, q)
 		op := porcupine.Operation{ClientId: client, Input: t, Call: int64(began), Return: int64(time.Since(c.w.epochs))}
 		var refusal *desk.Error
+
 		switch {
 		case err == nil:
 			op.Output = outcome{done: true}
@@ -163,6 +176,7 @@ func (c *crowd) fight(ctx context.Context, r *rand.Rand, account string, client 
 			c.object("%s of chat %d by %s: %v", desk.CommandName(q.Command), t.chat, account, err)
 			return
 		}
+
 		c.mu.Lock()
 		c.claims = append(c.claims, op)
 		c.mu.Unlock()
@@ -179,6 +193,7 @@ func claimModel() porcupine.Model {
 				chat := op.Input.(tussle).chat
 				by[chat] = append(by[chat], op)
 			}
+
 			var out [][]porcupine.Operation
 			for _, ops := range by {
 				out = append(out, ops)
@@ -187,7 +202,9 @@ func claimModel() porcupine.Model {
 		},
 		Init: func() any { return "" },
 		Step: func(state, input, output any) (bool, any) {
-			owner, t, o := state.(string), input.(tussle), output.(outcome)
+			owner := state.(string)
+			t := input.(tussle)
+			o := output.(outcome)
 			switch {
 			case t.claim && o.done:
 				return owner == "" || owner == t.account, t.account
@@ -196,12 +213,14 @@ func claimModel() porcupine.Model {
 			case o.done:
 				return owner == t.account, ""
 			}
+
 			return o.owner == owner && owner != t.account, owner
 		},
 	}
 }
 
-// follow reads all events, resuming on a node drawn anew each time, and checks that each comes once and in order.
+// follow reads all events, resuming on a node drawn anew each time, and checks that each comes once
+// and in order.
 func (c *crowd) follow(ctx context.Context, r *rand.Rand) {
 	var at desk.Cursor
 	for ctx.Err() == nil {
@@ -210,6 +229,7 @@ func (c *crowd) follow(ctx context.Context, r *rand.Rand) {
 			time.Sleep(time.Millisecond) // it is down
 			continue
 		}
+
 		short, cancel := context.WithTimeout(ctx, time.Duration(20+r.IntN(400))*time.Millisecond) // followers break off, and go on
 		for b, err := range x.Follow(short, desk.NodeActor("follower"), desk.TopicAll(), at) {
 			if err != nil {
@@ -219,17 +239,20 @@ func (c *crowd) follow(ctx context.Context, r *rand.Rand) {
 				}
 				break
 			}
+
 			for _, e := range b.Events {
 				if e.Seq != at.Seq+1 {
 					c.object("a follower at %d got event %d", at.Seq, e.Seq)
 				}
 				at.Seq = e.Seq
 			}
+
 			at.Epoch = b.Cursor.Epoch
 			if b.Cursor.Seq > at.Seq {
 				c.object("a follower's cursor is at %d after event %d", b.Cursor.Seq, at.Seq)
 			}
 		}
+
 		cancel()
 	}
 }
@@ -258,11 +281,13 @@ func (c *crowd) judge() {
 	c.stop()
 	ended := make(chan struct{})
 	go func() { c.wg.Wait(); close(ended) }()
+
 	select {
 	case <-ended:
 	case <-time.After(2 * patient):
 		w.t.Fatalf("seed %d: somebody is stuck", w.seed)
 	}
+
 	w.recover()
 	r := rand.New(rand.NewPCG(w.seed, 4000))
 	for range min(50, len(c.acked)) {
@@ -272,14 +297,17 @@ func (c *crowd) judge() {
 			c.object("line %s of chat %d was acknowledged with seq %d; repeated: seq %d, again %v, %v", c.acked[i].ID, c.acked[i].Chat, c.acked[i].Seq, reply.Seq, reply.Again, err)
 		}
 	}
+
 	if result := porcupine.CheckOperationsTimeout(claimModel(), c.claims, 20*time.Second); result != porcupine.Ok {
 		c.object("the %d claims and releases are not linearizable: %s", len(c.claims), result)
 	}
+
 	for i, s := range c.wrong {
 		if i < 20 {
 			w.t.Errorf("seed %d: %s", w.seed, s)
 		}
 	}
+
 	w.examine(c.acked)
 	w.t.Logf("seed %d: %d lines acknowledged, %d claims and releases", w.seed, len(c.acked), len(c.claims))
 	if err := c.enough(); err != nil {

@@ -17,7 +17,8 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 )
 
-// disk is what a node's log lies on. It can be slow, hang, fail, and lose its power: then what was not synced is taken back.
+// disk is what a node's log lies on. It can be slow, hang, fail, and lose its power: then what was
+// not synced is taken back.
 type disk struct {
 	real  types.VFS
 	mu    sync.Mutex
@@ -51,11 +52,13 @@ type undo struct {
 // pass waits as long as the disk takes, and returns what it has to say.
 func (d *disk) pass() error {
 	d.mu.Lock()
-	slow, hung := d.slow, d.hung
+	slow := d.slow
+	hung := d.hung
 	d.mu.Unlock()
 	if hung != nil {
 		<-hung
 	}
+
 	time.Sleep(slow) // this is what the disk does
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -104,11 +107,13 @@ func (f *file) WriteAt(p []byte, at int64) (int, error) {
 	if err := f.on.pass(); err != nil {
 		return 0, err
 	}
+
 	old := make([]byte, len(p))
 	n, err := f.ReadAt(old, at)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return 0, err
 	}
+
 	clear(old[n:])
 	f.mu.Lock()
 	f.undone = append(f.undone, undo{at, old})
@@ -138,6 +143,7 @@ func (d *disk) set(slow time.Duration) {
 func (d *disk) hang() (end func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	hung := make(chan struct{})
 	d.hung = hung
 	return sync.OnceFunc(func() {
@@ -155,11 +161,12 @@ func (d *disk) fail(err error) {
 	d.err = err
 }
 
-// lose takes back some or all of what is not synced, after the node has been closed: the disk may have written any part
-// of it. Then the disk is well.
+// lose takes back some or all of what is not synced, after the node has been closed: the disk may
+// have written any part of it. Then the disk is well.
 func (d *disk) lose(r *rand.Rand) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	for path, f := range d.files {
 		f.mu.Lock()
 		undone := f.undone
@@ -167,6 +174,7 @@ func (d *disk) lose(r *rand.Rand) error {
 		if len(undone) == 0 {
 			continue
 		}
+
 		h, err := os.OpenFile(path, os.O_RDWR, 0)
 		if errors.Is(err, os.ErrNotExist) {
 			continue
@@ -174,44 +182,54 @@ func (d *disk) lose(r *rand.Rand) error {
 		if err != nil {
 			return err
 		}
+
 		for i := len(undone) - 1; i >= 0; i-- {
 			u := undone[i]
 			whole := (len(u.old) + 511) / 512 // sectors; each was written or not
 			for s := range whole {
 				if r.IntN(3) > 0 {
-					from, to := s*512, min((s+1)*512, len(u.old))
+					from := s * 512
+					to := min((s+1)*512, len(u.old))
 					_, err = h.WriteAt(u.old[from:to], u.at+int64(from))
 				}
 			}
 		}
+
 		if err := errors.Join(err, h.Sync(), h.Close()); err != nil {
 			return err
 		}
 	}
-	d.files, d.err = map[string]*file{}, nil
+
+	d.files = map[string]*file{}
+	d.err = nil
 	return nil
 }
 
 // What is not synced is lost with the power, what is synced is not.
 func TestDiskLosesWhatIsNotSynced(t *testing.T) {
-	d, dir := newDisk(), t.TempDir()
+	d := newDisk()
+	dir := t.TempDir()
 	f, err := d.Create(dir, "log", 4096)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	write := func(text string, at int64) {
 		t.Helper()
 		if _, err := f.WriteAt([]byte(text), at); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	write("synced", 0)
 	if err := f.Sync(); err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range int64(6) {
 		write("lost", 512*(i+1))
 	}
+
 	d.fail(errPower)
 	if _, err := f.WriteAt([]byte("late"), 0); !errors.Is(err, errPower) {
 		t.Errorf("a write after the cut: %v", err)
@@ -219,19 +237,23 @@ func TestDiskLosesWhatIsNotSynced(t *testing.T) {
 	if err := errors.Join(f.Close(), d.lose(rand.New(rand.NewPCG(1, 1)))); err != nil {
 		t.Fatal(err)
 	}
+
 	data, err := os.ReadFile(filepath.Join(dir, "log"))
 	if err != nil || string(data[:6]) != "synced" {
 		t.Errorf("what was synced reads %q, %v", data[:6], err)
 	}
+
 	kept := 0
 	for i := range 6 {
 		if string(data[512*(i+1):512*(i+1)+4]) == "lost" {
 			kept++
 		}
 	}
+
 	if kept == 6 {
 		t.Error("nothing was lost")
 	}
+
 	d.fail(syscall.EIO)
 	if _, err := d.Create(dir, "other", 10); !errors.Is(err, syscall.EIO) {
 		t.Errorf("a disk that fails made a file: %v", err)

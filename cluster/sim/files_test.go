@@ -19,11 +19,12 @@ import (
 	"refdesk/cluster/store"
 )
 
-// contents is how many files there are in a run: few, so that the same one is sent while it is taken away elsewhere.
+// contents is how many files there are in a run: few, so that the same one is sent while it is
+// taken away elsewhere.
 const contents = 40
 
-// Whatever goes wrong, as long as it ends: a file that a record refers to is on a majority, in the end on every node, and
-// nothing else is.
+// Whatever goes wrong, as long as it ends: a file that a record refers to is on a majority, in the
+// end on every node, and nothing else is.
 func TestFilesUnderFaults(t *testing.T) {
 	t.Parallel()
 	s := seed()
@@ -37,10 +38,12 @@ func TestFilesUnderFaults(t *testing.T) {
 		r := rand.New(rand.NewPCG(s, uint64(5000+i)))
 		c.wg.Go(func() { sent[i] = c.send(ctx, r, i) })
 	}
+
 	r := rand.New(rand.NewPCG(s, 0xf11e))
 	for end := time.Now().Add(length(t)); time.Now().Before(end) || c.stay.Load() == 0; { // a busy machine needs longer for the first
 		w.spoil(r)
 	}
+
 	cancel()
 	w.recover()
 	c.wg.Wait()
@@ -48,6 +51,7 @@ func TestFilesUnderFaults(t *testing.T) {
 	for _, wrong := range c.wrong {
 		t.Errorf("seed %d: %s", s, wrong)
 	}
+
 	named := w.named()
 	kept := slices.Concat(sent...)
 	for _, h := range kept {
@@ -55,10 +59,12 @@ func TestFilesUnderFaults(t *testing.T) {
 			t.Errorf("seed %d: %s was acknowledged and no record refers to it", s, h)
 		}
 	}
+
 	w.age(named)
 	for i := range w.nodes {
 		w.up(i)
 	}
+
 	w.until("every node has what the records refer to, and nothing else", func() error { return w.have(named) })
 	t.Logf("seed %d: %d files sent that stay, %d contents at the end", s, len(kept), len(named))
 }
@@ -71,8 +77,8 @@ func (w *world) level() error {
 
 func content(i int) string { return fmt.Sprintf("This is file %d. %s", i, strings.Repeat("x", 300*i)) }
 
-// send has patrons send files in one chat after the other, and most of them taken away again. It returns the hashes of those
-// that stay.
+// send has patrons send files in one chat after the other, and most of them taken away again. It
+// returns the hashes of those that stay.
 func (c *crowd) send(ctx context.Context, r *rand.Rand, who int) (kept []string) {
 	lena := desk.StaffActor("lena", desktest.SessionID("lena"))
 	for n := 0; ctx.Err() == nil; n++ {
@@ -82,27 +88,37 @@ func (c *crowd) send(ctx context.Context, r *rand.Rand, who int) (kept []string)
 			c.object("%s: %v", patron, err)
 			return kept
 		}
+
 		text := content(r.IntN(contents))
 		hash, ok := c.put(ctx, r, text)
 		if !ok {
 			return kept
 		}
+
 		id := fmt.Sprint("f", n)
 		reply, err := c.insist(r, desk.Request{
 			Actor: desk.PatronActor(patron), Key: desk.Key{Kind: desk.KeyPatron, Principal: patron, ID: id},
 			Command: &desk.PostFile{
-				Chat: opened.Chat, ID: id, File: desktest.FileID(patron, id), Hash: hash, Name: id, Type: "text/plain", Size: uint64(len(text)),
+				Chat: opened.Chat,
+				ID:   id,
+				File: desktest.FileID(patron, id),
+				Hash: hash,
+				Name: id,
+				Type: "text/plain",
+				Size: uint64(len(text)),
 			},
 		})
 		if err != nil {
 			c.object("%s: file %s: %v", patron, id, err)
 			return kept
 		}
+
 		if r.IntN(3) == 0 {
 			kept = append(kept, hash)
 			c.stay.Add(1)
 			continue
 		}
+
 		if _, err := c.insist(r, desk.Request{
 			Actor: lena, Key: desk.Key{Kind: desk.KeyWeb, Principal: patron, ID: id}, Command: &desk.RedactLine{Chat: opened.Chat, Line: reply.Line},
 		}); err != nil {
@@ -110,6 +126,7 @@ func (c *crowd) send(ctx context.Context, r *rand.Rand, who int) (kept []string)
 			return kept
 		}
 	}
+
 	return kept
 }
 
@@ -121,6 +138,7 @@ func (c *crowd) put(ctx context.Context, r *rand.Rand, text string) (hash string
 			time.Sleep(time.Millisecond) // it is down
 			continue
 		}
+
 		short, cancel := context.WithTimeout(ctx, time.Second) // callers give up, and ask again
 		hash, _, err := x.Files.Put(short, strings.NewReader(text), 0)
 		cancel()
@@ -137,14 +155,17 @@ func (w *world) named() (out []string) {
 	for i := range w.nodes {
 		w.down(i)
 	}
+
 	s, err := store.Open(w.nodes[0].dir)
 	if err != nil {
 		w.t.Fatal(err)
 	}
+
 	err = s.View(context.Background(), func(src desk.Source) error {
 		out = desk.ReferencedFiles(src, "", 1000)
 		return nil
 	})
+
 	if err := errors.Join(err, s.Close()); err != nil {
 		w.t.Fatal(err)
 	}
@@ -160,6 +181,7 @@ func (w *world) age(named []string) {
 		if err != nil {
 			w.t.Fatal(err)
 		}
+
 		if err := disk.Walk(func(r blob.Ref) error {
 			if disk.Verify(context.Background(), r.Hash) == nil {
 				on[r.Hash.String()]++
@@ -169,6 +191,7 @@ func (w *world) age(named []string) {
 			w.t.Fatal(err)
 		}
 	}
+
 	for _, h := range named {
 		if on[h] <= len(w.nodes)/2 {
 			w.t.Errorf("seed %d: a record refers to %s, and it is on %d nodes", w.seed, h, on[h])
@@ -184,6 +207,7 @@ func (w *world) have(named []string) error {
 			if err != nil {
 				return err
 			}
+
 			c := x.get()
 			if c == nil {
 				return errors.New(x.id + " is down")

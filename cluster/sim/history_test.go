@@ -41,19 +41,35 @@ func TestExamine(t *testing.T) {
 		}
 		return r
 	}
+
 	for _, env := range desktest.LibraryLog() {
 		do(env.Actor, env.Command)
 	}
+
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
-	do(desk.NodeActor("n0"), &desk.OpenSession{ID: ana.Session, Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "r"})
+	do(desk.NodeActor("n0"), &desk.OpenSession{
+		ID:       ana.Session,
+		Account:  "ana",
+		FrontEnd: "xmpp",
+		Node:     "n0",
+		Resource: "r",
+	})
+
 	do(ana, &desk.SetShow{ID: ana.Session, Show: desk.ShowOnline})
-	chat := do(desk.PatronActor("p"), &desk.OpenChat{ID: "open", Department: "reference", Question: "?", Node: "n0"}).Chat
+	chat := do(desk.PatronActor("p"), &desk.OpenChat{
+		ID:         "open",
+		Department: "reference",
+		Question:   "?",
+		Node:       "n0",
+	}).Chat
+
 	do(ana, &desk.ClaimChat{Chat: chat})
 	var acked []Ack
 	for _, id := range []string{"a", "b", "c"} {
 		r := do(desk.PatronActor("p"), &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: id})
 		acked = append(acked, Ack{Chat: chat, ID: id, Seq: r.Seq})
 	}
+
 	last := acked[2].Seq
 	doubled := m.Clone()
 	if _, _, err := desk.Apply(doubled, desk.Envelope{Request: desk.Request{
@@ -61,6 +77,7 @@ func TestExamine(t *testing.T) {
 	}, Stamp: desktest.Start}); err != nil {
 		t.Fatal(err)
 	}
+
 	skip := func(table desk.Table, n int) func(desk.Table, string, []byte) bool {
 		seen := 0
 		return func(tb desk.Table, _ string, _ []byte) bool {
@@ -70,6 +87,7 @@ func TestExamine(t *testing.T) {
 			return tb != table || seen != n
 		}
 	}
+
 	for name, tc := range map[string]struct {
 		src   desk.Source
 		acked []Ack

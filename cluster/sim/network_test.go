@@ -10,8 +10,9 @@ import (
 	"time"
 )
 
-// network stands between the nodes of a desk: for every pair a listener that hands connections on, with a gate for each
-// direction. A gate that is shut holds the bytes, as a network does that loses packets: TCP goes on when it opens.
+// network stands between the nodes of a desk: for every pair a listener that hands connections on,
+// with a gate for each direction. A gate that is shut holds the bytes, as a network does that loses
+// packets: TCP goes on when it opens.
 type network struct {
 	mu    sync.Mutex
 	gates map[[2]int]*gate // by from and to
@@ -36,6 +37,7 @@ func newNetwork(n int) *network {
 			w.gates[[2]int{i, j}] = &gate{open: open}
 		}
 	}
+
 	return w
 }
 
@@ -46,6 +48,7 @@ func (w *network) line(t testing.TB, i, j int, target string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	w.lines = append(w.lines, l)
 	w.wg.Go(func() {
 		for {
@@ -53,6 +56,7 @@ func (w *network) line(t testing.TB, i, j int, target string) string {
 			if err != nil {
 				return
 			}
+
 			out, err := net.Dial("tcp", target)
 			if err != nil {
 				in.Close()
@@ -61,6 +65,7 @@ func (w *network) line(t testing.TB, i, j int, target string) string {
 			w.join(in, out, i, j)
 		}
 	})
+
 	return l.Addr().String()
 }
 
@@ -68,6 +73,7 @@ func (w *network) line(t testing.TB, i, j int, target string) string {
 func (w *network) join(in, out net.Conn, i, j int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	w.conns[in], w.conns[out] = [2]int{i, j}, [2]int{i, j}
 	over := make(chan struct{})
 	end := sync.OnceFunc(func() {
@@ -79,6 +85,7 @@ func (w *network) join(in, out net.Conn, i, j int) {
 		delete(w.conns, in)
 		delete(w.conns, out)
 	})
+
 	w.wg.Go(func() { carry(out, in, w.gates[[2]int{i, j}], over); end() })
 	w.wg.Go(func() { carry(in, out, w.gates[[2]int{j, i}], over); end() })
 }
@@ -91,14 +98,18 @@ func carry(to io.Writer, from io.Reader, g *gate, over <-chan struct{}) {
 		if err != nil {
 			return
 		}
+
 		g.mu.Lock()
-		open, delay := g.open, g.delay
+		open := g.open
+		delay := g.delay
 		g.mu.Unlock()
+
 		select {
 		case <-open:
 		case <-over:
 			return
 		}
+
 		if delay > 0 {
 			time.Sleep(delay) // the line is this long
 		}
@@ -158,6 +169,7 @@ func (w *network) close() {
 	for _, l := range w.lines {
 		l.Close()
 	}
+
 	w.mu.Lock()
 	for c := range w.conns {
 		c.Close()

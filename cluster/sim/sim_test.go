@@ -45,7 +45,8 @@ func length(t testing.TB) time.Duration {
 	return 6 * time.Second
 }
 
-// Whatever goes wrong, as long as it ends: nothing acknowledged is lost or done twice, and everybody gets an answer.
+// Whatever goes wrong, as long as it ends: nothing acknowledged is lost or done twice, and
+// everybody gets an answer.
 func TestFaults(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
@@ -56,7 +57,9 @@ func TestFaults(t *testing.T) {
 		{"three nodes", 3, nil},
 		{"five nodes", 5, nil},
 		{"three nodes that send copies", 3, func(r *raft.Config) {
-			r.TrailingLogs, r.SnapshotThreshold, r.SnapshotInterval = 20, 20, 50*time.Millisecond
+			r.TrailingLogs = 20
+			r.SnapshotThreshold = 20
+			r.SnapshotInterval = 50 * time.Millisecond
 		}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -69,6 +72,7 @@ func TestFaults(t *testing.T) {
 			for end := time.Now().Add(length(t)); time.Now().Before(end); {
 				w.spoil(r)
 			}
+
 			w.mend()
 			w.catchUp()
 			c.goesOn()
@@ -81,12 +85,14 @@ func TestFaults(t *testing.T) {
 // spoil does one thing to the world, and mends it after a while.
 func (w *world) spoil(r *rand.Rand) {
 	n := len(w.nodes)
-	i, j := r.IntN(n), r.IntN(n)
+	i := r.IntN(n)
+	j := r.IntN(n)
 	pause := func() { time.Sleep(time.Duration(100+r.IntN(1200)) * time.Millisecond) } // a fault has a length
 	what := r.IntN(10)
 	if testing.Verbose() && os.Getenv("REFDESK_TEST_LOG") != "" {
 		w.t.Logf("fault %d on n%d, n%d", what, i, j)
 	}
+
 	switch what {
 	case 0: // kill
 		w.down(i)
@@ -138,13 +144,15 @@ func (w *world) spoil(r *rand.Rand) {
 		x.mu.Unlock()
 		w.down(j)
 	}
+
 	w.net.heal()
 	for k := range n {
 		w.up(k)
 	}
 }
 
-// sicken waits until there is something to lose, and returns who leads then: its disk may fail from now on.
+// sicken waits until there is something to lose, and returns who leads then: its disk may fail from
+// now on.
 func (c *crowd) sicken() (leader int) {
 	c.w.until("there is something to lose", func() error {
 		if n := c.count(); n < 100 {
@@ -152,10 +160,12 @@ func (c *crowd) sicken() (leader int) {
 		}
 		return nil
 	})
+
 	leader = c.w.leader()
 	x := c.w.nodes[leader]
 	x.mu.Lock()
 	defer x.mu.Unlock()
+
 	x.ill = true
 	return leader
 }
@@ -171,7 +181,8 @@ func (c *crowd) goesOn() {
 	})
 }
 
-// A leader whose disk hangs gives up after five seconds and is replaced, though its disk never comes back.
+// A leader whose disk hangs gives up after five seconds and is replaced, though its disk never
+// comes back.
 func TestHangingLeaderIsReplaced(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 3, seed(), nil)
@@ -180,12 +191,14 @@ func TestHangingLeaderIsReplaced(t *testing.T) {
 	x := w.nodes[leader]
 	end := x.disk.hang()
 	defer end()
+
 	w.until("another node leads", func() error {
 		if now := w.leads(); now == leader || now < 0 {
 			return fmt.Errorf("n%d leads", now)
 		}
 		return nil
 	})
+
 	c.goesOn()
 	end()
 	w.down(leader)
@@ -200,19 +213,21 @@ func TestFailingLeaderIsReplaced(t *testing.T) {
 	leader := c.sicken()
 	x := w.nodes[leader]
 	x.disk.fail(syscall.ENOSPC)
+
 	w.until("the node ends", func() error {
 		if x.get() != nil {
 			return fmt.Errorf("%s goes on", x.id)
 		}
 		return nil
 	})
+
 	c.goesOn()
 	x.disk.fail(nil)
 	c.judge()
 }
 
-// A command whose leader loses its leadership before it can answer may be in the log all the same. Repeated with its key
-// it is answered with what came of it, and done once.
+// A command whose leader loses its leadership before it can answer may be in the log all the same.
+// Repeated with its key it is answered with what came of it, and done once.
 func TestRetryAfterLostLeadership(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 3, seed(), nil)
@@ -224,11 +239,13 @@ func TestRetryAfterLostLeadership(t *testing.T) {
 			return
 		}
 	}
+
 	t.Error("the command never reached the log: nothing was tried")
 }
 
-// loseLeadership does a command on a leader that can still send and hears no answers, and repeats it on the next one. It
-// reports whether the command had come through at first; whether the leader sends it depends on what it waits for.
+// loseLeadership does a command on a leader that can still send and hears no answers, and repeats
+// it on the next one. It reports whether the command had come through at first; whether the leader
+// sends it depends on what it waits for.
 func (w *world) loseLeadership(q desk.Request) (known bool) {
 	w.t.Helper()
 	w.recover()
@@ -236,23 +253,29 @@ func (w *world) loseLeadership(q desk.Request) (known bool) {
 	for i := range w.nodes {
 		w.net.cut(i, leader)
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second) // it can only run out
 	defer cancel()
+
 	if _, err := w.nodes[leader].get().Do(ctx, q); err == nil {
 		w.t.Fatal("a leader that hears nobody has acknowledged")
 	}
+
 	w.until("another node leads", func() error {
 		if now := w.leads(); now == leader || now < 0 {
 			return fmt.Errorf("n%d leads", now)
 		}
 		return nil
 	})
+
 	ctx, cancel = context.WithTimeout(context.Background(), patient)
 	defer cancel()
+
 	reply, err := w.nodes[(leader+1)%len(w.nodes)].get().Do(ctx, q)
 	if err != nil {
 		w.t.Fatalf("the repeat: %v", err)
 	}
+
 	w.recover()
 	again, err := w.nodes[leader].get().Do(ctx, q)
 	if err != nil || !again.Again || again.Chat != reply.Chat || again.Seq != reply.Seq {

@@ -30,7 +30,8 @@ import (
 // patient is how long anything may take once all faults are over.
 var patient = testenv.Patience
 
-// world is a desk of several nodes in this process, with a network, disks and clocks that the test may spoil.
+// world is a desk of several nodes in this process, with a network, disks and clocks that the test
+// may spoil.
 type world struct {
 	t      testing.TB
 	dir    string
@@ -58,7 +59,8 @@ type node struct {
 	done    chan struct{}
 }
 
-// newWorld makes a desk of n nodes and starts them. The department, its staff and their sessions are there.
+// newWorld makes a desk of n nodes and starts them. The department, its staff and their sessions
+// are there.
 func newWorld(t testing.TB, n int, seed uint64, tune func(*raft.Config)) *world {
 	t.Helper()
 	w := &world{t: t, dir: t.TempDir(), seed: seed, tune: tune, net: newNetwork(n), epochs: time.Now()}
@@ -66,22 +68,34 @@ func newWorld(t testing.TB, n int, seed uint64, tune func(*raft.Config)) *world 
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	own, err := a.Pair()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range n {
 		id := fmt.Sprint("n", i)
-		x := &node{id: id, dir: filepath.Join(w.dir, id), addr: testenv.FreeAddr(t), peers: map[string]string{}, disk: newDisk()}
+		x := &node{
+			id:    id,
+			dir:   filepath.Join(w.dir, id),
+			addr:  testenv.FreeAddr(t),
+			peers: map[string]string{},
+			disk:  newDisk(),
+		}
+
 		pair, err := a.Node(id, time.Now())
 		if err != nil {
 			t.Fatal(err)
 		}
-		if x.key, err = peer.NewIdentity(id, own.Cert, pair); err != nil {
+
+		x.key, err = peer.NewIdentity(id, own.Cert, pair)
+		if err != nil {
 			t.Fatal(err)
 		}
 		w.nodes = append(w.nodes, x)
 	}
+
 	for i, x := range w.nodes {
 		for j, y := range w.nodes {
 			x.peers[y.id] = y.addr
@@ -90,15 +104,18 @@ func newWorld(t testing.TB, n int, seed uint64, tune func(*raft.Config)) *world 
 			}
 		}
 	}
+
 	t.Cleanup(func() {
 		for i := range w.nodes {
 			w.down(i)
 		}
 		w.net.close()
 	})
+
 	for i := range w.nodes {
 		w.up(i)
 	}
+
 	w.furnish()
 	return w
 }
@@ -112,16 +129,25 @@ func (w *world) furnish() {
 		}
 		w.do(env.Request)
 	}
+
 	for _, account := range staff() {
 		id := desktest.SessionID(account)
-		w.do(desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{ID: id, Account: account, FrontEnd: "xmpp", Node: "elsewhere", Resource: "r"}})
+		w.do(desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{
+			ID:       id,
+			Account:  account,
+			FrontEnd: "xmpp",
+			Node:     "elsewhere",
+			Resource: "r",
+		}})
+
 		w.do(desk.Request{Actor: desk.StaffActor(account, id), Command: &desk.SetShow{ID: id, Show: desk.ShowOnline}})
 	}
 }
 
 func staff() []string { return []string{"ana", "ben", "lena"} }
 
-// do does what must succeed while nothing is wrong yet. A busy machine can cost the desk its leader even so; then it is sent again.
+// do does what must succeed while nothing is wrong yet. A busy machine can cost the desk its leader
+// even so; then it is sent again.
 func (w *world) do(r desk.Request) {
 	w.t.Helper()
 	w.given++
@@ -151,10 +177,12 @@ func (w *world) up(i int) {
 	if x.get() != nil {
 		return
 	}
+
 	l, err := net.Listen("tcp", x.addr)
 	if err != nil {
 		w.t.Fatal(err)
 	}
+
 	cfg := cluster.Config{
 		ID: x.id, Dir: x.dir, Peers: x.peers, Listener: l, Identity: x.key, Log: slog.New(slog.DiscardHandler),
 		Now: func() time.Time {
@@ -163,22 +191,29 @@ func (w *world) up(i int) {
 			return time.Now().Add(x.ahead)
 		},
 	}
+
 	if os.Getenv("REFDESK_TEST_LOG") != "" {
 		cfg.Log = slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelDebug})).With("node", x.id)
 	}
+
 	segment := 0
 	if w.tune != nil {
 		segment = 16 << 10
 	}
+
 	cfg.InjectFaults(x.disk, w.tune, segment)
 	c, err := cluster.Open(cfg)
 	if err != nil {
 		w.t.Fatalf("seed %d: %s does not start: %v", w.seed, x.id, err)
 	}
+
 	done := make(chan struct{})
 	x.mu.Lock()
-	x.cluster, x.done, x.ill = c, done, false
+	x.cluster = c
+	x.done = done
+	x.ill = false
 	x.mu.Unlock()
+
 	go func() {
 		defer close(done)
 		err := c.Run(context.Background())
@@ -195,7 +230,8 @@ func (w *world) up(i int) {
 func (w *world) down(i int) {
 	x := w.nodes[i]
 	x.mu.Lock()
-	c, done := x.cluster, x.done
+	c := x.cluster
+	done := x.done
 	x.mu.Unlock()
 	if c != nil {
 		_ = c.Close() // on a bad disk it complains
@@ -248,6 +284,7 @@ func (w *world) recover() {
 			if c == nil {
 				return errors.New(x.id + " is down")
 			}
+
 			s, err := c.Status(context.Background())
 			if err != nil {
 				return err
@@ -257,6 +294,7 @@ func (w *world) recover() {
 			}
 			all = append(all, s)
 		}
+
 		for _, s := range all[1:] {
 			if s.Applied != all[0].Applied || s.Seq != all[0].Seq {
 				return fmt.Errorf("%s has applied %d, %s %d", s.ID, s.Applied, all[0].ID, all[0].Applied)
@@ -265,11 +303,13 @@ func (w *world) recover() {
 				w.t.Fatalf("seed %d: %s and %s have applied %d and differ", w.seed, s.ID, all[0].ID, s.Applied)
 			}
 		}
+
 		return nil
 	})
 }
 
-// catchUp waits until each node is ready and has what any of them had when it was called. People may go on writing.
+// catchUp waits until each node is ready and has what any of them had when it was called. People
+// may go on writing.
 func (w *world) catchUp() {
 	w.t.Helper()
 	var most uint64
@@ -280,6 +320,7 @@ func (w *world) catchUp() {
 			}
 		}
 	}
+
 	w.until("the nodes catch up", func() error {
 		for _, x := range w.nodes {
 			c := x.get()
@@ -303,6 +344,7 @@ func (w *world) examine(acked []Ack) {
 		if err != nil {
 			w.t.Fatal(err)
 		}
+
 		err = s.View(context.Background(), func(src desk.Source) error {
 			for n, objection := range Examine(src, acked) {
 				if n < 20 {
@@ -311,13 +353,15 @@ func (w *world) examine(acked []Ack) {
 			}
 			return nil
 		})
+
 		if err := errors.Join(err, s.Close()); err != nil {
 			w.t.Fatal(err)
 		}
 	}
 }
 
-// leads returns the number of the node that leads, by the word of a node that follows it; -1 if none does.
+// leads returns the number of the node that leads, by the word of a node that follows it; -1 if
+// none does.
 func (w *world) leads() int {
 	votes := map[string]int{}
 	for _, x := range w.nodes {
@@ -327,6 +371,7 @@ func (w *world) leads() int {
 			}
 		}
 	}
+
 	for i, x := range w.nodes {
 		if votes[x.id] > len(w.nodes)/2 {
 			return i
@@ -339,10 +384,12 @@ func (w *world) leads() int {
 func (w *world) leader() (i int) {
 	w.t.Helper()
 	w.until("a node leads", func() error {
-		if i = w.leads(); i < 0 {
+		i = w.leads()
+		if i < 0 {
 			return errors.New("none does")
 		}
 		return nil
 	})
+
 	return i
 }
