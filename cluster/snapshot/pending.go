@@ -11,8 +11,8 @@ import (
 )
 
 // Take prepares a marker of the database as it is now.
-func (n *Store) Take() raft.FSMSnapshot {
-	return &pending{store: n.store, applied: n.store.Applied().Index}
+func (s *Store) Take() raft.FSMSnapshot {
+	return &pending{store: s.db, applied: s.db.Applied().Index}
 }
 
 // pending is a snapshot that raft is about to store.
@@ -26,10 +26,12 @@ func (p *pending) Persist(to raft.SnapshotSink) error {
 	if err := p.store.Sync(); err != nil {
 		return err
 	}
+
 	s, ok := to.(*sink)
 	if !ok {
 		return fmt.Errorf("cluster: a marker can't be written to a %T", to)
 	}
+
 	s.marker.Applied = p.applied
 	return s.Close()
 }

@@ -11,16 +11,17 @@ import (
 	"refdesk/cluster/wire"
 )
 
-// sink receives a marker, for which nothing is written, or a copy from another node: a frame, then the database.
+// sink implements raft.SnapshotSink. A local snapshot writes no bytes and stores only a marker. A
+// snapshot from the leader consists of a header frame and the database.
 type sink struct {
-	of     *Store
-	marker *Marker
-	head   []byte // of a copy, until it is whole
-	said   wire.Snapshot
-	file   *os.File
-	got    int64
-	done   bool
-	err    error
+	store     *Store
+	marker    *Marker
+	headerBuf []byte // header bytes received so far
+	header    wire.Snapshot
+	file      *os.File
+	written   int64
+	done      bool
+	err       error
 }
 
 // ID returns the snapshot's id.
@@ -31,35 +32,40 @@ func (s *sink) Write(p []byte) (int, error) {
 	if s.done {
 		return 0, os.ErrClosed
 	}
+
 	rest := p
-	if missing := wire.SnapshotSize - len(s.head); missing > 0 {
+	if missing := wire.SnapshotSize - len(s.headerBuf); missing > 0 {
 		n := min(missing, len(rest))
-		s.head, rest = append(s.head, rest[:n]...), rest[n:]
-		if len(s.head) < wire.SnapshotSize {
+		s.headerBuf = append(s.headerBuf, rest[:n]...)
+		rest = rest[n:]
+		if len(s.headerBuf) < wire.SnapshotSize {
 			return len(p), nil
 		}
 		if err := s.begin(); err != nil {
 			return 0, err
 		}
 	}
+
 	n, err := s.file.Write(rest)
-	s.got += int64(n)
-	if err == nil && s.got > s.said.Size {
+	s.written += int64(n)
+	if err == nil && s.written > s.header.Size {
 		err = errors.New("the copy is longer than it said")
 	}
 	if err != nil {
 		return len(p) - len(rest) + n, fmt.Errorf("receive a copy: %w", err)
 	}
+
 	return len(p), nil
 }
 
-// begin reads what comes before the database and opens a file for it.
+// begin parses the header and creates the database file.
 func (s *sink) begin() (err error) {
-	if s.said, err = wire.ParseSnapshot(s.head); err != nil {
+	s.header, err = wire.ParseSnapshot(s.headerBuf)
+	if err != nil {
 		return err
 	}
 	s.marker.Copy = "received-" + s.marker.ID + ".db"
-	s.file, err = os.OpenFile(s.of.path(s.marker.Copy), os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
+	s.file, err = os.OpenFile(s.store.path(s.marker.Copy), os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	return err
 }
 
@@ -77,26 +83,29 @@ func (s *sink) Close() error {
 
 func (s *sink) finish() error {
 	if s.file == nil {
-		if len(s.head) > 0 {
+		if len(s.headerBuf) > 0 {
 			return errors.New("the copy ends in its head")
 		}
-		return s.of.Keep(s.marker)
+		return s.store.Keep(s.marker)
 	}
+
 	if err := errors.Join(s.file.Sync(), s.file.Close()); err != nil {
 		return fmt.Errorf("receive a copy: %w", err)
 	}
-	if s.got != s.said.Size {
-		return fmt.Errorf("the copy has %d bytes of %d", s.got, s.said.Size)
+	if s.written != s.header.Size {
+		return fmt.Errorf("the copy has %d bytes of %d", s.written, s.header.Size)
 	}
-	a, err := store.Inspect(s.of.path(s.marker.Copy))
+
+	a, err := store.Inspect(s.store.path(s.marker.Copy))
 	if err != nil {
 		return err
 	}
-	if a.Index != s.said.Index {
-		return fmt.Errorf("the copy holds entries up to %d, not %d as it said", a.Index, s.said.Index)
+	if a.Index != s.header.Index {
+		return fmt.Errorf("the copy holds entries up to %d, not %d as it said", a.Index, s.header.Index)
 	}
+
 	s.marker.Applied = a.Index
-	return s.of.Keep(s.marker)
+	return s.store.Keep(s.marker)
 }
 
 // Cancel discards the snapshot.
@@ -104,16 +113,18 @@ func (s *sink) Cancel() error {
 	if s.done {
 		return nil
 	}
+
 	s.done = true
 	if s.file != nil {
 		s.file.Close()
 	}
+
 	s.drop()
 	return nil
 }
 
 func (s *sink) drop() {
 	if s.marker.Copy != "" {
-		_ = os.Remove(s.of.path(s.marker.Copy)) // tidy takes what stays
+		_ = os.Remove(s.store.path(s.marker.Copy)) // best effort; Open removes leftovers
 	}
 }

@@ -8,13 +8,15 @@ import (
 	"testing"
 )
 
-// While raft takes a snapshot a copy may come in that goes further. The snapshot, ready last, must not take its place.
+// While raft takes a snapshot a copy may come in that goes further. The snapshot, ready last, must
+// not take its place.
 func TestAnOlderMarkerDoesNotReplaceANewerOne(t *testing.T) {
 	n := &Store{dir: t.TempDir()}
 	copied := filepath.Join(n.dir, "received.db")
 	if err := os.WriteFile(copied, []byte("a copy"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, k := range []*Marker{
 		{Version: Version, ID: "old", Index: 100},
 		{Version: Version, ID: "copy", Index: 700, Copy: "received.db"},
@@ -24,6 +26,7 @@ func TestAnOlderMarkerDoesNotReplaceANewerOne(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if got := n.Newest(); got.ID != "copy" {
 		t.Errorf("the newest is %q", got.ID)
 	}
