@@ -20,23 +20,35 @@ func BenchmarkApply(b *testing.B) {
 				b.Fatal(err)
 			}
 			defer s.Close()
+
 			tx := begin(b, s)
 			log := desktest.LibraryLog()
-			patron, admin := desk.PatronActor("p1"), log[0].Actor
+			patron := desk.PatronActor("p1")
+			admin := log[0].Actor
+
 			for _, c := range []desk.Command{
-				&desk.OpenSession{ID: "0123456789abcdef", Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "desk"},
+				&desk.OpenSession{
+					ID:       "0123456789abcdef",
+					Account:  "ana",
+					FrontEnd: "xmpp",
+					Node:     "n0",
+					Resource: "desk",
+				},
 				&desk.SetShow{ID: "0123456789abcdef", Show: desk.ShowOnline},
 			} {
 				log = append(log, desk.Envelope{Stamp: desktest.Start, Request: desk.Request{Actor: admin, Command: c}})
 			}
+
 			log = append(log, desk.Envelope{Stamp: desktest.Start, Request: desk.Request{Actor: patron, Command: &desk.OpenChat{
 				ID: "id", Department: "reference", Question: "Is anybody there?", Node: "n0",
 			}}})
+
 			for _, env := range log {
 				if _, _, err := desk.Apply(tx, env); err != nil {
 					b.Fatal(err)
 				}
 			}
+
 			for i := range b.N {
 				id := fmt.Sprint(i)
 				_, _, err := desk.Apply(tx, desk.Envelope{Stamp: desktest.Start, Request: desk.Request{
@@ -46,6 +58,7 @@ func BenchmarkApply(b *testing.B) {
 				if err != nil {
 					b.Fatal(err)
 				}
+
 				if i%batch == batch-1 {
 					if err := tx.Commit(); err != nil {
 						b.Fatal(err)
@@ -53,6 +66,7 @@ func BenchmarkApply(b *testing.B) {
 					tx = begin(b, s)
 				}
 			}
+
 			if err := tx.Commit(); err != nil {
 				b.Fatal(err)
 			}
@@ -66,15 +80,18 @@ func BenchmarkView(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer s.Close()
+
 	tx := begin(b, s)
 	for _, env := range desktest.LibraryLog() {
 		if _, _, err := desk.Apply(tx, env); err != nil {
 			b.Fatal(err)
 		}
 	}
+
 	if err := tx.Commit(); err != nil {
 		b.Fatal(err)
 	}
+
 	for b.Loop() {
 		err := s.View(context.Background(), func(src desk.Source) error {
 			desk.CurrentCursor(src)

@@ -17,8 +17,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// During a checkpoint a power cut can leave the log as it was synced, and any of the pages written to the database since.
-// The two make a whole database, with all that was committed before.
+// During a checkpoint a power cut can leave the log as it was synced, and any of the pages written
+// to the database since. The two make a whole database, with all that was committed before.
 func TestPowerCutDuringCheckpoint(t *testing.T) {
 	s := open(t, t.TempDir())
 	index := uint64(0)
@@ -28,11 +28,13 @@ func TestPowerCutDuringCheckpoint(t *testing.T) {
 		for range 20 {
 			tx.Put("setting", fmt.Sprint(mrand.IntN(300)), []byte(strings.Repeat(fmt.Sprint(index, " "), 100)), nil, nil)
 		}
+
 		tx.SetApplied(index, 1)
 		if err := tx.Commit(); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	read := func(path string) []byte {
 		data, err := os.ReadFile(path)
 		if err != nil {
@@ -40,32 +42,40 @@ func TestPowerCutDuringCheckpoint(t *testing.T) {
 		}
 		return data
 	}
+
 	c, err := openConn(s.path, []string{"PRAGMA busy_timeout=0", "PRAGMA synchronous=OFF"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.close()
+
 	for range 30 {
 		for range 1 + mrand.IntN(5) {
 			write()
 		}
-		committed, before := index, read(s.path)
+
+		committed := index
+		before := read(s.path)
 		var log []byte
 		rest, err := s.checkpointCommitted(t.Context(), c, func(f *os.File) error {
-			if f == s.log {
+			if f == s.wal {
 				log = read(f.Name())
 				write() // what comes after the sync isn't durable
 				return nil
 			}
-			after, dir := read(s.path), t.TempDir()
+
+			after := read(s.path)
+			dir := t.TempDir()
 			for at := 0; at+pageSize <= len(after); at += pageSize {
 				if at+pageSize <= len(before) && mrand.IntN(2) == 0 {
 					copy(after[at:at+pageSize], before[at:])
 				}
 			}
+
 			if err := errors.Join(os.WriteFile(filepath.Join(dir, File), after, 0o600), os.WriteFile(filepath.Join(dir, File+"-wal"), log, 0o600)); err != nil {
 				t.Fatal(err)
 			}
+
 			left, err := Open(dir) // checks it, since it was not closed in order
 			if err != nil {
 				t.Fatalf("after a power cut: %v", err)
@@ -99,6 +109,7 @@ func TestCheckpointsWhileOthersWrite(t *testing.T) {
 		}
 		read <- nil
 	}()
+
 	const all, rounds = 64, 2000 // 64 KB each: 128 MB in all
 	value := make([]byte, 64<<10)
 	for i := range rounds {
@@ -110,10 +121,12 @@ func TestCheckpointsWhileOthersWrite(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	stop()
 	if err := <-read; err != nil {
 		t.Error(err)
 	}
+
 	info, err := os.Stat(filepath.Join(s.Dir(), File+"-wal"))
 	if err != nil {
 		t.Fatal(err)
@@ -124,19 +137,20 @@ func TestCheckpointsWhileOthersWrite(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	s = open(t, s.Dir())
 	if a := s.Applied(); a.Index != rounds {
 		t.Errorf("after reopening: index %d", a.Index)
 	}
-	if err := checked(s.write); err != nil {
+	if err := checkIntegrity(s.write); err != nil {
 		t.Error(err)
 	}
 }
 
 // Who reads for long has the write-ahead log grow. It doesn't stay so when they are done.
-func TestLongLogIsCut(t *testing.T) {
+func TestLargeWALIsTruncated(t *testing.T) {
 	s := open(t, t.TempDir())
-	s.end() // the test runs the checkpoints: one beside it would be a reader, too, and keep the log from beginning anew
+	s.stopCheckpoints() // the test runs the checkpoints: one beside it would be a reader, too, and keep the log from beginning anew
 	size := func() int64 {
 		info, err := os.Stat(s.path + "-wal")
 		if err != nil {
@@ -144,6 +158,7 @@ func TestLongLogIsCut(t *testing.T) {
 		}
 		return info.Size()
 	}
+
 	value := make([]byte, 1<<20)
 	index := uint64(0)
 	write := func() {
@@ -156,30 +171,35 @@ func TestLongLogIsCut(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	write()
 	if err := s.View(t.Context(), func(src desk.Source) error {
 		if _, ok := src.Get("setting", "a"); !ok {
 			t.Error("nothing to read")
 		}
-		for range 2 * keptLog / len(value) {
+		for range 2 * retainedWALSize / len(value) {
 			write()
 		}
 		return nil
 	}); err != nil {
 		t.Fatal(err)
 	}
-	if size() < 2*keptLog {
+
+	if size() < 2*retainedWALSize {
 		t.Fatalf("the log has %d bytes: nothing is tried", size())
 	}
+
 	for range 2 { // the first copies all, and the second finds that the file was begun anew
-		if err := s.checkpoint(t.Context(), keptLog); err != nil {
+		if err := s.checkpoint(t.Context(), retainedWALSize); err != nil {
 			t.Fatal(err)
 		}
 		write()
 	}
-	if size() > keptLog {
+
+	if size() > retainedWALSize {
 		t.Errorf("the log keeps %d bytes", size())
 	}
+
 	last := bytes.Clone(value)
 	if err := s.TruncateLog(t.Context()); err != nil || size() != 0 {
 		t.Errorf("emptied it has %d bytes: %v", size(), err)
@@ -187,6 +207,7 @@ func TestLongLogIsCut(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	s = open(t, s.Dir())
 	if err := s.View(t.Context(), func(src desk.Source) error {
 		if got, _ := src.Get("setting", "a"); !bytes.Equal(got, last) || Index(src) != index {
@@ -198,18 +219,20 @@ func TestLongLogIsCut(t *testing.T) {
 	}
 }
 
-// When the database can't be synced, what was copied into it may be in the write-ahead log alone. So nothing more is written, and
-// the log stays where it is.
+// When the database can't be synced, what was copied into it may be in the write-ahead log alone.
+// So nothing more is written, and the log stays where it is.
 func TestAFailedCheckpointKeepsTheLog(t *testing.T) {
 	s, err := Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	fill(t, s, 1, "one")
 	if err := s.file.Close(); err != nil {
 		t.Fatal(err)
 	}
-	s.due <- struct{}{}
+
+	s.checkpointDue <- struct{}{}
 	for index := uint64(2); ; index++ {
 		tx, err := s.Begin()
 		if errors.Is(err, os.ErrClosed) {
@@ -218,11 +241,13 @@ func TestAFailedCheckpointKeepsTheLog(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		tx.SetApplied(index, 1)
 		if err := tx.Commit(); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := s.Close(); !errors.Is(err, os.ErrClosed) {
 		t.Errorf("closing said %v", err)
 	}

@@ -16,28 +16,31 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// conn is one SQLite connection with its prepared statements. It uses the driver directly: database/sql would add
-// locks, conversions and a pool of its own, whose connections would outlive a replacement of the file.
+// conn is one SQLite connection with its prepared statements. It uses the driver directly:
+// database/sql would add locks, conversions and a pool of its own, whose connections would outlive
+// a replacement of the file.
 type conn struct {
 	c     driver.Conn
 	stmts map[statement]driver.Stmt
 
-	reads bool   // a transaction to read in is open
-	at    uint64 // the last log entry in what it sees
+	inReadTx  bool
+	readIndex uint64 // applied index of that transaction's snapshot
 }
 
-// pageSize is SQLite's own; the numbers below count such pages.
+// pageSize is SQLite's default page size.
 const pageSize = 4096
 
-// writePragmas sets up the writing connection. Checkpoints are left to checkpointLoop, as is cutting a log that has become long.
+// writePragmas configures the write connection. checkpointLoop checkpoints and truncates the WAL.
 func writePragmas() []string {
 	return []string{
-		"PRAGMA busy_timeout=5000", "PRAGMA journal_mode=WAL", "PRAGMA synchronous=NORMAL", "PRAGMA foreign_keys=OFF", "PRAGMA secure_delete=ON",
+		"PRAGMA busy_timeout=5000", "PRAGMA journal_mode=WAL", "PRAGMA synchronous=NORMAL",
+		"PRAGMA foreign_keys=OFF", "PRAGMA secure_delete=ON",
 		"PRAGMA wal_autocheckpoint=0", "PRAGMA cache_size=-4096", "PRAGMA temp_store=MEMORY",
 	}
 }
 
-// readPragmas sets up a reading connection. Its cache is small, because SQLite empties it after each commit of the writer.
+// readPragmas sets up a reading connection. Its cache is small, because SQLite empties it after
+// each commit of the writer.
 func readPragmas() []string {
 	return []string{"PRAGMA busy_timeout=5000", "PRAGMA query_only=ON", "PRAGMA cache_size=-256", "PRAGMA temp_store=MEMORY"}
 }
@@ -48,6 +51,7 @@ func openConn(path string, pragmas []string) (*conn, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	c := &conn{c: dc, stmts: map[statement]driver.Stmt{}}
 	for _, p := range pragmas {
 		if err := c.run(p); err != nil {
@@ -72,8 +76,8 @@ func (c *conn) run(text string, args ...driver.NamedValue) error {
 	return err
 }
 
-// statement identifies an SQL statement. In its text %t stands for the table of a record type and %x for one of its indexes, so
-// that no text has to be put together for a statement that is prepared already.
+// statement is the cache key of a prepared statement. In text, %t stands for the table and %x for
+// the index, so a cache hit needs no string formatting.
 type statement struct {
 	text  string
 	table desk.Table
@@ -84,7 +88,7 @@ func (p statement) String() string {
 	if p.table == "" {
 		return p.text
 	}
-	return strings.ReplaceAll(strings.ReplaceAll(p.text, "%t", table(p.table)), "%x", index(p.table, p.index))
+	return strings.ReplaceAll(strings.ReplaceAll(p.text, "%t", tableName(p.table)), "%x", indexName(p.table, p.index))
 }
 
 func (c *conn) prepared(p statement) (driver.Stmt, error) {
@@ -92,6 +96,7 @@ func (c *conn) prepared(p statement) (driver.Stmt, error) {
 	if ok {
 		return s, nil
 	}
+
 	s, err := c.c.Prepare(p.String())
 	if err == nil {
 		c.stmts[p] = s
@@ -109,42 +114,49 @@ func (c *conn) exec(p statement, args ...driver.NamedValue) error {
 	return err
 }
 
-// each runs a prepared statement and calls f with each row; the slice is reused, the values in it are not.
+// each runs a prepared statement and calls f with each row; the slice is reused, the values in it
+// are not.
 func (c *conn) each(p statement, args []driver.NamedValue, f func(row []driver.Value)) error {
 	s, err := c.prepared(p)
 	if err != nil {
 		return err
 	}
+
 	rows, err := s.(driver.StmtQueryContext).QueryContext(context.Background(), args)
 	if err != nil {
 		return err
 	}
+
 	row := make([]driver.Value, len(rows.Columns()))
 	for err == nil {
 		if err = rows.Next(row); err == nil {
 			f(row)
 		}
 	}
+
 	if errors.Is(err, io.EOF) {
 		err = nil
 	}
 	return errors.Join(err, rows.Close())
 }
 
-// text reads the first column of the rows as strings.
-func (c *conn) text(query string) ([]string, error) {
+// queryStrings reads the first column of the rows as strings.
+func (c *conn) queryStrings(query string) ([]string, error) {
 	var out []string
 	err := c.each(statement{text: query}, nil, func(row []driver.Value) { out = append(out, fmt.Sprint(row[0])) })
 	return out, err
 }
 
-// blob and num return arguments of statements. Keys and values are blobs, never text, so that they compare bytewise.
-func blob[T ~string | ~[]byte](place int, v T) driver.NamedValue {
+// blobArg returns a statement argument. Keys and values are BLOBs rather than TEXT, so that they
+// compare bytewise.
+func blobArg[T ~string | ~[]byte](ordinal int, v T) driver.NamedValue {
 	b := []byte(v)
 	if b == nil {
 		b = []byte{} // nil would be NULL
 	}
-	return driver.NamedValue{Ordinal: place, Value: b}
+	return driver.NamedValue{Ordinal: ordinal, Value: b}
 }
 
-func num(place int, n int64) driver.NamedValue { return driver.NamedValue{Ordinal: place, Value: n} }
+func intArg(ordinal int, n int64) driver.NamedValue {
+	return driver.NamedValue{Ordinal: ordinal, Value: n}
+}

@@ -17,42 +17,48 @@ import (
 	"refdesk/cluster/disk"
 )
 
-// Copy writes a complete copy of the database to path, which must not exist, and returns how much of the log it contains.
-// It reads one state while others go on reading and writing. They would wait long if all of the copy were synced at once.
+// Copy writes a consistent copy of the database to path, which must not exist, and returns its log
+// position. It blocks neither readers nor the writer, and syncs in chunks to avoid delaying them.
 func (s *Store) Copy(path string) (_ Applied, err error) {
 	s.swap.RLock()
 	defer s.swap.RUnlock()
+
 	if s.closed {
 		return Applied{}, ErrClosed
 	}
+
 	c, err := openConn(s.path, []string{"PRAGMA busy_timeout=5000", "PRAGMA synchronous=OFF"})
 	if err != nil {
 		return Applied{}, s.explain(err)
 	}
+
 	err = c.run("VACUUM INTO ?", driver.NamedValue{Ordinal: 1, Value: path})
 	if err := errors.Join(err, c.close()); err != nil {
-		return Applied{}, errors.Join(fmt.Errorf("copy %s: %w", s.path, err), dropFile(path))
+		return Applied{}, errors.Join(fmt.Errorf("copy %s: %w", s.path, err), removeIfExists(path))
 	}
 	if err := syncFile(path); err != nil {
-		return Applied{}, errors.Join(err, dropFile(path))
+		return Applied{}, errors.Join(err, removeIfExists(path))
 	}
 	return Inspect(path)
 }
 
-// Inspect returns how much of the log a copy contains. It refuses a damaged copy, and one that a later version made.
+// Inspect returns the log position of a copy. It fails if the copy is corrupt or has a newer
+// schema.
 func Inspect(path string) (_ Applied, err error) {
 	if _, err := os.Stat(path); err != nil {
 		return Applied{}, err
 	}
+
 	c, err := openConn(path, nil)
 	if err != nil {
 		return Applied{}, err
 	}
 	defer func() { err = errors.Join(err, c.close()) }()
-	if _, err := layoutOf(c); err != nil {
+
+	if _, err := schemaVersion(c); err != nil {
 		return Applied{}, fmt.Errorf("%s %w", filepath.Base(path), err)
 	}
-	if err := checked(c); err != nil {
+	if err := checkIntegrity(c); err != nil {
 		return Applied{}, fmt.Errorf("%s is damaged: %w", filepath.Base(path), err)
 	}
 	return readApplied(c)
@@ -68,8 +74,8 @@ func Read(path string, f func(desk.Source) error) error {
 	}, f)
 }
 
-// Peek calls f with the records in a database and changes nothing, so that a running node may have it open. f must read records by key
-// only: a database that another version made can lack indexes.
+// Peek calls f with read-only access to a database, which a running node may have open. f must read
+// only by key, because another version's database may lack indexes.
 func Peek(path string, f func(desk.Source) error) error {
 	return read(path, readPragmas(), func(*conn) error { return nil }, f)
 }
@@ -78,56 +84,63 @@ func read(path string, pragmas []string, prepare func(*conn) error, f func(desk.
 	if _, err := os.Stat(path); err != nil {
 		return err
 	}
+
 	c, err := openConn(path, pragmas)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.close()) }()
+
 	if err := prepare(c); err != nil {
 		return err
 	}
+
 	src := &source{c: c}
 	return errors.Join(f(src), src.err)
 }
 
-// Install replaces the database with a copy from another node, unless the database contains at least as much of the log. The copy
-// is gone afterwards. If Install is interrupted, either the old database or the new one is there.
+// Install atomically replaces the database with the copy at path, if the copy has a higher applied
+// index. The file at path is consumed either way.
 func (s *Store) Install(path string) (installed bool, err error) {
 	a, err := Inspect(path)
 	if err != nil {
 		return false, err
 	}
 	if a.Index <= s.Applied().Index {
-		return false, dropFile(path)
+		return false, removeIfExists(path)
 	}
 	if err := syncFile(path); err != nil {
 		return false, err
 	}
+
 	s.swap.Lock()
 	defer s.swap.Unlock()
+
 	if s.closed {
 		return false, ErrClosed
 	}
 	if err := s.closeConns(); err != nil {
 		return false, s.explain(err)
 	}
+
 	// A write-ahead log that is still here would be replayed into the new file.
 	if info, err := os.Stat(s.path + "-wal"); err == nil && info.Size() > 0 {
 		return false, fmt.Errorf("%s-wal could not be folded back; start again", s.path)
 	}
-	if err := errors.Join(dropFile(s.path+"-wal"), dropFile(s.path+"-shm"), disk.SyncDir(s.dir)); err != nil {
+	if err := errors.Join(removeIfExists(s.path+"-wal"), removeIfExists(s.path+"-shm"), disk.SyncDir(s.dir)); err != nil {
 		return false, err
 	}
 	if err := os.Rename(path, s.path); err != nil {
 		return false, fmt.Errorf("install the copy: %w", err)
 	}
+
 	if err := disk.SyncDir(s.dir); err != nil {
 		return false, err
 	}
 	return true, s.openConns()
 }
 
-func dropFile(path string) error {
+func removeIfExists(path string) error {
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -145,8 +158,9 @@ func syncFile(path string) error {
 	return nil
 }
 
-// ReadFile lets read see the bytes of the database file. Nothing else in this process may open that file: closing it would end SQLite's locks, and
-// the next program to look into the database would take itself for the last one and remove the write-ahead log.
+// ReadFile calls read with the raw database file. No other code in this process may open that file:
+// closing it would release SQLite's POSIX locks, and the next process to use the database would
+// assume that it is alone and delete the WAL.
 func (s *Store) ReadFile(read func(io.Reader) error) error {
 	s.swap.RLock()
 	defer s.swap.RUnlock()

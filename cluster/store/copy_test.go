@@ -14,7 +14,8 @@ import (
 )
 
 func TestCopyAndInstall(t *testing.T) {
-	from, to := open(t, t.TempDir()), open(t, t.TempDir())
+	from := open(t, t.TempDir())
+	to := open(t, t.TempDir())
 	fill(t, from, 10, "ten")
 	fill(t, to, 4, "four")
 	path := filepath.Join(to.Dir(), "copy")
@@ -22,6 +23,7 @@ func TestCopyAndInstall(t *testing.T) {
 	if err != nil || a.Index != 10 {
 		t.Fatalf("copy: %+v, %v", a, err)
 	}
+
 	ok, err := to.Install(path)
 	if err != nil || !ok {
 		t.Fatalf("install: %v, %v", ok, err)
@@ -32,10 +34,12 @@ func TestCopyAndInstall(t *testing.T) {
 	if _, err := os.Stat(path); err == nil {
 		t.Error("the copy is still there")
 	}
+
 	fill(t, to, 11, "eleven")
 	if err := to.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	again := open(t, to.Dir())
 	if a := again.Applied(); a.Index != 11 || text(t, again) != "eleven" {
 		t.Errorf("after reopening: index %d, %q", a.Index, text(t, again))
@@ -43,13 +47,15 @@ func TestCopyAndInstall(t *testing.T) {
 }
 
 func TestInstallNeverGoesBackwards(t *testing.T) {
-	from, to := open(t, t.TempDir()), open(t, t.TempDir())
+	from := open(t, t.TempDir())
+	to := open(t, t.TempDir())
 	fill(t, from, 10, "ten")
 	fill(t, to, 10, "mine")
 	path := filepath.Join(to.Dir(), "copy")
 	if _, err := from.Copy(path); err != nil {
 		t.Fatal(err)
 	}
+
 	ok, err := to.Install(path)
 	if err != nil || ok || text(t, to) != "mine" {
 		t.Errorf("install of an equal copy: %v, %v, %q", ok, err, text(t, to))
@@ -57,7 +63,8 @@ func TestInstallNeverGoesBackwards(t *testing.T) {
 }
 
 func TestInstallRefusesADamagedCopy(t *testing.T) {
-	from, to := open(t, t.TempDir()), open(t, t.TempDir())
+	from := open(t, t.TempDir())
+	to := open(t, t.TempDir())
 	fill(t, from, 10, "ten")
 	fill(t, to, 1, "one")
 	path := filepath.Join(to.Dir(), "copy")
@@ -67,6 +74,7 @@ func TestInstallRefusesADamagedCopy(t *testing.T) {
 	if err := os.Truncate(path, 3*pageSize+17); err != nil {
 		t.Fatal(err)
 	}
+
 	if ok, err := to.Install(path); err == nil || ok {
 		t.Error("a truncated copy was installed")
 	}
@@ -75,14 +83,17 @@ func TestInstallRefusesADamagedCopy(t *testing.T) {
 	}
 }
 
-// A copy is one state, however much is written meanwhile; and readers see one state across an exchange of the file.
+// A copy is one state, however much is written meanwhile; and readers see one state across an
+// exchange of the file.
 func TestCopyAndInstallUnderLoad(t *testing.T) {
-	from, to := open(t, t.TempDir()), open(t, t.TempDir())
+	from := open(t, t.TempDir())
+	to := open(t, t.TempDir())
 	fill(t, from, 1, "1")
 	stop := make(chan struct{})
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	defer close(stop)
+
 	for range 4 {
 		wg.Go(func() {
 			for {
@@ -91,6 +102,7 @@ func TestCopyAndInstallUnderLoad(t *testing.T) {
 					return
 				default:
 				}
+
 				err := to.View(context.Background(), func(src desk.Source) error {
 					a, okA := src.Get("setting", "a")
 					b, okB := src.Get("setting", "b")
@@ -106,6 +118,7 @@ func TestCopyAndInstallUnderLoad(t *testing.T) {
 			}
 		})
 	}
+
 	for round := range uint64(20) {
 		for i := range uint64(20) {
 			tx := begin(t, from)
@@ -117,6 +130,7 @@ func TestCopyAndInstallUnderLoad(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		path := filepath.Join(to.Dir(), "copy")
 		if _, err := from.Copy(path); err != nil {
 			t.Fatal(err)

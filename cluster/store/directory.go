@@ -24,6 +24,7 @@ func takeLock(dir string) (*os.File, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the data directory can't be written: %w; change its owner, or choose another", err)
 	}
+
 	if err := disk.Lock(f); err != nil {
 		defer f.Close()
 		if errors.Is(err, syscall.EWOULDBLOCK) {
@@ -33,6 +34,7 @@ func takeLock(dir string) (*os.File, error) {
 		}
 		return nil, fmt.Errorf("lock the data directory %s: %w", dir, err)
 	}
+
 	err = f.Truncate(0)
 	if err == nil {
 		_, err = f.WriteAt(fmt.Appendf(nil, "%d\n", os.Getpid()), 0)
@@ -51,13 +53,13 @@ func (s *Store) markInUse() (unclean bool, err error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return false, fmt.Errorf("the data directory can't be written: %w", err)
 	}
-	_, missing := os.Stat(s.path)
-	return err != nil && missing == nil, nil
+	_, statErr := os.Stat(s.path)
+	return err != nil && statErr == nil, nil
 }
 
-// checkUpTo is the largest database that is checked at a start after an unclean stop. A larger one would take too long;
-// damage in it shows as an error when the page is read.
-const checkUpTo = 64 << 20
+// maxQuickCheckSize is the largest database that is checked at a start after an unclean stop. A larger one
+// would take too long; damage in it shows as an error when the page is read.
+const maxQuickCheckSize = 64 << 20
 
 // quickCheck looks for damage in the structure of the database.
 func (s *Store) quickCheck() error {
@@ -65,45 +67,48 @@ func (s *Store) quickCheck() error {
 	if err != nil {
 		return s.explain(err)
 	}
-	if info.Size() > checkUpTo {
+	if info.Size() > maxQuickCheckSize {
 		return nil
 	}
-	return s.explain(checked(s.write))
+	return s.explain(checkIntegrity(s.write))
 }
 
-func checked(c *conn) error {
-	found, err := c.text("PRAGMA quick_check(1)")
+func checkIntegrity(c *conn) error {
+	found, err := c.queryStrings("PRAGMA quick_check(1)")
 	if err == nil && (len(found) != 1 || found[0] != "ok") {
-		err = &damage{strings.Join(strings.Fields(strings.Join(found, " ")), " ")}
+		err = &corruptionError{strings.Join(strings.Fields(strings.Join(found, " ")), " ")}
 	}
 	return err
 }
 
-// damage is the error for a damaged database.
-type damage struct{ what string }
+// corruptionError reports a failed integrity check.
+type corruptionError struct{ what string }
 
-func (d *damage) Error() string { return d.what }
+func (d *corruptionError) Error() string { return d.what }
 
-// explain returns an error that says what to do about an error of SQLite. Its result wraps err.
+// explain wraps a database error with the path and advice for the administrator.
 func (s *Store) explain(err error) error {
-	var lite *sqlite.Error
-	var found *damage
+	var sqliteErr *sqlite.Error
+	var corrupt *corruptionError
 	var newer *newerError
 	var foreign foreignError
+
 	switch {
 	case err == nil:
 		return nil
 	case errors.As(err, &newer), errors.As(err, &foreign):
 		return fmt.Errorf("%s %w", s.path, err)
-	case errors.As(err, &found):
+	case errors.As(err, &corrupt):
 		return fmt.Errorf("%s is damaged: %w; restore a backup, or join the desk again with an empty directory", s.path, err)
-	case !errors.As(err, &lite):
+	case !errors.As(err, &sqliteErr):
 		return fmt.Errorf("%s: %w", s.path, err)
 	}
-	code := lite.Code() & 0xff
-	if lite.Code() == sqlite3.SQLITE_IOERR_SHMSIZE { // the first file that a start has to enlarge
+
+	code := sqliteErr.Code() & 0xff
+	if sqliteErr.Code() == sqlite3.SQLITE_IOERR_SHMSIZE { // at startup, a full disk first shows when the -shm file grows
 		code = sqlite3.SQLITE_FULL
 	}
+
 	switch code {
 	case sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB:
 		return fmt.Errorf("%s is damaged: %w; restore a backup, or join the desk again with an empty directory", s.path, err)
@@ -112,5 +117,6 @@ func (s *Store) explain(err error) error {
 	case sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN, sqlite3.SQLITE_PERM, sqlite3.SQLITE_AUTH:
 		return fmt.Errorf("%s can't be written: %w; change its owner", s.path, err)
 	}
+
 	return fmt.Errorf("%s: %w", s.path, err)
 }

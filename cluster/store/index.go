@@ -6,96 +6,112 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Index rows are local to a node: they are not part of the digest that nodes compare. An index that a new version adds is filled
-// from the records when the database is opened, also when the database was copied from a node of an older version.
+// Index rows are local to a node and not part of the digest. A new index is built from the records
+// when the database is opened, which includes installing an older node's snapshot.
 //
-// A version that doesn't know an index doesn't maintain it either, so this one drops the indexes that it doesn't know. The first
-// versions did not drop them, but they don't set the column "kept" either, which every later version sets to the index of the log
-// entry with each commit. Where the two differ, such a version has written, and all indexes are rebuilt.
+// Unknown indexes are dropped, since this version would not maintain them. The earliest releases
+// did not drop them. To detect their writes, later releases set the column "kept" to the applied
+// index in each commit. If the two differ, all indexes are rebuilt.
 
-// updateIndexes creates, fills and drops indexes until they are those that this version knows. It runs within a transaction.
+// updateIndexes creates, fills and drops indexes until they are those that this version knows. It
+// runs within a transaction.
 func updateIndexes(c *conn) error {
-	strayed, err := indexesStale(c)
+	stale, err := indexesStale(c)
 	if err != nil {
 		return err
 	}
-	there, err := c.text(`SELECT name FROM sqlite_schema WHERE type='table' AND substr(name,1,2)='x_'`)
+
+	existing, err := c.queryStrings(`SELECT name FROM sqlite_schema WHERE type='table' AND substr(name,1,2)='x_'`)
 	if err != nil {
 		return err
 	}
+
 	known := map[string]bool{}
 	for _, t := range desk.Tables() {
 		for _, x := range t.Indexes {
-			known[index(t.Table, x)] = true
+			known[indexName(t.Table, x)] = true
 		}
 	}
+
 	filled := map[string]bool{}
-	for _, name := range there {
+	for _, name := range existing {
 		name = `"` + name + `"`
-		if filled[name] = known[name] && !strayed; filled[name] {
+		filled[name] = known[name] && !stale
+		if filled[name] {
 			continue
 		}
 		if err := c.run("DROP TABLE " + name); err != nil {
 			return err
 		}
 	}
+
 	for _, t := range desk.Tables() {
-		lacks := map[desk.Index]bool{}
+		missing := map[desk.Index]bool{}
 		for _, x := range t.Indexes {
-			if filled[index(t.Table, x)] {
+			if filled[indexName(t.Table, x)] {
 				continue
 			}
-			lacks[x] = true
-			if err := c.run("CREATE TABLE " + index(t.Table, x) + " (value BLOB, key BLOB, PRIMARY KEY (value, key)) WITHOUT ROWID"); err != nil {
+			missing[x] = true
+			const columns = " (value BLOB, key BLOB, PRIMARY KEY (value, key)) WITHOUT ROWID"
+			if err := c.run("CREATE TABLE " + indexName(t.Table, x) + columns); err != nil {
 				return err
 			}
 		}
-		if len(lacks) > 0 {
-			if err := fillIndexes(c, t.Table, lacks); err != nil {
+
+		if len(missing) > 0 {
+			if err := fillIndexes(c, t.Table, missing); err != nil {
 				return err
 			}
 		}
 	}
+
 	return c.run("UPDATE applied SET kept=idx")
 }
 
-// indexesStale reports whether an older program, which may not have maintained all indexes, has written to the database.
+// indexesStale reports whether an early release, which may not have maintained all indexes, has
+// written to the database.
 func indexesStale(c *conn) (bool, error) {
-	has, err := number(c, "SELECT count(*) FROM pragma_table_info('applied') WHERE name='kept'")
+	has, err := queryInt(c, "SELECT count(*) FROM pragma_table_info('applied') WHERE name='kept'")
 	if err != nil {
 		return false, err
 	}
-	if has == 0 { // written by a first version only
+	if has == 0 { // new, or written only by the earliest releases
 		return false, c.run("ALTER TABLE applied ADD COLUMN kept INTEGER NOT NULL DEFAULT 0")
 	}
-	same, err := number(c, "SELECT kept=idx FROM applied")
+
+	same, err := queryInt(c, "SELECT kept=idx FROM applied")
 	return same == 0, err
 }
 
-// fillAtOnce is how many records are read at once to fill an index.
-const fillAtOnce = 500
+// fillBatchSize is how many records are read at once to fill an index.
+const fillBatchSize = 500
 
-// fillIndexes adds the rows of some indexes for all records of a table.
-func fillIndexes(c *conn, t desk.Table, lacks map[desk.Index]bool) error {
+// fillIndexes builds the missing indexes of a table.
+func fillIndexes(c *conn, t desk.Table, missing map[desk.Index]bool) error {
 	src := &source{c: c}
-	r := desk.Range{Limit: fillAtOnce}
-	for n := fillAtOnce; n == fillAtOnce; {
+	r := desk.Range{Limit: fillBatchSize}
+	for n := fillBatchSize; n == fillBatchSize; {
 		n = 0
 		for k, data := range src.Scan(t, r) {
 			entries, err := desk.Entries(t, data)
 			if err != nil {
 				return err
 			}
+
 			for _, e := range entries {
-				if !lacks[e.Index] {
+				if !missing[e.Index] {
 					continue
 				}
-				if err := c.exec(statement{text: addEntry, table: t, index: e.Index}, blob(1, e.Value), blob(2, k)); err != nil {
+				insert := statement{text: addEntry, table: t, index: e.Index}
+				if err := c.exec(insert, blobArg(1, e.Value), blobArg(2, k)); err != nil {
 					return err
 				}
 			}
-			r.After, n = k, n+1
+
+			r.After = k
+			n++
 		}
 	}
+
 	return src.err
 }

@@ -20,22 +20,42 @@ func furnish(t *testing.T, s *Store) uint64 {
 	tx := begin(t, s)
 	patron := desk.PatronActor("p1")
 	log := desktest.LibraryLog()
+
 	for _, r := range []desk.Request{
-		{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{ID: "0123456789abcdef", Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "desk"}},
+		{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{
+			ID:       "0123456789abcdef",
+			Account:  "ana",
+			FrontEnd: "xmpp",
+			Node:     "n0",
+			Resource: "desk",
+		}},
 		{Actor: desk.NodeActor("n0"), Command: &desk.SetShow{ID: "0123456789abcdef", Show: desk.ShowOnline}},
-		{Actor: patron, Command: &desk.OpenChat{ID: "id", Department: "reference", Question: "Where is it?", Node: "n0"}},
+		{Actor: patron, Command: &desk.OpenChat{
+			ID:         "id",
+			Department: "reference",
+			Question:   "Where is it?",
+			Node:       "n0",
+		}},
 		{Actor: desk.NodeActor("n0"), Command: &desk.IngestMail{
-			Group: "main", DedupeKey: "1", Department: "reference", From: "kim@example.org", Text: "Hello", Kind: desk.MailHuman, Auth: desk.AuthPass,
-			Blob: desktest.FileHash("mail"),
+			Group:      "main",
+			DedupeKey:  "1",
+			Department: "reference",
+			From:       "kim@example.org",
+			Text:       "Hello",
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
+			Blob:       desktest.FileHash("mail"),
 		}},
 	} {
 		log = append(log, desk.Envelope{Stamp: desktest.Start, Request: r})
 	}
+
 	for i, env := range log {
 		if _, _, err := desk.Apply(tx, env); err != nil {
 			t.Fatalf("command %d: %v", i, err)
 		}
 	}
+
 	index := s.Applied().Index + uint64(len(log))
 	tx.SetApplied(index, 1)
 	if err := tx.Commit(); err != nil {
@@ -52,7 +72,7 @@ func indexRows(t *testing.T, s *Store) map[string][]string {
 		for _, info := range desk.Tables() {
 			for _, x := range info.Indexes {
 				for value, data := range src.Scan(info.Table, desk.Range{Index: x}) {
-					out[index(info.Table, x)] = append(out[index(info.Table, x)], value+"="+string(data))
+					out[indexName(info.Table, x)] = append(out[indexName(info.Table, x)], value+"="+string(data))
 				}
 			}
 		}
@@ -61,6 +81,7 @@ func indexRows(t *testing.T, s *Store) map[string][]string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return out
 }
 
@@ -73,13 +94,14 @@ func statements(t *testing.T, dir string, all ...string) {
 			err = c.run(text)
 		}
 	}
+
 	if err := errors.Join(err, c.close()); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func TestIndexesThatAreMissingOrStrayedAreMadeAnew(t *testing.T) {
-	hash := index("entry", "hash")
+func TestMissingOrStaleIndexesAreRebuilt(t *testing.T) {
+	hash := indexName("entry", "hash")
 	for _, c := range []struct {
 		what string
 		do   []string
@@ -100,12 +122,14 @@ func TestIndexesThatAreMissingOrStrayedAreMadeAnew(t *testing.T) {
 			if err := s.Close(); err != nil {
 				t.Fatal(err)
 			}
+
 			statements(t, dir, c.do...)
 			again := open(t, dir)
 			if diff := cmp.Diff(want, indexRows(t, again)); diff != "" {
 				t.Error(diff)
 			}
-			left, err := again.write.text("SELECT name FROM sqlite_schema WHERE name='x_chat_later'")
+
+			left, err := again.write.queryStrings("SELECT name FROM sqlite_schema WHERE name='x_chat_later'")
 			if err != nil || len(left) > 0 {
 				t.Errorf("an index that nobody keeps is still there: %v, %v", left, err)
 			}
@@ -115,20 +139,24 @@ func TestIndexesThatAreMissingOrStrayedAreMadeAnew(t *testing.T) {
 
 // A copy that comes from an older node lacks the index too, and so does one that an older program saved.
 func TestACopyGetsItsIndexes(t *testing.T) {
-	from, to := open(t, t.TempDir()), open(t, t.TempDir())
+	from := open(t, t.TempDir())
+	to := open(t, t.TempDir())
 	furnish(t, from)
 	path := filepath.Join(to.Dir(), File+".copy")
 	if _, err := from.Copy(path); err != nil {
 		t.Fatal(err)
 	}
+
 	c, err := openConn(path, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = errors.Join(c.run("DROP TABLE "+index("entry", "hash")), c.run(`DROP TABLE "r_file"`), c.run("ALTER TABLE applied DROP COLUMN kept"), c.close())
+
+	err = errors.Join(c.run("DROP TABLE "+indexName("entry", "hash")), c.run(`DROP TABLE "r_file"`), c.run("ALTER TABLE applied DROP COLUMN kept"), c.close())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	refers := func(src desk.Source) error {
 		if !desk.FileReferenced(src, desktest.FileHash("mail")) {
 			t.Error("the mail's file is not found by its hash")
@@ -136,11 +164,12 @@ func TestACopyGetsItsIndexes(t *testing.T) {
 		_, err := desk.Verify(src)
 		return err
 	}
+
 	if err := Read(path, refers); err != nil {
 		t.Error(err)
 	}
 	if ok, err := to.Install(path); err != nil || !ok {
-		t.Fatal(ok, err)
+		t.Fatalf("Install: got %v, %v, want true", ok, err)
 	}
 	if err := to.View(t.Context(), refers); err != nil {
 		t.Error(err)

@@ -8,41 +8,46 @@ import (
 	"sync"
 )
 
-// readers is how many transactions may read at once.
-const readers = 8
+// maxReaders limits the number of concurrent read transactions.
+const maxReaders = 8
 
-// pool holds the connections for reading. A connection that has read the newest state keeps its transaction open for the next reader,
-// because most records are read many times between two commits. Before a write or a checkpoint these idle transactions must be ended
-// (endIdle): SQLite can't restart its write-ahead log while a transaction reads from it.
+// pool holds the connections for reading. A connection that has read the newest state keeps its
+// transaction open for the next reader, because most records are read many times between two
+// commits. Before a write or a checkpoint these idle transactions must be ended (endIdle): SQLite
+// can't restart its write-ahead log while a transaction reads from it.
 type pool struct {
 	slots chan struct{} // one token per connection in use
 
 	mu   sync.Mutex
-	idle []*conn // the last is the one used last
+	idle []*conn // most recently used last
 }
 
-func newPool() *pool { return &pool{slots: make(chan struct{}, readers)} }
+func newPool() *pool { return &pool{slots: make(chan struct{}, maxReaders)} }
 
-// take reserves a connection and returns it, or nil if none is open: then the caller opens one. The caller must call give.
-func (p *pool) take(ctx context.Context) (*conn, error) {
+// acquire reserves a slot and returns an idle connection, or nil if the caller must open one. The
+// caller must call release.
+func (p *pool) acquire(ctx context.Context) (*conn, error) {
 	select {
 	case p.slots <- struct{}{}:
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	n := len(p.idle)
 	if n == 0 {
 		return nil, nil
 	}
+
 	c := p.idle[n-1]
 	p.idle = p.idle[:n-1]
 	return c, nil
 }
 
-// give returns a connection to the pool. It is nil if the caller could not open one.
-func (p *pool) give(c *conn) {
+// release frees a slot and returns c to the pool. c may be nil.
+func (p *pool) release(c *conn) {
 	if c != nil {
 		p.mu.Lock()
 		p.idle = append(p.idle, c)
@@ -51,7 +56,7 @@ func (p *pool) give(c *conn) {
 	<-p.slots
 }
 
-// endIdle ends the transactions of connections that nobody uses.
+// endIdle ends the read transactions of idle connections.
 func (p *pool) endIdle() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -62,9 +67,9 @@ func (p *pool) endIdle() error {
 	return err
 }
 
-// close waits for all readers and closes the connections. take must not be called afterwards.
+// close waits for all readers and closes the connections. acquire must not be called afterwards.
 func (p *pool) close() error {
-	for range readers {
+	for range maxReaders {
 		p.slots <- struct{}{}
 	}
 
@@ -78,9 +83,10 @@ func (p *pool) close() error {
 	return err
 }
 
-// begin opens a read transaction on the newest state, or keeps the open one if it reads that state already.
+// begin opens a read transaction on the newest state, or keeps the open one if it reads that state
+// already.
 func (c *conn) begin(newest uint64) error {
-	if c.reads && c.at == newest {
+	if c.inReadTx && c.readIndex == newest {
 		return nil
 	}
 	if err := c.end(); err != nil {
@@ -89,17 +95,18 @@ func (c *conn) begin(newest uint64) error {
 	if err := c.exec(statement{text: "BEGIN"}); err != nil {
 		return err
 	}
-	c.reads = true
+
+	c.inReadTx = true
 	var err error
-	c.at, err = c.snapshot()
+	c.readIndex, err = c.snapshot()
 	return err
 }
 
 // end ends the read transaction, if one is open.
 func (c *conn) end() error {
-	if !c.reads {
+	if !c.inReadTx {
 		return nil
 	}
-	c.reads = false
+	c.inReadTx = false
 	return c.exec(statement{text: "ROLLBACK"})
 }

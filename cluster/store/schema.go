@@ -13,8 +13,8 @@ import (
 // applicationID marks the file as a refdesk database ("rdsk").
 const applicationID = 0x7264736b
 
-// migrations returns the SQL that brings the tables beside the records up to date, step by step. The list only ever grows at its end; the
-// number of those that a file has seen is its user_version. The records' own tables are made from desk.Tables.
+// migrations returns the schema migrations for the store's own tables. The list is append-only, and
+// user_version counts those applied. Record tables are derived from desk.Tables.
 func migrations() []string {
 	return []string{
 		`CREATE TABLE applied (one INTEGER PRIMARY KEY CHECK (one=1), idx INTEGER NOT NULL, term INTEGER NOT NULL,
@@ -23,11 +23,11 @@ func migrations() []string {
 	}
 }
 
-// newerError means that a later program has written the data.
-type newerError struct{ has, knows int }
+// newerError means that a newer release wrote the database.
+type newerError struct{ version, supported int }
 
 func (e *newerError) Error() string {
-	return fmt.Sprintf("was written by a later refdesk (layout %d, this program knows up to %d); start that version", e.has, e.knows)
+	return fmt.Sprintf("was written by a later refdesk (layout %d, this program knows up to %d); start that version", e.version, e.supported)
 }
 
 // foreignError means that an SQLite database belongs to another program.
@@ -37,22 +37,25 @@ func (foreignError) Error() string {
 	return "is a database of another program; choose another directory"
 }
 
-// layoutOf returns how many migrations a database has seen, and refuses those of later and of other programs.
-func layoutOf(c *conn) (int, error) {
-	id, err := number(c, "PRAGMA application_id")
+// schemaVersion returns the number of applied migrations. It fails if the database belongs to a
+// newer release or another application.
+func schemaVersion(c *conn) (int, error) {
+	id, err := queryInt(c, "PRAGMA application_id")
 	if err != nil {
 		return 0, err
 	}
-	tables, err := number(c, "SELECT count(*) FROM sqlite_schema")
+
+	tables, err := queryInt(c, "SELECT count(*) FROM sqlite_schema")
 	if err != nil {
 		return 0, err
 	}
 	if tables > 0 && id != applicationID {
 		return 0, foreignError{}
 	}
-	v, err := number(c, "PRAGMA user_version")
+
+	v, err := queryInt(c, "PRAGMA user_version")
 	if err == nil && v > len(migrations()) {
-		err = &newerError{has: v, knows: len(migrations())}
+		err = &newerError{version: v, supported: len(migrations())}
 	}
 	return v, err
 }
@@ -64,36 +67,44 @@ func migrate(c *conn) (err error) {
 	}
 	defer func() {
 		if err != nil {
-			_ = c.run("ROLLBACK") // err says more
+			_ = c.run("ROLLBACK") // report the original error
 		}
 	}()
-	seen, err := layoutOf(c)
+
+	seen, err := schemaVersion(c)
 	if err != nil {
 		return err
 	}
+
 	steps := slices.Clone(migrations()[seen:])
-	steps = append(steps, fmt.Sprintf("PRAGMA application_id=%d", applicationID), fmt.Sprintf("PRAGMA user_version=%d", len(migrations())))
+	steps = append(steps,
+		fmt.Sprintf("PRAGMA application_id=%d", applicationID),
+		fmt.Sprintf("PRAGMA user_version=%d", len(migrations())))
 	for _, t := range desk.Tables() {
-		steps = append(steps, "CREATE TABLE IF NOT EXISTS "+table(t.Table)+" (key BLOB PRIMARY KEY, data BLOB NOT NULL) WITHOUT ROWID")
+		const columns = " (key BLOB PRIMARY KEY, data BLOB NOT NULL) WITHOUT ROWID"
+		steps = append(steps, "CREATE TABLE IF NOT EXISTS "+tableName(t.Table)+columns)
 	}
+
 	for _, step := range steps {
 		if err := c.run(step); err != nil {
 			return err
 		}
 	}
+
 	if err := updateIndexes(c); err != nil {
 		return err
 	}
 	return c.run("COMMIT")
 }
 
-// table and index return the names of a record type's tables. Names of records stand apart from the store's own tables.
-func table(t desk.Table) string { return `"r_` + string(t) + `"` }
+// tableName returns the quoted SQL name of a record table. The prefix avoids clashes with the
+// store's own tables.
+func tableName(t desk.Table) string { return `"r_` + string(t) + `"` }
 
-func index(t desk.Table, x desk.Index) string { return `"x_` + string(t) + "_" + string(x) + `"` }
+func indexName(t desk.Table, x desk.Index) string { return `"x_` + string(t) + "_" + string(x) + `"` }
 
-func number(c *conn, query string) (int, error) {
-	rows, err := c.text(query)
+func queryInt(c *conn, query string) (int, error) {
+	rows, err := c.queryStrings(query)
 	if err != nil || len(rows) == 0 {
 		return 0, err
 	}

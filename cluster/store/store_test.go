@@ -33,6 +33,7 @@ func open(t *testing.T, dir string) *Store {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		if err := s.Close(); err != nil {
 			t.Error(err)
@@ -88,6 +89,7 @@ func text(t *testing.T, s *Store) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return string(got)
 }
 
@@ -101,10 +103,12 @@ func TestAppliedIndexIsPartOfTheTransaction(t *testing.T) {
 	if got := text(t, s); got != "seven" {
 		t.Errorf("before the commit others read %q", got)
 	}
+
 	tx.Rollback()
 	if a := s.Applied(); a.Index != 7 || text(t, s) != "seven" {
 		t.Errorf("after a rollback: index %d, %q", a.Index, text(t, s))
 	}
+
 	tx = begin(t, s)
 	tx.SetApplied(9, 3)
 	tx.SetConfig(4, []byte("members"))
@@ -114,6 +118,7 @@ func TestAppliedIndexIsPartOfTheTransaction(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	a := open(t, dir).Applied()
 	if a.Index != 9 || a.Term != 3 || a.ConfigIndex != 4 || string(a.Config) != "members" {
 		t.Errorf("after reopening: %+v", a)
@@ -131,26 +136,30 @@ func TestSameDigestAsMemory(t *testing.T) {
 			rt.Fatal(err)
 		}
 		defer s.Close()
+
 		m := desktest.NewMemory()
 		log := desktest.LibraryLog()
 		for range rapid.IntRange(1, 30).Draw(rt, "length") {
 			log = append(log, desk.Envelope{Request: desktest.DrawRequest(rt), Stamp: desktest.Start})
 		}
+
 		for len(log) > 0 {
 			tx := begin(rt, s)
 			some := min(len(log), rapid.IntRange(1, 10).Draw(rt, "batch"))
 			for _, env := range log[:some] {
 				_, _, errHere := desk.Apply(tx, env)
 				_, _, errThere := desk.Apply(m, env)
-				if (errHere == nil) != (errThere == nil) || errHere != nil && errHere.Error() != errThere.Error() {
+				if (errHere == nil) != (errThere == nil) || (errHere != nil && errHere.Error() != errThere.Error()) {
 					rt.Fatalf("%s: %v here, %v in memory", desk.CommandName(env.Command), errHere, errThere)
 				}
 			}
+
 			log = log[some:]
 			if err := tx.Commit(); err != nil {
 				rt.Fatal(err)
 			}
 		}
+
 		want := desk.Digest(m)
 		err = s.View(context.Background(), func(src desk.Source) error {
 			got := desk.Digest(src)
@@ -173,15 +182,18 @@ func TestErrorsStick(t *testing.T) {
 	if _, ok := tx.Get("setting", "k"); ok {
 		t.Error("a failed transaction still answers")
 	}
+
 	for range tx.Scan("setting", desk.Range{}) {
 		t.Error("a failed transaction still scans")
 	}
+
 	if err := tx.Commit(); err == nil {
 		t.Error("a failed transaction was committed")
 	}
 	if got := text(t, s); got != "one" {
 		t.Errorf("it left %q behind", got)
 	}
+
 	err := s.View(context.Background(), func(src desk.Source) error {
 		src.Get("no such table", "k")
 		return nil
@@ -200,11 +212,13 @@ func TestCacheForgets(t *testing.T) {
 	if got, _ := tx.Get("setting", "k"); string(got) != "two" {
 		t.Errorf("within the transaction: %q", got)
 	}
+
 	tx.Rollback()
 	tx = begin(t, s)
 	if got, _ := tx.Get("setting", "k"); string(got) != "one" {
 		t.Errorf("after the rollback: %q", got)
 	}
+
 	tx.Rollback()
 	other := open(t, t.TempDir())
 	fill(t, other, 9, "nine")
@@ -213,8 +227,9 @@ func TestCacheForgets(t *testing.T) {
 		t.Fatal(err)
 	}
 	if ok, err := s.Install(path); err != nil || !ok {
-		t.Fatal(ok, err)
+		t.Fatalf("Install: got %v, %v, want true", ok, err)
 	}
+
 	tx = begin(t, s)
 	if got, _ := tx.Get("setting", "k"); string(got) != "nine" {
 		t.Errorf("after the exchange: %q", got)
@@ -238,6 +253,7 @@ func TestDirectoryInUse(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	open(t, dir)
 }
 
@@ -261,11 +277,13 @@ func TestRefusedFiles(t *testing.T) {
 		for i := range 2000 {
 			tx.Put("setting", string([]byte{byte(i >> 8), byte(i)}), bytes.Repeat([]byte{'x'}, 200), nil, nil)
 		}
+
 		if err := errors.Join(tx.Commit(), s.Close()); err != nil {
 			t.Fatal(err)
 		}
 		return dir
 	}
+
 	run := func(t *testing.T, dir, statement string) {
 		c, err := openConn(filepath.Join(dir, File), nil)
 		if err != nil {
@@ -275,6 +293,7 @@ func TestRefusedFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for _, tc := range []struct {
 		what   string
 		break_ func(t *testing.T) string
@@ -304,6 +323,7 @@ func TestRefusedFiles(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			size, err := f.Seek(0, 2)
 			if err == nil {
 				_, err = f.WriteAt(bytes.Repeat([]byte{0xff}, pageSize), size-3*pageSize)
@@ -341,16 +361,19 @@ func crash(dir string) {
 	s, err := Open(dir)
 	if err == nil {
 		var tx *Tx
-		if tx, err = s.Begin(); err == nil {
+		tx, err = s.Begin()
+		if err == nil {
 			tx.Put("setting", "k", []byte("committed"), nil, nil)
 			tx.SetApplied(5, 1)
 			err = tx.Commit()
 		}
 	}
+
 	if err != nil {
 		os.Stderr.WriteString(err.Error())
 		os.Exit(1)
 	}
+
 	p, _ := os.FindProcess(os.Getpid())
 	_ = p.Kill()
 	select {}
@@ -364,6 +387,7 @@ func TestKilledProcessLosesNoCommit(t *testing.T) {
 	if err == nil || len(out) > 0 {
 		t.Fatalf("the process ended with %v: %s", err, out)
 	}
+
 	s := open(t, dir)
 	if a := s.Applied(); a.Index != 5 || text(t, s) != "committed" {
 		t.Errorf("index %d, %q", a.Index, text(t, s))

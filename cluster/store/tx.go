@@ -13,14 +13,14 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// source reads through one connection, within one transaction.
+// source implements desk.Source for one transaction.
 type source struct {
 	c   *conn
 	err error
 
-	shared *shared // of a View; nil for the writing side, which has its own
-	at     uint64  // index of the last log entry in what a View reads
-	rows   int     // that a View has read
+	readCache *readCache // nil for the writer, which has its own cache
+	index     uint64     // applied index of a View's snapshot
+	rows      int        // rows read so far
 }
 
 // Fail keeps the first error.
@@ -34,52 +34,60 @@ func (s *source) Get(t desk.Table, key string) (data []byte, ok bool) {
 	if s.err != nil {
 		return nil, false
 	}
-	if s.shared == nil {
-		return s.ask(t, key)
+	if s.readCache == nil {
+		return s.queryRecord(t, key)
 	}
-	data, ok, known := s.shared.get(row{t, key}, s.at)
+
+	data, ok, known := s.readCache.get(rowKey{t, key}, s.index)
 	if known {
 		return data, ok
 	}
-	if data, ok = s.ask(t, key); s.err == nil {
-		s.shared.learn(row{t, key}, data, ok, s.at)
+
+	data, ok = s.queryRecord(t, key)
+	if s.err == nil {
+		s.readCache.fill(rowKey{t, key}, data, ok, s.index)
 	}
 	return data, ok
 }
 
-// ask reads a record from the database.
-func (s *source) ask(t desk.Table, key string) (data []byte, ok bool) {
-	s.Fail(s.c.each(statement{text: "SELECT data FROM %t WHERE key=?", table: t}, []driver.NamedValue{blob(1, key)}, func(row []driver.Value) {
-		data, ok = row[0].([]byte), true
+// queryRecord reads a record from the database.
+func (s *source) queryRecord(t desk.Table, key string) (data []byte, ok bool) {
+	query := statement{text: "SELECT data FROM %t WHERE key=?", table: t}
+	s.Fail(s.c.each(query, []driver.NamedValue{blobArg(1, key)}, func(row []driver.Value) {
+		data = row[0].([]byte)
+		ok = true
 	}))
 	return data, ok && s.err == nil
 }
 
 // Scan yields the records of a range. They are read before the first is yielded.
 func (s *source) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
-	return s.each(func() []found {
-		if s.shared == nil {
-			return s.askRange(t, r)
+	return s.each(func() []scanRow {
+		if s.readCache == nil {
+			return s.queryRange(t, r)
 		}
-		rows, known := s.shared.scanned(t, r, s.at)
+
+		rows, known := s.readCache.getScan(t, r, s.index)
 		if known {
 			return rows
 		}
-		if rows = s.askRange(t, r); s.err == nil {
-			s.shared.learnScan(t, r, rows, s.at)
+
+		rows = s.queryRange(t, r)
+		if s.err == nil {
+			s.readCache.fillScan(t, r, rows, s.index)
 		}
 		return rows
 	})
 }
 
 // each yields what read finds, unless the transaction has failed.
-func (s *source) each(read func() []found) iter.Seq2[string, []byte] {
+func (s *source) each(read func() []scanRow) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
 		if s.err != nil {
 			return
 		}
 		for _, f := range read() {
-			s.giveWay()
+			s.maybeYield()
 			if s.err != nil || !yield(f.value, f.data) {
 				return
 			}
@@ -87,47 +95,54 @@ func (s *source) each(read func() []found) iter.Seq2[string, []byte] {
 	}
 }
 
-// askRange reads the records of a range from the database.
-func (s *source) askRange(t desk.Table, r desk.Range) (rows []found) {
+// queryRange reads the records of a range from the database.
+func (s *source) queryRange(t desk.Table, r desk.Range) (rows []scanRow) {
 	query, args := scanQuery(t, r)
 	s.Fail(s.c.each(query, args, func(row []driver.Value) {
-		rows = append(rows, found{string(row[0].([]byte)), row[1].([]byte)})
-		s.giveWay()
+		rows = append(rows, scanRow{string(row[0].([]byte)), row[1].([]byte)})
+		s.maybeYield()
 	}))
 	return rows
 }
 
-// rowsAtOnce is how many records are read before others get their turn. Who reads the whole desk keeps a processor busy for seconds, and Go
-// would interrupt that only every 10 ms: a line on its way passes several goroutines, and each would wait as long. Whoever writes doesn't give
-// way: all others wait for them.
-const rowsAtOnce = 64
+// rowsPerYield is how many rows a reader processes between calls to runtime.Gosched. A full scan
+// takes seconds and Go preempts only every 10 ms, which would delay a message at each goroutine
+// that it passes. The writer never yields, because everything else waits for it.
+const rowsPerYield = 64
 
-func (s *source) giveWay() {
-	if s.rows++; s.shared != nil && s.rows%rowsAtOnce == 0 {
+func (s *source) maybeYield() {
+	s.rows++
+	if s.readCache != nil && s.rows%rowsPerYield == 0 {
 		runtime.Gosched()
 	}
 }
 
 // scanQuery returns the statement for a range, with the half-open interval low ≤ value < high.
 func scanQuery(t desk.Table, r desk.Range) (statement, []driver.NamedValue) {
-	low, high := []byte(r.Prefix), prefixEnd(r.Prefix)
+	low := []byte(r.Prefix)
+	high := prefixEnd(r.Prefix)
 	if r.After != "" {
-		if after := []byte(r.After); r.Desc && (high == nil || bytes.Compare(after, high) < 0) {
+		after := []byte(r.After)
+		next := append(after, 0)
+		if r.Desc && (high == nil || bytes.Compare(after, high) < 0) {
 			high = after
-		} else if next := append(after, 0); !r.Desc && bytes.Compare(next, low) > 0 {
+		} else if !r.Desc && bytes.Compare(next, low) > 0 {
 			low = next
 		}
 	}
+
 	args := make([]driver.NamedValue, 1, 3)
-	args[0] = blob(1, low)
+	args[0] = blobArg(1, low)
 	if high != nil {
-		args = append(args, blob(2, high))
+		args = append(args, blobArg(2, high))
 	}
+
 	limit := int64(-1)
 	if r.Limit > 0 {
 		limit = int64(r.Limit)
 	}
-	return statement{scanText(r.Index != desk.ByKey, high != nil, r.Desc), t, r.Index}, append(args, num(len(args)+1, limit))
+	text := scanText(r.Index != desk.ByKey, high != nil, r.Desc)
+	return statement{text, t, r.Index}, append(args, intArg(len(args)+1, limit))
 }
 
 // scanText returns the SQL of a scan by key or by an index, with or without an upper end.
@@ -166,12 +181,15 @@ const (
 // prefixEnd returns the first byte string after all those that start with prefix; nil if there is none.
 func prefixEnd(prefix string) []byte {
 	b := []byte(prefix)
-	for len(b) > 0 && b[len(b)-1] == 0xff { // not bytes.TrimRight: its cutset is of runes, and 0x80 to 0xff are the same broken one
+	// bytes.TrimRight works on runes and would treat 0x80 to 0xff as the same invalid one.
+	for len(b) > 0 && b[len(b)-1] == 0xff {
 		b = b[:len(b)-1]
 	}
+
 	if len(b) == 0 {
 		return nil
 	}
+
 	b[len(b)-1]++
 	return b
 }
@@ -181,8 +199,8 @@ type Tx struct {
 	source
 	s       *Store
 	done    bool
-	now     Applied
-	changed []row
+	applied Applied
+	changed []rowKey
 }
 
 // Begin opens the transaction.
@@ -193,47 +211,54 @@ func (s *Store) Begin() (*Tx, error) {
 	if err := s.checkpointFailure(); err != nil {
 		return nil, err
 	}
+
 	s.writing.Lock()
 	if err := errors.Join(s.readers.endIdle(), s.write.exec(statement{text: "BEGIN IMMEDIATE"})); err != nil {
 		s.writing.Unlock()
 		return nil, s.explain(err)
 	}
-	return &Tx{source: source{c: s.write}, s: s, now: s.Applied()}, nil
+	return &Tx{source: source{c: s.write}, s: s, applied: s.Applied()}, nil
 }
 
 // Put stores a record and changes its index rows.
 func (t *Tx) Put(tb desk.Table, key string, data []byte, drop, add []desk.Entry) {
-	t.s.cache.change(row{tb, key}, data, true)
-	t.changed = append(t.changed, row{tb, key})
+	t.s.cache.write(rowKey{tb, key}, data, true)
+	t.changed = append(t.changed, rowKey{tb, key})
 	t.drop(tb, key, drop)
 	for _, e := range add {
-		t.exec(statement{addEntry, tb, e.Index}, blob(1, e.Value), blob(2, key))
+		t.exec(statement{addEntry, tb, e.Index}, blobArg(1, e.Value), blobArg(2, key))
 	}
 }
 
 // Delete removes a record and its index rows.
 func (t *Tx) Delete(tb desk.Table, key string, drop []desk.Entry) {
-	t.s.cache.change(row{tb, key}, nil, false)
-	t.changed = append(t.changed, row{tb, key})
+	t.s.cache.write(rowKey{tb, key}, nil, false)
+	t.changed = append(t.changed, rowKey{tb, key})
 	t.drop(tb, key, drop)
 }
 
 func (t *Tx) drop(tb desk.Table, key string, entries []desk.Entry) {
 	for _, e := range entries {
-		t.exec(statement{"DELETE FROM %x WHERE value=? AND key=?", tb, e.Index}, blob(1, e.Value), blob(2, key))
+		t.exec(statement{"DELETE FROM %x WHERE value=? AND key=?", tb, e.Index}, blobArg(1, e.Value), blobArg(2, key))
 	}
 }
 
 // SetApplied records the last log entry that was applied.
-func (t *Tx) SetApplied(index, term uint64) { t.now.Index, t.now.Term = index, term }
+func (t *Tx) SetApplied(index, term uint64) {
+	t.applied.Index = index
+	t.applied.Term = term
+}
 
 // SetConfig records the raft configuration (the list of members) that the log entry with this index set.
-func (t *Tx) SetConfig(index uint64, config []byte) { t.now.ConfigIndex, t.now.Config = index, config }
+func (t *Tx) SetConfig(index uint64, config []byte) {
+	t.applied.ConfigIndex = index
+	t.applied.Config = config
+}
 
-// Unapply records that no log entry has been applied: a new log begins with these records.
-func (t *Tx) Unapply() { t.now = Applied{Config: []byte{}} }
+// Unapply resets the log position to zero, so that a new log can start from these records.
+func (t *Tx) Unapply() { t.applied = Applied{Config: []byte{}} }
 
-// Err returns the first error of a read or write, in words.
+// Err returns the first read or write error, with advice for the administrator.
 func (t *Tx) Err() error {
 	if t.err == nil {
 		return nil
@@ -246,22 +271,24 @@ func (t *Tx) Commit() error {
 	if t.done {
 		return t.Err()
 	}
+
 	t.flush("")
 	t.exec(statement{text: "UPDATE applied SET idx=?1, term=?2, config_idx=?3, config=?4, kept=?1"},
-		num(1, int64(t.now.Index)), num(2, int64(t.now.Term)), num(3, int64(t.now.ConfigIndex)), blob(4, t.now.Config))
-	t.s.shared.prepare(t.now.Index)
+		intArg(1, int64(t.applied.Index)), intArg(2, int64(t.applied.Term)), intArg(3, int64(t.applied.ConfigIndex)), blobArg(4, t.applied.Config))
+	t.s.readCache.prepare(t.applied.Index)
 	t.exec(statement{text: "COMMIT"})
 	if t.err != nil {
 		t.Rollback()
 		return t.Err()
 	}
+
 	t.done = true
-	t.s.wrote()
+	t.s.countWrittenPages()
 	t.s.writing.Unlock()
-	t.s.shared.publish(t.now.Index, t.changed, t.s.cache)
+	t.s.readCache.publish(t.applied.Index, t.changed, t.s.cache)
 	t.s.cache.trim()
 	t.s.mu.Lock()
-	t.s.applied = t.now
+	t.s.applied = t.applied
 	t.s.mu.Unlock()
 	return nil
 }
@@ -271,8 +298,9 @@ func (t *Tx) Rollback() {
 	if t.done {
 		return
 	}
+
 	t.done = true
-	t.s.cache = newCache()
+	t.s.cache = newWriteCache()
 	if err := t.c.exec(statement{text: "ROLLBACK"}); err != nil {
 		t.Fail(err)
 	}

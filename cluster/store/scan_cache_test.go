@@ -12,42 +12,53 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// A scan finds what was written last, whoever has asked the same before: within a transaction, after it, and after it was rolled back.
+// A scan finds what was written last, whoever has asked the same before: within a transaction,
+// after it, and after it was rolled back.
 func TestCachedScansFollowTheWrites(t *testing.T) {
 	s := open(t, t.TempDir())
-	index, committed := uint64(0), map[string]string{}
+	index := uint64(0)
+	committed := map[string]string{}
 	rapid.Check(t, func(t *rapid.T) {
 		check := func(who string, src desk.Source, want map[string]string) {
 			for _, prefix := range []string{"", "a", "b"} {
-				want, got := maps.Clone(want), map[string]string{}
+				want := maps.Clone(want)
+				got := map[string]string{}
 				maps.DeleteFunc(want, func(key, _ string) bool { return !strings.HasPrefix(key, prefix) })
 				for key, data := range src.Scan("setting", desk.Range{Prefix: prefix}) {
 					got[key] = string(data)
 				}
+
 				if !maps.Equal(got, want) {
 					t.Fatalf("%s finds %v under %q, want %v", who, got, prefix, want)
 				}
 			}
 		}
-		tx, now := begin(t, s), maps.Clone(committed)
+
+		tx := begin(t, s)
+		now := maps.Clone(committed)
 		defer tx.Rollback()
+
 		for _, key := range rapid.SliceOfN(rapid.SampledFrom([]string{"a1", "a2", "b1"}), 0, 4).Draw(t, "keys") {
 			check("the writer", tx, now)
-			if now[key] = rapid.SampledFrom([]string{"", "x", "y"}).Draw(t, "value"); now[key] == "" {
+			now[key] = rapid.SampledFrom([]string{"", "x", "y"}).Draw(t, "value")
+			if now[key] == "" {
 				delete(now, key)
 				tx.Delete("setting", key, nil)
 			} else {
 				tx.Put("setting", key, []byte(now[key]), nil, nil)
 			}
 		}
+
 		check("the writer", tx, now)
 		if rapid.Bool().Draw(t, "commit") {
-			index, committed = index+1, now
+			index = index + 1
+			committed = now
 			tx.SetApplied(index, 1)
 			if err := tx.Commit(); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		if err := s.View(t.Context(), func(src desk.Source) error { check("a reader", src, committed); return nil }); err != nil {
 			t.Fatal(err)
 		}
@@ -55,17 +66,21 @@ func TestCachedScansFollowTheWrites(t *testing.T) {
 }
 
 func TestCachedScansAreBounded(t *testing.T) {
-	var k scans
-	rows := []found{{"key", make([]byte, 1000)}}
-	for limit := range 2 * scansSize / 1000 {
-		if k.put("setting", desk.Range{Limit: limit}, result{rows: rows}); k.size > scansSize {
+	var k scanCache
+	rows := []scanRow{{"key", make([]byte, 1000)}}
+	for limit := range 2 * scanCacheSize / 1000 {
+		k.put("setting", desk.Range{Limit: limit}, scanResult{rows: rows})
+		if k.size > scanCacheSize {
 			t.Fatalf("%d bytes are kept", k.size)
 		}
 	}
-	if k.forget("setting"); k.size != 0 {
+
+	k.invalidate("setting")
+	if k.size != 0 {
 		t.Errorf("%d bytes are counted for nothing", k.size)
 	}
-	k.put("chat", desk.Range{}, result{rows: []found{{"key", make([]byte, longestScan)}}})
+
+	k.put("chat", desk.Range{}, scanResult{rows: []scanRow{{"key", make([]byte, maxCachedScan)}}})
 	if _, known := k.get("chat", desk.Range{}); known {
 		t.Error("a long result is kept")
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // What is shared between readers is never newer or older than what the database shows them.
-func TestSharedRecordsBelongToTheSnapshot(t *testing.T) {
+func TestReadCacheRespectsSnapshots(t *testing.T) {
 	s := open(t, t.TempDir())
 	const commits, keys = 400, 3
 	write := func(n int, same bool) {
@@ -25,6 +25,7 @@ func TestSharedRecordsBelongToTheSnapshot(t *testing.T) {
 				tx.Put("setting", key, []byte(strconv.Itoa(n)), nil, nil)
 			}
 		}
+
 		if !same {
 			tx.SetApplied(uint64(n), 1)
 		}
@@ -32,6 +33,7 @@ func TestSharedRecordsBelongToTheSnapshot(t *testing.T) {
 			t.Error(err)
 		}
 	}
+
 	write(1, false)
 	stop := make(chan struct{})
 	var readers sync.WaitGroup
@@ -57,9 +59,11 @@ func TestSharedRecordsBelongToTheSnapshot(t *testing.T) {
 			}
 		})
 	}
+
 	for n := 2; n <= commits; n++ {
 		write(n, n%50 == 0) // an index that stands still tells nothing apart
 	}
+
 	close(stop)
 	readers.Wait()
 	if err := s.View(context.Background(), func(src desk.Source) error {
@@ -72,7 +76,8 @@ func TestSharedRecordsBelongToTheSnapshot(t *testing.T) {
 	}
 }
 
-// look reads all keys one by one and at once, and returns the commit that they are of; 0 if they are deleted.
+// look reads all keys one by one and at once, and returns the commit that they are of; 0 if they
+// are deleted.
 func look(src desk.Source, keys int) (int, error) {
 	var one []string
 	for k := range keys {
@@ -84,18 +89,22 @@ func look(src desk.Source, keys int) (int, error) {
 			one = append(one, string(data))
 		}
 	}
+
 	var all []string
 	for _, data := range src.Scan("setting", desk.Range{}) {
 		all = append(all, string(data))
 	}
+
 	if fmt.Sprint(one) != fmt.Sprint(all) {
 		return 0, fmt.Errorf("read one by one %q, at once %q", one, all)
 	}
+
 	for _, x := range all {
 		if x != all[0] {
 			return 0, fmt.Errorf("a torn state: %q", all)
 		}
 	}
+
 	if len(all) == 0 {
 		return 0, nil
 	}

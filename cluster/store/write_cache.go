@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package store
+
+import (
+	"database/sql/driver"
+	"iter"
+	"slices"
+
+	"refdesk/cluster/desk"
+)
+
+// cacheSize is how many bytes of records the writer caches across transactions.
+const cacheSize = 2 << 20
+
+// rowOverhead estimates the bytes that a cached record uses besides its key and data.
+const rowOverhead = 200
+
+// writeCache is the writer's write-back cache. Most commands touch the same counters and active
+// chats, which then cost one statement per transaction.
+type writeCache struct {
+	rows  map[rowKey]*cachedRow
+	dirty []rowKey // in the order of their first change
+	size  int
+	scans scanCache
+}
+
+type rowKey struct {
+	table desk.Table
+	key   string
+}
+
+type cachedRow struct {
+	data  []byte
+	ok    bool // the record exists
+	dirty bool // not written to the database yet
+}
+
+func newWriteCache() *writeCache { return &writeCache{rows: map[rowKey]*cachedRow{}} }
+
+// fill caches a record read from the database.
+func (w *writeCache) fill(id rowKey, data []byte, ok bool) {
+	w.rows[id] = &cachedRow{data: data, ok: ok}
+	w.size += len(id.key) + len(data) + rowOverhead
+}
+
+// write buffers a change until the next flush.
+func (w *writeCache) write(id rowKey, data []byte, ok bool) {
+	w.scans.invalidate(id.table)
+	if w.rows[id] == nil {
+		w.fill(id, nil, false)
+	}
+
+	c := w.rows[id]
+	if !c.dirty {
+		c.dirty = true
+		w.dirty = append(w.dirty, id)
+	}
+
+	w.size += len(data) - len(c.data)
+	c.data = slices.Clone(data)
+	c.ok = ok
+}
+
+// trim clears the cache when it has become too large. No row may be dirty then.
+func (w *writeCache) trim() {
+	if w.size > cacheSize {
+		*w = *newWriteCache()
+	}
+}
+
+// Get returns a record's encoding.
+func (t *Tx) Get(tb desk.Table, key string) ([]byte, bool) {
+	if t.err != nil {
+		return nil, false
+	}
+
+	id := rowKey{tb, key}
+	if c := t.s.cache.rows[id]; c != nil {
+		return c.data, c.ok
+	}
+
+	data, ok := t.source.Get(tb, key)
+	if t.err == nil {
+		t.s.cache.fill(id, data, ok)
+	}
+	return data, ok
+}
+
+// Scan yields the records of a range.
+func (t *Tx) Scan(tb desk.Table, r desk.Range) iter.Seq2[string, []byte] {
+	return t.each(func() []scanRow {
+		x, known := t.s.cache.scans.get(tb, r)
+		if known {
+			return x.rows
+		}
+
+		t.flush(tb)
+		x.rows = t.queryRange(tb, r)
+		if t.err == nil {
+			t.s.cache.scans.put(tb, r, x)
+		}
+		return x.rows
+	})
+}
+
+const putRecord = "INSERT INTO %t (key, data) VALUES (?,?) ON CONFLICT (key) DO UPDATE SET data=excluded.data"
+
+// flush writes the dirty rows of one table, or of all tables if only is "".
+func (t *Tx) flush(only desk.Table) {
+	w := t.s.cache
+	w.dirty = slices.DeleteFunc(w.dirty, func(id rowKey) bool {
+		if only != "" && id.table != only {
+			return false
+		}
+
+		c := w.rows[id]
+		c.dirty = false
+		if c.ok {
+			t.exec(statement{text: putRecord, table: id.table}, blobArg(1, id.key), blobArg(2, c.data))
+		} else {
+			t.exec(statement{text: "DELETE FROM %t WHERE key=?", table: id.table}, blobArg(1, id.key))
+		}
+		return true
+	})
+}
+
+func (t *Tx) exec(p statement, args ...driver.NamedValue) {
+	if t.err == nil {
+		t.Fail(t.c.exec(p, args...))
+	}
+}
