@@ -16,11 +16,12 @@ func Missing(t testing.TB, why string) {
 	t.Skip(why)
 }
 
-// ClockEnv holds the seconds by which the clock is ahead in programs that were built with the overlay of .ci/shifted-clock.
+// ClockEnv names the environment variable with the clock offset, in seconds, for binaries built
+// with the .ci/shifted-clock overlay.
 const ClockEnv = "REFDESK_TEST_CLOCK"
 
-// NeedRealClock skips a test under `make other-day`. It is for tests with browsers, clients and servers that aren't built here: their
-// clocks aren't shifted, so certificates and cookies would come from their future.
+// NeedRealClock skips a test under `make other-day`. Third-party browsers, clients and servers use
+// the real clock, and would see certificates and cookies dated in the future.
 func NeedRealClock(t testing.TB) {
 	t.Helper()
 	if os.Getenv(ClockEnv) != "" {

@@ -9,8 +9,9 @@ import (
 	"testing"
 )
 
-// Ports returns the first of n ports in a row that are the test's own until it ends, even while nothing listens at them. They lie below
-// those that the system hands out, and for each the test holds a UDP port further down, which tells tests in other processes to keep off.
+// Ports reserves n consecutive TCP ports until the test ends, and returns the first. They are below
+// the ephemeral range. Each is locked against other test processes by holding a corresponding UDP
+// port, so it stays reserved while nothing listens on it.
 func Ports(tb testing.TB, n int) int {
 	tb.Helper()
 	for range 1000 {
@@ -22,7 +23,7 @@ func Ports(tb testing.TB, n int) int {
 	return 0
 }
 
-// FreeAddr returns the loopback address of one such port.
+// FreeAddr reserves one port and returns its loopback address.
 func FreeAddr(tb testing.TB) string { return "127.0.0.1:" + strconv.Itoa(Ports(tb, 1)) }
 
 func reserve(tb testing.TB, first, n int) bool {
@@ -32,6 +33,7 @@ func reserve(tb testing.TB, first, n int) bool {
 		if err != nil {
 			return false
 		}
+
 		tb.Cleanup(func() { _ = held.Close() })
 		l, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(port))
 		if err != nil {

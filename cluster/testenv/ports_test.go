@@ -13,6 +13,7 @@ func TestPortsAreGivenOnce(t *testing.T) {
 	if first+30 > 32768 {
 		t.Errorf("the system hands out port %d itself", first+29)
 	}
+
 	for port := first; port < first+30; port++ {
 		l, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(port))
 		if err != nil {

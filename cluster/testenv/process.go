@@ -13,11 +13,12 @@ import (
 	"testing"
 )
 
-// Command is exec.Command for tests. The process and those that it starts are killed when the program of the tests ends, be it by a panic,
-// a time-out or SIGKILL. One that leaves its process group, as daemons do, needs Finally as well.
+// Command is like exec.Command, but the process and its children are killed when the test binary
+// exits, even by panic, timeout or SIGKILL. A daemon that leaves its process group also needs
+// Finally.
 func Command(name string, args ...string) *exec.Cmd { return inGroup(exec.Command(name, args...)) }
 
-// CommandContext is the same for exec.CommandContext.
+// CommandContext is like Command for exec.CommandContext.
 func CommandContext(ctx context.Context, name string, args ...string) *exec.Cmd {
 	return inGroup(exec.CommandContext(ctx, name, args...))
 }
@@ -33,11 +34,11 @@ func inGroup(cmd *exec.Cmd) *exec.Cmd {
 }
 
 // group returns the watchdog that leads the process group of all children.
-var group = sync.OnceValues(func() (*watchdog, error) { return watch(killGroup...) })
+var group = sync.OnceValues(func() (*watchdog, error) { return startWatchdog(killGroup...) })
 
 var killGroup = []string{"kill", "-s", "KILL", "0"}
 
-// StartGroup starts a command whose children may go on without it. All of them are killed when the test ends.
+// StartGroup starts a command whose children may outlive it. All are killed when the test ends.
 func StartGroup(t testing.TB, cmd *exec.Cmd) {
 	t.Helper()
 	cmd.SysProcAttr.Pgid = finally(t, killGroup...).cmd.Process.Pid
@@ -46,7 +47,7 @@ func StartGroup(t testing.TB, cmd *exec.Cmd) {
 	}
 }
 
-// Finally runs a command when the test ends, or when the program of the tests does so before. Whether it succeeds doesn't matter.
+// Finally runs a command when the test ends or the test binary dies, ignoring its result.
 func Finally(t testing.TB, argv ...string) {
 	t.Helper()
 	finally(t, argv...)
@@ -54,10 +55,11 @@ func Finally(t testing.TB, argv ...string) {
 
 func finally(t testing.TB, argv ...string) *watchdog {
 	t.Helper()
-	w, err := watch(argv...)
+	w, err := startWatchdog(argv...)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		_ = w.pipe.Close()
 		_ = w.cmd.Wait()
@@ -65,15 +67,18 @@ func finally(t testing.TB, argv ...string) *watchdog {
 	return w
 }
 
-// watchdog is a shell that runs a command once a pipe from this process is closed. The system closes it however this process ends.
+// watchdog is a shell that runs a command when its stdin pipe closes, which happens however this
+// process exits.
 type watchdog struct {
 	cmd  *exec.Cmd
 	pipe io.Closer
 }
 
-func watch(argv ...string) (*watchdog, error) {
-	// In a group of its own, Ctrl-C doesn't reach it. A group with a stopped process gets SIGHUP when its parent ends.
-	cmd := exec.Command("/bin/sh", append([]string{"-c", `trap '' HUP; echo; read -r _; "$@" >/dev/null`, "watchdog"}, argv...)...)
+func startWatchdog(argv ...string) (*watchdog, error) {
+	// A separate process group shields it from Ctrl-C. It ignores SIGHUP, which an orphaned group
+	// receives if it has a stopped member.
+	const script = `trap '' HUP; echo; read -r _; "$@" >/dev/null`
+	cmd := exec.Command("/bin/sh", append([]string{"-c", script, "watchdog"}, argv...)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	pipe, errIn := cmd.StdinPipe()
 	ready, errOut := cmd.StdoutPipe()
@@ -84,6 +89,7 @@ func watch(argv ...string) (*watchdog, error) {
 	if err == nil {
 		_, err = ready.Read(make([]byte, 1))
 	}
+
 	if err != nil {
 		return nil, fmt.Errorf("start a watchdog: %w", err)
 	}

@@ -26,8 +26,10 @@ func TestNoProcessStays(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer held.Close()
+
 			cmd := Command(os.Args[0], "-test.run=^TestCareless$")
-			cmd.Env, cmd.Stdout = append(os.Environ(), endEnv+"="+end), hold
+			cmd.Env = append(os.Environ(), endEnv+"="+end)
+			cmd.Stdout = hold
 			err = cmd.Start()
 			hold.Close()
 			if err != nil {
@@ -36,9 +38,11 @@ func TestNoProcessStays(t *testing.T) {
 			if err := cmd.Wait(); err == nil {
 				t.Fatal("the careless test has passed")
 			}
+
 			if err := held.SetDeadline(time.Now().Add(Patience)); err != nil {
 				t.Fatal(err)
 			}
+
 			said, err := io.ReadAll(held)
 			if err != nil || !strings.HasPrefix(string(said), "started\n") {
 				t.Errorf("%v, after %q", err, said)
@@ -53,6 +57,7 @@ func TestCareless(t *testing.T) {
 	if end == "" {
 		return
 	}
+
 	start := func(cmd *exec.Cmd) int {
 		cmd.Stderr = os.Stdout
 		out, err := cmd.StdoutPipe()
@@ -65,8 +70,10 @@ func TestCareless(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		return cmd.Process.Pid
 	}
+
 	const script = "trap '' HUP INT TERM; sleep 900 & echo; wait"
 	start(Command("sh", "-c", script))
 	_ = syscall.Kill(start(Command("sh", "-c", script)), syscall.SIGSTOP)
@@ -74,6 +81,7 @@ func TestCareless(t *testing.T) {
 	daemon.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	Finally(t, "kill", "-s", "KILL", "--", strconv.Itoa(-start(daemon)))
 	fmt.Println("started")
+
 	switch end {
 	case "panic": // as at a time-out, nothing is cleaned up
 		go panic("out of time")
@@ -90,6 +98,7 @@ func TestGroupEndsWithItsTest(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer held.Close()
+
 	t.Run("leaves a child", func(t *testing.T) {
 		defer hold.Close()
 		cmd := Command("sh", "-c", "sleep 900 &")
@@ -99,6 +108,7 @@ func TestGroupEndsWithItsTest(t *testing.T) {
 			t.Error(err)
 		}
 	})
+
 	_ = held.SetDeadline(time.Now().Add(Patience))
 	if _, err := io.ReadAll(held); err != nil {
 		t.Error(err)

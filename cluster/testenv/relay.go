@@ -10,13 +10,13 @@ import (
 	"testing"
 )
 
-// Relay is a proxy between clients and a server on this machine, like a network that can fail silently. It is closed when the
-// test ends.
+// Relay is a local TCP proxy that can simulate silent network failures. It is closed when the test
+// ends.
 type Relay struct {
 	Addr string // where clients connect
 
-	work     sync.WaitGroup
-	silences atomic.Int64 // a connection works as long as this is what it was at its beginning
+	work       sync.WaitGroup
+	generation atomic.Int64 // incremented by Silence; older connections drop their traffic
 }
 
 // NewRelay returns a Relay to an address.
@@ -29,7 +29,7 @@ func NewRelay(t testing.TB, to string) *Relay {
 	return RelayFrom(t, l, to)
 }
 
-// RelayFrom is NewRelay for the connections of a listener.
+// RelayFrom is like NewRelay with an existing listener.
 func RelayFrom(t testing.TB, l net.Listener, to string) *Relay {
 	r := &Relay{Addr: l.Addr().String()}
 	ctx, end := context.WithCancel(context.Background())
@@ -40,43 +40,47 @@ func RelayFrom(t testing.TB, l net.Listener, to string) *Relay {
 	return r
 }
 
-// Silence stops all traffic on the open connections without closing them, as if somebody had pulled the cable. New connections
-// work.
-func (r *Relay) Silence() { r.silences.Add(1) }
+// Silence drops all traffic on the open connections without closing them. New connections work.
+func (r *Relay) Silence() { r.generation.Add(1) }
 
 func (r *Relay) run(ctx context.Context, l net.Listener, to string) {
 	for {
-		near, err := l.Accept()
+		client, err := l.Accept()
 		if err != nil {
 			return
 		}
-		far, err := net.Dial("tcp", to)
+
+		server, err := net.Dial("tcp", to)
 		if err != nil {
-			_ = near.Close()
+			_ = client.Close()
 			continue
 		}
-		silences := r.silences.Load()
-		r.work.Go(func() { r.pass(ctx, near, far, silences) })
-		r.work.Go(func() { r.pass(ctx, far, near, silences) })
+
+		generation := r.generation.Load()
+		r.work.Go(func() { r.forward(ctx, client, server, generation) })
+		r.work.Go(func() { r.forward(ctx, server, client, generation) })
 	}
 }
 
-// pass copies one direction of a connection, until ctx ends.
-func (r *Relay) pass(ctx context.Context, from, to net.Conn, silences int64) {
+// forward copies one direction of a connection, until ctx ends.
+func (r *Relay) forward(ctx context.Context, from, to net.Conn, generation int64) {
 	context.AfterFunc(ctx, func() { _ = from.Close() })
 	defer to.Close()
+
 	buf := make([]byte, 32<<10)
 	for {
 		n, err := from.Read(buf)
-		if r.silences.Load() != silences {
+		if r.generation.Load() != generation {
 			<-ctx.Done()
 			return
 		}
+
 		if n > 0 {
 			if _, err := to.Write(buf[:n]); err != nil {
 				return
 			}
 		}
+
 		if err != nil {
 			return
 		}

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package testenv keeps tests independent of the machine that runs them: of how busy it is, of the day, and of the programs that it has. It
-// also sees to it that no process outlives the tests.
+// Package testenv makes tests independent of machine load, the date and installed software, and
+// ensures that no process outlives them.
 package testenv
 
 import (
@@ -12,8 +12,8 @@ import (
 	"time"
 )
 
-// Patience ends the wait for something that never happens. It promises no speed: a busy machine may need many times what a calm one does,
-// and no test must fail for that. REFDESK_PATIENCE=10s shortens it, for work on a test that fails.
+// Patience is the timeout for anything that a test waits for. It is generous, so that no test fails
+// on a busy machine. Set REFDESK_PATIENCE=10s to shorten it while debugging.
 var Patience = func() time.Duration {
 	if d, err := time.ParseDuration(os.Getenv("REFDESK_PATIENCE")); err == nil {
 		return d
@@ -21,20 +21,22 @@ var Patience = func() time.Duration {
 	return 5 * time.Minute
 }()
 
-// reportTime is what a test needs to say what it waited for, before `go test` breaks everything off.
-const reportTime = 30 * time.Second
+// reportMargin lets a wait fail with its own message before the `go test` timeout.
+const reportMargin = 30 * time.Second
 
 var began = time.Now()
 
-// Poll asks cond until it has no objection, and returns the last one when Patience is at an end. It is for what gives no other sign, such
-// as another process. It asks soon at first, then four times a second: some conditions start a program.
+// Poll calls cond until it returns nil, or returns its last error after Patience. Use it where
+// there is no event to wait for. It backs off to four calls a second, because some conditions start
+// a process.
 func Poll(cond func() error) error {
 	first := time.Now()
 	end := first.Add(Patience)
 	limit := flag.Lookup("test.timeout").Value.(flag.Getter).Get().(time.Duration)
-	if last := began.Add(limit - reportTime); last.After(first) && last.Before(end) {
+	if last := began.Add(limit - reportMargin); last.After(first) && last.Before(end) {
 		end = last
 	}
+
 	for {
 		err := cond()
 		if err == nil || time.Now().After(end) {
@@ -44,11 +46,11 @@ func Poll(cond func() error) error {
 	}
 }
 
-// Eventually polls until something has happened, and ends the test if it never does.
-func Eventually(t testing.TB, what string, is func() bool) {
+// Eventually polls cond and fails the test if it never becomes true.
+func Eventually(t testing.TB, what string, cond func() bool) {
 	t.Helper()
 	err := Poll(func() error {
-		if !is() {
+		if !cond() {
 			return errors.New("waited in vain for: " + what)
 		}
 		return nil
