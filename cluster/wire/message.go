@@ -15,9 +15,9 @@ func AppendEnvelope(dst []byte, e desk.Envelope) []byte {
 	return appendFrame(dst, EnvelopeKind, func(b []byte) []byte { return desk.EncodeEnvelope(b, e) })
 }
 
-// ParseEnvelope reads the frame of a log entry, without its Term: that is the entry's.
+// ParseEnvelope parses a log entry's frame. The caller sets Term from the Raft entry.
 func ParseEnvelope(frame []byte) (desk.Envelope, error) {
-	payload, err := only(frame, EnvelopeKind)
+	payload, err := parseSingle(frame, EnvelopeKind)
 	if err != nil {
 		return desk.Envelope{}, err
 	}
@@ -26,7 +26,7 @@ func ParseEnvelope(frame []byte) (desk.Envelope, error) {
 
 // Request is a command that a follower forwards to the leader.
 type Request struct {
-	ID      uint64        // of the request on its connection
+	ID      uint64        // unique per connection
 	Timeout time.Duration // how long the sender will wait; whole milliseconds
 	Request desk.Request
 }
@@ -43,7 +43,7 @@ func AppendRequest(dst []byte, r Request) []byte {
 // maxTimeout limits how long a leader works on a follower's request.
 const maxTimeout = time.Minute
 
-// ParseRequest reads the payload of a request. Its ID is right even when the command in it can't be read.
+// ParseRequest parses a request payload. The ID is valid even if the command fails to decode.
 func ParseRequest(payload []byte) (Request, error) {
 	d := decoder{data: payload}
 	r := Request{ID: d.uvarint()}
@@ -51,20 +51,21 @@ func ParseRequest(payload []byte) (Request, error) {
 	if d.failed {
 		return r, ErrDamaged
 	}
+
 	r.Timeout = time.Duration(min(ms, uint64(maxTimeout/time.Millisecond))) * time.Millisecond
 	e, err := desk.DecodeEnvelope(d.data)
 	r.Request = e.Request
 	return r, err
 }
 
-// Outcome says what became of a forwarded command.
+// Outcome is the result of forwarding a command.
 type Outcome uint8
 
 // The outcomes.
 const (
-	Done       Outcome = 1 // committed; the reply or the refusal is the answer
-	NotInLog   Outcome = 2 // this node did not lead or is stopping: nothing happened, repeat anywhere
-	Unknown    Outcome = 3 // it may or may not have been committed: repeat with the same key only
+	Done       Outcome = 1 // committed; Reply or Refusal holds the result
+	NotInLog   Outcome = 2 // not appended, so it is safe to retry on any node
+	Unknown    Outcome = 3 // possibly committed; retry only with the same idempotency key
 	Unreadable Outcome = 4 // the other node can't decode the command
 )
 
@@ -97,16 +98,16 @@ func ParseReply(payload []byte) (Reply, error) {
 	return r, err
 }
 
-// Snapshot announces a copy of the database on its way to another node.
+// Snapshot is the header that precedes a database copy sent to another node.
 type Snapshot struct {
 	Index uint64 // of the last log entry that the copy contains
 	Term  uint64
 	Size  int64 // of the copy, in bytes
 }
 
-// SnapshotSize is the size of a snapshot's frame, in bytes. It is always the same, so that a receiver knows where the copy
-// begins.
-const SnapshotSize = headSize + 24 + tailSize
+// SnapshotSize is the size of a snapshot's frame, in bytes. It is always the same, so that a
+// receiver knows where the copy begins.
+const SnapshotSize = headerSize + 24 + checksumSize
 
 // AppendSnapshot appends a snapshot's frame.
 func AppendSnapshot(dst []byte, s Snapshot) []byte {
@@ -120,27 +121,33 @@ func AppendSnapshot(dst []byte, s Snapshot) []byte {
 
 // ParseSnapshot reads a snapshot's frame.
 func ParseSnapshot(frame []byte) (Snapshot, error) {
-	p, err := only(frame, SnapshotKind)
+	p, err := parseSingle(frame, SnapshotKind)
 	if err == nil && len(p) != 24 {
 		err = ErrDamaged
 	}
 	if err != nil {
 		return Snapshot{}, err
 	}
-	s := Snapshot{Index: binary.BigEndian.Uint64(p), Term: binary.BigEndian.Uint64(p[8:]), Size: int64(binary.BigEndian.Uint64(p[16:]))}
+
+	s := Snapshot{
+		Index: binary.BigEndian.Uint64(p),
+		Term:  binary.BigEndian.Uint64(p[8:]),
+		Size:  int64(binary.BigEndian.Uint64(p[16:])),
+	}
 	if s.Size < 0 {
 		return Snapshot{}, ErrDamaged
 	}
+
 	return s, nil
 }
 
-// Hint is a small message that may get lost.
+// Hint is a small ephemeral message between nodes. It bypasses the log and may be lost.
 type Hint struct {
-	Kind string // at most 32 bytes; chosen by whoever sends it
+	Kind string // 1 to 32 bytes, chosen by the sender
 	Data []byte // at most MaxHint bytes
 }
 
-// MaxHint is the largest data of a hint, in bytes.
+// MaxHint limits Hint.Data, in bytes.
 const MaxHint = 4 << 10
 
 // AppendHint appends a hint's frame.

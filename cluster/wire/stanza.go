@@ -4,24 +4,25 @@ package wire
 
 import "encoding/binary"
 
-// MaxStanza is the largest stanza that passes between nodes, in bytes: the limit for clients that have signed in.
+// MaxStanza is the largest stanza that passes between nodes, in bytes: the limit for clients that
+// have signed in.
 const MaxStanza = 256 << 10
 
 // Stanza is an XMPP stanza that a session on one node sends to a session on another.
 type Stanza struct {
-	ID  uint64 // of the question on its connection
-	Seq uint64 // of an event by which the sender knows both sessions; the receiver may not have it yet
+	ID  uint64 // unique per connection
+	Seq uint64 // event that the receiver must have applied to know both sessions
 	XML []byte // at most MaxStanza bytes
 }
 
-// Verdict says what became of a Stanza.
+// Verdict is the result of relaying a Stanza.
 type Verdict uint8
 
 // The verdicts.
 const (
 	Answered   Verdict = 1
-	Unanswered Verdict = 2 // there is no such session, or it said nothing in time
-	Overloaded Verdict = 3 // the sender has asked too much at once
+	Unanswered Verdict = 2 // no such session, or it did not respond in time
+	Overloaded Verdict = 3 // the sender exceeded a rate or concurrency limit
 )
 
 // Answer is the answer to a Stanza.
@@ -64,11 +65,14 @@ func AppendAnswer(dst []byte, a Answer) []byte {
 func ParseAnswer(payload []byte) (Answer, error) {
 	d := decoder{data: payload}
 	a := Answer{ID: d.uvarint(), Verdict: Verdict(d.byte())}
-	if d.failed || a.Verdict < Answered || a.Verdict > Overloaded || len(d.data) > MaxStanza || (a.Verdict == Answered) != (len(d.data) > 0) {
+	knownVerdict := Answered <= a.Verdict && a.Verdict <= Overloaded
+	hasXML := len(d.data) > 0
+	if d.failed || !knownVerdict || len(d.data) > MaxStanza || hasXML != (a.Verdict == Answered) {
 		return Answer{}, ErrDamaged
 	}
-	if len(d.data) > 0 {
+	if hasXML {
 		a.XML = d.data
 	}
+
 	return a, nil
 }

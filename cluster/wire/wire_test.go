@@ -33,7 +33,11 @@ func samples() map[string][]byte {
 	return map[string][]byte{
 		"envelope": AppendEnvelope(nil, desk.Envelope{Request: request(), Stamp: 1788775200123}),
 		"request":  AppendRequest(nil, Request{ID: 300, Timeout: 1500 * time.Millisecond, Request: request()}),
-		"reply":    AppendReply(nil, Reply{ID: 300, Outcome: Done, Reply: desk.Reply{Seq: 41, Chat: 7, Line: 3, At: 1788775200123, Again: true}}),
+		"reply": AppendReply(nil, Reply{
+			ID:      300,
+			Outcome: Done,
+			Reply:   desk.Reply{Seq: 41, Chat: 7, Line: 3, At: 1788775200123, Again: true},
+		}),
 		"refused": AppendReply(nil, Reply{ID: 301, Outcome: Done, Refusal: &desk.Error{
 			Code: desk.Conflict, Field: "chat", Staff: "ana", At: 1788775200000, Chat: 7, Line: 2,
 		}}),
@@ -41,8 +45,16 @@ func samples() map[string][]byte {
 		"snapshot":   AppendSnapshot(nil, Snapshot{Index: 12345, Term: 6, Size: 1 << 33}),
 		"hint":       AppendHint(nil, Hint{Kind: "typing", Data: []byte{7, 1, 0xff}}),
 		"refusal":    AppendRefusal(nil, "not spoken here yet"),
-		"stanza":     AppendStanza(nil, Stanza{ID: 303, Seq: 41, XML: []byte("<iq xmlns='jabber:client' type='get' id='v1'/>")}),
-		"answer":     AppendAnswer(nil, Answer{ID: 303, Verdict: Answered, XML: []byte("<iq xmlns='jabber:client' type='result' id='v1'/>")}),
+		"stanza": AppendStanza(nil, Stanza{
+			ID:  303,
+			Seq: 41,
+			XML: []byte("<iq xmlns='jabber:client' type='get' id='v1'/>"),
+		}),
+		"answer": AppendAnswer(nil, Answer{
+			ID:      303,
+			Verdict: Answered,
+			XML:     []byte("<iq xmlns='jabber:client' type='result' id='v1'/>"),
+		}),
 		"unanswered": AppendAnswer(nil, Answer{ID: 304, Verdict: Unanswered}),
 	}
 }
@@ -53,6 +65,7 @@ func reencode(frame []byte) ([]byte, error) {
 	if err != nil || len(rest) > 0 {
 		return nil, errors.Join(err, fmt.Errorf("%d bytes left", len(rest)))
 	}
+
 	switch kind {
 	case EnvelopeKind:
 		e, err := ParseEnvelope(frame)
@@ -97,10 +110,12 @@ func reencode(frame []byte) ([]byte, error) {
 		}
 		return AppendAnswer(nil, a), nil
 	}
+
 	return AppendRefusal(nil, string(p)), nil
 }
 
-// The frames of every past version are still read, and today's are written as they were when this version began.
+// The frames of every past version are still read, and today's are written as they were when this
+// version began.
 func TestGolden(t *testing.T) {
 	for name, frame := range samples() {
 		file := filepath.Join("testdata", fmt.Sprintf("v%d", Version), name+".hex")
@@ -109,10 +124,12 @@ func TestGolden(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		old, err := hex.DecodeString(strings.TrimSpace(string(text)))
 		if err != nil {
 			t.Fatal(err)
@@ -131,12 +148,14 @@ func TestRead(t *testing.T) {
 	for _, name := range []string{"request", "hint", "reply"} {
 		stream = append(stream, samples()[name]...)
 	}
+
 	r := bytes.NewReader(stream)
 	for _, want := range []Kind{RequestKind, HintKind, ReplyKind} {
 		if kind, _, err := Read(r); err != nil || kind != want {
 			t.Fatalf("got kind %d, %v; want %d", kind, err, want)
 		}
 	}
+
 	if _, _, err := Read(r); !errors.Is(err, io.EOF) {
 		t.Errorf("at the end: %v", err)
 	}
@@ -152,6 +171,7 @@ func TestRefused(t *testing.T) {
 		d[place] = b
 		return d
 	}
+
 	for _, tc := range []struct {
 		what string
 		data []byte
@@ -171,6 +191,7 @@ func TestRefused(t *testing.T) {
 			t.Errorf("%s: got %v, want %v", tc.what, err, tc.want)
 		}
 	}
+
 	if _, err := ParseEnvelope(whole); !errors.Is(err, ErrDamaged) {
 		t.Errorf("a hint read as an envelope: %v", err)
 	}
@@ -194,6 +215,7 @@ func TestLargestStanza(t *testing.T) {
 			}
 		}
 	}
+
 	long := appendFrame(nil, HintKind, func(b []byte) []byte { return append(b, make([]byte, MaxPayload+1)...) })
 	if _, _, _, err := Split(long); !errors.Is(err, ErrDamaged) {
 		t.Errorf("a hint of that size: %v", err)
@@ -217,12 +239,13 @@ func FuzzFrame(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		kind, payload, rest, err := Split(data)
 		fromStream, p, errRead := Read(bytes.NewReader(data))
-		if (err == nil) != (errRead == nil) || err == nil && (kind != fromStream || !bytes.Equal(payload, p)) {
+		if (err == nil) != (errRead == nil) || (err == nil && (kind != fromStream || !bytes.Equal(payload, p))) {
 			t.Fatalf("split: %d %v; read: %d %v", kind, err, fromStream, errRead)
 		}
 		if err != nil {
 			return
 		}
+
 		frame := data[:len(data)-len(rest)]
 		again, err := reencode(frame)
 		if err == nil {
@@ -236,12 +259,13 @@ func FuzzFrame(f *testing.F) {
 // FuzzPayload feeds the parsers what a peer with a right checksum might send.
 func FuzzPayload(f *testing.F) {
 	for _, frame := range samples() {
-		f.Add(frame[3], frame[headSize:len(frame)-tailSize])
+		f.Add(frame[3], frame[headerSize:len(frame)-checksumSize])
 	}
 	f.Fuzz(func(t *testing.T, kind byte, payload []byte) {
 		if len(payload) > int(Kind(kind).maxPayload()) {
 			return
 		}
+
 		again, err := reencode(appendFrame(nil, Kind(kind), func(b []byte) []byte { return append(b, payload...) }))
 		if err == nil {
 			if _, err := reencode(again); err != nil {
