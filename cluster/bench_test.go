@@ -31,22 +31,42 @@ func prepare(b *testing.B, do func(desk.Request)) {
 		}
 		do(r)
 	}
+
 	id := desktest.SessionID("ana")
-	do(desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{ID: id, Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "r"}})
+	do(desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{
+		ID:       id,
+		Account:  "ana",
+		FrontEnd: "xmpp",
+		Node:     "n0",
+		Resource: "r",
+	}})
+
 	do(desk.Request{Actor: desk.StaffActor("ana", id), Command: &desk.SetShow{ID: id, Show: desk.ShowOnline}})
-	do(desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "q", Department: "reference", Question: "?", Node: "n0"}})
+	do(desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+		ID:         "q",
+		Department: "reference",
+		Question:   "?",
+		Node:       "n0",
+	}})
 }
 
 func post(n int64) desk.Request {
 	id := fmt.Sprint("m", n)
 	return desk.Request{
-		Actor: desk.PatronActor("p1"), Key: desk.Key{Kind: desk.KeyPatron, Principal: "p1", ID: id},
-		Command: &desk.PostLine{Chat: 1, ID: id, Kind: desk.TextLine, Text: "How many books can I borrow, and for how long?"},
+		Actor: desk.PatronActor("p1"),
+		Key:   desk.Key{Kind: desk.KeyPatron, Principal: "p1", ID: id},
+		Command: &desk.PostLine{
+			Chat: 1,
+			ID:   id,
+			Kind: desk.TextLine,
+			Text: "How many books can I borrow, and for how long?",
+		},
 	}
 }
 
-// BenchmarkLines is patrons' lines acknowledged by a majority, over desks of one and three nodes in this process, and as
-// a peer the same commands applied to a bare SQLite file that syncs at each commit.
+// BenchmarkLines is patrons' lines acknowledged by a majority, over desks of one and three nodes in
+// this process, and as a peer the same commands applied to a bare SQLite file that syncs at each
+// commit.
 func BenchmarkLines(b *testing.B) {
 	for _, nodes := range []int{1, 3} {
 		for _, writers := range []int{1, 50} {
@@ -64,16 +84,18 @@ func BenchmarkLines(b *testing.B) {
 }
 
 func benchLines(b *testing.B, nodes, writers int, follower bool) {
-	d := started(b, nodes, nil)
+	d := startDesk(b, nodes, nil)
 	id := d.leader()
 	prepare(b, func(r desk.Request) { d.do(id, r) })
 	if follower {
 		id = d.other(id)
 	}
+
 	c := d.nodes[id]
 	var next atomic.Int64
 	var wg sync.WaitGroup
 	b.ResetTimer()
+
 	for range writers {
 		wg.Go(func() {
 			for {
@@ -88,6 +110,7 @@ func benchLines(b *testing.B, nodes, writers int, follower bool) {
 			}
 		})
 	}
+
 	wg.Wait()
 	b.StopTimer()
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "lines/s")
@@ -100,11 +123,13 @@ func benchBare(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer s.Close()
+
 	wal, err := os.OpenFile(filepath.Join(s.Dir(), store.File+"-wal"), os.O_RDWR, 0)
 	if err != nil {
 		b.Fatal(err)
 	}
 	defer wal.Close()
+
 	do := func(r desk.Request) {
 		tx, err := s.Begin()
 		if err != nil {
@@ -116,10 +141,12 @@ func benchBare(b *testing.B) {
 		if err := tx.Commit(); err != nil {
 			b.Fatal(err)
 		}
+
 		if err := wal.Sync(); err != nil {
 			b.Fatal(err)
 		}
 	}
+
 	prepare(b, do)
 	b.ResetTimer()
 	for n := range b.N {
@@ -128,27 +155,31 @@ func benchBare(b *testing.B) {
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "lines/s")
 }
 
-// BenchmarkCommitTimeout measures what commitTimeout was chosen by: how long after the leader a follower has applied a
-// command, and the processor time that three idle nodes take.
+// BenchmarkCommitTimeout measures what commitTimeout was chosen by: how long after the leader a
+// follower has applied a command, and the processor time that three idle nodes take.
 func BenchmarkCommitTimeout(b *testing.B) {
 	for _, timeout := range []time.Duration{time.Millisecond, 2 * time.Millisecond, 5 * time.Millisecond, 10 * time.Millisecond} {
 		b.Run(timeout.String(), func(b *testing.B) {
-			d := started(b, 3, func(c *Config) { c.tune = func(r *raft.Config) { r.CommitTimeout = timeout } })
+			d := startDesk(b, 3, func(c *Config) { c.tune = func(r *raft.Config) { r.CommitTimeout = timeout } })
 			leader := d.nodes[d.leader()]
 			follower := d.nodes[d.other(d.leader())]
 			var late []time.Duration
+
 			for n := range int64(300) {
 				reply, err := leader.Do(context.Background(), setting(fmt.Sprint("s", n), "x"))
 				if err != nil {
 					b.Fatal(err)
 				}
+
 				began := time.Now()
 				if err := follower.WaitApplied(context.Background(), reply.Seq); err != nil {
 					b.Fatal(err)
 				}
+
 				late = append(late, time.Since(began))
 				time.Sleep(3 * time.Millisecond) // so that no next entry brings the news
 			}
+
 			slices.Sort(late)
 			const idle = 3 * time.Second
 			before := processorTime(b)

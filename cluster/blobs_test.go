@@ -31,8 +31,8 @@ func random(seed, size int64) io.Reader {
 
 func (d *testDesk) put(id string, seed, size int64) (ref blob.Ref) {
 	d.t.Helper()
-	d.until("a file on "+id, func() bool {
-		ctx, cancel := context.WithTimeout(context.Background(), patient)
+	d.waitUntil("a file on "+id, func() bool {
+		ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 		defer cancel()
 		var err error
 		ref, err = put(ctx, d.nodes[id], random(seed, size), size)
@@ -41,6 +41,7 @@ func (d *testDesk) put(id string, seed, size int64) (ref blob.Ref) {
 		}
 		return err == nil
 	})
+
 	return ref
 }
 
@@ -64,17 +65,20 @@ func (d *testDesk) have(h blob.Hash) (out []string) {
 			out = append(out, id)
 		}
 	}
+
 	return out
 }
 
 func (d *testDesk) get(id string, h blob.Hash) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), patient)
+	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
+
 	f, size, err := d.nodes[id].Files.Open(ctx, h.String())
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
+
 	data, err := io.ReadAll(f)
 	if err == nil && int64(len(data)) != size {
 		err = fmt.Errorf("%d bytes of %d", len(data), size)
@@ -93,7 +97,7 @@ func (d *testDesk) same(id string, ref blob.Ref) {
 
 func TestPutBlobIsOnAMajority(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	for i, id := range d.ids {
 		for _, size := range []int64{0, 1, 300_000} {
 			ref := d.put(id, int64(i), size)
@@ -105,13 +109,14 @@ func TestPutBlobIsOnAMajority(t *testing.T) {
 			}
 		}
 	}
+
 	ref := d.put("n0", 9, 1000)
-	d.until("the third node gets it too", func() bool { return len(d.have(ref.Hash)) == 3 && d.nodes["n2"].Files.Has(ref.Hash.String()) })
+	d.waitUntil("the third node gets it too", func() bool { return len(d.have(ref.Hash)) == 3 && d.nodes["n2"].Files.Has(ref.Hash.String()) })
 }
 
 func TestPutBlobAlone(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	ref := d.put("n0", 1, 300_000)
 	d.same("n0", ref)
 	c := d.nodes["n0"]
@@ -121,17 +126,19 @@ func TestPutBlobAlone(t *testing.T) {
 	if _, err := put(t.Context(), c, random(2, 5), 4); !consensus.HasCode(err, desk.Invalid) {
 		t.Errorf("larger than the limit: %v", err)
 	}
+
 	d.kill("n0")
 	if _, err := put(t.Context(), c, random(2, 5), 5); !consensus.HasCode(err, desk.Stopping) {
 		t.Errorf("after Close: %v", err)
 	}
+
 	d.open("n0")
 	d.same("n0", ref)
 }
 
 func TestFilesAreBlobs(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	var blobs desk.Blobs = d.nodes["n0"].Files
 	hash, size, err := blobs.Put(t.Context(), strings.NewReader("How many books can I borrow?"), 100)
 	if err != nil || size != 28 {
@@ -140,20 +147,23 @@ func TestFilesAreBlobs(t *testing.T) {
 	if !d.nodes["n0"].Files.Has(hash) {
 		t.Error("the node has no such file")
 	}
+
 	f, size, err := blobs.Open(t.Context(), hash)
 	if err != nil || size != 28 {
 		t.Fatalf("%d bytes, %v", size, err)
 	}
 	defer f.Close()
+
 	if at, err := f.(io.Seeker).Seek(-7, io.SeekEnd); err != nil || at != 21 {
 		t.Errorf("seek: %d, %v", at, err)
 	}
 	if got, err := io.ReadAll(f); err != nil || string(got) != "borrow?" {
-		t.Errorf("%q, %v", got, err)
+		t.Errorf("got %q, %v, want %q", got, err, "borrow?")
 	}
 	if hash, size, err := blobs.Put(t.Context(), strings.NewReader("12345"), 4); !consensus.HasCode(err, desk.Invalid) || hash != "" || size != 0 {
 		t.Errorf("larger than the limit: %q, %d, %v", hash, size, err)
 	}
+
 	for _, bad := range []string{"", "..", "../../../../../../../etc/passwd", strings.ToUpper(hash), hash + "/", "/" + hash[1:], hash[:63] + "\x00"} {
 		if f, _, err := blobs.Open(t.Context(), bad); !consensus.HasCode(err, desk.Invalid) || f != nil {
 			t.Errorf("open %q: %v, %v", bad, f, err)
@@ -166,25 +176,28 @@ func TestFilesAreBlobs(t *testing.T) {
 
 func TestPutBlobWithOneNodeDead(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	d.kill("n2")
 	var refs []blob.Ref
 	for i := range int64(5) {
 		refs = append(refs, d.put("n0", i, 100_000))
 	}
+
 	for _, ref := range refs {
 		if got := d.have(ref.Hash); len(got) != 2 {
 			t.Errorf("acknowledged and on %v", got)
 		}
 	}
+
 	if n := d.nodes["n0"].Files.Owed("n2"); n != 5 {
 		t.Errorf("n0 owes n2 %d files, want 5", n)
 	}
+
 	d.open("n2")
 	for _, ref := range refs {
-		d.until("it is brought to the node that is back", func() bool { return len(d.have(ref.Hash)) == 3 })
+		d.waitUntil("it is brought to the node that is back", func() bool { return len(d.have(ref.Hash)) == 3 })
 	}
-	d.until("nothing is owed any more", func() bool { return d.nodes["n0"].Files.Owed("n2") == 0 })
+	d.waitUntil("nothing is owed any more", func() bool { return d.nodes["n0"].Files.Owed("n2") == 0 })
 }
 
 // A node that takes connections and then says nothing doesn't delay what the other two can do.
@@ -193,9 +206,10 @@ func TestPutBlobWithOneNodeHung(t *testing.T) {
 	d := newDesk(t, 3, nil)
 	hung := d.listen["n2"]
 	defer hung.Close()
+
 	d.open("n0")
 	d.open("n1")
-	d.ready()
+	d.waitReady()
 	for i := range int64(12) {
 		ref := d.put("n0", i, 1000)
 		if n := d.nodes["n0"].Files.Owed("n2"); n != int(i)+1 {
@@ -207,24 +221,28 @@ func TestPutBlobWithOneNodeHung(t *testing.T) {
 
 func TestPutBlobWithTwoNodesDead(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	d.kill("n1")
 	d.kill("n2")
 	c := d.nodes["n0"]
 	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond) // it can only run out
 	defer cancel()
+
 	if ref, err := put(ctx, c, random(1, 1000), 1000); !consensus.HasCode(err, desk.NoQuorum) || ref != (blob.Ref{}) {
 		t.Errorf("got %v, %v", ref, err)
 	}
+
 	gone, cancel := context.WithCancel(t.Context())
 	cancel()
 	if _, err := put(gone, c, random(1, 1000), 1000); !errors.Is(err, context.Canceled) {
 		t.Errorf("a caller who has gone: %v", err)
 	}
-	d.until("nobody is owed what was not acknowledged", func() bool { return d.nodes["n0"].Files.Owed("n1")+d.nodes["n0"].Files.Owed("n2") == 0 })
+
+	d.waitUntil("nobody is owed what was not acknowledged", func() bool { return d.nodes["n0"].Files.Owed("n1")+d.nodes["n0"].Files.Owed("n2") == 0 })
 	if _, err := d.get("n0", blob.Hash{1}); !consensus.HasCode(err, desk.NoQuorum) {
 		t.Errorf("a file that the dead may have: %v", err)
 	}
+
 	d.open("n1")
 	ref := d.put("n0", 1, 1000) // the same content
 	if got := d.have(ref.Hash); len(got) != 2 {
@@ -235,19 +253,21 @@ func TestPutBlobWithTwoNodesDead(t *testing.T) {
 // A node that comes back while a file is put is counted.
 func TestPutBlobWaitsForAMajority(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	d.kill("n1")
 	d.kill("n2")
 	done := make(chan error, 1)
 	var ref blob.Ref
+
 	go func() {
-		ctx, cancel := context.WithTimeout(context.Background(), patient)
+		ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 		defer cancel()
 		var err error
 		ref, err = put(ctx, d.nodes["n0"], random(1, 1000), 1000)
 		done <- err
 	}()
-	d.until("it is under way", func() bool { return d.nodes["n0"].Files.Owed("n1") == 1 })
+
+	d.waitUntil("it is under way", func() bool { return d.nodes["n0"].Files.Owed("n1") == 1 })
 	d.open("n1")
 	if err := <-done; err != nil {
 		t.Fatal(err)
@@ -259,7 +279,7 @@ func TestPutBlobWaitsForAMajority(t *testing.T) {
 
 func TestOpenBlobPullsOnDemand(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	d.kill("n2")
 	ref := d.put("n0", 1, 300_000)
 	d.kill("n0") // with it goes what it owed
@@ -267,10 +287,12 @@ func TestOpenBlobPullsOnDemand(t *testing.T) {
 	if d.nodes["n2"].Files.Has(ref.Hash.String()) {
 		t.Fatal("it is there already")
 	}
+
 	var wg sync.WaitGroup
 	for range 20 { // all wait for the same pull
 		wg.Go(func() { d.same("n2", ref) })
 	}
+
 	wg.Wait()
 	if got := d.have(ref.Hash); len(got) != 3 {
 		t.Errorf("it is on %v", got)
@@ -278,8 +300,9 @@ func TestOpenBlobPullsOnDemand(t *testing.T) {
 	if _, err := d.get("n2", blob.Hash{1}); !consensus.HasCode(err, desk.NoQuorum) {
 		t.Errorf("a file that the dead node may have: %v", err)
 	}
+
 	d.open("n0")
-	d.until("a file that nobody has is known not to be", func() bool {
+	d.waitUntil("a file that nobody has is known not to be", func() bool {
 		_, err := d.get("n2", blob.Hash{1})
 		return consensus.HasCode(err, desk.NotFound)
 	})
@@ -293,7 +316,7 @@ func TestOpenBlobFromADamagedNode(t *testing.T) {
 		"cut short":    func(data []byte) []byte { return data[:1000] },
 	} {
 		t.Run(how, func(t *testing.T) {
-			d := started(t, 3, nil)
+			d := startDesk(t, 3, nil)
 			d.kill("n2")
 			ref := d.put("n0", 1, 300_000)
 			name := ref.Hash.String()
@@ -305,12 +328,14 @@ func TestOpenBlobFromADamagedNode(t *testing.T) {
 			if err := os.WriteFile(path, harm(data), 0o600); err != nil {
 				t.Fatal(err)
 			}
+
 			c := d.open("n2")
-			d.ready()
-			d.until("the others answer it", func() bool {
+			d.waitReady()
+			d.waitUntil("the others answer it", func() bool {
 				f, _, err := c.Files.Open(t.Context(), ref.Hash.String())
 				return err == nil && f.Close() == nil
 			})
+
 			k := c // whichever is asked first
 			for range 4 {
 				d.same("n2", ref)
@@ -322,11 +347,12 @@ func TestOpenBlobFromADamagedNode(t *testing.T) {
 	}
 }
 
-func TestScrubGetsDamagedFilesAnew(t *testing.T) {
+func TestScrubRefetchesDamagedFiles(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
-	ref, other := d.put("n0", 1, 300_000), d.put("n0", 2, 1000)
-	d.until("all have them", func() bool { return len(d.have(ref.Hash)) == 3 && len(d.have(other.Hash)) == 3 })
+	d := startDesk(t, 3, nil)
+	ref := d.put("n0", 1, 300_000)
+	other := d.put("n0", 2, 1000)
+	d.waitUntil("all have them", func() bool { return len(d.have(ref.Hash)) == 3 && len(d.have(other.Hash)) == 3 })
 	name := ref.Hash.String()
 	if err := os.Truncate(filepath.Join(d.dir, "n1", "blobs", name[:2], name[2:]), 299_999); err != nil {
 		t.Fatal(err)
@@ -334,6 +360,7 @@ func TestScrubGetsDamagedFilesAnew(t *testing.T) {
 	if err := d.nodes["n1"].Files.Scrub(t.Context(), 0); err != nil {
 		t.Fatal(err)
 	}
+
 	if got := d.have(ref.Hash); len(got) != 3 {
 		t.Errorf("after the scrub it is whole on %v", got)
 	}
@@ -342,21 +369,23 @@ func TestScrubGetsDamagedFilesAnew(t *testing.T) {
 // Files don't go through memory: 25 MB cost all three nodes together less than 8 MiB.
 func TestLargeFilesTakeLittleMemory(t *testing.T) {
 	const size = 25_000_000
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	d.put("n0", 1, 1000)
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	ref := d.put("n0", 2, size)
-	d.until("all have it", func() bool { return d.nodes["n0"].Files.Owed("n1")+d.nodes["n0"].Files.Owed("n2") == 0 })
+	d.waitUntil("all have it", func() bool { return d.nodes["n0"].Files.Owed("n1")+d.nodes["n0"].Files.Owed("n2") == 0 })
 	runtime.ReadMemStats(&after)
 	if n := after.TotalAlloc - before.TotalAlloc; n > 8<<20 {
 		t.Errorf("putting took %d KiB of memory in all", n>>10)
 	}
+
 	d.kill("n2")
 	s := d.disk("n2")
 	if err := errors.Join(s.Unpin(ref.Hash), s.Remove(ref.Hash)); err != nil {
 		t.Fatal(err)
 	}
+
 	c := d.open("n2")
 	<-c.Ready()
 	runtime.ReadMemStats(&before)
@@ -364,6 +393,7 @@ func TestLargeFilesTakeLittleMemory(t *testing.T) {
 	if err != nil || n != size {
 		t.Fatalf("%d bytes, %v", n, err)
 	}
+
 	f.Close()
 	runtime.ReadMemStats(&after)
 	if n := after.TotalAlloc - before.TotalAlloc; n > 8<<20 {
@@ -375,12 +405,13 @@ func TestLargeFilesTakeLittleMemory(t *testing.T) {
 }
 
 // A node that stops while files come and go lets all who wait go.
-func TestCloseWhileFilesMove(t *testing.T) {
+func TestCloseDuringFileTransfers(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	var wg sync.WaitGroup
 	c := d.nodes["n1"]
 	begun := make(chan struct{}, 100)
+
 	for i := range int64(20) {
 		wg.Go(func() {
 			begun <- struct{}{}
@@ -399,23 +430,27 @@ func TestCloseWhileFilesMove(t *testing.T) {
 			}
 		})
 	}
+
 	for range 20 {
 		<-begun
 	}
+
 	d.kill("n1")
 	wg.Wait()
 }
 
-// BenchmarkPutBlob is files of 1 MB, one after the other and eight at once, over desks of one and three nodes here.
+// BenchmarkPutBlob is files of 1 MB, one after the other and eight at once, over desks of one and
+// three nodes here.
 func BenchmarkPutBlob(b *testing.B) {
 	for _, nodes := range []int{1, 3} {
 		for _, writers := range []int64{1, 8} {
 			b.Run(fmt.Sprintf("nodes=%d/writers=%d", nodes, writers), func(b *testing.B) {
-				d := started(b, nodes, nil)
+				d := startDesk(b, nodes, nil)
 				c := d.nodes[d.leader()]
 				b.SetBytes(1_000_000)
 				b.ResetTimer()
 				var wg sync.WaitGroup
+
 				for w := range writers {
 					wg.Go(func() {
 						var key [32]byte
@@ -429,6 +464,7 @@ func BenchmarkPutBlob(b *testing.B) {
 						}
 					})
 				}
+
 				wg.Wait()
 			})
 		}

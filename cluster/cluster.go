@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package cluster is one replicated desk as its front ends see it: a desk.Store.
+// Package cluster implements desk.Store as a replicated state machine.
 //
-// It opens the data on this node's disk and connects the packages below: consensus has the log of commands and the records, files
-// has the desk's files, and membership the nodes. This package adds what concerns more than one of them: backup and restore,
-// erasure, and checking a node.
-//
-// DESIGN.md says how, and why not otherwise.
+// It opens a node's data directory and wires up the subpackages: consensus (Raft log and records),
+// files (file replication) and membership. It also implements the operations that span them:
+// backup, restore, erasure and verification. See DESIGN.md.
 package cluster
 
 import (
@@ -31,53 +29,62 @@ import (
 
 // Cluster is this node's part of a desk. It implements desk.Store.
 type Cluster struct {
-	desk.Store // it is Consensus
+	desk.Store // same value as Consensus
 
 	cfg  Config
 	log  *slog.Logger
 	life *lifetime.Lifetime
 
-	// The data on the disk.
+	// On-disk state.
 	store *store.Store
 	blobs *blob.Store
 	wal   *raftlog.Log
 
-	Consensus *consensus.Node     // the order of commands, and the records that they have made
-	Files     *files.Files        // of the desk; a desk.Blobs
-	Members   *membership.Members // the nodes
-	port      *peer.Port          // nil on a desk of one that can't grow
+	Consensus *consensus.Node // Raft log and state machine
+	Files     *files.Files    // implements desk.Blobs
+	Members   *membership.Members
+	port      *peer.Port // nil if Config.Listener is nil
 
 	erased   lifetime.Flag // something was erased from the records
-	leftOver lifetime.Flag // the log may contain what the records don't: something expired, or a command was refused
+	staleLog lifetime.Flag // the log may hold expired data or a rejected command
 	erasing  lifetime.Flag // an erasure has begun
 
-	closed chan struct{} // Close is done
-	once   sync.Once     // of Close
-	endErr error
+	closed    chan struct{} // closed when Close has finished
+	closeOnce sync.Once
+	closeErr  error
 }
 
-// Open opens the node's data, or creates a new desk if there is none, and starts the node. Errors are sentences that say what to
-// do. The caller must call Run or Close.
+// Open opens the data directory, creating a new desk if it is empty, and starts the node. Its
+// errors are worded for administrators. The caller must call Run or Close.
 func Open(cfg Config) (_ *Cluster, err error) {
 	if err := cfg.check(); err != nil {
 		return nil, err
 	}
+
 	c := &Cluster{
-		cfg: cfg, log: cfg.Log, life: lifetime.New(cfg.Log),
-		erased: lifetime.NewFlag(), leftOver: lifetime.NewFlag(), erasing: lifetime.NewFlag(), closed: make(chan struct{}),
+		cfg:      cfg,
+		log:      cfg.Log,
+		life:     lifetime.New(cfg.Log),
+		erased:   lifetime.NewFlag(),
+		staleLog: lifetime.NewFlag(),
+		erasing:  lifetime.NewFlag(),
+		closed:   make(chan struct{}),
 	}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, c.release())
 		}
 	}()
+
 	if err := c.openDisk(); err != nil {
 		return nil, err
 	}
-	level, err := c.toldLevel()
+
+	level, err := c.advertisedLevel()
 	if err != nil {
 		return nil, err
 	}
+
 	c.Consensus = consensus.New(cfg.consensus(), c.life, c.store, c.wal, host{c})
 	c.Store = c.Consensus
 	c.Files = files.New(cfg.ID, cfg.Log, c.life, c.Consensus, c.blobs)
@@ -85,49 +92,55 @@ func Open(cfg Config) (_ *Cluster, err error) {
 	if err := c.Consensus.Prepare(); err != nil {
 		return nil, err
 	}
-	if err := c.connect(); err != nil {
+	if err := c.openPeerPort(); err != nil {
 		return nil, err
 	}
+
 	if err := c.Consensus.Start(); err != nil {
 		return nil, err
 	}
+
 	c.Consensus.Run()
 	c.Members.Run(cfg.Learning)
 	c.Files.Run(c.Members.Ready())
 	c.life.Go(c.purgeErased)
-	c.leftOver.Set() // the last time it ran may have ended before that
-	c.life.Go(c.purgeLeftOver)
+	c.staleLog.Set() // the previous process may have exited with a purge pending
+	c.life.Go(c.purgeStaleLog)
 	return c, nil
 }
 
-// toldLevel returns the feature level that this node reports to the others.
-func (c *Cluster) toldLevel() (level uint64, err error) {
+// advertisedLevel returns the feature level that this node reports to the others.
+func (c *Cluster) advertisedLevel() (level uint64, err error) {
 	if !c.cfg.Hold {
-		return c.cfg.level(), nil
+		return c.cfg.maxLevel(), nil
 	}
+
 	err = c.store.View(context.Background(), func(src desk.Source) error {
 		level = desk.FeatureLevel(src)
 		return nil
 	})
-	if level == 0 { // a desk that is only being made
-		level = c.cfg.level()
+
+	if level == 0 { // a new desk
+		level = c.cfg.maxLevel()
 	}
 	return level, err
 }
 
 // openDisk opens the database, the files and the log.
 func (c *Cluster) openDisk() (err error) {
-	if err := c.tidy(); err != nil {
+	if err := c.cleanTempFiles(); err != nil {
 		return err
 	}
-	if c.store, err = store.Open(c.cfg.Dir); err != nil {
+	c.store, err = store.Open(c.cfg.Dir)
+	if err != nil {
 		return err
 	}
 	return errors.Join(c.openBlobs(), c.openLog())
 }
 
 func (c *Cluster) openBlobs() (err error) {
-	if c.blobs, err = blob.Open(filepath.Join(c.cfg.Dir, filesDir)); err != nil {
+	c.blobs, err = blob.Open(filepath.Join(c.cfg.Dir, filesDir))
+	if err != nil {
 		return err
 	}
 	c.blobs.SetReserve(c.cfg.Reserve)
@@ -136,7 +149,7 @@ func (c *Cluster) openBlobs() (err error) {
 
 func (c *Cluster) openLog() (err error) {
 	c.wal, err = raftlog.Open(raftlog.Options{
-		Dir: c.cfg.Dir, Key: c.cfg.Key, Older: c.cfg.Older, Log: c.cfg.Log, Files: c.cfg.files, Segment: c.cfg.segment,
+		Dir: c.cfg.Dir, Key: c.cfg.Key, Older: c.cfg.Older, Log: c.cfg.Log, Files: c.cfg.logFS, Segment: c.cfg.segment,
 	}, c.life.Fail)
 	if err != nil {
 		return err
@@ -144,32 +157,45 @@ func (c *Cluster) openLog() (err error) {
 	return c.wal.WarnTorn(c.log)
 }
 
-// connect opens the port to the other nodes, if this node has one.
-func (c *Cluster) connect() error {
+// openPeerPort starts serving other nodes, if a listener is configured.
+func (c *Cluster) openPeerPort() error {
 	if c.cfg.Listener == nil {
 		return nil
 	}
+
 	peers, err := c.Members.Peers()
 	if err != nil {
 		return err
 	}
+
 	c.port = peer.Open(peer.Config{
-		ID: c.cfg.ID, Listener: c.cfg.Listener, Peers: peers, Identity: c.cfg.Identity, Log: c.log,
-		Forwarded: c.Consensus.Forwarded, Hinted: c.hinted, Asked: c.cfg.Asked, Blobs: c.blobs, Removed: c.Members.Removed, Joining: c.cfg.Joining, Key: c.cfg.DeskKey,
+		ID:        c.cfg.ID,
+		Listener:  c.cfg.Listener,
+		Peers:     peers,
+		Identity:  c.cfg.Identity,
+		Log:       c.log,
+		Forwarded: c.Consensus.Forwarded,
+		Hinted:    c.handleHint,
+		Asked:     c.cfg.Asked,
+		Blobs:     c.blobs,
+		Removed:   c.Members.Removed,
+		Joining:   c.cfg.Joining,
+		Key:       c.cfg.DeskKey,
 	})
+
 	c.Consensus.Connect(c.port)
 	c.Files.Connect(c.port)
 	return c.Members.Connect(c.port, peers)
 }
 
-// hinted handles a hint from another node.
-func (c *Cluster) hinted(from string, h wire.Hint) {
+// handleHint handles a hint from another node.
+func (c *Cluster) handleHint(from string, h wire.Hint) {
 	if !c.Members.HandleHint(from, h) && !c.Consensus.HandleHint(from, h) {
 		c.cfg.Hinted(from, h)
 	}
 }
 
-// host is what the log of commands needs from the files and the members.
+// host implements consensus.Host.
 type host struct{ c *Cluster }
 
 func (h host) Secure(ctx context.Context, hashes []string) error {
@@ -189,33 +215,36 @@ func (h host) Applied(e desk.Event) {
 	case desk.LevelRaised:
 		h.c.Files.RecordsChanged()
 	case desk.LineRedacted, desk.ErasureDone:
-		if e.Value != desk.Corrected { // a slip of the pen may stay in the log for its time
+		if e.Value != desk.Corrected { // a corrected typo does not justify a purge
 			h.c.erased.Set()
 		}
 	case desk.ChatMasked, desk.TicketChanged, desk.ConversationImported, desk.ConversationGone:
-		if e.Value == "masked" || e.Value == "purged" || e.Kind == desk.ConversationImported || e.Kind == desk.ConversationGone {
-			h.c.leftOver.Set()
+		expired := e.Value == "masked" || e.Value == "purged"
+		if expired || e.Kind == desk.ConversationImported || e.Kind == desk.ConversationGone {
+			h.c.staleLog.Set()
 		}
 	case desk.ErasureBegun:
 		h.c.erasing.Set()
 	}
 }
 
-func (h host) Refused() { h.c.leftOver.Set() }
+func (h host) Refused() { h.c.staleLog.Set() }
 
 func (h host) Replaced() {
 	h.c.Members.Replaced()
-	h.c.erased.Set() // a copy comes without the events that Applied looks for
+	h.c.erased.Set() // a snapshot delivers no events, so assume an erasure
 	h.c.Files.RecordsChanged()
 }
 
-// Ready is closed when this node takes part: the desk has a leader and knows that this node is up. Front ends start then.
+// Ready returns a channel that is closed once the cluster has a leader and has recorded this node
+// as up. Front ends wait for it before they start.
 func (c *Cluster) Ready() <-chan struct{} { return c.Members.Ready() }
 
-// stopTime limits how long a failed node may take to stop, because a hanging disk would block it for ever.
-const stopTime = 5 * time.Second
+// failedStopTimeout bounds the shutdown of a failed node, which a hung disk could block forever.
+const failedStopTimeout = 5 * time.Second
 
-// Run waits until ctx ends or the node can't continue, and closes it. The error is a sentence.
+// Run blocks until ctx is done or the node fails, and then closes the node. It returns the failure,
+// worded for administrators.
 func (c *Cluster) Run(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
@@ -225,26 +254,28 @@ func (c *Cluster) Run(ctx context.Context) error {
 		}
 	case <-c.life.Failed():
 	case <-c.closed:
-		return c.endErr
+		return c.closeErr
 	}
+
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		c.silence()
+		c.isolate()
 		if err := c.Close(); err != nil {
 			c.log.Debug("close after a failure", "err", err)
 		}
 	}()
+
 	select {
 	case <-done:
-	case <-time.After(stopTime):
+	case <-time.After(failedStopTimeout):
 	}
 	return c.life.Err()
 }
 
-// silence ends all traffic with the other nodes. A leader whose disk hangs can't be shut down and keeps sending heartbeats, so the
-// others would wait for it for ever.
-func (c *Cluster) silence() {
+// isolate stops all peer traffic. A leader with a hung disk cannot shut Raft down and would keep
+// sending heartbeats, preventing an election.
+func (c *Cluster) isolate() {
 	if c.port == nil {
 		return
 	}
@@ -256,11 +287,11 @@ func (c *Cluster) silence() {
 
 // Close stops the node and closes its data. It can be called at any time, and more than once.
 func (c *Cluster) Close() error {
-	c.once.Do(func() {
-		c.endErr = c.release()
+	c.closeOnce.Do(func() {
+		c.closeErr = c.release()
 		close(c.closed)
 	})
-	return c.endErr
+	return c.closeErr
 }
 
 // release closes whatever Open has opened so far.
@@ -269,18 +300,22 @@ func (c *Cluster) release() error {
 	if c.Files != nil {
 		c.Files.Stop()
 	}
+
 	var errs []error
 	if c.Consensus != nil {
 		errs = append(errs, c.Consensus.Shutdown())
 	}
+
 	if c.port != nil {
 		errs = append(errs, c.port.Close())
 	} else if c.cfg.Listener != nil {
 		_ = c.cfg.Listener.Close()
 	}
+
 	if c.Consensus != nil {
 		errs = append(errs, c.Consensus.Disconnect())
 	}
+
 	c.life.Wait()
 	ran := c.Consensus != nil && c.Consensus.Close()
 	if c.wal != nil {
@@ -289,6 +324,7 @@ func (c *Cluster) release() error {
 	if c.store != nil {
 		errs = append(errs, c.store.Close())
 	}
+
 	return errors.Join(errs...)
 }
 
@@ -302,11 +338,12 @@ func (c *Cluster) Lead(ctx context.Context, f func(ctx context.Context, term des
 // Deprecated: Caches are bounded and are no longer dropped.
 func (c *Cluster) ReleaseMemory() error { return nil }
 
-// Hint sends a message to all other nodes, which may not arrive. It never blocks.
+// Hint broadcasts an ephemeral message to the other nodes. Delivery is best effort, and it never
+// blocks.
 func (c *Cluster) Hint(h wire.Hint) error { return c.Consensus.Hint(h) }
 
-// Ask sends a query from a session on this node to a session on another node. It returns at once; the returned function waits for
-// the answer. Queries don't enter the log and aren't retried.
+// Ask relays an XMPP IQ request to a session on another node without blocking. The returned
+// function waits for the response. Requests bypass the Raft log and are not retried.
 func (c *Cluster) Ask(node string, s wire.Stanza) peer.Waiter {
 	if c.port == nil {
 		return func(context.Context) ([]byte, error) { return nil, peer.ErrUnsent }

@@ -21,7 +21,7 @@ import (
 
 func TestOneNode(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	reply := d.do("n0", setting("desk.name", "Library"))
 	if reply.Seq == 0 || reply.Again {
 		t.Errorf("reply %+v", reply)
@@ -29,6 +29,7 @@ func TestOneNode(t *testing.T) {
 	if err := d.nodes["n0"].WaitApplied(context.Background(), reply.Seq); err != nil {
 		t.Fatal(err)
 	}
+
 	var name string
 	err := d.nodes["n0"].View(context.Background(), admin(), func(r desk.Reader) error {
 		name = r.Setting(desk.NameSetting)
@@ -37,18 +38,21 @@ func TestOneNode(t *testing.T) {
 	if err != nil || name != "Library" {
 		t.Errorf("the setting is %q, %v", name, err)
 	}
+
 	again := d.do("n0", setting("desk.name", "Library"))
 	if !again.Again || again.Seq != reply.Seq {
 		t.Errorf("a repeat was answered with %+v", again)
 	}
+
 	_, err = d.nodes["n0"].Do(context.Background(), setting("desk.name", "Other"))
 	if !consensus.HasCode(err, desk.Conflict) {
 		t.Errorf("the same key with another command: %v", err)
 	}
+
 	before := d.status("n0")
 	d.kill("n0")
 	d.open("n0")
-	d.ready()
+	d.waitReady()
 	after := d.status("n0")
 	if after.Seq <= before.Seq || after.Epoch != before.Epoch || !after.Ready {
 		t.Errorf("before the restart %+v, after it %+v", before, after)
@@ -60,20 +64,22 @@ func TestOneNode(t *testing.T) {
 
 func TestRefusedCommands(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	for what, r := range map[string]desk.Request{
 		"none":      {Actor: admin()},
 		"too large": {Actor: admin(), Command: &desk.SetSetting{Setting: desk.Setting{Name: "x", Value: strings.Repeat("x", desk.MaxCommand)}}},
 	} {
 		if _, err := d.nodes["n0"].Do(context.Background(), r); !consensus.HasCode(err, desk.Invalid) {
-			t.Errorf("%s: %v", what, err)
+			t.Errorf("%s: got %v, want Invalid", what, err)
 		}
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	if _, err := d.nodes["n0"].Do(ctx, setting("a", "b")); !errors.Is(err, context.Canceled) {
 		t.Errorf("with a context that has ended: %v", err)
 	}
+
 	c := d.nodes["n0"]
 	d.kill("n0")
 	if _, err := c.Do(context.Background(), setting("a", "b")); !consensus.HasCode(err, desk.Stopping) {
@@ -86,29 +92,33 @@ func TestRefusedCommands(t *testing.T) {
 
 func TestThreeNodesForward(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	for i, env := range desktest.LibraryLog() {
 		d.do(d.ids[i%3], env.Request)
 	}
+
 	var wg sync.WaitGroup
 	for i := range 90 {
 		wg.Go(func() { d.do(d.ids[i%3], setting(fmt.Sprint("s", i), "x")) })
 	}
+
 	wg.Wait()
-	d.agree()
+	d.waitConverged()
 	for _, id := range d.ids {
-		got := d.changes(id)
+		got := d.countSettingChanges(id)
 		for i := range 90 {
 			if n := got[fmt.Sprint("s", i)]; n != 1 {
 				t.Errorf("%s: s%d was set %d times", id, i, n)
 			}
 		}
 	}
+
 	follower := d.other(d.leader())
 	reply := d.do(follower, setting("own", "write"))
 	if err := d.nodes[follower].WaitApplied(context.Background(), reply.Seq); err != nil {
 		t.Fatal(err)
 	}
+
 	err := d.nodes[follower].View(context.Background(), admin(), func(r desk.Reader) error {
 		v := r.Setting("own")
 		if v != "write" {
@@ -121,20 +131,23 @@ func TestThreeNodesForward(t *testing.T) {
 	}
 }
 
-// Keyed commands are retried through the death of leaders and applied exactly once each; a node that was away catches up.
+// Keyed commands are retried through the death of leaders and applied exactly once each; a node
+// that was away catches up.
 func TestKillLeadersUnderLoad(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	const writers = 12
 	rounds := 3
 	if testing.Short() {
 		rounds = 1
 	}
+
 	stop := make(chan struct{})
 	acked := make([][]string, writers)
 	var mu sync.Mutex // held by writers who read d.nodes, and by us when we change it
 	var count atomic.Int64
 	var wg sync.WaitGroup
+
 	for w := range writers {
 		wg.Go(func() {
 			for n := 0; ; n++ {
@@ -143,6 +156,7 @@ func TestKillLeadersUnderLoad(t *testing.T) {
 					return
 				default:
 				}
+
 				name := fmt.Sprintf("w%d-%d", w, n)
 				for try := w; ; try++ { // a client goes on at another node with the same id
 					mu.Lock()
@@ -151,27 +165,31 @@ func TestKillLeadersUnderLoad(t *testing.T) {
 					if c == nil {
 						continue
 					}
-					ctx, cancel := context.WithTimeout(context.Background(), patient)
+
+					ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 					_, err := c.Do(ctx, setting(name, "x"))
 					cancel()
 					if err == nil {
 						break
 					}
 					if !consensus.HasCode(err, desk.Stopping) && !consensus.HasCode(err, desk.NoQuorum) {
-						t.Errorf("%s: %v", name, err)
+						t.Errorf("%s: got %v, want Stopping or NoQuorum", name, err)
 						return
 					}
 				}
+
 				acked[w] = append(acked[w], name)
 				count.Add(1)
 			}
 		})
 	}
+
 	more := func(n int64) {
 		t.Helper()
 		target := count.Load() + n
-		d.until("commands are acknowledged", func() bool { return count.Load() >= target })
+		d.waitUntil("commands are acknowledged", func() bool { return count.Load() >= target })
 	}
+
 	for range rounds {
 		more(300)
 		victim := d.leader()
@@ -182,6 +200,7 @@ func TestKillLeadersUnderLoad(t *testing.T) {
 		if err := c.Close(); err != nil {
 			t.Error(err)
 		}
+
 		began := time.Now()
 		more(1)
 		t.Logf("%s killed, the next command was acknowledged after %s", victim, time.Since(began).Round(time.Millisecond))
@@ -190,17 +209,20 @@ func TestKillLeadersUnderLoad(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		mu.Lock()
 		d.nodes[victim] = again
 		mu.Unlock()
 	}
+
 	more(300)
 	close(stop)
 	wg.Wait()
-	d.agree()
+	d.waitConverged()
 	total := 0
+
 	for _, id := range d.ids {
-		got := d.changes(id)
+		got := d.countSettingChanges(id)
 		total = 0
 		for _, names := range acked {
 			for _, name := range names {
@@ -210,39 +232,47 @@ func TestKillLeadersUnderLoad(t *testing.T) {
 				}
 			}
 		}
+
 		for name, n := range got {
 			if n != 1 {
 				t.Errorf("%s: %s was set %d times", id, name, n)
 			}
 		}
 	}
+
 	t.Logf("%d commands acknowledged through %d kills", total, rounds)
 }
 
-// A node that was away for longer than the log reaches back gets a copy of the database, while others write.
-func TestLaggingNodeGetsACopy(t *testing.T) {
+// A node that was away for longer than the log reaches back gets a copy of the database, while
+// others write.
+func TestLaggingNodeInstallsSnapshot(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, func(c *Config) {
+	d := startDesk(t, 3, func(c *Config) {
 		c.segment = 8 << 10 // entries cut off can be read as long as their file is there
 		c.tune = func(r *raft.Config) {
-			r.TrailingLogs, r.SnapshotThreshold, r.SnapshotInterval = 10, 20, 20*time.Millisecond
+			r.TrailingLogs = 10
+			r.SnapshotThreshold = 20
+			r.SnapshotInterval = 20 * time.Millisecond
 		}
 	})
+
 	leader := d.leader()
 	lagging := d.other(leader)
 	d.do(leader, setting("before", "x"))
-	d.agree()
+	d.waitConverged()
 	d.kill(lagging)
 	at := d.nodes[leader].store.Applied().Index
 	for i := range 200 {
 		d.do(leader, setting(fmt.Sprint("s", i), "x"))
 	}
-	d.until("the log no longer reaches back", func() bool {
+
+	d.waitUntil("the log no longer reaches back", func() bool {
 		for id, c := range d.nodes {
 			first, err := c.wal.FirstIndex()
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			if first <= at+1 {
 				if id == d.leader() {
 					d.do(id, setting(fmt.Sprint("more", first, time.Now().UnixNano()), "x"))
@@ -252,6 +282,7 @@ func TestLaggingNodeGetsACopy(t *testing.T) {
 		}
 		return true
 	})
+
 	stop := make(chan struct{})
 	var wg sync.WaitGroup
 	for w := range 4 {
@@ -259,6 +290,7 @@ func TestLaggingNodeGetsACopy(t *testing.T) {
 		if writer == nil {
 			writer = d.nodes[leader]
 		}
+
 		wg.Go(func() {
 			for n := 0; ; n++ {
 				select {
@@ -273,21 +305,24 @@ func TestLaggingNodeGetsACopy(t *testing.T) {
 			}
 		})
 	}
-	d.until("a copy was made in vain, and kept", func() bool {
+
+	d.waitUntil("a copy was made in vain, and kept", func() bool {
 		c := d.nodes[d.leader()]
 		return c.Consensus.Snapshots().HasCopy()
 	})
+
 	c := d.open(lagging)
-	d.ready()
-	d.until("it has a copy", func() bool { return c.Consensus.Copies() > 0 })
+	d.waitReady()
+	d.waitUntil("it has a copy", func() bool { return c.Consensus.Copies() > 0 })
 	close(stop)
 	wg.Wait()
-	d.agree()
-	want := d.changes(leader)
-	got := d.changes(lagging)
+	d.waitConverged()
+	want := d.countSettingChanges(leader)
+	got := d.countSettingChanges(lagging)
 	if len(got) != len(want) {
 		t.Errorf("%d settings, want %d", len(got), len(want))
 	}
+
 	// What it has it keeps through a restart, without another copy.
 	before := d.status(lagging)
 	d.kill(lagging)
@@ -295,31 +330,35 @@ func TestLaggingNodeGetsACopy(t *testing.T) {
 	if got := d.nodes[lagging].store.Applied().Index; got < before.Applied {
 		t.Errorf("after a restart its database ends at %d, before %d", got, before.Applied)
 	}
-	d.ready()
-	d.agree()
+
+	d.waitReady()
+	d.waitConverged()
 }
 
 // A follower of events that goes on at another node sees each event once and in order.
-func TestFollowGoesOnElsewhere(t *testing.T) {
+func TestFollowResumesOnAnotherNode(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	const total = 60
 	var wg sync.WaitGroup
+
 	wg.Go(func() {
 		for i := range total {
 			d.do("n0", setting(fmt.Sprint("s", i), "x"))
 		}
 	})
+
 	var seen []string
 	var at desk.Cursor
 	var last uint64
 	for hop := 0; len(seen) < total; hop++ {
-		ctx, cancel := context.WithTimeout(context.Background(), patient)
+		ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 		c := d.nodes[d.ids[hop%3]]
 		for b, err := range c.Follow(ctx, c.Consensus.Self(), desk.TopicAll(), at) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			at = b.Cursor
 			for _, e := range b.Events {
 				if e.Seq <= last {
@@ -330,22 +369,27 @@ func TestFollowGoesOnElsewhere(t *testing.T) {
 					seen = append(seen, e.Value)
 				}
 			}
+
 			if len(b.Events) > 0 {
 				break
 			}
 		}
+
 		cancel()
 	}
+
 	wg.Wait()
 	for i, name := range seen {
 		if name != fmt.Sprint("s", i) {
 			t.Fatalf("event %d is of %s", i, name)
 		}
 	}
+
 	_, err := first(d.nodes["n1"], desk.Cursor{Epoch: 99, Seq: 1})
 	if !consensus.HasCode(err, desk.TooOld) {
 		t.Errorf("a cursor of another epoch: %v", err)
 	}
+
 	b, err := first(d.nodes["n1"], at)
 	if err != nil || b.Cursor.Seq < at.Seq {
 		t.Errorf("the first batch of a follower who has everything: %+v, %v", b, err)
@@ -354,7 +398,7 @@ func TestFollowGoesOnElsewhere(t *testing.T) {
 
 // first takes one batch.
 func first(c *Cluster, at desk.Cursor) (desk.Batch, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), patient)
+	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
 	for b, err := range c.Follow(ctx, c.Consensus.Self(), desk.TopicAll(), at) {
 		return b, err
@@ -364,16 +408,18 @@ func first(c *Cluster, at desk.Cursor) (desk.Batch, error) {
 
 func TestNoQuorum(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	d.do("n0", setting("a", "x"))
-	d.agree()
+	d.waitConverged()
 	d.kill("n1")
 	d.kill("n2")
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second) // it can only run out
 	defer cancel()
+
 	if _, err := d.nodes["n0"].Do(ctx, setting("b", "x")); !consensus.HasCode(err, desk.NoQuorum) {
 		t.Errorf("alone of three: %v", err)
 	}
+
 	if err := d.nodes["n0"].View(context.Background(), admin(), func(r desk.Reader) error {
 		v := r.Setting("a")
 		if v != "x" {
@@ -383,9 +429,10 @@ func TestNoQuorum(t *testing.T) {
 	}); err != nil {
 		t.Error(err)
 	}
+
 	d.open("n1")
 	d.do("n0", setting("b", "x"))
-	if n := d.changes("n0")["b"]; n != 1 {
+	if n := d.countSettingChanges("n0")["b"]; n != 1 {
 		t.Errorf("b was set %d times", n)
 	}
 }

@@ -16,20 +16,26 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// The leader dies with an erasure hardly begun. The others go on with it and have nothing of the person on their disks soon
-// after; the one that was away has nothing either when it is ready.
+// The leader dies with an erasure hardly begun. The others go on with it and have nothing of the
+// person on their disks soon after; the one that was away has nothing either when it is ready.
 func TestErasedWhileANodeIsAway(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	gone := d.leader()
 	d.do(gone, reference())
 	const word = "xylophonist"
+
 	for i := range 30 {
 		d.do(gone, desk.Request{Actor: desk.PatronActor(fmt.Sprintf("%064d", i)), Command: &desk.AskQuestion{
-			ID: "1", Department: "reference", Question: "I am a " + word, Name: "Ada " + word, Email: word + "@example.org",
+			ID:         "1",
+			Department: "reference",
+			Question:   "I am a " + word,
+			Name:       "Ada " + word,
+			Email:      word + "@example.org",
 		}})
 	}
-	d.agree()
+
+	d.waitConverged()
 	d.do(gone, desk.Request{Actor: admin(), Command: &desk.Erase{Person: desk.Person{Email: word + "@example.org"}}})
 	d.kill(gone)
 	holds := func(id string) []string {
@@ -39,24 +45,28 @@ func TestErasedWhileANodeIsAway(t *testing.T) {
 		}
 		return places
 	}
+
 	var here string
 	for _, id := range d.ids {
 		if id != gone {
 			here = id
-			d.until("the word is gone from "+id, func() bool { return len(holds(id)) == 0 })
+			d.waitUntil("the word is gone from "+id, func() bool { return len(holds(id)) == 0 })
 		}
 	}
-	d.until("two have confirmed", func() bool { return d.confirmed(here) == 2 })
+
+	d.waitUntil("two have confirmed", func() bool { return d.confirmed(here) == 2 })
 	select {
 	case <-d.open(gone).Ready():
-	case <-time.After(patient):
+	case <-time.After(stepTimeout):
 		t.Fatalf("%s is not ready", gone)
 	}
+
 	if places := holds(gone); len(places) > 0 {
 		t.Errorf("%s serves and has the word in %s", gone, strings.Join(places, ", "))
 	}
-	d.until("all have confirmed", func() bool { return d.confirmed(here) == 3 })
-	d.agree()
+
+	d.waitUntil("all have confirmed", func() bool { return d.confirmed(here) == 3 })
+	d.waitConverged()
 	d.proved(d.leader())
 }
 
@@ -68,6 +78,7 @@ func (d *testDesk) confirmed(id string) (n int) {
 		if err != nil {
 			return err
 		}
+
 		for _, node := range e.Nodes {
 			if node.At != 0 {
 				n++
@@ -78,28 +89,33 @@ func (d *testDesk) confirmed(id string) (n int) {
 	if err != nil {
 		d.t.Fatal(err)
 	}
+
 	return n
 }
 
-// An erasure isn't confirmed while a copy of the records lies on the disk that was made before. Another erasure goes first.
+// An erasure isn't confirmed while a copy of the records lies on the disk that was made before.
+// Another erasure goes first.
 func TestErasureWaitsForCopies(t *testing.T) {
 	dir := t.TempDir()
 	place := func(name string) string { return filepath.Join(dir, SavingDir, name) }
 	synctest.Test(t, func(t *testing.T) {
-		if gone, err := waitCarried(t.Context(), dir, nil); !gone || err != nil {
+		if gone, err := waitTempFilesGone(t.Context(), dir, nil); !gone || err != nil {
 			t.Fatalf("without any: %v, %v", gone, err)
 		}
 		if err := os.MkdirAll(place("before"), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		more, over := lifetime.NewFlag(), make(chan bool, 1)
+
+		more := lifetime.NewFlag()
+		over := make(chan bool, 1)
 		wait := func() {
-			gone, err := waitCarried(t.Context(), dir, more)
+			gone, err := waitTempFilesGone(t.Context(), dir, more)
 			if err != nil {
 				t.Error(err)
 			}
 			over <- gone
 		}
+
 		go wait()
 		time.Sleep(time.Hour)
 		select {
@@ -107,13 +123,15 @@ func TestErasureWaitsForCopies(t *testing.T) {
 			t.Fatal("it doesn't wait")
 		default:
 		}
+
 		more.Set()
 		if <-over {
 			t.Error("another erasure doesn't wake it")
 		}
+
 		<-more
 		go wait()
-		time.Sleep(copiesAgain / 2)
+		time.Sleep(tempFilePollInterval / 2)
 		if err := errors.Join(os.Mkdir(place("after"), 0o700), os.Remove(place("before"))); err != nil {
 			t.Fatal(err)
 		}

@@ -68,7 +68,7 @@ func (d *testDesk) refusal(want string) {
 // After a power cut the database may be older than the log; what is missing is applied again, once.
 func TestOlderDatabaseCatchesUp(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	dir := filepath.Join(d.dir, "n0")
 	d.do("n0", setting("a", "x"))
 	d.kill("n0")
@@ -77,12 +77,13 @@ func TestOlderDatabaseCatchesUp(t *testing.T) {
 	for i := range 20 {
 		d.do("n0", setting(fmt.Sprint("s", i), "x"))
 	}
+
 	want := d.status("n0")
 	d.kill("n0")
 	replace(t, filepath.Join(dir, store.File), filepath.Join(old, store.File))
 	d.open("n0")
-	d.ready()
-	got := d.changes("n0")
+	d.waitReady()
+	got := d.countSettingChanges("n0")
 	if got["a"] != 1 || got["s19"] != 1 || len(got) != 21 {
 		t.Errorf("the settings are %v", got)
 	}
@@ -93,7 +94,9 @@ func TestOlderDatabaseCatchesUp(t *testing.T) {
 
 func quick(c *Config) {
 	c.tune = func(r *raft.Config) {
-		r.TrailingLogs, r.SnapshotThreshold, r.SnapshotInterval = 10, 10, 10*time.Millisecond
+		r.TrailingLogs = 10
+		r.SnapshotThreshold = 10
+		r.SnapshotInterval = 10 * time.Millisecond
 	}
 }
 
@@ -105,7 +108,7 @@ func TestRefusedData(t *testing.T) {
 		d = newDesk(t, 1, quick)
 		dir = filepath.Join(d.dir, "n0")
 		d.open("n0")
-		d.ready()
+		d.waitReady()
 		d.do("n0", setting("a", "x"))
 		d.kill("n0")
 		old = copyTree(t, dir)
@@ -113,13 +116,16 @@ func TestRefusedData(t *testing.T) {
 		for i := range 30 {
 			d.do("n0", setting(fmt.Sprint("s", i), "needle"))
 		}
-		d.until("there is a marker", func() bool {
+
+		d.waitUntil("there is a marker", func() bool {
 			_, err := os.Stat(filepath.Join(dir, "snapshot", "marker.json"))
 			return err == nil
 		})
+
 		d.kill("n0")
 		return d, dir, old
 	}
+
 	t.Run("the database is lost", func(t *testing.T) {
 		d, dir, _ := whole(t)
 		if err := os.Remove(filepath.Join(dir, store.File)); err != nil {
@@ -127,11 +133,13 @@ func TestRefusedData(t *testing.T) {
 		}
 		d.refusal("is lost or too old")
 	})
+
 	t.Run("the database is older than the marker", func(t *testing.T) {
 		d, dir, old := whole(t)
 		replace(t, filepath.Join(dir, store.File), filepath.Join(old, store.File))
 		d.refusal("is lost or too old")
 	})
+
 	t.Run("the log is lost", func(t *testing.T) {
 		d, dir, _ := whole(t)
 		if err := errors.Join(os.RemoveAll(filepath.Join(dir, "log")), os.RemoveAll(filepath.Join(dir, "snapshot"))); err != nil {
@@ -139,25 +147,31 @@ func TestRefusedData(t *testing.T) {
 		}
 		d.refusal("is lost or cut off")
 	})
+
 	t.Run("the log is lost, and the vote with it, but not the marker", func(t *testing.T) {
 		d, dir, _ := whole(t)
 		data, err := os.ReadFile(filepath.Join(dir, "snapshot", "marker.json"))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		var k snapshot.Marker
 		if err := json.Unmarshal(data, &k); err != nil {
 			t.Fatal(err)
 		}
+
 		k.Index += 1000 // as after a copy was received
-		if data, err = json.Marshal(&k); err != nil {
+		data, err = json.Marshal(&k)
+		if err != nil {
 			t.Fatal(err)
 		}
 		if err := errors.Join(os.RemoveAll(filepath.Join(dir, "log")), os.WriteFile(filepath.Join(dir, "snapshot", "marker.json"), data, 0o600)); err != nil {
 			t.Fatal(err)
 		}
+
 		d.refusal("is lost or cut off")
 	})
+
 	t.Run("the log is older than the database", func(t *testing.T) {
 		d, dir, old := whole(t)
 		if err := errors.Join(os.RemoveAll(filepath.Join(dir, "log")), os.RemoveAll(filepath.Join(dir, "snapshot")), os.CopyFS(filepath.Join(dir, "log"), os.DirFS(filepath.Join(old, "log")))); err != nil {
@@ -165,15 +179,16 @@ func TestRefusedData(t *testing.T) {
 		}
 		d.refusal("is lost or cut off")
 	})
+
 	t.Run("a flipped bit in an entry still to be applied", func(t *testing.T) {
 		d := newDesk(t, 1, nil)
 		dir := filepath.Join(d.dir, "n0")
 		d.open("n0")
-		d.ready()
+		d.waitReady()
 		d.kill("n0")
 		old := copyTree(t, dir)
 		d.open("n0")
-		d.ready()
+		d.waitReady()
 		d.do("n0", setting("a", "needle"))
 		d.do("n0", setting("b", "x")) // raft-wal itself checks the end of the log, and only that
 		d.kill("n0")
@@ -181,26 +196,31 @@ func TestRefusedData(t *testing.T) {
 		flip(t, dir, 2)
 		d.refusal("is damaged")
 	})
+
 	t.Run("a configuration with other nodes", func(t *testing.T) {
 		d, _, _ := whole(t)
 		d.tune = func(c *Config) {
-			c.Peers, c.Listener, c.Identity = map[string]string{"n0": "", "n1": ""}, silent{}, &peer.Identity{}
+			c.Peers = map[string]string{"n0": "", "n1": ""}
+			c.Listener = silent{}
+			c.Identity = &peer.Identity{}
 		}
 		d.refusal("has the nodes [n0], and the configuration names [n0 n1]")
 	})
+
 	t.Run("in use", func(t *testing.T) {
-		d := started(t, 1, nil)
+		d := startDesk(t, 1, nil)
 		d.refusal("is in use by another refdesk")
 	})
 }
 
-// A node that was interrupted between the receipt of a copy and its installation installs it at its next start.
+// A node that was interrupted between the receipt of a copy and its installation installs it at its
+// next start.
 func TestInterruptedInstallIsFinished(t *testing.T) {
 	t.Parallel()
 	d := newDesk(t, 1, nil)
 	dir := filepath.Join(d.dir, "n0")
 	d.open("n0")
-	d.ready()
+	d.waitReady()
 	d.do("n0", setting("a", "x"))
 	d.kill("n0")
 	old := copyTree(t, dir)
@@ -208,13 +228,16 @@ func TestInterruptedInstallIsFinished(t *testing.T) {
 	for i := range 30 {
 		d.do("n0", setting(fmt.Sprint("s", i), "x"))
 	}
+
 	if err := os.MkdirAll(filepath.Join(old, "snapshot"), 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	a, err := c.store.Copy(filepath.Join(old, "snapshot", "received-x.db"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	marker, err := json.Marshal(&snapshot.Marker{
 		Version: snapshot.Version, ID: "x", Index: a.Index, Term: a.Term, Applied: a.Index,
 		Config: c.Consensus.Raft().GetConfiguration().Configuration(), ConfigIndex: 1, Copy: "received-x.db",
@@ -225,23 +248,26 @@ func TestInterruptedInstallIsFinished(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(old, "snapshot", "marker.json"), marker, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	d.kill("n0")
 	if err := errors.Join(os.RemoveAll(dir), os.CopyFS(dir, os.DirFS(old))); err != nil {
 		t.Fatal(err)
 	}
+
 	again := d.open("n0")
-	d.ready()
+	d.waitReady()
 	if again.Consensus.Copies() != 1 {
 		t.Error("the copy was not installed")
 	}
-	if got := d.changes("n0"); got["s29"] != 1 || len(got) != 31 {
+	if got := d.countSettingChanges("n0"); got["s29"] != 1 || len(got) != 31 {
 		t.Errorf("the settings are %v", got)
 	}
+
 	d.do("n0", setting("after", "x"))
 	d.kill("n0")
 	d.open("n0")
-	d.ready()
-	if got := d.changes("n0"); got["after"] != 1 {
+	d.waitReady()
+	if got := d.countSettingChanges("n0"); got["after"] != 1 {
 		t.Errorf("the settings are %v", got)
 	}
 }
@@ -249,7 +275,7 @@ func TestInterruptedInstallIsFinished(t *testing.T) {
 // What a later program wrote stops the node; it isn't skipped.
 func TestUnknownCommandStopsTheNode(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	c := d.nodes["n0"]
 	payload := desk.EncodeEnvelope(nil, desk.Envelope{Request: desk.Request{Actor: admin(), Command: &desk.Expire{}}})
 	payload = bytes.Replace(payload, []byte("Expire"), []byte("Future"), 1)
@@ -261,6 +287,7 @@ func TestUnknownCommandStopsTheNode(t *testing.T) {
 	if err := c.Consensus.Raft().ApplyLog(raft.Log{Data: frame}, 0).Error(); err != nil {
 		t.Fatal(err)
 	}
+
 	err := c.Run(context.Background())
 	if !errors.Is(err, desk.ErrUnknownCommand) {
 		t.Errorf("Run: %v", err)
@@ -268,6 +295,7 @@ func TestUnknownCommandStopsTheNode(t *testing.T) {
 	if _, err := c.Do(context.Background(), setting("a", "x")); !consensus.HasCode(err, desk.Stopping) {
 		t.Errorf("Do after that: %v", err)
 	}
+
 	delete(d.nodes, "n0")
 	if s := open(t, c.cfg.Dir); s.Applied().Index != before {
 		t.Errorf("applied went from %d to %d", before, s.Applied().Index)
@@ -287,12 +315,13 @@ func open(t *testing.T, dir string) *store.Store {
 // A node whose records differ from the leader's stops, and the others go on.
 func TestDivergedNodeStops(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	leader := d.leader()
 	victim := d.other(leader)
-	d.agree()
+	d.waitConverged()
 	c := d.nodes[victim]
 	delete(d.nodes, victim)
+
 	// A change that is in no log. Nothing is being applied now, so that the writing connection is free.
 	tx, err := c.store.Begin()
 	if err != nil {
@@ -304,6 +333,7 @@ func TestDivergedNodeStops(t *testing.T) {
 	if err := tx.Commit(); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 2 { // each node notes its digest at the first check, and the second carries the leader's
 		var check *desk.CheckDigest
 		err := d.nodes[leader].Consensus.Read(context.Background(), func(src desk.Source) error {
@@ -313,15 +343,19 @@ func TestDivergedNodeStops(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		d.do(leader, desk.Request{Actor: d.nodes[leader].Consensus.Self(), Command: check})
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patient)
+
+	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
+
 	if err := c.Run(ctx); !errors.Is(err, desk.ErrDiverged) {
 		t.Errorf("Run: %v", err)
 	}
+
 	d.do(leader, setting("the others", "go on"))
-	d.agree()
+	d.waitConverged()
 }
 
 func TestBadConfigurations(t *testing.T) {

@@ -24,25 +24,46 @@ type talk struct {
 
 func talking(t *testing.T, n int) *talk {
 	t.Helper()
-	k := &talk{testDesk: started(t, n, nil), patron: desk.PatronActor(strings.Repeat("ab", 32))}
+	k := &talk{testDesk: startDesk(t, n, nil), patron: desk.PatronActor(strings.Repeat("ab", 32))}
 	on := k.leader()
 	k.do(on, reference())
 	k.do(on, desk.Request{Actor: admin(), Command: &desk.SetStaff{New: true, Staff: desk.Staff{
 		Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleLead, Departments: []string{"reference"},
 	}}})
+
 	open := []desk.Interval{{From: desk.At(time.Now().Add(-time.Hour)), To: desk.At(time.Now().Add(time.Hour))}}
 	k.do(on, desk.Request{Actor: admin(), Command: &desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open}}})
 	session := "session-of-ana-0123456789"
-	k.do(on, desk.Request{Actor: k.nodes[on].Consensus.Self(), Command: &desk.OpenSession{ID: session, Account: "ana", FrontEnd: "xmpp", Node: on, Resource: "r"}})
+	k.do(on, desk.Request{Actor: k.nodes[on].Consensus.Self(), Command: &desk.OpenSession{
+		ID:       session,
+		Account:  "ana",
+		FrontEnd: "xmpp",
+		Node:     on,
+		Resource: "r",
+	}})
+
 	k.ana = desk.StaffActor("ana", session)
 	k.do(on, desk.Request{Actor: k.ana, Command: &desk.SetShow{ID: session, Show: desk.ShowOnline}})
-	k.chat = k.do(on, desk.Request{Actor: k.patron, Command: &desk.OpenChat{ID: "1", Department: "reference", Question: "Where?", Node: on}}).Chat
+	k.chat = k.do(on, desk.Request{Actor: k.patron, Command: &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Question:   "Where?",
+		Node:       on,
+	}}).Chat
+
 	k.do(on, desk.Request{Actor: k.ana, Command: &desk.ClaimChat{Chat: k.chat}})
 	return k
 }
 
 func (k *talk) posting(hash string) desk.Request {
-	return desk.Request{Actor: k.patron, Command: &desk.PostFile{Chat: k.chat, File: rand.Text(), Hash: hash, Name: "a.pdf", Type: "a/b", Size: 1}}
+	return desk.Request{Actor: k.patron, Command: &desk.PostFile{
+		Chat: k.chat,
+		File: rand.Text(),
+		Hash: hash,
+		Name: "a.pdf",
+		Type: "a/b",
+		Size: 1,
+	}}
 }
 
 // post sends a file in the chat and returns its line.
@@ -68,21 +89,23 @@ func (d *testDesk) unpin(h blob.Hash) {
 
 func (d *testDesk) everywhere(what string, h blob.Hash, n int) {
 	d.t.Helper()
-	d.until(fmt.Sprintf("%s: on %d nodes", what, n), func() bool { return len(d.have(h)) == n })
+	d.waitUntil(fmt.Sprintf("%s: on %d nodes", what, n), func() bool { return len(d.have(h)) == n })
 }
 
-func TestBytesGoWithTheLastRecord(t *testing.T) {
+func TestFileIsDeletedWithLastReference(t *testing.T) {
 	t.Parallel()
 	k := talking(t, 3)
-	ref, other := k.put("n0", 1, 1000), k.put("n1", 2, 1000)
-	first, second := k.post("n0", ref), k.post("n1", ref)
+	ref := k.put("n0", 1, 1000)
+	other := k.put("n1", 2, 1000)
+	first := k.post("n0", ref)
+	second := k.post("n1", ref)
 	k.post("n2", other)
 	k.everywhere("both are spread", ref.Hash, 3)
 	k.everywhere("both are spread", other.Hash, 3)
 	k.unpin(ref.Hash)
 	k.unpin(other.Hash)
 	k.redact(first)
-	k.agree()
+	k.waitConverged()
 	k.everywhere("another line has it", ref.Hash, 3)
 	k.redact(second)
 	k.everywhere("nobody has it", ref.Hash, 0)
@@ -91,7 +114,7 @@ func TestBytesGoWithTheLastRecord(t *testing.T) {
 }
 
 // The same content is put again while the last record that had it goes.
-func TestBytesStayForWhoPutThemAgain(t *testing.T) {
+func TestFilePutAgainIsKept(t *testing.T) {
 	t.Parallel()
 	k := talking(t, 3)
 	ref := k.put("n0", 1, 1000)
@@ -101,33 +124,39 @@ func TestBytesStayForWhoPutThemAgain(t *testing.T) {
 	if again := k.put("n1", 1, 1000); again != ref {
 		t.Fatal("other content")
 	}
+
 	k.redact(line)
-	k.agree()
+	k.waitConverged()
 	k.post("n1", ref)
-	k.agree()
+	k.waitConverged()
 	k.unpin(ref.Hash)
+
 	for id, c := range k.nodes {
 		c.Files.Remove(ref.Hash.String())
 		if err := c.Files.WaitRemoved(limited(t)); err != nil {
 			t.Errorf("%s still means to remove it: %v", id, err)
 		}
 	}
+
 	if got := k.have(ref.Hash); len(got) < 2 {
 		t.Errorf("it is on %v", got)
 	}
+
 	for _, id := range k.ids {
 		k.same(id, ref)
 	}
 }
 
-func TestFilesThatNobodyNamedAreSwept(t *testing.T) {
+func TestUnreferencedFilesAreDeleted(t *testing.T) {
 	t.Parallel()
 	k := talking(t, 3)
-	orphan, named := k.put("n0", 1, 1000), k.put("n0", 2, 1000)
+	orphan := k.put("n0", 1, 1000)
+	named := k.put("n0", 2, 1000)
 	k.post("n0", named)
 	k.everywhere("it is spread", orphan.Hash, 3)
 	k.unpin(named.Hash)
-	k.agree() // a node that lags behind asks for files that others know of
+	k.waitConverged() // a node that lags behind asks for files that others know of
+
 	sweep := func(id string, pin time.Duration) int {
 		n, err := k.nodes[id].Files.ForgetUnreferenced(pin)
 		if err != nil {
@@ -135,31 +164,35 @@ func TestFilesThatNobodyNamedAreSwept(t *testing.T) {
 		}
 		return n
 	}
+
 	if n := sweep("n1", blob.PinTime); n != 0 {
 		t.Errorf("%d were swept, one of them pinned", n)
 	}
+
 	k.unpin(orphan.Hash)
 	if n := sweep("n1", blob.PinTime); n != 1 {
 		t.Errorf("%d were swept, want 1", n)
 	}
+
 	k.everywhere("nobody has it", orphan.Hash, 0)
 	if len(k.have(named.Hash)) < 2 {
 		t.Error("a file in a chat was swept")
 	}
 }
 
-// A node was away, or died between the commit and the removal, or gets a copy of the records: at its start it has what its
-// records say.
+// A node was away, or died between the commit and the removal, or gets a copy of the records: at
+// its start it has what its records say.
 func TestFilesAfterAStart(t *testing.T) {
 	t.Parallel()
 	k := talking(t, 3)
-	gone, lacks := k.put("n0", 1, 1000), k.put("n0", 2, 1000)
+	gone := k.put("n0", 1, 1000)
+	lacks := k.put("n0", 2, 1000)
 	line := k.post("n0", gone)
 	k.post("n0", lacks)
 	k.everywhere("both are spread", gone.Hash, 3)
 	k.everywhere("both are spread", lacks.Hash, 3)
 	k.unpin(gone.Hash)
-	k.agree()
+	k.waitConverged()
 	away := k.other(k.leader())
 	k.kill(away)
 	k.redact(line)
@@ -168,8 +201,9 @@ func TestFilesAfterAStart(t *testing.T) {
 	if err := errors.Join(disk.Unpin(lacks.Hash), disk.Remove(lacks.Hash)); err != nil {
 		t.Fatal(err)
 	}
+
 	for id, c := range k.nodes { // no log tells of it any more
-		k.until(id+" purges its log", func() bool {
+		k.waitUntil(id+" purges its log", func() bool {
 			err := c.Consensus.Purge(t.Context())
 			if err != nil && !consensus.HasCode(err, desk.NoQuorum) { // a busy machine may have no majority for a while
 				t.Fatalf("%s: %v", id, err)
@@ -177,13 +211,16 @@ func TestFilesAfterAStart(t *testing.T) {
 			return err == nil
 		})
 	}
+
 	k.open(away)
-	k.ready()
+	k.waitReady()
 	if k.nodes[away].Consensus.Copies() == 0 {
 		t.Error("it got no copy")
 	}
+
 	k.everywhere("it has it no more", gone.Hash, 0)
 	k.everywhere("it got what it lacked", lacks.Hash, 3)
+
 	// It died between the commit and the removal.
 	k.kill(away)
 	disk = k.disk(away)
@@ -193,25 +230,28 @@ func TestFilesAfterAStart(t *testing.T) {
 	if err := disk.Unpin(gone.Hash); err != nil {
 		t.Fatal(err)
 	}
+
 	k.open(away)
-	k.ready()
+	k.waitReady()
 	k.everywhere("it is swept", gone.Hash, 0)
 }
 
-func TestCommandsNameFilesThatAreThere(t *testing.T) {
+func TestCommandsRequireExistingFiles(t *testing.T) {
 	t.Parallel()
 	k := talking(t, 3)
 	for _, hash := range []string{strings.Repeat("0", 64), "../../desk.db"} {
 		_, err := k.nodes["n1"].Do(t.Context(), k.posting(hash))
 		if !errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "file"}) {
-			t.Errorf("%s: %v", hash, err)
+			t.Errorf("%s: got %v, want NotFound", hash, err)
 		}
 	}
+
 	// It is on one node alone, as after a Put without a majority.
 	ref, err := k.nodes["n0"].blobs.Put(t.Context(), random(1, 1000), 0)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	k.post("n1", ref)
 	if got := k.have(ref.Hash); len(got) < 2 {
 		t.Errorf("a record refers to it and it is on %v", got)

@@ -27,7 +27,9 @@ func TestMain(m *testing.M) {
 		process(dir)
 		return
 	}
-	// Nodes wait for each other most of the time, so that more desks than there are cores run side by side.
+
+	// Nodes wait for each other most of the time, so that more desks than there are cores run side
+	// by side.
 	flag.Parse()
 	if p := flag.Lookup("test.parallel"); p.Value.String() == p.DefValue {
 		_ = p.Value.Set("4")
@@ -35,8 +37,8 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// patient is how long a test waits for one step of a cluster before it has failed.
-var patient = testenv.Patience
+// stepTimeout is how long a test waits for one step of a cluster before it has failed.
+var stepTimeout = testenv.Patience
 
 // testDesk is the nodes of one desk, each of which can be killed and started again.
 type testDesk struct {
@@ -52,34 +54,50 @@ type testDesk struct {
 
 func newDesk(t testing.TB, n int, tune func(*Config)) *testDesk {
 	t.Helper()
-	d := &testDesk{t: t, dir: t.TempDir(), addrs: map[string]string{}, keys: map[string]*peer.Identity{}, nodes: map[string]*Cluster{}, listen: map[string]net.Listener{}, tune: tune}
+	d := &testDesk{
+		t:      t,
+		dir:    t.TempDir(),
+		addrs:  map[string]string{},
+		keys:   map[string]*peer.Identity{},
+		nodes:  map[string]*Cluster{},
+		listen: map[string]net.Listener{},
+		tune:   tune,
+	}
+
 	a, err := peer.NewAuthority("test", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	own, err := a.Pair()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range n {
 		id := fmt.Sprint("n", i)
 		d.ids = append(d.ids, id)
 		if n == 1 {
 			break
 		}
+
 		l, err := net.Listen("tcp", testenv.FreeAddr(t))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		d.addrs[id], d.listen[id] = l.Addr().String(), l
 		pair, err := a.Node(id, time.Now())
 		if err != nil {
 			t.Fatal(err)
 		}
-		if d.keys[id], err = peer.NewIdentity(id, own.Cert, pair); err != nil {
+
+		d.keys[id], err = peer.NewIdentity(id, own.Cert, pair)
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	t.Cleanup(func() {
 		for _, id := range d.ids {
 			d.kill(id)
@@ -88,15 +106,15 @@ func newDesk(t testing.TB, n int, tune func(*Config)) *testDesk {
 	return d
 }
 
-// started opens all nodes and waits until they take part.
-func started(t testing.TB, n int, tune func(*Config)) *testDesk {
+// startDesk opens all nodes and waits until they take part.
+func startDesk(t testing.TB, n int, tune func(*Config)) *testDesk {
 	t.Helper()
 	d := newDesk(t, n, tune)
 	for _, id := range d.ids {
 		d.open(id)
 	}
-	d.ready()
-	d.until("the desk is at its level", func() bool { return d.level(d.ids[0]) == desk.Level }) // it is quiet from then on
+	d.waitReady()
+	d.waitUntil("the desk is at its level", func() bool { return d.level(d.ids[0]) == desk.Level }) // it is quiet from then on
 	return d
 }
 
@@ -110,6 +128,7 @@ func (d *testDesk) level(id string) (level uint64) {
 	if err != nil {
 		d.t.Fatal(err)
 	}
+
 	return level
 }
 
@@ -118,17 +137,23 @@ func (d *testDesk) config(id string) Config {
 	if os.Getenv("REFDESK_TEST_LOG") != "" {
 		cfg.Log = slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelDebug})).With("node", id)
 	}
+
 	if len(d.ids) > 1 {
 		l := d.listen[id]
 		delete(d.listen, id)
 		if l == nil {
 			var err error
-			if l, err = net.Listen("tcp", d.addrs[id]); err != nil {
+			l, err = net.Listen("tcp", d.addrs[id])
+			if err != nil {
 				d.t.Fatal(err)
 			}
 		}
-		cfg.Listener, cfg.Peers, cfg.Identity = l, d.addrs, d.keys[id]
+
+		cfg.Listener = l
+		cfg.Peers = d.addrs
+		cfg.Identity = d.keys[id]
 	}
+
 	if d.tune != nil {
 		d.tune(&cfg)
 	}
@@ -145,15 +170,15 @@ func (d *testDesk) open(id string) *Cluster {
 	return c
 }
 
-// ready waits until all nodes that run take part.
-func (d *testDesk) ready() {
+// waitReady waits until all nodes that run take part.
+func (d *testDesk) waitReady() {
 	d.t.Helper()
 	for id, c := range d.nodes {
 		select {
 		case <-c.Ready():
 		case <-c.life.Failed():
 			d.t.Fatalf("%s failed: %v", id, c.life.Err())
-		case <-time.After(patient):
+		case <-time.After(stepTimeout):
 			d.t.Fatalf("%s does not get ready", id)
 		}
 	}
@@ -169,8 +194,8 @@ func (d *testDesk) kill(id string) {
 	}
 }
 
-// until waits for a condition on a running cluster.
-func (d *testDesk) until(what string, f func() bool) {
+// waitUntil waits for a condition on a running cluster.
+func (d *testDesk) waitUntil(what string, f func() bool) {
 	d.t.Helper()
 	testenv.Eventually(d.t, what, f)
 }
@@ -179,7 +204,7 @@ func (d *testDesk) until(what string, f func() bool) {
 func (d *testDesk) leader() string {
 	d.t.Helper()
 	found := ""
-	d.until("a node leads", func() bool {
+	d.waitUntil("a node leads", func() bool {
 		for id, c := range d.nodes {
 			if c.Consensus.Leads() {
 				found = id
@@ -188,6 +213,7 @@ func (d *testDesk) leader() string {
 		}
 		return false
 	})
+
 	return found
 }
 
@@ -212,14 +238,17 @@ func setting(name, value string) desk.Request {
 	}
 }
 
-// do does a command that has to succeed. It has a key, so that it may be repeated when the leader changes.
+// do does a command that has to succeed. It has a key, so that it may be repeated when the leader
+// changes.
 func (d *testDesk) do(id string, r desk.Request) desk.Reply {
 	d.t.Helper()
 	if r.Key == (desk.Key{}) {
 		r.Key = desk.Key{Kind: desk.KeyAdmin, Principal: "test", ID: rand.Text()}
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patient)
+
+	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
+
 	reply, err := d.nodes[id].Do(ctx, r)
 	if err != nil {
 		d.t.Fatalf("%s on %s: %v", desk.CommandName(r.Command), id, err)
@@ -236,19 +265,21 @@ func (d *testDesk) status(id string) Status {
 	return s
 }
 
-// agree waits until all running nodes have applied the same, and compares their digests.
-func (d *testDesk) agree() {
+// waitConverged waits until all running nodes have applied the same, and compares their digests.
+func (d *testDesk) waitConverged() {
 	d.t.Helper()
-	d.until("the nodes agree", func() bool {
+	d.waitUntil("the nodes agree", func() bool {
 		var all []Status
 		for id := range d.nodes {
 			all = append(all, d.status(id))
 		}
+
 		for _, s := range all[1:] {
 			if s.Seq != all[0].Seq || s.Applied != all[0].Applied {
 				return false
 			}
 		}
+
 		for _, s := range all[1:] {
 			if !bytes.Equal(s.Digest, all[0].Digest) {
 				d.t.Fatalf("%s and %s have the same seq %d and other records", s.ID, all[0].ID, s.Seq)
@@ -258,18 +289,20 @@ func (d *testDesk) agree() {
 	})
 }
 
-// changes reads how often each setting was set, from the events on a node.
-func (d *testDesk) changes(id string) map[string]int {
+// countSettingChanges reads how often each setting was set, from the events on a node.
+func (d *testDesk) countSettingChanges(id string) map[string]int {
 	d.t.Helper()
 	out := map[string]int{}
 	last := uint64(0)
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
+
 	end := d.status(id).Seq
 	for b, err := range d.nodes[id].Follow(ctx, d.nodes[id].Consensus.Self(), desk.TopicAll(), desk.Cursor{}) {
 		if err != nil {
 			d.t.Fatal(err)
 		}
+
 		for _, e := range b.Events {
 			if e.Seq != last+1 {
 				d.t.Fatalf("event %d follows %d", e.Seq, last)
@@ -279,9 +312,11 @@ func (d *testDesk) changes(id string) map[string]int {
 				out[e.Value]++
 			}
 		}
+
 		if b.Cursor.Seq >= end {
 			return out
 		}
 	}
+
 	return out
 }

@@ -59,8 +59,8 @@ func (x *installing) dropLog() {
 	x.must(err, w.DeleteRange(first, last), w.Close())
 }
 
-// A node that is killed at any step of the installation of a copy has afterwards what it had before or what the copy has,
-// whole, and goes on. It never goes back.
+// A node that is killed at any step of the installation of a copy has afterwards what it had before
+// or what the copy has, whole, and goes on. It never goes back.
 func TestInstallInterruptedAtEachStep(t *testing.T) {
 	t.Parallel()
 	const before, copied = 1, 31
@@ -91,7 +91,8 @@ func TestInstallInterruptedAtEachStep(t *testing.T) {
 			x.dropLog()
 			x.arrive(100) // to be removed
 			next := x.mark
-			next.ID, next.Copy = "next", ""
+			next.ID = "next"
+			next.Copy = ""
 			x.marked(next)
 		}, copied},
 	} {
@@ -101,22 +102,25 @@ func TestInstallInterruptedAtEachStep(t *testing.T) {
 			tc.do(x)
 			unclean(t, x.dir)
 			d.open("n0")
-			d.ready()
-			if got := d.changes("n0"); len(got) != tc.want || got["a"] != 1 {
+			d.waitReady()
+			if got := d.countSettingChanges("n0"); len(got) != tc.want || got["a"] != 1 {
 				t.Errorf("%d settings, want %d", len(got), tc.want)
 			}
+
 			d.do("n0", setting("after", "x"))
 			d.kill("n0")
 			d.open("n0")
-			d.ready()
-			if got := d.changes("n0"); len(got) != tc.want+1 || got["after"] != 1 {
+			d.waitReady()
+			if got := d.countSettingChanges("n0"); len(got) != tc.want+1 || got["after"] != 1 {
 				t.Errorf("at the next start %d settings, want %d", len(got), tc.want+1)
 			}
+
 			d.proved("n0")
 			left, err := os.ReadDir(filepath.Join(x.dir, "snapshot"))
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			for _, f := range left {
 				if f.Name() != "marker.json" && f.Name() != x.mark.Copy {
 					t.Errorf("%s is left", f.Name())
@@ -129,44 +133,50 @@ func TestInstallInterruptedAtEachStep(t *testing.T) {
 // install makes a node's directory and a copy that goes further.
 func install(t *testing.T) (*testDesk, *installing) {
 	t.Helper()
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	x := &installing{t: t, dir: filepath.Join(d.dir, "n0"), copy: filepath.Join(t.TempDir(), "copy.db")}
 	d.do("n0", setting("a", "x"))
 	d.kill("n0")
 	old := copyTree(t, x.dir)
 	c := d.open("n0")
-	d.ready()
+	d.waitReady()
 	for i := range 30 {
 		d.do("n0", setting(fmt.Sprint("s", i), "x"))
 	}
+
 	a, err := c.store.Copy(x.copy)
 	x.must(err)
 	x.mark = snapshot.Marker{
 		Version: snapshot.Version, ID: "x", Index: a.Index, Term: a.Term, Applied: a.Index,
 		Config: c.Consensus.Raft().GetConfiguration().Configuration(), ConfigIndex: 1, Copy: "received-x.db",
 	}
+
 	d.kill("n0")
 	x.must(os.RemoveAll(x.dir), os.CopyFS(x.dir, os.DirFS(old)), os.MkdirAll(filepath.Join(x.dir, "snapshot"), 0o700))
 	w, err := wal.Open(filepath.Join(x.dir, "log"))
 	x.must(err)
+
 	// Raft notes the term of whoever sends a copy before it takes any of it.
 	x.must(w.SetUint64([]byte("CurrentTerm"), a.Term), w.Close())
 	return d, x
 }
 
-// A copy that comes late, when the database has gone further, isn't installed: an applied index never goes back.
+// A copy that comes late, when the database has gone further, isn't installed: an applied index
+// never goes back.
 func TestCopyBehindTheDatabase(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	c := d.nodes["n0"]
 	d.do("n0", setting("a", "x"))
 	path := filepath.Join(t.TempDir(), "copy.db")
 	if _, err := c.store.Copy(path); err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range 10 {
 		d.do("n0", setting(fmt.Sprint("s", i), "x"))
 	}
+
 	before := c.store.Applied().Index
 	if installed, err := c.store.Install(path); err != nil || installed {
 		t.Errorf("installed: %v, %v", installed, err)
@@ -174,7 +184,7 @@ func TestCopyBehindTheDatabase(t *testing.T) {
 	if now := c.store.Applied().Index; now < before {
 		t.Errorf("applied went from %d to %d", before, now)
 	}
-	if got := d.changes("n0"); len(got) != 11 {
+	if got := d.countSettingChanges("n0"); len(got) != 11 {
 		t.Errorf("%d settings", len(got))
 	}
 }

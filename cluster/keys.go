@@ -7,7 +7,7 @@ import (
 	"errors"
 )
 
-// FetchKey fetches a key of the desk, by its SHA-256 in hex, from another node.
+// FetchKey asks the other nodes for the desk key with the given hex SHA-256.
 func (c *Cluster) FetchKey(ctx context.Context, hash string) ([]byte, error) {
 	if c.port == nil {
 		return nil, errors.New("there is no other node that has the key")
@@ -15,7 +15,7 @@ func (c *Cluster) FetchKey(ctx context.Context, hash string) ([]byte, error) {
 	return c.port.FetchKey(ctx, hash)
 }
 
-// TrustAuthorities makes this node trust the certificates of its own authority and of those given, PEM, and of no others.
+// TrustAuthorities sets the PEM-encoded CA certificates that this node trusts besides its own CA.
 func (c *Cluster) TrustAuthorities(others ...[]byte) error {
 	if c.port == nil {
 		return nil

@@ -25,7 +25,8 @@ func growing(t *testing.T, n int, tune func(*Config)) *testDesk {
 	t.Helper()
 	var d *testDesk
 	d = newDesk(t, n, func(c *Config) {
-		c.Peers, c.Address = nil, d.addrs[c.ID]
+		c.Peers = nil
+		c.Address = d.addrs[c.ID]
 		if c.ID != "n0" {
 			c.Joined = map[string]string{"n0": d.addrs["n0"]}
 		}
@@ -33,9 +34,10 @@ func growing(t *testing.T, n int, tune func(*Config)) *testDesk {
 			tune(c)
 		}
 	})
+
 	d.open("n0")
-	d.ready()
-	d.until("the desk is at its level", func() bool { return d.level("n0") == desk.Level })
+	d.waitReady()
+	d.waitUntil("the desk is at its level", func() bool { return d.level("n0") == desk.Level })
 	return d
 }
 
@@ -60,8 +62,8 @@ func (d *testDesk) grow(ids ...string) {
 			d.t.Fatal(err)
 		}
 		d.open(id)
-		d.ready()
-		d.until(id+" votes", func() bool { return d.nodes[d.leader()].Consensus.Servers()[id] })
+		d.waitReady()
+		d.waitUntil(id+" votes", func() bool { return d.nodes[d.leader()].Consensus.Servers()[id] })
 	}
 }
 
@@ -71,6 +73,7 @@ func (d *testDesk) member(at, id string) membership.Member {
 	if err != nil {
 		d.t.Fatal(err)
 	}
+
 	i := slices.IndexFunc(all, func(m membership.Member) bool { return m.ID == id })
 	if i < 0 {
 		return membership.Member{}
@@ -92,9 +95,9 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 	for _, id := range d.ids {
 		d.do(id, setting("on "+id, "x"))
 	}
-	d.agree()
+	d.waitConverged()
 	for _, id := range d.ids {
-		if has := d.changes(id); has["before7"] != 1 || has["on n2"] != 1 {
+		if has := d.countSettingChanges(id); has["before7"] != 1 || has["on n2"] != 1 {
 			t.Errorf("%s has not all of it", id)
 		}
 		if _, ok := d.nodes[id].blobs.Has(ref.Hash); !ok {
@@ -121,11 +124,12 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 		if err := <-end; !errors.Is(err, membership.ErrLeft) {
 			t.Errorf("%s ended with %v", id, err)
 		}
+
 		delete(d.nodes, id)
 		d.leader()
 	}
 	last := d.leader()
-	d.until("one node is left", func() bool { return len(d.nodes[last].Consensus.Servers()) == 1 })
+	d.waitUntil("one node is left", func() bool { return len(d.nodes[last].Consensus.Servers()) == 1 })
 	d.do(last, setting("alone again", "x"))
 	f, _, err := d.nodes[last].Files.Open(context.Background(), ref.Hash.String())
 	if err != nil {
@@ -141,8 +145,8 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 	}
 	d.kill(last)
 	d.open(last)
-	d.ready()
-	if has := d.changes(last); has["alone again"] != 1 || has["on n1"] != 1 {
+	d.waitReady()
+	if has := d.countSettingChanges(last); has["alone again"] != 1 || has["on n1"] != 1 {
 		t.Error("after a start something is missing")
 	}
 }
@@ -154,13 +158,15 @@ func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
 	leader := d.leader()
 	dead := d.other(leader)
 	d.kill(dead)
-	d.until("its silence is heard", func() bool { return !d.member(leader, dead).Up })
+	d.waitUntil("its silence is heard", func() bool { return !d.member(leader, dead).Up })
 	third := ""
+
 	for id := range d.nodes {
 		if id != leader {
 			third = id
 		}
 	}
+
 	if err := d.nodes[leader].Members.CanLeave(context.Background(), third); err == nil || !strings.Contains(err.Error(), "no majority") {
 		t.Errorf("the desk would take its last majority away: %v", err)
 	}
@@ -173,8 +179,10 @@ func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
 	if err := d.admit(dead); !consensus.HasCode(err, desk.Over) {
 		t.Errorf("the id of a removed node comes back: %v", err)
 	}
+
 	d.grow("n3")
-	d.agree()
+	d.waitConverged()
+
 	// The removed one starts again and is told.
 	c := d.open(dead)
 	delete(d.nodes, dead)
@@ -184,25 +192,27 @@ func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
 }
 
 // A machine that was admitted and never came is no member for ever. One that is only late is.
-func TestANodeThatNeverServedLapses(t *testing.T) {
+func TestUnfinishedJoinExpires(t *testing.T) {
 	t.Parallel()
 	var over atomic.Bool
 	lapse := func() time.Duration {
 		if over.Load() {
 			return 0
 		}
-		return joinLapse
+		return defaultJoinTimeout
 	}
-	d := growing(t, 3, func(c *Config) { c.lapse, c.Learning = lapse, c.ID == "n2" })
+
+	d := growing(t, 3, func(c *Config) { c.joinTimeout, c.Learning = lapse, c.ID == "n2" })
 	for _, id := range []string{"n1", "n2"} {
 		if err := d.admit(id); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	d.open("n2")
-	d.until("n2 is heard", func() bool { return d.member("n0", "n2").Up })
+	d.waitUntil("n2 is heard", func() bool { return d.member("n0", "n2").Up })
 	over.Store(true)
-	d.until("n1 is taken out", func() bool { return d.member("n0", "n1").ID == "" })
+	d.waitUntil("n1 is taken out", func() bool { return d.member("n0", "n1").ID == "" })
 	if m := d.member("n0", "n2"); m.ID == "" || m.Voter {
 		t.Errorf("the one that still reads the history: %+v", m)
 	}
@@ -215,10 +225,13 @@ func TestTwoNodesWithOneID(t *testing.T) {
 	d := growing(t, 3, nil)
 	d.grow("n1")
 	copied := d.config("n2")
-	copied.ID, copied.Identity, copied.Joined = "n1", d.keys["n1"], map[string]string{"n0": d.addrs["n0"], "n1": d.addrs["n1"]}
+	copied.ID = "n1"
+	copied.Identity = d.keys["n1"]
+	copied.Joined = map[string]string{"n0": d.addrs["n0"], "n1": d.addrs["n1"]}
 	if _, err := Open(copied); err == nil || !strings.Contains(err.Error(), "another machine runs as n1 already") {
 		t.Errorf("the second one starts: %v", err)
 	}
+
 	d.do("n1", setting("goes on", "x"))
 }
 
@@ -232,10 +245,12 @@ func TestJoinTokens(t *testing.T) {
 		}})
 		return err
 	}
+
 	token := func(name string, life time.Duration) {
 		t.Helper()
 		d.do("n0", desk.Request{Actor: admin(), Command: &desk.MakeJoinToken{Hash: hash(name), Expires: desk.At(time.Now().Add(life))}})
 	}
+
 	token("1", time.Hour)
 	token("2", time.Hour)
 	token("3", 3*time.Second)
@@ -256,12 +271,13 @@ func TestJoinTokens(t *testing.T) {
 	} {
 		t.Run(tc.rule, func(t *testing.T) {
 			err := admit(tc.token, tc.node, tc.key, tc.level)
-			if tc.want == "" && err != nil || tc.want != "" && !consensus.HasCode(err, tc.want) {
+			if (tc.want == "" && err != nil) || (tc.want != "" && !consensus.HasCode(err, tc.want)) {
 				t.Errorf("got %v, want %q", err, tc.want)
 			}
 		})
 	}
-	d.until("an expired token is over", func() bool { return consensus.HasCode(admit("3", "n6", "a", desk.Level), desk.Over) })
+
+	d.waitUntil("an expired token is over", func() bool { return consensus.HasCode(admit("3", "n6", "a", desk.Level), desk.Over) })
 	if m := d.member("n0", "n1"); m.Voter || m.Up {
 		t.Errorf("a node that never came up: %+v", m)
 	}
@@ -272,29 +288,32 @@ func TestTheLevelRisesWhenEveryNodeKnowsIt(t *testing.T) {
 	t.Parallel()
 	old := map[string]uint64{"n0": 0, "n1": 1, "n2": 0}
 	held := map[string]bool{}
-	d := newDesk(t, 3, func(c *Config) { c.older, c.Hold = old[c.ID], held[c.ID] })
+	d := newDesk(t, 3, func(c *Config) { c.levelsBehind, c.Hold = old[c.ID], held[c.ID] })
 	for _, id := range d.ids {
 		d.open(id)
 	}
-	d.ready()
+
+	d.waitReady()
 	d.do("n0", setting("before", "x"))
-	d.until("the level has risen as far as n1 knows it, and n1 has it", func() bool { return d.level("n0") == desk.Level-1 && d.level("n1") == desk.Level-1 })
+	d.waitUntil("the level has risen as far as n1 knows it, and n1 has it", func() bool { return d.level("n0") == desk.Level-1 && d.level("n1") == desk.Level-1 })
 	old["n1"], held["n1"] = 0, true
 	d.kill("n1")
 	d.open("n1")
-	d.ready()
+	d.waitReady()
 	d.do("n0", setting("held", "x"))
-	d.agree()
+	d.waitConverged()
 	if level := d.level("n0"); level != desk.Level-1 {
 		t.Errorf("the desk is to be held, and is at level %d", level)
 	}
+
 	held["n1"] = false
 	d.kill("n1")
 	d.open("n1")
-	d.ready()
+	d.waitReady()
 	for _, id := range d.ids {
-		d.until("the level has risen on "+id, func() bool { return d.level(id) == desk.Level })
+		d.waitUntil("the level has risen on "+id, func() bool { return d.level(id) == desk.Level })
 	}
+
 	old["n1"] = 1
 	d.kill("n1")
 	if _, err := Open(d.config("n1")); err == nil || !strings.Contains(err.Error(), "start a later refdesk") {
@@ -306,16 +325,19 @@ func TestAnOlderProgramStopsWhenTheLevelRises(t *testing.T) {
 	t.Parallel()
 	d := newDesk(t, 3, func(c *Config) {
 		if c.ID == "n1" {
-			c.older = 1
+			c.levelsBehind = 1
 		}
 	})
+
 	for _, id := range d.ids {
 		d.open(id)
 	}
-	d.ready()
-	d.until("another node than n1 leads, which would not raise what it doesn't know", func() bool {
-		return d.leader() != "n1" || d.nodes["n1"].Consensus.Raft().LeadershipTransfer().Error() == nil && d.leader() != "n1"
+
+	d.waitReady()
+	d.waitUntil("another node than n1 leads, which would not raise what it doesn't know", func() bool {
+		return d.leader() != "n1" || (d.nodes["n1"].Consensus.Raft().LeadershipTransfer().Error() == nil && d.leader() != "n1")
 	})
+
 	// It lies, as one that was exchanged for an older one without a start would.
 	n1 := d.nodes["n1"]
 	incarnation := ""
@@ -324,7 +346,14 @@ func TestAnOlderProgramStopsWhenTheLevelRises(t *testing.T) {
 			incarnation = n.Incarnation
 		}
 	}
-	d.do("n0", desk.Request{Actor: n1.Consensus.Self(), Command: &desk.NodeUp{Node: "n1", Incarnation: incarnation, Address: d.addrs["n1"], Level: desk.Level}})
+
+	d.do("n0", desk.Request{Actor: n1.Consensus.Self(), Command: &desk.NodeUp{
+		Node:        "n1",
+		Incarnation: incarnation,
+		Address:     d.addrs["n1"],
+		Level:       desk.Level,
+	}})
+
 	delete(d.nodes, "n1")
 	if err := n1.Run(limited(t)); err == nil || !strings.Contains(err.Error(), "start a later refdesk") {
 		t.Errorf("it ended with %v", err)
@@ -333,7 +362,7 @@ func TestAnOlderProgramStopsWhenTheLevelRises(t *testing.T) {
 
 // limited ends when a test has waited too long.
 func limited(t *testing.T) context.Context {
-	ctx, cancel := context.WithTimeout(context.Background(), patient)
+	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	t.Cleanup(cancel)
 	return ctx
 }
@@ -347,34 +376,40 @@ func nodesOf(t *testing.T, c *Cluster) (nodes []*desk.Node) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return nodes
 }
 
 func TestRecoverAfterALostMajority(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	for i := range 20 {
 		d.do("n0", setting(fmt.Sprint("s", i), "x"))
 	}
-	d.agree()
+
+	d.waitConverged()
 	epoch := d.status("n0").Epoch
 	for _, id := range d.ids {
 		d.kill(id)
 	}
+
 	dir := filepath.Join(d.dir, "n0")
 	r, err := consensus.Recover(dir, "n0", nil, false)
 	if err != nil || !slices.Equal(r.Lost, []string{"n1", "n2"}) {
 		t.Fatalf("without force: %+v, %v", r, err)
 	}
+
 	c := d.open("n0")
 	select {
 	case <-c.Ready():
 		t.Fatal("a look alone made it a desk")
 	case <-time.After(2 * time.Second): // it must not happen
 	}
+
 	if _, err := consensus.Recover(dir, "n0", nil, true); err == nil || !strings.Contains(err.Error(), "in use") {
 		t.Errorf("while the node runs: %v", err)
 	}
+
 	d.kill("n0")
 	if _, err := consensus.Recover(dir, "n7", nil, true); err == nil || !strings.Contains(err.Error(), "cluster.id") {
 		t.Errorf("another id: %v", err)
@@ -382,22 +417,25 @@ func TestRecoverAfterALostMajority(t *testing.T) {
 	if _, err := consensus.Recover(dir, "n0", nil, true); err != nil {
 		t.Fatal(err)
 	}
+
 	d.open("n0")
-	d.ready()
-	d.until("the records say so", func() bool { return d.status("n0").Epoch == epoch+1 })
+	d.waitReady()
+	d.waitUntil("the records say so", func() bool { return d.status("n0").Epoch == epoch+1 })
 	d.do("n0", setting("after", "x"))
 	if all, err := d.nodes["n0"].Members.List(context.Background()); err != nil || len(all) != 1 {
 		t.Errorf("the members: %+v, %v", all, err)
 	}
+
 	d.kill("n0")
 	d.open("n0")
-	d.ready()
+	d.waitReady()
 	if at := d.status("n0"); at.Epoch != epoch+1 {
 		t.Errorf("a second start raised the epoch to %d again", at.Epoch)
 	}
 	if _, err := consensus.Recover(t.TempDir(), "n0", nil, true); err == nil || !strings.Contains(err.Error(), "no desk") {
 		t.Errorf("an empty directory: %v", err)
 	}
+
 	// One of the lost comes back, finds no majority, and is told.
 	n1 := d.open("n1")
 	delete(d.nodes, "n1")

@@ -15,22 +15,26 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// A node that was silent is given up with its sessions; a node that reads that it was given up says that it is back.
+// A node that was silent is given up with its sessions; a node that reads that it was given up says
+// that it is back.
 func TestNodeDownAndUp(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, func(c *Config) {
+	d := startDesk(t, 3, func(c *Config) {
 		c.Live = func() ([]string, []uint64) { return []string{desktest.SessionID("ana")}, nil }
 	})
+
 	leader := d.leader()
 	for _, env := range desktest.LibraryLog() {
 		d.do(leader, env.Request)
 	}
+
 	away := d.other(leader)
 	for _, account := range []string{"ana", "ben"} {
 		d.do(leader, desk.Request{Actor: desk.NodeActor(away), Command: &desk.OpenSession{
 			ID: desktest.SessionID(account), Account: account, FrontEnd: "xmpp", Node: away, Resource: "r",
 		}})
 	}
+
 	d.do(leader, desk.Request{Actor: admin(), Command: &desk.SetSetting{Setting: desk.Setting{Name: "clock.node_down", Value: "1s"}}})
 	node := func() (n desk.Node, lost map[string]bool) {
 		lost = map[string]bool{}
@@ -40,6 +44,7 @@ func TestNodeDownAndUp(t *testing.T) {
 					n = *x
 				}
 			}
+
 			for _, account := range []string{"ana", "ben"} {
 				for _, s := range r.Sessions(account) {
 					lost[account] = s.Lost
@@ -50,16 +55,19 @@ func TestNodeDownAndUp(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		return n, lost
 	}
+
 	before, _ := node()
 	d.kill(away)
-	d.until("the silent node is down", func() bool { n, _ := node(); return n.Down })
+	d.waitUntil("the silent node is down", func() bool { n, _ := node(); return n.Down })
 	if _, lost := node(); !lost["ana"] || !lost["ben"] {
 		t.Errorf("its sessions: %v", lost)
 	}
+
 	d.open(away)
-	d.ready()
+	d.waitReady()
 	after, lost := node()
 	if after.Down || after.Incarnation == before.Incarnation {
 		t.Errorf("after it came back: %+v, before it went: %+v", after, before)
@@ -70,23 +78,26 @@ func TestNodeDownAndUp(t *testing.T) {
 	if _, there := lost["ben"]; there {
 		t.Error("the session that it had no more is still there")
 	}
+
 	// Given up while it runs, as after a pause of the process.
 	d.do(leader, desk.Request{Actor: desk.NodeActor(leader), Command: &desk.NodeDown{Node: away, Incarnation: after.Incarnation}})
-	d.until("it says that it is up", func() bool { n, _ := node(); return !n.Down && n.Incarnation != after.Incarnation })
+	d.waitUntil("it says that it is up", func() bool { n, _ := node(); return !n.Down && n.Incarnation != after.Incarnation })
 }
 
 func TestTimersAndCalendars(t *testing.T) {
 	t.Parallel()
 	asked := make(chan time.Time, 10)
-	d := started(t, 1, func(c *Config) {
+	d := startDesk(t, 1, func(c *Config) {
 		c.Calendars = func(_ context.Context, now time.Time) ([]desk.Command, error) {
 			asked <- now
 			return []desk.Command{&desk.SetSetting{Setting: desk.Setting{Name: "not", Value: "allowed"}}}, nil
 		}
 	})
-	if now := <-asked; time.Since(now).Abs() > patient {
+
+	if now := <-asked; time.Since(now).Abs() > stepTimeout {
 		t.Errorf("calendars were asked for at %s", now)
 	}
+
 	c := d.nodes["n0"]
 	for _, env := range desktest.LibraryLog() {
 		r := env.Request
@@ -95,22 +106,39 @@ func TestTimersAndCalendars(t *testing.T) {
 		}
 		d.do("n0", r)
 	}
+
 	d.do("n0", desk.Request{Actor: admin(), Command: &desk.SetSetting{Setting: desk.Setting{Name: "clock.ring_repeat", Value: "50ms"}}})
-	d.do("n0", desk.Request{Actor: c.Consensus.Self(), Command: &desk.OpenSession{ID: desktest.SessionID("ana"), Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "r"}})
+	d.do("n0", desk.Request{Actor: c.Consensus.Self(), Command: &desk.OpenSession{
+		ID:       desktest.SessionID("ana"),
+		Account:  "ana",
+		FrontEnd: "xmpp",
+		Node:     "n0",
+		Resource: "r",
+	}})
+
 	d.do("n0", desk.Request{Actor: desk.StaffActor("ana", desktest.SessionID("ana")), Command: &desk.SetShow{ID: desktest.SessionID("ana"), Show: desk.ShowOnline}})
-	d.do("n0", desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "q", Department: "reference", Question: "?", Node: "n0"}})
+	d.do("n0", desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+		ID:         "q",
+		Department: "reference",
+		Question:   "?",
+		Node:       "n0",
+	}})
+
 	rings := 0
-	ctx, cancel := context.WithTimeout(context.Background(), patient)
+	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
+
 	for b, err := range c.Follow(ctx, c.Consensus.Self(), desk.TopicAll(), desk.Cursor{}) {
 		if err != nil {
 			t.Fatalf("after %d rings: %v", rings, err)
 		}
+
 		for _, e := range b.Events {
 			if e.Kind == desk.ChatRang {
 				rings++
 			}
 		}
+
 		if rings == 2 {
 			break
 		}
@@ -119,14 +147,17 @@ func TestTimersAndCalendars(t *testing.T) {
 
 func TestLead(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	type turn struct {
 		id   string
 		term uint64
 	}
-	turns, ended := make(chan turn, 10), make(chan turn, 10)
+
+	turns := make(chan turn, 10)
+	ended := make(chan turn, 10)
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
+
 	for id, c := range d.nodes {
 		wg.Go(func() {
 			err := c.Lead(ctx, func(ctx context.Context, term desk.Term) error {
@@ -140,15 +171,18 @@ func TestLead(t *testing.T) {
 			}
 		})
 	}
+
 	first := <-turns
 	d.kill(first.id)
 	if e := <-ended; e != first {
 		t.Errorf("%v ended, %v had begun", e, first)
 	}
+
 	second := <-turns
 	if second.id == first.id || second.term <= first.term {
 		t.Errorf("%v leads after %v", second, first)
 	}
+
 	cancel()
 	wg.Wait()
 }
@@ -156,13 +190,14 @@ func TestLead(t *testing.T) {
 // However late a front end asks, it learns where the term began.
 func TestATermKnowsItsStart(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	before := d.do("n0", setting("before", "x")).Seq
 	d.kill("n0")
 	c := d.open("n0")
-	d.ready()
+	d.waitReady()
 	during := d.do("n0", setting("during", "x")).Seq
 	over := errors.New("over")
+
 	err := c.Lead(t.Context(), func(_ context.Context, term desk.Term) error {
 		if term.Start.Seq < before || term.Start.Seq >= during {
 			t.Errorf("the term starts after event %d; %d came before it, and %d during it", term.Start.Seq, before, during)
@@ -178,10 +213,11 @@ func TestATermKnowsItsStart(t *testing.T) {
 func TestStampsNeverGoBack(t *testing.T) {
 	t.Parallel()
 	offset := map[string]time.Duration{"n0": time.Hour, "n1": -time.Hour, "n2": 0}
-	d := started(t, 3, func(c *Config) {
+	d := startDesk(t, 3, func(c *Config) {
 		ahead := offset[c.ID]
 		c.Now = func() time.Time { return time.Now().Add(ahead) }
 	})
+
 	var stamps []desk.Time
 	for round := range 3 {
 		leader := d.leader()
@@ -191,8 +227,9 @@ func TestStampsNeverGoBack(t *testing.T) {
 		d.kill(leader)
 		d.leader()
 		d.open(leader)
-		d.ready()
+		d.waitReady()
 	}
+
 	if !slices.IsSorted(stamps) {
 		t.Errorf("stamps: %v", stamps)
 	}
@@ -203,7 +240,7 @@ func TestStampsNeverGoBack(t *testing.T) {
 
 func TestRunEndsWithItsContext(t *testing.T) {
 	t.Parallel()
-	d := started(t, 3, nil)
+	d := startDesk(t, 3, nil)
 	leader := d.leader()
 	c := d.nodes[leader]
 	delete(d.nodes, leader)
@@ -214,6 +251,7 @@ func TestRunEndsWithItsContext(t *testing.T) {
 	if err := <-done; err != nil {
 		t.Errorf("Run: %v", err)
 	}
+
 	d.leader()
 	if err := c.Close(); err != nil {
 		t.Error(err)

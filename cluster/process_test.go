@@ -16,7 +16,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// processEnv makes this test's program a desk of one node that writes and says what was acknowledged, until it is killed.
+// processEnv makes this test's program a desk of one node that writes and says what was
+// acknowledged, until it is killed.
 const processEnv = "REFDESK_CLUSTER_PROCESS"
 
 func process(dir string) {
@@ -25,6 +26,7 @@ func process(dir string) {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
+
 	<-c.Ready()
 	var wg sync.WaitGroup
 	for w := range 8 {
@@ -39,11 +41,13 @@ func process(dir string) {
 			}
 		})
 	}
+
 	wg.Wait()
 }
 
-// A node that is killed in the middle of writing has everything it acknowledged when it starts again, once.
-// It runs alone: while a program is being started, it holds the ports that other tests close and open again.
+// A node that is killed in the middle of writing has everything it acknowledged when it starts
+// again, once. It runs alone: while a program is being started, it holds the ports that other tests
+// close and open again.
 func TestKilledProcess(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "n0")
 	acked := map[string]bool{}
@@ -59,6 +63,7 @@ func TestKilledProcess(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		lines := bufio.NewScanner(out)
 		for said := 0; lines.Scan(); said++ {
 			acked[lines.Text()] = true
@@ -68,23 +73,27 @@ func TestKilledProcess(t *testing.T) {
 				}
 			}
 		}
+
 		_ = cmd.Wait() // killed
 		if complaints.Len() > 0 {
 			t.Fatalf("round %d: %s", round, complaints.String())
 		}
 	}
+
 	d := newDesk(t, 1, nil)
 	if err := os.CopyFS(filepath.Join(d.dir, "n0"), os.DirFS(dir)); err != nil {
 		t.Fatal(err)
 	}
+
 	d.open("n0")
-	d.ready()
-	got := d.changes("n0")
+	d.waitReady()
+	got := d.countSettingChanges("n0")
 	for name := range acked {
 		if got[name] != 1 {
 			t.Errorf("%s was acknowledged and set %d times", name, got[name])
 		}
 	}
+
 	for name, n := range got {
 		if n != 1 {
 			t.Errorf("%s was set %d times", name, n)

@@ -27,7 +27,8 @@ func TestErasedWordIsGone(t *testing.T) {
 	erasedWordIsGone(t, false)
 }
 
-// A node that is behind when the others purge their logs gets a copy, and never sees the event of the redaction.
+// A node that is behind when the others purge their logs gets a copy, and never sees the event of
+// the redaction.
 func TestErasedWordIsGoneAfterACopy(t *testing.T) {
 	t.Parallel()
 	erasedWordIsGone(t, true)
@@ -60,7 +61,7 @@ func (c deafConn) Read(p []byte) (int, error) {
 func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 	deaf := map[string]*atomic.Bool{"n0": {}, "n1": {}, "n2": {}}
 	var forgot sync.Map // the nodes that have cleared their front ends' files, such as the search index
-	d := started(t, 3, func(c *Config) {
+	d := startDesk(t, 3, func(c *Config) {
 		id := c.ID
 		c.Listener = deafPort{c.Listener, deaf[id]}
 		c.Forget = func(context.Context) error {
@@ -68,21 +69,36 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 			return nil
 		}
 	})
+
 	leader := d.leader()
 	d.do(leader, reference())
 	word := "Xylophonist"
 	d.do(leader, desk.Request{Actor: admin(), Command: &desk.SetStaff{New: true, Staff: desk.Staff{
 		Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleLead, Departments: []string{"reference"},
 	}}})
+
 	open := []desk.Interval{{From: desk.At(time.Now().Add(-time.Hour)), To: desk.At(time.Now().Add(time.Hour))}}
 	d.do(leader, desk.Request{Actor: admin(), Command: &desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open}}})
 	session := "session-of-ana-0123456789"
-	d.do(leader, desk.Request{Actor: d.nodes[leader].Consensus.Self(), Command: &desk.OpenSession{ID: session, Account: "ana", FrontEnd: "xmpp", Node: leader, Resource: "r"}})
+	d.do(leader, desk.Request{Actor: d.nodes[leader].Consensus.Self(), Command: &desk.OpenSession{
+		ID:       session,
+		Account:  "ana",
+		FrontEnd: "xmpp",
+		Node:     leader,
+		Resource: "r",
+	}})
+
 	ana := desk.StaffActor("ana", session)
 	d.do(leader, desk.Request{Actor: ana, Command: &desk.SetShow{ID: session, Show: desk.ShowOnline}})
 	patron := desk.PatronActor(strings.Repeat("ab", 32))
-	chat := d.do(leader, desk.Request{Actor: patron, Command: &desk.OpenChat{ID: "1", Department: "reference", Question: "I am the " + word + " of the house.", Node: leader}}).Chat
-	d.agree()
+	chat := d.do(leader, desk.Request{Actor: patron, Command: &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Question:   "I am the " + word + " of the house.",
+		Node:       leader,
+	}}).Chat
+
+	d.waitConverged()
 	holds := func(id string) []string {
 		places, err := d.nodes[id].Holds(t.Context(), strings.ToLower(word))
 		if err != nil {
@@ -90,11 +106,13 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 		}
 		return places
 	}
+
 	for _, id := range d.ids {
 		if len(holds(id)) < 3 { // log, records, database
 			t.Errorf("before: %s finds it in %v", id, holds(id))
 		}
 	}
+
 	d.do(leader, desk.Request{Actor: ana, Command: &desk.ClaimChat{Chat: chat}})
 	gone := func(id string) {
 		err := testenv.Poll(func() error {
@@ -110,6 +128,7 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 			t.Fatal(err)
 		}
 	}
+
 	away := d.other(leader)
 	deaf[away].Store(oneIsAway)
 	d.do(leader, desk.Request{Actor: ana, Command: &desk.RedactLine{Chat: chat, Word: word}})
@@ -118,58 +137,70 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 			gone(id)
 		}
 	}
+
 	deaf[away].Store(false)
 	gone(away)
 	d.do(leader, setting("after", "x"))
-	d.agree()
+	d.waitConverged()
 	for _, id := range d.ids {
 		d.kill(id)
 	}
+
 	for _, id := range d.ids {
 		d.open(id)
 	}
-	d.ready()
-	d.agree()
+
+	d.waitReady()
+	d.waitConverged()
 	d.proved(d.leader())
 }
 
 // What was refused never came into the records. It leaves the log all the same.
-func TestWhatIsRefusedLeavesTheLog(t *testing.T) {
+func TestRejectedCommandsArePurgedFromLog(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, func(c *Config) { c.forgetAfter = 10 * time.Millisecond })
+	d := startDesk(t, 1, func(c *Config) { c.purgeDelay = 10 * time.Millisecond })
 	id := d.leader()
 	const address = "glockenspieler@patron.test"
-	d.until("the log of the start was purged", func() bool {
+	d.waitUntil("the log of the start was purged", func() bool {
 		first, err := d.nodes[id].wal.FirstIndex()
 		return err == nil && first != 1
 	})
+
 	_, err := d.nodes[id].Do(t.Context(), desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.AskQuestion{
 		ID: "1", Department: "nowhere", Question: "Is the hall warm?", Name: "Ada", Email: address,
 	}})
 	if !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 		t.Fatalf("a question to no department: %v", err)
 	}
-	d.until("the log has forgotten it", func() bool {
+
+	d.waitUntil("the log has forgotten it", func() bool {
 		held, err := d.nodes[id].LogHolds(t.Context(), "Nobody", address)
 		return err == nil && !held
 	})
 }
 
 // What left the records because its term was over leaves the log, too, without anybody's doing.
-func TestWhatIsOverLeavesTheLog(t *testing.T) {
+func TestExpiredDataIsPurgedFromLog(t *testing.T) {
 	t.Parallel()
 	var ahead atomic.Int64
-	d := started(t, 1, func(c *Config) {
-		c.forgetAfter = 10 * time.Millisecond
+	d := startDesk(t, 1, func(c *Config) {
+		c.purgeDelay = 10 * time.Millisecond
 		c.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
 	})
+
 	id := d.leader()
 	d.do(id, reference())
 	const word = "xylophonist"
 	ticket := d.do(id, desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.AskQuestion{
 		ID: "1", Department: "reference", Question: "Is the hall warm?", Name: "Ada", Email: word + "@patron.test",
 	}}).Ticket
-	d.do(id, desk.Request{Actor: admin(), Command: &desk.SetTicketState{Ticket: ticket, State: desk.TicketClosed, NoAnswer: true}})
+
+	d.do(id, desk.Request{Actor: admin(), Command: &desk.SetTicketState{
+		Ticket:   ticket,
+		State:    desk.TicketClosed,
+		NoAnswer: true,
+	}})
+
 	holds := func() []string {
 		places, err := d.nodes[id].Holds(t.Context(), word)
 		if err != nil {
@@ -180,27 +211,31 @@ func TestWhatIsOverLeavesTheLog(t *testing.T) {
 	if len(holds()) == 0 {
 		t.Fatal("it is nowhere: nothing is tried")
 	}
+
 	d.kill(id)
 	ahead.Store(int64(100 * 24 * time.Hour))
 	d.open(id)
-	d.ready()
+	d.waitReady()
 	d.do(d.leader(), desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.Expire{}})
-	d.until("the log has forgotten it", func() bool { return len(holds()) == 0 })
+	d.waitUntil("the log has forgotten it", func() bool { return len(holds()) == 0 })
 }
 
-// TestSearchingTheDiskKeepsTheLocks: a process that closes a file loses its locks on it. Another program, such as refdesk check, then removes the
-// database's write-ahead log when it has had its look.
+// TestSearchingTheDiskKeepsTheLocks: a process that closes a file loses its locks on it. Another
+// program, such as refdesk check, then removes the database's write-ahead log when it has had its
+// look.
 func TestSearchingTheDiskKeepsTheLocks(t *testing.T) {
-	d := started(t, 1, nil)
+	d := startDesk(t, 1, nil)
 	id := d.leader()
 	d.do(id, reference())
 	if _, err := d.nodes[id].Holds(t.Context(), "xylophonist"); err != nil {
 		t.Fatal(err)
 	}
+
 	locks, err := os.ReadFile("/proc/locks")
 	if err != nil {
 		t.Skip("this system doesn't list its locks")
 	}
+
 	for _, name := range []string{store.File, store.File + "-shm"} {
 		info, err := os.Stat(filepath.Join(d.nodes[id].cfg.Dir, name))
 		if err != nil {

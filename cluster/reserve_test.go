@@ -22,7 +22,7 @@ type disks map[string]*atomic.Int64
 
 func (x disks) tune(c *Config) {
 	f := x[c.ID]
-	c.free = func(string) (int64, error) { return f.Load(), nil }
+	c.freeSpace = func(string) (int64, error) { return f.Load(), nil }
 }
 
 func newDisks(ids ...string) disks {
@@ -52,19 +52,20 @@ func (l *locked) has(text string) bool {
 	return strings.Contains(l.b.String(), text)
 }
 
-// A node whose disk has less than the reserve refuses at once, goes on reading, says so, and recovers by itself.
+// A node whose disk has less than the reserve refuses at once, goes on reading, says so, and
+// recovers by itself.
 func TestReserveOnOneNode(t *testing.T) {
 	t.Parallel()
 	x := newDisks("n0")
 	var said locked
-	d := started(t, 1, func(c *Config) {
+	d := startDesk(t, 1, func(c *Config) {
 		x.tune(c)
 		c.Log = slog.New(slog.NewTextHandler(&said, nil))
 	})
 	c := d.nodes["n0"]
 	d.do("n0", setting("before", "x"))
 	x["n0"].Store(DefaultReserve - 1)
-	d.until("the node is full", func() bool { return d.status("n0").Full })
+	d.waitUntil("the node is full", func() bool { return d.status("n0").Full })
 	_, err := c.Do(context.Background(), setting("during", "x"))
 	if e, ok := err.(*desk.Error); !ok || e.Code != desk.NoQuorum || e.Field != "disk" {
 		t.Errorf("got %v", err)
@@ -88,13 +89,13 @@ func TestReserveOnOneNode(t *testing.T) {
 		t.Error("it changes its mind with the first byte")
 	}
 	x["n0"].Store(2 * DefaultReserve)
-	d.until("there is room", func() bool { return !d.status("n0").Full })
+	d.waitUntil("there is room", func() bool { return !d.status("n0").Full })
 	d.do("n0", setting("during", "x")) // the same key: the refusal was not recorded
 	d.kill("n0")
 
 	x["n0"].Store(1) // a node with a full disk starts its front ends, for reading
 	d.open("n0")
-	d.ready()
+	d.waitReady()
 	if !d.has("n0", "during") {
 		t.Error("nothing can be read")
 	}
@@ -103,52 +104,61 @@ func TestReserveOnOneNode(t *testing.T) {
 	}
 }
 
-// A full node that leads hands over, and the desk goes on without a refusal. A full follower changes nothing.
+// A full node that leads hands over, and the desk goes on without a refusal. A full follower
+// changes nothing.
 func TestReserveHandsOver(t *testing.T) {
 	t.Parallel()
 	x := newDisks("n0", "n1", "n2")
-	d := started(t, 3, x.tune)
+	d := startDesk(t, 3, x.tune)
 	was := d.leader()
 	follower := d.other(was)
 	x[follower].Store(1)
-	d.until("the follower is full", func() bool { return d.status(follower).Full })
+	d.waitUntil("the follower is full", func() bool { return d.status(follower).Full })
 	d.do(follower, setting("through a full follower", "x"))
 	x[follower].Store(2 * DefaultReserve)
-	d.until("the follower has room", func() bool { return !d.status(follower).Full })
+	d.waitUntil("the follower has room", func() bool { return !d.status(follower).Full })
 	began := time.Now()
 	x[was].Store(1)
+
 	for n := 0; d.nodes[was].Consensus.Leads(); n++ {
 		_, err := d.nodes[follower].Do(limited(t), setting(fmt.Sprint("while it hands over ", n), "x"))
 		if err != nil && time.Since(began) < consensus.HandOverTime { // on a busy machine it may take longer
 			t.Fatal(err)
 		}
 	}
-	d.until("another node leads, and it takes what the full one sends on", func() bool {
-		ctx, cancel := context.WithTimeout(context.Background(), patient)
+
+	d.waitUntil("another node leads, and it takes what the full one sends on", func() bool {
+		ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 		defer cancel()
 		_, err := d.nodes[was].Do(ctx, setting("after", "x"))
 		return err == nil && d.leader() != was
 	})
-	d.agree()
+
+	d.waitConverged()
 	// With all full, all refuse; with one that has room again, it goes on.
 	for _, id := range d.ids {
 		x[id].Store(1)
 	}
-	d.until("all are full", func() bool {
+
+	d.waitUntil("all are full", func() bool {
 		return d.status("n0").Full && d.status("n1").Full && d.status("n2").Full
 	})
-	d.until("it is refused", func() bool {
-		ctx, cancel := context.WithTimeout(context.Background(), patient)
+
+	d.waitUntil("it is refused", func() bool {
+		ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 		defer cancel()
 		_, err := d.nodes["n0"].Do(ctx, setting("refused", "x"))
 		return err != nil
 	})
+
 	for _, id := range d.ids {
 		x[id].Store(2 * DefaultReserve)
 	}
-	d.until("all have room", func() bool {
+
+	d.waitUntil("all have room", func() bool {
 		return !d.status("n0").Full && !d.status("n1").Full && !d.status("n2").Full
 	})
+
 	d.do("n0", setting("refused", "x"))
-	d.agree()
+	d.waitConverged()
 }

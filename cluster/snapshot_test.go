@@ -15,15 +15,19 @@ import (
 	"refdesk/cluster/snapshot"
 )
 
-// A marker that lies before the log's first entry, as an earlier program may have left it, is made anew from the database.
-func TestAMarkerBeforeTheLogIsMended(t *testing.T) {
+// A marker that lies before the log's first entry, as an earlier program may have left it, is made
+// anew from the database.
+func TestStaleSnapshotMarkerIsRepaired(t *testing.T) {
 	t.Parallel()
-	d := started(t, 1, func(c *Config) {
+	d := startDesk(t, 1, func(c *Config) {
 		c.segment = 8 << 10
 		c.tune = func(r *raft.Config) {
-			r.TrailingLogs, r.SnapshotThreshold, r.SnapshotInterval = 10, 20, 20*time.Millisecond
+			r.TrailingLogs = 10
+			r.SnapshotThreshold = 20
+			r.SnapshotInterval = 20 * time.Millisecond
 		}
 	})
+
 	c := d.nodes["n0"]
 	for i := 0; ; i++ {
 		d.do("n0", setting(fmt.Sprint("s", i), "x"))
@@ -34,7 +38,8 @@ func TestAMarkerBeforeTheLogIsMended(t *testing.T) {
 			break
 		}
 	}
-	want := d.changes("n0")
+
+	want := d.countSettingChanges("n0")
 	d.kill("n0")
 	file := filepath.Join(d.dir, "n0", "snapshot", "marker.json")
 	var k snapshot.Marker
@@ -45,17 +50,20 @@ func TestAMarkerBeforeTheLogIsMended(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	k.Index, k.Applied = 3, 3
-	if data, err = json.Marshal(k); err == nil {
+	data, err = json.Marshal(k)
+	if err == nil {
 		err = os.WriteFile(file, data, 0o600)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	d.open("n0")
-	d.ready()
+	d.waitReady()
 	d.do("n0", setting("after", "x"))
-	if got := d.changes("n0"); len(got) != len(want)+1 {
+	if got := d.countSettingChanges("n0"); len(got) != len(want)+1 {
 		t.Errorf("%d settings, want %d", len(got), len(want)+1)
 	}
 }

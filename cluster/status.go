@@ -25,14 +25,22 @@ type Status struct {
 	Members   []string
 	Full      bool      // the disk has less free space than the reserve, so this node accepts no commands
 	Contacted time.Time // when this node last heard from the leader; zero if it leads
-	// TimeoutFactor is how many times as long as usual the nodes wait for a silent leader: more than 1 while they are slow.
+	// TimeoutFactor is the current multiplier of the election timeout. It exceeds 1 while nodes are
+	// slow.
 	TimeoutFactor int
 }
 
 // Status returns the state of this node.
 func (c *Cluster) Status(ctx context.Context) (Status, error) {
 	raft := c.Consensus.Raft()
-	s := Status{ID: c.cfg.ID, Members: c.Consensus.Members(), Last: raft.LastIndex(), Term: raft.CurrentTerm(), Full: c.Consensus.Full()}
+	s := Status{
+		ID:      c.cfg.ID,
+		Members: c.Consensus.Members(),
+		Last:    raft.LastIndex(),
+		Term:    raft.CurrentTerm(),
+		Full:    c.Consensus.Full(),
+	}
+
 	s.TimeoutFactor = c.Consensus.TimeoutFactor()
 	s.Leader, _ = c.Consensus.Leader()
 	select {
@@ -40,13 +48,18 @@ func (c *Cluster) Status(ctx context.Context) (Status, error) {
 		s.Ready = s.Leader != "" && (s.Leader != c.cfg.ID || c.Consensus.Leads())
 	default:
 	}
+
 	if s.Leader != c.cfg.ID {
 		s.Contacted = raft.LastContact()
 	}
+
 	err := c.Consensus.Read(ctx, func(src desk.Source) error {
 		at := desk.CurrentCursor(src)
-		s.Seq, s.Epoch = at.Seq, at.Epoch
-		s.Applied, s.Digest, s.Level = store.Index(src), desk.Digest(src), desk.FeatureLevel(src)
+		s.Seq = at.Seq
+		s.Epoch = at.Epoch
+		s.Applied = store.Index(src)
+		s.Digest = desk.Digest(src)
+		s.Level = desk.FeatureLevel(src)
 		return nil
 	})
 	return s, err
