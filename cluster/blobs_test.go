@@ -55,8 +55,8 @@ func (d *testDesk) disk(id string) *blob.Store {
 	return s
 }
 
-// have names the nodes, running or not, on whose disks a file is whole.
-func (d *testDesk) have(h blob.Hash) (out []string) {
+// nodesWithFile names the nodes, running or not, on whose disks a file is whole.
+func (d *testDesk) nodesWithFile(h blob.Hash) (out []string) {
 	d.t.Helper()
 	name := h.String()
 	for _, id := range d.ids {
@@ -86,8 +86,8 @@ func (d *testDesk) get(id string, h blob.Hash) ([]byte, error) {
 	return data, err
 }
 
-// same fails unless a node gives a file as it was put.
-func (d *testDesk) same(id string, ref blob.Ref) {
+// assertServesFile fails unless a node gives a file as it was put.
+func (d *testDesk) assertServesFile(id string, ref blob.Ref) {
 	d.t.Helper()
 	data, err := d.get(id, ref.Hash)
 	if err != nil || int64(len(data)) != ref.Size || sha256.Sum256(data) != ref.Hash {
@@ -101,24 +101,24 @@ func TestPutBlobIsOnAMajority(t *testing.T) {
 	for i, id := range d.ids {
 		for _, size := range []int64{0, 1, 300_000} {
 			ref := d.put(id, int64(i), size)
-			if got := d.have(ref.Hash); len(got) < 2 || ref.Size != size {
+			if got := d.nodesWithFile(ref.Hash); len(got) < 2 || ref.Size != size {
 				t.Errorf("put on %s: acknowledged with %d bytes on %v", id, ref.Size, got)
 			}
 			for _, other := range d.ids {
-				d.same(other, ref)
+				d.assertServesFile(other, ref)
 			}
 		}
 	}
 
 	ref := d.put("n0", 9, 1000)
-	d.waitUntil("the third node gets it too", func() bool { return len(d.have(ref.Hash)) == 3 && d.nodes["n2"].Files.Has(ref.Hash.String()) })
+	d.waitUntil("the third node gets it too", func() bool { return len(d.nodesWithFile(ref.Hash)) == 3 && d.nodes["n2"].Files.Has(ref.Hash.String()) })
 }
 
 func TestPutBlobAlone(t *testing.T) {
 	t.Parallel()
 	d := startDesk(t, 1, nil)
 	ref := d.put("n0", 1, 300_000)
-	d.same("n0", ref)
+	d.assertServesFile("n0", ref)
 	c := d.nodes["n0"]
 	if _, _, err := c.Files.Open(t.Context(), strings.Repeat("0", 64)); !consensus.HasCode(err, desk.NotFound) {
 		t.Errorf("a file that nobody has: %v", err)
@@ -133,7 +133,7 @@ func TestPutBlobAlone(t *testing.T) {
 	}
 
 	d.open("n0")
-	d.same("n0", ref)
+	d.assertServesFile("n0", ref)
 }
 
 func TestFilesAreBlobs(t *testing.T) {
@@ -184,7 +184,7 @@ func TestPutBlobWithOneNodeDead(t *testing.T) {
 	}
 
 	for _, ref := range refs {
-		if got := d.have(ref.Hash); len(got) != 2 {
+		if got := d.nodesWithFile(ref.Hash); len(got) != 2 {
 			t.Errorf("acknowledged and on %v", got)
 		}
 	}
@@ -195,7 +195,7 @@ func TestPutBlobWithOneNodeDead(t *testing.T) {
 
 	d.open("n2")
 	for _, ref := range refs {
-		d.waitUntil("it is brought to the node that is back", func() bool { return len(d.have(ref.Hash)) == 3 })
+		d.waitUntil("it is brought to the node that is back", func() bool { return len(d.nodesWithFile(ref.Hash)) == 3 })
 	}
 	d.waitUntil("nothing is owed any more", func() bool { return d.nodes["n0"].Files.Owed("n2") == 0 })
 }
@@ -215,7 +215,7 @@ func TestPutBlobWithOneNodeHung(t *testing.T) {
 		if n := d.nodes["n0"].Files.Owed("n2"); n != int(i)+1 {
 			t.Fatalf("the hung node is owed %d files after %d", n, i+1)
 		}
-		d.same("n1", ref)
+		d.assertServesFile("n1", ref)
 	}
 }
 
@@ -245,7 +245,7 @@ func TestPutBlobWithTwoNodesDead(t *testing.T) {
 
 	d.open("n1")
 	ref := d.put("n0", 1, 1000) // the same content
-	if got := d.have(ref.Hash); len(got) != 2 {
+	if got := d.nodesWithFile(ref.Hash); len(got) != 2 {
 		t.Errorf("acknowledged and on %v", got)
 	}
 }
@@ -272,7 +272,7 @@ func TestPutBlobWaitsForAMajority(t *testing.T) {
 	if err := <-done; err != nil {
 		t.Fatal(err)
 	}
-	if got := d.have(ref.Hash); len(got) != 2 {
+	if got := d.nodesWithFile(ref.Hash); len(got) != 2 {
 		t.Errorf("acknowledged and on %v", got)
 	}
 }
@@ -290,11 +290,11 @@ func TestOpenBlobPullsOnDemand(t *testing.T) {
 
 	var wg sync.WaitGroup
 	for range 20 { // all wait for the same pull
-		wg.Go(func() { d.same("n2", ref) })
+		wg.Go(func() { d.assertServesFile("n2", ref) })
 	}
 
 	wg.Wait()
-	if got := d.have(ref.Hash); len(got) != 3 {
+	if got := d.nodesWithFile(ref.Hash); len(got) != 3 {
 		t.Errorf("it is on %v", got)
 	}
 	if _, err := d.get("n2", blob.Hash{1}); !consensus.HasCode(err, desk.NoQuorum) {
@@ -338,7 +338,7 @@ func TestOpenBlobFromADamagedNode(t *testing.T) {
 
 			k := c // whichever is asked first
 			for range 4 {
-				d.same("n2", ref)
+				d.assertServesFile("n2", ref)
 				if err := errors.Join(k.blobs.Unpin(ref.Hash), k.blobs.Remove(ref.Hash)); err != nil {
 					t.Fatal(err)
 				}
@@ -352,7 +352,7 @@ func TestScrubRefetchesDamagedFiles(t *testing.T) {
 	d := startDesk(t, 3, nil)
 	ref := d.put("n0", 1, 300_000)
 	other := d.put("n0", 2, 1000)
-	d.waitUntil("all have them", func() bool { return len(d.have(ref.Hash)) == 3 && len(d.have(other.Hash)) == 3 })
+	d.waitUntil("all have them", func() bool { return len(d.nodesWithFile(ref.Hash)) == 3 && len(d.nodesWithFile(other.Hash)) == 3 })
 	name := ref.Hash.String()
 	if err := os.Truncate(filepath.Join(d.dir, "n1", "blobs", name[:2], name[2:]), 299_999); err != nil {
 		t.Fatal(err)
@@ -361,7 +361,7 @@ func TestScrubRefetchesDamagedFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if got := d.have(ref.Hash); len(got) != 3 {
+	if got := d.nodesWithFile(ref.Hash); len(got) != 3 {
 		t.Errorf("after the scrub it is whole on %v", got)
 	}
 }
@@ -399,7 +399,7 @@ func TestLargeFilesTakeLittleMemory(t *testing.T) {
 	if n := after.TotalAlloc - before.TotalAlloc; n > 8<<20 {
 		t.Errorf("pulling took %d KiB of memory in all", n>>10)
 	}
-	if got := d.have(ref.Hash); len(got) != 3 {
+	if got := d.nodesWithFile(ref.Hash); len(got) != 3 {
 		t.Errorf("it is on %v", got)
 	}
 }
@@ -419,7 +419,7 @@ func TestCloseDuringFileTransfers(t *testing.T) {
 			if err != nil && !consensus.HasCode(err, desk.Stopping) {
 				t.Errorf("put: %v", err)
 			}
-			if err == nil && len(d.have(ref.Hash)) < 2 {
+			if err == nil && len(d.nodesWithFile(ref.Hash)) < 2 {
 				t.Error("acknowledged and not on a majority")
 			}
 		})

@@ -54,7 +54,7 @@ func TestErasedWhileANodeIsAway(t *testing.T) {
 		}
 	}
 
-	d.waitUntil("two have confirmed", func() bool { return d.confirmed(here) == 2 })
+	d.waitUntil("two have confirmed", func() bool { return d.confirmations(here) == 2 })
 	select {
 	case <-d.open(gone).Ready():
 	case <-time.After(stepTimeout):
@@ -65,13 +65,13 @@ func TestErasedWhileANodeIsAway(t *testing.T) {
 		t.Errorf("%s serves and has the word in %s", gone, strings.Join(places, ", "))
 	}
 
-	d.waitUntil("all have confirmed", func() bool { return d.confirmed(here) == 3 })
+	d.waitUntil("all have confirmed", func() bool { return d.confirmations(here) == 3 })
 	d.waitConverged()
-	d.proved(d.leader())
+	d.assertVerifies(d.leader())
 }
 
-// confirmed is how many nodes have confirmed the first erasure, as far as one of them has read.
-func (d *testDesk) confirmed(id string) (n int) {
+// confirmations is how many nodes have confirmed the first erasure, as far as one of them has read.
+func (d *testDesk) confirmations(id string) (n int) {
 	d.t.Helper()
 	err := d.nodes[id].View(d.t.Context(), admin(), func(r desk.Reader) error {
 		e, err := r.Erasure(1)

@@ -52,8 +52,8 @@ func replace(t *testing.T, to, from string) {
 	}
 }
 
-// refusal opens a node that must not start.
-func (d *testDesk) refusal(want string) {
+// assertOpenFails opens a node that must not start.
+func (d *testDesk) assertOpenFails(want string) {
 	d.t.Helper()
 	c, err := Open(d.config("n0"))
 	if err == nil {
@@ -131,13 +131,13 @@ func TestRefusedData(t *testing.T) {
 		if err := os.Remove(filepath.Join(dir, store.File)); err != nil {
 			t.Fatal(err)
 		}
-		d.refusal("is lost or too old")
+		d.assertOpenFails("is lost or too old")
 	})
 
 	t.Run("the database is older than the marker", func(t *testing.T) {
 		d, dir, old := whole(t)
 		replace(t, filepath.Join(dir, store.File), filepath.Join(old, store.File))
-		d.refusal("is lost or too old")
+		d.assertOpenFails("is lost or too old")
 	})
 
 	t.Run("the log is lost", func(t *testing.T) {
@@ -145,7 +145,7 @@ func TestRefusedData(t *testing.T) {
 		if err := errors.Join(os.RemoveAll(filepath.Join(dir, "log")), os.RemoveAll(filepath.Join(dir, "snapshot"))); err != nil {
 			t.Fatal(err)
 		}
-		d.refusal("is lost or cut off")
+		d.assertOpenFails("is lost or cut off")
 	})
 
 	t.Run("the log is lost, and the vote with it, but not the marker", func(t *testing.T) {
@@ -169,7 +169,7 @@ func TestRefusedData(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		d.refusal("is lost or cut off")
+		d.assertOpenFails("is lost or cut off")
 	})
 
 	t.Run("the log is older than the database", func(t *testing.T) {
@@ -177,7 +177,7 @@ func TestRefusedData(t *testing.T) {
 		if err := errors.Join(os.RemoveAll(filepath.Join(dir, "log")), os.RemoveAll(filepath.Join(dir, "snapshot")), os.CopyFS(filepath.Join(dir, "log"), os.DirFS(filepath.Join(old, "log")))); err != nil {
 			t.Fatal(err)
 		}
-		d.refusal("is lost or cut off")
+		d.assertOpenFails("is lost or cut off")
 	})
 
 	t.Run("a flipped bit in an entry still to be applied", func(t *testing.T) {
@@ -194,7 +194,7 @@ func TestRefusedData(t *testing.T) {
 		d.kill("n0")
 		replace(t, filepath.Join(dir, store.File), filepath.Join(old, store.File))
 		flip(t, dir, 2)
-		d.refusal("is damaged")
+		d.assertOpenFails("is damaged")
 	})
 
 	t.Run("a configuration with other nodes", func(t *testing.T) {
@@ -204,12 +204,12 @@ func TestRefusedData(t *testing.T) {
 			c.Listener = silent{}
 			c.Identity = &peer.Identity{}
 		}
-		d.refusal("has the nodes [n0], and the configuration names [n0 n1]")
+		d.assertOpenFails("has the nodes [n0], and the configuration names [n0 n1]")
 	})
 
 	t.Run("in use", func(t *testing.T) {
 		d := startDesk(t, 1, nil)
-		d.refusal("is in use by another refdesk")
+		d.assertOpenFails("is in use by another refdesk")
 	})
 }
 

@@ -15,16 +15,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// talk is a claimed chat on a desk.
-type talk struct {
+// testChat is a claimed chat on a desk.
+type testChat struct {
 	*testDesk
 	chat        uint64
 	patron, ana desk.Actor
 }
 
-func talking(t *testing.T, n int) *talk {
+func startChat(t *testing.T, n int) *testChat {
 	t.Helper()
-	k := &talk{testDesk: startDesk(t, n, nil), patron: desk.PatronActor(strings.Repeat("ab", 32))}
+	k := &testChat{testDesk: startDesk(t, n, nil), patron: desk.PatronActor(strings.Repeat("ab", 32))}
 	on := k.leader()
 	k.do(on, reference())
 	k.do(on, desk.Request{Actor: admin(), Command: &desk.SetStaff{New: true, Staff: desk.Staff{
@@ -55,7 +55,7 @@ func talking(t *testing.T, n int) *talk {
 	return k
 }
 
-func (k *talk) posting(hash string) desk.Request {
+func (k *testChat) postRequest(hash string) desk.Request {
 	return desk.Request{Actor: k.patron, Command: &desk.PostFile{
 		Chat: k.chat,
 		File: rand.Text(),
@@ -67,12 +67,12 @@ func (k *talk) posting(hash string) desk.Request {
 }
 
 // post sends a file in the chat and returns its line.
-func (k *talk) post(id string, ref blob.Ref) uint64 {
+func (k *testChat) post(id string, ref blob.Ref) uint64 {
 	k.t.Helper()
-	return k.do(id, k.posting(ref.Hash.String())).Line
+	return k.do(id, k.postRequest(ref.Hash.String())).Line
 }
 
-func (k *talk) redact(line uint64) {
+func (k *testChat) redact(line uint64) {
 	k.t.Helper()
 	k.do(k.leader(), desk.Request{Actor: k.ana, Command: &desk.RedactLine{Chat: k.chat, Line: line}})
 }
@@ -87,39 +87,39 @@ func (d *testDesk) unpin(h blob.Hash) {
 	}
 }
 
-func (d *testDesk) everywhere(what string, h blob.Hash, n int) {
+func (d *testDesk) waitFileCopies(what string, h blob.Hash, n int) {
 	d.t.Helper()
-	d.waitUntil(fmt.Sprintf("%s: on %d nodes", what, n), func() bool { return len(d.have(h)) == n })
+	d.waitUntil(fmt.Sprintf("%s: on %d nodes", what, n), func() bool { return len(d.nodesWithFile(h)) == n })
 }
 
 func TestFileIsDeletedWithLastReference(t *testing.T) {
 	t.Parallel()
-	k := talking(t, 3)
+	k := startChat(t, 3)
 	ref := k.put("n0", 1, 1000)
 	other := k.put("n1", 2, 1000)
 	first := k.post("n0", ref)
 	second := k.post("n1", ref)
 	k.post("n2", other)
-	k.everywhere("both are spread", ref.Hash, 3)
-	k.everywhere("both are spread", other.Hash, 3)
+	k.waitFileCopies("both are spread", ref.Hash, 3)
+	k.waitFileCopies("both are spread", other.Hash, 3)
 	k.unpin(ref.Hash)
 	k.unpin(other.Hash)
 	k.redact(first)
 	k.waitConverged()
-	k.everywhere("another line has it", ref.Hash, 3)
+	k.waitFileCopies("another line has it", ref.Hash, 3)
 	k.redact(second)
-	k.everywhere("nobody has it", ref.Hash, 0)
-	k.everywhere("another file stays", other.Hash, 3)
-	k.proved(k.leader())
+	k.waitFileCopies("nobody has it", ref.Hash, 0)
+	k.waitFileCopies("another file stays", other.Hash, 3)
+	k.assertVerifies(k.leader())
 }
 
 // The same content is put again while the last record that had it goes.
 func TestFilePutAgainIsKept(t *testing.T) {
 	t.Parallel()
-	k := talking(t, 3)
+	k := startChat(t, 3)
 	ref := k.put("n0", 1, 1000)
 	line := k.post("n0", ref)
-	k.everywhere("it is spread", ref.Hash, 3)
+	k.waitFileCopies("it is spread", ref.Hash, 3)
 	k.unpin(ref.Hash)
 	if again := k.put("n1", 1, 1000); again != ref {
 		t.Fatal("other content")
@@ -133,27 +133,27 @@ func TestFilePutAgainIsKept(t *testing.T) {
 
 	for id, c := range k.nodes {
 		c.Files.Remove(ref.Hash.String())
-		if err := c.Files.WaitRemoved(limited(t)); err != nil {
+		if err := c.Files.WaitRemoved(timeoutContext(t)); err != nil {
 			t.Errorf("%s still means to remove it: %v", id, err)
 		}
 	}
 
-	if got := k.have(ref.Hash); len(got) < 2 {
+	if got := k.nodesWithFile(ref.Hash); len(got) < 2 {
 		t.Errorf("it is on %v", got)
 	}
 
 	for _, id := range k.ids {
-		k.same(id, ref)
+		k.assertServesFile(id, ref)
 	}
 }
 
 func TestUnreferencedFilesAreDeleted(t *testing.T) {
 	t.Parallel()
-	k := talking(t, 3)
+	k := startChat(t, 3)
 	orphan := k.put("n0", 1, 1000)
 	named := k.put("n0", 2, 1000)
 	k.post("n0", named)
-	k.everywhere("it is spread", orphan.Hash, 3)
+	k.waitFileCopies("it is spread", orphan.Hash, 3)
 	k.unpin(named.Hash)
 	k.waitConverged() // a node that lags behind asks for files that others know of
 
@@ -174,8 +174,8 @@ func TestUnreferencedFilesAreDeleted(t *testing.T) {
 		t.Errorf("%d were swept, want 1", n)
 	}
 
-	k.everywhere("nobody has it", orphan.Hash, 0)
-	if len(k.have(named.Hash)) < 2 {
+	k.waitFileCopies("nobody has it", orphan.Hash, 0)
+	if len(k.nodesWithFile(named.Hash)) < 2 {
 		t.Error("a file in a chat was swept")
 	}
 }
@@ -184,19 +184,19 @@ func TestUnreferencedFilesAreDeleted(t *testing.T) {
 // its start it has what its records say.
 func TestFilesAfterAStart(t *testing.T) {
 	t.Parallel()
-	k := talking(t, 3)
+	k := startChat(t, 3)
 	gone := k.put("n0", 1, 1000)
 	lacks := k.put("n0", 2, 1000)
 	line := k.post("n0", gone)
 	k.post("n0", lacks)
-	k.everywhere("both are spread", gone.Hash, 3)
-	k.everywhere("both are spread", lacks.Hash, 3)
+	k.waitFileCopies("both are spread", gone.Hash, 3)
+	k.waitFileCopies("both are spread", lacks.Hash, 3)
 	k.unpin(gone.Hash)
 	k.waitConverged()
 	away := k.other(k.leader())
 	k.kill(away)
 	k.redact(line)
-	k.everywhere("the others have it no more", gone.Hash, 1)
+	k.waitFileCopies("the others have it no more", gone.Hash, 1)
 	disk := k.disk(away)
 	if err := errors.Join(disk.Unpin(lacks.Hash), disk.Remove(lacks.Hash)); err != nil {
 		t.Fatal(err)
@@ -218,8 +218,8 @@ func TestFilesAfterAStart(t *testing.T) {
 		t.Error("it got no copy")
 	}
 
-	k.everywhere("it has it no more", gone.Hash, 0)
-	k.everywhere("it got what it lacked", lacks.Hash, 3)
+	k.waitFileCopies("it has it no more", gone.Hash, 0)
+	k.waitFileCopies("it got what it lacked", lacks.Hash, 3)
 
 	// It died between the commit and the removal.
 	k.kill(away)
@@ -233,14 +233,14 @@ func TestFilesAfterAStart(t *testing.T) {
 
 	k.open(away)
 	k.waitReady()
-	k.everywhere("it is swept", gone.Hash, 0)
+	k.waitFileCopies("it is swept", gone.Hash, 0)
 }
 
 func TestCommandsRequireExistingFiles(t *testing.T) {
 	t.Parallel()
-	k := talking(t, 3)
+	k := startChat(t, 3)
 	for _, hash := range []string{strings.Repeat("0", 64), "../../desk.db"} {
-		_, err := k.nodes["n1"].Do(t.Context(), k.posting(hash))
+		_, err := k.nodes["n1"].Do(t.Context(), k.postRequest(hash))
 		if !errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "file"}) {
 			t.Errorf("%s: got %v, want NotFound", hash, err)
 		}
@@ -253,7 +253,7 @@ func TestCommandsRequireExistingFiles(t *testing.T) {
 	}
 
 	k.post("n1", ref)
-	if got := k.have(ref.Hash); len(got) < 2 {
+	if got := k.nodesWithFile(ref.Hash); len(got) < 2 {
 		t.Errorf("a record refers to it and it is on %v", got)
 	}
 }

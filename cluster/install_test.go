@@ -100,7 +100,7 @@ func TestInstallInterruptedAtEachStep(t *testing.T) {
 			t.Parallel()
 			d, x := install(t)
 			tc.do(x)
-			unclean(t, x.dir)
+			markUnclean(t, x.dir)
 			d.open("n0")
 			d.waitReady()
 			if got := d.countSettingChanges("n0"); len(got) != tc.want || got["a"] != 1 {
@@ -115,7 +115,7 @@ func TestInstallInterruptedAtEachStep(t *testing.T) {
 				t.Errorf("at the next start %d settings, want %d", len(got), tc.want+1)
 			}
 
-			d.proved("n0")
+			d.assertVerifies("n0")
 			left, err := os.ReadDir(filepath.Join(x.dir, "snapshot"))
 			if err != nil {
 				t.Fatal(err)

@@ -20,8 +20,8 @@ import (
 	"refdesk/cluster/membership"
 )
 
-// growing is a desk of n0 alone that has a port, with certificates for more.
-func growing(t *testing.T, n int, tune func(*Config)) *testDesk {
+// startGrowable starts n0 alone with a peer port, with certificates for more.
+func startGrowable(t *testing.T, n int, tune func(*Config)) *testDesk {
 	t.Helper()
 	var d *testDesk
 	d = newDesk(t, n, func(c *Config) {
@@ -83,7 +83,7 @@ func (d *testDesk) member(at, id string) membership.Member {
 
 func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 	t.Parallel()
-	d := growing(t, 3, func(c *Config) {
+	d := startGrowable(t, 3, func(c *Config) {
 		trouble := "look after " + c.ID
 		c.Problem = func() string { return trouble }
 	})
@@ -117,7 +117,7 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 		id := d.leader()
 		c := d.nodes[id]
 		end := make(chan error, 1)
-		go func() { end <- c.Run(limited(t)) }()
+		go func() { end <- c.Run(timeoutContext(t)) }()
 		if err := c.Members.Leave(context.Background(), admin(), id); err != nil {
 			t.Fatal(err)
 		}
@@ -153,7 +153,7 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 
 func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
 	t.Parallel()
-	d := growing(t, 4, nil)
+	d := startGrowable(t, 4, nil)
 	d.grow("n1", "n2")
 	leader := d.leader()
 	dead := d.other(leader)
@@ -186,7 +186,7 @@ func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
 	// The removed one starts again and is told.
 	c := d.open(dead)
 	delete(d.nodes, dead)
-	if err := c.Run(limited(t)); err == nil || !strings.Contains(err.Error(), "was removed from the desk") {
+	if err := c.Run(timeoutContext(t)); err == nil || !strings.Contains(err.Error(), "was removed from the desk") {
 		t.Errorf("it ended with %v", err)
 	}
 }
@@ -202,7 +202,7 @@ func TestUnfinishedJoinExpires(t *testing.T) {
 		return defaultJoinTimeout
 	}
 
-	d := growing(t, 3, func(c *Config) { c.joinTimeout, c.Learning = lapse, c.ID == "n2" })
+	d := startGrowable(t, 3, func(c *Config) { c.joinTimeout, c.Learning = lapse, c.ID == "n2" })
 	for _, id := range []string{"n1", "n2"} {
 		if err := d.admit(id); err != nil {
 			t.Fatal(err)
@@ -222,7 +222,7 @@ func TestUnfinishedJoinExpires(t *testing.T) {
 // A node's directory was copied to another machine, and both are started.
 func TestTwoNodesWithOneID(t *testing.T) {
 	t.Parallel()
-	d := growing(t, 3, nil)
+	d := startGrowable(t, 3, nil)
 	d.grow("n1")
 	copied := d.config("n2")
 	copied.ID = "n1"
@@ -237,7 +237,7 @@ func TestTwoNodesWithOneID(t *testing.T) {
 
 func TestJoinTokens(t *testing.T) {
 	t.Parallel()
-	d := growing(t, 2, nil)
+	d := startGrowable(t, 2, nil)
 	c := d.nodes["n0"]
 	admit := func(token, node, key string, level uint64) error {
 		_, err := c.Do(context.Background(), desk.Request{Actor: c.Consensus.Self(), Command: &desk.AdmitNode{
@@ -355,13 +355,13 @@ func TestAnOlderProgramStopsWhenTheLevelRises(t *testing.T) {
 	}})
 
 	delete(d.nodes, "n1")
-	if err := n1.Run(limited(t)); err == nil || !strings.Contains(err.Error(), "start a later refdesk") {
+	if err := n1.Run(timeoutContext(t)); err == nil || !strings.Contains(err.Error(), "start a later refdesk") {
 		t.Errorf("it ended with %v", err)
 	}
 }
 
-// limited ends when a test has waited too long.
-func limited(t *testing.T) context.Context {
+// timeoutContext returns a context with a timeout.
+func timeoutContext(t *testing.T) context.Context {
 	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	t.Cleanup(cancel)
 	return ctx
@@ -439,7 +439,7 @@ func TestRecoverAfterALostMajority(t *testing.T) {
 	// One of the lost comes back, finds no majority, and is told.
 	n1 := d.open("n1")
 	delete(d.nodes, "n1")
-	if err := n1.Run(limited(t)); err == nil || !strings.Contains(err.Error(), "was removed from the desk") {
+	if err := n1.Run(timeoutContext(t)); err == nil || !strings.Contains(err.Error(), "was removed from the desk") {
 		t.Errorf("the lost one ended with %v", err)
 	}
 }

@@ -152,7 +152,7 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 
 	d.waitReady()
 	d.waitConverged()
-	d.proved(d.leader())
+	d.assertVerifies(d.leader())
 }
 
 // What was refused never came into the records. It leaves the log all the same.

@@ -34,19 +34,19 @@ func newDisks(ids ...string) disks {
 	return x
 }
 
-// locked is a log that several may write to and read.
-type locked struct {
+// syncBuffer is a log that several may write to and read.
+type syncBuffer struct {
 	mu sync.Mutex
 	b  bytes.Buffer
 }
 
-func (l *locked) Write(p []byte) (int, error) {
+func (l *syncBuffer) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.b.Write(p)
 }
 
-func (l *locked) has(text string) bool {
+func (l *syncBuffer) has(text string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return strings.Contains(l.b.String(), text)
@@ -57,7 +57,7 @@ func (l *locked) has(text string) bool {
 func TestReserveOnOneNode(t *testing.T) {
 	t.Parallel()
 	x := newDisks("n0")
-	var said locked
+	var said syncBuffer
 	d := startDesk(t, 1, func(c *Config) {
 		x.tune(c)
 		c.Log = slog.New(slog.NewTextHandler(&said, nil))
@@ -77,7 +77,7 @@ func TestReserveOnOneNode(t *testing.T) {
 	if _, err := c.Do(context.Background(), desk.Request{Actor: admin(), Command: &desk.DisableStaff{Account: "nobody"}}); !desk.IsNotFound(err) {
 		t.Errorf("disabling somebody isn't looked at: %v", err)
 	}
-	if !d.has("n0", "before") || d.has("n0", "during") {
+	if !d.hasSetting("n0", "before") || d.hasSetting("n0", "during") {
 		t.Error("what is there can't be read")
 	}
 	if !said.has("the disk is nearly full") {
@@ -96,7 +96,7 @@ func TestReserveOnOneNode(t *testing.T) {
 	x["n0"].Store(1) // a node with a full disk starts its front ends, for reading
 	d.open("n0")
 	d.waitReady()
-	if !d.has("n0", "during") {
+	if !d.hasSetting("n0", "during") {
 		t.Error("nothing can be read")
 	}
 	if _, err := d.nodes["n0"].Do(context.Background(), setting("later", "x")); !consensus.HasCode(err, desk.NoQuorum) {
@@ -121,7 +121,7 @@ func TestReserveHandsOver(t *testing.T) {
 	x[was].Store(1)
 
 	for n := 0; d.nodes[was].Consensus.Leads(); n++ {
-		_, err := d.nodes[follower].Do(limited(t), setting(fmt.Sprint("while it hands over ", n), "x"))
+		_, err := d.nodes[follower].Do(timeoutContext(t), setting(fmt.Sprint("while it hands over ", n), "x"))
 		if err != nil && time.Since(began) < consensus.HandOverTime { // on a busy machine it may take longer
 			t.Fatal(err)
 		}

@@ -27,8 +27,8 @@ import (
 
 func deskKey() []byte { return bytes.Repeat([]byte{7}, 32) }
 
-// mailed is a ticket whose mail is a file of the desk.
-func (d *testDesk) mailed(id string, seed int64) blob.Ref {
+// ingestMail creates a ticket from an email and returns the stored original.
+func (d *testDesk) ingestMail(id string, seed int64) blob.Ref {
 	d.t.Helper()
 	ref := d.put(id, seed, 5000)
 	sum := sha256.Sum256([]byte(ref.Hash.String()))
@@ -86,10 +86,10 @@ func (d *testDesk) save(id, dir string) *backup.Backup {
 	if _, err := backup.Write(d.t.Context(), dir, deskKey(), facts, from, func(int64, int64) {}); err != nil {
 		d.t.Fatal(err)
 	}
-	return opened(d.t, dir)
+	return openBackup(d.t, dir)
 }
 
-func opened(t testing.TB, dir string) *backup.Backup {
+func openBackup(t testing.TB, dir string) *backup.Backup {
 	t.Helper()
 	b, err := backup.Open(dir)
 	if err == nil {
@@ -102,8 +102,8 @@ func opened(t testing.TB, dir string) *backup.Backup {
 	return b
 }
 
-// settings reads the names of what setting has set on a node.
-func (d *testDesk) has(id, name string) bool {
+// hasSetting reports whether a node has a setting.
+func (d *testDesk) hasSetting(id, name string) bool {
 	d.t.Helper()
 	found := false
 	err := d.nodes[id].View(context.Background(), d.nodes[id].Consensus.Self(), func(r desk.Reader) error {
@@ -125,7 +125,7 @@ func TestBackupWhileWritingIsRestored(t *testing.T) {
 	leader := d.leader()
 	node := d.other(leader)
 	d.do(leader, reference())
-	ref := d.mailed(leader, 1)
+	ref := d.ingestMail(leader, 1)
 	stop := make(chan struct{})
 	var writers sync.WaitGroup
 	var mu sync.Mutex
@@ -176,7 +176,7 @@ func TestBackupWhileWritingIsRestored(t *testing.T) {
 	c := one.open("n0")
 	one.waitReady()
 	for _, name := range sure {
-		if !one.has("n0", name) {
+		if !one.hasSetting("n0", name) {
 			t.Errorf("%s is missing", name)
 		}
 	}
@@ -199,14 +199,14 @@ func TestBackupWhileWritingIsRestored(t *testing.T) {
 	one.kill("n0")
 	one.open("n0")
 	one.waitReady()
-	if !one.has("n0", "after") {
+	if !one.hasSetting("n0", "after") {
 		t.Error("what came after the restore is gone")
 	}
-	one.proved("n0")
+	one.assertVerifies("n0")
 }
 
-// proved looks through a node's records.
-func (d *testDesk) proved(id string) {
+// assertVerifies runs Verify on a node.
+func (d *testDesk) assertVerifies(id string) {
 	d.t.Helper()
 	err := d.nodes[id].Consensus.Read(context.Background(), func(src desk.Source) error {
 		p, err := desk.Verify(src)
@@ -225,7 +225,7 @@ func TestInterruptedRestore(t *testing.T) {
 	t.Parallel()
 	d := startDesk(t, 1, nil)
 	d.do("n0", reference())
-	ref := d.mailed("n0", 1)
+	ref := d.ingestMail("n0", 1)
 	d.do("n0", setting("kept", "x"))
 	saved := filepath.Join(t.TempDir(), "b")
 	b := d.save("n0", saved)
@@ -241,11 +241,11 @@ func TestInterruptedRestore(t *testing.T) {
 	for i, last := range steps {
 		t.Run("before: "+last, func(t *testing.T) {
 			t.Parallel()
-			b := opened(t, saved)
+			b := openBackup(t, saved)
 			one := newDesk(t, 1, nil)
 			dir := filepath.Join(one.dir, "n0")
 			stop(t, b, dir, last)
-			one.refusal("run refdesk restore again")
+			one.assertOpenFails("run refdesk restore again")
 			if i%2 == 0 { // interrupted twice, at another step
 				stop(t, b, dir, steps[(i+3)%len(steps)])
 			}
@@ -255,10 +255,10 @@ func TestInterruptedRestore(t *testing.T) {
 
 			c := one.open("n0")
 			one.waitReady()
-			if !one.has("n0", "kept") || !c.Files.Has(ref.Hash.String()) {
+			if !one.hasSetting("n0", "kept") || !c.Files.Has(ref.Hash.String()) {
 				t.Error("something is missing")
 			}
-			one.proved("n0")
+			one.assertVerifies("n0")
 		})
 	}
 }
@@ -302,10 +302,10 @@ func TestInterruptedFirstStart(t *testing.T) {
 			one.open("n0")
 			one.waitReady()
 			one.do("n0", setting("after", "x"))
-			if !one.has("n0", "kept") || !one.has("n0", "after") {
+			if !one.hasSetting("n0", "kept") || !one.hasSetting("n0", "after") {
 				t.Error("something is missing")
 			}
-			one.proved("n0")
+			one.assertVerifies("n0")
 		})
 	}
 }
@@ -383,7 +383,7 @@ func TestRefusedRestores(t *testing.T) {
 	if err := os.Rename(same, filepath.Join(three.dir, "n0")); err != nil {
 		t.Fatal(err)
 	}
-	three.refusal("starts as one node")
+	three.assertOpenFails("starts as one node")
 }
 
 // What a killed node had prepared for somebody to carry away goes at its next start.
@@ -412,7 +412,7 @@ func TestLeftoversOfABackup(t *testing.T) {
 	cancel()
 	d.waitReady()
 	d.do("n0", reference())
-	d.mailed("n0", 1)
+	d.ingestMail("n0", 1)
 	if _, err := d.nodes["n0"].Save(ctx, func(string, int, int) {}); err == nil {
 		t.Error("nobody waited for it")
 	}

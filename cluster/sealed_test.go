@@ -60,16 +60,16 @@ func flip(t *testing.T, dir string, fromEnd int) {
 	}
 }
 
-// unclean makes a directory look as if its process had been killed.
-func unclean(t *testing.T, dir string) {
+// markUnclean makes a directory look as if its process had been killed.
+func markUnclean(t *testing.T, dir string) {
 	t.Helper()
 	if err := os.Remove(filepath.Join(dir, "epochs", "clean.json")); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// stopped is a desk of one with some entries, closed in order.
-func stopped(t *testing.T, n int) (*testDesk, string) {
+// newStoppedDesk returns a cleanly stopped single node with some log entries.
+func newStoppedDesk(t *testing.T, n int) (*testDesk, string) {
 	t.Helper()
 	d := startDesk(t, 1, nil)
 	for i := range n {
@@ -81,7 +81,7 @@ func stopped(t *testing.T, n int) (*testDesk, string) {
 
 func TestSealedLog(t *testing.T) {
 	t.Parallel()
-	d, dir := stopped(t, 8)
+	d, dir := newStoppedDesk(t, 8)
 	whole := copyTree(t, dir)
 	again := func(t *testing.T) {
 		t.Helper()
@@ -99,14 +99,14 @@ func TestSealedLog(t *testing.T) {
 	t.Run("after an unclean stop a flipped bit in what is applied already is found", func(t *testing.T) {
 		again(t)
 		flip(t, dir, 4)
-		unclean(t, dir)
-		d.refusal("is damaged")
+		markUnclean(t, dir)
+		d.assertOpenFails("is damaged")
 	})
 
 	t.Run("after an orderly stop a flipped bit is found where raft begins to read", func(t *testing.T) {
 		again(t)
 		flip(t, dir, 4)
-		d.refusal("is damaged")
+		d.assertOpenFails("is damaged")
 	})
 
 	t.Run("after an orderly stop, an end that went missing is not put down to a power cut", func(t *testing.T) {
@@ -120,7 +120,7 @@ func TestSealedLog(t *testing.T) {
 		if err := errors.Join(err, w.DeleteRange(last, last), w.Close()); err != nil {
 			t.Fatal(err)
 		}
-		d.refusal("cut off")
+		d.assertOpenFails("cut off")
 	})
 
 	t.Run("the keys are lost", func(t *testing.T) {
@@ -128,14 +128,14 @@ func TestSealedLog(t *testing.T) {
 		if err := os.RemoveAll(filepath.Join(dir, "epochs")); err != nil {
 			t.Fatal(err)
 		}
-		d.refusal("the key of its epoch is gone")
+		d.assertOpenFails("the key of its epoch is gone")
 	})
 
 	t.Run("another desk.key", func(t *testing.T) {
 		again(t)
 		d.tune = func(c *Config) { c.Key = bytes.Repeat([]byte{7}, 32) }
 		defer func() { d.tune = nil }()
-		d.refusal("desk.key the one that this node has always had?")
+		d.assertOpenFails("desk.key the one that this node has always had?")
 	})
 
 	t.Run("an entry under another's index", func(t *testing.T) {
@@ -155,7 +155,7 @@ func TestSealedLog(t *testing.T) {
 		if err := errors.Join(w.StoreLog(&l), w.Close()); err != nil {
 			t.Fatal(err)
 		}
-		d.refusal("is damaged")
+		d.assertOpenFails("is damaged")
 	})
 
 	t.Run("an entry in clear among sealed ones", func(t *testing.T) {
@@ -169,12 +169,12 @@ func TestSealedLog(t *testing.T) {
 		if err = errors.Join(err, w.StoreLog(&raft.Log{Index: last + 1, Term: 9, Data: []byte("RD")}), w.Close()); err != nil {
 			t.Fatal(err)
 		}
-		d.refusal("is damaged")
+		d.assertOpenFails("is damaged")
 	})
 
 	t.Run("whole", func(t *testing.T) {
 		again(t)
-		unclean(t, dir)
+		markUnclean(t, dir)
 		d.open("n0")
 		d.waitReady()
 		if got := d.countSettingChanges("n0"); len(got) != 8 {
@@ -186,7 +186,7 @@ func TestSealedLog(t *testing.T) {
 // A log from before entries were sealed goes on: old entries are read as they are, new ones are sealed.
 func TestLogFromBeforeSealing(t *testing.T) {
 	t.Parallel()
-	d, dir := stopped(t, 5)
+	d, dir := newStoppedDesk(t, 5)
 	w, err := wal.Open(filepath.Join(dir, "log"))
 	if err != nil {
 		t.Fatal(err)
@@ -227,7 +227,7 @@ func TestLogFromBeforeSealing(t *testing.T) {
 		t.Error("the log doesn't hold both kinds of entries")
 	}
 
-	unclean(t, dir)
+	markUnclean(t, dir)
 	d.open("n0")
 	d.waitReady()
 	if got := d.countSettingChanges("n0"); len(got) != 6 {
@@ -343,7 +343,7 @@ func TestTornEnd(t *testing.T) {
 					t.Fatal(err)
 				}
 
-				unclean(t, dir)
+				markUnclean(t, dir)
 				if from == whole {
 					outcomes[how+", the database is whole"] = append(outcomes[how+", the database is whole"], d.tornRefusal(n))
 				} else {

@@ -31,15 +31,15 @@ func TestCorruptLogTailIsReported(t *testing.T) {
 	d.kill("n0")
 	const words = "the end of the log can't be read"
 
-	start := func() *locked {
-		said := &locked{}
+	start := func() *syncBuffer {
+		said := &syncBuffer{}
 		d.tune = func(c *Config) { c.Log = slog.New(slog.NewTextHandler(said, nil)) }
 		d.open("n0")
 		d.waitReady()
 		return said
 	}
 
-	unclean(t, dir)
+	markUnclean(t, dir)
 	if start().has(words) {
 		t.Error("of a whole log it says so too")
 	}
@@ -57,7 +57,7 @@ func TestCorruptLogTailIsReported(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	unclean(t, dir)
+	markUnclean(t, dir)
 	replace(t, filepath.Join(dir, store.File), filepath.Join(early, store.File))
 	if !start().has(words) {
 		t.Error("of a garbled one it says nothing")

@@ -27,7 +27,7 @@ type saved struct {
 	files map[blob.Hash][]byte
 }
 
-func draw(db int, files ...int) saved {
+func randomSource(db int, files ...int) saved {
 	r := rand.NewChaCha8([32]byte{1})
 	content := func(n int) []byte { b := make([]byte, n); r.Read(b); return b }
 	s := saved{content(db), map[blob.Hash][]byte{}}
@@ -51,15 +51,15 @@ func (s saved) source(t *testing.T) Source {
 	return src
 }
 
-func facts() Manifest {
+func baseManifest() Manifest {
 	return Manifest{Program: "test", Desk: "d", Made: time.Unix(1, 0).UTC(), Digest: strings.Repeat("0", 64)}
 }
 
-func nobody(int64, int64) {}
+func ignoreProgress(int64, int64) {}
 
 func (s saved) write(t *testing.T, dir string) {
 	t.Helper()
-	if _, err := Write(t.Context(), dir, key(1), facts(), s.source(t), nobody); err != nil {
+	if _, err := Write(t.Context(), dir, key(1), baseManifest(), s.source(t), ignoreProgress); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -69,7 +69,7 @@ func read(dir string, k []byte) (saved, error) {
 	out := saved{files: map[blob.Hash][]byte{}}
 	b, err := Open(dir)
 	if err == nil {
-		err = b.CheckSums(context.Background(), nobody)
+		err = b.CheckSums(context.Background(), ignoreProgress)
 	}
 	if err == nil {
 		err = b.Unlock(k)
@@ -105,11 +105,11 @@ func TestBackupRoundTrip(t *testing.T) {
 		rule  string
 		saved saved
 	}{
-		{"nothing but a database", draw(5000)},
-		{"an empty database", draw(0)},
-		{"exactly one chunk", draw(chunkSize, chunkSize)},
-		{"one byte more than a chunk", draw(chunkSize+1, chunkSize-1, 1, 0)},
-		{"many chunks and files", draw(3*chunkSize+17, 1, 2, 100, chunkSize*2, 70000)},
+		{"nothing but a database", randomSource(5000)},
+		{"an empty database", randomSource(0)},
+		{"exactly one chunk", randomSource(chunkSize, chunkSize)},
+		{"one byte more than a chunk", randomSource(chunkSize+1, chunkSize-1, 1, 0)},
+		{"many chunks and files", randomSource(3*chunkSize+17, 1, 2, 100, chunkSize*2, 70000)},
 	} {
 		t.Run(tc.rule, func(t *testing.T) {
 			dir := filepath.Join(t.TempDir(), "b")
@@ -140,7 +140,7 @@ func TestBackupRoundTrip(t *testing.T) {
 
 func TestBackupContainsNoPlaintext(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "b")
-	s := draw(10, 10)
+	s := randomSource(10, 10)
 	s.db = bytes.Repeat([]byte("needle "), 20000)
 	s.write(t, dir)
 
@@ -155,7 +155,7 @@ func TestBackupContainsNoPlaintext(t *testing.T) {
 // Whatever is changed in a backup is found: by its sums, and without regard to them by its seals.
 func TestCorruptionIsDetected(t *testing.T) {
 	whole := filepath.Join(t.TempDir(), "b")
-	draw(3*chunkSize, 100, chunkSize).write(t, whole)
+	randomSource(3*chunkSize, 100, chunkSize).write(t, whole)
 	cut := func(n int) func([]byte) []byte { return func(d []byte) []byte { return d[:len(d)-n] } }
 	flip := func(at int) func([]byte) []byte { return func(d []byte) []byte { d[at] ^= 4; return d } }
 
@@ -238,7 +238,7 @@ func TestCorruptionIsDetected(t *testing.T) {
 
 // A backup that is interrupted isn't there, and the next one to the same place is.
 func TestInterruptedBackup(t *testing.T) {
-	s := draw(20*chunkSize, 5*chunkSize, 100)
+	s := randomSource(20*chunkSize, 5*chunkSize, 100)
 	for _, steps := range []int{0, 1, 7, 20, 26} {
 		t.Run(fmt.Sprint("after ", steps, " writes"), func(t *testing.T) {
 			dir := filepath.Join(t.TempDir(), "b")
@@ -250,7 +250,7 @@ func TestInterruptedBackup(t *testing.T) {
 			}
 
 			n := 0
-			_, err := Write(ctx, dir, key(1), facts(), s.source(t), func(int64, int64) {
+			_, err := Write(ctx, dir, key(1), baseManifest(), s.source(t), func(int64, int64) {
 				n++
 				if n == steps {
 					cancel()
@@ -289,9 +289,9 @@ func TestInterruptedBackup(t *testing.T) {
 }
 
 func TestInvalidDestinations(t *testing.T) {
-	s := draw(10)
+	s := randomSource(10)
 	write := func(dir string) error {
-		_, err := Write(t.Context(), dir, key(1), facts(), s.source(t), nobody)
+		_, err := Write(t.Context(), dir, key(1), baseManifest(), s.source(t), ignoreProgress)
 		return err
 	}
 
@@ -333,17 +333,17 @@ func TestInvalidDestinations(t *testing.T) {
 
 // A file whose content isn't what its name says ends the backup.
 func TestADamagedFileIsNotSaved(t *testing.T) {
-	s := draw(10, 100)
+	s := randomSource(10, 100)
 	for h := range s.files {
 		s.files[h][3] ^= 1
 	}
-	if _, err := Write(t.Context(), filepath.Join(t.TempDir(), "b"), key(1), facts(), s.source(t), nobody); err == nil {
+	if _, err := Write(t.Context(), filepath.Join(t.TempDir(), "b"), key(1), baseManifest(), s.source(t), ignoreProgress); err == nil {
 		t.Error("it is saved")
 	}
 }
 
 func FuzzParseManifest(f *testing.F) {
-	m := facts()
+	m := baseManifest()
 	m.Version, m.Salt, m.Seal = 1, strings.Repeat("ab", 32), strings.Repeat("cd", 32)
 	for _, n := range partNames() {
 		m.Parts = append(m.Parts, Part{n, 1, strings.Repeat("ef", 32)})

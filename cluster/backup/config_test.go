@@ -11,13 +11,13 @@ import (
 )
 
 func TestTheConfigurationIsKeptAndSealed(t *testing.T) {
-	s := draw(100)
+	s := randomSource(100)
 	for rule, text := range map[string]string{"there is one": "[alarm]\ntargets = [\"slack https://hooks.example/S3CRET\"]\n", "there is none": ""} {
 		t.Run(rule, func(t *testing.T) {
 			dir := filepath.Join(t.TempDir(), "b")
 			from := s.source(t)
 			from.Config = text
-			if _, err := Write(t.Context(), dir, key(1), facts(), from, nobody); err != nil {
+			if _, err := Write(t.Context(), dir, key(1), baseManifest(), from, ignoreProgress); err != nil {
 				t.Fatal(err)
 			}
 			if manifest, err := os.ReadFile(filepath.Join(dir, manifestName)); err != nil || bytes.Contains(manifest, []byte("S3CRET")) {
@@ -54,7 +54,7 @@ func TestABackupOfVersion1IsRead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := draw(100, 7)
+	want := randomSource(100, 7)
 	if !bytes.Equal(got.db, want.db) {
 		t.Errorf("database: got %x, want %x", got.db, want.db)
 	}

@@ -67,8 +67,8 @@ func content(s *Store, h Hash) (string, error) {
 	return string(data), err
 }
 
-// lies lists what the store's directory holds, without the empty directories that belong there.
-func lies(t *testing.T, s *Store) []string {
+// listFiles lists what the store's directory holds, without the empty directories that belong there.
+func listFiles(t *testing.T, s *Store) []string {
 	t.Helper()
 	var out []string
 	err := filepath.WalkDir(s.dir, func(path string, d fs.DirEntry, err error) error {
@@ -159,7 +159,7 @@ func TestPutFails(t *testing.T) {
 			if _, err := s.Put(ctx, tc.r, tc.limit); !errors.Is(err, tc.want) {
 				t.Errorf("got %v, want %v", err, tc.want)
 			}
-			if got := lies(t, s); len(got) > 0 {
+			if got := listFiles(t, s); len(got) > 0 {
 				t.Errorf("left %v", got)
 			}
 		})
@@ -223,7 +223,7 @@ func TestPutRef(t *testing.T) {
 			if _, ok := s.Has(right.Hash); ok != (tc.want == nil) {
 				t.Errorf("it is here: %v", ok)
 			}
-			if got := lies(t, s); tc.want != nil && len(got) > 0 {
+			if got := listFiles(t, s); tc.want != nil && len(got) > 0 {
 				t.Errorf("left %v", got)
 			}
 		})
@@ -252,7 +252,7 @@ func TestSameContentAtOnceIsOneFile(t *testing.T) {
 	}
 
 	wg.Wait()
-	if got := lies(t, s); len(got) != 1 {
+	if got := listFiles(t, s); len(got) != 1 {
 		t.Errorf("there lie %v", got)
 	}
 }
@@ -428,7 +428,7 @@ func TestRemove(t *testing.T) {
 	if err := errors.Join(s.Remove(ref.Hash), s.Remove(ref.Hash)); err != nil {
 		t.Fatal(err)
 	}
-	if got := lies(t, s); len(got) > 0 {
+	if got := listFiles(t, s); len(got) > 0 {
 		t.Errorf("left %v", got)
 	}
 

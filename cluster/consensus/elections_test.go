@@ -133,8 +133,8 @@ func (d *trio) stall(length time.Duration) *Node {
 	return leader
 }
 
-// want checks the factor that the nodes report, and the timeouts that the followers' rafts have.
-func (d *trio) want(when string, factor int) {
+// assertFactor checks the factor that the nodes report, and the timeouts that the followers' rafts have.
+func (d *trio) assertFactor(when string, factor int) {
 	d.t.Helper()
 	leader := d.leader()
 	for _, n := range d.nodes {
@@ -149,7 +149,7 @@ func TestSlowLeaderRaisesTimeoutsTemporarily(t *testing.T) {
 	withTrio(t, func(t *testing.T, d *trio) {
 		for _, factor := range []int{1, 2, 4} {
 			d.stall(time.Second)
-			d.want("after a stall", factor)
+			d.assertFactor("after a stall", factor)
 		}
 
 		slow := d.stall(800 * time.Millisecond) // longer than its lease
@@ -158,10 +158,10 @@ func TestSlowLeaderRaisesTimeoutsTemporarily(t *testing.T) {
 		}
 
 		term := slow.raft.CurrentTerm()
-		d.want("after yet another stall", 4)
+		d.assertFactor("after yet another stall", 4)
 		for _, factor := range []int{2, 1} {
 			time.Sleep(decayInterval)
-			d.want("a minute later", factor)
+			d.assertFactor("a minute later", factor)
 		}
 
 		if now := slow.raft.CurrentTerm(); now != term {
@@ -175,7 +175,7 @@ func TestALeaderThatWasAwayForLongCountsAsDead(t *testing.T) {
 		for range 3 {
 			d.stall(10 * time.Second)
 		}
-		d.want("after three absences", 1)
+		d.assertFactor("after three absences", 1)
 	})
 }
 
@@ -186,7 +186,7 @@ func TestResigningIsNoFalseAlarm(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		d.want("after three transfers", 1)
+		d.assertFactor("after three transfers", 1)
 	})
 }
 

@@ -42,9 +42,9 @@ func openSmall(t *testing.T, dir string, files types.VFS, fail func(error)) *Log
 	return w
 }
 
-// continues checks that the log in dir has the entries from first to last, and takes enough others
+// assertWritable checks that the log in dir has the entries from first to last, and takes enough others
 // to fill several files.
-func continues(t *testing.T, dir string, first, last uint64) {
+func assertWritable(t *testing.T, dir string, first, last uint64) {
 	t.Helper()
 	for range 2 {
 		w := openSmall(t, dir, nil, func(error) {})
@@ -120,9 +120,9 @@ func TestStopWhileAFileIsSealed(t *testing.T) {
 				must(t, os.Mkdir(filepath.Join(stopped, "log", "unsealed"), 0o700))
 				must(t, os.WriteFile(filepath.Join(stopped, "log", "unsealed", file), sealed[:100], 0o600))
 				if lost == 0 {
-					continues(t, stopped, c.first, c.after)
+					assertWritable(t, stopped, c.first, c.after)
 				} else {
-					continues(t, stopped, c.first, c.last)
+					assertWritable(t, stopped, c.first, c.last)
 				}
 			}
 		})
@@ -166,7 +166,7 @@ func TestNoRoomForTheNextFile(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "make room") {
 		t.Errorf("a start on the full disk: %v", err)
 	}
-	continues(t, dir, 3, last)
+	assertWritable(t, dir, 3, last)
 }
 
 // Damage in the copy of a sealed file is reported as in any other file, and doesn't empty the log.

@@ -18,9 +18,9 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// crowd is patrons who write, staff who claim and release the same chats, and followers, each on a
+// workload is patrons who write, staff who claim and release the same chats, and followers, each on a
 // node drawn anew for every try.
-type crowd struct {
+type workload struct {
 	w    *world
 	stop context.CancelFunc
 	wg   sync.WaitGroup
@@ -33,14 +33,14 @@ type crowd struct {
 	wrong  []string
 }
 
-// gather opens the chats that staff will fight over and lets everybody begin.
-func gather(w *world, patrons, contested int) *crowd {
+// startWorkload opens the chats that staff will fight over and lets everybody begin.
+func startWorkload(w *world, patrons, contested int) *workload {
 	ctx, cancel := context.WithCancel(context.Background())
-	c := &crowd{w: w, stop: cancel}
+	c := &workload{w: w, stop: cancel}
 	var fought []uint64
 	for i := range contested {
 		r := rand.New(rand.NewPCG(w.seed, uint64(1000+i)))
-		reply, err := c.insist(r, c.opening(fmt.Sprintf("f%d", i)))
+		reply, err := c.doWithRetry(r, c.opening(fmt.Sprintf("f%d", i)))
 		if err != nil {
 			w.t.Fatal(err)
 		}
@@ -55,7 +55,7 @@ func gather(w *world, patrons, contested int) *crowd {
 	for i, account := range staff() {
 		for k := range 2 {
 			r := rand.New(rand.NewPCG(w.seed, uint64(2000+10*i+k)))
-			c.wg.Go(func() { c.fight(ctx, r, account, 10*i+k, fought) })
+			c.wg.Go(func() { c.contend(ctx, r, account, 10*i+k, fought) })
 		}
 	}
 
@@ -66,14 +66,14 @@ func gather(w *world, patrons, contested int) *crowd {
 	return c
 }
 
-func (c *crowd) object(format string, args ...any) {
+func (c *workload) reportf(format string, args ...any) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.wrong = append(c.wrong, fmt.Sprintf(format, args...))
 }
 
-// insist does a keyed command on one node after the other until its outcome is known.
-func (c *crowd) insist(r *rand.Rand, q desk.Request) (desk.Reply, error) {
+// doWithRetry does a keyed command on one node after the other until its outcome is known.
+func (c *workload) doWithRetry(r *rand.Rand, q desk.Request) (desk.Reply, error) {
 	var last error
 	for end := time.Now().Add(patient); time.Now().Before(end); {
 		x := c.w.nodes[r.IntN(len(c.w.nodes))].get()
@@ -97,7 +97,7 @@ func (c *crowd) insist(r *rand.Rand, q desk.Request) (desk.Reply, error) {
 	return desk.Reply{}, fmt.Errorf("%s is stuck: %w", desk.CommandName(q.Command), last)
 }
 
-func (c *crowd) opening(patron string) desk.Request {
+func (c *workload) opening(patron string) desk.Request {
 	return desk.Request{
 		Actor: desk.PatronActor(patron), Key: desk.Key{Kind: desk.KeyPatron, Principal: patron, ID: "open"},
 		Command: &desk.OpenChat{ID: "open", Department: "reference", Question: "Is anybody there?", Node: "elsewhere"},
@@ -105,10 +105,10 @@ func (c *crowd) opening(patron string) desk.Request {
 }
 
 // write opens a chat and posts line after line.
-func (c *crowd) write(ctx context.Context, r *rand.Rand, patron string) {
-	reply, err := c.insist(r, c.opening(patron))
+func (c *workload) write(ctx context.Context, r *rand.Rand, patron string) {
+	reply, err := c.doWithRetry(r, c.opening(patron))
 	if err != nil {
-		c.object("%s: %v", patron, err)
+		c.reportf("%s: %v", patron, err)
 		return
 	}
 
@@ -120,9 +120,9 @@ func (c *crowd) write(ctx context.Context, r *rand.Rand, patron string) {
 			Command: &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: "line " + id + " of " + patron},
 		}
 
-		reply, err := c.insist(r, q)
+		reply, err := c.doWithRetry(r, q)
 		if err != nil {
-			c.object("%s: line %s: %v", patron, id, err)
+			c.reportf("%s: line %s: %v", patron, id, err)
 			return
 		}
 
@@ -145,8 +145,8 @@ type outcome struct {
 	owner string
 }
 
-// fight claims and releases the contested chats.
-func (c *crowd) fight(ctx context.Context, r *rand.Rand, account string, client int, chats []uint64) {
+// contend claims and releases the contested chats.
+func (c *workload) contend(ctx context.Context, r *rand.Rand, account string, client int, chats []uint64) {
 	session := desktest.SessionID(account)
 	for n := 0; ctx.Err() == nil; n++ {
 		t := tussle{chat: chats[r.IntN(len(chats))], account: account, claim: r.IntN(2) == 0}
@@ -161,7 +161,7 @@ func (c *crowd) fight(ctx context.Context, r *rand.Rand, account string, client 
 		}
 
 		began := time.Since(c.w.epochs)
-		_, err := c.insist(r, q)
+		_, err := c.doWithRetry(r, q)
 		op := porcupine.Operation{ClientId: client, Input: t, Call: int64(began), Return: int64(time.Since(c.w.epochs))}
 		var refusal *desk.Error
 
@@ -173,7 +173,7 @@ func (c *crowd) fight(ctx context.Context, r *rand.Rand, account string, client 
 		case errors.As(err, &refusal) && refusal.Code == desk.NotAllowed:
 			op.Output = outcome{}
 		default:
-			c.object("%s of chat %d by %s: %v", desk.CommandName(q.Command), t.chat, account, err)
+			c.reportf("%s of chat %d by %s: %v", desk.CommandName(q.Command), t.chat, account, err)
 			return
 		}
 
@@ -221,7 +221,7 @@ func claimModel() porcupine.Model {
 
 // follow reads all events, resuming on a node drawn anew each time, and checks that each comes once
 // and in order.
-func (c *crowd) follow(ctx context.Context, r *rand.Rand) {
+func (c *workload) follow(ctx context.Context, r *rand.Rand) {
 	var at desk.Cursor
 	for ctx.Err() == nil {
 		x := c.w.nodes[r.IntN(len(c.w.nodes))].get()
@@ -235,21 +235,21 @@ func (c *crowd) follow(ctx context.Context, r *rand.Rand) {
 			if err != nil {
 				var refusal *desk.Error
 				if errors.As(err, &refusal) && refusal.Code == desk.TooOld {
-					c.object("a follower at %d is told to begin anew", at.Seq)
+					c.reportf("a follower at %d is told to begin anew", at.Seq)
 				}
 				break
 			}
 
 			for _, e := range b.Events {
 				if e.Seq != at.Seq+1 {
-					c.object("a follower at %d got event %d", at.Seq, e.Seq)
+					c.reportf("a follower at %d got event %d", at.Seq, e.Seq)
 				}
 				at.Seq = e.Seq
 			}
 
 			at.Epoch = b.Cursor.Epoch
 			if b.Cursor.Seq > at.Seq {
-				c.object("a follower's cursor is at %d after event %d", b.Cursor.Seq, at.Seq)
+				c.reportf("a follower's cursor is at %d after event %d", b.Cursor.Seq, at.Seq)
 			}
 		}
 
@@ -258,14 +258,14 @@ func (c *crowd) follow(ctx context.Context, r *rand.Rand) {
 }
 
 // count returns how many lines have been acknowledged.
-func (c *crowd) count() int {
+func (c *workload) count() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return len(c.acked)
 }
 
-// enough says what is missing for a judgement to mean something.
-func (c *crowd) enough() error {
+// checkCoverage says what is missing for a judgement to mean something.
+func (c *workload) checkCoverage() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if len(c.acked) < 50 || len(c.claims) < 20 {
@@ -274,8 +274,8 @@ func (c *crowd) enough() error {
 	return nil
 }
 
-// judge ends the crowd, after all faults are over, and checks everything.
-func (c *crowd) judge() {
+// stopAndVerify ends the crowd, after all faults are over, and checks everything.
+func (c *workload) stopAndVerify() {
 	w := c.w
 	w.t.Helper()
 	c.stop()
@@ -292,14 +292,14 @@ func (c *crowd) judge() {
 	r := rand.New(rand.NewPCG(w.seed, 4000))
 	for range min(50, len(c.acked)) {
 		i := r.IntN(len(c.acked))
-		reply, err := c.insist(r, c.lines[i])
+		reply, err := c.doWithRetry(r, c.lines[i])
 		if err != nil || !reply.Again || reply.Seq != c.acked[i].Seq {
-			c.object("line %s of chat %d was acknowledged with seq %d; repeated: seq %d, again %v, %v", c.acked[i].ID, c.acked[i].Chat, c.acked[i].Seq, reply.Seq, reply.Again, err)
+			c.reportf("line %s of chat %d was acknowledged with seq %d; repeated: seq %d, again %v, %v", c.acked[i].ID, c.acked[i].Chat, c.acked[i].Seq, reply.Seq, reply.Again, err)
 		}
 	}
 
 	if result := porcupine.CheckOperationsTimeout(claimModel(), c.claims, 20*time.Second); result != porcupine.Ok {
-		c.object("the %d claims and releases are not linearizable: %s", len(c.claims), result)
+		c.reportf("the %d claims and releases are not linearizable: %s", len(c.claims), result)
 	}
 
 	for i, s := range c.wrong {
@@ -310,7 +310,7 @@ func (c *crowd) judge() {
 
 	w.examine(c.acked)
 	w.t.Logf("seed %d: %d lines acknowledged, %d claims and releases", w.seed, len(c.acked), len(c.claims))
-	if err := c.enough(); err != nil {
+	if err := c.checkCoverage(); err != nil {
 		w.t.Errorf("seed %d: %v", w.seed, err)
 	}
 	if !slices.ContainsFunc(c.claims, func(op porcupine.Operation) bool { return op.Output.(outcome).done }) {

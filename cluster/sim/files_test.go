@@ -32,7 +32,7 @@ func TestFilesUnderFaults(t *testing.T) {
 	w := newWorld(t, 3, s, nil)
 	w.until("the desk is at its level", func() error { return w.level() })
 	ctx, cancel := context.WithCancel(context.Background())
-	c := &crowd{w: w, stop: cancel}
+	c := &workload{w: w, stop: cancel}
 	sent := make([][]string, 4)
 	for i := range sent {
 		r := rand.New(rand.NewPCG(s, uint64(5000+i)))
@@ -41,7 +41,7 @@ func TestFilesUnderFaults(t *testing.T) {
 
 	r := rand.New(rand.NewPCG(s, 0xf11e))
 	for end := time.Now().Add(length(t)); time.Now().Before(end) || c.stay.Load() == 0; { // a busy machine needs longer for the first
-		w.spoil(r)
+		w.injectFault(r)
 	}
 
 	cancel()
@@ -65,7 +65,7 @@ func TestFilesUnderFaults(t *testing.T) {
 		w.up(i)
 	}
 
-	w.until("every node has what the records refer to, and nothing else", func() error { return w.have(named) })
+	w.until("every node has what the records refer to, and nothing else", func() error { return w.checkFiles(named) })
 	t.Logf("seed %d: %d files sent that stay, %d contents at the end", s, len(kept), len(named))
 }
 
@@ -79,13 +79,13 @@ func content(i int) string { return fmt.Sprintf("This is file %d. %s", i, string
 
 // send has patrons send files in one chat after the other, and most of them taken away again. It
 // returns the hashes of those that stay.
-func (c *crowd) send(ctx context.Context, r *rand.Rand, who int) (kept []string) {
+func (c *workload) send(ctx context.Context, r *rand.Rand, who int) (kept []string) {
 	lena := desk.StaffActor("lena", desktest.SessionID("lena"))
 	for n := 0; ctx.Err() == nil; n++ {
 		patron := fmt.Sprintf("s%d-%d", who, n/10)
-		opened, err := c.insist(r, c.opening(patron))
+		opened, err := c.doWithRetry(r, c.opening(patron))
 		if err != nil {
-			c.object("%s: %v", patron, err)
+			c.reportf("%s: %v", patron, err)
 			return kept
 		}
 
@@ -96,7 +96,7 @@ func (c *crowd) send(ctx context.Context, r *rand.Rand, who int) (kept []string)
 		}
 
 		id := fmt.Sprint("f", n)
-		reply, err := c.insist(r, desk.Request{
+		reply, err := c.doWithRetry(r, desk.Request{
 			Actor: desk.PatronActor(patron), Key: desk.Key{Kind: desk.KeyPatron, Principal: patron, ID: id},
 			Command: &desk.PostFile{
 				Chat: opened.Chat,
@@ -109,7 +109,7 @@ func (c *crowd) send(ctx context.Context, r *rand.Rand, who int) (kept []string)
 			},
 		})
 		if err != nil {
-			c.object("%s: file %s: %v", patron, id, err)
+			c.reportf("%s: file %s: %v", patron, id, err)
 			return kept
 		}
 
@@ -119,10 +119,10 @@ func (c *crowd) send(ctx context.Context, r *rand.Rand, who int) (kept []string)
 			continue
 		}
 
-		if _, err := c.insist(r, desk.Request{
+		if _, err := c.doWithRetry(r, desk.Request{
 			Actor: lena, Key: desk.Key{Kind: desk.KeyWeb, Principal: patron, ID: id}, Command: &desk.RedactLine{Chat: opened.Chat, Line: reply.Line},
 		}); err != nil {
-			c.object("%s: take away %s: %v", patron, id, err)
+			c.reportf("%s: take away %s: %v", patron, id, err)
 			return kept
 		}
 	}
@@ -131,7 +131,7 @@ func (c *crowd) send(ctx context.Context, r *rand.Rand, who int) (kept []string)
 }
 
 // put puts a file on one node after the other until one takes it.
-func (c *crowd) put(ctx context.Context, r *rand.Rand, text string) (hash string, ok bool) {
+func (c *workload) put(ctx context.Context, r *rand.Rand, text string) (hash string, ok bool) {
 	for ctx.Err() == nil {
 		x := c.w.nodes[r.IntN(len(c.w.nodes))].get()
 		if x == nil {
@@ -199,8 +199,8 @@ func (w *world) age(named []string) {
 	}
 }
 
-// have compares what the nodes have with what they should.
-func (w *world) have(named []string) error {
+// checkFiles compares what the nodes have with what they should.
+func (w *world) checkFiles(named []string) error {
 	for _, x := range w.nodes {
 		for i := range contents {
 			h, err := blob.Sum(strings.NewReader(content(i)))

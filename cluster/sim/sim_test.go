@@ -67,23 +67,23 @@ func TestFaults(t *testing.T) {
 			s := seed()
 			t.Logf("seed %d: go test ./cluster/sim -run 'TestFaults/%s' -sim.seed %d", s, tc.name, s)
 			w := newWorld(t, tc.nodes, s, tc.tune)
-			c := gather(w, 4, 2)
+			c := startWorkload(w, 4, 2)
 			r := rand.New(rand.NewPCG(s, 0xfa017))
 			for end := time.Now().Add(length(t)); time.Now().Before(end); {
-				w.spoil(r)
+				w.injectFault(r)
 			}
 
-			w.mend()
+			w.heal()
 			w.catchUp()
-			c.goesOn()
-			w.until("there is enough to judge", c.enough)
-			c.judge()
+			c.waitProgress()
+			w.until("there is enough to judge", c.checkCoverage)
+			c.stopAndVerify()
 		})
 	}
 }
 
-// spoil does one thing to the world, and mends it after a while.
-func (w *world) spoil(r *rand.Rand) {
+// injectFault does one thing to the world, and mends it after a while.
+func (w *world) injectFault(r *rand.Rand) {
 	n := len(w.nodes)
 	i := r.IntN(n)
 	j := r.IntN(n)
@@ -151,9 +151,9 @@ func (w *world) spoil(r *rand.Rand) {
 	}
 }
 
-// sicken waits until there is something to lose, and returns who leads then: its disk may fail from
+// waitBusyLeader waits until there is something to lose, and returns who leads then: its disk may fail from
 // now on.
-func (c *crowd) sicken() (leader int) {
+func (c *workload) waitBusyLeader() (leader int) {
 	c.w.until("there is something to lose", func() error {
 		if n := c.count(); n < 100 {
 			return fmt.Errorf("only %d lines", n)
@@ -170,8 +170,8 @@ func (c *crowd) sicken() (leader int) {
 	return leader
 }
 
-// goesOn waits until further lines are acknowledged.
-func (c *crowd) goesOn() {
+// waitProgress waits until further lines are acknowledged.
+func (c *workload) waitProgress() {
 	before := c.count()
 	c.w.until("lines are acknowledged", func() error {
 		if c.count() < before+10 {
@@ -186,8 +186,8 @@ func (c *crowd) goesOn() {
 func TestHangingLeaderIsReplaced(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 3, seed(), nil)
-	c := gather(w, 4, 1)
-	leader := c.sicken()
+	c := startWorkload(w, 4, 1)
+	leader := c.waitBusyLeader()
 	x := w.nodes[leader]
 	end := x.disk.hang()
 	defer end()
@@ -199,18 +199,18 @@ func TestHangingLeaderIsReplaced(t *testing.T) {
 		return nil
 	})
 
-	c.goesOn()
+	c.waitProgress()
 	end()
 	w.down(leader)
-	c.judge()
+	c.stopAndVerify()
 }
 
 // A disk that fails ends its node, and the others go on.
 func TestFailingLeaderIsReplaced(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 3, seed(), nil)
-	c := gather(w, 4, 1)
-	leader := c.sicken()
+	c := startWorkload(w, 4, 1)
+	leader := c.waitBusyLeader()
 	x := w.nodes[leader]
 	x.disk.fail(syscall.ENOSPC)
 
@@ -221,9 +221,9 @@ func TestFailingLeaderIsReplaced(t *testing.T) {
 		return nil
 	})
 
-	c.goesOn()
+	c.waitProgress()
 	x.disk.fail(nil)
-	c.judge()
+	c.stopAndVerify()
 }
 
 // A command whose leader loses its leadership before it can answer may be in the log all the same.
@@ -231,7 +231,7 @@ func TestFailingLeaderIsReplaced(t *testing.T) {
 func TestRetryAfterLostLeadership(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 3, seed(), nil)
-	c := &crowd{w: w}
+	c := &workload{w: w}
 	for round := range 8 {
 		if w.loseLeadership(c.opening(fmt.Sprint("p", round))) {
 			w.recover()

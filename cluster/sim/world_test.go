@@ -116,12 +116,12 @@ func newWorld(t testing.TB, n int, seed uint64, tune func(*raft.Config)) *world 
 		w.up(i)
 	}
 
-	w.furnish()
+	w.populate()
 	return w
 }
 
-// furnish makes the library and signs its staff in.
-func (w *world) furnish() {
+// populate makes the library and signs its staff in.
+func (w *world) populate() {
 	w.t.Helper()
 	for _, env := range desktest.LibraryLog() {
 		if k, ok := env.Command.(*desk.SetCalendar); ok {
@@ -263,8 +263,8 @@ func (w *world) until(what string, f func() error) {
 	}
 }
 
-// mend ends all faults and starts what is down.
-func (w *world) mend() {
+// heal ends all faults and starts what is down.
+func (w *world) heal() {
 	w.t.Helper()
 	w.net.heal()
 	for i, x := range w.nodes {
@@ -276,7 +276,7 @@ func (w *world) mend() {
 // recover mends all and waits until the nodes agree. Nobody may write meanwhile.
 func (w *world) recover() {
 	w.t.Helper()
-	w.mend()
+	w.heal()
 	w.until("the nodes agree", func() error {
 		var all []cluster.Status
 		for _, x := range w.nodes {

@@ -14,8 +14,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// furnish applies a log that fills many tables, files among them, and returns how far it goes.
-func furnish(t *testing.T, s *Store) uint64 {
+// populate applies a log that fills many tables, files among them, and returns how far it goes.
+func populate(t *testing.T, s *Store) uint64 {
 	t.Helper()
 	tx := begin(t, s)
 	patron := desk.PatronActor("p1")
@@ -114,7 +114,7 @@ func TestMissingOrStaleIndexesAreRebuilt(t *testing.T) {
 		t.Run(c.what, func(t *testing.T) {
 			dir := t.TempDir()
 			s := open(t, dir)
-			furnish(t, s)
+			populate(t, s)
 			want := indexRows(t, s)
 			if len(want[hash]) != 1 || len(want) < 10 {
 				t.Fatalf("%d indexes have rows, that of files %d", len(want), len(want[hash]))
@@ -141,7 +141,7 @@ func TestMissingOrStaleIndexesAreRebuilt(t *testing.T) {
 func TestACopyGetsItsIndexes(t *testing.T) {
 	from := open(t, t.TempDir())
 	to := open(t, t.TempDir())
-	furnish(t, from)
+	populate(t, from)
 	path := filepath.Join(to.Dir(), File+".copy")
 	if _, err := from.Copy(path); err != nil {
 		t.Fatal(err)

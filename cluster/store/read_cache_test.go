@@ -46,7 +46,7 @@ func TestReadCacheRespectsSnapshots(t *testing.T) {
 				default:
 				}
 				if err := s.View(context.Background(), func(src desk.Source) error {
-					got, err := look(src, keys)
+					got, err := readCommit(src, keys)
 					if err == nil && got != 0 && got < last {
 						err = fmt.Errorf("%d after %d", got, last)
 					}
@@ -67,7 +67,7 @@ func TestReadCacheRespectsSnapshots(t *testing.T) {
 	close(stop)
 	readers.Wait()
 	if err := s.View(context.Background(), func(src desk.Source) error {
-		if got, err := look(src, keys); err != nil || got != commits {
+		if got, err := readCommit(src, keys); err != nil || got != commits {
 			return fmt.Errorf("%d, %w; want %d", got, err, commits)
 		}
 		return nil
@@ -76,9 +76,9 @@ func TestReadCacheRespectsSnapshots(t *testing.T) {
 	}
 }
 
-// look reads all keys one by one and at once, and returns the commit that they are of; 0 if they
+// readCommit reads all keys one by one and at once, and returns the commit that they are of; 0 if they
 // are deleted.
-func look(src desk.Source, keys int) (int, error) {
+func readCommit(src desk.Source, keys int) (int, error) {
 	var one []string
 	for k := range keys {
 		data, ok := src.Get("setting", "k"+strconv.Itoa(k))
