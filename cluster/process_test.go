@@ -21,7 +21,7 @@ import (
 const processEnv = "REFDESK_CLUSTER_PROCESS"
 
 func process(dir string) {
-	c, err := Open(Config{ID: "n0", Dir: dir})
+	c, err := Open(Config{ID: "n0", Dir: dir, segment: 1 << 20})
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)

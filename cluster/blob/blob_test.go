@@ -277,7 +277,7 @@ func TestOpenRemovesWhatACrashLeft(t *testing.T) {
 func TestOpenRecreatesMissingDirectories(t *testing.T) {
 	s := newStore(t)
 	ref := put(t, s, "kept")
-	for _, name := range directories() { // copying programs may leave empty directories out
+	for _, name := range []string{incomingDir, quarantineDir} { // copying programs may leave empty directories out
 		_ = os.Remove(filepath.Join(s.dir, name))
 	}
 
@@ -355,7 +355,7 @@ func TestNonRegularFiles(t *testing.T) {
 		t.Run(what, func(t *testing.T) {
 			s := newStore(t)
 			h := Hash(sha256.Sum256([]byte("secret")))
-			if err := make(s.path(h)); err != nil {
+			if err := errors.Join(s.ensureShard(h), make(s.path(h))); err != nil {
 				t.Fatal(err)
 			}
 			if _, ok := s.Has(h); ok {
@@ -379,6 +379,9 @@ func TestWalk(t *testing.T) {
 		want[put(t, s, fmt.Sprint("file ", i))] = true
 	}
 
+	if err := s.ensureShard(Hash{0xab}); err != nil {
+		t.Fatal(err)
+	}
 	if err := os.WriteFile(filepath.Join(s.dir, "ab", "notes.txt"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 
@@ -77,7 +78,10 @@ func (s *Store) write(ctx context.Context, r io.Reader, limit int64, want *Ref) 
 // commit renames a complete temporary file to its final path and pins it.
 func (s *Store) commit(temp string, h Hash) error {
 	s.mu.Lock()
-	err := os.Rename(temp, s.path(h))
+	err := s.ensureShard(h)
+	if err == nil {
+		err = os.Rename(temp, s.path(h))
+	}
 	if err == nil {
 		err = s.pin(h)
 	}
@@ -89,6 +93,24 @@ func (s *Store) commit(temp string, h Hash) error {
 	// Every caller syncs, outside the lock: a concurrent rename of the same content may not be
 	// durable yet.
 	return disk.SyncDir(filepath.Dir(s.path(h)))
+}
+
+// ensureShard durably creates the directory for h if it is missing. An existing one is already
+// durable: the caller holds mu, and Open has synced those left by an earlier process.
+func (s *Store) ensureShard(h Hash) error {
+	shard := filepath.Dir(s.path(h))
+	err := os.Mkdir(shard, 0o700)
+	if errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+
+	if err := disk.SyncDir(s.dir); err != nil {
+		return errors.Join(err, os.Remove(shard))
+	}
+	return nil
 }
 
 // copy copies r to f, up to limit bytes, and hashes it.

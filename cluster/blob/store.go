@@ -3,6 +3,7 @@
 package blob
 
 import (
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -27,7 +28,7 @@ const Reserve = 512 << 20
 // log must still have room for staff to sign in and delete data.
 const fileReserveFactor = 4
 
-// Entries of the store's directory, besides the 256 shards named after a hash's first byte.
+// Entries of the store's directory, besides the shards named after a hash's first byte.
 const (
 	incomingDir   = "incoming" // files that are being written
 	quarantineDir = "damaged"  // corrupt files
@@ -50,8 +51,7 @@ type Store struct {
 // other process uses the directory.
 func Open(dir string) (*Store, error) {
 	s := &Store{dir: dir, reserve: Reserve, free: disk.Free, now: time.Now, pins: map[Hash]time.Time{}}
-	// Create all shards up front, so that a write has to sync only one directory.
-	for _, name := range directories() {
+	for _, name := range []string{incomingDir, quarantineDir} {
 		if err := os.MkdirAll(filepath.Join(dir, name), 0o700); err != nil {
 			return nil, fmt.Errorf("make the directory of files: %w; change the owner of %s", err, dir)
 		}
@@ -69,14 +69,6 @@ func Open(dir string) (*Store, error) {
 // SetReserve sets how many bytes of the disk stay free, instead of Reserve; none if it is negative.
 // It must be called before the store is used.
 func (s *Store) SetReserve(reserve int64) { s.reserve = max(0, reserve) }
-
-func directories() []string {
-	out := []string{incomingDir, quarantineDir}
-	for b := range 256 {
-		out = append(out, fmt.Sprintf("%02x", b))
-	}
-	return out
-}
 
 // path returns the path of the file with a hash. A Hash is 32 bytes, so the path never holds text
 // that a user chose.
@@ -163,8 +155,17 @@ func (s *Store) Remove(h Hash) error {
 // Walk calls f for each file in hash order, stopping at the first error. Files added or removed
 // concurrently may or may not be visited.
 func (s *Store) Walk(f func(Ref) error) error {
-	for b := range 256 {
-		dir := fmt.Sprintf("%02x", b)
+	shards, err := os.ReadDir(s.dir)
+	if err != nil {
+		return fmt.Errorf("read the directory of files: %w", err)
+	}
+
+	for _, shard := range shards {
+		dir := shard.Name()
+		if b, err := hex.DecodeString(dir); err != nil || len(b) != 1 {
+			continue
+		}
+
 		entries, err := os.ReadDir(filepath.Join(s.dir, dir))
 		if err != nil {
 			return fmt.Errorf("read the directory of files: %w", err)
