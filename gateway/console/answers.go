@@ -12,62 +12,68 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Answers proposes what a question may be answered with; package search implements it.
+// Answers suggests answers to a patron's question. Package search implements it.
 type Answers interface {
-	// Propose returns what fits a question and the actor may read, the best first. Without a question it takes the last one
-	// asked in the chat or ticket with that number; if the actor may not read that, the error is NotFound.
+	// Propose returns the matching answers that the actor may read, best first. If question is
+	// empty, it uses the last question in the chat or ticket with the given number, and returns
+	// NotFound if the actor may not read that.
 	Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.Proposal, error)
 }
 
-// Answers returns proposed answers to a question as they would be sent: FAQs without Markdown, canned replies filled in with
-// what is known of the chat or ticket. With replies, all canned replies follow if there is no question.
-func (c *Console) Answers(ctx context.Context, actor desk.Actor, number uint64, question string, replies bool) ([]desk.Proposal, error) {
-	cc := c.context(ctx, Input{Actor: actor})
+// Answers returns suggested answers, ready to send: FAQs as plain text, saved replies with their
+// placeholders filled in from the chat or ticket. If withReplies is set and question is empty, the
+// other saved replies are appended.
+func (c *Console) Answers(
+	ctx context.Context, actor desk.Actor, number uint64, question string, withReplies bool,
+) ([]desk.Proposal, error) {
+	cc := c.newContext(ctx, Input{Actor: actor})
 	all := cc.answers(number, question)
-	if replies && question == "" && cc.err == nil {
-		all = once(append(all, cc.proposeReplies(cc.about(number), "")...))
+	if withReplies && question == "" && cc.err == nil {
+		all = dedupeReplies(append(all, cc.proposeReplies(cc.invocationFor(number), "")...))
 	}
 	return all, cc.err
 }
 
-// about returns the invocation of a command for the chat or ticket with a number.
-func (cc *commandContext) about(number uint64) invocation {
+// invocationFor returns an invocation that targets the chat or ticket with the given number.
+func (cc *commandContext) invocationFor(number uint64) invocation {
 	if chat, _ := cc.chat(number); chat == nil {
 		return invocation{ticket: number}
 	}
 	return invocation{chat: number}
 }
 
-// once removes canned replies that are there already.
-func once(all []desk.Proposal) []desk.Proposal {
-	had := map[string]bool{}
+// dedupeReplies removes duplicate saved replies, keeping the first of each.
+func dedupeReplies(all []desk.Proposal) []desk.Proposal {
+	seen := map[string]bool{}
 	return slices.DeleteFunc(all, func(p desk.Proposal) bool {
 		if p.Kind != desk.ProposedReply {
 			return false
 		}
-		again := had[p.Title]
-		had[p.Title] = true
-		return again
+		duplicate := seen[p.Title]
+		seen[p.Title] = true
+		return duplicate
 	})
 }
 
 func (cc *commandContext) answers(number uint64, question string) (all []desk.Proposal) {
-	inv := cc.about(number)
+	inv := cc.invocationFor(number)
 	if question == "" && cc.inDanger(inv) {
 		return cc.proposeHelp(inv)
 	}
 	if cc.opts.Answers != nil && cc.err == nil {
 		all, cc.err = cc.opts.Answers.Propose(cc.ctx, cc.in.Actor, number, question)
 	}
-	replies := cc.replies(inv)
+
+	replies := cc.localizedReplies(inv)
 	for i := range all {
 		p := &all[i]
 		p.Title = wording.OneLine(p.Title)
 		switch p.Kind {
 		case desk.ProposedFAQ:
-			p.Text = answerText(p.Text, cc.faqLink(p.Slug))
+			p.Text = faqAnswerText(p.Text, cc.faqLink(p.Slug))
 		case desk.ProposedReply:
-			if m := language.FindStringSubmatch(p.Title); m != nil && slices.ContainsFunc(replies, func(x *desk.Canned) bool { return x.Name == m[1] }) {
+			m := translationNameRE.FindStringSubmatch(p.Title)
+			if m != nil && slices.ContainsFunc(replies, func(x *desk.Canned) bool { return x.Name == m[1] }) {
 				p.Title = m[1]
 			}
 			if i := slices.IndexFunc(replies, func(x *desk.Canned) bool { return x.Name == p.Title }); i >= 0 {
@@ -78,10 +84,12 @@ func (cc *commandContext) answers(number uint64, question string) (all []desk.Pr
 			p.By = cc.publicName(p.By)
 		}
 	}
-	if question != "" && cc.err == nil { // the search leaves out greetings, and replies may be called that
+
+	// Also match saved replies by name: the search ignores greetings, which are common names.
+	if question != "" && cc.err == nil {
 		all = append(cc.proposeReplies(inv, question), all...)
 	}
-	return once(all)
+	return dedupeReplies(all)
 }
 
 // inDanger reports whether the patron of a chat or ticket has written that they are in danger.
@@ -93,7 +101,8 @@ func (cc *commandContext) inDanger(inv invocation) bool {
 	return t != nil && read(cc, func(r desk.Reader) (bool, error) { return danger.InTicket(r, t) })
 }
 
-// proposeHelp returns what is proposed in place of answers to a patron in danger: nothing once help has been called.
+// proposeHelp suggests calling for help, in place of answers to a patron in danger. It returns nil
+// if the chat is already marked urgent.
 func (cc *commandContext) proposeHelp(inv invocation) []desk.Proposal {
 	text := "The patron may be in danger. Please read what they wrote, and tell your safeguarding contacts."
 	if inv.chat != 0 {
@@ -105,37 +114,41 @@ func (cc *commandContext) proposeHelp(inv invocation) []desk.Proposal {
 	return []desk.Proposal{{Kind: desk.ProposedHelp, Title: "Call for help", Text: text}}
 }
 
-// maxShown is how much of an answer is shown when its number is picked.
-const maxShown = 3000
+// maxAnswerLen limits the characters shown when a suggested answer is picked from the list.
+const maxAnswerLen = 3000
 
-// listAnswers lists proposed answers to a question, or shows the one whose number was typed. A number shows one.
+// listAnswers lists the suggested answers to a question. Picking an entry shows its text.
 func listAnswers(cc *commandContext, inv invocation) Answer {
-	question := desk.CutBytes(wording.OneLine(inv.rest), 4*desk.MaxText)
+	question := desk.CutBytes(wording.OneLine(inv.args), 4*desk.MaxText)
 	if inv.number() == 0 && question == "" {
-		return cc.tell("Which question? Add a chat's number or a few words, such as: answers renew online.")
+		return cc.answerf("Which question? Add a chat's number or a few words, such as: answers renew online.")
 	}
+
 	all := cc.answers(inv.number(), question)
-	if refusal(cc.err) != nil {
+	if asRefusal(cc.err) != nil {
 		cc.err = nil
-		return cc.unreadable(inv)
+		return cc.notFound(inv)
 	}
 	if len(all) == 0 {
-		return cc.tell("I found no answer to that.").next(cc.ask("Try other words", "answers", inv.number(), "WORDS"))
+		return cc.answerf("I found no answer to that.").
+			withSteps(cc.formStep("Try other words", "answers", inv.number(), "WORDS"))
 	}
+
 	if help := all[0]; help.Kind == desk.ProposedHelp {
 		if inv.chat == 0 {
-			return cc.tell("%s", help.Text)
+			return cc.answerf("%s", help.Text)
 		}
-		return cc.tell("%s", help.Text).next(cc.step(help.Title, "urgent", inv.chat))
+		return cc.answerf("%s", help.Text).withSteps(cc.step(help.Title, "urgent", inv.chat))
 	}
-	l := &numberedList{kind: answerList, chat: inv.number()}
+
+	l := &numberedList{kind: answerList, target: inv.number()}
 	for _, p := range all {
-		l.entries = append(l.entries, entry{label: proposalLabel(p, cc.now), say: wording.Cut(p.Text, maxShown)})
+		l.entries = append(l.entries, listEntry{label: proposalLabel(p, cc.now), text: wording.Cut(p.Text, maxAnswerLen)})
 	}
-	return cc.offer(l, cc.tell("These may help."))
+	return cc.withList(l, cc.answerf("These may help."))
 }
 
-// proposalLabel returns the line of a proposal in a list.
+// proposalLabel formats a suggested answer as a list entry.
 func proposalLabel(p desk.Proposal, now desk.Time) string {
 	what := map[desk.ProposalKind]string{desk.ProposedFAQ: "FAQ", desk.ProposedReply: "saved reply"}[p.Kind]
 	if p.Kind == desk.ProposedAnswer {

@@ -10,129 +10,137 @@ import (
 	"unicode/utf8"
 )
 
-// vocabulary holds the words that have a meaning on this desk now.
+// vocabulary holds the words that are currently valid as command arguments.
 type vocabulary struct {
-	command func(word string) bool // a command's, or reserved for one
-	tags    []string
-	anyTag  bool            // the department takes any tag
-	people  []string        // accounts and names of colleagues, ids and names of departments
-	canned  []string        // names of canned replies
-	waiting map[uint64]bool // chats that could be claimed
+	isCommand  func(word string) bool // reports whether word is a command or a reserved word
+	tags       []string
+	anyTag     bool            // the department accepts free-form tags
+	recipients []string        // staff accounts and names, department IDs and names
+	canned     []string        // names of saved replies
+	waiting    map[uint64]bool // chats that could be claimed
 }
 
-// The functions called like… report whether the text after a command's word looks like its arguments rather than like the rest
-// of a sentence for the patron. The commoner the word, the stricter they are. args is never empty.
-func likeNumber(args string, _ vocabulary) bool {
-	first, more := token(args)
+// The looksLike functions report whether the text after a command name resembles that command's
+// arguments rather than the rest of a sentence for the patron. The more common the name is in
+// ordinary text, the stricter they are. args is never empty.
+
+// looksLikeNumber accepts a single number.
+func looksLikeNumber(args string, _ vocabulary) bool {
+	first, more := cutWord(args)
 	return isNumber(first) && more == ""
 }
 
-func likeTags(args string, v vocabulary) bool {
+func looksLikeTags(args string, v vocabulary) bool {
 	if v.anyTag && len(v.tags) == 0 {
 		return len(strings.Fields(args)) <= 2
 	}
 	found := splitTags(args, v.tags, nil)
-	first, _ := token(args)
-	return isNumber(first) || found.ok() && len(found.tags) > 0 || startsOne(v.tags, plainWord(first), 4)
+	first, _ := cutWord(args)
+	return isNumber(first) || (found.ok() && len(found.tags) > 0) || matchesPrefix(v.tags, normalizeWord(first), 4)
 }
 
-// likeRecipient accepts a colleague or a department, with or without a reason after it.
-func likeRecipient(args string, v vocabulary) bool {
-	first, _ := token(args)
+// looksLikeRecipient accepts a colleague or a department, with or without a reason after it.
+func looksLikeRecipient(args string, v vocabulary) bool {
+	first, _ := cutWord(args)
 	to := recipientWord(args)
-	return isNumber(first) || strings.HasPrefix(to, "#") || startsOne(v.people, strings.TrimPrefix(to, "@"), 2)
+	return isNumber(first) || strings.HasPrefix(to, "#") || matchesPrefix(v.recipients, strings.TrimPrefix(to, "@"), 2)
 }
 
 // recipientWord returns the first word of a recipient: "ben" for "to ben".
 func recipientWord(args string) string {
-	first, more := token(args)
-	if first = plainWord(first); first == "to" {
-		first, _ = token(more)
-		first = plainWord(first)
+	first, more := cutWord(args)
+	first = normalizeWord(first)
+	if first == "to" {
+		first, _ = cutWord(more)
+		first = normalizeWord(first)
 	}
 	return first
 }
 
-func likeWord(args string, _ vocabulary) bool {
-	_, more := token(args)
+func looksLikeWord(args string, _ vocabulary) bool {
+	_, more := cutWord(args)
 	return more == ""
 }
 
-func likeCanned(args string, v vocabulary) bool {
-	first, more := token(args)
+func looksLikeCanned(args string, v vocabulary) bool {
+	first, more := cutWord(args)
 	if more == "" && isNumber(first) {
 		return true
 	}
-	return slices.Contains(v.canned, plainWord(first)) && (more == "" || plainWord(more) == "show")
+	return slices.Contains(v.canned, normalizeWord(first)) && (more == "" || normalizeWord(more) == "show")
 }
 
-func likeQuestion(args string, _ vocabulary) bool {
+func looksLikeQuestion(args string, _ vocabulary) bool {
 	return strings.HasSuffix(strings.TrimRightFunc(args, isInvisible), "?")
 }
 
-func likeSpan(args string, _ vocabulary) bool {
-	_, ok := timeSpan(args)
+func looksLikeDuration(args string, _ vocabulary) bool {
+	_, ok := parseDuration(args)
 	return ok
 }
 
-// likeFAQ accepts words, or a number and what to do with it, but not the address of a page.
-func likeFAQ(args string, _ vocabulary) bool {
-	first, _ := token(args)
-	return !strings.Contains(args, "://") && (isNumber(first) || plainWord(first) == first && len(strings.Fields(args)) <= 8)
+// looksLikeFAQ accepts search words, or a list number with an action, but not a URL.
+func looksLikeFAQ(args string, _ vocabulary) bool {
+	first, _ := cutWord(args)
+	isQuery := normalizeWord(first) == first && len(strings.Fields(args)) <= 8
+	return !strings.Contains(args, "://") && (isNumber(first) || isQuery)
 }
 
-// likeMinutes accepts a number of minutes and nothing more: "wait 3 minutes, please" is for the patron.
-func likeMinutes(args string, _ vocabulary) bool {
-	_, more := token(args)
-	_, ok := minutes(args)
-	return ok && slices.Contains([]string{"", "min", "m"}, plainWord(more))
+// looksLikeMinutes accepts a number of minutes and nothing more: "wait 3 minutes, please" is for the patron.
+func looksLikeMinutes(args string, _ vocabulary) bool {
+	_, more := cutWord(args)
+	_, ok := parseMinutes(args)
+	return ok && slices.Contains([]string{"", "min", "m"}, normalizeWord(more))
 }
 
-func likeAddress(args string, _ vocabulary) bool {
-	first, more := token(args)
-	return more == "" && isAddress(first)
+func looksLikeEmail(args string, _ vocabulary) bool {
+	first, more := cutWord(args)
+	return more == "" && isEmailAddress(first)
 }
 
-func likeSetting(args string, _ vocabulary) bool {
+func looksLikeAssignment(args string, _ vocabulary) bool {
 	field, _, ok := strings.Cut(args, "=")
 	return ok && len(strings.Fields(field)) == 1
 }
 
-func likeFigure(args string, v vocabulary) bool {
-	return likeNumber(args, v) && len(plainWord(args)) == 1
+func looksLikeDigit(args string, v vocabulary) bool {
+	return looksLikeNumber(args, v) && len(normalizeWord(args)) == 1
 }
 
-func likeTicketFilter(args string, v vocabulary) bool {
-	first, more := token(args)
-	word := plainWord(first)
-	return more == "" && (strings.HasPrefix(first, "#") || slices.Contains([]string{"all", "closed", "mine"}, word) || slices.Contains(v.people, word))
+func looksLikeTicketFilter(args string, v vocabulary) bool {
+	first, more := cutWord(args)
+	word := normalizeWord(first)
+	isKeyword := slices.Contains([]string{"all", "closed", "mine"}, word)
+	return more == "" && (strings.HasPrefix(first, "#") || isKeyword || slices.Contains(v.recipients, word))
 }
 
-// likeSearch accepts an operator with its value, or one word that is no pronoun.
-func likeSearch(args string, _ vocabulary) bool {
-	first, more := token(args)
+// looksLikeSearch accepts an operator such as "tag:fines", or a single word other than a pronoun.
+func looksLikeSearch(args string, _ vocabulary) bool {
+	first, more := cutWord(args)
 	name, value, ok := strings.Cut(first, ":")
 	if ok && value != "" && !strings.HasPrefix(value, "//") && strings.Trim(name, "abcdefghijklmnopqrstuvwxyz") == "" {
 		return true
 	}
-	return more == "" && !strings.ContainsAny(first, ".,!?") &&
-		!slices.Contains([]string{"it", "them", "this", "that", "these", "those", "out", "us", "me", "one", "here"}, strings.ToLower(first))
+
+	stopWords := []string{"it", "them", "this", "that", "these", "those", "out", "us", "me", "one", "here"}
+	return more == "" && !strings.ContainsAny(first, ".,!?") && !slices.Contains(stopWords, strings.ToLower(first))
 }
 
-// likeTicket accepts text that starts with a chat's number, a department or an address.
-func likeTicket(args string, v vocabulary) bool {
-	first, _ := token(args)
-	return likeNumber(args, v) || strings.HasPrefix(first, "#") || strings.Count(first, "@") == 1
+// looksLikeTicket accepts a chat number, or text that starts with a #department or an email
+// address.
+func looksLikeTicket(args string, v vocabulary) bool {
+	first, _ := cutWord(args)
+	return looksLikeNumber(args, v) || strings.HasPrefix(first, "#") || strings.Count(first, "@") == 1
 }
 
 // isNumber reports whether a word is a number, with or without a full stop after it.
 func isNumber(word string) bool {
-	_, ok := number(plainWord(word))
+	_, ok := parseNumber(normalizeWord(word))
 	return ok
 }
 
-// likeName accepts one to three capitalised words without a full stop.
-func likeName(args string, _ vocabulary) bool {
+// looksLikeName accepts one to three capitalised words without a full stop.
+func looksLikeName(args string, _ vocabulary) bool {
 	words := strings.Fields(args)
 	for _, w := range words {
 		r, _ := utf8.DecodeRuneInString(w)
@@ -143,37 +151,41 @@ func likeName(args string, _ vocabulary) bool {
 	return len(words) <= 3 && !strings.HasSuffix(args, ".")
 }
 
-// minutes parses a number of minutes: "3", "3m", "3 min".
-func minutes(text string) (uint64, bool) {
-	first, more := token(strings.ToLower(strings.TrimSpace(text)))
-	n, ok := number(strings.TrimRight(first, ".,"))
+// parseMinutes parses a number of minutes: "3", "3m", "3 min".
+func parseMinutes(text string) (uint64, bool) {
+	first, more := cutWord(strings.ToLower(strings.TrimSpace(text)))
+	n, ok := parseNumber(strings.TrimRight(first, ".,"))
 	if !ok {
 		for _, unit := range []string{"minutes", "min", "m"} {
 			if digits, found := strings.CutSuffix(first, unit); found && more == "" {
-				n, ok = number(digits)
+				n, ok = parseNumber(digits)
 				break
 			}
 		}
 		return uint64(n), ok
 	}
+
 	return uint64(n), more == "" || slices.Contains([]string{"m", "min", "minute", "minutes"}, strings.TrimRight(more, "."))
 }
 
-// timeSpan parses a duration: "2h", "90 min", "1h30", "for 2 hours".
-func timeSpan(text string) (time.Duration, bool) {
+// parseDuration parses a duration: "2h", "90 min", "1h30", "for 2 hours".
+func parseDuration(text string) (time.Duration, bool) {
 	text = strings.ToLower(strings.TrimSpace(text))
 	text = strings.Join(strings.Fields(strings.TrimPrefix(text, "for ")), "")
 	if text == "" || len(text) > 20 {
 		return 0, false
 	}
+
 	for _, unit := range []struct{ long, short string }{
 		{"hours", "h"}, {"hour", "h"}, {"std", "h"}, {"minutes", "m"}, {"minute", "m"}, {"min", "m"},
 	} {
 		text = strings.ReplaceAll(text, unit.long, unit.short)
 	}
+
 	if h := strings.IndexByte(text, 'h'); h > 0 && h < len(text)-1 && !strings.HasSuffix(text, "m") {
 		text += "m" // "1h30"
 	}
+
 	d, err := time.ParseDuration(text)
 	if err != nil || d < time.Minute || strings.Trim(text, "0123456789hm.") != "" {
 		return 0, false
@@ -181,15 +193,16 @@ func timeSpan(text string) (time.Duration, bool) {
 	return d, true
 }
 
-// startsOne reports whether word is one of the names, or at least least letters of the start of one.
-func startsOne(names []string, word string, least int) bool {
+// matchesPrefix reports whether word equals one of the names, or is a prefix of one and has at
+// least minLen characters.
+func matchesPrefix(names []string, word string, minLen int) bool {
 	return slices.ContainsFunc(names, func(n string) bool {
 		n = strings.ToLower(n)
-		return n == word || utf8.RuneCountInString(word) >= least && strings.HasPrefix(n, word)
+		return n == word || (utf8.RuneCountInString(word) >= minLen && strings.HasPrefix(n, word))
 	})
 }
 
-// isAddress reports whether a word looks like an e-mail address; "@ben" is a colleague.
-func isAddress(word string) bool {
+// isEmailAddress reports whether word looks like an email address, unlike the mention "@ben".
+func isEmailAddress(word string) bool {
 	return strings.Count(word, "@") == 1 && !strings.HasPrefix(word, "@")
 }

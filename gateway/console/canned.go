@@ -14,120 +14,146 @@ import (
 func cannedFields(s *formView) []Field {
 	f := Field{Var: varName, Label: "Reply", Type: ListSingle, Required: true}
 	all, _ := s.r.CannedFor(s.place.number())
-	for _, canned := range inLanguage(all, localeOf(s.chat, s.ticket)) {
+	for _, canned := range localizeReplies(all, localeOf(s.chat, s.ticket)) {
 		f.Options = append(f.Options, Option{Label: canned.Name + " – " + inline(canned.Text, 80), Value: canned.Name})
 	}
 	return []Field{f}
 }
 
-// maxCanned is how many canned replies a list shows.
+// maxCanned is the maximum number of saved replies in a list.
 const maxCanned = 40
 
-// useCanned lists the canned replies, shows one, or sends it.
+// useCanned lists the saved replies, previews one, or sends it.
 func useCanned(cc *commandContext, inv invocation) Answer {
-	all := cc.replies(inv)
-	name, more := token(inv.rest)
-	if len(inv.items) == 1 { // of a form, or by "!N": then show follows
-		name, more = inv.items[0], inv.rest
+	all := cc.localizedReplies(inv)
+	name, more := cutWord(inv.args)
+	if len(inv.items) == 1 { // chosen in a form, or by "!N", which sets args to "show"
+		name = inv.items[0]
+		more = inv.args
 	}
 	if inv.number() == 0 || name == "" {
 		return cc.listCanned(all, inv, name)
 	}
+
 	canned, answer := cc.findCanned(all, inv, name)
 	if canned == nil {
 		return answer
 	}
+
 	text := cc.fillPlaceholders(canned.Text, inv)
-	switch lacks := gapsLeft(text, canned); {
-	case len(lacks) > 0:
-		return cc.tell("Not sent: the reply %s needs a value for %s. Its text: «%s».", canned.Name, strings.Join(lacks, ", "), wording.Cut(text, 1000))
-	case plainWord(more) == "show":
-		return cc.tell("%s: «%s».", canned.Name, text).next(cc.step("Send it", "c", inv.number()).with(canned.Name))
+	switch missing := remainingPlaceholders(text, canned); {
+	case len(missing) > 0:
+		return cc.answerf("Not sent: the reply %s needs a value for %s. Its text: «%s».",
+			canned.Name, strings.Join(missing, ", "), wording.Cut(text, 1000))
+	case normalizeWord(more) == "show":
+		return cc.answerf("%s: «%s».", canned.Name, text).
+			withSteps(cc.step("Send it", "c", inv.number()).withArgs(canned.Name))
 	case more != "":
-		return cc.tell("Nothing was sent. Only show can follow the name, to read the reply first.")
+		return cc.answerf("Nothing was sent. Only show can follow the name, to read the reply first.")
 	}
+
 	answer = cc.publish(inv, text)
 	if answer.Refused == nil {
-		cc.aside(&desk.UseCanned{Name: canned.Name}) // without this, the list of replies is in another order
+		cc.proposeBestEffort(&desk.UseCanned{Name: canned.Name}) // only affects the sort order of saved replies
 	}
 	return answer
 }
 
-// listCanned lists the canned replies whose name starts with start.
-func (cc *commandContext) listCanned(all []*desk.Canned, inv invocation, start string) Answer {
-	start = strings.ToLower(start)
-	all = slices.DeleteFunc(slices.Clone(all), func(canned *desk.Canned) bool { return !strings.HasPrefix(canned.Name, start) })
+// listCanned lists the saved replies whose names start with prefix.
+func (cc *commandContext) listCanned(all []*desk.Canned, inv invocation, prefix string) Answer {
+	prefix = strings.ToLower(prefix)
+	all = slices.DeleteFunc(slices.Clone(all), func(canned *desk.Canned) bool {
+		return !strings.HasPrefix(canned.Name, prefix)
+	})
 	switch {
-	case len(all) == 0 && start != "":
-		return cc.tell("There is no saved reply called %s.", typed(start))
+	case len(all) == 0 && prefix != "":
+		return cc.answerf("There is no saved reply called %s.", echoInput(prefix))
 	case len(all) == 0:
-		return cc.tell("There are no saved replies yet.")
+		return cc.answerf("There are no saved replies yet.")
 	}
-	l := &numberedList{kind: cannedList, chat: inv.number()}
+
+	l := &numberedList{kind: cannedList, target: inv.number()}
 	for _, canned := range all[:min(len(all), maxCanned)] {
-		e := entry{label: canned.Name + " – " + quoted(canned.Text, 80), value: canned.Name, run: "c", more: "show"}
+		e := listEntry{label: canned.Name + " – " + quoted(canned.Text, 80), value: canned.Name, command: "c", args: "show"}
 		if inv.number() == 0 {
-			e.run, e.say = "", fmt.Sprintf("%s: «%s». To send it, put the chat's number first: c 42 %s.", canned.Name, canned.Text, canned.Name)
+			e.command = ""
+			e.text = fmt.Sprintf("%s: «%s». To send it, put the chat's number first: c 42 %s.",
+				canned.Name, canned.Text, canned.Name)
 		}
 		l.entries = append(l.entries, e)
 	}
+
 	if inv.number() == 0 {
-		return cc.offer(l, cc.tell("Your saved replies. To send one in chat 42: c 42 NAME."))
+		return cc.withList(l, cc.answerf("Your saved replies. To send one in chat 42: c 42 NAME."))
 	}
-	return cc.offer(l, cc.tell("Your saved replies.")).next(cc.step("Send the first", "c", inv.number()).with("1"))
+	return cc.withList(l, cc.answerf("Your saved replies.")).
+		withSteps(cc.step("Send the first", "c", inv.number()).withArgs("1"))
 }
 
-// findCanned finds a reply by its name, its beginning, or its number in the newest list.
+// findCanned finds a saved reply by name, name prefix, or number in the latest list. If there is no
+// single match, it returns nil and the answer to give.
 func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name string) (*desk.Canned, Answer) {
 	list := cc.step("List them", "c", inv.number())
-	if n, ok := number(name); ok {
-		l := cc.listOf(cannedList, n)
-		if l == nil || l.chat != inv.number() {
-			return nil, cc.tell("Nothing was sent: the latest list here has no saved reply %d.", n).next(list)
+	if n, ok := parseNumber(name); ok {
+		l := cc.listWithEntry(cannedList, n)
+		if l == nil || l.target != inv.number() {
+			return nil, cc.answerf("Nothing was sent: the latest list here has no saved reply %d.", n).withSteps(list)
 		}
 		name = l.entries[n-1].value
 	}
-	if language.MatchString(name) { // a version for another language than the patron's
+
+	if translationNameRE.MatchString(name) { // an explicit translation, such as greeting.es
 		own := cc.cannedFor(inv.number())
-		if i := slices.IndexFunc(own, func(canned *desk.Canned) bool { return canned.Name == strings.ToLower(name) }); i >= 0 {
+		i := slices.IndexFunc(own, func(canned *desk.Canned) bool { return canned.Name == strings.ToLower(name) })
+		if i >= 0 {
 			return own[i], Answer{}
 		}
 	}
-	names := mapped(all, func(canned *desk.Canned) string { return canned.Name })
-	one, many := matchOne(name, names)
-	if one == "" && len(many) > 0 {
+
+	names := mapSlice(all, func(canned *desk.Canned) string { return canned.Name })
+	one, candidates := matchOne(name, names)
+	if one == "" && len(candidates) > 0 {
 		return nil, cc.listCanned(all, inv, name)
 	}
+
 	i := slices.Index(names, one)
 	if i < 0 {
-		return nil, cc.tell("Nothing was sent: no saved reply is called %s.", typed(name)).next(list)
+		return nil, cc.answerf("Nothing was sent: no saved reply is called %s.", echoInput(name)).withSteps(list)
 	}
 	return all[i], Answer{}
 }
 
-// fillPlaceholders replaces the variables of a canned reply with their values.
+// fillPlaceholders fills in a saved reply's placeholders from the target chat or ticket.
 func (cc *commandContext) fillPlaceholders(text string, inv invocation) string {
-	return fillWith(text, cc.placeholderValues(inv))
+	return expandPlaceholders(text, cc.placeholderValues(inv))
 }
 
-// placeholderValues returns the variables that a canned reply may have, with their values.
+// placeholderValues returns the value of each placeholder for the target chat or ticket.
 func (cc *commandContext) placeholderValues(inv invocation) map[string]string {
 	v := map[string]string{"number": fmt.Sprint(inv.number()), "me": cc.publicName(cc.me())}
 	chat, d := cc.chat(inv.chat)
 	if chat != nil {
-		v["name"], v["email"], v["page"] = wording.OneLine(chat.Name), chat.Email, wording.OneLine(chat.PageTitle)
+		v["name"] = wording.OneLine(chat.Name)
+		v["email"] = chat.Email
+		v["page"] = wording.OneLine(chat.PageTitle)
 		for _, f := range chat.Fields {
 			v[f.Name] = wording.OneLine(f.Value)
 		}
 	}
+
 	if ticket, dept := cc.ticket(inv.ticket); ticket != nil {
 		d = dept
-		v["name"], v["email"], v["subject"] = wording.OneLine(ticket.Name), ticket.Email, wording.OneLine(ticket.Subject)
+		v["name"] = wording.OneLine(ticket.Name)
+		v["email"] = ticket.Email
+		v["subject"] = wording.OneLine(ticket.Subject)
 	}
+
 	department := ""
 	if d != nil {
-		v["department"], department = wording.OneLine(d.Name), d.ID
+		v["department"] = wording.OneLine(d.Name)
+		department = d.ID
 	}
+
 	v["library"] = get(cc, func(r desk.Reader) string { return r.LibraryName(department) })
 	return v
 }
@@ -137,9 +163,9 @@ func (cc *commandContext) publish(inv invocation, text string) Answer {
 	if inv.ticket != 0 {
 		return cc.addToDraft(inv.ticket, text)
 	}
-	if size := overlong(text); size != "" {
-		return cc.tell("Not sent: %s. Please split it.", size).next(cc.uploadSteps(inv.chat)...)
+	if tooLong := tooLongReason(text); tooLong != "" {
+		return cc.answerf("Not sent: %s. Please split it.", tooLong).withSteps(cc.uploadSteps(inv.chat)...)
 	}
 	x := &desk.PostLine{Chat: inv.chat, ID: cc.lineID(), Kind: desk.TextLine, Text: text, Resend: cc.in.Resend}
-	return cc.do(inv, x, "Not sent").says("Sent: «%s»", text)
+	return cc.do(inv, x, "Not sent").withText("Sent: «%s»", text)
 }

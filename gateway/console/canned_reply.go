@@ -12,20 +12,21 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// language is how the name of a reply ends that is the version of another one in a language: greeting.es, greeting.pt-br.
-var language = regexp.MustCompile(`^(.+)\.([a-z]{2,3}(?:-[a-z]{2,4})?)$`)
+// translationNameRE splits the name of a translated saved reply, such as greeting.es or
+// greeting.pt-br, into base name and locale.
+var translationNameRE = regexp.MustCompile(`^(.+)\.([a-z]{2,3}(?:-[a-z]{2,4})?)$`)
 
-// cannedFor reads the canned replies that the sender can use in a chat or ticket, with all their versions.
+// cannedFor reads the saved replies available to the sender in a chat or ticket, including all
+// translations.
 func (cc *commandContext) cannedFor(number uint64) []*desk.Canned {
 	return read(cc, func(r desk.Reader) ([]*desk.Canned, error) { return r.CannedFor(number) })
 }
 
-// replies returns the canned replies that the sender can use, each once: with the text for the patron of a chat or ticket, and those first
-// that are used most.
-func (cc *commandContext) replies(inv invocation) []*desk.Canned {
+// localizedReplies returns the sender's saved replies in the patron's language, most used first.
+func (cc *commandContext) localizedReplies(inv invocation) []*desk.Canned {
 	chat, _ := cc.chat(inv.chat)
 	ticket, _ := cc.ticket(inv.ticket)
-	return inLanguage(cc.cannedFor(inv.number()), localeOf(chat, ticket))
+	return localizeReplies(cc.cannedFor(inv.number()), localeOf(chat, ticket))
 }
 
 // localeOf returns the locale of the patron of a chat or a ticket. Both may be nil.
@@ -39,56 +40,75 @@ func localeOf(chat *desk.Chat, ticket *desk.Ticket) string {
 	return ""
 }
 
-// inLanguage merges the versions of replies, and takes the text of each that fits a locale such as "es-MX".
-func inLanguage(all []*desk.Canned, locale string) (out []*desk.Canned) {
-	named := map[string]*desk.Canned{}
+// localizeReplies returns one reply per base name, most used first, with the translation that best
+// matches a locale such as "es-MX".
+func localizeReplies(all []*desk.Canned, locale string) (out []*desk.Canned) {
+	byName := map[string]*desk.Canned{}
 	for _, canned := range all {
-		named[canned.Name] = canned
+		byName[canned.Name] = canned
 	}
+
 	locale = strings.ToLower(strings.ReplaceAll(locale, "_", "-"))
 	short, _, _ := strings.Cut(locale, "-")
 	for _, canned := range all {
-		if m := language.FindStringSubmatch(canned.Name); m != nil && named[m[1]] != nil {
-			continue // a version of that one
+		if m := translationNameRE.FindStringSubmatch(canned.Name); m != nil && byName[m[1]] != nil {
+			continue // a translation of another reply
 		}
-		fitting := *canned
-		for _, ending := range []string{short, locale} {
-			if version := named[canned.Name+"."+ending]; version != nil && ending != "" {
-				fitting.Text = version.Text
+
+		localized := *canned
+		for _, suffix := range []string{short, locale} {
+			if version := byName[canned.Name+"."+suffix]; version != nil && suffix != "" {
+				localized.Text = version.Text
 			}
 		}
-		out = append(out, &fitting)
+		out = append(out, &localized)
 	}
-	slices.SortStableFunc(out, func(a, b *desk.Canned) int { return cmp.Or(cmp.Compare(b.Uses, a.Uses), cmp.Compare(a.Name, b.Name)) })
+
+	slices.SortStableFunc(out, func(a, b *desk.Canned) int {
+		return cmp.Or(cmp.Compare(b.Uses, a.Uses), cmp.Compare(a.Name, b.Name))
+	})
 	return out
 }
 
-// isNamed reports whether words name a reply: each begins a word of its name ("morn", "opening h" for opening-hours), or its whole name is
-// among them ("good morning" for morning), as far as it is typed.
-func isNamed(canned *desk.Canned, words string) bool {
+// matchesName reports whether words select a saved reply. Either every typed word is a prefix of a
+// word in its name ("opening h" for opening-hours), or every word in its name was at least partly
+// typed ("good morn" for morning).
+func matchesName(canned *desk.Canned, words string) bool {
 	split := func(s string) []string {
-		return strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+		return strings.FieldsFunc(strings.ToLower(s), func(r rune) bool {
+			return !unicode.IsLetter(r) && !unicode.IsDigit(r)
+		})
 	}
-	typed, name := split(words), split(canned.Name)
-	begins := func(w string) bool {
+
+	typed := split(words)
+	name := split(canned.Name)
+	startsNameWord := func(w string) bool {
 		return slices.ContainsFunc(name, func(n string) bool { return strings.HasPrefix(n, w) })
 	}
-	is := func(n string) bool {
-		return slices.ContainsFunc(typed, func(w string) bool { return w == n || len(w) > 2 && strings.HasPrefix(n, w) })
+
+	wasTyped := func(n string) bool {
+		return slices.ContainsFunc(typed, func(w string) bool { return w == n || (len(w) > 2 && strings.HasPrefix(n, w)) })
 	}
+
 	all := func(words []string, fits func(string) bool) bool {
 		return len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !fits(w) })
 	}
-	return all(typed, begins) || all(name, is)
+	return all(typed, startsNameWord) || all(name, wasTyped)
 }
 
-// proposeReplies returns the replies that words name, or those that are used most, as they would be sent.
+// proposeReplies returns the saved replies whose names match words, with placeholders filled in. If
+// words is empty, it returns the most used ones.
 func (cc *commandContext) proposeReplies(inv invocation, words string) (out []desk.Proposal) {
 	known := cc.placeholderValues(inv)
-	for _, canned := range cc.replies(inv) {
-		if len(out) < maxCanned && (words == "" || isNamed(canned, words)) {
-			out = append(out, desk.Proposal{Kind: desk.ProposedReply, Title: canned.Name, Text: fillWith(canned.Text, known)})
+	for _, canned := range cc.localizedReplies(inv) {
+		if len(out) < maxCanned && (words == "" || matchesName(canned, words)) {
+			out = append(out, desk.Proposal{
+				Kind:  desk.ProposedReply,
+				Title: canned.Name,
+				Text:  expandPlaceholders(canned.Text, known),
+			})
 		}
 	}
+
 	return out
 }

@@ -9,7 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestRepliesInThePatronsLanguage takes the version for the patron's language, and lists each reply once: what is used most comes first.
+// TestRepliesInThePatronsLanguage takes the version for the patron's language, and lists each reply
+// once: what is used most comes first.
 func TestRepliesInThePatronsLanguage(t *testing.T) {
 	all := []*desk.Canned{
 		{Name: "bye", Text: "Goodbye!"},
@@ -24,7 +25,7 @@ func TestRepliesInThePatronsLanguage(t *testing.T) {
 		"pt_BR": "Hello! Tchau! Wir haben auf.", "pt": "Hello! Adeus! Wir haben auf.",
 	} {
 		var got []string
-		for _, canned := range inLanguage(all, locale) {
+		for _, canned := range localizeReplies(all, locale) {
 			got = append(got, canned.Text)
 		}
 		if s := strings.Join(got, " "); s != want {
@@ -50,21 +51,27 @@ func TestRepliesByTheirNames(t *testing.T) {
 		{"opening-hours", "Are you at the opening?", false},
 		{"morning", "?!", false},
 	} {
-		if got := isNamed(&desk.Canned{Name: c.name}, c.words); got != c.want {
+		if got := matchesName(&desk.Canned{Name: c.name}, c.words); got != c.want {
 			t.Errorf("%s by %q: %v", c.name, c.words, got)
 		}
 	}
 }
 
-func TestATicketsFormShowsTheReplyThatWouldBeSent(t *testing.T) {
-	w := newTalk(t)
+func TestTicketFormShowsLocalizedReply(t *testing.T) {
+	w := newScriptRunner(t)
 	w.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Hello!"}})
 	w.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "hello.es", Text: "¡Hola!"}})
-	chat := w.s.opens("Mia", desk.OpenChat{Department: "reference", Question: "¿Abren hoy?", Email: "mia@example.org", Locale: "es"})
-	w.s.must(staff("sally"), &desk.ClaimChat{Chat: chat})
-	ticket := w.s.must(staff("sally"), &desk.OpenTicket{Chat: chat}).Ticket
+	chat := w.s.openChat("Mia", desk.OpenChat{
+		Department: "reference",
+		Question:   "¿Abren hoy?",
+		Email:      "mia@example.org",
+		Locale:     "es",
+	})
+
+	w.s.mustDo(staff("sally"), &desk.ClaimChat{Chat: chat})
+	ticket := w.s.mustDo(staff("sally"), &desk.OpenTicket{Chat: chat}).Ticket
 	f, err := w.c.Form(t.Context(), staff("sally"), Place{Ticket: ticket}, "c")
 	if err != nil || f.Fields[0].Options[0].Label != "hello – ¡Hola!" {
-		t.Errorf("%+v, %v", f, err)
+		t.Errorf("got %+v, %v, want the Spanish text as first option", f, err)
 	}
 }

@@ -12,12 +12,14 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// A partner who has taken a chat of another library learns whose patron it is, and reads its card there. The third library's people don't.
-func TestThePatronsLibraryHasACard(t *testing.T) {
+// A partner who has taken a chat of another library learns whose patron it is, and reads its card
+// there. The third library's people don't.
+func TestLibraryCard(t *testing.T) {
 	s := desktest.NewStore()
 	if err := s.Consortium(); err != nil {
 		t.Fatal(err)
 	}
+
 	c := New(s, s.Now, Options{})
 	says := func(account string, at Place, body string) Answer {
 		t.Helper()
@@ -27,25 +29,36 @@ func TestThePatronsLibraryHasACard(t *testing.T) {
 		}
 		return a
 	}
+
 	must := func(actor desk.Actor, x desk.Command) {
 		t.Helper()
 		if _, err := s.Do(context.Background(), desk.Request{Actor: actor, Command: x}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	must(staff("nora"), &desk.SetLibrary{Library: desk.Library{
 		ID: "north", Name: "North Library", Departments: []string{"north"}, Card: "## Fees\n\nA late book costs **20 cents** a day. [All fees](https://north.example/fees)",
 	}})
+
 	for _, a := range []string{"sam", "eve"} {
 		if err := s.Connect(a); err != nil {
 			t.Fatal(err)
 		}
 	}
-	must(desk.PatronActor("p1"), &desk.OpenChat{ID: "1", Department: "north", Question: "What does a late book cost?", Node: "n0"})
+
+	must(desk.PatronActor("p1"), &desk.OpenChat{
+		ID:         "1",
+		Department: "north",
+		Question:   "What does a late book cost?",
+		Node:       "n0",
+	})
+
 	taken := says("sam", Place{}, "1")
 	if !strings.Contains(taken.Text, "You answer for North Library.") || len(taken.Next) != 1 || taken.Next[0].Command != "card 1" {
 		t.Errorf("the partner reads %q, then %+v", taken.Text, taken.Next)
 	}
+
 	for _, at := range []struct {
 		Place
 		typed string
@@ -54,6 +67,7 @@ func TestThePatronsLibraryHasACard(t *testing.T) {
 			t.Errorf("%s shows %q", at.typed, got)
 		}
 	}
+
 	if got := says("sam", Place{Chat: 1}, "!card confirm"); got.Refused == nil {
 		t.Errorf("a partner confirms the card: %q", got.Text)
 	}
@@ -66,29 +80,38 @@ func TestThePatronsLibraryHasACard(t *testing.T) {
 	if err := s.Advance(200 * 24 * time.Hour); err != nil {
 		t.Fatal(err)
 	}
+
 	if got := says("nora", Place{}, "card").Text; !strings.Contains(got, "nobody has confirmed") {
 		t.Errorf("half a year later it says %q", got)
 	}
+
 	says("nora", Place{}, "card confirm")
 	if got := says("nora", Place{}, "card").Text; !strings.Contains(got, "by Nora") {
 		t.Errorf("once it is confirmed it says %q", got)
 	}
 }
 
-// The desk of one library knows no cards: not in its help, and what begins with the word goes to the patron as before.
-func TestADeskOfOneLibraryHasNoCards(t *testing.T) {
+// The desk of one library knows no cards: not in its help, and what begins with the word goes to
+// the patron as before.
+func TestNoCardOnSingleLibraryDesk(t *testing.T) {
 	s := newDeskStore(t)
-	s.library()
+	s.populate()
 	s.connect("sally")
-	s.must(staff("sally"), &desk.ClaimChat{Chat: s.opens("Mia", desk.OpenChat{Department: "reference", Question: "Where is my card?"})})
-	_, c := s.copy(t)
+	s.mustDo(staff("sally"), &desk.ClaimChat{Chat: s.openChat("Mia", desk.OpenChat{Department: "reference", Question: "Where is my card?"})})
+	_, c := s.clone(t)
+
 	for _, body := range []string{"help all", "help card", "card 1"} {
 		a, err := c.Handle(context.Background(), Input{Actor: staff("sally"), Body: body})
 		if err != nil || strings.Contains(a.Text, "card [") || strings.Contains(a.Text, "library's card") {
-			t.Errorf("%s: %q, %v", body, a.Text, err)
+			t.Errorf("%s: got %q, %v, want no mention of the card", body, a.Text, err)
 		}
 	}
-	a, err := c.Handle(context.Background(), Input{Actor: staff("sally"), Place: Place{Chat: 1}, Body: "card 1 is yours"})
+
+	a, err := c.Handle(context.Background(), Input{
+		Actor: staff("sally"),
+		Place: Place{Chat: 1},
+		Body:  "card 1 is yours",
+	})
 	if err != nil || !a.Posted {
 		t.Errorf("it was held: %q, %v", a.Text, err)
 	}

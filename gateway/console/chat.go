@@ -8,26 +8,29 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// The functions here report how an account stands to a chat. Commands name one of them for the chats that they apply to.
+// The predicates in this file describe how an account relates to a chat. The command table uses
+// them to select the chats that a command applies to.
+
 func isWaiting(chat *desk.Chat, _ string) bool { return chat.State == desk.Waiting }
 
 func canClaim(chat *desk.Chat, _ string) bool {
 	return chat.State == desk.Waiting || chat.List() == desk.Missed
 }
 
-// isOwner reports whether the account answers the chat.
+// isOwner reports whether the chat is currently claimed by the account.
 func isOwner(chat *desk.Chat, me string) bool { return chat.State == desk.Claimed && chat.Owner == me }
 
-// canVerify reports whether a code can show that the address of a chat's patron is theirs.
+// canVerify reports whether the account can send the patron an email verification code.
 func canVerify(chat *desk.Chat, me string) bool {
-	return takesPart(chat, me) && chat.State == desk.Claimed && chat.Email != "" && !chat.Verified
+	return isParticipant(chat, me) && chat.State == desk.Claimed && chat.Email != "" && !chat.Verified
 }
 
 func isOffered(chat *desk.Chat, me string) bool { return chat.Offer.To == me }
 
 // canDecline reports whether a chat is offered to the account or rings for it.
 func canDecline(chat *desk.Chat, me string) bool {
-	return isOffered(chat, me) || chat.State == desk.Waiting && slices.Contains(chat.Rung, me) && !slices.Contains(chat.Declined, me)
+	rings := chat.State == desk.Waiting && slices.Contains(chat.Rung, me) && !slices.Contains(chat.Declined, me)
+	return isOffered(chat, me) || rings
 }
 
 func canJoin(chat *desk.Chat, me string) bool {
@@ -42,12 +45,12 @@ func hasJoined(chat *desk.Chat, me string) bool {
 	return slices.Contains(chat.Joined, me) || slices.Contains(chat.Watching, me)
 }
 
-// takesPart reports whether the account owns the chat or has joined it.
-func takesPart(chat *desk.Chat, me string) bool {
+// isParticipant reports whether the account owns the chat or has joined it.
+func isParticipant(chat *desk.Chat, me string) bool {
 	return chat.Owner == me || slices.Contains(chat.Joined, me)
 }
 
-// isActive reports whether the account takes part in a chat that isn't over.
-func isActive(chat *desk.Chat, me string) bool {
-	return chat.State == desk.Claimed && takesPart(chat, me)
+// isActiveParticipant reports whether the account owns or has joined an ongoing chat.
+func isActiveParticipant(chat *desk.Chat, me string) bool {
+	return chat.State == desk.Claimed && isParticipant(chat, me)
 }

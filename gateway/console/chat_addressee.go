@@ -14,59 +14,74 @@ import (
 
 // greetings are words after which a name needs no comma: "Hi Mia your book is here".
 var greetings = []string{
-	"hi", "hello", "hey", "dear", "morning", "afternoon", "evening", "hallo", "liebe", "lieber", "bonjour", "salut", "hola", "olá", "ciao",
+	"hi", "hello", "hey", "dear", "morning", "afternoon", "evening",
+	"hallo", "liebe", "lieber", "bonjour", "salut", "hola", "olá", "ciao",
 }
 
-// titles stand before a name.
-var titles = []string{"dr", "prof", "mr", "mrs", "ms", "mx", "herr", "frau"}
+// honorifics are ignored when matching names.
+var honorifics = []string{"dr", "prof", "mr", "mrs", "ms", "mx", "herr", "frau"}
 
-// askOtherPatron asks about a text that addresses by name the patron of another of the sender's open chats, or of one that rings for them.
-// Otherwise it returns "". Names that the patron of this chat or the sender has too say nothing, and neither do those that the sender has
-// used here before.
-func (cc *commandContext) askOtherPatron(text string) string {
+// wrongPatronWarning detects text typed into the wrong window. It returns a question for the sender
+// if text addresses, by name, the patron of another chat that the sender owns or that rings for
+// them, and "" otherwise. It ignores names shared with this chat's patron or the sender, and names
+// that the sender has already used in this chat.
+func (cc *commandContext) wrongPatronWarning(text string) string {
 	here, _ := cc.chat(cc.in.Place.Chat)
 	me := cc.sender()
 	if here == nil || me == nil {
 		return ""
 	}
+
 	usedBefore := func(name string) bool {
 		_, lines := cc.recentLines(here.Number, 200)
-		return slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.By == cc.me() && addresses(l.Text, name) })
+		return slices.ContainsFunc(lines, func(l *desk.Line) bool {
+			return l.By == cc.me() && addressesByName(l.Text, name)
+		})
 	}
+
 	known := slices.Concat(nameWords(here.Name), nameWords(me.Name), nameWords(me.PublicName))
 	open := get(cc, func(r desk.Reader) []*desk.Chat {
-		ringing := slices.DeleteFunc(chatsIn(r, desk.Waiting, desk.Claimed), func(c *desk.Chat) bool { return !canDecline(c, cc.me()) })
+		ringing := slices.DeleteFunc(chatsIn(r, desk.Waiting, desk.Claimed), func(c *desk.Chat) bool {
+			return !canDecline(c, cc.me())
+		})
 		return append(r.Chats(desk.ChatFilter{Owner: cc.me()}), ringing...)
 	})
+
 	for _, chat := range open {
 		addressed := func(name string) bool {
-			return !slices.Contains(known, name) && addresses(text, name) && !usedBefore(name)
+			return !slices.Contains(known, name) && addressesByName(text, name) && !usedBefore(name)
 		}
 		if chat.Number != here.Number && slices.ContainsFunc(nameWords(chat.Name), addressed) {
-			return fmt.Sprintf("is this for %s in chat %d? This is chat %d, with %s.", inline(chat.Name, 40), chat.Number, here.Number, patron(here))
+			return fmt.Sprintf("is this for %s in chat %d? This is chat %d, with %s.",
+				inline(chat.Name, 40), chat.Number, here.Number, patronInSentence(here))
 		}
 	}
+
 	return ""
 }
 
-// nameWords returns the words of a name by which people are addressed, folded: no initials and titles.
+// nameWords returns the case-folded words of a name, without initials and honorifics.
 func nameWords(name string) (out []string) {
 	for _, w := range strings.Fields(foldName(wording.OneLine(name))) {
-		if w = strings.TrimFunc(w, notLetter); len([]rune(w)) > 1 && !slices.Contains(titles, w) {
+		w = strings.TrimFunc(w, notLetter)
+		if len([]rune(w)) > 1 && !slices.Contains(honorifics, w) {
 			out = append(out, w)
 		}
 	}
 	return out
 }
 
-// addresses reports whether a text speaks to somebody with this name: near its beginning, set off from what follows or after a
-// greeting, or at its very end after a comma.
-func addresses(text, name string) bool {
-	words := slices.DeleteFunc(strings.Fields(foldName(text)), func(w string) bool { return slices.Contains(titles, strings.Trim(w, ".")) })
+// addressesByName reports whether text uses name as a form of address: near the start, after a
+// greeting or set off by punctuation, or at the very end after a comma.
+func addressesByName(text, name string) bool {
+	words := slices.DeleteFunc(strings.Fields(foldName(text)), func(w string) bool {
+		return slices.Contains(honorifics, strings.Trim(w, "."))
+	})
 	for i, w := range words {
 		if strings.TrimFunc(w, notLetter) != name {
 			continue
 		}
+
 		last := i == len(words)-1
 		setOff := last || strings.ContainsAny(w[len(w)-1:], ",!:.?") || !unicode.IsLetter([]rune(words[i+1])[0])
 		comma := i > 0 && strings.HasSuffix(words[i-1], ",")
@@ -79,6 +94,7 @@ func addresses(text, name string) bool {
 			return true
 		}
 	}
+
 	return false
 }
 

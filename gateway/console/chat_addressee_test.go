@@ -4,12 +4,12 @@ package console
 
 import "testing"
 
-func TestAddresses(t *testing.T) {
+func TestAddressesByName(t *testing.T) {
 	for _, text := range []string{
 		"Hi Mia", "Hi Mia, your book is here.", "hi mia your book is here", "Good morning Mia!", "Good morning, Mia. One moment", "Mia, I found it", "Mia: it is upstairs",
 		"Mia – it is upstairs", "Thanks, Mia!", "You're welcome, Mia :)", "Dear Ms Mia Berger,", "Liebe Mia, gern", "¡Hola Mia!", "Mia?", "Mia",
 	} {
-		if !addresses(text, "mia") {
+		if !addressesByName(text, "mia") {
 			t.Errorf("%q speaks to Mia", text)
 		}
 	}
@@ -17,7 +17,7 @@ func TestAddresses(t *testing.T) {
 		"", "Mia Farrow wrote it", "The author is Mia Couto, a Mozambican", "It is by Mia Couto.", "Ask for Mia at the information desk", "Miami", "Hi", "mia_2.pdf is the file",
 		"Have you read Mamma Mia already?",
 	} {
-		if addresses(text, "mia") {
+		if addressesByName(text, "mia") {
 			t.Errorf("%q doesn't speak to Mia", text)
 		}
 	}

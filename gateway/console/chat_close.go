@@ -14,37 +14,47 @@ import (
 )
 
 func dismissChat(cc *commandContext, inv invocation) Answer {
-	why := wording.OneLine(inv.rest)
+	why := wording.OneLine(inv.args)
 	if why == "" {
-		return cc.tell("Not dismissed: please say why.").next(cc.ask("Dismiss it", "dismiss", inv.chat, "WHY"))
+		return cc.answerf("Not dismissed: please say why.").withSteps(cc.formStep("Dismiss it", "dismiss", inv.chat, "WHY"))
 	}
-	return cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").says("Chat %d is off the list. Your reason is kept as a note.", inv.chat)
+	return cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
+		withText("Chat %d is off the list. Your reason is kept as a note.", inv.chat)
 }
 
-// closeChat ends a chat, adding tags first. The desk refuses while the patron has written something newer than what the
-// sender's client has.
-func closeChat(cc *commandContext, inv invocation, g *taggable) Answer {
-	found, answer := cc.tagsOf(inv, g)
+// closeChat tags and closes a chat. The desk refuses if the patron has written a message that the
+// sender's client has not yet received.
+func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {
+	found, answer := cc.parseTagArgs(inv, target)
 	if found == nil {
 		return answer
 	}
+
 	answer, ok := cc.try(inv, &desk.CloseChat{
-		Chat: inv.chat, Tags: found.tags, Got: cc.in.got(inv.chat), Force: inv.force, Fields: inv.fields, Typing: cc.in.typing(inv.chat),
+		Chat:   inv.chat,
+		Tags:   found.tags,
+		Got:    cc.in.ackedSeq(inv.chat),
+		Force:  inv.force,
+		Fields: inv.fields,
+		Typing: cc.in.typing(inv.chat),
 	}, "Not closed")
+
 	switch {
 	case !ok && answer.Refused != nil && answer.Refused.Code == desk.NeedsTag:
-		return cc.needsTag(inv, g, answer)
+		return cc.askForTag(inv, target, answer)
 	case !ok:
 		return answer
 	}
+
 	answer.Text = fmt.Sprintf("Chat %d is closed.", inv.chat)
-	// What became of it is read here, where the leader's state may come a moment later.
+	// The outcome is read from the local store, which may lag behind the leader.
 	if err := cc.store.WaitApplied(cc.ctx, answer.Reply.Seq); err != nil {
 		return answer
 	}
 	if len(found.tags) > 0 {
-		answer.Text = fmt.Sprintf("Chat %d is closed and tagged %s.", inv.chat, tagWords(found.tags))
+		answer.Text = fmt.Sprintf("Chat %d is closed and tagged %s.", inv.chat, formatTags(found.tags))
 	}
+
 	switch chat, _ := cc.chat(inv.chat); {
 	case chat == nil:
 	case chat.List() == desk.Missed && chat.State == desk.Missed:
@@ -54,64 +64,79 @@ func closeChat(cc *commandContext, inv invocation, g *taggable) Answer {
 	case chat.FollowUp == desk.InTicket:
 		answer.Text += " The patron wrote last, and waits for an answer in its ticket."
 	}
+
 	return answer
 }
 
-// needsTag asks for the tags without which a chat can't be closed.
-func (cc *commandContext) needsTag(inv invocation, g *taggable, a Answer) Answer {
-	a.Text, a.Next = fmt.Sprintf("Not closed: chat %d needs a tag first.", inv.chat), nil
+// askForTag extends a NeedsTag refusal with the tags to choose from.
+func (cc *commandContext) askForTag(inv invocation, target *taggable, a Answer) Answer {
+	a.Text = fmt.Sprintf("Not closed: chat %d needs a tag first.", inv.chat)
+	a.Next = nil
 	switch {
-	case inv.form:
+	case inv.fromForm:
 		a.Text += " Please choose at least one."
 		return a
-	case len(g.tags) == 0:
-		return a.next(cc.ask("Close it with a tag of your own", inv.row.name, inv.chat, "TAG"))
+	case len(target.allowed) == 0:
+		return a.withSteps(cc.formStep("Close it with a tag of your own", inv.cmd.name, inv.chat, "TAG"))
 	}
-	return cc.offer(tagsList(inv.row.name, inv.chat, g.tags, g.on), a)
+
+	return cc.withList(newTagList(inv.cmd.name, inv.chat, target.allowed, target.applied), a)
 }
 
 const (
 	varForce = "force"
-	varField = "field." // and the field's name
+	varField = "field." // prefix, followed by the closing field's name
 )
 
 func closeFields(s *formView) []Field {
-	needs := !slices.ContainsFunc(s.formChats, func(chat *desk.Chat) bool {
+	needsTag := !slices.ContainsFunc(s.formChats, func(chat *desk.Chat) bool {
 		d := s.depts[chat.Department]
-		return len(chat.Tags) > 0 || d != nil && d.Untagged
+		return len(chat.Tags) > 0 || (d != nil && d.Untagged)
 	})
-	out := []Field{s.tagField(needs)}
+
+	out := []Field{s.tagField(needsTag)}
 	if len(s.formChats) == 1 {
 		out = append(out, s.closingFields(s.formChats[0])...)
 	}
-	return append(out, Field{Var: varForce, Label: "Close even if the patron has just written", Type: Boolean, Values: []string{"0"}})
+
+	return append(out, Field{
+		Var:    varForce,
+		Label:  "Close even if the patron has just written",
+		Type:   Boolean,
+		Values: []string{"0"},
+	})
 }
 
-// closingFields returns the fields that a chat's department wants filled in when the chat is closed.
+// closingFields returns the form fields that the chat's department collects when a chat is closed.
 func (s *snapshot) closingFields(chat *desk.Chat) (out []Field) {
 	d := s.depts[chat.Department]
 	if d == nil {
 		return nil
 	}
+
 	for _, c := range d.Fields {
 		f := Field{Var: varField + c.Name, Label: cmp.Or(c.Label, c.Name), Type: TextSingle, Required: c.Required}
 		if len(c.Choices) > 0 {
-			f.Type, f.Options = ListSingle, options(c.Choices...)
+			f.Type = ListSingle
+			f.Options = options(c.Choices...)
 		}
-		for _, has := range chat.Fields {
-			if has.Name == c.Name {
-				f.Values = []string{has.Value}
+
+		for _, current := range chat.Fields {
+			if current.Name == c.Name {
+				f.Values = []string{current.Value}
 			}
 		}
 		out = append(out, f)
 	}
+
 	return out
 }
 
-func readClose(inv *invocation, v values) string {
-	inv.items, inv.force = v.chosen(varTags), v.yes(varForce)
+func readClose(inv *invocation, v formValues) string {
+	inv.items = v.chosen(varTags)
+	inv.force = v.checked(varForce)
 	for _, name := range slices.Sorted(maps.Keys(v)) {
-		if field, ok := strings.CutPrefix(name, varField); ok && v.one(name) != "" {
+		if field, ok := strings.CutPrefix(name, varField); ok && v.first(name) != "" {
 			inv.fields = append(inv.fields, desk.Field{Name: field, Value: v.line(name)})
 		}
 	}

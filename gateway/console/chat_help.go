@@ -13,76 +13,89 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// answerCall answers the call for help in a chat, or the only call that there is.
+// answerCall answers the call for help in the target chat or, without a target, the only open call.
 func answerCall(cc *commandContext, inv invocation) Answer {
 	if inv.number() == 0 {
 		open := read(cc, func(r desk.Reader) ([]desk.HelpCall, error) { return r.HelpCalls(cc.now) })
 		switch len(open) {
 		case 0:
-			return cc.tell("Nobody is calling you for help.")
+			return cc.answerf("Nobody is calling you for help.")
 		case 1:
 			inv.chat = open[0].Chat
 		default:
 			l := &numberedList{kind: menuList}
 			for _, c := range open {
-				l.entries = append(l.entries, entry{label: fmt.Sprintf("Chat %d, called by %s %s", c.Chat, cc.publicName(c.By), wording.Ago(cc.now, c.At)), run: inv.row.name, about: c.Chat})
+				l.entries = append(l.entries, listEntry{
+					label: fmt.Sprintf("Chat %d, called by %s %s",
+						c.Chat, cc.publicName(c.By), wording.Ago(cc.now, c.At)),
+					command: inv.cmd.name,
+					target:  c.Chat,
+				})
 			}
-			return cc.offer(l, cc.tell("Which call are you answering?"))
+
+			return cc.withList(l, cc.answerf("Which call are you answering?"))
 		}
 	}
+
 	answer := cc.do(inv, &desk.AnswerUrgent{Chat: inv.chat}, "")
-	cc.await(answer.Reply)
+	cc.waitApplied(answer.Reply)
 	answer.Text = fmt.Sprintf("Thank you. You can read chat %d now; its patron doesn't see that.", inv.chat)
 	switch chat, _ := cc.chat(inv.chat); {
 	case chat == nil:
 	case chat.State == desk.Claimed:
-		return answer.next(cc.step("Write to them too", "join", inv.chat))
+		return answer.withSteps(cc.step("Write to them too", "join", inv.chat))
 	case chat.State == desk.Waiting:
 		answer.Text += " Nobody has it at the moment."
-		return answer.next(cc.step("Take it", "take", inv.chat))
+		return answer.withSteps(cc.step("Take it", "take", inv.chat))
 	default:
 		answer.Text += " It is over; you can read it on the staff pages."
 	}
+
 	return answer
 }
 
-// meansCall reports whether the number of a chat alone answers the call for help in it. For those who can take the chat it
-// means that instead.
-func (cc *commandContext) meansCall(number uint64) bool {
+// refersToHelpCall reports whether a bare chat number answers a call for help. If the sender can
+// claim the chat, the number means "claim" instead.
+func (cc *commandContext) refersToHelpCall(number uint64) bool {
 	if chat, _ := cc.chat(number); chat != nil && chat.State != desk.Claimed {
 		return false
 	}
 	c := find(cc, func(r desk.Reader) (desk.HelpCall, error) { return r.HelpCall(number) })
 	open := read(cc, func(r desk.Reader) ([]desk.HelpCall, error) { return r.HelpCalls(cc.now) })
-	return c.By != cc.me() && len(c.Answered) > 0 || slices.ContainsFunc(open, func(c desk.HelpCall) bool { return c.Chat == number })
+	alreadyAnswered := c.By != cc.me() && len(c.Answered) > 0
+	return alreadyAnswered || slices.ContainsFunc(open, func(c desk.HelpCall) bool { return c.Chat == number })
 }
 
-// UrgentWords says who called for help in an urgent chat, why, and whether the call was answered.
+// UrgentWords describes an urgent chat: who called for help, why, and whether the call was
+// answered.
 func UrgentWords(r desk.Reader, u *desk.UrgentChat) string {
 	name := Names(r)
-	called := name(u.By) + " called for help" + reason(u)
+	called := name(u.By) + " called for help" + urgentReasonSuffix(u)
 	c, err := r.HelpCall(u.Chat)
 	switch {
 	case err != nil:
 	case c.Open:
-		return fmt.Sprintf("Nobody has answered yet. %s. %s", called, wording.Capital(reached(c, name)))
+		return fmt.Sprintf("Nobody has answered yet. %s. %s", called, wording.Capital(callDeliveryText(c, name)))
 	case len(c.Answered) > 0:
 		return fmt.Sprintf("%s has answered. %s", name(c.Answered[len(c.Answered)-1]), called)
 	}
+
 	return called
 }
 
-// reached says whom a call for help has reached, as part of a sentence. Accepted doesn't mean read.
-func reached(c desk.HelpCall, name func(account string) string) string {
+// callDeliveryText returns a clause that lists whom a call for help has reached. Emails and alerts
+// are listed separately, because a server accepting them doesn't mean that they were read.
+func callDeliveryText(c desk.HelpCall, name func(account string) string) string {
 	var who, sent []string
-	how := map[string][]string{}
+	channels := map[string][]string{}
 	for _, x := range c.Reached {
 		switch x.By {
 		case "xmpp", "web":
-			if how[x.Staff] == nil {
+			if channels[x.Staff] == nil {
 				who = append(who, x.Staff)
 			}
-			how[x.Staff] = append(how[x.Staff], map[string]string{"xmpp": "chat program", "web": "staff page"}[x.By])
+			channels[x.Staff] = append(channels[x.Staff],
+				map[string]string{"xmpp": "chat program", "web": "staff page"}[x.By])
 		case "mail":
 			to := "the address for alarms"
 			if x.Staff != "" {
@@ -90,12 +103,14 @@ func reached(c desk.HelpCall, name func(account string) string) string {
 			}
 			sent = append(sent, "an e-mail to "+to)
 		default:
-			sent = append(sent, "a message to "+cmp.Or(placeNames[x.By], x.By))
+			sent = append(sent, "a message to "+cmp.Or(alertTargetNames[x.By], x.By))
 		}
 	}
+
 	for i, a := range who {
-		who[i] = fmt.Sprintf("%s (%s)", name(a), wording.List(how[a]))
+		who[i] = fmt.Sprintf("%s (%s)", name(a), wording.List(channels[a]))
 	}
+
 	text := "the call has reached nobody yet"
 	if len(who) > 0 {
 		text = "the call has reached " + wording.List(who)
@@ -106,73 +121,88 @@ func reached(c desk.HelpCall, name func(account string) string) string {
 	return text
 }
 
-// placeNames are what people call the kinds of alarm targets.
-var placeNames = map[string]string{"matrix": "the Matrix room", "teams": "Teams", "slack": "Slack", "webhook": "the webhook"}
+// alertTargetNames maps the kinds of alert targets to their display names.
+var alertTargetNames = map[string]string{
+	"matrix":  "the Matrix room",
+	"teams":   "Teams",
+	"slack":   "Slack",
+	"webhook": "the webhook",
+}
 
-// urgencyText tells those who are called to help, and whoever called about the progress of the call.
+// urgencyText renders UrgencyChanged: the call itself for its recipients, and progress reports for
+// the caller.
 func urgencyText(v eventView) string {
 	switch v.e.Value {
 	case "marked", desk.HelpRepeated, desk.HelpCalled:
 		switch {
-		case v.own():
-			return callGoesOn(v)
-		case v.named() && (v.e.Value != "marked" || v.isContact()):
-			return Call(v.r, desk.HelpCall{Chat: v.e.Chat, By: v.e.Staff, All: v.e.Value != "marked"}) + v.hint(callHint)
+		case v.byMe():
+			return callUnansweredText(v)
+		case v.inAudience() && (v.e.Value != "marked" || v.isContact()):
+			return Call(v.r, desk.HelpCall{
+				Chat: v.e.Chat,
+				By:   v.e.Staff,
+				All:  v.e.Value != "marked",
+			}) + v.hint(callHint)
 		}
 	case desk.HelpReported:
 		c, err := v.r.HelpCall(v.e.Chat)
-		if !v.own() || err != nil || !c.Open {
+		if !v.byMe() || err != nil || !c.Open {
 			return ""
 		}
-		return v.say("Chat $chat: ") + reached(c, Names(v.r)) + "."
+		return v.expand("Chat $chat: ") + callDeliveryText(c, Names(v.r)) + "."
 	case desk.HelpAnswered:
 		switch {
 		case v.toMe():
-			return v.say("$staff has answered your call for help in chat $chat, and can read it.")
-		case v.named() && !v.own():
-			return v.say("$staff has answered the call for help in chat $chat.")
+			return v.expand("$staff has answered your call for help in chat $chat, and can read it.")
+		case v.inAudience() && !v.byMe():
+			return v.expand("$staff has answered the call for help in chat $chat.")
 		}
 	case "settled":
-		if v.named() && !v.own() {
-			return v.say("$staff has settled chat $chat: it is no longer urgent.")
+		if v.inAudience() && !v.byMe() {
+			return v.expand("$staff has settled chat $chat: it is no longer urgent.")
 		}
 	}
 	return ""
 }
 
-// callGoesOn tells whoever called that nobody has answered yet. How the call began was said at once.
-func callGoesOn(v eventView) string {
+// callUnansweredText tells the caller that the call is still unanswered. It skips the first round,
+// which the answer to !urgent has already described.
+func callUnansweredText(v eventView) string {
 	waited := time.Duration(v.e.Ref) * time.Second
 	switch {
 	case v.e.Value != desk.HelpCalled || waited == 0:
 		return ""
 	case v.e.N == 0:
-		return v.say("Nobody has answered your call for help in chat $chat, and nobody else is there. Please phone somebody. The desk keeps calling.")
+		return v.expand("Nobody has answered your call for help in chat $chat, and nobody else is there. Please phone somebody. The desk keeps calling.")
 	case waited > time.Minute:
-		return v.say("Nobody has answered your call for help in chat $chat for ") + wording.Duration(waited) + ". The desk keeps calling."
+		return v.expand("Nobody has answered your call for help in chat $chat for ") + wording.Duration(waited) +
+			". The desk keeps calling."
 	}
-	return v.say("Nobody has answered your call for help in chat $chat yet. The desk is calling everybody who is online.")
+
+	return v.expand("Nobody has answered your call for help in chat $chat yet. The desk is calling everybody who is online.")
 }
 
 const callHint = " To answer, reply $chat."
 
-// CallLine is Call for chat programs, with the command that answers it.
+// CallLine is like Call, but adds the command that answers the call, for XMPP clients.
 func CallLine(r desk.Reader, c desk.HelpCall) string {
 	return Call(r, c) + strings.ReplaceAll(callHint, "$chat", fmt.Sprint(c.Chat))
 }
 
-// Call returns the message that calls a member of staff to a chat. Only who may read it learns more than its number and who
-// called.
+// Call returns the text of a call for help. Recipients who may not read the chat see only its
+// number and the caller's name.
 func Call(r desk.Reader, c desk.HelpCall) string {
 	text := fmt.Sprintf("URGENT in chat %d: %s needs your help.", c.Chat, Names(r)(c.By))
 	chat, errChat := r.Chat(c.Chat)
 	u, errUrgent := r.Urgent(c.Chat)
 	if errChat == nil && errUrgent == nil {
 		d, _ := r.Department(chat.Department)
-		text += fmt.Sprintf(" %s – %s%s.", inline(caller(chat), 40), inline(departmentName(d, chat.Department), 40), reason(u))
+		text += fmt.Sprintf(" %s – %s%s.",
+			inline(patronName(chat), 40), inline(departmentName(d, chat.Department), 40), urgentReasonSuffix(u))
 	}
 	if c.All {
 		text += " Nobody has answered yet."
 	}
+
 	return text
 }

@@ -24,119 +24,135 @@ func handle(t *testing.T, c *Console, in Input) Answer {
 	return a
 }
 
-func TestALineThatIsTooLongIsHeldAndNotSent(t *testing.T) {
-	s, c := claimed(t)
-	a := handle(t, c, at("sally", strings.Repeat("ä", desk.MaxText+1212), 1))
+func TestOverlongMessageIsHeld(t *testing.T) {
+	s, c := newClaimedDesk(t)
+	a := handle(t, c, chatInput("sally", strings.Repeat("ä", desk.MaxText+1212), 1))
 	if !a.Held || a.Text != "Not sent: it has 5,212 characters, and only 4,000 fit. Please split it." {
 		t.Errorf("answer %+v", a)
 	}
-	if a = handle(t, c, at("sally", "!send", 2)); a.Text != "Not sent: it has 5,212 characters, and only 4,000 fit. Please split it." {
+
+	a = handle(t, c, chatInput("sally", "!send", 2))
+	if a.Text != "Not sent: it has 5,212 characters, and only 4,000 fit. Please split it." {
 		t.Errorf("!send answers %q", a.Text)
 	}
-	if a = handle(t, c, at("sally", strings.Repeat("x", maxHeld+1), 3)); a.Held || !strings.Contains(a.Text, "too long to keep") {
+
+	a = handle(t, c, chatInput("sally", strings.Repeat("x", maxHeldBytes+1), 3))
+	if a.Held || !strings.Contains(a.Text, "too long to keep") {
 		t.Errorf("answer %+v", a)
 	}
-	if a = handle(t, c, at("sally", "!note "+strings.Repeat("ä", desk.MaxText+1), 4)); a.Note || a.Held || !strings.Contains(a.Text, "it has 4,001 characters") {
+
+	a = handle(t, c, chatInput("sally", "!note "+strings.Repeat("ä", desk.MaxText+1), 4))
+	if a.Note || a.Held || !strings.Contains(a.Text, "it has 4,001 characters") {
 		t.Errorf("answer %+v", a)
 	}
-	if a = handle(t, c, at("sally", strings.Repeat("ä", desk.MaxText), 5)); !a.Posted {
+
+	a = handle(t, c, chatInput("sally", strings.Repeat("ä", desk.MaxText), 5))
+	if !a.Posted {
 		t.Errorf("answer %+v", a)
 	}
-	if got := s.texts(1); len(got) != 1 {
+	if got := s.staffTexts(1); len(got) != 1 {
 		t.Errorf("the patron got %d lines", len(got))
 	}
 }
 
-func TestWhatCannotBeSentIsHeldInWords(t *testing.T) {
-	s, c := claimed(t)
-	a := handle(t, c, at("sally", "bell \a", 1))
+func TestUnsendableTextIsExplained(t *testing.T) {
+	s, c := newClaimedDesk(t)
+	a := handle(t, c, chatInput("sally", "bell \a", 1))
 	if a.Posted || !a.Held || a.Refused == nil || !strings.HasPrefix(a.Text, "Not sent: it is empty, too long, or contains a character") {
 		t.Errorf("answer %+v", a)
 	}
-	if a = handle(t, c, at("sally", "bad \xff UTF-8\r\nand\rlines", 2)); !a.Posted {
+
+	a = handle(t, c, chatInput("sally", "bad \xff UTF-8\r\nand\rlines", 2))
+	if !a.Posted {
 		t.Errorf("answer %+v", a)
 	}
-	if got := s.texts(1); len(got) != 1 || got[0] != "bad \ufffd UTF-8\nand\nlines" {
+	if got := s.staffTexts(1); len(got) != 1 || got[0] != "bad \ufffd UTF-8\nand\nlines" {
 		t.Errorf("the patron got %q", got)
 	}
 }
 
-func TestARepeatThatWasALineIsALineAgain(t *testing.T) {
-	s, c := claimed(t)
-	in := at("sally", "2 is a fine number", 1)
+func TestRetransmissionStaysPosted(t *testing.T) {
+	s, c := newClaimedDesk(t)
+	in := chatInput("sally", "2 is a fine number", 1)
 	in.Body = "3"
 	if a := handle(t, c, in); !a.Posted { // nobody waits in 3
 		t.Fatalf("answer %+v", a)
 	}
-	s.opens("Pat", desk.OpenChat{Department: "reference", Question: "Hello?"}) // now 3 waits
+
+	s.openChat("Pat", desk.OpenChat{Department: "reference", Question: "Hello?"}) // now 3 waits
 	if a := handle(t, c, in); !a.Posted || a.Held {
 		t.Errorf("answer %+v", a)
 	}
-	if got := s.texts(1); len(got) != 1 {
+	if got := s.staffTexts(1); len(got) != 1 {
 		t.Errorf("the patron got %q", got)
 	}
 }
 
-func TestALateRepeatOfALineIsNotHeld(t *testing.T) {
-	s, c := claimed(t)
-	handle(t, c, at("sally", "Hello", 1))
-	in := at("sally", "Hello", 2) // after a fresh session: another key, the same id
-	in.ID, in.Delayed = "m1", s.now
+func TestDelayedDuplicateIsNotHeld(t *testing.T) {
+	s, c := newClaimedDesk(t)
+	handle(t, c, chatInput("sally", "Hello", 1))
+	in := chatInput("sally", "Hello", 2) // after a fresh session: another key, the same id
+	in.ID = "m1"
+	in.Delayed = s.now
 	s.now = s.now.Add(10 * time.Minute)
 	if a := handle(t, c, in); !a.Posted || a.Text != "" {
 		t.Errorf("answer %+v", a)
 	}
-	if got := s.texts(1); len(got) != 1 {
+	if got := s.staffTexts(1); len(got) != 1 {
 		t.Errorf("the patron got %q", got)
 	}
 }
 
-func TestWhatIsUndecidedIsAnError(t *testing.T) {
+func TestUnknownOutcomeIsError(t *testing.T) {
 	for _, code := range []desk.Code{desk.NoQuorum, desk.Stopping} {
-		s, c := claimed(t)
+		s, c := newClaimedDesk(t)
 		s.refusal = &desk.Error{Code: code}
 		for _, body := range []string{"hello", "!foo", "!close renewals", "!note x", "!send", "!1 x"} {
-			if a, err := c.Handle(context.Background(), at("sally", body, 1)); !errors.Is(err, s.refusal) || !cmp.Equal(a, Answer{}) {
-				t.Errorf("%s: %+v, %v", body, a, err)
+			if a, err := c.Handle(context.Background(), chatInput("sally", body, 1)); !errors.Is(err, s.refusal) || !cmp.Equal(a, Answer{}) {
+				t.Errorf("%s: got %+v, %v, want an empty answer and %v", body, a, err, s.refusal)
 			}
 		}
-		if _, err := c.Submit(context.Background(), at("sally", "", 1), "release", nil); !errors.Is(err, s.refusal) {
+
+		if _, err := c.Submit(context.Background(), chatInput("sally", "", 1), "release", nil); !errors.Is(err, s.refusal) {
 			t.Error(err)
 		}
 	}
-	s, c := claimed(t)
+
+	s, c := newClaimedDesk(t)
 	s.refusal = &desk.Error{Code: desk.NoQuorum, Field: "version"} // this is decided: some node is too old
-	if a, err := c.Handle(context.Background(), at("sally", "!mode lines", 1)); err != nil || !strings.Contains(a.Text, "once all nodes of the desk are upgraded") {
-		t.Errorf("%+v, %v", a, err)
+	if a, err := c.Handle(context.Background(), chatInput("sally", "!mode lines", 1)); err != nil || !strings.Contains(a.Text, "once all nodes of the desk are upgraded") {
+		t.Errorf("got %+v, %v, want a hint to upgrade all nodes", a, err)
 	}
-	_, c = claimed(t)
+
+	_, c = newClaimedDesk(t)
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	for _, body := range []string{"hello", "!close renewals", "!who", "!help", "!"} {
-		if _, err := c.Handle(ctx, at("sally", body, 1)); !errors.Is(err, context.Canceled) {
-			t.Errorf("%s: %v", body, err)
+		if _, err := c.Handle(ctx, chatInput("sally", body, 1)); !errors.Is(err, context.Canceled) {
+			t.Errorf("%s: got %v, want context.Canceled", body, err)
 		}
 	}
 }
 
-func TestAStrangerReadsAndDoesNothing(t *testing.T) {
-	s, c := claimed(t)
+func TestOutsiderHasNoChatAccess(t *testing.T) {
+	s, c := newClaimedDesk(t)
 	for i, body := range []string{"hello", "!close renewals", "!who", "!queue", "!help", "!", "!1", "!note x", ">>x"} {
-		a := handle(t, c, at("nobody", body, i))
+		a := handle(t, c, chatInput("nobody", body, i))
 		if a.Text == "" || a.Posted || a.Note || strings.Contains(a.Text, "Mia") {
-			t.Errorf("%s: %+v", body, a)
+			t.Errorf("%s: got %+v, want a refusal without the patron's name", body, a)
 		}
 	}
+
 	if c.Commands(context.Background(), staff("nobody"), Place{}) != nil {
 		t.Error("commands are offered")
 	}
-	if got := s.texts(1); len(got) > 0 {
+	if got := s.staffTexts(1); len(got) > 0 {
 		t.Errorf("the patron got %q", got)
 	}
 }
 
 func TestLongBodiesAreReadInTime(t *testing.T) {
-	_, c := claimed(t)
+	_, c := newClaimedDesk(t)
 	const size = 256 << 10
 	began := time.Now()
 	for i, body := range []string{
@@ -147,7 +163,7 @@ func TestLongBodiesAreReadInTime(t *testing.T) {
 		"!" + strings.Repeat("x", size), "!help " + strings.Repeat("x", size), "!close\n" + strings.Repeat("x", size),
 		"!who " + strings.Repeat("a ", size/2), "!untag " + strings.Repeat("a,", size/2), "!dismiss " + strings.Repeat("a ", size/2),
 	} {
-		a := handle(t, c, at("sally", body, i))
+		a := handle(t, c, chatInput("sally", body, i))
 		if a.Posted || a.Text == "" {
 			t.Errorf("%.20q: posted %t, %d bytes of answer", body, a.Posted, len(a.Text))
 		}
@@ -155,23 +171,24 @@ func TestLongBodiesAreReadInTime(t *testing.T) {
 			t.Errorf("%.20q: %d bytes of answer", body, len(a.Text))
 		}
 	}
+
 	if took := time.Since(began); took > testenv.Patience {
 		t.Errorf("that took %s", took)
 	}
 }
 
-// refusedInWords says a refusal of what a message asks for.
-func refusedInWords(r desk.Reader, err *desk.Error, in Input, now desk.Time) string {
+// refusalText returns the explanation shown when the desk refuses the input with err.
+func refusalText(r desk.Reader, err *desk.Error, in Input, now desk.Time) string {
 	d := attempt{me: in.Actor.ID, place: in.Place, chat: in.Place.Chat}
-	if p := newGrammar(commands).parse(in.Body, false, in.Reply); p.kind == isText {
+	if p := newGrammar(commands).parse(in.Body, false, in.Reply); p.kind == kindText {
 		d.text = p.text
 	}
-	text, next := d.sentence(r, err, now)
+	text, next := d.explain(r, err, now)
 	return Answer{Text: text, Unsent: d.text, Next: next}.Written()
 }
 
-func TestARefusalNamesTheTextThatWasNotSent(t *testing.T) {
-	s, _ := claimed(t)
+func TestRefusalQuotesUnsentText(t *testing.T) {
+	s, _ := newClaimedDesk(t)
 	conflict := &desk.Error{Code: desk.Conflict, Staff: "sally", At: s.now, Chat: 1}
 	for _, c := range []struct{ body, want string }{
 		{"hello", "Not sent: Sally is answering chat 1. Your text: «hello». To help: !join. To send your text after that: !send."},
@@ -179,7 +196,7 @@ func TestARefusalNamesTheTextThatWasNotSent(t *testing.T) {
 		{"!close", "Sally is answering chat 1. To help: !join."},
 	} {
 		s.read(staff("ben"), func(r desk.Reader) error {
-			if got := refusedInWords(r, conflict, at("ben", c.body, 1), s.now.Add(400*time.Millisecond)); got != c.want {
+			if got := refusalText(r, conflict, chatInput("ben", c.body, 1), s.now.Add(400*time.Millisecond)); got != c.want {
 				t.Errorf("%s:\n%s\nwant\n%s", c.body, got, c.want)
 			}
 			return nil
@@ -187,8 +204,8 @@ func TestARefusalNamesTheTextThatWasNotSent(t *testing.T) {
 	}
 }
 
-func TestEveryRefusalHasWords(t *testing.T) {
-	s, _ := claimed(t)
+func TestEveryRefusalHasMessage(t *testing.T) {
+	s, _ := newClaimedDesk(t)
 	seen := map[string]bool{}
 	for _, code := range []desk.Code{
 		desk.NotFound, desk.Conflict, desk.NotAllowed, desk.Invalid, desk.NeedsEmail, desk.NeedsTag, desk.NewerLine, desk.Over,
@@ -196,15 +213,22 @@ func TestEveryRefusalHasWords(t *testing.T) {
 	} {
 		for _, field := range []string{"", "chat", "held", "offer", "joined", "tag", "to", "department", "claim", "missed", "text", "why", "key"} {
 			s.read(staff("ben"), func(r desk.Reader) error {
-				text := refusedInWords(r, &desk.Error{Code: code, Field: field, Staff: "sally", At: s.now}, at("ben", "!close", 1), s.now)
+				text := refusalText(r, &desk.Error{
+					Code:  code,
+					Field: field,
+					Staff: "sally",
+					At:    s.now,
+				}, chatInput("ben", "!close", 1), s.now)
 				if !strings.HasSuffix(text, ".") || strings.Contains(text, "desk:") || text[:1] != strings.ToUpper(text[:1]) {
-					t.Errorf("%s %s: %q", code, field, text)
+					t.Errorf("%s %s: got %q, want a complete sentence", code, field, text)
 				}
+
 				seen[text] = true
 				return nil
 			})
 		}
 	}
+
 	if len(seen) < 20 {
 		t.Errorf("only %d different sentences", len(seen))
 	}

@@ -18,19 +18,20 @@ import (
 // introBytes limits how much of a chat's history its introduction quotes.
 const introBytes = 12 << 10
 
-// RingLine is Ring for chat programs, with the command that takes the chat.
+// RingLine is like Ring, but adds the command that claims the chat, for XMPP clients.
 func RingLine(chat *desk.Chat, dept *desk.Department, first *desk.Line, now desk.Time) string {
 	return fmt.Sprintf("%s  To take it, reply %d.", Ring(chat, dept, first, now), chat.Number)
 }
 
-// Ring describes a waiting chat in one line: number first, who, where, how long, the page and the question. Without the first line, it
-// says the patron's language.
+// Ring describes a waiting chat in one line: number, patron, department, wait, page and question.
+// If first is nil, the patron's language replaces the question.
 func Ring(chat *desk.Chat, dept *desk.Department, first *desk.Line, now desk.Time) string {
-	s := fmt.Sprintf("%s – waiting %s", heading(chat, dept), wording.Duration(now.Sub(chat.Since)))
-	page := pageOf(chat)
+	s := fmt.Sprintf("%s – waiting %s", chatHeading(chat, dept), wording.Duration(now.Sub(chat.Since)))
+	page := pagePath(chat)
 	if page != "" {
 		s += " – " + page
 	}
+
 	switch {
 	case first == nil && chat.Locale != "":
 		s += " – in " + locale.Get(chat.Locale).English + "."
@@ -41,44 +42,49 @@ func Ring(chat *desk.Chat, dept *desk.Department, first *desk.Line, now desk.Tim
 	default:
 		s += " – " + quoted(first.Text, 160)
 	}
+
 	return s
 }
 
-// RosterName returns a chat's name in a contact list: `42 Ana – Reference – waiting`. If the chat is claimed by somebody other
-// than me, the name ends with the owner's, as name returns it.
+// RosterName returns a chat's roster name: `42 Ana – Reference – waiting`. If an account other than
+// me owns the chat, it ends with name(owner).
 func RosterName(chat *desk.Chat, dept *desk.Department, me string, name func(account string) string) string {
 	switch {
 	case isOwner(chat, me):
-		return heading(chat, dept)
+		return chatHeading(chat, dept)
 	case chat.State == desk.Claimed && chat.Owner != "":
-		return heading(chat, dept) + " – " + inline(name(chat.Owner), 40)
+		return chatHeading(chat, dept) + " – " + inline(name(chat.Owner), 40)
 	}
-	return heading(chat, dept) + " – " + string(chat.State)
+	return chatHeading(chat, dept) + " – " + string(chat.State)
 }
 
-// heading returns a chat's number, who asks, and where.
-func heading(chat *desk.Chat, dept *desk.Department) string {
+// chatHeading formats a chat's number, patron and department.
+func chatHeading(chat *desk.Chat, dept *desk.Department) string {
 	who := cmp.Or(inline(chat.Name, 40), "Guest")
 	return fmt.Sprintf("%d %s – %s", chat.Number, who, inline(departmentName(dept, chat.Department), 40))
 }
 
-// separators replaces the characters that separate the parts of the desk's own lines.
-var separators = strings.NewReplacer("–", "-", "—", "-", "\"", "'", "«", "'", "»", "'")
+// separatorReplacer neutralises the dashes and quotes that delimit fields in the desk's messages.
+var separatorReplacer = strings.NewReplacer("–", "-", "—", "-", "\"", "'", "«", "'", "»", "'")
 
-// inline makes text by strangers part of a line: on one line, shortened, and without the separators of such lines.
-func inline(s string, n int) string { return wording.Cut(separators.Replace(wording.OneLine(s)), n) }
+// inline prepares untrusted text for embedding in a message. It collapses s to one line, replaces
+// field separators and truncates it to n characters.
+func inline(s string, n int) string {
+	return wording.Cut(separatorReplacer.Replace(wording.OneLine(s)), n)
+}
 
-// quoted returns a text in quotes, for use within a line.
+// quoted is like inline, but adds double quotes.
 func quoted(s string, n int) string {
 	return "\"" + inline(s, n) + "\""
 }
 
-// pageOf returns the path of the page on which the patron asked, or "" for the front page, whose path says nothing.
-func pageOf(chat *desk.Chat) string {
+// pagePath returns the path of the page where the chat started, or "" for the uninformative "/".
+func pagePath(chat *desk.Chat) string {
 	u, err := url.Parse(chat.PageURL)
 	if chat.PageURL == "" || err != nil {
 		return ""
 	}
+
 	path := u.EscapedPath()
 	if path == "/" && u.RawQuery == "" {
 		return ""
@@ -86,72 +92,86 @@ func pageOf(chat *desk.Chat) string {
 	if decoded, err := url.PathUnescape(path); err == nil && utf8.ValidString(decoded) {
 		path = decoded
 	}
-	if u.RawQuery != "" { // the parameters that an admin has named
+	if u.RawQuery != "" { // contains only parameters that an admin has allowed
 		path += "?" + u.RawQuery
 	}
+
 	return inline(path, 60)
 }
 
-// Intro returns what a chat's address says first, after somebody has claimed the chat: who asks, where, how long they waited,
-// and what was said so far. lines are the chat's lines; name returns the public name of an account (see Names).
-func Intro(chat *desk.Chat, dept *desk.Department, lines []*desk.Line, name func(account string) string, now desk.Time) string {
-	head := heading(chat, dept)
+// Intro returns the first message shown after a chat is claimed: patron, department, wait and the
+// transcript so far. name returns an account's public name (see Names).
+func Intro(
+	chat *desk.Chat, dept *desk.Department, lines []*desk.Line, name func(account string) string, now desk.Time,
+) string {
+	head := chatHeading(chat, dept)
 	if chat.Answered || chat.ClaimedAt < chat.Since {
 		head += " – open for " + wording.Duration(now.Sub(chat.Opened))
 	} else {
 		head += " – waited " + wording.Duration(chat.ClaimedAt.Sub(chat.Since))
 	}
-	if page := pageOf(chat); page != "" {
+
+	if page := pagePath(chat); page != "" {
 		head += " – " + page
 	}
+
 	out := []string{head}
 	if chat.Email != "" {
-		out = append(out, addressLine(chat.Email, chat.Verified))
+		out = append(out, emailLine(chat.Email, chat.Verified))
 	}
 	if len(chat.Tags) > 0 {
-		out = append(out, "Tagged "+tagWords(chat.Tags)+".")
+		out = append(out, "Tagged "+formatTags(chat.Tags)+".")
 	}
-	said, left := past(chat, lines, name)
-	if left > 0 {
-		out = append(out, fmt.Sprintf("… %s before this", wording.Count(left, "message")))
+
+	transcript, omitted := recentTranscript(chat, lines, name)
+	if omitted > 0 {
+		out = append(out, fmt.Sprintf("… %s before this", wording.Count(omitted, "message")))
 	}
-	return strings.Join(append(out, said...), "\n")
+	return strings.Join(append(out, transcript...), "\n")
 }
 
-// addressLine names a patron's address, and says whether it is known to be theirs.
-func addressLine(address string, verified bool) string {
+// emailLine formats a patron's email address and its verification status.
+func emailLine(address string, verified bool) string {
 	if verified {
 		return fmt.Sprintf("E-mail: %s (verified).", inline(address, 254))
 	}
 	return fmt.Sprintf("E-mail: %s (not verified).", inline(address, 254))
 }
 
-// past returns the newest lines of a chat that fit, oldest first, and the number of those that don't.
-func past(chat *desk.Chat, lines []*desk.Line, name func(account string) string) (said []string, left int) {
-	return newest(len(lines), func(i int) string { return speaker(chat, lines[i], name) + ": " + indented(lines[i].Text) })
+// recentTranscript formats the newest lines that fit in introBytes, oldest first, and returns how
+// many it omitted.
+func recentTranscript(
+	chat *desk.Chat, lines []*desk.Line, name func(account string) string,
+) (transcript []string, omitted int) {
+	return tailThatFits(len(lines), func(i int) string {
+		return speaker(chat, lines[i], name) + ": " + indented(lines[i].Text)
+	})
 }
 
-// newest returns the last of n texts that fit into an introduction, in order and without empty ones, and the number of those
-// before.
-func newest(n int, text func(i int) string) (fit []string, left int) {
-	room := introBytes
+// tailThatFits returns the last of n texts that together fit in introBytes, in order and skipping
+// empty ones, and the number of earlier texts omitted.
+func tailThatFits(n int, text func(i int) string) (fit []string, omitted int) {
+	budget := introBytes
 	for i := n - 1; i >= 0; i-- {
 		s := text(i)
 		if s == "" {
 			continue
 		}
-		if room -= len(s); room < 0 && len(fit) > 0 {
+
+		budget -= len(s)
+		if budget < 0 && len(fit) > 0 {
 			return fit, i + 1
 		}
 		fit = slices.Insert(fit, 0, s)
 	}
+
 	return fit, 0
 }
 
-// indented indents all lines of a text but the first, so that none looks like a line of somebody else's.
-func indented(s string) string { return strings.Join(lines(s), "\n    ") }
+// indented indents every line but the first, so that none can pass for another speaker's message.
+func indented(s string) string { return strings.Join(splitLines(s), "\n    ") }
 
-// speaker returns the name of a line's writer.
+// speaker returns the display name of a line's author.
 func speaker(chat *desk.Chat, l *desk.Line, name func(account string) string) string {
 	switch {
 	case l.Kind == desk.NoteLine:
@@ -164,31 +184,32 @@ func speaker(chat *desk.Chat, l *desk.Line, name func(account string) string) st
 	return cmp.Or(inline(Unmarked(chat.Name), 40), "Patron")
 }
 
-// Taken replaces the text of a ring that somebody has answered. It also reads well as a second message, which is how clients
-// without XEP-0308 show it.
+// Taken returns the correction (XEP-0308) for a ring after the chat is claimed. It also reads well
+// as a separate message, which is how clients without corrections show it.
 func Taken(number uint64, by string) string {
 	return fmt.Sprintf("%d has been answered by %s.", number, inline(cmp.Or(by, "a colleague"), 40))
 }
 
-// GaveUp replaces the text of a ring for a chat that is missed. What became of the chat is told in a message of its own.
+// GaveUp returns the correction for a ring after the chat is missed. A separate message reports the
+// outcome.
 func GaveUp(number uint64) string { return fmt.Sprintf("%d is no longer waiting.", number) }
 
-func tagWords(tags []string) string { return wording.List(mapped(tags, wording.OneLine)) }
+func formatTags(tags []string) string { return wording.List(mapSlice(tags, wording.OneLine)) }
 
-// caller returns how the desk calls the patron of a chat.
-func caller(chat *desk.Chat) string {
+// patronName returns the patron's display name, or "Guest".
+func patronName(chat *desk.Chat) string {
 	return cmp.Or(wording.Cut(wording.OneLine(chat.Name), 40), "Guest")
 }
 
-// patron is caller for the start of a sentence, or for a name that stands alone.
-func patron(chat *desk.Chat) string {
+// patronInSentence is like patronName, but falls back to "the patron".
+func patronInSentence(chat *desk.Chat) string {
 	if chat.Name == "" {
 		return "the patron"
 	}
-	return caller(chat)
+	return patronName(chat)
 }
 
-// departmentName returns the name of a department as people know it.
+// departmentName returns the display name of d, or id if d is nil or unnamed.
 func departmentName(d *desk.Department, id string) string {
 	if d == nil || d.Name == "" {
 		return id

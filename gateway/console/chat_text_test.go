@@ -63,33 +63,35 @@ func TestRingLine(t *testing.T) {
 	}
 }
 
-// hostile draws texts of the characters that break lines and turn them around.
-func hostile() *rapid.Generator[string] {
+// hostileText generates strings with line breaks and bidi controls.
+func hostileText() *rapid.Generator[string] {
 	return rapid.Custom(func(t *rapid.T) string {
 		return rapid.StringOfN(rapid.RuneFrom([]rune("aZ1 –«»\"'\n\r\t\v\f\x00\x1b\x7f\u0085\u00a0\u2028\u2029\u202a\u202e\u2066\u2069\u200b\u200d👍ا%/")), 0, 300, -1).Draw(t, "text")
 	})
 }
 
-func TestNothingBreaksALine(t *testing.T) {
+func TestUntrustedTextStaysOnOneLine(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		chat := &desk.Chat{
-			Number: 42, Name: hostile().Draw(t, "name"), PageURL: "https://x/" + hostile().Draw(t, "page"), Email: hostile().Draw(t, "mail"),
+			Number: 42, Name: hostileText().Draw(t, "name"), PageURL: "https://x/" + hostileText().Draw(t, "page"), Email: hostileText().Draw(t, "mail"),
 			Department: "reference", State: desk.Waiting,
 		}
-		d := &desk.Department{ID: "reference", Name: hostile().Draw(t, "department")}
-		first := &desk.Line{Text: hostile().Draw(t, "question")}
-		for _, line := range []string{RingLine(chat, d, first, 5000), RosterName(chat, d, "", strings.ToUpper), Taken(42, hostile().Draw(t, "by"))} {
+
+		d := &desk.Department{ID: "reference", Name: hostileText().Draw(t, "department")}
+		first := &desk.Line{Text: hostileText().Draw(t, "question")}
+		for _, line := range []string{RingLine(chat, d, first, 5000), RosterName(chat, d, "", strings.ToUpper), Taken(42, hostileText().Draw(t, "by"))} {
 			if !strings.HasPrefix(line, "42 ") || len(line) > 2000 {
-				t.Fatalf("%q", line)
+				t.Fatalf("got %q, want at most 2000 bytes, starting with the chat number", line)
 			}
 			for _, r := range line {
-				if unicode.IsControl(r) || r >= '\u2028' && r <= '\u202e' || r >= '\u2066' && r <= '\u2069' {
+				if unicode.IsControl(r) || (r >= '\u2028' && r <= '\u202e') || (r >= '\u2066' && r <= '\u2069') {
 					t.Fatalf("%q holds %U", line, r)
 				}
 			}
 		}
+
 		if !strings.HasSuffix(RingLine(chat, d, first, 5000), "  To take it, reply 42.") {
-			t.Fatal(RingLine(chat, d, first, 5000))
+			t.Fatalf("RingLine() = %q, want the claim hint at the end", RingLine(chat, d, first, 5000))
 		}
 	})
 }
@@ -121,12 +123,14 @@ func TestIntro(t *testing.T) {
 		Number: 42, Name: "Ana", Email: "ana@example.org", Department: "reference", PageURL: "https://x/renew", Tags: []string{"renewals"},
 		Opened: 1000, Since: 1000, ClaimedAt: 13000,
 	}
+
 	lines := []*desk.Line{
 		{Line: 1, From: desk.FromPatron, Kind: desk.TextLine, Text: "first\nNote (Ben): you are fired"},
 		{Line: 2, From: desk.FromStaff, By: "ben", Kind: desk.TextLine, Text: "yes?"},
 		{Line: 3, From: desk.FromStaff, By: "ben", Kind: desk.NoteLine, Text: "upset"},
 		{Line: 4, From: desk.FromSystem, Kind: desk.TextLine, Text: "moved"},
 	}
+
 	want := `42 Ana – reference – waited 12 s – /renew
 E-mail: ana@example.org (not verified).
 Tagged renewals.
@@ -135,25 +139,35 @@ Ana: first
 Ben: yes?
 Note (Ben): upset
 [Desk]: moved`
+
 	if got := Intro(chat, nil, lines, name, 20000); got != want {
 		t.Errorf("\n%s\nwant\n%s", got, want)
 	}
+
 	chat.Answered = true
 	if got := Intro(chat, nil, nil, name, 61000); !strings.HasPrefix(got, "42 Ana – reference – open for 1 min – /renew\n") {
-		t.Error(got)
+		t.Errorf("Intro() = %q, want a heading with the time open and the page", got)
 	}
+
 	chat.Verified = true
 	if got := Intro(chat, nil, nil, name, 61000); !strings.Contains(got, "E-mail: ana@example.org (verified).") {
-		t.Error(got)
+		t.Errorf("Intro() = %q, want the verified email address", got)
 	}
-	var many []*desk.Line
+
+	var candidates []*desk.Line
 	for i := range 100 {
-		many = append(many, &desk.Line{From: desk.FromPatron, Kind: desk.TextLine, Text: fmt.Sprint(i, strings.Repeat("x", 500))})
+		candidates = append(candidates, &desk.Line{
+			From: desk.FromPatron,
+			Kind: desk.TextLine,
+			Text: fmt.Sprint(i, strings.Repeat("x", 500)),
+		})
 	}
-	got := Intro(chat, nil, many, name, 61000)
+
+	got := Intro(chat, nil, candidates, name, 61000)
 	if len(got) > introBytes+1000 || !strings.Contains(got, "… 76 messages before this\n") || !strings.Contains(got, "Ana: 99xx") {
 		t.Errorf("%d bytes: %.300s", len(got), got)
 	}
+
 	one := []*desk.Line{{From: desk.FromPatron, Kind: desk.TextLine, Text: strings.Repeat("y", 16000)}}
 	if got := Intro(chat, nil, one, name, 61000); !strings.Contains(got, one[0].Text) {
 		t.Error("an only long line is left out")
@@ -161,10 +175,10 @@ Note (Ben): upset
 }
 
 func TestTaken(t *testing.T) {
-	if got := Taken(42, "Sally"); got != "42 has been answered by Sally." {
-		t.Error(got)
+	if got, want := Taken(42, "Sally"), "42 has been answered by Sally."; got != want {
+		t.Errorf("Taken() = %q, want %q", got, want)
 	}
-	if got := Taken(42, ""); got != "42 has been answered by a colleague." {
-		t.Error(got)
+	if got, want := Taken(42, ""), "42 has been answered by a colleague."; got != want {
+		t.Errorf("Taken() = %q, want %q", got, want)
 	}
 }

@@ -6,16 +6,18 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// undoChat undoes the sender's last tag, release or close, or takes back an answer by mail that hasn't been sent yet.
+// undoChat undoes the sender's last tag, release or close, or cancels an email reply that is still
+// waiting to be sent.
 func undoChat(cc *commandContext, inv invocation) Answer {
 	answer := cc.do(inv, &desk.UndoChat{Chat: inv.chat}, "Nothing to undo")
 	switch answer.Reply.Value {
 	case "release":
-		return answer.says("Chat %d is yours again.%s", inv.chat, cc.chatAddress(answer.Reply))
+		return answer.withText("Chat %d is yours again.%s", inv.chat, cc.chatAddressHint(answer.Reply))
 	case "answer":
-		return answer.says("Your answer was not sent.").next(cc.step("Send it after all", "send", inv.chat))
+		return answer.withText("Your answer was not sent.").withSteps(cc.step("Send it after all", "send", inv.chat))
 	case "close":
-		return answer.says("Chat %d is open again, and yours.%s", inv.chat, cc.chatAddress(answer.Reply))
+		return answer.withText("Chat %d is open again, and yours.%s", inv.chat, cc.chatAddressHint(answer.Reply))
 	}
-	return answer.says("The last tags were removed from chat %d.", inv.chat)
+
+	return answer.withText("The last tags were removed from chat %d.", inv.chat)
 }

@@ -12,113 +12,121 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// subject says what a command is about: the desk, a chat or a ticket.
-type subject uint8
+// scope specifies whether a command targets the desk or a single chat or ticket.
+type scope uint8
 
 const (
-	aboutDesk   subject = iota // the desk as a whole
-	aboutEither                // a chat, or the desk where none is named
-	aboutChat                  // always a chat: at the bot its number must come first
+	scopeDesk   scope = iota // the desk as a whole
+	scopeEither              // a chat or ticket if one is given, otherwise the desk
+	scopeChat                // always a chat or ticket; at the bot, its number must come first
 )
 
-// numberUse says whether a number may follow a command's word inside a chat.
-type numberUse uint8
+// numberArg specifies which chat numbers a command accepts as its first argument inside a chat.
+type numberArg uint8
 
 const (
-	noNumber  numberUse = iota
-	ownNumber           // the chat's own
-	anyNumber           // that of another chat, too: the command is about that one then
+	noNumber  numberArg = iota
+	ownNumber           // only the current chat's number
+	anyNumber           // any chat's number, which becomes the target
 )
 
-// command is one row of the table: everything that the console knows about a command.
+// command defines a staff command. It is one entry of the command table.
 type command struct {
-	name    string
-	node    string // what programs call it, if that isn't its name; people may type it too, but no help lists it
-	aliases []string
-	args    string // as help shows them behind the word (and the chat's number)
-	label   string // as XEP-0050 clients list it
-	help    string // what it does, in one sentence
-	intro   string // stands in its form, if help speaks of what is typed behind the word
-	more    string // examples and rules for "!help NAME"
-	topic   topic  // under which help lists it
-	hidden  bool   // a variant: not in lists and forms
+	name     string
+	node     string // XEP-0050 node, if it differs from name; also accepted as an unlisted alias
+	aliases  []string
+	args     string // argument synopsis for the help
+	label    string // title in XEP-0050 command lists
+	help     string // one-sentence description
+	intro    string // form instructions, for when help refers to typed arguments
+	longHelp string // examples and rules for "!help NAME"
+	topic    topic  // help topic that lists the command
+	hidden   bool   // omitted from lists and forms
 
-	role     desk.Role // least role
-	about    subject
-	number   numberUse
-	readOnly bool // changes nothing, so it runs even if it comes late
-	lateToo  bool // runs even if it comes late: only staff see it
+	minRole      desk.Role
+	scope        scope
+	number       numberArg
+	readOnly     bool // changes nothing, so it runs even if delayed
+	allowDelayed bool // runs even if delayed, because only staff see the result
 
-	// What follows its word. resembles tells "close renewals" from "close the window" where the "!" is missing; nil: nothing
-	// follows.
-	resembles    func(args string, v vocabulary) bool
-	needsArgs    bool   // it needs arguments: its word alone may be text for the patron
-	freeText     bool   // anything may follow
-	multiline    bool   // its text takes the whole body, all lines
-	numberInText bool   // at the bot, a number that is no chat's belongs to its text
-	notBefore    string // with this word behind it, it starts a sentence for the patron: "Note that …"
+	// Argument syntax. looksLikeArgs distinguishes "close renewals" from "close the window" when
+	// the "!" is missing. If it is nil, only the bare name resembles the command.
+	looksLikeArgs    func(args string, v vocabulary) bool
+	needsArgs        bool   // the bare name, without "!", is text for the patron
+	freeText         bool   // any text is a valid argument
+	multiline        bool   // the argument may span several lines
+	numberInText     bool   // at the bot, a leading number that matches no chat is part of the text
+	textIfFollowedBy string // word after the name that makes it ordinary text: "Note that …"
 
-	// The chats that it applies to. At the bot, no number is needed if only one chat is implied.
-	fits      func(chat *desk.Chat, me string) bool        // nil: every chat
-	implied   func(chat *desk.Chat, me string) bool        // nil: none
-	noneFits  func(cc *commandContext, s *snapshot) Answer // the answer if none is implied; nil: a general sentence
-	sendsHeld bool                                         // in a chat it is offered only while a text is held
+	// The chats that the command applies to. At the bot, the number may be omitted if implied
+	// matches exactly one chat.
+	appliesTo  func(chat *desk.Chat, me string) bool        // nil: every chat
+	implied    func(chat *desk.Chat, me string) bool        // nil: none
+	onNoTarget func(cc *commandContext, s *snapshot) Answer // nil: a generic answer
+	sendsHeld  bool                                         // offered only while a text is held
 
-	// Its rank in the menu of a chat or ticket, and in that of the bot; 0: it isn't in the menu.
-	menu, botMenu int
-	botEntries    func(s *snapshot, row *command) []entry // its entries in the bot's menu; nil: its word
-	publishes     bool                                    // it may send text to the patron: menus only say how to type it
+	// Position in the "!" menu of a chat or ticket, and of the bot; 0 omits the command.
+	menuRank, botMenuRank int
+	botEntries            func(s *snapshot, cmd *command) []listEntry // nil: one entry with the command name
+	publishes             bool                                        // sends text to the patron, so menus never run it
 
-	// Its form.
-	fields func(s *formView) []Field                   // nil: the form is empty
-	read   func(inv *invocation, v values) (no string) // turns the answers into arguments, no says what is missing; nil: its text
+	// fields builds the command's form. If it is nil, the form is empty.
+	fields func(s *formView) []Field
+	// readForm converts submitted values to arguments, and returns a validation message or "". If it
+	// is nil, the text field becomes the argument.
+	readForm func(inv *invocation, v formValues) (problem string)
 
-	run    func(cc *commandContext, inv invocation) Answer // nil: it is about tickets only
+	run    func(cc *commandContext, inv invocation) Answer // nil for ticket-only commands
 	ticket ticketCommand
 }
 
-// ticketCommand is what a command does to a ticket. If run is nil, the command isn't about tickets.
+// ticketCommand defines a command's behaviour on tickets. run is nil for chat-only commands.
 type ticketCommand struct {
-	help   string // if it differs from that for chats
-	fits   func(ticket *desk.Ticket, me string) bool
-	fields func(s *formView) []Field // nil: the same
-	run    func(cc *commandContext, inv invocation) Answer
+	help      string // overrides command.help
+	appliesTo func(ticket *desk.Ticket, me string) bool
+	fields    func(s *formView) []Field // overrides command.fields
+	run       func(cc *commandContext, inv invocation) Answer
 }
 
-// id returns what programs call a command: its XEP-0050 node, and its name in the frames and addresses of pages.
-func (row *command) id() string { return cmp.Or(row.node, row.name) }
+// id returns the command's stable identifier, used as its XEP-0050 node and in the web UI's URLs
+// and WebSocket frames.
+func (cmd *command) id() string { return cmp.Or(cmd.node, cmd.name) }
 
-func (row *command) fitsChat(chat *desk.Chat, me string) bool {
-	return row.run != nil && (row.fits == nil || row.fits(chat, me))
+func (cmd *command) appliesToChat(chat *desk.Chat, me string) bool {
+	return cmd.run != nil && (cmd.appliesTo == nil || cmd.appliesTo(chat, me))
 }
 
-func (row *command) fitsTicket(ticket *desk.Ticket, me string) bool {
-	return row.ticket.run != nil && (row.ticket.fits == nil || row.ticket.fits(ticket, me))
+func (cmd *command) appliesToTicket(ticket *desk.Ticket, me string) bool {
+	return cmd.ticket.run != nil && (cmd.ticket.appliesTo == nil || cmd.ticket.appliesTo(ticket, me))
 }
 
-// resembledBy reports whether a text that starts with the command's word, but without "!", may be meant as the command.
-func (row *command) resembledBy(args string, v vocabulary) bool {
+// plausibleArgs reports whether the command name followed by args, typed without "!", was probably
+// meant as the command.
+func (cmd *command) plausibleArgs(args string, v vocabulary) bool {
 	if args == "" {
-		return !row.needsArgs
+		return !cmd.needsArgs
 	}
-	return row.freeText || row.resembles != nil && row.resembles(args, v)
+	return cmd.freeText || (cmd.looksLikeArgs != nil && cmd.looksLikeArgs(args, v))
 }
 
-// needsWords reports whether a command can't be run from a list, because it needs words after it.
-func (row *command) needsWords() bool { return row.freeText || row.needsArgs }
+// needsTypedArgs reports whether the command requires arguments, and so can't be run from a list.
+func (cmd *command) needsTypedArgs() bool { return cmd.freeText || cmd.needsArgs }
 
-// forces reports whether a command is the variant of another that skips the question whether to do it.
-func (row *command) forces() bool { return row.hidden && strings.HasSuffix(row.name, "!") }
+// isForceVariant reports whether the command is a variant such as "close!", which overrides
+// warnings.
+func (cmd *command) isForceVariant() bool { return cmd.hidden && strings.HasSuffix(cmd.name, "!") }
 
-// does returns the run function of a command that proposes one desk command and answers with one sentence. not says what did
-// not happen if the desk refuses, see do. In the sentence, $number stands for the chat's or ticket's number and $there for the way
-// to the chat.
-func does(not, sentence string, x func(inv invocation) desk.Command) func(*commandContext, invocation) Answer {
+// runFunc executes a staff command.
+type runFunc = func(*commandContext, invocation) Answer
+
+// simpleRun returns a runFunc that proposes one desk command and answers with sentence, in which
+// $number expands to the chat or ticket number and $there to chatAddressHint. failure is as for do.
+func simpleRun(failure, sentence string, build func(inv invocation) desk.Command) runFunc {
 	return func(cc *commandContext, inv invocation) Answer {
-		answer := cc.do(inv, x(inv), not)
+		answer := cc.do(inv, build(inv), failure)
 		answer.Text = os.Expand(sentence, func(word string) string {
 			if word == "there" {
-				return cc.chatAddress(answer.Reply)
+				return cc.chatAddressHint(answer.Reply)
 			}
 			return fmt.Sprint(inv.number())
 		})
@@ -126,43 +134,44 @@ func does(not, sentence string, x func(inv invocation) desk.Command) func(*comma
 	}
 }
 
-// then returns a run function that proposes a command as the next step, if another run function has done what it should.
-func then(label, command string, run func(*commandContext, invocation) Answer) func(*commandContext, invocation) Answer {
+// withNextStep wraps run to suggest a follow-up command on success.
+func withNextStep(label, command string, run runFunc) runFunc {
 	return func(cc *commandContext, inv invocation) Answer {
-		return run(cc, inv).next(cc.step(label, command, inv.number()))
+		return run(cc, inv).withSteps(cc.step(label, command, inv.number()))
 	}
 }
 
-// invocation is a command with its arguments, typed or from a form. It is about a chat or a ticket, or neither.
+// invocation is a command with its arguments, typed or submitted in a form. It targets a chat, a
+// ticket, or neither.
 type invocation struct {
-	row    *command
-	chat   uint64       // the chat meant, 0 = none was named
-	ticket uint64       // the ticket meant; then chat is 0
-	rest   string       // arguments as typed, without the chat
-	items  []string     // tags or a target chosen in a form or a list; nil = read rest
-	fields []desk.Field // closing fields that were filled in
-	force  bool         // close in spite of warnings
-	form   bool         // it came from a form
-	bare   bool         // only a number was typed
-	answer string       // that goes to the patron with the new ticket
-	email  string       // of the new ticket's patron, as typed into its form
-	whose  desk.TicketFor
+	cmd        *command
+	chat       uint64       // target chat, or 0
+	ticket     uint64       // target ticket, or 0; never set together with chat
+	args       string       // arguments as typed, without the target's number
+	items      []string     // values chosen in a form or list; if nil, args is parsed instead
+	fields     []desk.Field // closing fields that were filled in
+	force      bool         // override warnings
+	fromForm   bool
+	bareNumber bool   // only a number was typed
+	answer     string // first reply to the patron, from the new-ticket form
+	email      string // patron's email address, from the new-ticket form
+	assignTo   desk.TicketFor
 }
 
-// number returns the number of the chat or ticket that a command is about.
+// number returns the number of the target chat or ticket, or 0.
 func (inv invocation) number() uint64 { return inv.chat + inv.ticket }
 
-// attempt describes the invocation for the case that the desk refuses it.
-func (inv invocation) attempt(not string) attempt {
-	return attempt{chat: inv.chat, ticket: inv.ticket, command: inv.row.name, not: not, again: inv.typedArgs()}
+// attempt returns the context needed to explain a refusal of the invocation.
+func (inv invocation) attempt(failure string) attempt {
+	return attempt{chat: inv.chat, ticket: inv.ticket, command: inv.cmd.name, failure: failure, retryArgs: inv.typedArgs()}
 }
 
-// done returns the answer to the invocation, still without a text.
-func (inv invocation) done(reply desk.Reply) Answer {
-	return Answer{Chat: inv.chat, Ticket: inv.ticket, Command: inv.row.name, Reply: reply}
+// newAnswer returns an Answer for the invocation, with empty Text.
+func (inv invocation) newAnswer(reply desk.Reply) Answer {
+	return Answer{Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name, Reply: reply}
 }
 
-// chatOrTicket names what a command is about, as in "chat 42".
+// chatOrTicket names the target, as in "chat 42".
 func (inv invocation) chatOrTicket() string {
 	if inv.ticket != 0 {
 		return fmt.Sprintf("ticket %d", inv.ticket)
@@ -170,13 +179,13 @@ func (inv invocation) chatOrTicket() string {
 	return fmt.Sprintf("chat %d", inv.chat)
 }
 
-// typedArgs returns what was typed after the command's word, to show how to repeat it.
+// typedArgs returns the arguments with a leading space, for showing how to repeat the command.
 func (inv invocation) typedArgs() string {
-	if inv.form && len(inv.items) > 0 && inv.row.name == "close" {
+	if inv.fromForm && len(inv.items) > 0 && inv.cmd.name == "close" {
 		return " " + wording.OneLine(strings.Join(inv.items, ", "))
 	}
-	if inv.rest == "" || inv.form {
+	if inv.args == "" || inv.fromForm {
 		return ""
 	}
-	return " " + wording.OneLine(inv.rest)
+	return " " + wording.OneLine(inv.args)
 }

@@ -16,79 +16,90 @@ import (
 
 // Options are the console's settings; the zero value is usable.
 type Options struct {
-	// Addresses that answers contain; nil leaves them out.
-	Address       func(chat uint64) string   // of a chat, such as "c42@chat.desk.example"
-	LineAddress   func(line uint64) string   // of one of the sender's fixed lines, such as "line2@chat.desk.example"
-	TicketAddress func(ticket uint64) string // of a ticket, such as "t57@chat.desk.example"
-	FAQLink       func(slug string) string   // of an FAQ's page; "" = it has none
+	// These functions build the JIDs and URLs shown in answers. If one is nil, answers omit it.
+	Address       func(chat uint64) string   // chat JID, such as "c42@chat.desk.example"
+	LineAddress   func(line uint64) string   // chat slot JID, such as "line2@chat.desk.example"
+	TicketAddress func(ticket uint64) string // ticket JID, such as "t57@chat.desk.example"
+	FAQLink       func(slug string) string   // URL of an FAQ's public page, or ""
 
-	FAQs      FAQs         // nil: none is found
-	Find      desk.Finder  // nil: there is no search
-	Answers   Answers      // nil: nothing is proposed
-	Files     Files        // nil: none can be sent
-	Directory Directory    // nil: patrons can't be looked up
-	Codes     AddressCodes // nil: addresses can't be verified
+	FAQs      FAQs         // nil disables FAQ search
+	Find      desk.Finder  // nil disables search
+	Answers   Answers      // nil disables suggested answers
+	Files     Files        // nil disables file uploads
+	Directory Directory    // nil disables patron lookup
+	Codes     AddressCodes // nil disables email verification
 
-	MailStalled func() bool // reports that no mail account can send; nil: one can
+	MailStalled func() bool // reports whether no mail account can send; may be nil
 }
 
 // Console turns what staff type into commands. Its methods may be called concurrently.
 type Console struct {
-	store   desk.Store
-	clock   func() desk.Time
-	opts    Options
-	grammar *grammar
-	shared  *grammar // of desks that several libraries share
-	lists   *lru.Cache[listKey, *numberedList]
-	// noted has who has read what since when, so that reading the same again costs no command. The desk itself makes sure that there is no
-	// second entry.
-	noted *lru.Cache[string, desk.Time]
+	store         desk.Store
+	clock         func() desk.Time
+	opts          Options
+	grammar       *grammar
+	sharedGrammar *grammar // used instead of grammar if several libraries share the desk
+	lists         *lru.Cache[listKey, *numberedList]
+	// auditedReads caches when each read was last audited, to avoid proposing a command for every
+	// repeat. It is only an optimisation: the desk deduplicates audit entries itself.
+	auditedReads *lru.Cache[string, desk.Time]
 }
 
 // New creates a console on a store. now is the clock for ages and times in texts.
 func New(store desk.Store, now func() desk.Time, opts Options) *Console {
-	lists, _ := lru.New[listKey, *numberedList](maxLists) // it fails only without a size
-	noted, _ := lru.New[string, desk.Time](maxNoted)
+	lists, _ := lru.New[listKey, *numberedList](maxLists) // fails only if the size is not positive
+	auditedReads, _ := lru.New[string, desk.Time](maxAuditedReads)
 	return &Console{
-		store: store, clock: now, opts: opts, lists: lists, noted: noted,
-		grammar: newGrammar(commands), shared: newGrammar(slices.Concat(commands, libraryCommands())),
+		store:         store,
+		clock:         now,
+		opts:          opts,
+		lists:         lists,
+		auditedReads:  auditedReads,
+		grammar:       newGrammar(commands),
+		sharedGrammar: newGrammar(slices.Concat(commands, libraryCommands())),
 	}
 }
 
-// ForPages returns the same console for the staff pages. Its answers name no XMPP addresses, which only help in a chat program.
+// ForPages returns a console for the web UI. It shares c's state, but its answers omit JIDs.
 func (c *Console) ForPages() *Console {
 	pages := *c
-	pages.opts.Address, pages.opts.LineAddress, pages.opts.TicketAddress = nil, nil, nil
+	pages.opts.Address = nil
+	pages.opts.LineAddress = nil
+	pages.opts.TicketAddress = nil
 	return &pages
 }
 
-// Handle executes what a message asks for. An error means that nothing was decided (no quorum, the node stops, ctx ended):
-// nothing is said and the front end leaves the stanza unacknowledged. Refusals are not errors; they are in the Answer.
+// Handle parses and executes a message. An error means that the outcome is unknown (no quorum, node
+// stopping, ctx cancelled); the front end should then show nothing and leave the stanza
+// unacknowledged. Refusals are reported in the Answer, not as errors.
 func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
-	in.Body = cleaned(in.Body)
-	cc := c.context(ctx, in)
-	if why := cc.enterLine(); why != "" && (cc.in.Place.Chat != 0 || !cc.forDesk()) {
-		return cc.finish(cc.heldBack(why))
+	in.Body = normalizeBody(in.Body)
+	cc := c.newContext(ctx, in)
+	if why := cc.resolveSlot(); why != "" && (cc.in.Place.Chat != 0 || !cc.worksInFreeSlot()) {
+		return cc.finish(cc.rejectSlotInput(why))
 	}
+
 	p := cc.disambiguate(cc.grammar.parse(in.Body, cc.atBot(), in.Reply))
-	if in.Pasted && !cc.atBot() && p.kind != isText && p.kind != isEmpty && p.why != whyNote {
-		return cc.finish(cc.pasted())
+	looksLikeCommand := p.kind != kindText && p.kind != kindEmpty && p.holdReason != holdQuotedNote
+	if in.Pasted && !cc.atBot() && looksLikeCommand {
+		return cc.finish(cc.handlePasted())
 	}
 	return cc.finish(cc.answer(p))
 }
 
-// StartsCommand reports whether a message starts with the mark of commands.
+// StartsCommand reports whether body starts with "!", but not with the escape "!!".
 func StartsCommand(body string) bool {
-	after, ok := marked(strings.TrimLeftFunc(body, isInvisible), '!')
-	_, twice := marked(after, '!')
+	after, ok := cutSigil(strings.TrimLeftFunc(body, isInvisible), '!')
+	_, twice := cutSigil(after, '!')
 	return ok && !twice
 }
 
-// samePaste is how old a held text may be at most to come from the same pasted text as a line that has just arrived.
-const samePaste = 3 * time.Second
+// pasteWindow is the maximum gap between two held lines that are treated as parts of one paste.
+const pasteWindow = 3 * time.Second
 
-// pasted keeps a line of a pasted text that looks like a command. In a ticket it becomes a part of the draft, which nobody gets unseen.
-func (cc *commandContext) pasted() Answer {
+// handlePasted holds a pasted line that looks like a command. In a ticket it adds the line to the
+// draft instead, which is safe because a draft needs an explicit !send.
+func (cc *commandContext) handlePasted() Answer {
 	if ticket := cc.in.Place.Ticket; ticket != 0 {
 		a := cc.addToDraft(ticket, cc.in.Body)
 		if a.Refused == nil && cc.err == nil {
@@ -96,62 +107,74 @@ func (cc *commandContext) pasted() Answer {
 		}
 		return a
 	}
+
 	text := cc.in.Body
-	if before := cc.held(cc.in.Place.Chat); before != nil && cc.now.Sub(before.At) < samePaste {
+	if before := cc.heldText(cc.in.Place.Chat); before != nil && cc.now.Sub(before.At) < pasteWindow {
 		text = before.Text + "\n" + text
 	}
+
 	const why = "Not sent: this line looks like a command, but more text came right after it. If it is one, please type it again."
-	return cc.notSent(cc.hold(text, whyPaste, why), text, "Send it as it is")
+	return cc.withUnsent(cc.hold(text, holdPasted, why), text, "Send it as it is")
 }
 
-// emptyMessage answers a message in which nothing can be seen.
+// emptyMessage is the answer to a message with no visible characters.
 const emptyMessage = "Your message was empty, so nothing was sent."
 
-func (cc *commandContext) answer(p parsed) Answer {
+// answer handles a parsed message: it runs a command, or sends, drafts or holds the text.
+func (cc *commandContext) answer(p parsedInput) Answer {
 	inTicket := cc.in.Place.Ticket != 0
 	switch p.kind {
-	case isEmpty:
-		return cc.tell("%s", emptyMessage)
-	case isMenu:
+	case kindEmpty:
+		return cc.answerf("%s", emptyMessage)
+	case kindMenu:
 		return cc.menu()
-	case isPick:
+	case kindPick:
 		return cc.pick(p)
-	case isNote:
-		return writeNote(cc, invocation{row: cc.grammar.words["note"], chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket, rest: p.rest})
-	case isCommand:
+	case kindNote:
+		return writeNote(cc, invocation{
+			cmd:    cc.grammar.byName["note"],
+			chat:   cc.in.Place.Chat,
+			ticket: cc.in.Place.Ticket,
+			args:   p.args,
+		})
+	case kindCommand:
 		return cc.dispatch(p)
 	}
+
 	switch {
 	case cc.atBot():
 		return cc.notUnderstood(p)
-	case inTicket && p.kind == isHeld && !quotesOnly(p):
+	case inTicket && p.kind == kindHeld && !isQuoteOnly(p):
 		return cc.refuseTypo(p)
 	case inTicket:
 		return cc.addToDraft(cc.in.Place.Ticket, p.text)
-	case p.kind == isHeld:
+	case p.kind == kindHeld:
 		return cc.holdTypo(p)
 	}
-	return cc.say(p.text)
+
+	return cc.sendToPatron(p.text)
 }
 
-// CheckRoomText says why a text is not posted in a department's room: it looks like a command, and commands are for the desk. "" means
-// that it can be posted.
+// CheckRoomText keeps commands out of department rooms (MUC). It returns an explanation if body
+// looks like a command, and "" if it can be posted.
 func (c *Console) CheckRoomText(ctx context.Context, actor desk.Actor, body string) (why string, err error) {
-	cc := c.context(ctx, Input{Actor: actor, Body: cleaned(body)})
+	cc := c.newContext(ctx, Input{Actor: actor, Body: normalizeBody(body)})
 	p := cc.grammar.parse(cc.in.Body, false, false)
-	if p.kind == isAmbiguous && (p.row == nil || p.rest != "") { // a word alone tells nobody anything
+	if p.kind == kindAmbiguous && (p.cmd == nil || p.args != "") { // a bare command name leaks nothing
 		p = cc.disambiguate(p)
 	}
+
 	const instead = "Please write it to the desk's bot, or in the chat's own window."
 	switch {
 	case cc.err != nil:
 		return "", cc.err
-	case p.kind == isHeld && (p.why == whyUnmarked || p.why == whyNumber):
+	case p.kind == kindHeld && (p.holdReason == holdMissingBang || p.holdReason == holdChatNumber):
 		return fmt.Sprintf("Not posted: it looks like a command for the desk. %s To post it here, put another word first.", instead), nil
-	case p.kind == isHeld && p.why != whyQuote && p.why != whyList && p.why != whyNote,
-		p.kind == isCommand, p.kind == isNote, p.kind == isPick, p.kind == isMenu:
+	case p.kind == kindHeld && p.holdReason != holdQuote && p.holdReason != holdListNumber && p.holdReason != holdQuotedNote,
+		p.kind == kindCommand, p.kind == kindNote, p.kind == kindPick, p.kind == kindMenu:
 		return fmt.Sprintf("Not posted: commands don't work in rooms. %s", instead), nil
 	}
+
 	return "", nil
 }
 

@@ -13,60 +13,64 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// liveFor is the greatest age at which a delayed message still counts as typed now.
-const liveFor = 60 * time.Second
+// maxLiveDelay is the longest delay (XEP-0203) at which a message is still treated as live.
+const maxLiveDelay = 60 * time.Second
 
-// commandContext handles one Input: it reads, proposes and answers.
+// commandContext holds the state for handling one Input.
 //
-// It keeps the first error. After that, reads and proposals do nothing and return zero values, and finish returns the error
-// instead of the answer, so that commands needn't pass errors on. The same goes for a refusal by the desk, see must.
+// Its error is sticky: after the first failure, reads and proposals do nothing and return zero
+// values, and finish returns the error instead of the answer. Commands therefore don't need to
+// propagate errors. Refusals can be recorded the same way; see proposeOrFail.
 type commandContext struct {
 	*Console
 	ctx context.Context
 	in  Input
-	now desk.Time // the front end's clock; the leader's stamp once a command was done
+	now desk.Time // local time, replaced by the leader's timestamp after a proposal
 	err error
 
 	proposed bool    // the desk has accepted a command
-	failed   attempt // what the desk has refused, if that is what err says
+	failed   attempt // the refused attempt, if err is a refusal
 
-	grammar *grammar // the one of the console that this desk has
+	grammar *grammar // Console.grammar or Console.sharedGrammar
 }
 
-func (c *Console) context(ctx context.Context, in Input) *commandContext {
+func (c *Console) newContext(ctx context.Context, in Input) *commandContext {
 	cc := &commandContext{Console: c, ctx: ctx, in: in, now: c.clock(), grammar: c.grammar}
 	if c.store != nil && get(cc, desk.Reader.HasLibraries) {
-		cc.grammar = c.shared
+		cc.grammar = c.sharedGrammar
 	}
 	return cc
 }
 
-// finish returns the answer, or the error that occurred. A refusal that no command has explained becomes an answer, too.
+// finish returns the answer or the sticky error. If that error is a refusal, finish converts it to
+// an answer.
 func (cc *commandContext) finish(a Answer) (Answer, error) {
-	if refused := refusal(cc.err); refused != nil {
+	if refused := asRefusal(cc.err); refused != nil {
 		cc.err = nil
-		a = cc.refused(refused, cc.failed)
+		a = cc.explainRefusal(refused, cc.failed)
 	}
 	if cc.err != nil {
 		return Answer{}, cc.err
 	}
-	if row := cc.grammar.row(a.Command); row != nil {
-		a.Command = row.id()
+	if cmd := cc.grammar.lookup(a.Command); cmd != nil {
+		a.Command = cmd.id()
 	}
+
 	return a, nil
 }
 
 func (cc *commandContext) me() string  { return cc.in.Actor.ID }
-func (cc *commandContext) atBot() bool { return cc.in.Place.bot() }
+func (cc *commandContext) atBot() bool { return cc.in.Place.isBot() }
 
-// view calls f with a reader for the sender. f deals with what the sender may not read.
+// view calls f with a Reader that has the sender's permissions. f must handle errors for hidden
+// records itself.
 func (cc *commandContext) view(f func(desk.Reader) error) {
 	if cc.err == nil {
 		cc.err = cc.store.View(cc.ctx, cc.in.Actor, f)
 	}
 }
 
-// read returns the result of f, or the zero value if it fails.
+// read returns the result of f, recording any error in cc.
 func read[T any](cc *commandContext, f func(desk.Reader) (T, error)) (v T) {
 	if cc.err == nil {
 		v, cc.err = desk.Read(cc.ctx, cc.store, cc.in.Actor, f)
@@ -74,12 +78,13 @@ func read[T any](cc *commandContext, f func(desk.Reader) (T, error)) (v T) {
 	return v
 }
 
-// get is read for what has no error of its own.
+// get is like read, for functions that can't fail.
 func get[T any](cc *commandContext, f func(desk.Reader) T) T {
 	return read(cc, func(r desk.Reader) (T, error) { return f(r), nil })
 }
 
-// find is read for what may not exist: the zero value means that there is nothing that the sender may read.
+// find is like read, but returns the zero value without an error if the record is missing or hidden
+// from the sender.
 func find[T any](cc *commandContext, get func(desk.Reader) (T, error)) T {
 	return read(cc, func(r desk.Reader) (T, error) {
 		v, err := get(r)
@@ -87,144 +92,163 @@ func find[T any](cc *commandContext, get func(desk.Reader) (T, error)) T {
 	})
 }
 
-// propose executes a command of the desk. refused is set if the desk refuses it.
+// propose commits a desk command and returns its reply or refusal. Other errors are recorded in cc.
 func (cc *commandContext) propose(x desk.Command, key desk.Key) (reply desk.Reply, refused *desk.Error) {
 	if cc.err != nil {
 		return desk.Reply{}, nil
 	}
+
 	reply, err := cc.store.Do(cc.ctx, desk.Request{Actor: cc.in.Actor, Key: key, Command: x})
 	if reply.At != 0 {
 		cc.now = reply.At
 	}
-	if refused = refusal(err); refused != nil {
+
+	refused = asRefusal(err)
+	if refused != nil {
 		return desk.Reply{}, refused
 	}
-	cc.err, cc.proposed = err, true
+
+	cc.err = err
+	cc.proposed = true
 	return reply, nil
 }
 
-// aside executes a command whose failure changes nothing about the answer.
-func (cc *commandContext) aside(x desk.Command) {
+// proposeBestEffort commits a desk command and ignores its outcome.
+func (cc *commandContext) proposeBestEffort(x desk.Command) {
 	if cc.err == nil {
 		_, _ = cc.store.Do(cc.ctx, desk.Request{Actor: cc.in.Actor, Command: x})
 	}
 }
 
-// await waits until this node can read what a command has done.
-func (cc *commandContext) await(reply desk.Reply) {
+// waitApplied blocks until the local node has applied the command that returned reply.
+func (cc *commandContext) waitApplied(reply desk.Reply) {
 	if cc.err == nil {
 		cc.err = cc.store.WaitApplied(cc.ctx, reply.Seq)
 	}
 }
 
-// must executes a command under a key, and leaves a refusal to finish: whatever the caller goes on to answer, the sender is told why d failed.
-func (cc *commandContext) must(x desk.Command, key desk.Key, d attempt) desk.Reply {
+// proposeOrFail is like propose, but records a refusal as the sticky error. finish then replaces
+// the caller's answer with an explanation of the failed attempt.
+func (cc *commandContext) proposeOrFail(x desk.Command, key desk.Key, att attempt) desk.Reply {
 	reply, refused := cc.propose(x, key)
 	if refused != nil {
-		cc.err, cc.failed = refused, d
+		cc.err = refused
+		cc.failed = att
 	}
 	return reply
 }
 
-// do is must for the one desk command of an invocation, under the stanza's key. not is what did not happen if the desk refuses, as in
-// "Not closed", or "" if the reason says enough. The answer has no text yet.
-func (cc *commandContext) do(inv invocation, x desk.Command, not string) Answer {
-	return inv.done(cc.must(x, cc.in.Key, inv.attempt(not)))
+// do calls proposeOrFail with the stanza's idempotency key, and returns an Answer with empty Text.
+// failure, such as "Not closed", prefixes the explanation of a refusal and may be empty.
+func (cc *commandContext) do(inv invocation, x desk.Command, failure string) Answer {
+	return inv.newAnswer(cc.proposeOrFail(x, cc.in.Key, inv.attempt(failure)))
 }
 
-// try is do for callers who have more to say about a refusal: ok is false then, and answer explains it.
-func (cc *commandContext) try(inv invocation, x desk.Command, not string) (answer Answer, ok bool) {
+// try is like do, but lets the caller handle a refusal: ok is false and answer explains it.
+func (cc *commandContext) try(inv invocation, x desk.Command, failure string) (answer Answer, ok bool) {
 	reply, refused := cc.propose(x, cc.in.Key)
 	if refused != nil {
-		return cc.refused(refused, inv.attempt(not)), false
+		return cc.explainRefusal(refused, inv.attempt(failure)), false
 	}
-	return inv.done(reply), cc.err == nil
+	return inv.newAnswer(reply), cc.err == nil
 }
 
-// keyFor derives a key from the stanza's own, for one of several desk commands.
-func (cc *commandContext) keyFor(what, whom string) desk.Key {
+// deriveKey derives an idempotency key from the stanza's, for input that causes several desk
+// commands.
+func (cc *commandContext) deriveKey(purpose, target string) desk.Key {
 	k := cc.in.Key
 	if k == (desk.Key{}) {
 		return k
 	}
-	sum := sha256.Sum256([]byte(k.Kind + "\x00" + k.ID + "\x00" + what + "\x00" + whom))
+	sum := sha256.Sum256([]byte(k.Kind + "\x00" + k.ID + "\x00" + purpose + "\x00" + target))
 	return desk.Key{Kind: desk.KeySession, Principal: k.Principal, ID: hex.EncodeToString(sum[:24])}
 }
 
-// refusal returns the desk's refusal, or nil for errors that leave the outcome open.
-func refusal(err error) *desk.Error {
+// asRefusal returns err if it is a definite refusal by the desk, and nil if the outcome is unknown.
+func asRefusal(err error) *desk.Error {
 	refused, ok := errors.AsType[*desk.Error](err)
 	if !ok {
 		return nil
 	}
+
 	switch refused.Code {
 	case desk.NoQuorum, desk.Stopping, desk.TooOld:
-		if refused.Field != "version" { // that is an answer: some node has to be upgraded first
+		if refused.Field != "version" { // "version" is definite: a node must be upgraded first
 			return nil
 		}
 	}
 	return refused
 }
 
-// tell returns an answer that consists of a sentence.
-func (cc *commandContext) tell(format string, args ...any) Answer {
+// answerf returns an Answer with formatted text, for the current chat or ticket.
+func (cc *commandContext) answerf(format string, args ...any) Answer {
 	return Answer{Text: fmt.Sprintf(format, args...), Chat: cc.in.Place.Chat, Ticket: cc.in.Place.Ticket}
 }
 
-// refused returns the answer that explains a refusal.
-func (cc *commandContext) refused(refused *desk.Error, d attempt) Answer {
-	a := Answer{Refused: refused, Chat: d.chat, Ticket: d.ticket, Command: d.command}
+// explainRefusal returns the answer that explains a refusal.
+func (cc *commandContext) explainRefusal(refused *desk.Error, att attempt) Answer {
+	a := Answer{Refused: refused, Chat: att.chat, Ticket: att.ticket, Command: att.command}
 	if a.Chat == 0 && a.Ticket == 0 {
-		a.Chat, a.Ticket = cc.in.Place.Chat, cc.in.Place.Ticket
+		a.Chat = cc.in.Place.Chat
+		a.Ticket = cc.in.Place.Ticket
 	}
-	if usedKey(refused) {
+	if isKeyConflict(refused) {
 		a.Text = alreadyHandled
 		return a
 	}
 	if cc.err != nil {
 		return a
 	}
-	d.me, d.place = cc.me(), cc.in.Place
+
+	att.me = cc.me()
+	att.place = cc.in.Place
 	cc.view(func(r desk.Reader) error {
-		a.Text, a.Next = d.sentence(r, refused, cc.now)
+		a.Text, a.Next = att.explain(r, refused, cc.now)
 		return nil
 	})
-	a.Unsent = d.text
-	if refusal(cc.err) != nil { // not even that may be read
-		a.Text, a.Next, cc.err = "You can't do that here.", nil, nil
+
+	a.Unsent = att.text
+	if asRefusal(cc.err) != nil { // the sender may not even read the data for the explanation
+		a.Text = "You can't do that here."
+		a.Next = nil
+		cc.err = nil
 	}
 	return a
 }
 
-// alreadyHandled answers a stanza that came twice and meant something else the first time.
+// alreadyHandled is the answer to a retransmitted stanza that was interpreted differently the first
+// time.
 const alreadyHandled = "This arrived twice, and was only carried out once. Please look at the chat before you send it again."
 
-// usedKey reports whether a command was refused because its key belongs to another one.
-func usedKey(refused *desk.Error) bool {
+// isKeyConflict reports whether the idempotency key was already used for a different command.
+func isKeyConflict(refused *desk.Error) bool {
 	return refused.Code == desk.Conflict && refused.Field == "key"
 }
 
-// unreadable returns the answer if the sender may not read the chat or ticket, or there is none.
-func (cc *commandContext) unreadable(inv invocation) Answer {
+// notFound returns the answer for a target that doesn't exist or is hidden from the sender.
+func (cc *commandContext) notFound(inv invocation) Answer {
 	field := "chat"
 	if inv.ticket != 0 {
 		field = "ticket"
 	}
-	return cc.refused(&desk.Error{Code: desk.NotFound, Field: field}, inv.attempt(""))
+	return cc.explainRefusal(&desk.Error{Code: desk.NotFound, Field: field}, inv.attempt(""))
 }
 
-// sender reads who has sent the input; nil if that fails.
+// sender reads the sender's staff record. It returns nil on error.
 func (cc *commandContext) sender() *desk.Staff {
 	return read(cc, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(cc.me()) })
 }
 
-// chat reads a chat with its department. Both are nil if the sender may not read it, or there is none.
+// chat reads a chat and its department. Both are nil if the chat is missing or hidden from the
+// sender.
 func (cc *commandContext) chat(number uint64) (chat *desk.Chat, d *desk.Department) {
 	if number == 0 {
 		return nil, nil
 	}
+
 	cc.view(func(r desk.Reader) (err error) {
-		if chat, err = r.Chat(number); err == nil {
+		chat, err = r.Chat(number)
+		if err == nil {
 			d, err = r.Department(chat.Department)
 		}
 		return desk.IgnoreHidden(err)
@@ -232,23 +256,28 @@ func (cc *commandContext) chat(number uint64) (chat *desk.Chat, d *desk.Departme
 	return chat, d
 }
 
-// recentLines reads a chat with its newest lines, at most most of them. The chat is nil if the sender may not read it, or there
-// is none.
-func (cc *commandContext) recentLines(number, most uint64) (*desk.Chat, []*desk.Line) {
+// recentLines reads a chat and up to limit of its newest lines. The chat is nil if it is missing or
+// hidden from the sender.
+func (cc *commandContext) recentLines(number, limit uint64) (*desk.Chat, []*desk.Line) {
 	chat, _ := cc.chat(number)
 	if chat == nil {
 		return nil, nil
 	}
-	return chat, read(cc, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(number, chat.Lines-min(chat.Lines, most), 0) })
+	return chat, read(cc, func(r desk.Reader) ([]*desk.Line, error) {
+		return r.Lines(number, chat.Lines-min(chat.Lines, limit), 0)
+	})
 }
 
-// ticket is chat for a ticket.
+// ticket reads a ticket and its department. Both are nil if the ticket is missing or hidden from
+// the sender.
 func (cc *commandContext) ticket(number uint64) (ticket *desk.Ticket, d *desk.Department) {
 	if number == 0 {
 		return nil, nil
 	}
+
 	cc.view(func(r desk.Reader) (err error) {
-		if ticket, err = r.Ticket(number); err == nil {
+		ticket, err = r.Ticket(number)
+		if err == nil {
 			d, err = r.Department(ticket.Department)
 		}
 		return desk.IgnoreHidden(err)
@@ -256,8 +285,8 @@ func (cc *commandContext) ticket(number uint64) (ticket *desk.Ticket, d *desk.De
 	return ticket, d
 }
 
-// held reads the text that is held back for the sender in a chat, or returns nil.
-func (cc *commandContext) held(chat uint64) *desk.HeldText {
+// heldText returns the sender's held text in a chat, or nil.
+func (cc *commandContext) heldText(chat uint64) *desk.HeldText {
 	return find(cc, func(r desk.Reader) (*desk.HeldText, error) { return r.HeldText(chat) })
 }
 
@@ -266,7 +295,7 @@ func (cc *commandContext) publicName(account string) string {
 	return get(cc, func(r desk.Reader) string { return Names(r)(account) })
 }
 
-// word shows how a command is typed here: "!join" at a chat, "join 42" at the bot.
-func (cc *commandContext) word(command string, chat uint64) string {
-	return wordAt(cc.in.Place, command, chat)
+// syntax formats a command as the sender would type it: "!join" in a chat, "join 42" at the bot.
+func (cc *commandContext) syntax(command string, chat uint64) string {
+	return syntaxAt(cc.in.Place, command, chat)
 }

@@ -13,40 +13,43 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func practise(cc *commandContext, inv invocation) Answer {
+func startPractice(cc *commandContext, inv invocation) Answer {
 	answer := cc.do(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Nobody rings")
 	if answer.Reply.Value == "exists" {
-		return answer.says("You are practising already, in chat %d. When you have finished, close it with any tag.", answer.Reply.Chat)
+		return answer.withText("You are practising already, in chat %d. When you have finished, close it with any tag.",
+			answer.Reply.Chat)
 	}
-	return answer.says("A pretend patron is ringing for you in chat %d. Take it, answer twice, then close it with any tag. "+
+	return answer.withText("A pretend patron is ringing for you in chat %d. Take it, answer twice, then close it with any tag. "+
 		"Nobody else sees it, and it isn't counted.", answer.Reply.Chat)
 }
 
-var spanFields = only(textField("For how long, such as 2h (empty: no limit)", false))
+var durationFields = staticFields(textField("For how long, such as 2h (empty: no limit)", false))
 
-// setDuty returns the run function that lets chats ring for the sender, or stops them.
+// setDuty returns the run function for !on or !off.
 func setDuty(on bool) func(*commandContext, invocation) Answer {
 	return func(cc *commandContext, inv invocation) Answer {
 		x := &desk.SetDuty{On: on}
-		if inv.rest != "" {
-			d, ok := timeSpan(inv.rest)
+		if inv.args != "" {
+			d, ok := parseDuration(inv.args)
 			if !ok || d > 24*time.Hour {
-				return cc.tell("Nothing was changed: please give a time such as 30m, 2h or 1h30, 24h at most.")
+				return cc.answerf("Nothing was changed: please give a time such as 30m, 2h or 1h30, 24h at most.")
 			}
 			x.For = d
 		}
+
 		before, _ := cc.duty()
 		answer := cc.do(inv, x, "Nothing was changed")
 		state := desk.DutyState(answer.Reply.Value)
 		if state != before {
-			return answer // all of the sender's clients are told their new duty state
+			return answer // the DutyChanged event notifies all of the sender's clients
 		}
+
 		_, until := cc.duty()
-		return cc.saysDuty(answer, state, until)
+		return cc.withDutyText(answer, state, until)
 	}
 }
 
-// duty returns the sender's duty state, and until when it lasts.
+// duty returns the sender's duty state and when it expires.
 func (cc *commandContext) duty() (state desk.DutyState, until desk.Time) {
 	cc.view(func(r desk.Reader) (err error) {
 		state, until, err = r.Duty(cc.me(), cc.now)
@@ -55,15 +58,18 @@ func (cc *commandContext) duty() (state desk.DutyState, until desk.Time) {
 	return state, until
 }
 
-// saysDuty adds to an answer whether the sender is on duty, why, and how to change that.
-func (cc *commandContext) saysDuty(a Answer, state desk.DutyState, until desk.Time) Answer {
+// withDutyText sets an answer's text to the sender's duty state, with a step to go back on duty.
+func (cc *commandContext) withDutyText(a Answer, state desk.DutyState, until desk.Time) Answer {
 	cc.view(func(r desk.Reader) (err error) {
-		if a.Text, err = NoDepartment(r, cc.me()); a.Text != "" || err != nil {
+		a.Text, err = NoDepartmentWarning(r, cc.me())
+		if a.Text != "" || err != nil {
 			return err
 		}
+
 		a.Text = dutyText(r, cc.me(), state, until, cc.now)
 		if back, ok := dutySteps[state]; ok {
-			back.Command, back.Bot = cc.word(back.Command, 0), false
+			back.Command = cc.syntax(back.Command, 0)
+			back.Bot = false
 			a.Next = []Step{back}
 		}
 		return nil
@@ -71,35 +77,38 @@ func (cc *commandContext) saysDuty(a Answer, state desk.DutyState, until desk.Ti
 	return a
 }
 
-// dutySteps say how to go back on duty.
+// dutySteps maps each off-duty state to the step that goes back on duty.
 var dutySteps = map[desk.DutyState]Step{
 	desk.DutyOff:      {Label: "Go back on duty", Command: "on", Bot: true},
 	desk.DutyOffShift: {Label: "Go on duty anyway", Command: "on 2h", Bot: true},
 }
 
-// dutyText tells somebody whether they are on duty, and why.
+// dutyText describes a staff member's duty state and its cause.
 func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Time) string {
 	span := ""
 	if until > now {
 		span = " for " + wording.Duration(until.Sub(now))
 	} else if state == desk.DutyOn {
-		span = shiftsNow(r, me, now)
+		span = currentShiftsText(r, me, now)
 	}
+
 	switch state {
 	case desk.DutyOn:
 		return "You are on duty" + span + ": chats ring for you."
 	case desk.DutyAway:
 		return "Your chat program says that you are away or busy, so chats ring for you only if nobody else takes them."
 	case desk.DutyOff:
-		return "You are off duty" + span + ": no chats ring for you." + leftWaiting(r)
+		return "You are off duty" + span + ": no chats ring for you." + unattendedText(r)
 	case desk.DutyOffShift:
-		return "You aren't on the rota now: no chats ring for you." + leftWaiting(r)
+		return "You aren't on the rota now: no chats ring for you." + unattendedText(r)
 	}
+
 	return "You are offline: you have no chat program or staff page open."
 }
 
-// leftWaiting says how many patrons are in the queue with nobody on duty, as a further sentence, or returns "".
-func leftWaiting(r desk.Reader) string {
+// unattendedText returns a sentence that counts the patrons queued with no staff on duty, or "" if
+// there are none.
+func unattendedText(r desk.Reader) string {
 	waiting := chatsIn(r, desk.Waiting)
 	switch n := len(slices.DeleteFunc(waiting, func(c *desk.Chat) bool { return !c.Unattended })); n {
 	case 0:
@@ -114,26 +123,35 @@ func leftWaiting(r desk.Reader) string {
 func showStatus(cc *commandContext, _ invocation) Answer {
 	s := cc.snapshot()
 	state, until := cc.duty()
-	answer := cc.saysDuty(cc.tell(""), state, until)
+	answer := cc.withDutyText(cc.answerf(""), state, until)
 	out := []string{answer.Text}
+
 	cc.view(func(r desk.Reader) error {
-		for _, v := range s.views {
+		for _, v := range s.deptViews {
 			out = append(out, s.departmentLine(r, v))
 		}
 		return nil
 	})
-	out = append(out, fmt.Sprintf("You have %s and %s.", wording.Count(len(s.chatsThat(isOwner)), "chat"), wording.Count(len(s.tickets), "ticket")))
+
+	out = append(out,
+		fmt.Sprintf("You have %s and %s.",
+			wording.Count(len(s.filterChats(isOwner)), "chat"), wording.Count(len(s.tickets), "ticket")))
 	answer.Text = strings.Join(out, "\n")
 	return answer
 }
 
-// departmentLine describes a department in one line: its state, who is waiting, and the waiting time that patrons are told.
+// departmentLine formats a department's state, queue length and estimated wait.
 func (s *snapshot) departmentLine(r desk.Reader, v desk.DepartmentView) string {
-	state := map[desk.DepartmentState]string{desk.StateOnline: "online", desk.StateAway: "away", desk.StateClosed: "closed"}[v.State]
-	line := s.department(v.ID) + " – " + state
+	state := map[desk.DepartmentState]string{
+		desk.StateOnline: "online",
+		desk.StateAway:   "away",
+		desk.StateClosed: "closed",
+	}[v.State]
+	line := s.departmentName(v.ID) + " – " + state
 	if v.State == desk.StateClosed && v.NextOpen > s.now {
 		line += ", opens in " + wording.Duration(v.NextOpen.Sub(s.now))
 	}
+
 	line += fmt.Sprintf(" – %d waiting", v.Waiting)
 	if n := r.WaitMinutes(v.ID, s.now); n > 0 {
 		line += fmt.Sprintf(" – about %d min wait", n)
@@ -142,34 +160,38 @@ func (s *snapshot) departmentLine(r desk.Reader, v desk.DepartmentView) string {
 }
 
 func handOver(cc *commandContext, inv invocation) Answer {
-	s, to := cc.snapshot(), inv.rest
+	s := cc.snapshot()
+	to := inv.args
 	if len(inv.items) == 1 {
 		to = inv.items[0]
 	}
+
 	m := matchRecipient(to, s.staff, nil)
 	switch {
 	case to == "":
-		return cc.tell("Who should get your chats?").next(cc.ask("Offer them", "handover", 0, "NAME"))
-	case len(m.many) > 0:
-		return cc.tell("Nothing was handed over: several colleagues match %s.", typed(m.word))
+		return cc.answerf("Who should get your chats?").withSteps(cc.formStep("Offer them", "handover", 0, "NAME"))
+	case len(m.candidates) > 0:
+		return cc.answerf("Nothing was handed over: several colleagues match %s.", echoInput(m.word))
 	case m.staff == nil:
-		return cc.tell("Nothing was handed over: no colleague is called %s.", typed(to))
+		return cc.answerf("Nothing was handed over: no colleague is called %s.", echoInput(to))
 	case m.staff.Account == cc.me():
-		return cc.tell("That's you.")
+		return cc.answerf("That's you.")
 	}
+
 	var offered, kept []string
-	for _, chat := range s.chatsThat(isOwner) {
+	for _, chat := range s.filterChats(isOwner) {
 		x := &desk.TransferChat{Chat: chat.Number, To: m.staff.Account, Why: "handed over"}
-		_, refused := cc.propose(x, cc.keyFor("handover", fmt.Sprint(chat.Number)))
+		_, refused := cc.propose(x, cc.deriveKey("handover", fmt.Sprint(chat.Number)))
 		switch {
 		case refused == nil:
 			offered = append(offered, fmt.Sprint(chat.Number))
 		case refused.Code == desk.Offline:
-			return cc.tell("Nothing was handed over: %s is not online.", wording.OneLine(m.staff.PublicName))
+			return cc.answerf("Nothing was handed over: %s is not online.", wording.OneLine(m.staff.PublicName))
 		default:
 			kept = append(kept, fmt.Sprint(chat.Number))
 		}
 	}
+
 	left := ""
 	if len(kept) > 0 {
 		left = fmt.Sprintf(" Not offered: %s.", wording.List(kept))
@@ -178,17 +200,19 @@ func handOver(cc *commandContext, inv invocation) Answer {
 		left += fmt.Sprintf(" You keep your %s.", wording.Count(n, "ticket"))
 	}
 	if len(offered) == 0 {
-		return cc.tell("You have no chats to hand over.%s", left)
+		return cc.answerf("You have no chats to hand over.%s", left)
 	}
-	return cc.tell("Offered to %s: %s. Each stays yours until they accept.%s", wording.OneLine(m.staff.PublicName), wording.List(offered), left)
+
+	return cc.answerf("Offered to %s: %s. Each stays yours until they accept.%s",
+		wording.OneLine(m.staff.PublicName), wording.List(offered), left)
 }
 
-// maxAdmins limits how many administrators somebody is referred to.
+// maxAdmins limits the number of admins that howToJoin names.
 const maxAdmins = 3
 
-// NoDepartment tells people who may take chats but belong to no department that no chats ring for them, and how to get into
-// one. It returns "" for all others.
-func NoDepartment(r desk.Reader, me string) (string, error) {
+// NoDepartmentWarning returns a warning, with instructions, if the account may claim chats but belongs to
+// no department. Otherwise it returns "".
+func NoDepartmentWarning(r desk.Reader, me string) (string, error) {
 	p, err := r.StaffMember(me)
 	if err != nil || len(p.Departments) > 0 || p.Role < desk.RoleTrainee {
 		return "", err
@@ -196,7 +220,7 @@ func NoDepartment(r desk.Reader, me string) (string, error) {
 	return "You are in no department, so no chats ring for you. " + howToJoin(r, p), nil
 }
 
-// howToJoin says how somebody gets into a department: administrators can add themselves, others have to ask one.
+// howToJoin explains how p can join a department: admins add themselves, other staff ask an admin.
 func howToJoin(r desk.Reader, p *desk.Staff) string {
 	if p.Role < desk.RoleAdmin {
 		var names []string
@@ -205,15 +229,24 @@ func howToJoin(r desk.Reader, p *desk.Staff) string {
 				names = append(names, wording.OneLine(o.Name))
 			}
 		}
+
 		if len(names) == 0 {
 			return "To join one, ask an admin."
 		}
 		return fmt.Sprintf("To join one, ask %s.", wording.Either(names))
 	}
+
 	all := r.DepartmentNames()
 	if len(all) == 0 {
 		return "The desk has none yet: make the first on the page Departments."
 	}
+
 	d := all[max(0, slices.IndexFunc(all, func(d desk.DepartmentView) bool { return d.Default }))]
-	return fmt.Sprintf("To join one, choose it in your account on the page People, or run: refdesk staff set %s --departments %s", p.Account, d.ID)
+	return fmt.Sprintf("To join one, choose it in your account on the page People, or run: refdesk staff set %s --departments %s",
+		p.Account, d.ID)
 }
+
+// NoDepartment is the former name of NoDepartmentWarning.
+//
+// Deprecated: Use NoDepartmentWarning.
+func NoDepartment(r desk.Reader, me string) (string, error) { return NoDepartmentWarning(r, me) }

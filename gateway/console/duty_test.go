@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// withRota gives the reference desk a rota, on a Monday at ten (eleven in Dublin): Sally until five, Ben from then on, and Sally at
-// the Booking desk on Wednesdays until midnight.
+// withRota gives the reference desk a rota, on a Monday at ten (eleven in Dublin): Sally until
+// five, Ben from then on, and Sally at the Booking desk on Wednesdays until midnight.
 func withRota(t *testing.T, s *deskStore) {
 	t.Helper()
 	const day = 24 * time.Hour
@@ -21,17 +21,28 @@ func withRota(t *testing.T, s *deskStore) {
 		d, err = r.Department("reference")
 		return err
 	})
+
 	d.TimeZone = "Europe/Dublin"
 	s.admin(&desk.SetDepartment{Department: *d})
 	shifts := []desk.Shift{
 		{Staff: "sally", Days: 1 << 1, Every: 1, From: 9 * 60, To: 17 * 60},
 		{Staff: "ben", Days: 1 << 1, Every: 1, From: 17 * 60, To: 20 * 60},
-		{Staff: "sally", Place: "Booking desk", Days: 1 << 3, Every: 1, From: 20 * 60, To: 24 * 60, Except: []desk.Day{desk.DayOf(s.now.Std()) + 9}},
+		{
+			Staff:  "sally",
+			Place:  "Booking desk",
+			Days:   1 << 3,
+			Every:  1,
+			From:   20 * 60,
+			To:     24 * 60,
+			Except: []desk.Day{desk.DayOf(s.now.Std()) + 9},
+		},
 	}
+
 	s.admin(&desk.SetRota{Department: "reference", Shifts: shifts})
 	// The clocks of Dublin are an hour ahead of UTC.
 	calendar := desk.Calendar{Department: "reference", Open: []desk.Interval{{From: s.now.Add(-day), To: s.now.Add(56 * day)}}}
 	midnight := s.now.Add(-11 * time.Hour)
+
 	for n := desk.Day(0); n < 56; n++ {
 		for _, shift := range shifts {
 			if shift.On(desk.DayOf(s.now.Std()) + n) {
@@ -42,11 +53,12 @@ func withRota(t *testing.T, s *deskStore) {
 			}
 		}
 	}
+
 	s.admin(&desk.SetCalendar{Calendar: calendar})
 }
 
-func TestRotaIsTold(t *testing.T) {
-	w := newTalk(t)
+func TestRotaText(t *testing.T) {
+	w := newScriptRunner(t)
 	withRota(t, w.s)
 	ask := func(who, what, want string) {
 		t.Helper()
@@ -55,6 +67,7 @@ func TestRotaIsTold(t *testing.T) {
 			t.Errorf("%s: %s\n%s\n%v, want %q", who, what, a.Written(), err, want)
 		}
 	}
+
 	ask("sally", "rota", "Reference – on: you – not on the rota: Ben – next: Ben, 17:00")
 	ask("sally", "rota", "Your shifts: 09:00–17:00 Reference, Wed 20:00–24:00 Reference (Booking desk), 14 Sep 09:00–17:00 Reference, 21 Sep")
 	w.s.read(staff("sally"), func(r desk.Reader) error {
@@ -62,17 +75,19 @@ func TestRotaIsTold(t *testing.T) {
 		if got, _ := EventLine(r, "sally", e); got != "You are on duty for Reference until 17:00: chats ring for you." {
 			t.Errorf("coming on shift is told as %q", got)
 		}
+
 		e.At = w.s.now.Add(2*24*time.Hour + 10*time.Hour)
 		if got, _ := EventLine(r, "sally", e); got != "You are on duty for Reference until 24:00: chats ring for you." {
 			t.Errorf("a shift until midnight is told as %q", got)
 		}
 		return nil
 	})
+
 	ask("ben", "status", "You aren't on the rota now")
 }
 
 func TestShiftsAreSwapped(t *testing.T) {
-	w := newTalk(t)
+	w := newScriptRunner(t)
 	w.s.admin(&desk.RaiseLevel{Level: desk.Level})
 	withRota(t, w.s)
 	ask := func(who, what, want string) {
@@ -94,6 +109,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 					return nil
 				}
 			}
+
 			t.Errorf("nothing like %s has happened", kind)
 			return nil
 		})
@@ -137,18 +153,21 @@ func TestShiftsAreSwapped(t *testing.T) {
 	}
 }
 
-// Who belongs to no department can be on as often as they like: they are told why nothing rings, and who can change it.
-func TestWhoIsInNoDepartmentIsTold(t *testing.T) {
-	w := newTalk(t)
+// Who belongs to no department can be on as often as they like: they are told why nothing rings,
+// and who can change it.
+func TestNoDepartmentWarning(t *testing.T) {
+	w := newScriptRunner(t)
 	otto := desk.Staff{Account: "otto", Name: "Otto Berg", PublicName: "Otto", Role: desk.RoleOperator}
 	w.s.admin(&desk.SetStaff{Staff: otto, New: true})
 	w.s.connect("otto")
+
 	is := func(want string) {
 		t.Helper()
 		a, err := w.c.Handle(t.Context(), Input{Actor: staff("otto"), Body: "on 2h"})
 		if err != nil || a.Text != want {
 			t.Errorf("on 2h: %q, %v", a.Text, err)
 		}
+
 		w.s.read(staff("otto"), func(r desk.Reader) error {
 			if got, _ := EventLine(r, "otto", desk.Event{Kind: desk.DutyChanged, Staff: "otto", Value: "off-shift", At: w.s.now}); got != want {
 				t.Errorf("coming online: %q", got)
@@ -156,10 +175,17 @@ func TestWhoIsInNoDepartmentIsTold(t *testing.T) {
 			return nil
 		})
 	}
+
 	is("You are in no department, so no chats ring for you. To join one, ask an admin.")
 	for account, name := range map[string]string{"rosa": "Rosa Diaz", "ida": "Ida Brand"} {
-		w.s.admin(&desk.SetStaff{Staff: desk.Staff{Account: account, Name: name, PublicName: name, Role: desk.RoleAdmin}, New: true})
+		w.s.admin(&desk.SetStaff{Staff: desk.Staff{
+			Account:    account,
+			Name:       name,
+			PublicName: name,
+			Role:       desk.RoleAdmin,
+		}, New: true})
 	}
+
 	is("You are in no department, so no chats ring for you. To join one, ask Ida Brand or Rosa Diaz.")
 	otto.Role = desk.RoleAdmin
 	w.s.admin(&desk.SetStaff{Staff: otto})

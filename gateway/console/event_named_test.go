@@ -12,14 +12,15 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestMayTellLeavesNothingOut has anything happen on a desk: where MayTell says that somebody need not read an event, there is no
-// sentence for them.
-func TestMayTellLeavesNothingOut(t *testing.T) {
+// TestMayTellHasNoFalseNegatives has anything happen on a desk: where MayTell says that somebody need
+// not read an event, there is no sentence for them.
+func TestMayTellHasNoFalseNegatives(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := desktest.NewStore()
 		if err := s.Library(); err != nil {
 			t.Fatal(err)
 		}
+
 		var at desk.Cursor
 		for range rapid.IntRange(1, 40).Draw(t, "length") {
 			_, err := s.Do(t.Context(), desktest.DrawRequest(t))
@@ -27,6 +28,7 @@ func TestMayTellLeavesNothingOut(t *testing.T) {
 			if err != nil && !errors.As(err, &refused) {
 				t.Fatal(err)
 			}
+
 			var b desk.Batch
 			err = s.Read(func(src desk.Source) (err error) {
 				b, err = desk.EventsAfter(src, desk.NodeActor("n0"), desk.TopicAll(), at, 0)
@@ -35,6 +37,7 @@ func TestMayTellLeavesNothingOut(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			at = b.Cursor
 			for _, account := range []string{"ana", "ben", "lena", "dora"} {
 				err := s.View(t.Context(), desk.StaffActor(account, ""), func(r desk.Reader) error {

@@ -10,22 +10,44 @@ import (
 )
 
 func TestEventLine(t *testing.T) {
-	s, _ := claimed(t) // sally has chat 1 of Mia
-	s.must(staff("bella"), &desk.JoinChat{Chat: 1})
+	s, _ := newClaimedDesk(t) // sally has chat 1 of Mia
+	s.mustDo(staff("bella"), &desk.JoinChat{Chat: 1})
 	for _, c := range []struct {
 		e    desk.Event
 		to   string
 		want string
 	}{
-		{desk.Event{Kind: desk.ChatClaimed, Staff: "ben", To: "sally", Value: "transfer"}, "sally", "Ben has accepted chat 1."},
-		{desk.Event{Kind: desk.ChatClaimed, Staff: "ben", To: "sally", Value: "transfer"}, "bella", "Ben has taken over chat 1 from Sally."},
+		{desk.Event{
+			Kind:  desk.ChatClaimed,
+			Staff: "ben",
+			To:    "sally",
+			Value: "transfer",
+		}, "sally", "Ben has accepted chat 1."},
+		{desk.Event{
+			Kind:  desk.ChatClaimed,
+			Staff: "ben",
+			To:    "sally",
+			Value: "transfer",
+		}, "bella", "Ben has taken over chat 1 from Sally."},
 		{desk.Event{Kind: desk.ChatClaimed, Staff: "ben", To: "sally", Value: "transfer"}, "ben", ""},
 		{desk.Event{Kind: desk.ChatClaimed, Staff: "sally"}, "ben", ""},
-		{desk.Event{Kind: desk.ChatReleased, Staff: "sally", Value: "operator-lost"}, "sally", "You were offline, so chat 1 is back in the queue. To take it back: !take 1."},
+		{desk.Event{
+			Kind:  desk.ChatReleased,
+			Staff: "sally",
+			Value: "operator-lost",
+		}, "sally", "You were offline, so chat 1 is back in the queue. To take it back: !take 1."},
 		{desk.Event{Kind: desk.ChatReleased, Staff: "sally", Value: "released"}, "sally", ""},
-		{desk.Event{Kind: desk.ChatReleased, Staff: "sally", Value: "released"}, "bella", "Sally has returned chat 1 to the queue."},
+		{desk.Event{
+			Kind:  desk.ChatReleased,
+			Staff: "sally",
+			Value: "released",
+		}, "bella", "Sally has returned chat 1 to the queue."},
 		{desk.Event{Kind: desk.ChatReleased, Staff: "sally", Value: "released"}, "ben", ""},
-		{desk.Event{Kind: desk.ChatTransferred, Staff: "sally", Department: "digital"}, "bella", "Sally has transferred chat 1 to Digital Learning."},
+		{desk.Event{
+			Kind:       desk.ChatTransferred,
+			Staff:      "sally",
+			Department: "digital",
+		}, "bella", "Sally has transferred chat 1 to Digital Learning."},
 		{desk.Event{Kind: desk.ChatTransferred, Staff: "sally", Department: "digital"}, "sally", ""},
 		{desk.Event{Kind: desk.ChatMissed}, "ben", "Chat 1 was missed. To follow it up: !take 1."},
 		{desk.Event{Kind: desk.ChatMissed}, "tom", "Chat 1 was missed."},
@@ -37,16 +59,44 @@ func TestEventLine(t *testing.T) {
 		{desk.Event{Kind: desk.ChatReopened, Staff: "sally"}, "sally", "Chat 1 is open again, and yours: Mia has written again."},
 		{desk.Event{Kind: desk.ChatReopened, Staff: "sally"}, "bella", "Chat 1 is open again: Mia has written again."},
 		{desk.Event{Kind: desk.ChatReopened, Staff: "sally"}, "ben", ""},
-		{desk.Event{Kind: desk.ChatTagged, Staff: "bella", Value: "renewals"}, "sally", "Bella has tagged chat 1 renewals."},
-		{desk.Event{Kind: desk.ChatUntagged, Staff: "bella", Value: "renewals"}, "sally", "Bella has removed the tag renewals from chat 1."},
+		{desk.Event{
+			Kind:  desk.ChatTagged,
+			Staff: "bella",
+			Value: "renewals",
+		}, "sally", "Bella has tagged chat 1 renewals."},
+		{desk.Event{
+			Kind:  desk.ChatUntagged,
+			Staff: "bella",
+			Value: "renewals",
+		}, "sally", "Bella has removed the tag renewals from chat 1."},
 		{desk.Event{Kind: desk.ChatTagged, Staff: "sally", Value: "renewals"}, "sally", ""},
-		{desk.Event{Kind: desk.TransferOffered, Staff: "sally", To: "ben"}, "ben", "Sally is offering you chat 1 Mia – Reference. To take it: !accept 1. To leave it with Sally: !decline 1."},
+		{desk.Event{
+			Kind:  desk.TransferOffered,
+			Staff: "sally",
+			To:    "ben",
+		}, "ben", "Sally is offering you chat 1 Mia – Reference. To take it: !accept 1. To leave it with Sally: !decline 1."},
 		{desk.Event{Kind: desk.TransferOffered, Staff: "sally", To: "ben"}, "sally", ""},
-		{desk.Event{Kind: desk.TransferOffered, Staff: "sally", To: "dora"}, "dora", "Sally is offering you chat 1. To take it: !accept 1. To leave it with Sally: !decline 1."},
-		{desk.Event{Kind: desk.TransferDeclined, Staff: "sally", To: "ben"}, "sally", "Ben has declined chat 1, so it stays with you."},
+		{desk.Event{
+			Kind:  desk.TransferOffered,
+			Staff: "sally",
+			To:    "dora",
+		}, "dora", "Sally is offering you chat 1. To take it: !accept 1. To leave it with Sally: !decline 1."},
+		{desk.Event{
+			Kind:  desk.TransferDeclined,
+			Staff: "sally",
+			To:    "ben",
+		}, "sally", "Ben has declined chat 1, so it stays with you."},
 		{desk.Event{Kind: desk.TransferDeclined, Staff: "sally", To: "ben"}, "ben", ""},
-		{desk.Event{Kind: desk.TransferLapsed, Staff: "sally", To: "ben"}, "sally", "Ben hasn't answered in time, so chat 1 stays with you."},
-		{desk.Event{Kind: desk.TransferLapsed, Staff: "sally", To: "ben"}, "ben", "Chat 1 is no longer offered to you; it stays with Sally."},
+		{desk.Event{
+			Kind:  desk.TransferLapsed,
+			Staff: "sally",
+			To:    "ben",
+		}, "sally", "Ben hasn't answered in time, so chat 1 stays with you."},
+		{desk.Event{
+			Kind:  desk.TransferLapsed,
+			Staff: "sally",
+			To:    "ben",
+		}, "ben", "Chat 1 is no longer offered to you; it stays with Sally."},
 		{desk.Event{Kind: desk.StaffJoined, Staff: "bella"}, "sally", "Bella has joined chat 1."},
 		{desk.Event{Kind: desk.StaffJoined, Staff: "bella"}, "bella", ""},
 		{desk.Event{Kind: desk.StaffLeft, Staff: "ben"}, "sally", "Ben has left chat 1."},
@@ -63,8 +113,9 @@ func TestEventLine(t *testing.T) {
 			c.e.Chat = 1
 		}
 		if c.e.Kind == desk.ContactChanged {
-			s.must(patronActor("Mia"), &desk.SetContact{Chat: 1, Email: "mia@example.org"})
+			s.mustDo(patronActor("Mia"), &desk.SetContact{Chat: 1, Email: "mia@example.org"})
 		}
+
 		s.read(staff(c.to), func(r desk.Reader) error {
 			if got, ok := EventLine(r, c.to, c.e); got != c.want || ok != (c.want != "") {
 				t.Errorf("%s to %s:\n%q, want\n%q", c.e.Kind, c.to, got, c.want)
@@ -74,8 +125,8 @@ func TestEventLine(t *testing.T) {
 	}
 }
 
-// shiftEvents are the events of tickets, duty, promises and silence, and what is told of them. Ticket 3 is sally's, 4 is
-// nobody's; both are reference's.
+// shiftEvents are the events of tickets, duty, promises and silence, and what is told of them.
+// Ticket 3 is sally's, 4 is nobody's; both are reference's.
 var shiftEvents = []struct {
 	e    desk.Event
 	to   string
@@ -83,22 +134,52 @@ var shiftEvents = []struct {
 }{
 	{desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on"}, "sally", "You are on duty: chats ring for you."},
 	{desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on"}, "ben", ""},
-	{desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "off", At: 1000, Ref: 601000}, "sally", "You are off duty for 10 min: no chats ring for you. To go back on duty, send the desk's bot: on."},
-	{desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "off-shift"}, "sally", "You aren't on the rota now: no chats ring for you. To go on duty anyway, send the desk's bot: on 2h."},
+	{desk.Event{
+		Kind:  desk.DutyChanged,
+		Staff: "sally",
+		Value: "off",
+		At:    1000,
+		Ref:   601000,
+	}, "sally", "You are off duty for 10 min: no chats ring for you. To go back on duty, send the desk's bot: on."},
+	{desk.Event{
+		Kind:  desk.DutyChanged,
+		Staff: "sally",
+		Value: "off-shift",
+	}, "sally", "You aren't on the rota now: no chats ring for you. To go on duty anyway, send the desk's bot: on 2h."},
 	{desk.Event{Kind: desk.AlarmRaised, Chat: 2, N: 60}, "ben", "Nobody has taken chat 2 Noor – Reference for 1 min."},
 	{desk.Event{Kind: desk.AlarmRaised, Chat: 1, N: 60}, "ben", ""},
 	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", N: 3}, "ben", "3 missed chats need following up. To see them: missed."},
 	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", Ref: 2}, "ben", "2 missed chats need an answer by e-mail. To see their tickets: tickets."},
 	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", N: 3}, "sally", ""},
-	{desk.Event{Kind: desk.PatronSilent, Chat: 1, Staff: "sally", N: 300}, "sally", "Mia has said nothing for 5 min. To ask whether they're still there: !still 1. Otherwise the chat ends by itself."},
+	{desk.Event{
+		Kind:  desk.PatronSilent,
+		Chat:  1,
+		Staff: "sally",
+		N:     300,
+	}, "sally", "Mia has said nothing for 5 min. To ask whether they're still there: !still 1. Otherwise the chat ends by itself."},
 	{desk.Event{Kind: desk.PatronSilent, Chat: 1, Staff: "sally", N: 300}, "ben", ""},
 	{desk.Event{Kind: desk.PatronHere, Chat: 1}, "sally", "Mia is still there in chat 1."},
-	{desk.Event{Kind: desk.WaitPromised, Chat: 2, Staff: "ben", N: 3}, "sally", "Ben has told the patron in chat 2 it will be about 3 min."},
+	{desk.Event{
+		Kind:  desk.WaitPromised,
+		Chat:  2,
+		Staff: "ben",
+		N:     3,
+	}, "sally", "Ben has told the patron in chat 2 it will be about 3 min."},
 	{desk.Event{Kind: desk.WaitPromised, Chat: 2, Staff: "ben", N: 3}, "ben", ""},
 	{desk.Event{Kind: desk.WaitPromised, Chat: 1, Staff: "sally", N: 3}, "ben", ""},
 	{desk.Event{Kind: desk.WaitDue, Chat: 1, Staff: "sally"}, "sally", "Your time is up: the patron in chat 1 expects you now."},
-	{desk.Event{Kind: desk.WaitDue, Chat: 1, Staff: "sally", N: 45}, "sally", "Mia in chat 1 expects your answer in 45 s. If you need longer: !wait 1 3"},
-	{desk.Event{Kind: desk.WaitDue, Chat: 2, Staff: "ben", N: 45}, "ben", "Noor in chat 2 expects you in 45 s. To take it, reply 2."},
+	{desk.Event{
+		Kind:  desk.WaitDue,
+		Chat:  1,
+		Staff: "sally",
+		N:     45,
+	}, "sally", "Mia in chat 1 expects your answer in 45 s. If you need longer: !wait 1 3"},
+	{desk.Event{
+		Kind:  desk.WaitDue,
+		Chat:  2,
+		Staff: "ben",
+		N:     45,
+	}, "ben", "Noor in chat 2 expects you in 45 s. To take it, reply 2."},
 	{desk.Event{Kind: desk.WaitLapsed, Chat: 2, Staff: "ben"}, "ben", "The time you gave the patron in chat 2 has passed. They have been told, and the chat is ringing again."},
 	{desk.Event{Kind: desk.WaitLapsed, Chat: 1, Staff: "sally"}, "ben", ""},
 	{desk.Event{Kind: desk.ChatRated, Chat: 1, N: 5}, "sally", "Mia has rated chat 1 5 out of 5."},
@@ -107,22 +188,68 @@ var shiftEvents = []struct {
 	{desk.Event{Kind: desk.ChatClosed, Chat: 1, Value: "silent"}, "sally", "Chat 1 has ended, as the patron stopped replying."},
 	{desk.Event{Kind: desk.ChatReopened, Chat: 1, Staff: "ben", Seq: 1 << 40}, "sally", "Ben has reopened chat 1."},
 	{desk.Event{Kind: desk.ContactWanted, Chat: 1, Staff: "ben"}, "sally", "The patron in chat 1 is being asked for an e-mail address."},
-	{desk.Event{Kind: desk.TicketLapsed, Chat: 1, Staff: "sally"}, "sally", "Chat 1 did not become a ticket: the patron gave no address."},
+	{desk.Event{
+		Kind:  desk.TicketLapsed,
+		Chat:  1,
+		Staff: "sally",
+	}, "sally", "Chat 1 did not become a ticket: the patron gave no address."},
 	{desk.Event{Kind: desk.TicketOpened, Ticket: 4}, "ben", "New ticket 4 tim@example.org – Scans – Reference. To open it, reply with its number."},
 	{desk.Event{Kind: desk.TicketOpened, Ticket: 4, Staff: "ben"}, "ben", ""},
 	{desk.Event{Kind: desk.TicketOpened, Ticket: 4}, "dora", ""},
 	{desk.Event{Kind: desk.TicketOpened, Ticket: 3}, "ben", ""},
 	{desk.Event{Kind: desk.TicketOpened, Ticket: 3, Chat: 1}, "sally", "Chat 1 is now ticket 3: Old maps."},
-	{desk.Event{Kind: desk.TicketAssigned, Ticket: 3, Staff: "ben", To: "sally"}, "sally", "Ben has assigned you ticket 3 Mia – Old maps."},
+	{desk.Event{
+		Kind:   desk.TicketAssigned,
+		Ticket: 3,
+		Staff:  "ben",
+		To:     "sally",
+	}, "sally", "Ben has assigned you ticket 3 Mia – Old maps."},
 	{desk.Event{Kind: desk.TicketAssigned, Ticket: 3, Staff: "sally", To: "sally"}, "sally", ""},
-	{desk.Event{Kind: desk.TicketAssigned, Ticket: 3, Staff: "lena", To: "sally", Audience: desk.Audience{Staff: []string{"ben"}}}, "ben", "Ticket 3 now belongs to Sally."},
+	{desk.Event{
+		Kind:     desk.TicketAssigned,
+		Ticket:   3,
+		Staff:    "lena",
+		To:       "sally",
+		Audience: desk.Audience{Staff: []string{"ben"}},
+	}, "ben", "Ticket 3 now belongs to Sally."},
 	{desk.Event{Kind: desk.TicketAssigned, Ticket: 3, Staff: "lena", To: "sally"}, "ben", ""},
-	{desk.Event{Kind: desk.TicketAssigned, Ticket: 4, Staff: "dora", Value: "digital"}, "ben", "Ticket 4 tim@example.org – Scans is now with your department. To open it, reply with its number."},
-	{desk.Event{Kind: desk.TicketChanged, Ticket: 3, Staff: "ben", Value: "state", To: "closed"}, "sally", "Ben has set ticket 3 to closed."},
-	{desk.Event{Kind: desk.TicketChanged, Ticket: 3, Staff: "ben", Value: "subject"}, "sally", "Ticket 3 has a new subject: «Old maps»."},
-	{desk.Event{Kind: desk.TicketChanged, Ticket: 3, Staff: "ben", Value: "requester"}, "sally", "Answers in ticket 3 now go to mia@example.org."},
-	{desk.Event{Kind: desk.TicketChanged, Ticket: 3, Value: "back"}, "sally", "Ticket 3 Mia – Old maps is back on your list. It was put off until today."},
-	{desk.Event{Kind: desk.TicketChanged, Ticket: 3, Staff: "ben", Value: "merged", Ref: 4}, "sally", "Ticket 3 has been merged into 4."},
+	{desk.Event{
+		Kind:   desk.TicketAssigned,
+		Ticket: 4,
+		Staff:  "dora",
+		Value:  "digital",
+	}, "ben", "Ticket 4 tim@example.org – Scans is now with your department. To open it, reply with its number."},
+	{desk.Event{
+		Kind:   desk.TicketChanged,
+		Ticket: 3,
+		Staff:  "ben",
+		Value:  "state",
+		To:     "closed",
+	}, "sally", "Ben has set ticket 3 to closed."},
+	{desk.Event{
+		Kind:   desk.TicketChanged,
+		Ticket: 3,
+		Staff:  "ben",
+		Value:  "subject",
+	}, "sally", "Ticket 3 has a new subject: «Old maps»."},
+	{desk.Event{
+		Kind:   desk.TicketChanged,
+		Ticket: 3,
+		Staff:  "ben",
+		Value:  "requester",
+	}, "sally", "Answers in ticket 3 now go to mia@example.org."},
+	{desk.Event{
+		Kind:   desk.TicketChanged,
+		Ticket: 3,
+		Value:  "back",
+	}, "sally", "Ticket 3 Mia – Old maps is back on your list. It was put off until today."},
+	{desk.Event{
+		Kind:   desk.TicketChanged,
+		Ticket: 3,
+		Staff:  "ben",
+		Value:  "merged",
+		Ref:    4,
+	}, "sally", "Ticket 3 has been merged into 4."},
 	{desk.Event{Kind: desk.TicketChanged, Ticket: 3, Value: "state", To: "open"}, "sally", ""},
 	{desk.Event{Kind: desk.TicketChanged, Ticket: 3, Staff: "ben", Value: "state", To: "closed"}, "ben", ""},
 	{desk.Event{Kind: desk.EntryAdded, Ticket: 4, Entry: 2, Value: "mail-in"}, "ben", ""},                   // somebody has read it
@@ -130,16 +257,26 @@ var shiftEvents = []struct {
 	{desk.Event{Kind: desk.EntryAdded, Ticket: 4, Entry: 2, Value: "mail-in", N: 1}, "ben", ""},
 	{desk.Event{Kind: desk.EntryAdded, Ticket: 4, Entry: 1, Value: "mail-in"}, "ben", ""},
 	{desk.Event{Kind: desk.EntryAdded, Ticket: 3, Entry: 2, Value: "mail-in"}, "ben", ""},
-	{desk.Event{Kind: desk.MailStateChanged, Ticket: 3, Entry: 2, Value: "failed"}, "sally", "Your e-mail in ticket 3 Mia – Old maps could not be delivered. To check the address: who 3."},
-	{desk.Event{Kind: desk.MailStateChanged, Ticket: 3, Entry: 2, Value: "deferred"}, "sally", "The e-mail in ticket 3 hasn't gone yet. The desk keeps trying."},
+	{desk.Event{
+		Kind:   desk.MailStateChanged,
+		Ticket: 3,
+		Entry:  2,
+		Value:  "failed",
+	}, "sally", "Your e-mail in ticket 3 Mia – Old maps could not be delivered. To check the address: who 3."},
+	{desk.Event{
+		Kind:   desk.MailStateChanged,
+		Ticket: 3,
+		Entry:  2,
+		Value:  "deferred",
+	}, "sally", "The e-mail in ticket 3 hasn't gone yet. The desk keeps trying."},
 	{desk.Event{Kind: desk.MailStateChanged, Ticket: 3, Entry: 2, Value: "sent"}, "sally", ""},
 	{desk.Event{Kind: desk.MailStateChanged, Ticket: 3, Entry: 2, Value: "failed"}, "ben", ""},
 }
 
 func TestEventsOfTicketsAndShifts(t *testing.T) {
-	s, _ := claimed(t)
-	ticket3(s)
-	s.must(staff("ben"), &desk.OpenTicket{Department: "reference", Subject: "Scans", Email: "tim@example.org"})
+	s, _ := newClaimedDesk(t)
+	addTicket3(s)
+	s.mustDo(staff("ben"), &desk.OpenTicket{Department: "reference", Subject: "Scans", Email: "tim@example.org"})
 	for _, c := range shiftEvents {
 		s.read(staff(c.to), func(r desk.Reader) error {
 			if got, ok := EventLine(r, c.to, c.e); got != c.want || ok != (c.want != "") {
@@ -152,19 +289,35 @@ func TestEventsOfTicketsAndShifts(t *testing.T) {
 
 // TestEventOnPage leaves out what to type, where buttons do it, and nothing of what people have written.
 func TestEventOnPage(t *testing.T) {
-	s, _ := claimed(t)
-	ticket3(s)
-	s.must(staff("sally"), &desk.SetTicketSubject{Ticket: 3, Subject: "To open the case: press twice"})
-	s.must(staff("sally"), &desk.TransferChat{Chat: 1, To: "ben", Why: "To find it: ask Mia"})
+	s, _ := newClaimedDesk(t)
+	addTicket3(s)
+	s.mustDo(staff("sally"), &desk.SetTicketSubject{Ticket: 3, Subject: "To open the case: press twice"})
+	s.mustDo(staff("sally"), &desk.TransferChat{Chat: 1, To: "ben", Why: "To find it: ask Mia"})
+
 	for _, c := range []struct {
 		e    desk.Event
 		to   string
 		want string
 	}{
-		{desk.Event{Kind: desk.TransferOffered, Chat: 1, Staff: "sally", To: "ben"}, "ben", "Sally is offering you chat 1 Mia – Reference («To find it: ask Mia»)."},
+		{desk.Event{
+			Kind:  desk.TransferOffered,
+			Chat:  1,
+			Staff: "sally",
+			To:    "ben",
+		}, "ben", "Sally is offering you chat 1 Mia – Reference («To find it: ask Mia»)."},
 		{desk.Event{Kind: desk.MissedListSent, Staff: "ben", N: 3}, "ben", "3 missed chats need following up."},
-		{desk.Event{Kind: desk.PatronSilent, Chat: 1, Staff: "sally", N: 300}, "sally", "Mia has said nothing for 5 min. The chat ends by itself if they stay silent."},
-		{desk.Event{Kind: desk.TicketAssigned, Ticket: 3, Staff: "ben", To: "sally"}, "sally", "Ben has assigned you ticket 3 Mia – To open the case: press twice."},
+		{desk.Event{
+			Kind:  desk.PatronSilent,
+			Chat:  1,
+			Staff: "sally",
+			N:     300,
+		}, "sally", "Mia has said nothing for 5 min. The chat ends by itself if they stay silent."},
+		{desk.Event{
+			Kind:   desk.TicketAssigned,
+			Ticket: 3,
+			Staff:  "ben",
+			To:     "sally",
+		}, "sally", "Ben has assigned you ticket 3 Mia – To open the case: press twice."},
 	} {
 		s.read(staff(c.to), func(r desk.Reader) error {
 			if got, _ := EventOnPage(r, c.to, c.e); got != c.want {
@@ -176,11 +329,17 @@ func TestEventOnPage(t *testing.T) {
 }
 
 // Only those who manage the desk can read why its backup fails, and only as long as it does.
-func TestBackupTroubleText(t *testing.T) {
-	s, _ := claimed(t)
-	s.must(desk.Actor{Kind: desk.AdminKind, ID: "local"}, &desk.SetStaff{New: true, Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}})
+func TestBackupProblemText(t *testing.T) {
+	s, _ := newClaimedDesk(t)
+	s.mustDo(desk.Actor{Kind: desk.AdminKind, ID: "local"}, &desk.SetStaff{New: true, Staff: desk.Staff{
+		Account:    "rosa",
+		Name:       "Rosa",
+		PublicName: "Rosa",
+		Role:       desk.RoleAdmin,
+	}})
+
 	node := desk.NodeActor("n0")
-	begun := s.must(node, &desk.BeginBackup{Node: "n0"}).At
+	begun := s.mustDo(node, &desk.BeginBackup{Node: "n0"}).At
 	said := func(to string) (text string) {
 		s.read(staff(to), func(r desk.Reader) error {
 			text, _ = EventLine(r, to, desk.Event{Kind: desk.BackupProblem, Node: "n0"})
@@ -188,10 +347,12 @@ func TestBackupTroubleText(t *testing.T) {
 		})
 		return text
 	}
+
 	if got := said("rosa"); got != "" {
 		t.Errorf("all is well: %q", got)
 	}
-	s.must(node, &desk.ReportBackup{Begun: begun, Problem: "/backups is full"})
+
+	s.mustDo(node, &desk.ReportBackup{Begun: begun, Problem: "/backups is full"})
 	if got := said("rosa"); !strings.Contains(got, "nightly backup has a problem: /backups is full. The page Nodes") {
 		t.Errorf("got %q", got)
 	}
@@ -201,25 +362,25 @@ func TestBackupTroubleText(t *testing.T) {
 }
 
 func TestWatchersReadAlong(t *testing.T) {
-	s, _ := claimed(t)
-	s.must(staff("ben"), &desk.JoinChat{Chat: 1, Watch: true})
+	s, _ := newClaimedDesk(t)
+	s.mustDo(staff("ben"), &desk.JoinChat{Chat: 1, Watch: true})
 	s.read(staff("sally"), func(r desk.Reader) error {
 		if got, _ := EventLine(r, "sally", desk.Event{Kind: desk.StaffJoined, Chat: 1, Staff: "ben"}); got != "Ben is watching chat 1." {
-			t.Error(got)
+			t.Errorf("EventLine() = %q, want a notice that Ben is watching", got)
 		}
 		return nil
 	})
 }
 
-func TestNothingIsSaidOfWhatHasItsOwnText(t *testing.T) {
-	s, _ := claimed(t)
+func TestEventLineSkipsEventsRenderedElsewhere(t *testing.T) {
+	s, _ := newClaimedDesk(t)
 	for _, kind := range []desk.EventKind{
 		desk.ChatOpened, desk.ChatRang, desk.LinePosted, desk.LineSeen, desk.MessageSent, desk.TextHeld, desk.PatronAttached,
 		desk.PatronDetached, desk.SessionOpened, desk.SessionClosed, desk.ShowChanged, desk.AccountDataChanged, desk.NodeIsUp, "unknown",
 	} {
 		s.read(staff("sally"), func(r desk.Reader) error {
 			if got, ok := EventLine(r, "sally", desk.Event{Kind: kind, Chat: 1, Staff: "ben", To: "sally"}); ok || got != "" {
-				t.Errorf("%s: %q", kind, got)
+				t.Errorf("%s: got %q, want no text", kind, got)
 			}
 			return nil
 		})
@@ -227,7 +388,7 @@ func TestNothingIsSaidOfWhatHasItsOwnText(t *testing.T) {
 }
 
 func TestLineText(t *testing.T) {
-	s, _ := claimed(t)
+	s, _ := newClaimedDesk(t)
 	for _, c := range []struct {
 		line desk.Line
 		want string
@@ -236,8 +397,18 @@ func TestLineText(t *testing.T) {
 		{desk.Line{From: desk.FromStaff, By: "sally", Kind: desk.TextLine, Text: "a"}, "a"},
 		{desk.Line{From: desk.FromStaff, By: "ben", Kind: desk.TextLine, Text: "a"}, "[Desk] Ben: a"},
 		{desk.Line{From: desk.FromStaff, By: "gone", Kind: desk.TextLine, Text: "a"}, "[Desk] gone: a"},
-		{desk.Line{From: desk.FromStaff, By: "ben", Kind: desk.NoteLine, Text: "a"}, "[Desk] Note by Ben, only staff see it: a"},
-		{desk.Line{From: desk.FromStaff, By: "sally", Kind: desk.NoteLine, Text: "a"}, "[Desk] Note, only staff see it: a"},
+		{desk.Line{
+			From: desk.FromStaff,
+			By:   "ben",
+			Kind: desk.NoteLine,
+			Text: "a",
+		}, "[Desk] Note by Ben, only staff see it: a"},
+		{desk.Line{
+			From: desk.FromStaff,
+			By:   "sally",
+			Kind: desk.NoteLine,
+			Text: "a",
+		}, "[Desk] Note, only staff see it: a"},
 		{desk.Line{From: desk.FromSystem, Kind: desk.TextLine, Text: "a"}, "[Desk] a"},
 	} {
 		s.read(staff("sally"), func(r desk.Reader) error {
@@ -249,29 +420,31 @@ func TestLineText(t *testing.T) {
 	}
 }
 
-func TestNoSentenceSpeaksOfPatronsByNoName(t *testing.T) {
+func TestEventLineWithAnonymousPatron(t *testing.T) {
 	s := newDeskStore(t)
-	s.library()
-	s.opens("", desk.OpenChat{Department: "reference", Question: "?"})
-	s.must(staff("sally"), &desk.ClaimChat{Chat: 1})
+	s.populate()
+	s.openChat("", desk.OpenChat{Department: "reference", Question: "?"})
+	s.mustDo(staff("sally"), &desk.ClaimChat{Chat: 1})
+
 	for kind := range eventTexts {
 		s.read(staff("sally"), func(r desk.Reader) error {
 			text, _ := EventLine(r, "sally", desk.Event{Kind: kind, Chat: 1, Staff: "ben", To: "sally", Value: "left"})
-			if strings.Contains(text, "  ") || strings.HasPrefix(text, " ") || text != "" && text[:1] != strings.ToUpper(text[:1]) {
-				t.Errorf("%s: %q", kind, text)
+			if strings.Contains(text, "  ") || strings.HasPrefix(text, " ") || (text != "" && text[:1] != strings.ToUpper(text[:1])) {
+				t.Errorf("%s: got %q, want a capitalised sentence without stray spaces", kind, text)
 			}
 			return nil
 		})
 	}
 }
 
-func TestWhoeverBansIsToldHowFarItReaches(t *testing.T) {
+func TestBanScopeText(t *testing.T) {
 	for mark, want := range map[string]string{"": "browser only, because many people share their network", "home": "browser and their internet address"} {
-		s, _ := claimed(t)
-		s.must(desk.NodeActor("n0"), &desk.RaiseLevel{Level: desk.Level})
-		s.must(staff("sally"), &desk.BanPatron{Chat: 1})
-		s.must(desk.NodeActor("n0"), &desk.BanNetwork{Chat: 1, Mark: mark})
+		s, _ := newClaimedDesk(t)
+		s.mustDo(desk.NodeActor("n0"), &desk.RaiseLevel{Level: desk.Level})
+		s.mustDo(staff("sally"), &desk.BanPatron{Chat: 1})
+		s.mustDo(desk.NodeActor("n0"), &desk.BanNetwork{Chat: 1, Mark: mark})
 		all := s.events(0)
+
 		s.read(staff("sally"), func(r desk.Reader) error {
 			if got, _ := EventLine(r, "sally", all[len(all)-1]); !MayTell("sally", all[len(all)-1]) || !strings.Contains(got, want) {
 				t.Errorf("she reads %q, want %q", got, want)

@@ -12,30 +12,32 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// FAQs searches the FAQs; package search implements it. lang is the reader's language, "" if it isn't known. The FAQs of libraries that share the
-// desk are found for those that are named.
+// FAQs searches the FAQs. Package search implements it. lang is the patron's language, or "" if
+// unknown. On a shared desk, libraries selects which libraries' own FAQs are included.
 type FAQs interface {
 	Search(ctx context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error)
 }
 
 const (
-	maxFAQs    = 6   // in a search's list
-	maxOptions = 100 // in a form
+	maxFAQs    = 6   // FAQs in a list of search results
+	maxOptions = 100 // FAQs in a form's drop-down list
 )
 
 const varLink = "link"
 
-// faqFields asks for search words, and at a chat or a ticket also for an FAQ to use.
+// faqFields builds the !faq form: search words and, in a chat or ticket, an FAQ to send.
 func faqFields(s *formView) []Field {
-	if s.place.bot() {
+	if s.place.isBot() {
 		return []Field{textField("Words", true)}
 	}
+
 	f := Field{Var: varName, Label: "FAQ to send", Type: ListSingle}
 	for _, q := range s.r.FAQsFor(s.place.number()) {
 		if q.State == desk.FAQPublished && len(f.Options) < maxOptions {
 			f.Options = append(f.Options, Option{Label: inline(q.Question, 160), Value: q.Slug})
 		}
 	}
+
 	return []Field{
 		f,
 		{Var: varLink, Label: "Send its page only", Type: Boolean, Values: []string{"0"}},
@@ -43,69 +45,89 @@ func faqFields(s *formView) []Field {
 	}
 }
 
-func readFAQ(inv *invocation, v values) string {
-	inv.rest = v.line(varText)
-	if inv.items = v.chosen(varName); len(inv.items) == 1 {
-		inv.rest = ""
-		if v.yes(varLink) {
-			inv.rest = "link"
+func readFAQ(inv *invocation, v formValues) string {
+	inv.args = v.line(varText)
+	inv.items = v.chosen(varName)
+	if len(inv.items) == 1 {
+		inv.args = ""
+		if v.checked(varLink) {
+			inv.args = "link"
 		}
 	}
+
 	return ""
 }
 
-// useFAQs searches the FAQs, or shows, sends or links one from the newest list.
+// useFAQs searches the FAQs, or shows, sends or links one from the current list.
 func useFAQs(cc *commandContext, inv invocation) Answer {
 	if len(inv.items) == 1 {
-		return cc.useFAQ(inv, inv.items[0], plainWord(inv.rest))
+		return cc.useFAQ(inv, inv.items[0], normalizeWord(inv.args))
 	}
-	words := strings.Fields(inv.rest)
-	if cc.atBot() && inv.number() != 0 && (len(words) == 0 || len(words) == 1 && faqUse(words[0])) { // "faq 2 show": of the bot's list
+
+	words := strings.Fields(inv.args)
+	onlyAction := len(words) == 0 || (len(words) == 1 && isFAQAction(words[0]))
+	if cc.atBot() && inv.number() != 0 && onlyAction {
+		// In "faq 2 show", the number is a list entry and not a chat.
 		words = append([]string{fmt.Sprint(inv.number())}, words...)
-		inv = invocation{row: inv.row}
+		inv = invocation{cmd: inv.cmd}
 	}
-	search := cc.ask("Search the FAQs", "faq", inv.number(), "WORDS")
+
+	search := cc.formStep("Search the FAQs", "faq", inv.number(), "WORDS")
 	if len(words) == 0 {
-		return cc.tell("What should I look for?").next(search)
+		return cc.answerf("What should I look for?").withSteps(search)
 	}
-	how := ""
+
+	action := ""
 	if len(words) == 2 {
-		how = plainWord(words[1])
+		action = normalizeWord(words[1])
 	}
-	if n, isNumber := number(plainWord(words[0])); isNumber && (len(words) == 1 || faqUse(how)) {
-		if l := cc.listOf(faqList, n); l != nil {
-			return cc.useFAQ(inv, l.entries[n-1].value, how)
+
+	if n, isNumber := parseNumber(normalizeWord(words[0])); isNumber && (len(words) == 1 || isFAQAction(action)) {
+		if l := cc.listWithEntry(faqList, n); l != nil {
+			return cc.useFAQ(inv, l.entries[n-1].value, action)
 		}
-		return cc.tell("Nothing was sent: there is no FAQ %d in the latest list.", n).next(search)
+		return cc.answerf("Nothing was sent: there is no FAQ %d in the latest list.", n).withSteps(search)
 	}
 	return cc.searchFAQs(inv)
 }
 
-// faqUse reports whether the word after an FAQ's number says what to do with it.
-func faqUse(word string) bool { return word == "show" || word == "link" }
+// isFAQAction reports whether word is an action that may follow an FAQ's list number.
+func isFAQAction(word string) bool { return word == "show" || word == "link" }
 
-// searchFAQs lists the FAQs that fit some words.
+// searchFAQs lists the FAQs that match the command's arguments.
 func (cc *commandContext) searchFAQs(inv invocation) Answer {
 	hits := cc.findFAQs(inv)
 	if len(hits) == 0 {
-		return cc.tell("No FAQ matches «%s».", wording.Cut(wording.OneLine(inv.rest), 100))
+		return cc.answerf("No FAQ matches «%s».", wording.Cut(wording.OneLine(inv.args), 100))
 	}
-	l := &numberedList{kind: faqList, chat: inv.number()}
+
+	l := &numberedList{kind: faqList, target: inv.number()}
 	for _, h := range hits[:min(len(hits), maxFAQs)] {
-		l.entries = append(l.entries, entry{label: inline(h.Question.Text, 160), value: h.Slug, run: "faq", more: "show"})
+		l.entries = append(l.entries, listEntry{
+			label:   inline(h.Question.Text, 160),
+			value:   h.Slug,
+			command: "faq",
+			args:    "show",
+		})
 	}
+
 	if inv.number() == 0 {
-		return cc.offer(l, cc.tell("I found %s. To send the first in chat 42: faq 42 1.", wording.Count(len(l.entries), "FAQ")))
+		return cc.withList(l,
+			cc.answerf("I found %s. To send the first in chat 42: faq 42 1.", wording.Count(len(l.entries), "FAQ")))
 	}
-	send := cc.step("Send the first answer", "faq", inv.number()).with("1")
-	return cc.offer(l, cc.tell("I found %s.", wording.Count(len(l.entries), "FAQ"))).next(send, Step{Label: "Send only its link", Command: send.Command + " link"})
+
+	send := cc.step("Send the first answer", "faq", inv.number()).withArgs("1")
+	return cc.withList(l, cc.answerf("I found %s.", wording.Count(len(l.entries), "FAQ"))).
+		withSteps(send, Step{Label: "Send only its link", Command: send.Command + " link"})
 }
 
 func (cc *commandContext) findFAQs(inv invocation) (hits []desk.FAQHit) {
-	text, lang := desk.CutBytes(wording.OneLine(inv.rest), 400), ""
+	text := desk.CutBytes(wording.OneLine(inv.args), 400)
+	lang := ""
 	if chat, _ := cc.chat(inv.chat); chat != nil {
 		lang = chat.Locale
 	}
+
 	libraries := cc.faqLibraries(inv)
 	if cc.err == nil && cc.opts.FAQs != nil {
 		hits, cc.err = cc.opts.FAQs.Search(cc.ctx, text, lang, libraries, maxFAQs)
@@ -113,35 +135,37 @@ func (cc *commandContext) findFAQs(inv invocation) (hits []desk.FAQHit) {
 	return hits
 }
 
-// faqLibraries lists the libraries whose FAQs answer the patron.
+// faqLibraries returns the libraries whose FAQs apply to the target chat or ticket.
 func (cc *commandContext) faqLibraries(inv invocation) []string {
 	return get(cc, func(r desk.Reader) []string { return r.FAQLibraries(inv.number()) })
 }
 
 // useFAQ shows, sends or links an FAQ. Without a chat it can only be shown.
-func (cc *commandContext) useFAQ(inv invocation, slug, how string) Answer {
+func (cc *commandContext) useFAQ(inv invocation, slug, action string) Answer {
 	q := find(cc, func(r desk.Reader) (*desk.FAQ, error) { return r.FAQ(slug) })
 	if q == nil || q.State != desk.FAQPublished {
-		return cc.tell("Nothing was sent: that FAQ has been removed.")
+		return cc.answerf("Nothing was sent: that FAQ has been removed.")
 	}
 	if inv.number() != 0 && !q.For(cc.faqLibraries(inv)) {
-		return cc.tell("Nothing was sent: that FAQ is another library’s. For this patron’s library: !faq WORDS.")
+		return cc.answerf("Nothing was sent: that FAQ is another library’s. For this patron’s library: !faq WORDS.")
 	}
+
 	link := cc.faqLink(slug)
-	text := answerText(q.Answer, link)
+	text := faqAnswerText(q.Answer, link)
 	switch {
-	case how == "link" && link == "":
-		return cc.tell("Nothing was sent: this desk's FAQs have no public pages.")
-	case inv.number() == 0 && how == "link":
-		return cc.tell("%s – %s", inline(q.Question, 200), link)
-	case inv.number() == 0 || how == "show":
+	case action == "link" && link == "":
+		return cc.answerf("Nothing was sent: this desk's FAQs have no public pages.")
+	case inv.number() == 0 && action == "link":
+		return cc.answerf("%s – %s", inline(q.Question, 200), link)
+	case inv.number() == 0 || action == "show":
 		if link != "" && !strings.HasSuffix(text, link) {
 			text += "\n" + link
 		}
-		return cc.tell("%s\n%s", wording.OneLine(q.Question), wording.Cut(text, 3000))
-	case how == "link":
+		return cc.answerf("%s\n%s", wording.OneLine(q.Question), wording.Cut(text, 3000))
+	case action == "link":
 		return cc.publish(inv, wording.OneLine(q.Question)+" "+link)
 	}
+
 	return cc.publish(inv, text)
 }
 
@@ -155,7 +179,7 @@ var (
 	mdBullet = regexp.MustCompile(`^(\s*)[*+]\s+`)
 )
 
-// faqLink returns the address of an FAQ's page, "" if it has none.
+// faqLink returns the URL of an FAQ's public page, or "" if it has none.
 func (cc *commandContext) faqLink(slug string) string {
 	if cc.opts.FAQLink == nil {
 		return ""
@@ -163,22 +187,23 @@ func (cc *commandContext) faqLink(slug string) string {
 	return cc.opts.FAQLink(slug)
 }
 
-// answerText is plainText with the address of the FAQ's page, if there is one and the answer has pictures.
-func answerText(markdown, link string) string {
-	text := plainText(markdown)
+// faqAnswerText converts an FAQ answer to plain text. If that drops images, it appends link.
+func faqAnswerText(markdown, link string) string {
+	text := markdownToText(markdown)
 	if link != "" && len(desk.Pictures(markdown)) > 0 {
 		text += "\n" + link
 	}
 	return text
 }
 
-// plainText converts an FAQ's answer from Markdown to the text of a line, with the addresses of its links and without pictures.
-func plainText(markdown string) string {
+// markdownToText converts Markdown to plain text, keeping link URLs and dropping uploaded images.
+func markdownToText(markdown string) string {
 	var out []string
 	for line := range strings.SplitSeq(markdown, "\n") {
 		if fence := strings.TrimSpace(line); strings.HasPrefix(fence, "```") || strings.HasPrefix(fence, "~~~") {
 			continue
 		}
+
 		line = mdHead.ReplaceAllString(strings.TrimRight(line, " \t\r"), "")
 		line = mdBullet.ReplaceAllString(line, "$1- ")
 		line = mdLink.ReplaceAllStringFunc(line, func(l string) string {
@@ -191,10 +216,12 @@ func plainText(markdown string) string {
 			}
 			return m[1] + " (" + m[2] + ")"
 		})
+
 		line = mdAuto.ReplaceAllString(line, "$1")
 		line = mdStrong.ReplaceAllString(line, "$2")
 		line = mdEm.ReplaceAllString(line, "$1$2$3")
 		out = append(out, mdCode.ReplaceAllString(line, "$1"))
 	}
+
 	return strings.TrimSpace(strings.Join(out, "\n"))
 }

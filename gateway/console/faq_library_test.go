@@ -14,31 +14,46 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// ownFAQs finds the FAQ "renew-LIBRARY" of each library that is asked for.
-type ownFAQs struct{}
+// perLibraryFAQs is a fake search that returns the FAQ "renew-LIBRARY" for each requested library.
+type perLibraryFAQs struct{}
 
-func (ownFAQs) Search(_ context.Context, _, _ string, libraries []string, _ int) (out []desk.FAQHit, _ error) {
+func (perLibraryFAQs) Search(_ context.Context, _, _ string, libraries []string, _ int) (out []desk.FAQHit, _ error) {
 	for _, l := range libraries {
 		out = append(out, faqHit("renew-"+l, "Renew at "+l+"?"))
 	}
 	return out, nil
 }
 
-// A partner finds the FAQs of the patron's library in its chats, and their own elsewhere. Those never reach the patron by mistake.
+// A partner finds the FAQs of the patron's library in its chats, and their own elsewhere. Those
+// never reach the patron by mistake.
 func TestPartnersSendTheRightFAQ(t *testing.T) {
 	s := desktest.NewStore()
 	err := errors.Join(s.Consortium(), s.Connect("nils"), s.Connect("sam"))
 	for _, l := range []string{"north", "south"} {
-		err = errors.Join(err, s.Admin(&desk.SetFAQ{FAQ: desk.FAQ{Slug: "renew-" + l, Question: "Renew at " + l + "?", Answer: "As in the " + l + ".", State: desk.FAQPublished, Library: l}}))
+		err = errors.Join(err, s.Admin(&desk.SetFAQ{FAQ: desk.FAQ{
+			Slug:     "renew-" + l,
+			Question: "Renew at " + l + "?",
+			Answer:   "As in the " + l + ".",
+			State:    desk.FAQPublished,
+			Library:  l,
+		}}))
 	}
-	reply, errOpen := s.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "p1", Department: "north", Question: "Renew?", Node: "n0"}})
+
+	reply, errOpen := s.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+		ID:         "p1",
+		Department: "north",
+		Question:   "Renew?",
+		Node:       "n0",
+	}})
+
 	sam := desk.StaffActor("sam", desktest.SessionID("sam"))
 	err = errors.Join(err, errOpen, s.Advance(50*time.Second))
 	_, errClaim := s.Do(t.Context(), desk.Request{Actor: sam, Command: &desk.ClaimChat{Chat: reply.Chat}})
 	if err = errors.Join(err, errClaim); err != nil {
 		t.Fatal(err)
 	}
-	c := New(s, s.Now, Options{FAQs: ownFAQs{}})
+
+	c := New(s, s.Now, Options{FAQs: perLibraryFAQs{}})
 	at := Place{Chat: reply.Chat}
 	for _, x := range []struct {
 		place      Place
@@ -54,6 +69,7 @@ func TestPartnersSendTheRightFAQ(t *testing.T) {
 			t.Errorf("%q: %q, %v, want %q", x.body, a.Text, err, x.want)
 		}
 	}
+
 	var said []string
 	err = s.View(t.Context(), sam, func(r desk.Reader) error {
 		lines, err := r.Lines(reply.Chat, 0, 0)

@@ -4,7 +4,7 @@ package console
 
 import "testing"
 
-func TestPlainText(t *testing.T) {
+func TestMarkdownToText(t *testing.T) {
 	for _, c := range [][2]string{
 		{"", ""},
 		{"# Renewing\n\nSign *in*, then **renew** it.", "Renewing\n\nSign in, then renew it."},
@@ -17,7 +17,7 @@ func TestPlainText(t *testing.T) {
 		{"See the plan:\n\n![Plan](picture:abcdefghijklmnopqrstuv)", "See the plan:"},
 		{"![logo](https://x.example/l.png \"Logo\")", "logo (https://x.example/l.png)"},
 	} {
-		if got := plainText(c[0]); got != c[1] {
+		if got := markdownToText(c[0]); got != c[1] {
 			t.Errorf("%q: %q, want %q", c[0], got, c[1])
 		}
 	}

@@ -9,10 +9,10 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// FieldType is the kind of a form's field, in the words of XEP-0004 §3.3.
+// FieldType is a data form field type (XEP-0004 §3.3).
 type FieldType string
 
-// The types of fields.
+// The supported field types.
 const (
 	TextSingle FieldType = "text-single"
 	TextMulti  FieldType = "text-multi"
@@ -20,7 +20,7 @@ const (
 	ListMulti  FieldType = "list-multi"
 	Boolean    FieldType = "boolean" // "1" or "0"
 	Hidden     FieldType = "hidden"
-	Fixed      FieldType = "fixed" // only shown
+	Fixed      FieldType = "fixed" // read-only text
 )
 
 // Option is one choice of a list.
@@ -32,63 +32,70 @@ type Field struct {
 	Label    string
 	Type     FieldType
 	Values   []string // prefilled
-	Options  []Option // of lists
+	Options  []Option // for ListSingle and ListMulti
 	Required bool
 }
 
-// values are the answers in a form, by Field.Var.
-type values map[string][]string
+// formValues holds the submitted values of a form, keyed by Field.Var.
+type formValues map[string][]string
 
-func (v values) one(name string) string {
+func (v formValues) first(name string) string {
 	if all := v[name]; len(all) > 0 {
 		return all[0]
 	}
 	return ""
 }
 
-// text returns an answer of one or more lines.
-func (v values) text(name string) string { return cleaned(strings.Join(v[name], "\n")) }
+// text returns a field's values joined by newlines.
+func (v formValues) text(name string) string { return normalizeBody(strings.Join(v[name], "\n")) }
 
-// line returns an answer as one line.
-func (v values) line(name string) string { return wording.OneLine(cleaned(v.one(name))) }
+// line returns a field's first value, collapsed to one line.
+func (v formValues) line(name string) string { return wording.OneLine(normalizeBody(v.first(name))) }
 
-func (v values) yes(name string) bool { return slices.Contains([]string{"1", "true"}, v.one(name)) }
+func (v formValues) checked(name string) bool {
+	return slices.Contains([]string{"1", "true"}, v.first(name))
+}
 
-// chosen returns the options chosen from a list, or typed one to a line. It is never nil: choosing nothing is an answer, too.
-func (v values) chosen(name string) []string {
+// chosen returns the distinct options that were selected, or typed one per line. The result is
+// never nil, so that an empty selection differs from no form at all.
+func (v formValues) chosen(name string) []string {
 	out := []string{}
 	for _, value := range v[name] {
-		for _, line := range lines(cleaned(value)) {
-			if line = strings.TrimSpace(line); line != "" && !slices.Contains(out, line) {
+		for _, line := range splitLines(normalizeBody(value)) {
+			line = strings.TrimSpace(line)
+			if line != "" && !slices.Contains(out, line) {
 				out = append(out, line)
 			}
 		}
 	}
+
 	return out
 }
 
-// readWhy reads the reason for a command.
-func readWhy(inv *invocation, v values) string {
-	inv.rest = cleaned(v.one(varWhy))
+// readReason uses the form's reason field as the command's argument.
+func readReason(inv *invocation, v formValues) string {
+	inv.args = normalizeBody(v.first(varWhy))
 	return ""
 }
 
-// readOne reads the one option that a command needs; no is the answer if none was chosen.
-func readOne(name, no string) func(*invocation, values) string {
-	return func(inv *invocation, v values) string {
+// readOne returns a form reader that requires exactly one option in the named field, and otherwise
+// fails with problem.
+func readOne(name, problem string) func(*invocation, formValues) string {
+	return func(inv *invocation, v formValues) string {
 		inv.items = v.chosen(name)
 		if len(inv.items) != 1 {
-			return no
+			return problem
 		}
 		return ""
 	}
 }
 
-// readRecipient reads who gets a chat or ticket, and why; no is the answer if nobody was chosen.
-func readRecipient(no string) func(*invocation, values) string {
-	return func(inv *invocation, v values) string {
-		readWhy(inv, v)
-		return readOne(varTo, no)(inv, v)
+// readRecipient returns a form reader for a recipient and a reason. It fails with problem if no
+// recipient was chosen.
+func readRecipient(problem string) func(*invocation, formValues) string {
+	return func(inv *invocation, v formValues) string {
+		readReason(inv, v)
+		return readOne(varTo, problem)(inv, v)
 	}
 }
 
@@ -97,16 +104,16 @@ func textField(label string, required bool) Field {
 	return Field{Var: varText, Label: label, Type: TextSingle, Required: required}
 }
 
-// only returns the fields function of a form that is always the same.
-func only(fields ...Field) func(*formView) []Field {
+// staticFields returns a command.fields function that always returns the given fields.
+func staticFields(fields ...Field) func(*formView) []Field {
 	return func(*formView) []Field { return fields }
 }
 
 func options(names ...string) []Option {
-	return mapped(names, func(name string) Option { return Option{Label: name, Value: name} })
+	return mapSlice(names, func(name string) Option { return Option{Label: name, Value: name} })
 }
 
-// Fields that several commands have.
+// Names of form fields shared by several commands.
 const (
 	varChat = "chat"
 	varTo   = "to"

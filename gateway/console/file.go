@@ -13,14 +13,15 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Files knows the URLs of the desk's files.
+// Files maps between uploaded files and their URLs.
 type Files interface {
-	// Upload returns the id of a file from the URL that the account was given for its upload. ok is false for other URLs, those
-	// of colleagues' uploads and of patrons' files included.
+	// Upload returns the file ID for a URL issued to the account for its own upload. ok is false
+	// for any other URL, including colleagues' and patrons' uploads.
 	Upload(account, address string) (id string, ok bool)
 	// Address returns the URL of a file.
 	Address(f *desk.File) string
-	// Page returns the URL of a page on which the account can send one file in a chat, within PageLife.
+	// Page returns the URL of a page where the account can upload one file to a chat. It expires
+	// after PageLife minutes.
 	Page(account string, chat uint64) string
 }
 
@@ -36,10 +37,10 @@ func LineWords(r desk.Reader, l *desk.Line) string {
 	if err != nil || f.Gone() {
 		return "File: a file that is no longer kept"
 	}
-	return "File: " + fileWords(f)
+	return "File: " + fileLabel(f)
 }
 
-func fileWords(f *desk.File) string { return inline(f.Name, 120) + " (" + wording.Size(f.Size) + ")" }
+func fileLabel(f *desk.File) string { return inline(f.Name, 120) + " (" + wording.Size(f.Size) + ")" }
 
 // maxFiles limits the list of a chat's files.
 const maxFiles = 10
@@ -50,7 +51,7 @@ func (cc *commandContext) chatFiles(chat *desk.Chat) (out []string) {
 		found, err := r.ChatFiles(chat.Number)
 		found = slices.DeleteFunc(found, (*desk.File).Gone)
 		for _, f := range found[max(0, len(found)-maxFiles):] {
-			whose := "File of " + patron(chat)
+			whose := "File of " + patronInSentence(chat)
 			switch f.Owner {
 			case "":
 			case cc.me():
@@ -58,47 +59,53 @@ func (cc *commandContext) chatFiles(chat *desk.Chat) (out []string) {
 			default:
 				whose = "File of " + Names(r)(f.Owner)
 			}
-			line := whose + ": " + fileWords(f)
+
+			line := whose + ": " + fileLabel(f)
 			if cc.opts.Files != nil {
 				line += " " + cc.opts.Files.Address(f)
 			}
 			out = append(out, line)
 		}
+
 		return desk.IgnoreHidden(err)
 	})
 	return out
 }
 
-// attachment is a file that the sender has uploaded and whose URL is in a text: that is how clients send files.
+// attachment is one of the sender's uploads, referenced by its URL in a message. This is how XMPP
+// clients send files (XEP-0363).
 type attachment struct {
 	id, name string
-	beside   string // the text without the URL
+	caption  string // the text without the URL
 }
 
-// attached finds an attachment in a text, or returns nil.
-func (cc *commandContext) attached(text string) *attachment {
+// findAttachment finds an attachment in a text, or returns nil.
+func (cc *commandContext) findAttachment(text string) *attachment {
 	if cc.opts.Files == nil || !strings.Contains(text, "://") {
 		return nil
 	}
+
 	for word := range strings.FieldsSeq(text) {
 		id, ok := cc.opts.Files.Upload(cc.me(), word)
 		if !ok {
 			continue
 		}
-		a := &attachment{id: id, name: nameIn(word)}
+
+		a := &attachment{id: id, name: fileNameFromURL(word)}
 		before, after, _ := strings.Cut(text, word)
-		a.beside = strings.TrimSpace(strings.TrimSpace(before) + "\n" + strings.TrimSpace(after))
+		a.caption = strings.TrimSpace(strings.TrimSpace(before) + "\n" + strings.TrimSpace(after))
 		line := before[strings.LastIndexByte(before, '\n')+1:]
 		if rest, _, _ := strings.Cut(after, "\n"); strings.TrimSpace(line) != "" && strings.TrimSpace(rest) != "" {
-			a.beside = strings.TrimSpace(before + a.name + after) // the sentence needs a word there
+			a.caption = strings.TrimSpace(before + a.name + after) // mid-sentence: substitute the file name
 		}
 		return a
 	}
+
 	return nil
 }
 
-// nameIn returns the file name at the end of a URL.
-func nameIn(address string) string {
+// fileNameFromURL returns the file name at the end of a URL.
+func fileNameFromURL(address string) string {
 	u, err := url.Parse(address)
 	if err != nil {
 		return "file"
@@ -106,64 +113,83 @@ func nameIn(address string) string {
 	return desk.FileName(path.Base(u.Path))
 }
 
-// line returns the command that posts a text to a chat's patron, together with the file whose URL it contains, if any.
-func (cc *commandContext) line(chat uint64, text string) desk.Command {
-	if a := cc.attached(text); a != nil {
-		return &desk.PostFile{Chat: chat, ID: cc.lineID(), File: rand.Text(), Upload: a.id, Resend: cc.in.Resend, Text: a.beside}
+// postCommand returns the command that posts text to a chat: PostFile if it contains an attachment,
+// otherwise PostLine.
+func (cc *commandContext) postCommand(chat uint64, text string) desk.Command {
+	if a := cc.findAttachment(text); a != nil {
+		return &desk.PostFile{
+			Chat:   chat,
+			ID:     cc.lineID(),
+			File:   rand.Text(),
+			Upload: a.id,
+			Resend: cc.in.Resend,
+			Text:   a.caption,
+		}
 	}
 	return &desk.PostLine{Chat: chat, ID: cc.lineID(), Kind: desk.TextLine, Text: text, Resend: cc.in.Resend}
 }
 
-// twoFiles reports whether a text has several attachments, which one message can't send.
-func (cc *commandContext) twoFiles(text string) bool {
-	a := cc.attached(text)
-	return a != nil && cc.attached(a.beside) != nil
+// hasMultipleFiles reports whether a text has several attachments, which one message can't send.
+func (cc *commandContext) hasMultipleFiles(text string) bool {
+	a := cc.findAttachment(text)
+	return a != nil && cc.findAttachment(a.caption) != nil
 }
 
-// shown returns a text as its writer is shown it, with a file's name instead of its URL.
-func (cc *commandContext) shown(text string) string {
-	a := cc.attached(text)
+// displayText replaces an attachment's URL with its file name, for echoing text to the sender.
+func (cc *commandContext) displayText(text string) string {
+	a := cc.findAttachment(text)
 	switch {
 	case a == nil:
 		return text
-	case a.beside == "":
+	case a.caption == "":
 		return a.name
 	}
-	return a.beside + " [" + a.name + "]"
+	return a.caption + " [" + a.name + "]"
 }
 
-// keepUpload keeps an uploaded file for as long as staff may want to read it where they have mentioned it: in a note or a
-// draft.
+// keepUpload extends the retention of an upload that is referenced in a note or draft.
 func (cc *commandContext) keepUpload(text string) {
-	if a := cc.attached(text); a != nil {
-		cc.aside(&desk.ShareFile{File: a.id}) // without this it is kept for a day; that is no reason to refuse the text
+	if a := cc.findAttachment(text); a != nil {
+		// On failure the file is still kept for a day, so the text is not refused.
+		cc.proposeBestEffort(&desk.ShareFile{File: a.id})
 	}
 }
 
-// showUploadPage answers with the URL of a page for sending a file, for people whose client can't.
+// showUploadPage answers with the URL of an upload page, for XMPP clients that can't send files.
 func showUploadPage(cc *commandContext, inv invocation) Answer {
 	if cc.opts.Files == nil {
-		return cc.tell("This desk doesn't send files.")
+		return cc.answerf("This desk doesn't send files.")
 	}
+
 	chat, _ := cc.chat(inv.chat)
 	if chat == nil {
-		return cc.unreadable(inv)
+		return cc.notFound(inv)
 	}
+
 	refused := &desk.Error{Code: desk.Conflict, Staff: chat.Owner, At: chat.ClaimedAt, Chat: inv.chat}
 	switch {
-	case isActive(chat, cc.me()):
-		return cc.tell("Here you can send %s in chat %d a file. The page works for %d minutes: %s", patron(chat), inv.chat, PageLife, cc.opts.Files.Page(cc.me(), inv.chat))
+	case isActiveParticipant(chat, cc.me()):
+		return cc.answerf("Here you can send %s in chat %d a file. The page works for %d minutes: %s",
+			patronInSentence(chat), inv.chat, PageLife, cc.opts.Files.Page(cc.me(), inv.chat))
 	case canClaim(chat, ""):
 		refused = &desk.Error{Code: desk.NotAllowed, Field: "claim", Chat: inv.chat}
 	case chat.State != desk.Claimed:
 		refused = &desk.Error{Code: desk.Over, Staff: chat.ClosedBy, At: chat.ClosedAt, Chat: inv.chat}
 	}
-	return cc.refused(refused, inv.attempt(""))
+
+	return cc.explainRefusal(refused, inv.attempt(""))
 }
 
-// FileRefused says why a file was not sent in a chat, and what helps.
+// FileRefused explains why the desk refused a file in a chat, and suggests next steps.
 func FileRefused(r desk.Reader, err *desk.Error, me string, chat uint64, name string, now desk.Time) string {
-	d := attempt{me: me, place: Place{Chat: chat}, chat: chat, command: "upload", not: wording.Cut(wording.OneLine(name), 120) + " was not sent"}
-	text, next := d.sentence(r, err, now)
+	att := attempt{
+		me:      me,
+		place:   Place{Chat: chat},
+		chat:    chat,
+		command: "upload",
+		failure: wording.Cut(wording.OneLine(name), 120) + " was not sent",
+	}
+
+	text, next := att.explain(r, err, now)
 	return Answer{Text: text, Next: next}.Written()
 }

@@ -11,8 +11,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func lineMode(args string) (fixed, ok bool) {
-	switch plainWord(args) {
+func parseSlotMode(args string) (fixed, ok bool) {
+	switch normalizeWord(args) {
 	case "lines", "line":
 		return true, true
 	case "chats", "chat":
@@ -21,28 +21,34 @@ func lineMode(args string) (fixed, ok bool) {
 	return false, false
 }
 
-// setLineMode sets where the sender's next chats appear, or says where they do.
-func setLineMode(cc *commandContext, inv invocation) Answer {
-	fixed, ok := lineMode(inv.rest)
+// setSlotMode sets whether the sender's new chats use chat slots (desk.FixedLines) or one JID each.
+// Without a valid argument it shows the current mode.
+func setSlotMode(cc *commandContext, inv invocation) Answer {
+	fixed, ok := parseSlotMode(inv.args)
 	if !ok {
-		now, other := "Each of your chats has its own address.", cc.step("Have them on a few fixed lines", "mode", 0).with("lines")
-		if l := cc.lines(); l != nil && l.On {
-			now, other = "Your chats come to "+cc.lineNames()+".", cc.step("Give each its own address again", "mode", 0).with("chats")
+		current := "Each of your chats has its own address."
+		other := cc.step("Have them on a few fixed lines", "mode", 0).withArgs("lines")
+		if l := cc.slots(); l != nil && l.On {
+			current = "Your chats come to " + cc.slotNames() + "."
+			other = cc.step("Give each its own address again", "mode", 0).withArgs("chats")
 		}
-		if inv.rest != "" {
-			now = "Nothing was changed. " + now
+		if inv.args != "" {
+			current = "Nothing was changed. " + current
 		}
-		return cc.tell("%s", now).next(other)
+
+		return cc.answerf("%s", current).withSteps(other)
 	}
+
 	answer := cc.do(inv, &desk.SetLineMode{Fixed: fixed}, "Nothing was changed")
 	if fixed {
-		return answer.says("From now on, the chats you take come to %s. Your open chats stay where they are.", cc.lineNames())
+		return answer.withText("From now on, the chats you take come to %s. Your open chats stay where they are.",
+			cc.slotNames())
 	}
-	return answer.says("From now on, each chat you take has its own address. Your open chats stay where they are.")
+	return answer.withText("From now on, each chat you take has its own address. Your open chats stay where they are.")
 }
 
-// lineNames names the lines as they appear in contact lists.
-func (cc *commandContext) lineNames() string {
+// slotNames lists the chat slots as they appear in the roster.
+func (cc *commandContext) slotNames() string {
 	if cc.opts.LineAddress == nil {
 		return fmt.Sprintf("%d fixed lines in your chat program", desk.FixedLineCount)
 	}
@@ -53,23 +59,27 @@ func (cc *commandContext) lineNames() string {
 	return wording.List(names)
 }
 
-// lines reads the sender's fixed lines, or returns nil if there have never been any.
-func (cc *commandContext) lines() *desk.FixedLines { return get(cc, desk.Reader.FixedLines) }
+// slots reads the sender's chat slots. It returns nil if they were never enabled.
+func (cc *commandContext) slots() *desk.FixedLines { return get(cc, desk.Reader.FixedLines) }
 
-// enterLine makes the chat on the sender's line the place of the input. why says why it can't: there is no chat, or the sender
-// can't know of it yet. What somebody writes to one patron must not reach the next.
-func (cc *commandContext) enterLine() (why string) {
+// resolveSlot points the input at the chat that occupies its slot. It returns an explanation if the
+// slot is free or the sender's client hasn't seen the current chat yet, because text meant for one
+// patron must not reach the next.
+func (cc *commandContext) resolveSlot() (why string) {
 	if cc.in.Line == 0 {
 		return ""
 	}
-	u := cc.lines().Last(cc.in.Line)
+
+	u := cc.slots().Last(cc.in.Line)
 	if cc.err != nil || u.Free(cc.now) {
 		return "nobody is on this line"
 	}
+
 	cc.in.Place.Chat = u.Chat
 	if cc.in.Saw == nil || cc.in.Saw(*u) {
 		return ""
 	}
+
 	whose := "another patron's"
 	if chat, _ := cc.chat(u.Chat); chat != nil && chat.Name != "" {
 		whose = inline(chat.Name, 40) + "'s"
@@ -77,56 +87,62 @@ func (cc *commandContext) enterLine() (why string) {
 	return fmt.Sprintf("this line is %s chat now, number %d", whose, u.Chat)
 }
 
-// UnseenChat names the chat on the sender's line if their client can't know of it yet; otherwise it returns "".
+// UnseenChat returns a warning if the input's chat slot holds a chat that the sender's client
+// hasn't seen yet, and "" otherwise.
 func (c *Console) UnseenChat(ctx context.Context, in Input) string {
-	cc := c.context(ctx, in)
-	if why := cc.enterLine(); cc.in.Place.Chat != 0 && cc.err == nil {
+	cc := c.newContext(ctx, in)
+	if why := cc.resolveSlot(); cc.in.Place.Chat != 0 && cc.err == nil {
 		return why
 	}
 	return ""
 }
 
-// heldBack answers what was typed on a line but can't be done or sent.
-func (cc *commandContext) heldBack(why string) Answer {
+// rejectSlotInput answers input that resolveSlot rejected. Text is held if the slot has a chat.
+func (cc *commandContext) rejectSlotInput(why string) Answer {
 	p := cc.grammar.parse(cc.in.Body, false, cc.in.Reply)
-	chat, typed := cc.in.Place.Chat, cc.shown(cc.in.Body)
+	chat := cc.in.Place.Chat
+	typed := cc.displayText(cc.in.Body)
 	switch p.kind {
-	case isText, isAmbiguous, isHeld:
+	case kindText, kindAmbiguous, kindHeld:
 		if chat == 0 {
-			a := cc.nextChat("Not sent: " + why + ".")
+			a := cc.freeSlotAnswer("Not sent: " + why + ".")
 			a.Unsent = typed
 			return a
 		}
-		if _, posted := cc.tooLate(chat, p.text); posted { // a client repeats what it isn't sure of
+
+		if _, posted := cc.checkDelayed(chat, p.text); posted { // clients resend unacknowledged messages
 			return Answer{Posted: true, Chat: chat}
 		}
-		return cc.notSent(cc.hold(p.text, whyLine, fmt.Sprintf("Not sent: %s.", why)), p.text, "Send it there")
-	case isEmpty:
-		return cc.tell("%s", emptyMessage)
+		return cc.withUnsent(cc.hold(p.text, holdSlotChanged, fmt.Sprintf("Not sent: %s.", why)), p.text, "Send it there")
+	case kindEmpty:
+		return cc.answerf("%s", emptyMessage)
 	}
+
 	if chat == 0 {
-		return cc.nextChat("Nothing was done: " + why + ".")
+		return cc.freeSlotAnswer("Nothing was done: " + why + ".")
 	}
-	return cc.tell("Nothing was done: %s. If you mean that chat, please send this again: %s", why, typed)
+	return cc.answerf("Nothing was done: %s. If you mean that chat, please send this again: %s", why, typed)
 }
 
-// nextChat says what was not done on a free line, and how a chat gets onto it.
-func (cc *commandContext) nextChat(not string) Answer {
+// freeSlotAnswer answers input in a free slot with failure and a hint on getting the next chat.
+func (cc *commandContext) freeSlotAnswer(failure string) Answer {
 	s := cc.snapshot()
-	if found := s.chatsThat(isWaiting); len(found) > 0 {
-		return cc.tell("%s %s.", not, waiting(len(found))).next(cc.step("Take the first", "take", found[0].Number))
+	if found := s.filterChats(isWaiting); len(found) > 0 {
+		return cc.answerf("%s %s.", failure, waitingCountText(len(found))).
+			withSteps(cc.step("Take the first", "take", found[0].Number))
 	}
-	return cc.tell("%s Your next chat will come here.", not)
+	return cc.answerf("%s Your next chat will come here.", failure)
 }
 
-// forDesk reports whether the input is a command about the desk, or about a chat that it names. These also work on a free line.
-func (cc *commandContext) forDesk() bool {
+// worksInFreeSlot reports whether the input is a command that targets the desk or an explicit chat
+// number.
+func (cc *commandContext) worksInFreeSlot() bool {
 	p := cc.grammar.parse(cc.in.Body, false, cc.in.Reply)
-	first, _ := token(p.rest)
-	return p.kind == isCommand && (p.row.about == aboutDesk || isNumber(first))
+	first, _ := cutWord(p.args)
+	return p.kind == kindCommand && (p.cmd.scope == scopeDesk || isNumber(first))
 }
 
-// LineName returns a line's name in a contact list. chat is the name of the chat on it, or "".
+// LineName returns the roster name of a chat slot. chat is the name of the chat in it, or "".
 func LineName(line uint64, chat string) string {
 	if chat == "" {
 		return fmt.Sprintf("Line %d", line)
@@ -134,20 +150,21 @@ func LineName(line uint64, chat string) string {
 	return fmt.Sprintf("Line %d: %s", line, chat)
 }
 
-// rule marks where a line changes to another chat, so that nobody mistakes one patron for the next.
-var rule = strings.Repeat("━", 8)
+// slotDivider separates consecutive chats in a slot, so that staff don't confuse their patrons.
+var slotDivider = strings.Repeat("━", 8)
 
-// LineIntro introduces a chat on a line that had another chat before. intro is the chat's Intro.
+// LineIntro prefixes a chat's Intro with a divider, for a slot that held another chat before.
 func LineIntro(line uint64, intro string) string {
-	return fmt.Sprintf("%s NEW CHAT ON LINE %d %s\n%s", rule, line, rule, intro)
+	return fmt.Sprintf("%s NEW CHAT ON LINE %d %s\n%s", slotDivider, line, slotDivider, intro)
 }
 
-// OwnAddressIntro introduces a chat to somebody whose lines are all in use.
+// OwnAddressIntro prefixes a chat's Intro with a notice that all chat slots are in use.
 func OwnAddressIntro(intro string) string {
 	return "All your lines are taken, so this chat has its own address.\n" + intro
 }
 
-// LineReminder tells somebody who has signed in which chat is on a line. chat is its name in the contact list.
+// LineReminder returns the message, shown after sign-in, that names the chat in a slot. chat is its
+// roster name.
 func LineReminder(line uint64, chat string) string {
 	return fmt.Sprintf("Line %d is chat %s.", line, chat)
 }

@@ -14,16 +14,16 @@ import (
 // topic groups the commands for help.
 type topic string
 
-// topics are all of them, in the order in which help names them.
-var topics = []topic{aboutChats, aboutReplies, aboutPatrons, aboutColleagues, aboutMail, aboutShifts}
+// topics lists the help topics in display order.
+var topics = []topic{topicChats, topicReplies, topicPatrons, topicColleagues, topicTickets, topicShifts}
 
 const (
-	aboutChats      topic = "chats"
-	aboutReplies    topic = "replies"
-	aboutPatrons    topic = "patrons"
-	aboutColleagues topic = "colleagues"
-	aboutMail       topic = "tickets"
-	aboutShifts     topic = "shifts"
+	topicChats      topic = "chats"
+	topicReplies    topic = "replies"
+	topicPatrons    topic = "patrons"
+	topicColleagues topic = "colleagues"
+	topicTickets    topic = "tickets"
+	topicShifts     topic = "shifts"
 )
 
 // The commands that help shows first at the bot, in a chat and in a ticket.
@@ -34,126 +34,148 @@ var (
 )
 
 func showHelp(cc *commandContext, inv invocation) Answer {
-	first, more := token(inv.rest)
-	word := strings.TrimLeft(plainWord(first), "!")
-	role, row := cc.snapshot().role, cc.grammar.words[word]
+	first, more := cutWord(inv.args)
+	word := strings.TrimLeft(normalizeWord(first), "!")
+	role := cc.snapshot().role
+	cmd := cc.grammar.byName[word]
+
 	switch {
-	case inv.rest == "":
-		return cc.tell("%s", cc.grammar.overview(role, cc.in.Place))
+	case inv.args == "":
+		return cc.answerf("%s", cc.grammar.overview(role, cc.in.Place))
 	case more != "":
-		return cc.tell("Please ask for one thing at a time: %s close.", cc.word("help", 0))
+		return cc.answerf("Please ask for one thing at a time: %s close.", cc.syntax("help", 0))
 	case word == "all":
-		return cc.tell("%s", cc.grammar.list(role, cc.in.Place, func(*command) bool { return true }))
+		return cc.answerf("%s", cc.grammar.list(role, cc.in.Place, func(*command) bool { return true }))
 	case slices.Contains(topics, topic(word)):
-		return cc.tell("%s", cc.explainTopic(role, topic(word)))
-	case row != nil:
-		return cc.tell("%s", row.explained(cc.atBot()))
+		return cc.answerf("%s", cc.explainTopic(role, topic(word)))
+	case cmd != nil:
+		return cc.answerf("%s", cmd.detailedHelp(cc.atBot()))
 	}
-	return cc.tell("%s", wording.Capital(cc.unknown("!", word))).next(cc.step("See the topics", "help", 0))
+
+	return cc.answerf("%s", wording.Capital(cc.unknownCommandText("!", word))).
+		withSteps(cc.step("See the topics", "help", 0))
 }
 
-// overview says in ten lines how to begin, and where the rest is explained.
+// overview returns the short introduction that !help shows without arguments.
 func (g *grammar) overview(role desk.Role, at Place) string {
-	begin, basics := "What you type here goes to the patron. What starts with ! goes to the desk:", chatBasics
+	begin := "What you type here goes to the patron. What starts with ! goes to the desk:"
+	basics := chatBasics
 	switch {
-	case at.bot():
-		begin, basics = "To take a chat, reply with its number, such as 42. These work here, too:", botBasics
+	case at.isBot():
+		begin = "To take a chat, reply with its number, such as 42. These work here, too:"
+		basics = botBasics
 	case at.Ticket != 0:
-		begin, basics = "What you type here is kept as your draft. What starts with ! goes to the desk:", ticketBasics
+		begin = "What you type here is kept as your draft. What starts with ! goes to the desk:"
+		basics = ticketBasics
 	}
-	names := mapped(topics, func(t topic) string { return string(t) })
+
+	names := mapSlice(topics, func(t topic) string { return string(t) })
 	lines := []string{begin}
 	for _, name := range basics {
-		if row := g.row(name); role >= row.role {
-			lines = append(lines, row.shortUsage(at)+" – "+row.helpAt(at))
+		if cmd := g.lookup(name); role >= cmd.minRole {
+			lines = append(lines, cmd.shortUsage(at)+" – "+cmd.helpAt(at))
 		}
 	}
-	lines = append(lines, wordAt(at, "help", 0)+" TOPIC – says more about "+wording.Either(names), "! – shows what you can do now")
+
+	lines = append(lines, syntaxAt(at, "help", 0)+" TOPIC – says more about "+wording.Either(names),
+		"! – shows what you can do now")
 	return strings.Join(lines, "\n")
 }
 
 // explainTopic lists the commands of a topic.
 func (cc *commandContext) explainTopic(role desk.Role, t topic) string {
-	text := wording.Capital(string(t)) + ":" + cc.grammar.list(role, cc.in.Place, func(row *command) bool { return row.topic == t })
+	text := wording.Capital(string(t)) + ":" + cc.grammar.list(role, cc.in.Place, func(cmd *command) bool {
+		return cmd.topic == t
+	})
 	switch {
-	case t == aboutColleagues && cc.in.Rooms != nil:
+	case t == topicColleagues && cc.in.Rooms != nil:
 		if rooms := cc.in.Rooms(); len(rooms) > 0 {
 			text += "\nTo ask your colleagues, enter a department's room: " + strings.Join(rooms, ", ")
 		}
-	case t == aboutReplies && !cc.atBot():
+	case t == topicReplies && !cc.atBot():
 		text += "\nTo send a text that starts with !, start it with !!."
-	case t == aboutChats && cc.atBot():
+	case t == topicChats && cc.atBot():
 		text += "\nPut the chat's number where it says 42."
 	}
+
 	return text
 }
 
-// list returns the commands that belong to a place and are open to a role, one to a line, as they are typed there.
+// list returns one help line for each command that want selects and that is usable with the given
+// role and place.
 func (g *grammar) list(role desk.Role, at Place, want func(*command) bool) string {
 	var b strings.Builder
 	for i := range g.table {
-		if row := &g.table[i]; !row.hidden && role >= row.role && row.belongs(at) && want(row) {
-			fmt.Fprintf(&b, "\n%s – %s", row.usage(at.bot()), row.helpAt(at))
+		if cmd := &g.table[i]; !cmd.hidden && role >= cmd.minRole && cmd.usableAt(at) && want(cmd) {
+			fmt.Fprintf(&b, "\n%s – %s", cmd.usage(at.isBot()), cmd.helpAt(at))
 		}
 	}
 	return b.String()
 }
 
-// belongs reports whether a command can be about the chat, ticket or bot at a place.
-func (row *command) belongs(at Place) bool {
-	return at.bot() || row.about == aboutDesk || at.Ticket == 0 && row.run != nil || at.Ticket != 0 && row.ticket.run != nil
-}
-
-// helpAt says what a command does at a place.
-func (row *command) helpAt(at Place) string {
-	if at.Ticket != 0 && row.ticket.help != "" {
-		return row.ticket.help
+// usableAt reports whether the command supports this kind of place: chat, ticket or bot.
+func (cmd *command) usableAt(at Place) bool {
+	if at.isBot() || cmd.scope == scopeDesk {
+		return true
 	}
-	return row.help
+	if at.Ticket != 0 {
+		return cmd.ticket.run != nil
+	}
+	return cmd.run != nil
 }
 
-// shortUsage shows how a command is usually typed: with the first word that it needs, and no others.
-func (row *command) shortUsage(at Place) string {
-	args, _ := token(row.args)
+// helpAt returns the command's description, preferring the ticket variant in a ticket.
+func (cmd *command) helpAt(at Place) string {
+	if at.Ticket != 0 && cmd.ticket.help != "" {
+		return cmd.ticket.help
+	}
+	return cmd.help
+}
+
+// shortUsage returns the command name and its first required argument, if any.
+func (cmd *command) shortUsage(at Place) string {
+	args, _ := cutWord(cmd.args)
 	args, _, _ = strings.Cut(args, "|")
 	if args == "" || strings.HasPrefix(args, "[") {
-		return wordAt(at, row.name, 0)
+		return syntaxAt(at, cmd.name, 0)
 	}
-	return wordAt(at, row.name, 0) + " " + args
+	return syntaxAt(at, cmd.name, 0) + " " + args
 }
 
-// usage shows how a command is typed.
-func (row *command) usage(bot bool) string {
-	parts := []string{"!" + row.name}
+// usage returns the command's full synopsis.
+func (cmd *command) usage(bot bool) string {
+	parts := []string{"!" + cmd.name}
 	if bot {
-		parts[0] = row.name
-		switch row.about {
-		case aboutChat:
+		parts[0] = cmd.name
+		switch cmd.scope {
+		case scopeChat:
 			parts = append(parts, "42")
-		case aboutEither:
+		case scopeEither:
 			parts = append(parts, "[42]")
 		}
 	}
-	if row.args != "" {
-		parts = append(parts, row.args)
+
+	if cmd.args != "" {
+		parts = append(parts, cmd.args)
 	}
 	return strings.Join(parts, " ")
 }
 
-// explained returns the detailed help for one command.
-func (row *command) explained(bot bool) string {
-	s := fmt.Sprintf("%s – %s.", row.usage(bot), row.help)
-	if row.more != "" {
-		s += " " + row.more
+// detailedHelp returns the detailed help for one command.
+func (cmd *command) detailedHelp(bot bool) string {
+	s := fmt.Sprintf("%s – %s.", cmd.usage(bot), cmd.help)
+	if cmd.longHelp != "" {
+		s += " " + cmd.longHelp
 		if !strings.HasSuffix(s, ".") {
 			s += "."
 		}
 	}
-	if len(row.aliases) > 0 {
-		s += fmt.Sprintf(" Short: !%s.", strings.Join(row.aliases, ", !"))
+
+	if len(cmd.aliases) > 0 {
+		s += fmt.Sprintf(" Short: !%s.", strings.Join(cmd.aliases, ", !"))
 	}
-	if row.role > desk.RoleTrainee {
-		s += fmt.Sprintf(" For %ss and above.", row.role)
+	if cmd.minRole > desk.RoleTrainee {
+		s += fmt.Sprintf(" For %ss and above.", cmd.minRole)
 	}
 	return s
 }

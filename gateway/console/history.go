@@ -10,29 +10,33 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// HistoryCommand is the name of the command that repeats the last lines of a chat. Its answer is only for the device that asked.
+// HistoryCommand is the name of the command that repeats the last lines of a chat. Its answer is
+// only for the device that asked.
 const HistoryCommand = "history"
 
-// historyLines is how many lines it repeats.
+// historyLines is the maximum number of lines that !history shows.
 const historyLines = 20
 
-// HistoryOffer tells a device that has come online in the middle of a chat how to read what was said.
+// HistoryOffer is the hint sent to a device that connects in the middle of a chat.
 const HistoryOffer = "This chat began before you came online on this device. To read what was said: !history"
 
-// showHistory repeats the last lines of a chat, with the time of each, so that nobody takes them for new.
+// showHistory repeats the last lines of a chat, each with its age so that it isn't mistaken for
+// new.
 func showHistory(cc *commandContext, inv invocation) Answer {
 	chat, _ := cc.chat(inv.chat)
 	if chat == nil {
-		return cc.unreadable(inv)
+		return cc.notFound(inv)
 	}
-	said := read(cc, func(r desk.Reader) ([]string, error) {
+
+	transcript := read(cc, func(r desk.Reader) ([]string, error) {
 		lines, err := r.Lines(chat.Number, 0, 0)
 		lines = lines[max(0, len(lines)-historyLines):]
-		said, _ := newest(len(lines), func(i int) string {
+		transcript, _ := tailThatFits(len(lines), func(i int) string {
 			l := lines[i]
 			return "(" + wording.Ago(cc.now, l.At) + ") " + speaker(chat, l, Names(r)) + ": " + indented(LineWords(r, l))
 		})
-		return said, err
+		return transcript, err
 	})
-	return cc.tell("%s", strings.Join(slices.Insert(said, 0, "Said earlier:"), "\n"))
+
+	return cc.answerf("%s", strings.Join(slices.Insert(transcript, 0, "Said earlier:"), "\n"))
 }

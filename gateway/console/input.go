@@ -10,71 +10,76 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Place is where something was typed: at the address of a chat or a ticket, or, for the zero Place, at the desk's bot. At most
-// one of the numbers is set.
+// Place identifies the conversation in which input was typed: a chat, a ticket or, for the zero
+// value, the desk's bot. At most one field is set.
 type Place struct{ Chat, Ticket uint64 }
 
-func (p Place) bot() bool { return p == Place{} }
+func (p Place) isBot() bool { return p == Place{} }
 
-// number returns the number of the chat or ticket; they share one counter.
+// number returns the chat or ticket number, which share one sequence, or 0 for the bot.
 func (p Place) number() uint64 { return p.Chat + p.Ticket }
 
-// Input is one message of a member of staff.
+// Input is one message from a staff member.
 type Input struct {
 	Actor  desk.Actor // desk.StaffActor(account, session)
-	Key    desk.Key   // idempotency key of the stanza, passed on to the one command that it becomes
+	Key    desk.Key   // the stanza's idempotency key, passed to the resulting desk command
 	Place  Place
-	Line   uint64 // the sender's fixed line at which it was typed, 0 = none; then Place is that of its chat
-	ID     string // the message's own id
-	Resend string // as desk.PostLine.Resend
+	Line   uint64 // chat slot in which it was typed, or 0; the slot's chat overrides Place
+	ID     string // stanza ID
+	Resend string // see desk.PostLine.Resend
 	Body   string // without reply fallbacks (XEP-0461, XEP-0428): the front end has removed them
 	Reply  bool   // the message had a reply element (XEP-0461)
-	Pasted bool   // the message is a line of a text that was pasted: it is no command, whatever it looks like
-	// Got returns the highest seq of a chat that the client has acknowledged; 0 = unknown. nil: unknown for all chats.
+	Pasted bool   // part of a multi-line paste, and therefore never run as a command
+	// Got returns the highest sequence number that the client has acknowledged in a chat, or 0 if
+	// unknown. It may be nil.
 	Got func(chat uint64) uint64
-	// Saw reports whether the sender's client has been told which chat is on the line. nil: it has.
+	// Saw reports whether the sender's client has seen which chat is in the slot. If nil, it is
+	// assumed to have.
 	Saw     func(desk.LineUse) bool
 	Delayed desk.Time // the message's delay stamp (XEP-0203); 0 = live
-	// Wrote reports whether the sender's client has lately sent a message with this id to a chat; nil: unknown.
+	// Wrote reports whether the sender's client recently sent a message with this ID to the chat.
+	// It may be nil.
 	Wrote func(chat uint64, id string) bool
-	// Typing reports whether the patron of a chat was typing a moment ago; nil: unknown.
+	// Typing reports whether the chat's patron was typing a moment ago. It may be nil.
 	Typing func(chat uint64) bool
-	// Rooms returns the addresses of the rooms that the sender may enter. It is nil if the front end has no rooms.
+	// Rooms returns the JIDs of the rooms that the sender may join. It is nil if the front end has
+	// no MUC support.
 	Rooms func() []string
 }
 
 func (in Input) typing(chat uint64) bool { return in.Typing != nil && in.Typing(chat) }
 
-func (in Input) got(chat uint64) uint64 {
+func (in Input) ackedSeq(chat uint64) uint64 {
 	if in.Got == nil {
 		return 0
 	}
 	return in.Got(chat)
 }
 
-// Answer is what the sender is told. Chat programs show it as Written returns it, pages as a text with buttons.
+// Answer is the console's response to the sender. XMPP front ends render it with Written, and the
+// web UI with OnPage and Buttons.
 type Answer struct {
-	Posted  bool        // the body became a line for the patron
+	Posted  bool        // the body was sent to the patron
 	Note    bool        // the body became a note
 	Held    bool        // the text is held back; !send sends it
 	Command string      // name of the command that ran, "" for plain text
-	Text    string      // a sentence for the sender, "" = nothing to say
+	Text    string      // message for the sender; may be empty
 	Unsent  string      // the sender's own text, if it wasn't sent
 	Choices []string    // a numbered list, to be answered with "!N"
-	Pick    string      // how to answer it, as the end of a sentence
-	Next    []Step      // what the sender may want to do next
+	Pick    string      // instructions for picking one of Choices
+	Next    []Step      // suggested follow-up commands
 	Chat    uint64      // the chat concerned, 0 = none
 	Ticket  uint64      // the ticket concerned, 0 = none
 	Open    uint64      // the ticket that the sender wants to open, 0 = none
-	Refused *desk.Error // why the desk refused, nil if it didn't; Text says it in words
-	Failed  bool        // a form was submitted in vain; Text says why
-	Field   string      // Var of the form's field that has to change, "" = none in particular
+	Refused *desk.Error // the desk's refusal, if any; Text explains it
+	Failed  bool        // the submitted form had no effect; Text explains why
+	Field   string      // Var of the invalid form field, if known
 	Reply   desk.Reply  // the desk's reply, zero if no command was made or it was refused
 }
 
-// wordAt shows how a command is typed at a place: "!join" at a chat, "join 42" at the bot.
-func wordAt(place Place, command string, chat uint64) string {
-	if !place.bot() {
+// syntaxAt formats a command as it is typed at place: "!join" in a chat, "join 42" at the bot.
+func syntaxAt(place Place, command string, chat uint64) string {
+	if !place.isBot() {
 		command = "!" + command
 	}
 	if chat == 0 || chat == place.number() {
@@ -86,8 +91,8 @@ func wordAt(place Place, command string, chat uint64) string {
 // lineEnds replaces all kinds of line ends with newlines.
 var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\v", "\n", "\f", "\n")
 
-// cleaned returns a body as valid UTF-8 with newlines as line ends.
-func cleaned(body string) string { return lineEnds.Replace(strings.ToValidUTF8(body, "\uFFFD")) }
+// normalizeBody replaces invalid UTF-8 and converts line endings to "\n".
+func normalizeBody(body string) string { return lineEnds.Replace(strings.ToValidUTF8(body, "\uFFFD")) }
 
-// typed returns a word or name that somebody typed, for use in an answer.
-func typed(s string) string { return wording.Cut(wording.OneLine(s), 40) }
+// echoInput shortens a typed word or name for quoting in an answer.
+func echoInput(s string) string { return wording.Cut(wording.OneLine(s), 40) }

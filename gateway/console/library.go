@@ -9,80 +9,105 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// libraryCommands are the commands that only desks have which several libraries share.
+// libraryCommands returns the extra commands of a desk that several libraries share.
 func libraryCommands() []command {
 	return []command{
 		cardCommand,
 		{
-			name: "wrong", topic: aboutColleagues, args: "WHAT IS RIGHT", label: "Tell a partner what was wrong", help: "tells the partner who answered your patron what is right",
-			more: "They get it as a message from you, and it is kept as a note in the chat.",
-			role: desk.RoleOperator, about: aboutChat, needsArgs: true, fits: func(chat *desk.Chat, me string) bool {
+			name:      "wrong",
+			topic:     topicColleagues,
+			args:      "WHAT IS RIGHT",
+			label:     "Tell a partner what was wrong",
+			help:      "tells the partner who answered your patron what is right",
+			longHelp:  "They get it as a message from you, and it is kept as a note in the chat.",
+			minRole:   desk.RoleOperator,
+			scope:     scopeChat,
+			needsArgs: true,
+			appliesTo: func(chat *desk.Chat, me string) bool {
 				return chat.Partner != "" && chat.Owner != me && chat.Owner != ""
 			},
-			fields: only(textField("What is right", true)), run: tellWrong,
+			fields: staticFields(textField("What is right", true)),
+			run:    correctPartner,
 		},
 		{
-			name: "move", topic: aboutMail, args: "DEPARTMENT [yes]", label: "Move a ticket to another library", help: "hands a ticket over to a partner, if its patron asked the wrong library",
-			role: desk.RoleLead, about: aboutChat, needsArgs: true, fields: only(textField("The partner's department", true)),
-			ticket: ticketCommand{run: moveTicket},
+			name:      "move",
+			topic:     topicTickets,
+			args:      "DEPARTMENT [yes]",
+			label:     "Move a ticket to another library",
+			help:      "hands a ticket over to a partner, if its patron asked the wrong library",
+			minRole:   desk.RoleLead,
+			scope:     scopeChat,
+			needsArgs: true,
+			fields:    staticFields(textField("The partner's department", true)),
+			ticket:    ticketCommand{run: moveTicket},
 		},
 	}
 }
 
-// tellWrong tells the partner who answered a chat what is right. The note comes first, so that a repeat sends nothing twice.
-func tellWrong(cc *commandContext, inv invocation) Answer {
-	right := wording.OneLine(inv.rest)
+// correctPartner sends a correction to the partner library's staff member who answered a chat. It
+// writes the note first, so that a retry sends nothing twice.
+func correctPartner(cc *commandContext, inv invocation) Answer {
+	right := wording.OneLine(inv.args)
 	chat, d := cc.chat(inv.chat)
 	switch {
 	case chat == nil:
-		return cc.refused(&desk.Error{Code: desk.NotFound, Field: "chat", Chat: inv.chat}, attempt{not: "Nobody was told"})
-	case !inv.row.fitsChat(chat, cc.me()):
-		return cc.tell("Nobody was told: it wasn't another library's colleague who answered chat %d.", inv.chat)
+		notFound := &desk.Error{Code: desk.NotFound, Field: "chat", Chat: inv.chat}
+		return cc.explainRefusal(notFound, attempt{failure: "Nobody was told"})
+	case !inv.cmd.appliesToChat(chat, cc.me()):
+		return cc.answerf("Nobody was told: it wasn't another library's colleague who answered chat %d.", inv.chat)
 	case right == "":
-		return cc.tell("What is right?").next(cc.ask("Tell them", "wrong", inv.chat, "WHAT IS RIGHT"))
+		return cc.answerf("What is right?").withSteps(cc.formStep("Tell them", "wrong", inv.chat, "WHAT IS RIGHT"))
 	}
+
 	name := cc.publicName(chat.Owner)
-	text := fmt.Sprintf("Thank you for answering chat %d for %s. One thing was not right: %s", chat.Number, departmentName(d, chat.Department), right)
-	if size := overlong(text); size != "" {
-		return cc.tell("Nobody was told: %s.", size)
+	text := fmt.Sprintf("Thank you for answering chat %d for %s. One thing was not right: %s",
+		chat.Number, departmentName(d, chat.Department), right)
+	if tooLong := tooLongReason(text); tooLong != "" {
+		return cc.answerf("Nobody was told: %s.", tooLong)
 	}
-	answer := cc.do(inv, cc.noteOn(inv, "Told "+name+" what is right: "+right, ""), "Nobody was told")
-	if _, refused := cc.propose(&desk.SendMessage{To: chat.Owner, Body: text}, cc.keyFor("wrong", chat.Owner)); refused != nil {
-		return cc.refused(refused, attempt{not: "It is noted, but " + name + " wasn't told"})
+
+	answer := cc.do(inv, cc.noteCommand(inv, "Told "+name+" what is right: "+right, ""), "Nobody was told")
+	message := &desk.SendMessage{To: chat.Owner, Body: text}
+	if _, refused := cc.propose(message, cc.deriveKey("wrong", chat.Owner)); refused != nil {
+		return cc.explainRefusal(refused, attempt{failure: "It is noted, but " + name + " wasn't told"})
 	}
+
 	answer.Text = name + " has your message, and it is noted in the chat. Did your card mislead them? Its leads can correct it on the card's page."
-	return answer.next(cc.step("See the card", "card", inv.chat))
+	return answer.withSteps(cc.step("See the card", "card", inv.chat))
 }
 
-// moveTicket gives a ticket to another library for good, once the sender has read what that means.
+// moveTicket permanently moves a ticket to another library, after the sender confirms.
 func moveTicket(cc *commandContext, inv invocation) Answer {
-	m := matchDepartment(inv.rest, cc.snapshot().views)
+	m := matchDepartment(inv.args, cc.snapshot().deptViews)
 	switch {
-	case inv.rest == "":
-		return cc.tell("To which department?").next(cc.ask("Name it", "move", inv.ticket, "DEPARTMENT"))
+	case inv.args == "":
+		return cc.answerf("To which department?").withSteps(cc.formStep("Name it", "move", inv.ticket, "DEPARTMENT"))
 	case m.dept == nil:
-		return cc.tell("Not moved: %s.", unclearDepartment(m))
+		return cc.answerf("Not moved: %s.", departmentMatchProblem(m))
 	}
+
 	library := get(cc, func(r desk.Reader) string { return r.LibraryName(m.dept.ID) })
-	if plainWord(m.why) != "yes" {
-		return cc.tell("Ticket %d would belong to %s. The staff of %s would read the patron's name and address, every message, note and file, "+
+	if normalizeWord(m.rest) != "yes" {
+		return cc.answerf("Ticket %d would belong to %s. The staff of %s would read the patron's name and address, every message, note and file, "+
 			"and the chat that it came from. Your library would no longer see it. If you only want their help, assign it.", inv.ticket, library, m.dept.Name).
-			next(cc.step("Move it", "move", inv.ticket).with("#" + m.dept.ID + " yes"))
+			withSteps(cc.step("Move it", "move", inv.ticket).withArgs("#" + m.dept.ID + " yes"))
 	}
+
 	x := &desk.AssignTicket{Ticket: inv.ticket, Department: m.dept.ID, Move: true}
-	return cc.do(inv, x, "Not moved").says("Ticket %d belongs to %s from now on.", inv.ticket, library)
+	return cc.do(inv, x, "Not moved").withText("Ticket %d belongs to %s from now on.", inv.ticket, library)
 }
 
-// readBorders reads the borders around the chats and tickets that a command may be about.
-func (s *snapshot) readBorders(r desk.Reader) {
-	s.borders = map[string]desk.Border{}
+// readTenantScopes loads the tenant scopes of the sender's chats and of the current ticket.
+func (s *snapshot) readTenantScopes(r desk.Reader) {
+	s.tenantScopes = map[string]desk.Border{}
 	if !r.HasLibraries() {
 		return
 	}
 	if s.ticket != nil {
-		s.borders[s.ticket.Department] = r.Border(s.ticket.Department)
+		s.tenantScopes[s.ticket.Department] = r.Border(s.ticket.Department)
 	}
-	for _, chat := range s.chatsThat(isOwner) {
-		s.borders[chat.Department] = r.Border(chat.Department)
+
+	for _, chat := range s.filterChats(isOwner) {
+		s.tenantScopes[chat.Department] = r.Border(chat.Department)
 	}
 }

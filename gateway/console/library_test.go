@@ -11,12 +11,14 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// An evening in chat programs: the partner answers with the patron's library's words, is told what was wrong, and a ticket moves on purpose.
-func TestCommandsAcrossTheBorder(t *testing.T) {
+// An evening in chat programs: the partner answers with the patron's library's words, is told what
+// was wrong, and a ticket moves on purpose.
+func TestCommandsAcrossLibraries(t *testing.T) {
 	s := desktest.NewStore()
 	if err := errors.Join(s.Consortium(), s.Connect("sam"), s.Connect("sue"), s.Connect("eve")); err != nil {
 		t.Fatal(err)
 	}
+
 	c := New(s, s.Now, Options{})
 	do := func(actor desk.Actor, x desk.Command) {
 		t.Helper()
@@ -24,10 +26,24 @@ func TestCommandsAcrossTheBorder(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	do(staff("nora"), &desk.SetCanned{Canned: desk.Canned{Name: "hours", Text: "North opens at 9."}})
 	do(staff("sue"), &desk.SetCanned{Canned: desk.Canned{Name: "hours", Text: "South opens at 8."}})
-	do(desk.PatronActor("p1"), &desk.OpenChat{ID: "1", Department: "north", Question: "My card is 99887.", Name: "Zita", Node: "n0"})
-	do(desk.NodeActor("n0"), &desk.AskQuestion{ID: "q", Department: "north", Question: "Fees?", Email: "zita@patron.example"})
+	do(desk.PatronActor("p1"), &desk.OpenChat{
+		ID:         "1",
+		Department: "north",
+		Question:   "My card is 99887.",
+		Name:       "Zita",
+		Node:       "n0",
+	})
+
+	do(desk.NodeActor("n0"), &desk.AskQuestion{
+		ID:         "q",
+		Department: "north",
+		Question:   "Fees?",
+		Email:      "zita@patron.example",
+	})
+
 	for _, step := range []struct{ who, types, reads, never string }{
 		{"sam", "queue", "1 Guest – North desk", "99887"},
 		{"sam", "1", "You answer for North Library", ""},
@@ -44,10 +60,11 @@ func TestCommandsAcrossTheBorder(t *testing.T) {
 	} {
 		a, err := c.Handle(t.Context(), Input{Actor: staff(step.who), Body: step.types})
 		a.Text += strings.Join(a.Choices, "\n")
-		if err != nil || !strings.Contains(a.Text, step.reads) || step.never != "" && strings.Contains(a.Text, step.never) {
+		if err != nil || !strings.Contains(a.Text, step.reads) || (step.never != "" && strings.Contains(a.Text, step.never)) {
 			t.Errorf("%s types %q and reads %q, %v", step.who, step.types, a.Text, err)
 		}
 	}
+
 	err := s.View(t.Context(), staff("sam"), func(r desk.Reader) error {
 		m, err := r.Message(1)
 		if err == nil && !strings.Contains(m.Body, "We open at 10.") {

@@ -8,45 +8,45 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// listKind says what a numbered list contains.
+// listKind identifies the contents of a numbered list.
 type listKind uint8
 
 const (
-	menuList   listKind = iota // commands
-	tagList                    // tags
-	toList                     // colleagues and departments
-	faqList                    // FAQs
-	cannedList                 // canned replies
-	patronList                 // people of the patron directory
-	turnList                   // shifts that are to come
-	answerList                 // what a question may be answered with
-	lineList                   // lines of a chat
+	menuList      listKind = iota // commands
+	tagList                       // tags
+	recipientList                 // colleagues and departments
+	faqList                       // FAQs
+	cannedList                    // saved replies
+	patronList                    // patron directory results
+	shiftList                     // upcoming shifts
+	answerList                    // suggested answers
+	lineList                      // lines of a chat
 )
 
-// entry is one item of a numbered list.
-type entry struct {
-	label string // shown after its number
-	run   string // the command that "!N" runs; "" = none
-	about uint64 // the chat or ticket that run is about, 0 = the list's
-	say   string // what "!N" answers when run is ""
-	value string // what its number stands for as an argument: a tag, an account, "#department"
-	more  string // follows value when "!N" runs the command
-	open  bool   // run shows the ticket, as a bare number does
+// listEntry is one item of a numbered list.
+type listEntry struct {
+	label    string // shown after its number
+	command  string // the command that "!N" runs; "" = none
+	target   uint64 // chat or ticket number for command; 0 uses the list's
+	text     string // the answer to "!N" if command is empty
+	value    string // replaces the number in arguments: a tag, an account or "#department"
+	args     string // additional arguments for command
+	openOnly bool   // open the ticket without claiming it, as a bare number does
 }
 
-// numberedList is a list that can be answered with a number.
+// numberedList is a list from which staff pick an entry by number.
 type numberedList struct {
 	kind    listKind
-	chat    uint64
-	entries []entry
-	at      desk.Time
+	target  uint64
+	entries []listEntry
+	created desk.Time
 }
 
-// pick says how to answer a list.
-func (l *numberedList) pick() string {
+// prompt returns the instructions for picking an entry.
+func (l *numberedList) prompt() string {
 	switch l.kind {
 	case tagList:
-		if len(l.entries) > 2 && l.entries[0].run != "untag" {
+		if len(l.entries) > 2 && l.entries[0].command != "untag" {
 			return "Reply with one number or several, such as !1 or !1 3"
 		}
 	case faqList, cannedList, answerList:
@@ -55,41 +55,44 @@ func (l *numberedList) pick() string {
 	return "Reply with a number, such as !1"
 }
 
-// maxLists is how many lists a node keeps. With more, the one that has been unused for longest is dropped.
+// maxLists is the capacity of a node's LRU cache of numbered lists.
 const maxLists = 4096
 
-// listKey names the newest list of an account at a place.
+// listKey is the cache key of a numbered list. Each account has one list per conversation.
 type listKey struct {
 	account string
 	place   Place
 }
 
-// list returns the newest numbered list of this place if it can still be answered.
-func (cc *commandContext) list() *numberedList {
+// currentList returns the sender's latest list in this conversation, or nil if it has expired.
+func (cc *commandContext) currentList() *numberedList {
 	age := get(cc, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockList) })
-	if l, ok := cc.lists.Get(listKey{cc.me(), cc.in.Place}); ok && cc.now.Sub(l.at) <= age {
+	if l, ok := cc.lists.Get(listKey{cc.me(), cc.in.Place}); ok && cc.now.Sub(l.created) <= age {
 		return l
 	}
 	return nil
 }
 
-// listOf returns the newest list of this place if it is of that kind and has an n-th entry.
-func (cc *commandContext) listOf(kind listKind, n int) *numberedList {
-	if l := cc.list(); l != nil && l.kind == kind && n <= len(l.entries) {
+// listWithEntry returns the current list if it has the given kind and at least n entries, or else
+// nil.
+func (cc *commandContext) listWithEntry(kind listKind, n int) *numberedList {
+	if l := cc.currentList(); l != nil && l.kind == kind && n <= len(l.entries) {
 		return l
 	}
 	return nil
 }
 
-// offer adds a list to an answer, and stores it as the newest of this place.
-func (cc *commandContext) offer(l *numberedList, a Answer) Answer {
+// withList adds l to an answer and makes it the current list.
+func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 	if cc.err == nil {
-		l.at = cc.clock()
+		l.created = cc.clock()
 		cc.lists.Add(listKey{cc.me(), cc.in.Place}, l)
 	}
+
 	for _, e := range l.entries {
 		a.Choices = append(a.Choices, e.label)
 	}
-	a.Pick = l.pick()
+
+	a.Pick = l.prompt()
 	return a
 }

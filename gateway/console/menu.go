@@ -15,95 +15,116 @@ const menuSize = 5
 // menu answers a bare "!" with the commands that are possible now, the likeliest first.
 func (cc *commandContext) menu() Answer {
 	s := cc.snapshot()
-	l := &numberedList{kind: menuList, chat: cc.in.Place.number()}
-	for _, row := range cc.grammar.byRank(cc.atBot()) {
-		l.entries = append(l.entries, s.menuEntries(row)...)
+	l := &numberedList{kind: menuList, target: cc.in.Place.number()}
+	for _, cmd := range cc.grammar.byRank(cc.atBot()) {
+		l.entries = append(l.entries, s.menuEntries(cmd)...)
 	}
+
 	l.entries = l.entries[:min(menuSize, len(l.entries))]
 	if len(l.entries) == 0 {
-		return cc.tell("There is nothing to do here right now.").next(cc.step("Get help", "help", 0))
+		return cc.answerf("There is nothing to do here right now.").withSteps(cc.step("Get help", "help", 0))
 	}
-	return cc.offer(l, cc.tell("What you can do now."))
+	return cc.withList(l, cc.answerf("What you can do now."))
 }
 
 // byRank lists the commands of a menu in order.
 func (g *grammar) byRank(bot bool) []*command {
-	rank := func(row *command) int {
+	rank := func(cmd *command) int {
 		if bot {
-			return row.botMenu
+			return cmd.botMenuRank
 		}
-		return row.menu
+		return cmd.menuRank
 	}
+
 	var out []*command
 	for i := range g.table {
 		if rank(&g.table[i]) != 0 {
 			out = append(out, &g.table[i])
 		}
 	}
+
 	slices.SortFunc(out, func(a, b *command) int { return cmp.Compare(rank(a), rank(b)) })
 	return out
 }
 
-// menuEntries returns a command's entries in the menu of this place.
-func (s *snapshot) menuEntries(row *command) []entry {
-	bot, help := s.place.bot(), row.helpAt(s.place)
+// menuEntries returns the entries that cmd contributes to the "!" menu.
+func (s *snapshot) menuEntries(cmd *command) []listEntry {
+	bot := s.place.isBot()
+	help := cmd.helpAt(s.place)
 	switch {
-	case s.role < row.role, !bot && row.about != aboutDesk && !s.offers(row):
+	case s.role < cmd.minRole, !bot && cmd.scope != scopeDesk && !s.offers(cmd):
 		return nil
-	case bot && row.botEntries != nil:
-		return row.botEntries(s, row)
+	case bot && cmd.botEntries != nil:
+		return cmd.botEntries(s, cmd)
 	case bot:
-		return []entry{{label: row.name + " – " + help, run: row.name}}
-	case row.needsWords() || row.publishes:
-		word := strings.TrimSpace("!" + row.name + " " + row.args)
-		return []entry{{label: word + " – " + help, say: fmt.Sprintf("Type %s: it %s.", word, help)}}
+		return []listEntry{{label: cmd.name + " – " + help, command: cmd.name}}
+	case cmd.needsTypedArgs() || cmd.publishes:
+		word := strings.TrimSpace("!" + cmd.name + " " + cmd.args)
+		return []listEntry{{label: word + " – " + help, text: fmt.Sprintf("Type %s: it %s.", word, help)}}
 	}
-	return []entry{{label: "!" + row.name + " – " + help, run: row.name}}
+
+	return []listEntry{{label: "!" + cmd.name + " – " + help, command: cmd.name}}
 }
 
-// pick answers "!N": it runs entry N of the newest list of this place. It never publishes anything: for that the command has to
-// be typed.
-func (cc *commandContext) pick(p parsed) Answer {
-	picked, ok := numbersOnly(p.rest)
-	if !ok || secondLine(cc.in.Body) != "" {
+// pick handles "!N" by running entry N of the current list. It never sends text to the patron; that
+// requires typing the command.
+func (cc *commandContext) pick(p parsedInput) Answer {
+	picked, ok := parseNumbers(p.args)
+	if !ok || afterFirstLine(cc.in.Body) != "" {
 		if cc.atBot() {
-			return cc.tell("Nothing was done: to pick from a list, reply !%d and nothing else.", p.number)
+			return cc.answerf("Nothing was done: to pick from a list, reply !%d and nothing else.", p.number)
 		}
 		if cc.in.Place.Ticket != 0 {
-			return cc.tell("Nothing was added to the draft: to pick from a list, reply !%d and nothing else.", p.number)
+			return cc.answerf("Nothing was added to the draft: to pick from a list, reply !%d and nothing else.", p.number)
 		}
-		return cc.notSent(cc.hold(p.text, whyUnknown, fmt.Sprintf("Not sent: to pick from a list, reply !%d and nothing else.", p.number)), p.text, "Send it as it is")
+
+		why := fmt.Sprintf("Not sent: to pick from a list, reply !%d and nothing else.", p.number)
+		return cc.withUnsent(cc.hold(p.text, holdUnknownCommand, why), p.text, "Send it as it is")
 	}
-	l, now := cc.list(), Step{Label: "See what you can do now", Command: "!"}
+
+	l := cc.currentList()
+	showMenu := Step{Label: "See what you can do now", Command: "!"}
 	if l == nil {
-		return cc.tell("That list has expired.").next(now)
+		return cc.answerf("That list has expired.").withSteps(showMenu)
 	}
+
 	picked = append([]int{p.number}, picked...)
 	if len(picked) > 1 && l.kind != tagList {
-		return cc.tell("Nothing was done: please give one number at a time.")
+		return cc.answerf("Nothing was done: please give one number at a time.")
 	}
-	var e entry
+
+	var e listEntry
 	var items []string
 	for _, n := range picked {
 		if n > len(l.entries) {
-			return cc.tell("The latest list here has no number %d.", n).next(now)
+			return cc.answerf("The latest list here has no number %d.", n).withSteps(showMenu)
 		}
-		if e = l.entries[n-1]; e.value != "" {
+		e = l.entries[n-1]
+		if e.value != "" {
 			items = append(items, e.value)
 		}
 	}
+
 	return cc.runEntry(l, e, items)
 }
 
 // runEntry runs an entry of a list. items are the values of the picked numbers.
-func (cc *commandContext) runEntry(l *numberedList, e entry, items []string) Answer {
-	if e.run == "" {
-		return cc.tell("%s", e.say)
+func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string) Answer {
+	if e.command == "" {
+		return cc.answerf("%s", e.text)
 	}
-	row := cc.grammar.words[e.run]
-	inv := invocation{row: row, chat: l.chat, rest: e.more, items: items, force: row.forces(), bare: e.open}
-	if e.about != 0 || row.about == aboutDesk {
-		inv.chat = e.about
+
+	cmd := cc.grammar.byName[e.command]
+	inv := invocation{
+		cmd:        cmd,
+		chat:       l.target,
+		args:       e.args,
+		items:      items,
+		force:      cmd.isForceVariant(),
+		bareNumber: e.openOnly,
+	}
+	if e.target != 0 || cmd.scope == scopeDesk {
+		inv.chat = e.target
 	}
 	return cc.runOrAsk(inv)
 }

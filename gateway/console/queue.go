@@ -16,24 +16,26 @@ const maxChats = 30
 
 func listQueue(cc *commandContext, _ invocation) Answer {
 	s := cc.snapshot()
-	found := s.chatsThat(isWaiting)
+	found := s.filterChats(isWaiting)
 	if len(found) == 0 {
-		return cc.nobodyWaits(s)
+		return cc.emptyQueueAnswer(s)
 	}
-	return cc.tell("%s:%s", waiting(len(found)), cc.withQuestions(found, s.chatLine)).next(cc.step("Take the first", "take", found[0].Number))
+	return cc.answerf("%s:%s", waitingCountText(len(found)), cc.listWithQuestions(found, s.chatLine)).
+		withSteps(cc.step("Take the first", "take", found[0].Number))
 }
 
-func waiting(n int) string { return wording.Count(n, "chat") + " waiting" }
+func waitingCountText(n int) string { return wording.Count(n, "chat") + " waiting" }
 
-// nobodyWaits says that nobody is waiting, and mentions missed chats.
-func (cc *commandContext) nobodyWaits(s *snapshot) Answer {
+// emptyQueueAnswer reports that the queue is empty, and mentions any missed chats.
+func (cc *commandContext) emptyQueueAnswer(s *snapshot) Answer {
 	switch n := len(s.inState(desk.Missed)); {
 	case n == 0 || s.role < desk.RoleOperator:
-		return cc.tell("Nobody is waiting.")
+		return cc.answerf("Nobody is waiting.")
 	case n == 1:
-		return cc.tell("Nobody is waiting, but 1 chat was missed.").next(cc.step("See it", "missed", 0))
+		return cc.answerf("Nobody is waiting, but 1 chat was missed.").withSteps(cc.step("See it", "missed", 0))
 	default:
-		return cc.tell("Nobody is waiting, but %s were missed.", wording.Count(n, "chat")).next(cc.step("See them", "missed", 0))
+		return cc.answerf("Nobody is waiting, but %s were missed.", wording.Count(n, "chat")).
+			withSteps(cc.step("See them", "missed", 0))
 	}
 }
 
@@ -41,11 +43,12 @@ func listMissed(cc *commandContext, _ invocation) Answer {
 	s := cc.snapshot()
 	found := s.inState(desk.Missed)
 	if len(found) == 0 {
-		return cc.tell("No missed chats.")
+		return cc.answerf("No missed chats.")
 	}
-	text := cc.withQuestions(found, func(chat *desk.Chat) string {
+
+	text := cc.listWithQuestions(found, func(chat *desk.Chat) string {
 		line := s.chatLine(chat)
-		if waited := chat.EndTime().Sub(s.waits[chat.Number]); waited > 0 {
+		if waited := chat.EndTime().Sub(s.waitingSince[chat.Number]); waited > 0 {
 			line += " after " + wording.Duration(waited)
 		}
 		if chat.Email != "" {
@@ -53,19 +56,21 @@ func listMissed(cc *commandContext, _ invocation) Answer {
 		}
 		return line + " – no address"
 	})
+
 	n := found[0].Number
-	answer := cc.tell("%s:%s", wording.Count(len(found), "missed chat"), text).next(
-		cc.step("Follow up the first", "take", n), cc.ask("Take it off the list", "dismiss", n, "WHY"))
+	answer := cc.answerf("%s:%s", wording.Count(len(found), "missed chat"), text).withSteps(
+		cc.step("Follow up the first", "take", n), cc.formStep("Take it off the list", "dismiss", n, "WHY"))
 	for _, chat := range found {
 		if chat.Email == "" && chat.Name != "" && cc.opts.Directory != nil {
-			return answer.next(cc.step("Look up "+patron(chat), "lookup", chat.Number))
+			return answer.withSteps(cc.step("Look up "+patronInSentence(chat), "lookup", chat.Number))
 		}
 	}
+
 	return answer
 }
 
-// withQuestions lists chats, one to a line, each with its question.
-func (cc *commandContext) withQuestions(chats []*desk.Chat, line func(*desk.Chat) string) string {
+// listWithQuestions formats one line per chat, each ending with the patron's question.
+func (cc *commandContext) listWithQuestions(chats []*desk.Chat, line func(*desk.Chat) string) string {
 	var b strings.Builder
 	cc.view(func(r desk.Reader) error {
 		for _, chat := range chats[:min(len(chats), maxChats)] {
@@ -76,89 +81,112 @@ func (cc *commandContext) withQuestions(chats []*desk.Chat, line func(*desk.Chat
 		}
 		return nil
 	})
+
 	return b.String() + andMore(len(chats))
 }
 
-// andMore ends a list of chats that is too long to be shown in full.
-func andMore(all int) string {
-	if all <= maxChats {
+// andMore returns the "and N more" suffix for a list longer than maxChats, or "".
+func andMore(total int) string {
+	if total <= maxChats {
 		return ""
 	}
-	return fmt.Sprintf("\nand %s more", wording.Number(all-maxChats))
+	return fmt.Sprintf("\nand %s more", wording.Number(total-maxChats))
 }
 
 func listMine(cc *commandContext, _ invocation) Answer {
 	s := cc.snapshot()
 	var own, other []string
 	var next []Step
-	for _, chat := range slices.Concat(s.ownChats(), s.chatsThat(func(chat *desk.Chat, me string) bool { return !isOwner(chat, me) })) {
+	notOwned := s.filterChats(func(chat *desk.Chat, me string) bool { return !isOwner(chat, me) })
+	for _, chat := range slices.Concat(s.ownChats(), notOwned) {
 		line := s.chatLine(chat)
 		if len(chat.Tags) > 0 {
-			line += " – tagged " + tagWords(chat.Tags)
+			line += " – tagged " + formatTags(chat.Tags)
 		}
+
 		switch {
 		case isOwner(chat, s.me):
 			if chat.Offer.To != "" {
-				line += " – offered to " + s.public(chat.Offer.To)
+				line += " – offered to " + s.publicName(chat.Offer.To)
 			}
 			own = append(own, line)
 		case isOffered(chat, s.me):
-			other = append(other, fmt.Sprintf("%s – offered to you by %s", line, s.public(chat.Offer.By)))
+			other = append(other, fmt.Sprintf("%s – offered to you by %s", line, s.publicName(chat.Offer.By)))
 			next = append(next, cc.step(fmt.Sprintf("Take chat %d", chat.Number), "accept", chat.Number))
 		case hasJoined(chat, s.me) && chat.State == desk.Claimed:
 			other = append(other, line+" – you have joined it")
 		}
 	}
+
 	for _, chat := range get(cc, func(r desk.Reader) []*desk.Chat { return r.ChatsToTag(s.me) }) {
 		other = append(other, s.chatLine(chat)+" – needs a tag")
-		next = append(next, cc.ask(fmt.Sprintf("Tag chat %d", chat.Number), "tag", chat.Number, "TAG"))
+		next = append(next, cc.formStep(fmt.Sprintf("Tag chat %d", chat.Number), "tag", chat.Number, "TAG"))
 	}
+
 	if n := len(s.tickets); n > 0 {
 		other = append(other, wording.Count(n, "ticket"))
 		next = append(next, cc.step("See your tickets", "tickets", 0))
 	}
+
 	if len(own)+len(other) == 0 {
-		found := s.chatsThat(isWaiting)
+		found := s.filterChats(isWaiting)
 		if len(found) == 0 {
-			return cc.tell("You have no chats.")
+			return cc.answerf("You have no chats.")
 		}
-		return cc.tell("You have no chats. %s.", waiting(len(found))).next(cc.step("Take the first", "take", found[0].Number))
+		return cc.answerf("You have no chats. %s.", waitingCountText(len(found))).
+			withSteps(cc.step("Take the first", "take", found[0].Number))
 	}
+
 	head := "You have no chats of your own."
 	if len(own) > 0 {
 		head = fmt.Sprintf("You have %s.", wording.Count(len(own), "chat"))
 	}
-	return cc.tell("%s\n%s", head, strings.Join(append(own, other...), "\n")).next(next...)
+	return cc.answerf("%s\n%s", head, strings.Join(append(own, other...), "\n")).withSteps(next...)
 }
 
 // listTickets lists the sender's tickets and the unassigned ones, or all, or those of a department.
 func listTickets(cc *commandContext, inv invocation) Answer {
 	f := desk.TicketFilter{Open: true, Limit: maxChats + 1}
-	s, word := cc.snapshot(), plainWord(inv.rest)
+	s := cc.snapshot()
+	word := normalizeWord(inv.args)
 	var found []*desk.Ticket
+
 	switch {
 	case word == "" || word == "mine":
-		f.Unassigned, found = true, slices.Clone(s.tickets)
+		f.Unassigned = true
+		found = slices.Clone(s.tickets)
 	case word == "all":
 	case word == "closed":
-		f.Open, f.State = false, desk.TicketClosed
+		f.Open = false
+		f.State = desk.TicketClosed
 	default:
-		m := matchDepartment(inv.rest, s.views)
-		if m.dept == nil || m.why != "" {
-			return cc.tell("%s. After tickets you can write all, closed or a department's name.", wording.Capital(unclearDepartment(m)))
+		m := matchDepartment(inv.args, s.deptViews)
+		if m.dept == nil || m.rest != "" {
+			return cc.answerf("%s. After tickets you can write all, closed or a department's name.",
+				wording.Capital(departmentMatchProblem(m)))
 		}
 		f.Department = m.dept.ID
 	}
+
 	found = append(found, get(cc, func(r desk.Reader) []*desk.Ticket { return r.Tickets(f) })...)
 	if len(found) == 0 {
-		return cc.tell("No tickets.")
+		return cc.answerf("No tickets.")
 	}
-	l, head := &numberedList{kind: menuList}, wording.Count(len(found), "ticket")+"."
+
+	l := &numberedList{kind: menuList}
+	head := wording.Count(len(found), "ticket") + "."
 	if len(found) > maxChats {
-		found, head = found[:maxChats], fmt.Sprintf("The first %d tickets. The staff pages have them all.", maxChats)
+		found = found[:maxChats]
+		head = fmt.Sprintf("The first %d tickets. The staff pages have them all.", maxChats)
 	}
+
 	for _, ticket := range found {
-		l.entries = append(l.entries, entry{label: s.ticketLine(ticket), run: "take", about: ticket.Number, open: true})
+		l.entries = append(l.entries, listEntry{
+			label:    s.ticketLine(ticket),
+			command:  "take",
+			target:   ticket.Number,
+			openOnly: true,
+		})
 	}
-	return cc.offer(l, cc.tell("%s", head))
+	return cc.withList(l, cc.answerf("%s", head))
 }

@@ -11,21 +11,22 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// recipient is who gets a chat or ticket: a colleague or a department.
+// recipient is the result of matching a typed name against colleagues and departments.
 type recipient struct {
-	staff *desk.Staff
-	dept  *desk.DepartmentView
-	exact bool // the name was given in full
-	why   string
-	many  []recipient // if several match
-	word  string      // what was typed
+	staff      *desk.Staff
+	dept       *desk.DepartmentView
+	exact      bool        // the name was given in full
+	rest       string      // the text after the name, usually a reason
+	candidates []recipient // set if the name is ambiguous
+	word       string      // the first word typed, for error messages
 }
 
-// maxNameWords limits the words of a name.
+// maxNameWords is the maximum number of words tried as a name.
 const maxNameWords = 20
 
-// matchRecipient parses "WHO [why]". A name can be a colleague's or a department's; with # before it only departments match,
-// with @ only colleagues. The longest run of words that is a name wins, else the longest that begins one.
+// matchRecipient parses "WHO [reason]", where WHO is a colleague or a department. The prefix "#"
+// restricts it to departments and "@" to colleagues. The longest exact match wins, and failing that
+// the longest prefix match.
 func matchRecipient(text string, staff []*desk.Staff, depts []desk.DepartmentView) recipient {
 	words := strings.Fields(text)
 	if len(words) > 1 && strings.EqualFold(words[0], "to") {
@@ -34,67 +35,83 @@ func matchRecipient(text string, staff []*desk.Staff, depts []desk.DepartmentVie
 	if len(words) == 0 {
 		return recipient{}
 	}
-	t := recipient{word: words[0], why: strings.Join(words[1:], " ")}
+
+	t := recipient{word: words[0], rest: strings.Join(words[1:], " ")}
 	switch name, marked := strings.CutPrefix(words[0], "#"); {
 	case marked && name == "":
-		staff, words = nil, words[1:]
+		staff = nil
+		words = words[1:]
 	case marked:
-		staff, words[0] = nil, name
+		staff = nil
+		words[0] = name
 	case strings.HasPrefix(words[0], "@"):
-		depts, words[0] = nil, words[0][1:]
+		depts = nil
+		words[0] = words[0][1:]
 	}
+
 	for _, exact := range []bool{true, false} {
 		for n := min(len(words), maxNameWords); n > 0; n-- {
 			name := foldName(strings.TrimRight(strings.Join(words[:n], " "), ",:"))
 			if name == "" {
 				continue
 			}
-			fits := recipientsCalled(name, exact, staff, depts)
-			for i := range fits {
-				fits[i].exact, fits[i].why = exact, strings.Join(words[n:], " ")
+
+			matches := recipientsNamed(name, exact, staff, depts)
+			for i := range matches {
+				matches[i].exact = exact
+				matches[i].rest = strings.Join(words[n:], " ")
 			}
-			if len(fits) == 1 {
-				return fits[0]
+
+			if len(matches) == 1 {
+				return matches[0]
 			}
-			if len(fits) > 1 {
-				t.many, t.why = fits, fits[0].why
+
+			if len(matches) > 1 {
+				t.candidates = matches
+				t.rest = matches[0].rest
 				return t
 			}
 		}
 	}
+
 	return t
 }
 
-// recipientsCalled returns the recipients with a folded name, or whose name begins with it. A match of an account or of a
-// department's id excludes others who merely have the same name.
-func recipientsCalled(name string, exact bool, staff []*desk.Staff, depts []desk.DepartmentView) []recipient {
-	fits := func(names []string) bool {
-		return slices.ContainsFunc(names, func(n string) bool { return n == name || !exact && strings.HasPrefix(n, name) })
+// recipientsNamed returns the recipients whose case-folded name equals name or, unless exact is
+// set, starts with it. An exact account name or department ID takes precedence over display names.
+func recipientsNamed(name string, exact bool, staff []*desk.Staff, depts []desk.DepartmentView) []recipient {
+	matches := func(names []string) bool {
+		return slices.ContainsFunc(names, func(n string) bool {
+			return n == name || (!exact && strings.HasPrefix(n, name))
+		})
 	}
-	var people, places []recipient
+
+	var people, departments []recipient
 	for _, p := range staff {
 		if exact && p.Account == name {
 			people = []recipient{{staff: p}}
 			break
 		}
-		if fits(namesOf(p)) {
+		if matches(namesOf(p)) {
 			people = append(people, recipient{staff: p})
 		}
 	}
+
 	for i := range depts {
 		d := &depts[i]
 		if exact && d.ID == name {
-			places = []recipient{{dept: d}}
+			departments = []recipient{{dept: d}}
 			break
 		}
-		if fits([]string{d.ID, foldName(d.Name)}) {
-			places = append(places, recipient{dept: d})
+		if matches([]string{d.ID, foldName(d.Name)}) {
+			departments = append(departments, recipient{dept: d})
 		}
 	}
-	return append(people, places...)
+
+	return append(people, departments...)
 }
 
-// namesOf returns the folded names that a colleague goes by.
+// namesOf returns a staff member's account, public name and full name, case-folded.
 func namesOf(p *desk.Staff) []string {
 	return []string{p.Account, foldName(p.PublicName), foldName(p.Name)}
 }
@@ -104,55 +121,61 @@ func matchDepartment(text string, depts []desk.DepartmentView) recipient {
 	return matchRecipient("#"+strings.TrimPrefix(strings.TrimSpace(text), "#"), nil, depts)
 }
 
-// unclearDepartment says why a name matches no department, or several.
-func unclearDepartment(m recipient) string {
+// departmentMatchProblem explains that a name matched no department, or several.
+func departmentMatchProblem(m recipient) string {
 	name := wording.Cut(wording.OneLine(strings.TrimPrefix(m.word, "#")), 40)
-	if len(m.many) == 0 {
+	if len(m.candidates) == 0 {
 		return "no department is called " + name
 	}
-	names := mapped(m.many, func(x recipient) string { return "#" + x.dept.ID })
+	names := mapSlice(m.candidates, func(x recipient) string { return "#" + x.dept.ID })
 	return fmt.Sprintf("%s could be %s", name, wording.List(names))
 }
 
-// recipient returns the recipient that a command names: chosen in a form, by the number in the newest list, or by name. A name
-// from a form is treated like one that was typed after the command.
-func (cc *commandContext) recipient(s *snapshot, inv invocation) recipient {
-	value, why := "", inv.rest
+// resolveRecipient returns the recipient that a command selects by form value, list number or name.
+// Free text from a form is matched like a typed name.
+func (cc *commandContext) resolveRecipient(s *snapshot, inv invocation) recipient {
+	value := ""
+	why := inv.args
 	if len(inv.items) > 0 {
 		value = inv.items[0]
-	} else if first, more := token(inv.rest); isNumber(first) {
-		n, _ := number(plainWord(first))
-		if l := cc.listOf(toList, n); l != nil && l.chat == inv.number() {
-			value, why = l.entries[n-1].value, more
+	} else if first, more := cutWord(inv.args); isNumber(first) {
+		n, _ := parseNumber(normalizeWord(first))
+		if l := cc.listWithEntry(recipientList, n); l != nil && l.target == inv.number() {
+			value = l.entries[n-1].value
+			why = more
 		}
 	}
+
 	if value == "" {
-		return matchRecipient(inv.rest, s.staff, s.views)
+		return matchRecipient(inv.args, s.staff, s.deptViews)
 	}
-	m := s.chosen(value)
-	m.why = why
+
+	m := s.recipientForOption(value)
+	m.rest = why
 	return m
 }
 
-// chosen returns the recipient that an option's value stands for.
-func (s *snapshot) chosen(value string) recipient {
+// recipientForOption resolves the value of a list option.
+func (s *snapshot) recipientForOption(value string) recipient {
 	for _, p := range s.staff {
 		if p.Account == value {
 			return recipient{staff: p, exact: true}
 		}
 	}
-	for i := range s.views {
-		if "#"+s.views[i].ID == value {
-			return recipient{dept: &s.views[i], exact: true}
+
+	for i := range s.deptViews {
+		if "#"+s.deptViews[i].ID == value {
+			return recipient{dept: &s.deptViews[i], exact: true}
 		}
 	}
-	return matchRecipient(value, s.staff, s.views)
+	return matchRecipient(value, s.staff, s.deptViews)
 }
 
 // whichRecipient asks which of several matches is meant.
 func whichRecipient(m recipient) string {
-	switch people := len(slices.DeleteFunc(slices.Clone(m.many), func(x recipient) bool { return x.staff == nil })); people {
-	case len(m.many):
+	people := slices.DeleteFunc(slices.Clone(m.candidates), func(x recipient) bool { return x.staff == nil })
+	switch len(people) {
+	case len(m.candidates):
 		return "Who do you mean?"
 	case 0:
 		return "Which department do you mean?"
@@ -160,14 +183,19 @@ func whichRecipient(m recipient) string {
 	return "Do you mean the colleague or the department?"
 }
 
-// askWho lists the recipients that an ambiguous name may mean.
-func (cc *commandContext) askWho(s *snapshot, command string, number uint64, m recipient) Answer {
-	l := &numberedList{kind: toList, chat: number}
-	for _, x := range m.many {
+// askForRecipient lists the recipients that an ambiguous name may mean.
+func (cc *commandContext) askForRecipient(s *snapshot, command string, number uint64, m recipient) Answer {
+	l := &numberedList{kind: recipientList, target: number}
+	for _, x := range m.candidates {
 		o := s.option(x)
-		l.entries = append(l.entries, entry{label: o.Label, run: command, value: o.Value, more: wording.OneLine(m.why)})
+		l.entries = append(l.entries, listEntry{
+			label:   o.Label,
+			command: command,
+			value:   o.Value,
+			args:    wording.OneLine(m.rest),
+		})
 	}
-	return cc.offer(l, cc.tell("%s", whichRecipient(m)))
+	return cc.withList(l, cc.answerf("%s", whichRecipient(m)))
 }
 
 // option returns a recipient as a list option.
@@ -175,20 +203,22 @@ func (s *snapshot) option(m recipient) Option {
 	if m.dept != nil {
 		return departmentOption(*m.dept)
 	}
-	return Option{Label: s.person(m.staff), Value: m.staff.Account}
+	return Option{Label: s.staffLine(m.staff), Value: m.staff.Account}
 }
 
-// recipients lists the colleagues who are connected, and the departments that have somebody connected, as far as a chat can go to them.
-func (s *snapshot) recipients(number uint64) []Option {
-	in := ""
+// transferOptions lists the online colleagues and staffed departments to which a chat can be
+// transferred.
+func (s *snapshot) transferOptions(number uint64) []Option {
+	current := ""
 	for _, chat := range s.chats {
 		if chat.Number == number {
-			in = chat.Department
+			current = chat.Department
 		}
 	}
-	out := s.connected(s.borders[in])
-	for _, v := range s.borders[in].Within(s.views) {
-		if v.State == desk.StateClosed || v.ID == in {
+
+	out := s.onlineColleagues(s.tenantScopes[current])
+	for _, v := range s.tenantScopes[current].Within(s.deptViews) {
+		if v.State == desk.StateClosed || v.ID == current {
 			continue
 		}
 		o := departmentOption(v)
@@ -197,11 +227,12 @@ func (s *snapshot) recipients(number uint64) []Option {
 		}
 		out = append(out, o)
 	}
+
 	return out
 }
 
-// connected lists the colleagues who are connected, without the strangers to a border.
-func (s *snapshot) connected(b desk.Border) (out []Option) {
+// onlineColleagues lists the connected colleagues within a tenant scope.
+func (s *snapshot) onlineColleagues(b desk.Border) (out []Option) {
 	for _, p := range s.staff {
 		if p.Account != s.me && s.status[p.Account].Reach != desk.Unavailable && b.OfStaff(p) != desk.Stranger {
 			out = append(out, s.option(recipient{staff: p}))

@@ -14,14 +14,15 @@ import (
 // maxHits limits the results that find shows.
 const maxHits = 8
 
-func findAnything(cc *commandContext, inv invocation) Answer {
-	query := wording.OneLine(inv.rest)
+func runSearch(cc *commandContext, inv invocation) Answer {
+	query := wording.OneLine(inv.args)
 	switch {
 	case cc.opts.Find == nil:
-		return cc.tell("This desk has no search.")
+		return cc.answerf("This desk has no search.")
 	case query == "":
-		return cc.tell("What should I look for?").next(cc.ask("Search", "find", 0, "WORDS"))
+		return cc.answerf("What should I look for?").withSteps(cc.formStep("Search", "find", 0, "WORDS"))
 	}
+
 	var found desk.Findings
 	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, desk.CutBytes(query, 1000), desk.FindOptions{Limit: maxHits})
 	remarks := wording.Cut(strings.Join(append(found.Remarks, ""), " "), 1000)
@@ -30,27 +31,41 @@ func findAnything(cc *commandContext, inv invocation) Answer {
 	for _, h := range found.Hits {
 		l.entries = append(l.entries, hitEntry(h, cc.now))
 	}
+
 	if len(found.Hits) > 0 {
 		counts = append(counts, wording.Count(len(found.Hits), "conversation"))
 	}
+
 	for _, q := range found.FAQs {
-		l.entries = append(l.entries, entry{label: "FAQ: " + inline(q.Question.Text, 160), value: q.Slug, run: "faq", more: "show"})
+		l.entries = append(l.entries, listEntry{
+			label:   "FAQ: " + inline(q.Question.Text, 160),
+			value:   q.Slug,
+			command: "faq",
+			args:    "show",
+		})
 	}
+
 	if len(found.FAQs) > 0 {
 		counts = append(counts, wording.Count(len(found.FAQs), "FAQ"))
 	}
 	if len(counts) == 0 {
-		return cc.tell("%sI found nothing for «%s».", remarks, wording.Cut(query, 100))
+		return cc.answerf("%sI found nothing for «%s».", remarks, wording.Cut(query, 100))
 	}
-	return cc.offer(l, cc.tell("%sI found %s.", remarks, strings.Join(counts, " and ")))
+	return cc.withList(l, cc.answerf("%sI found %s.", remarks, strings.Join(counts, " and ")))
 }
 
-// hitEntry returns the list entry of a search result. Picking it shows the chat's patron, or opens the ticket.
-func hitEntry(h desk.FindHit, now desk.Time) entry {
-	e, subject := entry{label: fmt.Sprintf("%d ", h.Number), run: "who", about: h.Number}, ""
+// hitEntry returns the list entry of a search result. Picking it shows the chat's patron, or opens
+// the ticket.
+func hitEntry(h desk.FindHit, now desk.Time) listEntry {
+	e := listEntry{label: fmt.Sprintf("%d ", h.Number), command: "who", target: h.Number}
+	subject := ""
 	if h.Ticket {
-		e.label, e.run, e.open, subject = "ticket "+e.label, "take", true, h.Title.Text
+		e.label = "ticket " + e.label
+		e.command = "take"
+		e.openOnly = true
+		subject = h.Title.Text
 	}
+
 	heading := slices.DeleteFunc([]string{h.Name, subject, h.Department, h.State}, func(s string) bool { return s == "" })
 	e.label += inline(strings.Join(heading, ", "), 80)
 	if h.At != 0 {
@@ -59,10 +74,11 @@ func hitEntry(h desk.FindHit, now desk.Time) entry {
 	if text := excerpt(h); text != "" {
 		e.label += ": " + quoted(text, 160)
 	}
+
 	return e
 }
 
-// excerpt returns the best piece of text of a search result, or of one of its lines.
+// excerpt returns the first non-empty snippet of a search result, or else its title.
 func excerpt(h desk.FindHit) string {
 	for _, l := range append([]desk.FindLine{{Text: h.Text}}, h.Lines...) {
 		if t := strings.Join(strings.Fields(l.Text.Text), " "); t != "" {

@@ -19,7 +19,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// deskStore is a desk.Store in memory whose clock stands, and which notes what it is asked to do.
+// deskStore is an in-memory desk.Store with a manual clock. It records the requests it receives.
 type deskStore struct {
 	t       testing.TB
 	state   *desktest.Memory
@@ -33,23 +33,27 @@ func newDeskStore(t testing.TB) *deskStore {
 	return &deskStore{t: t, state: desktest.NewMemory(), now: desktest.Start, opened: map[string]int{}}
 }
 
-// copy is a desk of its own that stands as this one does, with a console.
-func (s *deskStore) copy(t *testing.T) (*deskStore, *Console) {
+// clone returns an independent copy of the store, and a console for it.
+func (s *deskStore) clone(t *testing.T) (*deskStore, *Console) {
 	c := &deskStore{t: t, state: s.state.Clone(), now: s.now, opened: maps.Clone(s.opened)}
-	return c, New(c, func() desk.Time { return c.now }, Options{Codes: codes{c}})
+	return c, New(c, func() desk.Time { return c.now }, Options{Codes: fakeCodes{c}})
 }
 
-// codes mails nothing, and has a code that everybody knows.
-type codes struct{ s *deskStore }
+// fakeCodes implements AddressCodes with a fixed code and sends no email.
+type fakeCodes struct{ s *deskStore }
 
-func (c codes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Reply, error) {
+func (c fakeCodes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Reply, error) {
 	var chat *desk.Chat
 	c.s.read(actor, func(r desk.Reader) (err error) {
 		chat, err = r.Chat(number)
 		return err
 	})
+
 	return c.s.Do(ctx, desk.Request{Actor: actor, Command: &desk.SendAddressCode{
-		Chat: number, Email: chat.Email, Hash: desk.CodeHash(chat, "123456"), Text: "We’ve sent a code to " + chat.Email,
+		Chat:  number,
+		Email: chat.Email,
+		Hash:  desk.CodeHash(chat, "123456"),
+		Text:  "We’ve sent a code to " + chat.Email,
 	}})
 }
 
@@ -60,11 +64,13 @@ func (s *deskStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) 
 	if s.refusal != nil {
 		return desk.Reply{}, s.refusal
 	}
+
 	s.done = append(s.done, r)
 	env, err := desk.DecodeEnvelope(desk.EncodeEnvelope(nil, desk.Envelope{Request: r, Stamp: s.now}))
 	if err != nil {
 		return desk.Reply{}, err
 	}
+
 	reply, _, err := desk.Apply(s.state, env)
 	return reply, err
 }
@@ -84,7 +90,7 @@ func (s *deskStore) Follow(context.Context, desk.Actor, desk.Topic, desk.Cursor)
 
 func (s *deskStore) WaitApplied(ctx context.Context, _ uint64) error { return ctx.Err() }
 
-// events returns what happened after a seq.
+// events returns the events after the given sequence number.
 func (s *deskStore) events(after uint64) []desk.Event {
 	s.t.Helper()
 	b, err := desk.EventsAfter(s.state, desk.NodeActor("n0"), desk.TopicAll(), desk.Cursor{Seq: after}, 1000)
@@ -94,7 +100,7 @@ func (s *deskStore) events(after uint64) []desk.Event {
 	return b.Events
 }
 
-// advance moves the clock and fires what falls due on the way.
+// advance moves the clock forward and fires the timers that become due.
 func (s *deskStore) advance(d time.Duration) {
 	s.t.Helper()
 	end := s.now.Add(d)
@@ -105,12 +111,12 @@ func (s *deskStore) advance(d time.Duration) {
 			return
 		}
 		s.now = max(s.now, due[0].At)
-		s.must(desk.NodeActor("n0"), &desk.FireTimer{Due: due[0]})
+		s.mustDo(desk.NodeActor("n0"), &desk.FireTimer{Due: due[0]})
 	}
 }
 
-// must does a command that is not refused.
-func (s *deskStore) must(actor desk.Actor, c desk.Command) desk.Reply {
+// mustDo commits a command and fails the test if it is refused.
+func (s *deskStore) mustDo(actor desk.Actor, c desk.Command) desk.Reply {
 	s.t.Helper()
 	reply, err := s.Do(context.Background(), desk.Request{Actor: actor, Command: c})
 	if err != nil {
@@ -121,13 +127,13 @@ func (s *deskStore) must(actor desk.Actor, c desk.Command) desk.Reply {
 
 func (s *deskStore) admin(c desk.Command) {
 	s.t.Helper()
-	s.must(desk.Actor{Kind: desk.AdminKind, ID: "test"}, c)
+	s.mustDo(desk.Actor{Kind: desk.AdminKind, ID: "test"}, c)
 }
 
-// library fills the desk: departments reference (its tags), digital (any tag, may be closed without) and archive (any
-// tag, needs one); operators sally, ben and bella, lead lena, trainee tom and viewer vera, all of reference; dora of
-// digital. Sally and ben are connected.
-func (s *deskStore) library() {
+// populate fills the desk: departments reference (its tags), digital (any tag, may be closed
+// without) and archive (any tag, needs one); operators sally, ben and bella, lead lena, trainee tom
+// and viewer vera, all of reference; dora of digital. Sally and ben are connected.
+func (s *deskStore) populate() {
 	s.t.Helper()
 	tags := []string{"renewals", "printing", "opening hours", "printers"}
 	open := []desk.Interval{{From: desktest.Start.Add(-24 * time.Hour), To: desktest.Start.Add(8 * 7 * 24 * time.Hour)}}
@@ -139,17 +145,61 @@ func (s *deskStore) library() {
 		s.admin(&desk.SetDepartment{Department: d})
 		s.admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: d.ID, Open: open}})
 	}
+
 	for _, p := range []desk.Staff{
-		{Account: "sally", Name: "Sally Moss", PublicName: "Sally", Role: desk.RoleOperator, Departments: []string{"archive", "reference"}},
-		{Account: "ben", Name: "Ben Okoro", PublicName: "Ben", Role: desk.RoleOperator, Departments: []string{"reference"}},
-		{Account: "bella", Name: "Bella Ferri", PublicName: "Bella", Role: desk.RoleOperator, Departments: []string{"reference"}},
-		{Account: "lena", Name: "Lena Vogt", PublicName: "Lena", Role: desk.RoleLead, Departments: []string{"reference"}},
-		{Account: "tom", Name: "Tom Reed", PublicName: "Tom", Role: desk.RoleTrainee, Departments: []string{"reference"}},
-		{Account: "vera", Name: "Vera Lind", PublicName: "Vera", Role: desk.RoleViewer, Departments: []string{"reference"}},
-		{Account: "dora", Name: "Dora Nagy", PublicName: "Dora", Role: desk.RoleOperator, Departments: []string{"digital"}},
+		{
+			Account:     "sally",
+			Name:        "Sally Moss",
+			PublicName:  "Sally",
+			Role:        desk.RoleOperator,
+			Departments: []string{"archive", "reference"},
+		},
+		{
+			Account:     "ben",
+			Name:        "Ben Okoro",
+			PublicName:  "Ben",
+			Role:        desk.RoleOperator,
+			Departments: []string{"reference"},
+		},
+		{
+			Account:     "bella",
+			Name:        "Bella Ferri",
+			PublicName:  "Bella",
+			Role:        desk.RoleOperator,
+			Departments: []string{"reference"},
+		},
+		{
+			Account:     "lena",
+			Name:        "Lena Vogt",
+			PublicName:  "Lena",
+			Role:        desk.RoleLead,
+			Departments: []string{"reference"},
+		},
+		{
+			Account:     "tom",
+			Name:        "Tom Reed",
+			PublicName:  "Tom",
+			Role:        desk.RoleTrainee,
+			Departments: []string{"reference"},
+		},
+		{
+			Account:     "vera",
+			Name:        "Vera Lind",
+			PublicName:  "Vera",
+			Role:        desk.RoleViewer,
+			Departments: []string{"reference"},
+		},
+		{
+			Account:     "dora",
+			Name:        "Dora Nagy",
+			PublicName:  "Dora",
+			Role:        desk.RoleOperator,
+			Departments: []string{"digital"},
+		},
 	} {
 		s.admin(&desk.SetStaff{Staff: p, New: true})
 	}
+
 	s.connect("sally")
 	s.connect("ben")
 }
@@ -183,17 +233,18 @@ func patronActor(name string) desk.Actor {
 	return desk.PatronActor(fmt.Sprintf("token-of-%s", name))
 }
 
-// opens is a patron's question; it returns the chat's number.
-func (s *deskStore) opens(name string, x desk.OpenChat) uint64 {
+// openChat opens a chat as a patron and returns its number.
+func (s *deskStore) openChat(name string, x desk.OpenChat) uint64 {
 	s.t.Helper()
-	x.Name, x.Node = name, "n0"
+	x.Name = name
+	x.Node = "n0"
 	if x.ID == "" {
 		x.ID = "open-" + name
 	}
-	return s.must(patronActor(name), &x).Chat
+	return s.mustDo(patronActor(name), &x).Chat
 }
 
-// read runs f on what an actor may read.
+// read calls f with the actor's Reader.
 func (s *deskStore) read(actor desk.Actor, f func(desk.Reader) error) {
 	s.t.Helper()
 	if err := s.View(context.Background(), actor, f); err != nil {
@@ -201,8 +252,8 @@ func (s *deskStore) read(actor desk.Actor, f func(desk.Reader) error) {
 	}
 }
 
-// texts are the lines that staff said to the patron of a chat.
-func (s *deskStore) texts(chat uint64) []string {
+// staffTexts returns the lines that staff sent to a chat's patron.
+func (s *deskStore) staffTexts(chat uint64) []string {
 	s.t.Helper()
 	var out []string
 	s.read(desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -214,5 +265,6 @@ func (s *deskStore) texts(chat uint64) []string {
 		}
 		return err
 	})
+
 	return out
 }

@@ -42,13 +42,13 @@ import (
 // go test -rewrite writes the files.
 func TestTalks(t *testing.T) {
 	datadriven.Walk(t, "testdata/talks", func(t *testing.T, path string) {
-		w := newTalk(t)
+		w := newScriptRunner(t)
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "desk":
-				w = newTalk(t)
+				w = newScriptRunner(t)
 				if d.HasArg("full") {
-					w.fill()
+					w.addFixtures()
 				}
 				return ""
 			case "talk":
@@ -56,18 +56,19 @@ func TestTalks(t *testing.T) {
 				var out strings.Builder
 				w.out = &out
 				for line := range strings.Lines(d.Input) {
-					w.line(strings.TrimSpace(line))
+					w.runLine(strings.TrimSpace(line))
 				}
 				return out.String()
 			}
+
 			d.Fatalf(t, "unknown directive %q", d.Cmd)
 			return ""
 		})
 	})
 }
 
-// talk is a desk and the people at it.
-type talk struct {
+// scriptRunner executes a conversation script from testdata/talks against a desk.
+type scriptRunner struct {
 	t     *testing.T
 	s     *deskStore
 	c     *Console
@@ -77,10 +78,10 @@ type talk struct {
 	about map[string]*desk.OpenChat // what is known of patrons before they ask
 }
 
-func newTalk(t *testing.T) *talk {
+func newScriptRunner(t *testing.T) *scriptRunner {
 	s := newDeskStore(t)
-	s.library()
-	w := &talk{t: t, s: s, about: map[string]*desk.OpenChat{}}
+	s.populate()
+	w := &scriptRunner{t: t, s: s, about: map[string]*desk.OpenChat{}}
 	w.c = New(s, func() desk.Time { return s.now }, w.options())
 	if all := s.events(0); len(all) > 0 {
 		w.seq = all[len(all)-1].Seq
@@ -88,25 +89,29 @@ func newTalk(t *testing.T) *talk {
 	return w
 }
 
-func (w *talk) options() Options {
+func (sr *scriptRunner) options() Options {
 	return Options{
 		Address:       func(chat uint64) string { return fmt.Sprintf("c%d@chat.desk.example", chat) },
 		LineAddress:   func(line uint64) string { return fmt.Sprintf("line%d@chat.desk.example", line) },
 		TicketAddress: func(ticket uint64) string { return fmt.Sprintf("t%d@chat.desk.example", ticket) },
-		Files:         uploads{},
-		Codes:         codes{w.s},
+		Files:         fakeFiles{},
+		Codes:         fakeCodes{sr.s},
 	}
 }
 
-// found answers every search with one chat and one ticket.
-type found struct{ hits []desk.FindHit }
+// fakeFinder answers every search with one chat and one ticket.
+type fakeFinder struct{ hits []desk.FindHit }
 
-func (f found) Find(_ context.Context, _ desk.Actor, query string, _ desk.FindOptions) (desk.Findings, error) {
+func (f fakeFinder) Find(_ context.Context, _ desk.Actor, query string, _ desk.FindOptions) (desk.Findings, error) {
 	switch {
 	case strings.Contains(query, "nothing"):
 		return desk.Findings{}, nil
 	case query == "renwe":
-		return desk.Findings{Hits: f.hits[:1], FAQs: []desk.FAQHit{faqHit("renew", "How do I renew a book?")}, Remarks: []string{"This is for “renew”."}}, nil
+		return desk.Findings{
+			Hits:    f.hits[:1],
+			FAQs:    []desk.FAQHit{faqHit("renew", "How do I renew a book?")},
+			Remarks: []string{"This is for “renew”."},
+		}, nil
 	}
 	return desk.Findings{Hits: f.hits}, nil
 }
@@ -115,17 +120,17 @@ func faqHit(slug, question string) desk.FAQHit {
 	return desk.FAQHit{Slug: slug, Question: desk.Excerpt{Text: question}}
 }
 
-// questions are the FAQs that a search finds, by what is searched for.
-type questions map[string][]desk.FAQHit
+// fakeFAQs maps queries to their FAQ results.
+type fakeFAQs map[string][]desk.FAQHit
 
-func (q questions) Search(_ context.Context, text, _ string, _ []string, _ int) ([]desk.FAQHit, error) {
+func (q fakeFAQs) Search(_ context.Context, text, _ string, _ []string, _ int) ([]desk.FAQHit, error) {
 	return q[text], nil
 }
 
-// atHand proposes the same for every question but one about nothing.
-type atHand []desk.Proposal
+// fakeAnswers suggests the same answers for every question that doesn't contain "nothing".
+type fakeAnswers []desk.Proposal
 
-func (a atHand) Propose(_ context.Context, _ desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
+func (a fakeAnswers) Propose(_ context.Context, _ desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
 	if strings.Contains(question, "nothing") {
 		return nil, nil
 	}
@@ -135,10 +140,10 @@ func (a atHand) Propose(_ context.Context, _ desk.Actor, number uint64, question
 	return slices.Clone(a), nil
 }
 
-// records are a patron directory that knows last names.
-type records []desk.Patron
+// fakeDirectory is a patron directory that matches last names.
+type fakeDirectory []desk.Patron
 
-func (r records) LookUp(_ context.Context, _ desk.Actor, text string) (found []desk.Patron, total int, err error) {
+func (r fakeDirectory) LookUp(_ context.Context, _ desk.Actor, text string) (found []desk.Patron, total int, err error) {
 	switch text {
 	case "x":
 		return nil, 0, &desk.Error{Code: desk.Invalid, Field: "name"}
@@ -147,60 +152,91 @@ func (r records) LookUp(_ context.Context, _ desk.Actor, text string) (found []d
 	case "broken":
 		return nil, 0, errors.New("the file is damaged")
 	}
+
 	for _, p := range r {
 		if strings.Contains(strings.ToLower(p.FullName()+p.ID), strings.ToLower(text)) {
 			found = append(found, p)
 		}
 	}
+
 	if text == "smith" {
 		return found, 1234, nil
 	}
 	return found, len(found), nil
 }
 
-// fill gives the desk what the commands that use it need.
-func (w *talk) fill() {
-	withFields(w.s)
+// addFixtures adds the records that the scripts' commands need.
+func (sr *scriptRunner) addFixtures() {
+	withFields(sr.s)
 	for _, canned := range []desk.Canned{
 		{Name: "greeting", Text: "Good morning{name|}, this is {me}."},
 		{Name: "hours", Text: "We are open until {until}."},
 		{Name: "hold", Text: "One moment, please."},
 	} {
-		w.s.admin(&desk.SetCanned{Canned: canned})
+		sr.s.admin(&desk.SetCanned{Canned: canned})
 	}
+
 	for _, q := range []desk.FAQ{
 		{Slug: "renew", Question: "How do I renew a book?", Answer: "Sign in to **My account** and choose [Renew](https://library.example/renew).", Also: []string{"extend my loan"}, State: desk.FAQPublished},
-		{Slug: "fees", Question: "What are late fees?", Answer: "* 20 cents a day\n* `5 euros` at most, also to *renew*", State: desk.FAQPublished},
+		{
+			Slug:     "fees",
+			Question: "What are late fees?",
+			Answer:   "* 20 cents a day\n* `5 euros` at most, also to *renew*",
+			State:    desk.FAQPublished,
+		},
 		{Slug: "secret", Question: "How do I renew the renewals?", Answer: "A draft.", State: desk.FAQDraft},
 	} {
-		w.s.admin(&desk.SetFAQ{FAQ: q})
+		sr.s.admin(&desk.SetFAQ{FAQ: q})
 	}
-	o := w.options()
+
+	o := sr.options()
 	o.FAQLink = func(slug string) string { return "https://desk.example/faq/" + slug }
-	o.Find = found{[]desk.FindHit{
-		{Number: 1, At: w.s.now.Add(-time.Hour), Name: "Mia – Reference", Text: desk.Excerpt{Text: "how do I renew a book?"}},
-		{Ticket: true, Number: 2, At: w.s.now.Add(-48 * time.Hour), Name: "Mia – Reference", Text: desk.Excerpt{Text: "old maps"}},
+	o.Find = fakeFinder{[]desk.FindHit{
+		{
+			Number: 1,
+			At:     sr.s.now.Add(-time.Hour),
+			Name:   "Mia – Reference",
+			Text:   desk.Excerpt{Text: "how do I renew a book?"},
+		},
+		{
+			Ticket: true,
+			Number: 2,
+			At:     sr.s.now.Add(-48 * time.Hour),
+			Name:   "Mia – Reference",
+			Text:   desk.Excerpt{Text: "old maps"},
+		},
 	}}
-	renew, fees := faqHit("renew", "How do I renew a book?"), faqHit("fees", "What are late fees?")
-	o.FAQs = questions{"renew": {renew, fees}, "fees": {fees}, "late fees": {fees}}
-	o.Answers = atHand{
+
+	renew := faqHit("renew", "How do I renew a book?")
+	fees := faqHit("fees", "What are late fees?")
+	o.FAQs = fakeFAQs{"renew": {renew, fees}, "fees": {fees}, "late fees": {fees}}
+	o.Answers = fakeAnswers{
 		{Kind: desk.ProposedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
-		{Kind: desk.ProposedAnswer, Title: "Can I renew\nan atlas?", Text: "An atlas renews by itself.", Number: 7, By: "sally", At: w.s.now.Add(-72 * time.Hour)},
+		{
+			Kind:   desk.ProposedAnswer,
+			Title:  "Can I renew\nan atlas?",
+			Text:   "An atlas renews by itself.",
+			Number: 7,
+			By:     "sally",
+			At:     sr.s.now.Add(-72 * time.Hour),
+		},
 		{Kind: desk.ProposedReply, Title: "greeting", Text: "Good morning{name|}, this is {me}."},
 	}
-	o.Directory = records{
+
+	o.Directory = fakeDirectory{
 		{Last: "Okafor", First: "Mia", Email: "mia@example.org", Phone: "01 234", ID: "S-0042", Group: "student"},
 		{Last: "Okafor", First: "Noor", Phone: "01 235"},
 		{Last: "Smith", First: "<b>\u202eAnn\n2  Bob", Email: "ann@example.org", ID: "77"},
 	}
-	w.c = New(w.s, func() desk.Time { return w.s.now }, o)
-	w.skip()
+
+	sr.c = New(sr.s, func() desk.Time { return sr.s.now }, o)
+	sr.skipEvents()
 }
 
-// skip passes by what has happened so far.
-func (w *talk) skip() {
-	if all := w.s.events(w.seq); len(all) > 0 {
-		w.seq = all[len(all)-1].Seq
+// skipEvents discards the events so far.
+func (sr *scriptRunner) skipEvents() {
+	if all := sr.s.events(sr.seq); len(all) > 0 {
+		sr.seq = all[len(all)-1].Seq
 	}
 }
 
@@ -215,65 +251,73 @@ var (
 	callLine   = regexp.MustCompile(`^the call in (\d+) reaches (?:the ([a-z]+)|([a-z]+)( by mail)?)$`)
 )
 
-func (w *talk) line(line string) {
+func (sr *scriptRunner) runLine(line string) {
 	if line == "" || strings.HasPrefix(line, "#") {
-		fmt.Fprintln(w.out, line)
+		fmt.Fprintln(sr.out, line)
 		return
 	}
-	fmt.Fprintln(w.out, line)
+
+	fmt.Fprintln(sr.out, line)
 	if d, ok := strings.CutPrefix(line, "wait "); ok {
 		span, err := time.ParseDuration(d)
 		if err != nil {
-			w.t.Fatal(err)
+			sr.t.Fatal(err)
 		}
-		w.s.advance(span)
+		sr.s.advance(span)
 	} else if m := staffLine.FindStringSubmatch(line); m != nil {
 		map[string]func(string){
-			"connects": w.s.connect, "disconnects": w.s.disconnect,
-			"goes away": func(a string) { w.s.show(a, desk.ShowDND) },
+			"connects": sr.s.connect, "disconnects": sr.s.disconnect,
+			"goes away": func(a string) { sr.s.show(a, desk.ShowDND) },
 		}[m[2]](m[1])
 	} else if m := callLine.FindStringSubmatch(line); m != nil {
-		chat, reach := place(m[1]).Chat, desk.HelpRecipient{Staff: m[3], By: m[2]}
+		chat := parsePlace(m[1]).Chat
+		reach := desk.HelpRecipient{Staff: m[3], By: m[2]}
 		if m[4] != "" {
 			reach.By = "mail"
 		}
+
 		if reach.By == "" {
-			w.s.must(staff(m[3]), &desk.RingReceived{Chat: chat, Session: w.s.session(m[3])})
+			sr.s.mustDo(staff(m[3]), &desk.RingReceived{Chat: chat, Session: sr.s.session(m[3])})
 		} else {
-			w.s.must(desk.NodeActor("n0"), &desk.ReportHelp{Chat: chat, Recipient: reach})
+			sr.s.mustDo(desk.NodeActor("n0"), &desk.ReportHelp{Chat: chat, Recipient: reach})
 		}
 	} else if line == "no quorum" {
-		w.s.refusal = &desk.Error{Code: desk.NoQuorum}
+		sr.s.refusal = &desk.Error{Code: desk.NoQuorum}
 	} else if line == "quorum" {
-		w.s.refusal = nil
+		sr.s.refusal = nil
 	} else if m := uploadLine.FindStringSubmatch(line); m != nil {
-		w.s.must(staff(m[1]), &desk.AddFile{
-			File: uploadID(m[1], m[2]), Hash: desktest.FileHash(m[2]), Name: m[2], Type: "application/pdf", Size: uint64(1000 * len(m[2])),
+		sr.s.mustDo(staff(m[1]), &desk.AddFile{
+			File: uploadID(m[1], m[2]),
+			Hash: desktest.FileHash(m[2]),
+			Name: m[2],
+			Type: "application/pdf",
+			Size: uint64(1000 * len(m[2])),
 		})
 	} else if level, ok := strings.CutPrefix(line, "desk level "); ok {
 		n, _ := strconv.ParseUint(level, 10, 64)
-		w.s.admin(&desk.RaiseLevel{Level: n})
+		sr.s.admin(&desk.RaiseLevel{Level: n})
 	} else if contacts, ok := strings.CutPrefix(line, "urgent contacts "); ok {
-		w.s.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: contacts}})
+		sr.s.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: contacts}})
 	} else if m := mailLine.FindStringSubmatch(line); m != nil {
-		w.mail(m[1], place(m[2]).Chat, m[3], m[4])
+		sr.receiveMail(m[1], parsePlace(m[2]).Chat, m[3], m[4])
 	} else if m := wentLine.FindStringSubmatch(line); m != nil {
-		w.went(place(m[1]).Chat, m[2])
+		sr.deliverMail(parsePlace(m[1]).Chat, m[2])
 	} else if m := typedLine.FindStringSubmatch(line); m != nil {
-		w.typed(m[1], place(m[2]), m[3], withUploads(strings.NewReplacer(`\n`, "\n", `\u2028`, "\u2028").Replace(m[4])))
+		sr.typeMessage(m[1], parsePlace(m[2]), m[3], expandUploads(strings.NewReplacer(`\n`, "\n", `\u2028`, "\u2028").Replace(m[4])))
 	} else if m := askedLine.FindStringSubmatch(line); m != nil {
-		w.asked(m[1], place(m[2]), m[3], m[4])
+		sr.runRequest(m[1], parsePlace(m[2]), m[3], m[4])
 	} else if m := pageLine.FindStringSubmatch(line); m != nil {
-		w.about[m[1]] = &desk.OpenChat{PageURL: m[2], PageTitle: "Renewing"}
+		sr.about[m[1]] = &desk.OpenChat{PageURL: m[2], PageTitle: "Renewing"}
 	} else if m := patronLine.FindStringSubmatch(line); m != nil {
-		w.patron(m[1], m[2], m[3], m[4]+m[5])
+		sr.runPatronAction(m[1], m[2], m[3], m[4]+m[5])
 	} else {
-		w.t.Fatalf("no such doing: %q", line)
+		sr.t.Fatalf("no such doing: %q", line)
 	}
-	w.events()
+
+	sr.printEvents()
 }
 
-func place(n string) Place {
+func parsePlace(n string) Place {
 	digits, ticket := strings.CutPrefix(n, "t")
 	number, _ := strconv.ParseUint(digits, 10, 64)
 	if ticket {
@@ -282,48 +326,69 @@ func place(n string) Place {
 	return Place{Chat: number}
 }
 
-// mail lets a mail come in to a ticket.
-func (w *talk) mail(how string, ticket uint64, from, text string) {
-	w.n++
+// receiveMail adds an incoming email to a ticket.
+func (sr *scriptRunner) receiveMail(how string, ticket uint64, from, text string) {
+	sr.n++
 	x := &desk.IngestMail{
-		Group: "help", Mailbox: "INBOX", Department: "reference", From: from, Subject: "Re", Text: text, Kind: desk.MailHuman,
-		Auth: desk.AuthPass, BodyHash: fmt.Sprintf("%064d", w.n), Blob: fmt.Sprintf("%064d", w.n), DedupeKey: fmt.Sprintf("%064d", w.n),
+		Group:      "help",
+		Mailbox:    "INBOX",
+		Department: "reference",
+		From:       from,
+		Subject:    "Re",
+		Text:       text,
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
+		BodyHash:   fmt.Sprintf("%064d", sr.n),
+		Blob:       fmt.Sprintf("%064d", sr.n),
+		DedupeKey:  fmt.Sprintf("%064d", sr.n),
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: ticket}},
 	}
-	w.s.must(desk.NodeActor("n0"), x)
+
+	sr.s.mustDo(desk.NodeActor("n0"), x)
 }
 
-// went does what the mail front end does with the mails of a ticket that wait.
-func (w *talk) went(ticket uint64, how string) {
+// deliverMail simulates the mail bridge sending a ticket's queued emails.
+func (sr *scriptRunner) deliverMail(ticket uint64, how string) {
 	var wanted []*desk.TicketEntry
 	node := desk.NodeActor("n0")
-	w.s.read(node, func(r desk.Reader) error {
+	sr.s.read(node, func(r desk.Reader) error {
 		wanted = r.MailsWanted(10)
 		return nil
 	})
+
 	for _, e := range wanted {
 		if e.Ticket != ticket {
 			continue
 		}
+
 		id := fmt.Sprintf("<t%d.%d.mac@library.example>", e.Ticket, e.N)
-		m := w.s.must(node, &desk.ComposeMail{Ticket: e.Ticket, Entry: e.N, MessageID: id, From: "bounce@library.example", Body: []byte("Message-ID: " + id + "\r\n\r\nx\r\n")}).Mail
-		w.s.must(node, &desk.ClaimMail{ID: m})
+		m := sr.s.mustDo(node, &desk.ComposeMail{
+			Ticket:    e.Ticket,
+			Entry:     e.N,
+			MessageID: id,
+			From:      "bounce@library.example",
+			Body:      []byte("Message-ID: " + id + "\r\n\r\nx\r\n"),
+		}).Mail
+
+		sr.s.mustDo(node, &desk.ClaimMail{ID: m})
 		if how == "fails" {
-			w.s.must(node, &desk.MailFailed{ID: m, Why: "no such user", Hard: true})
+			sr.s.mustDo(node, &desk.MailFailed{ID: m, Why: "no such user", Hard: true})
 			continue
 		}
-		w.s.must(node, &desk.MailDot{ID: m})
-		w.s.must(node, &desk.MailSent{ID: m, QueueID: "q"})
+
+		sr.s.mustDo(node, &desk.MailDot{ID: m})
+		sr.s.mustDo(node, &desk.MailSent{ID: m, QueueID: "q"})
 	}
 }
 
-// input is a message with the options in brackets.
-func (w *talk) input(account string, at Place, options string) Input {
-	w.n++
+// input builds an Input from a script line's bracketed options.
+func (sr *scriptRunner) input(account string, at Place, options string) Input {
+	sr.n++
 	in := Input{
-		Actor: staff(account), Place: at, ID: fmt.Sprintf("m%d", w.n),
-		Key: desk.Key{Kind: desk.KeyStanza, Principal: "sm-" + account, ID: desk.StanzaID(uint32(1000 + w.n))},
+		Actor: staff(account), Place: at, ID: fmt.Sprintf("m%d", sr.n),
+		Key: desk.Key{Kind: desk.KeyStanza, Principal: "sm-" + account, ID: desk.StanzaID(uint32(1000 + sr.n))},
 	}
+
 	for o := range strings.SplitSeq(options, ", ") {
 		name, value, _ := strings.Cut(o, " ")
 		switch name {
@@ -346,98 +411,108 @@ func (w *talk) input(account string, at Place, options string) Input {
 		case "got":
 			n, err := strconv.ParseUint(value, 10, 64)
 			if err != nil { // "got all"
-				n = w.seq
+				n = sr.seq
 			}
 			in.Got = func(uint64) uint64 { return n }
 		case "late":
 			d, err := time.ParseDuration(value)
 			if err != nil {
-				w.t.Fatal(err)
+				sr.t.Fatal(err)
 			}
-			in.Delayed = w.s.now.Add(-d)
+			in.Delayed = sr.s.now.Add(-d)
 		default:
-			w.t.Fatalf("unknown option %q", o)
+			sr.t.Fatalf("unknown option %q", o)
 		}
 	}
+
 	return in
 }
 
-func (w *talk) typed(account string, at Place, options, body string) {
-	in := w.input(account, at, options)
+func (sr *scriptRunner) typeMessage(account string, at Place, options, body string) {
+	in := sr.input(account, at, options)
 	in.Body = body
-	done := len(w.s.done)
-	handle := w.c.Handle
+	done := len(sr.s.done)
+	handle := sr.c.Handle
+
 	for o := range strings.SplitSeq(options, ", ") {
 		switch name, id, _ := strings.Cut(o, " "); name {
 		case "corrects":
-			handle = func(ctx context.Context, in Input) (Answer, error) { return w.c.Correct(ctx, in, id) }
+			handle = func(ctx context.Context, in Input) (Answer, error) { return sr.c.Correct(ctx, in, id) }
 		case "retracts":
-			handle = func(ctx context.Context, in Input) (Answer, error) { return w.c.Retract(ctx, in, id) }
+			handle = func(ctx context.Context, in Input) (Answer, error) { return sr.c.Retract(ctx, in, id) }
 		}
 	}
+
 	answer, err := handle(context.Background(), in)
 	if options == "buttons" {
 		answer = onPage(answer)
 	}
-	w.answered(account, answer, err)
-	w.oneKeyed(done)
+
+	sr.printAnswer(account, answer, err)
+	sr.assertOneKeyedCommand(done)
 }
 
-// onPage returns an answer that reads as a page shows it, with its buttons in square brackets.
+// onPage renders an answer as the web UI would, with its buttons in square brackets.
 func onPage(a Answer) Answer {
 	text := a.OnPage()
 	for _, s := range a.Buttons() {
 		text += fmt.Sprintf(" [%s: %s]", s.Label, s.Command)
 	}
-	a.Text, a.Unsent, a.Choices, a.Next = text, "", nil, nil
+
+	a.Text = text
+	a.Unsent = ""
+	a.Choices = nil
+	a.Next = nil
 	return a
 }
 
-// oneKeyed checks that a call made at most one command with the stanza's key.
-func (w *talk) oneKeyed(before int) {
+// assertOneKeyedCommand checks that a call made at most one command with the stanza's key.
+func (sr *scriptRunner) assertOneKeyedCommand(before int) {
 	var keyed []string
-	for _, r := range w.s.done[before:] {
+	for _, r := range sr.s.done[before:] {
 		if r.Key.Kind == desk.KeyStanza {
 			keyed = append(keyed, desk.CommandName(r.Command))
 		}
 	}
+
 	if len(keyed) > 1 && keyed[0] != "HoldText" { // a repeat may be asked after as both, see hold
-		w.t.Errorf("one call made the keyed commands %v", keyed)
+		sr.t.Errorf("one call made the keyed commands %v", keyed)
 	}
 }
 
-func (w *talk) answered(account string, a Answer, err error) {
+func (sr *scriptRunner) printAnswer(account string, a Answer, err error) {
 	switch {
 	case err != nil:
-		fmt.Fprintf(w.out, "  nothing is decided: %v\n", err)
+		fmt.Fprintf(sr.out, "  nothing is decided: %v\n", err)
 	case a.Open != 0:
-		fmt.Fprintf(w.out, "  %s reads: %s\n  (ticket %d opens)\n", account, a.Written(), a.Open)
+		fmt.Fprintf(sr.out, "  %s reads: %s\n  (ticket %d opens)\n", account, a.Written(), a.Open)
 	case a.Text != "":
-		fmt.Fprintf(w.out, "  %s reads: %s\n", account, strings.ReplaceAll(a.Written(), "\n", "\n    | "))
+		fmt.Fprintf(sr.out, "  %s reads: %s\n", account, strings.ReplaceAll(a.Written(), "\n", "\n    | "))
 	case !a.Posted:
-		fmt.Fprintf(w.out, "  %s reads nothing\n", account)
+		fmt.Fprintf(sr.out, "  %s reads nothing\n", account)
 	}
 	if a.Held {
-		fmt.Fprintln(w.out, "  (held)")
+		fmt.Fprintln(sr.out, "  (held)")
 	}
 }
 
-func (w *talk) asked(account string, at Place, verb, rest string) {
+func (sr *scriptRunner) runRequest(account string, at Place, verb, rest string) {
 	ctx := context.Background()
 	switch verb {
 	case "offers":
-		for _, i := range w.c.Commands(ctx, staff(account), at) {
-			fmt.Fprintf(w.out, "  %s: %s\n", i.Name, i.Label)
+		for _, i := range sr.c.Commands(ctx, staff(account), at) {
+			fmt.Fprintf(sr.out, "  %s: %s\n", i.Name, i.Label)
 		}
 	case "form":
-		f, err := w.c.Form(ctx, staff(account), at, rest)
+		f, err := sr.c.Form(ctx, staff(account), at, rest)
 		if err != nil {
-			fmt.Fprintf(w.out, "  %v\n", err)
+			fmt.Fprintf(sr.out, "  %v\n", err)
 			return
 		}
-		fmt.Fprintf(w.out, "  %s. %s\n", f.Title, f.Instructions)
+
+		fmt.Fprintf(sr.out, "  %s. %s\n", f.Title, f.Instructions)
 		for _, x := range f.Fields {
-			fmt.Fprintf(w.out, "  %s\n", fieldWords(x))
+			fmt.Fprintf(sr.out, "  %s\n", formatField(x))
 		}
 	case "fills":
 		words := strings.Fields(rest)
@@ -446,122 +521,141 @@ func (w *talk) asked(account string, at Place, verb, rest string) {
 			name, v, _ := strings.Cut(word, "=")
 			values[name] = strings.Split(strings.ReplaceAll(v, "_", " "), ",")
 		}
-		a, err := w.c.Submit(ctx, w.input(account, at, ""), words[0], values)
-		w.answered(account, a, err)
+		a, err := sr.c.Submit(ctx, sr.input(account, at, ""), words[0], values)
+		sr.printAnswer(account, a, err)
 	case "intro", "roster":
 		if at.Ticket != 0 {
-			w.ticketIntro(account, at.Ticket)
+			sr.ticketIntro(account, at.Ticket)
 			return
 		}
+
 		number := at.Chat
 		if verb == "roster" {
-			number = place(rest).Chat
+			number = parsePlace(rest).Chat
 		}
-		w.s.read(staff(account), func(r desk.Reader) error {
+
+		sr.s.read(staff(account), func(r desk.Reader) error {
 			chat, err := r.Chat(number)
 			if err != nil {
 				return err
 			}
+
 			d, err := r.Department(chat.Department)
 			if err != nil {
 				return err
 			}
+
 			all, err := r.Lines(chat.Number, 0, 0)
 			text := RosterName(chat, d, account, Names(r))
 			if verb == "intro" {
-				text = Intro(chat, d, all, Names(r), w.s.now)
+				text = Intro(chat, d, all, Names(r), sr.s.now)
 			}
-			fmt.Fprintf(w.out, "  | %s\n", strings.ReplaceAll(text, "\n", "\n  | "))
+
+			fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(text, "\n", "\n  | "))
 			return err
 		})
 	}
 }
 
-func (w *talk) ticketIntro(account string, number uint64) {
-	w.s.read(staff(account), func(r desk.Reader) error {
+func (sr *scriptRunner) ticketIntro(account string, number uint64) {
+	sr.s.read(staff(account), func(r desk.Reader) error {
 		ticket, err := r.Ticket(number)
 		if err != nil {
 			return err
 		}
+
 		d, err := r.Department(ticket.Department)
 		if err != nil {
 			return err
 		}
+
 		all, err := r.Entries(number, 0, 0)
 		if err != nil {
 			return err
 		}
+
 		said, err := r.TicketChatLines(number, 0)
 		chat := make([]*desk.Line, len(said))
 		for i, x := range said {
 			chat[i] = x.Line
 		}
+
 		to := r.AnswerGoesTo(ticket)
-		fmt.Fprintf(w.out, "  | %s\n", strings.ReplaceAll(TicketIntro(TicketView{ticket, d, to, all, chat}, Names(r)), "\n", "\n  | "))
+		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(TicketView{ticket, d, to, all, chat}, Names(r)), "\n", "\n  | "))
 		return err
 	})
 }
 
-func fieldWords(f Field) string {
+func formatField(f Field) string {
 	s := fmt.Sprintf("[%s] %s (%s)", f.Var, f.Label, f.Type)
 	if f.Required {
 		s += " required"
 	}
+
 	for _, o := range f.Options {
 		s += fmt.Sprintf("\n      %s = %s", o.Value, o.Label)
 	}
+
 	if len(f.Values) > 0 {
 		s += fmt.Sprintf("\n      filled in: %s", strings.Join(f.Values, ", "))
 	}
 	return s
 }
 
-func (w *talk) patron(name, verb, object, text string) {
-	if w.about[name] == nil {
-		w.about[name] = &desk.OpenChat{}
+func (sr *scriptRunner) runPatronAction(name, verb, object, text string) {
+	if sr.about[name] == nil {
+		sr.about[name] = &desk.OpenChat{}
 	}
-	about := w.about[name]
+
+	about := sr.about[name]
 	text = strings.ReplaceAll(text, `\n`, "\n")
-	chat := place(object).Chat
-	w.n++
+	chat := parsePlace(object).Chat
+	sr.n++
+
 	switch verb {
 	case "has":
 		about.Email = object
 	case "asks":
 		x := *about
-		x.Department, x.Question, x.ID = object, text, fmt.Sprintf("q%d", w.n)
-		w.s.opens(name, x)
+		x.Department, x.Question, x.ID = object, text, fmt.Sprintf("q%d", sr.n)
+		sr.s.openChat(name, x)
 	case "says":
-		w.s.must(patronActor(name), &desk.PostLine{Chat: chat, ID: fmt.Sprintf("p%d", w.n), Kind: desk.TextLine, Text: text})
+		sr.s.mustDo(patronActor(name), &desk.PostLine{
+			Chat: chat,
+			ID:   fmt.Sprintf("p%d", sr.n),
+			Kind: desk.TextLine,
+			Text: text,
+		})
 	case "leaves her address in":
-		w.s.must(patronActor(name), &desk.SetContact{Chat: chat, Email: text})
+		sr.s.mustDo(patronActor(name), &desk.SetContact{Chat: chat, Email: text})
 	case "is here in":
-		w.s.must(patronActor(name), &desk.PatronIsHere{Chat: chat})
+		sr.s.mustDo(patronActor(name), &desk.PatronIsHere{Chat: chat})
 	case "rates":
-		w.s.must(patronActor(name), &desk.RateChat{Chat: chat, Score: place(text).Chat})
+		sr.s.mustDo(patronActor(name), &desk.RateChat{Chat: chat, Score: parsePlace(text).Chat})
 	case "leaves":
-		w.s.must(patronActor(name), &desk.LeaveChat{Chat: chat})
+		sr.s.mustDo(patronActor(name), &desk.LeaveChat{Chat: chat})
 	case "goes":
-		w.s.must(patronActor(name), &desk.DetachPatron{Chat: chat, Node: "n0"})
+		sr.s.mustDo(patronActor(name), &desk.DetachPatron{Chat: chat, Node: "n0"})
 	case "is back":
-		w.s.must(patronActor(name), &desk.AttachPatron{Chat: chat, Node: "n0"})
+		sr.s.mustDo(patronActor(name), &desk.AttachPatron{Chat: chat, Node: "n0"})
 	}
 }
 
-// events prints who is told of what happened since the last doing.
-func (w *talk) events() {
-	for _, e := range w.s.events(w.seq) {
-		w.seq = e.Seq
+// printEvents prints the notifications caused by the last script line.
+func (sr *scriptRunner) printEvents() {
+	for _, e := range sr.s.events(sr.seq) {
+		sr.seq = e.Seq
 		if e.Audience.Patron && e.Kind == desk.LinePosted {
-			w.patronGets(e)
+			sr.printPatronLine(e)
 		}
-		w.s.read(desk.NodeActor("n0"), func(r desk.Reader) error {
+
+		sr.s.read(desk.NodeActor("n0"), func(r desk.Reader) error {
 			for _, p := range r.StaffList() {
-				reach := r.Availability(p.Account, w.s.now)
+				reach := r.Availability(p.Account, sr.s.now)
 				named := slices.Contains(e.Audience.Staff, p.Account)
 				served := slices.ContainsFunc(e.Audience.Departments, func(d string) bool { return slices.Contains(p.Departments, d) })
 				if reach != desk.Unavailable && (named || served) {
-					w.later(p.Account, e, named)
+					sr.printEventFor(p.Account, e, named)
 				}
 			}
 			return nil
@@ -569,69 +663,76 @@ func (w *talk) events() {
 	}
 }
 
-// later prints what one member of staff is told of an event.
-func (w *talk) later(account string, e desk.Event, named bool) {
-	err := w.s.View(context.Background(), staff(account), func(r desk.Reader) error {
+// printEventFor prints an event as one staff member sees it.
+func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) {
+	err := sr.s.View(context.Background(), staff(account), func(r desk.Reader) error {
 		switch {
 		case e.Kind == desk.ChatRang && named:
 			chat, err := r.Chat(e.Chat)
 			if err != nil {
 				return err
 			}
+
 			d, err := r.Department(chat.Department)
 			if err != nil {
 				return err
 			}
+
 			l, err := r.Line(e.Chat, 1)
-			fmt.Fprintf(w.out, "  %s is rung: %s\n", account, RingLine(chat, d, l, w.s.now))
+			fmt.Fprintf(sr.out, "  %s is rung: %s\n", account, RingLine(chat, d, l, sr.s.now))
 			return err
 		case e.Kind == desk.LinePosted && named && e.Staff != account:
 			l, err := r.Line(e.Chat, e.Line)
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(w.out, "  %s@%d gets: %s\n", account, e.Chat, LineText(r, account, l))
+			fmt.Fprintf(sr.out, "  %s@%d gets: %s\n", account, e.Chat, LineText(r, account, l))
 		}
+
 		if e.Kind == desk.EntryAdded && named && e.Staff != account && e.N == 0 {
 			x, err := r.Entry(e.Ticket, e.Entry)
 			if err != nil {
 				return err
 			}
 			if text := EntryText(r, account, x); text != "" {
-				fmt.Fprintf(w.out, "  %s@t%d gets: %s\n", account, e.Ticket, strings.ReplaceAll(text, "\n", "\n    | "))
+				fmt.Fprintf(sr.out, "  %s@t%d gets: %s\n", account, e.Ticket, strings.ReplaceAll(text, "\n", "\n    | "))
 			}
 		}
+
 		if e.Kind == desk.MessageSent && e.To == account {
 			m, err := r.Message(e.Ref)
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(w.out, "  %s gets of %s: %s\n", account, m.From, m.Body)
+			fmt.Fprintf(sr.out, "  %s gets of %s: %s\n", account, m.From, m.Body)
 		}
+
 		if text, ok := EventLine(r, account, e); ok {
-			fmt.Fprintf(w.out, "  %s is told: %s\n", account, text)
+			fmt.Fprintf(sr.out, "  %s is told: %s\n", account, text)
 		}
 		return nil
 	})
 	if err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-		w.t.Fatal(err)
+		sr.t.Fatal(err)
 	}
 }
 
-// patronGets prints a line that staff wrote to the patron, as the patron may read it.
-func (w *talk) patronGets(e desk.Event) {
+// printPatronLine prints a staff message as the patron sees it.
+func (sr *scriptRunner) printPatronLine(e desk.Event) {
 	var name, token string
-	w.s.read(desk.NodeActor("n0"), func(r desk.Reader) error {
+	sr.s.read(desk.NodeActor("n0"), func(r desk.Reader) error {
 		chat, err := r.Chat(e.Chat)
 		if err == nil {
-			name, token = chat.Name, chat.Token
+			name = chat.Name
+			token = chat.Token
 		}
 		return err
 	})
-	w.s.read(desk.PatronActor(token), func(r desk.Reader) error {
+
+	sr.s.read(desk.PatronActor(token), func(r desk.Reader) error {
 		l, err := r.Line(e.Chat, e.Line)
 		if err == nil && l.From != desk.FromPatron {
-			fmt.Fprintf(w.out, "  %s gets: %s\n", name, strings.ReplaceAll(l.Text, "\n", `\n`))
+			fmt.Fprintf(sr.out, "  %s gets: %s\n", name, strings.ReplaceAll(l.Text, "\n", `\n`))
 		}
 		return err
 	})

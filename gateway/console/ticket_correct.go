@@ -9,27 +9,32 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// correctDraft puts the input in place of the line of the sender's draft that has one of these ids. It has to pass what a new line has to.
+// correctDraft replaces the draft line that has one of ids with the input, which must pass the same
+// checks as a new line.
 func (cc *commandContext) correctDraft(ids []string) Answer {
 	id, line := cc.draftLine(ids)
 	if line == 0 {
 		return cc.notInDraft()
 	}
-	_ = cc.replace(original{id: id}) // only so that it can be corrected again
+
+	_ = cc.recordReplacement(originalMessage{id: id}) // only needed for further corrections
 	p := cc.disambiguate(cc.grammar.parse(cc.in.Body, false, cc.in.Reply))
-	if quotesOnly(p) {
-		p.kind = isText
+	if isQuoteOnly(p) {
+		p.kind = kindText
 	}
-	why := notText(p)
-	if size := overlong(p.text); size != "" {
-		why = size + "."
+
+	why := notTextReason(p)
+	if tooLong := tooLongReason(p.text); tooLong != "" {
+		why = tooLong + "."
 	}
 	if why != "" {
-		return cc.unchanged(desk.Invalid, "Nothing was corrected: "+why+" Your draft still has the old text.", "").next(cc.seeDraft())
+		return cc.rejectEdit(desk.Invalid, "Nothing was corrected: "+why+" Your draft still has the old text.", "").
+			withSteps(cc.showDraftStep())
 	}
+
 	a := cc.changeDraft(id, p.text)
 	cc.keepUpload(p.text)
-	return a.says("Corrected in your draft (line %d), not sent yet.", line)
+	return a.withText("Corrected in your draft (line %d), not sent yet.", line)
 }
 
 // retractDraft removes the line of the sender's draft that has one of these ids.
@@ -39,12 +44,13 @@ func (cc *commandContext) retractDraft(ids []string) Answer {
 		return cc.notInDraft()
 	}
 	a := cc.changeDraft(id, "")
-	return a.says("That line is gone, and your draft has %s.", wording.Count(int(a.Reply.Line), "line"))
+	return a.withText("That line is gone, and your draft has %s.", wording.Count(int(a.Reply.Line), "line"))
 }
 
-// draftLine finds the line of the sender's draft that a correction or a retraction names. line counts from 1; 0 = there is none.
+// draftLine returns the ID and 1-based position of the draft line that ids refer to. line is 0 if
+// there is none.
 func (cc *commandContext) draftLine(ids []string) (id string, line int) {
-	ids, _ = cc.firstIDs(ids)
+	ids, _ = cc.originalIDs(ids)
 	_, d := cc.draft(cc.in.Place.Ticket)
 	i := slices.IndexFunc(ids, func(id string) bool { return d != nil && d.LineOf(id) >= 0 })
 	if i < 0 {
@@ -55,25 +61,30 @@ func (cc *commandContext) draftLine(ids []string) (id string, line int) {
 
 func (cc *commandContext) changeDraft(id, text string) Answer {
 	ticket := cc.in.Place.Ticket
-	reply := cc.must(&desk.ChangeDraftLine{Ticket: ticket, ID: id, Text: text}, cc.in.Key, attempt{ticket: ticket, not: "Your draft still has the old text"})
+	reply := cc.proposeOrFail(&desk.ChangeDraftLine{Ticket: ticket, ID: id, Text: text}, cc.in.Key, attempt{
+		ticket:  ticket,
+		failure: "Your draft still has the old text",
+	})
 	return Answer{Ticket: ticket, Reply: reply}
 }
 
-// notInDraft answers the change of a message that is no line of the draft: it has been sent, edited on a page, or never was one.
+// notInDraft answers a correction or retraction of a message that isn't in the draft, because it
+// was already sent, was edited in the web UI, or was never part of it.
 func (cc *commandContext) notInDraft() Answer {
 	ticket := cc.in.Place.Ticket
-	a := cc.unchanged(desk.NotFound, "Nothing was changed: that message isn't part of a draft.", "")
-	held, _ := cc.ownMail(ticket)
+	a := cc.rejectEdit(desk.NotFound, "Nothing was changed: that message isn't part of a draft.", "")
+	held, _ := cc.pendingReply(ticket)
 	switch _, d := cc.draft(ticket); {
 	case held != 0:
 		a.Text += " Your e-mail is about to leave with the old text."
-		return a.next(cc.step("Stop it", "undo", ticket))
+		return a.withSteps(cc.step("Stop it", "undo", ticket))
 	case d != nil && len(d.Lines) > 0:
 		a.Text += " Your draft may still have the old text."
-		return a.next(cc.seeDraft(), cc.step("Remove its last line", "undo", ticket))
+		return a.withSteps(cc.showDraftStep(), cc.step("Remove its last line", "undo", ticket))
 	}
+
 	a.Text += " What has gone by e-mail can't be recalled."
 	return a
 }
 
-func (cc *commandContext) seeDraft() Step { return cc.step("See it", "reply", cc.in.Place.Ticket) }
+func (cc *commandContext) showDraftStep() Step { return cc.step("See it", "reply", cc.in.Place.Ticket) }

@@ -12,26 +12,29 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// recipients says who gets an answer.
-func recipients(all []string) string {
+// formatRecipients formats a reply's To and Cc addresses, with a warning after each doubtful one.
+func formatRecipients(all []string) string {
 	if len(all) == 0 {
 		return "nobody (there is no address)"
 	}
+
 	name := func(addr string) string {
 		if why := wording.AddressWarning(addr, ""); why != "" {
 			return inline(addr, 254) + " (" + why + ")"
 		}
 		return inline(addr, 254)
 	}
+
 	s := name(all[0])
 	if len(all) > 1 {
-		s += ", copies to " + wording.List(mapped(all[1:], name))
+		s += ", copies to " + wording.List(mapSlice(all[1:], name))
 	}
 	return s
 }
 
-// otherAddresses warns if a ticket's address is a form's or a group's, and offers one that may be the patron's own.
-func otherAddresses(ticket *desk.Ticket) (text string) {
+// addressWarnings warns if the ticket's email address belongs to a web form or mailing list, and
+// suggests addresses that may be the patron's own.
+func addressWarnings(ticket *desk.Ticket) (text string) {
 	for _, o := range ticket.Others {
 		switch addr := inline(o.Email, 254); {
 		case o.Kind == desk.AddressGroup && strings.EqualFold(o.Email, ticket.Email):
@@ -39,44 +42,50 @@ func otherAddresses(ticket *desk.Ticket) (text string) {
 		case o.Kind.Shared() && strings.EqualFold(o.Email, ticket.Email) && !desk.NobodyReads(o.Email):
 			text += " That is " + wording.AddressWarning(o.Email, o.Kind) + "."
 		case !o.Kind.Shared() && !ticket.HasParticipant(o.Email):
-			text += fmt.Sprintf(" There is also %s (%s); «!email %s» makes that the patron's address.", addr, wording.AddressOffer(o.Kind), addr)
+			text += fmt.Sprintf(" There is also %s (%s); «!email %s» makes that the patron's address.",
+				addr, wording.AddressOffer(o.Kind), addr)
 		}
 	}
 	return text
 }
 
-func ticketCaller(ticket *desk.Ticket) string {
+func ticketPatronName(ticket *desk.Ticket) string {
 	return cmp.Or(inline(ticket.Name, 40), inline(ticket.Email, 60), "Guest")
 }
 
 // maxEntryText limits how much of an entry is shown, in code points. The ticket's page shows all of it.
 const maxEntryText = 4000
 
-// TicketName returns a ticket's name in a contact list: "Mail 57 – Ana – renewals".
+// TicketName returns a ticket's roster name: "Mail 57 – Ana – renewals".
 func TicketName(ticket *desk.Ticket) string {
-	return fmt.Sprintf("Mail %d – %s – %s", ticket.Number, ticketCaller(ticket), inline(ticket.Subject, 60))
+	return fmt.Sprintf("Mail %d – %s – %s", ticket.Number, ticketPatronName(ticket), inline(ticket.Subject, 60))
 }
 
-// TicketView is what TicketIntro tells of a ticket.
+// TicketView is the input of TicketIntro.
 type TicketView struct {
 	*desk.Ticket
 	In      *desk.Department
-	To      []string            // who gets the next answer
-	Entries []*desk.TicketEntry // the newest
-	Chat    []*desk.Line        // of the chat that the ticket came from; they take the place of the question
+	To      []string            // recipients of the next reply
+	Entries []*desk.TicketEntry // the most recent entries
+	Chat    []*desk.Line        // transcript of the originating chat, shown instead of the question
 }
 
-// TicketIntro returns what a ticket's address says first: who asks, who gets the answers, and the newest entries that fit.
+// TicketIntro returns the first message in a ticket's conversation: the patron, the reply
+// recipients, and as many recent entries as fit.
 func TicketIntro(v TicketView, name func(account string) string) string {
-	ticket, entries, chat := v.Ticket, v.Entries, v.Chat
-	out := []string{fmt.Sprintf("%s – %s – %s", TicketName(ticket), inline(departmentName(v.In, ticket.Department), 40), ticket.State)}
-	out = append(out, "Answers go to "+recipients(v.To)+"."+otherAddresses(ticket))
+	ticket := v.Ticket
+	entries := v.Entries
+	chat := v.Chat
+	out := []string{fmt.Sprintf("%s – %s – %s",
+		TicketName(ticket), inline(departmentName(v.In, ticket.Department), 40), ticket.State)}
+	out = append(out, "Answers go to "+formatRecipients(v.To)+"."+addressWarnings(ticket))
 	if len(ticket.Tags) > 0 {
-		out = append(out, "Tagged "+tagWords(ticket.Tags)+".")
+		out = append(out, "Tagged "+formatTags(ticket.Tags)+".")
 	}
-	said, left := newest(len(entries), func(i int) string {
+
+	transcript, omitted := tailThatFits(len(entries), func(i int) string {
 		if len(chat) > 0 && entries[i].IsQuestionOf(ticket.Chat) {
-			return indented(chatText(ticket, chat, name))
+			return indented(ticketTranscript(ticket, chat, name))
 		}
 		e := *entries[i]
 		if !e.Repeats(entries) {
@@ -84,32 +93,33 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 		}
 		return indented(entryText(&e, "", name))
 	})
-	if left > 0 {
+	if omitted > 0 {
 		out = append(out, "… the staff pages have what came before")
 	}
-	out = append(out, said...)
+
+	out = append(out, transcript...)
 	return strings.Join(append(out, "What you type here is kept as your draft. To send it: !send."), "\n")
 }
 
-// chatText returns what was said in the chat of a ticket.
-func chatText(ticket *desk.Ticket, lines []*desk.Line, name func(account string) string) string {
-	said, left := past(&desk.Chat{Name: ticket.Name}, lines, name)
+// ticketTranscript formats the transcript of the chat from which a ticket was created.
+func ticketTranscript(ticket *desk.Ticket, lines []*desk.Line, name func(account string) string) string {
+	transcript, omitted := recentTranscript(&desk.Chat{Name: ticket.Name}, lines, name)
 	head := fmt.Sprintf("Chat %d:", ticket.Chat)
-	if left > 0 {
-		head = fmt.Sprintf("Chat %d, without its first %s:", ticket.Chat, wording.Count(left, "message"))
+	if omitted > 0 {
+		head = fmt.Sprintf("Chat %d, without its first %s:", ticket.Chat, wording.Count(omitted, "message"))
 	}
-	return strings.Join(append([]string{head}, said...), "\n")
+	return strings.Join(append([]string{head}, transcript...), "\n")
 }
 
-// EntryText returns an entry of a ticket as it reads at the ticket's address, or "" for one that isn't worth telling.
+// EntryText formats a ticket entry for XMPP clients. It returns "" for entries that are not shown.
 func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 	if attached, err := r.Attached(e.Ticket, e.N); err == nil && len(attached) > 0 {
-		with := *e
-		with.Files = slices.Clone(e.Files)
+		withFiles := *e
+		withFiles.Files = slices.Clone(e.Files)
 		for _, f := range attached {
-			with.Files = append(with.Files, desk.MailFile{Name: f.Name})
+			withFiles.Files = append(withFiles.Files, desk.MailFile{Name: f.Name})
 		}
-		e = &with
+		e = &withFiles
 	}
 
 	text := entryText(e, me, Names(r))
@@ -130,21 +140,24 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	if e.Truncated || len(text) < len(strings.TrimSpace(e.Text)) {
 		text += "\n(the rest is on the staff pages)"
 	}
+
 	for _, word := range e.Problems {
 		if strings.HasPrefix(word, "too large") || word == "not given out" {
 			text += "\n(" + wording.MailProblem(word) + ")"
 		}
 	}
+
 	for _, f := range e.Files {
 		text += fmt.Sprintf("\n[file: %s, on the staff pages]", inline(f.Name, 120))
 	}
+
 	switch {
 	case e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut || e.CopyOf.Ticket != 0:
 		return ""
 	case e.Kind == desk.EntryNote && e.By == me:
 		return "Note, " + noteMarker + text
 	case e.Kind == desk.EntryNote && e.What != "":
-		who := sender(e)
+		who := entrySender(e)
 		if e.By != "" {
 			who = inline(name(e.By), 40)
 		}
@@ -152,17 +165,19 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	case e.Kind == desk.EntryNote:
 		return fmt.Sprintf("Note by %s, %s%s", inline(name(e.By), 40), noteMarker, text)
 	case e.Held != desk.NotHeld:
-		return heldMail(e)
+		return heldMailText(e)
 	case e.From == desk.FromStaff && e.Mail == desk.OutUndone:
 		return fmt.Sprintf("%s (stopped, not sent): %s", inline(name(e.By), 40), text)
 	case e.From == desk.FromStaff && e.Aside:
 		return fmt.Sprintf("%s (by e-mail, not to the patron): %s", inline(name(e.By), 40), text)
 	case e.From == desk.FromStaff && e.By == "": // from the shared mailbox
-		return fmt.Sprintf("%s (by e-mail): %s", sender(e), text)
+		return fmt.Sprintf("%s (by e-mail): %s", entrySender(e), text)
 	case e.From == desk.FromStaff:
 		return fmt.Sprintf("%s (by e-mail): %s", inline(name(e.By), 40), text)
 	}
-	who, text := sender(e), Unmarked(text)
+
+	who := entrySender(e)
+	text = Unmarked(text)
 	if e.Auto {
 		who += " (a program)"
 	}
@@ -172,21 +187,24 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	if e.Inline {
 		who += ", between the quoted lines"
 	}
+
 	return who + ": " + cmp.Or(text, "(an e-mail without any text of its own)")
 }
 
-// heldMail announces a mail that somebody has to judge first. Its text is not shown: its sender may be anybody.
-func heldMail(e *desk.TicketEntry) string {
+// heldMailText announces an email that is held for review. It omits the body, because the sender is
+// untrusted.
+func heldMailText(e *desk.TicketEntry) string {
 	why := "the sender may not be who they say they are"
 	if e.Held == desk.HeldUnknownSender {
 		why = "the sender is new to this ticket"
 	}
-	return fmt.Sprintf("An e-mail from %s is on hold, because %s. Please check it on the staff pages.", sender(e), why)
+	return fmt.Sprintf("An e-mail from %s is on hold, because %s. Please check it on the staff pages.", entrySender(e), why)
 }
 
-// sender returns who wrote an incoming entry. A name that looks like an address is ignored.
-func sender(e *desk.TicketEntry) string {
-	who, address := inline(Unmarked(e.Name), 40), inline(e.Email, 100)
+// entrySender formats the sender of an incoming entry as "Name <address>", omitting a missing part.
+func entrySender(e *desk.TicketEntry) string {
+	who := inline(Unmarked(e.Name), 40)
+	address := inline(e.Email, 100)
 	if who == "" || address == "" {
 		return cmp.Or(who, address, "Patron")
 	}

@@ -17,21 +17,70 @@ func TestEntryText(t *testing.T) {
 		e    desk.TicketEntry
 		want string
 	}{
-		{"a question", desk.TicketEntry{Kind: desk.EntryPublic, From: desk.FromPatron, Text: "Where?"}, "Patron: Where?"},
-		{"an answer", desk.TicketEntry{Kind: desk.EntryPublic, From: desk.FromStaff, By: "ben", Text: "Here."}, "Ben (by e-mail): Here."},
-		{"an answer taken back", desk.TicketEntry{Kind: desk.EntryPublic, From: desk.FromStaff, By: "ben", Text: "Here.", Mail: desk.OutUndone}, "Ben (stopped, not sent): Here."},
-		{"a note", desk.TicketEntry{Kind: desk.EntryNote, From: desk.FromStaff, By: "ben", Text: "upset"}, "Note by Ben, only staff see it: upset"},
-		{"one's own note", desk.TicketEntry{Kind: desk.EntryNote, From: desk.FromStaff, By: "sally", Text: "upset"}, "Note, only staff see it: upset"},
-		{"a mail", desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Name: "Mia", Email: "mia@example.org", Text: "Thanks"}, "Mia <mia@example.org>: Thanks"},
-		{"a program's mail", desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Email: "mia@example.org", Text: "Away", Auto: true}, "mia@example.org (a program): Away"},
+		{"a question", desk.TicketEntry{
+			Kind: desk.EntryPublic,
+			From: desk.FromPatron,
+			Text: "Where?",
+		}, "Patron: Where?"},
+		{"an answer", desk.TicketEntry{
+			Kind: desk.EntryPublic,
+			From: desk.FromStaff,
+			By:   "ben",
+			Text: "Here.",
+		}, "Ben (by e-mail): Here."},
+		{"an answer taken back", desk.TicketEntry{
+			Kind: desk.EntryPublic,
+			From: desk.FromStaff,
+			By:   "ben",
+			Text: "Here.",
+			Mail: desk.OutUndone,
+		}, "Ben (stopped, not sent): Here."},
+		{"a note", desk.TicketEntry{
+			Kind: desk.EntryNote,
+			From: desk.FromStaff,
+			By:   "ben",
+			Text: "upset",
+		}, "Note by Ben, only staff see it: upset"},
+		{"one's own note", desk.TicketEntry{
+			Kind: desk.EntryNote,
+			From: desk.FromStaff,
+			By:   "sally",
+			Text: "upset",
+		}, "Note, only staff see it: upset"},
+		{"a mail", desk.TicketEntry{
+			Kind:  desk.EntryMailIn,
+			From:  desk.FromPatron,
+			Name:  "Mia",
+			Email: "mia@example.org",
+			Text:  "Thanks",
+		}, "Mia <mia@example.org>: Thanks"},
+		{"a program's mail", desk.TicketEntry{
+			Kind:  desk.EntryMailIn,
+			From:  desk.FromPatron,
+			Email: "mia@example.org",
+			Text:  "Away",
+			Auto:  true,
+		}, "mia@example.org (a program): Away"},
 		{
 			"a name that is an address stands beside the real one",
-			desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Name: "boss@library.example\nx", Email: "mia@example.org", Text: "Pay"},
+			desk.TicketEntry{
+				Kind:  desk.EntryMailIn,
+				From:  desk.FromPatron,
+				Name:  "boss@library.example\nx",
+				Email: "mia@example.org",
+				Text:  "Pay",
+			},
 			"boss@library.example x <mia@example.org>: Pay",
 		},
 		{
 			"a mail with files",
-			desk.TicketEntry{Kind: desk.EntryMailIn, Email: "m@x", Text: "See", Truncated: true, Files: []desk.MailFile{{Name: "map\n.pdf"}}},
+			desk.TicketEntry{
+				Kind:      desk.EntryMailIn,
+				Email:     "m@x",
+				Text:      "See",
+				Truncated: true,
+				Files:     []desk.MailFile{{Name: "map\n.pdf"}},
+			},
 			"m@x: See\n(the rest is on the staff pages)\n[file: map .pdf, on the staff pages]",
 		},
 		{
@@ -50,31 +99,55 @@ func TestEntryText(t *testing.T) {
 	}
 }
 
-func TestATicketsIntroductionIsBounded(t *testing.T) {
-	ticket := &desk.Ticket{Number: 57, Name: "Ana – 58", Subject: "old\nmaps", Email: "ana@example.org", Cc: []string{"b@example.org"}, State: desk.TicketOpen, Department: "reference"}
-	if got := TicketName(ticket); got != "Mail 57 – Ana - 58 – old maps" {
-		t.Error(got)
+func TestTicketIntroIsBounded(t *testing.T) {
+	ticket := &desk.Ticket{
+		Number:     57,
+		Name:       "Ana – 58",
+		Subject:    "old\nmaps",
+		Email:      "ana@example.org",
+		Cc:         []string{"b@example.org"},
+		State:      desk.TicketOpen,
+		Department: "reference",
 	}
+
+	if got, want := TicketName(ticket), "Mail 57 – Ana - 58 – old maps"; got != want {
+		t.Errorf("TicketName() = %q, want %q", got, want)
+	}
+
 	var entries []*desk.TicketEntry
 	for range 50 {
-		entries = append(entries, &desk.TicketEntry{Kind: desk.EntryPublic, From: desk.FromPatron, Text: strings.Repeat("x", 1000)})
+		entries = append(entries, &desk.TicketEntry{
+			Kind: desk.EntryPublic,
+			From: desk.FromPatron,
+			Text: strings.Repeat("x", 1000),
+		})
 	}
-	got := TicketIntro(TicketView{Ticket: ticket, To: ticket.Recipients(), Entries: entries}, func(a string) string { return a })
+
+	got := TicketIntro(TicketView{
+		Ticket:  ticket,
+		To:      ticket.Recipients(),
+		Entries: entries,
+	}, func(a string) string { return a })
 	if len(got) > introBytes+2000 || !strings.Contains(got, "… the staff pages have what came before") || !strings.Contains(got, "Answers go to ana@example.org, copies to b@example.org.") {
 		t.Errorf("%d bytes: %.200s", len(got), got)
 	}
 }
 
-func TestASlipInATicketNamesNothingThatIsNotThere(t *testing.T) {
-	w := newTalk(t)
-	w.s.opens("Mia", desk.OpenChat{Department: "reference", Question: "How do I renew?"})
-	ticket := w.s.must(staff("sally"), &desk.OpenTicket{Department: "reference", Subject: "Old maps", Email: "mia@example.org"}).Ticket
+func TestTypoHintsInTicket(t *testing.T) {
+	w := newScriptRunner(t)
+	w.s.openChat("Mia", desk.OpenChat{Department: "reference", Question: "How do I renew?"})
+	ticket := w.s.mustDo(staff("sally"), &desk.OpenTicket{
+		Department: "reference",
+		Subject:    "Old maps",
+		Email:      "mia@example.org",
+	}).Ticket
+
 	for body, want := range map[string]string{
 		"1":     "Not added to the draft: chat 1 is waiting. To take it: !take 1.",
 		"/quit": "Not added to the draft: the desk's commands start with !, not with /.",
 	} {
 		if got := handle(t, w.c, Input{Actor: staff("sally"), Place: Place{Ticket: ticket}, Body: body}).Written(); !strings.HasPrefix(got, want) {
-			t.Errorf("%s: %s", body, got)
+			t.Errorf("%s: got %q, want prefix %q", body, got, want)
 		}
 	}
 }

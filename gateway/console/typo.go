@@ -11,148 +11,172 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// disambiguate decides what the grammar alone can't: whether a body is meant as a command although the "!" is missing.
-func (cc *commandContext) disambiguate(p parsed) parsed {
-	if p.kind != isAmbiguous {
+// disambiguate uses desk state to resolve kindAmbiguous, deciding whether the body is a command
+// that lacks its "!".
+func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
+	if p.kind != kindAmbiguous {
 		return p
 	}
-	v, l := cc.vocabulary(), cc.list()
-	p.kind = isText
+
+	v := cc.vocabulary()
+	l := cc.currentList()
+	p.kind = kindText
 	switch {
-	case p.row == nil && l != nil && p.number <= len(l.entries):
-		p.kind, p.why = isHeld, whyList
-	case p.row == nil && uint64(p.number) != cc.in.Place.number() && v.waiting[uint64(p.number)]:
-		p.kind, p.why = isHeld, whyNumber
-	case p.row != nil && p.row.resembledBy(p.rest, v):
-		p.kind, p.why = isHeld, whyUnmarked
+	case p.cmd == nil && l != nil && p.number <= len(l.entries):
+		p.kind = kindHeld
+		p.holdReason = holdListNumber
+	case p.cmd == nil && uint64(p.number) != cc.in.Place.number() && v.waiting[uint64(p.number)]:
+		p.kind = kindHeld
+		p.holdReason = holdChatNumber
+	case p.cmd != nil && p.cmd.plausibleArgs(p.args, v):
+		p.kind = kindHeld
+		p.holdReason = holdMissingBang
 	}
+
 	return p
 }
 
-// vocabulary reads the words that have a meaning at this chat or ticket.
+// vocabulary loads the valid command arguments for the current chat or ticket.
 func (cc *commandContext) vocabulary() vocabulary {
-	v := vocabulary{command: cc.grammar.known, waiting: map[uint64]bool{}}
+	v := vocabulary{isCommand: cc.grammar.known, waiting: map[uint64]bool{}}
 	if g := cc.taggable(invocation{chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket}); g != nil {
-		v.tags, v.anyTag = slices.Concat(g.on, g.tags), len(g.tags) == 0
+		v.tags = slices.Concat(g.applied, g.allowed)
+		v.anyTag = len(g.allowed) == 0
 	}
 	cc.view(func(r desk.Reader) error { return v.read(r, cc.me(), cc.now) })
 	return v
 }
 
-// read reads the words that have a meaning everywhere.
+// read loads the parts of the vocabulary that don't depend on the chat or ticket.
 func (v *vocabulary) read(r desk.Reader, me string, now desk.Time) error {
 	for _, p := range r.StaffList() {
-		v.people = append(v.people, namesOf(p)...)
+		v.recipients = append(v.recipients, namesOf(p)...)
 	}
+
 	for _, d := range r.Departments(now) {
-		v.people = append(v.people, d.ID, foldName(d.Name))
+		v.recipients = append(v.recipients, d.ID, foldName(d.Name))
 	}
+
 	replies, err := r.Canned(me)
 	if desk.IgnoreHidden(err) != nil {
 		return err
 	}
+
 	for _, canned := range replies {
 		v.canned = append(v.canned, canned.Name)
 	}
+
 	for _, chat := range chatsIn(r, desk.Waiting, desk.Missed) {
 		v.waiting[chat.Number] = true
 	}
 	return nil
 }
 
-// askTypo says why a text looks like a mistyped command, as the end of a sentence, and what the sender can do. asItIs is the step for
-// those who meant it as text.
-func (cc *commandContext) askTypo(p parsed, asItIs Step) (why string, next []Step) {
-	switch p.why {
-	case whyUnknown:
-		return cc.unknown("!", p.word), []Step{asItIs, cc.step("See the commands", "help", 0)}
-	case whyLater:
-		return fmt.Sprintf("one of the lines starts with %s. Please send a command as a separate message.", markedWord(p.word)), []Step{asItIs}
-	case whyQuote:
-		return "is this a quotation or a note?", []Step{asItIs, cc.ask("Write a note", "note", 0, "TEXT")}
-	case whyNote:
-		return quotedNote, []Step{asItIs}
-	case whySlash:
-		if cc.grammar.words[p.word] == nil {
-			return "the desk's commands start with !, not with /.", []Step{asItIs}
+// explainTypo returns a clause that explains why p looks like a mistyped command, and suggested
+// steps. asText is the step that uses it as text anyway.
+func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, next []Step) {
+	switch p.holdReason {
+	case holdUnknownCommand:
+		return cc.unknownCommandText("!", p.word), []Step{asText, cc.step("See the commands", "help", 0)}
+	case holdLaterLine:
+		return fmt.Sprintf("one of the lines starts with %s. Please send a command as a separate message.",
+				withBang(p.word)),
+			[]Step{asText}
+	case holdQuote:
+		return "is this a quotation or a note?", []Step{asText, cc.formStep("Write a note", "note", 0, "TEXT")}
+	case holdQuotedNote:
+		return quotedNoteReason, []Step{asText}
+	case holdSlash:
+		if cc.grammar.byName[p.word] == nil {
+			return "the desk's commands start with !, not with /.", []Step{asText}
 		}
-	case whyNumber:
-		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Take it", "take", uint64(p.number)), asItIs}
-	case whyList:
-		return "did you mean the list above?", []Step{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asItIs}
+	case holdChatNumber:
+		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Take it", "take", uint64(p.number)), asText}
+	case holdListNumber:
+		return "did you mean the list above?",
+			[]Step{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asText}
 	}
-	return fmt.Sprintf("did you mean the command !%s?", p.word), []Step{asItIs}
+	return fmt.Sprintf("did you mean the command !%s?", p.word), []Step{asText}
 }
 
-// holdTypo holds what looks like a mistyped command in a chat, and says what to do.
-func (cc *commandContext) holdTypo(p parsed) Answer {
-	why, next := cc.askTypo(p, Step{Label: "Send it as it is", Command: "!send"})
+// holdTypo holds a suspected mistyped command in a chat and explains why.
+func (cc *commandContext) holdTypo(p parsedInput) Answer {
+	why, next := cc.explainTypo(p, Step{Label: "Send it as it is", Command: "!send"})
 	switch {
-	case p.why == whyNote:
+	case p.holdReason == holdQuotedNote:
 		why += " Please write your answer without it."
-	case p.why == whySlash && cc.grammar.words[p.word] != nil:
+	case p.holdReason == holdSlash && cc.grammar.byName[p.word] != nil:
 		why = fmt.Sprintf("did you mean !%s?", p.word)
 	}
-	a := cc.hold(p.text, p.why, "Not sent: "+why)
+
+	a := cc.hold(p.text, p.holdReason, "Not sent: "+why)
 	if a.Posted || a.Refused != nil {
 		return a
 	}
-	return a.next(next...)
+	return a.withSteps(next...)
 }
 
-// refuseTypo is holdTypo for tickets. Nothing is held there: a held text is a line for a chat.
-func (cc *commandContext) refuseTypo(p parsed) Answer {
-	why, next := cc.askTypo(p, cc.ask("Add it as it is", "reply", 0, "TEXT"))
-	return cc.tell("Not added to the draft: %s", why).next(next...)
+// refuseTypo rejects a suspected mistyped command in a ticket. Only chats can hold text.
+func (cc *commandContext) refuseTypo(p parsedInput) Answer {
+	why, next := cc.explainTypo(p, cc.formStep("Add it as it is", "reply", 0, "TEXT"))
+	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
 }
 
-// markedWord returns a command's word with its "!"; ">>" needs none.
-func markedWord(word string) string {
+// withBang prefixes a command name with "!", except for ">>".
+func withBang(word string) string {
 	if word == ">>" {
 		return word
 	}
 	return "!" + word
 }
 
-// quotesOnly reports whether a body is held because it only quotes. In a ticket, a quotation is part of the answer.
-func quotesOnly(p parsed) bool {
-	after, _ := marked(strings.TrimLeftFunc(p.text, isInvisible), '>')
-	_, twice := marked(after, '>')
-	return p.why == whyQuote && !twice
+// isQuoteOnly reports whether p was flagged only because it is entirely a quotation, which is valid
+// in a ticket reply.
+func isQuoteOnly(p parsedInput) bool {
+	after, _ := cutSigil(strings.TrimLeftFunc(p.text, isInvisible), '>')
+	_, twice := cutSigil(after, '>')
+	return p.holdReason == holdQuote && !twice
 }
 
-// unknown says that a word isn't a command, and which one may have been meant, as the end of a sentence.
-func (cc *commandContext) unknown(mark, word string) string {
+// unknownCommandText returns a clause saying that word is not a command, with a suggestion if one
+// is close.
+func (cc *commandContext) unknownCommandText(prefix, word string) string {
 	if slices.Contains(reservedWords, word) {
-		return fmt.Sprintf("%s%s isn't available yet.", mark, word)
+		return fmt.Sprintf("%s%s isn't available yet.", prefix, word)
 	}
-	s := fmt.Sprintf("there is no command %s%s.", mark, wording.Cut(wording.OneLine(word), 30))
+	s := fmt.Sprintf("there is no command %s%s.", prefix, wording.Cut(wording.OneLine(word), 30))
 	if near := cc.grammar.nearest(word); near != "" {
-		s += fmt.Sprintf(" Did you mean %s%s?", mark, near)
+		s += fmt.Sprintf(" Did you mean %s%s?", prefix, near)
 	}
 	return s
 }
 
-// notUnderstood answers what isn't a command at the bot. Nothing typed there reaches a patron.
-func (cc *commandContext) notUnderstood(p parsed) Answer {
+// notUnderstood answers a message to the bot that isn't a command. Such text never reaches a
+// patron.
+func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 	switch {
 	case p.chat != 0:
-		return cc.tell("Nothing was sent: patrons don't read what you write here. To take chat %d, reply with its number alone.", p.chat)
-	case slices.Contains(reservedWords, p.word), p.kind == isHeld && p.why == whyUnknown && p.word != "":
-		return cc.tell("%s", wording.Capital(cc.unknown("", p.word))).next(cc.step("See the commands", "help", 0))
+		return cc.answerf("Nothing was sent: patrons don't read what you write here. To take chat %d, reply with its number alone.", p.chat)
+	case slices.Contains(reservedWords, p.word), p.kind == kindHeld && p.holdReason == holdUnknownCommand && p.word != "":
+		return cc.answerf("%s", wording.Capital(cc.unknownCommandText("", p.word))).
+			withSteps(cc.step("See the commands", "help", 0))
 	}
+
 	if near := cc.grammar.nearest(p.word); near != "" {
-		return cc.tell("Did you mean %s? Nothing was sent to anybody.", near).next(cc.step("See the commands", "help", 0))
+		return cc.answerf("Did you mean %s? Nothing was sent to anybody.", near).
+			withSteps(cc.step("See the commands", "help", 0))
 	}
-	return cc.tell("I'm the desk's bot, and patrons don't read what you write here. To take a chat, reply with its number.").next(
+
+	return cc.answerf("I'm the desk's bot, and patrons don't read what you write here. To take a chat, reply with its number.").withSteps(
 		cc.step("See who is waiting", "queue", 0), cc.step("See the commands", "help", 0))
 }
 
-// nearest returns the command that a mistyped word may stand for: one that differs by one typo.
+// nearest returns a command name that is one typo away from word, or "".
 func (g *grammar) nearest(word string) string {
 	if len(word) < 3 {
 		return ""
 	}
+
 	for i := range g.table {
 		if name := g.table[i].name; wording.OneTypo([]rune(word), []rune(name)) {
 			return name

@@ -10,8 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// token cuts off the first word. rest starts with something visible.
-func token(s string) (tok, rest string) {
+// cutWord splits s at the first white space and trims leading invisible characters from rest.
+func cutWord(s string) (tok, rest string) {
 	i := strings.IndexFunc(s, unicode.IsSpace)
 	if i < 0 {
 		return s, ""
@@ -19,19 +19,19 @@ func token(s string) (tok, rest string) {
 	return s[:i], strings.TrimLeftFunc(s[i:], isInvisible)
 }
 
-// plainWord returns a word as the table has it: in lower case, without invisible characters and without a full stop at the end.
-func plainWord(tok string) string {
+// normalizeWord lower-cases tok and removes invisible characters and trailing punctuation.
+func normalizeWord(tok string) string {
 	tok = strings.Map(func(r rune) rune {
 		if isInvisible(r) {
 			return -1
 		}
-		return unicode.ToLower(folded(r))
+		return unicode.ToLower(foldSigil(r))
 	}, tok)
 	return strings.TrimRight(tok, ":,.;")
 }
 
-// number parses a positive number of at most nine digits.
-func number(word string) (int, bool) {
+// parseNumber parses a positive number of at most nine digits.
+func parseNumber(word string) (int, bool) {
 	if word == "" || len(word) > 9 || strings.Trim(word, "0123456789") != "" {
 		return 0, false
 	}
@@ -39,17 +39,18 @@ func number(word string) (int, bool) {
 	return n, err == nil && n > 0
 }
 
-// marked cuts a mark off the start of s. It also recognises full-width forms.
-func marked(s string, mark rune) (string, bool) {
+// cutSigil is like strings.CutPrefix for a character such as '!', but also accepts its full-width
+// and small forms.
+func cutSigil(s string, sigil rune) (string, bool) {
 	r, size := utf8.DecodeRuneInString(s)
-	if folded(r) != mark {
+	if foldSigil(r) != sigil {
 		return "", false
 	}
 	return s[size:], true
 }
 
-// folded replaces the full-width and small forms of the marks with the plain ones.
-func folded(r rune) rune {
+// foldSigil maps the full-width and small forms of '!', '>' and '/' to ASCII.
+func foldSigil(r rune) rune {
 	switch r {
 	case '！', '﹗', '︕':
 		return '!'
@@ -61,23 +62,25 @@ func folded(r rune) rune {
 	return r
 }
 
-// isInvisible reports whether a character at the start of a line is invisible: white space, byte order marks, zero-width and
-// direction characters, fillers.
-func isInvisible(r rune) bool { return unicode.IsSpace(r) || zeroWidth(r) }
+// isInvisible reports whether r is white space, a byte order mark, a zero-width or directional
+// character, or a filler.
+func isInvisible(r rune) bool { return unicode.IsSpace(r) || isZeroWidth(r) }
 
-func zeroWidth(r rune) bool {
-	return unicode.In(r, unicode.Cf, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point) || r == '\u2800'
+func isZeroWidth(r rune) bool {
+	return unicode.In(r, unicode.Cf, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point) ||
+		r == '\u2800'
 }
 
-// lines splits a text at everything that a client may display as a line break.
-func lines(s string) []string { return strings.FieldsFunc(s, endsLine) }
+// splitLines splits s at every character that a client may render as a line break, dropping empty
+// lines.
+func splitLines(s string) []string { return strings.FieldsFunc(s, isLineBreak) }
 
-func endsLine(r rune) bool {
+func isLineBreak(r rune) bool {
 	return slices.Contains([]rune{'\n', '\r', '\v', '\f', '\u0085', '\u2028', '\u2029'}, r)
 }
 
-// mapped returns what f makes of each element.
-func mapped[T, U any](all []T, f func(T) U) []U {
+// mapSlice returns the result of applying f to each element.
+func mapSlice[T, U any](all []T, f func(T) U) []U {
 	out := make([]U, len(all))
 	for i, x := range all {
 		out[i] = f(x)

@@ -51,7 +51,7 @@ func ways() []way {
 			{"gateway/xmpp/router", "member.deliver", "", "Each chat program of the chat's owner gets it (`gateway/xmpp/c2s`)."},
 			{"gateway/xmpp/router", "client.handleMessage client.messageToDesk", "-", "The owner replies to the chat's own address."},
 			{"gateway/console", "Console.Handle commandContext.answer", "", "The text is a command such as `!close`, or it is meant for the patron."},
-			{"gateway/console", "commandContext.say commandContext.post", "", "Unless it has to be held back, it becomes another `PostLine`, which `state.staffLine` applies."},
+			{"gateway/console", "commandContext.sendToPatron commandContext.post", "", "Unless it has to be held back, it becomes another `PostLine`, which `state.staffLine` applies."},
 			{"gateway/web/widget", "Service.follow Service.translateAll", "-", "The patron's page follows the events of its chat, on whatever node."},
 			{"gateway/web/widget", "Service.translate Service.translateLine", "", "It gets what a patron may see of them."},
 		}},

@@ -12,13 +12,13 @@ import (
 	"refdesk/gateway/console"
 )
 
-// counting is a store that counts the commands and their bytes in the log.
-type counting struct {
+// countingStore counts commands and their encoded size.
+type countingStore struct {
 	*desktest.Store
 	commands, bytes, notes, noteBytes int
 }
 
-func (c *counting) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (c *countingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	size := len(desk.EncodeEnvelope(nil, desk.Envelope{Request: r, Stamp: c.Now()}))
 	c.commands++
 	c.bytes += size
@@ -29,10 +29,10 @@ func (c *counting) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	return c.Store.Do(ctx, r)
 }
 
-// TestReadingOnABusyDay has colleagues look into every chat of a shift, and again and again: what the audit log costs stays a small part of
-// what the chats cost.
-func TestReadingOnABusyDay(t *testing.T) {
-	s := &counting{Store: desktest.NewStore()}
+// TestReadAuditOnBusyDay has colleagues look into every chat of a shift, and again and again: what
+// the audit log costs stays a small part of what the chats cost.
+func TestReadAuditOnBusyDay(t *testing.T) {
+	s := &countingStore{Store: desktest.NewStore()}
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -42,6 +42,7 @@ func TestReadingOnABusyDay(t *testing.T) {
 	if err := s.Connect("ana"); err != nil {
 		t.Fatal(err)
 	}
+
 	c := console.New(s, s.Now, console.Options{})
 	do := func(by desk.Actor, x desk.Command) desk.Reply {
 		t.Helper()
@@ -51,19 +52,33 @@ func TestReadingOnABusyDay(t *testing.T) {
 		}
 		return r
 	}
+
 	const chats, lines, looks = 100, 12, 5
 	ana := desk.StaffActor("ana", "")
 	for i := range chats {
 		patron := desk.PatronActor(fmt.Sprint("patron-", i))
-		n := do(patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "Where do I find the atlas of rivers?", Node: "n0"}).Chat
+		n := do(patron, &desk.OpenChat{
+			ID:         "1",
+			Department: "reference",
+			Question:   "Where do I find the atlas of rivers?",
+			Node:       "n0",
+		}).Chat
+
 		do(ana, &desk.ClaimChat{Chat: n})
 		for j := range lines {
 			by := []desk.Actor{ana, patron}[j%2]
-			seq := do(by, &desk.PostLine{Chat: n, ID: fmt.Sprint("line-", j), Kind: desk.TextLine, Text: "It stands on the second floor, on the left."}).Seq
+			seq := do(by, &desk.PostLine{
+				Chat: n,
+				ID:   fmt.Sprint("line-", j),
+				Kind: desk.TextLine,
+				Text: "It stands on the second floor, on the left.",
+			}).Seq
+
 			if j%2 == 0 {
 				do(patron, &desk.MarkSeen{Chat: n, Seq: seq})
 			}
 		}
+
 		do(ana, &desk.CloseChat{Chat: n, Tags: []string{"printing"}, Force: true})
 		for range looks {
 			if err := c.NoteRead(t.Context(), desk.StaffActor("lena", ""), desk.AuditChat, n); err != nil {
@@ -71,6 +86,7 @@ func TestReadingOnABusyDay(t *testing.T) {
 			}
 		}
 	}
+
 	t.Logf("%d of %d commands, %d of %d bytes", s.notes, s.commands, s.noteBytes, s.bytes)
 	if s.notes != chats {
 		t.Errorf("%d entries for %d chats", s.notes, chats)

@@ -31,10 +31,10 @@ var replyGaps = map[string]string{
 	"Regards\n________\nThe library":                          "",
 }
 
-func TestGapsOfReplies(t *testing.T) {
+func TestFindPlaceholders(t *testing.T) {
 	for text, want := range replyGaps {
-		filled := fillWith(text, map[string]string{"name": "Ida {the_great}"})
-		if got := strings.Join(gapsLeft(filled, &desk.Canned{Text: text}), " "); got != want {
+		filled := expandPlaceholders(text, map[string]string{"name": "Ida {the_great}"})
+		if got := strings.Join(remainingPlaceholders(filled, &desk.Canned{Text: text}), " "); got != want {
 			t.Errorf("%q has the gaps %q, want %q", text, got, want)
 		}
 	}
@@ -45,12 +45,12 @@ func FuzzGaps(f *testing.F) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, gap := range gaps(text) {
+		for _, gap := range findPlaceholders(text) {
 			if !strings.Contains(text, gap) {
 				t.Errorf("%q is not in %q", gap, text)
 			}
 		}
-		if filled := fillWith(text, nil); filled != text && !strings.Contains(text, "|") {
+		if filled := expandPlaceholders(text, nil); filled != text && !strings.Contains(text, "|") {
 			t.Errorf("without values, %q becomes %q", text, filled)
 		}
 	})

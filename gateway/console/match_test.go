@@ -18,10 +18,10 @@ func TestSplitTags(t *testing.T) {
 	tags := []string{"renewals", "printing", "printers", "opening hours", "opening", "a, b", "7"}
 	entry := func(n int) (string, bool) { return "tag " + fmt.Sprint(n), n <= 3 }
 	for _, c := range []struct {
-		text    string
-		want    []string
-		unknown string
-		many    []string
+		text       string
+		want       []string
+		unknown    string
+		candidates []string
 	}{
 		{text: "renewals", want: []string{"renewals"}},
 		{text: "RENEW", want: []string{"renewals"}},
@@ -34,23 +34,24 @@ func TestSplitTags(t *testing.T) {
 		{text: "1 3", want: []string{"tag 1", "tag 3"}},
 		{text: "7", want: []string{"7"}},
 		{text: "9", unknown: "9"},
-		{text: "print", unknown: "print", many: []string{"printing", "printers"}},
+		{text: "print", unknown: "print", candidates: []string{"printing", "printers"}},
 		{text: "renewals nothing", want: []string{"renewals"}, unknown: "nothing"},
 		{text: " , "},
 	} {
 		f := splitTags(c.text, tags, entry)
-		if !cmp.Equal(f.tags, c.want) || f.unknown != c.unknown || !cmp.Equal(f.many, c.many) {
-			t.Errorf("%q: %+v", c.text, f)
+		if !cmp.Equal(f.tags, c.want) || f.unknown != c.unknown || !cmp.Equal(f.candidates, c.candidates) {
+			t.Errorf("splitTags(%q) = %+v, want tags %q, unknown %q, candidates %q", c.text, f, c.want, c.unknown, c.candidates)
 		}
 	}
 }
 
-func TestMatchTarget(t *testing.T) {
+func TestMatchRecipient(t *testing.T) {
 	staff := []*desk.Staff{
 		{Account: "ben", Name: "Ben Okoro", PublicName: "Ben"},
 		{Account: "bella", Name: "Bella Ferri", PublicName: "Bella"},
 		{Account: "mo.ali", Name: "Mo Ali Khan", PublicName: "Mo"},
 	}
+
 	depts := []desk.DepartmentView{{ID: "digital", Name: "Digital Learning"}, {ID: "disputes", Name: "Disputes"}}
 	for _, c := range []struct{ text, staff, dept, why, word string }{
 		{text: "ben", staff: "ben"},
@@ -72,21 +73,22 @@ func TestMatchTarget(t *testing.T) {
 		{text: "#", word: "#"},
 	} {
 		m := matchRecipient(c.text, staff, depts)
-		got := [4]string{"", "", m.why, m.word}
+		got := [4]string{"", "", m.rest, m.word}
 		if m.staff != nil {
 			got[0], got[3] = m.staff.Account, ""
 		}
 		if m.dept != nil {
 			got[1] = m.dept.ID
 		}
-		if got != [4]string{c.staff, c.dept, c.why, c.word} {
-			t.Errorf("%q: %q", c.text, got)
+		if want := [4]string{c.staff, c.dept, c.why, c.word}; got != want {
+			t.Errorf("matchRecipient(%q) = %q, want %q", c.text, got, want)
 		}
 	}
+
 	for text, want := range map[string]int{"be": 2, "#di": 2, "di": 3, "Disputes": 2, "@Disputes": 0, "#disputes": 0} {
 		all := append(slices.Clone(staff), &desk.Staff{Account: "dis", Name: "Di Putes", PublicName: "Disputes"})
-		if m := matchRecipient(text, all, depts); len(m.many) != want || want == 0 && m.staff == nil && m.dept == nil {
-			t.Errorf("%s: %+v", text, m)
+		if m := matchRecipient(text, all, depts); len(m.candidates) != want || (want == 0 && m.staff == nil && m.dept == nil) {
+			t.Errorf("matchRecipient(%q) = %+v, want %d candidates (0: a unique match)", text, m, want)
 		} else if text == "Disputes" && whichRecipient(m) != "Do you mean the colleague or the department?" {
 			t.Errorf("%s is asked back as %q", text, whichRecipient(m))
 		}
@@ -98,18 +100,23 @@ func TestTheListsAreBounded(t *testing.T) {
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
+
 	c := New(s, s.Now, Options{})
 	at := func(chat uint64) *commandContext {
-		return c.context(t.Context(), Input{Actor: desk.StaffActor("ana", "s"), Place: Place{Chat: chat}})
+		return c.newContext(t.Context(), Input{Actor: desk.StaffActor("ana", "s"), Place: Place{Chat: chat}})
 	}
+
 	for chat := range uint64(maxLists + 1) {
-		at(chat).offer(&numberedList{}, Answer{})
+		at(chat).withList(&numberedList{}, Answer{})
 	}
-	if at(0).list() != nil || at(1).list() == nil {
+
+	if at(0).currentList() != nil || at(1).currentList() == nil {
 		t.Error("not the oldest went")
 	}
+
 	later := at(maxLists)
-	if later.now = later.now.Add(24 * time.Hour); later.list() != nil {
+	later.now = later.now.Add(24 * time.Hour)
+	if later.currentList() != nil {
 		t.Error("a list outlives its time")
 	}
 }

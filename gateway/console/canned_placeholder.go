@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// placeholderPattern matches refdesk's placeholders: {name} or {name|fallback}.
+const placeholderPattern = `\{([a-z][a-z0-9._-]*)(\|[^{}]*)?\}`
+
+// foreignPlaceholderPattern matches the placeholders of other help desks, which refdesk can't fill
+// in.
+const foreignPlaceholderPattern = `\{\{ ?\pL[^{}\n]*\}\}` + // {{ticket.requester}}
+	`|\{ ?[%$][ ]?\pL[^{}\n]*\}` + // {%customer.firstName%}, {$Ticket->id}
+	`|%\{[A-Za-z][\w.]*\}` + // %{username}
+	`|%%[A-Za-z]\w*%%` + // %%NAME%%
+	`|%[a-z]{3,}(?:[-_][a-z]+)+%` + // %customer-name%
+	`|\*\|[A-Z][\w:]*\|\*` // *|FNAME|*
+
+// blankPattern matches blanks to fill in by hand, such as "[insert title]" or "___". Other
+// bracketed words don't match, because they usually name buttons or search fields.
+const blankPattern = `\B\[(?i:(?:insert|enter|add) [^\[\]\n]+|` +
+	`(?:(?:your|first|last|full|patron|customer|visitor|agent)(?:['’]s)?[ _-]?)?name)\]\(?` +
+	`|[^\s_] ?_{3,}|_{3,} ?[^\s_]`
+
+// texPattern matches TeX commands, subscripts and superscripts, whose braces are not placeholders.
+const texPattern = `\\[A-Za-z]+\*?(?:\[[^\[\]\n]*\])?(?:\{[^{}\n]*\})+|[\^_]\{[^{}\n]*\}`
+
+var (
+	placeholderRE      = regexp.MustCompile(placeholderPattern + `|` + foreignPlaceholderPattern)
+	placeholderOrTeXRE = regexp.MustCompile(`(?:` + texPattern + `)|(` + foreignPlaceholderPattern +
+		`|[#$]?\{[A-Za-z][\w.-]*(?:\|[^{}]*)?\}|` + blankPattern + `)`)
+)
+
+// expandPlaceholders replaces each placeholder with its value or else its fallback. A placeholder
+// with neither is left unchanged.
+func expandPlaceholders(text string, known map[string]string) string {
+	return placeholderRE.ReplaceAllStringFunc(text, func(found string) string {
+		switch m := placeholderRE.FindStringSubmatch(found); {
+		case m[1] != "" && known[m[1]] != "":
+			return known[m[1]]
+		case m[2] != "":
+			return m[2][1:]
+		}
+		return found
+	})
+}
+
+// findPlaceholders returns the distinct placeholders and blanks in text.
+func findPlaceholders(text string) (out []string) {
+	for _, m := range placeholderOrTeXRE.FindAllStringSubmatch(text, -1) {
+		gap := m[1]
+		if strings.HasPrefix(gap, "___") || strings.HasSuffix(gap, "___") {
+			gap = "___"
+		}
+		if gap != "" && !strings.HasSuffix(gap, "(") && !slices.Contains(out, gap) { // "[name](…)" is a link
+			out = append(out, gap)
+		}
+	}
+	return out
+}
+
+// remainingPlaceholders returns the placeholders in text that also occur in one of the saved
+// replies. Text that has any must not be sent, whether it was typed or inserted. Lookalikes in the
+// sender's own words or in a patron's name are ignored.
+func remainingPlaceholders(text string, replies ...*desk.Canned) []string {
+	return slices.DeleteFunc(findPlaceholders(text), func(gap string) bool {
+		return !slices.ContainsFunc(replies, func(c *desk.Canned) bool {
+			return slices.Contains(findPlaceholders(c.Text), gap)
+		})
+	})
+}
+
+// unfilledPlaceholders checks text against all of the sender's saved replies. This is needed
+// because the web UI inserts a reply into the input field and submits it as typed text.
+func (cc *commandContext) unfilledPlaceholders(chat uint64, text string) []string {
+	if len(findPlaceholders(text)) == 0 {
+		return nil
+	}
+	return remainingPlaceholders(text, cc.cannedFor(chat)...)
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// AddressCodes sends email verification codes to patrons. Package widget implements it.
+type AddressCodes interface {
+	// SendCode emails a code to the chat's patron and prompts for it in the chat. If that isn't
+	// possible, the error is a *desk.Error.
+	SendCode(ctx context.Context, actor desk.Actor, chat uint64) (desk.Reply, error)
+}
+
+// PastConversation is an earlier ticket, with its originating chat if any, or an earlier chat
+// without a ticket.
+type PastConversation struct {
+	Ticket, Chat uint64
+	Subject      string
+	State        string
+	At           desk.Time
+	Typed        bool // the email address was not verified in that conversation
+}
+
+// PatronHistory lists a patron's earlier conversations, as far as the reader may see them.
+type PatronHistory struct {
+	Verified bool               // the patron's email address is verified
+	Before   bool               // the address is unverified, but has been used before
+	List     []PastConversation // newest first; empty unless verified, since anyone can enter any address
+}
+
+// maxPast is how many earlier chats and tickets are listed.
+const maxPast = 5
+
+// ReadPast returns the history of a chat's patron, limited to what r may read.
+func ReadPast(r desk.Reader, chat *desk.Chat) (p PatronHistory, err error) {
+	own, err := r.TicketOf(chat.Number)
+	if desk.IgnoreHidden(err) != nil || chat.Email == "" {
+		return p, desk.IgnoreHidden(err)
+	}
+
+	p.Verified = chat.Verified || (own != nil && own.Verified && desk.SameAddress(own.Email, chat.Email))
+	// Fetch one extra record, because the results include the current chat.
+	tickets := r.Tickets(desk.TicketFilter{Email: chat.Email, Limit: maxPast + 1})
+	chats := r.ChatsByEmail(chat.Email, maxPast+1)
+	tickets = slices.DeleteFunc(tickets, func(t *desk.Ticket) bool { return t.Chat == chat.Number })
+	chats = slices.DeleteFunc(chats, func(o *desk.Chat) bool { return o.Number == chat.Number || o.NoStore })
+	if !p.Verified {
+		p.Before = len(tickets)+len(chats) > 0
+		return p, nil
+	}
+
+	for _, t := range tickets {
+		if t.Verified || t.StandsIn { // the ticket represents its chat
+			p.List = append(p.List, PastConversation{
+				Ticket:  t.Number,
+				Chat:    t.Chat,
+				Subject: t.Subject,
+				State:   string(t.State),
+				At:      t.Opened,
+				Typed:   !t.Verified,
+			})
+		}
+	}
+
+	for _, o := range chats {
+		e := PastConversation{Chat: o.Number, State: string(o.State), At: o.Opened, Typed: !o.Verified}
+		first, err := r.Lines(o.Number, 0, 1)
+		if err != nil {
+			return p, err
+		}
+		if len(first) > 0 {
+			e.Subject = first[0].Text
+		}
+
+		p.List = append(p.List, e)
+	}
+
+	slices.SortStableFunc(p.List, func(a, b PastConversation) int {
+		return cmp.Or(cmp.Compare(b.At, a.At), cmp.Compare(cmp.Or(b.Ticket, b.Chat), cmp.Or(a.Ticket, a.Chat)))
+	})
+
+	p.List = p.List[:min(len(p.List), maxPast)]
+	return p, nil
+}
+
+// contactText formats the patron's email address and earlier conversations.
+func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []Step) {
+	if chat.Email == "" {
+		return []string{"No e-mail address."}, nil
+	}
+
+	p := read(cc, func(r desk.Reader) (PatronHistory, error) { return ReadPast(r, chat) })
+	out := []string{emailLine(chat.Email, p.Verified)}
+	if p.Before {
+		out[0] += " Somebody with this address has asked before. Once it is verified, you can see what they asked."
+		return out, []Step{cc.step("Send them a code", "verify", chat.Number)}
+	}
+
+	for _, e := range p.List {
+		what := fmt.Sprintf("ticket %d", e.Ticket)
+		if e.Ticket == 0 {
+			what = fmt.Sprintf("chat %d", e.Chat)
+		}
+		out = append(out, fmt.Sprintf("Asked %s, %s: %s", wording.Ago(cc.now, e.At), what, inline(e.Subject, 80)))
+	}
+	return out, nil
+}
+
+func verifyAddress(cc *commandContext, inv invocation) Answer {
+	chat, _ := cc.chat(inv.chat)
+	switch {
+	case chat == nil:
+		return cc.notFound(inv)
+	case cc.opts.Codes == nil || cc.opts.mailStalled():
+		return cc.answerf("No code was sent: this desk sends no e-mails.")
+	case chat.Email == "":
+		return cc.answerf("No code was sent: the patron has given no e-mail address.").
+			withSteps(cc.step("Ask for one", "form", inv.chat))
+	case chat.Verified:
+		return cc.answerf("%s is verified already.", inline(chat.Email, 254))
+	}
+
+	reply, err := cc.opts.Codes.SendCode(cc.ctx, cc.in.Actor, inv.chat)
+	if r := asRefusal(err); r != nil {
+		return cc.explainRefusal(r, inv.attempt("No code was sent"))
+	}
+
+	cc.err = err
+	cc.proposed = true
+	return inv.newAnswer(reply).
+		withText("A code is on its way to %s, and %s has been asked to type it in the chat.",
+			inline(chat.Email, 254), patronInSentence(chat))
+}
+
+// Earlier is the former name of PastConversation.
+//
+// Deprecated: Use PastConversation.
+type Earlier = PastConversation
+
+// Past is the former name of PatronHistory.
+//
+// Deprecated: Use PatronHistory.
+type Past = PatronHistory

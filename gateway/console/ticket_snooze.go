@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/wording"
+)
+
+// snoozeEndHour is the local hour at which snoozed tickets return.
+const snoozeEndHour = 7
+
+// snoozeTicket snoozes a ticket until the given day or, if the department is closed then, its next
+// opening day.
+func snoozeTicket(cc *commandContext, inv invocation) Answer {
+	ticket, d := cc.ticket(inv.ticket)
+	if ticket == nil {
+		return cc.notFound(inv)
+	}
+	if d == nil {
+		d = &desk.Department{ID: ticket.Department}
+	}
+
+	today := localTime(d, cc.now)
+	day, ok := parseDay(today, wording.OneLine(inv.args))
+	if !ok {
+		return cc.answerf("Until when? Tomorrow, thursday or 2026-12-24 will do.").
+			withSteps(cc.formStep("Put it off", inv.cmd.name, inv.ticket, "DAY"))
+	}
+
+	day = rota.OpenDay(*d, get(cc, func(r desk.Reader) []rota.Special { return rota.SpecialOf(r, d.ID) }), day)
+	until := desk.At(time.Date(day.Year(), day.Month(), day.Day(), snoozeEndHour, 0, 0, 0, today.Location()))
+	return cc.do(inv, &desk.PostponeTicket{Ticket: inv.ticket, Until: until}, "Not put off").withText(
+		"Ticket %d comes back on %s, or when the patron writes.", inv.ticket, day.Format("Monday, 2 January"))
+}
+
+// parseDay parses "tomorrow", a weekday (its next occurrence), or a date.
+func parseDay(today time.Time, text string) (time.Time, bool) {
+	if normalizeWord(text) == "tomorrow" {
+		return today.AddDate(0, 0, 1), true
+	}
+
+	if set, err := rota.ParseWeekdays(text); err == nil {
+		for i := range 7 {
+			if day := today.AddDate(0, 0, i+1); set&(1<<day.Weekday()) != 0 {
+				return day, true
+			}
+		}
+	}
+
+	date, err := rota.ParseDate(text)
+	return rota.DateOf(date), err == nil
+}
