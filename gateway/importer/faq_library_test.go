@@ -12,7 +12,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// A file from one library never changes what a neighbour's patrons read, not even where both ask the same.
+// A file from one library never changes what a neighbour's patrons read, not even where both ask
+// the same.
 func TestEachLibraryImportsItsOwnFAQs(t *testing.T) {
 	s := desktest.NewStore()
 	if err := s.Consortium(); err != nil {
@@ -23,6 +24,7 @@ func TestEachLibraryImportsItsOwnFAQs(t *testing.T) {
 		d := &Desk{Store: s, Actor: who, Do: func(ctx context.Context, c desk.Command) (desk.Reply, error) {
 			return s.Do(ctx, desk.Request{Actor: who, Command: c})
 		}}
+
 		p, err := d.Read(t.Context(), desk.ImportedFAQs, &File{Body: strings.NewReader(file), Table: true})
 		if err == nil {
 			err = p.Apply(t.Context(), d, func(int, int) {})

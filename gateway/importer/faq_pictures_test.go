@@ -14,8 +14,9 @@ import (
 	"refdesk/cluster/desk/faqfile"
 )
 
-// A picture goes with its FAQ from one desk to another, and an import of the same file changes nothing then.
-func TestPicturesGoAlong(t *testing.T) {
+// A picture goes with its FAQ from one desk to another, and an import of the same file changes
+// nothing then.
+func TestPicturesSurviveExportAndImport(t *testing.T) {
 	const gif = "GIF89a\x01\x00\x01\x00\x80\x00\x00\x00\x00\x00\xff\xff\xff,\x00\x00\x00\x00\x01\x00\x01\x00\x00\x02\x02D\x01\x00;"
 	id := strings.Repeat("a", 30)
 	text, err := EmbedPictures("See:\n\n![Plan]("+desk.PictureScheme+id+")\n![Gone]("+desk.PictureScheme+strings.Repeat("b", 30)+")", func(wanted string) ([]byte, error) {
@@ -29,7 +30,8 @@ func TestPicturesGoAlong(t *testing.T) {
 	}
 	foreign := "![Map](data:image/gif;base64," + base64.StdEncoding.EncodeToString([]byte(gif)) + ") ![x](data:image/svg+xml;base64,PHN2Zz4=) ![y](data:image/gif;base64,PHN2Zz4=)"
 
-	s, blobs := library(t), &desktest.Blobs{}
+	s := newStore(t)
+	blobs := &desktest.Blobs{}
 	if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
@@ -40,10 +42,21 @@ func TestPicturesGoAlong(t *testing.T) {
 	for _, again := range []bool{false, true} {
 		var file bytes.Buffer
 		if err := faqfile.WriteTable(&file, []desk.FAQ{
-			{Slug: "plan", Question: "Where is it?", Answer: text, State: desk.FAQPublished}, {Slug: "map", Question: "And this?", Answer: foreign, State: desk.FAQPublished},
+			{
+				Slug:     "plan",
+				Question: "Where is it?",
+				Answer:   text,
+				State:    desk.FAQPublished,
+			}, {
+				Slug:     "map",
+				Question: "And this?",
+				Answer:   foreign,
+				State:    desk.FAQPublished,
+			},
 		}); err != nil {
 			t.Fatal(err)
 		}
+
 		p, err := d.Read(t.Context(), desk.ImportedFAQs, &File{Body: &file, Table: true})
 		if err == nil {
 			err = p.Apply(t.Context(), d, func(int, int) {})
@@ -58,6 +71,7 @@ func TestPicturesGoAlong(t *testing.T) {
 			if err != nil {
 				return err
 			}
+
 			shown := desk.Pictures(q.Answer)
 			f, err := r.File(shown[0])
 			if err != nil {

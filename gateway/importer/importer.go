@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package importer imports files: FAQs, canned replies, people, the patron directory, and the chats and tickets of another system.
+// Package importer imports FAQs, saved replies, staff, the patron directory, and chats and tickets
+// exported from another system.
 //
-// The staff pages and the command line import all of them in the same way. Desk.Read makes a Plan of a file: how the file was understood,
-// what it would change, and which rows are left out. Plan.Apply makes the changes, and Desk.Undo takes them back within a day. What only one
-// kind of import has is in that kind's file, and listed in KindOf.
+// The web UI and the CLI use the same steps for all of them. Desk.Read turns a file into a Plan,
+// which shows how the file was parsed, what would change and which rows are skipped. Plan.Apply
+// makes the changes, and Desk.Undo reverts them within a day. Each kind of import has its own
+// source file and an entry in KindOf.
 //
-// A Worker on the leading node imports chats and tickets in the background. It continues even if the page or the node where the import began
-// goes away.
+// Chats and tickets are imported in the background by a Worker on the leader, so an import survives
+// the loss of the browser or node that started it.
 package importer
 
 import (
@@ -27,42 +29,76 @@ import (
 	"refdesk/gateway/directory"
 )
 
-// Kind holds what differs between the kinds of import.
+// Kind describes one kind of import.
 type Kind struct {
-	Noun    string      // one of the things that are imported
-	Names   sheet.Names // what columns can hold
+	Noun    string      // singular name of an imported item
+	Names   sheet.Names // recognised columns and their headings
 	MaxFile int64       // bytes
-	Heads   []string    // the headings of a plan's rows
+	Heads   []string    // column headings for Plan.Rows
 
-	read func(ctx context.Context, d *Desk, f *File) (*Plan, error)
+	plan func(ctx context.Context, d *Desk, f *File) (*Plan, error)
 	undo func(id string) desk.Command // repeated while the reply's Value is "more"
 }
 
-// KindOf returns a kind of import. Chats and tickets are the same kind.
+// KindOf returns the description of k. Chats and tickets share one Kind.
 func KindOf(k desk.ImportKind) Kind {
-	items := func(id string) desk.Command { return &desk.UndoImportItems{Import: id} }
+	undoItems := func(id string) desk.Command { return &desk.UndoImportItems{Import: id} }
+
 	switch k {
 	case desk.ImportedFAQs:
-		undo := func(id string) desk.Command { return &desk.UndoFAQImport{Import: id} }
-		return Kind{"FAQ", faqfile.Names(), faqfile.MaxFile, []string{"Question", "Answer", "State"}, readFAQs, undo}
+		return Kind{
+			Noun:    "FAQ",
+			Names:   faqfile.Names(),
+			MaxFile: faqfile.MaxFile,
+			Heads:   []string{"Question", "Answer", "State"},
+			plan:    planFAQs,
+			undo:    func(id string) desk.Command { return &desk.UndoFAQImport{Import: id} },
+		}
 	case desk.ImportedReplies:
-		return Kind{"reply", cannedfile.Names(), cannedfile.MaxFile, []string{"Name", "Reply"}, readReplies, items}
+		return Kind{
+			Noun:    "reply",
+			Names:   cannedfile.Names(),
+			MaxFile: cannedfile.MaxFile,
+			Heads:   []string{"Name", "Reply"},
+			plan:    planReplies,
+			undo:    undoItems,
+		}
 	case desk.ImportedStaff:
-		return Kind{"person", stafffile.Names(), stafffile.MaxFile, []string{"Account", "Name", "E-mail", "Role", "Departments"}, readPeople, items}
+		return Kind{
+			Noun:    "person",
+			Names:   stafffile.Names(),
+			MaxFile: stafffile.MaxFile,
+			Heads:   []string{"Account", "Name", "E-mail", "Role", "Departments"},
+			plan:    planStaff,
+			undo:    undoItems,
+		}
 	case desk.ImportedPatrons:
-		return Kind{"person", directory.Names(), directory.MaxFile, []string{"Name", "E-mail", "Phone", "Library card", "Group"}, readPatrons, nil}
+		return Kind{
+			Noun:    "person",
+			Names:   directory.Names(),
+			MaxFile: directory.MaxFile,
+			Heads:   []string{"Name", "E-mail", "Phone", "Library card", "Group"},
+			plan:    planPatrons,
+		}
 	}
-	undo := func(id string) desk.Command { return &desk.UndoImport{ID: id} }
-	return Kind{"chat", transcript.Names(), transcript.MaxFile, []string{"Started", "Patron", "Department", "Messages"}, readConversations, undo}
+
+	return Kind{
+		Noun:    "chat",
+		Names:   transcript.Names(),
+		MaxFile: transcript.MaxFile,
+		Heads:   []string{"Started", "Patron", "Department", "Messages"},
+		plan:    planConversations,
+		undo:    func(id string) desk.Command { return &desk.UndoImport{ID: id} },
+	}
 }
 
-// Desk gives an import access to the desk, with the rights of whoever imports.
+// Desk gives an import access to the desk, with the permissions of Actor.
 type Desk struct {
 	Store   desk.Store
 	Actor   desk.Actor
-	Do      func(context.Context, desk.Command) (desk.Reply, error) // makes a change in the actor's name
-	Patrons Patrons                                                 // nil: there are none
-	Files   desk.Blobs                                              // keeps the pictures of FAQs
+	Do      func(context.Context, desk.Command) (desk.Reply, error) // commits a command as Actor
+	Patrons Patrons                                                 // nil if there is no directory
+	Files   desk.Blobs                                              // stores FAQ images and import files
 }
 
 // Patrons is the patron directory.
@@ -75,18 +111,18 @@ func (d *Desk) view(ctx context.Context, f func(desk.Reader) error) error {
 	return d.Store.View(ctx, d.Actor, f)
 }
 
-// File is a file to import. The record says how to read it, whether the desk keeps the file or not.
+// File is a file to import. The embedded Import holds the parsing options and need not be stored.
 type File struct {
 	desk.Import
-	Body  io.Reader // best one that knows its length, as *Body does, or a *bytes.Buffer, which is used up
-	Owner string    // of replies; "" = everybody
-	Table bool      // of FAQs: the file is a table, whatever it begins with
+	Body  io.Reader // ideally a *Body or *bytes.Buffer, whose length is known; a buffer is consumed
+	Owner string    // saved replies only: the owning account, or "" for shared replies
+	Table bool      // FAQs only: parse as a table instead of detecting the format
 
-	Library string // of patrons; "" = the importer's own
+	Library string // patrons only: the target library, or "" for the actor's
 }
 
-// columns returns the meaning of an import's columns, as far as somebody has set it.
-func columns(i *desk.Import) sheet.Given {
+// columnOverrides returns the column mappings that the user set explicitly.
+func columnOverrides(i *desk.Import) sheet.Given {
 	given := sheet.Given{}
 	for _, c := range i.Columns {
 		given[sheet.Key(c.Name)] = c.Value
@@ -94,7 +130,7 @@ func columns(i *desk.Import) sheet.Given {
 	return given
 }
 
-// Body is a file that knows its length, so that reading it takes no more memory than that.
+// Body is a file of known size, which lets parsers allocate exactly the memory needed.
 type Body struct {
 	io.ReadSeekCloser
 	Size int64
@@ -103,7 +139,7 @@ type Body struct {
 // Len returns the length in bytes.
 func (b *Body) Len() int { return int(b.Size) }
 
-// Open opens the file that the desk keeps for an import.
+// Open opens an import's stored file.
 func Open(ctx context.Context, files desk.Blobs, i *desk.Import) (*Body, error) {
 	f, size, err := files.Open(ctx, i.File)
 	if err != nil {
@@ -112,20 +148,20 @@ func Open(ctx context.Context, files desk.Blobs, i *desk.Import) (*Body, error) 
 	return &Body{f, size}, nil
 }
 
-// NewID returns an id for an import. Later ones sort after earlier ones.
+// NewID returns a unique import ID. IDs sort chronologically.
 func NewID(now time.Time) string {
 	return now.UTC().Format("20060102T150405.000") + "-" + rand.Text()[:6]
 }
 
-// FileError reports a file that nobody can import as it is.
+// FileError reports a problem with the file's contents, as opposed to a failure of the desk.
 type FileError struct{ err error }
 
 func (e *FileError) Error() string { return e.err.Error() }
 func (e *FileError) Unwrap() error { return e.err }
 
-// Read plans an import. It changes nothing. With a *FileError comes a plan that has the columns, if somebody can mend
-// the matter by saying what they hold.
+// Read plans an import without changing anything. On a *FileError that mapping the columns could
+// fix, the returned Plan lists the columns.
 func (d *Desk) Read(ctx context.Context, kind desk.ImportKind, f *File) (*Plan, error) {
 	f.ID = cmp.Or(f.ID, NewID(time.Now()))
-	return KindOf(kind).read(ctx, d, f)
+	return KindOf(kind).plan(ctx, d, f)
 }

@@ -12,11 +12,12 @@ import (
 )
 
 // A heading says one thing in each kind of table, so that the same file is always read in the same way.
-func TestHeadingsAreClear(t *testing.T) {
+func TestHeadingsAreUnambiguous(t *testing.T) {
 	all := map[string]sheet.Names{"shifts": rota.Names()}
 	for _, kind := range []desk.ImportKind{desk.ImportedFAQs, desk.ImportedReplies, desk.ImportedStaff, desk.ImportedPatrons, desk.ImportedChats} {
 		all[string(kind)] = KindOf(kind).Names
 	}
+
 	for kind, names := range all {
 		holds := map[string]string{}
 		for what, headings := range names {

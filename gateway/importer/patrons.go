@@ -12,43 +12,50 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// shareWithin is how long a majority of the nodes may take to store a new directory.
-const shareWithin = 9 * time.Minute
+// replicateTimeout limits the time for replicating a new directory to a quorum.
+const replicateTimeout = 9 * time.Minute
 
-// readPatrons compares a file with the patron directory, which it would replace.
-func readPatrons(ctx context.Context, d *Desk, f *File) (*Plan, error) {
-	t, err := directory.Read(f.Body, columns(&f.Import))
+// planPatrons plans replacing the patron directory with a file.
+func planPatrons(ctx context.Context, d *Desk, f *File) (*Plan, error) {
+	t, err := directory.Read(f.Body, columnOverrides(&f.Import))
 	p := &Plan{Report: t.Report}
 	if err != nil {
 		return p, &FileError{err}
 	}
-	file, old := directory.Encode(t.People), ""
+
+	file := directory.Encode(t.People)
+	old := ""
 	if d.Patrons != nil {
-		if old, err = d.Patrons.File(ctx, d.Actor, f.Library); err != nil {
+		old, err = d.Patrons.File(ctx, d.Actor, f.Library)
+		if err != nil {
 			return p, err
 		}
 	}
+
 	same, gone := directory.Compare(old, string(file), func(x desk.Patron, known bool) {
 		if known {
 			p.Changed++
 		} else {
 			p.New++
 		}
-		if len(p.Rows) < shownRows {
+		if len(p.Rows) < previewRows {
 			p.Rows = append(p.Rows, Row{Cells: []string{x.FullName(), x.Email, x.Phone, x.ID, x.Group}, Changed: known})
 		}
 	})
+
 	p.Same = same
 	p.describe = func(p *Plan) string {
 		s := fmt.Sprintf("%s, %s left out. %d new, %d changed, %d as they were, %d gone.",
-			wording.CountPlain(len(t.People), "person"), wording.CountPlain(p.Skipped, "row"), p.New, p.Changed, p.Same, gone)
+			wording.CountPlain(len(t.People), "person"), wording.CountPlain(p.Skipped, "row"), p.New,
+			p.Changed, p.Same, gone)
 		if p.Applied {
 			s = "The patron directory has " + s
 		}
 		return s
 	}
+
 	p.apply = func(ctx context.Context) error {
-		ctx, cancel := context.WithTimeout(ctx, shareWithin)
+		ctx, cancel := context.WithTimeout(ctx, replicateTimeout)
 		defer cancel()
 		return d.Patrons.Replace(ctx, d.Actor, f.Library, file)
 	}

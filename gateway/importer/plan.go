@@ -16,73 +16,80 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Plan is what a file would change, and after Apply what it has changed.
+// Plan describes the changes that an import would make or, after Apply, has made.
 type Plan struct {
 	sheet.Report
 	New, Changed, Same int
-	Rows               []Row // the first that are new or changed
+	Rows               []Row // preview of the first new or changed items
 	Applied            bool
-	Undo               bool // what was applied can be undone
+	Undo               bool // the applied import can be undone
 	Conversations      *Conversations
 
 	describe func(*Plan) string
 	changes  []change
-	apply    func(context.Context) error // instead of the changes
+	apply    func(context.Context) error // if set, Apply calls it instead of committing changes
 }
 
-// Row previews something new or changed.
+// Row is the preview of one new or changed item.
 type Row struct {
-	ID      string   // an account, the short name of an FAQ, the name of a reply
+	ID      string   // account name, FAQ slug or saved reply name
 	Cells   []string // see Kind.Heads
-	Changed bool     // the desk has it already, and it would be changed
+	Changed bool     // the item exists and would be updated
 }
 
 const (
-	shownRows = 10
-	shownText = 160 // characters
+	previewRows    = 10
+	previewTextLen = 160 // characters
 )
 
-// change is a command that adds or changes one thing.
+// change adds or updates one item.
 type change struct {
-	name           string // for a remark if the desk refuses it
-	isNew          bool
-	command, older desk.Command // the latter is for desks with nodes of an earlier release
-	pictures       []picture    // that the desk has to have first
+	name     string // identifies the item in the report if it is refused
+	isNew    bool
+	command  desk.Command
+	fallback desk.Command // used while some nodes run an older release; can't be undone
+	pictures []picture    // must be stored before the command
 }
 
-// add plans a change, or leaves it out if the desk would refuse it.
+// add dry-runs c and appends it to the plan, or reports it as skipped if the desk would refuse it.
 func (p *Plan) add(r desk.Reader, c change, row Row) error {
 	err := r.Try(c.command, desk.At(time.Now()))
-	if reason, ok := refusal(err); ok {
-		p.refuse(c, reason)
+	if reason, ok := itemRefusal(err); ok {
+		p.skipChange(c, reason)
 		return nil
 	}
 	if err != nil {
 		return err
 	}
+
 	if c.isNew {
 		p.New++
 	} else {
 		p.Changed++
 	}
-	if row.Changed = !c.isNew; len(p.Rows) < shownRows {
+
+	row.Changed = !c.isNew
+	if len(p.Rows) < previewRows {
 		p.Rows = append(p.Rows, row)
 	}
+
 	p.changes = append(p.changes, c)
 	return nil
 }
 
-// refusal says why the desk refuses one change and may still accept the others; ok is false for any other error.
-func refusal(err error) (reason string, ok bool) {
-	if e, ok := errors.AsType[*desk.Error](err); ok && slices.Contains([]desk.Code{desk.Invalid, desk.Exists, desk.NotFound, desk.Busy}, e.Code) {
+// itemRefusal returns the reason if err rejects a single item, so that the import can continue. ok
+// is false for any other error.
+func itemRefusal(err error) (reason string, ok bool) {
+	e, ok := errors.AsType[*desk.Error](err)
+	if ok && slices.Contains([]desk.Code{desk.Invalid, desk.Exists, desk.NotFound, desk.Busy}, e.Code) {
 		return wording.Refusal(e, nil), true
 	}
 	return "", false
 }
 
-func (p *Plan) refuse(c change, reason string) { p.Skip(0, "«%.80s»: %s", c.name, reason) }
+func (p *Plan) skipChange(c change, reason string) { p.Skip(0, "«%.80s»: %s", c.name, reason) }
 
-// Summary says in a sentence or two what is in the file, and after Apply what became of it.
+// Summary describes the planned changes or, after Apply, the result.
 func (p *Plan) Summary() string {
 	if p.describe != nil {
 		return p.describe(p)
@@ -90,30 +97,35 @@ func (p *Plan) Summary() string {
 	return fmt.Sprintf("%d new, %d changed, %d as they were.", p.New, p.Changed, p.Same)
 }
 
-// Apply makes the changes. Those that the desk refuses are left out, with a remark. Chats and tickets are only handed to the Worker.
-func (p *Plan) Apply(ctx context.Context, d *Desk, report func(done, of int)) error {
+// Apply commits the changes, skipping and reporting those that the desk refuses. For chats and
+// tickets it only queues the import for the Worker.
+func (p *Plan) Apply(ctx context.Context, d *Desk, progress func(done, of int)) error {
 	p.Applied = true
 	if p.apply != nil {
 		return p.apply(ctx)
 	}
+
 	refused := make([]string, len(p.changes))
 	var done atomic.Int64
-	var older atomic.Bool
+	var usedFallback atomic.Bool
 	err := parallel(ctx, len(p.changes), func(ctx context.Context, i int) error {
-		err := d.keepPictures(ctx, p.changes[i].pictures)
+		err := d.storePictures(ctx, p.changes[i].pictures)
 		if err == nil {
 			_, err = d.Do(ctx, p.changes[i].command)
 		}
 		if errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
-			older.Store(true)
-			_, err = d.Do(ctx, p.changes[i].older)
+			usedFallback.Store(true)
+			_, err = d.Do(ctx, p.changes[i].fallback)
 		}
-		if reason, ok := refusal(err); ok {
-			refused[i], err = reason, nil
+		if reason, ok := itemRefusal(err); ok {
+			refused[i] = reason
+			err = nil
 		}
-		report(int(done.Add(1)), len(p.changes))
+
+		progress(int(done.Add(1)), len(p.changes))
 		return err
 	})
+
 	rows := p.Rows[:0:0]
 	for i, c := range p.changes {
 		switch {
@@ -127,36 +139,44 @@ func (p *Plan) Apply(ctx context.Context, d *Desk, report func(done, of int)) er
 		default:
 			p.Changed--
 		}
-		p.refuse(c, refused[i])
+		p.skipChange(c, refused[i])
 	}
-	p.Rows, p.Undo = rows, !older.Load() && p.New+p.Changed > 0
+
+	p.Rows = rows
+	p.Undo = !usedFallback.Load() && p.New+p.Changed > 0
 	return err
 }
 
-// atOnce is how many changes are proposed at the same time. The desk commits them together; more would hold up the lines of chats.
-const atOnce = 8
+// maxConcurrency limits concurrent proposals. The desk commits them as a batch, and larger batches
+// would delay chat messages.
+const maxConcurrency = 8
 
-// parallel runs work for 0 to n-1, several at a time, and stops at the first error.
+// parallel calls work for each i in [0, n), up to maxConcurrency at a time, and stops at the first
+// error.
 func parallel(ctx context.Context, n int, work func(ctx context.Context, i int) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	var all sync.WaitGroup
-	turn := make(chan struct{}, atOnce)
+
+	var wg sync.WaitGroup
+	sem := make(chan struct{}, maxConcurrency)
 	for i := range n {
 		select {
-		case turn <- struct{}{}:
+		case sem <- struct{}{}:
 		case <-ctx.Done():
 		}
+
 		if ctx.Err() != nil {
 			break
 		}
-		all.Go(func() {
-			defer func() { <-turn }()
+
+		wg.Go(func() {
+			defer func() { <-sem }()
 			if err := work(ctx, i); err != nil {
 				cancel(err)
 			}
 		})
 	}
-	all.Wait()
+
+	wg.Wait()
 	return context.Cause(ctx)
 }

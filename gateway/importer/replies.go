@@ -11,13 +11,14 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// readReplies compares the replies of a file with those that their owner has by their names.
-func readReplies(ctx context.Context, d *Desk, f *File) (*Plan, error) {
-	t, err := cannedfile.Read(f.Body, columns(&f.Import))
+// planReplies plans an import of saved replies, matching the owner's existing replies by name.
+func planReplies(ctx context.Context, d *Desk, f *File) (*Plan, error) {
+	t, err := cannedfile.Read(f.Body, columnOverrides(&f.Import))
 	p := &Plan{Report: t.Report}
 	if err != nil {
 		return p, &FileError{err}
 	}
+
 	return p, d.view(ctx, func(r desk.Reader) error {
 		all, err := r.Canned(f.Owner)
 		texts := map[string]string{}
@@ -26,20 +27,29 @@ func readReplies(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 				texts[canned.Name] = canned.Text
 			}
 		}
+
 		for _, canned := range t.Replies {
 			canned.Owner = f.Owner
 			if texts[canned.Name] == canned.Text {
 				p.Same++
 				continue
 			}
-			err := p.add(r, change{canned.Name, texts[canned.Name] == "", &desk.ImportCanned{Import: f.ID, Canned: canned}, &desk.SetCanned{Canned: canned}, nil},
-				Row{ID: canned.Name, Cells: []string{canned.Name, wording.FirstWords(canned.Text, shownText)}})
-			if err != nil {
+
+			c := change{
+				name:     canned.Name,
+				isNew:    texts[canned.Name] == "",
+				command:  &desk.ImportCanned{Import: f.ID, Canned: canned},
+				fallback: &desk.SetCanned{Canned: canned},
+			}
+			cells := []string{canned.Name, wording.FirstWords(canned.Text, previewTextLen)}
+			if err := p.add(r, c, Row{ID: canned.Name, Cells: cells}); err != nil {
 				return err
 			}
 		}
+
 		if err == nil && len(texts)+p.New > desk.MaxCanned {
-			err = &FileError{fmt.Errorf("%d of its replies are new, and there are %d already; the desk keeps %d", p.New, len(texts), desk.MaxCanned)}
+			err = &FileError{fmt.Errorf("%d of its replies are new, and there are %d already; the desk keeps %d",
+				p.New, len(texts), desk.MaxCanned)}
 		}
 		return err
 	})

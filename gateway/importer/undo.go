@@ -10,64 +10,73 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Done is an import that can still be undone.
-type Done struct {
+// AppliedImport is an import that can still be undone.
+type AppliedImport struct {
 	ID   string
 	What string // "3 FAQs", or the file's name
 	By   string // an account; "" = an administrator
 	At   desk.Time
 
-	accounts []string // of the people who were added
+	accounts []string // accounts created by a staff import
 }
 
-// Undoable lists the imports of a kind that the reader can still undo, the newest first.
-func Undoable(r desk.Reader, kind desk.ImportKind, now desk.Time) (out []Done) {
+// Undoable returns the imports of a kind that r's actor can still undo, newest first.
+func Undoable(r desk.Reader, kind desk.ImportKind, now desk.Time) (out []AppliedImport) {
 	switch kind {
-	case desk.ImportedPatrons: // the desk keeps nobody who isn't in the newest file
+	case desk.ImportedPatrons: // can't be undone: earlier directories are not retained
 	case desk.ImportedFAQs, desk.ImportedStaff, desk.ImportedReplies:
 		noun := KindOf(kind).Noun
 		for _, x := range r.ItemImports(kind) {
-			out = append(out, Done{ID: x.Import, What: wording.CountPlain(len(x.Names), noun), By: x.By, At: x.At, accounts: x.Names})
+			out = append(out, AppliedImport{
+				ID:       x.Import,
+				What:     wording.CountPlain(len(x.Names), noun),
+				By:       x.By,
+				At:       x.At,
+				accounts: x.Names,
+			})
 		}
 	default:
 		for _, i := range r.Imports() {
-			if i.Count > 0 && (i.State == desk.ImportRunning || i.State == desk.ImportDone && i.Until > now) {
-				out = append(out, Done{ID: i.ID, What: i.Name, By: i.By, At: i.At})
+			if i.Count > 0 && (i.State == desk.ImportRunning || (i.State == desk.ImportDone && i.Until > now)) {
+				out = append(out, AppliedImport{ID: i.ID, What: i.Name, By: i.By, At: i.At})
 			}
 		}
 	}
 	return out
 }
 
-// Undo takes an import back, and says so. Chats and tickets are left to the Worker. NotFound means that it was undone before, or that its day is
-// over.
-func (d *Desk) Undo(ctx context.Context, kind desk.ImportKind, x Done) (said string, err error) {
+// Undo reverts an import and returns a summary for the user. Chats and tickets are removed later by
+// the Worker. It fails with NotFound if the import was already undone or is more than a day old.
+func (d *Desk) Undo(ctx context.Context, kind desk.ImportKind, x AppliedImport) (summary string, err error) {
 	if err := d.repeat(ctx, KindOf(kind).undo(x.ID)); err != nil {
 		return "", err
 	}
-	said = "The import of " + x.What + " is undone."
+
+	summary = "The import of " + x.What + " is undone."
 	if kind != desk.ImportedStaff {
-		return said + " What somebody has changed since stays as it is.", nil
+		return summary + " What somebody has changed since stays as it is.", nil
 	}
-	var stay []string
+
+	var kept []string
 	err = d.view(ctx, func(r desk.Reader) error {
 		for _, account := range x.accounts {
 			p, err := r.StaffMember(account)
 			if err == nil {
-				stay = append(stay, p.Name)
+				kept = append(kept, p.Name)
 			} else if desk.IgnoreNotFound(err) != nil {
 				return err
 			}
 		}
 		return nil
 	})
-	if len(stay) > 0 {
-		said += " Still here, since they were changed or have signed in: " + strings.Join(stay, ", ") + "."
+
+	if len(kept) > 0 {
+		summary += " Still here, since they were changed or have signed in: " + strings.Join(kept, ", ") + "."
 	}
-	return said, err
+	return summary, err
 }
 
-// repeat commits a command for as long as its reply says that there is more to do.
+// repeat commits c until its reply indicates that no work remains.
 func (d *Desk) repeat(ctx context.Context, c desk.Command) error {
 	for {
 		reply, err := d.Do(ctx, c)
@@ -76,3 +85,8 @@ func (d *Desk) repeat(ctx context.Context, c desk.Command) error {
 		}
 	}
 }
+
+// Done is the former name of AppliedImport.
+//
+// Deprecated: Use AppliedImport.
+type Done = AppliedImport

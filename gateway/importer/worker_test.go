@@ -16,24 +16,24 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// file is the one file that there is.
-type file struct {
+// singleBlob is a blob store with one file.
+type singleBlob struct {
 	desktest.Blobs
 	text string
 }
 
-func (f *file) Open(context.Context, string) (io.ReadSeekCloser, int64, error) {
+func (f *singleBlob) Open(context.Context, string) (io.ReadSeekCloser, int64, error) {
 	return desktest.OpenFile([]byte(f.text)), int64(len(f.text)), nil
 }
 
-// leader is a store whose node stops leading after so many conversations.
-type leader struct {
+// failoverStore loses leadership after a set number of conversations.
+type failoverStore struct {
 	*desktest.Store
 	left int
 	stop context.CancelFunc
 }
 
-func (l *leader) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (l *failoverStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	if _, ok := r.Command.(*desk.ImportConversation); ok {
 		if l.left == 0 {
 			l.stop()
@@ -44,19 +44,25 @@ func (l *leader) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	return l.Store.Do(ctx, r)
 }
 
-func begin(t *testing.T, s *desktest.Store, text string) (id string) {
+func beginImport(t *testing.T, s *desktest.Store, text string) (id string) {
 	t.Helper()
 	for _, c := range []desk.Command{
-		&desk.SetImport{ID: "a", Kind: desk.ImportedChats, Name: "chats.csv", File: desktest.FileHash(text)}, &desk.BeginImport{ID: "a"},
+		&desk.SetImport{
+			ID:   "a",
+			Kind: desk.ImportedChats,
+			Name: "chats.csv",
+			File: desktest.FileHash(text),
+		}, &desk.BeginImport{ID: "a"},
 	} {
 		if err := s.Admin(c); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	return "a"
 }
 
-func state(t *testing.T, s *desktest.Store, id string) (i *desk.Import) {
+func readImport(t *testing.T, s *desktest.Store, id string) (i *desk.Import) {
 	t.Helper()
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) (err error) {
 		i, err = r.Import(id)
@@ -65,10 +71,11 @@ func state(t *testing.T, s *desktest.Store, id string) (i *desk.Import) {
 	if err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 		t.Fatal(err)
 	}
+
 	return i
 }
 
-func library(t *testing.T) *desktest.Store {
+func newStore(t *testing.T) *desktest.Store {
 	t.Helper()
 	s := desktest.NewStore()
 	if err := s.Library(); err != nil {
@@ -77,12 +84,13 @@ func library(t *testing.T) *desktest.Store {
 	return s
 }
 
-// run lets a worker work until done.
-func run(t *testing.T, s *desktest.Store, f *file, done func() bool) {
+// runWorker runs a Worker until done returns true.
+func runWorker(t *testing.T, s *desktest.Store, f *singleBlob, done func() bool) {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	over := make(chan error, 1)
 	go func() { over <- NewWorker(s, f, "n0", slog.New(slog.DiscardHandler)).Run(ctx) }()
+
 	for {
 		changed := s.Changed()
 		if done() {
@@ -90,15 +98,16 @@ func run(t *testing.T, s *desktest.Store, f *file, done func() bool) {
 		}
 		<-changed
 	}
+
 	stop()
 	if err := <-over; err != nil {
 		t.Error(err)
 	}
 }
 
-// TestTheNextLeaderGoesOn: what one node has begun another one ends, each chat once, however long.
-func TestTheNextLeaderGoesOn(t *testing.T) {
-	s := library(t)
+// TestImportResumesAfterFailover: what one node has begun another one ends, each chat once, however long.
+func TestImportResumesAfterFailover(t *testing.T) {
+	s := newStore(t)
 	var text strings.Builder
 	text.WriteString("Timestamp,Name,Transcript\n")
 	for n := range 40 {
@@ -108,19 +117,22 @@ func TestTheNextLeaderGoesOn(t *testing.T) {
 		}
 		text.WriteString("\"\n")
 	}
-	id := begin(t, s, text.String())
+
+	id := beginImport(t, s, text.String())
 	ctx, stop := context.WithCancel(t.Context())
-	if err := NewWorker(&leader{s, 31, stop}, &file{text: text.String()}, "n1", slog.New(slog.DiscardHandler)).Run(ctx); err != nil {
+	if err := NewWorker(&failoverStore{s, 31, stop}, &singleBlob{text: text.String()}, "n1", slog.New(slog.DiscardHandler)).Run(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if i := state(t, s, id); i.State != desk.ImportRunning || i.Done == 0 || i.Done > 31 {
+	if i := readImport(t, s, id); i.State != desk.ImportRunning || i.Done == 0 || i.Done > 31 {
 		t.Fatalf("after the first leader: %+v", i)
 	}
-	run(t, s, &file{text: text.String()}, func() bool { return state(t, s, id).State == desk.ImportDone })
-	if i := state(t, s, id); i.Done != 40 || i.Left != 0 || i.Count != 40 {
+
+	runWorker(t, s, &singleBlob{text: text.String()}, func() bool { return readImport(t, s, id).State == desk.ImportDone })
+	if i := readImport(t, s, id); i.Done != 40 || i.Left != 0 || i.Count != 40 {
 		t.Errorf("at the end: %+v", i)
 	}
-	first := state(t, s, id).First
+
+	first := readImport(t, s, id).First
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		lines := 0
 		for n := range uint64(40) {
@@ -130,6 +142,7 @@ func TestTheNextLeaderGoesOn(t *testing.T) {
 			}
 			lines += len(found)
 		}
+
 		if lines != 40+10*(12+24+36) {
 			t.Errorf("%d lines", lines)
 		}
@@ -140,42 +153,50 @@ func TestTheNextLeaderGoesOn(t *testing.T) {
 	}
 }
 
-// TestAFileThatCantBeRead ends its import with the reason.
-func TestAFileThatCantBeRead(t *testing.T) {
-	s := library(t)
-	id := begin(t, s, "x")
-	run(t, s, &file{text: "Colour\nred\n"}, func() bool { return state(t, s, id).State == desk.ImportDone })
-	if i := state(t, s, id); !strings.Contains(i.Failed, "no column says when a conversation began") || i.Until < i.At.Add(time.Hour) {
-		t.Errorf("%+v", i)
+// TestUnreadableFileFailsImport ends its import with the reason.
+func TestUnreadableFileFailsImport(t *testing.T) {
+	s := newStore(t)
+	id := beginImport(t, s, "x")
+	runWorker(t, s, &singleBlob{text: "Colour\nred\n"}, func() bool { return readImport(t, s, id).State == desk.ImportDone })
+	if i := readImport(t, s, id); !strings.Contains(i.Failed, "no column says when a conversation began") || i.Until < i.At.Add(time.Hour) {
+		t.Errorf("got %+v, want a missing-column failure that is kept for at least an hour", i)
 	}
 }
 
-// TestTicketsAreShownAsTheyComeIn: in the department's time, with their states and who gets copies.
-func TestTicketsAreShownAsTheyComeIn(t *testing.T) {
-	s := library(t)
+// TestTicketPreview: in the department's time, with their states and who gets copies.
+func TestTicketPreview(t *testing.T) {
+	s := newStore(t)
 	for _, c := range []desk.Command{
 		&desk.RaiseLevel{Level: desk.Level},
-		&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, TimeZone: "Asia/Tokyo"}},
+		&desk.SetDepartment{Department: desk.Department{
+			ID:       "reference",
+			Name:     "Reference",
+			Default:  true,
+			TimeZone: "Asia/Tokyo",
+		}},
 	} {
 		if err := s.Admin(c); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	const text = "Created,Subject,Status,Requestors,Owner\n2026-01-05 00:30,Atlas,open,\"ida@patron.test, bo@patron.test\",ana\n"
 	d := &Desk{Store: s, Actor: desk.NodeActor("n0")}
 	p, err := d.Read(t.Context(), desk.ImportedChats, &File{Body: strings.NewReader(text), Import: desk.Import{At: desk.At(time.Now())}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	const want = "2026-01-05 00:30|ida@patron.test (copy to bo@patron.test)|Reference|Patron: Atlas\n(still open with Ana Lima)"
 	if got := strings.Join(p.Rows[0].Cells, "|"); got != want || !strings.Contains(p.Summary(), "from 2026-01-05 to 2026-01-05") {
-		t.Errorf("%q; %s", got, p.Summary())
+		t.Errorf("got row %q and summary %q, want row %q and the date 2026-01-05", got, p.Summary(), want)
 	}
 	if err := errors.Join(s.Admin(&desk.SetImport{ID: "a", Kind: desk.ImportedTickets, File: desktest.FileHash(text)}), s.Admin(&desk.BeginImport{ID: "a"})); err != nil {
 		t.Fatal(err)
 	}
-	run(t, s, &file{text: text}, func() bool { return state(t, s, "a").State == desk.ImportDone })
-	first := state(t, s, "a").First
+
+	runWorker(t, s, &singleBlob{text: text}, func() bool { return readImport(t, s, "a").State == desk.ImportDone })
+	first := readImport(t, s, "a").First
 	err = d.view(t.Context(), func(r desk.Reader) error {
 		ticket, err := r.Ticket(first)
 		if err == nil && strings.Join(ticket.Recipients(), " ") != "ida@patron.test bo@patron.test" {

@@ -15,18 +15,18 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// shelf keeps a patron directory.
-type shelf struct{ file string }
+// fakePatrons is an in-memory patron directory.
+type fakePatrons struct{ file string }
 
-func (s *shelf) File(context.Context, desk.Actor, string) (string, error) { return s.file, nil }
+func (s *fakePatrons) File(context.Context, desk.Actor, string) (string, error) { return s.file, nil }
 
-func (s *shelf) Replace(_ context.Context, _ desk.Actor, _ string, file []byte) error {
+func (s *fakePatrons) Replace(_ context.Context, _ desk.Actor, _ string, file []byte) error {
 	s.file = string(file)
 	return nil
 }
 
-// untidy are cells as people's files have them, by the kind of column. Each column also gets those of others.
-func untidy() []string {
+// untidyCells returns messy cell values, as found in real files. Any column may get any of them.
+func untidyCells() []string {
 	return []string{
 		"", "", " ", "x", "Zoë Quill", "Quill, Zoë", "zoe@library.example", "ZOE@library.example ", "no address", "a@b, c@d.example", "https://library.example/faq/opening-hours/?x=1#top",
 		"https://library.example/?p=7", "Opening Hours", "-", "???", "何冊？", "=1+1", "'=1+1", "2.1234E+13", "21234000012345", "0042", "<p>Yes, <b>today</b>.</p><script>x</script>",
@@ -36,8 +36,9 @@ func untidy() []string {
 	}
 }
 
-// What a plan says of a file is what becomes of it: so many are new, changed, as they were and left out. A second import changes nothing.
-func TestAPlanIsAPromise(t *testing.T) {
+// What a plan says of a file is what becomes of it: so many are new, changed, as they were and left
+// out. A second import changes nothing.
+func TestApplyMatchesPlan(t *testing.T) {
 	heads := map[desk.ImportKind]string{
 		desk.ImportedFAQs: "question,answer,slug,topics,also,language,state,permalink", desk.ImportedReplies: "name,text", desk.ImportedStaff: "name,email,account,role,departments,nickname",
 		desk.ImportedPatrons: "last,first,email,phone,card,group", desk.ImportedChats: "timestamp,name,contact info,transcript,initial question,comment,rating,tags,answerer,referrer,internal note,id",
@@ -53,7 +54,7 @@ func TestAPlanIsAPromise(t *testing.T) {
 						if i > 0 {
 							file.WriteByte(',')
 						}
-						cell := rapid.SampledFrom(untidy()).Draw(t, "cell")
+						cell := rapid.SampledFrom(untidyCells()).Draw(t, "cell")
 						if i == 0 && strings.Contains("timestamp opened", columns[:6]) && rapid.IntRange(0, 3).Draw(t, "date") > 0 {
 							cell = "2026-03-02 09:00"
 						}
@@ -61,13 +62,14 @@ func TestAPlanIsAPromise(t *testing.T) {
 					}
 					file.WriteByte('\n')
 				}
-				keepsPromise(t, kind, file.String())
+
+				assertApplyMatchesPlan(t, kind, file.String())
 			})
 		})
 	}
 }
 
-func keepsPromise(t *rapid.T, kind desk.ImportKind, text string) {
+func assertApplyMatchesPlan(t *rapid.T, kind desk.ImportKind, text string) {
 	s := desktest.NewStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
@@ -75,44 +77,61 @@ func keepsPromise(t *rapid.T, kind desk.ImportKind, text string) {
 	if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
+
 	admin := desk.Actor{Kind: desk.AdminKind}
-	d := &Desk{Store: s, Actor: admin, Files: &desktest.Blobs{}, Patrons: &shelf{}, Do: func(ctx context.Context, c desk.Command) (desk.Reply, error) {
-		return s.Do(ctx, desk.Request{Actor: admin, Command: c})
-	}}
+	d := &Desk{
+		Store:   s,
+		Actor:   admin,
+		Files:   &desktest.Blobs{},
+		Patrons: &fakePatrons{},
+		Do: func(ctx context.Context, c desk.Command) (desk.Reply, error) {
+			return s.Do(ctx, desk.Request{Actor: admin, Command: c})
+		},
+	}
+
 	read := func() (*Plan, error) {
-		f := &File{Body: strings.NewReader(text), Table: true, Import: desk.Import{Kind: kind, Name: "x.csv", File: desktest.FileHash(text), At: s.Now()}}
+		f := &File{
+			Body:   strings.NewReader(text),
+			Table:  true,
+			Import: desk.Import{Kind: kind, Name: "x.csv", File: desktest.FileHash(text), At: s.Now()},
+		}
 		return d.Read(t.Context(), kind, f)
 	}
+
 	said := func(p *Plan) string {
 		return fmt.Sprintf("%d new, %d changed, %d as they were, %d left out", p.New, p.Changed, p.Same, p.Skipped)
 	}
+
 	p, err := read()
 	if err != nil {
 		return // it is refused before anything is done
 	}
+
 	promised := said(p)
 	if err := p.Apply(t.Context(), d, func(int, int) {}); err != nil {
 		t.Fatalf("%s: %v\n%q", promised, err, text)
 	}
 	if p.Conversations != nil {
-		conversationsKeepPromise(t, s, p, text)
+		assertWorkerMatchesPlan(t, s, p, text)
 		return
 	}
 	if done := said(p); done != promised {
 		t.Fatalf("it promised %s, and did %s: %+v\n%q", promised, done, p.Remarks, text)
 	}
+
 	if again, err := read(); err != nil || again.New+again.Changed > 0 {
 		t.Fatalf("the second time: %v, %s; the first time: %s\n%q", err, said(again), promised, text)
 	}
 }
 
-// conversationsKeepPromise lets the worker import chats or tickets.
-func conversationsKeepPromise(t *rapid.T, s *desktest.Store, p *Plan, text string) {
+// assertWorkerMatchesPlan runs the Worker and compares the imported chats or tickets with the plan.
+func assertWorkerMatchesPlan(t *rapid.T, s *desktest.Store, p *Plan, text string) {
 	var i *desk.Import
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
+
 	over := make(chan error, 1)
-	go func() { over <- NewWorker(s, &file{text: text}, "n0", slog.New(slog.DiscardHandler)).Run(ctx) }()
+	go func() { over <- NewWorker(s, &singleBlob{text: text}, "n0", slog.New(slog.DiscardHandler)).Run(ctx) }()
 	for i == nil || i.State != desk.ImportDone {
 		changed := s.Changed()
 		err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -125,11 +144,13 @@ func conversationsKeepPromise(t *rapid.T, s *desktest.Store, p *Plan, text strin
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		if i != nil && i.State == desk.ImportDone {
 			break
 		}
 		<-changed
 	}
+
 	stop()
 	if err := <-over; err != nil {
 		t.Fatal(err)

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/stafffile"
+	"refdesk/gateway/wording"
+)
+
+// planStaff plans adding the new staff members in a file. Existing accounts are not changed.
+func planStaff(ctx context.Context, d *Desk, f *File) (*Plan, error) {
+	p := &Plan{describe: func(p *Plan) string {
+		return fmt.Sprintf("%s new, %d known already.", wording.CountPlain(p.New, "person"), p.Same)
+	}}
+	return p, d.view(ctx, func(r desk.Reader) error {
+		t, err := stafffile.Read(f.Body, columnOverrides(&f.Import), r.DepartmentNames(), r.StaffList())
+		p.Report = t.Report
+		p.Same = t.Known
+		if err != nil {
+			return &FileError{err}
+		}
+
+		for _, s := range t.People {
+			c := change{
+				name:     s.Name,
+				isNew:    true,
+				command:  &desk.ImportStaff{Import: f.ID, Staff: s},
+				fallback: &desk.SetStaff{Staff: s, New: true},
+			}
+			cells := []string{s.Account, s.Name, s.Email, s.Role.String(), strings.Join(s.Departments, ", ")}
+			if err := p.add(r, c, Row{ID: s.Account, Cells: cells}); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
