@@ -12,76 +12,93 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// ResetLife is how long a link to a new password is valid.
+// ResetLife is the lifetime of a password reset link.
 const ResetLife = 2 * time.Hour
 
-// Invitation is a one-time link, and what became of its mail. Unless it is on its way, somebody has to pass the link on.
+// Invitation is a one-time sign-in link and the status of its email. Unless OnItsWay is true, the
+// admin has to pass the link on.
 type Invitation struct {
 	Link    string
-	Sent    string // the address that it was mailed to
-	Unsent  string `json:",omitempty"`        // the address that it would have been mailed to, if mail left this desk
-	Problem string `json:"Trouble,omitempty"` // what keeps a mail that was sent, in one line
+	Sent    string // the recipient, if the email was queued
+	Unsent  string `json:",omitempty"`        // the intended recipient, if the desk can't send email
+	Problem string `json:"Trouble,omitempty"` // why the queued email is not being delivered
 }
 
-// OnItsWay reports whether the link reaches its owner by itself.
-func (x Invitation) OnItsWay() bool { return x.Sent != "" && x.Problem == "" }
+// OnItsWay reports whether the email was queued and no delivery problem is known.
+func (inv Invitation) OnItsWay() bool { return inv.Sent != "" && inv.Problem == "" }
 
-// Invite makes a one-time link for somebody's first sign-in or a new password, and mails it if that is wanted and possible. Earlier links
-// stop working. If the mail can't be queued, the error comes with the link.
-func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, mail bool) (x Invitation, err error) {
+// Invite creates a one-time link for a first sign-in or a password reset, and revokes earlier
+// links. If sendEmail is set, it emails the link when possible. If queuing the email fails, it
+// returns both the link and the error.
+func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, sendEmail bool) (inv Invitation, err error) {
 	p, library, err := m.Addressee(ctx, owner)
 	if err != nil {
-		return x, err
+		return inv, err
 	}
 	if p.Disabled {
-		return x, invalid("account", p.Name+" may not sign in. Let them in again first.")
+		return inv, invalid("account", p.Name+" may not sign in. Let them in again first.")
 	}
-	post, err := m.CheckMail(ctx)
+
+	status, err := m.CheckMail(ctx)
 	if err != nil {
-		return x, err
+		return inv, err
 	}
+
 	token, hash := account.NewToken()
-	c, holds := &desk.MakeLink{Hash: hash, Kind: kind, Account: p.Account}, ResetLife
+	c := &desk.MakeLink{Hash: hash, Kind: kind, Account: p.Account}
+	ttl := ResetLife
 	if kind == desk.LinkReset {
-		c.Expires = desk.At(m.Now().Add(holds))
-	} else if holds, err = desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockInvite) }); err != nil {
-		return x, err
-	}
-	if _, err := m.anew().Do(ctx, c); err != nil {
-		return x, err
-	}
-	x.Link = m.URL + "/link/" + token
-	switch {
-	case !mail || p.Email == "":
-	case post.None:
-		x.Unsent = p.Email
-	default:
-		l := letter(kind, p, library, x.Link, holds)
-		l.Deadline = desk.At(m.Now().Add(holds))
-		if err := m.Mailer.Notify(ctx, l); err != nil {
-			return x, fmt.Errorf("queue the mail with the link: %w", err)
+		c.Expires = desk.At(m.Now().Add(ttl))
+	} else {
+		inviteTTL := func(r desk.Reader) time.Duration { return r.Clock(desk.ClockInvite) }
+		ttl, err = desk.Get(ctx, m.Store, m.Actor, inviteTTL)
+		if err != nil {
+			return inv, err
 		}
-		x.Sent, x.Problem = p.Email, post.Problem
 	}
-	return x, nil
+
+	if _, err := m.withoutKey().Do(ctx, c); err != nil {
+		return inv, err
+	}
+
+	inv.Link = m.URL + "/link/" + token
+	switch {
+	case !sendEmail || p.Email == "":
+	case status.None:
+		inv.Unsent = p.Email
+	default:
+		l := linkEmail(kind, p, library, inv.Link, ttl)
+		l.Deadline = desk.At(m.Now().Add(ttl))
+		if err := m.Mailer.Notify(ctx, l); err != nil {
+			return inv, fmt.Errorf("queue the mail with the link: %w", err)
+		}
+		inv.Sent = p.Email
+		inv.Problem = status.Problem
+	}
+
+	return inv, nil
 }
 
-// letter composes the mail with a link.
-func letter(kind desk.LinkKind, p *desk.Staff, library, link string, holds time.Duration) desk.Letter {
+// linkEmail composes the invitation or password reset email.
+func linkEmail(kind desk.LinkKind, p *desk.Staff, library, link string, ttl time.Duration) desk.Letter {
 	n := desk.Letter{Name: p.Name, To: p.Email}
 	if kind == desk.LinkReset {
 		n.Subject = "A new password for the desk of " + library
 		n.Text = "Hello " + p.Name + ",\n\n" +
-			"Somebody, hopefully you, has asked for a new password for your account " + p.Account + " at the desk of " + library + ".\n\n" +
-			"Choose it on this page. The link works once, and is valid for " + wording.InWords(holds) + ":\n\n" + link + "\n\n" +
+			"Somebody, hopefully you, has asked for a new password for your account " + p.Account +
+			" at the desk of " + library + ".\n\n" +
+			"Choose it on this page. The link works once, and is valid for " + wording.InWords(ttl) + ":\n\n" +
+			link + "\n\n" +
 			"If it wasn't you, you can ignore this e-mail: your password stays the same.\n"
 		return n
 	}
+
 	n.Subject = "Your account at the desk of " + library
 	n.Text = "Hello " + p.Name + ",\n\n" +
 		"You have been added to the people who answer patrons' questions at " + library + ".\n\n" +
 		"Choose a password on this page. Then you can start right away, in your browser or in your own chat program. " +
-		"The link works once, and is valid for " + wording.InWords(holds) + ":\n\n" + link + "\n\n" +
-		"Your account is called " + p.Account + ". This e-mail contains no password, and we will never ask you for one by e-mail.\n"
+		"The link works once, and is valid for " + wording.InWords(ttl) + ":\n\n" + link + "\n\n" +
+		"Your account is called " + p.Account +
+		". This e-mail contains no password, and we will never ask you for one by e-mail.\n"
 	return n
 }

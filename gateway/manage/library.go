@@ -14,7 +14,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-var libraryWords = words{
+var libraryMessages = errorMessages{
 	"id":          BadShortName,
 	"name":        "Please write a name, of at most 200 characters.",
 	"departments": "Please choose at least one department, and none that belongs to another library.",
@@ -26,9 +26,9 @@ var libraryWords = words{
 	"contacts":    "Please choose at most 20 contacts.",
 }
 
-var errLibraryExists = &Mistake{desk.Exists, "name", "There is a library with that name already."}
+var errLibraryExists = &ValidationError{desk.Exists, "name", "There is a library with that name already."}
 
-// AddLibrary adds a library to those that share the desk. Its short name is made of its name.
+// AddLibrary adds a library to a shared desk. Its ID is derived from its name.
 func (m Manager) AddLibrary(ctx context.Context, name string, departments []string) (*desk.Library, error) {
 	id := faqfile.Slug(name)
 	_, err := read(ctx, m, desk.Reader.Library, id)
@@ -37,64 +37,84 @@ func (m Manager) AddLibrary(ctx context.Context, name string, departments []stri
 		return nil, invalid("name", "Please write a name with letters or digits, of at most 200 characters.")
 	case err == nil:
 		return nil, errLibraryExists
-	case !is(err, desk.NotFound):
+	case !hasCode(err, desk.NotFound):
 		return nil, err
 	}
+
 	return m.SetLibrary(ctx, desk.Library{ID: id, Name: name, Departments: departments})
 }
 
-// SetLibrary stores a library.
+// SetLibrary validates and stores a library.
 func (m Manager) SetLibrary(ctx context.Context, l desk.Library) (_ *desk.Library, err error) {
-	l.ID, l.Name = shortName(l.ID), wording.OneLine(l.Name)
+	l.ID = normalizeID(l.ID)
+	l.Name = wording.OneLine(l.Name)
 	all, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.Libraries)
-	all = slices.DeleteFunc(all, func(x *desk.Library) bool { return x.Left != 0 || !strings.EqualFold(x.Name, l.Name) })
-	if err != nil || len(all) > 0 && !slices.ContainsFunc(all, func(x *desk.Library) bool { return x.ID == l.ID }) { // who has the name keeps it
-		return nil, cmp.Or[error](err, errLibraryExists)
+	if err != nil {
+		return nil, err
 	}
-	color, _ := desk.SettingNamed(desk.ColorSetting) // both take the place of the desk's, and are off while that counts
+
+	// Names must be unique, but a library may keep a duplicate name that it already has.
+	sameName := slices.DeleteFunc(all, func(x *desk.Library) bool {
+		return x.Left != 0 || !strings.EqualFold(x.Name, l.Name)
+	})
+	if len(sameName) > 0 && !slices.ContainsFunc(sameName, func(x *desk.Library) bool { return x.ID == l.ID }) {
+		return nil, errLibraryExists
+	}
+
+	// Color and Helpline override the desk-wide settings, which apply while they are empty.
+	color, _ := desk.SettingNamed(desk.ColorSetting)
 	helpline, _ := desk.SettingNamed(desk.HelplineSetting)
-	if l.Color, err = parse(color, "color", l.Color); err != nil {
+	l.Color, err = parseSetting(color, "color", l.Color)
+	if err != nil {
 		return nil, err
 	}
-	if l.Helpline, err = parse(helpline, "helpline", l.Helpline); err != nil {
+
+	l.Helpline, err = parseSetting(helpline, "helpline", l.Helpline)
+	if err != nil {
 		return nil, err
 	}
-	l.URL = cmp.Or(desk.CleanWebAddress(l.URL), strings.TrimSpace(l.URL)) // the desk refuses what can't be cleaned
-	if l.Departments, err = m.departmentIDs(ctx, "departments", l.Departments); err != nil {
+
+	l.URL = cmp.Or(desk.CleanWebAddress(l.URL), strings.TrimSpace(l.URL)) // pass on an invalid URL for the desk to refuse
+	l.Departments, err = m.departmentIDs(ctx, "departments", l.Departments)
+	if err != nil {
 		return nil, err
 	}
+
 	l.Contacts = slices.Clone(l.Contacts)
 	for i, account := range l.Contacts {
 		p, err := m.Staff(ctx, account)
 		if err != nil {
 			return nil, err
 		}
-		if l.Contacts[i] = p.Account; !l.Employs(p) && p.Role < desk.RoleAdmin {
+		l.Contacts[i] = p.Account
+		if !l.Employs(p) && p.Role < desk.RoleAdmin {
 			return nil, invalid("contacts", p.Name+" doesn’t work for this library, so can’t be one of its contacts.")
 		}
 	}
-	return &l, m.commit(ctx, &desk.SetLibrary{Library: l}, libraryWords)
+
+	return &l, m.commit(ctx, &desk.SetLibrary{Library: l}, libraryMessages)
 }
 
-// library finds a library by its short name, in any letter case.
-func (m Manager) library(ctx context.Context, typed string) (*desk.Library, error) {
-	l, err := read(ctx, m, desk.Reader.Library, shortName(typed))
-	if is(err, desk.NotFound) {
-		err = &Mistake{desk.NotFound, "library", fmt.Sprintf("There is no library %.64s.", typed)}
+// library looks up a library by ID, ignoring case.
+func (m Manager) library(ctx context.Context, input string) (*desk.Library, error) {
+	l, err := read(ctx, m, desk.Reader.Library, normalizeID(input))
+	if hasCode(err, desk.NotFound) {
+		err = &ValidationError{desk.NotFound, "library", fmt.Sprintf("There is no library %.64s.", input)}
 	}
 	return l, err
 }
 
-// holdings counts what a library has or, for "", what belongs to none.
+// holdings counts the records owned by a library or, if id is "", by no library.
 func (m Manager) holdings(ctx context.Context, id string) (desk.Holdings, error) {
 	h, err := read(ctx, m, desk.Reader.Holdings, id)
-	if is(err, desk.Conflict) {
+	if hasCode(err, desk.Conflict) {
 		err = invalid("library", "That has to wait until every node runs this version of refdesk.")
 	}
 	return h, err
 }
 
-// listHoldings names those of the FAQs, replies and patrons that there are: "27 FAQs and 3 replies".
+// listHoldings formats the non-zero counts of FAQs, saved replies and patrons: "27 FAQs and 3
+// replies".
 func listHoldings(h desk.Holdings) string {
 	var parts []string
 	for i, n := range []int{h.FAQs, h.Replies} {
@@ -102,82 +122,103 @@ func listHoldings(h desk.Holdings) string {
 			parts = append(parts, wording.Count(n, []string{"FAQ", "reply"}[i]))
 		}
 	}
+
 	if h.Patrons > 0 {
 		parts = append(parts, "a patron directory of "+wording.Count(h.Patrons, "person"))
 	}
 	return wording.List(parts)
 }
 
-// Unowned names what belongs to no library, so that a desk that takes in its second one can ask whose it is; "" if there is nothing.
+// Unowned describes the records that belong to no library, or returns "" if there are none. It is
+// used to ask who owns them when a second library is added.
 func (m Manager) Unowned(ctx context.Context) (string, error) {
 	h, err := read(ctx, m, desk.Reader.Holdings, "")
-	if is(err, desk.Conflict) { // nothing could be done about it yet
+	if hasCode(err, desk.Conflict) { // they can't be adopted until all nodes are upgraded
 		return "", nil
 	}
 	return listHoldings(h), err
 }
 
-// Adopt makes what belongs to no library one library's, and says what that was.
-func (m Manager) Adopt(ctx context.Context, id string) (said string, err error) {
+// Adopt assigns all unowned records to a library and returns a summary for the user.
+func (m Manager) Adopt(ctx context.Context, id string) (summary string, err error) {
 	l, err := m.library(ctx, id)
 	if err != nil {
 		return "", err
 	}
+
 	h, err := m.holdings(ctx, "")
 	if err != nil || h == (desk.Holdings{}) {
 		return "Every FAQ, reply and patron belongs to a library already.", err
 	}
-	return l.Name + " has got " + listHoldings(h) + ". The other libraries no longer have them.", m.step("adopt").commit(ctx, &desk.SetLibrary{Library: *l, Adopt: true}, libraryWords)
+
+	err = m.withSubkey("adopt").commit(ctx, &desk.SetLibrary{Library: *l, Adopt: true}, libraryMessages)
+	return l.Name + " has got " + listHoldings(h) + ". The other libraries no longer have them.", err
 }
 
-// PlanRemoval says in sentences what RemoveLibrary would do.
+// PlanRemoval is a dry run of RemoveLibrary. It describes the effects for the user.
 func (m Manager) PlanRemoval(ctx context.Context, id, to string) ([]string, error) {
 	l, err := m.library(ctx, id)
 	if err != nil {
 		return nil, err
 	}
+
 	h, err := m.holdings(ctx, l.ID)
 	if err != nil {
 		return nil, err
 	}
-	border, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.Bordered)
+
+	multiTenant, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.Bordered)
 	if err != nil {
 		return nil, err
 	}
-	its := fmt.Sprintf("%s (%s), %s and %s", wording.Count(len(l.Departments), "department"), wording.List(l.Departments), wording.Count(h.FAQs, "FAQ"), wording.Count(h.Replies, "reply"))
-	plan := []string{"Nobody helps " + l.Name + " any more, and it helps nobody. Open tickets that it shares with a partner go back to their own library.", "Its card and its synonyms are removed."}
+
+	owned := fmt.Sprintf("%s (%s), %s and %s",
+		wording.Count(len(l.Departments), "department"), wording.List(l.Departments),
+		wording.Count(h.FAQs, "FAQ"), wording.Count(h.Replies, "reply"))
+	plan := []string{
+		"Nobody helps " + l.Name + " any more, and it helps nobody. Open tickets that it shares with a partner go back to their own library.",
+		"Its card and its synonyms are removed.",
+	}
 	switch {
 	case to == "" && l.Left != 0:
-		return nil, invalid("library", l.Name+" has been removed already. What it has left can be handed over to another library.")
-	case to == "" && !border:
-		return []string{l.Name + " is the only library. Its " + its + " become the whole desk’s.", plan[1]}, nil
+		return nil, invalid("library",
+			l.Name+" has been removed already. What it has left can be handed over to another library.")
+	case to == "" && !multiTenant:
+		return []string{l.Name + " is the only library. Its " + owned + " become the whole desk’s.", plan[1]}, nil
 	case to == "":
-		plan = append(plan, "Its "+its+" stay its own, and no other library is offered them. Only its own people and the admins read its chats and tickets, "+
-			"apart from those that a partner has answered.",
+		plan = append(plan,
+			"Its "+owned+" stay its own, and no other library is offered them. Only its own people and the admins read its chats and tickets, "+
+				"apart from those that a partner has answered.",
 			fmt.Sprintf("It has %s who can still sign in, %s and %s. Disable the accounts when their work is done, and remove its chat button and mailbox.",
-				wording.Count(h.People, "person"), wording.Count(h.Tickets, "open ticket"), wording.Count(h.Urgent, "urgent chat")))
+				wording.Count(h.People, "person"), wording.Count(h.Tickets, "open ticket"),
+				wording.Count(h.Urgent, "urgent chat")))
 		if h.Patrons > 0 {
 			plan = append(plan, "Its patron directory of "+wording.Count(h.Patrons, "person")+" is removed.")
 		}
 		return plan, nil
 	}
-	heir, err := m.library(ctx, to)
+
+	successor, err := m.library(ctx, to)
 	if err != nil {
 		return nil, err
 	}
-	if heir.ID == l.ID || heir.Left != 0 {
+	if successor.ID == l.ID || successor.Left != 0 {
 		return nil, invalid("to", "Please name another library, one that stays.")
 	}
-	return append(plan, fmt.Sprintf("%s gets its %s, with every chat and ticket, and %s.", heir.Name, its, wording.Count(h.People, "person")),
-		fmt.Sprintf("The contacts of %s read its %s, and anybody who is added to those departments reads the rest.", heir.Name, wording.Count(h.Urgent, "urgent chat")),
-		"The FAQs become drafts, so that "+heir.Name+" can look them over before its patrons find them.",
-		"Where "+heir.Name+" has a patron directory, or a reply of the same name, it keeps its own and the other one is removed."), nil
+
+	return append(plan, fmt.Sprintf("%s gets its %s, with every chat and ticket, and %s.",
+		successor.Name, owned, wording.Count(h.People, "person")),
+		fmt.Sprintf("The contacts of %s read its %s, and anybody who is added to those departments reads the rest.",
+			successor.Name, wording.Count(h.Urgent, "urgent chat")),
+		"The FAQs become drafts, so that "+successor.Name+" can look them over before its patrons find them.",
+		"Where "+successor.Name+" has a patron directory, or a reply of the same name, it keeps its own and the other one is removed."), nil
 }
 
-// RemoveLibrary removes a library. What is its own goes to another one or, if to is "", stays closed.
+// RemoveLibrary removes a library and transfers its data to the library to. If to is "", the data
+// stays hidden from the other libraries.
 func (m Manager) RemoveLibrary(ctx context.Context, id, to string) error {
 	if _, err := m.PlanRemoval(ctx, id, to); err != nil {
 		return err
 	}
-	return m.commit(ctx, &desk.RemoveLibrary{ID: shortName(id), To: shortName(to)}, nil)
+	return m.commit(ctx, &desk.RemoveLibrary{ID: normalizeID(id), To: normalizeID(to)}, nil)
 }

@@ -16,7 +16,9 @@ type MailAccountLister interface {
 
 // DecideSkippedMail requests the import of an account's skipped emails, or dismisses the report.
 // Seen is the revision of the report that the admin saw; 0 means the current one.
-func (m Manager) DecideSkippedMail(ctx context.Context, service MailAccountLister, id string, action desk.SkippedMailAction, seen desk.Time) error {
+func (m Manager) DecideSkippedMail(
+	ctx context.Context, service MailAccountLister, id string, action desk.SkippedMailAction, seen desk.Time,
+) error {
 	state, err := desk.Read(ctx, m.Store, m.Actor, func(r desk.Reader) (desk.MailboxState, error) {
 		all := service.Accounts(r)
 		i := slices.IndexFunc(all, func(a *desk.MailAccount) bool { return a.ID == id })

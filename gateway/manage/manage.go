@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package manage has what admins and leads do to a desk, each deed as one method of Manager: it tidies what was typed, checks it, commits
-// the commands, and says what is wrong in a sentence. The staff pages, the command line and every other door only read input and show the
-// outcome, so that none takes what another refuses.
+// Package manage implements the operations of admins and leads, one Manager method each. A method
+// normalises and validates its input, commits the commands, and returns a ValidationError for bad
+// input. The web UI, the CLI and other entry points only collect input and show the result, so they
+// all enforce the same rules.
 //
-// Who may do what isn't decided here: every read and every command is the actor's own.
+// Permissions are checked by the desk, not here: reads and commands run as Manager.Actor.
 package manage
 
 import (
@@ -17,70 +18,75 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Manager does deeds for one person. A door makes one for each request.
+// Manager performs admin operations as one actor. Entry points create one per request.
 type Manager struct {
 	Store  desk.Store
 	Actor  desk.Actor
-	Node   desk.Actor    // this node, for what follows from a deed whoever did it
-	Key    desk.Key      // with an ID, such as a form's, a deed that is sent twice happens once; without, every call counts
-	Within time.Duration // how long a command may wait for a majority
+	Node   desk.Actor    // this node, for follow-up work that doesn't depend on Actor's permissions
+	Key    desk.Key      // idempotency key, such as a form's; if its ID is empty, calls are not deduplicated
+	Within time.Duration // timeout for committing a command
 	Now    func() time.Time
 
-	URL        string                                    // of the staff pages, without a final slash
-	Mailer     Mailer                                    // nil: no mail leaves the desk
-	MailStatus func(context.Context) (MailStatus, error) // nil: nothing keeps it
+	URL        string                                    // base URL of the web UI, without trailing slash
+	Mailer     Mailer                                    // nil if the desk can't send email
+	MailStatus func(context.Context) (MailStatus, error) // nil assumes that delivery works
 }
 
-// Do commits a command, and returns when this node shows its effect. Without a majority it fails with NoQuorum.
+// Do commits a command and waits until this node has applied it. A timeout is reported as NoQuorum.
 func (m Manager) Do(ctx context.Context, c desk.Command) (desk.Reply, error) {
 	if m.Key.ID == "" {
-		m.Key.ID = rand.Text() // the command takes effect once even if the leader changes meanwhile
+		m.Key.ID = rand.Text() // deduplicates internal retries after a leader change
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, m.Within)
 	defer cancel()
+
 	reply, err := m.Store.Do(ctx, desk.Request{Actor: m.Actor, Key: m.Key, Command: c})
 	if err == nil {
-		_ = m.Store.WaitApplied(ctx, reply.Seq) // it is done, whatever comes of the wait
+		_ = m.Store.WaitApplied(ctx, reply.Seq) // the command is committed even if the wait fails
 	} else if errors.Is(err, context.DeadlineExceeded) {
 		err = &desk.Error{Code: desk.NoQuorum}
 	}
 	return reply, err
 }
 
-// maxEarly is how often a form may be sent before the record that it is about exists.
-const maxEarly = 5
+// maxSubmitAttempts limits the idempotency keys that Submit tries.
+const maxSubmitAttempts = 5
 
-// Submit is Do for the command of a form. The desk always gives the same answer to the same key. If a form was refused because its record
-// didn't exist yet, Submit therefore tries again with the next key: the record may exist by now.
+// Submit is like Do, for a form submission. A repeated idempotency key replays the original reply.
+// If that reply is NotFound, Submit retries with a derived key, because the record may exist by
+// now.
 func (m Manager) Submit(ctx context.Context, c desk.Command) (desk.Reply, error) {
 	reply, err := m.Do(ctx, c)
-	for n := 2; n <= maxEarly && reply.Again && is(err, desk.NotFound); n++ {
-		reply, err = m.step(fmt.Sprint(n)).Do(ctx, c)
+	for n := 2; n <= maxSubmitAttempts && reply.Again && hasCode(err, desk.NotFound); n++ {
+		reply, err = m.withSubkey(fmt.Sprint(n)).Do(ctx, c)
 	}
 	return reply, err
 }
 
-// step returns the manager for a further command of the same deed, which needs a key of its own.
-func (m Manager) step(name string) Manager {
+// withSubkey returns a Manager with a derived idempotency key, for an additional command in the
+// same operation.
+func (m Manager) withSubkey(name string) Manager {
 	if m.Key.ID != "" {
 		m.Key.ID += "." + name
 	}
 	return m
 }
 
-// anew returns the manager for a command that is another one each time, such as one with a new password.
-func (m Manager) anew() Manager {
+// withoutKey returns a Manager with no idempotency key, for a command that differs on every call,
+// such as one with a generated password.
+func (m Manager) withoutKey() Manager {
 	m.Key.ID = ""
 	return m
 }
 
-// commit submits a command, and explains a refusal in the deed's words.
-func (m Manager) commit(ctx context.Context, c desk.Command, w words) error {
+// commit submits a command and converts a refusal to a ValidationError using msgs.
+func (m Manager) commit(ctx context.Context, c desk.Command, msgs errorMessages) error {
 	_, err := m.Submit(ctx, c)
-	return w.explain(err)
+	return msgs.explain(err)
 }
 
-// read reads one thing as the actor: read(ctx, m, desk.Reader.Library, id).
+// read calls a Reader method as the actor, as in read(ctx, m, desk.Reader.Library, id).
 func read[K, T any](ctx context.Context, m Manager, get func(desk.Reader, K) (T, error), key K) (T, error) {
 	return desk.Read(ctx, m.Store, m.Actor, func(r desk.Reader) (T, error) { return get(r, key) })
 }

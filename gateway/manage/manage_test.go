@@ -24,23 +24,28 @@ func newManager(t *testing.T, level uint64) Manager {
 	}
 }
 
-func TestTimeZonesAsPeopleTypeThem(t *testing.T) {
+func TestNormalizeZone(t *testing.T) {
 	for typed, want := range map[string]string{
 		"": "UTC", "utc": "UTC", " Europe/Dublin ": "Europe/Dublin", "europe/dublin": "Europe/Dublin", "EUROPE/DUBLIN": "Europe/Dublin",
 		"america/new york": "America/New_York", "America/Port-au-Prince": "America/Port-au-Prince",
 		"Local": "", "local": "", "Dublin": "", "../utc": "",
 	} {
 		d, err := newManager(t, desk.Level).AddDepartment(t.Context(), desk.Department{Name: "Youth", TimeZone: typed})
-		if want == "" && !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "time_zone"}) || want != "" && (err != nil || d.TimeZone != want) {
+		if (want == "" && !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "time_zone"})) || (want != "" && (err != nil || d.TimeZone != want)) {
 			t.Errorf("%q gives %+v, %v; want %q", typed, d, err, want)
 		}
 	}
 }
 
-func TestAnAddressCopiedFromALink(t *testing.T) {
-	p, err := newManager(t, desk.Level).AddStaff(t.Context(), Person{Account: "nia", Name: "Nia", Role: "operator", Email: " mailto:nia@library.example"})
+func TestStaffEmailStripsMailto(t *testing.T) {
+	p, err := newManager(t, desk.Level).AddStaff(t.Context(), Person{
+		Account: "nia",
+		Name:    "Nia",
+		Role:    "operator",
+		Email:   " mailto:nia@library.example",
+	})
 	if err != nil || p.Email != "nia@library.example" {
-		t.Errorf("%+v, %v", p, err)
+		t.Errorf("got %+v, %v, want email nia@library.example", p, err)
 	}
 }
 
@@ -49,8 +54,8 @@ func TestPublicNameWaitsForUpgrade(t *testing.T) {
 	for level, want := range map[uint64]string{4: "", 5: "Ask the library"} {
 		m := newManager(t, level)
 		_, err := m.AddDepartment(t.Context(), desk.Department{Name: "Youth", PublicName: "Ask the library"})
-		mistake, told := errors.AsType[*Mistake](err)
-		if told != (want == "") || told && !strings.Contains(mistake.Error(), "upgraded") || !told && err != nil {
+		mistake, told := errors.AsType[*ValidationError](err)
+		if told != (want == "") || (told && !strings.Contains(mistake.Error(), "upgraded")) || (!told && err != nil) {
 			t.Errorf("level %d: %v", level, err)
 		}
 		if d, err := m.Department(t.Context(), "youth"); err != nil || d.PublicName != want {

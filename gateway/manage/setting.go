@@ -10,12 +10,14 @@ import (
 	"refdesk/cluster/egress"
 )
 
-// SetSetting changes one of desk.Settings, and returns its value as people type it: "" if it is off.
-func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, typed string) (string, error) {
-	value, err := parse(s, "value", typed)
+// SetSetting validates and stores one of desk.Settings. It returns the formatted value, which is ""
+// if the setting is off.
+func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, input string) (string, error) {
+	value, err := parseSetting(s, "value", input)
 	if err != nil {
 		return "", err
 	}
+
 	switch s.Name {
 	case desk.AddressSetting:
 		if value != "" && egress.HostOf(value) == egress.HostOf(m.URL) {
@@ -23,24 +25,28 @@ func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, typed strin
 		}
 	case desk.GroupSetting:
 		ids, err := m.departmentIDs(ctx, "value", strings.Fields(value))
-		if value = strings.Join(ids, " "); err != nil {
+		value = strings.Join(ids, " ")
+		if err != nil {
 			return "", err
 		}
 	case desk.UrgentContactsSetting:
 		for account := range strings.FieldsSeq(value) {
-			if p, err := m.Staff(ctx, account); err != nil {
+			p, err := m.Staff(ctx, account)
+			if err != nil {
 				return "", err
-			} else if p.Disabled {
+			}
+			if p.Disabled {
 				return "", invalid("value", p.Name+" may not sign in, so nobody could call them.")
 			}
 		}
 	}
+
 	return s.Format(value), m.commit(ctx, &desk.SetSetting{Setting: desk.Setting{Name: s.Name, Value: value}}, nil)
 }
 
-// parse returns what was typed into a field as a setting stores it.
-func parse(s desk.SettingInfo, field, typed string) (string, error) {
-	value, ok := s.Parse(typed)
+// parseSetting converts user input to a setting's stored form. Validation errors refer to field.
+func parseSetting(s desk.SettingInfo, field, input string) (string, error) {
+	value, ok := s.Parse(input)
 	switch {
 	case ok:
 		return value, nil

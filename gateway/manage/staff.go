@@ -17,19 +17,19 @@ import (
 	"refdesk/gateway/xmpp"
 )
 
-// Person is a member of staff as somebody types them.
+// Person is the unvalidated form or CLI input for a staff member.
 type Person struct {
 	Account     string
 	Name        string
 	PublicName  string // "" = the first word of Name
 	Email       string
 	Role        string
-	Limit       string   // chats at once; "" = any number
-	Departments []string // by short name or name
+	Limit       string   // maximum concurrent chats; "" = unlimited
+	Departments []string // IDs or names
 	Disabled    bool
 }
 
-// PersonOf returns a member of staff as a form shows them.
+// PersonOf converts a staff record to form values.
 func PersonOf(p *desk.Staff) Person {
 	x := Person{p.Account, p.Name, p.PublicName, p.Email, p.Role.String(), "", p.Departments, p.Disabled}
 	if p.Limit > 0 {
@@ -38,84 +38,99 @@ func PersonOf(p *desk.Staff) Person {
 	return x
 }
 
-const maxChatsAtOnce = 50
+const maxChatLimit = 50
 
-var personWords = words{
+var staffMessages = errorMessages{
 	"account":     "An account has 1 to 64 of the letters a to z, digits, dots, dashes and underscores.",
 	"name":        "Please give a name, of at most 100 characters.",
 	"public_name": "Please give the name that patrons read, of at most 100 characters.",
 	"email":       "An e-mail address has an @ and no spaces, like ana@library.example.",
 	"role":        "Please choose a role: viewer, trainee, operator, lead or admin.",
-	"limit":       fmt.Sprintf("The number of chats at once can be up to %d. Leave it empty for no limit.", maxChatsAtOnce),
+	"limit":       fmt.Sprintf("The number of chats at once can be up to %d. Leave it empty for no limit.", maxChatLimit),
 }
 
-// shortName returns an account, or the short name of a department or a library, as the desk keeps it.
-func shortName(typed string) string { return strings.ToLower(strings.TrimSpace(typed)) }
+// normalizeID trims and lower-cases an account name, department ID or library ID.
+func normalizeID(input string) string { return strings.ToLower(strings.TrimSpace(input)) }
 
-// newName is shortName for something new. It drops a name of dots alone, because no address of a page can end in one.
-func newName(typed string) string { return shortName(onlyDots.ReplaceAllString(typed, "")) }
+// normalizeNewID is like normalizeID, but returns "" for an ID made only of dots, which can't be a
+// URL path segment.
+func normalizeNewID(input string) string { return normalizeID(onlyDots.ReplaceAllString(input, "")) }
 
 var onlyDots = regexp.MustCompile(`^[\s.]*$`)
 
-// Staff finds a member of staff by their account, in any letter case.
-func (m Manager) Staff(ctx context.Context, typed string) (*desk.Staff, error) {
-	p, err := read(ctx, m, desk.Reader.StaffMember, shortName(typed))
-	if is(err, desk.NotFound) {
-		err = &Mistake{desk.NotFound, "account", fmt.Sprintf("There is no member of staff with the account %.64s.", typed)}
+// Staff looks up a staff member by account name, ignoring case.
+func (m Manager) Staff(ctx context.Context, input string) (*desk.Staff, error) {
+	p, err := read(ctx, m, desk.Reader.StaffMember, normalizeID(input))
+	if hasCode(err, desk.NotFound) {
+		err = &ValidationError{
+			Code:  desk.NotFound,
+			Field: "account",
+			Text:  fmt.Sprintf("There is no member of staff with the account %.64s.", input),
+		}
 	}
 	return p, err
 }
 
 // AddStaff adds a member of staff. They can't sign in until they are invited.
-func (m Manager) AddStaff(ctx context.Context, typed Person) (*desk.Staff, error) {
-	p := &desk.Staff{Account: newName(typed.Account)}
-	if err := m.fillStaff(ctx, p, typed); err != nil {
+func (m Manager) AddStaff(ctx context.Context, input Person) (*desk.Staff, error) {
+	p := &desk.Staff{Account: normalizeNewID(input.Account)}
+	if err := m.fillStaff(ctx, p, input); err != nil {
 		return nil, err
 	}
-	err := m.commit(ctx, &desk.SetStaff{Staff: *p, New: true}, personWords)
+
+	err := m.commit(ctx, &desk.SetStaff{Staff: *p, New: true}, staffMessages)
 	switch {
-	case is(err, desk.Exists):
-		err = &Mistake{desk.Exists, "account", "There is somebody with that account already: " + p.Account + "."}
-	case is(err, desk.NotAllowed) && len(p.Departments) == 0: // leads add people to their own
+	case hasCode(err, desk.Exists):
+		err = &ValidationError{desk.Exists, "account", "There is somebody with that account already: " + p.Account + "."}
+	case hasCode(err, desk.NotAllowed) && len(p.Departments) == 0: // leads may add staff only to their own departments
 		err = invalid("departments", "Please choose a department.")
 	}
 	return p, err
 }
 
-// ChangeStaff changes a member of staff: edit gets them as they are.
+// ChangeStaff calls edit with a staff member's current values, then validates and stores the
+// result.
 func (m Manager) ChangeStaff(ctx context.Context, account string, edit func(*Person)) (*desk.Staff, error) {
-	was, err := m.Staff(ctx, account)
+	before, err := m.Staff(ctx, account)
 	if err != nil {
 		return nil, err
 	}
-	p, typed := *was, PersonOf(was)
-	edit(&typed)
-	if err := m.fillStaff(ctx, &p, typed); err != nil {
+
+	p := *before
+	input := PersonOf(before)
+	edit(&input)
+	if err := m.fillStaff(ctx, &p, input); err != nil {
 		return nil, err
 	}
-	if m.isSelf(was) && p.Role != was.Role {
+	if m.isSelf(before) && p.Role != before.Role {
 		return nil, invalid("role", "You can't remove your own admin role. Another admin can.")
 	}
-	return &p, m.commit(ctx, &desk.SetStaff{Staff: p}, personWords)
+
+	return &p, m.commit(ctx, &desk.SetStaff{Staff: p}, staffMessages)
 }
 
-// fillStaff tidies what was typed into a record, and checks what the desk doesn't. An address that stays as it is isn't checked again.
-func (m Manager) fillStaff(ctx context.Context, p *desk.Staff, typed Person) (err error) {
-	email := strings.TrimPrefix(strings.TrimSpace(typed.Email), "mailto:") // as it is copied from a link
-	limit, err := strconv.ParseUint(cmp.Or(strings.TrimSpace(typed.Limit), "0"), 10, 64)
-	p.Role = desk.ParseRole(shortName(typed.Role))
+// fillStaff normalises input into p and performs the validation that the desk doesn't. An unchanged
+// email address is not revalidated.
+func (m Manager) fillStaff(ctx context.Context, p *desk.Staff, input Person) (err error) {
+	email := strings.TrimPrefix(strings.TrimSpace(input.Email), "mailto:") // may have been copied from a link
+	limit, err := strconv.ParseUint(cmp.Or(strings.TrimSpace(input.Limit), "0"), 10, 64)
+	p.Role = desk.ParseRole(normalizeID(input.Role))
 	switch {
-	case err != nil || limit > maxChatsAtOnce:
-		return personWords.invalid("limit")
+	case err != nil || limit > maxChatLimit:
+		return staffMessages.invalid("limit")
 	case email != p.Email && email != "" && !desk.ValidEmail(email):
-		return personWords.invalid("email")
+		return staffMessages.invalid("email")
 	case p.Role == 0:
-		return personWords.invalid("role")
+		return staffMessages.invalid("role")
 	}
-	p.Name, p.Email, p.Limit, p.Disabled = wording.OneLine(typed.Name), email, limit, typed.Disabled
+
+	p.Name = wording.OneLine(input.Name)
+	p.Email = email
+	p.Limit = limit
+	p.Disabled = input.Disabled
 	first, _, _ := strings.Cut(p.Name, " ")
-	p.PublicName = cmp.Or(wording.OneLine(typed.PublicName), first)
-	p.Departments, err = m.departmentIDs(ctx, "departments", typed.Departments)
+	p.PublicName = cmp.Or(wording.OneLine(input.PublicName), first)
+	p.Departments, err = m.departmentIDs(ctx, "departments", input.Departments)
 	return err
 }
 
@@ -123,7 +138,7 @@ func (m Manager) isSelf(p *desk.Staff) bool {
 	return m.Actor.Kind == desk.StaffKind && m.Actor.ID == p.Account
 }
 
-// DisableStaff shuts somebody out until an admin lets them in again. It returns them as they were.
+// DisableStaff disables an account and returns its record from before the change.
 func (m Manager) DisableStaff(ctx context.Context, account string) (*desk.Staff, error) {
 	p, err := m.Staff(ctx, account)
 	switch {
@@ -135,66 +150,83 @@ func (m Manager) DisableStaff(ctx context.Context, account string) (*desk.Staff,
 	return p, m.commit(ctx, &desk.DisableStaff{Account: p.Account}, nil)
 }
 
-// LacksDepartment reports whether somebody could answer chats but belongs to no department. Admins don't count: they can add themselves.
+// LacksDepartment reports whether p may answer chats but belongs to no department. It is false for
+// admins, who can add themselves.
 func LacksDepartment(p *desk.Staff) bool {
 	return !p.Disabled && p.Role >= desk.RoleTrainee && p.Role < desk.RoleAdmin && len(p.Departments) == 0
 }
 
-// PlaceStaff adds everybody who lacks a department to one, and returns how many they were.
+// PlaceStaff adds every staff member for whom LacksDepartment is true to department, and returns
+// their number.
 func (m Manager) PlaceStaff(ctx context.Context, department string) (n int, err error) {
 	people, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.StaffList)
 	if err != nil {
 		return 0, err
 	}
+
 	for _, p := range people {
 		if !LacksDepartment(p) {
 			continue
 		}
-		if _, err := m.anew().ChangeStaff(ctx, p.Account, func(x *Person) { x.Departments = []string{department} }); err != nil {
+
+		join := func(x *Person) { x.Departments = []string{department} }
+		if _, err := m.withoutKey().ChangeStaff(ctx, p.Account, join); err != nil {
 			return n, err
 		}
 		n++
 	}
+
 	return n, nil
 }
 
-// ConnectStaff says which address on the library's own XMPP server is somebody's; "" is their account's name at the server's domain.
-func (m Manager) ConnectStaff(ctx context.Context, p *desk.Staff, domain, typed string) (address string, err error) {
-	x, usual := &desk.SetStaffAddress{Account: p.Account}, p.Account+"@"+domain
-	w := words{"exists address": "Somebody else has that address.", "address": "An XMPP address looks like ana@" + domain + "."}
-	j, err := xmpp.ParseJID(cmp.Or(strings.TrimSpace(typed), usual))
-	if err != nil || j.Localpart() == "" || j.Resourcepart() != "" {
-		return "", w.invalid("address")
+// ConnectStaff links a staff member to a JID on the library's own XMPP server. Empty input means
+// account@domain.
+func (m Manager) ConnectStaff(ctx context.Context, p *desk.Staff, domain, input string) (address string, err error) {
+	x := &desk.SetStaffAddress{Account: p.Account}
+	defaultJID := p.Account + "@" + domain
+	msgs := errorMessages{
+		"exists address": "Somebody else has that address.",
+		"address":        "An XMPP address looks like ana@" + domain + ".",
 	}
-	if address = j.String(); address != usual {
+	j, err := xmpp.ParseJID(cmp.Or(strings.TrimSpace(input), defaultJID))
+	if err != nil || j.Localpart() == "" || j.Resourcepart() != "" {
+		return "", msgs.invalid("address")
+	}
+
+	address = j.String()
+	if address != defaultJID {
 		x.Address = address
 	}
-	return address, m.commit(ctx, x, w)
+	return address, m.commit(ctx, x, msgs)
 }
 
-// DisconnectStaff says that the account of somebody's name on the library's own XMPP server is somebody else's.
+// DisconnectStaff records that account@domain on the library's own XMPP server does not belong to
+// p.
 func (m Manager) DisconnectStaff(ctx context.Context, p *desk.Staff) error {
 	return m.commit(ctx, &desk.SetStaffAddress{Account: p.Account, Refuse: true}, nil)
 }
 
-// Device is a chat program's password, which is stored nowhere.
+// Device is a named password for an XMPP client. The plaintext password is never stored.
 type Device struct {
 	Name     string // "" = "device" and the next number
 	Password string // "" = a random one
 }
 
-// AddDevice gives somebody a password for a chat program, and returns it with its name.
+// AddDevice creates a device password for owner, and returns d with its defaults filled in.
 func (m Manager) AddDevice(ctx context.Context, owner string, d Device) (Device, error) {
 	existing, err := desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) []*desk.Device { return r.Devices(owner) })
 	if err != nil {
 		return d, err
 	}
+
 	d.Name = wording.OneLine(d.Name)
 	for i := 1; d.Name == ""; i++ {
-		if name := fmt.Sprint("device ", i); !slices.ContainsFunc(existing, func(x *desk.Device) bool { return x.Name == name }) {
+		name := fmt.Sprint("device ", i)
+		if !slices.ContainsFunc(existing, func(x *desk.Device) bool { return x.Name == name }) {
 			d.Name = name
 		}
 	}
+
 	keys, random, err := account.NewDevice(owner, d.Name, existing)
 	if err == nil && d.Password != "" {
 		keys, err = account.Derive(owner, d.Name, d.Password, keys.Salt, int(keys.Iterations))
@@ -202,14 +234,15 @@ func (m Manager) AddDevice(ctx context.Context, owner string, d Device) (Device,
 	if err != nil {
 		return d, err
 	}
+
 	d.Password = cmp.Or(d.Password, random)
-	return d, m.anew().commit(ctx, &desk.AddDevice{Device: *keys}, words{
+	return d, m.withoutKey().commit(ctx, &desk.AddDevice{Device: *keys}, errorMessages{
 		"exists name": "There is a device called “" + d.Name + "” already. Give this one another name.",
 		"name":        "The name of a device has at most 64 characters.",
 	})
 }
 
-// RevokeDevice ends a chat program's password.
+// RevokeDevice revokes a device password.
 func (m Manager) RevokeDevice(ctx context.Context, owner, name string) error {
 	return m.commit(ctx, &desk.RevokeDevice{Account: owner, Device: name}, nil)
 }

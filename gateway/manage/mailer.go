@@ -9,18 +9,19 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Mailer queues mails to staff that aren't about a ticket. It returns once the desk has committed the mail.
+// Mailer queues emails to staff that aren't about a ticket. Notify returns once the email is
+// committed.
 type Mailer interface {
 	Notify(ctx context.Context, l desk.Letter) error
 }
 
-// MailStatus says whether mails to staff get out.
+// MailStatus describes whether emails to staff can be delivered.
 type MailStatus struct {
-	None    bool   // the desk sends no mail
-	Problem string // what prevents it, in one line; "" = nothing known
+	None    bool   // outgoing email is not configured
+	Problem string // one-line description of a delivery problem, or ""
 }
 
-// CheckMail returns whether mails to staff get out.
+// CheckMail returns the status of outgoing email.
 func (m Manager) CheckMail(ctx context.Context) (MailStatus, error) {
 	if m.Mailer == nil || m.MailStatus == nil {
 		return MailStatus{None: m.Mailer == nil}, nil
@@ -28,10 +29,11 @@ func (m Manager) CheckMail(ctx context.Context) (MailStatus, error) {
 	return m.MailStatus(ctx)
 }
 
-// Addressee reads who gets a notice, and the name of the library.
+// Addressee returns the staff record and library name needed to compose an email to an account.
 func (m Manager) Addressee(ctx context.Context, account string) (p *desk.Staff, library string, err error) {
 	err = m.Store.View(ctx, m.Node, func(r desk.Reader) (err error) {
-		if p, err = r.StaffMember(account); err == nil {
+		p, err = r.StaffMember(account)
+		if err == nil {
 			library = r.Setting(desk.NameSetting)
 		}
 		return err
