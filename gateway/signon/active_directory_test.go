@@ -17,7 +17,8 @@ import (
 	"refdesk/gateway/signon/signontest"
 )
 
-// TestActiveDirectory: groups within groups, accounts that are over, and more people than one answer holds.
+// TestActiveDirectory: groups within groups, accounts that are over, and more people than one
+// answer holds.
 func TestActiveDirectory(t *testing.T) {
 	const (
 		library, team, students = "cn=Library," + signontest.Suffix, "cn=Desk Team," + signontest.Suffix, "cn=Students," + signontest.Suffix
@@ -48,7 +49,8 @@ func TestActiveDirectory(t *testing.T) {
 	day := func(n int) string {
 		return fmt.Sprint((time.Now().AddDate(0, 0, n).Unix() + 11_644_473_600) * 10_000_000)
 	}
-	maya, ben := add("Maya Ortiz", "userAccountControl", enabled, "accountExpires", never), add("Ben Ito", "userAccountControl", enabled, "accountExpires", day(30))
+	maya := add("Maya Ortiz", "userAccountControl", enabled, "accountExpires", never)
+	ben := add("Ben Ito", "userAccountControl", enabled, "accountExpires", day(30))
 	group(team, maya, add("Otto Left", "userAccountControl", disabled), add("Ines Ended", "userAccountControl", enabled, "accountExpires", day(-1)))
 	group(library, team, ben)
 	var people []string
@@ -59,8 +61,16 @@ func TestActiveDirectory(t *testing.T) {
 
 	at := func(filter string, nested ...string) *LDAP {
 		return NewLDAP(LDAPConfig{
-			URL: d.URL, Plain: true, User: signontest.Service, Password: func() (string, error) { return signontest.AdminPassword, nil }, Base: signontest.Suffix,
-			Filter: filter, Account: "sAMAccountName", Name: "displayName", Subject: "objectGUID", Nested: nested,
+			URL:      d.URL,
+			Plain:    true,
+			User:     signontest.Service,
+			Password: func() (string, error) { return signontest.AdminPassword, nil },
+			Base:     signontest.Suffix,
+			Filter:   filter,
+			Account:  "sAMAccountName",
+			Name:     "displayName",
+			Subject:  "objectGUID",
+			Nested:   nested,
 		})
 	}
 	// This is the filter that docs/sign-in.md recommends.
@@ -73,12 +83,14 @@ func TestActiveDirectory(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var in []string
 			for _, p := range found {
 				if role := rules.role(p.Groups); role != 0 {
 					in = append(in, p.Account+" "+role.String())
 				}
 			}
+
 			slices.Sort(in)
 			if want := []string{"ben operator", "maya lead"}; !slices.Equal(in, want) {
 				t.Errorf("%q may work here, want %q", in, want)
@@ -96,7 +108,8 @@ func TestActiveDirectory(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer end()
-		if _, err := l.search(c, l.cfg.Filter, 2*many); !ldap.IsErrorWithCode(err, ldap.LDAPResultSizeLimitExceeded) {
+
+		if _, err := l.searchUsers(c, l.cfg.Filter, 2*many); !ldap.IsErrorWithCode(err, ldap.LDAPResultSizeLimitExceeded) {
 			t.Errorf("the server lists everybody at once: %v", err)
 		}
 	})
@@ -104,7 +117,7 @@ func TestActiveDirectory(t *testing.T) {
 	t.Run("without groups within groups", func(t *testing.T) {
 		p, err := at("(objectClass=user)").Check(t.Context(), "maya", "password of maya")
 		if role := (Rules{Roles: map[string]desk.Role{library: desk.RoleOperator}}).role(p.Groups); err != nil || role != 0 {
-			t.Errorf("%+v, %v", p, err)
+			t.Errorf("got %+v, %v, want no group that grants a role", p, err)
 		}
 	})
 
@@ -112,13 +125,13 @@ func TestActiveDirectory(t *testing.T) {
 	for _, name := range []string{"maya", "Maya", "maya@u.example", "maya.mail@u.example", `U\maya`} {
 		p, err := l.Check(t.Context(), name, "password of maya")
 		if err != nil || p.Account != "maya" || p.Subject != "00ff"+fmt.Sprintf("%x", fmt.Sprintf("%14s", "maya")) || rules.role(p.Groups) != desk.RoleLead || len(p.Groups) != 2 {
-			t.Errorf("%s: %+v, %v", name, p, err)
+			t.Errorf("%s: got %+v, %v, want the lead maya with a hex subject and 2 groups", name, p, err)
 		}
 	}
 	all := at("(objectClass=user)")
 	for _, wrong := range [][2]string{{"otto", "password of otto"}, {"ines", "password of ines"}, {"maya@u.example", "password of ben"}, {"*@u.example", "password of maya"}, {`U\`, "x"}} {
 		if _, err := all.Check(t.Context(), wrong[0], wrong[1]); !errors.Is(err, account.ErrCredentials) {
-			t.Errorf("%q: %v", wrong, err)
+			t.Errorf("%q: got %v, want ErrCredentials", wrong, err)
 		}
 	}
 }

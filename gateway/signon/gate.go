@@ -12,9 +12,10 @@ import (
 	"refdesk/gateway/account"
 )
 
-// Gate lets the people of a directory into the desk. It implements account.Directory.
+// Gate authenticates staff against an LDAP directory and provisions their accounts. It implements
+// account.Directory.
 type Gate struct {
-	Directory func() *LDAP // the one configured at the moment
+	Directory func() *LDAP // returns the currently configured directory
 	Rules     func() Rules
 	Store     desk.Store
 	Node      string
@@ -25,7 +26,8 @@ func (g *Gate) identities() account.Identities {
 	return account.Identities{Store: g.Store, Node: g.Node}
 }
 
-// SignIn checks a password of the directory, and updates what the desk knows about its owner.
+// SignIn verifies an LDAP password, creates or updates the user's desk account, and returns its
+// name. If owner is set, the LDAP user is linked to that existing account.
 func (g *Gate) SignIn(ctx context.Context, username, password, owner string) (name string, err error) {
 	directory := g.Directory()
 	p, err := directory.Check(ctx, username, password)
@@ -35,12 +37,17 @@ func (g *Gate) SignIn(ctx context.Context, username, password, owner string) (na
 	if err != nil {
 		return "", fmt.Errorf("%w: %w", account.ErrNoAnswer, err)
 	}
+
 	x := g.Rules().SignIn(directory.Issuer(), p)
 	if owner == "" {
 		name, err = g.identities().Admit(ctx, x)
-	} else if err = g.identities().Join(ctx, x, owner); err == nil {
-		name = owner
+	} else {
+		err = g.identities().Join(ctx, x, owner)
+		if err == nil {
+			name = owner
+		}
 	}
+
 	if e := account.Refused(err); e != nil {
 		g.Log.Info("somebody of the directory isn't let in", "err", e)
 	}
@@ -50,7 +57,8 @@ func (g *Gate) SignIn(ctx context.Context, username, password, owner string) (na
 	return name, err
 }
 
-// Opens reports whether the directory opens an account, and nobody doubts that it should.
+// Opens reports whether the account is linked to an LDAP user, with no unresolved username
+// conflict.
 func (g *Gate) Opens(ctx context.Context, name string) (bool, error) {
 	return g.identities().Joined(ctx, g.Directory().Issuer(), name)
 }

@@ -13,30 +13,30 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// ErrTooManyGroups means that a provider sends none of somebody's groups because they are in too many.
+// ErrTooManyGroups means that the provider omitted a user's groups because there are too many.
 var ErrTooManyGroups = errors.New("somebody is in so many groups that none are sent; have only those sent that this desk needs")
 
-// groupsIn reads the groups from a provider's claims. If they are missing, withheld is set only when the provider does have
-// them.
-func groupsIn(claims map[string]any, name string) (groups []string, answer desk.GroupsClaim, withheld error) {
-	switch said := claimIn(claims, name).(type) {
+// parseGroupsClaim extracts the groups from the named claim. withheld is set if the user has groups
+// that were omitted or can't be parsed, but not if the claim is simply absent.
+func parseGroupsClaim(claims map[string]any, name string) (groups []string, status desk.GroupsClaim, withheld error) {
+	switch value := lookupClaim(claims, name).(type) {
 	case nil:
-		if isExternalClaim(claims, name) {
+		if isDistributedClaim(claims, name) {
 			return nil, desk.GroupsWithheld, ErrTooManyGroups
 		}
 		return nil, desk.GroupsAbsent, nil
-	case string: // one group, whose name may have blanks, or several
-		groups = strings.Fields(said)
-		if whole := strings.TrimSpace(said); len(groups) > 1 {
+	case string: // either one group name with spaces or a space-separated list
+		groups = strings.Fields(value)
+		if whole := strings.TrimSpace(value); len(groups) > 1 {
 			groups = append(groups, whole)
 		}
 	case []any:
-		for _, g := range said {
+		for _, g := range value {
 			if s, ok := g.(string); ok {
 				groups = append(groups, s)
 			}
 		}
-		if len(groups) < len(said) {
+		if len(groups) < len(value) {
 			return groups, desk.GroupsWithheld, fmt.Errorf("the claim %q lists something other than names", name)
 		}
 	default:
@@ -45,31 +45,33 @@ func groupsIn(claims map[string]any, name string) (groups []string, answer desk.
 	return groups, desk.GroupsListed, nil
 }
 
-// claimIn returns a claim by its name. Dots lead into claims that contain others: Keycloak sends "realm_access.roles". Names can have
-// dots themselves, such as "https://university.example/groups".
-func claimIn(claims map[string]any, name string) any {
-	if said := claims[name]; said != nil {
-		return said
+// lookupClaim returns the named claim, or nil. Dots select nested claims, as in Keycloak's
+// "realm_access.roles", but may also be part of a name, as in "https://university.example/groups".
+func lookupClaim(claims map[string]any, name string) any {
+	if value := claims[name]; value != nil {
+		return value
 	}
+
 	for i, c := range name {
 		if c != '.' {
 			continue
 		}
 		if inner, ok := claims[name[:i]].(map[string]any); ok {
-			if said := claimIn(inner, name[i+1:]); said != nil {
-				return said
+			if value := lookupClaim(inner, name[i+1:]); value != nil {
+				return value
 			}
 		}
 	}
+
 	return nil
 }
 
-// claimNames lists the names of claims, in the form that claimIn reads, without those that belong to the protocol.
+// claimNames returns the sorted, dotted names of all claims except protocolClaims.
 func claimNames(claims map[string]any) (names []string) {
-	for name, said := range claims {
-		inner, nested := said.(map[string]any)
+	for name, value := range claims {
+		inner, nested := value.(map[string]any)
 		switch {
-		case said == nil || strings.HasPrefix(name, "_claim_") || slices.Contains(protocolClaims, name):
+		case value == nil || strings.HasPrefix(name, "_claim_") || slices.Contains(protocolClaims, name):
 		case !nested:
 			names = append(names, name)
 		default:
@@ -78,6 +80,7 @@ func claimNames(claims map[string]any) (names []string) {
 			}
 		}
 	}
+
 	slices.Sort(names)
 	return names
 }
@@ -85,9 +88,10 @@ func claimNames(claims map[string]any) (names []string) {
 // protocolClaims are claims about a token or a sign-in, not about the person.
 var protocolClaims = strings.Fields("iss sub aud exp iat nbf jti nonce azp at_hash c_hash s_hash auth_time acr amr sid ver uti rh aio typ")
 
-// isExternalClaim reports whether a provider says that a claim exists but has to be fetched from another URL (OpenID Connect Core
-// §5.6.2). Microsoft Entra ID does so for people who are in more than 200 groups, and has a word of its own for it, too.
-func isExternalClaim(claims map[string]any, name string) bool {
+// isDistributedClaim reports whether the claim exists but must be fetched from another URL (OpenID
+// Connect Core §5.6.2). Microsoft Entra ID does this for users in more than 200 groups, or signals
+// it with "hasgroups".
+func isDistributedClaim(claims map[string]any, name string) bool {
 	if names, ok := claims["_claim_names"].(map[string]any); ok && names[name] != nil {
 		return true
 	}
@@ -104,8 +108,8 @@ func (o *OIDC) SendsGroups() bool {
 // GroupsClaim returns the name of the claim that lists groups.
 func (o *OIDC) GroupsClaim() string { return o.cfg.Groups }
 
-// GroupsProblem returns what an admin has to do about the groups that the provider sends, or "". If no group gives a role, they don't
-// matter.
+// GroupsProblem returns advice for admins if the provider's group claims are unusable, and
+// otherwise "". Groups matter only if rules maps some to roles.
 func (o *OIDC) GroupsProblem(r desk.Reader, rules Rules, now desk.Time) string {
 	if len(rules.Roles) == 0 {
 		return ""
@@ -113,38 +117,45 @@ func (o *OIDC) GroupsProblem(r desk.Reader, rules Rules, now desk.Time) string {
 	if !o.SendsGroups() {
 		return fmt.Sprintf("People sign in with their %s, and Google sends no groups. Take groups.roles out of the configuration, and choose each person’s role on the page People.", o.Name())
 	}
-	trouble, disabled := r.GroupsProblem(o.Issuer(), now)
-	if trouble == desk.GroupsOK {
+
+	problem, disabled := r.GroupsProblem(o.Issuer(), now)
+	if problem == desk.GroupsOK {
 		return o.tooManyGroups(r)
 	}
-	what := fmt.Sprintf("People sign in with their %s, and it doesn’t say any more which groups they are in. They keep the rights that they have until it does. Have the provider send the claim “%s” to this desk.", o.Name(), o.cfg.Groups)
-	if trouble == desk.GroupsRenamed {
-		what = fmt.Sprintf("The last people who signed in with their %s are in no group that may work here. If the groups have other names now, correct groups.roles in the configuration.", o.Name())
+
+	advice := fmt.Sprintf("People sign in with their %s, and it doesn’t say any more which groups they are in. They keep the rights that they have until it does. Have the provider send the claim “%s” to this desk.",
+		o.Name(), o.cfg.Groups)
+	if problem == desk.GroupsRenamed {
+		advice = fmt.Sprintf("The last people who signed in with their %s are in no group that may work here. If the groups have other names now, correct groups.roles in the configuration.", o.Name())
 	}
 	if len(disabled) > 0 {
-		what += fmt.Sprintf(" Disabled meanwhile: %s. An admin can let them in again.", wording.List(disabled))
+		advice += fmt.Sprintf(" Disabled meanwhile: %s. An admin can let them in again.", wording.List(disabled))
 	}
-	return what
+	return advice
 }
 
-// ManyGroupsRemedy says what to set at the provider for people who are in too many groups.
+// ManyGroupsRemedy tells admins which provider setting avoids ErrTooManyGroups.
 const ManyGroupsRemedy = "At the provider, have only “Groups assigned to the application” sent."
 
-// tooManyGroups returns what to do about people who are in so many groups that the provider sends none, or "" if there are none.
+// tooManyGroups returns a warning that names the accounts affected by ErrTooManyGroups, or "" if
+// there are none.
 func (o *OIDC) tooManyGroups(r desk.Reader) string {
-	var who []string
+	var accounts []string
 	for _, a := range r.SignInReports() {
 		if a.TooMany && a.Issuer == o.Issuer() && a.Account != "" {
-			who = append(who, a.Account)
+			accounts = append(accounts, a.Account)
 		}
 	}
-	if len(who) == 0 {
+
+	if len(accounts) == 0 {
 		return ""
 	}
-	slices.Sort(who)
-	const named = 3
-	if more := len(who) - named; more > 1 {
-		who = append(who[:named:named], fmt.Sprintf("%d others", more))
+
+	slices.Sort(accounts)
+	const maxNamed = 3
+	if more := len(accounts) - maxNamed; more > 1 {
+		accounts = append(accounts[:maxNamed:maxNamed], fmt.Sprintf("%d others", more))
 	}
-	return fmt.Sprintf("The %s sends no groups for %s, because there are too many. Their rights here stay as they are, whatever changes at the university. %s", o.Name(), wording.List(who), ManyGroupsRemedy)
+	return fmt.Sprintf("The %s sends no groups for %s, because there are too many. Their rights here stay as they are, whatever changes at the university. %s",
+		o.Name(), wording.List(accounts), ManyGroupsRemedy)
 }

@@ -13,20 +13,21 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// Idle disables the accounts of people who haven't signed in at their provider for as long as desk.IdleDaysSetting allows: a chat
-// client keeps working with its own password and never asks the provider.
+// Idle disables accounts that haven't signed in through OIDC for desk.IdleDaysSetting days.
+// Otherwise former staff would keep access, because XMPP clients use device passwords and never
+// contact the provider.
 type Idle struct {
-	Provider  func() *OIDC  // nil, or returning nil: there is none
+	Provider  func() *OIDC  // returns nil if OIDC is not configured
 	Directory func() string // the issuer whose accounts Sync manages; "" = none
-	// Warn tells somebody that their account will soon be disabled. It is called at every check, so it has to remember whom it
-	// has told.
+	// Warn notifies a user that their account will soon be disabled. It is called on every check,
+	// so it must deduplicate.
 	Warn  func(context.Context, desk.IdleSoon) error
 	Store desk.Store
 	Node  string
 	Log   *slog.Logger
 }
 
-const idleEvery = time.Hour
+const idleCheckInterval = time.Hour
 
 // Run checks every hour until ctx ends. Only one node of the desk may run it at a time.
 func (i *Idle) Run(ctx context.Context) error {
@@ -34,7 +35,7 @@ func (i *Idle) Run(ctx context.Context) error {
 		if err := i.RunOnce(ctx, desk.At(time.Now())); err != nil && ctx.Err() == nil {
 			i.Log.Warn("look who has not signed in at the provider for long", "err", err)
 		}
-		if !lifetime.Sleep(ctx, idleEvery) {
+		if !lifetime.Sleep(ctx, idleCheckInterval) {
 			return nil
 		}
 	}
@@ -46,6 +47,7 @@ func (i *Idle) RunOnce(ctx context.Context, now desk.Time) error {
 	if provider == nil {
 		return nil
 	}
+
 	x := &desk.DisableIdle{Issuer: provider.Issuer(), Directory: i.Directory()}
 	var due bool
 	var soon []desk.IdleSoon
@@ -57,20 +59,23 @@ func (i *Idle) RunOnce(ctx context.Context, now desk.Time) error {
 	if err != nil {
 		return err
 	}
+
 	for _, who := range soon {
 		if err := i.Warn(ctx, who); err != nil {
 			i.Log.Info("somebody isn't told that their account ends soon", "staff", who.Account, "err", err)
 		}
 	}
+
 	for due {
 		reply, err := i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: x})
 		if errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
-			return nil // there are nodes of an older program yet
+			return nil // some nodes still run an older release
 		}
 		if err != nil {
 			return fmt.Errorf("disable accounts: %w", err)
 		}
 		due = reply.Value == "more"
 	}
+
 	return nil
 }

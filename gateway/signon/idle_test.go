@@ -24,6 +24,7 @@ func TestIdle(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	const issuer = "https://login.university.example"
 	var people []string
 	for i := range 25 {
@@ -32,15 +33,21 @@ func TestIdle(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	var warned []string
 	provider := NewOIDC(OIDCConfig{Issuer: issuer})
 	i := &Idle{
-		Provider: func() *OIDC { return provider }, Directory: func() string { return "" }, Store: store, Node: "n0", Log: slog.New(slog.DiscardHandler),
+		Provider:  func() *OIDC { return provider },
+		Directory: func() string { return "" },
+		Store:     store,
+		Node:      "n0",
+		Log:       slog.New(slog.DiscardHandler),
 		Warn: func(_ context.Context, who desk.IdleSoon) error {
 			warned = append(warned, who.Account)
 			return nil
 		},
 	}
+
 	look := func(after time.Duration, warnings []string, disabled int) {
 		t.Helper()
 		warned = nil
@@ -50,6 +57,7 @@ func TestIdle(t *testing.T) {
 		if err := i.RunOnce(t.Context(), store.Now()); err != nil {
 			t.Fatal(err)
 		}
+
 		n := 0
 		if err := store.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 			for _, p := range r.StaffList() {
@@ -61,10 +69,12 @@ func TestIdle(t *testing.T) {
 		}); err != nil {
 			t.Fatal(err)
 		}
+
 		if !slices.Equal(warned, warnings) || n != disabled {
 			t.Errorf("after %s: warned %q, %d disabled; want %q, %d", after, warned, n, warnings, disabled)
 		}
 	}
+
 	look(26*24*time.Hour, nil, 0)
 	before := store.Digest()
 	look(24*time.Hour, people, 0)

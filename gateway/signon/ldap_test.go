@@ -19,11 +19,16 @@ import (
 	"refdesk/gateway/signon/signontest"
 )
 
-func client(d *signontest.Directory, edit ...func(*LDAPConfig)) *LDAP {
+func newLDAPClient(d *signontest.Directory, edit ...func(*LDAPConfig)) *LDAP {
 	c := LDAPConfig{
-		URL: d.URL, TLS: d.TLS, User: signontest.Admin, Password: func() (string, error) { return signontest.AdminPassword, nil },
-		Base: signontest.Suffix, Filter: "(memberOf=" + signontest.DeskGroup + ")",
+		URL:      d.URL,
+		TLS:      d.TLS,
+		User:     signontest.Admin,
+		Password: func() (string, error) { return signontest.AdminPassword, nil },
+		Base:     signontest.Suffix,
+		Filter:   "(memberOf=" + signontest.DeskGroup + ")",
 	}
+
 	for _, f := range edit {
 		f(&c)
 	}
@@ -32,7 +37,8 @@ func client(d *signontest.Directory, edit ...func(*LDAPConfig)) *LDAP {
 
 func TestDirectory(t *testing.T) {
 	d := signontest.StartDirectory(t)
-	maya, ben := d.Person("maya", "Maya Ortiz"), d.Person("ben", "Ben Ito")
+	maya := d.Person("maya", "Maya Ortiz")
+	ben := d.Person("ben", "Ben Ito")
 	d.Person("sam", "Sam Student")
 	d.Add(signontest.DeskGroup, "objectClass", "groupOfNames", "cn", "library-desk", "member", maya)
 	change := func(what func(*ldap.ModifyRequest)) {
@@ -44,19 +50,21 @@ func TestDirectory(t *testing.T) {
 		}
 	}
 	change(func(r *ldap.ModifyRequest) { r.Add("member", []string{ben}) })
-	l := client(d)
+	l := newLDAPClient(d)
 
 	t.Run("passwords", func(t *testing.T) {
 		p, err := l.Check(t.Context(), "maya", "password of maya")
 		if err != nil || p.Account != "maya" || p.Name != "Maya Ortiz" || p.Subject == "" || len(p.Groups) != 1 {
 			t.Errorf("maya: %+v, %v", p, err)
 		}
+
 		for _, wrong := range [][2]string{{"maya", "password of ben"}, {"maya", ""}, {"", ""}, {"sam", "password of sam"}, {"*", "password of maya"}, {"maya)(uid=*", "x"}} {
 			if _, err := l.Check(t.Context(), wrong[0], wrong[1]); !errors.Is(err, account.ErrCredentials) {
-				t.Errorf("%q: %v", wrong, err)
+				t.Errorf("%q: got %v, want ErrCredentials", wrong, err)
 			}
 		}
-		stranger := client(d, func(c *LDAPConfig) { c.TLS = &tls.Config{ServerName: "localhost"} })
+
+		stranger := newLDAPClient(d, func(c *LDAPConfig) { c.TLS = &tls.Config{ServerName: "localhost"} })
 		if _, err := stranger.Check(t.Context(), "maya", "password of maya"); err == nil || errors.Is(err, account.ErrCredentials) {
 			t.Errorf("a certificate that nobody vouches for: %v", err)
 		}
@@ -68,7 +76,13 @@ func TestDirectory(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	s := &Sync{Gate: &Gate{Directory: func() *LDAP { return l }, Rules: func() Rules { return Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator}} }, Store: store, Node: "n0", Log: slog.New(slog.DiscardHandler)}}
+	s := &Sync{Gate: &Gate{
+		Directory: func() *LDAP { return l },
+		Rules:     func() Rules { return Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator}} },
+		Store:     store,
+		Node:      "n0",
+		Log:       slog.New(slog.DiscardHandler),
+	}}
 	people := func() string {
 		t.Helper()
 		var out []string
@@ -88,12 +102,13 @@ func TestDirectory(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		return strings.Join(out, ", ")
 	}
 	once := func(what, want string, fails bool) {
 		t.Helper()
 		if err := s.RunOnce(t.Context()); (err != nil) != fails {
-			t.Errorf("%s: %v", what, err)
+			t.Errorf("%s: RunOnce() = %v, want error: %t", what, err, fails)
 		}
 		if got := people(); got != want {
 			t.Errorf("%s: %s, want %s", what, got, want)
@@ -126,8 +141,9 @@ func TestDirectory(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	// Found by the filter, but in none of the groups that may work here: that is out as well, unless it is everybody.
-	all := client(d, func(c *LDAPConfig) { c.Filter = "(uid=*)" })
+	// Found by the filter, but in none of the groups that may work here: that is out as well,
+	// unless it is everybody.
+	all := newLDAPClient(d, func(c *LDAPConfig) { c.Filter = "(uid=*)" })
 	s.Directory = func() *LDAP { return all }
 	change(func(r *ldap.ModifyRequest) { r.Delete("member", []string{ben}) })
 	once("ben has left the group, not the university", "maya true, ben false, lena true", false)
@@ -150,7 +166,7 @@ func TestDirectory(t *testing.T) {
 	s.Rules, s.Directory = rules, func() *LDAP { return l }
 	once("as before", "maya true, ben true, sam false, lena true", false)
 
-	other := client(d, func(c *LDAPConfig) { c.Filter = "(uid=nobody)" })
+	other := newLDAPClient(d, func(c *LDAPConfig) { c.Filter = "(uid=nobody)" })
 	s.Directory = func() *LDAP { return other }
 	once("nobody is found", "maya true, ben true, sam false, lena true", true)
 	s.Directory = func() *LDAP { return l }
@@ -161,24 +177,42 @@ func TestDirectory(t *testing.T) {
 	}
 }
 
-// TestAnAdminStays: when one admin leaves the directory and the other their group at the same time, the one who can sign in keeps the role.
-func TestAnAdminStays(t *testing.T) {
-	d, store := signontest.StartDirectory(t), desktest.NewStore()
-	it, maya, nia := "cn=it,"+signontest.Suffix, d.Person("maya", "Maya"), d.Person("nia", "Nia")
+// TestSyncKeepsLastAdmin: when one admin leaves the directory and the other their group at the same time,
+// the one who can sign in keeps the role.
+func TestSyncKeepsLastAdmin(t *testing.T) {
+	d := signontest.StartDirectory(t)
+	store := desktest.NewStore()
+	it := "cn=it," + signontest.Suffix
+	maya := d.Person("maya", "Maya")
+	nia := d.Person("nia", "Nia")
 	for group, name := range map[string]string{signontest.DeskGroup: "library-desk", it: "it"} {
 		d.Add(group, "objectClass", "groupOfNames", "cn", name, "member", maya)
 		d.AddMember(group, nia)
 	}
-	l, rules := client(d), Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator, "it": desk.RoleAdmin}}
-	s := &Sync{Gate: &Gate{Directory: func() *LDAP { return l }, Rules: func() Rules { return rules }, Store: store, Node: "n0", Log: slog.New(slog.DiscardHandler)}}
+
+	l := newLDAPClient(d)
+	rules := Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator, "it": desk.RoleAdmin}}
+	s := &Sync{Gate: &Gate{
+		Directory: func() *LDAP { return l },
+		Rules:     func() Rules { return rules },
+		Store:     store,
+		Node:      "n0",
+		Log:       slog.New(slog.DiscardHandler),
+	}}
+
 	err := errors.Join(store.Library(), store.Admin(&desk.RaiseLevel{Level: desk.Level}),
-		store.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Only invited", PublicName: "Rosa", Role: desk.RoleAdmin}}),
+		store.Admin(&desk.SetStaff{Staff: desk.Staff{
+			Account:    "rosa",
+			Name:       "Only invited",
+			PublicName: "Rosa",
+			Role:       desk.RoleAdmin,
+		}}),
 		s.RunOnce(t.Context()), d.Conn.Del(ldap.NewDelRequest(nia, nil)), d.Conn.Del(ldap.NewDelRequest(it, nil)), s.RunOnce(t.Context()),
 		store.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 			stays, errStays := r.StaffMember("maya")
 			left, errLeft := r.StaffMember("nia")
 			if errStays != nil || errLeft != nil || stays.Role != desk.RoleAdmin || !left.Disabled {
-				t.Errorf("%+v, %v; %+v, %v", stays, errStays, left, errLeft)
+				t.Errorf("got %+v, %v and %+v, %v, want an admin and a disabled account", stays, errStays, left, errLeft)
 			}
 			return nil
 		}))

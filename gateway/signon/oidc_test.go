@@ -9,11 +9,11 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 )
 
-// TestAsked: a provider that lets somebody through on an earlier sign-in hasn't asked them.
-func TestAsked(t *testing.T) {
+// TestAuthFreshness: a provider that lets somebody through on an earlier sign-in hasn't asked them.
+func TestAuthFreshness(t *testing.T) {
 	id := &oidc.IDToken{IssuedAt: time.Unix(10_000, 0)}
 	for at, want := range map[any]Asked{nil: AskedUnknown, "now": AskedUnknown, 9_990.0: AskedNow, 10_001.0: AskedNow, 9_000.0: AskedEarlier} {
-		if got := askedIn(id, map[string]any{"auth_time": at}); got != want {
+		if got := authFreshness(id, map[string]any{"auth_time": at}); got != want {
 			t.Errorf("auth_time %v: %d, want %d", at, got, want)
 		}
 	}

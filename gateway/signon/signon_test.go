@@ -17,11 +17,14 @@ import (
 
 const callback = "http://staff.localhost/sign-in/provider/callback"
 
-func provider(t *testing.T) *OIDC {
+func newOIDCClient(t *testing.T) *OIDC {
 	t.Helper()
 	return NewOIDC(OIDCConfig{
-		Issuer: signontest.Provider(t, callback), ClientID: signontest.Client, ClientSecret: func() (string, error) { return signontest.Secret, nil },
-		Scopes: []string{"profile", "email"}, Redirect: callback,
+		Issuer:       signontest.Provider(t, callback),
+		ClientID:     signontest.Client,
+		ClientSecret: func() (string, error) { return signontest.Secret, nil },
+		Scopes:       []string{"profile", "email"},
+		Redirect:     callback,
 	})
 }
 
@@ -31,7 +34,7 @@ func signIn(t *testing.T, page, user, password string) url.Values {
 }
 
 func TestProvider(t *testing.T) {
-	o := provider(t)
+	o := newOIDCClient(t)
 	page, a, err := o.Begin(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
@@ -77,9 +80,13 @@ func TestGroups(t *testing.T) {
 	var claims map[string]any
 	var broken error
 	o := NewOIDC(OIDCConfig{
-		Issuer:   signontest.ProviderWith(t, callback, func(string) (map[string]any, error) { return claims, broken }),
-		ClientID: signontest.Client, ClientSecret: func() (string, error) { return signontest.Secret, nil }, Scopes: []string{"profile"}, Redirect: callback,
+		Issuer:       signontest.ProviderWith(t, callback, func(string) (map[string]any, error) { return claims, broken }),
+		ClientID:     signontest.Client,
+		ClientSecret: func() (string, error) { return signontest.Secret, nil },
+		Scopes:       []string{"profile"},
+		Redirect:     callback,
 	})
+
 	for name, c := range map[string]struct {
 		claims map[string]any
 		broken error
@@ -100,15 +107,18 @@ func TestGroups(t *testing.T) {
 		"no answer":              {nil, errors.New("database is down"), nil, desk.GroupsWithheld},
 	} {
 		t.Run(name, func(t *testing.T) {
-			claims, broken = c.claims, c.broken
+			claims = c.claims
+			broken = c.broken
 			page, a, err := o.Begin(t.Context(), false)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			p, err := o.Finish(t.Context(), a, signIn(t, page, signontest.User, signontest.Password).Get("code"))
 			if err != nil || p.Answer != c.answer || !slices.Equal(p.Groups, c.groups) || (p.Withheld != nil) != (c.answer == desk.GroupsWithheld) {
-				t.Errorf("%+v, %v", p, err)
+				t.Errorf("got %+v, %v, want status %v and groups %q", p, err, c.answer, c.groups)
 			}
+
 			x := Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator}, Default: desk.RoleViewer}.SignIn("i", p)
 			if !x.SignIn || x.Groups != c.answer || x.Managed != (c.answer != desk.GroupsWithheld) {
 				t.Errorf("the desk is told %+v", x)
@@ -123,6 +133,7 @@ func TestProviderThatIsDown(t *testing.T) {
 	if _, _, err := o.Begin(t.Context(), false); err == nil || !strings.Contains(err.Error(), srv.URL) {
 		t.Errorf("got %v", err)
 	}
+
 	srv.Close()
 	if _, _, err := o.Begin(t.Context(), false); err == nil {
 		t.Error("nobody is there, and it went on")
@@ -134,6 +145,7 @@ func TestRules(t *testing.T) {
 		Roles:       map[string]desk.Role{"library-desk": desk.RoleOperator, "cn=IT, ou=groups, dc=u, dc=example": desk.RoleAdmin},
 		Departments: map[string]string{"Maps": "maps", "library-desk": "reference"},
 	}
+
 	for name, c := range map[string]struct {
 		groups      []string
 		role        desk.Role
@@ -147,12 +159,18 @@ func TestRules(t *testing.T) {
 		"the highest role":          {[]string{"library-desk", "CN=IT,OU=groups,DC=u,DC=example"}, desk.RoleAdmin, []string{"reference"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			x := r.Admit("i", Person{Subject: "1", Account: "Maya.Ortiz@u.example", Name: " Maya \n Ortiz ", Groups: c.groups})
+			x := r.Admit("i", Person{
+				Subject: "1",
+				Account: "Maya.Ortiz@u.example",
+				Name:    " Maya \n Ortiz ",
+				Groups:  c.groups,
+			})
 			if x.Role != c.role || !slices.Equal(x.Departments, c.departments) || x.Account != "maya.ortiz" || x.Name != "Maya Ortiz" || !x.Managed {
 				t.Errorf("got %+v", x)
 			}
 		})
 	}
+
 	if x := (Rules{Default: desk.RoleTrainee}).Admit("i", Person{Account: "Łucja Žižka"}); x.Managed || x.Role != desk.RoleTrainee || x.Account != "ucja--i-ka" {
 		t.Errorf("without rules: %+v", x)
 	}

@@ -27,110 +27,126 @@ var activeDirectorySchema = []string{
 	"objectclass ( 1.2.840.113556.1.5.8 NAME 'group' SUP top STRUCTURAL MUST cn MAY ( member $ sAMAccountName ) )",
 }
 
-// Service is the account that searches in StartActiveDirectory. The limits apply to it.
+// Service is the service account's DN in StartActiveDirectory. Unlike Admin, it is subject to size
+// limits.
 const Service = "cn=refdesk," + Suffix
 
-// StartActiveDirectory starts an OpenLDAP server that answers as Active Directory does: it has its attributes and groups, lists at most
-// 1,000 people at a time, and knows the matching rule that follows groups within groups ([MS-ADTS] 3.1.1.3.4.4). Its URL has no TLS.
+// StartActiveDirectory starts an OpenLDAP server that emulates Active Directory's schema, its page
+// limit of 1,000 entries and its matching rule for nested groups ([MS-ADTS] 3.1.1.3.4.4). The
+// returned URL doesn't use TLS.
 func StartActiveDirectory(t testing.TB) *Directory {
 	t.Helper()
-	d := startDirectory(t, activeDirectorySchema, "dbnosync", "limits * size=1000 size.pr=1000 size.prtotal=unlimited", "overlay memberof", "memberof-group-oc group")
+	d := startDirectory(t, activeDirectorySchema, "dbnosync", "limits * size=1000 size.pr=1000 size.prtotal=unlimited",
+		"overlay memberof", "memberof-group-oc group")
 	d.Add(Service, "objectClass", "applicationProcess simpleSecurityObject", "cn", "refdesk", "userPassword", AdminPassword)
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	d.URL = "ldap://" + listener.Addr().String()
-	c := &chain{groups: d.Conn, to: d.plain}
-	var open sync.WaitGroup
-	t.Cleanup(open.Wait)
+	c := &inChainProxy{groups: d.Conn, upstream: d.plainAddr}
+	var wg sync.WaitGroup
+	t.Cleanup(wg.Wait)
 	t.Cleanup(func() { _ = listener.Close() })
-	open.Go(func() {
+
+	wg.Go(func() {
 		for {
 			client, err := listener.Accept()
 			if err != nil {
 				return
 			}
-			open.Go(func() { c.serve(client) })
+			wg.Go(func() { c.serve(client) })
 		}
 	})
+
 	return d
 }
 
-// chain stands between a client and an OpenLDAP server, and replaces the matching rule that the server doesn't know by the groups that
-// it would find.
-type chain struct {
-	to     string
-	mu     sync.Mutex
-	groups *ldap.Conn // for finding groups within groups
+// inChainProxy is an LDAP proxy that emulates the matching rule for nested groups, which OpenLDAP
+// lacks, by rewriting search filters.
+type inChainProxy struct {
+	upstream string
+	mu       sync.Mutex
+	groups   *ldap.Conn // for resolving nested groups
 }
 
-var inChain = regexp.MustCompile(`\(memberOf:1\.2\.840\.113556\.1\.4\.1941:=([^)]*)\)`)
+var inChainRE = regexp.MustCompile(`\(memberOf:1\.2\.840\.113556\.1\.4\.1941:=([^)]*)\)`)
 
-func (c *chain) serve(client net.Conn) {
+func (p *inChainProxy) serve(client net.Conn) {
 	defer func() { _ = client.Close() }()
-	server, err := net.Dial("tcp", c.to)
+	server, err := net.Dial("tcp", p.upstream)
 	if err != nil {
 		return
 	}
-	var answers sync.WaitGroup
-	defer answers.Wait()
+
+	var wg sync.WaitGroup
+	defer wg.Wait()
 	defer func() { _ = server.Close() }()
-	answers.Go(func() { // until the server has closed its end
+
+	wg.Go(func() { // until the server has closed its end
 		_, _ = io.Copy(client, server)
 		_ = client.Close()
 	})
+
 	for {
-		asked, err := ber.ReadPacket(client)
+		request, err := ber.ReadPacket(client)
 		if err != nil {
 			return
 		}
-		if asked, err = c.translate(asked); err != nil {
+
+		request, err = p.translate(request)
+		if err != nil {
 			return
 		}
-		if _, err := server.Write(asked.Bytes()); err != nil {
+		if _, err := server.Write(request.Bytes()); err != nil {
 			return
 		}
 	}
 }
 
-// translate replaces the rule in the filter of a search.
-func (c *chain) translate(message *ber.Packet) (*ber.Packet, error) {
-	const op, filter = 1, 6 // their places in a message and in a search (RFC 4511 §4.1.1, §4.5.1)
+// translate expands the matching rule in a search request. Other messages are unchanged.
+func (p *inChainProxy) translate(message *ber.Packet) (*ber.Packet, error) {
+	const op, filter = 1, 6 // child indexes in LDAPMessage and SearchRequest (RFC 4511 §4.1.1, §4.5.1)
 	if len(message.Children) <= op || message.Children[op].Tag != ldap.ApplicationSearchRequest {
 		return message, nil
 	}
+
 	search := message.Children[op]
 	text, err := ldap.DecompileFilter(search.Children[filter])
-	if err != nil || !inChain.MatchString(text) {
+	if err != nil || !inChainRE.MatchString(text) {
 		return message, err
 	}
-	c.mu.Lock()
-	text = inChain.ReplaceAllStringFunc(text, func(found string) string {
-		return "(|" + strings.Join(c.within(inChain.FindStringSubmatch(found)[1], map[string]bool{}), "") + ")"
+
+	p.mu.Lock()
+	text = inChainRE.ReplaceAllStringFunc(text, func(found string) string {
+		return "(|" + strings.Join(p.memberFilters(inChainRE.FindStringSubmatch(found)[1], map[string]bool{}), "") + ")"
 	})
-	c.mu.Unlock()
+	p.mu.Unlock()
 	translated, err := ldap.CompileFilter(text)
 	if err != nil {
 		return nil, fmt.Errorf("translate %s: %w", text, err)
 	}
+
 	return replaceChild(message, op, replaceChild(search, filter, translated)), nil
 }
 
-// within returns a filter for the members of a group, and one for those of each group within it.
-func (c *chain) within(group string, seen map[string]bool) (filters []string) {
+// memberFilters returns a memberOf filter for group and for each group nested in it.
+func (p *inChainProxy) memberFilters(group string, seen map[string]bool) (filters []string) {
 	if seen[strings.ToLower(group)] { // groups can contain each other
 		return nil
 	}
+
 	seen[strings.ToLower(group)] = true
 	filters = []string{"(memberOf=" + group + ")"}
-	found, err := c.groups.Search(ldap.NewSearchRequest(Suffix, ldap.ScopeWholeSubtree, ldap.NeverDerefAliases, 0, 0, false,
+	found, err := p.groups.Search(ldap.NewSearchRequest(Suffix, ldap.ScopeWholeSubtree, ldap.NeverDerefAliases, 0, 0, false,
 		"(&(objectClass=group)(memberOf="+group+"))", []string{"1.1"}, nil))
 	if err != nil {
 		return filters
 	}
+
 	for _, g := range found.Entries {
-		filters = append(filters, c.within(ldap.EscapeFilter(g.DN), seen)...)
+		filters = append(filters, p.memberFilters(ldap.EscapeFilter(g.DN), seen)...)
 	}
 	return filters
 }

@@ -18,8 +18,7 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// The entries of a new Directory: the DN that all others end with, the administrator with their password, and the group of
-// those who work at the desk.
+// The test directory's suffix, its administrator's credentials, and the group for desk staff.
 const (
 	Suffix        = "dc=u,dc=example"
 	Admin         = "cn=admin," + Suffix
@@ -27,25 +26,26 @@ const (
 	DeskGroup     = "cn=library-desk," + Suffix
 )
 
-// Directory is a real LDAP server with the people of a university.
+// Directory is a running OpenLDAP server.
 type Directory struct {
 	URL  string      // with TLS
-	CA   string      // a PEM file
+	CA   string      // path of the CA certificate, in PEM format
 	TLS  *tls.Config // trusts the server's certificate
-	Conn *ldap.Conn  // of the administrator
+	Conn *ldap.Conn  // bound as Admin
 	Stop func()
 
-	plain string // its address without TLS
-	t     testing.TB
+	plainAddr string // host:port without TLS
+	t         testing.TB
 }
 
-// StartDirectory starts an OpenLDAP server. If it isn't installed the test is skipped, or fails if CI is true.
+// StartDirectory starts an OpenLDAP server. If it isn't installed the test is skipped, or fails if
+// CI is true.
 func StartDirectory(t testing.TB) *Directory {
 	t.Helper()
 	return startDirectory(t, nil, "overlay memberof")
 }
 
-// startDirectory starts a server with further lines in its configuration: a schema, and settings of the database.
+// startDirectory starts slapd with extra schema and database lines in its configuration.
 func startDirectory(t testing.TB, schema []string, database ...string) *Directory {
 	t.Helper()
 	testenv.Integration(t)
@@ -57,8 +57,9 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 	if err != nil {
 		testenv.Missing(t, "slapd is not installed")
 	}
+
 	dir := t.TempDir()
-	made := testenv.NewCertificate(t, "localhost")
+	keyPair := testenv.NewCertificate(t, "localhost")
 	write := func(name, text string) string {
 		t.Helper()
 		file := filepath.Join(dir, name)
@@ -67,48 +68,64 @@ func startDirectory(t testing.TB, schema []string, database ...string) *Director
 		}
 		return file
 	}
-	cert := write("cert.pem", string(made.PEM))
+
+	cert := write("cert.pem", string(keyPair.PEM))
 	if err := os.Mkdir(filepath.Join(dir, "db"), 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	conf := write("slapd.conf", strings.Join(slices.Concat([]string{
-		"include /etc/ldap/schema/core.schema", "include /etc/ldap/schema/cosine.schema", "include /etc/ldap/schema/inetorgperson.schema",
+		"include /etc/ldap/schema/core.schema",
+		"include /etc/ldap/schema/cosine.schema",
+		"include /etc/ldap/schema/inetorgperson.schema",
 	}, schema, []string{
 		"modulepath /usr/lib/ldap", "moduleload back_mdb", "moduleload memberof",
 		"TLSCertificateFile " + cert,
-		"TLSCertificateKeyFile " + write("key.pem", string(made.KeyPEM)),
-		"database mdb", "maxsize 104857600", `suffix "` + Suffix + `"`, `rootdn "` + Admin + `"`, "rootpw " + AdminPassword, "directory " + filepath.Join(dir, "db"),
+		"TLSCertificateKeyFile " + write("key.pem", string(keyPair.KeyPEM)),
+		"database mdb",
+		"maxsize 104857600",
+		`suffix "` + Suffix + `"`,
+		`rootdn "` + Admin + `"`,
+		"rootpw " + AdminPassword,
+		"directory " + filepath.Join(dir, "db"),
 	}, database, []string{""}), "\n"))
-	plain, secure := testenv.FreeAddr(t), testenv.FreeAddr(t)
+
+	plain := testenv.FreeAddr(t)
+	secure := testenv.FreeAddr(t)
 	cmd := testenv.CommandContext(t.Context(), path, "-h", "ldap://"+plain+" ldaps://"+secure, "-f", conf, "-d", "stats")
 	var log strings.Builder
 	cmd.Stderr = &log
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
 		_ = cmd.Wait()
 	}()
+
 	_, port, _ := net.SplitHostPort(secure)
-	d := &Directory{t: t, plain: plain, URL: "ldaps://localhost:" + port, CA: cert, TLS: made.Client("localhost")}
+	d := &Directory{t: t, plainAddr: plain, URL: "ldaps://localhost:" + port, CA: cert, TLS: keyPair.Client("localhost")}
 	d.Stop = func() {
 		_ = cmd.Process.Kill()
 		<-ended
 	}
+
 	t.Cleanup(d.Stop)
-	testenv.Eventually(t, "slapd listens", func() bool { // it says nothing when it does
+	testenv.Eventually(t, "slapd listens", func() bool { // slapd has no readiness signal
 		if lifetime.Closed(ended) {
 			t.Fatalf("slapd has ended: %s", log.String())
 		}
 		d.Conn, err = ldap.DialURL("ldap://" + plain)
 		return err == nil
 	})
+
 	t.Cleanup(func() { _ = d.Conn.Close() })
 	if err := d.Conn.Bind(Admin, AdminPassword); err != nil {
 		t.Fatal(err)
 	}
+
 	d.Add(Suffix, "objectClass", "dcObject organization", "dc", "u", "o", "University")
 	return d
 }
@@ -124,6 +141,7 @@ func (d *Directory) Add(dn string, attributes ...string) {
 		}
 		r.Attribute(pair[0], values)
 	}
+
 	if err := d.Conn.Add(r); err != nil {
 		d.t.Fatalf("add %s: %v", dn, err)
 	}
@@ -133,11 +151,12 @@ func (d *Directory) Add(dn string, attributes ...string) {
 func (d *Directory) Person(uid, name string) string {
 	d.t.Helper()
 	dn := "uid=" + uid + "," + Suffix
-	d.Add(dn, "objectClass", "inetOrgPerson", "uid", uid, "cn", name, "sn", name, "mail", uid+"@u.example", "userPassword", "password of "+uid)
+	d.Add(dn, "objectClass", "inetOrgPerson", "uid", uid, "cn", name, "sn", name, "mail", uid+"@u.example",
+		"userPassword", "password of "+uid)
 	return dn
 }
 
-// AddMember adds somebody to a group.
+// AddMember adds dn to a group.
 func (d *Directory) AddMember(group, dn string) {
 	d.t.Helper()
 	r := ldap.NewModifyRequest(group, nil)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package signontest runs a real OpenID Connect provider and a real LDAP server for tests, and does what people do at the
-// provider's pages.
+// Package signontest runs a real OpenID Connect provider and a real LDAP server for tests, and
+// automates the provider's sign-in form.
 package signontest
 
 import (
@@ -21,7 +21,7 @@ import (
 	"github.com/zitadel/oidc/v3/pkg/op"
 )
 
-// The client that the provider knows, and one of its users.
+// Credentials of the provider's registered client and of a test user.
 const (
 	Client   = "refdesk"
 	Secret   = "secret"
@@ -29,107 +29,122 @@ const (
 	Password = "verysecure"
 )
 
-// people are the provider's users, with additional claims.
-type people struct {
+// claimStorage wraps the example provider's storage to add claims.
+type claimStorage struct {
 	*storage.Storage
-	say   func(subject string) (claims map[string]any, err error)
-	token func(subject string) (claims map[string]any)
+	userInfo func(subject string) (claims map[string]any, err error)
+	token    func(subject string) (claims map[string]any)
 }
 
 // SetUserinfoFromRequest adds claims to an ID token.
-func (p people) SetUserinfoFromRequest(ctx context.Context, info *oidc.UserInfo, request op.IDTokenRequest, scopes []string) error {
-	if err := p.Storage.SetUserinfoFromRequest(ctx, info, request, scopes); err != nil {
+func (s claimStorage) SetUserinfoFromRequest(
+	ctx context.Context, info *oidc.UserInfo, request op.IDTokenRequest, scopes []string,
+) error {
+	if err := s.Storage.SetUserinfoFromRequest(ctx, info, request, scopes); err != nil {
 		return err
 	}
-	for k, v := range p.token(request.GetSubject()) {
+	for k, v := range s.token(request.GetSubject()) {
 		info.AppendClaims(k, v)
 	}
 	return nil
 }
 
 // SetUserinfoFromToken answers the userinfo endpoint.
-func (p people) SetUserinfoFromToken(ctx context.Context, info *oidc.UserInfo, tokenID, subject, origin string) error {
-	if err := p.Storage.SetUserinfoFromToken(ctx, info, tokenID, subject, origin); err != nil {
+func (s claimStorage) SetUserinfoFromToken(
+	ctx context.Context, info *oidc.UserInfo, tokenID, subject, origin string,
+) error {
+	if err := s.Storage.SetUserinfoFromToken(ctx, info, tokenID, subject, origin); err != nil {
 		return err
 	}
-	claims, err := p.say(subject)
+	claims, err := s.userInfo(subject)
 	for k, v := range claims {
 		info.AppendClaims(k, v)
 	}
 	return err
 }
 
-// Provider starts a provider that sends people back to callback, and returns its issuer URL.
+// Provider starts an OIDC provider with callback as its redirect URI, and returns its issuer URL.
 func Provider(t testing.TB, callback string) (issuer string) {
 	t.Helper()
 	return ProviderWith(t, callback, func(string) (map[string]any, error) { return nil, nil })
 }
 
-// ProviderWith is Provider with additional claims for each user, such as groups. The subject of User is "id2". If say returns
-// an error the provider answers with it.
-func ProviderWith(t testing.TB, callback string, say func(subject string) (claims map[string]any, err error)) (issuer string) {
+// ProviderWith is like Provider, but adds claims such as groups to UserInfo responses. If userInfo
+// returns an error, the endpoint fails with it. The subject of User is "id2".
+func ProviderWith(
+	t testing.TB, callback string, userInfo func(subject string) (claims map[string]any, err error),
+) (issuer string) {
 	t.Helper()
-	return start(t, callback, people{say: say, token: func(string) map[string]any { return nil }})
+	return start(t, callback, claimStorage{userInfo: userInfo, token: func(string) map[string]any { return nil }})
 }
 
-// ProviderWithToken is Provider with additional claims in the ID tokens, where Microsoft Entra ID has them.
+// ProviderWithToken is like Provider, but adds claims to ID tokens, as Microsoft Entra ID does.
 func ProviderWithToken(t testing.TB, callback string, token func(subject string) (claims map[string]any)) (issuer string) {
 	t.Helper()
-	return start(t, callback, people{say: func(string) (map[string]any, error) { return nil, nil }, token: token})
+	return start(t, callback, claimStorage{
+		userInfo: func(string) (map[string]any, error) { return nil, nil },
+		token:    token,
+	})
 }
 
-func start(t testing.TB, callback string, who people) (issuer string) {
+func start(t testing.TB, callback string, store claimStorage) (issuer string) {
 	t.Helper()
 	before := slog.Default()
 	t.Cleanup(func() { slog.SetDefault(before) }) // the provider sets it
+
 	var handler http.Handler
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { handler.ServeHTTP(w, r) }))
 	t.Cleanup(srv.Close)
+
 	AllowCallback(callback)
 	issuer = srv.URL + "/"
-	who.Storage = storage.NewStorage(storage.NewUserStore(issuer))
-	handler = exampleop.SetupServer(issuer, who, slog.New(slog.DiscardHandler), false)
+	store.Storage = storage.NewStorage(storage.NewUserStore(issuer))
+	handler = exampleop.SetupServer(issuer, store, slog.New(slog.DiscardHandler), false)
 	return issuer
 }
 
-// AllowCallback makes the provider send people back to another URL.
+// AllowCallback sets the client's redirect URI.
 func AllowCallback(callback string) {
 	storage.RegisterClients(storage.WebClient(Client, Secret, callback))
 }
 
-// SignIn does what a browser and its user do at the provider's page, and returns the query of the URL that they are sent back
-// to.
+// SignIn submits the provider's sign-in form and returns the query parameters of the redirect to
+// callback.
 func SignIn(t testing.TB, page, callback, user, password string) url.Values {
 	t.Helper()
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var back url.Values
+
+	var callbackQuery url.Values
 	browser := &http.Client{Jar: jar, CheckRedirect: func(r *http.Request, _ []*http.Request) error {
 		if strings.HasPrefix(r.URL.String(), callback) {
-			back = r.URL.Query()
+			callbackQuery = r.URL.Query()
 			return http.ErrUseLastResponse
 		}
 		return nil
 	}}
+
 	read := func(r *http.Response, err error) (*url.URL, string) {
 		t.Helper()
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer func() { _ = r.Body.Close() }()
+
 		body, err := io.ReadAll(r.Body)
 		if err != nil {
 			t.Fatal(err)
 		}
 		return r.Request.URL, string(body)
 	}
-	at, _ := read(browser.Get(page))
-	form := url.Values{"id": {at.Query().Get("authRequestID")}, "username": {user}, "password": {password}}
-	at.RawQuery = ""
-	if _, body := read(browser.PostForm(at.String(), form)); back == nil {
+
+	formURL, _ := read(browser.Get(page))
+	form := url.Values{"id": {formURL.Query().Get("authRequestID")}, "username": {user}, "password": {password}}
+	formURL.RawQuery = ""
+	if _, body := read(browser.PostForm(formURL.String(), form)); callbackQuery == nil {
 		t.Fatalf("the provider sent nobody back: %.300s", body)
 	}
-	return back
+	return callbackQuery
 }

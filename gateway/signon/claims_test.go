@@ -15,8 +15,9 @@ import (
 	"refdesk/gateway/signon/signontest"
 )
 
-// TestProvidersShapes signs in at a provider that sends what those of universities send, and looks which rights come of it.
-func TestProvidersShapes(t *testing.T) {
+// TestProviderClaimFormats signs in at a provider that sends what those of universities send, and looks
+// which rights come of it.
+func TestProviderClaimFormats(t *testing.T) {
 	const team, it = "0760b6cf-170e-4a14-91b3-4b78e0739963", "3b2b0c93-acd8-4208-8eba-7a48db1cd4c0"
 	entra := func(more map[string]any) map[string]any {
 		said := map[string]any{
@@ -28,12 +29,14 @@ func TestProvidersShapes(t *testing.T) {
 		}
 		return said
 	}
+
 	graph := map[string]any{"src1": map[string]any{"endpoint": "https://graph.windows.net/833ced3d/users/cb7eda1b/getMemberObjects"}}
 	keycloak := map[string]any{
 		"preferred_username": "maya.ortiz", "name": "Maya Ortiz", "groups": []string{"/staff", "/library/desk", "/library-it"},
 		"realm_access":    map[string]any{"roles": []string{"offline_access", "desk-lead"}},
 		"resource_access": map[string]any{"desk.library.example": map[string]any{"roles": []string{"desk-admin"}}},
 	}
+
 	google := map[string]any{"hd": "library.example", "email": "maya.ortiz@library.example", "email_verified": true, "name": "Maya Ortiz"}
 	for name, c := range map[string]struct {
 		claims map[string]any
@@ -60,10 +63,15 @@ func TestProvidersShapes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			issuer := signontest.ProviderWithToken(t, callback, func(string) map[string]any { return c.claims })
 			o := NewOIDC(OIDCConfig{
-				Issuer: issuer, ClientID: signontest.Client, ClientSecret: func() (string, error) { return signontest.Secret, nil },
-				Scopes: []string{"email"}, Redirect: callback, Groups: c.groups,
+				Issuer:       issuer,
+				ClientID:     signontest.Client,
+				ClientSecret: func() (string, error) { return signontest.Secret, nil },
+				Scopes:       []string{"email"},
+				Redirect:     callback,
+				Groups:       c.groups,
 			})
-			p := finish(t, o)
+
+			p := completeSignIn(t, o)
 			x := Rules{Roles: c.roles}.SignIn(issuer, p)
 			if x.Role != c.role || p.Answer != c.answer || errors.Is(p.Withheld, ErrTooManyGroups) != c.many {
 				t.Errorf("role %s, answer %d, %v", x.Role, p.Answer, p.Withheld)
@@ -78,7 +86,7 @@ func TestProvidersShapes(t *testing.T) {
 	}
 }
 
-func finish(t *testing.T, o *OIDC) Person {
+func completeSignIn(t *testing.T, o *OIDC) Person {
 	t.Helper()
 	page, a, err := o.Begin(t.Context(), true)
 	if err != nil {
@@ -87,6 +95,7 @@ func finish(t *testing.T, o *OIDC) Person {
 	if u, err := url.Parse(page); err != nil || u.Query().Get("prompt") != "select_account" {
 		t.Errorf("nobody is asked whose account it is: %s, %v", page, err)
 	}
+
 	p, err := o.Finish(t.Context(), a, signIn(t, page, signontest.User, signontest.Password).Get("code"))
 	if err != nil {
 		t.Fatal(err)
@@ -94,29 +103,36 @@ func finish(t *testing.T, o *OIDC) Person {
 	return p
 }
 
-// TestDomainOfGoogle: Google's sign-in is open to everybody, so the desk looks which organisation an account belongs to.
-func TestDomainOfGoogle(t *testing.T) {
+// TestGoogleHostedDomain: Google's sign-in is open to everybody, so the desk looks which organisation
+// an account belongs to.
+func TestGoogleHostedDomain(t *testing.T) {
 	var claims map[string]any
 	o := NewOIDC(OIDCConfig{
-		Issuer: signontest.ProviderWithToken(t, callback, func(string) map[string]any { return claims }), ClientID: signontest.Client,
-		ClientSecret: func() (string, error) { return signontest.Secret, nil }, Redirect: callback, Domain: "Library.example",
+		Issuer:       signontest.ProviderWithToken(t, callback, func(string) map[string]any { return claims }),
+		ClientID:     signontest.Client,
+		ClientSecret: func() (string, error) { return signontest.Secret, nil },
+		Redirect:     callback,
+		Domain:       "Library.example",
 	})
+
 	for domain, in := range map[string]bool{"library.example": true, "other.example": false, "": false} {
 		claims = map[string]any{"hd": domain}
 		if domain == "" {
 			claims = nil
 		}
+
 		page, a, err := o.Begin(t.Context(), false)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := o.Finish(t.Context(), a, signIn(t, page, signontest.User, signontest.Password).Get("code")); errors.Is(err, ErrOtherDomain) == in || in && err != nil {
-			t.Errorf("%q: %v", domain, err)
+		if _, err := o.Finish(t.Context(), a, signIn(t, page, signontest.User, signontest.Password).Get("code")); errors.Is(err, ErrOtherDomain) == in || (in && err != nil) {
+			t.Errorf("domain %q: Finish() = %v, want accepted: %t", domain, err, in)
 		}
 	}
 }
 
-// TestReport: what came is recorded in a form that the desk takes, and not again for every message of a program.
+// TestReport: what came is recorded in a form that the desk takes, and not again for every message
+// of a program.
 func TestReport(t *testing.T) {
 	store := desktest.NewStore()
 	for _, err := range []error{store.Library(), store.Admin(&desk.RaiseLevel{Level: desk.Level})} {
@@ -124,10 +140,12 @@ func TestReport(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	p := Person{Subject: "1", Groups: []string{"Öffentlich\n", "", "Öffentlich"}, Claims: []string{"groups"}}
 	for i := range 400 {
 		p.Groups = append(p.Groups, fmt.Sprint("group ", i))
 	}
+
 	var before []byte
 	for i := range 2 {
 		if err := Report(t.Context(), store, "n0", "i", "ana", p); err != nil {
@@ -139,6 +157,7 @@ func TestReport(t *testing.T) {
 		}
 		before = after
 	}
+
 	if err := store.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		all := r.SignInReports()
 		if len(all) != 1 || len(all[0].Groups) != desk.MaxReportedGroups || all[0].More != 101 || all[0].Account != "ana" {
@@ -163,11 +182,12 @@ func FuzzClaims(f *testing.F) {
 		if json.Unmarshal(sent, &claims) != nil {
 			return
 		}
+
 		for _, name := range claimNames(claims) {
-			if claimIn(claims, name) == nil {
+			if lookupClaim(claims, name) == nil {
 				t.Errorf("%q isn't found in %s", name, sent)
 			}
-			groupsIn(claims, name)
+			parseGroupsClaim(claims, name)
 		}
 	})
 }
