@@ -29,8 +29,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// service is a push service of our own, with one browser behind it.
-type service struct {
+// fakeService is a push service with one subscribed browser.
+type fakeService struct {
 	t      *testing.T
 	own    *httptest.Server
 	key    *ecdh.PrivateKey
@@ -39,32 +39,42 @@ type service struct {
 	got    chan request
 }
 
-// request is what the push service got.
+// request is a message received by fakeService.
 type request struct {
 	header http.Header
 	text   string // as the browser reads it
 	public string // the desk's key
 }
 
-func newService(t *testing.T) *service {
+func newFakeService(t *testing.T) *fakeService {
 	key, err := ecdh.P256().GenerateKey(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &service{t: t, key: key, secret: []byte("0123456789abcdef"), status: http.StatusCreated, got: make(chan request, 10)}
+
+	s := &fakeService{
+		t:      t,
+		key:    key,
+		secret: []byte("0123456789abcdef"),
+		status: http.StatusCreated,
+		got:    make(chan request, 10),
+	}
+
 	s.own = httptest.NewServer(s)
 	t.Cleanup(s.own.Close)
 	return s
 }
 
-func (s *service) browser() Browser {
+func (s *fakeService) browser() Browser {
 	return Browser{
-		Endpoint: s.own.URL + "/push/1", P256dh: base64.RawURLEncoding.EncodeToString(s.key.PublicKey().Bytes()), Auth: base64.RawURLEncoding.EncodeToString(s.secret),
+		Endpoint: s.own.URL + "/push/1",
+		P256dh:   base64.RawURLEncoding.EncodeToString(s.key.PublicKey().Bytes()),
+		Auth:     base64.RawURLEncoding.EncodeToString(s.secret),
 	}
 }
 
-// ServeHTTP checks a message as RFC 8030, 8291 and 8292 want it.
-func (s *service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+// ServeHTTP validates a message against RFC 8030, 8291 and 8292.
+func (s *fakeService) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
 		s.t.Error(err)
@@ -74,18 +84,21 @@ func (s *service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 // decrypt reads a message with the browser's keys (RFC 8291 §3.4, RFC 8188 §2).
-func (s *service) decrypt(body []byte) string {
-	salt, idLength := body[:16], int(body[20])
+func (s *fakeService) decrypt(body []byte) string {
+	salt := body[:16]
+	idLength := int(body[20])
 	sender := body[21 : 21+idLength]
 	public, err := ecdh.P256().NewPublicKey(sender)
 	if err != nil {
 		s.t.Error(err)
 		return ""
 	}
+
 	shared, err := s.key.ECDH(public)
 	if err != nil {
 		s.t.Error(err)
 	}
+
 	derive := func(secret, salt []byte, info string, n int) []byte {
 		out, err := hkdf.Key(sha256.New, secret, salt, info, n)
 		if err != nil {
@@ -93,15 +106,18 @@ func (s *service) decrypt(body []byte) string {
 		}
 		return out
 	}
+
 	ikm := derive(shared, s.secret, "WebPush: info\x00"+string(s.key.PublicKey().Bytes())+string(sender), 32)
 	block, err := aes.NewCipher(derive(ikm, salt, "Content-Encoding: aes128gcm\x00", 16))
 	if err != nil {
 		s.t.Error(err)
 	}
+
 	box, err := cipher.NewGCM(block)
 	if err != nil {
 		s.t.Error(err)
 	}
+
 	text, err := box.Open(nil, derive(ikm, salt, "Content-Encoding: nonce\x00", 12), body[21+idLength:], nil)
 	if err != nil {
 		s.t.Errorf("the browser can't read it: %v", err)
@@ -110,7 +126,7 @@ func (s *service) decrypt(body []byte) string {
 }
 
 // signer returns the key with which a message is signed (RFC 8292).
-func (s *service) signer(r *http.Request) string {
+func (s *fakeService) signer(r *http.Request) string {
 	scheme, rest, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	token, key, _ := strings.Cut(strings.TrimPrefix(strings.ReplaceAll(rest, " ", ""), "t="), ",k=")
 	parts := strings.Split(token, ".")
@@ -119,12 +135,14 @@ func (s *service) signer(r *http.Request) string {
 		s.t.Errorf("signed as %s", r.Header.Get("Authorization"))
 		return ""
 	}
+
 	claims, errClaims := base64.RawURLEncoding.DecodeString(parts[1])
 	signature, errSignature := base64.RawURLEncoding.DecodeString(parts[2])
 	var said struct{ Aud, Sub string }
 	if err := errors.Join(errClaims, errSignature, json.Unmarshal(claims, &said)); err != nil || said.Aud != s.own.URL || said.Sub != "https://staff.desk.example" {
 		s.t.Errorf("claims %s, %v", claims, err)
 	}
+
 	sum := sha256.Sum256([]byte(parts[0] + "." + parts[1]))
 	at, err := ecdsa.ParseUncompressedPublicKey(elliptic.P256(), public)
 	if err != nil || len(signature) != 64 || !ecdsa.Verify(at, sum[:], new(big.Int).SetBytes(signature[:32]), new(big.Int).SetBytes(signature[32:])) {
@@ -133,36 +151,38 @@ func (s *service) signer(r *http.Request) string {
 	return key
 }
 
-// leading is a node that leads in one term.
-type leading desk.Term
+// fixedLeader is a desk.Leader that leads for a single Raft term.
+type fixedLeader desk.Term
 
-func (l leading) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
+func (l fixedLeader) Lead(ctx context.Context, f func(context.Context, desk.Term) error) error {
 	return f(ctx, desk.Term(l))
 }
 
-// pushed is a desk whose sender runs. Ana is connected; Ben isn't.
-type pushed struct {
+// fixture is a desk with a Sender. Ana is connected; Ben isn't.
+type fixture struct {
 	*desktest.Store
 	t *testing.T
 	s *Sender
 }
 
-func newPushed(t *testing.T, near bool) *pushed {
-	p := &pushed{desktest.NewStore(), t, nil}
+func newFixture(t *testing.T, near bool) *fixture {
+	p := &fixture{desktest.NewStore(), t, nil}
 	block, err := aes.NewCipher(make([]byte, 32))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	box, err := cipher.NewGCMWithRandomNonce(block)
 	if err := errors.Join(err, p.Library(), p.Admin(&desk.RaiseLevel{Level: desk.Level}), p.Connect("ana")); err != nil {
 		t.Fatal(err)
 	}
-	p.s = New(Config{Node: "n0", Contact: "https://staff.desk.example", Box: box, Near: near}, p.Store, leading{})
+
+	p.s = New(Config{Node: "n0", Contact: "https://staff.desk.example", Box: box, Near: near}, p.Store, fixedLeader{})
 	p.do(desk.NodeActor("n0"), &desk.OpenWebSession{Hash: strings.Repeat("b", 64), Account: "ben"})
 	return p
 }
 
-func (p *pushed) do(who desk.Actor, c desk.Command) desk.Reply {
+func (p *fixture) do(who desk.Actor, c desk.Command) desk.Reply {
 	p.t.Helper()
 	reply, err := p.Do(p.t.Context(), desk.Request{Actor: who, Command: c})
 	if err != nil {
@@ -171,12 +191,13 @@ func (p *pushed) do(who desk.Actor, c desk.Command) desk.Reply {
 	return reply
 }
 
-// on lets closed browsers ring, and returns the desk's key.
-func (p *pushed) on() string {
+// enablePush enables push notifications and returns the VAPID public key.
+func (p *fixture) enablePush() string {
 	p.t.Helper()
 	if err := p.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.PushSetting, Value: "on"}}); err != nil {
 		p.t.Fatal(err)
 	}
+
 	key, err := p.s.Key(p.t.Context())
 	if err != nil || key == "" {
 		p.t.Fatalf("the key is %q, %v", key, err)
@@ -185,11 +206,12 @@ func (p *pushed) on() string {
 }
 
 // run runs the sender in a term, until the test ends.
-func (p *pushed) run(term desk.Term) {
+func (p *fixture) run(term desk.Term) {
 	ctx, stop := context.WithCancel(context.Background())
 	over := make(chan error, 1)
-	p.s.leader = leading(term)
+	p.s.leader = fixedLeader(term)
 	go func() { over <- p.s.Run(ctx) }()
+
 	p.t.Cleanup(func() {
 		stop()
 		if err := <-over; err != nil {
@@ -198,44 +220,58 @@ func (p *pushed) run(term desk.Term) {
 	})
 }
 
-func (p *pushed) asks(patron string) uint64 {
+func (p *fixture) openChat(patron string) uint64 {
 	p.t.Helper()
-	return p.do(desk.PatronActor(patron), &desk.OpenChat{ID: patron, Department: "reference", Name: "Mia", Question: "Where is my secret book?", Node: "n0"}).Chat
+	return p.do(desk.PatronActor(patron), &desk.OpenChat{
+		ID:         patron,
+		Department: "reference",
+		Name:       "Mia",
+		Question:   "Where is my secret book?",
+		Node:       "n0",
+	}).Chat
 }
 
-func TestAClosedBrowserIsRungWithoutWordsOfThePatron(t *testing.T) {
-	p, service := newPushed(t, true), newService(t)
-	key := p.on()
-	if err := p.s.Allow(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
+func TestPushOmitsPatronText(t *testing.T) {
+	p := newFixture(t, true)
+	service := newFakeService(t)
+	key := p.enablePush()
+	if err := p.s.Subscribe(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
 		t.Fatal(err)
 	}
+
 	p.run(p.BeginTerm())
-	p.asks("p1")
+	p.openChat("p1")
 	got := <-service.got
 	if want := `{"title":"Chat 1 is waiting","body":"Reference","tag":"refdesk-1"}`; got.text != want || got.public != key {
 		t.Errorf("the browser reads %s, signed by %s; want %s by %s", got.text, got.public, want, key)
 	}
+
 	for name, want := range map[string]string{"Ttl": "60", "Urgency": "high", "Topic": "refdesk-1", "Content-Encoding": "aes128gcm"} {
 		if got := got.header.Get(name); got != want {
 			t.Errorf("%s is %q, want %q", name, got, want)
 		}
 	}
+
 	if again, err := p.s.Key(t.Context()); again != key || err != nil {
 		t.Errorf("another key: %s, %v", again, err)
 	}
 }
 
-// A chat rings as soon as a node leads, before its sender follows the events. One that rang for the leader before isn't sent again.
-func TestARingAtTheStartOfATerm(t *testing.T) {
-	p, service := newPushed(t, true), newService(t)
-	p.on()
-	if err := p.s.Allow(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
+// A chat rings as soon as a node leads, before its sender follows the events. One that rang for the
+// leader before isn't sent again.
+func TestPushAtStartOfTerm(t *testing.T) {
+	p := newFixture(t, true)
+	service := newFakeService(t)
+	p.enablePush()
+	if err := p.s.Subscribe(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
 		t.Fatal(err)
 	}
-	p.asks("p1")
+
+	p.openChat("p1")
 	term := p.BeginTerm()
-	p.asks("p2")
+	p.openChat("p2")
 	p.run(term)
+
 	select {
 	case got := <-service.got:
 		if !strings.Contains(got.text, "Chat 2 is waiting") {
@@ -247,16 +283,18 @@ func TestARingAtTheStartOfATerm(t *testing.T) {
 }
 
 // Ana, the only one who is connected, calls for help. Ben is a contact, and no page of his is open.
-func TestACallForHelpReachesAClosedBrowser(t *testing.T) {
-	p, service := newPushed(t, true), newService(t)
-	p.on()
+func TestPushCallForHelp(t *testing.T) {
+	p := newFixture(t, true)
+	service := newFakeService(t)
+	p.enablePush()
 	if err := errors.Join(
 		p.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "ben"}}),
-		p.s.Allow(t.Context(), "ben", strings.Repeat("b", 64), service.browser()),
+		p.s.Subscribe(t.Context(), "ben", strings.Repeat("b", 64), service.browser()),
 	); err != nil {
 		t.Fatal(err)
 	}
-	chat := p.asks("p1")
+
+	chat := p.openChat("p1")
 	p.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: chat})
 	p.run(p.BeginTerm())
 	p.do(desk.StaffActor("ana", ""), &desk.MarkUrgent{Chat: chat, Why: "They say that they hurt themselves."})
@@ -264,6 +302,7 @@ func TestACallForHelpReachesAClosedBrowser(t *testing.T) {
 	if got := <-service.got; got.text != want {
 		t.Errorf("the browser reads %s, want %s", got.text, want)
 	}
+
 	p.do(desk.StaffActor("ben", ""), &desk.AnswerUrgent{Chat: chat})
 	if err := p.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		if len(r.PushesForHelp(chat, p.Now())) > 0 {
@@ -275,49 +314,56 @@ func TestACallForHelpReachesAClosedBrowser(t *testing.T) {
 	}
 }
 
-func TestABrowserThatIsGoneIsForgotten(t *testing.T) {
-	p, service := newPushed(t, true), newService(t)
-	p.on()
+func TestExpiredSubscriptionIsDeleted(t *testing.T) {
+	p := newFixture(t, true)
+	service := newFakeService(t)
+	p.enablePush()
 	service.status = http.StatusGone
-	if err := p.s.Allow(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
+	if err := p.s.Subscribe(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
 		t.Fatal(err)
 	}
+
 	p.run(p.BeginTerm())
-	p.asks("p1")
+	p.openChat("p1")
 	<-service.got
 	for known := true; known; {
 		changed := p.Changed()
 		err := p.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-			_, err := r.PushBrowser(idOf(service.browser().Endpoint))
+			_, err := r.PushBrowser(subscriptionID(service.browser().Endpoint))
 			return err
 		})
-		if known = err == nil; known {
+
+		known = err == nil
+		if known {
 			<-changed
 		}
 	}
 }
 
 func TestNothingIsSentUntilAnAdminAllowsIt(t *testing.T) {
-	p := newPushed(t, true)
+	p := newFixture(t, true)
 	if key, err := p.s.Key(t.Context()); key != "" || err != nil {
 		t.Errorf("there is a key: %s, %v", key, err)
 	}
 }
 
 // A browser may say anything. The desk connects neither to its own machine nor to its network.
-func TestAddressesThatAreNotPublicAreRefused(t *testing.T) {
-	p, service := newPushed(t, false), newService(t)
-	p.on()
+func TestNonPublicEndpointsAreRejected(t *testing.T) {
+	p := newFixture(t, false)
+	service := newFakeService(t)
+	p.enablePush()
 	b := service.browser()
+
 	for _, endpoint := range []string{
 		b.Endpoint, strings.Replace(b.Endpoint, "http:", "https:", 1), "https://10.0.0.7/x", "https://[::1]/x", "https://user@push.example/x", "ftp://push.example/x", "push.example", "",
 		"https://push.example/" + strings.Repeat("x", maxEndpoint),
 	} {
 		b.Endpoint = endpoint
-		if err := p.s.Allow(t.Context(), "ben", strings.Repeat("b", 64), b); !errors.Is(err, ErrBrowser) {
-			t.Errorf("%.60s: %v", endpoint, err)
+		if err := p.s.Subscribe(t.Context(), "ben", strings.Repeat("b", 64), b); !errors.Is(err, ErrBrowser) {
+			t.Errorf("%.60s: got %v, want ErrBrowser", endpoint, err)
 		}
 	}
+
 	// A name may lead anywhere: the connection is refused, too.
 	res, err := p.s.client.Get(service.own.URL)
 	if err == nil {
@@ -328,18 +374,21 @@ func TestAddressesThatAreNotPublicAreRefused(t *testing.T) {
 	}
 }
 
-func TestARingIsSentOnceInAWhile(t *testing.T) {
-	p, service := newPushed(t, true), newService(t)
-	p.on()
-	if err := p.s.Allow(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
+func TestRingsAreThrottled(t *testing.T) {
+	p := newFixture(t, true)
+	service := newFakeService(t)
+	p.enablePush()
+	if err := p.s.Subscribe(t.Context(), "ben", strings.Repeat("b", 64), service.browser()); err != nil {
 		t.Fatal(err)
 	}
-	chat := p.asks("p1")
+
+	chat := p.openChat("p1")
 	at := p.Now()
-	for _, later := range []time.Duration{0, time.Second, ringGap} {
+	for _, later := range []time.Duration{0, time.Second, minRingInterval} {
 		p.s.ring(t.Context(), desk.Event{Kind: desk.ChatRang, Chat: chat, Department: "reference", At: at.Add(later)})
 	}
-	p.s.work.Wait()
+
+	p.s.wg.Wait()
 	if n := len(service.got); n != 2 {
 		t.Errorf("%d rings were sent, want 2", n)
 	}
