@@ -9,46 +9,54 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// File returns the whole directory that Replace would replace, as Encode made it; "" if there is none.
+// File returns a library's current directory in Encode's format, or "" if it has none. library is
+// as for Replace.
 func (d *Directory) File(ctx context.Context, actor desk.Actor, library string) (string, error) {
-	list, err := desk.Read(ctx, d.store, actor, func(r desk.Reader) (*desk.PatronList, error) { return r.PatronList(library) })
+	list, err := desk.Read(ctx, d.store, actor, func(r desk.Reader) (*desk.PatronList, error) {
+		return r.PatronList(library)
+	})
 	if err != nil {
 		return "", desk.IgnoreNotFound(err)
 	}
 	return d.read(ctx, list.Hash)
 }
 
-// Compare compares two files that Encode made. It counts the people whose entries are the same, and those who are gone. For each of the others
-// it calls differs; known says that the old file has somebody of that name.
-func Compare(old, new string, differs func(p desk.Patron, known bool)) (same, gone int) {
-	was := map[string]int{}
+// Compare diffs two files in Encode's format and returns the number of unchanged and removed
+// patrons. It calls differs for each new or changed patron; known reports whether old has a patron
+// with that name.
+func Compare(old, new string, differs func(p desk.Patron, known bool)) (same, removed int) {
+	oldLines := map[string]int{}
 	for line := range strings.Lines(strings.TrimPrefix(old, fileHeader)) {
-		was[line]++
+		oldLines[line]++
 	}
+
 	var others []string
 	for line := range strings.Lines(strings.TrimPrefix(new, fileHeader)) {
-		if was[line] == 0 {
+		if oldLines[line] == 0 {
 			others = append(others, line)
 			continue
 		}
-		was[line]--
+		oldLines[line]--
 		same++
 	}
+
 	names := map[string]int{}
-	for line, n := range was {
+	for line, n := range oldLines {
 		names[nameOf(line)] += n
-		gone += n
+		removed += n
 	}
+
 	for _, line := range others {
-		p, _ := parsePerson(strings.TrimSuffix(line, "\n")) // Encode made it
+		p, _ := parsePerson(strings.TrimSuffix(line, "\n")) // Encode's output always parses
 		known := names[nameOf(line)] > 0
 		if known {
 			names[nameOf(line)]--
-			gone--
+			removed--
 		}
 		differs(p, known)
 	}
-	return same, gone
+
+	return same, removed
 }
 
 // nameOf returns the last and the first name in a line.

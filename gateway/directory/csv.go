@@ -24,13 +24,14 @@ const (
 	nameColumn  = "name" // first and last name in one column
 	emailColumn = "email"
 	phoneColumn = "phone"
-	cardColumn  = "card" // the number on the library card, which people know
-	idColumn    = "id"   // that of the library system or the university
+	cardColumn  = "card" // library card number
+	idColumn    = "id"   // internal ID in the library system or university
 	groupColumn = "group"
 )
 
-// Names returns the columns that a table of patrons can have, with the headings that Alma, Evergreen, FOLIO, Koha, Sierra, Symphony and
-// Heritage use, those of contacts at Google and Microsoft 365, and those of other languages.
+// Names returns the recognised columns of a patron file. The headings cover exports from Alma,
+// Evergreen, FOLIO, Koha, Sierra, Symphony, Heritage, Google Contacts and Microsoft 365, in several
+// languages.
 func Names() sheet.Names {
 	return sheet.Names{
 		lastColumn: "lastname surname familyname last lname sn nachname familienname zuname apellido apellidos nom nomdefamille cognome achternaam userlastname personallastname | preffamilyname",
@@ -54,25 +55,34 @@ type Table struct {
 	sheet.Report
 	People []desk.Patron
 
-	known map[uint64]uint32 // indexes of people by the hash of what merge compares
+	known map[uint64]uint32 // index into People, by hash of the merge key
 	seed  maphash.Seed
 }
 
-// Read reads a table of people, as package sheet does. Its headings have a last name and a first name, or a name; e-mail, phone, library
-// card or id, group. Rows that can't be read are skipped and reported. With an error comes what is known of the columns.
+// Read parses a patron file with package sheet. It needs a name or last name column, and at least
+// one of email, phone, library card and ID. Invalid rows are skipped and reported. On error, the
+// Table still describes any columns that were detected.
 func Read(r io.Reader, given sheet.Given) (*Table, error) {
-	t, err := sheet.Read(r, sheet.Kind{Bytes: MaxFile, Large: "leave columns out that the desk doesn't need", Given: given, Names: Names()})
+	t, err := sheet.Read(r, sheet.Kind{
+		Bytes: MaxFile,
+		Large: "leave columns out that the desk doesn't need",
+		Given: given,
+		Names: Names(),
+	})
 	if err != nil {
 		return &Table{}, err
 	}
+
 	out := &Table{Report: t.Report(), known: map[uint64]uint32{}, seed: maphash.MakeSeed()}
 	defer func() { out.known = nil }()
+
 	if !t.Has(lastColumn) && !t.Has(nameColumn) {
 		return out, fmt.Errorf("no column is called last name or name; the headings are %.300q", t.Heads)
 	}
 	if !t.Has(emailColumn) && !t.Has(phoneColumn) && !t.Has(cardColumn) && !t.Has(idColumn) {
 		return out, errors.New("no column is called e-mail, phone or library card; names alone help nobody")
 	}
+
 	for row, ok := t.Next(); ok; row, ok = t.Next() {
 		if out.Skipped == desk.MaxPatrons {
 			return out, out.Nothing(fmt.Sprintf("%d rows can't be read", out.Skipped))
@@ -84,8 +94,10 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 		if len(out.People) == desk.MaxPatrons {
 			return &Table{}, fmt.Errorf("line %d: the directory holds %d people, no more", row.Line, desk.MaxPatrons)
 		}
-		out.row(row)
+
+		out.addRow(row)
 	}
+
 	if len(out.People) == 0 {
 		return out, out.Nothing("there is nobody in the file")
 	}
@@ -94,20 +106,30 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 
 const maxCell = 200 // bytes
 
-// row reads one person.
-func (x *Table) row(row sheet.Row) {
-	p := desk.Patron{Last: row.Cell(lastColumn), First: row.Cell(firstColumn), Phone: row.Cell(phoneColumn), ID: row.Cell(cardColumn), Group: row.Cell(groupColumn)}
-	name, email := row.Cell(nameColumn), row.Cell(emailColumn)
+// addRow parses one row and adds or merges its patron.
+func (t *Table) addRow(row sheet.Row) {
+	p := desk.Patron{
+		Last:  row.Cell(lastColumn),
+		First: row.Cell(firstColumn),
+		Phone: row.Cell(phoneColumn),
+		ID:    row.Cell(cardColumn),
+		Group: row.Cell(groupColumn),
+	}
+
+	name := row.Cell(nameColumn)
+	email := row.Cell(emailColumn)
 	p.ID = cmp.Or(p.ID, row.Cell(idColumn))
 	for _, cell := range []string{p.Last, p.First, p.Phone, p.ID, p.Group, name, email} {
 		if len(cell) > maxCell {
-			x.Skip(row.Line, "a cell is longer than %d letters", maxCell)
+			t.Skip(row.Line, "a cell is longer than %d letters", maxCell)
 			return
 		}
 	}
+
 	if p == (desk.Patron{}) && name+email == "" {
 		return
 	}
+
 	switch {
 	case p.Last != "" || name == "":
 	case p.First != "": // "Name, Vorname"
@@ -115,32 +137,37 @@ func (x *Table) row(row sheet.Row) {
 	default:
 		p.Last, p.First = splitName(name)
 	}
+
 	p.ID, _, _ = strings.Cut(p.ID, ";")           // the newest of several cards
-	p.Phone, _, _ = strings.Cut(p.Phone, " ::: ") // Google's mark between several
+	p.Phone, _, _ = strings.Cut(p.Phone, " ::: ") // Google Contacts' multi-value separator
 	if digits, ok := strings.CutSuffix(p.ID, ".0"); ok && strings.Trim(digits, "0123456789") == "" {
-		p.ID = digits // a program has taken it for an amount
+		p.ID = digits // a spreadsheet formatted it as a decimal
 	}
 	if digits := strings.ReplaceAll(p.ID, " ", ""); strings.Trim(digits, "0123456789") == "" {
-		p.ID = digits // it stands in groups, as on the card
+		p.ID = digits // digits grouped as printed on the card
 	}
 	if sheet.Shortened(p.ID) {
-		x.Note(row.Line, "«%s» is a number that a spreadsheet has shortened; the person is in without it. Format the column as text there, and export it again", p.ID)
+		t.Note(row.Line,
+			"«%s» is a number that a spreadsheet has shortened; the person is in without it. Format the column as text there, and export it again", p.ID)
 		p.ID = ""
 	}
+
 	if address, ok := emailAddress(email); ok {
 		p.Email = address
 	} else if email != "" {
-		x.Note(row.Line, "«%.60s» is no e-mail address; the person is in without it", email)
+		t.Note(row.Line, "«%.60s» is no e-mail address; the person is in without it", email)
 	}
-	if len(words(p.Last)) == 0 && len(words(p.First)) == 0 {
-		x.Skip(row.Line, "there is no name")
+
+	if len(nameWords(p.Last)) == 0 && len(nameWords(p.First)) == 0 {
+		t.Skip(row.Line, "there is no name")
 		return
 	}
 	if p.Last == "" {
-		p.Last, p.First = p.First, ""
+		p.Last = p.First
+		p.First = ""
 	}
-	if !x.merge(p) {
-		x.People = append(x.People, p)
+	if !t.merge(p) {
+		t.People = append(t.People, p)
 	}
 }
 
@@ -154,12 +181,14 @@ func splitName(name string) (last, first string) {
 	return name[i+1:], name[:max(i, 0)]
 }
 
-// emailAddress returns the first e-mail address of a cell that holds nothing else.
+// emailAddress returns the first address in a cell, and whether it is a plausible bare email
+// address.
 func emailAddress(cell string) (string, bool) {
 	a := strings.TrimPrefix(strings.TrimSpace(cell), "mailto:")
 	if i := strings.IndexAny(a, ";, "); i > 0 {
 		a = a[:i]
 	}
 	local, domain, ok := strings.Cut(a, "@")
-	return a, ok && local != "" && strings.Contains(domain, ".") && !strings.ContainsAny(a, " <>,;\"()") && !strings.Contains(domain, "@")
+	validDomain := strings.Contains(domain, ".") && !strings.Contains(domain, "@")
+	return a, ok && local != "" && validDomain && !strings.ContainsAny(a, " <>,;\"()")
 }

@@ -16,7 +16,14 @@ import (
 )
 
 func TestRead(t *testing.T) {
-	ada := desk.Patron{Last: "Quill", First: "Ada", Email: "ada@example.org", Phone: "01 234", ID: "0042", Group: "student"}
+	ada := desk.Patron{
+		Last:  "Quill",
+		First: "Ada",
+		Email: "ada@example.org",
+		Phone: "01 234",
+		ID:    "0042",
+		Group: "student",
+	}
 	for _, tc := range []struct {
 		rule, text string
 		want       []desk.Patron
@@ -31,7 +38,12 @@ func TestRead(t *testing.T) {
 		{"a whole name as spoken", "Full name,E-mail\nAda van Quill,ada@example.org\n", []desk.Patron{{Last: "Quill", First: "Ada van", Email: "ada@example.org"}}, nil},
 		{"name beside first name is the last", "Name,Vorname,Mail\nQuill,Ada,\n", []desk.Patron{{Last: "Quill", First: "Ada"}}, nil},
 		{"the first address that there is", "Last,Email 1,Email 2\nQuill,,ada@example.org; a@b.example\n", []desk.Patron{{Last: "Quill", Email: "ada@example.org"}}, nil},
-		{"Koha: the card's number, not the internal one", "borrowernumber,cardnumber,surname,firstname,email\n17,0042,Quill,Ada,ada@example.org\n", []desk.Patron{{Last: "Quill", First: "Ada", Email: "ada@example.org", ID: "0042"}}, nil},
+		{"Koha: the card's number, not the internal one", "borrowernumber,cardnumber,surname,firstname,email\n17,0042,Quill,Ada,ada@example.org\n", []desk.Patron{{
+			Last:  "Quill",
+			First: "Ada",
+			Email: "ada@example.org",
+			ID:    "0042",
+		}}, nil},
 		{"Sierra, with several cards", "\"RECORD #(PATRON)\",\"PATRN NAME\",\"P BARCODE\",\"EMAIL ADDR\",\"TELEPHONE\",\"P TYPE\"\n\"p17\",\"Quill, Ada\",\"0042\";\"0007\",\"ada@example.org\",\"01 234\",\"student\"\n", []desk.Patron{ada}, nil},
 		{"Symphony, with bars and a title", "Users of 2026-12-01\n\nUser ID|Last Name|First Name|Email|Phone|Profile\n0042|Quill|Ada|ada@example.org|01 234|student\n", []desk.Patron{ada}, nil},
 		{"Evergreen", "id,card,barcode,family_name,first_given_name,email,other_phone,day_phone,profile\n17,9,0042,Quill,Ada,ada@example.org,05 678,01 234,student\n", []desk.Patron{ada}, nil},
@@ -47,7 +59,13 @@ func TestRead(t *testing.T) {
 		},
 		{
 			"somebody twice, and two of one name", "Last,First,Barcode,Email,Phone\nQuill,Ada,0042,,01 234\nQuill,Ada,0042,ada@example.org,\nQuill,Ada,0043,,01 234\nMoss,Ben,,ben@example.org,\nMoss,Ben,,ben@example.org,\n",
-			[]desk.Patron{{Last: "Quill", First: "Ada", ID: "0042", Email: "ada@example.org", Phone: "01 234"}, {Last: "Quill", First: "Ada", ID: "0043", Phone: "01 234"}, {Last: "Moss", First: "Ben", Email: "ben@example.org"}},
+			[]desk.Patron{{
+				Last:  "Quill",
+				First: "Ada",
+				ID:    "0042",
+				Email: "ada@example.org",
+				Phone: "01 234",
+			}, {Last: "Quill", First: "Ada", ID: "0043", Phone: "01 234"}, {Last: "Moss", First: "Ben", Email: "ben@example.org"}},
 			nil,
 		},
 		{"a number in groups, as it is printed on the card", "Last,Barcode\nQuill,2 1234 00567 8901\nMoss,AB 12\n", []desk.Patron{{Last: "Quill", ID: "21234005678901"}, {Last: "Moss", ID: "AB 12"}}, nil},
@@ -60,10 +78,10 @@ func TestRead(t *testing.T) {
 				t.Fatal(err)
 			}
 			if d := cmp.Diff(tc.want, got.People); d != "" {
-				t.Error(d)
+				t.Errorf("patrons (-want +got):\n%s", d)
 			}
 			if d := cmp.Diff(tc.unread, got.Unread); d != "" || len(got.Remarks) > 0 {
-				t.Error(d, got.Remarks)
+				t.Errorf("got remarks %v, want none; unread columns (-want +got):\n%s", got.Remarks, d)
 			}
 		})
 	}
@@ -85,12 +103,13 @@ func TestEncodings(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			got, err := Read(strings.NewReader(data), nil)
 			if err != nil {
 				t.Fatal(err)
 			}
 			if d := cmp.Diff([]desk.Patron{{Last: "Müller", First: "Zoë", ID: "7"}}, got.People); d != "" {
-				t.Error(d)
+				t.Errorf("patrons (-want +got):\n%s", d)
 			}
 		})
 	}
@@ -113,13 +132,16 @@ func TestRemarks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var names []string
 	for _, p := range got.People {
 		names = append(names, p.Last)
 	}
+
 	if d := cmp.Diff([]string{"Adams", "Clark", "Young", "Ford"}, names); d != "" {
-		t.Error(d)
+		t.Errorf("names (-want +got):\n%s", d)
 	}
+
 	want := []sheet.Remark{
 		{Line: 3, Text: "there is no name; left out"},
 		{Line: 4, Text: "its quotation marks don't match; left out"},
@@ -128,19 +150,20 @@ func TestRemarks(t *testing.T) {
 		{Line: 8, Text: "a cell is longer than 200 letters; left out"},
 		{Line: 9, Text: "«2.1234E+13» is a number that a spreadsheet has shortened; the person is in without it. Format the column as text there, and export it again"},
 	}
+
 	if d := cmp.Diff(want, got.Remarks); d != "" || got.Skipped != 4 {
-		t.Error(d, got.Skipped)
+		t.Errorf("skipped %d rows, want 4; remarks (-want +got):\n%s", got.Skipped, d)
 	}
 }
 
-func TestFilesThatAreNoDirectory(t *testing.T) {
+func TestReadRejectsInvalidFiles(t *testing.T) {
 	for name, tc := range map[string]struct{ text, want string }{
 		"empty":             {"", "there is nothing in the file"},
 		"no headings":       {"Quill,Ada,ada@example.org\n", "no column is called last name or name"},
 		"nothing but names": {"Last,First\nQuill,Ada\n", "names alone help nobody"},
 	} {
 		if _, err := Read(strings.NewReader(tc.text), nil); err == nil || !strings.Contains(err.Error(), tc.want) {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: got error %v, want one containing %q", name, err, tc.want)
 		}
 	}
 }
@@ -151,11 +174,13 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte("name;mail\r\n\"Quill; Ada\";x\r\n\"\"\"\";\"\n"))
 	f.Add([]byte("\xff\xfel\x00a\x00s\x00t\x00\t\x00i\x00d\x00\n\x00"))
 	f.Add([]byte("sep=\"\nlast\"id\n\"\"\"\n"))
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		got, err := Read(strings.NewReader(string(data)), nil)
 		if err != nil {
 			return
 		}
+
 		file := Encode(got.People)
 		x, err := newIndex(string(file))
 		if err != nil {
@@ -164,11 +189,12 @@ func FuzzRead(f *testing.F) {
 		if len(x.rows) != len(got.People) {
 			t.Fatalf("%d people of %d", len(x.rows), len(got.People))
 		}
+
 		for _, p := range got.People {
 			if strings.ContainsAny(fmt.Sprint(p), "\n\t\r\x00\x1b\u202e") {
-				t.Errorf("%+q", p)
+				t.Errorf("got %+q, want no control characters", p)
 			}
-			if _, n := x.search(p.FullName()); n == 0 && len(words(p.FullName())) <= maxWords && !strings.ContainsAny(p.FullName(), "@0123456789") {
+			if _, n := x.search(p.FullName()); n == 0 && len(nameWords(p.FullName())) <= maxWords && !strings.ContainsAny(p.FullName(), "@0123456789") {
 				t.Errorf("%q isn't found", p.FullName())
 			}
 		}
@@ -177,9 +203,12 @@ func FuzzRead(f *testing.F) {
 
 func TestCompare(t *testing.T) {
 	file := func(people ...desk.Patron) string { return string(Encode(people)) }
-	ada, ben, cleo := desk.Patron{Last: "Quill", First: "Ada", ID: "1"}, desk.Patron{Last: "Moss", First: "Ben"}, desk.Patron{Last: "Ray", First: "Cleo"}
+	ada := desk.Patron{Last: "Quill", First: "Ada", ID: "1"}
+	ben := desk.Patron{Last: "Moss", First: "Ben"}
+	cleo := desk.Patron{Last: "Ray", First: "Cleo"}
 	moved := ada
 	moved.Email = "ada@example.org"
+
 	for name, tc := range map[string]struct {
 		old, new   string
 		same, gone int

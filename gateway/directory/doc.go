@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package directory looks up patrons in the library's own list of people, which is imported from a CSV file.
+// Package directory searches a library's patron records, which are imported from a CSV file.
 //
-// The desk stores the people as one file, to which a small record refers (desk.PatronList). Each node searches its own copy,
-// held in memory from the first look-up on. The people are never in the search index, which patrons can query as well. A new
-// import replaces the whole file, on every disk.
+// A directory is stored as one blob, referenced by a desk.PatronList record. Each node builds an
+// in-memory index on the first lookup. The records are kept out of the full-text index, which
+// patrons can also query. An import replaces the whole blob on every node.
 //
-// The cells are untrusted text: control characters are removed, and they are only ever shown as text.
+// All values are untrusted: control characters are removed, and they are only displayed as plain
+// text.
 package directory

@@ -12,16 +12,23 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// fileHeader is the first line of the desk's own file format. Each further line is a person, with six fields separated by
-// tabs.
+// fileHeader is the first line of a stored directory. Each following line holds one patron as six
+// tab-separated fields.
 const fileHeader = "refdesk patrons 1\n"
 
-// Encode encodes people in the desk's file format, sorted by name, so that the same people always give the same file.
+// Encode serialises patrons in the storage format, sorted by name so that the output is
+// deterministic.
 func Encode(people []desk.Patron) []byte {
 	people = slices.Clone(people)
 	slices.SortStableFunc(people, func(a, b desk.Patron) int {
-		return cmp.Or(strings.Compare(sheet.Fold(a.Last), sheet.Fold(b.Last)), strings.Compare(sheet.Fold(a.First), sheet.Fold(b.First)), strings.Compare(a.ID, b.ID), strings.Compare(a.Email, b.Email))
+		return cmp.Or(
+			strings.Compare(sheet.Fold(a.Last), sheet.Fold(b.Last)),
+			strings.Compare(sheet.Fold(a.First), sheet.Fold(b.First)),
+			strings.Compare(a.ID, b.ID),
+			strings.Compare(a.Email, b.Email),
+		)
 	})
+
 	out := []byte(fileHeader)
 	for _, p := range people {
 		for i, f := range []string{p.Last, p.First, p.Email, p.Phone, p.ID, p.Group} {
@@ -32,6 +39,7 @@ func Encode(people []desk.Patron) []byte {
 		}
 		out = append(out, '\n')
 	}
+
 	return out
 }
 
@@ -46,8 +54,10 @@ func parsePerson(line string) (desk.Patron, error) {
 		if more != (i < len(f)-1) {
 			return desk.Patron{}, errFormat
 		}
-		f[i], line = cell, rest
+		f[i] = cell
+		line = rest
 	}
+
 	return desk.Patron{Last: f[0], First: f[1], Email: f[2], Phone: f[3], ID: f[4], Group: f[5]}, nil
 }
 

@@ -16,19 +16,19 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// index searches a file. It holds the text of the file once and otherwise little more than numbers: 200,000 people take about
-// 30 MB. It is immutable.
+// index is an immutable search index over a directory file. It stores the file's text plus mostly
+// integer offsets, so 200,000 patrons take about 30 MB.
 type index struct {
-	text    string
-	rows    []uint32 // where each person's line begins
-	words   []string // of names, folded, sorted, each once
-	first   []uint32 // where the people of each word begin in people; one more at the end
-	people  []uint32 // rows; lastName marks a word of a last name
-	byEmail []uint32 // rows sorted by address
-	byID    []uint32 // rows sorted by id
+	text     string
+	rows     []uint32 // offset in text of each patron's line
+	words    []string // distinct folded name words, sorted
+	starts   []uint32 // the postings of words[i] are postings[starts[i]:starts[i+1]]
+	postings []uint32 // row numbers, with lastNameBit set for a word in a last name
+	byEmail  []uint32 // row numbers sorted by email address
+	byID     []uint32 // row numbers sorted by ID
 }
 
-const lastName = 1 << 31
+const lastNameBit = 1 << 31
 
 // newIndex indexes a file written by Encode.
 func newIndex(text string) (*index, error) {
@@ -37,44 +37,51 @@ func newIndex(text string) (*index, error) {
 	if !ok {
 		return nil, errFormat
 	}
+
 	found := map[string][]uint32{}
 	var emails, ids []keyedRow
-	for at := len(fileHeader); body != ""; {
+	for offset := len(fileHeader); body != ""; {
 		line, rest, ended := strings.Cut(body, "\n")
 		p, err := parsePerson(line)
 		if err != nil || !ended || len(x.rows) == desk.MaxPatrons {
 			return nil, errFormat
 		}
+
 		row := uint32(len(x.rows))
-		x.rows = append(x.rows, uint32(at))
-		for _, w := range words(p.Last) {
-			found[w] = append(found[w], row|lastName)
+		x.rows = append(x.rows, uint32(offset))
+		for _, w := range nameWords(p.Last) {
+			found[w] = append(found[w], row|lastNameBit)
 		}
-		for _, w := range words(p.First) {
+
+		for _, w := range nameWords(p.First) {
 			found[w] = append(found[w], row)
 		}
+
 		if key := emailKey(p); key != "" {
 			emails = append(emails, keyedRow{key, row})
 		}
 		if key := idKey(p); key != "" {
 			ids = append(ids, keyedRow{key, row})
 		}
-		at += len(line) + 1
+
+		offset += len(line) + 1
 		body = rest
 	}
-	x.fill(found)
-	x.byEmail, x.byID = sorted(emails), sorted(ids)
+
+	x.setPostings(found)
+	x.byEmail = sortedRows(emails)
+	x.byID = sortedRows(ids)
 	return x, nil
 }
 
-// fill stores the words of names in sorted order.
-func (x *index) fill(found map[string][]uint32) {
+// setPostings flattens a map from word to rows into words, starts and postings.
+func (x *index) setPostings(found map[string][]uint32) {
 	x.words = slices.Sorted(maps.Keys(found))
 	for _, w := range x.words {
-		x.first = append(x.first, uint32(len(x.people)))
-		x.people = append(x.people, found[w]...)
+		x.starts = append(x.starts, uint32(len(x.postings)))
+		x.postings = append(x.postings, found[w]...)
 	}
-	x.first = append(x.first, uint32(len(x.people)))
+	x.starts = append(x.starts, uint32(len(x.postings)))
 }
 
 // keyedRow is a row with its sort key.
@@ -86,7 +93,7 @@ type keyedRow struct {
 func emailKey(p desk.Patron) string { return strings.ToLower(p.Email) }
 func idKey(p desk.Patron) string    { return sheet.Key(p.ID) }
 
-func sorted(all []keyedRow) []uint32 {
+func sortedRows(all []keyedRow) []uint32 {
 	slices.SortStableFunc(all, func(a, b keyedRow) int { return strings.Compare(a.key, b.key) })
 	rows := make([]uint32, len(all))
 	for i, k := range all {
@@ -102,28 +109,31 @@ func (x *index) person(row uint32) desk.Patron {
 	return p
 }
 
-// without returns all people except those with this address, id or full name.
-func (x *index) without(who string) []desk.Patron {
-	name, id := strings.Join(words(who), " "), sheet.Key(who)
-	var left []desk.Patron
+// without returns all patrons except those whose email address, ID or full name equals query.
+func (x *index) without(query string) []desk.Patron {
+	name := strings.Join(nameWords(query), " ")
+	id := sheet.Key(query)
+	var remaining []desk.Patron
 	for r := range x.rows {
 		p := x.person(uint32(r))
-		same := strings.EqualFold(p.Email, who) || sheet.Key(p.ID) == id || strings.Join(words(p.FullName()), " ") == name
-		if id == "" || !same { // a text without letters and digits matches nobody
-			left = append(left, p)
+		same := strings.EqualFold(p.Email, query) || sheet.Key(p.ID) == id ||
+			strings.Join(nameWords(p.FullName()), " ") == name
+		if id == "" || !same { // a query without letters or digits matches nothing
+			remaining = append(remaining, p)
 		}
 	}
-	return left
+
+	return remaining
 }
 
-// maxFound is how many people a search returns.
-const maxFound = 10
+// maxResults limits the patrons that a search returns.
+const maxResults = 10
 
-// maxWords is how many words of a search are used.
+// maxWords limits the query words that are used.
 const maxWords = 6
 
-// search finds people by the beginning of their address or id, or by their names in any order. It returns at most ten, the
-// best first, and the number of all matches.
+// search finds patrons by a prefix of their email address or ID, or by name words in any order. It
+// returns up to maxResults matches, best first, and the total count.
 func (x *index) search(text string) (found []desk.Patron, total int) {
 	var rows []uint32
 	switch id := sheet.Key(text); {
@@ -132,65 +142,74 @@ func (x *index) search(text string) (found []desk.Patron, total int) {
 	case strings.ContainsAny(id, "0123456789"):
 		rows = x.withPrefix(x.byID, idKey, id)
 	}
+
 	if len(rows) == 0 && !strings.Contains(text, "@") {
-		rows = x.byName(words(text))
+		rows = x.byName(nameWords(text))
 	}
-	for _, r := range rows[:min(len(rows), maxFound)] {
+
+	for _, r := range rows[:min(len(rows), maxResults)] {
 		found = append(found, x.person(r))
 	}
 	return found, len(rows)
 }
 
-// withPrefix returns the rows whose key has a prefix. If it is the whole key of some rows, only those are returned.
-func (x *index) withPrefix(rows []uint32, by func(desk.Patron) string, start string) []uint32 {
-	if start == "" {
+// withPrefix returns the rows whose key equals prefix or, if there are none, starts with it. rows
+// must be sorted by key.
+func (x *index) withPrefix(rows []uint32, key func(desk.Patron) string, prefix string) []uint32 {
+	if prefix == "" {
 		return nil
 	}
-	from := sort.Search(len(rows), func(i int) bool { return by(x.person(rows[i])) >= start })
+
+	from := sort.Search(len(rows), func(i int) bool { return key(x.person(rows[i])) >= prefix })
 	rows = rows[from:]
-	same := sort.Search(len(rows), func(i int) bool { return by(x.person(rows[i])) > start })
+	same := sort.Search(len(rows), func(i int) bool { return key(x.person(rows[i])) > prefix })
 	if same > 0 {
 		return rows[:same]
 	}
-	return rows[:sort.Search(len(rows), func(i int) bool { return !strings.HasPrefix(by(x.person(rows[i])), start) })]
+	return rows[:sort.Search(len(rows), func(i int) bool { return !strings.HasPrefix(key(x.person(rows[i])), prefix) })]
 }
 
-// Scores of a word by how it matches a word of a name. Last names count slightly more.
+// Scores for a query word matching a name word. A match in a last name scores one more.
 const (
-	typoFits  = 2
-	startFits = 4
-	wordFits  = 8
+	typoScore   = 2
+	prefixScore = 4
+	exactScore  = 8
 )
 
-// byName returns the people whose names match all words of a search, the best first: whole words before prefixes, and words
-// with a typo only if nothing else matches.
-func (x *index) byName(asked []string) []uint32 {
-	if len(asked) == 0 {
+// byName returns the rows whose names match all query words, best first. Whole words rank above
+// prefixes, and typos are tolerated only if nothing else matches.
+func (x *index) byName(query []string) []uint32 {
+	if len(query) == 0 {
 		return nil
 	}
-	asked = asked[:min(len(asked), maxWords)]
+
+	query = query[:min(len(query), maxWords)]
 	total := make([]uint8, len(x.rows))
-	for i, w := range asked {
-		fits := make([]uint8, len(x.rows))
-		if !x.markPrefix(fits, w) || i > 0 && !overlap(total, fits) {
-			x.markTypos(fits, w)
+	for i, w := range query {
+		scores := make([]uint8, len(x.rows))
+		if !x.scorePrefix(scores, w) || (i > 0 && !overlap(total, scores)) {
+			x.scoreTypos(scores, w)
 		}
+
 		for r := range total {
 			switch {
-			case i > 0 && total[r] == 0, fits[r] == 0:
+			case i > 0 && total[r] == 0, scores[r] == 0:
 				total[r] = 0
 			default:
-				total[r] += fits[r]
+				total[r] += scores[r]
 			}
 		}
 	}
+
 	var rows []uint32
 	for r, n := range total {
 		if n > 0 {
 			rows = append(rows, uint32(r))
 		}
 	}
-	slices.SortStableFunc(rows, func(a, b uint32) int { return cmp.Compare(total[b], total[a]) }) // the file is sorted by name
+
+	// Ties keep the file's order, which is by name.
+	slices.SortStableFunc(rows, func(a, b uint32) int { return cmp.Compare(total[b], total[a]) })
 	return rows
 }
 
@@ -203,45 +222,47 @@ func overlap(a, b []uint8) bool {
 	return false
 }
 
-// markPrefix scores the people who have a word with this prefix, and reports whether there are any.
-func (x *index) markPrefix(fits []uint8, start string) bool {
-	i, _ := slices.BinarySearch(x.words, start)
+// scorePrefix scores the people who have a word with this prefix, and reports whether there are any.
+func (x *index) scorePrefix(scores []uint8, prefix string) bool {
+	i, _ := slices.BinarySearch(x.words, prefix)
 	from := i
-	for ; i < len(x.words) && strings.HasPrefix(x.words[i], start); i++ {
-		score := uint8(startFits)
-		if x.words[i] == start {
-			score = wordFits
+	for ; i < len(x.words) && strings.HasPrefix(x.words[i], prefix); i++ {
+		score := uint8(prefixScore)
+		if x.words[i] == prefix {
+			score = exactScore
 		}
-		x.mark(fits, i, score)
+		x.scoreWord(scores, i, score)
 	}
+
 	return i > from
 }
 
-// markTypos scores the people who have a word that differs by one typo.
-func (x *index) markTypos(fits []uint8, word string) {
+// scoreTypos scores the people who have a word that differs by one typo.
+func (x *index) scoreTypos(scores []uint8, word string) {
 	if utf8.RuneCountInString(word) < 4 {
 		return
 	}
-	asked := []rune(word)
+
+	query := []rune(word)
 	for i, w := range x.words {
-		if d := len(w) - len(word); d <= 4 && d >= -4 && wording.OneTypo(asked, []rune(w)) {
-			x.mark(fits, i, typoFits)
+		if d := len(w) - len(word); d <= 4 && d >= -4 && wording.OneTypo(query, []rune(w)) {
+			x.scoreWord(scores, i, typoScore)
 		}
 	}
 }
 
-func (x *index) mark(fits []uint8, word int, score uint8) {
-	for _, p := range x.people[x.first[word]:x.first[word+1]] {
+func (x *index) scoreWord(scores []uint8, word int, score uint8) {
+	for _, p := range x.postings[x.starts[word]:x.starts[word+1]] {
 		s := score
-		if p&lastName != 0 {
+		if p&lastNameBit != 0 {
 			s++
 		}
-		fits[p&^lastName] = max(fits[p&^lastName], s)
+		scores[p&^lastNameBit] = max(scores[p&^lastNameBit], s)
 	}
 }
 
-// words splits a name into folded words. Apostrophes don't separate words: O'Brien is obrien.
-func words(name string) []string {
+// nameWords splits a name into folded words. Apostrophes don't separate words: O'Brien is obrien.
+func nameWords(name string) []string {
 	name = strings.Map(func(r rune) rune {
 		switch {
 		case strings.ContainsRune("'’‘ʼ`´", r):

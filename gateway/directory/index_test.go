@@ -15,7 +15,7 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-func library(t testing.TB, people []desk.Patron) *index {
+func buildIndex(t testing.TB, people []desk.Patron) *index {
 	t.Helper()
 	x, err := newIndex(string(Encode(people)))
 	if err != nil {
@@ -25,7 +25,7 @@ func library(t testing.TB, people []desk.Patron) *index {
 }
 
 func TestSearch(t *testing.T) {
-	x := library(t, []desk.Patron{
+	x := buildIndex(t, []desk.Patron{
 		{Last: "Okafor", First: "Mia", Email: "mia@example.org", ID: "S-0042"},
 		{Last: "Okafor", First: "Noor", Email: "noor@example.org", ID: "S-0043"},
 		{Last: "Müller", First: "Zoë", Email: "Zoe.M@example.org"},
@@ -72,24 +72,24 @@ func TestSearch(t *testing.T) {
 				names = append(names, p.FullName())
 			}
 			if d := cmp.Diff(tc.want, strings.Join(names, ", ")); d != "" {
-				t.Errorf("%q: %s", tc.text, d)
+				t.Errorf("search(%q) (-want +got):\n%s", tc.text, d)
 			}
 		})
 	}
 }
 
-func TestSearchTellsHowManyFit(t *testing.T) {
+func TestSearchTotal(t *testing.T) {
 	var people []desk.Patron
 	for i := range 25 {
 		people = append(people, desk.Patron{Last: "Smith", First: fmt.Sprintf("A%c", 'a'+i)})
 	}
-	found, total := library(t, people).search("smith")
-	if len(found) != maxFound || total != 25 || found[0].First != "Aa" {
+	found, total := buildIndex(t, people).search("smith")
+	if len(found) != maxResults || total != 25 || found[0].First != "Aa" {
 		t.Errorf("%d of %d, first %q", len(found), total, found[0].First)
 	}
 }
 
-func TestOnlyOurFilesAreRead(t *testing.T) {
+func TestIndexRejectsUnknownFormat(t *testing.T) {
 	good := string(Encode([]desk.Patron{{Last: "Quill"}}))
 	for _, text := range []string{"", "Last,Id\nQuill,1\n", good + "x", good + "Quill\n", good[:len(good)-1], good + "\t\t\t\t\t\t\n"} {
 		if _, err := newIndex(text); err == nil {
@@ -98,8 +98,9 @@ func TestOnlyOurFilesAreRead(t *testing.T) {
 	}
 }
 
-// many makes up people whose names are spread as names are: some are frequent, most are not.
-func many(n int) []desk.Patron {
+// generatePatrons returns n patrons with a realistic name distribution: a few are common, most are
+// rare.
+func generatePatrons(n int) []desk.Patron {
 	syllables := strings.Fields("an be co da el fi go ha in jo ka li mo na ol pe qui ra su to ul vi wa xe yo zu")
 	word := func(n int) string {
 		w := ""
@@ -108,24 +109,32 @@ func many(n int) []desk.Patron {
 		}
 		return strings.ToUpper(w[:1]) + w[1:]
 	}
+
 	var out []desk.Patron
 	for i := range n {
-		last, first := word(1+i%(1+i/3)), word(30+i*7%900)
+		last := word(1 + i%(1+i/3))
+		first := word(30 + i*7%900)
 		out = append(out, desk.Patron{
-			Last: last, First: first, Email: fmt.Sprintf("%s.%s%d@students.example.edu", first, last, i), Phone: fmt.Sprintf("+44 20 %08d", i),
-			ID: fmt.Sprintf("21234%09d", i), Group: "undergraduate",
+			Last:  last,
+			First: first,
+			Email: fmt.Sprintf("%s.%s%d@students.example.edu", first, last, i),
+			Phone: fmt.Sprintf("+44 20 %08d", i),
+			ID:    fmt.Sprintf("21234%09d", i),
+			Group: "undergraduate",
 		})
 	}
+
 	return out
 }
 
-// A directory of 200,000 people is read in seconds and searched in milliseconds. The bounds are wide: the machine has
-// other things to do.
+// A directory of 200,000 people is read in seconds and searched in milliseconds. The bounds are
+// wide: the machine has other things to do.
 func TestLargeDirectory(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}
-	file := string(Encode(many(200_000)))
+
+	file := string(Encode(generatePatrons(200_000)))
 	var before, after runtime.MemStats
 	runtime.GC()
 	runtime.ReadMemStats(&before)
@@ -134,6 +143,7 @@ func TestLargeDirectory(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	read := time.Since(start)
 	runtime.GC()
 	runtime.ReadMemStats(&after)
@@ -141,6 +151,7 @@ func TestLargeDirectory(t *testing.T) {
 	for _, q := range []string{"a", "anbe", "quizu", "anne smith", "xxxxxxxx", "212340000", "x@"} {
 		x.search(q)
 	}
+
 	t.Logf("a file of %d MB, read in %v, %d MB beside it; a search takes %v",
 		len(file)>>20, read, (after.HeapAlloc-before.HeapAlloc)>>20, time.Since(start)/7)
 	if max(read, time.Since(start)) > testenv.Patience {

@@ -9,22 +9,27 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// merge adds what a row says to the person of the same name with the same card (or else address, or phone), and reports whether there is one.
-// Rows that contradict each other stay two entries, so that the desk finds both.
-func (x *Table) merge(p desk.Patron) bool {
-	key := maphash.Comparable(x.seed, [3]string{p.Last, p.First, cmp.Or(p.ID, p.Email, p.Phone)})
-	if at, ok := x.known[key]; ok && filled(x.People[at], p) == filled(p, x.People[at]) {
-		x.People[at] = filled(x.People[at], p)
+// merge merges p into an earlier row with the same name and card number (or, lacking that, email
+// address or phone), and reports whether it did. Rows with conflicting values stay separate, so
+// that both can be found.
+func (t *Table) merge(p desk.Patron) bool {
+	key := maphash.Comparable(t.seed, [3]string{p.Last, p.First, cmp.Or(p.ID, p.Email, p.Phone)})
+	if at, ok := t.known[key]; ok && fillBlanks(t.People[at], p) == fillBlanks(p, t.People[at]) {
+		t.People[at] = fillBlanks(t.People[at], p)
 		return true
 	}
-	x.known[key] = uint32(len(x.People))
+	t.known[key] = uint32(len(t.People))
 	return false
 }
 
-// filled returns a person with what they lack taken from another.
-func filled(p, from desk.Patron) desk.Patron {
+// fillBlanks returns p with its empty fields copied from other.
+func fillBlanks(p, other desk.Patron) desk.Patron {
 	return desk.Patron{
-		Last: cmp.Or(p.Last, from.Last), First: cmp.Or(p.First, from.First), Email: cmp.Or(p.Email, from.Email),
-		Phone: cmp.Or(p.Phone, from.Phone), ID: cmp.Or(p.ID, from.ID), Group: cmp.Or(p.Group, from.Group),
+		Last:  cmp.Or(p.Last, other.Last),
+		First: cmp.Or(p.First, other.First),
+		Email: cmp.Or(p.Email, other.Email),
+		Phone: cmp.Or(p.Phone, other.Phone),
+		ID:    cmp.Or(p.ID, other.ID),
+		Group: cmp.Or(p.Group, other.Group),
 	}
 }
