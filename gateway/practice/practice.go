@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package practice plays the pretend patron with whom staff try out the desk. It says the same each time, whatever staff
-// answer.
+// Package practice simulates a patron for practice chats. It follows a fixed script, regardless of
+// what staff reply.
 package practice
 
 import (
@@ -16,54 +16,55 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// Name is the name of the pretend patron.
+// Name is the simulated patron's name.
 const Name = "Robin"
 
-// lines are the patron's messages: the first opens the chat, and each answer gets the next one.
-var lines = [...]string{
+// script holds the patron's messages. The first opens the chat, and each staff reply triggers the
+// next.
+var script = [...]string{
 	"Hello! I have a book on loan. Can I keep it for another week?",
 	"Thank you. And where can I see when it's due?",
 	"That's all I needed. Thanks for your help!",
 }
 
 // Question returns the patron's first message.
-func Question() string { return lines[0] }
+func Question() string { return script[0] }
 
-// thinking is how long the patron takes to answer, and retryAfter the pause after a failure.
+// replyDelay is the patron's simulated typing time, and retryDelay the pause after a failure.
 const (
-	thinking   = 1500 * time.Millisecond
-	retryAfter = 5 * time.Second
+	replyDelay = 1500 * time.Millisecond
+	retryDelay = 5 * time.Second
 )
 
-// Patron answers staff who practise. Only the leading node runs it.
+// Patron is the simulated patron. It runs only on the leader.
 type Patron struct {
-	store    desk.Store
-	node     desk.Actor
-	log      *slog.Logger
-	thinking time.Duration
+	store      desk.Store
+	node       desk.Actor
+	log        *slog.Logger
+	replyDelay time.Duration
 }
 
-// New returns the patron of a node. A nil log discards.
+// New returns a Patron for a node. A nil log disables logging.
 func New(store desk.Store, node string, log *slog.Logger) *Patron {
 	log = cmp.Or(log, slog.New(slog.DiscardHandler))
-	return &Patron{store: store, node: desk.NodeActor(node), log: log, thinking: thinking}
+	return &Patron{store: store, node: desk.NodeActor(node), log: log, replyDelay: replyDelay}
 }
 
-// Run answers staff who practise, until ctx ends.
+// Run replies in practice chats until ctx is cancelled.
 func (p *Patron) Run(ctx context.Context) error {
 	for ctx.Err() == nil {
-		err := p.play(ctx)
+		err := p.follow(ctx)
 		if ctx.Err() != nil || errors.Is(err, &desk.Error{Code: desk.Stopping}) {
 			break
 		}
 		p.log.Warn("the patron of practice chats doesn't answer; it is tried again", "err", err)
-		lifetime.Sleep(ctx, retryAfter)
+		lifetime.Sleep(ctx, retryDelay)
 	}
 	return nil
 }
 
-// play answers in the open chats, then whenever staff write in one.
-func (p *Patron) play(ctx context.Context) error {
+// follow catches up on the open practice chats, then replies to each new staff message.
+func (p *Patron) follow(ctx context.Context) error {
 	var from desk.Cursor
 	var open []*desk.Chat
 	err := p.store.View(ctx, p.node, func(r desk.Reader) error {
@@ -71,14 +72,17 @@ func (p *Patron) play(ctx context.Context) error {
 		open = r.Chats(desk.ChatFilter{State: desk.Claimed, Department: desk.PracticeDepartment})
 		return nil
 	})
+
 	for _, chat := range open {
 		if err == nil {
 			err = p.answer(ctx, chat.Number)
 		}
 	}
+
 	if err != nil {
 		return err
 	}
+
 	for b, err := range p.store.Follow(ctx, p.node, desk.TopicDepartment(desk.PracticeDepartment), from) {
 		if err != nil {
 			return err
@@ -92,39 +96,50 @@ func (p *Patron) play(ctx context.Context) error {
 			}
 		}
 	}
+
 	return ctx.Err()
 }
 
-// answer posts the patron's next message if it is their turn. Its number is its key, so that it is said once, whoever leads.
+// answer posts the next scripted message if staff wrote last. The idempotency key includes the
+// position in the script, so a leader change can't duplicate a message.
 func (p *Patron) answer(ctx context.Context, number uint64) error {
 	var chat *desk.Chat
-	said, turn := 0, false
+	sent := 0
+	staffWroteLast := false
 	err := p.store.View(ctx, p.node, func(r desk.Reader) (err error) {
-		if chat, err = r.Chat(number); err != nil {
+		chat, err = r.Chat(number)
+		if err != nil {
 			return err
 		}
+
 		all, err := r.Lines(number, 0, 0)
 		for _, l := range all {
 			switch {
 			case l.From == desk.FromPatron:
-				said, turn = said+1, false
+				sent++
+				staffWroteLast = false
 			case l.Kind == desk.TextLine:
-				turn = true
+				staffWroteLast = true
 			}
 		}
+
 		return err
 	})
-	if err != nil || chat.State != desk.Claimed || !turn || said >= len(lines) {
+	if err != nil || chat.State != desk.Claimed || !staffWroteLast || sent >= len(script) {
 		return err
 	}
-	lifetime.Sleep(ctx, p.thinking)
-	who, id := desk.PatronActor(chat.Token), fmt.Sprintf("practice-%d-%d", number, said)
+
+	lifetime.Sleep(ctx, p.replyDelay)
+	actor := desk.PatronActor(chat.Token)
+	id := fmt.Sprintf("practice-%d-%d", number, sent)
 	_, err = p.store.Do(ctx, desk.Request{
-		Actor: who, Key: desk.Key{Kind: desk.KeyPatron, Principal: who.ID, ID: id},
-		Command: &desk.PostLine{Chat: number, ID: id, Kind: desk.TextLine, Text: lines[said]},
+		Actor:   actor,
+		Key:     desk.Key{Kind: desk.KeyPatron, Principal: actor.ID, ID: id},
+		Command: &desk.PostLine{Chat: number, ID: id, Kind: desk.TextLine, Text: script[sent]},
 	})
 	if desk.Undecided(err) {
 		return err
 	}
-	return nil // if it was refused, the chat has ended meanwhile
+
+	return nil // a refusal means that the chat has ended
 }

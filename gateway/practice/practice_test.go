@@ -14,7 +14,8 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// TestPatronAnswers practises a whole chat: each answer brings the next line, once, although two nodes play the patron.
+// TestPatronAnswers practises a whole chat: each answer brings the next line, once, although two
+// nodes play the patron.
 func TestPatronAnswers(t *testing.T) {
 	s := desktest.NewStore()
 	if err := s.Library(); err != nil {
@@ -23,13 +24,15 @@ func TestPatronAnswers(t *testing.T) {
 	if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 2)
 	for range 2 {
 		p := New(s, "n0", nil)
-		p.thinking = 0
+		p.replyDelay = 0
 		go func() { ended <- p.Run(ctx) }()
 	}
+
 	ana := desk.StaffActor("ana", "")
 	do := func(c desk.Command) desk.Reply {
 		t.Helper()
@@ -39,16 +42,18 @@ func TestPatronAnswers(t *testing.T) {
 		}
 		return reply
 	}
+
 	n := do(&desk.StartPractice{Name: Name, Question: Question()}).Chat
 	do(&desk.ClaimChat{Chat: n})
 	var from desk.Cursor
-	for i := 1; i <= len(lines); i++ {
+	for i := 1; i <= len(script); i++ {
 		do(&desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes."})
-		if i == len(lines) {
+		if i == len(script) {
 			break // the patron has said everything
 		}
-		from = until(t, s, n, from, lines[i])
+		from = waitForPatronLine(t, s, n, from, script[i])
 	}
+
 	do(&desk.CloseChat{Chat: n, Tags: []string{"renewals"}})
 	stop()
 	for range 2 {
@@ -56,9 +61,10 @@ func TestPatronAnswers(t *testing.T) {
 			t.Error(err)
 		}
 	}
+
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		all, err := r.Lines(n, 0, 0)
-		if len(all) != 2*len(lines) {
+		if len(all) != 2*len(script) {
 			t.Errorf("%d lines: %+v", len(all), all)
 		}
 		return err
@@ -68,28 +74,31 @@ func TestPatronAnswers(t *testing.T) {
 	}
 }
 
-// until follows a chat from a cursor until its patron has said something.
-func until(t *testing.T, s *desktest.Store, chat uint64, from desk.Cursor, text string) desk.Cursor {
+// waitForPatronLine follows a chat from a cursor until the patron posts a message.
+func waitForPatronLine(t *testing.T, s *desktest.Store, chat uint64, from desk.Cursor, text string) desk.Cursor {
 	t.Helper()
 	for b, err := range s.Follow(t.Context(), desk.NodeActor("n0"), desk.TopicChat(chat), from) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		said := false
 		err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 			all, err := r.Lines(chat, 0, 0)
 			for _, l := range all {
-				said = said || l.From == desk.FromPatron && l.Text == text
+				said = said || (l.From == desk.FromPatron && l.Text == text)
 			}
 			return err
 		})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		if said {
 			return b.Cursor
 		}
 	}
+
 	t.Fatalf("nobody said %q", text)
 	return from
 }
