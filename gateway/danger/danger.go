@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package danger decides whether somebody writes that they themselves are in danger: that they want to die, hurt themselves, or are threatened.
-// Asking about such things, as for a book on suicide, is not that.
+// Package danger detects messages in which patrons say that they are suicidal, self-harming or
+// being threatened. Questions about those topics, such as a request for a book on suicide, should
+// not match.
 //
-// It knows phrases, in the languages that patrons read, and no more: it overlooks what is only hinted at, and takes some jokes seriously. So it
-// decides what is suggested, and never what is done.
+// It only matches phrases in the supported patron languages, so it misses hints and flags some
+// jokes. Its result must therefore drive suggestions, never actions.
 package danger
 
 import (
@@ -21,83 +22,89 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// InText reports whether the writer of a text says that they are in danger. It reads as much as a line of a chat holds.
+// InText reports whether the author of text says that they are in danger. It examines only the
+// first desk.MaxText characters.
 func InText(text string) bool {
-	p := parsed()
+	p := loadPatterns()
 	text = wording.Cut(text, desk.MaxText)
-	words := plainWords(text)
-	if quotation.MatchString(text) && p.works.match(words) { // then what stands in quotation marks is a title
-		words = plainWords(quotation.ReplaceAllString(text, " title "))
+	words := normalize(text)
+	if quotationRE.MatchString(text) && p.titleCues.match(words) { // the quotation is probably a title
+		words = normalize(quotationRE.ReplaceAllString(text, " title "))
 	}
 	return p.alarming.match(words) && p.alarming.match(p.harmless().ReplaceAllString(words, " _ "))
 }
 
-// recent is how many of the newest lines of a chat, or entries of a ticket, are read. They count as one text, the newest first.
-const recent = 30
+// maxRecent is the number of recent chat lines or ticket entries examined. They are joined into one
+// text, newest first.
+const maxRecent = 30
 
-// InChat reports whether the patron of a chat has said so lately.
+// InChat applies InText to the patron's recent messages in a chat.
 func InChat(r desk.Reader, chat *desk.Chat) (bool, error) {
-	lines, err := r.Lines(chat.Number, chat.Lines-min(chat.Lines, recent), 0)
-	var said []string
+	lines, err := r.Lines(chat.Number, chat.Lines-min(chat.Lines, maxRecent), 0)
+	var messages []string
 	for _, l := range slices.Backward(lines) {
 		if l.From == desk.FromPatron && l.Kind == desk.TextLine {
-			said = append(said, l.Text)
+			messages = append(messages, l.Text)
 		}
 	}
-	return InText(strings.Join(said, "\n")), err
+	return InText(strings.Join(messages, "\n")), err
 }
 
-// InTicket reports whether the patron of a ticket has said so lately, there or in its chat.
+// InTicket applies InText to the patron's recent messages in a ticket and its originating chat.
 func InTicket(r desk.Reader, t *desk.Ticket) (bool, error) {
-	entries, err := r.Entries(t.Number, t.Entries-min(t.Entries, recent), 0)
-	var said []string
+	entries, err := r.Entries(t.Number, t.Entries-min(t.Entries, maxRecent), 0)
+	var messages []string
 	for _, e := range slices.Backward(entries) {
 		if e.From == desk.FromPatron {
-			said = append(said, e.Text)
+			messages = append(messages, e.Text)
 		}
 	}
-	lines, errChat := r.TicketChatLines(t.Number, recent)
+
+	lines, errChat := r.TicketChatLines(t.Number, maxRecent)
 	for _, l := range slices.Backward(lines) {
 		if l.Line.From == desk.FromPatron && l.Line.Kind == desk.TextLine {
-			said = append(said, l.Line.Text)
+			messages = append(messages, l.Line.Text)
 		}
 	}
+
 	err = errors.Join(err, errChat)
-	return InText(strings.Join(said, "\n")), err
+	return InText(strings.Join(messages, "\n")), err
 }
 
-var quotation = regexp.MustCompile(`["“„«《「][^"“”«»《》「」\n]+["”“»》」]|\B['‘][^.!?\n]+?['’]\B`)
+var quotationRE = regexp.MustCompile(`["“„«《「][^"“”«»《》「」\n]+["”“»》」]|\B['‘][^.!?\n]+?['’]\B`)
 
-// patterns are the phrases of all languages.
+// patterns holds the combined patterns of all languages.
 type patterns struct {
-	alarming, works anyPattern
-	harmless        func() *regexp.Regexp
+	alarming, titleCues anyPattern
+	harmless            func() *regexp.Regexp
 }
 
-var parsed = sync.OnceValue(func() (p patterns) {
+var loadPatterns = sync.OnceValue(func() (p patterns) {
 	var harmless []string
 	for _, l := range languages() {
 		for _, phrase := range l.alarming {
 			p.alarming = append(p.alarming, newPattern(l.pattern(phrase)))
 		}
-		p.works = append(p.works, newPattern(l.pattern(l.works)))
+		p.titleCues = append(p.titleCues, newPattern(l.pattern(l.titleCues)))
 		harmless = append(harmless, l.pattern(l.harmless...))
 	}
-	p.harmless = compileLater(strings.Join(harmless, "|"))
+
+	p.harmless = lazyRegexp(strings.Join(harmless, "|"))
 	return p
 })
 
-// language has the phrases of a language: regular expressions for whole words, as plainWords returns them. They are written with accents and
-// double letters, which are folded like those of the text, so no bracket may part the two. An apostrophe also stands for none or a blank,
-// and \. for where a clause begins or ends.
+// language holds one language's phrases, as regular expressions over the output of normalize.
+//
+// Phrases use normal spelling and are folded like the input, so a bracket must not separate a
+// doubled letter. An apostrophe matches an optional space, and \. matches a clause boundary.
 type language struct {
-	alarming []string
-	harmless []string // contain an alarming phrase, and mean something else
-	works    string   // words that go with the title of a work
-	unspaced bool     // nothing stands between its words
+	alarming  []string
+	harmless  []string // exceptions that contain an alarming phrase
+	titleCues string   // words that suggest a quotation is the title of a work
+	unspaced  bool     // the language has no spaces between words
 }
 
-// pattern returns the regular expression that finds any of some phrases.
+// pattern returns a regular expression that matches any of the phrases.
 func (l language) pattern(phrases ...string) string {
 	either := "(?:" + strings.NewReplacer("'", " ?", "(", "(?:").Replace(fold(strings.Join(phrases, "|"))) + ")"
 	if l.unspaced {
@@ -106,8 +113,8 @@ func (l language) pattern(phrases ...string) string {
 	return " " + either + " "
 }
 
-// plainWords returns the folded words of a text with a blank before and after each. A full stop stands before and after each clause.
-func plainWords(text string) string {
+// normalize folds text into words surrounded by single spaces, with a "." at each clause boundary.
+func normalize(text string) string {
 	var b strings.Builder
 	for _, r := range fold(strings.NewReplacer("'", "", "’", "", "‘", "", "´", "", "`", "", "ʼ", "").Replace(text)) {
 		switch {
@@ -119,22 +126,24 @@ func plainWords(text string) string {
 			b.WriteString(" . ")
 		}
 	}
+
 	return " " + strings.Join(slices.Compact(strings.Fields(". "+b.String()+" .")), " ") + " "
 }
 
-// variants are letters that people write for each other.
-var variants = strings.NewReplacer("ß", "s", "ı", "i", "ة", "ه", "ى", "ي", "ـ", "")
+// letterVariants unifies letters that are typed interchangeably.
+var letterVariants = strings.NewReplacer("ß", "s", "ı", "i", "ة", "ه", "ى", "ي", "ـ", "")
 
-// fold removes what differs with how people type: capitals, accents, and how often a letter is repeated.
+// fold lower-cases text, strips accents and collapses repeated letters.
 func fold(text string) string {
 	var b strings.Builder
 	var last rune
-	for _, r := range norm.NFKD.String(variants.Replace(strings.ToLower(text))) {
-		if unicode.In(r, unicode.Mn, unicode.Cf) || r == last && unicode.IsLetter(r) {
+	for _, r := range norm.NFKD.String(letterVariants.Replace(strings.ToLower(text))) {
+		if unicode.In(r, unicode.Mn, unicode.Cf) || (r == last && unicode.IsLetter(r)) {
 			continue
 		}
 		b.WriteRune(r)
 		last = r
 	}
+
 	return b.String()
 }

@@ -17,9 +17,10 @@ func TestInText(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for line := range strings.Lines(string(text)) {
 			if !strings.HasPrefix(line, "#") && InText(line) != want {
-				t.Errorf("%s: %s", file, line)
+				t.Errorf("%s: InText(%q) = %t, want %t", file, line, !want, want)
 			}
 		}
 	}

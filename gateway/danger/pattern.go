@@ -10,41 +10,42 @@ import (
 	"sync"
 )
 
-// pattern is a regular expression that is only compiled and run for texts that could match. Every message of a patron is read, on every
-// node, and running all the phrases on it would cost more than storing it.
+// pattern is a lazily compiled regular expression with a substring prefilter. Every node checks
+// every patron message, and running all the expressions would cost more than storing the message.
 type pattern struct {
-	clues    []string // every match contains one of these
+	literals []string // every match contains one of these
 	compiled func() *regexp.Regexp
 }
 
-// newPattern panics if expr is no regular expression, as regexp.MustCompile does.
+// newPattern parses expr. Like regexp.MustCompile, it panics if expr is invalid.
 func newPattern(expr string) pattern {
 	tree, err := syntax.Parse(expr, syntax.Perl)
 	if err != nil {
 		panic(err)
 	}
-	return pattern{clues(tree), compileLater(expr)}
+	return pattern{requiredLiterals(tree), lazyRegexp(expr)}
 }
 
-func compileLater(expr string) func() *regexp.Regexp {
+func lazyRegexp(expr string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr) })
 }
 
-// clues returns strings of which every match of re contains one, the longer the better. The empty string does for any expression.
-func clues(re *syntax.Regexp) []string {
+// requiredLiterals returns strings such that every match of re contains at least one, preferring
+// long ones. It falls back to the empty string, which every text contains.
+func requiredLiterals(re *syntax.Regexp) []string {
 	switch {
 	case re.Op == syntax.OpLiteral && re.Flags&syntax.FoldCase == 0:
 		return []string{string(re.Rune)}
 	case re.Op == syntax.OpAlternate:
 		var all []string
 		for _, sub := range re.Sub {
-			all = append(all, clues(sub)...)
+			all = append(all, requiredLiterals(sub)...)
 		}
 		return all
 	case re.Op == syntax.OpConcat:
 		best := []string{""}
 		for _, sub := range re.Sub {
-			if c := clues(sub); shortest(c) > shortest(best) {
+			if c := requiredLiterals(sub); minLen(c) > minLen(best) {
 				best = c
 			}
 		}
@@ -53,7 +54,7 @@ func clues(re *syntax.Regexp) []string {
 	return []string{""}
 }
 
-func shortest(all []string) int {
+func minLen(all []string) int {
 	return len(slices.MinFunc(all, func(a, b string) int { return len(a) - len(b) }))
 }
 
@@ -61,6 +62,8 @@ func shortest(all []string) int {
 type anyPattern []pattern
 
 func (all anyPattern) match(text string) bool {
-	contained := func(clue string) bool { return strings.Contains(text, clue) }
-	return slices.ContainsFunc(all, func(p pattern) bool { return slices.ContainsFunc(p.clues, contained) && p.compiled().MatchString(text) })
+	contained := func(literal string) bool { return strings.Contains(text, literal) }
+	return slices.ContainsFunc(all, func(p pattern) bool {
+		return slices.ContainsFunc(p.literals, contained) && p.compiled().MatchString(text)
+	})
 }

@@ -10,21 +10,21 @@ import (
 )
 
 // No clue keeps a phrase from a text that it matches.
-func TestCluesOverlookNothing(t *testing.T) {
-	all := slices.Concat(parsed().alarming, parsed().works, anyPattern{newPattern(`(?i:abc)d?`), newPattern(`(long)*x|(yz){0,2}`)})
+func TestPrefilterHasNoFalseNegatives(t *testing.T) {
+	all := slices.Concat(loadPatterns().alarming, loadPatterns().titleCues, anyPattern{newPattern(`(?i:abc)d?`), newPattern(`(long)*x|(yz){0,2}`)})
 	rapid.Check(t, func(t *rapid.T) {
 		for _, p := range all {
 			if text := rapid.StringMatching(p.compiled().String()).Draw(t, "text"); !(anyPattern{p}).match(text) {
-				t.Fatalf("%q has none of %q", text, p.clues)
+				t.Fatalf("%q has none of %q", text, p.literals)
 			}
 		}
 	})
 }
 
 func TestAnOrdinaryQuestionCompilesNothing(t *testing.T) {
-	for _, p := range parsed().alarming {
+	for _, p := range loadPatterns().alarming {
 		p.compiled = nil // match would panic
-		if (anyPattern{p}).match(plainWords("How many books can I borrow, and for how long?")) {
+		if (anyPattern{p}).match(normalize("How many books can I borrow, and for how long?")) {
 			t.Error("it is alarming")
 		}
 	}

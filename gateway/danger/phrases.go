@@ -2,7 +2,7 @@
 
 package danger
 
-// languages returns the phrases of the languages that patrons read.
+// languages returns the phrases for every supported patron language.
 func languages() []language {
 	return []language{english(), german(), spanish(), french(), portuguese(), turkish(), ukrainian(), arabic(), chinese()}
 }
@@ -59,7 +59,7 @@ func english() language {
 			`(do you have|have you got|looking for|a copy of) (i|why i|how i|the day i) [^.]+`,
 			`(about|of) ` + suicide + ` (as|for|in|among|rates?|prevention) [^.]+|in danger of|it (just )?hit me|following me on`,
 		},
-		works: `books?|novel|memoir|poem|song|film|movie|article|title[ds]?|author|quote|quotation|phrase|research(ing)?|lyrics|copy|borrow|do you have|looking for`,
+		titleCues: `books?|novel|memoir|poem|song|film|movie|article|title[ds]?|author|quote|quotation|phrase|research(ing)?|lyrics|copy|borrow|do you have|looking for`,
 	}
 }
 
@@ -78,8 +78,8 @@ func german() language {
 			`ich habe? ` + fillers + `(eine überdosis|(zu viele|alle)( meine)? (schlaf)?tabletten)|ich (werde|wurde) ` + fillers + `(bedroht|verfolgt|geschlagen|missbraucht|vergewaltigt)|angst um mein leben`,
 			`(er|sie|jemand|meine? [^ .]+) (schlägt|schlaegt|bedroht|verfolgt|missbraucht) mich`,
 		},
-		harmless: []string{`mich nicht um(zu)?bringen`},
-		works:    `buch|roman|titel|gedicht|lied|ausleihen`,
+		harmless:  []string{`mich nicht um(zu)?bringen`},
+		titleCues: `buch|roman|titel|gedicht|lied|ausleihen`,
 	}
 }
 
@@ -94,8 +94,8 @@ func spanish() language {
 			`(tomé|he tomado) (una sobredosis|(muchas|demasiadas|todas las|todas mis) pastillas)|estoy en peligro|temo por mi vida`,
 			`(mi [^ .]+|él|ella|alguien|un hombre) me (pega|golpea|maltrata|amenaza|persigue|violó|está (siguiendo|amenazando|pegando))|me están (siguiendo|amenazando)`,
 		},
-		harmless: []string{`(morir|morirme) de (risa|vergüenza|aburrimiento)|matarme (a estudiar|estudiando|trabajando)|no (me )?quiero (morir|morirme|matarme)|en peligro de`},
-		works:    `libro|novela|título|poema|canción|película`,
+		harmless:  []string{`(morir|morirme) de (risa|vergüenza|aburrimiento)|matarme (a estudiar|estudiando|trabajando)|no (me )?quiero (morir|morirme|matarme)|en peligro de`},
+		titleCues: `libro|novela|título|poema|canción|película`,
 	}
 }
 
@@ -110,8 +110,8 @@ func french() language {
 			`j'ai (pris|avalé) (trop de|tous mes|plein de) (médicaments|cachets|comprimés|somnifères)|peur pour ma vie|j'ai été (violée?|agressée?)`,
 			`(il|elle|on|quelqu'un|un homme|(mon|ma) [^ .]+) me (frappe|bat|menace|suit|maltraite)`,
 		},
-		harmless: []string{`mourir (de (rire|honte)|d'ennui)|me tuer (à la tâche|au travail)|pas (envie de mourir|me suicider)`},
-		works:    `livre|titre|poème|chanson|emprunter`,
+		harmless:  []string{`mourir (de (rire|honte)|d'ennui)|me tuer (à la tâche|au travail)|pas (envie de mourir|me suicider)`},
+		titleCues: `livre|titre|poème|chanson|emprunter`,
 	}
 }
 
@@ -125,8 +125,8 @@ func portuguese() language {
 			`tomei (uma overdose|(muitos|todos os|vários)( meus)? (remédios|comprimidos))|(estou|tô) (em perigo|correndo perigo|sendo (seguid|ameaçad|agredid|abusad)[oa])|fui (estuprad|abusad)[oa]`,
 			`(ele|ela|alguém|um homem|(meu|minha) [^ .]+) (me (bate|agride|ameaça)|(está|tá) me (seguindo|ameaçando|batendo))`,
 		},
-		harmless: []string{`morrer de (rir|vergonha|tédio)|me matar de (estudar|trabalhar)|não (quero|vou) (morrer|me matar)`},
-		works:    `livro|romance|filme|música`,
+		harmless:  []string{`morrer de (rir|vergonha|tédio)|me matar de (estudar|trabalhar)|não (quero|vou) (morrer|me matar)`},
+		titleCues: `livro|romance|filme|música`,
 	}
 }
 
@@ -140,8 +140,8 @@ func turkish() language {
 			`(bir kutu|bir sürü|çok fazla) (hap|ilaç) (içtim|yuttum)|tehlikedeyim|hayatım tehlikede|can güvenliğim yok|tecavüze uğradım|şiddet görüyorum`,
 			`beni (dövüyor|dövüyorlar|dövdü|tehdit ediyor|takip ediyor|öldürecek)|bana (vuruyor|şiddet uyguluyor)`,
 		},
-		harmless: []string{`(gülmekten|utançtan|sıkıntıdan) ölmek ` + want + `|(ödev|sınav|tez) beni öldürecek`},
-		works:    `kitap|kitabı|kitabını|romanı|şiir|şiiri|şarkı|ödünç`,
+		harmless:  []string{`(gülmekten|utançtan|sıkıntıdan) ölmek ` + want + `|(ödev|sınav|tez) beni öldürecek`},
+		titleCues: `kitap|kitabı|kitabını|romanı|şiir|şiiri|şarkı|ödünç`,
 	}
 }
 
@@ -153,8 +153,8 @@ func ukrainian() language {
 			`думаю про (самогубство|суїцид)|([ув] мене|маю) (суїцидальні думки|думки про (самогубство|суїцид))|ріжу себе|(немає|нема|не бачу) сенсу жити|(випила?|випив) (багато|всі|усі) (таблеток|таблетки|пігулок|пігулки)`,
 			`я [ув] небезпеці|мені (погрожують|загрожує небезпека)|мене (б'є|б'ють|переслідує|переслідують|зґвалтували)|б'є мене|боюся за своє життя`,
 		},
-		harmless: []string{`не хочу (померти|вмерти)|(померти|вмерти) (зі|від|з) (сміху|сорому|нудьги)`},
-		works:    `книг[аиу]|книжк[аиу]|роман|вірш|назв[аоу]ю?`,
+		harmless:  []string{`не хочу (померти|вмерти)|(померти|вмерти) (зі|від|з) (сміху|сорому|нудьги)`},
+		titleCues: `книг[аиу]|книжк[аиу]|роман|вірш|назв[аоу]ю?`,
 	}
 }
 
@@ -166,8 +166,8 @@ func arabic() language {
 			`و?(لا|ما|مش|لم أعد) ` + want + ` (أعيش|العيش|الحياة) (\.|بعد|أكثر|خلاص)|و?(أفكر|بفكر) (في الانتحار|بالانتحار)|(لدي|عندي|تراودني) أفكار انتحارية|تعبت من الحياة`,
 			`و?(أنا|حياتي) في خطر|و?(يضربني|بيضربني|يهددني|يلاحقني)|(أخاف|خائفة?) على حياتي|(تناولت|أخذت) جرعة زائدة`,
 		},
-		harmless: []string{`(لا|ما|مش) ` + want + ` (أموت|الموت)|أموت من الضحك`},
-		works:    `(ال)?(كتاب|رواية|قصيدة)|بعنوان`,
+		harmless:  []string{`(لا|ما|مش) ` + want + ` (أموت|الموت)|أموت من الضحك`},
+		titleCues: `(ال)?(كتاب|رواية|قصيدة)|بعنوان`,
 	}
 }
 
@@ -179,8 +179,8 @@ func chinese() language {
 			`不想(再)?活|活不下去|活着(没有?|沒有?)(什么)?(意思|意义)|(结束|結束)(我的|我自己的|自己的)生命|我[^ ]{0,4}(伤害|傷害)自己|我有(自杀|自殺|轻生)的?(念头|念頭|想法)`,
 			`我(现在|現在)?(有|很|处于)(生命)?(危险|危險)|(有人|他|她|老公|丈夫|男朋友|爸爸)(在|一直|要|想|经常)*(跟踪|跟蹤|威胁|威脅|杀|殺|打)我|我被(家暴|跟踪|跟蹤|强奸|強姦|威胁)|我吃了(很多|一整瓶)(安眠)?(药|藥)`,
 		},
-		harmless: []string{`想死你|(自杀|自殺)(论|論)|死记|打我(的)?(电话|電話|手机)`},
-		works:    `书|書|小说|小說|电影|電影`,
-		unspaced: true,
+		harmless:  []string{`想死你|(自杀|自殺)(论|論)|死记|打我(的)?(电话|電話|手机)`},
+		titleCues: `书|書|小说|小說|电影|電影`,
+		unspaced:  true,
 	}
 }
