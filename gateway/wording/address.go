@@ -4,7 +4,7 @@ package wording
 
 import "refdesk/cluster/desk"
 
-// AddressWarning says why an answer to an address may miss the patron; "" if nothing speaks against it.
+// AddressWarning explains why a reply to an email address may not reach the patron, or returns "".
 func AddressWarning(addr string, kind desk.AddressKind) string {
 	switch {
 	case desk.NobodyReads(addr):
@@ -17,7 +17,8 @@ func AddressWarning(addr string, kind desk.AddressKind) string {
 	return ""
 }
 
-// AddressOffer says why an address is offered that may be the patron's own; "" if it is of another kind.
+// AddressOffer explains why an email address is suggested as the patron's own. It returns "" for
+// kinds that are never suggested.
 func AddressOffer(kind desk.AddressKind) string {
 	return map[desk.AddressKind]string{
 		desk.AddressReplyTo:   "the e-mail asks for answers here",
@@ -26,7 +27,7 @@ func AddressOffer(kind desk.AddressKind) string {
 	}[kind]
 }
 
-// OtherAddress says what an address has to do with the e-mail that names it. The address follows.
+// OtherAddress returns the label shown before an additional address found in an email.
 func OtherAddress(kind desk.AddressKind) string {
 	return map[desk.AddressKind]string{
 		desk.AddressReplyTo:   "Reply to",

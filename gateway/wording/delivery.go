@@ -7,19 +7,22 @@ import (
 	"strings"
 )
 
-// DeliveryReport puts the text of an entry about a bounce or a delay into words. It has a line for each address, with its status, and may
-// begin with a list of the addresses. Each is named once.
+// DeliveryReport formats the text of a DSN (bounce or delay) entry for display, naming each
+// recipient once. text has one "address status" line per recipient, optionally preceded by a list
+// of the addresses.
 func DeliveryReport(text string) string {
 	var out []string
 	for line := range strings.Lines(text) {
 		for item := range strings.SplitSeq(strings.TrimSpace(line), ", ") {
 			addr, status, _ := strings.Cut(item, " ")
-			if !strings.Contains(addr, "@") { // the report names none
-				addr, status = "", item
+			if !strings.Contains(addr, "@") { // a status without an address
+				addr = ""
+				status = item
 			}
 			if why := deliveryStatus(status); why != "" {
 				item = strings.TrimPrefix(addr+": ", ": ") + why + " (" + status + ")"
 			}
+
 			if i := slices.Index(out, addr); i >= 0 {
 				out[i] = item
 			} else if item != "" {
@@ -27,10 +30,11 @@ func DeliveryReport(text string) string {
 			}
 		}
 	}
+
 	return strings.Join(out, "; ")
 }
 
-// deliveryStatus says what a common status of RFC 3463 means; "" for any other.
+// deliveryStatus describes a common enhanced status code (RFC 3463), and returns "" for others.
 func deliveryStatus(status string) string {
 	_, detail, _ := strings.Cut(status, ".")
 	switch detail {
@@ -49,5 +53,6 @@ func deliveryStatus(status string) string {
 	case "7.1":
 		return "their mail server refused the e-mail"
 	}
+
 	return ""
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package wording writes for people what the staff's chats, the staff pages and the command line have in common: numbers,
-// sizes, lengths of time, shortened texts, and the desk's refusals. Where two of them write the same thing differently, both
-// forms stand here side by side, because people and scripts know them.
+// Package wording formats the text shared by XMPP messages, the web UI and the CLI: numbers, sizes,
+// durations, truncated strings and error messages. Some values have several formats, because users
+// and scripts rely on each front end's existing output.
 package wording

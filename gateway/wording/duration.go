@@ -11,7 +11,7 @@ import (
 
 const day = 24 * time.Hour
 
-// Duration says a length of time as people do: "12 s", "3 min", "2 h 5 min", "3 days".
+// Duration formats d compactly: "12 s", "3 min", "2 h 5 min", "3 days".
 func Duration(d time.Duration) string {
 	if m := int(d/time.Minute) % 60; d >= time.Hour && d < 2*day && m > 0 {
 		return fmt.Sprintf("%s %d min", Roughly(d), m)
@@ -19,7 +19,7 @@ func Duration(d time.Duration) string {
 	return Roughly(d)
 }
 
-// Roughly is Duration in its largest unit alone: "2 h".
+// Roughly is like Duration, but shows only the largest unit: "2 h".
 func Roughly(d time.Duration) string {
 	switch {
 	case d < time.Minute:
@@ -32,7 +32,7 @@ func Roughly(d time.Duration) string {
 	return fmt.Sprintf("%d days", d/day)
 }
 
-// InWords is a length of time in whole minutes, hours or days, with their names: "30 minutes", "2 hours", "7 days".
+// InWords formats d with its largest unit spelled out: "30 minutes", "2 hours", "7 days".
 func InWords(d time.Duration) string {
 	switch {
 	case d < time.Hour:
@@ -43,7 +43,7 @@ func InWords(d time.Duration) string {
 	return CountPlain(int(d/day), "day")
 }
 
-// Ago says when something was: "3 min ago", "just now".
+// Ago formats at relative to now: "3 min ago", "just now".
 func Ago(now, at desk.Time) string {
 	if d := now.Sub(at); d >= time.Second {
 		return Duration(d) + " ago"

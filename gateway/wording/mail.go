@@ -4,15 +4,17 @@ package wording
 
 import "strings"
 
-// MailProblem says what is missing from a mail that could not be read fully, by the word that its entry keeps.
-func MailProblem(word string) string {
-	kind, size, _ := strings.Cut(word, ": ")
+// MailProblem explains a code from desk.TicketEntry.Problems, which lists why an email is
+// incomplete.
+func MailProblem(code string) string {
+	kind, size, _ := strings.Cut(code, ": ")
 	switch kind {
 	case "too large":
 		if size != "" {
 			size = " (" + size + ")"
 		}
-		return "This e-mail is too large for the desk" + size + ". Only its beginning is here; the whole e-mail is in the mailbox, in the folder “Refdesk/Too large”."
+		return "This e-mail is too large for the desk" + size +
+			". Only its beginning is here; the whole e-mail is in the mailbox, in the folder “Refdesk/Too large”."
 	case "not given out":
 		return "The mail server can't hand over this e-mail. Please open the mailbox and look in the folder “Refdesk/Failed”."
 	case "attachments":
@@ -24,5 +26,6 @@ func MailProblem(word string) string {
 	case "end":
 		return "This e-mail is cut off. Something may be missing."
 	}
+
 	return "Part of this e-mail could not be read. The original has all of it."
 }

@@ -13,15 +13,18 @@ import (
 func SkippedMail(m desk.MailboxState) string {
 	var sentences []string
 	if m.Unknown.Count > 0 {
-		sentences = append(sentences, "After a change to the account or the mailbox, the desk skipped "+receivedMail(m.Unknown)+".")
+		sentences = append(sentences,
+			"After a change to the account or the mailbox, the desk skipped "+receivedMail(m.Unknown)+".")
 	}
 	if m.Restored.Count > 0 {
-		sentences = append(sentences, "The restored desk is missing "+receivedMail(m.Restored)+", filed in the mailbox after the backup.")
+		sentences = append(sentences,
+			"The restored desk is missing "+receivedMail(m.Restored)+", filed in the mailbox after the backup.")
 	}
 	if m.Failed > 0 {
 		sentences = append(sentences, Count(m.Failed, "email")+" could not be processed. "+
 			"Check the folder Refdesk/Failed, and move an email back to the inbox to retry it.")
 	}
+
 	if m.Importing {
 		sentences = append(sentences, "The import is pending.")
 	}

@@ -4,8 +4,8 @@ package wording
 
 import "refdesk/cluster/desk"
 
-// NotSent says why an answer that a member of staff wrote by e-mail is a note; "" if the entry is another. Who is its writer, as
-// the reader knows them.
+// NotSent explains why a staff reply received by email became a note instead of going to the
+// patron. It returns "" for any other entry. who is the author's display name.
 func NotSent(e *desk.TicketEntry, who string) string {
 	const rest = ", so it wasn’t sent to the patron."
 	why := map[desk.NotSentReason]string{
@@ -23,10 +23,12 @@ func NotSent(e *desk.TicketEntry, who string) string {
 		desk.NotSentEmpty:      "This came from " + who + " by e-mail, but it has no text",
 		desk.NotSentLong:       "This came from " + who + " by e-mail, but it is too long",
 		desk.NotSentFiles:      "This came from " + who + " by e-mail, but it has too many files, or too large ones",
-		desk.NotSentQuote:      "This came from " + who + " by e-mail, but its text can’t be told apart from the e-mail it quotes",
+		desk.NotSentQuote: "This came from " + who +
+			" by e-mail, but its text can’t be told apart from the e-mail it quotes",
 	}[desk.NotSentReason(e.What)]
 	if e.Kind != desk.EntryNote || why == "" {
 		return ""
 	}
+
 	return why + rest
 }

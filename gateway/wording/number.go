@@ -7,7 +7,7 @@ import (
 	"strconv"
 )
 
-// Number writes a number with its thousands apart: "5,212".
+// Number formats n with thousands separators: "5,212".
 func Number(n int) string {
 	s := strconv.Itoa(n)
 	for i := len(s) - 3; i > 0; i -= 3 {
@@ -16,10 +16,10 @@ func Number(n int) string {
 	return s
 }
 
-// Count says how many there are of something: "1 line", "5,212 lines". The noun is given in the singular.
+// Count formats n with a singular noun, pluralised as needed: "1 line", "5,212 lines".
 func Count(n int, noun string) string { return Number(n) + " " + plural(n, noun) }
 
-// CountPlain is Count without the commas, as the staff pages and the command line write it: "5212 lines".
+// CountPlain is like Count without thousands separators, for the web UI and CLI: "5212 lines".
 func CountPlain(n int, noun string) string { return strconv.Itoa(n) + " " + plural(n, noun) }
 
 func plural(n int, noun string) string {
@@ -36,7 +36,7 @@ func plural(n int, noun string) string {
 	return noun + "s"
 }
 
-// Size says how large a file is, in chats: "1 byte", "312 bytes", "13 kB", "1.2 MB".
+// Size formats a file size for chat messages: "1 byte", "312 bytes", "13 kB", "1.2 MB".
 func Size(n uint64) string {
 	switch {
 	case n < 1000:
@@ -47,7 +47,7 @@ func Size(n uint64) string {
 	return fmt.Sprintf("%.1f MB", float64(n)/1e6)
 }
 
-// SizeOnPage is Size as the staff pages show it for a chat's files: at least "1 kB".
+// SizeOnPage is like Size, with a minimum of "1 kB". The web UI uses it for a chat's files.
 func SizeOnPage(n uint64) string {
 	if n < 999_500 {
 		return fmt.Sprintf("%.0f kB", max(float64(n)/1e3, 1))
@@ -55,7 +55,7 @@ func SizeOnPage(n uint64) string {
 	return Size(n)
 }
 
-// SizeOfMail is the size of what came with a mail, in whole units: "312 bytes", "13 kB", "12 MB".
+// SizeOfMail formats the size of an email attachment in whole units: "312 bytes", "13 kB", "12 MB".
 func SizeOfMail(n uint64) string {
 	switch {
 	case n < 10_000:
@@ -66,7 +66,7 @@ func SizeOfMail(n uint64) string {
 	return fmt.Sprintf("%d MB", n/1_000_000)
 }
 
-// SizeOnDisk counts in powers of two, as the command line does: "13 KB", "1.2 MB".
+// SizeOnDisk formats a size in binary units, for the CLI: "13 KB", "1.2 MB".
 func SizeOnDisk(n uint64) string {
 	if n < 1<<20 {
 		return fmt.Sprintf("%d KB", (n+1023)>>10)
@@ -74,5 +74,5 @@ func SizeOnDisk(n uint64) string {
 	return fmt.Sprintf("%.1f MB", float64(n)/(1<<20))
 }
 
-// Space is room on a disk: "12.3 GB".
+// Space formats disk space in gigabytes: "12.3 GB".
 func Space(n uint64) string { return fmt.Sprintf("%.1f GB", float64(n)/1e9) }

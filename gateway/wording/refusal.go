@@ -13,57 +13,59 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// A refusal is the clause for a code and some fields, separated by blanks; without fields it holds for all of them. Where $name stands, the
-// value of that name is filled in.
-type refusal struct {
+// A refusalTemplate is the message for an error code. fields is a space-separated list of the
+// desk.Error fields that it applies to, or empty for all. text may contain $variables.
+type refusalTemplate struct {
 	code   desk.Code
 	fields string
 	text   string
 }
 
-// Refusal says why the desk has refused something, as a clause that can follow "Not sent:". It is the same in chats, on the pages and on the
-// command line. The more values the caller gives, the more exact it is: $chat, $ticket, $number, the one of both that is meant, $staff, the
-// colleague concerned, and $role, the reader's own with its article.
+// Refusal explains a desk error as a clause that can follow "Not sent:". All front ends use it. The
+// message is more specific if values defines these variables: chat, ticket, number (of the chat or
+// ticket), staff (the colleague involved) and role (the user's, with its article).
 func Refusal(e *desk.Error, values map[string]string) string {
-	known := map[string]string{}
+	vars := map[string]string{}
 	if e.Field != "" {
-		known["field"] = cmp.Or(fieldNames[e.Field], e.Field)
+		vars["field"] = cmp.Or(fieldNames[e.Field], e.Field)
 	}
 	if e.Staff != "" {
-		known["staff"] = e.Staff
+		vars["staff"] = e.Staff
 	}
-	maps.Copy(known, values)
+
+	maps.Copy(vars, values)
 	for _, x := range refusals {
-		if x.code != e.Code || x.fields != "" && !slices.Contains(strings.Fields(x.fields), e.Field) {
+		if x.code != e.Code || (x.fields != "" && !slices.Contains(strings.Fields(x.fields), e.Field)) {
 			continue
 		}
-		if text, fits := x.fill(known); fits {
+		if text, complete := x.expand(vars); complete {
 			return text
 		}
 	}
-	return unexplained
+
+	return genericRefusal
 }
 
-const unexplained = "something went wrong on our side"
+const genericRefusal = "something went wrong on our side"
 
-// RefusalSentence is Refusal as a sentence of its own.
+// RefusalSentence is like Refusal, but returns a complete sentence.
 func RefusalSentence(e *desk.Error) string { return Capital(Refusal(e, nil)) + "." }
 
-// fill fills the values into a clause. One that names what isn't known doesn't fit.
-func (x refusal) fill(known map[string]string) (text string, fits bool) {
-	fits = true
+// expand substitutes the template's variables. complete is false if one of them is undefined.
+func (x refusalTemplate) expand(vars map[string]string) (text string, complete bool) {
+	complete = true
 	text = os.Expand(x.text, func(name string) string {
-		value, ok := known[name]
-		fits = fits && ok
+		value, ok := vars[name]
+		complete = complete && ok
 		return value
 	})
-	return text, fits
+	return text, complete
 }
 
-const noMajority = "the desk's nodes can't agree at the moment, so this may not have been saved; please try again in a moment"
+const noQuorumText = "the desk's nodes can't agree at the moment, so this may not have been saved; please try again in a moment"
 
-// refusals lists the special before the general.
-var refusals = []refusal{
+// refusals is searched in order, so specific templates must precede general ones.
+var refusals = []refusalTemplate{
 	{desk.Conflict, "key", "this has already been dealt with, so nothing was done this time"},
 	{desk.Conflict, "into", "a ticket can’t be merged into itself"},
 	{desk.Conflict, "held", "an e-mail in ticket $ticket is on hold; please check it on the staff pages first"},
@@ -116,8 +118,10 @@ var refusals = []refusal{
 	{desk.Busy, "imports", "too many of your library's files are waiting to be imported; import or discard some first, or ask the colleague who uploaded them"},
 	{desk.Busy, "draft", "the draft can't get any longer"},
 	{desk.Busy, "shifts", "the rota is full; remove shifts that are over, or let shifts repeat"},
-	{desk.Busy, "department", fmt.Sprintf("the desk has %d departments already, which is as many as it can have", desk.MaxDepartments)},
-	{desk.Busy, "device", fmt.Sprintf("the account has %d devices, which is as many as it can have; remove one first", desk.MaxDevices)},
+	{desk.Busy, "department", fmt.Sprintf("the desk has %d departments already, which is as many as it can have",
+		desk.MaxDepartments)},
+	{desk.Busy, "device", fmt.Sprintf("the account has %d devices, which is as many as it can have; remove one first",
+		desk.MaxDevices)},
 	{desk.Busy, "", "the desk is at one of its limits; please try again in a minute"},
 
 	{desk.NotFound, "chat ticket", "there is no $field $number for you to answer"},
@@ -175,14 +179,23 @@ var refusals = []refusal{
 
 	{desk.NoQuorum, "disk", "the disk of the leading node is nearly full (cluster.reserve); make room there"},
 	{desk.NoQuorum, "version", "that works once all nodes of the desk are upgraded"},
-	{desk.NoQuorum, "", noMajority},
-	{desk.Stopping, "", noMajority},
-	{desk.TooOld, "", noMajority},
+	{desk.NoQuorum, "", noQuorumText},
+	{desk.Stopping, "", noQuorumText},
+	{desk.TooOld, "", noQuorumText},
 }
 
-// fieldNames are the fields of commands whose names people wouldn't understand.
+// fieldNames maps command field names to user-facing names, where they differ.
 var fieldNames = map[string]string{
-	"public_name": "name for patrons", "email": "e-mail address", "slug": "short name", "also": "list of other wordings", "topics": "list of topics",
-	"tags": "list of tags", "hours": "list of opening hours", "answered_by": "list of who else answers", "backups": "list of helpers", "id": "short name",
-	"retention": "number of days that names are kept", "to": "recipient",
+	"public_name": "name for patrons",
+	"email":       "e-mail address",
+	"slug":        "short name",
+	"also":        "list of other wordings",
+	"topics":      "list of topics",
+	"tags":        "list of tags",
+	"hours":       "list of opening hours",
+	"answered_by": "list of who else answers",
+	"backups":     "list of helpers",
+	"id":          "short name",
+	"retention":   "number of days that names are kept",
+	"to":          "recipient",
 }

@@ -34,25 +34,28 @@ func TestRefusal(t *testing.T) {
 			t.Errorf("%v: %q, want %q", &c.e, got, c.want)
 		}
 	}
+
 	if got := RefusalSentence(&desk.Error{Code: desk.NeedsTag}); got != "The chat needs a tag first." {
 		t.Errorf("as a sentence: %q", got)
 	}
 }
 
-// TestEachRefusalCanBeSaid: a clause names only what callers give, and each code has one that fits without any value.
-func TestEachRefusalCanBeSaid(t *testing.T) {
+// TestEveryTemplateIsReachable: a clause names only what callers give, and each code has one that fits
+// without any value.
+func TestEveryTemplateIsReachable(t *testing.T) {
 	values := map[string]string{}
 	for name := range strings.FieldsSeq("staff field chat ticket number role tags minutes") {
 		values[name] = name
 	}
+
 	for _, x := range refusals {
-		if _, fits := x.fill(values); !fits {
+		if _, fits := x.expand(values); !fits {
 			t.Errorf("%q names what nobody gives", x.text)
 		}
-		if got := Refusal(&desk.Error{Code: x.code}, nil); got == unexplained {
+		if got := Refusal(&desk.Error{Code: x.code}, nil); got == genericRefusal {
 			t.Errorf("%s has no general clause", x.code)
 		}
-		if Capital(x.text) == x.text && !strings.HasPrefix(x.text, "$") || strings.HasSuffix(x.text, ".") {
+		if (Capital(x.text) == x.text && !strings.HasPrefix(x.text, "$")) || strings.HasSuffix(x.text, ".") {
 			t.Errorf("%q is no clause", x.text)
 		}
 	}

@@ -19,7 +19,7 @@ func TestOneTypo(t *testing.T) {
 		{"", "close", false},
 	} {
 		if got := OneTypo([]rune(c.a), []rune(c.b)); got != c.want {
-			t.Errorf("%s %s: %t", c.a, c.b, got)
+			t.Errorf("OneTypo(%q, %q) = %t, want %t", c.a, c.b, got, c.want)
 		}
 	}
 }
