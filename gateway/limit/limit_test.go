@@ -27,7 +27,8 @@ func TestNetwork(t *testing.T) {
 // TestShares: a key that stands for many may do and hold as many times more, and no more than that.
 func TestShares(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b, s := NewBuckets(time.Second, 2), NewSlots(1)
+		b := NewBuckets(time.Second, 2)
+		s := NewSlots(1)
 		for i := range 101 {
 			ok, _ := b.TakeShare("campus", 50)
 			_, free := s.TakeShare("campus", 50)
@@ -35,6 +36,7 @@ func TestShares(t *testing.T) {
 				t.Fatalf("%d: token %v, slot %v", i, ok, free)
 			}
 		}
+
 		time.Sleep(time.Second)
 		for i := range 51 {
 			if ok, _ := b.TakeShare("campus", 50); ok != (i < 50) {
@@ -52,6 +54,7 @@ func TestBuckets(t *testing.T) {
 				t.Fatalf("token %d is refused", i)
 			}
 		}
+
 		ok, wait := b.Take("a")
 		if ok || wait != 500*time.Millisecond {
 			t.Errorf("without a token: %v %v", ok, wait)
@@ -59,6 +62,7 @@ func TestBuckets(t *testing.T) {
 		if ok, _ := b.Take("b"); !ok {
 			t.Error("another key has its own bucket")
 		}
+
 		time.Sleep(wait)
 		if ok, _ := b.Take("a"); !ok {
 			t.Error("the token did not come back when it was said to")
@@ -66,13 +70,15 @@ func TestBuckets(t *testing.T) {
 		if ok, _ := b.Take("a"); ok {
 			t.Error("more than one came back")
 		}
+
 		for i := range 1000 {
 			b.Take(strconv.Itoa(i))
 		}
+
 		time.Sleep(time.Minute)
 		b.Take("c")
-		if len(b.m) != 1 {
-			t.Errorf("%d buckets are kept when only one is not full", len(b.m))
+		if len(b.limiters) != 1 {
+			t.Errorf("%d buckets are kept when only one is not full", len(b.limiters))
 		}
 	})
 }
@@ -84,10 +90,12 @@ func TestSlots(t *testing.T) {
 	if _, ok := s.Take("a"); !ok1 || !ok2 || ok {
 		t.Errorf("two slots: %v %v %v", ok1, ok2, ok)
 	}
+
 	other, ok := s.Take("b")
 	if !ok {
 		t.Error("another key has its own slots")
 	}
+
 	first()
 	first() // twice gives one back
 	if _, ok := s.Take("a"); !ok {
@@ -96,21 +104,25 @@ func TestSlots(t *testing.T) {
 	if _, ok := s.Take("a"); ok {
 		t.Error("releasing twice made two free")
 	}
+
 	other()
-	if _, kept := s.m["b"]; kept {
+	if _, kept := s.held["b"]; kept {
 		t.Error("a key without slots is kept")
 	}
 }
 
 func TestLimitsChange(t *testing.T) {
-	b, s := NewBuckets(time.Hour, 1), NewSlots(1)
+	b := NewBuckets(time.Hour, 1)
+	s := NewSlots(1)
 	b.Take("a")
 	release, _ := s.Take("a")
 	defer release()
+
 	b.Change(time.Hour, 1)
 	if ok, _ := b.Take("a"); ok {
 		t.Error("the same limit again fills the bucket")
 	}
+
 	b.Change(time.Hour, 2)
 	s.Change(2)
 	ok, _ := b.Take("a")
