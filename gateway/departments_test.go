@@ -30,7 +30,7 @@ func (s *hookedStore) View(ctx context.Context, actor desk.Actor, f func(desk.Re
 func TestDepartmentChangeDuringSubscribe(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store := &hookedStore{Store: desktest.NewStore()}
-		h := runOn(t, store.Store, store)
+		h := startDeskOn(t, store.Store, store)
 
 		store.afterView.Store(new(func() { h.moveDoraToReference(t) }))
 		dora, _ := h.subscribe(t, "dora")
@@ -41,8 +41,8 @@ func TestDepartmentChangeDuringSubscribe(t *testing.T) {
 
 func TestDepartmentChangeDuringGap(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store := &forgetful{Store: desktest.NewStore(), remind: make(chan struct{})}
-		h := runOn(t, store.Store, store)
+		store := &gapStore{Store: desktest.NewStore(), remind: make(chan struct{})}
+		h := startDeskOn(t, store.Store, store)
 		dora, _ := h.subscribe(t, "dora")
 
 		h.moveDoraToReference(t)

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package gateway carries committed events to the connections on this node.
+// Package gateway delivers committed events to the connections on this node.
 //
-// A Dispatcher follows all events of the desk once a node, and hands each one to the accounts that it concerns and that are
-// connected here. Events carry no text: a subscriber reads what it needs from the desk as its account, so that rights are
-// checked at every read.
+// Each node has one Dispatcher, which follows the desk's event stream and fans events out to the
+// locally connected accounts in their audience. Events carry no text. A subscriber reads what it
+// needs from the store as its own account, so permissions are checked on every read.
 package gateway
 
 import (
@@ -18,71 +18,82 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// Subscriber is a connection on this node: that of one account, or one that gets all events.
+// Subscriber receives events from a Dispatcher, either for one account or for the whole desk.
 type Subscriber interface {
-	// HandleEvents takes events in the order of their seq. It must not block and not keep the slice.
+	// HandleEvents receives events in sequence order. It must not block or retain the slice.
 	HandleEvents(events []desk.Event)
-	// HandleGap reports that events were missed, because the desk was restored or this node was away for too long. What the
-	// account shows must be read again. It must not block.
+	// HandleGap reports that events were missed, because the desk was restored or this node fell
+	// too far behind. The subscriber must reload its state. It must not block.
 	HandleGap(at desk.Cursor)
 }
 
-// Dispatcher hands out the events of a desk. Its methods may be called concurrently.
+// Dispatcher fans out a desk's events to subscribers. It is safe for concurrent use.
 type Dispatcher struct {
 	store desk.Store
 	node  desk.Actor
 	log   *slog.Logger
 
-	started chan struct{} // closed when Run knows the cursor that it starts from
+	started chan struct{} // closed once Run has set the initial cursor
 
 	mu            sync.Mutex
-	at            desk.Cursor
+	cursor        desk.Cursor
 	subscriptions map[Subscriber]*subscription
-	overseers     map[Subscriber]bool // these get all events
+	unfiltered    map[Subscriber]bool // subscribers to all events
 }
 
 type subscription struct {
 	account     string
-	known       bool // the departments were read; until then every event concerns the account
+	loaded      bool // departments is set; until then every event matches
 	departments []string
 }
 
-// New returns a dispatcher for a node. The caller must call Run. A nil log discards.
+// New returns a Dispatcher for a node. The caller must call Run. A nil log disables logging.
 func New(node string, store desk.Store, log *slog.Logger) *Dispatcher {
 	return &Dispatcher{
-		store: store, node: desk.NodeActor(node), log: cmp.Or(log, slog.New(slog.DiscardHandler)), started: make(chan struct{}),
-		subscriptions: make(map[Subscriber]*subscription), overseers: make(map[Subscriber]bool),
+		store:         store,
+		node:          desk.NodeActor(node),
+		log:           cmp.Or(log, slog.New(slog.DiscardHandler)),
+		started:       make(chan struct{}),
+		subscriptions: make(map[Subscriber]*subscription),
+		unfiltered:    make(map[Subscriber]bool),
 	}
 }
 
-// SubscribeAll hands s all events of the desk that follow the returned cursor, for as long as the dispatcher runs. It gets an
-// event before the accounts that the event concerns. It waits until Run has started.
+// SubscribeAll delivers every event after the returned cursor to s, for the lifetime of the
+// Dispatcher. s receives each event before per-account subscribers do. SubscribeAll blocks until
+// Run has started.
 func (d *Dispatcher) SubscribeAll(ctx context.Context, s Subscriber) (at desk.Cursor, err error) {
 	if !lifetime.Wait(ctx, d.started) {
 		return desk.Cursor{}, ctx.Err()
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.overseers[s] = true
-	return d.at, nil
+	d.unfiltered[s] = true
+	return d.cursor, nil
 }
 
-// Subscribe hands s the account's events that follow the returned cursor, until unsubscribe is called. It waits until Run has
-// started; its error is the desk's.
-func (d *Dispatcher) Subscribe(ctx context.Context, account string, s Subscriber) (at desk.Cursor, unsubscribe func(), err error) {
+// Subscribe delivers the account's events after the returned cursor to s, until unsubscribe is
+// called. It blocks until Run has started, and fails if the account can't be read.
+func (d *Dispatcher) Subscribe(
+	ctx context.Context, account string, s Subscriber,
+) (at desk.Cursor, unsubscribe func(), err error) {
 	if !lifetime.Wait(ctx, d.started) {
 		return desk.Cursor{}, nil, ctx.Err()
 	}
+
 	sub := &subscription{account: account}
 	d.mu.Lock()
 	d.subscriptions[s] = sub
-	at = d.at
+	at = d.cursor
 	d.mu.Unlock()
+
 	unsubscribe = func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		delete(d.subscriptions, s)
 	}
+
 	departments, err := d.departments(ctx, account)
 	if err != nil {
 		unsubscribe()
@@ -91,9 +102,9 @@ func (d *Dispatcher) Subscribe(ctx context.Context, account string, s Subscriber
 
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if !sub.known { // otherwise Run has refreshed them meanwhile, and our read may be stale
+	if !sub.loaded { // otherwise Run has refreshed them meanwhile, and our read may be stale
 		sub.departments = departments
-		sub.known = true
+		sub.loaded = true
 	}
 	return at, unsubscribe, nil
 }
@@ -106,7 +117,7 @@ func (d *Dispatcher) departments(ctx context.Context, account string) ([]string,
 	return p.Departments, nil
 }
 
-// Run follows the desk until ctx ends. Events from before it started are not dispatched.
+// Run dispatches events until ctx is cancelled. Events committed before it starts are skipped.
 func (d *Dispatcher) Run(ctx context.Context) error {
 	begin := func(at desk.Cursor, missed bool) {
 		if missed { // the missed events may include changes of departments
@@ -114,41 +125,46 @@ func (d *Dispatcher) Run(ctx context.Context) error {
 				d.refreshDepartments(ctx, account)
 			}
 		}
-		d.begin(at, missed)
+		d.setCursor(at, missed)
 	}
 	return desk.Watch(ctx, d.store, d.node, nil, begin, func(b desk.Batch) { d.dispatch(ctx, b) })
 }
 
-// begin sets the cursor from which events follow, and tells the subscribers if some before it were missed.
-func (d *Dispatcher) begin(at desk.Cursor, missed bool) {
+// setCursor moves to a new starting cursor, and notifies subscribers if that skips events.
+func (d *Dispatcher) setCursor(at desk.Cursor, missed bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.at = at
-	if !missed { // the first time
+
+	d.cursor = at
+	if !missed { // initial call
 		close(d.started)
 		return
 	}
+
 	d.log.Warn("events were missed; connections read anew")
-	for s := range d.overseers {
+	for s := range d.unfiltered {
 		s.HandleGap(at)
 	}
+
 	for s := range d.subscriptions {
 		s.HandleGap(at)
 	}
 }
 
-// dispatch hands each subscriber the events of a batch that concern it.
+// dispatch delivers to each subscriber its matching events from b.
 func (d *Dispatcher) dispatch(ctx context.Context, b desk.Batch) {
 	d.updateDepartments(ctx, b.Events)
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.at = b.Cursor
+
+	d.cursor = b.Cursor
 	if len(b.Events) > 0 {
-		for s := range d.overseers {
+		for s := range d.unfiltered {
 			s.HandleEvents(b.Events)
 		}
 	}
-	var matching []desk.Event // reused: those that concern one subscriber
+
+	var matching []desk.Event // buffer reused across subscribers
 	for s, sub := range d.subscriptions {
 		matching = matching[:0]
 		for i := range b.Events {
@@ -156,13 +172,14 @@ func (d *Dispatcher) dispatch(ctx context.Context, b desk.Batch) {
 				matching = append(matching, b.Events[i])
 			}
 		}
+
 		if len(matching) > 0 {
 			s.HandleEvents(matching)
 		}
 	}
 }
 
-// updateDepartments reads the departments of members of staff whose record has changed.
+// updateDepartments refreshes the cached departments of each account with a StaffChanged event.
 func (d *Dispatcher) updateDepartments(ctx context.Context, events []desk.Event) {
 	for _, e := range events {
 		if e.Kind == desk.StaffChanged {
@@ -175,7 +192,7 @@ func (d *Dispatcher) updateDepartments(ctx context.Context, events []desk.Event)
 func (d *Dispatcher) refreshDepartments(ctx context.Context, account string) {
 	departments, err := d.departments(ctx, account)
 	if err != nil {
-		return // disabled or gone: its sessions end by their own events
+		return // disabled or deleted; other events close its sessions
 	}
 
 	d.mu.Lock()
@@ -183,7 +200,7 @@ func (d *Dispatcher) refreshDepartments(ctx context.Context, account string) {
 	for _, sub := range d.subscriptions {
 		if sub.account == account {
 			sub.departments = departments
-			sub.known = true
+			sub.loaded = true
 		}
 	}
 }
@@ -199,12 +216,14 @@ func (d *Dispatcher) subscribedAccounts() map[string]bool {
 	return accounts
 }
 
-// matches reports whether an event is for the account: by name, for one of its departments, or for all staff.
+// matches reports whether e is addressed to the account, to one of its departments, or to all
+// staff.
 func (s *subscription) matches(e *desk.Event) bool {
 	switch e.Kind {
-	case desk.SessionOpened, desk.SessionClosed, desk.ShowChanged, desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged:
-		return true // colleagues see one another
+	case desk.SessionOpened, desk.SessionClosed, desk.ShowChanged,
+		desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged:
+		return true // presence and roster changes go to all staff
 	}
-	return !s.known || slices.Contains(e.Audience.Staff, s.account) ||
+	return !s.loaded || slices.Contains(e.Audience.Staff, s.account) ||
 		slices.ContainsFunc(e.Audience.Departments, func(id string) bool { return slices.Contains(s.departments, id) })
 }

@@ -17,40 +17,40 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// recorder keeps the kinds of the events that it is handed.
+// recorder is a Subscriber that records the kinds of events it receives.
 type recorder struct {
 	kinds []desk.EventKind
 	lost  int
 }
 
-func (n *recorder) HandleEvents(events []desk.Event) {
+func (r *recorder) HandleEvents(events []desk.Event) {
 	for _, e := range events {
-		n.kinds = append(n.kinds, e.Kind)
+		r.kinds = append(r.kinds, e.Kind)
 	}
 }
 
-func (n *recorder) HandleGap(desk.Cursor) { n.lost++ }
+func (r *recorder) HandleGap(desk.Cursor) { r.lost++ }
 
-func (n *recorder) take() []desk.EventKind {
-	k := n.kinds
-	n.kinds = nil
+func (r *recorder) take() []desk.EventKind {
+	k := r.kinds
+	r.kinds = nil
 	return k
 }
 
-// testDesk is a library whose events are dispatched.
+// testDesk is a populated store with a running Dispatcher.
 type testDesk struct {
 	*desktest.Store
 	d *Dispatcher
 }
 
-func run(t *testing.T) *testDesk {
+func startDesk(t *testing.T) *testDesk {
 	t.Helper()
 	store := desktest.NewStore()
-	return runOn(t, store, store)
+	return startDeskOn(t, store, store)
 }
 
-// runOn sets up a library in store and starts a dispatcher that reads it through wrapper.
-func runOn(t *testing.T, store *desktest.Store, wrapper desk.Store) *testDesk {
+// startDeskOn sets up a library in store and starts a dispatcher that reads it through wrapper.
+func startDeskOn(t *testing.T, store *desktest.Store, wrapper desk.Store) *testDesk {
 	t.Helper()
 	h := &testDesk{Store: store}
 	if err := h.Library(); err != nil {
@@ -59,16 +59,19 @@ func runOn(t *testing.T, store *desktest.Store, wrapper desk.Store) *testDesk {
 	if err := h.Connect("ben"); err != nil {
 		t.Fatal(err)
 	}
+
 	h.d = New("n0", wrapper, slog.New(slog.DiscardHandler))
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- h.d.Run(ctx) }()
+
 	t.Cleanup(func() {
 		cancel()
 		if err := <-done; err != nil {
 			t.Error(err)
 		}
 	})
+
 	synctest.Wait()
 	return h
 }
@@ -91,9 +94,9 @@ func (h *testDesk) do(t *testing.T, who desk.Actor, c desk.Command) {
 	synctest.Wait()
 }
 
-func TestEventsGoToThoseWhomTheyConcern(t *testing.T) {
+func TestDispatchByAudience(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := run(t)
+		h := startDesk(t)
 		ana, _ := h.subscribe(t, "ana")
 		dora, unsubscribe := h.subscribe(t, "dora") // of another department
 		patron := desk.PatronActor("p1")
@@ -105,15 +108,18 @@ func TestEventsGoToThoseWhomTheyConcern(t *testing.T) {
 		if got := dora.take(); got != nil {
 			t.Errorf("dora, of another department, got %v", got)
 		}
+
 		h.do(t, desk.StaffActor("ben", "x"), &desk.ClaimChat{Chat: 1})
 		h.do(t, patron, &desk.PostLine{Chat: 1, ID: "2", Kind: desk.TextLine, Text: "Thanks."})
 		if diff := cmp.Diff([]desk.EventKind{desk.ChatClaimed}, ana.take()); diff != "" {
 			t.Errorf("ana hears of the claim, not of ben's lines (-want +got):\n%s", diff)
 		}
+
 		h.do(t, desk.StaffActor("ben", "x"), &desk.SendMessage{To: "dora", Body: "Coffee?"})
 		if diff := cmp.Diff([]desk.EventKind{desk.MessageSent}, dora.take()); diff != "" {
 			t.Errorf("dora, by name (-want +got):\n%s", diff)
 		}
+
 		unsubscribe()
 		h.do(t, desk.StaffActor("ben", "x"), &desk.SendMessage{To: "dora", Body: "Tea?"})
 		if got := dora.take(); got != nil {
@@ -124,11 +130,12 @@ func TestEventsGoToThoseWhomTheyConcern(t *testing.T) {
 
 func TestPresenceOfColleaguesGoesToAll(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := run(t)
+		h := startDesk(t)
 		dora, _ := h.subscribe(t, "dora")
 		if err := h.Connect("ana"); err != nil {
 			t.Fatal(err)
 		}
+
 		synctest.Wait()
 		if diff := cmp.Diff([]desk.EventKind{desk.SessionOpened, desk.ShowChanged}, dora.take()); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
@@ -136,28 +143,41 @@ func TestPresenceOfColleaguesGoesToAll(t *testing.T) {
 	})
 }
 
-func TestAnAccountThatChangesDepartmentsHearsOfTheNewOne(t *testing.T) {
+func TestSubscriptionFollowsDepartmentChange(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := run(t)
+		h := startDesk(t)
 		dora, _ := h.subscribe(t, "dora")
 		h.do(t, desk.Actor{Kind: desk.AdminKind, ID: "x"}, &desk.SetStaff{Staff: desk.Staff{
-			Account: "dora", Name: "Dora Nagy", PublicName: "Dora", Role: desk.RoleOperator, Departments: []string{"reference"},
+			Account:     "dora",
+			Name:        "Dora Nagy",
+			PublicName:  "Dora",
+			Role:        desk.RoleOperator,
+			Departments: []string{"reference"},
 		}})
+
 		dora.take()
-		h.do(t, desk.PatronActor("p1"), &desk.OpenChat{ID: "1", Department: "reference", Question: "Hello?", Node: "n0"})
+		h.do(t, desk.PatronActor("p1"), &desk.OpenChat{
+			ID:         "1",
+			Department: "reference",
+			Question:   "Hello?",
+			Node:       "n0",
+		})
+
 		if got := dora.take(); len(got) == 0 || got[0] != desk.ChatOpened {
 			t.Errorf("got %v", got)
 		}
 	})
 }
 
-// A cursor that the desk no longer knows (a restore, a long absence) is no end: everyone reads anew, and it goes on.
+// A cursor that the desk no longer knows (a restore, a long absence) is no end: everyone reads
+// anew, and it goes on.
 func TestMissedEventsAreReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := &forgetful{Store: desktest.NewStore(), remind: make(chan struct{})}
+		h := &gapStore{Store: desktest.NewStore(), remind: make(chan struct{})}
 		if err := h.Library(); err != nil {
 			t.Fatal(err)
 		}
+
 		d := New("n0", h, slog.New(slog.DiscardHandler))
 		ctx, cancel := context.WithCancel(context.Background())
 		done := make(chan error, 1)
@@ -166,11 +186,13 @@ func TestMissedEventsAreReported(t *testing.T) {
 		if _, _, err := d.Subscribe(t.Context(), "ana", n); err != nil {
 			t.Fatal(err)
 		}
+
 		close(h.remind)
 		synctest.Wait()
 		if n.lost != 1 {
 			t.Errorf("told of lost events %d times, want once", n.lost)
 		}
+
 		cancel()
 		if err := <-done; err != nil {
 			t.Error(err)
@@ -178,9 +200,9 @@ func TestMissedEventsAreReported(t *testing.T) {
 	})
 }
 
-func TestSubscribingNobodyIsRefused(t *testing.T) {
+func TestSubscribeUnknownAccount(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := run(t)
+		h := startDesk(t)
 		if _, _, err := h.d.Subscribe(context.Background(), "nobody", &recorder{}); err == nil {
 			t.Error("no error")
 		}

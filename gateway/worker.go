@@ -7,31 +7,33 @@ import (
 	"sync"
 )
 
-// Worker runs a function whenever there is work for it, such as queued data to write. Its goroutine exists only while there is
-// something to do: most connections idle most of the time, and a waiting goroutine takes more memory than all the rest of a
-// connection.
+// Worker runs a function on demand, for example to flush a write queue. Its goroutine exists only
+// while there is work, because most connections are idle and a parked goroutine would use more
+// memory than the rest of the connection.
 //
-// Its methods may be called from anywhere except its own function.
+// Its methods are safe for concurrent use, but must not be called from the work function.
 type Worker struct {
 	work func()
 
 	mu      sync.Mutex
-	pending bool // work is to run, once more if it is running
+	pending bool // another run has been requested
 	running bool // the goroutine exists
 	closed  bool // Wake does nothing
 	runs    sync.WaitGroup
 }
 
-// NewWorker returns a worker that runs work, never twice at the same time.
+// NewWorker returns a Worker for work. Calls to work never overlap.
 func NewWorker(work func()) *Worker { return &Worker{work: work} }
 
-// Wake runs the function; if it is running, it runs once more afterwards. Wake doesn't block.
+// Wake schedules a run without blocking. If a run is in progress, one more follows it.
 func (w *Worker) Wake() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	if w.closed {
 		return
 	}
+
 	w.pending = true
 	if !w.running {
 		w.running = true
@@ -39,28 +41,29 @@ func (w *Worker) Wake() {
 	}
 }
 
-// growStack gives a new goroutine the 16 KB that reading the desk takes. Left to Go, its stack would double several times deep in a
-// call, where copying it costs a twentieth of a message's processor time.
+// growStack grows a new goroutine's stack to the 16 KB that a store read needs. Otherwise the runtime
+// doubles it several times deep in the call chain, which costs 5% of the CPU time per message.
 //
 //go:noinline
 func growStack() { runtime.KeepAlive(new([10 << 10]byte)) }
 
 func (w *Worker) run() {
 	growStack()
-	for w.next() {
+	for w.takePending() {
 		w.work()
 	}
 }
 
-// next reports whether there is something to do. If not, the goroutine ends.
-func (w *Worker) next() bool {
+// takePending consumes the pending request. If it returns false, the goroutine must exit.
+func (w *Worker) takePending() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.running, w.pending = w.pending, false
+	w.running = w.pending
+	w.pending = false
 	return w.running
 }
 
-// Close waits for the work that earlier calls of Wake asked for. Later calls of Wake do nothing.
+// Close waits for scheduled runs to finish. After Close, Wake does nothing.
 func (w *Worker) Close() {
 	w.mu.Lock()
 	w.closed = true

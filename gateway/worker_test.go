@@ -9,9 +9,12 @@ import (
 	"testing/synctest"
 )
 
-func TestWorkerSeesWhateverPrecedesItsWake(t *testing.T) {
+func TestWorkerRunsAfterEveryWake(t *testing.T) {
 	var mu sync.Mutex
-	queue, done, busy := 0, 0, atomic.Int32{}
+	queue := 0
+	done := 0
+	busy := atomic.Int32{}
+
 	c := NewWorker(func() {
 		if busy.Add(1) != 1 {
 			t.Error("done twice at the same time")
@@ -21,6 +24,7 @@ func TestWorkerSeesWhateverPrecedesItsWake(t *testing.T) {
 		mu.Unlock()
 		busy.Add(-1)
 	})
+
 	var all sync.WaitGroup
 	for range 8 {
 		all.Go(func() {
@@ -32,6 +36,7 @@ func TestWorkerSeesWhateverPrecedesItsWake(t *testing.T) {
 			}
 		})
 	}
+
 	all.Wait()
 	c.Close()
 	if done != 8000 || queue != 0 {
@@ -41,11 +46,13 @@ func TestWorkerSeesWhateverPrecedesItsWake(t *testing.T) {
 
 func TestWorkerEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		runs, hold := 0, make(chan struct{})
+		runs := 0
+		hold := make(chan struct{})
 		c := NewWorker(func() {
 			runs++
 			<-hold
 		})
+
 		c.Wake()
 		synctest.Wait()
 		c.Wake() // asked for while it runs: once more
@@ -55,6 +62,7 @@ func TestWorkerEnds(t *testing.T) {
 			c.Close()
 			close(closed)
 		}()
+
 		synctest.Wait()
 		c.Wake() // too late
 		select {
@@ -62,6 +70,7 @@ func TestWorkerEnds(t *testing.T) {
 			t.Fatal("closed while it runs")
 		default:
 		}
+
 		close(hold)
 		<-closed
 		if runs != 2 {

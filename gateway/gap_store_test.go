@@ -10,14 +10,14 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// forgetful is a desk that takes the first cursor it is followed from for one of long ago.
-type forgetful struct {
+// gapStore simulates missed events by treating the first Follow cursor as too old.
+type gapStore struct {
 	*desktest.Store
 	asked  bool
 	remind chan struct{} // lets the first Follow answer
 }
 
-func (f *forgetful) Follow(ctx context.Context, who desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
+func (f *gapStore) Follow(ctx context.Context, who desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
 	if f.asked {
 		return f.Store.Follow(ctx, who, topic, after)
 	}
