@@ -6,8 +6,9 @@ import "fmt"
 
 // Apply applies one command to the state behind tx and returns the reply and the events it caused.
 //
-// A refusal is a *Error: nothing has changed, except that the answer is recorded under the command's key. Any other error means
-// that the state is damaged or that the command is from a later program; the node must stop.
+// A refused command returns a *Error and changes nothing, except that the result is recorded under
+// its idempotency key. Any other error means that the state is corrupt or that the command is from
+// a newer version; the node must stop.
 //
 // The events are already stored; they are returned for callers that count them.
 func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
@@ -27,9 +28,12 @@ func (s *state) apply() (Reply, error) {
 	if s.sessionOver() {
 		return Reply{}, refuseField(Over, "session")
 	}
-	if s.linkLost() { // to its front end it is like a node that stops: the writer is told that nothing is confirmed
+	// Front ends treat a lost component link like a stopping node: they report to the sender that
+	// the message is unconfirmed.
+	if s.linkLost() {
 		return Reply{}, refuseField(Stopping, "link")
 	}
+
 	reply, err := s.run()
 	if err == nil {
 		s.moveWaits()
@@ -38,6 +42,7 @@ func (s *state) apply() (Reply, error) {
 		s.undo()
 		reply = Reply{}
 	}
+
 	reply.At = s.now
 	dropLater(&reply, s.meta.Level)
 	s.recordReply(reply, err)

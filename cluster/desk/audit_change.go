@@ -9,14 +9,14 @@ import (
 	"time"
 )
 
-// A command only names what it has changed (auditChange). What that was before and afterwards is found here, by comparing the facts of the
-// records that the command has written.
+// A command only names what it changed (see auditChange). This file derives the old and new values
+// by comparing the audited fields of the records that the command wrote.
 
-// AuditChange is a difference that a command has made. An empty value is one that isn't set.
+// AuditChange is a change to one field. An empty value means unset.
 type AuditChange struct {
 	Field    string
 	From, To string
-	Hidden   bool // the values are somebody's words, an address or a secret, so they are left out
+	Hidden   bool // the values are free text, an address or a secret, and are omitted
 }
 
 // Values of AuditEntry.How.
@@ -25,16 +25,16 @@ const (
 	AuditRemoved = "removed"
 )
 
-// fact is what a record says about one field.
+// fact is the name and value of an audited field of a record.
 type fact struct {
 	field, value string
 	hidden       bool
 }
 
-// exists is the fact that tells whether something was added or removed.
+// exists is a pseudo-field that changes when a record is added or removed.
 var exists = fact{value: "yes"}
 
-// shown returns a fact whose value may stand in the log: a number, a word of the program's, an id or a server.
+// shown returns a field whose value is safe to log: a number, an enum value, an ID or a host name.
 func shown(field string, value any) fact {
 	f := fact{field: field}
 	switch v := value.(type) {
@@ -46,26 +46,34 @@ func shown(field string, value any) fact {
 	case []string:
 		f.value = strings.Join(slices.Sorted(slices.Values(v)), ", ")
 	default:
-		if f.value = fmt.Sprint(v); f.value == "0" {
+		f.value = fmt.Sprint(v)
+		if f.value == "0" {
 			f.value = ""
 		}
 	}
+
 	return f
 }
 
-// hidden returns a fact of which the log only says that it has changed.
+// hidden returns a field whose changes are logged without the values.
 func hidden(field string, values ...string) fact {
 	return fact{field: field, value: strings.Trim(strings.Join(values, "\x00"), "\x00"), hidden: true}
 }
 
-// factsOf returns what the audit log calls a record, and what it compares; no facts for records that it doesn't look into. The words are
-// part of what Apply writes, so changing one takes a feature level.
+// factsOf returns a record's name in the audit log and its audited fields, or nothing if the record
+// is not audited. Apply stores these strings, so changing one requires a feature level.
 func factsOf(r record) (of string, facts []fact) {
 	switch x := r.(type) {
 	case *Staff:
 		return "staff " + x.Account, []fact{
-			exists, shown("role", x.Role), shown("departments", x.Departments), shown("disabled", x.Disabled), shown("chats at a time", x.Limit),
-			hidden("name", x.Name), hidden("name for patrons", x.PublicName), hidden("e-mail address", x.Email),
+			exists,
+			shown("role", x.Role),
+			shown("departments", x.Departments),
+			shown("disabled", x.Disabled),
+			shown("chats at a time", x.Limit),
+			hidden("name", x.Name),
+			hidden("name for patrons", x.PublicName),
+			hidden("e-mail address", x.Email),
 		}
 	case *Device:
 		return "device of " + x.Account, []fact{exists}
@@ -79,27 +87,52 @@ func factsOf(r record) (of string, facts []fact) {
 		return "tickets by e-mail of " + x.Account, []fact{exists}
 	case *Department:
 		return "department " + x.ID, []fact{
-			exists, shown("also answered by", x.AnsweredBy), shown("backups", x.Backups), shown("keeps chats", !x.NoStore),
+			exists,
+			shown("also answered by", x.AnsweredBy),
+			shown("backups", x.Backups),
+			shown("keeps chats", !x.NoStore),
 			shown("days that names are kept", int64(x.RetentionPeriod()/(24*time.Hour))),
 		}
 	case *Library:
 		return "library " + x.ID, []fact{
-			exists, shown("departments", x.Departments), shown("colour", x.Color), shown("seconds until backups ring", x.RingBackup),
-			hidden("name", x.Name), hidden("website", x.URL), hidden("card", x.Card), hidden("helpline", x.Helpline),
-			shown("contacts", x.Contacts), shown("removed", x.Left != 0), shown("names partners", x.NamesPartners), hidden("synonyms", x.Synonyms),
+			exists,
+			shown("departments", x.Departments),
+			shown("colour", x.Color),
+			shown("seconds until backups ring", x.RingBackup),
+			hidden("name", x.Name),
+			hidden("website", x.URL),
+			hidden("card", x.Card),
+			hidden("helpline", x.Helpline),
+			shown("contacts", x.Contacts),
+			shown("removed", x.Left != 0),
+			shown("names partners", x.NamesPartners),
+			hidden("synonyms", x.Synonyms),
 		}
 	case *MailAccount:
 		return "mail account " + x.ID, []fact{
-			exists, shown("departments", x.Departments), shown("provider", x.Provider), shown("off", x.Off), shown("mailbox confirmed", x.Confirmed),
-			shown("SMTP server", x.Server), shown("SMTP encryption", x.TLS), shown("IMAP server", x.IMAP), shown("IMAP encryption", x.IMAPTLS),
-			shown("sign-in", x.SignIn), hidden("address", x.Address), hidden("folder", x.Folder), hidden("user", x.User, x.IMAPUser),
+			exists,
+			shown("departments", x.Departments),
+			shown("provider", x.Provider),
+			shown("off", x.Off),
+			shown("mailbox confirmed", x.Confirmed),
+			shown("SMTP server", x.Server),
+			shown("SMTP encryption", x.TLS),
+			shown("IMAP server", x.IMAP),
+			shown("IMAP encryption", x.IMAPTLS),
+			shown("sign-in", x.SignIn),
+			hidden("address", x.Address),
+			hidden("folder", x.Folder),
+			hidden("user", x.User, x.IMAPUser),
 			hidden("OAuth client", x.Client, x.Tenant, x.AuthURL, x.TokenURL, x.DeviceURL),
 		}
 	case *MailSecret:
 		return "mail account " + x.Account, []fact{hidden("password or token", string(x.Sealed))}
 	case *Webhook:
 		return "webhook " + x.ID, []fact{
-			exists, shown("host", x.Host), shown("events", strings.Trim(fmt.Sprint(x.Types), "[]")), shown("department", x.Department),
+			exists,
+			shown("host", x.Host),
+			shown("events", strings.Trim(fmt.Sprint(x.Types), "[]")),
+			shown("department", x.Department),
 			shown("quotes patrons", x.Text),
 		}
 	case *Node:
@@ -129,17 +162,19 @@ func settingFacts(x *Setting) (facts []fact) {
 	return []fact{hidden("value", x.Value)}
 }
 
-// noteFacts remembers the facts of a record that the command writes, or of one that it replaces or removes. A field keeps the value that it had
-// when the command first touched it.
+// noteFacts tracks the audited fields of a record that the command writes (written is true), or
+// that it replaces or removes. A field's From is its value when the command first touched it.
 func (s *state) noteFacts(r record, written bool) {
-	if s.meta.Level < level5 {
+	if !s.has(featureAuditDetails) {
 		return
 	}
+
 	of, facts := factsOf(r)
 	for _, f := range facts {
 		if s.changes == nil {
 			s.changes = map[string][]AuditChange{}
 		}
+
 		i := slices.IndexFunc(s.changes[of], func(c AuditChange) bool { return c.Field == f.field })
 		switch {
 		case i < 0 && written:
@@ -154,7 +189,7 @@ func (s *state) noteFacts(r record, written bool) {
 	}
 }
 
-// auditChanges writes the entries for what the command has changed, each with its differences.
+// auditChanges writes the deferred AuditChanged entries, each with its changed fields.
 func (s *state) auditChanges() {
 	for _, a := range s.changed {
 		for _, c := range s.changes[a.Of] {
@@ -170,7 +205,8 @@ func (s *state) auditChanges() {
 				a.Changes = append(a.Changes, c)
 			}
 		}
-		if a.How != "" { // of what comes or goes as a whole, the rest says nothing
+
+		if a.How != "" { // hidden and false fields say nothing about an added or removed record
 			a.Changes = slices.DeleteFunc(a.Changes, func(c AuditChange) bool { return c.Hidden || c.From+c.To == "no" })
 		}
 		s.appendAudit(a)

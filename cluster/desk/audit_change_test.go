@@ -15,13 +15,14 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// said runs a command and returns what its last entry says has changed.
+// said runs a command and returns the changes in its last audit entry.
 func (l *auditLog) said(c desk.Command) string {
 	l.Helper()
 	l.do(byAdmin, c)
 	all := l.entries()
 	a := all[len(all)-1]
 	out := strings.TrimSpace(a.Of + " " + a.How)
+
 	for _, c := range a.Changes {
 		out += "; " + c.Field
 		if c.From+c.To != "" {
@@ -31,17 +32,33 @@ func (l *auditLog) said(c desk.Command) string {
 	return out
 }
 
-func TestEntriesSayWhatChanged(t *testing.T) {
+func TestAuditRecordsChangedFields(t *testing.T) {
 	l := newAuditLog(t)
 	hana := func(role desk.Role, name string) desk.Command {
-		return &desk.SetStaff{Staff: desk.Staff{Account: "hana", Name: name, PublicName: "Hana", Role: role, Departments: []string{"reference"}}}
+		return &desk.SetStaff{Staff: desk.Staff{
+			Account:     "hana",
+			Name:        name,
+			PublicName:  "Hana",
+			Role:        role,
+			Departments: []string{"reference"},
+		}}
 	}
+
 	setting := func(name, value string) desk.Command {
 		return &desk.SetSetting{Setting: desk.Setting{Name: name, Value: value}}
 	}
+
 	mail := func(server string, version uint64) desk.Command {
-		return &desk.SetMailAccount{Account: desk.MailAccount{ID: "help", Address: "help@library.example", Server: server, TLS: "tls", SignIn: desk.MailPassword, Version: version}}
+		return &desk.SetMailAccount{Account: desk.MailAccount{
+			ID:      "help",
+			Address: "help@library.example",
+			Server:  server,
+			TLS:     "tls",
+			SignIn:  desk.MailPassword,
+			Version: version,
+		}}
 	}
+
 	for _, x := range []struct {
 		do   desk.Command
 		want string
@@ -63,22 +80,39 @@ func TestEntriesSayWhatChanged(t *testing.T) {
 			t.Errorf("got  %s\nwant %s", got, x.want)
 		}
 	}
+
 	if got := l.do(byNode, setting("mail.box.0a", "57")); got != nil {
 		t.Errorf("how far a mailbox was read: %q", got)
 	}
 	l.verify()
 }
 
-// TestEntriesQuoteNobody: whatever people type as a name, an address or a text, and in whatever order, the log doesn't repeat it.
-func TestEntriesQuoteNobody(t *testing.T) {
+// TestAuditOmitsFreeText: whatever people type as a name, an address or a text, and in whatever
+// order, the log doesn't repeat it.
+func TestAuditOmitsFreeText(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		l := newAuditLog(t)
 		for range 8 {
 			w := rapid.SampledFrom([]string{"xyzzy", "Xyzzy Smith", "xyzzy@b.example"}).Draw(r, "words")
-			mail := desk.MailAccount{ID: "help", Address: "xyzzy@b.example", Server: "a.example:465", TLS: "tls", SignIn: desk.MailPassword, User: w, Folder: w}
+			mail := desk.MailAccount{
+				ID:      "help",
+				Address: "xyzzy@b.example",
+				Server:  "a.example:465",
+				TLS:     "tls",
+				SignIn:  desk.MailPassword,
+				User:    w,
+				Folder:  w,
+			}
+
 			mail.Version = rapid.Uint64Range(0, 1).Draw(r, "version")
 			_ = l.s.Admin(rapid.SampledFrom([]desk.Command{
-				&desk.SetStaff{Staff: desk.Staff{Account: "hana", Name: w, PublicName: w, Email: w, Role: desk.RoleLead}},
+				&desk.SetStaff{Staff: desk.Staff{
+					Account:    "hana",
+					Name:       w,
+					PublicName: w,
+					Email:      w,
+					Role:       desk.RoleLead,
+				}},
 				&desk.SetStaffAddress{Account: "ana", Address: w},
 				&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: w, Notice: w}},
 				&desk.SetLibrary{Library: desk.Library{ID: "north", Name: w, Card: w, Helpline: w, URL: "https://b.example/xyzzy"}},
@@ -92,6 +126,7 @@ func TestEntriesQuoteNobody(t *testing.T) {
 				&desk.AdmitIdentity{Issuer: "https://login.example", Subject: w, Login: w, Name: w, Account: "noa", Role: desk.RoleOperator},
 			}).Draw(r, "command"))
 		}
+
 		for _, a := range l.entries() {
 			if line := fmt.Sprintf("%+v", a); strings.Contains(strings.ToLower(line), "xyzzy") {
 				r.Fatalf("an entry quotes it: %s", line)
@@ -100,8 +135,9 @@ func TestEntriesQuoteNobody(t *testing.T) {
 	})
 }
 
-// TestChatProgramsSignInOnceAnHour: a phone that keeps connecting doesn't fill the log, and a page that is opened is no sign-in.
-func TestChatProgramsSignInOnceAnHour(t *testing.T) {
+// TestAuditLogsXMPPSignInHourly: a phone that keeps connecting doesn't fill the log, and a page
+// that is opened is no sign-in.
+func TestAuditLogsXMPPSignInHourly(t *testing.T) {
 	l := newAuditLog(t)
 	for i, x := range []struct {
 		after    time.Duration
@@ -109,23 +145,38 @@ func TestChatProgramsSignInOnceAnHour(t *testing.T) {
 		want     int
 	}{{0, "xmpp", 1}, {59 * time.Minute, "xmpp", 0}, {time.Minute, desk.WebFrontEnd, 0}, {0, "xmpp", 1}} {
 		must(t, l.s.Advance(x.after))
-		open := &desk.OpenSession{ID: desktest.SessionID(fmt.Sprint(i)), Account: "ana", FrontEnd: x.frontEnd, Node: "n0", Resource: "phone"}
+		open := &desk.OpenSession{
+			ID:       desktest.SessionID(fmt.Sprint(i)),
+			Account:  "ana",
+			FrontEnd: x.frontEnd,
+			Node:     "n0",
+			Resource: "phone",
+		}
+
 		if got := l.do(byNode, open); len(got) != x.want {
 			t.Errorf("step %d wrote %q", i, got)
 		}
 	}
 }
 
-// TestCountsBecomeOneEntry: what several nodes count in an hour is added up, and names that are no account leave nothing.
-func TestCountsBecomeOneEntry(t *testing.T) {
+// TestAuditCountsAreAggregated: what several nodes count in an hour is added up, and names that are no
+// account leave nothing.
+func TestAuditCountsAreAggregated(t *testing.T) {
 	l := newAuditLog(t)
 	since := l.s.Now()
 	for _, name := range []string{"ana", "hunter2", "ana"} {
-		count := desk.AuditCount{Since: since, Until: since.Add(time.Hour), What: desk.AuditRefused, Account: name, Count: 3}
+		count := desk.AuditCount{
+			Since:   since,
+			Until:   since.Add(time.Hour),
+			What:    desk.AuditRefused,
+			Account: name,
+			Count:   3,
+		}
 		if got := l.do(byNode, &desk.AddAuditCounts{Counts: []desk.AuditCount{count}}); got != nil {
 			t.Errorf("before the hour is over: %q", got)
 		}
 	}
+
 	must(t, l.s.Advance(time.Hour+2*desk.AuditCountEvery))
 	got := l.do(byNode, &desk.AddAuditCounts{})
 	all := l.entries()

@@ -4,30 +4,31 @@ package desk
 
 import "time"
 
-// AuditCount says how often something has happened in an hour or a day. What strangers can cause, or what happens all day, gets one entry in
-// the audit log for each period, when that is over.
+// AuditCount counts occurrences of an action in an hour or a day. Actions that are frequent, or
+// that anonymous users can trigger, get one audit entry at the end of each period.
 type AuditCount struct {
 	Since, Until Time
 	What         string // AuditRefused, AuditSearched or AuditFetched
-	Account      string // "" = nobody's
+	Account      string // "" = no account
 	Count        uint64
 }
 
 func (c *AuditCount) table() Table { return "audit-count" }
 func (c *AuditCount) key() key     { return key("").num(uint64(c.Until)).word(c.What).word(c.Account) }
 
-// AuditCountEvery is how often nodes report what they have counted.
+// AuditCountEvery is the interval at which nodes report their counts.
 const AuditCountEvery = time.Minute
 
-// due returns when the last node has reported.
+// due returns the time by which every node should have reported the period.
 func (c *AuditCount) due() Time { return c.Until.Add(2 * AuditCountEvery) }
 
-// AddAuditCounts adds what a node has counted, and writes the entries of periods that are over. Names that are no account are dropped.
+// AddAuditCounts adds a node's counts and writes the audit entries of finished periods. Counts for
+// unknown accounts are dropped.
 type AddAuditCounts struct{ Counts []AuditCount }
 
 func (x *AddAuditCounts) apply(s *state) (Reply, error) {
 	for _, c := range x.Counts {
-		if c.What != AuditRefused && c.What != AuditSearched && c.What != AuditFetched || c.Count == 0 {
+		if (c.What != AuditRefused && c.What != AuditSearched && c.What != AuditFetched) || c.Count == 0 {
 			return Reply{}, refuseField(Invalid, "counts")
 		}
 		if c.Account != "" && get[Staff](s, staffKey(c.Account)) == nil {
@@ -36,8 +37,10 @@ func (x *AddAuditCounts) apply(s *state) (Reply, error) {
 		if was := get[AuditCount](s, c.key()); was != nil {
 			c.Count += was.Count
 		}
+
 		put(s, &c)
 	}
+
 	s.closeCounts()
 	return Reply{}, nil
 }

@@ -47,6 +47,7 @@ func (l *auditLog) do(by desk.Actor, c desk.Command) []string {
 	if _, err := l.s.Do(l.Context(), desk.Request{Actor: by, Command: c}); err != nil {
 		l.Fatalf("%s: %v", desk.CommandName(c), err)
 	}
+
 	var out []string
 	for _, a := range l.entries() {
 		if a.N > before {
@@ -76,6 +77,7 @@ func (l *auditLog) mailChanges(hash string) {
 		due = r.ChangeNoticesDue(l.s.Now().Add(time.Hour), 1)
 		return nil
 	}))
+
 	n := due[0]
 	mail := desk.QueueNotice{To: n.To, MessageID: "<1@desk.test>", Body: []byte("x")}
 	l.do(byNode, &desk.QueueChangeNotice{Account: n.Account, Changes: uint64(len(n.Changes)), Hash: hash, Mail: mail})
@@ -135,19 +137,41 @@ var unaudited = map[string][]desk.Command{
 	},
 }
 
-// TestEachCommandIsAudited: whatever gives somebody rights, or access to what patrons wrote, writes an entry. A new command has to do so here,
-// or to join one of the reasons above.
+// TestEachCommandIsAudited: whatever gives somebody rights, or access to what patrons wrote, writes
+// an entry. A new command has to do so here, or to join one of the reasons above.
 func TestEachCommandIsAudited(t *testing.T) {
 	l := newAuditLog(t)
 	hash := func(of string) string { return desktest.FileHash(of) }
 	phc := "$argon2id$v=19$m=1,t=1,p=1$c2FsdA$aGFzaA"
 	account := desk.MailAccount{
-		ID: "help", Address: "help@library.example", Provider: desk.ProviderMicrosoft, Server: "smtp.office365.com:587", IMAP: "outlook.office365.com:993",
-		User: "ana@library.example", SignIn: desk.MailOAuth, Client: "1",
+		ID:       "help",
+		Address:  "help@library.example",
+		Provider: desk.ProviderMicrosoft,
+		Server:   "smtp.office365.com:587",
+		IMAP:     "outlook.office365.com:993",
+		User:     "ana@library.example",
+		SignIn:   desk.MailOAuth,
+		Client:   "1",
 	}
+
 	issuer := "https://login.example"
-	webhook := desk.Webhook{ID: "counter", Kind: desk.WebhookProgram, Host: "library.example", Sealed: []byte("sealed"), Types: desk.WebhookTypes()}
-	ana := desk.Staff{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: desk.RoleOperator, Departments: []string{"reference"}, Email: "ana@library.example"}
+	webhook := desk.Webhook{
+		ID:     "counter",
+		Kind:   desk.WebhookProgram,
+		Host:   "library.example",
+		Sealed: []byte("sealed"),
+		Types:  desk.WebhookTypes(),
+	}
+
+	ana := desk.Staff{
+		Account:     "ana",
+		Name:        "Ana Lima",
+		PublicName:  "Ana",
+		Role:        desk.RoleOperator,
+		Departments: []string{"reference"},
+		Email:       "ana@library.example",
+	}
+
 	faq := desk.FAQ{Slug: "fees", Question: "Are there fees?", Answer: "No.", State: desk.FAQPublished}
 	changed := func(of string) string { return "changed " + of }
 	steps := []struct {
@@ -157,7 +181,12 @@ func TestEachCommandIsAudited(t *testing.T) {
 	}{
 		{byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}}, changed("department maps")},
 		{byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", Retention: 30}}, changed("term of maps")},
-		{byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North", Departments: []string{"maps"}, Card: "No fees."}}, changed("library north")},
+		{byAdmin, &desk.SetLibrary{Library: desk.Library{
+			ID:          "north",
+			Name:        "North",
+			Departments: []string{"maps"},
+			Card:        "No fees.",
+		}}, changed("library north")},
 		{byAdmin, &desk.ConfirmCard{Library: "north"}, changed("library north")},
 		{byAdmin, &desk.RemoveLibrary{ID: "north"}, changed("library north")},
 		{byAdmin, &desk.SetStaff{Staff: ana}, changed("staff ana")},
@@ -165,24 +194,51 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byAna, &desk.SetStaffMail{Account: "ana", On: true}, "ana changed tickets by e-mail of ana"},
 		{byAdmin, &desk.ChangeSites{Add: []string{"https://library.example"}}, changed("setting sites")},
 		{byAna, &desk.AddDevice{Device: desk.Device{
-			Account: "ana", Name: "pc", Salt: make([]byte, 16), Iterations: 4096, Stored1: make([]byte, 20), Server1: make([]byte, 20),
-			Stored256: make([]byte, 32), Server256: make([]byte, 32),
+			Account:    "ana",
+			Name:       "pc",
+			Salt:       make([]byte, 16),
+			Iterations: 4096,
+			Stored1:    make([]byte, 20),
+			Server1:    make([]byte, 20),
+			Stored256:  make([]byte, 32),
+			Server256:  make([]byte, 32),
 		}}, "ana changed device of ana"},
 		{byAna, &desk.RevokeDevice{Account: "ana", Device: "pc"}, "ana changed device of ana"},
-		{byAdmin, &desk.MakeLink{Account: "ana", Kind: desk.LinkReset, Hash: hash("link")}, changed("link to sign in of ana")},
+		{byAdmin, &desk.MakeLink{
+			Account: "ana",
+			Kind:    desk.LinkReset,
+			Hash:    hash("link"),
+		}, changed("link to sign in of ana")},
 		{byNode, &desk.UseLink{Hash: hash("link"), Kind: desk.LinkReset, Password: phc}, "ana changed password of ana"},
 		{byAna, &desk.SetWebPassword{Account: "ana", PHC: phc}, "ana changed password of ana"},
 		{byAna, &desk.SetSecondFactor{Account: "ana", Secret: []byte("sealed")}, "ana changed second step of ana"},
 		{byAdmin, &desk.RemoveSecondFactor{Account: "ana"}, changed("second step of ana")},
 		{byAdmin, &desk.SetStaffAddress{Account: "ana"}, changed("XMPP address of ana")},
 		{byNode, &desk.DisownChanges{Hash: hash("notice")}, "ana changed sign-ins of ana: all ended by “That wasn’t me”"},
-		{byNode, &desk.AdmitIdentity{Issuer: issuer, Subject: "1", Account: "noa", Role: desk.RoleOperator, Managed: true}, changed("staff noa")},
+		{byNode, &desk.AdmitIdentity{
+			Issuer:  issuer,
+			Subject: "1",
+			Account: "noa",
+			Role:    desk.RoleOperator,
+			Managed: true,
+		}, changed("staff noa")},
 		{byNode, &desk.DisableIdentity{Issuer: issuer, Subject: "1"}, changed("staff noa")},
-		{byNode, &desk.AdmitIdentity{Issuer: issuer, Subject: "2", Account: "eli", Role: desk.RoleOperator, Managed: true, SignIn: true}, changed("staff eli")},
+		{byNode, &desk.AdmitIdentity{
+			Issuer:  issuer,
+			Subject: "2",
+			Account: "eli",
+			Role:    desk.RoleOperator,
+			Managed: true,
+			SignIn:  true,
+		}, changed("staff eli")},
 		{byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "1"}}, changed("setting sign-in.idle-days")},
 		{byNode, &desk.DisableIdle{Issuer: issuer}, changed("staff eli")},
 		{byAdmin, &desk.RemoveIdentity{Issuer: issuer, Subject: "2"}, changed("sign-in of eli")},
-		{byNode, &desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Subject: "3", Issuer: campusDirectory}}, ""},
+		{byNode, &desk.NoteNamesake{Namesake: desk.Namesake{
+			Account: "ana",
+			Subject: "3",
+			Issuer:  campusDirectory,
+		}}, ""},
 		{byAdmin, &desk.DecideNamesake{Account: "ana", Subject: "3", Same: true}, changed("sign-in of ana")},
 		{byAdmin, &desk.DisableStaff{Account: "dora"}, changed("staff dora")},
 
@@ -196,7 +252,13 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byNode, &desk.ConfigureWebhooks{Webhooks: []desk.Webhook{webhook}}, changed("webhook counter")},
 
 		{byNode, &desk.OpenWebSession{Account: "ana", Hash: hash("cookie"), Way: desk.ByLink}, "ana sign-in link"},
-		{byNode, &desk.OpenSession{ID: desktest.SessionID("noon"), Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "pc"}, "ana sign-in chat program"},
+		{byNode, &desk.OpenSession{
+			ID:       desktest.SessionID("noon"),
+			Account:  "ana",
+			FrontEnd: "xmpp",
+			Node:     "n0",
+			Resource: "pc",
+		}, "ana sign-in chat program"},
 		{byNode, &desk.AddAuditCounts{Counts: []desk.AuditCount{{What: desk.AuditSearched, Account: "ana", Count: 1}}}, "ana searched"},
 		{byAdmin, &desk.SetFAQ{FAQ: faq}, ""},
 		{byAdmin, &desk.DeleteFAQ{Slug: faq.Slug}, changed("FAQ fees")},
@@ -204,7 +266,12 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byAdmin, &desk.UndoFAQImport{Import: "0"}, changed("FAQ fees")},
 
 		{byAdmin, &desk.SetPatrons{Hash: hash("patrons"), Count: 1, Size: 1}, changed("patron directory")},
-		{byAdmin, &desk.ImportStaff{Import: "1", Staff: desk.Staff{Account: "gil", Name: "Gil", PublicName: "Gil", Role: desk.RoleOperator}}, changed("staff gil")},
+		{byAdmin, &desk.ImportStaff{Import: "1", Staff: desk.Staff{
+			Account:    "gil",
+			Name:       "Gil",
+			PublicName: "Gil",
+			Role:       desk.RoleOperator,
+		}}, changed("staff gil")},
 		{byAdmin, &desk.UndoImportItems{Import: "1"}, changed("staff gil")},
 		{byAdmin, &desk.ImportCanned{Import: "2", Canned: desk.Canned{Name: "hours", Text: "Until ten."}}, changed("canned replies")},
 		{byAdmin, &desk.SetImport{ID: "3", Kind: desk.ImportedChats, Name: "chats.csv", File: hash("chats")}, ""},
@@ -226,11 +293,18 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byNode, &desk.ContinueErasure{}, "erasure-done chat"},
 
 		{byAdmin, &desk.MakeJoinToken{Hash: hash("token"), Expires: l.s.Now().Add(49 * time.Hour)}, changed("token for a new node")},
-		{byNode, &desk.AdmitNode{Token: hash("token"), Node: "n1", Address: "n1:1", Key: hash("key"), Level: desk.Level}, changed("node n1")},
+		{byNode, &desk.AdmitNode{
+			Token:   hash("token"),
+			Node:    "n1",
+			Address: "n1:1",
+			Key:     hash("key"),
+			Level:   desk.Level,
+		}, changed("node n1")},
 		{byAdmin, &desk.ReplaceDeskKey{Hash: hash("new"), Older: []byte("older")}, changed("desk key")},
 		{byAdmin, &desk.RemoveNode{Node: "n2"}, changed("node n2")},
 		{byNode, &desk.RecoverDesk{Keep: "n1"}, changed("node n1")},
 	}
+
 	known := map[string]string{}
 	for _, x := range steps {
 		if _, ok := x.do.(*desk.DisableIdle); ok {
@@ -239,15 +313,18 @@ func TestEachCommandIsAudited(t *testing.T) {
 		if disown, ok := x.do.(*desk.DisownChanges); ok {
 			l.mailChanges(disown.Hash)
 		}
+
 		got := l.do(x.by, x.do)
 		if x.want == "" {
 			continue
 		}
+
 		known[desk.CommandName(x.do)] = "it writes an entry"
 		if !slices.Contains(got, x.want) {
 			t.Errorf("%s wrote %q, want %q", desk.CommandName(x.do), got, x.want)
 		}
 	}
+
 	for reason, commands := range unaudited {
 		for _, c := range commands {
 			if was := known[desk.CommandName(c)]; was != "" {
@@ -256,6 +333,7 @@ func TestEachCommandIsAudited(t *testing.T) {
 			known[desk.CommandName(c)] = reason
 		}
 	}
+
 	for _, c := range desk.Commands() {
 		if known[desk.CommandName(c)] == "" {
 			t.Errorf("%s writes no entry to the audit log: have it write one and add it to this test, or list it in unaudited with the reason", desk.CommandName(c))
@@ -263,8 +341,9 @@ func TestEachCommandIsAudited(t *testing.T) {
 	}
 }
 
-// TestReadingIsNotedOnce: one entry for one person and one chat, none for their own, and none for a chat that waits for somebody.
-func TestReadingIsNotedOnce(t *testing.T) {
+// TestAuditDeduplicatesReads: one entry for one person and one chat, none for their own, and none for a
+// chat that waits for somebody.
+func TestAuditDeduplicatesReads(t *testing.T) {
 	l := newAuditLog(t)
 	read := func(by desk.Actor, kind string, number uint64, want int) {
 		t.Helper()
@@ -306,8 +385,9 @@ func TestReadingIsNotedOnce(t *testing.T) {
 	}
 }
 
-// TestAuditLogEnds: entries go when their term is over, the rest is still a chain, and the next one continues it.
-func TestAuditLogEnds(t *testing.T) {
+// TestAuditLogRetention: entries go when their term is over, the rest is still a chain, and the next one
+// continues it.
+func TestAuditLogRetention(t *testing.T) {
 	l := newAuditLog(t)
 	first := len(l.entries())
 	must(t, l.s.Advance(500*24*time.Hour))
@@ -317,6 +397,7 @@ func TestAuditLogEnds(t *testing.T) {
 	if left := l.entries(); len(left) != 1 || left[0].N != uint64(first)+1 {
 		t.Errorf("%d entries are left of %d", len(left), first+1)
 	}
+
 	l.do(byAdmin, &desk.DisableStaff{Account: "ben"})
 	l.verify()
 	must(t, l.s.Advance(800*24*time.Hour))
@@ -325,6 +406,7 @@ func TestAuditLogEnds(t *testing.T) {
 	if left := l.entries(); len(left) != 1 || left[0].N != uint64(first)+3 {
 		t.Errorf("the log begins anew: %+v", left)
 	}
+
 	l.verify()
 }
 
@@ -339,16 +421,26 @@ func (l *auditLog) verify() {
 	}))
 }
 
-// TestAuditLogNamesNoPatron: nothing that a patron is called or wrote gets into the log, so an erasure has nothing to do there.
+// TestAuditLogNamesNoPatron: nothing that a patron is called or wrote gets into the log, so an
+// erasure has nothing to do there.
 func TestAuditLogNamesNoPatron(t *testing.T) {
 	l := newAuditLog(t)
-	l.do(byPatron, &desk.OpenChat{ID: "1", Department: "reference", Question: "Where is Zyta's atlas?", Name: "Zyta Quill", Email: "zyta@patron.test", Node: "n0"})
+	l.do(byPatron, &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Question:   "Where is Zyta's atlas?",
+		Name:       "Zyta Quill",
+		Email:      "zyta@patron.test",
+		Node:       "n0",
+	})
+
 	l.do(byBen, &desk.ClaimChat{Chat: 1})
 	l.do(byAna, &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditChat, Ref: 1})
 	l.do(byAdmin, &desk.Erase{Person: desk.Person{Email: "zyta@patron.test", Name: "Zyta Quill"}})
 	for range 10 {
 		l.do(byNode, &desk.ContinueErasure{})
 	}
+
 	for _, a := range l.entries() {
 		if line := []byte(fmt.Sprintf("%+v", a)); bytes.Contains(bytes.ToLower(line), []byte("zyta")) {
 			t.Errorf("an entry names her: %s", line)

@@ -5,20 +5,20 @@ package desk
 // BackupStatus is the state of the desk's nightly backups.
 type BackupStatus struct {
 	Node    string // the node that is making a backup, or tried last
-	Begun   Time   // when that began; 0 = never
+	Begun   Time   // when that attempt began; 0 = never
 	Ended   Time   // 0 = it is still running
 	Made    Time   // when the last successful one began; 0 = none yet
 	MadeBy  string // the node that made it
-	Place   string // its directory there
+	Place   string // its directory on that node
 	Size    uint64 // in bytes
-	Problem string // what is wrong, on one line; "" = nothing
+	Problem string // one-line error message; "" = none
 }
 
 func (b *BackupStatus) table() Table { return "backup" }
 func (b *BackupStatus) key() key     { return key("nightly") }
 
-// BeginBackup claims the next backup for a node. If several nodes try, the first one gets it: Last is the Begun of the previous
-// backup as the node knows it, and a stale one is refused.
+// BeginBackup claims the next backup for a node. It is a compare-and-swap: Last must equal the
+// current BackupStatus.Begun, so the first of several nodes wins.
 type BeginBackup struct {
 	Node string
 	Last Time
@@ -28,20 +28,24 @@ func (x *BeginBackup) apply(s *state) (Reply, error) {
 	if !plain(x.Node, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
+
 	b := loadOr(s.tx, &BackupStatus{})
 	if b.Begun != x.Last {
 		return Reply{}, refuseField(Conflict, "backup")
 	}
-	b.Node, b.Begun, b.Ended = x.Node, s.now, 0
+
+	b.Node = x.Node
+	b.Begun = s.now
+	b.Ended = 0
 	put(s, b)
 	return Reply{}, nil
 }
 
-// ReportBackup records the result of the backup that began at Begun, or that the last one is too old. Everyone who manages the desk
-// is told of a new problem.
+// ReportBackup records the result of the backup that began at Begun, or that the last one is too
+// old. Admins are notified of a new problem.
 type ReportBackup struct {
 	Begun   Time
-	Place   string // where a successful backup is; "" = it failed
+	Place   string // the backup's directory; "" = it failed
 	Size    uint64
 	Problem string
 }
@@ -50,23 +54,32 @@ func (x *ReportBackup) apply(s *state) (Reply, error) {
 	if err := firstError(checkShort(x.Place, "place", 4096), checkShort(x.Problem, "trouble", 1000)); err != nil {
 		return Reply{}, err
 	}
+
 	b := loadOr(s.tx, &BackupStatus{})
 	if b.Begun == 0 || b.Begun != x.Begun {
 		return Reply{}, refuseField(Conflict, "backup")
 	}
+
 	var reply Reply
 	if x.Problem != "" && b.Problem == "" {
 		reply = s.emit(Event{Kind: BackupProblem, Node: b.Node, Audience: Audience{Staff: administrators(s.tx)}})
 	}
-	b.Ended, b.Problem = s.now, x.Problem
+
+	b.Ended = s.now
+	b.Problem = x.Problem
 	if x.Place != "" {
-		b.Made, b.MadeBy, b.Place, b.Size = b.Begun, b.Node, x.Place, x.Size
+		b.Made = b.Begun
+		b.MadeBy = b.Node
+		b.Place = x.Place
+		b.Size = x.Size
 	}
+
 	put(s, b)
 	return reply, nil
 }
 
-// BackupStatus returns the state of the nightly backups, the zero value before the first one. Only for those who manage the desk.
+// BackupStatus returns the state of the nightly backups, or the zero value before the first one. It
+// requires ManageDesk.
 func (r Reader) BackupStatus() (BackupStatus, error) {
 	if err := r.can(ManageDesk, Object{}); err != nil {
 		return BackupStatus{}, err

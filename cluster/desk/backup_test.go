@@ -11,11 +11,17 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// One node makes the backup, whoever else wants to; the last good one is remembered, and a trouble is told once.
+// One node makes the backup, whoever else wants to; the last good one is remembered, and a trouble
+// is told once.
 func TestNightlyBackups(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}))
+	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
+		Account:    "rosa",
+		Name:       "Rosa",
+		PublicName: "Rosa",
+		Role:       desk.RoleAdmin,
+	}}))
 	node := desk.NodeActor("n0")
 	do := func(by desk.Actor, c desk.Command) error {
 		t.Helper()

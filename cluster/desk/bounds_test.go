@@ -11,16 +11,22 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestBounds: what is read whole has a bound, from feature level 3 on.
-func TestBounds(t *testing.T) {
+// TestRecordLimits: what is read whole has a bound, from feature level 3 on.
+func TestRecordLimits(t *testing.T) {
 	s := desktest.NewStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
 	device := func(i int) desk.Command {
 		return &desk.AddDevice{Device: desk.Device{
-			Account: "ana", Name: fmt.Sprint("phone ", i), Salt: make([]byte, 16), Iterations: 4096,
-			Stored1: make([]byte, 20), Server1: make([]byte, 20), Stored256: make([]byte, 32), Server256: make([]byte, 32),
+			Account:    "ana",
+			Name:       fmt.Sprint("phone ", i),
+			Salt:       make([]byte, 16),
+			Iterations: 4096,
+			Stored1:    make([]byte, 20),
+			Server1:    make([]byte, 20),
+			Stored256:  make([]byte, 32),
+			Server256:  make([]byte, 32),
 		}}
 	}
 	department := func(i int) desk.Command {

@@ -16,11 +16,11 @@ type Calendar struct {
 	Open       []Interval
 	Shifts     []ShiftInterval // none = everyone is on shift while the department is open
 
-	Days []RotaDay `since:"5"` // the next days on which it is open; none without a rota
+	Days []RotaDay `since:"5"` // upcoming open days; empty without a rota
 }
 
-// RotaDay says who has no shift on a day. It runs from the previous closing time to the day's own, since whoever writes in between is
-// answered on that day.
+// RotaDay lists the staff who have no shift on a day. It runs from the previous closing time to
+// that day's, because messages that arrive in between are answered on that day.
 type RotaDay struct {
 	Interval
 	Off []string // accounts that are on the rota on other days
@@ -61,9 +61,11 @@ func (c *Calendar) dayAt(t Time) *RotaDay {
 	return nil
 }
 
-// hasShift reports whether the rota names an account for some of a span of time.
+// hasShift reports whether the account has a shift of its own that overlaps the interval.
 func (c *Calendar) hasShift(account string, in Interval) bool {
-	return slices.ContainsFunc(c.Shifts, func(x ShiftInterval) bool { return x.Staff == account && x.From < in.To && in.From < x.To })
+	return slices.ContainsFunc(c.Shifts, func(x ShiftInterval) bool {
+		return x.Staff == account && x.From < in.To && in.From < x.To
+	})
 }
 
 // NextOpen returns when the department is next open, from t on; 0 if that isn't known.
@@ -78,8 +80,8 @@ func (c *Calendar) NextOpen(t Time) Time {
 	return next
 }
 
-// SetCalendar replaces a department's calendar. The leader proposes it daily and after each edit. When a department gets its first
-// rota, people on duty may stay on; see RotaGrace.
+// SetCalendar replaces a department's calendar. The leader proposes it daily and after each edit.
+// When a department gets its first rota, people on duty may stay on; see RotaGrace.
 type SetCalendar struct{ Calendar Calendar }
 
 func (x *SetCalendar) apply(s *state) (Reply, error) {
@@ -90,8 +92,14 @@ func (x *SetCalendar) apply(s *state) (Reply, error) {
 	if slices.ContainsFunc(x.Calendar.Open, func(i Interval) bool { return i.From >= i.To }) {
 		return Reply{}, refuseField(Invalid, "open")
 	}
+
 	s.changeCalendar(x.Calendar)
-	reply := s.emit(Event{Kind: CalendarSet, Department: d.ID, Audience: Audience{Departments: d.AnsweringDepartments()}})
+	reply := s.emit(Event{
+		Kind:       CalendarSet,
+		Department: d.ID,
+		Audience:   Audience{Departments: d.AnsweringDepartments()},
+	})
+
 	s.updateDutyOf(d.ID)
 	return reply, nil
 }
@@ -106,6 +114,7 @@ func (c *Calendar) nextChange(account string, now Time) Time {
 		}
 		return next
 	}
+
 	for _, shift := range c.Shifts {
 		if shift.of(account) {
 			edges(shift.Interval)

@@ -7,22 +7,23 @@ import (
 	"strings"
 )
 
-// Canned is a canned reply. It may contain variables, written {name} or {name|fallback}, which are filled in when it is sent. A reply whose
-// name ends with a language, such as greeting.es, is the version of another one for patrons who use that language.
+// Canned is a saved reply. It may contain placeholders, written {name} or {name|fallback}, which
+// are filled in when it is sent. A name with a language suffix, such as greeting.es, marks a
+// translation of the reply without the suffix.
 type Canned struct {
-	Owner string // account; "" = shared by everybody, "#id" = by a library's people
+	Owner string // account; "" = shared by the whole desk, "#id" = shared within a library
 	Name  string
 	Text  string
 	Uses  uint64 `since:"4"` // how often it was used
 }
 
-// MaxCanned is how many canned replies one owner can have.
+// MaxCanned is the maximum number of saved replies per owner.
 const MaxCanned = 500
 
 func (c *Canned) table() Table { return "canned" }
 func (c *Canned) key() key     { return key("").word(c.Owner).word(c.Name) }
 
-// SetCanned creates or changes a canned reply: the actor's own or, for leads, a shared one.
+// SetCanned creates or updates a saved reply: the actor's own or, for leads, a shared one.
 type SetCanned struct{ Canned Canned }
 
 func (x *SetCanned) apply(s *state) (Reply, error) {
@@ -37,16 +38,19 @@ func (x *SetCanned) apply(s *state) (Reply, error) {
 	if err := checkText(canned.Text, "text"); err != nil {
 		return Reply{}, err
 	}
+
 	if canned.personal() && get[Staff](s, staffKey(canned.Owner)) == nil {
 		return Reply{}, refuseField(NotFound, "owner")
 	}
 	if isOneTooMany(s, &canned, key("").word(canned.Owner), MaxCanned) {
 		return Reply{}, refuseField(Busy, "name")
 	}
+
 	canned.Uses = 0
 	if was := get[Canned](s, canned.key()); was != nil {
 		canned.Uses = was.Uses
 	}
+
 	put(s, &canned)
 	return s.cannedChanged(&canned), nil
 }
@@ -54,7 +58,8 @@ func (x *SetCanned) apply(s *state) (Reply, error) {
 func (s *state) cannedChanged(canned *Canned) Reply {
 	e := Event{Kind: CannedChanged, Value: canned.Name}
 	if canned.personal() {
-		e.Staff, e.Audience.Staff = canned.Owner, []string{canned.Owner}
+		e.Staff = canned.Owner
+		e.Audience.Staff = []string{canned.Owner}
 	}
 	return s.emit(e)
 }
@@ -62,22 +67,23 @@ func (s *state) cannedChanged(canned *Canned) Reply {
 // personal reports whether a reply belongs to one account.
 func (c *Canned) personal() bool { return c.Owner != "" && !strings.HasPrefix(c.Owner, "#") }
 
-// keeperOf returns the owner under which a reply is kept: what somebody shares on a desk with libraries is shared within their own one. For
-// everybody's replies, see sharedObject.
+// keeperOf returns the Owner under which a reply is stored. On a desk with libraries, a shared
+// reply belongs to the account's library. For desk-wide replies, see sharedObject.
 func keeperOf(src Source, account, owner string) string {
 	return cmp.Or(owner, sharedBy(homeOf(src, account)))
 }
 
 func (s *state) keeperOf(owner string) string { return keeperOf(s.tx, s.staffActor(), owner) }
 
-// SharesCanned reports whether the actor may share replies and, given a name, whether the shared reply of that name is theirs to delete.
+// SharesCanned reports whether the actor may share replies or, if name is set, may delete the
+// shared reply with that name.
 func (r Reader) SharesCanned(name string) bool {
 	owner := keeperOf(r.src, r.who.ID, "")
 	canned := load[Canned](r.src, (&Canned{Owner: owner, Name: name}).key())
 	return (name == "" || canned != nil) && Can(*r.who, WriteCanned, cannedObject(r.src, owner))
 }
 
-// cannedObject describes the replies of an owner to Can.
+// cannedObject returns the authorization object for an owner's saved replies.
 func cannedObject(src Source, owner string) Object {
 	id, ok := strings.CutPrefix(owner, "#")
 	switch {
@@ -90,10 +96,11 @@ func cannedObject(src Source, owner string) Object {
 	default:
 		return sharedObject(src)
 	}
+
 	return Object{Departments: []string{}}
 }
 
-// sharedBy returns the owner of a library's replies or, for "", of everybody's.
+// sharedBy returns the Canned.Owner of a library's shared replies, or of desk-wide ones for "".
 func sharedBy(library string) string {
 	if library == "" {
 		return ""
@@ -101,7 +108,7 @@ func sharedBy(library string) string {
 	return "#" + library
 }
 
-// DeleteCanned removes a canned reply.
+// DeleteCanned removes a saved reply.
 type DeleteCanned struct{ Owner, Name string }
 
 func (x *DeleteCanned) apply(s *state) (Reply, error) {
@@ -109,25 +116,29 @@ func (x *DeleteCanned) apply(s *state) (Reply, error) {
 	if err := s.authorize(WriteCanned, cannedObject(s.tx, owner)); err != nil {
 		return Reply{}, err
 	}
+
 	canned := get[Canned](s, (&Canned{Owner: owner, Name: x.Name}).key())
 	switch {
 	case canned != nil:
-	case owner != x.Owner && get[Canned](s, (&Canned{Name: x.Name}).key()) != nil: // it is everybody's
+	case owner != x.Owner && get[Canned](s, (&Canned{Name: x.Name}).key()) != nil: // a desk-wide reply
 		return Reply{}, refuse(NotAllowed)
 	default:
 		return Reply{}, refuseField(NotFound, "name")
 	}
+
 	remove(s, canned)
 	return s.cannedChanged(canned), nil
 }
 
-// UseCanned counts a use of a canned reply, the actor's own or else a shared one, so that lists can begin with those that are used most.
+// UseCanned increments the usage count of a saved reply, so that lists can sort by it. The actor's
+// own reply takes precedence over a shared one with the same name.
 type UseCanned struct{ Name string }
 
 func (x *UseCanned) apply(s *state) (Reply, error) {
 	if err := s.authorize(MessageStaff, Object{}); err != nil {
 		return Reply{}, err
 	}
+
 	for _, owner := range []string{s.env.Actor.ID, s.keeperOf(""), ""} {
 		if canned := get[Canned](s, (&Canned{Owner: owner, Name: x.Name}).key()); canned != nil {
 			canned.Uses++

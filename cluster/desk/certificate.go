@@ -7,11 +7,11 @@ import (
 	"time"
 )
 
-// CertificateItem is something the nodes store to obtain and renew the certificate they share: the account at the authority,
-// responses to its challenges, and the certificate itself with its key.
+// CertificateItem is an entry in the nodes' shared ACME storage: the CA account, a challenge
+// response, or the certificate and its key.
 type CertificateItem struct {
 	Name   string // a path, such as "acme/ca.example/users/…"
-	Sealed []byte // with a key derived from the desk's
+	Sealed []byte // encrypted with a key derived from the desk key
 	At     Time
 }
 
@@ -22,23 +22,23 @@ func (x *CertificateItem) key() key     { return key("").word(x.Name) }
 type certificateLock struct {
 	Name   string
 	Holder string
-	Until  Time // others may take it after that: its holder has died
+	Until  Time // expiry, in case the holder dies
 }
 
 func (x *certificateLock) table() Table { return "certificatelock" }
 func (x *certificateLock) key() key     { return key("").word(x.Name) }
 
-// Limits on what the nodes store for their certificate.
+// Limits on the ACME storage.
 const (
 	maxCertificateItems = 500
 	maxCertificateItem  = 32 << 10
 	maxCertificateName  = 500
-	// CertificateLockTime is when a lock expires that isn't released.
+	// CertificateLockTime is the TTL of a certificate lock.
 	CertificateLockTime = 10 * time.Minute
 )
 
-// SetCertificateItem stores an item under a name. Empty content deletes the item and everything below it: the items whose names
-// continue its own after a slash.
+// SetCertificateItem stores an item. If Sealed is empty, it deletes the item and all items with the
+// prefix Name + "/".
 type SetCertificateItem struct {
 	Name   string
 	Sealed []byte
@@ -51,6 +51,7 @@ func (x *SetCertificateItem) apply(s *state) (Reply, error) {
 	if len(x.Sealed) > maxCertificateItem {
 		return Reply{}, refuseField(Invalid, "item")
 	}
+
 	item := &CertificateItem{Name: x.Name, Sealed: x.Sealed, At: s.now}
 	all := find[CertificateItem](s, Range{})
 	if len(x.Sealed) == 0 {
@@ -61,9 +62,11 @@ func (x *SetCertificateItem) apply(s *state) (Reply, error) {
 		}
 		return Reply{}, nil
 	}
+
 	if len(all) >= maxCertificateItems && get[CertificateItem](s, item.key()) == nil {
 		return Reply{}, refuseField(Busy, "item")
 	}
+
 	put(s, item)
 	return Reply{}, nil
 }
@@ -78,6 +81,7 @@ func (x *LockCertificate) apply(s *state) (Reply, error) {
 	if !plain(x.Name, maxCertificateName) || !plain(x.Holder, 100) {
 		return Reply{}, refuseField(Invalid, "name")
 	}
+
 	for _, old := range find[certificateLock](s, Range{}) {
 		switch {
 		case old.Until <= s.now:
@@ -86,11 +90,12 @@ func (x *LockCertificate) apply(s *state) (Reply, error) {
 			return Reply{}, refuseField(Conflict, "lock")
 		}
 	}
+
 	put(s, &certificateLock{Name: x.Name, Holder: x.Holder, Until: s.now.Add(CertificateLockTime)})
 	return Reply{}, nil
 }
 
-// UnlockCertificate releases a lock. It does nothing if somebody else holds it by now.
+// UnlockCertificate releases a lock. It does nothing unless Holder still holds the lock.
 type UnlockCertificate struct {
 	Name   string
 	Holder string

@@ -10,8 +10,9 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// What one node keeps for the certificate all have, one of them at a time orders it, and nobody else reads it.
-func TestCommonCertificate(t *testing.T) {
+// What one node keeps for the certificate all have, one of them at a time orders it, and nobody
+// else reads it.
+func TestSharedCertificateStorage(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	node := desk.NodeActor("n0")

@@ -8,8 +8,9 @@ import (
 	"strings"
 )
 
-// ChatState is the state of a chat: Waiting → Claimed → Closed, or Waiting → Missed and from there to Waiting (the patron is back),
-// Claimed (followed up), Ticketed or Dismissed. Lists go by Chat.List.
+// ChatState is the state of a chat: Waiting → Claimed → Closed, or Waiting → Missed and from there
+// to Waiting (the patron is back), Claimed (followed up), Ticketed or Dismissed. Listings use
+// Chat.List instead.
 type ChatState string
 
 // The states of a chat.
@@ -18,7 +19,7 @@ const (
 	Claimed   ChatState = "claimed"
 	Missed    ChatState = "missed"
 	Closed    ChatState = "closed"
-	Dismissed ChatState = "dismissed" // a missed chat that nobody needs to follow up
+	Dismissed ChatState = "dismissed" // a missed chat that needs no follow-up
 	Ticketed  ChatState = "ticketed"  // a missed chat that became a ticket
 )
 
@@ -29,14 +30,14 @@ type Ending string
 const (
 	EndedSilent Ending = "silent" // the patron stopped writing
 	EndedBanned Ending = "banned" // staff banned the patron
-	EndedLeft   Ending = "left"   // the patron ended it, even if it went on later; see Chat.Left
-	EndedAway   Ending = "away"   // the patron was out of reach while waiting for another answer
+	EndedLeft   Ending = "left"   // the patron ended it, even if staff continued it; see Chat.Left
+	EndedAway   Ending = "away"   // the patron disconnected while waiting for another reply
 )
 
 // Chat is a conversation between a patron and the desk. At any seq, at most one member of staff owns it.
 type Chat struct {
 	Number     uint64
-	ID         string // the client's own id (UUID)
+	ID         string // client-generated UUID
 	Token      string // hex SHA-256 of the patron's token
 	Department string
 	State      ChatState
@@ -49,9 +50,9 @@ type Chat struct {
 	PageURL    string   `text:"name"`
 	PageTitle  string   `text:"name"`
 	Tags       []string `text:"item,4"`
-	Offer      Offer    // a transfer that is still to be accepted
+	Offer      Offer    // the pending transfer, if any
 	Opened     Time
-	Queued     Time // its place in the queue, earliest first: Since, or what a transfer gave it
+	Queued     Time // queue sort key, earliest first: Since, unless a transfer changed it
 	ClaimedAt  Time
 	ClosedAt   Time
 	ClosedBy   string
@@ -59,44 +60,48 @@ type Chat struct {
 	Lines      uint64 // number of the last line
 	PatronSeq  uint64 // seq of the patron's last line
 	Answered   bool   // a member of staff has written to the patron
-	Received   uint64 // highest seq that the patron's page has received
-	Shown      uint64 // highest seq that the patron's page has shown
+	Received   uint64 // highest seq that the widget has received
+	Shown      uint64 // highest seq that the widget has displayed
 	Rings      uint64
 	Attached   []string // nodes on which the patron is attached
-	Detached   Time     // when the last of them was lost
+	Detached   Time     // when the patron's last connection closed
 	LostAt     Time     // when the owner's last session ended
-	Told       bool     // the patron was told that the owner has lost their connection
+	Told       bool     // the patron was notified that the owner is disconnected
 
-	Since        Time     // when the patron began to wait for an answer, before the last claim if they don't wait; see Waiter
+	Since        Time     // start of the patron's current or most recent wait; see Waiter
 	Step         uint64   // escalation steps done so far
 	Rung         []string // accounts it has rung for since it began to wait
-	Heard        []string // those of them whose client confirmed the newest ring
-	Declined     []string // those of them who declined
+	Heard        []string // accounts in Rung whose client acknowledged the latest ring
+	Declined     []string // accounts in Rung that declined
 	Silent       uint64   // stage of the patron's silence; the chat counts against the owner's limit only at 0
 	Ending       Ending
-	ToTag        bool // closed without a tag, so it is on its owner's list
+	ToTag        bool // closed without a tag, and listed for its owner to tag
 	Fields       []Field
-	ContactUntil Time // how long the patron's page asks for an address; 0 = it doesn't
+	ContactUntil Time // the widget asks for an email address until then; 0 = not asking
 	Promise      Promise
 	Score        uint64 // the patron's rating, 1–5; 0 = none
-	Comment      string `text:"words"` // with the rating
+	Comment      string `text:"words"` // submitted with the rating
 	Undo         Undo
 	NoStore      bool // lines are deleted after the chat and never indexed
 	Masked       bool // everything that identifies the patron was removed
 
-	Verified bool        `since:"4"` // the patron has proved that they read the mail to Email
-	Code     AddressCode `since:"4"` // the proof that they were asked for
-	Partner  string      `since:"4"` // the other library whose staff took it; "" = its own did, see Library
+	Verified bool        `since:"4"` // the patron has verified Email
+	Code     AddressCode `since:"4"` // the pending verification code
+	Partner  string      `since:"4"` // the partner library whose staff claimed it, if any; see Library
 
-	FollowUp Place  `since:"5"` // where its patron has waited since it ended, unless its state says so; see List
-	Settled  uint64 `since:"5"` // what the patron wrote up to this seq doesn't wait here: the ticket has it, or it needs no answer
+	FollowUp Place  `since:"5"` // where the patron waits after the chat, if State doesn't imply it; see List
+	Settled  uint64 `since:"5"` // patron lines up to this seq moved to the ticket or need no reply
 	Unrated  bool   `since:"5"` // the patron isn't asked for a rating
 
-	With string `since:"5"` // while it waits: the partner's department to which it was transferred, and for which it rings first
+	// With is the partner department to which a waiting chat was transferred. It rings there first.
+	With string `since:"5"`
 
-	Unattended bool `since:"5"` // while it waits: its patron has been told that nobody is on duty
+	// Unattended is set once a waiting patron was notified that no staff are on duty.
+	Unattended bool `since:"5"`
 
-	Lapsed Time `since:"5"` // when a promise last ran out while somebody had the chat: its patron waits until the next answer
+	// Lapsed is when a promise last expired while the chat was claimed. The patron counts as
+	// waiting from then until the next reply.
+	Lapsed Time `since:"5"`
 }
 
 // Offer is a transfer offered to a colleague. An empty To means none.
@@ -106,7 +111,7 @@ type Offer struct {
 	At  Time
 	Why string `text:"words"`
 
-	Late bool `since:"4"` // the desk offers it, because the patron has waited longer than By promised
+	Late bool `since:"4"` // offered automatically, because By's promise expired
 }
 
 const chatTable Table = "chat"
@@ -120,17 +125,20 @@ func (c *Chat) entries() []Entry {
 		{byToken, string(key("").word(c.Token).num(c.Number))},
 		{byState, string(key("").word(string(c.List())).word(c.Department).num(uint64(c.Queued)))},
 	}
+
 	if c.State == Claimed {
 		writers := append([]string{c.Owner}, c.Joined...)
 		for _, a := range writers {
 			out = append(out, Entry{byOwner, string(key("").word(a).num(c.Number))})
 		}
+
 		for _, a := range unique(append([]string{c.Offer.To}, c.Watching...)) {
 			if a != "" && !slices.Contains(writers, a) {
 				out = append(out, Entry{byGuest, string(key("").word(a).num(c.Number))})
 			}
 		}
 	}
+
 	if c.ToTag && c.State == Closed {
 		out = append(out, Entry{byToTag, string(key("").word(c.Owner).num(c.Number))})
 	}
@@ -143,6 +151,7 @@ func (c *Chat) entries() []Entry {
 	if c.Email != "" {
 		out = append(out, Entry{byEmail, string(key("").word(lower(c.Email)).num(c.Number))})
 	}
+
 	for _, n := range c.Attached {
 		out = append(out, Entry{byNode, string(key("").word(n))})
 	}
@@ -166,7 +175,7 @@ func (c *Chat) EndTime() Time {
 	return at
 }
 
-// parties returns the accounts that follow the chat's lines.
+// parties returns the accounts that receive the chat's lines.
 func (c *Chat) parties() []string {
 	var out []string
 	if (c.State == Claimed || c.State == Closed) && c.Owner != "" {
@@ -175,35 +184,41 @@ func (c *Chat) parties() []string {
 	return append(append(out, c.Joined...), c.Watching...)
 }
 
-// ForeignTo reports whether a chat is a colleague's, or was, and a member of staff has no part in it. If they read it, the audit log says so.
-// A chat that waits is everybody's.
+// ForeignTo reports whether the account is not a participant of the chat, in which case its reads
+// are audited. It is always false for a waiting chat.
 func (c *Chat) ForeignTo(account string) bool {
 	return c.State != Waiting && !slices.Contains(c.parties(), account)
 }
 
-// chatObject describes a chat to Can.
+// chatObject returns the authorization object for a chat.
 func (s *state) chatObject(chat *Chat) Object {
 	o := Object{Token: chat.Token, Owner: chat.Owner, Joined: chat.Joined, To: chat.Offer.To, Rung: chat.Rung}
 	if s.env.Actor.Kind != StaffKind {
-		return o // nobody else is asked for departments
+		return o // departments matter only for staff
 	}
 	o.Departments = s.answering(chat.Department)
 	return restricted(s.tx, o, chat)
 }
 
-// knownChat loads a chat, and reports whether the actor may do an action to it. It is nil if they may not even know that it exists.
+// knownChat loads a chat and reports whether the actor may perform the action on it. The chat is
+// nil if it does not exist or is hidden from the actor.
 func (s *state) knownChat(number uint64, action Action) (chat *Chat, allowed bool) {
-	if chat = get[Chat](s, chatKey(number)); chat == nil {
+	chat = get[Chat](s, chatKey(number))
+	if chat == nil {
 		return nil, false
 	}
-	who, o := s.actor(), s.chatObject(chat)
-	if allowed = Can(who, action, o); !allowed && !Can(who, ReadChat, o) && !Can(who, ClaimWaiting, o) {
+
+	who := s.actor()
+	o := s.chatObject(chat)
+	allowed = Can(who, action, o)
+	if !allowed && !Can(who, ReadChat, o) && !Can(who, ClaimWaiting, o) {
 		return nil, false
 	}
 	return chat, allowed
 }
 
-// chat loads a chat if the actor may do an action to it. A chat that they may not even read is NotFound.
+// chat loads a chat and authorizes the action. It returns NotFound if the chat is hidden from the
+// actor.
 func (s *state) chat(number uint64, action Action) (*Chat, error) {
 	chat, allowed := s.knownChat(number, action)
 	switch {
@@ -214,10 +229,12 @@ func (s *state) chat(number uint64, action Action) (*Chat, error) {
 	case action == AnnotateChat && chat.Erased() && s.has(featureOwnership):
 		return nil, refuseErased()
 	}
+
 	return chat, nil
 }
 
-// claimedChat is chat for what can only be done while a chat is claimed. The refusal says what has become of it, or who has it.
+// claimedChat is like chat, for actions that require a claimed chat. The error identifies the
+// chat's state or its current owner.
 func (s *state) claimedChat(number uint64, action Action) (*Chat, error) {
 	chat, allowed := s.knownChat(number, action)
 	switch {
@@ -228,6 +245,7 @@ func (s *state) claimedChat(number uint64, action Action) (*Chat, error) {
 	case !allowed:
 		return nil, chat.refuseTaken()
 	}
+
 	return chat, nil
 }
 
@@ -237,17 +255,17 @@ func (s *state) ownedChat(number uint64) (*Chat, error) { return s.claimedChat(n
 // writableChat loads a chat in which the actor, a member of staff, can write to the patron now.
 func (s *state) writableChat(number uint64) (*Chat, error) { return s.claimedChat(number, WriteInChat) }
 
-// refuseOver returns the refusal that says who has closed the chat, and when.
+// refuseOver returns an Over error with who closed the chat, and when.
 func (c *Chat) refuseOver() *Error {
 	return &Error{Code: Over, Staff: c.ClosedBy, At: c.ClosedAt, Chat: c.Number}
 }
 
-// refuseTaken returns the refusal that says who has claimed the chat, and when.
+// refuseTaken returns a Conflict error with who claimed the chat, and when.
 func (c *Chat) refuseTaken() *Error {
 	return &Error{Code: Conflict, Staff: c.Owner, At: c.ClaimedAt, Chat: c.Number}
 }
 
-// refuseUnclaimed returns the refusal for a chat that isn't claimed: it has to be first, or it is over.
+// refuseUnclaimed returns the error for a chat that has yet to be claimed or has ended.
 func (c *Chat) refuseUnclaimed() *Error {
 	if c.State == Waiting || c.State == Missed {
 		return &Error{Code: NotAllowed, Field: "claim", Chat: c.Number}
@@ -255,15 +273,18 @@ func (c *Chat) refuseUnclaimed() *Error {
 	return c.refuseOver()
 }
 
-// emitChat emits an event about a chat to its parties, to the departments that answer it and, if patron is set, to the patron.
-// Lines of a claimed chat go only to its parties, and events of an urgent one to its parties and the contacts.
+// emitChat emits an event about a chat to its parties, to the departments that answer it and, if
+// patron is set, to the patron. Lines of a claimed chat go only to its parties, and events of an
+// urgent one to its parties and the contacts.
 func (s *state) emitChat(chat *Chat, patron bool, e Event) Reply {
-	e.Chat, e.Department = chat.Number, chat.Department
+	e.Chat = chat.Number
+	e.Department = chat.Department
 	e.Audience.Patron = patron
 	e.Audience.Staff = append(e.Audience.Staff, chat.parties()...)
 	private := chat.State == Claimed && (e.Kind == LinePosted || e.Kind == LineSeen)
+
 	switch {
-	case chat.Practice(): // the pretend patron follows it
+	case chat.Practice(): // the simulated patron subscribes to the department
 		e.Audience.Departments = append(e.Audience.Departments, chat.Department)
 	case private:
 	case chat.State != Waiting && s.urgent(chat.Number) != nil:
@@ -271,10 +292,12 @@ func (s *state) emitChat(chat *Chat, patron bool, e Event) Reply {
 	default:
 		e.Audience.Departments = append(e.Audience.Departments, s.answering(chat.Department)...)
 	}
+
 	e.Audience.Staff = unique(e.Audience.Staff)
 	e.Audience.Departments = unique(e.Audience.Departments)
 	reply := s.emit(e)
 	reply.Chat = chat.Number
+
 	switch e.Kind {
 	case ChatClaimed, ChatReleased, ChatTransferred, ChatMissed, ChatClosed, ChatReopened:
 		s.settleLines(chat, reply.Seq)
@@ -286,6 +309,7 @@ func (s *state) emitChat(chat *Chat, patron bool, e Event) Reply {
 			s.moves(chat)
 		}
 	}
+
 	return reply
 }
 
@@ -303,7 +327,7 @@ func (s *state) ownedBy(account string) []*Chat {
 	return slices.DeleteFunc(chatsOf(s.tx, account), func(chat *Chat) bool { return chat.Owner != account })
 }
 
-// chatsIn returns the range of the chats on a list, of one department or, for "", of all.
+// chatsIn returns the index range of a department's chats on a list. An empty department means all.
 func chatsIn(list ChatState, department string) Range {
 	prefix := key("").word(string(list))
 	if department != "" {
@@ -312,8 +336,8 @@ func chatsIn(list ChatState, department string) Range {
 	return Range{Index: byState, Prefix: string(prefix)}
 }
 
-// OpenChat opens a chat with a patron's question. If the patron already has a chat that is open or ended recently, the question
-// becomes its next line instead. The actor is the patron.
+// OpenChat opens a chat with a patron's question. If the patron already has a chat that is open or
+// ended recently, the question becomes its next line instead. The actor is the patron.
 type OpenChat struct {
 	ID         string
 	Department string
@@ -327,7 +351,7 @@ type OpenChat struct {
 	NoStore    bool   // the patron doesn't want the chat to be stored
 }
 
-// asSent clears the node that received the call.
+// asSent returns a copy without Node, so that a retry through another node compares equal.
 func (x *OpenChat) asSent() Command {
 	sent := *x
 	sent.Node = ""
@@ -341,6 +365,7 @@ func (x *OpenChat) check() error {
 	if !plain(x.ID, 64) {
 		return refuseField(Invalid, "id")
 	}
+
 	return firstError(
 		checkShort(x.Name, "name", 200), checkEmail(x.Email), checkShort(x.Locale, "locale", 35),
 		checkShort(x.PageURL, "page_url", 2000), checkShort(x.PageTitle, "page_title", 300),
@@ -359,6 +384,7 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 		s.attach(chat, x.Node)
 		return s.patronLine(chat, x.ID, x.Question)
 	}
+
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
 		return Reply{}, refuseField(NotFound, "department")
@@ -366,18 +392,32 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 	if s.staffOf(d).state() == StateClosed {
 		return Reply{}, refuseField(Offline, "department")
 	}
+
 	s.meta.Number++
 	chat := &Chat{
-		Number: s.meta.Number, ID: x.ID, Token: token, Department: d.ID, State: Waiting, Opened: s.now, Queued: s.now,
-		Since: s.now, NoStore: x.NoStore || d.NoStore,
-		Name: x.Name, Email: x.Email, Locale: x.Locale, PageURL: x.PageURL, PageTitle: x.PageTitle,
+		Number:     s.meta.Number,
+		ID:         x.ID,
+		Token:      token,
+		Department: d.ID,
+		State:      Waiting,
+		Opened:     s.now,
+		Queued:     s.now,
+		Since:      s.now,
+		NoStore:    x.NoStore || d.NoStore,
+		Name:       x.Name,
+		Email:      x.Email,
+		Locale:     x.Locale,
+		PageURL:    x.PageURL,
+		PageTitle:  x.PageTitle,
 	}
+
 	if x.Node != "" {
 		chat.Attached = []string{x.Node}
 	} else {
 		chat.Detached = s.now
 		s.startTimer(DueGone, chat.Number, s.clock(ClockGone))
 	}
+
 	put(s, chat)
 	s.emitChat(chat, true, Event{Kind: ChatOpened})
 	reply := s.addLine(chat, Line{From: FromPatron, Kind: TextLine, ID: x.ID, Text: x.Question})
@@ -387,7 +427,7 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// continued finds a chat of this token that can still go on.
+// continued returns the patron's latest chat if it is open or can be resumed, or else nil.
 func (s *state) continued(token string) *Chat {
 	chat := lastChatOf(s.tx, token)
 	if chat == nil {
@@ -415,13 +455,14 @@ func (s *state) ownStaffOf(d *Department) crew {
 
 func firstError(errs ...error) error { return cmp.Or(errs...) }
 
-// ValidEmail reports whether a has the form of an e-mail address. Only sending mail shows whether the address exists.
+// ValidEmail reports whether a is syntactically an email address.
 func ValidEmail(a string) bool {
 	local, domain, ok := strings.Cut(a, "@")
-	return ok && local != "" && domain != "" && plain(a, 254) && !strings.ContainsAny(a, " <>,;\"()") && !strings.Contains(domain, "@")
+	return ok && local != "" && domain != "" && plain(a, 254) &&
+		!strings.ContainsAny(a, " <>,;\"()") && !strings.Contains(domain, "@")
 }
 
-// checkEmail refuses a malformed e-mail address; it may be empty.
+// checkEmail refuses a malformed email address; it may be empty.
 func checkEmail(a string) error {
 	if a != "" && !ValidEmail(a) {
 		return refuseField(Invalid, "email")

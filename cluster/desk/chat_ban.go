@@ -8,19 +8,24 @@ import (
 	"time"
 )
 
-// Ban keeps a patron from opening chats with one library for a while. A ban has a record for each mark by which it knows them: the hash of
-// their chat's token, which their browser keeps, and a keyed hash of their address, which the front end computes. The desk stores no address.
+// Ban temporarily stops a patron from opening chats with one library. A ban has one record per
+// identifier (Mark): the hash of the chat token, which the browser keeps, and a keyed hash of the
+// IP address, which the front end computes. The IP address itself is not stored.
 type Ban struct {
 	Mark  string
 	Chat  uint64
 	By    string // account
 	Until Time
 
-	Department string `since:"5"` // the chat's; see banObject. "" = from before level 5: it counts everywhere, and for the patron's whole network
-	Reach      string `since:"5"` // in the browser's record: what By was told, see BanSettled
+	// Department is the chat's department; see banObject. It is empty in bans from before level 5,
+	// which apply to the whole desk and to the patron's whole network.
+	Department string `since:"5"`
+	// Reach is the scope last reported to By in a BanSettled event. Only the browser's record has
+	// it.
+	Reach string `since:"5"`
 }
 
-// AuditBan is what the audit log calls a ban. The entry has the number of its chat.
+// AuditBan is the AuditEntry.Of for bans. Ref is the chat's number.
 const AuditBan = "ban"
 
 // banLife is how long a ban lasts.
@@ -37,8 +42,8 @@ func (b *Ban) key() key {
 	return banKey(b.Mark).num(b.Chat) // one address can have several bans
 }
 
-// banObject describes the bans of a department to Can, with the departments for which they count: those of its library or, if it has none, all
-// that have none.
+// banObject returns the authorization object for a department's bans. They apply to all departments
+// of its library or, if it has none, to all departments outside libraries.
 func banObject(src Source, department string) Object {
 	if l := libraryOf(src, department); l != nil {
 		return l.object()
@@ -48,7 +53,7 @@ func banObject(src Source, department string) Object {
 
 // bansOf returns the records of a chat's ban.
 func bansOf(src Source, chat uint64) []*Ban {
-	all := scan[Ban](src, Range{}) // a day's bans are few
+	all := scan[Ban](src, Range{}) // there are few, since they expire after a day
 	return slices.DeleteFunc(all, func(b *Ban) bool { return b.Chat != chat })
 }
 
@@ -66,19 +71,22 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 	if err := firstError(checkShort(x.Why, "why", 500), chat.notPractice()); err != nil {
 		return Reply{}, err
 	}
+
 	me := s.env.Actor.ID
 	b := &Ban{Mark: chat.Token, Chat: chat.Number, By: me, Until: s.now.Add(banLife)}
-	if s.meta.Level >= level5 {
+	if s.has(featureLibraryBans) {
 		if err := s.authorize(BanPatrons, s.chatObject(chat)); err != nil {
 			return Reply{}, err
 		}
 		b.Department = chat.Department
 		s.audit(AuditEntry{By: me, What: AuditChanged, Of: AuditBan, How: AuditAdded, Ref: chat.Number})
 	}
+
 	put(s, b)
 	if x.Why != "" {
 		s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: x.Why})
 	}
+
 	chat.Ending = EndedBanned
 	s.endChat(chat, Closed, me)
 	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: me, Value: string(EndedBanned)})
@@ -86,31 +94,36 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// BanNetwork extends the ban of a chat's patron to where they came from, and tells whoever banned them how far it reaches. Each node that has
-// seen the patron proposes it.
+// BanNetwork extends the ban of a chat's patron to their IP address, and reports the ban's scope to
+// the staff member who issued it. Each node that has seen the patron proposes it.
 type BanNetwork struct {
 	Chat uint64
-	Mark string // of their address, or of their network for a ban from before level 5; "" = many people share it, so it is left alone
+	// Mark is the hash of the IP address, or of the network before level 5. It is empty if many
+	// people share the address, which is then not banned.
+	Mark string
 }
 
-// The values of BanSettled.
+// Values of BanSettled events.
 const (
 	BanReachesBrowser = "browser"
 	BanReachesAddress = "address"
 )
 
 func (x *BanNetwork) apply(s *state) (Reply, error) {
-	if !plain(x.Mark, 64) && (x.Mark != "" || s.meta.Level < level5) {
+	if !plain(x.Mark, 64) && (x.Mark != "" || !s.has(featureLibraryBans)) {
 		return Reply{}, refuseField(Invalid, "mark")
 	}
+
 	chat := get[Chat](s, chatKey(x.Chat))
 	if chat == nil {
 		return Reply{}, refuseField(NotFound, "chat")
 	}
+
 	b := cmp.Or(get[Ban](s, banKey(chat.Token).num(chat.Number)), get[Ban](s, banKey(chat.Token)))
 	if b == nil || s.now >= b.Until {
 		return Reply{}, nil
 	}
+
 	reach := BanReachesBrowser
 	if x.Mark != "" {
 		reach = BanReachesAddress
@@ -119,12 +132,20 @@ func (x *BanNetwork) apply(s *state) (Reply, error) {
 	if b.Department == "" || b.Reach == reach || b.Reach == BanReachesAddress {
 		return Reply{}, nil
 	}
+
 	b.Reach = reach
 	put(s, b)
-	return s.emitTo(b.By, Event{Kind: BanSettled, Chat: x.Chat, Department: b.Department, Staff: b.By, Value: reach}), nil
+	return s.emitTo(b.By, Event{
+		Kind:       BanSettled,
+		Chat:       x.Chat,
+		Department: b.Department,
+		Staff:      b.By,
+		Value:      reach,
+	}), nil
 }
 
-// LiftBan lifts the ban of a chat's patron, if there is one. That is up to the operators who can read the chat, and to the leads of its library.
+// LiftBan lifts the ban of a chat's patron, if there is one. It is allowed for operators who can
+// read the chat and for leads of its library.
 type LiftBan struct{ Chat uint64 }
 
 func (x *LiftBan) apply(s *state) (Reply, error) {
@@ -132,10 +153,12 @@ func (x *LiftBan) apply(s *state) (Reply, error) {
 	if err := s.authorizeLifting(x.Chat, bans); err != nil {
 		return Reply{}, err
 	}
+
 	for _, b := range bans {
 		remove(s, b)
 	}
-	if s.meta.Level >= level5 && len(bans) > 0 {
+
+	if s.has(featureLibraryBans) && len(bans) > 0 {
 		s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: AuditBan, How: AuditRemoved, Ref: x.Chat})
 	}
 	if chat := get[Chat](s, chatKey(x.Chat)); chat != nil && chat.Ending == EndedBanned {
@@ -146,18 +169,20 @@ func (x *LiftBan) apply(s *state) (Reply, error) {
 }
 
 func (s *state) authorizeLifting(chat uint64, bans []*Ban) error {
-	if s.meta.Level >= level5 && len(bans) > 0 && bans[0].isLedBy(s.tx, s.actor()) {
+	if s.has(featureLibraryBans) && len(bans) > 0 && bans[0].isLedBy(s.tx, s.actor()) {
 		return nil
 	}
+
 	action := BanPatrons
-	if s.meta.Level < level5 {
+	if !s.has(featureLibraryBans) {
 		action = AnnotateChat
 	}
+
 	_, err := s.chat(chat, action)
 	return err
 }
 
-// isLedBy reports whether somebody is a lead of the library whose patron was banned.
+// isLedBy reports whether who is a lead of the library that the ban applies to.
 func (b *Ban) isLedBy(src Source, who Subject) bool {
 	department := b.Department
 	if department == "" {
@@ -167,10 +192,12 @@ func (b *Ban) isLedBy(src Source, who Subject) bool {
 		}
 		department = chat.Department
 	}
+
 	return Can(who, RunDepartment, banObject(src, department))
 }
 
-// Banned reports whether a ban of one of some marks counts for a department at now. Nodes only.
+// Banned reports whether any of the identifiers in marks is banned from the department at now.
+// Nodes only.
 func (r Reader) Banned(marks []string, department string, now Time) bool {
 	for _, mark := range marks {
 		for _, b := range scanFor[Ban](r, RunNode, Range{Prefix: string(banKey(mark))}) {
@@ -183,7 +210,7 @@ func (r Reader) Banned(marks []string, department string, now Time) bool {
 	return false
 }
 
-// BrowserBan returns the ban whose mark the browser of a chat's patron is to keep; nil if there is none.
+// BrowserBan returns the ban whose Mark the patron's browser should store, or nil if there is none.
 func (r Reader) BrowserBan(number uint64) (*Ban, error) {
 	chat, err := r.Chat(number)
 	if err != nil {
@@ -195,13 +222,13 @@ func (r Reader) BrowserBan(number uint64) (*Ban, error) {
 // BanView is a ban as leads see it.
 type BanView struct {
 	Chat       uint64
-	Department string // "" = see Ban
+	Department string // see Ban.Department
 	By         string
 	Until      Time
-	Address    bool // it reaches beyond the patron's browser
+	Address    bool // the IP address is banned as well as the browser
 }
 
-// Bans lists the bans that hold at now in the libraries which the actor leads, newest first.
+// Bans lists the active bans in the libraries that the actor leads, newest first.
 func (r Reader) Bans(now Time) []BanView {
 	all := scan[Ban](r.src, Range{Index: byExpiry, Desc: true})
 	var out []BanView
@@ -210,10 +237,11 @@ func (r Reader) Bans(now Time) []BanView {
 			continue
 		}
 		if i := slices.IndexFunc(out, func(v BanView) bool { return v.Chat == b.Chat }); i >= 0 {
-			out[i].Address = true // its second mark
+			out[i].Address = true // a second record for the chat means an IP ban
 		} else {
 			out = append(out, BanView{Chat: b.Chat, Department: b.Department, By: b.By, Until: b.Until})
 		}
 	}
+
 	return out
 }

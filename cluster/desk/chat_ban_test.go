@@ -10,10 +10,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// ban has somebody take a new chat of a department and ban its patron, who came from an address with a mark.
+// ban opens a chat, claims it as by, and bans its patron and the IP address hash mark.
 func (s *shop) ban(by desk.Actor, department, patron, mark string) uint64 {
 	s.t.Helper()
-	chat := s.do(desk.PatronActor(patron), &desk.OpenChat{ID: "1", Department: department, Question: "?", Node: "n0"}).Chat
+	chat := s.do(desk.PatronActor(patron), &desk.OpenChat{
+		ID:         "1",
+		Department: department,
+		Question:   "?",
+		Node:       "n0",
+	}).Chat
+
 	s.do(by, &desk.ClaimChat{Chat: chat})
 	s.do(by, &desk.BanPatron{Chat: chat})
 	s.do(node, &desk.BanNetwork{Chat: chat, Mark: mark})
@@ -23,7 +29,7 @@ func (s *shop) ban(by desk.Actor, department, patron, mark string) uint64 {
 	return chat
 }
 
-// bannedAt fails unless a mark is shut out of exactly these departments.
+// bannedAt asserts that mark is banned from exactly the wanted departments.
 func (s *shop) bannedAt(mark string, want ...string) {
 	s.t.Helper()
 	var got []string
@@ -34,7 +40,9 @@ func (s *shop) bannedAt(mark string, want ...string) {
 			}
 		}
 	})
-	if slices.Sort(got); !slices.Equal(got, want) {
+
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
 		s.t.Errorf("%s is banned at %v, want %v", mark, got, want)
 	}
 }
@@ -44,7 +52,7 @@ func (s *shop) bans(who desk.Actor) (out []desk.BanView) {
 	return out
 }
 
-func TestABanCountsForItsLibrary(t *testing.T) {
+func TestBanIsScopedToLibrary(t *testing.T) {
 	s := newConsortium(t)
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "free", Name: "Of no library"}})
@@ -76,7 +84,7 @@ func TestABanCountsForItsLibrary(t *testing.T) {
 }
 
 // A ban from before level 5 counts everywhere until its day is over, and its library's leads see it.
-func TestAnEarlierBanRunsOut(t *testing.T) {
+func TestLegacyBanExpires(t *testing.T) {
 	s := newShop(t)
 	s.do(byAdmin, &desk.RaiseLevel{Level: 4})
 	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})
@@ -91,6 +99,7 @@ func TestAnEarlierBanRunsOut(t *testing.T) {
 	if got := s.bans(lena); len(got) != 1 || got[0].Department != "" || !got[0].Address {
 		t.Errorf("the lead sees %+v", got)
 	}
+
 	must(t, s.Advance(time.Hour))
 	s.bannedAt("network")
 }

@@ -4,14 +4,20 @@ package desk
 
 import "slices"
 
-// Whoever writes in an urgent chat is busy for as long as its patron is there: no chat rings for them, and none is offered to them.
+// Staff who own or have joined an urgent chat are busy while its patron is present: no other chat
+// rings for them or is offered to them.
 
-// isBusy reports whether somebody is busy. It is asked of all staff with every ring, so it goes by the urgent chats, which are few. A call
-// from before level 5 has involved nobody, and goes on as it began.
+// isBusy reports whether an urgent chat keeps the account busy. It runs for all staff on every
+// ring, so it scans the urgent chats, which are few. Chats marked urgent before level 5 have no
+// Involved list and make no one busy.
 func isBusy(src Source, account string) bool {
-	return slices.ContainsFunc(scan[UrgentChat](src, Range{Index: byAccount, Prefix: string(key("").word(account))}), func(u *UrgentChat) bool {
+	urgent := scan[UrgentChat](src, Range{Index: byAccount, Prefix: string(key("").word(account))})
+	return slices.ContainsFunc(urgent, func(u *UrgentChat) bool {
 		chat := load[Chat](src, chatKey(u.Chat))
-		return chat != nil && chat.State == Claimed && (chat.Owner == account || slices.Contains(chat.Joined, account)) && !hasLeft(src, chat)
+		if chat == nil || chat.State != Claimed {
+			return false
+		}
+		return (chat.Owner == account || slices.Contains(chat.Joined, account)) && !hasLeft(src, chat)
 	})
 }
 
@@ -19,7 +25,8 @@ func (s *state) busy(account string) bool {
 	return isBusy(s.tx, account)
 }
 
-// checkFree refuses to give a chat to a colleague who isn't connected, or is busy. Whoever helps in an urgent chat can always take that one over.
+// checkFree refuses to give a chat to a colleague who is disconnected or busy. A busy helper can
+// still take over the urgent chat that they are helping in.
 func (s *state) checkFree(chat *Chat, account string) error {
 	switch {
 	case !s.connected(account):
@@ -30,16 +37,16 @@ func (s *state) checkFree(chat *Chat, account string) error {
 	return nil
 }
 
-// Helpers returns who is in a chat beside its owner: first those who write, then those who only read.
+// Helpers returns the staff in a chat other than its owner: Joined, then Watching.
 func (c *Chat) Helpers() []string { return slices.Concat(c.Joined, c.Watching) }
 
-// involve lets somebody read an urgent chat for as long as it is urgent, whatever becomes of their part in it.
+// involve lets the accounts read a chat for as long as it is urgent, even after they leave it.
 func (s *state) involve(u *UrgentChat, accounts ...string) {
 	u.Involved = withoutString(unique(slices.Concat(u.Involved, accounts)), "")
 	put(s, u)
 }
 
-// freeHelpers rings the waiting chats for those whom an urgent chat may have kept busy until now.
+// freeHelpers rings waiting chats for the staff that this chat kept busy, if it is urgent.
 func (s *state) freeHelpers(chat *Chat) {
 	if u := s.urgent(chat.Number); u != nil {
 		s.ringFreed(u)

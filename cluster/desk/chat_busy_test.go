@@ -11,22 +11,36 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// Whether a department is staffed is asked with every new chat. That reads no more records when its staff have many chats.
+// Whether a department is staffed is asked with every new chat. That reads no more records when its
+// staff have many chats.
 func TestOpeningAChatReadsNoOtherChats(t *testing.T) {
 	m := desktest.NewMemory()
 	for _, env := range desktest.LibraryLog() {
 		mustApply(t, m, env.Actor, env.Command)
 	}
+
 	mustApply(t, m, desk.Actor{Kind: desk.AdminKind, ID: "test"}, &desk.RaiseLevel{Level: desk.Level})
-	mustApply(t, m, node, &desk.OpenSession{ID: "the-session-of-ana", Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "desk"})
+	mustApply(t, m, node, &desk.OpenSession{
+		ID:       "the-session-of-ana",
+		Account:  "ana",
+		FrontEnd: "xmpp",
+		Node:     "n0",
+		Resource: "desk",
+	})
+
 	mustApply(t, m, node, &desk.SetShow{ID: "the-session-of-ana", Show: desk.ShowOnline})
 	var reads []int
 	for i := range 20 {
 		counted := &rotting{m, math.MaxInt}
-		reply := mustApply(t, counted, desk.PatronActor(fmt.Sprint("token", i)), &desk.OpenChat{Department: "reference", ID: "1", Question: "Hello?"})
+		reply := mustApply(t, counted, desk.PatronActor(fmt.Sprint("token", i)), &desk.OpenChat{
+			Department: "reference",
+			ID:         "1",
+			Question:   "Hello?",
+		})
 		reads = append(reads, math.MaxInt-counted.sound)
 		mustApply(t, m, desk.StaffActor("ana", "the-session-of-ana"), &desk.ClaimChat{Chat: reply.Chat})
 	}
+
 	if reads[19] > reads[1] {
 		t.Errorf("records read for one chat after the other: %v", reads)
 	}

@@ -4,9 +4,10 @@ package desk
 
 import "slices"
 
-// ClaimChat makes the actor the owner of a waiting or missed chat. The first claim in the log wins; the refusal of a later one says
-// who won and when. If a colleague has promised to take the chat, claiming it needs Force; otherwise the refusal is a Conflict with
-// Field "promise", and At is the time they promised.
+// ClaimChat makes the actor the owner of a waiting or missed chat. The first claim in the log wins;
+// the refusal of a later one says who won and when. If a colleague has promised to take the chat,
+// claiming it needs Force; otherwise the refusal is a Conflict with Field "promise", and At is the
+// time they promised.
 type ClaimChat struct {
 	Chat  uint64
 	Force bool
@@ -17,13 +18,18 @@ func (x *ClaimChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	me := s.env.Actor.ID
 	if chat.State == Closed && chat.List() == Missed {
-		chat.State, chat.Owner, chat.ClosedAt, chat.ClosedBy = Missed, "", 0, ""
+		chat.State = Missed
+		chat.Owner = ""
+		chat.ClosedAt = 0
+		chat.ClosedBy = ""
 		if !chat.Left() {
 			chat.Ending = ""
 		}
 	}
+
 	switch chat.State {
 	case Claimed:
 		if chat.Owner == me {
@@ -33,6 +39,7 @@ func (x *ClaimChat) apply(s *state) (Reply, error) {
 	case Closed, Dismissed, Ticketed:
 		return Reply{}, chat.refuseOver()
 	}
+
 	if by := chat.Promise.By; chat.State == Waiting && by != "" && by != me && !x.Force {
 		return Reply{}, &Error{Code: Conflict, Field: "promise", Staff: by, At: chat.Promise.Until, Chat: chat.Number}
 	}
@@ -41,27 +48,44 @@ func (x *ClaimChat) apply(s *state) (Reply, error) {
 
 // setOwner makes account the only owner of a chat.
 func (s *state) setOwner(chat *Chat, account, value string) Reply {
-	before, promised := chat.Owner, chat.Promise.By
+	before := chat.Owner
+	promised := chat.Promise.By
 	if chat.State == Waiting && value != "undo" {
 		s.countWait(chat)
 	}
 	if chat.State == Claimed {
 		s.waitAnew(chat)
 	}
+
 	s.stopTimers(chat.Number, DueRing, DueRingAck, DueTransfer, DueGrace, DueRering, DuePurge)
 	s.passPromise(chat, account)
 	chat.ToTag = false
 	if chat.Undo.What != undoRelease || chat.Undo.By == account { // kept, so that UndoChat can say who owns it now
 		chat.Undo = Undo{}
 	}
-	chat.State, chat.Owner, chat.ClaimedAt, chat.Offer, chat.LostAt, chat.Told = Claimed, account, s.now, Offer{}, 0, false
+
+	chat.State = Claimed
+	chat.Owner = account
+	chat.ClaimedAt = s.now
+	chat.Offer = Offer{}
+	chat.LostAt = 0
+	chat.Told = false
 	chat.Joined = withoutString(chat.Joined, account)
 	chat.Watching = withoutString(chat.Watching, account)
-	chat.Partner, chat.With = s.partnerOf(chat, account), ""
+	chat.Partner = s.partnerOf(chat, account)
+	chat.With = ""
 	s.restartSilence(chat)
 	put(s, chat)
 	concerned := withoutString(append(s.rungBackups(chat), before, promised), "")
-	reply := s.emitChat(chat, true, Event{Kind: ChatClaimed, Staff: account, To: before, Value: value, Audience: toStaff(concerned...)})
+
+	reply := s.emitChat(chat, true, Event{
+		Kind:     ChatClaimed,
+		Staff:    account,
+		To:       before,
+		Value:    value,
+		Audience: toStaff(concerned...),
+	})
+
 	reply.Staff = account
 	s.helpAnswered(chat, account)
 	if before != "" && before != account {
@@ -97,24 +121,29 @@ func (x *JoinChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	me := s.env.Actor.ID
 	switch {
 	case s.env.Actor.Kind != StaffKind:
 		return Reply{}, refuse(NotAllowed)
 	case chat.State != Claimed:
 		return Reply{}, chat.refuseUnclaimed()
-	case chat.Owner == me || slices.Contains(chat.Joined, me) && !x.Watch:
+	case chat.Owner == me || (slices.Contains(chat.Joined, me) && !x.Watch):
 		return Reply{Chat: chat.Number}, nil
 	}
-	if s.meta.Level >= level4 {
+
+	if s.has(featureAuditAccess) {
 		s.auditRead(AuditChat, chat.Number)
 	}
-	chat.Joined, chat.Watching = withoutString(chat.Joined, me), withoutString(chat.Watching, me)
+
+	chat.Joined = withoutString(chat.Joined, me)
+	chat.Watching = withoutString(chat.Watching, me)
 	if x.Watch {
 		chat.Watching = append(chat.Watching, me)
 	} else {
 		chat.Joined = append(chat.Joined, me)
 	}
+
 	put(s, chat)
 	reply := s.emitChat(chat, true, Event{Kind: StaffJoined, Staff: me})
 	s.helpAnswered(chat, me)
@@ -135,12 +164,14 @@ func (x *PartChat) apply(s *state) (Reply, error) {
 	return s.part(chat, ""), nil
 }
 
-// part takes the actor out of a colleague's chat. The patron of an urgent one isn't told of somebody who has only read along.
+// part removes the actor from a colleague's chat. In an urgent chat, the patron is not notified
+// when a watcher leaves.
 func (s *state) part(chat *Chat, value string) Reply {
 	me := s.env.Actor.ID
-	known := s.meta.Level < level5 || slices.Contains(chat.Joined, me) || s.urgent(chat.Number) == nil
-	chat.Joined, chat.Watching = withoutString(chat.Joined, me), withoutString(chat.Watching, me)
+	notifyPatron := !s.has(featureUrgentHelpers) || slices.Contains(chat.Joined, me) || s.urgent(chat.Number) == nil
+	chat.Joined = withoutString(chat.Joined, me)
+	chat.Watching = withoutString(chat.Watching, me)
 	put(s, chat)
 	s.freeHelpers(chat)
-	return s.emitChat(chat, known, Event{Kind: StaffLeft, Staff: me, Value: value, Audience: toStaff(me)})
+	return s.emitChat(chat, notifyPatron, Event{Kind: StaffLeft, Staff: me, Value: value, Audience: toStaff(me)})
 }

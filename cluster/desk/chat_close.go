@@ -2,15 +2,22 @@
 
 package desk
 
-// CloseChat ends a chat. The chat needs a tag, from this command or an earlier one, unless its department allows untagged chats.
+// CloseChat ends a chat. The chat needs a tag, from this command or an earlier one, unless its
+// department allows untagged chats.
 type CloseChat struct {
-	Chat  uint64
-	Tags  []string
-	Got   uint64 // last seq that the actor's client has received; 0 = unknown. If the patron has written since, the refusal is NewerLine
-	Force bool   // close it anyway
+	Chat uint64
+	Tags []string
+	// Got is the last seq that the actor's client received, or 0 if unknown. If the patron has
+	// written since, the command fails with NewerLine.
+	Got   uint64
+	Force bool // close despite Got and Typing
 
-	Fields []Field // closing fields; a missing required field, or a value that isn't a choice, is Invalid (Field "field.NAME")
-	Typing bool    // the patron was typing a moment ago: the refusal is NewerLine (Field "typing")
+	// Fields holds the closing fields. A missing required field, or a value that is not one of the
+	// choices, fails with Invalid (Field "field.NAME").
+	Fields []Field
+	// Typing means that the patron was just typing. The command then fails with NewerLine (Field
+	// "typing").
+	Typing bool
 }
 
 func (x *CloseChat) apply(s *state) (Reply, error) {
@@ -24,6 +31,7 @@ func (x *CloseChat) apply(s *state) (Reply, error) {
 	if x.Typing && !x.Force {
 		return Reply{}, &Error{Code: NewerLine, Field: "typing", Chat: chat.Number}
 	}
+
 	added, _, err := s.tag(chat, x.Tags)
 	if err != nil {
 		return Reply{}, err
@@ -31,6 +39,7 @@ func (x *CloseChat) apply(s *state) (Reply, error) {
 	if err := s.setFields(chat, x.Fields); err != nil {
 		return Reply{}, err
 	}
+
 	d := s.closingRules(chat)
 	if len(chat.Tags) == 0 && (d == nil || !d.Untagged) {
 		return Reply{}, &Error{Code: NeedsTag, Chat: chat.Number}
@@ -38,11 +47,13 @@ func (x *CloseChat) apply(s *state) (Reply, error) {
 	if err := checkRequired(d, chat); err != nil {
 		return Reply{}, err
 	}
+
 	me := s.env.Actor.ID
 	s.noteUndo(chat, undoClose, added)
 	if !s.answered(chat) && chat.MissedAt == 0 && !chat.Practice() { // closed without an answer counts as missed
 		return s.markUnanswered(chat, me), nil
 	}
+
 	s.endChat(chat, Closed, me)
 	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: me})
 	s.holdAnswer(chat)
@@ -50,18 +61,24 @@ func (x *CloseChat) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// endChat ends a chat, with its timers, offers and promises.
+// endChat ends a chat and cancels its timers, transfer offer and promise.
 func (s *state) endChat(chat *Chat, to ChatState, by string) {
 	s.stopTimers(chat.Number, DueRing, DueRingAck, DueGone, DueTransfer, DueGrace, DueRering)
 	s.stopSilenceTimer(chat)
 	s.clearPromise(chat)
-	chat.State, chat.Offer, chat.LostAt, chat.Told = to, Offer{}, 0, false
+	chat.State = to
+	chat.Offer = Offer{}
+	chat.LostAt = 0
+	chat.Told = false
+
 	if to == Missed {
 		chat.MissedAt = s.now
 	} else {
-		chat.ClosedAt, chat.ClosedBy = s.now, by
+		chat.ClosedAt = s.now
+		chat.ClosedBy = by
 		s.updateToTag(chat)
 	}
+
 	if chat.NoStore {
 		s.startTimer(DuePurge, chat.Number, s.clock(ClockResumable))
 	}
@@ -90,16 +107,19 @@ func (x *DismissChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case !plain(x.Why, 500):
 		return Reply{}, refuseField(Invalid, "why")
 	case chat.State != Missed && chat.List() != Missed:
 		return Reply{}, &Error{Code: NotAllowed, Field: "missed", Chat: chat.Number}
 	}
+
 	me := s.env.Actor.ID
 	if chat.State == Missed {
 		s.endChat(chat, Dismissed, me)
 	}
+
 	s.settleWait(chat)
 	reply := s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: x.Why})
 	put(s, chat)

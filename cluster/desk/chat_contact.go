@@ -2,8 +2,8 @@
 
 package desk
 
-// RequestContact makes the patron's page ask for an e-mail address, also after the chat has ended, for as long as a ticket would wait
-// for one. The answer arrives as SetContact.
+// RequestContact makes the widget ask the patron for an email address. The request lasts for
+// ClockAddress, even if the chat ends. The answer arrives as SetContact.
 type RequestContact struct{ Chat uint64 }
 
 func (*RequestContact) loggedAs() string { return "WantContact" }
@@ -13,17 +13,19 @@ func (x *RequestContact) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case s.env.Actor.Kind == PatronKind:
 		return Reply{}, refuse(NotAllowed)
 	case chat.Masked:
 		return Reply{}, chat.refuseOver()
 	}
+
 	s.askContact(chat)
 	return s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: s.staffActor()}), nil
 }
 
-// askContact records that the patron's page asks for an address.
+// askContact records that the widget should ask for an email address.
 func (s *state) askContact(chat *Chat) {
 	chat.ContactUntil = s.now.Add(s.clock(ClockAddress))
 	put(s, chat)

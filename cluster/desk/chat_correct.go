@@ -11,7 +11,8 @@ import (
 // Corrected is the Value of a LineRedacted event when the line's author corrected it.
 const Corrected = "corrected"
 
-// CorrectLine replaces the text of a line to the patron. Only its author can do that, and only while they may write in the chat.
+// CorrectLine replaces the text of a line to the patron. Only its author can do that, and only
+// while they may write in the chat.
 type CorrectLine struct {
 	Chat uint64
 	Line uint64
@@ -22,14 +23,17 @@ func (x *CorrectLine) apply(s *state) (Reply, error) {
 	if err := checkText(x.Text, "text"); err != nil {
 		return Reply{}, err
 	}
+
 	chat, err := s.writableChat(x.Chat)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	l := get[Line](s, lineKey(chat.Number, x.Line))
 	if l == nil || l.By != s.env.Actor.ID || l.From != FromStaff || l.Kind != TextLine {
 		return Reply{}, refuseField(NotFound, "line")
 	}
+
 	text, masked := maskCards(x.Text)
 	reply := Reply{Chat: chat.Number, Line: l.Line}
 	if l.Text != text {
@@ -39,19 +43,20 @@ func (x *CorrectLine) apply(s *state) (Reply, error) {
 			Kind: LineRedacted, Line: l.Line, Staff: l.By, Ref: l.Seq, Value: Corrected, Session: s.env.Actor.Session,
 		}))
 	}
+
 	if masked {
 		reply.Value = "masked"
 	}
 	return reply, nil
 }
 
-// Correction remembers which message a chat program has corrected with another one. When programs correct or retract it once more, some name
-// the first message, and some the correction.
+// Correction maps the ID of an XEP-0308 correction to that of the original message. In a later
+// correction or retraction, some XMPP clients refer to the original and others to the correction.
 type Correction struct {
 	Account string
-	Chat    uint64 // or the ticket
+	Chat    uint64 // chat or ticket number
 	Hash    string // of the correction's id
-	ID      string // the sender's own id of the first message
+	ID      string // client-generated ID of the original message
 	At      Time
 }
 
@@ -61,19 +66,19 @@ func (c *Correction) table() Table     { return "correction" }
 func (c *Correction) key() key         { return heldKey(c.Account, c.Chat).word(c.Hash) }
 func (c *Correction) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(c.At)))}} }
 
-// idHash makes a part of a key of an id, which may have any characters.
+// idHash hashes a message ID, which may contain any characters, for use in a key.
 func idHash(id string) string {
 	sum := sha256.Sum256([]byte(id))
 	return hex.EncodeToString(sum[:16])
 }
 
-// Correction returns the actor's correction with an id in a chat, or NotFound.
+// Correction looks up the actor's correction in a chat by its ID, or returns NotFound.
 func (r Reader) Correction(chat uint64, id string) (*Correction, error) {
 	return one[Correction](r, (&Correction{Account: r.who.ID, Chat: chat, Hash: idHash(id)}).key(), "correction")
 }
 
-// ReplaceMessage records that the actor's message Of is corrected or retracted by the one with ID, which may be empty. If its text is held
-// back, it can't be sent any more.
+// ReplaceMessage records that the actor's message Of was corrected or retracted by message ID,
+// which may be empty. If the original is a HeldText, it is discarded.
 type ReplaceMessage struct {
 	Chat   uint64
 	ID, Of string
@@ -90,10 +95,12 @@ func (x *ReplaceMessage) apply(s *state) (Reply, error) {
 	if x.ID != "" {
 		put(s, &Correction{Account: me, Chat: x.Chat, Hash: idHash(x.ID), ID: x.Of, At: s.now})
 	}
+
 	t := get[HeldText](s, heldKey(me, x.Chat))
 	if t == nil || t.ID != x.Of {
 		return Reply{}, nil
 	}
+
 	remove(s, t)
 	return s.emitTo(me, Event{Kind: TextHeld, Chat: x.Chat, Staff: me, Value: "replaced"}), nil
 }

@@ -7,7 +7,7 @@ import "slices"
 // MaxFields is how many closing fields a department may have.
 const MaxFields = 3
 
-// ClosingField is something a department wants to know about each closed chat.
+// ClosingField defines a field that a department's staff fill in when they close a chat.
 type ClosingField struct {
 	Name     string   // a word: letters, digits, dot, dash, underscore
 	Label    string   // shown to staff; "" = Name
@@ -25,19 +25,21 @@ type Field struct {
 func checkFields(fields []ClosingField) error {
 	var names []string
 	for _, f := range fields {
-		choices := slices.ContainsFunc(f.Choices, func(v string) bool { return !plain(v, 100) })
-		if !name(f.Name) || slices.Contains(names, f.Name) || checkShort(f.Label, "", 100) != nil || choices || len(f.Choices) > 50 {
+		badChoice := slices.ContainsFunc(f.Choices, func(v string) bool { return !plain(v, 100) })
+		badName := !name(f.Name) || slices.Contains(names, f.Name)
+		if badName || checkShort(f.Label, "", 100) != nil || badChoice || len(f.Choices) > 50 {
 			return refuseField(Invalid, "fields")
 		}
 		names = append(names, f.Name)
 	}
+
 	if len(fields) > MaxFields {
 		return refuseField(Invalid, "fields")
 	}
 	return nil
 }
 
-// setFields stores the values of closing fields; an empty value removes one. The caller puts the chat.
+// setFields stores the values of closing fields; an empty value removes one. The caller stores the chat.
 func (s *state) setFields(chat *Chat, fields []Field) error {
 	d := s.closingRules(chat)
 	for _, f := range fields {
@@ -51,11 +53,13 @@ func (s *state) setFields(chat *Chat, fields []Field) error {
 		if c := d.Fields[i].Choices; f.Value != "" && len(c) > 0 && !slices.Contains(c, f.Value) {
 			return fieldRefusal(chat, f.Name)
 		}
+
 		chat.Fields = slices.DeleteFunc(chat.Fields, func(o Field) bool { return o.Name == f.Name })
 		if f.Value != "" {
 			chat.Fields = append(chat.Fields, f)
 		}
 	}
+
 	return nil
 }
 
@@ -64,6 +68,7 @@ func checkRequired(d *Department, chat *Chat) error {
 	if d == nil {
 		return nil
 	}
+
 	for _, c := range d.Fields {
 		if c.Required && !slices.ContainsFunc(chat.Fields, func(f Field) bool { return f.Name == c.Name }) {
 			return fieldRefusal(chat, c.Name)

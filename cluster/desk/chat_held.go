@@ -2,8 +2,8 @@
 
 package desk
 
-// HeldText is a text that was held back, for example because it looked like a mistyped command. Nobody has seen it, and its author can
-// still send it. Each person has at most one in each chat.
+// HeldText is a message that was not delivered, for example because it looked like a mistyped
+// command. Its author can still send it. Each account has at most one per chat.
 type HeldText struct {
 	Account string
 	Chat    uint64
@@ -17,7 +17,7 @@ func (t *HeldText) table() Table              { return "held" }
 func (t *HeldText) key() key                  { return heldKey(t.Account, t.Chat) }
 func (t *HeldText) entries() []Entry          { return []Entry{{byTime, string(key("").num(uint64(t.At)))}} }
 
-// HoldText holds back a text, in place of any earlier one.
+// HoldText stores a HeldText, replacing any earlier one.
 type HoldText struct {
 	Chat uint64
 	ID   string
@@ -53,28 +53,32 @@ func (x *SendHeld) apply(s *state) (Reply, error) {
 	if err := checkText(t.Text, "text"); err != nil {
 		return Reply{}, err
 	}
+
 	reply, err := s.staffLine(&PostLine{Chat: x.Chat, ID: t.ID, Text: t.Text})
 	if err != nil {
 		return Reply{}, err
 	}
+
 	remove(s, t)
 	return reply, nil
 }
 
-// heldDropped is the Value of a TextHeld event that says that the text is held no longer.
+// heldDropped is the Value of the TextHeld event for a discarded text.
 const heldDropped = "dropped"
 
-// DropHeld ends the text that was held back for a chat, because its author changes it or doesn't want it. If there is none, it does nothing.
+// DropHeld discards the actor's held text for a chat, if there is one.
 type DropHeld struct{ Chat uint64 }
 
 func (x *DropHeld) apply(s *state) (Reply, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return Reply{}, refuse(NotAllowed)
 	}
+
 	t := get[HeldText](s, heldKey(s.env.Actor.ID, x.Chat))
 	if t == nil {
 		return Reply{}, nil
 	}
+
 	remove(s, t)
 	return s.emitTo(t.Account, Event{Kind: TextHeld, Chat: x.Chat, Staff: t.Account, Value: heldDropped}), nil
 }

@@ -2,7 +2,7 @@
 
 package desk
 
-// From says which side a line comes from.
+// From identifies the side that wrote a line.
 type From string
 
 // The sides of a chat.
@@ -12,7 +12,7 @@ const (
 	FromSystem From = "system"
 )
 
-// LineKind says what a line is.
+// LineKind is the type of a line.
 type LineKind string
 
 // The kinds of line.
@@ -26,12 +26,12 @@ const (
 type Line struct {
 	Chat uint64
 	Line uint64
-	Seq  uint64 // of its LinePosted
+	Seq  uint64 // seq of its LinePosted event
 	At   Time
 	From From
-	By   string // account, for a line of staff
+	By   string // account, for staff lines
 	Kind LineKind
-	ID   string // the sender's own id
+	ID   string // client-generated ID
 	Text string `text:"words"`
 
 	Redacted bool // some of its text was removed
@@ -41,17 +41,21 @@ func (l *Line) table() Table        { return "line" }
 func (l *Line) key() key            { return lineKey(l.Chat, l.Line) }
 func lineKey(chat, line uint64) key { return key("").num(chat).num(line) }
 
-// addLine appends a line to a chat and emits LinePosted. It masks card numbers; the reply's Value is "masked" then. The caller puts
-// the chat.
+// addLine appends a line to a chat and emits LinePosted. It masks card numbers; the reply's Value
+// is "masked" then. The caller stores the chat.
 func (s *state) addLine(chat *Chat, l Line) Reply {
 	chat.Lines++
-	l.Chat, l.Line, l.At = chat.Number, chat.Lines, s.now
+	l.Chat = chat.Number
+	l.Line = chat.Lines
+	l.At = s.now
 	text, masked := maskCards(l.Text)
 	l.Text = text
 	reply := s.emitChat(chat, l.Kind != NoteLine, Event{
 		Kind: LinePosted, Line: l.Line, Staff: l.By, Value: string(l.Kind), Session: s.env.Actor.Session,
 	})
-	l.Seq, reply.Line = reply.Seq, l.Line
+
+	l.Seq = reply.Seq
+	reply.Line = l.Line
 	add(s, &l)
 	switch {
 	case l.From == FromPatron:
@@ -59,29 +63,39 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 		s.stopSilenceTimer(chat)
 	case l.From == FromStaff && l.Kind != NoteLine:
 		chat.Answered = true
-		if s.meta.Level < level4 && l.By == chat.Promise.By || s.meta.Level >= level4 && l.answers() {
+		fulfilled := l.By == chat.Promise.By
+		if s.has(featureTransferablePromises) {
+			fulfilled = l.answers()
+		}
+		if fulfilled {
 			s.clearPromise(chat)
 			s.answeredInTime(chat)
 		}
-		if chat.Promise.Until == 0 || s.meta.Level < level4 { // else they wait for what was promised
+
+		// A patron who is waiting for a promised reply is not silent.
+		if chat.Promise.Until == 0 || !s.has(featureTransferablePromises) {
 			s.startSilenceTimer(chat)
 		}
+
 		s.answerLeft(chat)
 	}
+
 	if masked {
 		reply.Value = "masked"
 	}
 	return reply
 }
 
-// PostLine adds a line to a chat: a patron's, a line by staff who own or have joined the chat, or a staff note.
+// PostLine adds a line to a chat: a patron's, a line by staff who own or have joined the chat, or a
+// staff note.
 type PostLine struct {
 	Chat uint64
-	ID   string // the sender's own id; may be empty for staff
+	ID   string // client-generated ID; may be empty for staff
 	Kind LineKind
 	Text string
-	// Resend is a hash of id, addressee and body that the XMPP front end sets for lines with an id. If the same account posted a
-	// line with the same Resend in a session that has ended, this is a repeat (XEP-0198).
+	// Resend is a hash of id, addressee and body that the XMPP front end sets for lines with an id.
+	// If the same account posted a line with the same Resend in a session that has ended, this is a
+	// repeat (XEP-0198).
 	Resend string
 }
 
@@ -89,6 +103,7 @@ func (x *PostLine) apply(s *state) (Reply, error) {
 	if err := firstError(checkText(x.Text, "text"), checkIDs(x.ID, x.Resend)); err != nil {
 		return Reply{}, err
 	}
+
 	if s.env.Actor.Kind == PatronKind {
 		chat, err := s.chat(x.Chat, WriteOwnChat)
 		if err != nil {
@@ -96,13 +111,14 @@ func (x *PostLine) apply(s *state) (Reply, error) {
 		}
 		return s.patronLine(chat, x.ID, x.Text)
 	}
+
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
 	return s.staffLine(x)
 }
 
-// staffLine adds a note, or what staff write to the patron.
+// staffLine adds a staff note or a staff message to the patron.
 func (s *state) staffLine(x *PostLine) (Reply, error) {
 	var chat *Chat
 	var err error
@@ -113,16 +129,18 @@ func (s *state) staffLine(x *PostLine) (Reply, error) {
 	} else {
 		chat, err = s.writableChat(x.Chat)
 	}
+
 	if err != nil {
 		return Reply{}, err
 	}
+
 	reply := s.addLine(chat, Line{From: FromStaff, By: s.env.Actor.ID, Kind: kind, ID: x.ID, Text: x.Text})
 	put(s, chat)
 	s.recordResend(x.Resend, reply)
 	return reply, nil
 }
 
-// patronLine adds what the patron wrote.
+// patronLine adds a text line from the patron.
 func (s *state) patronLine(chat *Chat, id, text string) (Reply, error) {
 	return s.patronSays(chat, Line{Kind: TextLine, ID: id, Text: text})
 }
@@ -130,28 +148,34 @@ func (s *state) patronLine(chat *Chat, id, text string) (Reply, error) {
 // patronSays adds a line by the patron. It reopens a chat that was missed or closed recently.
 func (s *state) patronSays(chat *Chat, l Line) (Reply, error) {
 	if chat.State == Closed {
-		end := s.clock(ClockReopen)
+		window := s.clock(ClockReopen)
 		if _, opens := s.env.Command.(*OpenChat); opens || chat.Ending == EndedSilent || chat.EndedWaiting() {
-			end = s.clock(ClockResumable)
+			window = s.clock(ClockResumable)
 		}
-		if chat.Masked || chat.Ending == EndedBanned || s.now.Sub(chat.ClosedAt) >= end {
+		if chat.Masked || chat.Ending == EndedBanned || s.now.Sub(chat.ClosedAt) >= window {
 			return Reply{}, chat.refuseOver()
 		}
 	}
+
 	if chat.State == Dismissed || chat.State == Ticketed || chat.Masked {
 		return Reply{}, &Error{Code: Over, At: chat.ClosedAt, Chat: chat.Number}
 	}
-	queue := chat.State == Missed || chat.State == Closed && s.meta.Level >= level4 && (chat.EndedWaiting() || len(sessionsOf(s.tx, chat.Owner)) == 0)
-	if chat.State == Closed && s.meta.Level >= level4 && chat.Ending != EndedAway {
-		chat.Since = s.now // they ask something new
+
+	resumesClosed := chat.State == Closed && s.has(featureFairRequeue)
+	requeue := chat.State == Missed ||
+		(resumesClosed && (chat.EndedWaiting() || len(sessionsOf(s.tx, chat.Owner)) == 0))
+	if resumesClosed && chat.Ending != EndedAway {
+		chat.Since = s.now // a new question starts a new wait
 	}
-	if chat.State == Closed && !queue {
+	if chat.State == Closed && !requeue {
 		s.reopenChat(chat)
 	}
+
 	chat.patronReturns(s.now)
-	if queue {
+	if requeue {
 		s.requeueEnded(chat)
 	}
+
 	l.From = FromPatron
 	reply := s.addLine(chat, l)
 	s.readCode(chat, l.Text)
@@ -161,10 +185,15 @@ func (s *state) patronSays(chat *Chat, l Line) (Reply, error) {
 
 // reopenChat returns an ended chat to its owner.
 func (s *state) reopenChat(chat *Chat) Reply {
-	chat.ClosedAt, chat.ClosedBy, chat.State, chat.ToTag, chat.Undo = 0, "", Claimed, false, Undo{}
+	chat.ClosedAt = 0
+	chat.ClosedBy = ""
+	chat.State = Claimed
+	chat.ToTag = false
+	chat.Undo = Undo{}
 	if chat.Ending == EndedSilent || chat.Ending == EndedBanned {
 		chat.Ending = ""
 	}
+
 	s.stopTimers(chat.Number, DuePurge)
 	put(s, chat)
 	reply := s.emitChat(chat, true, Event{Kind: ChatReopened, Staff: chat.Owner})
@@ -175,7 +204,8 @@ func (s *state) reopenChat(chat *Chat) Reply {
 	return reply
 }
 
-// resend remembers a line by its content, so that a client that repeats it after a broken connection doesn't post it twice.
+// resend remembers a line by its content, so that a client that repeats it after a broken
+// connection doesn't post it twice.
 type resend struct {
 	Account string
 	Hash    string
@@ -189,7 +219,7 @@ func (r *resend) table() Table           { return "resend" }
 func (r *resend) key() key               { return resendKey(r.Account, r.Hash) }
 func (r *resend) entries() []Entry       { return []Entry{{byTime, string(key("").num(uint64(r.At)))}} }
 
-// checkIDs refuses a message's own id or its Resend if it is malformed. Both may be empty.
+// checkIDs validates a message's client-generated ID and Resend hash. Both may be empty.
 func checkIDs(id, resend string) error {
 	return firstError(checkShort(id, "id", 256), checkShort(resend, "resend", 64))
 }
@@ -199,6 +229,7 @@ func (s *state) resentReply(hash string) (Reply, bool) {
 	if hash == "" {
 		return Reply{}, false
 	}
+
 	r := get[resend](s, resendKey(s.env.Actor.ID, hash))
 	if r == nil || r.Session == s.env.Actor.Session || s.now.Sub(r.At) > s.clock(ClockHeld) {
 		return Reply{}, false

@@ -16,7 +16,7 @@ type MissedChat struct {
 	Waited     time.Duration // how long the patron had waited
 	Name       string        // as the patron gave it, unverified
 	Contact    bool          // the patron left an address
-	Answered   bool          // they had an answer, and wrote again
+	Answered   bool          // the patron wrote again after a reply
 	First      string        // the question's first line, shortened
 }
 
@@ -31,7 +31,7 @@ func (s *state) markMissed(chat *Chat) Reply {
 	return s.emitChat(chat, true, Event{Kind: ChatMissed, Audience: toStaff(outsiders...)})
 }
 
-// markUnanswered marks a claimed chat as missed that ended without an answer from staff.
+// markUnanswered ends a claimed chat as missed because staff never replied.
 func (s *state) markUnanswered(chat *Chat, by string) Reply {
 	owner := chat.Owner
 	chat.Owner = ""
@@ -40,51 +40,58 @@ func (s *state) markUnanswered(chat *Chat, by string) Reply {
 	if by == "" {
 		e.Audience.Staff = []string{owner}
 	}
+
 	reply := s.emitChat(chat, true, e)
 	s.ringIfFreed(owner)
 	return reply
 }
 
-// countMissed counts the missed chats of some departments without reading them: there may be thousands. It stops at a limit,
-// unless that is 0.
+// countMissed counts the missed chats of the departments that serves selects, up to limit (0 = no
+// limit). There may be thousands, so it does not decode them.
 func countMissed(src Source, serves func(department string) bool, limit int) (n int) {
-	theirs := map[string]bool{}
+	served := map[string]bool{}
 	for _, d := range scan[Department](src, Range{}) {
 		if slices.ContainsFunc(d.AnsweringDepartments(), serves) {
-			theirs[d.ID] = true
+			served[d.ID] = true
 			for range src.Scan(chatTable, chatsIn(Missed, d.ID)) {
-				if n++; n == limit {
+				n++
+				if n == limit {
 					return n
 				}
 			}
 		}
 	}
+
 	if n == 0 {
 		return n
 	}
-	for _, u := range scan[UrgentChat](src, Range{Desc: true, Limit: limit}) { // their contacts follow them up
-		if chat := load[Chat](src, chatKey(u.Chat)); chat != nil && chat.List() == Missed && theirs[chat.Department] {
+
+	// Exclude urgent chats, which their contacts follow up.
+	for _, u := range scan[UrgentChat](src, Range{Desc: true, Limit: limit}) {
+		if chat := load[Chat](src, chatKey(u.Chat)); chat != nil && chat.List() == Missed && served[chat.Department] {
 			n--
 		}
 	}
 	return n
 }
 
-// CountMissed counts the missed chats of the actor's departments, or of all for an administrator, up to a limit. Urgent ones are left to
-// their contacts.
+// CountMissed counts the missed chats of the actor's departments, or of all for an administrator,
+// up to a limit. Urgent ones are left to their contacts.
 func (r Reader) CountMissed(limit int) int {
 	if !r.may(ReadMissed) {
 		return 0
 	}
-	return countMissed(r.src, func(id string) bool { return Can(*r.who, ReadChat, Object{Departments: []string{id}}) }, limit)
+	readable := func(id string) bool { return Can(*r.who, ReadChat, Object{Departments: []string{id}}) }
+	return countMissed(r.src, readable, limit)
 }
 
-// remindOfMissedChats tells somebody who has come on duty how many missed chats there are, on their list and in tickets that nobody
-// has, and sets the timer for the next reminder.
+// remindOfMissedChats sends a staff member the numbers of missed chats and of unassigned tickets
+// created from them, and schedules the next reminder.
 func (s *state) remindOfMissedChats(p *Staff) Reply {
 	if p.Role < RoleOperator {
 		return Reply{}
 	}
+
 	put(s, &Due{Kind: DueMissedList, Name: p.Account, At: s.now.Add(s.clock(ClockMissedAgain))})
 	serves := func(id string) bool { return slices.Contains(p.Departments, id) }
 	missed := countMissed(s.tx, serves, 0)
@@ -95,25 +102,30 @@ func (s *state) remindOfMissedChats(p *Staff) Reply {
 	return s.emitTo(p.Account, Event{Kind: MissedListSent, Staff: p.Account, N: uint64(missed), Ref: tickets})
 }
 
-// countMissedTickets counts the tickets that nobody has and that stand in for missed chats, among the newest of some departments.
+// countMissedTickets counts the unassigned tickets that were created automatically from missed
+// chats. It checks only the newest maxTickets of each department.
 func (s *state) countMissedTickets(serves func(department string) bool) (n uint64) {
-	if s.meta.Level < level5 {
+	if !s.has(featureMissedTicketCount) {
 		return 0
 	}
+
 	for _, d := range find[Department](s, Range{}) {
 		if !slices.ContainsFunc(d.AnsweringDepartments(), serves) {
 			continue
 		}
-		for _, t := range find[Ticket](s, Range{Index: byTurn, Prefix: string(key("").word(string(TicketNew)).word(d.ID)), Desc: true, Limit: maxTickets}) {
+		prefix := key("").word(string(TicketNew)).word(d.ID)
+		for _, t := range find[Ticket](s, Range{Index: byTurn, Prefix: string(prefix), Desc: true, Limit: maxTickets}) {
 			if !t.promised() && t.Assignee == "" {
 				n++
 			}
 		}
 	}
+
 	return n
 }
 
-// missedListDue repeats the reminder for somebody who is still on duty or away. Others get one when they next come on duty.
+// missedListDue repeats the reminder if the account is still on duty or away. Otherwise the next
+// one is sent when it comes on duty.
 func (s *state) missedListDue(account string) Reply {
 	p := get[Staff](s, staffKey(account))
 	if !p.enabled() || !onDuty(loadDuty(s.tx, account).State) {
@@ -122,32 +134,43 @@ func (s *state) missedListDue(account string) Reply {
 	return s.remindOfMissedChats(p)
 }
 
-// MissedPage returns a page of the missed chats of a department, oldest first; "" = all that the actor may read.
+// MissedPage returns a page of the missed chats of a department, oldest first; "" = all that the
+// actor may read.
 func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedChat]) {
 	if !r.may(ReadMissed) {
 		return out
 	}
+
 	found := r.waited(Missed, department).part(r.src, p)
-	out.Before, out.After = found.Before, found.After
+	out.Before = found.Before
+	out.After = found.After
 	for _, chat := range found.Rows {
 		m := MissedChat{
-			Number: chat.Number, Department: chat.Department, At: chat.EndTime(), Waited: chat.EndTime().Sub(chat.Since), Name: chat.Name,
-			Contact: chat.Email != "", Answered: chat.Answered,
+			Number:     chat.Number,
+			Department: chat.Department,
+			At:         chat.EndTime(),
+			Waited:     chat.EndTime().Sub(chat.Since),
+			Name:       chat.Name,
+			Contact:    chat.Email != "",
+			Answered:   chat.Answered,
 		}
+
 		if l := r.Question(chat); l != nil {
 			m.First = shorten(l.Text)
 		}
 		out.Rows = append(out.Rows, m)
 	}
+
 	return out
 }
 
-// Question returns the line with which the patron of a chat began to wait: the first one, or the first after the last answer. It is nil if
-// that line is gone, or isn't for the actor.
+// Question returns the line that started the patron's wait: the first line, or the first after the
+// last reply. It returns nil if that line was deleted or the actor may not read it.
 func (r Reader) Question(chat *Chat) *Line {
 	if _, lines := r.access(chat); !lines {
 		return nil
 	}
+
 	if chat.List() == Missed && chat.Answered {
 		if x := lastExchange(r.src, chat); x.waits {
 			return x.firstWord()
@@ -161,9 +184,9 @@ func (r Reader) waited(state ChatState, department string) *listing[Chat, *Chat]
 	l := &listing[Chat, *Chat]{
 		place: func(chat *Chat) string { return string(key("").num(uint64(chat.Queued)).num(chat.Number)) },
 		size:  16,
-		// Several chats can have come at the same time. The index doesn't tell them apart.
-		after: func(run Range, place string) string {
-			queued := place[:8]
+		// Several chats can have the same Queued time, which is all that the index key holds.
+		after: func(run Range, cursor string) string {
+			queued := cursor[:8]
 			if run.Desc {
 				return run.Prefix + queued + "\x00"
 			}
@@ -171,6 +194,7 @@ func (r Reader) waited(state ChatState, department string) *listing[Chat, *Chat]
 		},
 		keep: r.readable,
 	}
+
 	for _, d := range r.oneOrAll(department) {
 		l.runs = append(l.runs, chatsIn(state, d.ID))
 	}
@@ -192,9 +216,11 @@ func shorten(text string) string {
 		if r == '\n' {
 			return text[:i]
 		}
-		if n++; n > firstLineRunes {
+		n++
+		if n > firstLineRunes {
 			return text[:i] + "…"
 		}
 	}
+
 	return text
 }

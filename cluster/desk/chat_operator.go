@@ -4,7 +4,8 @@ package desk
 
 import "time"
 
-// operatorOffline starts the timers of somebody's chats after their last live session has ended.
+// operatorOffline starts the disconnect timers of an account's chats after its last live session
+// has ended.
 func (s *state) operatorOffline(account string) {
 	if s.connected(account) {
 		return
@@ -17,14 +18,15 @@ func (s *state) operatorOffline(account string) {
 	}
 }
 
-// operatorCutOff is operatorOffline for when the node of the last session went down. Clients switch to another node within seconds,
-// so whoever isn't back by the time the patron would be told isn't coming back: the chat rings again at that time. The node had
-// been silent for a while already.
+// operatorCutOff is like operatorOffline, for when the last session's node went down. Clients fail
+// over within seconds, so an operator who is not back by the end of the grace period is unlikely to
+// return, and the chat rings again then. The time taken to detect the failure is deducted.
 func (s *state) operatorCutOff(account string) {
-	if s.connected(account) || s.meta.Level < level3 {
+	if s.connected(account) || !s.has(featureNodeLossGrace) {
 		s.operatorOffline(account)
 		return
 	}
+
 	after := min(s.clock(ClockOperatorGrace), s.clock(ClockRering)) - s.clock(ClockNodeDown)
 	for _, chat := range s.ownedBy(account) {
 		if chat.LostAt == 0 {
@@ -41,15 +43,17 @@ func (s *state) startOperatorTimers(chat *Chat) {
 	s.startTimer(DueRering, chat.Number, s.clock(ClockRering))
 }
 
-// offlineGrace is how long somebody keeps their chats after their client has gone offline: it may only be restarting.
+// offlineGrace is how long operators keep their chats after their client goes offline, in case it
+// is only restarting.
 const offlineGrace = 10 * time.Second
 
-// operatorLeaves is operatorOffline for when the person has gone offline on purpose: their patrons are told at once, and the chats
-// ring again soon.
+// operatorLeaves is like operatorOffline, for an operator who went offline deliberately. Patrons
+// are notified at once, and the chats ring again after offlineGrace.
 func (s *state) operatorLeaves(account string) (reply Reply) {
 	if s.connected(account) {
 		return Reply{}
 	}
+
 	for _, chat := range s.ownedBy(account) {
 		s.stopTimers(chat.Number, DueGrace)
 		s.startTimer(DueRering, chat.Number, min(offlineGrace, s.clock(ClockRering)))
@@ -58,7 +62,7 @@ func (s *state) operatorLeaves(account string) (reply Reply) {
 	return reply
 }
 
-// returnChats returns all chats of somebody who can't continue them to the queue.
+// returnChats requeues all chats that the account owns.
 func (s *state) returnChats(account string) (reply Reply) {
 	for _, chat := range s.ownedBy(account) {
 		reply = reply.and(s.requeue(chat, operatorLost, ""))
@@ -71,22 +75,27 @@ func (s *state) operatorOnline(account string) (reply Reply) {
 	if !s.connected(account) {
 		return Reply{}
 	}
+
 	for _, chat := range s.ownedBy(account) {
 		if chat.LostAt == 0 {
 			continue
 		}
+
 		told := chat.Told
-		chat.LostAt, chat.Told = 0, false
+		chat.LostAt = 0
+		chat.Told = false
 		s.stopTimers(chat.Number, DueGrace, DueRering)
 		put(s, chat)
 		if told {
 			reply = s.emitChat(chat, true, Event{Kind: OperatorBack, Staff: account})
 		}
 	}
+
 	return reply
 }
 
-// announceOperatorLost tells the patron that the operator has lost their connection and should be back soon.
+// announceOperatorLost tells the patron that the operator has lost their connection and should be
+// back soon.
 func (s *state) announceOperatorLost(chat *Chat) Reply {
 	if chat.State != Claimed || chat.LostAt == 0 || chat.Told {
 		return Reply{}
@@ -96,7 +105,7 @@ func (s *state) announceOperatorLost(chat *Chat) Reply {
 	return s.emitChat(chat, true, Event{Kind: OperatorLost, Staff: chat.Owner})
 }
 
-// requeueLostOperator returns the chat of an operator who isn't back to the queue.
+// requeueLostOperator requeues a chat whose owner has not reconnected.
 func (s *state) requeueLostOperator(chat *Chat) Reply {
 	if chat.State != Claimed || chat.LostAt == 0 {
 		return Reply{}

@@ -4,15 +4,16 @@ package desk
 
 import "slices"
 
-// Handover says what happens to an open chat whose owner ends their shift. Without To and Mail it returns to the queue.
+// Handover says what happens to an open chat whose owner ends their shift. Without To and Mail it
+// returns to the queue.
 type Handover struct {
 	Chat uint64
 	To   string // account of a colleague for whom it rings first
 	Mail bool   // the chat ends and continues by mail
 }
 
-// EndShift says what happens to the actor's open chats and to tickets assigned to them, as CloseWebSession does, for somebody who stays
-// signed in. If it fails for one of them, nothing changes.
+// EndShift hands over the actor's open chats and assigned tickets, like CloseWebSession but without
+// signing out. If any handover fails, nothing changes.
 type EndShift struct {
 	Chats   []Handover
 	Tickets []TicketHandover
@@ -22,34 +23,40 @@ func (x *EndShift) apply(s *state) (Reply, error) {
 	if err := s.authorize(OwnAccount, Object{Owner: s.staffActor()}); err != nil {
 		return Reply{}, err
 	}
+
 	reply, err := s.handOverTickets(x.Tickets)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	more, err := s.handOverChats(x.Chats)
 	return reply.and(more), err
 }
 
-// handOver takes the actor's pages off duty, and hands over their chats.
+// handOver ends the actor's live web sessions, takes them off duty and hands over their chats.
 func (s *state) handOver(chats []Handover) (reply Reply, err error) {
 	me := s.env.Actor.ID
-	for _, o := range sessionsOf(s.tx, me) { // nothing rings on a page that closes; one in another browser connects again
+	// End the sessions so that nothing rings on the closing page. Pages in other browsers
+	// reconnect.
+	for _, o := range sessionsOf(s.tx, me) {
 		if o.FrontEnd == WebFrontEnd {
 			reply = reply.and(s.endSession(o, "closed"))
 		}
 	}
+
 	s.signedOff(me)
 	more, err := s.handOverChats(chats)
 	return reply.and(more), err
 }
 
-// handOverChats hands over the actor's chats as they asked. Chats that belong to somebody else by now stay as they are.
+// handOverChats applies the handovers, skipping chats that the actor no longer owns.
 func (s *state) handOverChats(chats []Handover) (reply Reply, err error) {
 	for _, p := range chats {
 		chat := get[Chat](s, chatKey(p.Chat))
 		if chat == nil || chat.State != Claimed || chat.Owner != s.env.Actor.ID {
 			continue
 		}
+
 		more, err := s.handOverChat(chat, p)
 		if err != nil {
 			return Reply{}, err
@@ -59,16 +66,19 @@ func (s *state) handOverChats(chats []Handover) (reply Reply, err error) {
 	return reply.and(s.stopHelping()), nil
 }
 
-// HelperWent is the Value of a StaffLeft event for somebody who has ended their shift while they helped in an urgent chat.
+// HelperWent is the Value of the StaffLeft event for a helper in an urgent chat whose shift ended.
 const HelperWent = "shift"
 
-// stopHelping takes the actor out of the urgent chats of colleagues, so that nobody counts on a helper who has gone.
+// stopHelping removes the actor from colleagues' urgent chats, so that they don't rely on a helper
+// who has left.
 func (s *state) stopHelping() (reply Reply) {
-	if s.meta.Level < level5 {
+	if !s.has(featureUrgentHelpers) {
 		return reply
 	}
+
 	for _, u := range find[UrgentChat](s, Range{}) {
-		if chat := get[Chat](s, chatKey(u.Chat)); chat != nil && chat.State == Claimed && slices.Contains(chat.Helpers(), s.env.Actor.ID) {
+		chat := get[Chat](s, chatKey(u.Chat))
+		if chat != nil && chat.State == Claimed && slices.Contains(chat.Helpers(), s.env.Actor.ID) {
 			reply = reply.and(s.part(chat, HelperWent))
 		}
 	}
@@ -85,7 +95,9 @@ func (s *state) handOverChat(chat *Chat, p Handover) (Reply, error) {
 	case p.To == "":
 		return s.requeue(chat, signedOut, ""), nil
 	}
-	if !get[Staff](s, staffKey(p.To)).worksAs(RoleTrainee) || p.To == chat.Owner || s.checkHelper(chat.Department, p.To, "") != nil {
+
+	colleague := get[Staff](s, staffKey(p.To))
+	if !colleague.worksAs(RoleTrainee) || p.To == chat.Owner || s.checkHelper(chat.Department, p.To, "") != nil {
 		return Reply{}, &Error{Code: NotFound, Field: "to", Chat: chat.Number}
 	}
 	if err := s.checkFree(chat, p.To); err != nil {
@@ -99,6 +111,7 @@ func (s *state) handOverByMail(chat *Chat) (Reply, error) {
 	if err := s.authorize(OpenTickets, Object{}); err != nil {
 		return Reply{}, err
 	}
+
 	t := ticketOf(s.tx, chat.Number)
 	switch {
 	case t == nil && chat.Email == "":
@@ -108,6 +121,7 @@ func (s *state) handOverByMail(chat *Chat) (Reply, error) {
 	default:
 		s.promiseMail(chat, false)
 	}
+
 	s.endChat(chat, Closed, chat.Owner)
 	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: chat.Owner})
 	s.holdAnswer(chat)

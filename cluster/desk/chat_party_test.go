@@ -12,34 +12,54 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// The indexes find each claimed chat once that somebody owns, has joined, watches or is offered, and no other.
-func TestChatsOfAParty(t *testing.T) {
-	staff, watched, offered := []string{"ana", "ben", "dora"}, 0, 0
+// The indexes find each claimed chat once that somebody owns, has joined, watches or is offered,
+// and no other.
+func TestChatParticipantIndexes(t *testing.T) {
+	staff := []string{"ana", "ben", "dora"}
+	watched := 0
+	offered := 0
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
 		do := func(by desk.Actor, c desk.Command) error {
 			_, err := step(t, m, desk.Envelope{Request: desk.Request{Actor: by, Command: c}, Stamp: desktest.Start})
 			return err
 		}
+
 		must := func(by desk.Actor, c desk.Command) {
 			if err := do(by, c); err != nil {
 				t.Fatalf("%s: %v", desk.CommandName(c), err)
 			}
 		}
+
 		session := func(account string) string { return (account + "0123456789abcdef")[:16] }
 		for _, a := range staff {
-			must(desk.NodeActor("n0"), &desk.OpenSession{ID: session(a), Account: a, FrontEnd: "xmpp", Node: "n0", Resource: "desk"})
+			must(desk.NodeActor("n0"), &desk.OpenSession{
+				ID:       session(a),
+				Account:  a,
+				FrontEnd: "xmpp",
+				Node:     "n0",
+				Resource: "desk",
+			})
 			must(desk.NodeActor("n0"), &desk.SetShow{ID: session(a), Show: desk.ShowOnline})
 		}
+
 		for _, p := range []string{"p1", "p2"} {
-			must(desk.PatronActor(p), &desk.OpenChat{ID: p, Department: "reference", Question: "Where is it?", Node: "n0"})
+			must(desk.PatronActor(p), &desk.OpenChat{
+				ID:         p,
+				Department: "reference",
+				Question:   "Where is it?",
+				Node:       "n0",
+			})
 		}
+
 		for range 40 {
-			n, by := rapid.Uint64Range(1, 2).Draw(t, "chat"), rapid.SampledFrom(staff).Draw(t, "by")
+			n := rapid.Uint64Range(1, 2).Draw(t, "chat")
+			by := rapid.SampledFrom(staff).Draw(t, "by")
 			_ = do(desk.StaffActor(by, session(by)), rapid.SampledFrom([]desk.Command{
 				&desk.ClaimChat{Chat: n}, &desk.ReleaseChat{Chat: n}, &desk.JoinChat{Chat: n}, &desk.JoinChat{Chat: n, Watch: true}, &desk.PartChat{Chat: n},
 				&desk.TransferChat{Chat: n, To: rapid.SampledFrom(staff).Draw(t, "to")}, &desk.AcceptTransfer{Chat: n},
 			}).Draw(t, "command"))
+
 			r := m.Reader(desk.NodeActor("n0"))
 			for _, a := range staff {
 				var want, got []uint64
@@ -49,16 +69,20 @@ func TestChatsOfAParty(t *testing.T) {
 					}
 					watched, offered = watched+len(c.Watching), offered+len(c.Offer.To)
 				}
+
 				for _, c := range r.Chats(desk.ChatFilter{Party: a}) {
 					got = append(got, c.Number)
 				}
+
 				slices.Sort(want)
-				if slices.Sort(got); !slices.Equal(got, want) {
+				slices.Sort(got)
+				if !slices.Equal(got, want) {
 					t.Fatalf("%s has the chats %v, want %v", a, got, want)
 				}
 			}
 		}
 	})
+
 	if watched == 0 || offered == 0 {
 		t.Errorf("no chat was ever watched (%d) or offered (%d)", watched, offered)
 	}

@@ -7,9 +7,9 @@ import (
 	"slices"
 )
 
-// AttachPatron records that the patron is connected to a node, or polled it recently. Front ends propose it only when that changes.
-// If the patron has ended the chat, it is refused as Over (Field "left"): a page that still shows the chat doesn't mean that they
-// are back.
+// AttachPatron records that the patron is connected to a node, or polled it recently. Front ends
+// propose it only when that changes. If the patron has ended the chat, it is refused as Over (Field
+// "left"): a page that still shows the chat doesn't mean that they are back.
 type AttachPatron struct {
 	Chat uint64
 	Node string
@@ -23,10 +23,12 @@ func (x *AttachPatron) apply(s *state) (Reply, error) {
 	if !plain(x.Node, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
+
 	at, over := chat.ended()
 	if chat.Left() {
 		return Reply{}, &Error{Code: Over, Field: "left", At: at, Chat: chat.Number}
 	}
+
 	reply := s.attach(chat, x.Node)
 	if over && chat.EndedWaiting() && s.now.Sub(at) < s.clock(ClockResumable) {
 		reply = reply.and(s.requeueEnded(chat))
@@ -39,18 +41,22 @@ func (s *state) attach(chat *Chat, node string) Reply {
 	if node == "" || slices.Contains(chat.Attached, node) {
 		return Reply{}
 	}
-	was := len(chat.Attached)
+
+	connections := len(chat.Attached)
 	left := hasLeft(s.tx, chat)
-	chat.Attached, chat.Detached = unique(append(chat.Attached, node)), 0
-	s.stopTimers(chat.Number, DueGone, DueAnswer) // the page has what was written meanwhile
+	chat.Attached = unique(append(chat.Attached, node))
+	chat.Detached = 0
+	s.stopTimers(chat.Number, DueGone, DueAnswer) // the widget delivers the unread lines instead
 	put(s, chat)
-	if was > 0 {
+	if connections > 0 {
 		return Reply{}
 	}
+
 	e := Event{Kind: PatronAttached}
-	if left && s.meta.Level >= level3 {
+	if left && s.has(featurePatronEndsChat) {
 		e.Value = "back"
 	}
+
 	reply := s.emitChat(chat, false, e)
 	switch {
 	case chat.State == Waiting && chat.Rings == 0:
@@ -80,11 +86,13 @@ func (s *state) detach(chat *Chat, node string) Reply {
 	if i < 0 {
 		return Reply{}
 	}
+
 	chat.Attached = slices.Delete(chat.Attached, i, i+1)
 	if len(chat.Attached) > 0 {
 		put(s, chat)
 		return Reply{}
 	}
+
 	chat.Detached = s.now
 	put(s, chat)
 	reply := s.emitChat(chat, false, Event{Kind: PatronDetached})
@@ -95,10 +103,11 @@ func (s *state) detach(chat *Chat, node string) Reply {
 	return reply.and(s.holdAnswer(chat))
 }
 
-// LeaveChat ends the patron's part in a chat. A chat that nobody has claimed is missed then; otherwise its owner is told.
+// LeaveChat records that the patron ended the chat. An unclaimed chat becomes missed; otherwise the
+// owner is notified.
 type LeaveChat struct {
 	Chat   uint64
-	Helped bool `since:"5"` // they have found the answer themselves, so nobody follows a waiting chat up
+	Helped bool `since:"5"` // the patron found the answer, so a waiting chat needs no follow-up
 }
 
 func (x *LeaveChat) apply(s *state) (Reply, error) {
@@ -106,24 +115,30 @@ func (x *LeaveChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if _, over := chat.ended(); s.meta.Level >= level3 && (!over || chat.State == Missed) {
+	if _, over := chat.ended(); s.has(featurePatronEndsChat) && (!over || chat.State == Missed) {
 		chat.Ending = EndedLeft
 		put(s, chat)
 	}
 	if x.Helped && chat.State == Waiting {
 		chat.FollowUp = Nowhere
 	}
+
 	if len(chat.Attached) > 0 {
-		chat.Attached, chat.Detached = nil, s.now
-		if s.meta.Level >= level3 { // who ends a chat has read it, though the page may not have said so yet
+		chat.Attached = nil
+		chat.Detached = s.now
+		// Assume that the patron has read everything, even if the widget has not acknowledged it
+		// yet.
+		if s.has(featurePatronEndsChat) {
 			chat.Received = s.meta.Seq
 		}
 		put(s, chat)
 	}
+
 	return s.patronGone(chat, "left"), nil
 }
 
-// patronGone ends a waiting chat whose patron is gone, as missed if nobody had answered, and tells the owner of a claimed one.
+// patronGone handles a patron's departure. A waiting chat ends, as missed if it was unanswered. The
+// owner of a claimed chat is notified.
 func (s *state) patronGone(chat *Chat, why string) Reply {
 	if chat.Practice() && chat.State == Waiting {
 		s.endChat(chat, Dismissed, "")
@@ -132,10 +147,11 @@ func (s *state) patronGone(chat *Chat, why string) Reply {
 	if len(chat.Attached) > 0 {
 		return Reply{}
 	}
+
 	s.stopTimers(chat.Number, DueGone)
 	switch chat.State {
 	case Waiting:
-		if s.answered(chat) && s.meta.Level >= level4 {
+		if s.answered(chat) && s.has(featureAnsweredNeverMissed) {
 			return s.endAnswered(chat)
 		}
 		return s.markMissed(chat)
@@ -147,6 +163,7 @@ func (s *state) patronGone(chat *Chat, why string) Reply {
 		s.freeHelpers(chat)
 		return reply.and(s.holdAnswer(chat))
 	}
+
 	return Reply{}
 }
 
@@ -161,6 +178,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 	if s.env.Actor.Kind == StaffKind {
 		action = AnnotateChat
 	}
+
 	chat, err := s.chat(x.Chat, action)
 	if err != nil {
 		return Reply{}, err
@@ -171,22 +189,25 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 	if chat.Erased() {
 		return Reply{}, &Error{Code: Over, At: chat.ClosedAt, Chat: chat.Number}
 	}
-	same := (x.Name == "" || x.Name == chat.Name) && (x.Email == "" || x.Email == chat.Email) && s.meta.Level >= level3
+
+	same := (x.Name == "" || x.Name == chat.Name) && (x.Email == "" || x.Email == chat.Email) && s.has(featureUnchangedContact)
 	previous := chat.Email
 	chat.Name = cmp.Or(x.Name, chat.Name)
 	if x.Email != "" {
 		chat.setEmail(x.Email)
 		chat.ContactUntil = 0
 	}
+
 	put(s, chat)
 	reply := Reply{Chat: chat.Number}
-	if !same { // the page sends an address once when it is typed and once when it is confirmed
+	if !same { // the widget sends an address twice: when typed and when confirmed
 		e := Event{Kind: ContactChanged}
-		if s.meta.Level >= level4 {
+		if s.has(featureEventActors) {
 			e.Staff = s.staffActor()
 		}
 		reply = s.emitChat(chat, false, e)
 	}
+
 	if x.Email != "" {
 		reply = reply.and(s.addressGiven(chat, previous))
 		s.holdAnswer(chat)
@@ -194,7 +215,8 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// MarkSeen records up to which seq the patron's page has received lines or, with Shown, displayed them.
+// MarkSeen records the seq up to which the widget has received lines or, with Shown, displayed
+// them.
 type MarkSeen struct {
 	Chat  uint64
 	Seq   uint64
@@ -209,16 +231,20 @@ func (x *MarkSeen) apply(s *state) (Reply, error) {
 	if x.Seq > s.meta.Seq {
 		return Reply{}, refuseField(Invalid, "seq")
 	}
+
 	value := ""
 	if x.Seq > chat.Received {
-		chat.Received, value = x.Seq, "received"
+		chat.Received = x.Seq
+		value = "received"
 	}
 	if x.Shown && x.Seq > chat.Shown {
-		chat.Shown, value = x.Seq, "shown"
+		chat.Shown = x.Seq
+		value = "shown"
 	}
 	if value == "" {
 		return Reply{}, nil
 	}
+
 	put(s, chat)
 	return s.emitChat(chat, false, Event{Kind: LineSeen, Ref: x.Seq, Value: value}), nil
 }

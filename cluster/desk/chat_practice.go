@@ -7,21 +7,23 @@ import (
 	"time"
 )
 
-// PracticeDepartment is the department of practice chats. No real department can have this id, so these chats ring only for the
-// person who practises and don't count in any department's figures.
+// PracticeDepartment is the department of practice chats. No real department can have this ID, so
+// these chats ring only for the person practising and are excluded from statistics.
 const PracticeDepartment = "Practice"
 
-// practiceToken is the prefix of a pretend patron's token; the account of the person who practises follows.
+// practiceToken is the prefix of a simulated patron's token. The rest is the account of the person
+// practising.
 const practiceToken = "practice-"
 
-// practicePatience is how long a pretend patron waits for an answer.
+// practicePatience is how long a simulated patron waits for the chat to be claimed.
 const practicePatience = 10 * time.Minute
 
-// Practice reports whether a chat is for practice, with a pretend patron.
+// Practice reports whether this is a practice chat with a simulated patron.
 func (c *Chat) Practice() bool { return c.Department == PracticeDepartment }
 
-// StartPractice opens a practice chat, in which a pretend patron asks the actor something. It rings only for the actor and isn't
-// counted; its lines are deleted half an hour after it ends. If the actor has a practice chat already, the reply names that one.
+// StartPractice opens a practice chat with a simulated patron. It rings only for the actor, is
+// excluded from statistics, and its lines are deleted half an hour after it ends. If the actor
+// already has an open practice chat, the reply returns that one.
 type StartPractice struct{ Name, Question string }
 
 func (x *StartPractice) apply(s *state) (Reply, error) {
@@ -31,15 +33,27 @@ func (x *StartPractice) apply(s *state) (Reply, error) {
 	if err := firstError(checkText(x.Question, "question"), checkShort(x.Name, "name", 200)); err != nil {
 		return Reply{}, err
 	}
+
 	token := practiceToken + s.env.Actor.ID
 	if chat := s.continued(token); chat != nil && (chat.State == Waiting || chat.State == Claimed) {
 		return Reply{Chat: chat.Number, Value: "exists"}, nil
 	}
+
 	s.meta.Number++
 	chat := &Chat{
-		Number: s.meta.Number, ID: practiceToken, Token: token, Department: PracticeDepartment, State: Waiting, Opened: s.now, Queued: s.now,
-		Since: s.now, NoStore: true, Name: x.Name, Attached: []string{PracticeDepartment},
+		Number:     s.meta.Number,
+		ID:         practiceToken,
+		Token:      token,
+		Department: PracticeDepartment,
+		State:      Waiting,
+		Opened:     s.now,
+		Queued:     s.now,
+		Since:      s.now,
+		NoStore:    true,
+		Name:       x.Name,
+		Attached:   []string{PracticeDepartment},
 	}
+
 	put(s, chat)
 	s.emitChat(chat, true, Event{Kind: ChatOpened, Audience: toStaff(s.env.Actor.ID)})
 	reply := s.addLine(chat, Line{From: FromPatron, Kind: TextLine, ID: practiceToken, Text: x.Question})
@@ -47,24 +61,28 @@ func (x *StartPractice) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// closingRules returns the department that says which tags and closing fields a chat needs; nil if there is none. One practises with
-// those of one's own department.
+// closingRules returns the department whose tags and closing fields apply to a chat, or nil. A
+// practice chat uses those of the practising person's department.
 func (s *state) closingRules(chat *Chat) *Department {
-	if !chat.Practice() || s.meta.Level < level4 {
+	if !chat.Practice() || !s.has(featurePracticeClosingRules) {
 		return get[Department](s, departmentKey(chat.Department))
 	}
 	who := subjectOf(s.tx, StaffActor(strings.TrimPrefix(chat.Token, practiceToken), ""))
 	return practiceDepartment(s.tx, who)
 }
 
-// practiceDepartment returns the department of somebody's practice chats. It has the tags and closing fields of their own department.
+// practiceDepartment returns the synthetic department for who's practice chats, with the tags and
+// closing fields of their first department.
 func practiceDepartment(src Source, who Subject) *Department {
 	d := &Department{ID: PracticeDepartment, Name: PracticeDepartment}
 	if len(who.Departments) == 0 {
 		return d
 	}
+
 	if own := load[Department](src, departmentKey(who.Departments[0])); own != nil {
-		d.Tags, d.Fields, d.Untagged = own.Tags, own.Fields, own.Untagged
+		d.Tags = own.Tags
+		d.Fields = own.Fields
+		d.Untagged = own.Untagged
 	}
 	return d
 }
@@ -72,13 +90,15 @@ func practiceDepartment(src Source, who Subject) *Department {
 // ringPractice rings a practice chat for the person who practises.
 func (s *state) ringPractice(chat *Chat) Reply {
 	account := strings.TrimPrefix(chat.Token, practiceToken)
-	chat.Rings, chat.Rung = 1, []string{account}
+	chat.Rings = 1
+	chat.Rung = []string{account}
 	put(s, chat)
 	s.startTimer(DueGone, chat.Number, practicePatience)
 	return s.emitChat(chat, false, Event{Kind: ChatRang, N: chat.Rings, Audience: Audience{Staff: chat.Rung}})
 }
 
-// notPractice refuses, for a practice chat, an action that would reach other people.
+// notPractice returns an error for a practice chat. It guards actions that would reach other
+// people.
 func (c *Chat) notPractice() error {
 	if c.Practice() {
 		return &Error{Code: NotAllowed, Field: "practice", Chat: c.Number}

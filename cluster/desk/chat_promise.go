@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// Promise is a promise to a patron that staff will be with them by a certain time. It passes on with the chat: while the chat is in the
-// queue because its owner has gone, it is nobody's, and whoever claims the chat then has to keep it.
+// Promise is a commitment that staff will attend to a patron by a certain time. It moves with the
+// chat: it has no holder while the chat is back in the queue, and the next owner inherits it.
 type Promise struct {
-	By       string // account; "" = nobody, or there is no promise
+	By       string // account; "" = no holder, or no promise
 	Until    Time   // 0 = there is no promise
 	Reminded bool
 }
@@ -19,24 +19,30 @@ type Promise struct {
 // MaxPromise is the longest wait that can be promised, in minutes.
 const MaxPromise = 60
 
-// PromiseWait promises the patron that the actor will be with them in some minutes (!wait). Colleagues see the promise, too.
-// Meanwhile a waiting chat doesn't ring, and others need Force to claim it. The actor is reminded shortly before the time is up. If
-// nothing has happened by then, the promise lapses: both are told, a waiting chat rings again, and a claimed one is offered to a colleague
-// who is free. The actor keeps the promise by claiming the chat or, if it is claimed, by answering. A file isn't an answer.
+// PromiseWait promises the patron that the actor will be with them within Minutes (!wait).
+// Colleagues see the promise too. Meanwhile a waiting chat doesn't ring, and others need Force to
+// claim it.
+//
+// The actor keeps the promise by claiming the chat or, if it is already claimed, by replying with
+// text, and is reminded shortly before the deadline. If the promise lapses, both sides are
+// notified, a waiting chat rings again, and a claimed one is offered to a free colleague.
 type PromiseWait struct {
 	Chat    uint64
 	Minutes uint64
 }
 
 func (x *PromiseWait) apply(s *state) (Reply, error) {
-	me, action := s.env.Actor.ID, ClaimWaiting
+	me := s.env.Actor.ID
+	action := ClaimWaiting
 	if chat := get[Chat](s, chatKey(x.Chat)); chat != nil && chat.Owner == me {
 		action = HandleChat
 	}
+
 	chat, err := s.chat(x.Chat, action)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	switch at, over := chat.ended(); {
 	case s.env.Actor.Kind != StaffKind:
 		return Reply{}, refuse(NotAllowed)
@@ -47,22 +53,37 @@ func (x *PromiseWait) apply(s *state) (Reply, error) {
 	case chat.State == Claimed && chat.Owner != me:
 		return Reply{}, chat.refuseTaken()
 	case chat.State == Waiting && chat.Promise.By != "" && chat.Promise.By != me:
-		return Reply{}, &Error{Code: Conflict, Field: "promise", Staff: chat.Promise.By, At: chat.Promise.Until, Chat: chat.Number}
+		return Reply{}, &Error{
+			Code:  Conflict,
+			Field: "promise",
+			Staff: chat.Promise.By,
+			At:    chat.Promise.Until,
+			Chat:  chat.Number,
+		}
 	}
+
 	wait := time.Duration(x.Minutes) * time.Minute
 	chat.Promise = Promise{By: me, Until: s.now.Add(wait)}
 	s.stopTimers(chat.Number, DueRing, DueRingAck)
 	s.stopSilenceTimer(chat)
 	put(s, chat)
-	if s.meta.Level >= level4 {
+
+	if s.has(featureTransferablePromises) {
 		s.startTimer(DuePromise, chat.Number, wait-remindBefore(wait))
 	} else {
 		s.startTimer(DuePromise, chat.Number, wait)
 	}
-	return s.emitChat(chat, true, Event{Kind: WaitPromised, Staff: me, N: x.Minutes, Ref: uint64(chat.Promise.Until)}), nil
+
+	return s.emitChat(chat, true, Event{
+		Kind:  WaitPromised,
+		Staff: me,
+		N:     x.Minutes,
+		Ref:   uint64(chat.Promise.Until),
+	}), nil
 }
 
-// remindBefore returns how long before the end of a promised wait its reminder comes: early enough to finish a sentence elsewhere.
+// remindBefore returns how long before the end of a promised wait its reminder comes: early enough
+// to finish a sentence elsewhere.
 func remindBefore(wait time.Duration) time.Duration { return min(wait/4, time.Minute) }
 
 // clearPromise removes a promise that was kept or no longer matters.
@@ -71,13 +92,15 @@ func (s *state) clearPromise(chat *Chat) {
 	s.stopTimers(chat.Number, DuePromise)
 }
 
-// passPromise passes a promise on with the chat to its new owner, who gets a reminder of their own; "" = the queue. A colleague who claims
-// a chat that somebody has promised to take keeps the promise by that. The caller puts the chat.
+// passPromise moves a chat's promise to its new owner ("" = the queue) and schedules a new
+// reminder. A promise to claim a waiting chat is fulfilled by any claim. The caller stores the
+// chat.
 func (s *state) passPromise(chat *Chat, to string) {
-	if s.meta.Level < level4 || chat.Promise.Until == 0 || chat.State == Waiting && chat.Promise.By != "" {
+	if !s.has(featureTransferablePromises) || chat.Promise.Until == 0 || (chat.State == Waiting && chat.Promise.By != "") {
 		s.clearPromise(chat)
 		return
 	}
+
 	chat.Promise.By = to
 	if to != "" {
 		left := max(0, chat.Promise.Until.Sub(s.now))
@@ -86,23 +109,26 @@ func (s *state) passPromise(chat *Chat, to string) {
 	}
 }
 
-// promiseDue reminds the actor of a promise and, when it runs again, lets it lapse.
+// promiseDue handles the promise timer. The first expiry reminds the holder, and the second lapses
+// the promise.
 func (s *state) promiseDue(chat *Chat) Reply {
 	p := chat.Promise
 	switch {
-	case p.Until == 0 || chat.State != Waiting && chat.State != Claimed:
+	case p.Until == 0 || (chat.State != Waiting && chat.State != Claimed):
 		return Reply{}
 	case p.Reminded:
 		return s.lapsePromise(chat)
 	}
+
 	chat.Promise.Reminded = true
 	put(s, chat)
 	e := Event{Kind: WaitDue, Chat: chat.Number, Department: chat.Department, Staff: p.By}
 	left := s.clock(ClockClaimDeadline)
-	if s.meta.Level >= level4 {
+	if s.has(featureTransferablePromises) {
 		left = max(0, p.Until.Sub(s.now))
 		e.N = uint64(left / time.Second)
 	}
+
 	s.startTimer(DuePromise, chat.Number, left)
 	if p.By == "" {
 		return Reply{}
@@ -110,50 +136,56 @@ func (s *state) promiseDue(chat *Chat) Reply {
 	return s.emitTo(p.By, e)
 }
 
-// lapsePromise ends a promise that wasn't kept: the patron and whoever gave it are told. A waiting chat rings again, a claimed one is
-// offered to a colleague.
+// lapsePromise ends a broken promise and notifies the patron and the holder. A waiting chat rings
+// again, and a claimed one is offered to a colleague.
 func (s *state) lapsePromise(chat *Chat) Reply {
 	by := chat.Promise.By
 	s.clearPromise(chat)
-	if chat.State == Claimed && s.meta.Level >= level5 {
+	if chat.State == Claimed && s.has(featureWaitAfterPromise) {
 		chat.Lapsed = s.now
 	}
+
 	put(s, chat)
 	e := Event{Kind: WaitLapsed, Staff: by}
 	if by != "" {
 		e.Audience = toStaff(by)
 	}
+
 	reply := s.emitChat(chat, true, e)
 	switch {
-	case chat.State == Claimed && s.meta.Level >= level4:
+	case chat.State == Claimed && s.has(featureTransferablePromises):
 		chat.Declined = nil
 		reply = reply.and(s.offerToFree(chat))
 	case chat.State == Waiting && by != "": // else it is ringing already
 		reply = reply.and(s.ring(chat))
 	}
+
 	return reply
 }
 
-// offerToFree offers a claimed chat, whose patron has waited longer than promised, to a colleague who is free: the one with the fewest
-// chats, and nobody twice.
+// offerToFree offers a claimed chat whose promise has lapsed to the free colleague with the fewest
+// chats. No colleague gets the offer twice.
 func (s *state) offerToFree(chat *Chat) Reply {
 	d := get[Department](s, departmentKey(chat.Department))
 	if d == nil || chat.Offer.To != "" || chat.Practice() || s.urgent(chat.Number) != nil || len(chat.Attached) == 0 {
 		return Reply{}
 	}
+
 	free := slices.DeleteFunc(s.staffOf(d).free, func(a string) bool {
 		return slices.Contains(chat.parties(), a) || slices.Contains(chat.Declined, a)
 	})
 	if len(free) == 0 {
 		return Reply{}
 	}
+
 	to := slices.MinFunc(free, func(a, b string) int {
 		return cmp.Or(cmp.Compare(len(s.ownedBy(a)), len(s.ownedBy(b))), cmp.Compare(a, b))
 	})
 	return s.offer(chat, Offer{To: to, By: chat.Owner, At: s.now, Late: true})
 }
 
-// answeredInTime withdraws a chat from the colleague to whom it was offered because its patron waited too long. The caller puts the chat.
+// answeredInTime withdraws an offer made by offerToFree, because the owner has replied. The caller
+// stores the chat.
 func (s *state) answeredInTime(chat *Chat) {
 	if chat.Offer.Late {
 		s.endOffer(chat, TransferLapsed, answeredByOwner)

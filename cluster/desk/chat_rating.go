@@ -2,8 +2,8 @@
 
 package desk
 
-// RateChat records the patron's rating of a closed chat, or of one that was answered and that they have ended. A later rating
-// replaces it.
+// RateChat records the patron's rating of a closed chat, or of one that was answered and that they
+// have ended. A later rating replaces it.
 type RateChat struct {
 	Chat    uint64
 	Score   uint64 // 1–5
@@ -15,14 +15,17 @@ func (x *RateChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
+	endedByPatron := s.has(featureRateEndedChats) && chat.Answered && chat.Left()
 	switch {
 	case x.Score < 1 || x.Score > 5:
 		return Reply{}, refuseField(Invalid, "score")
 	case x.Comment != "" && checkText(x.Comment, "comment") != nil:
 		return Reply{}, refuseField(Invalid, "comment")
-	case chat.Masked || chat.State != Closed && !(s.meta.Level >= level4 && chat.Answered && chat.Left()):
+	case chat.Masked || (chat.State != Closed && !endedByPatron):
 		return Reply{}, &Error{Code: NotAllowed, Field: "closed", Chat: chat.Number}
 	}
+
 	chat.Score = x.Score
 	chat.Comment, _ = maskCards(x.Comment)
 	put(s, chat)

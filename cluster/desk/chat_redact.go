@@ -4,15 +4,18 @@ package desk
 
 import "strings"
 
-// RedactLine permanently removes a line, or a word wherever it occurs in the chat's lines and the names of its files. Exactly one
-// of Line and Word is set. A removed line takes its file with it. The same text is removed from the chat's ticket. A word that
-// doesn't occur is NotFound (Field "word").
+// RedactLine permanently removes a line, or a word wherever it occurs in the chat's lines and the
+// names of its files. Exactly one of Line and Word is set. A removed line takes its file with it.
+// The same text is removed from the chat's ticket. A word that doesn't occur is NotFound (Field
+// "word").
 type RedactLine struct {
 	Chat uint64
 	Line uint64
 	Word string
 
-	Retracted bool `since:"5"` // by a chat program that has taken it out of its own window; the event names its session
+	// Retracted means that an XMPP client retracted the line and already hides it. The event then
+	// names that client's session.
+	Retracted bool `since:"5"`
 }
 
 func (x *RedactLine) apply(s *state) (Reply, error) {
@@ -20,6 +23,7 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case s.env.Actor.Kind == PatronKind:
 		return Reply{}, refuse(NotAllowed)
@@ -28,6 +32,7 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 	case x.Word != "" && !plain(x.Word, 200):
 		return Reply{}, refuseField(Invalid, "word")
 	}
+
 	reply := Reply{Chat: chat.Number}
 	if x.Line != 0 {
 		l := get[Line](s, lineKey(chat.Number, x.Line))
@@ -39,6 +44,7 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 		s.redactFile(l, "")
 		return reply, nil
 	}
+
 	s.redactTicket(chat, nil, x.Word)
 	found := false
 	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number))}) {
@@ -48,6 +54,7 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 			found = true
 		}
 	}
+
 	var name, comment bool
 	chat.Name, name = redactWord(chat.Name, x.Word)
 	chat.Comment, comment = redactWord(chat.Comment, x.Word)
@@ -56,13 +63,15 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 		reply = s.emitChat(chat, false, Event{Kind: ContactChanged})
 		found = true
 	}
+
 	if !found {
 		return Reply{}, refuseField(NotFound, "word")
 	}
 	return reply, nil
 }
 
-// Redacted reports whether a word was removed from the patron's name or comment. Lines have a field of their own for this.
+// Redacted reports whether a word was removed from the patron's name or comment. Lines have a field
+// of their own for this.
 func (c *Chat) Redacted() bool { return strings.Contains(c.Name+c.Comment, redactedMask) }
 
 // redactFile renames the file of a line, or removes it if the name is empty.
@@ -70,6 +79,7 @@ func (s *state) redactFile(l *Line, name string) {
 	if l.Kind != FileLine {
 		return
 	}
+
 	f := fileOf(s.tx, l.Chat, l.Line)
 	switch {
 	case f == nil, f.Gone():
@@ -81,12 +91,15 @@ func (s *state) redactFile(l *Line, name string) {
 	}
 }
 
-// redact replaces the text of a line and, unless it is a note, tells the patron's page.
+// redact replaces the text of a line and emits LineRedacted, to the patron too unless the line is a
+// note.
 func (s *state) redact(chat *Chat, l *Line, text string) Reply {
 	if l.Text == text {
 		return Reply{}
 	}
-	l.Text, l.Redacted = text, true
+
+	l.Text = text
+	l.Redacted = true
 	put(s, l)
 	e := Event{Kind: LineRedacted, Line: l.Line, Staff: s.env.Actor.ID, Ref: l.Seq}
 	if x, ok := s.env.Command.(*RedactLine); ok && x.Retracted {

@@ -2,11 +2,12 @@
 
 package desk
 
-// Left reports whether the patron has ended the chat and not come back since. Losing the connection isn't leaving.
+// Left reports whether the patron has ended the chat and not come back since. Losing the connection
+// isn't leaving.
 func (c *Chat) Left() bool { return c.Ending == EndedLeft }
 
-// patronReturns records that the patron is back in a chat that they had ended. If nobody owns it, their waiting time starts again.
-// The caller puts the chat.
+// patronReturns records that the patron is back in a chat that they had ended. If it ended in the
+// queue, their wait restarts. The caller stores the chat.
 func (c *Chat) patronReturns(now Time) {
 	if !c.Left() {
 		return
@@ -25,6 +26,7 @@ func (x *ReopenChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case s.env.Actor.Kind != StaffKind || s.actor().Role < RoleTrainee:
 		return Reply{}, refuse(NotAllowed)
@@ -35,12 +37,14 @@ func (x *ReopenChat) apply(s *state) (Reply, error) {
 	case chat.Masked || s.now.Sub(chat.ClosedAt) >= s.clock(ClockResumable):
 		return Reply{}, chat.refuseOver()
 	}
+
 	chat.Owner = s.env.Actor.ID
 	return s.reopenChat(chat), nil
 }
 
-// writableUntil returns until when a line by the patron reopens an ended chat. That is sooner if staff closed it than if it ended
-// by silence or while the patron waited. It is 0 if the chat is open or has ended for good.
+// writableUntil returns the deadline for the patron to reopen an ended chat by writing. It is
+// earlier if staff closed the chat than if it ended by silence or in the queue. It is 0 if the chat
+// is open or cannot be reopened.
 func (c *Chat) writableUntil(clocks *clockTable) Time {
 	switch {
 	case c.Masked, c.Ending == EndedBanned:
@@ -55,7 +59,8 @@ func (c *Chat) writableUntil(clocks *clockTable) Time {
 	return 0
 }
 
-// WritableUntil returns until when a line by the patron reopens an ended chat; 0 if the chat is open or has ended for good.
+// WritableUntil returns the deadline for the patron to reopen an ended chat by writing, or 0 if the
+// chat is open or cannot be reopened.
 func (r Reader) WritableUntil(number uint64) (Time, error) {
 	chat, err := r.Chat(number)
 	if err != nil {

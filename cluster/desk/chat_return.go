@@ -10,8 +10,9 @@ const (
 	patronBack   = "patron-back"   // it had ended without an owner, and its patron is back
 )
 
-// requeue takes a chat from its owner and returns it to the queue, where its place depends on its age. If first names a colleague,
-// it rings only for them until the next escalation step. If its patron is gone as well, the chat ends instead.
+// requeue returns a claimed chat to the queue, positioned by its age. If first is set, the chat
+// rings only for that account until the next escalation step. If both the owner and the patron are
+// gone, the chat ends instead.
 func (s *state) requeue(chat *Chat, why, first string) Reply {
 	before := chat.Owner
 	left := hasLeft(s.tx, chat)
@@ -22,8 +23,9 @@ func (s *state) requeue(chat *Chat, why, first string) Reply {
 	if first != "" {
 		e.Audience.Staff = append(e.Audience.Staff, first)
 	}
+
 	reply := s.emitChat(chat, true, e)
-	if left && why != released && s.meta.Level >= level4 {
+	if left && why != released && s.has(featureFairRequeue) {
 		reply = reply.and(s.patronGone(chat, ""))
 	} else {
 		s.ringFirst(chat, first)
@@ -32,39 +34,47 @@ func (s *state) requeue(chat *Chat, why, first string) Reply {
 			s.startTimer(DueGone, chat.Number, s.clock(ClockGone))
 		}
 	}
+
 	s.ringIfFreed(before)
 	return reply
 }
 
-// leaveOwner makes a claimed chat a waiting one. The caller puts it.
+// leaveOwner removes a chat's owner and sets it to Waiting. The caller stores the chat.
 func (s *state) leaveOwner(chat *Chat) {
 	s.stopTimers(chat.Number, DueTransfer, DueGrace, DueRering)
 	s.stopSilenceTimer(chat)
 	s.passPromise(chat, "")
 	s.enqueue(chat)
-	chat.Owner, chat.Offer, chat.LostAt, chat.Told = "", Offer{}, 0, false
-	if s.meta.Level < level4 {
+	chat.Owner = ""
+	chat.Offer = Offer{}
+	chat.LostAt = 0
+	chat.Told = false
+	if !s.has(featureFairRequeue) {
 		chat.Queued = chat.Opened
 	}
 }
 
-// enqueue has a chat wait in the queue again, since its patron's last turn began. The caller puts it.
+// enqueue sets a chat to Waiting, with the wait counted from the start of the patron's last turn.
+// The caller stores the chat.
 func (s *state) enqueue(chat *Chat) {
 	since := s.now
-	if s.meta.Level >= level4 {
+	if s.has(featureFairRequeue) {
 		since = lastExchange(s.tx, chat).since
 	}
-	chat.State, chat.Since, chat.Queued = Waiting, since, since
+	chat.State = Waiting
+	chat.Since = since
+	chat.Queued = since
 	s.waitAnew(chat)
 }
 
-// EndedWaiting reports whether a chat ended while its patron waited in the queue: it is missed or, if it had been answered before,
-// closed. When the patron is back, it waits again.
+// EndedWaiting reports whether a chat ended in the queue: it is missed or, if it had been answered
+// before, closed. Such a chat is requeued when the patron returns.
 func (c *Chat) EndedWaiting() bool {
-	return c.State == Missed || c.State == Closed && c.ClosedBy == "" && (c.Ending == EndedAway || c.Ending == EndedLeft)
+	return c.State == Missed || (c.State == Closed && c.ClosedBy == "" && (c.Ending == EndedAway || c.Ending == EndedLeft))
 }
 
-// endAnswered ends a waiting chat whose patron is gone but had been answered before. Whoever answered last gets it to tag.
+// endAnswered closes a waiting chat that was answered earlier and whose patron is gone. The author
+// of the last reply becomes its owner, to tag it.
 func (s *state) endAnswered(chat *Chat) Reply {
 	x := lastExchange(s.tx, chat)
 	outsiders := s.rungBackups(chat)
@@ -72,31 +82,42 @@ func (s *state) endAnswered(chat *Chat) Reply {
 	if !chat.Left() {
 		chat.Ending = EndedAway
 	}
+
 	s.endChat(chat, Closed, "")
-	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Value: string(chat.Ending), Audience: toStaff(outsiders...)})
+	reply := s.emitChat(chat, true, Event{
+		Kind:     ChatClosed,
+		Value:    string(chat.Ending),
+		Audience: toStaff(outsiders...),
+	})
+
 	s.holdAnswer(chat)
-	if x.open && s.meta.Level < level5 {
+	if x.open && !s.has(featureSingleWait) {
 		s.continueByMail(chat)
 	}
 	return reply
 }
 
-// continueByMail puts what a chat's patron still waits for into the chat's ticket, for staff to answer by mail. From level 5 on
-// moveWaits does that.
+// continueByMail moves the patron's unanswered message into the chat's ticket, for a reply by
+// email. With featureSingleWait, moveWaits does this instead.
 func (s *state) continueByMail(chat *Chat) {
 	t := answerTicket(s.tx, chat)
 	if t == nil && chat.Email == "" {
 		return
 	}
+
 	if t == nil {
-		t = s.newTicketFrom(chat, "", "", "") // no mail says that there will be an answer: they may only have said thank you
+		// Send no acknowledgement: the patron may only have said thank you.
+		t = s.newTicketFrom(chat, "", "", "")
 		t.Unread = 1
 		put(s, t)
 		return
 	}
-	if t = s.resolveTicket(t.Number); t == nil {
+
+	t = s.resolveTicket(t.Number)
+	if t == nil {
 		return
 	}
+
 	t.Unread++
 	t.wait(Wait{Last: s.meta.Seq, Since: s.now}) // their message is in the chat
 	t.Updated = s.now
@@ -108,14 +129,22 @@ func (s *state) requeueEnded(chat *Chat) Reply {
 	var reply Reply
 	closed := chat.State == Closed
 	s.enqueue(chat)
-	if chat.MissedAt = 0; closed || s.meta.Level >= level5 {
-		chat.Owner, chat.ClosedAt, chat.ClosedBy, chat.ToTag, chat.Ending, chat.Undo = "", 0, "", false, "", Undo{}
+	chat.MissedAt = 0
+
+	if closed || s.has(featureSingleWait) {
+		chat.Owner = ""
+		chat.ClosedAt = 0
+		chat.ClosedBy = ""
+		chat.ToTag = false
+		chat.Ending = ""
+		chat.Undo = Undo{}
 		s.stopTimers(chat.Number, DuePurge)
 		put(s, chat)
 		reply = s.emitChat(chat, true, Event{Kind: ChatReleased, Value: patronBack})
 	}
+
 	put(s, chat)
-	if s.meta.Level >= level3 && len(chat.Attached) == 0 { // their page has yet to say that it is open
+	if s.has(featurePatronEndsChat) && len(chat.Attached) == 0 { // the widget has not attached yet
 		s.startTimer(DueGone, chat.Number, s.clock(ClockGone))
 	}
 	return reply.and(s.ring(chat))

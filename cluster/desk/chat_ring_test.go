@@ -12,7 +12,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// rings are the seconds after the opening at which chat 1 rang, and when its alarm was raised.
+// rings returns when chat 1 rang and when its alert was raised, relative to its opening.
 func rings(t *testing.T, clocks map[string]string) (at []time.Duration, alarm time.Duration) {
 	t.Helper()
 	s := desktest.NewStore()
@@ -21,9 +21,16 @@ func rings(t *testing.T, clocks map[string]string) (at []time.Duration, alarm ti
 	for name, value := range clocks {
 		must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: "clock." + name, Value: value}}))
 	}
+
 	_, err := do(t, s, desk.Request{
-		Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "id", Department: "reference", Question: "Hello?", Node: "n0"},
+		Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+			ID:         "id",
+			Department: "reference",
+			Question:   "Hello?",
+			Node:       "n0",
+		},
 	})
+
 	must(t, err)
 	must(t, s.Advance(time.Hour))
 	for b, err := range s.Follow(t.Context(), desk.NodeActor("n0"), desk.TopicChat(1), desk.Cursor{}) {
@@ -36,12 +43,14 @@ func rings(t *testing.T, clocks map[string]string) (at []time.Duration, alarm ti
 				alarm = e.At.Sub(desktest.Start)
 			}
 		}
+
 		return at, alarm
 	}
+
 	return nil, 0
 }
 
-func TestTheLadderFollowsItsClocksInAnyOrder(t *testing.T) {
+func TestEscalationSortsStepsByTimeout(t *testing.T) {
 	const sec = time.Second
 	for _, c := range []struct {
 		rule   string
@@ -68,26 +77,37 @@ func TestABackupMustExist(t *testing.T) {
 		backups []string
 		ok      bool
 	}{{[]string{"lena", "#digital"}, true}, {[]string{"digital"}, false}, {[]string{"#lena"}, false}, {[]string{""}, false}} {
-		err := s.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Backups: c.backups}})
-		if c.ok && err != nil || !c.ok && !errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "backups"}) {
-			t.Errorf("%q: %v", c.backups, err)
+		err := s.Admin(&desk.SetDepartment{Department: desk.Department{
+			ID:      "reference",
+			Name:    "Reference",
+			Backups: c.backups,
+		}})
+		if (c.ok && err != nil) || (!c.ok && !errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "backups"})) {
+			t.Errorf("backups %q: got error %v, want accepted = %t", c.backups, err, c.ok)
 		}
 	}
 }
 
 // A node may confirm a ring for a session; a colleague may not.
-func TestWhoConfirmsARing(t *testing.T) {
+func TestRingReceivedAuthorization(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	_, err := do(t, s, desk.Request{
-		Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "id", Department: "reference", Question: "Hello?", Node: "n0"},
+		Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+			ID:         "id",
+			Department: "reference",
+			Question:   "Hello?",
+			Node:       "n0",
+		},
 	})
+
 	must(t, err)
 	ring := &desk.RingReceived{Chat: 1, Session: desktest.SessionID("ana")}
 	if _, err := do(t, s, desk.Request{Actor: desk.StaffActor("ben", "x"), Command: ring}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("a colleague: %v", err)
 	}
+
 	for _, a := range []desk.Actor{desk.NodeActor("n1"), desk.StaffActor("ana", "x")} {
 		if _, err := do(t, s, desk.Request{Actor: a, Command: ring}); err != nil {
 			t.Errorf("%s: %v", a.ID, err)

@@ -7,34 +7,36 @@ import "time"
 // The stages of a patron's silence in a claimed chat.
 const (
 	notSilent    uint64 = iota
-	silentTold          // the owner was told; the chat doesn't count against their limit
-	silentWarned        // the page asks whether they are still there
+	silentTold          // the owner was notified; the chat doesn't count against their limit
+	silentWarned        // the widget asks whether the patron is still there
 )
 
-// startSilenceTimer starts the timer for a patron who has been answered and whose turn it is.
+// startSilenceTimer starts timing the patron's silence, typically after a staff reply.
 func (s *state) startSilenceTimer(chat *Chat) {
 	chat.Silent = notSilent
 	s.startTimer(DueSilent, chat.Number, s.clock(ClockSilentTold))
 }
 
-// restartSilence gives the patron of a claimed chat the whole time again, unless they wait for what was promised. The caller puts the chat.
+// restartSilence resets the silence timer of a claimed chat, unless a promise is pending. The
+// caller stores the chat.
 func (s *state) restartSilence(chat *Chat) {
-	if s.meta.Level >= level5 && chat.State == Claimed && chat.Promise.Until == 0 {
+	if s.has(featureSilenceRestart) && chat.State == Claimed && chat.Promise.Until == 0 {
 		s.startSilenceTimer(chat)
 	}
 }
 
-// keepsQuiet reports whether the silence in a chat is the patron's. It isn't while they are there and wait for an answer, unless staff have
-// asked whether they still are. In an urgent chat it never counts.
+// keepsQuiet reports whether the silence timeout applies to a chat. It never does to an urgent
+// chat. Nor does it while a connected patron awaits a reply, unless they were asked whether they
+// are still there.
 func (s *state) keepsQuiet(chat *Chat) bool {
-	if s.meta.Level < level5 {
+	if !s.has(featureUrgentStaysOpen) {
 		return true
 	}
 	left := hasLeft(s.tx, chat)
 	return s.urgent(chat.Number) == nil && (left || chat.Silent == silentWarned || !lastExchange(s.tx, chat).waits)
 }
 
-// stopSilenceTimer stops that timer: the patron has reacted, or it is staff's turn.
+// stopSilenceTimer cancels the silence timer and resets the stage.
 func (s *state) stopSilenceTimer(chat *Chat) {
 	chat.Silent = notSilent
 	s.stopTimers(chat.Number, DueSilent)
@@ -45,26 +47,34 @@ func (s *state) silenceDue(chat *Chat) Reply {
 	if chat.State != Claimed {
 		return Reply{}
 	}
+
 	if !s.keepsQuiet(chat) {
 		s.stopSilenceTimer(chat)
 		put(s, chat)
 		return Reply{}
 	}
+
 	switch chat.Silent {
 	case notSilent:
 		chat.Silent = silentTold
 		put(s, chat)
-		reply := s.emitChat(chat, false, Event{Kind: PatronSilent, Staff: chat.Owner, N: uint64(s.clock(ClockSilentTold) / time.Second)})
+		reply := s.emitChat(chat, false, Event{
+			Kind:  PatronSilent,
+			Staff: chat.Owner,
+			N:     uint64(s.clock(ClockSilentTold) / time.Second),
+		})
+
 		s.startTimer(DueSilent, chat.Number, max(0, s.clock(ClockSilentWarned)-s.clock(ClockSilentTold)))
 		s.ringIfFreed(chat.Owner)
 		return reply
 	case silentTold:
 		return s.askStillThere(chat)
 	}
+
 	return s.endSilent(chat)
 }
 
-// askStillThere makes the patron's page ask whether they are still there.
+// askStillThere makes the widget ask whether the patron is still there.
 func (s *state) askStillThere(chat *Chat) Reply {
 	chat.Silent = silentWarned
 	put(s, chat)
@@ -73,12 +83,14 @@ func (s *state) askStillThere(chat *Chat) Reply {
 	return s.emitChat(chat, true, Event{Kind: StillThere, Staff: chat.Owner, Ref: uint64(s.now.Add(left))})
 }
 
-// endSilent ends a chat whose patron has stopped writing. They can continue it for as long as any other ended chat.
+// endSilent ends a chat whose patron has stopped writing. They can continue it for as long as any
+// other ended chat.
 func (s *state) endSilent(chat *Chat) Reply {
 	owner := chat.Owner
 	if !s.answered(chat) && chat.MissedAt == 0 {
 		return s.markUnanswered(chat, "")
 	}
+
 	chat.Ending = EndedSilent
 	s.endChat(chat, Closed, "")
 	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Value: string(EndedSilent)})
@@ -87,8 +99,8 @@ func (s *state) endSilent(chat *Chat) Reply {
 	return reply
 }
 
-// PatronIsHere records that the patron has answered the page's question, or has pressed the button to return to a chat that they
-// ended.
+// PatronIsHere records that the patron confirmed that they are still there, or chose to return to a
+// chat that they had ended.
 type PatronIsHere struct{ Chat uint64 }
 
 func (x *PatronIsHere) apply(s *state) (Reply, error) {
@@ -96,8 +108,9 @@ func (x *PatronIsHere) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	at, over := chat.ended()
-	if chat.Left() && (!over || chat.EndedWaiting() && !chat.Masked && s.now.Sub(at) < s.clock(ClockResumable)) {
+	if chat.Left() && (!over || (chat.EndedWaiting() && !chat.Masked && s.now.Sub(at) < s.clock(ClockResumable))) {
 		return s.welcomeBack(chat), nil
 	}
 	if over {
@@ -106,12 +119,14 @@ func (x *PatronIsHere) apply(s *state) (Reply, error) {
 	if chat.State != Claimed || chat.Silent == notSilent {
 		return Reply{Chat: chat.Number}, nil
 	}
+
 	s.startSilenceTimer(chat)
 	put(s, chat)
 	return s.emitChat(chat, true, Event{Kind: PatronHere}), nil
 }
 
-// welcomeBack continues a chat whose patron had ended it: without an owner it waits again; otherwise the owner is told.
+// welcomeBack resumes a chat that its patron had ended. It is requeued if it ended in the queue;
+// otherwise the owner is notified.
 func (s *state) welcomeBack(chat *Chat) Reply {
 	queue := chat.EndedWaiting()
 	chat.patronReturns(s.now)
@@ -121,12 +136,13 @@ func (s *state) welcomeBack(chat *Chat) Reply {
 	if chat.State == Claimed && chat.Silent != notSilent {
 		s.startSilenceTimer(chat)
 	}
+
 	put(s, chat)
 	return s.emitChat(chat, true, Event{Kind: PatronHere})
 }
 
-// AskStillThere makes the page ask the patron now whether they are still there (!still). Without an answer the chat ends like any silent
-// one, so it is refused in an urgent chat.
+// AskStillThere makes the widget ask now whether the patron is still there (!still). Without an
+// answer the chat ends by silence, so the command is refused in an urgent chat.
 type AskStillThere struct{ Chat uint64 }
 
 func (*AskStillThere) loggedAs() string { return "AskStill" }
@@ -136,9 +152,10 @@ func (x *AskStillThere) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if s.meta.Level >= level5 && s.urgent(chat.Number) != nil {
+	if s.has(featureUrgentStaysOpen) && s.urgent(chat.Number) != nil {
 		return Reply{}, &Error{Code: NotAllowed, Field: "still", Chat: chat.Number}
 	}
+
 	reply := s.askStillThere(chat)
 	s.ringIfFreed(chat.Owner)
 	return reply, nil

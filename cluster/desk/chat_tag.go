@@ -7,8 +7,8 @@ import "slices"
 // MaxTags is how many tags a chat can have.
 const MaxTags = 20
 
-// TagChat adds tags to an open or closed chat, and sets closing fields. If its department lists its tags, only those are allowed.
-// The first tag removes a chat from the list of chats to tag.
+// TagChat adds tags to an open or closed chat, and sets closing fields. If its department lists its
+// tags, only those are allowed. The first tag removes a chat from the list of chats to tag.
 type TagChat struct {
 	Chat   uint64
 	Tags   []string
@@ -32,12 +32,12 @@ func (x *TagChat) apply(s *state) (Reply, error) {
 	return reply, err
 }
 
-// tag adds tags to a chat, puts it, and returns the tags that are new.
+// tag adds tags to a chat, stores it, and returns the tags that are new.
 func (s *state) tag(chat *Chat, tags []string) (added []string, reply Reply, err error) {
 	reply.Chat = chat.Number
 	d := s.closingRules(chat)
 	for _, t := range tags {
-		if !plain(t, 64) || d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, t) {
+		if !plain(t, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, t)) {
 			return nil, Reply{}, &Error{Code: Invalid, Field: "tag", Chat: chat.Number}
 		}
 		if slices.Contains(chat.Tags, t) {
@@ -46,10 +46,13 @@ func (s *state) tag(chat *Chat, tags []string) (added []string, reply Reply, err
 		if len(chat.Tags) >= MaxTags {
 			return nil, Reply{}, &Error{Code: Busy, Field: "tag", Chat: chat.Number}
 		}
-		chat.Tags, added = append(chat.Tags, t), append(added, t)
+
+		chat.Tags = append(chat.Tags, t)
+		added = append(added, t)
 		chat.ToTag = false
 		reply = s.emitChat(chat, false, Event{Kind: ChatTagged, Staff: s.env.Actor.ID, Value: t})
 	}
+
 	put(s, chat)
 	return added, reply, nil
 }
@@ -68,6 +71,7 @@ func (x *UntagChat) apply(s *state) (Reply, error) {
 	if !slices.Contains(chat.Tags, x.Tag) {
 		return Reply{}, refuseField(NotFound, "tag")
 	}
+
 	chat.Tags = withoutString(chat.Tags, x.Tag)
 	put(s, chat)
 	return s.emitChat(chat, false, Event{Kind: ChatUntagged, Staff: s.env.Actor.ID, Value: x.Tag}), nil

@@ -4,13 +4,14 @@ package desk
 
 import "slices"
 
-// TransferChat offers a chat to a colleague, who has to accept it, or moves it to the front of a department's queue. Exactly one of
-// To and Department is set. A library's chat goes to its partners only, and stays its own.
+// TransferChat offers a chat to a colleague, who has to accept it, or moves it to the front of a
+// department's queue. Exactly one of To and Department is set. Outside its library, a chat can go
+// only to partners, and it still belongs to that library.
 type TransferChat struct {
 	Chat       uint64
 	To         string // account
 	Department string
-	Why        string // for whoever gets it; becomes a note; at most 500 bytes
+	Why        string // added as a note for the recipient; at most 500 bytes
 }
 
 func (x *TransferChat) apply(s *state) (Reply, error) {
@@ -24,12 +25,16 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 	if (x.To == "") == (x.Department == "") {
 		return Reply{}, refuseField(Invalid, "to")
 	}
-	if err := s.checkHelper(chat.Department, x.To, x.Department); err != nil && !slices.Contains(chat.parties(), x.To) { // they came to help
+
+	// A colleague who is already in the chat may take it over, whatever their library.
+	inChat := slices.Contains(chat.parties(), x.To)
+	if err := s.checkHelper(chat.Department, x.To, x.Department); err != nil && !inChat {
 		return Reply{}, err
 	}
 	if x.Department != "" {
 		return s.transferToDepartment(chat, x.Department, x.Why)
 	}
+
 	p := get[Staff](s, staffKey(x.To))
 	switch {
 	case !p.worksAs(RoleTrainee):
@@ -37,9 +42,11 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 	case x.To == chat.Owner:
 		return Reply{}, refuseField(Invalid, "to")
 	}
+
 	if err := s.checkFree(chat, x.To); err != nil {
 		return Reply{}, err
 	}
+
 	s.noteReason(chat, p.PublicName, x.Why)
 	return s.offer(chat, Offer{To: x.To, By: s.env.Actor.ID, At: s.now, Why: x.Why}), nil
 }
@@ -54,46 +61,54 @@ func (s *state) offer(chat *Chat, o Offer) Reply {
 	return reply
 }
 
-// noteReason notes in a chat why its owner transfers it, and to whom. The caller puts the chat.
+// noteReason adds a note with the recipient and reason of a transfer. The caller stores the chat.
 func (s *state) noteReason(chat *Chat, to, why string) {
-	if why != "" && s.meta.Level >= level4 {
+	if why != "" && s.has(featureTransferNotes) {
 		s.addLine(chat, Line{From: FromStaff, By: s.env.Actor.ID, Kind: NoteLine, Text: "For " + to + ": " + why})
 	}
 }
 
-// transferToDepartment moves a chat to the front of a department's queue. It refuses a department without staff online.
+// transferToDepartment moves a chat to the front of a department's queue. It refuses a department
+// without staff online.
 func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) {
 	d := get[Department](s, departmentKey(id))
-	across := s.leaves(chat.Department, id)
+	toPartner := s.leaves(chat.Department, id)
 	switch {
 	case d == nil:
 		return Reply{}, refuseField(NotFound, "department")
 	case id == chat.Department:
 		return Reply{}, refuseField(Invalid, "department")
-	case s.staffOf(d).state() == StateClosed, across && s.ownStaffOf(d).state() == StateClosed:
+	case s.staffOf(d).state() == StateClosed, toPartner && s.ownStaffOf(d).state() == StateClosed:
 		return Reply{}, &Error{Code: Offline, Field: "department", Chat: chat.Number}
 	}
+
 	s.noteReason(chat, d.Name, why)
 	before := Audience{Staff: []string{chat.Owner}, Departments: s.answering(chat.Department)}
 	owner := chat.Owner
 	s.leaveOwner(chat)
-	if across {
+
+	if toPartner {
 		chat.With = id
 	} else {
-		chat.Department, chat.NoStore = id, chat.NoStore || d.NoStore
+		chat.Department = id
+		chat.NoStore = chat.NoStore || d.NoStore
 	}
-	chat.Queued, chat.Undo = s.frontOfQueue(chat.Department, chat.Queued), Undo{}
+
+	chat.Queued = s.frontOfQueue(chat.Department, chat.Queued)
+	chat.Undo = Undo{}
 	put(s, chat)
 	reply := s.emitChat(chat, true, Event{Kind: ChatTransferred, Staff: owner, Value: chat.With, Audience: before})
 	s.ring(chat)
 	if len(chat.Attached) == 0 {
 		s.startTimer(DueGone, chat.Number, s.clock(ClockGone))
 	}
+
 	s.ringIfFreed(owner)
 	return reply, nil
 }
 
-// frontOfQueue returns the time that puts a chat, waiting since the given time, at the front of a department's queue.
+// frontOfQueue returns a Chat.Queued value, no later than since, that sorts first in a department's
+// queue.
 func (s *state) frontOfQueue(department string, since Time) Time {
 	if chat := scanFirst[Chat](s.tx, chatsIn(Waiting, department)); chat != nil {
 		return min(since, chat.Queued-1)
@@ -132,20 +147,24 @@ func (s *state) offeredChat(number uint64) (*Chat, error) {
 	return chat, nil
 }
 
-// answeredByOwner is the Value of the event for an offer that ended because the patron had waited for too long, and has been answered.
+// answeredByOwner is the event Value for an automatic offer (Offer.Late) that was withdrawn because
+// the owner replied.
 const answeredByOwner = "answered"
 
-// endOffer ends an offer. If the patron had waited for too long, the next free colleague gets it, unless the chat's owner has answered.
+// endOffer ends a chat's transfer offer. An automatic offer moves on to the next free colleague,
+// unless the owner has replied.
 func (s *state) endOffer(chat *Chat, kind EventKind, value string) Reply {
 	o := chat.Offer
 	if o.To == "" {
 		return Reply{}
 	}
+
 	s.stopTimers(chat.Number, DueTransfer)
 	chat.Offer = Offer{}
 	if o.Late {
 		chat.Declined = unique(append(chat.Declined, o.To))
 	}
+
 	put(s, chat)
 	reply := s.emitChat(chat, false, Event{Kind: kind, Staff: o.By, To: o.To, Value: value, Audience: toStaff(o.To)})
 	if o.Late && value != answeredByOwner {

@@ -11,11 +11,12 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-func TestAChatThatIsMovedComesToTheFrontOfTheQueue(t *testing.T) {
+func TestTransferredChatIsFirstInQueue(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	must(t, s.Connect("dora"))
+
 	open := func(token, department string) {
 		_, err := do(t, s, desk.Request{
 			Actor:   desk.PatronActor(token),
@@ -24,6 +25,7 @@ func TestAChatThatIsMovedComesToTheFrontOfTheQueue(t *testing.T) {
 		must(t, err)
 		must(t, s.Advance(time.Second))
 	}
+
 	open("p1", "digital") // has waited longest
 	open("p2", "digital")
 	open("p3", "reference")
@@ -32,6 +34,7 @@ func TestAChatThatIsMovedComesToTheFrontOfTheQueue(t *testing.T) {
 	must(t, err)
 	_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.TransferChat{Chat: 3, Department: "digital"}})
 	must(t, err)
+
 	must(t, s.View(context.Background(), desk.StaffActor("dora", ""), func(r desk.Reader) error {
 		for chat, want := range map[uint64]int{3: 1, 1: 2, 2: 3} {
 			if place, err := r.QueuePosition(chat); place != want || err != nil {

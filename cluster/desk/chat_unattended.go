@@ -7,24 +7,27 @@ import (
 	"slices"
 )
 
-// A waiting chat is unattended while nobody is on duty who could take it. Its patron is told when that begins and when it ends; the chat stays in
-// the queue. Whoever loses their connection on duty counts as there for ClockOperatorGrace, as long as their DueAbsent is set.
+// A waiting chat is unattended while no staff who could claim it are on duty. It stays in the
+// queue, and its patron is notified when this begins and ends. Staff who lose their connection on
+// duty still count as present until their DueAbsent timer expires, after ClockOperatorGrace.
 
-// dutyChanged looks after the waiting chats when somebody's duty state has changed.
+// dutyChanged updates the waiting chats after a change in an account's duty state.
 func (s *state) dutyChanged(account string, was, now DutyState) {
-	if s.meta.Level < level5 {
+	if !s.has(featureUnattendedQueue) {
 		return
 	}
+
 	absent := &Due{Kind: DueAbsent, Name: account, At: s.now.Add(s.clock(ClockOperatorGrace))}
 	if now == DutyGone && onDuty(was) {
 		put(s, absent)
 		return
 	}
+
 	remove(s, absent)
 	s.updateUnattended()
 }
 
-// signedOff says that somebody is gone on purpose, so that no patron is kept waiting for their return.
+// signedOff cancels the grace period of an account that left deliberately.
 func (s *state) signedOff(account string) {
 	if s.mayReturn(account) {
 		remove(s, &Due{Kind: DueAbsent, Name: account})
@@ -32,14 +35,14 @@ func (s *state) signedOff(account string) {
 	}
 }
 
-// mayReturn reports whether somebody has just lost their connection on duty.
+// mayReturn reports whether the account lost its connection on duty and is within the grace period.
 func (s *state) mayReturn(account string) bool {
 	return get[Due](s, (&Due{Kind: DueAbsent, Name: account}).key()) != nil
 }
 
-// updateUnattended tells the patrons of waiting chats that nobody is on duty any more, or that somebody is again.
+// updateUnattended recomputes Unattended for all waiting chats and notifies patrons of changes.
 func (s *state) updateUnattended() {
-	if s.meta.Level < level5 {
+	if !s.has(featureUnattendedQueue) {
 		return
 	}
 	staffed := map[string]bool{}
@@ -48,45 +51,53 @@ func (s *state) updateUnattended() {
 	}
 }
 
-// updateUnattendedChat is updateUnattended for one chat. staffed remembers the departments that were looked at.
+// updateUnattendedChat is updateUnattended for one chat. staffed caches results by department.
 func (s *state) updateUnattendedChat(chat *Chat, staffed map[string]bool) {
-	if s.meta.Level < level5 || chat.State != Waiting || chat.Practice() {
+	if !s.has(featureUnattendedQueue) || chat.State != Waiting || chat.Practice() {
 		return
 	}
-	d, where := get[Department](s, departmentKey(cmp.Or(chat.With, chat.Department))), chat.Department+" "+chat.With
+
+	d := get[Department](s, departmentKey(cmp.Or(chat.With, chat.Department)))
+	cacheKey := chat.Department + " " + chat.With
 	if d == nil {
 		return
 	}
-	if _, known := staffed[where]; !known {
-		staffed[where] = s.staffed(chat, d)
+	if _, known := staffed[cacheKey]; !known {
+		staffed[cacheKey] = s.staffed(chat, d)
 	}
-	unattended := !staffed[where] && !s.keepsPromise(chat.Promise.By)
+
+	unattended := !staffed[cacheKey] && !s.keepsPromise(chat.Promise.By)
 	if unattended == chat.Unattended {
 		return
 	}
+
 	chat.Unattended = unattended
 	kind := ChatUnattended
 	if !unattended {
 		kind = ChatAttended
-		if chat.Step >= uint64(len(s.escalation(d))) && s.ringableDepartment(chat) != nil { // those who have come get their own deadline
+		// Restart a finished escalation, so that the staff who just arrived get the full deadline.
+		if chat.Step >= uint64(len(s.escalation(d))) && s.ringableDepartment(chat) != nil {
 			chat.Step = 0
 			s.scheduleEscalation(chat, d)
 		}
 	}
+
 	put(s, chat)
 	s.emitChat(chat, true, Event{Kind: kind})
 }
 
-// keepsPromise reports whether somebody who has promised to take a chat is still there, on duty or not.
+// keepsPromise reports whether the holder of a promise is still present, on duty or not.
 func (s *state) keepsPromise(account string) bool {
 	return account != "" && (loadDuty(s.tx, account).State != DutyGone || s.mayReturn(account))
 }
 
-// staffed reports whether anybody is on duty for whom a chat rings sooner or later; first it rings for d.
+// staffed reports whether any staff are on duty in d, where the chat rings first, or among the
+// chat's backups.
 func (s *state) staffed(chat *Chat, d *Department) bool {
 	if len(s.ownStaffOf(d).onShift) > 0 || len(s.backups(chat)) > 0 {
 		return true
 	}
+
 	departments := d.AnsweringDepartments()
 	own, group := s.backupLists(chat)
 	for _, b := range slices.Concat(own, group) {
@@ -97,6 +108,7 @@ func (s *state) staffed(chat *Chat, d *Department) bool {
 			departments = append(departments, other.ID)
 		}
 	}
+
 	return slices.ContainsFunc(find[Due](s, Range{Prefix: string(dueKey(DueAbsent, 0))}), func(absent *Due) bool {
 		p := get[Staff](s, staffKey(absent.Name))
 		return p.enabled() && (overlap(departments, p.Departments) || slices.Contains(own, p.Account))

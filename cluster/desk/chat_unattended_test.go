@@ -11,7 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// Ana alone is on duty when a patron begins to wait. The patron is told that nobody is, or that somebody is again, with the step that makes it so.
+// Ana alone is on duty when a patron begins to wait. The patron is told that nobody is, or that
+// somebody is again, with the step that makes it so.
 func TestUnattended(t *testing.T) {
 	type step func(*testing.T, *desktest.Store)
 	as := func(account string, c desk.Command) step {
@@ -24,21 +25,32 @@ func TestUnattended(t *testing.T) {
 			must(t, err)
 		}
 	}
+
 	pass := func(d time.Duration) step { return func(t *testing.T, s *desktest.Store) { must(t, s.Advance(d)) } }
 	connect := func(account string) step {
 		return func(t *testing.T, s *desktest.Store) { must(t, s.Connect(account)) }
 	}
+
 	ana := desktest.SessionID("ana")
-	lose, back := as("", &desk.LoseSession{ID: ana}), as("ana", &desk.SetShow{ID: ana, Show: desk.ShowOnline})
+	lose := as("", &desk.LoseSession{ID: ana})
+	back := as("ana", &desk.SetShow{ID: ana, Show: desk.ShowOnline})
 	off := as("ana", &desk.SetDuty{})
 	closeSoon := func(t *testing.T, s *desktest.Store) {
 		must(t, s.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: []desk.Interval{{From: s.Now().Add(-time.Hour), To: s.Now().Add(10 * time.Second)}}}}))
 	}
+
 	signOut := []step{
-		as("", &desk.OpenSession{ID: ana + "-page", Account: "ana", FrontEnd: desk.WebFrontEnd, Node: "n0", Resource: "board"}),
+		as("", &desk.OpenSession{
+			ID:       ana + "-page",
+			Account:  "ana",
+			FrontEnd: desk.WebFrontEnd,
+			Node:     "n0",
+			Resource: "board",
+		}),
 		as("ana", &desk.SetShow{ID: ana + "-page", Show: desk.ShowOnline}), as("", &desk.CloseSession{ID: ana}),
 		as("", &desk.OpenWebSession{Hash: desktest.FileHash("ana"), Account: "ana"}), as("ana", &desk.CloseWebSession{Hash: desktest.FileHash("ana"), Leaves: true}),
 	}
+
 	for _, c := range []struct {
 		name  string
 		steps []step
@@ -62,7 +74,14 @@ func TestUnattended(t *testing.T) {
 			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			must(t, s.Library())
 			must(t, s.Connect("ana"))
-			_, err := do(t, s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "id", Department: "reference", Question: "Hello?", Node: "n0"}})
+
+			_, err := do(t, s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+				ID:         "id",
+				Department: "reference",
+				Question:   "Hello?",
+				Node:       "n0",
+			}})
+
 			must(t, err)
 			var told []string
 			var seen uint64
@@ -73,13 +92,16 @@ func TestUnattended(t *testing.T) {
 					must(t, err)
 					for _, e := range b.Events {
 						if e.Seq > seen && (e.Kind == desk.ChatUnattended || e.Kind == desk.ChatAttended) {
-							news, seen = strings.TrimPrefix(news, "-")+string(e.Kind), e.Seq
+							news = strings.TrimPrefix(news, "-") + string(e.Kind)
+							seen = e.Seq
 						}
 					}
 					break
 				}
+
 				told = append(told, news)
 			}
+
 			if got := strings.Join(told, ", "); got != c.told {
 				t.Errorf("the patron is told %q, want %q", got, c.told)
 			}

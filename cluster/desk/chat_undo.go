@@ -4,7 +4,7 @@ package desk
 
 import "slices"
 
-// What UndoChat can undo.
+// Actions that UndoChat can undo, for Undo.What.
 const (
 	undoTag     = "tag"
 	undoRelease = "release"
@@ -20,26 +20,28 @@ type Undo struct {
 	Tags []string `text:"item,4"` // the tags that it added
 }
 
-// noteUndo records what the actor did, so that UndoChat can undo it. The caller puts the chat.
+// noteUndo records what the actor did, so that UndoChat can undo it. The caller stores the chat.
 func (s *state) noteUndo(chat *Chat, what string, tags []string) {
 	if s.env.Actor.Kind == StaffKind {
 		chat.Undo = Undo{By: s.env.Actor.ID, What: what, At: s.now, Tags: tags}
 	}
 }
 
-// UndoChat undoes the actor's last tag, release or close of a chat, or withdraws what they wrote to a patron who has left as long
-// as the mail is held. The reply's Value says which: "tag", "release", "close" or "answer". A release can't be undone once a
-// colleague has claimed the chat.
+// UndoChat undoes the actor's last tag, release or close of a chat, or withdraws what they wrote to
+// a patron who has left as long as the mail is held. The reply's Value says which: "tag",
+// "release", "close" or "answer". A release can't be undone once a colleague has claimed the chat.
 type UndoChat struct{ Chat uint64 }
 
 func (x *UndoChat) apply(s *state) (Reply, error) {
 	if err := s.authorize(MessageStaff, Object{}); err != nil {
 		return Reply{}, err
 	}
+
 	chat := get[Chat](s, chatKey(x.Chat))
 	if chat == nil || s.env.Actor.Kind != StaffKind {
 		return Reply{}, refuseField(NotFound, "undo")
 	}
+
 	if chat.Undo.By != s.env.Actor.ID || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > s.clock(ClockUndo) {
 		reply, ok := s.undoHeldAnswer(chat)
 		if !ok {
@@ -49,9 +51,12 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 			chat.Undo = Undo{}
 			put(s, chat)
 		}
-		reply.Chat, reply.Value = chat.Number, undoAnswer
+
+		reply.Chat = chat.Number
+		reply.Value = undoAnswer
 		return reply, nil
 	}
+
 	var reply Reply
 	u := chat.Undo
 	chat.Undo = Undo{}
@@ -71,6 +76,7 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 		default:
 			return Reply{}, chat.refuseOver()
 		}
+
 		chat.Owner = u.By
 		reply = s.reopenChat(chat)
 		reply = reply.and(s.untag(chat, u.Tags))
@@ -78,12 +84,14 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 		reply = s.untag(chat, u.Tags)
 		s.updateToTag(chat)
 	}
+
 	put(s, chat)
-	reply.Chat, reply.Value = chat.Number, u.What
+	reply.Chat = chat.Number
+	reply.Value = u.What
 	return reply, nil
 }
 
-// untag removes tags. The caller puts the chat.
+// untag removes tags. The caller stores the chat.
 func (s *state) untag(chat *Chat, tags []string) (reply Reply) {
 	for _, t := range tags {
 		if slices.Contains(chat.Tags, t) {
@@ -94,7 +102,8 @@ func (s *state) untag(chat *Chat, tags []string) (reply Reply) {
 	return reply
 }
 
-// updateToTag adds a closed chat without a tag to its owner's list of chats to tag, or removes it. The caller puts the chat.
+// updateToTag adds a closed chat without a tag to its owner's list of chats to tag, or removes it.
+// The caller stores the chat.
 func (s *state) updateToTag(chat *Chat) {
 	d := get[Department](s, departmentKey(chat.Department))
 	chat.ToTag = chat.State == Closed && len(chat.Tags) == 0 && d != nil && !d.Untagged

@@ -8,10 +8,11 @@ import (
 	"strings"
 )
 
-// UrgentChat marks a chat in which somebody may be in danger, until a contact or an administrator settles it. Until then the chat's
-// retention period doesn't run, and only these people can read it: those who have taken part in it, who have called for help or
-// answered the call, the contacts and the administrators. Its department can read it only while it waits to be claimed. Silence doesn't
-// end it, and its patron isn't asked for a rating.
+// UrgentChat marks a chat in which a person may be in danger, until a contact or an admin settles
+// it. Meanwhile the chat is exempt from retention and the silence timeout, and its patron isn't
+// asked for a rating. Only its past and present participants, staff who made or answered a call for
+// help, the contacts and the admins can read it. Its department can read it only while it is in the
+// queue.
 type UrgentChat struct {
 	Chat uint64
 	Why  string `text:"words"` // as staff described it
@@ -19,7 +20,7 @@ type UrgentChat struct {
 	At   Time
 
 	Answered []string `since:"4"` // accounts, in the order in which they answered
-	Involved []string `since:"5"` // accounts that have called for help, or have had a part in the chat since
+	Involved []string `since:"5"` // accounts that called for help or have taken part since
 }
 
 func (u *UrgentChat) table() Table { return "urgent" }
@@ -32,7 +33,8 @@ func (u *UrgentChat) entries() (out []Entry) {
 	return out
 }
 
-// urgentContacts returns the contacts for urgent chats. There is always one if the desk has an administrator.
+// urgentContacts returns the contacts for urgent chats. There is always one if the desk has an
+// administrator.
 func urgentContacts(src Source) []string {
 	named := slices.DeleteFunc(unique(strings.Fields(settingOf(src, UrgentContactsSetting))), func(account string) bool {
 		return !load[Staff](src, staffKey(account)).enabled()
@@ -53,34 +55,43 @@ func administrators(src Source) (admins []string) {
 	return admins
 }
 
-// contactsFor returns the contacts for urgent chats of a department: the desk's, without those who work for another library, and its library's
-// own. If nobody is left, the administrators are told.
+// contactsFor returns the contacts for a department's urgent chats: its library's contacts, plus
+// the desk's contacts who don't work for another library. If the library has named none of its own
+// staff, its leads are added. The admins are the fallback.
 func contactsFor(src Source, department string) []string {
 	all := urgentContacts(src)
 	l := libraryOf(src, department)
-	border := bordered(src)
-	if l == nil && !border {
+	scoped := bordered(src)
+	if l == nil && !scoped {
 		return all
 	}
+
 	libraries := scan[Library](src, Range{})
 	home := cmp.Or(l, &Library{Departments: []string{department}})
-	var theirs []string
-	chosen := false // somebody of the library itself
+	var contacts []string
+	hasOwnContact := false // the library's own staff include a contact
+
 	for _, account := range slices.Concat(all, home.Contacts) {
 		p := load[Staff](src, staffKey(account))
 		if !p.enabled() {
 			continue
 		}
-		if p.Role >= RoleAdmin || home.Employs(p) || !slices.ContainsFunc(libraries, func(o *Library) bool { return o.Employs(p) }) && slices.Contains(all, account) {
-			theirs = append(theirs, account)
-			chosen = chosen || home.Employs(p) && (p.Role < RoleAdmin || slices.Contains(home.Contacts, account))
+
+		inLibrary := slices.ContainsFunc(libraries, func(o *Library) bool { return o.Employs(p) })
+		deskWide := !inLibrary && slices.Contains(all, account)
+		if p.Role >= RoleAdmin || home.Employs(p) || deskWide {
+			contacts = append(contacts, account)
+			if home.Employs(p) && (p.Role < RoleAdmin || slices.Contains(home.Contacts, account)) {
+				hasOwnContact = true
+			}
 		}
 	}
-	if border && l != nil && !chosen {
-		theirs = append(theirs, l.leads(src)...)
+
+	if scoped && l != nil && !hasOwnContact {
+		contacts = append(contacts, l.leads(src)...)
 	}
-	if len(theirs) > 0 {
-		return unique(theirs)
+	if len(contacts) > 0 {
+		return unique(contacts)
 	}
 	return administrators(src)
 }
@@ -97,25 +108,35 @@ func (l *Library) leads(src Source) (out []string) {
 	return out
 }
 
-// restricted adds to o, which describes a chat to Can, what matters if the chat is urgent, or is a library's and rings or was missed.
+// restricted adds to a chat's authorization object the restrictions for urgent chats, and for a
+// library's ringing or missed chats.
 func restricted(src Source, o Object, chat *Chat) Object {
 	if len(o.Rung) > 0 && chat.State == Waiting {
 		_, o.Home = homeOfDepartment(src, chat.Department)
 	}
 	if len(o.Rung) > 0 && (chat.State == Missed || chat.List() == Missed) && libraryOf(src, chat.Department) != nil {
-		o.Rung = nil // a library follows its missed chats up itself
+		o.Rung = nil // partners have no access to a library's missed chats
 	}
+
 	u := load[UrgentChat](src, chatKey(chat.Number))
 	if u == nil {
 		return o
 	}
-	if o.Answered, o.Involved = u.Answered, u.Involved; chat.State == Waiting {
+
+	o.Answered = u.Answered
+	o.Involved = u.Involved
+	if chat.State == Waiting {
 		return o
 	}
+
 	if chat.State != Claimed {
-		o.Owner, o.Joined, o.To = "", nil, ""
+		o.Owner = ""
+		o.Joined = nil
+		o.To = ""
 	}
-	o.Urgent, o.Rung = true, nil
+
+	o.Urgent = true
+	o.Rung = nil
 	o.Contacts = contactsFor(src, chat.Department)
 	return o
 }
@@ -123,7 +144,8 @@ func restricted(src Source, o Object, chat *Chat) Object {
 // urgent returns the UrgentChat of a chat; nil if it isn't urgent.
 func (s *state) urgent(chat uint64) *UrgentChat { return get[UrgentChat](s, chatKey(chat)) }
 
-// MarkUrgent marks a chat as urgent and calls for help. Doing it again changes the reason and calls again.
+// MarkUrgent marks a chat as urgent and calls for help. Doing it again changes the reason and calls
+// again.
 type MarkUrgent struct {
 	Chat uint64
 	Why  string
@@ -136,6 +158,7 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 	if err := checkShort(x.Why, "why", 500); err != nil {
 		return Reply{}, err
 	}
+
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
 		return Reply{}, err
@@ -146,21 +169,25 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 	if err := chat.notPractice(); err != nil {
 		return Reply{}, err
 	}
+
 	contacts := contactsFor(s.tx, chat.Department)
 	u := &UrgentChat{Chat: chat.Number, Why: x.Why, By: s.env.Actor.ID, At: s.now}
 	if was := s.urgent(chat.Number); was != nil {
-		u.Answered, u.Involved = was.Answered, was.Involved
+		u.Answered = was.Answered
+		u.Involved = was.Involved
 	}
+
 	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: "marked"}
 	e.Audience.Staff = slices.Concat(contacts, u.Answered)
-	reply := s.emitChat(chat, false, e) // its department learns that it can't read the chat any more
+	reply := s.emitChat(chat, false, e) // before the restriction applies, so the department hears of it
 	s.involve(u, append(chat.parties(), u.By)...)
-	if s.meta.Level >= level5 {
+	if s.has(featureUrgentStaysOpen) {
 		s.keepOpen(chat)
 	}
-	if s.meta.Level >= level4 {
+	if s.has(featureHelpCalls) {
 		s.callForHelp(chat, u, slices.Concat(contacts, u.Answered))
 	}
+
 	return reply, nil
 }
 
@@ -179,15 +206,18 @@ func (s *state) keepOpen(chat *Chat) {
 type SettleUrgent struct{ Chat uint64 }
 
 func (x *SettleUrgent) apply(s *state) (Reply, error) {
-	u, chat := s.urgent(x.Chat), get[Chat](s, chatKey(x.Chat))
+	u := s.urgent(x.Chat)
+	chat := get[Chat](s, chatKey(x.Chat))
 	if u == nil || chat == nil {
 		return Reply{}, &Error{Code: NotFound, Field: "urgent", Chat: x.Chat}
 	}
+
 	contacts := contactsFor(s.tx, chat.Department)
 	if !slices.Contains(contacts, s.env.Actor.ID) && s.authorize(ManageDesk, Object{}) != nil {
 		return Reply{}, refuseField(NotAllowed, "urgent")
 	}
-	c, told := s.helpCall(u)
+
+	c, notified := s.helpCall(u)
 	s.endCall(chat.Number)
 	remove(s, u)
 	s.restartSilence(chat)
@@ -196,15 +226,17 @@ func (x *SettleUrgent) apply(s *state) (Reply, error) {
 	if _, over := chat.ended(); over && chat.NoStore && !chat.Masked {
 		s.startTimer(DuePurge, chat.Number, s.clock(ClockResumable))
 	}
+
 	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: "settled"}
 	e.Audience.Staff = append(contacts, u.By)
 	if c.Open {
-		e.Audience.Staff = append(e.Audience.Staff, told...)
+		e.Audience.Staff = append(e.Audience.Staff, notified...)
 	}
 	return s.emitChat(chat, false, e), nil
 }
 
-// UrgentContacts returns the contacts for urgent chats of the actor's own departments or, if they have none, those of the desk.
+// UrgentContacts returns the contacts for urgent chats of the actor's own departments or, if they
+// have none, those of the desk.
 func (r Reader) UrgentContacts() (out []string) {
 	if !r.may(ReadDirectory) {
 		return nil
@@ -212,6 +244,7 @@ func (r Reader) UrgentContacts() (out []string) {
 	if len(r.who.Departments) == 0 {
 		return urgentContacts(r.src)
 	}
+
 	for _, id := range r.who.Departments {
 		out = append(out, contactsFor(r.src, id)...)
 	}
@@ -263,7 +296,7 @@ func (r Reader) UrgentPage(p PageRequest) Page[*UrgentChat] {
 	return table(true, r.settles).part(r.src, p)
 }
 
-// ObjectOf describes a chat to Can. Its department may be nil.
+// ObjectOf returns the authorization object for a chat in department d, which may be nil.
 func (r Reader) ObjectOf(chat *Chat, d *Department) Object {
 	return restricted(r.src, objectOf(chat, d), chat)
 }

@@ -11,42 +11,45 @@ import (
 	"unicode"
 )
 
-// AddressCode is a code that was mailed to the address that a patron gave. If they write it in the chat, the address is theirs.
+// AddressCode is a verification code emailed to a patron. Typing it into the chat verifies their
+// address.
 type AddressCode struct {
 	Hash  string // see CodeHash; "" = no code is valid
 	Until Time
-	Wrong uint64 // how many wrong codes they have written
-	Sent  uint64 // how many codes the chat has had
+	Wrong uint64 // failed attempts
+	Sent  uint64 // codes sent for this chat
 }
 
-// Limits on codes.
+// Limits on verification codes.
 const (
 	CodeDigits = 6
-	maxCodes   = 5                // of a chat
-	maxWrong   = 5                // of a code
-	CodeLife   = 30 * time.Minute // a mail can take a while
+	maxCodes   = 5                // per chat
+	maxWrong   = 5                // per code
+	CodeLife   = 30 * time.Minute // allows for slow email delivery
 )
 
-// CodeHash returns the hash under which the desk keeps a code for a chat.
+// CodeHash returns the stored form of a chat's verification code.
 func CodeHash(chat *Chat, code string) string {
 	h := sha256.Sum256([]byte(chat.Token + " " + code))
 	return hex.EncodeToString(h[:])
 }
 
-// setEmail sets the patron's address. What they have proved holds for the earlier one.
+// setEmail sets the patron's address, and resets verification if it changed.
 func (c *Chat) setEmail(address string) {
 	if !SameAddress(address, c.Email) {
-		c.Verified, c.Code.Hash = false, ""
+		c.Verified = false
+		c.Code.Hash = ""
 	}
 	c.Email = address
 }
 
-// SendAddressCode records that the patron of an open chat is sent a code, and tells them in the chat. The front end mails the code.
+// SendAddressCode records a verification code for an open chat, and posts a system line about it.
+// The front end emails the code.
 type SendAddressCode struct {
 	Chat  uint64
-	Email string // where the code goes; if the chat has another address by now, the refusal is Conflict
+	Email string // the recipient; Conflict if the chat's address has changed
 	Hash  string // CodeHash of the code
-	Text  string // what the patron is told, in their language
+	Text  string // the system line, in the patron's language
 }
 
 func (x *SendAddressCode) apply(s *state) (Reply, error) {
@@ -60,19 +63,21 @@ func (x *SendAddressCode) apply(s *state) (Reply, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return Reply{}, refuse(NotAllowed)
 	}
+
 	if err := chat.TakesCode(); err != nil {
 		return Reply{}, err
 	}
 	if chat.Email != x.Email {
 		return Reply{}, &Error{Code: Conflict, Field: "email", Chat: chat.Number}
 	}
+
 	chat.Code = AddressCode{Hash: x.Hash, Until: s.now.Add(CodeLife), Sent: chat.Code.Sent + 1}
 	reply := s.addLine(chat, Line{From: FromSystem, Kind: TextLine, Text: x.Text})
 	put(s, chat)
 	return reply, nil
 }
 
-// TakesCode returns the refusal if a chat's patron can't be sent a code.
+// TakesCode returns an error if a verification code can't be sent to the chat's patron.
 func (c *Chat) TakesCode() error {
 	at, over := c.ended()
 	switch {
@@ -85,22 +90,29 @@ func (c *Chat) TakesCode() error {
 	case c.Code.Sent >= maxCodes:
 		return &Error{Code: Busy, Field: "code", Chat: c.Number}
 	}
+
 	return nil
 }
 
-// readCode looks for a chat's code in what the patron has written. The caller puts the chat.
+// readCode checks a patron's line against the pending verification code. The caller stores the
+// chat.
 func (s *state) readCode(chat *Chat, text string) {
 	code := digitsOf(text)
 	if chat.Code.Hash == "" || len(code) != CodeDigits {
 		return
 	}
-	if valid := s.now < chat.Code.Until; !valid || subtle.ConstantTimeCompare([]byte(CodeHash(chat, code)), []byte(chat.Code.Hash)) != 1 {
-		if chat.Code.Wrong++; !valid || chat.Code.Wrong >= maxWrong {
+
+	valid := s.now < chat.Code.Until
+	if !valid || subtle.ConstantTimeCompare([]byte(CodeHash(chat, code)), []byte(chat.Code.Hash)) != 1 {
+		chat.Code.Wrong++
+		if !valid || chat.Code.Wrong >= maxWrong {
 			chat.Code.Hash = ""
 		}
 		return
 	}
-	chat.Verified, chat.Code.Hash = true, ""
+
+	chat.Verified = true
+	chat.Code.Hash = ""
 	if t := ticketOf(s.tx, chat.Number); t != nil && SameAddress(t.Email, chat.Email) {
 		t.Verified = true
 		put(s, t)
@@ -108,16 +120,18 @@ func (s *state) readCode(chat *Chat, text string) {
 	s.emitChat(chat, false, Event{Kind: ContactChanged, Value: AddressVerified})
 }
 
-// AddressVerified is the Value of the ContactChanged event after the patron has written the code that was sent to their address.
+// AddressVerified is the Value of the ContactChanged event after the patron has written the code
+// that was sent to their address.
 const AddressVerified = "verified"
 
-// digitsOf returns the digits in a text, in whatever script they are: people write "123 456", or "it's １２３４５６".
+// digitsOf extracts the digits of any script from a text, as ASCII. Patrons write "123 456" or
+// "it's １２３４５６".
 func digitsOf(text string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.IsDigit(r) {
 			return -1
 		}
-		zero := r // in Unicode, the ten digits of a script follow each other
+		zero := r // Unicode encodes each script's ten digits contiguously
 		for unicode.IsDigit(zero - 1) {
 			zero--
 		}

@@ -28,6 +28,7 @@ func startVerifying(t *testing.T) *verifying {
 	reply, err := do(t, v.s, desk.Request{Actor: v.patron, Command: &desk.OpenChat{
 		ID: "1", Department: "reference", Question: "Hello?", Email: "mia@example.org", Node: "n0",
 	}})
+
 	must(t, err)
 	v.chat = reply.Chat
 	v.must(v.ana, &desk.ClaimChat{Chat: v.chat})
@@ -60,7 +61,7 @@ func (v *verifying) says(text string) {
 	v.must(v.patron, &desk.PostLine{Chat: v.chat, ID: text, Kind: desk.TextLine, Text: text})
 }
 
-func TestCodesAsPatronsWriteThem(t *testing.T) {
+func TestAddressCodeFormats(t *testing.T) {
 	for text, want := range map[string]bool{
 		"123456": true, "123 456": true, "It's 123-456, I think.": true, "１２３４５６": true, "١٢٣٤٥٦": true,
 		"123457": false, "12345": false, "1234567": false, "It came!": false,
@@ -68,14 +69,16 @@ func TestCodesAsPatronsWriteThem(t *testing.T) {
 		t.Run(text, func(t *testing.T) {
 			v := startVerifying(t)
 			must(t, v.send("mia@example.org", "123456"))
-			if v.says(text); v.record().Verified != want {
+			v.says(text)
+			if v.record().Verified != want {
 				t.Errorf("verified: %v, want %v", !want, want)
 			}
 		})
 	}
 }
 
-// TestCodesCantBeGuessed ends a code after some wrong ones or its time, and with the address for which it was.
+// TestCodesCantBeGuessed ends a code after some wrong ones or its time, and with the address for
+// which it was.
 func TestCodesCantBeGuessed(t *testing.T) {
 	for rule, before := range map[string]func(*verifying){
 		"five wrong ones": func(v *verifying) {
@@ -93,7 +96,8 @@ func TestCodesCantBeGuessed(t *testing.T) {
 			v := startVerifying(t)
 			must(t, v.send("mia@example.org", "123456"))
 			before(v)
-			if v.says("123456"); v.record().Verified {
+			v.says("123456")
+			if v.record().Verified {
 				t.Error("the code still counts")
 			}
 		})
@@ -105,22 +109,27 @@ func TestVerifiedAddresses(t *testing.T) {
 	if err := v.send("mia@elsewhere.example", "123456"); !errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "email"}) {
 		t.Errorf("a code for an address that isn't the chat's: %v", err)
 	}
+
 	must(t, v.send("mia@example.org", "123456"))
 	v.says("123456")
 	if err := v.send("mia@example.org", "123456"); !errors.Is(err, &desk.Error{Code: desk.Exists, Field: "verified"}) {
 		t.Errorf("a code for a verified address: %v", err)
 	}
+
 	v.must(v.patron, &desk.SetContact{Chat: v.chat, Email: "Mia@Example.org"})
 	if !v.record().Verified {
 		t.Error("the same address in other letters isn't verified")
 	}
+
 	v.must(v.patron, &desk.SetContact{Chat: v.chat, Email: "noor@example.org"})
 	if v.record().Verified {
 		t.Error("another address is verified by what was proved for the first")
 	}
+
 	for range 4 {
 		must(t, v.send("noor@example.org", "123456"))
 	}
+
 	if err := v.send("noor@example.org", "123456"); !errors.Is(err, &desk.Error{Code: desk.Busy, Field: "code"}) {
 		t.Errorf("the sixth code: %v", err)
 	}

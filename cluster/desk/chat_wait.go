@@ -7,20 +7,21 @@ import (
 	"time"
 )
 
-// waitSteps are the times that an expected wait is rounded up to. Nothing is said about longer ones.
+// waitSteps are the upper bounds of the wait histogram's buckets. No estimate is given for longer
+// waits.
 var waitSteps = [...]time.Duration{time.Minute, 2 * time.Minute, 3 * time.Minute, 5 * time.Minute, 10 * time.Minute}
 
-// An expected wait is computed from the last waitDays open days, unless those have fewer than fewWaits waits.
+// The wait estimate uses the last waitDays open days, and needs at least fewWaits samples.
 const (
 	waitDays = 28
 	fewWaits = 10
 )
 
-// waitCounts counts waits by the smallest step that they stay within; the last element counts longer ones.
+// waitCounts is a histogram of waits over waitSteps. The last bucket counts longer waits.
 type waitCounts [len(waitSteps) + 1]uint64
 
-// waitHour counts the waits of a department in one hour of one day. Hours without waits have none, so a department's newest 28 days
-// here are its last open days.
+// waitHour is a department's wait histogram for one hour. Hours without waits have no record, so
+// the days that have records are the department's open days.
 type waitHour struct {
 	Department string
 	Hour       uint64 // since the epoch
@@ -30,8 +31,8 @@ type waitHour struct {
 func (w *waitHour) table() Table { return "wait" }
 func (w *waitHour) key() key     { return departmentKey(w.Department).num(w.Hour) }
 
-// firstWait is how long a chat's patron waited until somebody claimed it who answered, or until it was missed. The chat itself only
-// knows when it was last claimed.
+// firstWait is how long a chat waited until the claim that led to its first reply, or until it was
+// missed. Chat itself only records the latest claim.
 type firstWait struct {
 	Chat uint64
 	Wait uint64 // milliseconds
@@ -40,8 +41,8 @@ type firstWait struct {
 func (w *firstWait) table() Table { return "first-wait" }
 func (w *firstWait) key() key     { return chatKey(w.Chat) }
 
-// firstWaits returns a function that tells how long the patrons of some chats, sorted by number, waited until somebody claimed
-// them. For chats without a firstWait, it is the time until the last claim.
+// firstWaits returns a lookup of the first wait for the chats in page, which must be sorted by
+// number. For chats without a firstWait record, it uses the time until the latest claim.
 func firstWaits(src Source, page []*Chat) func(*Chat) time.Duration {
 	known := map[uint64]time.Duration{}
 	if len(page) > 0 {
@@ -49,6 +50,7 @@ func firstWaits(src Source, page []*Chat) func(*Chat) time.Duration {
 			known[w.Chat] = time.Duration(w.Wait) * time.Millisecond
 		}
 	}
+
 	return func(chat *Chat) time.Duration {
 		if wait, ok := known[chat.Number]; ok {
 			return wait
@@ -59,20 +61,22 @@ func firstWaits(src Source, page []*Chat) func(*Chat) time.Duration {
 
 func hourOf(t Time) uint64 { return uint64(max(t, 0)) / uint64(time.Hour/time.Millisecond) }
 
-// countWait counts how long a chat waited that is now claimed or missed. If it returns to the queue before anybody has answered,
-// the wait goes on.
+// countWait records the wait of a chat that is being claimed or missed. If the chat is requeued
+// before its first reply, the same wait continues.
 func (s *state) countWait(chat *Chat) {
-	if chat.ClaimedAt != 0 && (chat.Answered || s.meta.Level < level4) || chat.Practice() {
+	if (chat.ClaimedAt != 0 && (chat.Answered || !s.has(featureFairRequeue))) || chat.Practice() {
 		return
 	}
-	if s.meta.Level >= level3 {
+	if s.has(featureFirstWait) {
 		put(s, &firstWait{Chat: chat.Number, Wait: uint64(s.waited(chat) / time.Millisecond)})
 	}
+
 	w := get[waitHour](s, departmentKey(chat.Department).num(hourOf(s.now)))
 	if w == nil {
 		w = &waitHour{Department: chat.Department, Hour: hourOf(s.now)}
 		s.forgetWaits(chat.Department)
 	}
+
 	w.Counts.add(s.waited(chat))
 	put(s, w)
 }
@@ -90,7 +94,8 @@ func (s *state) forgetWaits(department string) {
 	}
 }
 
-// waitHours returns the hours of a department's last waitDays open days, and the older ones, newest first.
+// waitHours returns the hours of a department's last waitDays open days, and the older ones, newest
+// first.
 func waitHours(src Source, department string) (recent, old []*waitHour) {
 	all := scan[waitHour](src, Range{Prefix: string(departmentKey(department)), Desc: true})
 	days := 0
@@ -102,6 +107,7 @@ func waitHours(src Source, department string) (recent, old []*waitHour) {
 			return all[:i], all[i:]
 		}
 	}
+
 	return all, nil
 }
 
@@ -112,15 +118,19 @@ func (w *waitCounts) total() (all uint64) {
 	return all
 }
 
-// percentile80 returns the step that 80 % of the waits stay within; 0 if they are longer than the last step or too few.
+// percentile80 returns the upper bound of the bucket with the 80th percentile, or 0 if that is the
+// overflow bucket or there are too few samples.
 func (w *waitCounts) percentile80() time.Duration {
-	all, sum := w.total(), uint64(0)
+	all := w.total()
+	sum := uint64(0)
 	if all < fewWaits {
 		return 0
 	}
-	for i, most := range waitSteps {
-		if sum += w[i]; sum*5 >= all*4 {
-			return most
+
+	for i, bound := range waitSteps {
+		sum += w[i]
+		if sum*5 >= all*4 {
+			return bound
 		}
 	}
 	return 0
@@ -132,9 +142,9 @@ func (w *waitCounts) plus(o *waitCounts) {
 	}
 }
 
-// WaitMinutes returns how long a patron who arrives now will probably wait in a department: 80 % of the waits stayed within these
-// 1, 2, 3, 5 or 10 minutes. 0 means that there is no honest answer. It considers the same hour of the week first and, if that had
-// too few waits, all hours.
+// WaitMinutes estimates the wait of a patron who arrives now: the 80th percentile of recent waits,
+// rounded up to 1, 2, 3, 5 or 10 minutes, or 0 if there is no reliable estimate. It uses the same
+// hour of the week or, if that has too few samples, all hours.
 func (r Reader) WaitMinutes(department string, now Time) int {
 	const week = 7 * 24
 	var same, all waitCounts
@@ -145,6 +155,7 @@ func (r Reader) WaitMinutes(department string, now Time) int {
 			same.plus(&w.Counts)
 		}
 	}
+
 	if same.total() >= fewWaits {
 		return int(same.percentile80() / time.Minute)
 	}

@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// asked has a patron ask, and claims the chat (or has the patron leave) after so long.
+// asked opens a chat and, after wait, claims it or lets it be missed.
 func asked(t *testing.T, s *desktest.Store, n int, wait time.Duration, missed bool) {
 	t.Helper()
 	token := fmt.Sprintf("token-%d", n)
@@ -19,6 +19,7 @@ func asked(t *testing.T, s *desktest.Store, n int, wait time.Duration, missed bo
 	reply, err := do(t, s, desk.Request{
 		Actor: patron, Command: &desk.OpenChat{ID: token, Department: "reference", Question: "Hello?", Node: "n0"},
 	})
+
 	must(t, err)
 	must(t, s.Advance(wait))
 	if missed {
@@ -39,7 +40,7 @@ func minutes(t *testing.T, s *desktest.Store) int {
 	return n
 }
 
-func TestTheWaitIsWhatFourOfFiveStayWithin(t *testing.T) {
+func TestWaitEstimateIs80thPercentile(t *testing.T) {
 	for _, c := range []struct {
 		rule  string
 		waits []time.Duration
@@ -60,6 +61,7 @@ func TestTheWaitIsWhatFourOfFiveStayWithin(t *testing.T) {
 				for i, wait := range c.waits {
 					asked(t, s, i, wait, missed)
 				}
+
 				if got := minutes(t, s); got != c.want {
 					t.Errorf("missed %v: %d minutes, want %d", missed, got, c.want)
 				}
@@ -68,11 +70,12 @@ func TestTheWaitIsWhatFourOfFiveStayWithin(t *testing.T) {
 	}
 }
 
-func TestTheWaitOfAnHourOfTheWeekGoesBeforeThatOfAll(t *testing.T) {
+func TestWaitEstimatePrefersSameHourOfWeek(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	n := 0
+
 	some := func(wait time.Duration) {
 		for range 10 {
 			asked(t, s, n, 0, false)
@@ -83,33 +86,38 @@ func TestTheWaitOfAnHourOfTheWeekGoesBeforeThatOfAll(t *testing.T) {
 			}
 		}
 	}
+
 	some(0) // ten short ones, Monday at ten
 	must(t, s.Advance(time.Hour))
 	some(150 * time.Second) // ten short and ten of three minutes, at eleven
 	if got := minutes(t, s); got != 3 {
 		t.Errorf("at eleven: %d minutes, want 3", got)
 	}
+
 	must(t, s.Advance(7*24*time.Hour-75*time.Minute)) // Monday at ten
 	if got := minutes(t, s); got != 1 {
 		t.Errorf("a week later at ten: %d minutes, want 1", got)
 	}
+
 	must(t, s.Advance(5*time.Hour)) // an hour that had none: those of all hours
 	if got := minutes(t, s); got != 3 {
 		t.Errorf("a week later at another hour: %d minutes, want 3", got)
 	}
 }
 
-func TestWaitsOfLongAgoDoNotCount(t *testing.T) {
+func TestWaitEstimateIgnoresOldSamples(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	for i := range 20 {
 		asked(t, s, i, 4*time.Minute, false)
 	}
+
 	for day := range 28 { // 28 open days with one short wait each
 		must(t, s.Advance(24*time.Hour))
 		asked(t, s, 100+day, 0, false)
 	}
+
 	if got := minutes(t, s); got != 1 {
 		t.Errorf("%d minutes, want 1", got)
 	}

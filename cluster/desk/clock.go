@@ -4,49 +4,49 @@ package desk
 
 import "time"
 
-// Clock is one of the desk's time limits.
+// Clock identifies one of the desk's configurable timeouts.
 type Clock uint8
 
-// The clocks. Clocks has their names and defaults; the setting "clock.NAME" changes one.
+// The timeouts. Clocks lists their names and defaults; the setting "clock.NAME" overrides one.
 const (
-	ClockTyping        Clock = iota // typing hint fades
-	ClockTabHidden                  // "tab hidden" is shown
+	ClockTyping        Clock = iota // lifetime of a typing indicator
+	ClockTabHidden                  // delay before "tab hidden" is shown
 	ClockDetach                     // a patron's stream ended → detached
-	ClockPoll                       // a patron's last call → detached
+	ClockPoll                       // a patron's last poll → detached
 	ClockGone                       // detached → gone
 	ClockResumable                  // an ended chat may be continued by its patron
 	ClockRingAck                    // ring not received → session counts as lost
 	ClockRingRepeat                 // ring is repeated
 	ClockRingBackup                 // backups ring
 	ClockClaimDeadline              // everyone rings
-	ClockStreamResume               // stream resumption
-	ClockOperatorGrace              // operator unseen → the patron is told
-	ClockRering                     // operator unseen → the chat rings again
-	ClockTransfer                   // a transfer unanswered lapses
-	ClockNodeDown                   // a silent node is down
-	ClockList                       // a numbered list can be answered
-	ClockInvite                     // an invitation holds
+	ClockStreamResume               // XEP-0198 resumption window
+	ClockOperatorGrace              // operator disconnected → the patron is notified
+	ClockRering                     // operator disconnected → the chat rings again
+	ClockTransfer                   // lifetime of a transfer offer
+	ClockNodeDown                   // node unresponsive → marked down
+	ClockList                       // how long a numbered list accepts a choice
+	ClockInvite                     // lifetime of an invitation
 	ClockAutoAway                   // away without a status text still counts as available
-	ClockHeld                       // held text can be sent
+	ClockHeld                       // lifetime of a HeldText
 	ClockReopen                     // a patron's line reopens a chat that staff closed
-	ClockSilentTold                 // patron silent → the owner is told
-	ClockSilentWarned               // patron silent → the page asks
+	ClockSilentTold                 // patron silent → the owner is notified
+	ClockSilentWarned               // patron silent → the widget asks if they are there
 	ClockSilentEnded                // patron silent → the chat ends
-	ClockMissedAgain                // the missed list is told again
-	ClockUndo                       // an action on a chat can be undone
+	ClockMissedAgain                // interval between missed-chat reminders
+	ClockUndo                       // undo window for chat actions
 	ClockAddress                    // a ticket waits for its chat's patron to give an address
-	ClockMailHold                   // an answer by mail can be undone
+	ClockMailHold                   // undo window for email replies
 	clockCount
 )
 
-// ClockInfo is one row of the table of clocks.
+// ClockInfo holds the setting name and default of a timeout.
 type ClockInfo struct {
 	Clock   Clock
 	Name    string
 	Default time.Duration
 }
 
-// Clocks returns the table of clocks, in the order of the constants.
+// Clocks lists all timeouts.
 func Clocks() []ClockInfo {
 	return []ClockInfo{
 		{ClockTyping, "typing", 8 * time.Second},
@@ -79,15 +79,16 @@ func Clocks() []ClockInfo {
 	}
 }
 
-// clockTable holds the value of each clock.
+// clockTable holds the value of each timeout.
 type clockTable [clockCount]time.Duration
 
-// loadClocks returns the table of clocks with the desk's settings applied.
+// loadClocks returns the timeouts with the desk's settings applied.
 func loadClocks(src Source) *clockTable {
 	var t clockTable
 	for _, i := range Clocks() {
 		t[i.Clock] = i.Default
 	}
+
 	for _, x := range scan[Setting](src, Range{Prefix: ClockPrefix}) {
 		for _, i := range Clocks() {
 			if d, err := time.ParseDuration(x.Value); ClockPrefix+i.Name == x.Name && err == nil {

@@ -11,24 +11,28 @@ import (
 	"sync"
 )
 
-// Records, commands, events and replies have one canonical encoding, which follows from their types: a struct is encoded as its
-// exported fields in order, a number as a varint, a string as its length and bytes, a slice as its length and elements, a command
-// as its name and fields. Fields tagged `desk:"-"` are left out.
+// Records, commands, events and replies have one canonical encoding, which follows from their
+// types: a struct is encoded as its exported fields in order, a number as a varint, a string as its
+// length and bytes, a slice as its length and elements, a command as its name and fields. Fields
+// tagged `desk:"-"` are left out.
 //
-// The order of the fields is the format: a released field keeps its place and type for ever. Its name isn't stored. A new field may
-// stand anywhere and is tagged with the feature level that introduces it:
+// Field order defines the format: a released field must keep its position and type. Its name isn't
+// stored. A new field may go anywhere and is tagged with the feature level that introduces it:
 //
 //	Language string `since:"4"`
 //
-// The first byte of an encoding is its layout: the feature level of the newest field that has a value. So a value that uses no new
-// fields keeps its bytes, and their hashes, when the level rises. Below their level, new fields are cleared (dropLater), so that
-// programs that don't know them never see them.
+// The first byte of an encoding is its layout: the feature level of the newest field that has a
+// value. So a value that uses no new fields keeps its bytes and hash when the level rises. Below
+// their level, new fields are cleared (dropLater), so that older nodes never see them.
 
-// errEncoding is returned for every damaged encoding.
+// errEncoding is returned for any corrupt encoding.
 var errEncoding = errors.New("desk: damaged encoding")
 
-// firstLayout has all fields without a tag.
+// firstLayout is the layout that contains only the fields without a since tag.
 const firstLayout = 1
+
+// minSinceLevel is the lowest level allowed in a since tag.
+const minSinceLevel = level4
 
 // encode appends the encoding of what v points to.
 func encode(dst []byte, v any) []byte {
@@ -38,13 +42,15 @@ func encode(dst []byte, v any) []byte {
 	return s.append(append(dst, layout), x, layout)
 }
 
-// encodeFirst appends the encoding without fields that were added later, for hashes that must never change.
+// encodeFirst appends the encoding without fields that were added later, for hashes that must never
+// change.
 func encodeFirst(dst []byte, v any) []byte {
 	x := reflect.ValueOf(v).Elem()
 	return shapeOf(x.Type()).append(append(dst, firstLayout), x, firstLayout)
 }
 
-// decode reads an encoding into what v points to. Leftover or missing bytes and the layout of a later program are errors.
+// decode decodes data into what v points to. Trailing or missing bytes and layouts above Level are
+// errors.
 func decode(data []byte, v any) error {
 	if len(data) == 0 {
 		return errEncoding
@@ -52,6 +58,7 @@ func decode(data []byte, v any) error {
 	if data[0] > Level || data[0] < firstLayout {
 		return fmt.Errorf("desk: layout %d, this program knows up to %d", data[0], Level)
 	}
+
 	x := reflect.ValueOf(v).Elem()
 	r := reader{data[1:], data[0], nil}
 	shapeOf(x.Type()).read(&r, x)
@@ -69,14 +76,14 @@ func dropLater(v any, level uint64) {
 	}
 }
 
-// DropLaterFields clears the fields of a command that were added after a feature level, because older nodes can't read them.
-// It also replaces values that they would misread.
+// DropLaterFields clears the fields of a command that were added after a feature level, because
+// older nodes can't read them. It also replaces values that they would misread.
 func DropLaterFields(x Command, level uint64) {
 	dropLater(x, level)
 
 	// Below level 3, release 0.1.0 applies MailColleague as an automatic reply and later releases
 	// apply it as MailHuman, so their replicas would diverge.
-	if mail, ok := x.(*IngestMail); ok && mail.Kind == MailColleague && level < level3 {
+	if mail, ok := x.(*IngestMail); ok && mail.Kind == MailColleague && !featureColleagueMail.enabledAt(level) {
 		mail.Kind = MailHuman
 	}
 }
@@ -86,13 +93,13 @@ type shape struct {
 	kind   reflect.Kind
 	elem   *shape  // of a slice or an array
 	fields []field // of a struct
-	newest uint8   // the level of the newest field in it, 0 = all were always there; for a command it can be any
+	newest uint8   // highest since tag within the type, or 0; Level for the Command interface
 }
 
 type field struct {
 	*shape
 	index int
-	since uint8 // the level that introduced it; 0 = it was always there
+	since uint8 // the level that introduced it; 0 = untagged
 	text  textField
 }
 
@@ -127,13 +134,16 @@ func newShape(t reflect.Type) *shape {
 			if !f.IsExported() || f.Tag.Get("desk") == "-" {
 				continue
 			}
+
 			since := uint64(0)
 			if tag, ok := f.Tag.Lookup("since"); ok {
 				var err error
-				if since, err = strconv.ParseUint(tag, 10, 8); err != nil || since <= level3 || since > Level {
+				since, err = strconv.ParseUint(tag, 10, 8)
+				if err != nil || since < minSinceLevel || since > Level {
 					panic(fmt.Sprintf("desk: %s.%s is tagged with level %q", t, f.Name, tag))
 				}
 			}
+
 			inner := shapeOf(f.Type)
 			s.fields = append(s.fields, field{inner, i, uint8(since), parseTextField(f.Tag.Get("text"))})
 			s.newest = max(s.newest, uint8(since), inner.newest)
@@ -141,6 +151,7 @@ func newShape(t reflect.Type) *shape {
 	default:
 		panic(fmt.Sprintf("desk: %s has no encoding", t))
 	}
+
 	return s
 }
 
@@ -150,6 +161,7 @@ func (s *shape) layout(v reflect.Value) uint8 {
 	if s.newest == 0 {
 		return lowest
 	}
+
 	switch s.kind {
 	case reflect.Interface:
 		v = v.Elem().Elem()
@@ -167,6 +179,7 @@ func (s *shape) layout(v reflect.Value) uint8 {
 			lowest = max(lowest, f.layout(x))
 		}
 	}
+
 	return lowest
 }
 
@@ -186,7 +199,7 @@ func (s *shape) dropLater(v reflect.Value, level uint64) {
 			x := v.Field(f.index)
 			if uint64(f.since) <= level {
 				f.dropLater(x, level)
-			} else if !x.IsZero() { // so that an attempt that repeats another one writes nothing
+			} else if !x.IsZero() { // avoid writing to a command that an earlier attempt already cleared
 				x.SetZero()
 			}
 		}
@@ -286,11 +299,13 @@ func (s *shape) read(r *reader, v reflect.Value) {
 		if r.err != nil {
 			return
 		}
+
 		x := newCommand(name)
 		if x == nil {
 			r.err = fmt.Errorf("%w (%.40q)", ErrUnknownCommand, name)
 			return
 		}
+
 		c := reflect.ValueOf(x)
 		shapeOf(c.Type().Elem()).read(r, c.Elem())
 		v.Set(c)
@@ -322,15 +337,17 @@ func (s *shape) readSlice(r *reader, v reflect.Value) {
 		v.SetBytes(append([]byte{}, r.bytes()...))
 		return
 	}
+
 	n := r.number()
 	if n > uint64(len(r.buf)) { // every element has at least one byte
 		r.fail()
 		return
 	}
+
 	v.SetZero()
 	v.Grow(int(n))
 	v.SetLen(int(n))
-	v.SetCap(int(n)) // or two appends to copies of a record would write to the same place
+	v.SetCap(int(n)) // so that appends to copies of a record don't share a backing array
 	for i := 0; i < int(n) && r.err == nil; i++ {
 		s.elem.read(r, v.Index(i))
 	}

@@ -17,19 +17,21 @@ import (
 
 var update = flag.Bool("update", false, "add the bytes of new records and commands; those of released ones may never change")
 
-// The bytes of all records and commands are pinned, with a value in each of their fields: what a release has written is read for good.
-// Fields of a level that isn't released yet are left out.
+// TestGolden pins the encoding of all records and commands with every field set, because released
+// data must stay readable. Fields of an unreleased level are left out.
 func TestGolden(t *testing.T) {
 	var records, commands []string
 	for _, kind := range recordTypes {
 		records = append(records, fmt.Sprintf("%s %s", kind.zero.table(), pinned(fullRecord(kind))))
 	}
+
 	for _, c := range Commands() {
 		if RequiredLevel(c) < Level {
 			fill(c)
 			commands = append(commands, fmt.Sprintf("%s %s", CommandName(c), pinned(&body{c})))
 		}
 	}
+
 	for name, lines := range map[string][]string{"records": records, "commands": commands} {
 		slices.Sort(lines)
 		file := "testdata/" + name + ".txt"
@@ -38,6 +40,7 @@ func TestGolden(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		want, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -64,16 +67,18 @@ func pinned(v any) string {
 	return strings.Join(slices.Compact(layouts), " ")
 }
 
-func TestEverythingReadsBack(t *testing.T) {
+func TestCodecRoundTrip(t *testing.T) {
 	all := cmp.Exporter(func(reflect.Type) bool { return true })
 	for _, kind := range recordTypes {
-		full, back := fullRecord(kind), reflect.New(reflect.TypeOf(kind.zero).Elem()).Interface()
+		full := fullRecord(kind)
+		back := reflect.New(reflect.TypeOf(kind.zero).Elem()).Interface()
 		if err := decode(encode(nil, full), back); err != nil {
 			t.Errorf("%s: %v", kind.zero.table(), err)
 		} else if diff := cmp.Diff(full, back, all, cmp.FilterPath(unwritten, cmp.Ignore())); diff != "" {
 			t.Errorf("%s changes on its way: %s", kind.zero.table(), diff)
 		}
 	}
+
 	names := map[string]bool{}
 	for _, c := range Commands() {
 		fill(c)
@@ -83,6 +88,7 @@ func TestEverythingReadsBack(t *testing.T) {
 		} else if diff := cmp.Diff(c, back, all); diff != "" {
 			t.Errorf("%s changes on its way: %s", CommandName(c), diff)
 		}
+
 		if names[CommandName(c)] {
 			t.Errorf("two commands are called %s", CommandName(c))
 		}
@@ -90,7 +96,7 @@ func TestEverythingReadsBack(t *testing.T) {
 	}
 }
 
-// unwritten finds the fields that have no place in an encoding.
+// unwritten matches the fields that are not encoded.
 func unwritten(p cmp.Path) bool {
 	f, ok := p.Last().(cmp.StructField)
 	if !ok {
@@ -101,7 +107,7 @@ func unwritten(p cmp.Path) bool {
 	return x.Tag.Get("desk") == "-"
 }
 
-// grown is a type as a later program knows it, old as the program before does.
+// grown is a type as a newer version defines it, and old is the same type before that.
 type (
 	old struct {
 		Name  string
@@ -122,16 +128,18 @@ type (
 	}
 )
 
-func TestFieldsThatCameLater(t *testing.T) {
+func TestCodecSinceTags(t *testing.T) {
 	before := encode(nil, &old{"a", []oldPart{{1}, {2}}, 3})
 	plain := grown{Name: "a", Parts: []grownPart{{N: 1}, {N: 2}}, End: 3}
 	if got := encode(nil, &plain); !bytes.Equal(got, before) {
 		t.Errorf("without a new value the bytes are %x, before %x", got, before)
 	}
+
 	var read grown
 	if err := decode(before, &read); err != nil || !reflect.DeepEqual(read, plain) {
 		t.Errorf("an earlier encoding reads as %+v, %v", read, err)
 	}
+
 	for _, full := range []grown{
 		{Name: "a", Colour: "red", Parts: []grownPart{{N: 1}, {N: 2}}, End: 3},
 		{Name: "a", Parts: []grownPart{{N: 1}, {N: 2, Note: "x"}}, End: 3},
@@ -144,15 +152,18 @@ func TestFieldsThatCameLater(t *testing.T) {
 		if got := encodeFirst(nil, &full); !bytes.Equal(got, before) {
 			t.Errorf("%+v hashes as %x, before %x", full, got, before)
 		}
+
 		dropLater(&full, level4)
 		if !reflect.DeepEqual(full, back) {
 			t.Errorf("at its own level %+v became %+v", back, full)
 		}
+
 		dropLater(&full, level3)
 		if !reflect.DeepEqual(full, plain) {
 			t.Errorf("below its level it is still %+v", full)
 		}
 	}
+
 	if err := decode([]byte{Level + 1, 0}, &read); err == nil {
 		t.Error("a layout of a later program is read")
 	}

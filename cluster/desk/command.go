@@ -10,44 +10,52 @@ import (
 
 // Command is a proposed change. Only this package can implement it.
 type Command interface {
-	// apply applies the command. It must not change the command itself, which is hashed for its key afterwards. If there is an
-	// error, the reply is ignored. The right in commandList has been checked, unless another command calls it.
+	// apply applies the command. It must not modify the command, which is hashed for its
+	// idempotency key afterwards. On error, the reply is ignored. The permission in commandList has
+	// already been checked, unless the caller is another command.
 	apply(s *state) (Reply, error)
 }
 
-// ErrUnknownCommand means that a later program wrote the command. The node must stop rather than skip it.
+// ErrUnknownCommand means that a newer version wrote the command. The node must stop rather than
+// skip it.
 var ErrUnknownCommand = errors.New("desk: the log holds a command that this program doesn't know; upgrade it")
 
-// commandsOf lists the commands that a feature level introduced and that need the same right.
+// commandsOf groups the commands that share a feature level and a required permission.
 type commandsOf struct {
-	level    uint64 // 0 = they were always there
-	right    Action // one of nodes or administrators, which know no borders; state.run checks it
+	level    uint64 // 0 = available at every level
+	right    Action // a desk-wide node or admin permission, checked by state.run
 	commands []Command
 }
 
-// varies stands for the right of commands that check it themselves, because it depends on who sends them, or on what they touch.
+// varies marks commands that do their own authorization, because it depends on the actor or the
+// target.
 const varies Action = 0
 
-// commandList returns new zero values of all commands. Their names are in the log, so they can never change; see renamed.
+// commandList returns new zero values of all commands. Their names are stored in the log and must
+// never change; to rename a type, give it a loggedAs method.
 func commandList() []commandsOf {
 	return []commandsOf{
 		{0, varies, []Command{
-			&SetDepartment{}, &SetStaff{}, &DisableStaff{}, &AddDevice{}, &RevokeDevice{}, &SetSetting{}, &OpenSession{}, &SetShow{},
-			&SendMessage{}, &SetAccountData{}, &OpenChat{}, &PostLine{}, &AttachPatron{}, &DetachPatron{}, &LeaveChat{}, &SetContact{},
-			&MarkSeen{}, &ClaimChat{}, &ReleaseChat{}, &JoinChat{}, &PartChat{}, &TagChat{}, &UntagChat{}, &TransferChat{},
-			&AcceptTransfer{}, &DeclineTransfer{}, &CloseChat{}, &DismissChat{}, &HoldText{}, &SendHeld{}, &RingReceived{},
-			&DeclineRing{}, &SetDuty{}, &PatronIsHere{}, &AskStillThere{}, &RequestContact{}, &PromiseWait{}, &RateChat{},
-			&ReopenChat{}, &UndoChat{}, &RedactLine{}, &OpenTicket{}, &AskQuestion{}, &ReplyTicket{}, &UndoReply{}, &NoteTicket{},
-			&AdmitEntry{}, &ResendEntry{}, &AddDraftLine{}, &SendDraft{}, &DiscardDraft{}, &AssignTicket{}, &SetTicketState{},
-			&TagTicket{}, &SetTicketSubject{}, &SetTicketRequester{}, &MarkTicketRead{}, &LinkTickets{}, &MergeTickets{}, &MailDot{},
-			&MailSent{}, &MailDeferred{}, &MailFailed{}, &MailUnsure{}, &SetFAQ{}, &DeleteFAQ{}, &VoteFAQ{}, &SetCanned{},
-			&DeleteCanned{}, &MakeLink{}, &SetWebPassword{}, &CloseWebSession{},
+			&SetDepartment{}, &SetStaff{}, &DisableStaff{}, &AddDevice{}, &RevokeDevice{}, &SetSetting{},
+			&OpenSession{}, &SetShow{}, &SendMessage{}, &SetAccountData{}, &OpenChat{}, &PostLine{},
+			&AttachPatron{}, &DetachPatron{}, &LeaveChat{}, &SetContact{}, &MarkSeen{}, &ClaimChat{},
+			&ReleaseChat{}, &JoinChat{}, &PartChat{}, &TagChat{}, &UntagChat{}, &TransferChat{},
+			&AcceptTransfer{}, &DeclineTransfer{}, &CloseChat{}, &DismissChat{}, &HoldText{}, &SendHeld{},
+			&RingReceived{}, &DeclineRing{}, &SetDuty{}, &PatronIsHere{}, &AskStillThere{},
+			&RequestContact{}, &PromiseWait{}, &RateChat{}, &ReopenChat{}, &UndoChat{}, &RedactLine{},
+			&OpenTicket{}, &AskQuestion{}, &ReplyTicket{}, &UndoReply{}, &NoteTicket{}, &AdmitEntry{},
+			&ResendEntry{}, &AddDraftLine{}, &SendDraft{}, &DiscardDraft{}, &AssignTicket{},
+			&SetTicketState{}, &TagTicket{}, &SetTicketSubject{}, &SetTicketRequester{}, &MarkTicketRead{},
+			&LinkTickets{}, &MergeTickets{}, &MailDot{}, &MailSent{}, &MailDeferred{}, &MailFailed{},
+			&MailUnsure{}, &SetFAQ{}, &DeleteFAQ{}, &VoteFAQ{}, &SetCanned{}, &DeleteCanned{}, &MakeLink{},
+			&SetWebPassword{}, &CloseWebSession{},
 		}},
 		{0, ManageDesk, []Command{&MakeJoinToken{}, &RemoveNode{}, &SetAuthority{}}},
 		{0, RunNode, []Command{
-			&SetCalendar{}, &CloseSession{}, &MovePosition{}, &QueueNotice{}, &ComposeMail{}, &ClaimMail{}, &IngestMail{},
-			&CountFAQViews{}, &CountFAQMiss{}, &UseLink{}, &OpenWebSession{}, &TouchWebSession{}, &FireTimer{}, &NodeUp{}, &NodeDown{},
-			&CheckDigest{}, &Expire{}, &AdmitNode{}, &RaiseLevel{}, &RecoverDesk{},
+			&SetCalendar{}, &CloseSession{}, &MovePosition{}, &QueueNotice{}, &ComposeMail{}, &ClaimMail{},
+			&IngestMail{}, &CountFAQViews{}, &CountFAQMiss{}, &UseLink{}, &OpenWebSession{},
+			&TouchWebSession{}, &FireTimer{}, &NodeUp{}, &NodeDown{}, &CheckDigest{}, &Expire{},
+			&AdmitNode{}, &RaiseLevel{}, &RecoverDesk{},
 		}},
 
 		{level2, varies, []Command{&AddFile{}, &ShareFile{}, &PostFile{}, &SetPatrons{}, &ReachPatron{}, &SetRota{}}},
@@ -55,31 +63,36 @@ func commandList() []commandsOf {
 		{level2, RunNode, []Command{&ForgetFiles{}, &ContinueErasure{}, &ConfirmErasure{}}},
 
 		{level3, varies, []Command{
-			&SetSpecialHours{}, &SendStanza{}, &SetPresence{}, &DismissEntry{}, &AddWording{}, &DismissWording{}, &RestoreWording{},
-			&OfferShift{}, &AnswerShift{}, &SetSynonyms{}, &MarkUrgent{}, &SettleUrgent{}, &ConfirmMail{}, &AnswerWithFiles{},
-			&StartPractice{}, &SetStaffMail{}, &SetSecondFactor{}, &RemoveSecondFactor{}, &NoteAccess{}, &BanPatron{}, &LiftBan{},
-			&CorrectLine{}, &JoinRoom{}, &LeaveRoom{}, &SetRoomSubject{}, &SayInRoom{}, &SetLineMode{}, &ImportFAQ{}, &UndoFAQImport{},
-			&ImportStaff{}, &ImportCanned{}, &UndoImportItems{}, &SetImport{}, &BeginImport{}, &UndoImport{},
+			&SetSpecialHours{}, &SendStanza{}, &SetPresence{}, &DismissEntry{}, &AddWording{},
+			&DismissWording{}, &RestoreWording{}, &OfferShift{}, &AnswerShift{}, &SetSynonyms{},
+			&MarkUrgent{}, &SettleUrgent{}, &ConfirmMail{}, &AnswerWithFiles{}, &StartPractice{},
+			&SetStaffMail{}, &SetSecondFactor{}, &RemoveSecondFactor{}, &NoteAccess{}, &BanPatron{},
+			&LiftBan{}, &CorrectLine{}, &JoinRoom{}, &LeaveRoom{}, &SetRoomSubject{}, &SayInRoom{},
+			&SetLineMode{}, &ImportFAQ{}, &UndoFAQImport{}, &ImportStaff{}, &ImportCanned{},
+			&UndoImportItems{}, &SetImport{}, &BeginImport{}, &UndoImport{},
 		}},
 		{level3, ManageStaff, []Command{&SetStaffAddress{}}},
 		{level3, ManageDesk, []Command{&SetMailAccount{}, &RemoveMailAccount{}, &SetMailSecret{}, &ReplaceDeskKey{}}},
 		{level3, RunNode, []Command{
-			&LoseSession{}, &ProposeWording{}, &ReportMailAccount{}, &SetMailFindings{}, &NoteSubscription{}, &NameBrowser{},
-			&QueueStaffNotice{}, &IngestStaffMail{}, &UseSecondFactor{}, &AdmitIdentity{}, &DisableIdentity{}, &BanNetwork{},
-			&SetMailObservations{}, &ConfirmDeskKey{}, &ReserveImport{}, &ImportConversation{}, &EndImport{}, &ContinueUndo{},
-			&BeginBackup{}, &ReportBackup{}, &SetCertificateItem{}, &LockCertificate{}, &UnlockCertificate{},
+			&LoseSession{}, &ProposeWording{}, &ReportMailAccount{}, &SetMailFindings{},
+			&NoteSubscription{}, &NameBrowser{}, &QueueStaffNotice{}, &IngestStaffMail{},
+			&UseSecondFactor{}, &AdmitIdentity{}, &DisableIdentity{}, &BanNetwork{}, &SetMailObservations{},
+			&ConfirmDeskKey{}, &ReserveImport{}, &ImportConversation{}, &EndImport{}, &ContinueUndo{},
+			&BeginBackup{}, &ReportBackup{}, &SetCertificateItem{}, &LockCertificate{},
+			&UnlockCertificate{},
 		}},
 
 		{level4, varies, []Command{
-			&AnswerUrgent{}, &SetTicketPolicy{}, &DismissOverlooked{}, &UnmergeTicket{}, &KeepDraft{}, &PostponeTicket{}, &MarkSpam{},
-			&SetWriting{}, &SendAddressCode{}, &UseCanned{}, &ChangeSites{}, &SetLibrary{}, &ConfirmCard{},
+			&AnswerUrgent{}, &SetTicketPolicy{}, &DismissOverlooked{}, &UnmergeTicket{}, &KeepDraft{},
+			&PostponeTicket{}, &MarkSpam{}, &SetWriting{}, &SendAddressCode{}, &UseCanned{}, &ChangeSites{},
+			&SetLibrary{}, &ConfirmCard{},
 		}},
 		{level4, ManageStaff, []Command{&RemoveIdentity{}}},
 		{level4, ManageDesk, []Command{&ConfirmMailbox{}, &AddWebhook{}, &RemoveWebhook{}, &TryWebhook{}, &RemoveLibrary{}}},
 		{level4, RunNode, []Command{
-			&DisableIdle{}, &ReportHelp{}, &ReportSignIn{}, &AwaitAddress{}, &SetPushKey{}, &SetPushBrowser{}, &RemovePushBrowser{},
-			&BeginLines{}, &NoteLineRequest{}, &OpenLibraryLink{}, &CloseLibraryLink{}, &ConfigureWebhooks{}, &ReportWebhook{},
-			&MovePositions{},
+			&DisableIdle{}, &ReportHelp{}, &ReportSignIn{}, &AwaitAddress{}, &SetPushKey{},
+			&SetPushBrowser{}, &RemovePushBrowser{}, &BeginLines{}, &NoteLineRequest{}, &OpenLibraryLink{},
+			&CloseLibraryLink{}, &ConfigureWebhooks{}, &ReportWebhook{}, &MovePositions{},
 		}},
 
 		{level5, varies, []Command{
@@ -110,7 +123,7 @@ var knownCommands = sync.OnceValue(func() map[string]knownCommand {
 	return known
 })
 
-// renamed is a command whose type is called something else than in the log.
+// renamed is implemented by commands whose type name differs from their name in the log.
 type renamed interface{ loggedAs() string }
 
 // CommandName returns the name of a command in the log: that of its type, unless the type was renamed.
@@ -121,11 +134,11 @@ func CommandName(x Command) string {
 	return reflect.TypeOf(x).Elem().Name()
 }
 
-// RequiredLevel returns the feature level that a desk needs before a command may be proposed. Programs that don't know the level
-// couldn't apply it and would have to stop.
+// RequiredLevel returns the feature level that a desk needs before a command may be proposed. Older
+// nodes couldn't apply it and would have to stop.
 func RequiredLevel(x Command) uint64 { return knownCommands()[CommandName(x)].level }
 
-// run applies the state's command, unless its actor lacks the right that commandList names for it.
+// run checks the permission that commandList gives for the current command, then applies it.
 func (s *state) run() (Reply, error) {
 	if right := knownCommands()[CommandName(s.env.Command)].right; right != varies {
 		if err := s.authorize(right, Object{}); err != nil {
@@ -151,14 +164,15 @@ type body struct{ Command Command }
 // EncodeCommand appends the encoding of a command.
 func EncodeCommand(dst []byte, x Command) []byte { return encode(dst, &body{x}) }
 
-// DecodeCommand decodes a command. Its error is ErrUnknownCommand if a later program wrote it, and another one if it is damaged.
+// DecodeCommand decodes a command. It returns ErrUnknownCommand if a newer version wrote it, and
+// another error if the data is corrupt.
 func DecodeCommand(data []byte) (Command, error) {
 	var b body
 	err := decode(data, &b)
 	return b.Command, err
 }
 
-// logged is what the log stores of an envelope. The log entry itself has the Term.
+// logged is the stored form of an Envelope. The Raft log entry supplies the Term.
 type logged struct {
 	Actor   Actor
 	Key     Key
@@ -178,7 +192,7 @@ func DecodeEnvelope(data []byte) (Envelope, error) {
 	return Envelope{Request: Request{Actor: l.Actor, Key: l.Key, Command: l.Command}, Stamp: l.Stamp}, err
 }
 
-// outcome is a reply or a refusal.
+// outcome is the encoded form of a command's result: a reply or a refusal.
 type outcome struct {
 	Reply   Reply
 	Again   bool
@@ -200,6 +214,7 @@ func DecodeReply(data []byte) (Reply, *Error, error) {
 	if err := decode(data, &o); err != nil {
 		return Reply{}, nil, err
 	}
+
 	o.Reply.Again = o.Again
 	if o.Refusal.Code == "" {
 		return o.Reply, nil, nil

@@ -13,31 +13,31 @@ import (
 // Department is a part of the library that answers chats and tickets.
 type Department struct {
 	ID         string   // slug
-	Name       string   // as staff call it
+	Name       string   // shown to staff
 	AnsweredBy []string // departments whose staff answer here too
 	Tags       []string // allowed tags; none = any
 	Untagged   bool     // chats can be closed without a tag
-	TimeZone   string   // IANA name; rota uses it
+	TimeZone   string   // IANA name, for opening hours and the rota
 	Hours      []Opening
 	Default    bool           // see settleDefault
-	Backups    []string       // who is rung if its own staff don't claim a chat: accounts, and departments as "#id"
+	Backups    []string       // fallback for unclaimed chats: accounts, and departments as "#id"
 	Fields     []ClosingField // what staff fill in when they close a chat
 	Retention  uint64         // days after a chat's end until names and addresses are masked; 0 = 90
 	NoStore    bool           // lines live until 30 minutes after the chat's end, and are never indexed
-	Deadline   uint64         // seconds after which an unclaimed chat rings everywhere and raises the alarm; 0 = the desk's clock
+	Deadline   uint64         // seconds; overrides ClockClaimDeadline unless 0
 
-	// What patrons read above the form in which they ask.
-	Notice       string `since:"4"` // while somebody can answer
-	ClosedNotice string `since:"4"` // while nobody can
+	// Notices shown to patrons above the question form.
+	Notice       string `since:"4"` // while staff are available
+	ClosedNotice string `since:"4"` // while the department is closed
 
-	// How tickets are answered, see SetTicketPolicy.
-	AnswerWithin uint64 `since:"4"` // opening hours within which a patron should have an answer; 0 = one working day
-	NoQuote      bool   `since:"4"` // answers by mail don't quote the question
+	// Ticket settings; see SetTicketPolicy.
+	AnswerWithin uint64 `since:"4"` // response target in opening hours; 0 = one working day
+	NoQuote      bool   `since:"4"` // email replies don't quote the question
 
 	PublicName string `since:"5"` // see PatronName
 }
 
-// PatronName returns what patrons know the department by: its public name, or else the one that staff use.
+// PatronName returns the name shown to patrons: PublicName, or Name if that is empty.
 func (d *Department) PatronName() string { return cmp.Or(d.PublicName, d.Name) }
 
 // The bounds of a department's deadline, in seconds.
@@ -53,11 +53,11 @@ type Opening struct {
 	To      uint16 // minutes after midnight, up to 1,440
 }
 
-// Limits on records of which all are read at once.
+// Limits on records that are always loaded together.
 const (
 	MaxDepartments = 200
-	MaxDevices     = 50  // of an account
-	maxBrowsers    = 200 // sign-ins of an account
+	MaxDevices     = 50  // per account
+	maxBrowsers    = 200 // web sessions per account
 )
 
 func (d *Department) table() Table { return "department" }
@@ -85,6 +85,7 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 	if err := s.authorizeDepartment(&d); err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case !name(d.ID):
 		return Reply{}, refuseField(Invalid, "id")
@@ -98,20 +99,27 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 		slices.ContainsFunc(d.Hours, func(o Opening) bool { return o.Weekday > 6 || o.From >= o.To || o.To > 1440 }):
 		return Reply{}, refuseField(Invalid, "hours")
 	}
+
 	for _, id := range d.AnsweredBy {
 		if id == d.ID || get[Department](s, departmentKey(id)) == nil {
 			return Reply{}, refuseField(NotFound, "answered_by")
 		}
 	}
+
 	for _, b := range d.Backups {
-		id, department := strings.CutPrefix(b, "#")
-		if department && get[Department](s, departmentKey(id)) == nil || !department && get[Staff](s, staffKey(b)) == nil {
+		id, isDepartment := strings.CutPrefix(b, "#")
+		if isDepartment && get[Department](s, departmentKey(id)) == nil {
+			return Reply{}, refuseField(NotFound, "backups")
+		}
+		if !isDepartment && get[Staff](s, staffKey(b)) == nil {
 			return Reply{}, refuseField(NotFound, "backups")
 		}
 	}
+
 	if err := checkFields(d.Fields); err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case d.Retention > MaxRetentionDays:
 		return Reply{}, refuseField(Invalid, "retention")
@@ -123,30 +131,35 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "notice")
 	case !validNotice(d.ClosedNotice):
 		return Reply{}, refuseField(Invalid, "closed_notice")
-	case s.meta.Level >= level3 && isOneTooMany(s, &d, "", MaxDepartments):
+	case s.has(featureRecordLimits) && isOneTooMany(s, &d, "", MaxDepartments):
 		return Reply{}, refuseField(Busy, "department")
 	}
-	if s.meta.Level >= level4 {
+
+	if s.has(featureLibraries) {
 		if err := s.checkBorder(&d, nil); err != nil {
 			return Reply{}, err
 		}
+	}
+	if s.has(featureDefaultDepartment) {
 		s.settleDefault(&d)
 	}
+
 	s.auditDepartment(&d)
 	put(s, &d)
 	return s.emitDepartment(&d), nil
 }
 
-// auditDepartment records a change of how long a department keeps names and transcripts, with the days, and of who answers its chats.
-// The rest is no secret: its pages show it.
+// auditDepartment audits changes to a department's retention period and to who answers its chats.
+// Its other settings are visible on its pages and are not audited.
 func (s *state) auditDepartment(d *Department) {
 	was := get[Department](s, d.key())
-	if s.meta.Level < level4 {
+	if !s.has(featureAuditAccess) {
 		return
 	}
 	if was == nil || !slices.Equal(d.AnsweredBy, was.AnsweredBy) || !slices.Equal(d.Backups, was.Backups) {
 		s.auditChange("department " + d.ID)
 	}
+
 	if was != nil && (d.RetentionPeriod() != was.RetentionPeriod() || d.NoStore != was.NoStore) {
 		days := uint64(d.RetentionPeriod() / (24 * time.Hour))
 		if d.NoStore {
@@ -156,12 +169,18 @@ func (s *state) auditDepartment(d *Department) {
 	}
 }
 
-// authorizeDepartment returns a refusal if the actor may not change a department to d. Its leads decide how it works; which departments there
-// are, who else answers, and how long names and transcripts are kept is up to administrators.
+// authorizeDepartment checks that the actor may save d. Leads can change their department's
+// everyday settings. Only admins can create a department or change the default, retention or who
+// else answers.
 func (s *state) authorizeDepartment(d *Department) error {
 	was := get[Department](s, d.key())
-	if s.meta.Level < level4 || was == nil || d.Default != was.Default || d.Retention != was.Retention || d.NoStore != was.NoStore ||
-		!slices.Equal(d.AnsweredBy, was.AnsweredBy) || !slices.Equal(d.Backups, was.Backups) {
+	adminOnly := was == nil ||
+		d.Default != was.Default ||
+		d.Retention != was.Retention ||
+		d.NoStore != was.NoStore ||
+		!slices.Equal(d.AnsweredBy, was.AnsweredBy) ||
+		!slices.Equal(d.Backups, was.Backups)
+	if adminOnly || !s.has(featureLibraries) {
 		return s.authorize(ManageDesk, Object{})
 	}
 	return s.authorize(RunDepartment, Object{Departments: []string{d.ID}})
@@ -174,32 +193,32 @@ func validNotice(text string) bool {
 	return text == cleanText(text) && utf8.RuneCountInString(text) <= MaxNotice
 }
 
-// DepartmentState says whether patrons can reach staff in a department.
+// DepartmentState is a department's availability to patrons.
 type DepartmentState string
 
 // The states of a department.
 const (
-	StateOnline DepartmentState = "online" // somebody is available
+	StateOnline DepartmentState = "online" // at least one operator is available
 	StateAway   DepartmentState = "away"   // staff are connected, all away or busy
-	StateClosed DepartmentState = "closed" // outside hours, or nobody is connected
+	StateClosed DepartmentState = "closed" // outside opening hours, or no staff are connected
 )
 
-// crew lists the staff who answer a department's chats at some moment.
+// crew is a snapshot of the staff who answer a department's chats.
 type crew struct {
 	available []string // accounts, sorted: connected, on shift, not away, not !off
-	free      []string // those of them who are below their limit of chats
+	free      []string // available and below their chat limit
 	onShift   []string // connected, on shift, not !off
 	connected []string
 	known     bool // the department has a calendar
 	open      bool
-	backups   DepartmentState // of a library's department: that of its backups, which keep it open; "" = it has none
+	backups   DepartmentState // best state among the partner departments; "" = none
 }
 
-func (w crew) state() DepartmentState {
-	return BestState(StateOf(w.open, len(w.connected), len(w.available)), w.backups)
+func (st crew) state() DepartmentState {
+	return BestState(StateOf(st.open, len(st.connected), len(st.available)), st.backups)
 }
 
-// BestState returns the state of a department that two crews answer, from those that it has with each. "" stands for no crew.
+// BestState returns the more available of two states. An empty state counts as closed.
 func BestState(a, b DepartmentState) DepartmentState {
 	for _, s := range []DepartmentState{StateOnline, StateAway} {
 		if a == s || b == s {
@@ -209,8 +228,8 @@ func BestState(a, b DepartmentState) DepartmentState {
 	return StateClosed
 }
 
-// StateOf returns the state of a department, from whether it is within its opening hours and how many of its staff are connected
-// and available.
+// StateOf returns the state of a department, from whether it is within its opening hours and how
+// many of its staff are connected and available.
 func StateOf(open bool, connected, available int) DepartmentState {
 	switch {
 	case !open || connected == 0:
@@ -223,17 +242,19 @@ func StateOf(open bool, connected, available int) DepartmentState {
 
 // departmentStaffAt returns who answers a department's chats at now.
 func departmentStaffAt(src Source, d *Department, clocks *clockTable, now Time) crew {
-	w := ownStaffAt(src, d, clocks, now)
-	if !w.known {
-		return w
+	staff := ownStaffAt(src, d, clocks, now)
+	if !staff.known {
+		return staff
 	}
+
 	for _, other := range partnersOf(src, d) {
-		theirs := ownStaffAt(src, other, clocks, now)
-		if w.backups = BestState(w.backups, theirs.state()); w.backups == StateOnline {
+		partner := ownStaffAt(src, other, clocks, now)
+		staff.backups = BestState(staff.backups, partner.state())
+		if staff.backups == StateOnline {
 			break
 		}
 	}
-	return w
+	return staff
 }
 
 // ownStaffAt is departmentStaffAt without the department's backups.
@@ -242,47 +263,55 @@ func ownStaffAt(src Source, d *Department, clocks *clockTable, now Time) crew {
 	if own == nil {
 		return crew{}
 	}
-	w := crew{known: true, open: own.OpenAt(now)}
+
+	staff := crew{known: true, open: own.OpenAt(now)}
 	for _, id := range d.AnsweringDepartments() {
 		calendar := load[Calendar](src, departmentKey(id))
 		for _, m := range membersOf(src, id) {
-			w.take(src, m, calendar, clocks, now)
+			staff.take(src, m, calendar, clocks, now)
 		}
 	}
-	for _, list := range []*[]string{&w.available, &w.free, &w.onShift, &w.connected} {
+
+	for _, list := range []*[]string{&staff.available, &staff.free, &staff.onShift, &staff.connected} {
 		*list = unique(*list)
 	}
-	return w
+	return staff
 }
 
-// take adds a member of staff of a department with this calendar.
-func (w *crew) take(src Source, m *Staff, calendar *Calendar, clocks *clockTable, now Time) {
+// take adds a staff member to the lists that they qualify for, given their department's calendar.
+func (st *crew) take(src Source, m *Staff, calendar *Calendar, clocks *clockTable, now Time) {
 	if !m.worksAs(RoleTrainee) {
 		return
 	}
-	reach := availabilityOf(src, m.Account, clocks, now)
-	if reach == Unavailable {
+
+	availability := availabilityOf(src, m.Account, clocks, now)
+	if availability == Unavailable {
 		return
 	}
-	w.connected = append(w.connected, m.Account)
+
+	st.connected = append(st.connected, m.Account)
 	if !loadDuty(src, m.Account).on(calendar, now) {
 		return
 	}
-	w.onShift = append(w.onShift, m.Account)
-	if reach != Available || isBusy(src, m.Account) {
+
+	st.onShift = append(st.onShift, m.Account)
+	if availability != Available || isBusy(src, m.Account) {
 		return
 	}
-	w.available = append(w.available, m.Account)
+
+	st.available = append(st.available, m.Account)
 	if !isFull(src, m) {
-		w.free = append(w.free, m.Account)
+		st.free = append(st.free, m.Account)
 	}
 }
 
-// isFull reports whether somebody has reached their limit of chats. Chats with silent patrons don't count.
+// isFull reports whether p has reached their chat limit. Practice chats and chats with silent
+// patrons don't count.
 func isFull(src Source, p *Staff) bool {
 	if p.Limit == 0 {
 		return false
 	}
+
 	n := uint64(0)
 	for _, chat := range chatsOf(src, p.Account) {
 		if chat.Owner == p.Account && chat.Silent == notSilent && !chat.Practice() {

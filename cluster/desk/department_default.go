@@ -2,22 +2,26 @@
 
 package desk
 
-// The default department gets the patrons who choose none, and the people who are added without one.
+// The default department is used for patrons who choose none, and for staff added without one.
 
-// settleDefault makes sure that there is one default department when d is created or changed: a department that is the only one is
-// always the default, and a new default replaces the previous one.
+// settleDefault makes sure that there is one default department when d is created or changed: a
+// department that is the only one is always the default, and a new default replaces the previous
+// one.
 func (s *state) settleDefault(d *Department) {
 	alone := true
 	for _, other := range find[Department](s, Range{}) {
 		if other.ID == d.ID {
 			continue
 		}
-		if alone = false; d.Default && other.Default {
+
+		alone = false
+		if d.Default && other.Default {
 			other.Default = false
 			put(s, other)
 			s.emitDepartment(other)
 		}
 	}
+
 	d.Default = d.Default || alone
 }
 
@@ -31,7 +35,11 @@ func (s *state) settleOnlyDepartment() {
 }
 
 func (s *state) emitDepartment(d *Department) Reply {
-	return s.emit(Event{Kind: DepartmentChanged, Department: d.ID, Audience: Audience{Departments: d.AnsweringDepartments()}})
+	return s.emit(Event{
+		Kind:       DepartmentChanged,
+		Department: d.ID,
+		Audience:   Audience{Departments: d.AnsweringDepartments()},
+	})
 }
 
 // defaultDepartment returns a list with the default department, empty if there is none.

@@ -21,6 +21,7 @@ func defaults(t *testing.T, s *desktest.Store) (out []string) {
 		}
 		return nil
 	}))
+
 	return out
 }
 
@@ -47,7 +48,8 @@ func TestOneDepartmentIsTheDefault(t *testing.T) {
 	is(s, "another that is chosen", "archive")
 
 	// Desks that have departments already.
-	one, two := desktest.NewStore(), desktest.NewStore()
+	one := desktest.NewStore()
+	two := desktest.NewStore()
 	set(one, "reference", false)
 	set(two, "reference", false)
 	set(two, "archive", false)
@@ -58,8 +60,8 @@ func TestOneDepartmentIsTheDefault(t *testing.T) {
 	is(two, "two, with the level: somebody has to choose")
 }
 
-// TestPeopleOfAProviderWithoutDepartments lets somebody in whose groups say nothing of departments.
-func TestPeopleOfAProviderWithoutDepartments(t *testing.T) {
+// TestProviderStaffWithoutDepartments lets somebody in whose groups say nothing of departments.
+func TestProviderStaffWithoutDepartments(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.RaiseLevel{Level: 4}))
@@ -70,6 +72,7 @@ func TestPeopleOfAProviderWithoutDepartments(t *testing.T) {
 		}})
 		must(t, err)
 	}
+
 	departments := func() (out []string) {
 		must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 			p, err := r.StaffMember("maya")
@@ -80,11 +83,20 @@ func TestPeopleOfAProviderWithoutDepartments(t *testing.T) {
 		}))
 		return out
 	}
+
 	admit()
 	if got := departments(); !slices.Equal(got, []string{"reference"}) {
 		t.Errorf("new: %q", got)
 	}
-	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "maya", Name: "Maya", PublicName: "Maya", Role: desk.RoleOperator, Departments: []string{"digital"}}}))
+
+	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{
+		Account:     "maya",
+		Name:        "Maya",
+		PublicName:  "Maya",
+		Role:        desk.RoleOperator,
+		Departments: []string{"digital"},
+	}}))
+
 	admit()
 	if got := departments(); !slices.Equal(got, []string{"digital"}) {
 		t.Errorf("after another sign-in: %q", got)

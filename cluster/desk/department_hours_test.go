@@ -27,16 +27,18 @@ func TestSetSpecialHours(t *testing.T) {
 		{"no days any more", "reference", "", rosa, nil},
 	} {
 		_, err := s.Do(t.Context(), desk.Request{Actor: tc.by, Command: &desk.SetSpecialHours{Department: tc.department, Text: tc.text}})
-		if tc.want == nil && err != nil || tc.want != nil && !errors.Is(err, tc.want) {
+		if (tc.want == nil && err != nil) || (tc.want != nil && !errors.Is(err, tc.want)) {
 			t.Errorf("%s: got %v, want %v", tc.name, err, tc.want)
 		}
+
 		must(t, s.View(t.Context(), rosa, func(r desk.Reader) error {
-			if got := r.SpecialHours("reference"); tc.want != nil && got != "" || tc.want == nil && got != tc.text {
+			if got := r.SpecialHours("reference"); (tc.want != nil && got != "") || (tc.want == nil && got != tc.text) {
 				t.Errorf("%s: the desk keeps %q", tc.name, got)
 			}
 			return nil
 		}))
 	}
+
 	if desk.RequiredLevel(&desk.SetSpecialHours{}) != 3 {
 		t.Error("an older node would have to stop at the command")
 	}

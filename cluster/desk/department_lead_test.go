@@ -9,7 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Leads change how their own departments work. Who else answers, how long things are kept, and all other departments are up to admins.
+// Leads change how their own departments work. Who else answers, how long things are kept, and all
+// other departments are up to admins.
 func TestLeadsRunTheirDepartments(t *testing.T) {
 	s := newShop(t)
 	read := func(id string) desk.Department {
@@ -23,7 +24,9 @@ func TestLeadsRunTheirDepartments(t *testing.T) {
 		return &desk.SetDepartment{Department: d}
 	}
 	hours := change("reference", func(d *desk.Department) {
-		d.Name, d.Tags, d.Hours = "Information", []string{"loans"}, []desk.Opening{{Weekday: 1, From: 540, To: 1020}}
+		d.Name = "Information"
+		d.Tags = []string{"loans"}
+		d.Hours = []desk.Opening{{Weekday: 1, From: 540, To: 1020}}
 	})
 	s.refused(lena, hours, desk.NotAllowed)
 	s.refused(lena, &desk.SetSpecialHours{Department: "reference", Text: "25 Dec"}, desk.NotAllowed)

@@ -2,10 +2,10 @@
 
 package desk
 
-// MaxAnswerWithin is the longest time in which a department can aim to answer its tickets, in opening hours.
+// MaxAnswerWithin is the maximum response target, in opening hours.
 const MaxAnswerWithin = 1000
 
-// SetTicketPolicy says how a department answers its tickets.
+// SetTicketPolicy sets a department's response target and whether its replies quote the question.
 type SetTicketPolicy struct {
 	Department   string
 	AnswerWithin uint64 // as in Department
@@ -23,7 +23,9 @@ func (x *SetTicketPolicy) apply(s *state) (Reply, error) {
 	if x.AnswerWithin > MaxAnswerWithin {
 		return Reply{}, refuseField(Invalid, "answer_within")
 	}
-	d.AnswerWithin, d.NoQuote = x.AnswerWithin, x.NoQuote
+
+	d.AnswerWithin = x.AnswerWithin
+	d.NoQuote = x.NoQuote
 	put(s, d)
 	return s.emitDepartment(d), nil
 }

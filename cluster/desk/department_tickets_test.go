@@ -8,7 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestTicketPolicy: leads say how their own departments answer tickets, and nothing else about them changes.
+// TestTicketPolicy: leads say how their own departments answer tickets, and nothing else about them
+// changes.
 func TestTicketPolicy(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
@@ -23,6 +24,7 @@ func TestTicketPolicy(t *testing.T) {
 		})
 		return d
 	}
+
 	before = read()
 	policy := &desk.SetTicketPolicy{Department: "reference", AnswerWithin: 4, NoQuote: true}
 	s.refused(ana, policy, desk.NotAllowed)

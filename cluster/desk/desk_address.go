@@ -7,17 +7,20 @@ import (
 	"strings"
 )
 
-// maxHost is the length of the longest host name that still works in DNS after the longest prefix, "staff.", is added.
+// maxHost is the length of the longest host name that still works in DNS after the longest prefix,
+// "staff.", is added.
 const maxHost = 253 - 6
 
-// ValidAddress reports whether s can be the desk's address: a scheme, a host name and perhaps a port, without a final slash. IP
-// addresses don't work, because staff pages and files have host names of their own below it.
+// ValidAddress reports whether s can be the desk's public URL: a scheme, a host name and an
+// optional port, without a trailing slash. IP addresses are rejected, because staff pages and files
+// are served from subdomains.
 func ValidAddress(s string) bool {
 	scheme, host, _ := strings.Cut(s, "://")
 	host, port, hasPort := strings.Cut(host, ":")
-	if scheme != "https" && scheme != "http" || hasPort && !portNumber(port) || len(host) > maxHost {
+	if (scheme != "https" && scheme != "http") || (hasPort && !portNumber(port)) || len(host) > maxHost {
 		return false
 	}
+
 	labels := strings.Split(host, ".")
 	for _, l := range labels {
 		if l == "" || len(l) > 63 || l[0] == '-' || l[len(l)-1] == '-' || !onlyOf(l, lowerLetters+digitsOnly+"-") {
@@ -27,7 +30,7 @@ func ValidAddress(s string) bool {
 	return !onlyOf(labels[len(labels)-1], digitsOnly)
 }
 
-// CleanAddress normalises an address that somebody has typed: "Desk.example/" becomes "https://desk.example".
+// CleanAddress normalises a URL entered by a user: "Desk.example/" becomes "https://desk.example".
 func CleanAddress(typed string) string {
 	s := strings.ToLower(strings.TrimRight(strings.TrimSpace(typed), "/"))
 	if s != "" && !strings.Contains(s, "://") {
@@ -36,7 +39,7 @@ func CleanAddress(typed string) string {
 	return s
 }
 
-// portNumber reports whether s is the number of a TCP port.
+// portNumber reports whether s is a valid TCP port.
 func portNumber(s string) bool {
 	_, err := strconv.ParseUint(s, 10, 16)
 	return err == nil && s[0] != '0'

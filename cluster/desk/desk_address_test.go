@@ -24,6 +24,7 @@ func TestDeskAddress(t *testing.T) {
 			t.Errorf("%q becomes %q, want %q: %v", typed, address, want, err)
 		}
 	}
+
 	for _, typed := range []string{
 		"https://desk.example/chat", "https://192.0.2.7", "https://[2001:db8::1]", "ftp://desk.example", "https://", "https://desk..example", "https://-desk.example",
 		"https://desk.example:0", "https://desk.example:70000", "https://desk.example:", "https://a@desk.example", "https://desk.example?x", "https://büro.example",
@@ -31,7 +32,7 @@ func TestDeskAddress(t *testing.T) {
 	} {
 		err := s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.AddressSetting, Value: desk.CleanAddress(typed)}})
 		if !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
-			t.Errorf("%q: %v", typed, err)
+			t.Errorf("address %q: got %v, want Invalid", typed, err)
 		}
 	}
 }

@@ -6,46 +6,49 @@ import "slices"
 
 // DeskKey describes a key that the desk's nodes share. The records never contain the key itself.
 type DeskKey struct {
-	Hash      string // SHA-256 of the key, lower-case hex
-	Cert      []byte // PEM: the certificate of the authority that was made with it; empty if the desk has none
-	Authority []byte // the authority's private key, sealed with this key
-	Older     []byte // the desk's previous keys, sealed with this key
-	Last      string // the node that switches to it last
-	Have      []string
+	Hash      string   // SHA-256 of the key, lower-case hex
+	Cert      []byte   // PEM certificate of the CA created with this key; empty if there is no CA
+	Authority []byte   // the CA's private key, sealed with this key
+	Older     []byte   // the desk's previous keys, sealed with this key
+	Last      string   // the node that switches to it last
+	Have      []string // nodes that have stored it
 	Using     []string // nodes that use it
-	Done      Time     // when all nodes used it; 0 = they are still switching
+	Done      Time     // when the last node switched; 0 = in progress
 }
 
 func (k *DeskKey) table() Table { return "deskkey" }
 func (k *DeskKey) key() key     { return key("").word(k.Hash) }
 
-// next returns which node is to switch to the key: one at a time, and none before all have it.
+// next returns the node that should switch to the key next, or "" until all nodes have stored it.
+// Nodes switch one at a time.
 func (k *DeskKey) next(nodes []string) string {
-	turn := ""
+	candidate := ""
 	for _, id := range nodes {
 		switch {
 		case !slices.Contains(k.Have, id):
 			return ""
-		case !slices.Contains(k.Using, id) && (turn == "" || turn == k.Last):
-			turn = id
+		case !slices.Contains(k.Using, id) && (candidate == "" || candidate == k.Last):
+			candidate = id
 		}
 	}
-	return turn
+
+	return candidate
 }
 
-// KeyChange is a change of the desk's key that is in progress.
+// KeyChange describes a key rotation in progress.
 type KeyChange struct {
 	DeskKey
 	Nodes []string
-	Turn  string // the node that is to restart with the new key; "" until all have it
+	Turn  string // the next node to restart with the new key; "" until all have stored it
 }
 
 // maxKeyPart is the size limit of each part of a DeskKey, in bytes.
 const maxKeyPart = 8 << 10
 
-// ReplaceDeskKey starts the change to a new key, and to a new authority that signs the nodes' certificates.
+// ReplaceDeskKey starts a rotation of the desk key and of the CA that signs the nodes'
+// certificates.
 type ReplaceDeskKey struct {
-	Hash      string // all fields are those of DeskKey
+	Hash      string // see DeskKey for all fields
 	Cert      []byte
 	Authority []byte
 	Older     []byte
@@ -65,12 +68,13 @@ func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
 	case keyChange(s.tx) != nil:
 		return Reply{}, refuseField(Conflict, "key")
 	}
+
 	put(s, &DeskKey{Hash: x.Hash, Cert: x.Cert, Authority: x.Authority, Older: x.Older, Last: x.Last})
 	s.auditNew("desk key")
 	return s.emit(Event{Kind: DeskKeyChanged}), nil
 }
 
-// keyChange returns the key that the nodes are switching to; nil if there is no change in progress.
+// keyChange returns the new key of the rotation in progress, or nil.
 func keyChange(src Source) *DeskKey {
 	for _, k := range scan[DeskKey](src, Range{}) {
 		if k.Done == 0 {
@@ -92,6 +96,7 @@ func (x *ConfirmDeskKey) apply(s *state) (Reply, error) {
 	if n == nil || n.Gone {
 		return Reply{}, refuseField(NotFound, "node")
 	}
+
 	k := get[DeskKey](s, key("").word(x.Hash))
 	if k == nil {
 		return Reply{}, refuseField(NotFound, "key")
@@ -102,19 +107,22 @@ func (x *ConfirmDeskKey) apply(s *state) (Reply, error) {
 	if !slices.Contains(k.Have, x.Node) {
 		k.Have = append(k.Have, x.Node)
 	}
+
 	if x.Using && !slices.Contains(k.Using, x.Node) {
 		k.Using = append(k.Using, x.Node)
 	}
+
 	put(s, k)
 	return s.endKeyChange(), nil
 }
 
-// endKeyChange replaces the desk's authority by that of the new key once every node uses the key.
+// endKeyChange completes the rotation and installs the new CA once every node uses the new key.
 func (s *state) endKeyChange() Reply {
 	k := keyChange(s.tx)
 	if k == nil {
 		return Reply{}
 	}
+
 	if !slices.ContainsFunc(nodeIDs(s.tx), func(id string) bool { return !slices.Contains(k.Using, id) }) {
 		k.Done = s.now
 		put(s, k)
@@ -125,20 +133,23 @@ func (s *state) endKeyChange() Reply {
 	return s.emit(Event{Kind: DeskKeyChanged})
 }
 
-// KeyChange returns the change of the desk's key that is in progress; nil if there is none. Nodes only.
+// KeyChange returns the key rotation in progress, or nil. Nodes only.
 func (r Reader) KeyChange() *KeyChange {
 	if !r.may(RunNode) {
 		return nil
 	}
+
 	k := keyChange(r.src)
 	if k == nil {
 		return nil
 	}
+
 	nodes := nodeIDs(r.src)
 	return &KeyChange{DeskKey: *k, Nodes: nodes, Turn: k.next(nodes)}
 }
 
-// DeskKey returns the DeskKey with a hash, or NotFound for the key that the desk started with. Nodes only.
+// DeskKey returns the DeskKey with a hash, or NotFound for the key that the desk started with.
+// Nodes only.
 func (r Reader) DeskKey(hash string) (*DeskKey, error) {
 	return oneFor[DeskKey](r, RunNode, key("").word(hash), "key")
 }

@@ -13,18 +13,25 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestNodesChangeToANewKeyOneByOne: none before all have it, the one that is named last after all others, and only then does the new
-// authority count.
-func TestNodesChangeToANewKeyOneByOne(t *testing.T) {
+// TestKeyRotationIsSequential: none before all have it, the one that is named last after all
+// others, and only then does the new authority count.
+func TestKeyRotationIsSequential(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	for _, n := range []string{"n0", "n1", "n2", "n3"} {
 		must(t, s.Admin(up(n, desk.Level)))
 	}
 	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("old"), Key: []byte("k")}))
-	first, second := strings.Repeat("ab", 32), strings.Repeat("cd", 32)
+	first := strings.Repeat("ab", 32)
+	second := strings.Repeat("cd", 32)
 	begin := func(hash string) error {
-		return s.Admin(&desk.ReplaceDeskKey{Hash: hash, Cert: []byte("new"), Authority: []byte("s"), Older: []byte("o"), Last: "n0"})
+		return s.Admin(&desk.ReplaceDeskKey{
+			Hash:      hash,
+			Cert:      []byte("new"),
+			Authority: []byte("s"),
+			Older:     []byte("o"),
+			Last:      "n0",
+		})
 	}
 	confirm := func(node string, using bool) error {
 		return s.Admin(&desk.ConfirmDeskKey{Node: node, Hash: first, Using: using})
@@ -42,6 +49,7 @@ func TestNodesChangeToANewKeyOneByOne(t *testing.T) {
 			c = r.KeyChange()
 			return nil
 		}))
+
 		if c == nil {
 			return "over"
 		}
@@ -86,14 +94,15 @@ func TestNodesChangeToANewKeyOneByOne(t *testing.T) {
 	must(t, begin(second))
 }
 
-// TestALastNodeThatIsRemovedEndsTheChange: nobody waits for a node that is gone.
-func TestALastNodeThatIsRemovedEndsTheChange(t *testing.T) {
+// TestRemovingPendingNodeEndsKeyRotation: nobody waits for a node that is gone.
+func TestRemovingPendingNodeEndsKeyRotation(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	hash := strings.Repeat("ab", 32)
 	for _, n := range []string{"n0", "n1"} {
 		must(t, s.Admin(up(n, desk.Level)))
 	}
+
 	must(t, s.Admin(&desk.ReplaceDeskKey{Hash: hash, Cert: []byte("new"), Authority: []byte("s"), Older: []byte("o")}))
 	must(t, s.Admin(&desk.ConfirmDeskKey{Node: "n0", Hash: hash, Using: true}))
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))

@@ -4,7 +4,8 @@ package desk
 
 import "errors"
 
-// Digest returns the set hash of all records, 32 bytes. Nodes that have applied the same log have the same digest.
+// Digest returns the set hash of all records, 32 bytes. Nodes that have applied the same log have
+// the same digest.
 func Digest(src Source) []byte {
 	return loadMeta(src).Sum.bytes()
 }
@@ -12,10 +13,11 @@ func Digest(src Source) []byte {
 // ErrDiverged means that this node's records differ from the leader's. The node must stop.
 var ErrDiverged = errors.New("desk: this node's records differ from the leader's")
 
-// CheckDigest compares the records of all nodes. It carries the leader's digest at the previous check. Each node has noted its own
-// at that check, so log entries between proposing and applying this command don't matter.
+// CheckDigest compares the records of all nodes. It carries the leader's digest at the previous
+// check. Each node has noted its own at that check, so log entries between proposing and applying
+// this command don't matter.
 type CheckDigest struct {
-	Mark   uint64
+	Mark   uint64 // sequence number of the previous check
 	Digest []byte // 32 bytes; empty when Mark is 0
 }
 
@@ -27,6 +29,7 @@ func (x *CheckDigest) apply(s *state) (Reply, error) {
 		s.tx.Fail(ErrDiverged)
 		return Reply{}, nil
 	}
+
 	s.meta.Mark++
 	s.meta.MarkSum = s.meta.Sum
 	return Reply{}, nil
@@ -42,8 +45,8 @@ func NextDigestCheck(src Source) *CheckDigest {
 	return x
 }
 
-// LastDigestCheck returns the number of the last digest check in this state, and the digest at that time. All nodes take theirs at
-// the same log entry.
+// LastDigestCheck returns the number of the last digest check in this state, and the digest at that
+// time. All nodes take theirs at the same log entry.
 func LastDigestCheck(src Source) (mark uint64, digest []byte) {
 	m := loadMeta(src)
 	return m.Mark, m.MarkSum.bytes()

@@ -7,10 +7,10 @@ import (
 	"strconv"
 )
 
-// ErasureKind says what is erased.
+// ErasureKind is the type of an erasure's target.
 type ErasureKind string
 
-// The kinds.
+// The kinds of erasure.
 const (
 	EraseChat   ErasureKind = "chat"
 	EraseTicket ErasureKind = "ticket"
@@ -21,9 +21,9 @@ const (
 type ErasureTally struct {
 	Chats, Lines     uint64
 	Tickets, Entries uint64
-	Mails            uint64 // to patrons
-	Delivered        uint64 // of these: mails that other people's mail servers have received
-	Files            uint64 // files sent in chats, and original mails with their attachments
+	Mails            uint64 // outgoing emails
+	Delivered        uint64 // those of Mails that a remote server has already accepted
+	Files            uint64 // files sent in chats, and original emails with their attachments
 	Mentions         uint64 // other people's records that mentioned the person
 }
 
@@ -32,23 +32,23 @@ func (t ErasureTally) Records() uint64 {
 	return t.Chats + t.Lines + t.Tickets + t.Entries + t.Mails + t.Mentions
 }
 
-// Erasure is the record of an erasure. It never says whom it was about.
+// Erasure is the permanent record of an erasure. It never identifies the patron.
 type Erasure struct {
 	ID     uint64
 	Kind   ErasureKind
 	Number uint64 // of the chat or the ticket
-	By     string // account; "" = the administrator of a node's machine
+	By     string // account; "" = an admin using the CLI
 	At     Time
-	Done   Time // when the last record was gone; 0 = in progress
+	Done   Time // when the last record was erased; 0 = in progress
 	Tally  ErasureTally
 	Staff  []string     // accounts whose clients had received erased lines
-	Nodes  []ErasedNode // the desk's nodes when the records were gone
+	Nodes  []ErasedNode // the cluster's members at Done
 }
 
-// ErasedNode says whether a node has removed the erased records from its disk.
+// ErasedNode tracks whether a node has purged the erased records from its disk.
 type ErasedNode struct {
 	ID string
-	At Time // when it had; 0 = not yet
+	At Time // when the node confirmed; 0 = not yet
 }
 
 func erasureKey(id uint64) key  { return key("").num(id) }
@@ -63,7 +63,7 @@ func (e *Erasure) PendingOn(node string) bool {
 // ErasureProgress is a node's progress with an erasure.
 type ErasureProgress struct {
 	ID   string
-	Done Time // when it had; 0 = not yet
+	Done Time // when the node confirmed; 0 = not yet
 	Away Time // when the node went down; 0 = it is up
 }
 
@@ -74,6 +74,7 @@ func (e *Erasure) Progress(nodes []*Node) (out []ErasureProgress) {
 		if i < 0 {
 			continue
 		}
+
 		s := ErasureProgress{ID: n.ID, Done: n.At}
 		if nodes[i].Down {
 			s.Away = nodes[i].Since
@@ -92,12 +93,13 @@ func (e *Erasure) addStaff(accounts ...string) {
 	}
 }
 
-// maxSaw is how many accounts an erasure can name.
+// maxSaw limits the length of Erasure.Staff.
 const maxSaw = 500
 
-// Erase permanently removes the content of a chat or ticket, or everything about a person. Exactly one of Chat, Ticket and Person
-// is set. A chat and its tickets are erased together. Numbers, times, states and tags stay, so that the figures don't change. The
-// reply's Value is the ID of the Erasure; ContinueErasure does the work.
+// Erase permanently removes the content of a chat or ticket, or everything about a person. Exactly
+// one of Chat, Ticket and Person is set. A chat and its tickets are erased together. Numbers,
+// times, states and tags stay, so that statistics don't change. The reply's Value is the ID of the
+// Erasure; ContinueErasure does the work.
 type Erase struct {
 	Chat   uint64
 	Ticket uint64
@@ -117,8 +119,8 @@ func (x *Erase) kind() (ErasureKind, error) {
 	return "", refuseField(Invalid, "what")
 }
 
-// first returns the number of the chat or ticket to erase; 0 for a person. It refuses the address of a member of staff, which would
-// be removed from their own records too.
+// first returns the number of the chat or ticket to erase; 0 for a person. It refuses the address
+// of a member of staff, which would be removed from their own records too.
 func (x *Erase) first(src Source) (uint64, error) {
 	if x.Chat != 0 {
 		if load[Chat](src, chatKey(x.Chat)) != nil {
@@ -126,12 +128,14 @@ func (x *Erase) first(src Source) (uint64, error) {
 		}
 		return 0, refuseField(NotFound, "chat")
 	}
+
 	if x.Ticket != 0 {
 		if t := followMerges(src, x.Ticket); t != nil {
 			return t.Number, nil
 		}
 		return 0, refuseField(NotFound, "ticket")
 	}
+
 	for _, p := range scan[Staff](src, Range{}) {
 		if !p.Disabled && x.Person.is(p.Email) {
 			return 0, &Error{Code: Conflict, Field: "staff", Staff: p.Account}
@@ -140,6 +144,7 @@ func (x *Erase) first(src Source) (uint64, error) {
 	return 0, nil
 }
 
+// number returns t.Number, or 0 if t is nil.
 func (t *Ticket) number() uint64 {
 	if t == nil {
 		return 0
@@ -152,23 +157,28 @@ func (x *Erase) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	number, err := x.first(s.tx)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	e := &Erasure{ID: 1, Kind: kind, Number: number, By: s.staffActor(), At: s.now}
 	if last := scanFirst[Erasure](s.tx, Range{Desc: true}); last != nil {
 		e.ID = last.ID + 1
 	}
+
 	w := &erasing{ID: e.ID, Person: x.Person}
 	if number != 0 {
 		w.Queue = []uint64{number}
 	}
+
 	put(s, e)
 	put(s, w)
-	if kind == ErasePerson && s.meta.Level >= level3 { // nobody looks into the files that wait
+	if kind == ErasePerson && s.has(featureEraseUploads) { // pending uploads aren't searched, so drop them all
 		s.dropImports(s.now.Add(importLife))
 	}
+
 	s.audit(AuditEntry{By: e.By, What: string(ErasureBegun), Of: string(kind), Ref: e.ID})
 	reply := s.emit(Event{Kind: ErasureBegun, Ref: e.ID})
 	reply.Value = strconv.FormatUint(e.ID, 10)

@@ -16,7 +16,7 @@ func chatIsEmpty(src Source, chat *Chat) bool {
 	return last == nil || last.Text == erasedMask
 }
 
-// chat erases the next part of a chat and reports whether it is empty.
+// chat erases the next batch of a chat's lines and reports whether the chat is done.
 func (r *eraser) chat(chat *Chat) bool {
 	if !r.w.Begun {
 		if chatIsEmpty(r.tx, chat) {
@@ -24,28 +24,40 @@ func (r *eraser) chat(chat *Chat) bool {
 		}
 		r.emptyChat(chat)
 	}
-	lines := find[Line](r.state, Range{Prefix: string(chatKey(chat.Number)), After: string(lineKey(chat.Number, r.w.After)), Limit: r.left})
+
+	lines := find[Line](r.state, Range{
+		Prefix: string(chatKey(chat.Number)),
+		After:  string(lineKey(chat.Number, r.w.After)),
+		Limit:  r.left,
+	})
+
 	for _, l := range lines {
-		// What repeats a line is answered by its key, which holds a hash of the text.
+		// The line's idempotency record holds a hash of its text.
 		remove(r.state, &keyRecord{Key: Key{Kind: KeyPatron, Principal: chat.Token, ID: l.ID}})
-		l.ID, l.Text, l.Redacted = "", erasedMask, true
+		l.ID = ""
+		l.Text = erasedMask
+		l.Redacted = true
 		put(r.state, l)
-		if at, _ := chat.ended(); r.now.Sub(at) < r.clock(ClockResumable) { // pages that show it may be open
+		if at, _ := chat.ended(); r.now.Sub(at) < r.clock(ClockResumable) { // the chat may still be on screen
 			r.emitChat(chat, l.Kind != NoteLine, Event{Kind: LineRedacted, Line: l.Line, Ref: l.Seq})
 		}
+
 		r.e.addStaff(l.By)
 		r.e.Tally.Lines++
 		r.w.After = l.Line
 	}
-	if r.left -= len(lines); r.left <= 0 {
+
+	r.left -= len(lines)
+	if r.left <= 0 {
 		return false
 	}
+
 	r.emitChat(chat, false, Event{Kind: ChatMasked, Value: "erased"})
 	return true
 }
 
-// emptyChat ends a chat if it is still open and clears what it says about its patron. Nobody can write in it afterwards. Its token
-// stays, so that the patron's page learns what happened.
+// emptyChat ends a chat if it is still open, clears the patron's details and makes it read-only.
+// The token is kept, so that the widget can learn of the erasure.
 func (r *eraser) emptyChat(chat *Chat) {
 	r.e.addStaff(chat.parties()...)
 	r.e.addStaff(chat.Rung...)
@@ -54,29 +66,43 @@ func (r *eraser) emptyChat(chat *Chat) {
 		r.e.addStaff(u.Answered...)
 		r.e.addStaff(u.Involved...)
 	}
+
 	r.endErased(chat)
 	r.forgetSender(chat.Email)
 	choices := r.choices(chat)
 	r.clearTexts(chat)
-	chat.ID, chat.Locale, chat.Verified, chat.Code = "", "", false, AddressCode{}
-	chat.Offer, chat.Undo, chat.ContactUntil, chat.ToTag, chat.Masked = Offer{}, Undo{}, 0, false, true
+
+	chat.ID = ""
+	chat.Locale = ""
+	chat.Verified = false
+	chat.Code = AddressCode{}
+	chat.Offer = Offer{}
+	chat.Undo = Undo{}
+	chat.ContactUntil = 0
+	chat.ToTag = false
+	chat.Masked = true
 	chat.Fields = choices
 	put(r.state, chat)
+
 	remove(r.state, &PendingTicket{Chat: chat.Number})
 	remove(r.state, &UrgentChat{Chat: chat.Number})
 	r.stopTimers(chat.Number, DueAddress, DuePurge, DueAnswer)
 	r.endCall(chat.Number)
+
 	r.w.Begun = true
 	r.e.Tally.Chats++
+
 	for _, m := range lettersOf(r.tx, chat.Number) {
 		r.mail(m)
 	}
+
 	for _, f := range filesOf(r.tx, chat.Number) {
 		if !f.Gone() {
 			r.removeFile(f)
 			r.e.Tally.Files++
 		}
 	}
+
 	for _, t := range find[Ticket](r.state, Range{Index: byChat, Prefix: string(key("").num(chat.Number))}) {
 		r.enqueue(t.Number)
 	}
@@ -98,8 +124,8 @@ func (r *eraser) endErased(chat *Chat) {
 	}
 }
 
-// choices returns the closing fields whose value was chosen from a list. The figures count them, and they say nothing about
-// anybody.
+// choices returns the closing fields whose value was chosen from a list. They are used in
+// statistics and hold no personal data.
 func (r *eraser) choices(chat *Chat) (out []Field) {
 	d := get[Department](r.state, departmentKey(chat.Department))
 	for _, f := range chat.Fields {
@@ -109,10 +135,11 @@ func (r *eraser) choices(chat *Chat) (out []Field) {
 			}
 		}
 	}
+
 	return out
 }
 
-// forgetSender removes what is stored about an address to limit automatic mail.
+// forgetSender removes the rate-limit and spam records of an email address.
 func (r *eraser) forgetSender(addr string) {
 	if addr != "" {
 		remove(r.state, &sender{Email: lower(addr)})

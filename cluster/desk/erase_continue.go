@@ -7,42 +7,45 @@ import "slices"
 // erasedMask replaces a text that was erased.
 const erasedMask = "[erased]"
 
-// erasing is the rest of the work of an erasure. Only this record says whom the erasure is about, and it is removed with the last
-// of the erased ones.
+// erasing holds the remaining work of an erasure. It is the only record that identifies the person,
+// and is deleted when the erasure finishes.
 type erasing struct {
 	ID     uint64
 	Person Person
 	Queue  []uint64 // chats and tickets to erase; the first is in progress
-	Begun  bool     // the first of them has been started
-	After  uint64   // its last line or entry that was erased
-	Table  uint64   // the table that is being searched
-	From   string   // its last key that was searched
+	Begun  bool     // Queue[0] has been started
+	After  uint64   // the last erased line or entry of Queue[0]
+	Table  uint64   // index of the current table search
+	From   string   // cursor of that search: the last key visited
 }
 
 func (w *erasing) table() Table { return "erasing" }
 func (w *erasing) key() key     { return erasureKey(w.ID) }
 
-// ContinueErasure does the next part of the oldest unfinished erasure. The leader proposes it as long as the reply's Value is
-// "more". The records say how far it has got, so that any leader can continue.
+// ContinueErasure runs the next batch of the oldest unfinished erasure. The leader proposes it as
+// long as the reply's Value is "more". Progress is replicated, so a new leader can resume.
 type ContinueErasure struct{}
 
 func (*ContinueErasure) apply(s *state) (Reply, error) {
-	under := find[erasing](s, Range{Limit: 2})
-	if len(under) == 0 {
+	pending := find[erasing](s, Range{Limit: 2})
+	if len(pending) == 0 {
 		return Reply{}, nil
 	}
-	r := &eraser{state: s, w: under[0], e: get[Erasure](s, erasureKey(under[0].ID)), left: pieceRecords}
-	if s.meta.Level < level3 {
+
+	r := &eraser{state: s, w: pending[0], e: get[Erasure](s, erasureKey(pending[0].ID)), left: pieceRecords}
+	if !s.has(featureSmallBatches) {
 		r.left *= 4
 	}
 	if r.e == nil {
 		remove(s, r.w)
 		return Reply{}, nil
 	}
+
 	more := true
 	for more && r.left > 0 && s.tx.Err() == nil {
 		more = r.next()
 	}
+
 	if more {
 		put(s, r.w)
 		put(s, r.e)
@@ -50,8 +53,9 @@ func (*ContinueErasure) apply(s *state) (Reply, error) {
 		remove(s, r.w)
 		s.erased(r.e)
 	}
+
 	reply := Reply{Seq: s.meta.Seq}
-	if more || len(under) > 1 {
+	if more || len(pending) > 1 {
 		reply.Value = "more"
 	}
 	return reply, nil
@@ -62,7 +66,8 @@ func Erasing(src Source) bool { return scanFirst[erasing](src, Range{}) != nil }
 
 // erased marks an erasure as done in the records. The nodes still have to clear their disks.
 func (s *state) erased(e *Erasure) {
-	e.Done, e.Nodes = s.now, nil
+	e.Done = s.now
+	e.Nodes = nil
 	for _, id := range nodeIDs(s.tx) {
 		e.Nodes = append(e.Nodes, ErasedNode{ID: id})
 	}
@@ -71,41 +76,47 @@ func (s *state) erased(e *Erasure) {
 	s.emit(Event{Kind: ErasureDone, Ref: e.ID})
 }
 
-// eraser does one part of an erasure.
+// eraser runs one batch of an erasure.
 type eraser struct {
 	*state
 	w      *erasing
 	e      *Erasure
-	person Person // as the table that is being searched writes them
-	left   int    // how many records it may still change
+	person Person // escaped as in the table being searched
+	left   int    // remaining budget of this batch, in records
 }
 
-// next takes the next step and reports whether there may be more. It erases the queue first and then searches the tables page by
-// page.
+// next takes the next step and reports whether there may be more. It erases the queue first and
+// then searches the tables page by page.
 func (r *eraser) next() bool {
 	if len(r.w.Queue) == 0 {
 		return r.searchPage()
 	}
-	number, done := r.w.Queue[0], true
+
+	number := r.w.Queue[0]
+	done := true
 	if chat := get[Chat](r.state, chatKey(number)); chat != nil {
 		done = r.chat(chat)
 	} else if t := get[Ticket](r.state, ticketKey(number)); t != nil {
 		done = r.ticket(t)
 	}
+
 	if done {
-		r.w.Queue, r.w.Begun, r.w.After = r.w.Queue[1:], false, 0
+		r.w.Queue = r.w.Queue[1:]
+		r.w.Begun = false
+		r.w.After = 0
 	}
 	return true
 }
 
-// enqueue adds a chat or ticket to the queue, unless it is there or erased already.
+// enqueue adds a chat or ticket to the queue, unless it is already there.
 func (r *eraser) enqueue(number uint64) {
 	if !slices.Contains(r.w.Queue, number) {
 		r.w.Queue = append(r.w.Queue, number)
 	}
 }
 
-// ConfirmErasure records that a node has removed from its disk what was erased, up to and including an erasure.
+// ConfirmErasure records that a node has purged its disk for all erasures up to and including
+// Erasure.
 type ConfirmErasure struct {
 	Node    string
 	Erasure uint64
@@ -122,10 +133,12 @@ func (x *ConfirmErasure) apply(s *state) (Reply, error) {
 		put(s, e)
 		reply = s.emit(Event{Kind: ErasureConfirmed, Ref: e.ID, Node: x.Node})
 	}
+
 	return reply, nil
 }
 
-// PendingErasure returns the newest erasure for which a node still has to clear its disk; 0 if there is none.
+// PendingErasure returns the newest erasure for which a node still has to clear its disk; 0 if
+// there is none.
 func PendingErasure(src Source, node string) (newest uint64) {
 	for e := range each[Erasure](src, Range{}) {
 		if e.PendingOn(node) {

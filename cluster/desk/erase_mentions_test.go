@@ -19,5 +19,5 @@ func TestEveryTaggedRecordIsSearched(t *testing.T) {
 }
 
 func hasText(s *shape) bool {
-	return s.elem != nil && hasText(s.elem) || slices.ContainsFunc(s.fields, func(f field) bool { return f.text.kind != "" || hasText(f.shape) })
+	return (s.elem != nil && hasText(s.elem)) || slices.ContainsFunc(s.fields, func(f field) bool { return f.text.kind != "" || hasText(f.shape) })
 }

@@ -4,7 +4,7 @@ package desk
 
 import "slices"
 
-// mergedInto lists the tickets that continue in t, directly or through others.
+// mergedInto lists the tickets merged into t, directly or transitively.
 func mergedInto(src Source, t *Ticket) []*Ticket {
 	candidates := loadMergeHistory(src, t).tickets
 
@@ -26,15 +26,20 @@ func erasedWith(src Source, t *Ticket, person Person) (numbers []uint64) {
 		return nil
 	}
 
-	if featureOwnership.enabledAt(FeatureLevel(src)) {
-		for _, part := range mergedInto(src, t) {
-			if !ticketIsEmpty(src, part) {
-				numbers = append(numbers, part.Number)
-			}
-		}
-		return numbers
+	if !featureOwnership.enabledAt(FeatureLevel(src)) {
+		return legacyErasedWith(src, t)
 	}
 
+	for _, part := range mergedInto(src, t) {
+		if !ticketIsEmpty(src, part) {
+			numbers = append(numbers, part.Number)
+		}
+	}
+	return numbers
+}
+
+// legacyErasedWith is erasedWith before featureOwnership. It finds only direct merges in t.Links.
+func legacyErasedWith(src Source, t *Ticket) (numbers []uint64) {
 	if t.Erased() {
 		return nil
 	}

@@ -9,14 +9,14 @@ import (
 	"unicode/utf8"
 )
 
-// Person identifies a person by what the desk may know about them. At least one field is set.
+// Person holds the search terms that identify a person to erase. At least one field is set.
 type Person struct {
 	Email string
 	Name  string // as they gave it
-	Card  string // their number in the library's own system
+	Card  string // library card number
 }
 
-// leastWord is the length of the shortest name or number that can be searched for: shorter ones occur everywhere.
+// leastWord is the minimum length of a name or card number. Shorter ones would match too much.
 const leastWord = 4
 
 func (p Person) check() error {
@@ -28,17 +28,17 @@ func (p Person) check() error {
 	return checkEmail(p.Email)
 }
 
-// Words returns the parts of a person's data that can occur in texts.
+// Words returns the non-empty search terms.
 func (p Person) Words() []string { return withoutString([]string{p.Email, p.Card, p.Name}, "") }
 
-// markup escapes text as the desk's XML does.
+// markup escapes text the same way as stored XML.
 var markup = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", "'", "&apos;")
 
-// inMarkup returns the person with only those words that XML escapes, escaped.
+// inMarkup returns the XML-escaped search terms, omitting those that escaping does not change.
 func (p Person) inMarkup() (out Person) {
 	for _, w := range []struct{ from, to *string }{{&p.Email, &out.Email}, {&p.Name, &out.Name}, {&p.Card, &out.Card}} {
-		if written := markup.Replace(*w.from); written != *w.from {
-			*w.to = written
+		if escaped := markup.Replace(*w.from); escaped != *w.from {
+			*w.to = escaped
 		}
 	}
 	return out
@@ -47,13 +47,13 @@ func (p Person) inMarkup() (out Person) {
 // is reports whether an address is the person's.
 func (p Person) is(addr string) bool { return sameAddress(addr, p.Email) }
 
-// mentioned reports whether an encoded record may mention the person.
+// mentioned reports whether an encoded record contains any of the lower-case terms, ignoring case.
 func mentioned(words [][]byte, data []byte) bool {
 	data = bytes.ToLower(data)
 	return slices.ContainsFunc(words, func(w []byte) bool { return bytes.Contains(data, w) })
 }
 
-// lowerWords returns the person's words in the form that mentioned expects.
+// lowerWords returns the search terms in lower case, for matching against encoded records.
 func (p Person) lowerWords() [][]byte {
 	var out [][]byte
 	for _, w := range p.Words() {
@@ -62,18 +62,21 @@ func (p Person) lowerWords() [][]byte {
 	return out
 }
 
-// redactFrom removes the person's address, number and name from a text, and reports whether it contained any of them.
+// redactFrom removes the person's address, number and name from a text, and reports whether it
+// contained any of them.
 func (p Person) redactFrom(text *string) bool {
 	found := false
 	for _, w := range p.Words() {
 		if out, ok := redactWhole(*text, w); ok {
-			*text, found = out, true
+			*text = out
+			found = true
 		}
 	}
 	return found
 }
 
-// redactFromEnd does the same at the end of a text that firstWords has truncated within one of them.
+// redactFromEnd redacts a partial search term at the end of a text truncated by firstWords, and
+// reports whether there was one.
 func (p Person) redactFromEnd(text *string) bool {
 	start, cut := strings.CutSuffix(*text, "…")
 	for _, w := range p.Words() {
@@ -84,5 +87,6 @@ func (p Person) redactFromEnd(text *string) bool {
 			}
 		}
 	}
+
 	return false
 }

@@ -15,17 +15,18 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// xyzzy is the person whom the tests erase; the word stands nowhere else.
+// xyzzy is the person whom the tests erase. The word occurs nowhere else.
 var xyzzy = desk.Person{Email: "xyzzy@b.example", Name: "Xyzzy Smith"}
 
-// add puts words into a text once: a command that is repeated is the same one.
+// add adds words to a text idempotently, so that a repeated command stays identical.
 func add(text *string, words string) {
 	if !strings.HasSuffix(*text, words) {
 		*text += words
 	}
 }
 
-// speak has a drawn command speak of that person: patron p1 is them, and staff write of them.
+// speak makes a generated command mention xyzzy: patron p1 is that person, and staff write about
+// them.
 func speak(r desk.Request) desk.Request {
 	own := r.Actor.ID == "p1"
 	switch x := r.Command.(type) {
@@ -40,15 +41,19 @@ func speak(r desk.Request) desk.Request {
 		add(&x.Text, " ("+xyzzy.Email+")")
 	case *desk.SetContact:
 		if own {
-			x.Name, x.Email = xyzzy.Name, xyzzy.Email
+			x.Name = xyzzy.Name
+			x.Email = xyzzy.Email
 		}
 	case *desk.AskQuestion:
 		if own {
-			x.Name, x.Email = xyzzy.Name, xyzzy.Email
+			x.Name = xyzzy.Name
+			x.Email = xyzzy.Email
 		}
 	case *desk.IngestMail:
 		if x.From == "c@b.example" {
-			x.From, x.FromName, x.MessageID = xyzzy.Email, xyzzy.Name, "<"+xyzzy.Email+">"
+			x.From = xyzzy.Email
+			x.FromName = xyzzy.Name
+			x.MessageID = "<" + xyzzy.Email + ">"
 		}
 		x.Cc = append(x.Cc, xyzzy.Email)
 	case *desk.SendMessage:
@@ -76,29 +81,52 @@ func speak(r desk.Request) desk.Request {
 	case *desk.OpenTicket:
 		add(&x.Text, " from "+xyzzy.Email)
 	}
+
 	return r
 }
 
-// busy is a desk on which two patrons talk with somebody.
+// busy returns the log of a desk on which two patrons chat with staff.
 func busy() (log []desk.Envelope) {
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
 	for _, r := range []desk.Request{
-		{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{ID: ana.Session, Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "desk"}},
+		{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{
+			ID:       ana.Session,
+			Account:  "ana",
+			FrontEnd: "xmpp",
+			Node:     "n0",
+			Resource: "desk",
+		}},
 		{Actor: ana, Command: &desk.SetShow{ID: ana.Session, Show: desk.ShowOnline}},
-		{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "1", Department: "reference", Question: "A question.", Node: "n0"}},
-		{Actor: desk.PatronActor("p2"), Command: &desk.OpenChat{ID: "2", Department: "reference", Question: "Another.", Node: "n0"}},
+		{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+			ID:         "1",
+			Department: "reference",
+			Question:   "A question.",
+			Node:       "n0",
+		}},
+		{Actor: desk.PatronActor("p2"), Command: &desk.OpenChat{
+			ID:         "2",
+			Department: "reference",
+			Question:   "Another.",
+			Node:       "n0",
+		}},
 		{Actor: ana, Command: &desk.ClaimChat{Chat: 1}},
 		{Actor: ana, Command: &desk.ClaimChat{Chat: 2}},
 		{Actor: ana, Command: &desk.PostLine{Chat: 2, Kind: desk.NoteLine, Text: "A note."}},
-		{Actor: desk.PatronActor("p3"), Command: &desk.AskQuestion{ID: "3", Department: "reference", Question: "By mail?", Email: "b@b.example"}},
+		{Actor: desk.PatronActor("p3"), Command: &desk.AskQuestion{
+			ID:         "3",
+			Department: "reference",
+			Question:   "By mail?",
+			Email:      "b@b.example",
+		}},
 	} {
 		log = append(log, desk.Envelope{Request: r, Stamp: desktest.Start})
 	}
+
 	return log
 }
 
-// notTexts are the fields that hold no words about patrons, by the names of the table and the field; without a field it is the whole
-// table, without a table every field of that name.
+// notTexts are the fields that hold no words about patrons, by the names of the table and the
+// field; without a field it is the whole table, without a table every field of that name.
 var notTexts = strings.Fields(`
 	.ID .IDs .Account .Staff .By .Owner .Joined .Watching .Answered .Involved .KeptFor .Rung .Heard .Declined .ClosedBy .Assignee .Department
 	.Departments .Library .Partner .With
@@ -117,7 +145,8 @@ var notTexts = strings.Fields(`
 	entry.Problems entry.What entry.Recipients mail-in mail-out.From mail-out.To mail-out.QueueID mail-id.Group
 `)
 
-// fill has every text of the records speak of that person. All chats and tickets may be theirs, or only those that were.
+// fill adds a mention of xyzzy to every text field. Either all chats and tickets become that
+// person's, or only those that already were.
 func fill(t *rapid.T, m *desktest.Memory, now desk.Time) {
 	own := rapid.Bool().Draw(t, "own")
 	err := desk.Texts(m, 2, 3, now, func(r any, field string, text *string) {
@@ -129,6 +158,7 @@ func fill(t *rapid.T, m *desktest.Memory, now desk.Time) {
 		if !own && slices.Contains([]string{"chat.Name", "chat.Email", "ticket.Name", "ticket.Email", "entry.Email"}, field) {
 			return
 		}
+
 		switch x := r.(type) {
 		case *desk.Event:
 			if x.Kind != desk.ChatTagged && x.Kind != desk.ChatUntagged {
@@ -142,6 +172,7 @@ func fill(t *rapid.T, m *desktest.Memory, now desk.Time) {
 				return // it is leaving at this moment, and may have to once more
 			}
 		}
+
 		switch name {
 		case ".Email", ".Cc", ".Listed", ".Failed":
 			*text = xyzzy.Email
@@ -154,9 +185,9 @@ func fill(t *rapid.T, m *desktest.Memory, now desk.Time) {
 	}
 }
 
-// Whatever happened on the desk, and whatever happens while a person is being erased: afterwards no record has them, the
-// records still prove themselves, and what there was to count is there.
-func TestAnErasedPersonIsNowhere(t *testing.T) {
+// Whatever happened on the desk, and whatever happens while a person is being erased: afterwards no
+// record has them, the records still prove themselves, and what there was to count is there.
+func TestErasureLeavesNoMentions(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
 		var log []desk.Envelope
@@ -164,6 +195,7 @@ func TestAnErasedPersonIsNowhere(t *testing.T) {
 			env.Request = speak(env.Request)
 			log = append(log, env)
 		}
+
 		apply(t, m, log)
 		now := log[len(log)-1].Stamp
 		fill(t, m, now)
@@ -174,6 +206,7 @@ func TestAnErasedPersonIsNowhere(t *testing.T) {
 			}
 			return reply
 		}
+
 		do(desk.Actor{Kind: desk.AdminKind, ID: "test"}, &desk.Erase{Person: xyzzy})
 		for do(desk.NodeActor("n0"), &desk.ContinueErasure{}).Value == "more" {
 			env := desk.Envelope{Request: desktest.DrawRequest(t), Stamp: now} // others go on
@@ -181,12 +214,14 @@ func TestAnErasedPersonIsNowhere(t *testing.T) {
 				apply(t, m, []desk.Envelope{env})
 			}
 		}
+
 		desk.RecordsContaining(m, "xyzzy", func(where desk.Table) { t.Errorf("it stands in %s", where) })
 		digest(t, m)
 		p, err := desk.Verify(m)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for _, o := range p.Problems {
 			t.Error(o)
 		}
@@ -194,11 +229,12 @@ func TestAnErasedPersonIsNowhere(t *testing.T) {
 }
 
 // A person with very many chats is erased in many small steps, and what is told before is what is done.
-func TestErasureIsDoneInPieces(t *testing.T) {
+func TestErasureRunsInBatches(t *testing.T) {
 	const many = 600
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
+
 	for i := range many {
 		token := fmt.Sprintf("token-%d", i)
 		patron := desk.PatronActor(token)
@@ -206,22 +242,27 @@ func TestErasureIsDoneInPieces(t *testing.T) {
 		if i%3 == 0 {
 			email = "other@b.example"
 		}
+
 		reply, err := do(t, s, desk.Request{Actor: patron, Command: &desk.OpenChat{
 			ID: token, Department: "reference", Question: "A question", Email: email, Node: "n0",
 		}})
+
 		must(t, err)
 		_, err = do(t, s, desk.Request{Actor: patron, Command: &desk.LeaveChat{Chat: reply.Chat}})
 		must(t, err)
 	}
+
 	what := &desk.Erase{Person: desk.Person{Email: "Xyzzy@B.example"}}
 	var told desk.ErasureTally
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) (err error) {
 		told, err = r.CountErasure(what)
 		return err
 	}))
+
 	if want := (desk.ErasureTally{Chats: many * 2 / 3, Lines: many * 2 / 3}); told != want {
 		t.Errorf("told %+v, want %+v", told, want)
 	}
+
 	must(t, s.Admin(what))
 	steps := 1
 	for {
@@ -232,9 +273,11 @@ func TestErasureIsDoneInPieces(t *testing.T) {
 		}
 		steps++
 	}
+
 	if steps < 2 {
 		t.Errorf("done in %d step", steps)
 	}
+
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		e, err := r.Erasure(1)
 		if err == nil && (e.Tally != told || e.Done == 0) {
@@ -244,7 +287,7 @@ func TestErasureIsDoneInPieces(t *testing.T) {
 	}))
 }
 
-// finish does what is left of the erasures that are under way, and looks for a word in the records then.
+// finish completes the pending erasures and asserts that no record contains word.
 func finish(t *testing.T, s *desktest.Store, word string) {
 	t.Helper()
 	for {
@@ -254,28 +297,35 @@ func finish(t *testing.T, s *desktest.Store, word string) {
 			break
 		}
 	}
+
 	must(t, s.Read(func(src desk.Source) error {
 		desk.RecordsContaining(src, word, func(where desk.Table) { t.Errorf("%q stands in %s", word, where) })
 		return nil
 	}))
 }
 
-// A mail to somebody else that speaks of the person, and that hasn't left yet, is written anew from what its entry says by then, even if
-// its bytes are encoded.
-func TestMailThatSpeaksOfAnErasedPerson(t *testing.T) {
+// A mail to somebody else that speaks of the person, and that hasn't left yet, is written anew from
+// what its entry says by then, even if its bytes are encoded.
+func TestErasureRecomposesQueuedMail(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	asked, err := do(t, s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.AskQuestion{
 		ID: "q", Department: "reference", Question: "Who has the map?", Email: "ida@b.example",
 	}})
+
 	must(t, err)
 	ana := desk.StaffActor("ana", "")
 	answer, err := do(t, s, desk.Request{Actor: ana, Command: &desk.ReplyTicket{Ticket: asked.Ticket, Text: "Xyzzy Smith has it."}})
 	must(t, err)
+
 	_, err = do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ComposeMail{
-		Ticket: asked.Ticket, Entry: answer.Entry, MessageID: "<2@library.example>", Body: []byte("X=79zzy S=6Dith has it.\r\n"),
+		Ticket:    asked.Ticket,
+		Entry:     answer.Entry,
+		MessageID: "<2@library.example>",
+		Body:      []byte("X=79zzy S=6Dith has it.\r\n"),
 	}})
+
 	must(t, err)
 	must(t, s.Admin(&desk.Erase{Person: xyzzy}))
 	finish(t, s, "xyzzy")
@@ -297,23 +347,27 @@ func TestErasedNameInMarkup(t *testing.T) {
 	_, err := do(t, s, desk.Request{Actor: desk.StaffActor("ana", desktest.SessionID("ana")), Command: &desk.SendStanza{
 		To: "ben", Body: "Call him", XML: "<contact name='Xyzzy O&apos;Hara'/>",
 	}})
+
 	must(t, err)
 	must(t, s.Admin(&desk.Erase{Person: desk.Person{Name: "Xyzzy O'Hara"}}))
 	finish(t, s, "xyzzy")
 }
 
-// An erasure that is under way when the desk reaches another level goes on where it was, and looks at what came with the level.
-func TestErasureGoesOnAtAnotherLevel(t *testing.T) {
+// An erasure that is under way when the desk reaches another level goes on where it was, and looks
+// at what came with the level.
+func TestErasureResumesAfterLevelRaise(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
+
 	for i := range 300 {
 		token := fmt.Sprint(i)
 		reply, err := do(t, s, desk.Request{Actor: desk.PatronActor(token), Command: &desk.OpenChat{
 			ID: token, Department: "reference", Question: "Is Xyzzy Smith there?", Node: "n0",
 		}})
+
 		must(t, err)
 		if i == 0 {
 			_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.ClaimChat{Chat: reply.Chat}})
@@ -322,25 +376,41 @@ func TestErasureGoesOnAtAnotherLevel(t *testing.T) {
 			must(t, err)
 		}
 	}
+
 	must(t, s.Admin(&desk.Erase{Person: xyzzy}))
 	reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ContinueErasure{}})
 	must(t, err)
 	if reply.Value != "more" {
 		t.Fatal("the erasure is over already")
 	}
+
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	finish(t, s, "xyzzy")
 }
 
-// A mail that waits to go to somebody who is erased meanwhile doesn't go, whoever the ticket belongs to by then.
-func TestMailOnItsWayToAnErasedPerson(t *testing.T) {
+// A mail that waits to go to somebody who is erased meanwhile doesn't go, whoever the ticket
+// belongs to by then.
+func TestErasureCancelsMailToPerson(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
-	ask := &desk.AskQuestion{ID: "q", Department: "reference", Question: "Is it open?", Name: xyzzy.Name, Email: xyzzy.Email}
+	ask := &desk.AskQuestion{
+		ID:         "q",
+		Department: "reference",
+		Question:   "Is it open?",
+		Name:       xyzzy.Name,
+		Email:      xyzzy.Email,
+	}
+
 	asked, err := do(t, s, desk.Request{Actor: desk.PatronActor("p1"), Command: ask})
 	must(t, err)
-	mail := &desk.ComposeMail{Ticket: asked.Ticket, Entry: 2, MessageID: "<1@library.example>", Body: []byte("We have your question.\r\n")}
+	mail := &desk.ComposeMail{
+		Ticket:    asked.Ticket,
+		Entry:     2,
+		MessageID: "<1@library.example>",
+		Body:      []byte("We have your question.\r\n"),
+	}
+
 	_, err = do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: mail})
 	must(t, err)
 	must(t, s.Admin(&desk.SetTicketRequester{Ticket: asked.Ticket, Name: "Ida", Email: "ida@b.example"}))

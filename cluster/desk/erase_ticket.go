@@ -9,7 +9,7 @@ func (t *Ticket) Erased() bool {
 	return t.Masked() && t.Subject == erasedMask && t.Name == "" && t.Email == ""
 }
 
-// refuseErased is the refusal to change an erased chat or ticket.
+// refuseErased returns the error for changing an erased chat or ticket.
 func refuseErased() error { return refuseField(Over, "erased") }
 
 // ticketIsEmpty reports whether nothing of a ticket is left to erase. Before featureOwnership,
@@ -27,42 +27,57 @@ func ticketIsEmpty(src Source, t *Ticket) bool {
 	return len(t.Cc) == 0
 }
 
-// ticket erases the next part of a ticket and reports whether it is empty.
+// ticket erases the next batch of a ticket's entries and emails, and reports whether the ticket is
+// done.
 func (r *eraser) ticket(t *Ticket) bool {
 	if !r.w.Begun {
 		parts := erasedWith(r.tx, t, r.w.Person)
 		if !ticketIsEmpty(r.tx, t) {
 			r.emptyTicket(t)
 		}
+
 		for _, n := range parts {
 			r.enqueue(n)
 		}
+
 		if !r.w.Begun {
 			return true
 		}
 	}
-	entries := find[TicketEntry](r.state, Range{Prefix: string(ticketKey(t.Number)), After: string(entryKey(t.Number, r.w.After)), Limit: r.left})
+
+	entries := find[TicketEntry](r.state, Range{
+		Prefix: string(ticketKey(t.Number)),
+		After:  string(entryKey(t.Number, r.w.After)),
+		Limit:  r.left,
+	})
+
 	r.rescueEntries(t, entries)
 	for _, e := range entries {
 		r.entry(e)
 		r.e.Tally.Entries++
 		r.w.After = e.N
 	}
-	if r.left -= len(entries); r.left <= 0 {
+
+	r.left -= len(entries)
+	if r.left <= 0 {
 		return false
 	}
+
 	mails := find[MailOut](r.state, Range{Index: byChat, Prefix: string(key("").num(t.Number)), Limit: r.left})
 	for _, m := range mails {
 		r.mail(m)
 	}
-	if r.left -= len(mails); r.left <= 0 {
+
+	r.left -= len(mails)
+	if r.left <= 0 {
 		return false
 	}
+
 	r.emitTicket(t, Event{Kind: TicketChanged, Value: "erased"})
 	return true
 }
 
-// emptyTicket closes a ticket for good and clears what it says about who asked.
+// emptyTicket closes a ticket permanently and clears the patron's details.
 func (r *eraser) emptyTicket(t *Ticket) {
 	if r.has(featureOwnership) {
 		r.shareTicket(t)
@@ -74,12 +89,19 @@ func (r *eraser) emptyTicket(t *Ticket) {
 	for _, a := range t.people() {
 		r.forgetSender(a)
 	}
+
 	r.clearTexts(t)
-	t.Locale, t.Verified = "", false
-	t.State, t.ClosedAt, t.Unread, t.Subject = TicketClosed, 0, 0, erasedMask
-	t.Waiting, t.LeftAs = nil, TicketClosed
+	t.Locale = ""
+	t.Verified = false
+	t.State = TicketClosed
+	t.ClosedAt = 0
+	t.Unread = 0
+	t.Subject = erasedMask
+	t.Waiting = nil
+	t.LeftAs = TicketClosed
 	put(r.state, t)
-	r.updateState(t) // it may go on in another
+	r.updateState(t) // updates the merge target, if any
+
 	r.w.Begun = true
 	r.e.Tally.Tickets++
 	if t.Chat != 0 {
@@ -87,7 +109,7 @@ func (r *eraser) emptyTicket(t *Ticket) {
 	}
 }
 
-// entry erases an entry. If its mail is still waiting, it isn't sent.
+// entry erases a ticket entry and cancels its email if that is still unsent.
 func (r *eraser) entry(e *TicketEntry) {
 	r.e.addStaff(e.By)
 	r.forgetSender(e.Email)
@@ -96,6 +118,7 @@ func (r *eraser) entry(e *TicketEntry) {
 			remove(r.state, &sender{Email: lower(address)})
 		}
 	}
+
 	r.releaseMail(e)
 	if e.MessageID != "" {
 		for _, m := range find[mailID](r.state, Range{Prefix: string(key("").word(e.MessageID))}) {
@@ -104,21 +127,36 @@ func (r *eraser) entry(e *TicketEntry) {
 			}
 		}
 	}
+
 	files := e.files()
 	r.e.Tally.Files += e.mails() + r.removeAttached(e)
 	switch e.Mail {
 	case OutWanted, OutQueued, OutDeferred:
 		e.Mail = OutUndone
 	}
+
 	*e = TicketEntry{
-		Ticket: e.Ticket, N: e.N, Seq: e.Seq, At: e.At, Kind: e.Kind, From: e.From, By: e.By, Auto: e.Auto, Auth: e.Auth, Text: erasedMask,
-		Mail: e.Mail, Purpose: e.Purpose, What: e.What, Ref: e.Ref,
+		Ticket:  e.Ticket,
+		N:       e.N,
+		Seq:     e.Seq,
+		At:      e.At,
+		Kind:    e.Kind,
+		From:    e.From,
+		By:      e.By,
+		Auto:    e.Auto,
+		Auth:    e.Auth,
+		Text:    erasedMask,
+		Mail:    e.Mail,
+		Purpose: e.Purpose,
+		What:    e.What,
+		Ref:     e.Ref,
 	}
+
 	put(r.state, e)
 	r.releaseFiles(files...)
 }
 
-// mails counts original mails: one, however many copies there are.
+// mails returns 1 if the entry has a stored original email, however many variants, and otherwise 0.
 func (e *TicketEntry) mails() uint64 {
 	if e.Blob == "" {
 		return 0
@@ -126,7 +164,7 @@ func (e *TicketEntry) mails() uint64 {
 	return 1
 }
 
-// mail removes a mail to a patron.
+// mail deletes an outgoing email and counts it.
 func (r *eraser) mail(m *MailOut) {
 	r.e.Tally.mail(m)
 	r.forgetDoubt(m.ID)

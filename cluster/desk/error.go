@@ -7,36 +7,37 @@ import "errors"
 // Code is the kind of a refusal. Front ends turn it into a sentence in the reader's language.
 type Code string
 
-// The codes. Refusals before NoQuorum are recorded with the command's idempotency key; the others say nothing about its outcome.
+// The codes. Refusals before NoQuorum are recorded with the command's idempotency key; the others
+// say nothing about its outcome.
 const (
 	NotFound   Code = "not-found"   // it doesn't exist, or the actor may not know that it does
-	Conflict   Code = "conflict"    // somebody else was first: see Staff and At. Or a key was reused for another command: Field "key"
+	Conflict   Code = "conflict"    // a colleague was first (Staff, At), or an idempotency key was reused (Field "key")
 	NotAllowed Code = "not-allowed" // the actor may not do this
 	Invalid    Code = "invalid"     // Field is malformed, too long or missing
-	NeedsEmail Code = "needs-email" // a ticket needs an e-mail address first
+	NeedsEmail Code = "needs-email" // a ticket needs an email address first
 	NeedsTag   Code = "needs-tag"   // the chat can't be closed untagged
-	NewerLine  Code = "newer-line"  // the patron has written a line that the person closing the chat hasn't received yet; see Line
+	NewerLine  Code = "newer-line"  // the actor has not received the patron's latest line; see Line
 	Over       Code = "closed"      // the chat has ended; Staff and At say who closed it and when, if known
 	Offline    Code = "offline"     // the department is closed, or the colleague is not connected
 	Busy       Code = "busy"        // a limit has been reached; try again later
 	Exists     Code = "exists"      // the name is taken
 
-	NoQuorum Code = "no-quorum" // no majority of nodes answers; the outcome may be unknown, retry with the same key only
+	NoQuorum Code = "no-quorum" // no quorum; the outcome is unknown, so retry only with the same key
 	TooOld   Code = "too-old"   // the cursor is of another epoch, or older than the stored events
 	Stopping Code = "stopping"  // this node is shutting down; try another one
 )
 
-// Error is a refusal. Fields that don't apply are zero.
+// Error is a refusal of a command or query. Fields that don't apply are zero.
 type Error struct {
 	Code  Code
 	Field string // the part of the command that is wrong
 	Staff string // account of a colleague who is involved
-	At    Time   // when the conflicting thing happened
+	At    Time   // time of the conflicting action
 	Chat  uint64 // the chat, if it isn't the one in the command
 	Line  uint64 // number of the line
 }
 
-// Error returns the code and the field, for logs. People read a sentence by a front end.
+// Error returns the code and the field, for logs. Front ends produce the messages for users.
 func (e *Error) Error() string {
 	if e.Field == "" {
 		return "desk: " + string(e.Code)
@@ -44,22 +45,24 @@ func (e *Error) Error() string {
 	return "desk: " + string(e.Code) + ": " + e.Field
 }
 
-// Is makes errors.Is(err, &Error{Code: NotFound}) compare only the codes.
+// Is reports whether target is an *Error with the same Code and, if target sets one, the same
+// Field.
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)
 	return ok && t.Code == e.Code && (t.Field == "" || t.Field == e.Field)
 }
 
-// Undecided reports whether an error leaves open whether a command was committed. Any other error is the desk's final refusal.
+// Undecided reports whether an error leaves open whether a command was committed. Any other error
+// is the desk's final refusal.
 func Undecided(err error) bool {
 	var refused *Error
 	return err != nil && (!errors.As(err, &refused) || refused.Code == NoQuorum || refused.Code == Stopping)
 }
 
-// IsNotFound reports whether an error only says that there is no such record.
+// IsNotFound reports whether err is an *Error with code NotFound.
 func IsNotFound(err error) bool { return errors.Is(err, &Error{Code: NotFound}) }
 
-// IgnoreNotFound returns nil for such an error.
+// IgnoreNotFound returns nil if err is NotFound, and otherwise err.
 func IgnoreNotFound(err error) error {
 	if IsNotFound(err) {
 		return nil
@@ -67,7 +70,7 @@ func IgnoreNotFound(err error) error {
 	return err
 }
 
-// IgnoreHidden is IgnoreNotFound, and returns nil as well if the record isn't for this actor.
+// IgnoreHidden returns nil if err is NotFound or NotAllowed, and otherwise err.
 func IgnoreHidden(err error) error {
 	if errors.Is(err, &Error{Code: NotAllowed}) {
 		return nil

@@ -7,27 +7,29 @@ import (
 	"strconv"
 )
 
-// EventKind says what happened. The words are stored with the events, for seven days.
+// EventKind is the type of an event. The values are stored, and events are kept for seven days.
 type EventKind string
 
 // The kinds of event, with the fields that each sets besides Seq, At, Kind and Audience.
 //
-//   - TicketChanged has as Value "state" (To = state), "subject", "tags", "requester", "seen", "admitted", "linked", "merged"
-//     (Ref = the other ticket), "masked", "erased", "redacted" or TicketTookOver.
-//   - EntryAdded has N = 1 if a program wrote the entry, so nobody needs to be notified.
-//   - ChatMasked has as Value "masked" (names and addresses are gone), "purged" (lines too) or "erased" (all that was written).
+//   - TicketChanged has Value "state" (To = state), "subject", "tags", "requester", "seen",
+//     "admitted", "linked", "merged" (Ref = the other ticket), "masked", "erased", "redacted" or
+//     TicketTookOver.
+//   - EntryAdded has N = 1 for an automatic message, which needs no notification.
+//   - ChatMasked has Value "masked" (names and addresses removed), "purged" (lines too) or "erased"
+//     (all text).
 const (
 	ChatOpened         EventKind = "chat-opened"        // Chat Department; the question is the LinePosted that follows
-	ChatRang           EventKind = "chat-rang"          // Chat Department; N = how many times it has rung; Audience.Staff = for whom
-	ChatClaimed        EventKind = "chat-claimed"       // Chat Department Staff; To = owner before (a transfer accepted)
-	ChatReleased       EventKind = "chat-released"      // Chat Department Staff(owner before, "" = nobody); Value = why; To = who is to take over
-	ChatTransferred    EventKind = "chat-transferred"   // Chat Department(new) Staff(by): to another department; it waits there. Value = Chat.With
+	ChatRang           EventKind = "chat-rang"          // Chat Department; N = ring count; Audience.Staff = rung accounts
+	ChatClaimed        EventKind = "chat-claimed"       // Chat Department Staff; To = previous owner, after a transfer
+	ChatReleased       EventKind = "chat-released"      // Chat Department Staff(previous owner or ""); Value = reason; To = handover target
+	ChatTransferred    EventKind = "chat-transferred"   // Chat Department(new) Staff(by); Value = Chat.With
 	ChatMissed         EventKind = "chat-missed"        // Chat Department
-	ChatClosed         EventKind = "chat-closed"        // Chat Department Staff(by, "" = nobody); Value = Ending if it ended so
-	BanSettled         EventKind = "ban-settled"        // Chat Department Staff(by); Value = how far the ban reaches, see BanNetwork
+	ChatClosed         EventKind = "chat-closed"        // Chat Department Staff(by, "" = automatic); Value = Ending, if any
+	BanSettled         EventKind = "ban-settled"        // Chat Department Staff(by); Value = the ban's scope, see BanNetwork
 	ChatDismissed      EventKind = "chat-dismissed"     // Chat Department Staff: a missed chat needs no follow-up
 	ChatReopened       EventKind = "chat-reopened"      // Chat Department Staff(owner)
-	UrgencyChanged     EventKind = "urgency-changed"    // Chat Department Staff(by); Value "marked", "settled" or a state of the call, see HelpCalled; Audience.Staff = whom it calls
+	UrgencyChanged     EventKind = "urgency-changed"    // Chat Department Staff(by); Value "marked", "settled" or HelpCalled etc.; Audience.Staff = called accounts
 	LinePosted         EventKind = "line-posted"        // Chat Department Line Session; Staff(by) or ""; Value = LineKind
 	LineSeen           EventKind = "line-seen"          // Chat Ref = seq of the line; Value "received" or "shown"
 	ChatTagged         EventKind = "chat-tagged"        // Chat Staff Value = tag
@@ -37,7 +39,7 @@ const (
 	TransferLapsed     EventKind = "transfer-lapsed"    // Chat Staff(by) To; no answer in time, the owner keeps it; Value "answered" = the owner has answered
 	StaffJoined        EventKind = "staff-joined"       // Chat Staff
 	StaffLeft          EventKind = "staff-left"         // Chat Staff Value(HelperWent or "")
-	ContactChanged     EventKind = "contact-changed"    // Chat Staff(by, "" = the patron); Value "verified" = the address is the patron's
+	ContactChanged     EventKind = "contact-changed"    // Chat Staff(by, "" = the patron); Value AddressVerified or ""
 	PatronAttached     EventKind = "patron-attached"    // Chat; Value "back" if they had left the claimed chat
 	PatronDetached     EventKind = "patron-detached"    // Chat
 	PatronGone         EventKind = "patron-gone"        // Chat; Value "left" or "silent": the patron of a claimed chat is away
@@ -47,7 +49,7 @@ const (
 	SessionClosed      EventKind = "session-closed"     // Staff Session Node; Value "closed", "lost", "disabled"
 	ShowChanged        EventKind = "show-changed"       // Staff Session; Value = Show
 	MessageSent        EventKind = "message-sent"       // Staff(from) To Ref = number of the message; Session
-	TextHeld           EventKind = "text-held"          // Staff Chat; Value = why, or "dropped": it is held no longer
+	TextHeld           EventKind = "text-held"          // Staff Chat; Value = reason, or "dropped" when discarded
 	AccountDataChanged EventKind = "account-data"       // Staff; Value = namespace
 	StaffChanged       EventKind = "staff-changed"      // Staff: added, renamed, other role or departments
 	StaffDisabled      EventKind = "staff-disabled"     // Staff: sessions end now
@@ -61,35 +63,35 @@ const (
 	NodeIsUp           EventKind = "node-up"            // Node
 	NodeIsDown         EventKind = "node-down"          // Node
 	NodeAdmitted       EventKind = "node-admitted"      // Node: a machine joined; it does not serve yet
-	NodeRemoved        EventKind = "node-removed"       // Node: for ever
+	NodeRemoved        EventKind = "node-removed"       // Node: removed permanently
 	LevelRaised        EventKind = "level-raised"       // N = the feature level of the desk from here on
-	DeskKeyChanged     EventKind = "desk-key"           // a change to a new key of the desk has begun, gone on or ended
+	DeskKeyChanged     EventKind = "desk-key"           // a key rotation started, advanced or finished
 
-	AnswerHeld           EventKind = "answer-held"       // Chat Staff(by); N = seconds: the patron has left, so what staff wrote is mailed then
-	ContactWanted        EventKind = "contact-wanted"    // Chat Staff(by): the page asks the patron for an e-mail address
-	TicketLapsed         EventKind = "ticket-lapsed"     // Chat Staff(who wanted it): no address came, so there is no ticket
+	AnswerHeld           EventKind = "answer-held"       // Chat Staff(by); N = seconds until unread lines are emailed to the patron
+	ContactWanted        EventKind = "contact-wanted"    // Chat Staff(by): the widget asks the patron for an email address
+	TicketLapsed         EventKind = "ticket-lapsed"     // Chat Staff(requested by): the patron gave no address, so there is no ticket
 	TicketOpened         EventKind = "ticket-opened"     // Ticket Department Staff(by, "" = the patron); Chat if it comes from one; Value = TicketAtOnce
 	TicketChanged        EventKind = "ticket-changed"    // Ticket Department Staff(by); Value = what, see above
-	TicketAssigned       EventKind = "ticket-assigned"   // Ticket Department Staff(by) To(account or ""); Value = department before; N = TicketCovered or TicketReturned
+	TicketAssigned       EventKind = "ticket-assigned"   // Ticket Department Staff(by) To(account or ""); Value = previous department; N = TicketCovered or TicketReturned
 	EntryAdded           EventKind = "entry-added"       // Ticket Department Entry Staff(by); Value = EntryKind; To = HeldReason; N
 	DraftChanged         EventKind = "draft-changed"     // Ticket Department Staff; N = lines; Session
-	WritingChanged       EventKind = "writing"           // Ticket Department Staff; N = seconds for which they count as writing, 0 = they have stopped
+	WritingChanged       EventKind = "writing"           // Ticket Department Staff; N = TTL of the indicator in seconds, 0 = stopped
 	MailQueued           EventKind = "mail-queued"       // Ticket Department Entry Staff; Ref = MailOut
-	MailStateChanged     EventKind = "mail-state"        // Ticket Department Entry Staff; Value = MailState, Ref = MailOut (0: wanted)
-	FAQChanged           EventKind = "faq-changed"       // Staff; Value = slug: changed, made or deleted
+	MailStateChanged     EventKind = "mail-state"        // Ticket Department Entry Staff; Value = MailState, Ref = MailOut (0 for OutWanted)
+	FAQChanged           EventKind = "faq-changed"       // Staff; Value = slug: created, changed or deleted
 	CannedChanged        EventKind = "canned-changed"    // Staff(owner, "" = shared); Value = name
 	WebSessionEnded      EventKind = "web-session-ended" // Staff: pages have to check again whether they are signed in
 	RingDeclined         EventKind = "ring-declined"     // Chat Staff: the chat doesn't ring for them again
-	AlarmRaised          EventKind = "alarm-raised"      // Chat Department; N = seconds waited: nobody has claimed it by the deadline
-	ChatUnattended       EventKind = "unattended"        // Chat Department: it waits, and nobody is on duty who could take it
-	ChatAttended         EventKind = "attended"          // Chat Department: somebody is on duty again
+	AlarmRaised          EventKind = "alarm-raised"      // Chat Department; N = seconds waited: unclaimed at the deadline
+	ChatUnattended       EventKind = "unattended"        // Chat Department: no staff are on duty for the waiting chat
+	ChatAttended         EventKind = "attended"          // Chat Department: staff are on duty again
 	DutyChanged          EventKind = "duty-changed"      // Staff; Value = DutyState; Ref = the Time until which !on or !off holds, or 0
 	PatronSilent         EventKind = "patron-silent"     // Chat Staff(owner); N = seconds: the chat doesn't count against the owner's limit now
-	StillThere           EventKind = "still-there"       // Chat Staff(owner); Ref = the Time at which the chat ends: the page asks the patron whether they are still there
-	PatronHere           EventKind = "patron-here"       // Chat: the patron answered StillThere; Value "withdrawn" = the page doesn't ask any more
-	MissedListSent       EventKind = "missed-list"       // Staff; N = missed chats, Ref = tickets for them that nobody has: sent when they come on duty, then hourly
-	WaitPromised         EventKind = "wait-promised"     // Chat Staff; N = minutes, Ref = the Time until: !wait
-	WaitDue              EventKind = "wait-due"          // Chat Staff; N = seconds left: a promise is due; sent to the person who has to keep it
+	StillThere           EventKind = "still-there"       // Chat Staff(owner); Ref = the Time at which the chat ends unless the patron responds
+	PatronHere           EventKind = "patron-here"       // Chat: the patron answered StillThere; Value "withdrawn" = the prompt was cancelled
+	MissedListSent       EventKind = "missed-list"       // Staff; N = missed chats, Ref = their unassigned tickets; sent on coming on duty, then hourly
+	WaitPromised         EventKind = "wait-promised"     // Chat Staff; N = minutes, Ref = the deadline: !wait
+	WaitDue              EventKind = "wait-due"          // Chat Staff; N = seconds left: reminds the holder of a promise
 	WaitLapsed           EventKind = "wait-lapsed"       // Chat Staff: a promise wasn't kept; Staff "" = its owner had gone
 	ChatRated            EventKind = "rated"             // Chat; N = score 1–5
 	LineRedacted         EventKind = "line-redacted"     // Chat Line Ref = seq of the line: its text was replaced; Value "" or Corrected
@@ -104,27 +106,28 @@ const (
 	RoomLeft             EventKind = "room-left"         // Department Staff Session; sessions that end leave without it
 	RoomMessagePosted    EventKind = "room-said"         // Department Staff Session: a RoomMessage was posted with this seq
 	RoomSubjectSet       EventKind = "room-subject"      // Department Staff Session
-	LineModeChanged      EventKind = "line-mode"         // Staff; Value "lines" or "chats": where the chats that they claim from now on appear
-	LinkRestored         EventKind = "link-restored"     // Chat Department Line(the last one by staff, 0 = none): the link to the library's own XMPP server had broken
+	LineModeChanged      EventKind = "line-mode"         // Staff; Value "lines" or "chats": see SetLineMode
+	LinkRestored         EventKind = "link-restored"     // Chat Department Line(the last one by staff, 0 = none): the component link is back after a break
 	ConversationImported EventKind = "imported"          // Chat or Ticket, Department; Ref = seq of its first new line, N = number of lines, whose seqs precede the event's
 	ConversationGone     EventKind = "import-gone"       // Chat or Ticket, Department; Ref = seq of its first line, N = number of lines: its import was undone
 	ImportChanged        EventKind = "import-changed"    // Staff(by, "" = the administrator); Value = id of the Import; N = 1: it was undone
 	MailAccountProblem   EventKind = "mail-trouble"      // Value = id of the account; N = 0: it can't send or read; N > 0: its secret expires in N days
-	LibraryChanged       EventKind = "library-changed"   // Staff(by, "" = the administrator); Value = id: changed, made or removed
+	LibraryChanged       EventKind = "library-changed"   // Staff(by, "" = the administrator); Value = id: created, changed or removed
 	BackupProblem        EventKind = "backup-trouble"    // Node: the nightly backup failed there, or the last one is too old
 	WebhookChanged       EventKind = "webhook"           // Staff(by, "" = the administrator); Value = id: it was added, removed or gets a test message
 )
 
-// Audience says who may see an event. It is fixed when the event happens.
+// Audience lists who may see an event. It is fixed when the event is emitted.
 type Audience struct {
 	Patron      bool     // the patron of Event.Chat
 	Staff       []string // accounts
 	Departments []string // everyone in these departments
 }
 
-// Event is a committed change. It never contains text: what was written has to be read by Chat and Line.
+// Event is a committed change. It never contains message text; subscribers look that up by Chat and
+// Line.
 type Event struct {
-	Seq        uint64 // rises by one with each event of the desk
+	Seq        uint64 // desk-wide sequence number
 	At         Time
 	Kind       EventKind
 	Chat       uint64
@@ -152,12 +155,14 @@ func (e *Event) entries() []Entry {
 	if e.Chat != 0 {
 		out = append(out, Entry{byChat, string(key("").num(e.Chat).num(e.Seq))})
 	}
-	if e.Ticket != 0 { // one counter numbers both: what one topic follows is a chat or a ticket
+	if e.Ticket != 0 { // chats and tickets share one number sequence, so they can share the index
 		out = append(out, Entry{byChat, string(key("").num(e.Ticket).num(e.Seq))})
 	}
+
 	for _, a := range e.Audience.Staff {
 		out = append(out, Entry{byAccount, string(key("").word(a).num(e.Seq))})
 	}
+
 	for _, d := range e.Audience.Departments {
 		out = append(out, Entry{byDepartment, string(key("").word(d).num(e.Seq))})
 	}
@@ -197,11 +202,12 @@ func TopicDepartment(department string) Topic {
 	return Topic{Kind: DepartmentTopic, ID: department}
 }
 
-// Pick returns the first of the events that belong to the topic, at most limit.
+// Pick returns up to limit of the events that match the topic, in order.
 func (t Topic) Pick(events []Event, limit int) []Event {
 	if t.Kind == AllTopic {
 		return slices.Clone(events[:min(limit, len(events))])
 	}
+
 	chat, _ := strconv.ParseUint(t.ID, 10, 64)
 	var out []Event
 	for i := range events {
@@ -212,6 +218,7 @@ func (t Topic) Pick(events []Event, limit int) []Event {
 			out = append(out, *e)
 		}
 	}
+
 	return out
 }
 

@@ -7,9 +7,10 @@ import (
 	"strconv"
 )
 
-// EventsAfter reads up to limit events of a topic after a cursor. The returned cursor is that of the last one or, if there are
-// fewer than limit, of the newest event of the desk. A cursor of another epoch, or older than the stored events, is TooOld; a topic
-// that the actor may not follow is NotFound.
+// EventsAfter reads up to limit events of a topic after a cursor. The returned cursor is that of
+// the last one or, if there are fewer than limit, of the newest event of the desk. A cursor of
+// another epoch, or older than the stored events, is TooOld; a topic that the actor may not follow
+// is NotFound.
 func EventsAfter(src Source, actor Actor, topic Topic, after Cursor, limit int) (Batch, error) {
 	m := loadMeta(src)
 	if after.Epoch != 0 && after.Epoch != m.Epoch {
@@ -18,11 +19,13 @@ func EventsAfter(src Source, actor Actor, topic Topic, after Cursor, limit int) 
 	if err := checkKept(src, m, after.Seq); err != nil {
 		return Batch{}, err
 	}
+
 	who := subjectOf(src, actor)
 	index, prefix, err := topicIndex(src, who, topic)
 	if err != nil {
 		return Batch{}, err
 	}
+
 	r := Range{Index: index, Prefix: string(prefix), After: string(prefix.num(after.Seq)), Limit: limit}
 	found := scan[Event](src, r)
 	b := Batch{Cursor: Cursor{Epoch: m.Epoch, Seq: max(m.Seq, after.Seq)}}
@@ -31,13 +34,15 @@ func EventsAfter(src Source, actor Actor, topic Topic, after Cursor, limit int) 
 			b.Events = append(b.Events, *e)
 		}
 	}
+
 	if limit > 0 && len(found) == limit {
 		b.Cursor.Seq = found[limit-1].Seq
 	}
 	return b, nil
 }
 
-// Permitted returns those of a topic's events that the actor may see. It refuses the same topics as EventsAfter.
+// Permitted returns those of a topic's events that the actor may see. It refuses the same topics as
+// EventsAfter.
 func Permitted(src Source, actor Actor, topic Topic, events []Event) ([]Event, error) {
 	who := subjectOf(src, actor)
 	if _, _, err := topicIndex(src, who, topic); err != nil {
@@ -46,7 +51,7 @@ func Permitted(src Source, actor Actor, topic Topic, events []Event) ([]Event, e
 	return slices.DeleteFunc(events, func(e Event) bool { return !who.maySee(&e) }), nil
 }
 
-// maySee reports whether a follower of a topic gets one of its events.
+// maySee reports whether a subscriber may see an event of its topic.
 func (s *Subject) maySee(e *Event) bool { return s.Kind != PatronKind || e.Audience.Patron }
 
 // checkKept refuses a cursor that is older than the stored events.
@@ -54,12 +59,14 @@ func checkKept(src Source, m *meta, seq uint64) error {
 	if seq == m.Seq {
 		return nil
 	}
-	// A follower that keeps up needs no more than the next event.
+
+	// Fast path: the event after the cursor still exists.
 	if next := load[Event](src, (&Event{Seq: seq + 1}).key()); next != nil {
 		return nil
 	}
+
 	oldest := scanFirst[Event](src, Range{})
-	if oldest != nil && oldest.Seq > seq+1 && seq != 0 || oldest == nil && seq < m.Seq {
+	if (oldest != nil && oldest.Seq > seq+1 && seq != 0) || (oldest == nil && seq < m.Seq) {
 		return refuse(TooOld)
 	}
 	return nil
@@ -73,6 +80,7 @@ func topicIndex(src Source, who Subject, topic Topic) (Index, key, error) {
 		if err != nil {
 			return "", "", refuseField(NotFound, "chat")
 		}
+
 		r := Reader{src: src, who: &who, refused: new(error)}
 		if _, err := r.Chat(n); err != nil {
 			return "", "", err
@@ -89,6 +97,7 @@ func topicIndex(src Source, who Subject, topic Topic) (Index, key, error) {
 		}
 		return byDepartment, key("").word(topic.ID), nil
 	}
+
 	if !Can(who, ReadAll, Object{}) {
 		return "", "", refuse(NotAllowed)
 	}

@@ -4,21 +4,25 @@ package desk
 
 import "reflect"
 
-// Texts shows f every text that the records of a desk hold, with its record and by the names of its table and field, to be changed. A
-// list has one text at least. A table that is empty gets a record first, about a chat and a ticket.
+// Texts calls f for every text field of every record, with its table and field name. f may modify
+// the text. An empty list first gets one element, and an empty table one record that refers to chat
+// and ticket.
 func Texts(tx Tx, chat, ticket uint64, now Time, f func(r any, field string, text *string)) error {
 	m := loadMeta(tx)
 	for _, info := range Tables() {
 		if info.Table == metaTable {
 			continue
 		}
+
 		var rows [][]byte
 		for _, data := range tx.Scan(info.Table, Range{}) {
 			rows = append(rows, append([]byte(nil), data...))
 		}
+
 		if len(rows) == 0 {
 			rows = [][]byte{nil}
 		}
+
 		for _, data := range rows {
 			r, _ := reflect.New(structTypes()[info.Table]).Interface().(record)
 			if data == nil {
@@ -26,29 +30,35 @@ func Texts(tx Tx, chat, ticket uint64, now Time, f func(r any, field string, tex
 			} else if err := decode(data, r); err != nil {
 				return err
 			}
-			had, entries, changed := string(r.key()), indexEntries(r), false
+
+			had := string(r.key())
+			entries := indexEntries(r)
+			changed := false
 			texts(reflect.ValueOf(r).Elem(), "", func(field string, text *string) {
 				was := *text
 				f(r, string(info.Table)+field, text)
 				changed = changed || *text != was
 			})
-			if _, taken := tx.Get(info.Table, string(r.key())); !changed || taken && string(r.key()) != had {
+
+			if _, taken := tx.Get(info.Table, string(r.key())); !changed || (taken && string(r.key()) != had) {
 				continue
 			}
 			if data != nil {
 				m.Sum.subtract(rowHash(info.Table, had, data))
 				tx.Delete(info.Table, had, entries)
 			}
+
 			data = encode(nil, r)
 			m.Sum.add(rowHash(info.Table, string(r.key()), data))
 			tx.Put(info.Table, string(r.key()), data, nil, indexEntries(r))
 		}
 	}
+
 	tx.Put(metaTable, string(m.key()), encode(nil, m), nil, nil)
 	return nil
 }
 
-// number fills in the numbers and times of a record that is made up.
+// number fills in the numbers and times of a synthetic record.
 func number(v reflect.Value, known map[string]uint64, now Time) {
 	for i := range v.NumField() {
 		switch f := v.Field(i); {
@@ -60,7 +70,7 @@ func number(v reflect.Value, known map[string]uint64, now Time) {
 	}
 }
 
-// texts calls f for each text within a value. Words that the program knows have types of their own and are none.
+// texts calls f for each plain string within a value. Enum types are skipped.
 func texts(v reflect.Value, field string, f func(field string, text *string)) {
 	switch v.Kind() {
 	case reflect.String:
@@ -78,17 +88,21 @@ func texts(v reflect.Value, field string, f func(field string, text *string)) {
 			v.SetBytes([]byte(text))
 			return
 		}
+
 		if v.Len() > 0 {
 			for i := range v.Len() {
 				texts(v.Index(i), field, f)
 			}
 			return
 		}
-		one, empty := reflect.New(v.Type().Elem()).Elem(), true
+
+		one := reflect.New(v.Type().Elem()).Elem()
+		empty := true
 		texts(one, field, func(field string, text *string) {
 			f(field, text)
 			empty = empty && *text == ""
 		})
+
 		if !empty {
 			v.Set(reflect.Append(v, one))
 		}
@@ -103,8 +117,8 @@ func Commands() (all []Command) {
 	return all
 }
 
-// ListedRight returns the right that the list of commands names for one; 0 if it checks its right itself.
+// ListedRight returns a command's permission in commandList, or 0 if it does its own authorization.
 func ListedRight(c Command) Action { return knownCommands()[CommandName(c)].right }
 
-// Updating reports whether the tests are to rewrite the files that they compare with.
+// Updating reports whether the tests should rewrite their golden files.
 func Updating() bool { return *update }

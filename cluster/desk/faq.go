@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 )
 
-// FAQState says who may read an FAQ.
+// FAQState is the publication state of an FAQ.
 type FAQState string
 
 // The states of an FAQ.
@@ -23,26 +23,27 @@ type FAQ struct {
 	Slug     string
 	Question string
 	Answer   string   // Markdown, untrusted like any other text until a front end has sanitised it
-	Also     []string `text:"item"` // other wordings of the question, some of them by patrons
+	Also     []string `text:"item"` // alternative phrasings of the question, some from patrons
 	Topics   []string
-	Language string // BCP 47; "" = the desk's
+	Language string // BCP 47; "" = the desk's language
 	State    FAQState
 	By       string // who changed it last
 	Made     Time
 	Updated  Time
-	Up       uint64 // votes that it helped
-	Down     uint64 // votes that it didn't
+	Up       uint64 // "helpful" votes
+	Down     uint64 // "not helpful" votes
 	Views    uint64
 
-	Library string `since:"4"` // whose patrons it is for; "" = everybody's
+	Library string `since:"4"` // the owning library; "" = shared
 }
 
 func faqKey(slug string) key { return key("").word(slug) }
 func (f *FAQ) table() Table  { return "faq" }
 func (f *FAQ) key() key      { return faqKey(f.Slug) }
 
-// SetFAQ creates or changes an FAQ. It doesn't change votes, views and times. With New, a slug that exists is refused. If
-// FAQ.Updated is set, only that version is replaced: if there is a later one, the refusal is Conflict and says who made it.
+// SetFAQ creates or updates an FAQ, keeping its votes, views and creation time. With New, an
+// existing slug is refused. If FAQ.Updated is set, it must match the stored version; otherwise the
+// error is a Conflict that names the last editor.
 type SetFAQ struct {
 	FAQ FAQ
 	New bool
@@ -51,16 +52,19 @@ type SetFAQ struct {
 func (x *SetFAQ) apply(s *state) (Reply, error) {
 	faq := x.FAQ
 	old := get[FAQ](s, faq.key())
-	of, moved := []string{faq.Library}, old == nil || old.Library != faq.Library
+	libraries := []string{faq.Library}
+	moved := old == nil || old.Library != faq.Library
 	if moved && old != nil && !x.New {
-		of = append(of, old.Library)
+		libraries = append(libraries, old.Library)
 	}
-	if err := s.authorizeFAQs(of...); err != nil {
+	if err := s.authorizeFAQs(libraries...); err != nil {
 		return Reply{}, err
 	}
+
 	bad := func(words []string, n int) bool {
 		return len(words) > n || slices.ContainsFunc(words, func(w string) bool { return !plain(w, 500) })
 	}
+
 	switch {
 	case !name(faq.Slug):
 		return Reply{}, refuseField(Invalid, "slug")
@@ -75,18 +79,24 @@ func (x *SetFAQ) apply(s *state) (Reply, error) {
 	case moved && faq.Library != "" && get[Library](s, libraryKey(faq.Library)) == nil:
 		return Reply{}, refuseField(NotFound, "library")
 	}
+
 	if err := firstError(checkBody(faq.Answer, "answer", false), checkShort(faq.Language, "language", 35)); err != nil {
 		return Reply{}, err
 	}
 	if x.New && old != nil {
 		return Reply{}, refuseField(Exists, "slug")
 	}
-	if old != nil && faq.Updated != 0 && faq.Updated != old.Updated && s.meta.Level >= level3 {
+	if old != nil && faq.Updated != 0 && faq.Updated != old.Updated && s.has(featureFAQVersionCheck) {
 		return Reply{}, &Error{Code: Conflict, Field: "updated", Staff: old.By, At: old.Updated}
 	}
+
 	old = cmp.Or(old, &FAQ{Made: s.now})
-	faq.Up, faq.Down, faq.Views, faq.Made = old.Up, old.Down, old.Views, old.Made
-	faq.Updated, faq.By = s.now, s.staffActor()
+	faq.Up = old.Up
+	faq.Down = old.Down
+	faq.Views = old.Views
+	faq.Made = old.Made
+	faq.Updated = s.now
+	faq.By = s.staffActor()
 	put(s, &faq)
 	s.keepPictures(old.Answer, faq.Answer)
 	return s.faqChanged(faq.Slug), nil
@@ -106,6 +116,7 @@ func (x *DeleteFAQ) apply(s *state) (Reply, error) {
 	if err := s.authorizeFAQs(); err != nil {
 		return Reply{}, err
 	}
+
 	faq := get[FAQ](s, faqKey(x.Slug))
 	if faq == nil {
 		return Reply{}, refuseField(NotFound, "slug")
@@ -113,6 +124,7 @@ func (x *DeleteFAQ) apply(s *state) (Reply, error) {
 	if err := s.authorizeFAQs(faq.Library); err != nil {
 		return Reply{}, err
 	}
+
 	s.removeFAQ(faq)
 	removeAll[Wording](s, Range{Prefix: string(faqKey(faq.Slug))})
 	return s.faqChanged(faq.Slug), nil
@@ -121,12 +133,13 @@ func (x *DeleteFAQ) apply(s *state) (Reply, error) {
 func (s *state) removeFAQ(faq *FAQ) {
 	remove(s, faq)
 	s.keepPictures(faq.Answer, "")
-	if s.meta.Level >= level5 {
+	if s.has(featureAuditDetails) {
 		s.auditChange(faq.auditName())
 	}
 }
 
-// auditName returns what the audit log calls an FAQ: its public address. That of a draft may still be made of a patron's words.
+// auditName returns an FAQ's name in the audit log. A draft's slug is omitted, because it may still
+// contain a patron's words.
 func (f *FAQ) auditName() string {
 	if f.State != FAQPublished {
 		return "unpublished FAQ"
@@ -134,7 +147,8 @@ func (f *FAQ) auditName() string {
 	return "FAQ " + f.Slug
 }
 
-// VoteFAQ records whether an FAQ helped somebody. Anybody can vote; the front end sets a key so that each visitor counts once.
+// VoteFAQ records whether an FAQ was helpful. Anyone can vote; the front end sets an idempotency
+// key so that each visitor counts once.
 type VoteFAQ struct {
 	Slug string
 	Up   bool
@@ -145,11 +159,13 @@ func (x *VoteFAQ) apply(s *state) (Reply, error) {
 	if faq == nil || faq.State != FAQPublished {
 		return Reply{}, refuseField(NotFound, "slug")
 	}
+
 	if x.Up {
 		faq.Up++
 	} else {
 		faq.Down++
 	}
+
 	put(s, faq)
 	return Reply{}, nil
 }
@@ -176,7 +192,7 @@ type FAQMiss struct {
 	Count uint64
 	Last  Time
 
-	Libraries []string `since:"4"` // on whose pages alone patrons searched for it; none = also on the whole desk's
+	Libraries []string `since:"4"` // libraries on whose pages it occurred; empty = desk-wide
 }
 
 // Limits on stored searches without results.
@@ -190,10 +206,11 @@ func (m *FAQMiss) table() Table     { return "faq-miss" }
 func (m *FAQMiss) key() key         { return missKey(m.Query) }
 func (m *FAQMiss) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(m.Last)))}} }
 
-// CountFAQMiss counts a search that found no good FAQ. Nodes propose it without saying who searched.
+// CountFAQMiss counts a search that found no good FAQ. Nodes propose it, so the searcher stays
+// anonymous.
 type CountFAQMiss struct {
 	Query   string
-	Library string `since:"4"` // on whose pages it was; "" = on the whole desk's
+	Library string `since:"4"` // the library whose pages were searched; "" = desk-wide
 }
 
 func (x *CountFAQMiss) apply(s *state) (Reply, error) {
@@ -204,6 +221,7 @@ func (x *CountFAQMiss) apply(s *state) (Reply, error) {
 	if x.Library != "" && !name(x.Library) {
 		return Reply{}, refuseField(Invalid, "library")
 	}
+
 	m := get[FAQMiss](s, missKey(query))
 	switch {
 	case m == nil:
@@ -219,6 +237,7 @@ func (x *CountFAQMiss) apply(s *state) (Reply, error) {
 	case len(m.Libraries) > 0:
 		m.Libraries = unique(append(m.Libraries, x.Library))
 	}
+
 	m.Count++
 	m.Last = s.now
 	put(s, m)

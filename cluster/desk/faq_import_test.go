@@ -12,7 +12,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestAnImportOfFAQsCanBeUndone: new FAQs go, changed ones are as before, and what somebody has changed since stays.
+// TestAnImportOfFAQsCanBeUndone: new FAQs go, changed ones are as before, and what somebody has
+// changed since stays.
 func TestAnImportOfFAQsCanBeUndone(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
@@ -33,6 +34,7 @@ func TestAnImportOfFAQsCanBeUndone(t *testing.T) {
 			}
 			return nil
 		}))
+
 		return strings.Join(out, " ")
 	}
 	for _, slug := range []string{"a", "b"} {

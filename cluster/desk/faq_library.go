@@ -4,32 +4,36 @@ package desk
 
 import "slices"
 
-// For reports whether an FAQ answers the patrons of one of some libraries: it is such a library's own, or shared.
+// For reports whether the FAQ is shared or belongs to one of the libraries.
 func (f *FAQ) For(libraries []string) bool {
 	return f.Library == "" || slices.Contains(libraries, f.Library)
 }
 
-// faqObject describes the FAQs of a library to Can. The shared ones answer everybody's patrons: if the desk has libraries, they are up to the
-// administrators and to the leads of departments that belong to none.
+// faqObject returns the authorization object for a library's FAQs, or the shared ones for "". On a
+// desk with libraries, shared FAQs are managed by admins and by leads of departments outside any
+// library.
 func faqObject(src Source, library string) (o Object) {
 	all := scan[Library](src, Range{})
 	switch i := slices.IndexFunc(all, func(l *Library) bool { return l.ID == library }); {
 	case len(all) == 0:
 	case library == "":
 		o.Departments = outside(src, all)
-	case i < 0: // it was removed
+	case i < 0: // the library was removed
 		o.Departments = []string{}
 	default:
 		o = all[i].object()
 	}
+
 	return o
 }
 
-// authorizeFAQs returns a refusal if the actor may not write the FAQs of all these libraries, or any FAQs at all; "" stands for the shared ones.
+// authorizeFAQs checks that the actor may edit FAQs in general, and those of each given library. ""
+// means the shared FAQs.
 func (s *state) authorizeFAQs(libraries ...string) error {
 	if err := s.authorize(WriteFAQ, Object{}); err != nil {
 		return err
 	}
+
 	for _, library := range libraries {
 		if s.authorize(WriteFAQ, faqObject(s.tx, library)) != nil {
 			return refuseField(NotAllowed, "library")
@@ -49,28 +53,30 @@ func (r Reader) writesFAQ(slug string) bool {
 	return faq != nil && r.WritesFAQs(faq.Library)
 }
 
-// FAQLibraries lists the libraries whose FAQs, beside the shared ones, answer the patron of a chat or a ticket. For 0 it lists those for which the
-// actor works, and for an administrator all.
+// FAQLibraries lists the libraries whose FAQs apply to a chat or ticket, in addition to the shared
+// FAQs. For number 0 it lists the actor's libraries, which for an admin is all of them.
 func (r Reader) FAQLibraries(number uint64) []string {
 	all := scan[Library](r.src, Range{})
 	if len(all) == 0 {
 		return nil
 	}
-	works := func(l *Library) bool { return Can(*r.who, UseRoom, l.object()) }
+
+	applies := func(l *Library) bool { return Can(*r.who, UseRoom, l.object()) }
 	if number != 0 {
 		department := r.departmentOf(number)
-		works = func(l *Library) bool { return slices.Contains(l.Departments, department) }
+		applies = func(l *Library) bool { return slices.Contains(l.Departments, department) }
 	}
+
 	var out []string
 	for _, l := range all {
-		if works(l) {
+		if applies(l) {
 			out = append(out, l.ID)
 		}
 	}
 	return out
 }
 
-// FAQsFor lists the FAQs that answer the patron of a chat or a ticket, or for 0 those of the actor's own work, sorted by slug.
+// FAQsFor lists the shared FAQs and those of FAQLibraries(number), sorted by slug.
 func (r Reader) FAQsFor(number uint64) []*FAQ {
 	libraries := r.FAQLibraries(number)
 	return slices.DeleteFunc(r.FAQs(), func(faq *FAQ) bool { return !faq.For(libraries) })

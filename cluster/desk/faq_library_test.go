@@ -13,10 +13,17 @@ import (
 )
 
 func renewal(slug, library string) *desk.SetFAQ {
-	return &desk.SetFAQ{FAQ: desk.FAQ{Slug: slug, Question: "How do I renew?", Answer: "Online.", State: desk.FAQPublished, Library: library}}
+	return &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     slug,
+		Question: "How do I renew?",
+		Answer:   "Online.",
+		State:    desk.FAQPublished,
+		Library:  library,
+	}}
 }
 
-// Leads write their own library's FAQs, and nobody else's. The shared ones answer everybody's patrons, so that they are up to the administrators.
+// Leads write their own library's FAQs, and nobody else's. The shared ones answer everybody's
+// patrons, so that they are up to the administrators.
 func TestLeadsWriteTheirLibrarysFAQs(t *testing.T) {
 	s := newConsortium(t)
 	s.do(staffOf("nora"), renewal("north-renew", "north"))
@@ -46,17 +53,25 @@ func TestLeadsWriteTheirLibrarysFAQs(t *testing.T) {
 // ask opens a chat in which nobody at home takes the question, so that it rings for the backups as well.
 func (s *shop) ask(patron, department string) uint64 {
 	s.t.Helper()
-	chat := s.do(desk.PatronActor(patron), &desk.OpenChat{ID: patron, Department: department, Question: "How do I renew?", Node: "n0"}).Chat
+	chat := s.do(desk.PatronActor(patron), &desk.OpenChat{
+		ID:         patron,
+		Department: department,
+		Question:   "How do I renew?",
+		Node:       "n0",
+	}).Chat
+
 	must(s.t, s.Advance(50*time.Second))
 	return chat
 }
 
-// Whoever answers for another library is offered that library's FAQs in its chats, and their own elsewhere.
+// Whoever answers for another library is offered that library's FAQs in its chats, and their own
+// elsewhere.
 func TestFAQsFollowTheChat(t *testing.T) {
 	s := newConsortium(t)
 	must(t, errors.Join(s.Connect("nils"), s.Connect("sam")))
 	chat := s.ask("p1", "north")
 	s.do(staffOf("sam"), &desk.ClaimChat{Chat: chat})
+
 	s.view(staffOf("sam"), func(r desk.Reader) {
 		for number, want := range map[uint64]string{chat: "north", 0: "south", chat + 100: ""} {
 			if got := r.FAQLibraries(number); len(got) > 1 || slices.Concat(got, []string{""})[0] != want {
@@ -67,7 +82,7 @@ func TestFAQsFollowTheChat(t *testing.T) {
 }
 
 // At term's end each director sees give and take, months after the chats have lost the patrons' words.
-func TestDirectorsSeeGiveAndTake(t *testing.T) {
+func TestStatisticsCountPartnerHelp(t *testing.T) {
 	s := newConsortium(t)
 	begin := s.Now()
 	must(t, errors.Join(s.Connect("nils"), s.Connect("sam")))
@@ -86,13 +101,21 @@ func TestDirectorsSeeGiveAndTake(t *testing.T) {
 	answer("p5", "north", "")
 	must(t, s.Advance(200*24*time.Hour))
 	s.do(node, &desk.Expire{})
-	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.SetStaff{Staff: desk.Staff{Account: "sam", Name: "Sam", PublicName: "Sam", Role: desk.RoleOperator, Departments: []string{"east"}}})
+	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.SetStaff{Staff: desk.Staff{
+		Account:     "sam",
+		Name:        "Sam",
+		PublicName:  "Sam",
+		Role:        desk.RoleOperator,
+		Departments: []string{"east"},
+	}})
 
 	month := begin.Std().Format("2006-01")
 	north := desk.LibraryFigures{Library: "north", Month: month, Chats: 4, AtHome: 1, ByPartners: 2, ForPartners: 1}
-	north.By, north.For = map[string]int{"south": 2}, map[string]int{"south": 1}
+	north.By = map[string]int{"south": 2}
+	north.For = map[string]int{"south": 1}
 	south := desk.LibraryFigures{Library: "south", Month: month, Chats: 1, ByPartners: 1, ForPartners: 2}
-	south.By, south.For = map[string]int{"north": 1}, map[string]int{"north": 2}
+	south.By = map[string]int{"north": 1}
+	south.For = map[string]int{"north": 2}
 	for who, want := range map[desk.Actor][]desk.LibraryFigures{
 		{Kind: desk.AdminKind}: {north, south}, staffOf("nora"): {north}, staffOf("sue"): {south}, staffOf("emil"): nil, staffOf("nils"): nil,
 	} {
@@ -109,7 +132,13 @@ func TestDirectorsSeeGiveAndTake(t *testing.T) {
 
 func TestPatronsAreToldOfPartners(t *testing.T) {
 	s := newConsortium(t)
-	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.SetDepartment{Department: desk.Department{ID: "east", Name: "East desk", Untagged: true, Backups: []string{"nils", "emil", "nora"}}})
+	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.SetDepartment{Department: desk.Department{
+		ID:       "east",
+		Name:     "East desk",
+		Untagged: true,
+		Backups:  []string{"nils", "emil", "nora"},
+	}})
+
 	s.view(desk.PatronActor("p1"), func(r desk.Reader) {
 		for department, want := range map[string]string{"north": "south", "south": "north", "east": "north"} {
 			if got := r.Border(department).Partners; len(got) != 1 || got[0].ID != want || got[0].Card != "" {
@@ -120,11 +149,12 @@ func TestPatronsAreToldOfPartners(t *testing.T) {
 }
 
 // What patrons look for in vain is known where they looked.
-func TestVainSearchesStayWithTheLibrary(t *testing.T) {
+func TestFAQMissesAreScopedToLibrary(t *testing.T) {
 	s := newConsortium(t)
 	for _, x := range []desk.CountFAQMiss{{Query: "piano", Library: "north"}, {Query: "sauna", Library: "south"}, {Query: "kayaks"}, {Query: "skis", Library: "north"}, {Query: "skis", Library: "south"}} {
 		s.do(node, &x)
 	}
+
 	sees := func(who desk.Actor) (out []string) {
 		s.view(who, func(r desk.Reader) {
 			for _, m := range r.FAQMisses(0) {
@@ -134,6 +164,7 @@ func TestVainSearchesStayWithTheLibrary(t *testing.T) {
 		slices.Sort(out)
 		return out
 	}
+
 	for who, want := range map[desk.Actor][]string{
 		{Kind: desk.AdminKind}: {"kayaks", "piano", "sauna", "skis"}, staffOf("nora"): {"kayaks", "piano", "skis"}, staffOf("emil"): {"kayaks"},
 	} {
@@ -141,6 +172,7 @@ func TestVainSearchesStayWithTheLibrary(t *testing.T) {
 			t.Errorf("%v sees %q, want %q", who, got, want)
 		}
 	}
+
 	s.do(node, &desk.CountFAQMiss{Query: "sauna"})
 	if got := sees(staffOf("emil")); !slices.Equal(got, []string{"kayaks", "sauna"}) {
 		t.Errorf("after a search on the whole desk's page Emil sees %q", got)

@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// PictureScheme begins the address of a picture that the desk keeps for answers of FAQs. In Markdown: ![Map](picture:ID), where ID is that of a
-// File.
+// PictureScheme is the URL scheme of stored images in FAQ answers: ![Map](picture:ID), where ID is
+// a File.ID.
 const PictureScheme = "picture:"
 
-// Pictures lists the ids of the pictures that an answer shows.
+// Pictures returns the file IDs of the images in an answer.
 func Pictures(answer string) (ids []string) {
 	for _, part := range strings.Split(answer, "("+PictureScheme)[1:] {
 		id := part[:len(part)-len(strings.TrimLeft(part, letters+digitsOnly+"-_"))]
@@ -22,30 +22,34 @@ func Pictures(answer string) (ids []string) {
 	return ids
 }
 
-// keepPictures keeps the pictures of a changed answer, and lets those go some time later that no answer shows any more. Call it after the FAQ was
-// stored or removed.
+// keepPictures updates the expiry of images after an answer changed: those in use never expire, and
+// those that no FAQ uses any more start to. Call it after storing or removing the FAQ.
 func (s *state) keepPictures(before, after string) {
-	if s.meta.Level < level4 {
+	if !s.has(featureFAQPictures) {
 		return
 	}
-	now := Pictures(after)
-	for _, id := range now {
+
+	current := Pictures(after)
+	for _, id := range current {
 		if f := get[File](s, fileKey(id)); f != nil && !f.Gone() && f.Chat == 0 && f.Expires != 0 {
 			f.Expires = 0
 			put(s, f)
 		}
 	}
+
 	for _, id := range Pictures(before) {
 		f := get[File](s, fileKey(id))
-		if slices.Contains(now, id) || f == nil || f.Gone() || f.Chat != 0 || f.Expires != 0 || s.pictured(id) {
+		if slices.Contains(current, id) || f == nil || f.Gone() || f.Chat != 0 || f.Expires != 0 || s.pictured(id) {
 			continue
 		}
-		f.Expires = s.now.Add(sharedLife) // somebody may undo the change
+		f.Expires = s.now.Add(sharedLife) // the change may still be undone
 		put(s, f)
 	}
 }
 
-// pictured reports whether an answer shows a picture.
+// pictured reports whether any FAQ uses the image.
 func (s *state) pictured(id string) bool {
-	return slices.ContainsFunc(find[FAQ](s, Range{}), func(faq *FAQ) bool { return slices.Contains(Pictures(faq.Answer), id) })
+	return slices.ContainsFunc(find[FAQ](s, Range{}), func(faq *FAQ) bool {
+		return slices.Contains(Pictures(faq.Answer), id)
+	})
 }

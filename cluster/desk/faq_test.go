@@ -12,8 +12,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSetFAQReplacesWhatItsSenderKnows: from level 3 on nobody overwrites a change that they haven't seen.
-func TestSetFAQReplacesWhatItsSenderKnows(t *testing.T) {
+// TestSetFAQRejectsStaleVersion: from level 3 on nobody overwrites a change that they
+// haven't seen.
+func TestSetFAQRejectsStaleVersion(t *testing.T) {
 	s := newShop(t)
 	version := func() (at desk.Time) {
 		s.view(ana, func(r desk.Reader) {
@@ -23,6 +24,7 @@ func TestSetFAQReplacesWhatItsSenderKnows(t *testing.T) {
 		})
 		return at
 	}
+
 	set := func(answer string, updated desk.Time) error {
 		must(t, s.Advance(time.Minute))
 		_, err := s.Do(t.Context(), desk.Request{Actor: lena, Command: &desk.SetFAQ{FAQ: desk.FAQ{
@@ -30,6 +32,7 @@ func TestSetFAQReplacesWhatItsSenderKnows(t *testing.T) {
 		}}})
 		return err
 	}
+
 	must(t, set("One.", 0))
 	first := version()
 	must(t, set("Two.", first))
@@ -40,23 +43,31 @@ func TestSetFAQReplacesWhatItsSenderKnows(t *testing.T) {
 	if err := set("Four.", first); !errors.As(err, &refused) || refused.Code != desk.Conflict || refused.Staff != "lena" || refused.At != second {
 		t.Errorf("an old version was replaced by what knew an older one: %v", err)
 	}
+
 	must(t, set("Five.", second))
 	must(t, set("Six.", 0))
 }
 
-// TestErasureReadsWordings: wordings are patrons' questions, so that a name may have been overlooked in one.
+// TestErasureReadsWordings: wordings are patrons' questions, so that a name may have been
+// overlooked in one.
 func TestErasureReadsWordings(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
-		Slug: "a", Question: "How do I renew?", Answer: "Online.", State: desk.FAQPublished, Also: []string{"can Ada Quill keep it", "keep it longer"},
+		Slug:     "a",
+		Question: "How do I renew?",
+		Answer:   "Online.",
+		State:    desk.FAQPublished,
+		Also:     []string{"can Ada Quill keep it", "keep it longer"},
 	}})
+
 	x := &desk.Erase{Person: desk.Person{Name: "Ada Quill"}}
 	s.view(desk.NodeActor("n0"), func(r desk.Reader) {
 		if told, err := r.CountErasure(x); err != nil || told.Mentions != 1 {
 			t.Errorf("told %+v, %v", told, err)
 		}
 	})
+
 	must(t, s.Admin(x))
 	for s.do(node, &desk.ContinueErasure{}).Value == "more" {
 	}
@@ -69,24 +80,42 @@ func TestErasureReadsWordings(t *testing.T) {
 	})
 }
 
-// learning is a desk with an FAQ and a chat that was answered with it.
+// learning returns a desk with an FAQ and a chat that was answered with it.
 func learning(t *testing.T) (s *shop, chat uint64) {
 	t.Helper()
 	s = newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	must(t, s.Connect("ana"))
-	s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "renew", Question: "How do I renew?", Answer: "Online.", State: desk.FAQPublished}})
+
+	s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "renew",
+		Question: "How do I renew?",
+		Answer:   "Online.",
+		State:    desk.FAQPublished,
+	}})
+
 	ada := desk.PatronActor("ada")
-	chat = s.do(ada, &desk.OpenChat{ID: "1", Department: "reference", Name: "Ada Quill", Question: "Hello, I'm Ada."}).Chat
+	chat = s.do(ada, &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Name:       "Ada Quill",
+		Question:   "Hello, I'm Ada.",
+	}).Chat
+
 	s.do(ana, &desk.ClaimChat{Chat: chat})
 	s.do(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Hello, what can I do for you?"})
 	s.do(ada, &desk.PostLine{Chat: chat, ID: "2", Text: "My card is P0123456."})
-	asked := s.do(ada, &desk.PostLine{Chat: chat, ID: "3", Text: "Can Ada keep her books until 9 a.m. on Friday? Thanks!"})
+	asked := s.do(ada, &desk.PostLine{
+		Chat: chat,
+		ID:   "3",
+		Text: "Can Ada keep her books until 9 a.m. on Friday? Thanks!",
+	})
+
 	s.do(node, &desk.ProposeWording{Slug: "renew", Number: chat, Entry: asked.Line})
 	return s, chat
 }
 
-// proposed lists what a member of staff is proposed for an FAQ, "" for all.
+// proposed lists the wordings proposed to who for an FAQ, or for all FAQs if slug is empty.
 func (s *shop) proposed(who desk.Actor, slug string) (out []string) {
 	s.t.Helper()
 	s.view(who, func(r desk.Reader) {
@@ -109,7 +138,7 @@ func (s *shop) wordings(slug string) (out []string) {
 	return out
 }
 
-// misses are the searches in vain with how often.
+// misses lists the searches without a result, with their counts.
 func (s *shop) misses() (out []string) {
 	s.t.Helper()
 	s.view(lena, func(r desk.Reader) {
@@ -128,8 +157,8 @@ func same(t *testing.T, what string, got []string, want ...string) {
 	}
 }
 
-// TestQuestionsBecomeWordings: what staff answered with an FAQ is proposed for it, without what tells who asked, and can be added,
-// dismissed and restored.
+// TestQuestionsBecomeWordings: what staff answered with an FAQ is proposed for it, without what
+// tells who asked, and can be added, dismissed and restored.
 func TestQuestionsBecomeWordings(t *testing.T) {
 	s, chat := learning(t)
 	const proposal = "renew: Can keep her books until 9 a.m. on Friday?"
@@ -168,8 +197,8 @@ func TestQuestionsBecomeWordings(t *testing.T) {
 	same(t, "after the chat was erased", s.proposed(lena, "renew"))
 }
 
-// TestSearchesBecomeWordings: a search in vain leaves its list when it is added or dismissed for all, and comes back when that is
-// undone.
+// TestSearchesBecomeWordings: a search in vain leaves its list when it is added or dismissed for
+// all, and comes back when that is undone.
 func TestSearchesBecomeWordings(t *testing.T) {
 	s, _ := learning(t)
 	for range 3 {
@@ -209,6 +238,7 @@ func TestAnFAQTakesTenWordings(t *testing.T) {
 	for i := range desk.MaxWordings {
 		faq.Also = append(faq.Also, fmt.Sprint("wording ", i))
 	}
+
 	s.do(lena, &desk.SetFAQ{FAQ: faq})
 	s.refused(lena, &desk.AddWording{Source: source, Text: "one more"}, desk.Busy)
 	s.do(lena, &desk.AddWording{Source: source, Text: "Wording 1"}) // it has that one
@@ -217,15 +247,29 @@ func TestAnFAQTakesTenWordings(t *testing.T) {
 	same(t, "wordings after undoing", s.wordings("renew"), faq.Also...)
 }
 
-// TestTicketsBecomeWordings: the question in a ticket is proposed too, and nothing of a chat that isn't kept.
+// TestTicketsBecomeWordings: the question in a ticket is proposed too, and nothing of a chat that
+// isn't kept.
 func TestTicketsBecomeWordings(t *testing.T) {
 	s, _ := learning(t)
-	ticket := s.do(ana, &desk.OpenTicket{Department: "reference", Name: "Bo Lind", Email: "bo@example.org", Text: "Dear Sirs,\nbo@example.org here. May I extend it? Bo"}).Ticket
+	ticket := s.do(ana, &desk.OpenTicket{
+		Department: "reference",
+		Name:       "Bo Lind",
+		Email:      "bo@example.org",
+		Text:       "Dear Sirs,\nbo@example.org here. May I extend it? Bo",
+	}).Ticket
+
 	s.do(node, &desk.ProposeWording{Slug: "renew", Number: ticket, Entry: 1})
 	if got := s.proposed(lena, "renew"); len(got) != 2 || got[0] != "renew: May I extend it?" {
 		t.Errorf("proposed: %q", got)
 	}
-	secret := s.do(desk.PatronActor("cy"), &desk.OpenChat{ID: "1", Department: "reference", Question: "Can I renew?", NoStore: true}).Chat
+
+	secret := s.do(desk.PatronActor("cy"), &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Question:   "Can I renew?",
+		NoStore:    true,
+	}).Chat
+
 	s.refused(node, &desk.ProposeWording{Slug: "renew", Number: secret, Entry: 1}, desk.NotFound)
 	s.refused(node, &desk.ProposeWording{Slug: "none", Number: ticket, Entry: 1}, desk.NotFound)
 	s.do(lena, &desk.DeleteFAQ{Slug: "renew"})

@@ -10,15 +10,16 @@ import (
 // WordingState is the state of a Wording.
 type WordingState string
 
-// The states.
+// The states of a Wording.
 const (
 	WordingProposed  WordingState = "proposed"
 	WordingAdded     WordingState = "added"
 	WordingDismissed WordingState = "dismissed"
 )
 
-// Wording is a question that may be another way to ask an FAQ: one that staff answered with the FAQ, or a search that found
-// nothing. The text of a question stays in its chat or ticket, so that erasing or masking it there is enough.
+// Wording is a candidate alternative phrasing for an FAQ: a question that staff answered with the
+// FAQ, or a search that found nothing. A question is referenced, not copied, so that erasing or
+// masking its chat or ticket is enough.
 type Wording struct {
 	Slug    string // the FAQ; "" = no FAQ needs to answer the search
 	Number  uint64 // the chat or ticket in which it was asked; 0 = it was a search
@@ -32,7 +33,7 @@ type Wording struct {
 	At      Time   // when it was proposed
 	Settled Time   // when it was added or dismissed
 
-	Libraries []string `since:"5"` // from whose lists the search was taken, as in FAQMiss
+	Libraries []string `since:"5"` // the libraries removed from the FAQMiss
 }
 
 func (w *Wording) table() Table { return "faq-wording" }
@@ -48,20 +49,25 @@ func (w *Wording) entries() []Entry {
 
 // Limits on wordings.
 const (
-	MaxWordings     = 10   // of an FAQ, added one by one. SetFAQ accepts twice as many, for lists from other systems
+	MaxWordings     = 10   // per FAQ for AddWording; SetFAQ accepts twice as many, for imports
 	maxWordingsKept = 1000 // in each state; the oldest is dropped first
 )
 
-// keepWording stores a wording in a new state, and drops the oldest one in that state if there are too many.
+// keepWording stores a wording in a new state, and drops the oldest one in that state if there are
+// too many.
 func (s *state) keepWording(w *Wording) {
 	put(s, w)
-	if all := find[Wording](s, Range{Index: byTime, Prefix: string(key("").word(string(w.State))), Limit: maxWordingsKept + 1}); len(all) > maxWordingsKept {
+
+	prefix := key("").word(string(w.State))
+	all := find[Wording](s, Range{Index: byTime, Prefix: string(prefix), Limit: maxWordingsKept + 1})
+	if len(all) > maxWordingsKept {
 		remove(s, all[0])
 	}
 }
 
-// ProposeWording proposes a question that staff answered with an FAQ as another wording of it. Nodes send it when they see the
-// answer. Nothing is proposed twice, or from a chat that isn't stored.
+// ProposeWording proposes a question that staff answered with an FAQ as another wording of it.
+// Nodes send it when they see the answer. Nothing is proposed twice, or from a chat that isn't
+// stored.
 type ProposeWording struct {
 	Slug   string
 	Number uint64 // chat or ticket
@@ -72,9 +78,13 @@ func (x *ProposeWording) apply(s *state) (Reply, error) {
 	if get[FAQ](s, faqKey(x.Slug)) == nil {
 		return Reply{}, refuseField(NotFound, "slug")
 	}
-	if chat := get[Chat](s, chatKey(x.Number)); chat != nil && (chat.NoStore || chat.Masked) || chat == nil && get[Ticket](s, ticketKey(x.Number)) == nil {
+
+	chat := get[Chat](s, chatKey(x.Number))
+	textGone := chat != nil && (chat.NoStore || chat.Masked)
+	if textGone || (chat == nil && get[Ticket](s, ticketKey(x.Number)) == nil) {
 		return Reply{}, refuseField(NotFound, "number")
 	}
+
 	w := &Wording{Slug: x.Slug, Number: x.Number, Entry: x.Entry, State: WordingProposed, At: s.now}
 	if get[Wording](s, w.key()) == nil {
 		s.keepWording(w)
@@ -89,12 +99,13 @@ type WordingSource struct {
 	Query  string
 }
 
-// Source returns what identifies the wording.
+// Source returns the wording's identifier.
 func (w *Wording) Source() WordingSource { return WordingSource{w.Slug, w.Number, w.Query} }
 
 func (x WordingSource) key() key { return key("").word(x.Slug).num(x.Number).word(x.Query) }
 
-// settle loads the wording of a source, or creates it for a search, to be added or dismissed.
+// settle authorizes adding or dismissing a wording, and returns it with By and Settled set. For a
+// search it creates the wording. The caller stores it.
 func (s *state) settle(x WordingSource) (*Wording, error) {
 	if err := s.authorizeFAQs(); err != nil {
 		return nil, err
@@ -102,6 +113,7 @@ func (s *state) settle(x WordingSource) (*Wording, error) {
 	if (x.Number == 0) == (x.Query == "") {
 		return nil, refuseField(Invalid, "number")
 	}
+
 	if x.Slug != "" {
 		faq := get[FAQ](s, faqKey(x.Slug))
 		if faq == nil {
@@ -111,7 +123,9 @@ func (s *state) settle(x WordingSource) (*Wording, error) {
 			return nil, err
 		}
 	}
-	w, m := get[Wording](s, x.key()), get[FAQMiss](s, missKey(x.Query))
+
+	w := get[Wording](s, x.key())
+	m := get[FAQMiss](s, missKey(x.Query))
 	switch {
 	case w != nil && w.State == WordingProposed:
 	case x.Number != 0:
@@ -121,54 +135,67 @@ func (s *state) settle(x WordingSource) (*Wording, error) {
 	default:
 		w = &Wording{Slug: x.Slug, Query: x.Query, At: s.now}
 	}
-	w.By, w.Settled = s.staffActor(), s.now
+
+	w.By = s.staffActor()
+	w.Settled = s.now
 	return w, nil
 }
 
-// ownOf returns those of some libraries whose FAQs the actor writes.
+// ownOf filters libraries to those whose FAQs the actor may edit.
 func (s *state) ownOf(libraries []string) []string {
-	return slices.DeleteFunc(slices.Clone(libraries), func(l string) bool { return s.meta.Level >= level5 && s.authorizeFAQs(l) != nil })
+	return slices.DeleteFunc(slices.Clone(libraries), func(l string) bool {
+		return s.has(featureLibraryScope) && s.authorizeFAQs(l) != nil
+	})
 }
 
-// seesSearch reports whether a search on the pages of some libraries is the actor's business. One on the whole desk's is every lead's.
+// seesSearch reports whether the actor may handle a FAQMiss with these libraries. Every lead may
+// handle a desk-wide one.
 func (s *state) seesSearch(libraries []string) bool {
 	return len(libraries) == 0 || len(s.ownOf(libraries)) > 0
 }
 
-// takeMiss removes a wording's search from the list of searches without results. It stays on the lists of other libraries.
+// takeMiss removes a wording's search from the list of searches without results. It stays on the
+// lists of other libraries.
 func (s *state) takeMiss(w *Wording) {
 	m := get[FAQMiss](s, missKey(w.Query))
 	if w.Query == "" || m == nil {
 		return
 	}
+
 	own := s.ownOf(m.Libraries)
-	if w.Count, w.Last = m.Count, m.Last; s.meta.Level >= level5 {
+	w.Count = m.Count
+	w.Last = m.Last
+	if s.has(featureLibraryScope) {
 		w.Libraries = own
 	}
 	if len(own) == len(m.Libraries) {
 		remove(s, m)
 		return
 	}
+
 	m.Libraries = slices.DeleteFunc(m.Libraries, func(l string) bool { return slices.Contains(own, l) })
-	w.Count, m.Count = 1, max(m.Count, 2)-1 // it isn't known how often it was searched for where
+	w.Count = 1 // counts are not kept per library
+	m.Count = max(m.Count, 2) - 1
 	put(s, m)
 }
 
 // returnMiss undoes takeMiss.
 func (s *state) returnMiss(w *Wording) {
-	m := get[FAQMiss](s, missKey(w.Query)) // somebody may have searched for it since
+	m := get[FAQMiss](s, missKey(w.Query)) // the search may have occurred again
 	switch {
 	case m == nil:
 		m = &FAQMiss{Query: w.Query, Libraries: w.Libraries}
 	case len(m.Libraries) > 0:
 		m.Libraries = unique(append(m.Libraries, w.Libraries...))
 	}
-	m.Count, m.Last = m.Count+w.Count, max(m.Last, w.Last)
+
+	m.Count = m.Count + w.Count
+	m.Last = max(m.Last, w.Last)
 	put(s, m)
 }
 
-// AddWording adds a wording to an FAQ, in the text that the actor gives. If the FAQ has MaxWordings already, the refusal is Busy
-// (Field "also").
+// AddWording accepts a wording and adds Text to the FAQ's alternative phrasings. If the FAQ already
+// has MaxWordings, it fails with Busy (Field "also").
 type AddWording struct {
 	Source WordingSource
 	Text   string
@@ -179,6 +206,7 @@ func (x *AddWording) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	faq := get[FAQ](s, faqKey(x.Source.Slug))
 	same := func(other string) bool { return strings.EqualFold(other, x.Text) }
 	switch {
@@ -192,17 +220,19 @@ func (x *AddWording) apply(s *state) (Reply, error) {
 	default:
 		w.Text = x.Text
 		faq.Also = append(faq.Also, x.Text)
-		faq.By, faq.Updated = s.staffActor(), s.now
+		faq.By = s.staffActor()
+		faq.Updated = s.now
 		put(s, faq)
 	}
+
 	w.State = WordingAdded
 	s.takeMiss(w)
 	s.keepWording(w)
 	return s.faqChanged(faq.Slug), nil
 }
 
-// DismissWording records that a question isn't another wording of an FAQ. A search stays on the list of searches without results,
-// unless the slug is empty: then no FAQ needs to answer it.
+// DismissWording records that a question isn't another wording of an FAQ. A search stays on the
+// list of searches without results, unless the slug is empty: then no FAQ needs to answer it.
 type DismissWording struct{ Source WordingSource }
 
 func (x *DismissWording) apply(s *state) (Reply, error) {
@@ -210,10 +240,12 @@ func (x *DismissWording) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	w.State = WordingDismissed
 	if w.Slug == "" {
 		s.takeMiss(w)
 	}
+
 	s.keepWording(w)
 	return Reply{}, nil
 }
@@ -225,17 +257,25 @@ func (x *RestoreWording) apply(s *state) (Reply, error) {
 	if err := s.authorizeFAQs(); err != nil {
 		return Reply{}, err
 	}
-	w, faq := get[Wording](s, x.Source.key()), get[FAQ](s, faqKey(x.Source.Slug))
-	if w == nil || w.State == WordingProposed || !s.seesSearch(w.Libraries) || s.meta.Level >= level5 && faq != nil && s.authorizeFAQs(faq.Library) != nil {
+
+	w := get[Wording](s, x.Source.key())
+	faq := get[FAQ](s, faqKey(x.Source.Slug))
+	if w == nil || w.State == WordingProposed || !s.seesSearch(w.Libraries) {
 		return Reply{}, refuseField(NotFound, "undo")
 	}
+	if s.has(featureLibraryScope) && faq != nil && s.authorizeFAQs(faq.Library) != nil {
+		return Reply{}, refuseField(NotFound, "undo")
+	}
+
 	reply := Reply{}
 	if faq != nil && w.Text != "" && slices.Contains(faq.Also, w.Text) {
 		faq.Also = withoutString(faq.Also, w.Text)
-		faq.By, faq.Updated = s.staffActor(), s.now
+		faq.By = s.staffActor()
+		faq.Updated = s.now
 		put(s, faq)
 		reply = s.faqChanged(faq.Slug)
 	}
+
 	if w.Query != "" {
 		if w.Count > 0 {
 			s.returnMiss(w)
@@ -243,7 +283,11 @@ func (x *RestoreWording) apply(s *state) (Reply, error) {
 		remove(s, w)
 		return reply, nil
 	}
-	w.State, w.Text, w.By, w.Settled = WordingProposed, "", "", 0
+
+	w.State = WordingProposed
+	w.Text = ""
+	w.By = ""
+	w.Settled = 0
 	s.keepWording(w)
 	return reply, nil
 }

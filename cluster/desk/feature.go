@@ -160,13 +160,13 @@ const (
 	// Events name who changed a patron's details, and mark tickets that staff created directly.
 	featureEventActors feature = level4
 
-	// Practice chats have their own closing rules.
+	// Practice chats use the tags and closing fields of their operator's department.
 	featurePracticeClosingRules feature = level4
 
 	// An answered chat can be rated once its patron has ended it.
 	featureRateEndedChats feature = level4
 
-	// A chat that rings for no one in a closed department raises an alert at once.
+	// A requeued chat that no staff can claim raises an alert at once.
 	featureUnstaffedAlarm feature = level4
 
 	// The reason for a transfer, and colleagues' answers about a chat, become notes in it.

@@ -10,18 +10,27 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestFigures: a period's chats and tickets are counted by when they were opened, their patrons' first wait among them, and who may read
-// none of them sees the figures too.
+// TestFigures: a period's chats and tickets are counted by when they were opened, their patrons'
+// first wait among them, and who may read none of them sees the figures too.
 func TestFigures(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	must(t, s.Connect("ana"))
 	must(t, s.Connect("ben"))
 	must(t, s.Admin(&desk.SetDepartment{Department: desk.Department{
-		ID: "reference", Name: "Reference", Default: true, Fields: []desk.ClosingField{{Name: "read", Choices: []string{"1", "2"}}, {Name: "isbn"}},
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Fields:  []desk.ClosingField{{Name: "read", Choices: []string{"1", "2"}}, {Name: "isbn"}},
 	}}))
 	ask := func(patron string, wait time.Duration) uint64 {
-		chat := s.do(desk.PatronActor(patron), &desk.OpenChat{ID: "1", Department: "reference", Question: "How?", Node: "n0"}).Chat
+		chat := s.do(desk.PatronActor(patron), &desk.OpenChat{
+			ID:         "1",
+			Department: "reference",
+			Question:   "How?",
+			Node:       "n0",
+		}).Chat
+
 		must(t, s.Advance(wait))
 		s.do(ana, &desk.ClaimChat{Chat: chat})
 		return chat
@@ -42,7 +51,11 @@ func TestFigures(t *testing.T) {
 	must(t, s.Advance(5*time.Minute))
 	s.do(ana, &desk.TransferChat{Chat: first, To: "ben"})
 	s.do(desk.StaffActor("ben", ""), &desk.AcceptTransfer{Chat: first}) // not the wait of its patron
-	s.do(desk.StaffActor("ben", ""), &desk.TagChat{Chat: first, Tags: []string{"maps"}, Fields: []desk.Field{{Name: "read", Value: "2"}, {Name: "isbn", Value: "secret"}}})
+	s.do(desk.StaffActor("ben", ""), &desk.TagChat{
+		Chat:   first,
+		Tags:   []string{"maps"},
+		Fields: []desk.Field{{Name: "read", Value: "2"}, {Name: "isbn", Value: "secret"}},
+	})
 	s.do(desk.StaffActor("ben", ""), &desk.PostLine{Chat: first, Kind: desk.TextLine, Text: "So."})
 	s.do(desk.StaffActor("ben", ""), &desk.CloseChat{Chat: first})
 	s.do(desk.PatronActor("one"), &desk.RateChat{Chat: first, Score: 4})

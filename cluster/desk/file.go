@@ -7,36 +7,36 @@ import (
 	"time"
 )
 
-// Limits on files in chats. Attachments of incoming mails are part of the mail.
+// Limits on files in chats. Attachments of incoming emails are part of the mail.
 const (
-	MaxFile     = 10 << 20 // bytes of one file
-	chatFiles   = 100      // files of one chat, whoever sent them
+	MaxFile     = 10 << 20 // bytes per file
+	chatFiles   = 100      // per chat, from all senders
 	chatBytes   = 100 << 20
-	patronFiles = 20  // of them from the patron
-	unsentFiles = 100 // uploads by one member of staff that haven't been sent yet
+	patronFiles = 20  // per chat, from the patron
+	unsentFiles = 100 // unsent uploads per staff member
 	maxFileName = 120 // bytes
 	maxFileType = 100
 )
 
-// How long files are kept that don't belong to a chat.
+// Retention of files that don't belong to a chat.
 const (
 	unsentLife = 24 * time.Hour                        // uploaded and never sent
 	sharedLife = DefaultRetentionDays * 24 * time.Hour // sent to a colleague
 )
 
-// File describes a file that somebody sent in a chat, or that a member of staff uploaded to send. The cluster stores its content
-// under the hash, which several records can share.
+// File is the metadata of a file sent in a chat or uploaded by staff. The cluster stores the
+// content under its hash, which several records can share.
 type File struct {
-	ID      string // random, and part of the file's address: whoever knows it may read the file
+	ID      string // random secret in the file's URL; knowing it grants read access
 	Hash    string // hex SHA-256 of the content; "" = the file and its name were deleted
-	Name    string `text:"words"` // from the sender, cleaned up: a single name without a path
+	Name    string `text:"words"` // the sender's file name, sanitised by FileName
 	Type    string // media type from the sender, without parameters
 	Size    uint64 // bytes
 	Owner   string // account that uploaded it; "" = the patron
 	Chat    uint64 // 0 = not sent in a chat
 	Line    uint64 // its line in the chat
 	At      Time
-	Expires Time // when it is deleted if nothing refers to it; 0 = with its chat's lines, an answer by mail, or the last FAQ that shows it
+	Expires Time // 0 = kept as long as its chat line, email reply or FAQ
 }
 
 const fileTable Table = "file"
@@ -57,6 +57,7 @@ func (f *File) entries() []Entry {
 	if f.unsent() {
 		out = append(out, Entry{byAccount, string(key("").word(f.Owner))})
 	}
+
 	return append(out, hashEntry(f.Hash))
 }
 
@@ -68,8 +69,8 @@ func (f *File) unsent() bool {
 	return f.Chat == 0 && f.Expires != 0 && f.Expires.Sub(f.At) <= unsentLife
 }
 
-// newFile returns a record with untrusted data from the sender, cleaned up.
-func newFile(id, hash, name, kind string, size uint64) (*File, error) {
+// newFile validates and sanitises a sender's untrusted file metadata.
+func newFile(id, hash, name, mediaType string, size uint64) (*File, error) {
 	switch {
 	case !fileID(id):
 		return nil, refuseField(Invalid, "file")
@@ -78,17 +79,19 @@ func newFile(id, hash, name, kind string, size uint64) (*File, error) {
 	case size > MaxFile:
 		return nil, refuseField(Invalid, "size")
 	}
-	return &File{ID: id, Hash: hash, Name: FileName(name), Type: fileType(kind), Size: size}, nil
+	return &File{ID: id, Hash: hash, Name: FileName(name), Type: fileType(mediaType), Size: size}, nil
 }
 
-// fileID reports whether an id is valid, and long enough to be a secret: 22 to 64 letters, digits, dashes and underscores.
+// fileID reports whether an id is valid, and long enough to be a secret: 22 to 64 letters, digits,
+// dashes and underscores.
 func fileID(id string) bool {
 	return len(id) >= 22 && len(id) <= 64 && onlyOf(id, letters+digitsOnly+"-_")
 }
 
-// FileName makes a file name safe to show, and to save on any system. It keeps only the last path element; it removes control
-// characters and those that change the direction of writing (which make "gpj.exe" look like "exe.jpg"), replaces characters that
-// some systems don't allow in names, and masks card numbers. Long names are shortened before their extension, to 120 bytes.
+// FileName makes a file name safe to display and to save on any system. It keeps only the last path
+// element, removes control characters and bidi controls (which make "gpj.exe" look like "exe.jpg"),
+// replaces reserved characters, and masks card numbers. Long names are truncated to 120 bytes,
+// keeping the extension.
 func FileName(name string) string {
 	name = cleanLine(name)
 	name = name[strings.LastIndexAny(name, `/\`)+1:]
@@ -102,22 +105,25 @@ func FileName(name string) string {
 		}
 		return r
 	}, name)
+
 	name, _ = maskCards(name)
 	name = strings.Trim(name, ". ")
 	if len(name) > maxFileName {
-		ending := ""
+		ext := ""
 		if i := strings.LastIndexByte(name, '.'); i >= 0 && len(name)-i <= 16 {
-			ending = name[i:]
+			ext = name[i:]
 		}
-		name = strings.TrimRight(CutBytes(name, maxFileName-len(ending)), ". ") + ending
+		name = strings.TrimRight(CutBytes(name, maxFileName-len(ext)), ". ") + ext
 	}
+
 	if name == "" {
 		return "file"
 	}
 	return name
 }
 
-// fileType returns a media type without its parameters (RFC 6838 §4.2), or application/octet-stream if it is malformed.
+// fileType returns a media type without its parameters (RFC 6838 §4.2), or application/octet-stream
+// if it is malformed.
 func fileType(t string) string {
 	t, _, _ = strings.Cut(strings.ToLower(t), ";")
 	t = strings.TrimSpace(t)
@@ -129,10 +135,14 @@ func fileType(t string) string {
 	return t
 }
 
-// removeFile deletes a file. Its record stays, to show that there was one.
+// removeFile deletes a file and keeps its record as a tombstone.
 func (s *state) removeFile(f *File) {
 	hash := f.Hash
-	f.Hash, f.Name, f.Type, f.Size, f.Expires = "", "", "", 0, 0
+	f.Hash = ""
+	f.Name = ""
+	f.Type = ""
+	f.Size = 0
+	f.Expires = 0
 	put(s, f)
 	s.releaseFiles(hash)
 }
@@ -155,7 +165,8 @@ func fileOf(src Source, chat, line uint64) *File {
 	return scanFirst[File](src, Range{Index: byChat, Prefix: string(lineKey(chat, line))})
 }
 
-// File returns a file by its id. The id is a secret: whoever knows it may read the file. A deleted file is returned too; see Gone.
+// File returns a file by its secret ID, without further authorization. It also returns deleted
+// files; see Gone.
 func (r Reader) File(id string) (*File, error) {
 	if !fileID(id) {
 		return nil, refuseField(NotFound, "file")

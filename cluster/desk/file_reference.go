@@ -10,8 +10,9 @@ import (
 // MaxForgetFiles is how many files one ForgetFiles can name.
 const MaxForgetFiles = 100
 
-// ForgetFiles makes every node delete those of the named files that no record refers to; FileGone events say which. A node proposes
-// it for files on its own disk that were stored but never referred to, or whose FileGone it missed.
+// ForgetFiles emits FileGone for each of the hashes that no record refers to, so that every node
+// deletes them. A node proposes it for orphans on its disk: files that were never referenced, or
+// whose FileGone it missed.
 type ForgetFiles struct{ Hashes []string }
 
 func (x *ForgetFiles) apply(s *state) (Reply, error) {
@@ -22,9 +23,10 @@ func (x *ForgetFiles) apply(s *state) (Reply, error) {
 	return Reply{}, nil
 }
 
-// releaseFiles emits FileGone for files to which no record refers any more. It must be called after references were removed.
+// releaseFiles emits FileGone for files to which no record refers any more. It must be called after
+// references were removed.
 func (s *state) releaseFiles(hashes ...string) {
-	if s.meta.Level < level2 {
+	if !s.has(featureFileRecords) {
 		return
 	}
 
@@ -50,8 +52,8 @@ func FileReferenced(src Source, hash string) bool {
 	return false
 }
 
-// ReferencedFiles returns the hashes of up to n files that records refer to, sorted, starting after a hash; "" = from the
-// beginning.
+// ReferencedFiles returns the hashes of up to n files that records refer to, sorted, starting after
+// a hash; "" = from the beginning.
 func ReferencedFiles(src Source, after string, n int) []string {
 	var out []string
 	for _, t := range referring() {
@@ -63,11 +65,12 @@ func ReferencedFiles(src Source, after string, n int) []string {
 			out = append(out, strings.TrimSuffix(value, "\x00"))
 		}
 	}
+
 	return firstN(unique(out), n)
 }
 
-// EachFile calls f with the hash of every file that a record refers to, until f returns an error. A hash can occur more than once. It reads
-// the records themselves, not their index.
+// EachFile calls f with the hash of every file that a record refers to, until f returns an error. A
+// hash can occur more than once. It reads the records themselves, not their index.
 func EachFile(src Source, f func(hash string) error) error {
 	for _, t := range referring() {
 		for _, data := range eachRow(src, t, Range{}) {
@@ -75,6 +78,7 @@ func EachFile(src Source, f func(hash string) error) error {
 			if err != nil {
 				return err
 			}
+
 			for _, e := range entries {
 				if hash := strings.TrimSuffix(e.Value, "\x00"); e.Index == byHash && hash != "" {
 					if err := f(hash); err != nil {
@@ -87,7 +91,7 @@ func EachFile(src Source, f func(hash string) error) error {
 	return src.Err()
 }
 
-// refers is a command that creates references to files.
+// refers is implemented by commands that create references to files.
 type refers interface{ refers() []string }
 
 // CommandFiles returns the hashes of the files to which a command creates references.

@@ -2,8 +2,8 @@
 
 package desk
 
-// AddFile records a file that a member of staff has uploaded, to be sent within a day. A majority of the nodes must have its
-// content. Repeating it changes nothing.
+// AddFile records a staff upload, which expires unless it is sent within a day. A majority of the
+// nodes must have its content. It is idempotent.
 type AddFile struct {
 	File string // becomes File.ID; chosen by the proposer
 	Hash string
@@ -15,16 +15,19 @@ type AddFile struct {
 func (x *AddFile) refers() []string { return []string{x.Hash} }
 
 func (x *AddFile) apply(s *state) (Reply, error) {
-	if kind := s.env.Actor.Kind; kind != StaffKind && (kind != AdminKind || s.meta.Level < level4) { // admins import pictures
+	importsPicture := s.env.Actor.Kind == AdminKind && s.has(featureFAQPictures)
+	if s.env.Actor.Kind != StaffKind && !importsPicture {
 		return Reply{}, refuse(NotAllowed)
 	}
 	if err := s.authorize(MessageStaff, Object{}); err != nil {
 		return Reply{}, err
 	}
+
 	f, err := newFile(x.File, x.Hash, x.Name, x.Type, x.Size)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	me := s.env.Actor.ID
 	if known := get[File](s, f.key()); known != nil {
 		if known.Owner == me && known.Hash == f.Hash {
@@ -32,15 +35,20 @@ func (x *AddFile) apply(s *state) (Reply, error) {
 		}
 		return Reply{}, refuseField(Exists, "file")
 	}
+
 	if len(find[File](s, Range{Index: byAccount, Prefix: string(key("").word(me)), Limit: unsentFiles})) == unsentFiles {
 		return Reply{}, refuseField(Busy, "files")
 	}
-	f.Owner, f.At, f.Expires = me, s.now, s.now.Add(unsentLife)
+
+	f.Owner = me
+	f.At = s.now
+	f.Expires = s.now.Add(unsentLife)
 	put(s, f)
 	return Reply{}, nil
 }
 
-// ShareFile keeps an upload by the actor for as long as chats are kept by default, because its address was sent to a colleague.
+// ShareFile extends the life of the actor's upload to the default retention period, because its URL
+// was sent to a colleague.
 type ShareFile struct{ File string }
 
 func (x *ShareFile) apply(s *state) (Reply, error) {
@@ -48,10 +56,11 @@ func (x *ShareFile) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if f.Chat == 0 && f.Expires != 0 { // one that went with an answer by mail is kept as long as that
+	if f.Chat == 0 && f.Expires != 0 { // an attachment is already kept as long as its email reply
 		f.Expires = s.now.Add(sharedLife)
 		put(s, f)
 	}
+
 	return Reply{}, nil
 }
 
@@ -63,6 +72,7 @@ func (s *state) upload(id string) (*File, error) {
 	if err := s.authorize(MessageStaff, Object{}); err != nil {
 		return nil, err
 	}
+
 	f := get[File](s, fileKey(id))
 	if f == nil || f.Gone() || f.Owner != s.env.Actor.ID {
 		return nil, refuseField(NotFound, "file")
@@ -70,17 +80,18 @@ func (s *state) upload(id string) (*File, error) {
 	return f, nil
 }
 
-// PostFile sends a file in a chat. Its patron can send a new file; staff who own or have joined the chat can also send an upload.
-// The file becomes a line of the kind FileLine, whose text is the file's name; see Reader.LineFile. Too many or too large files for
-// one chat are Busy (Field "files").
+// PostFile sends a file in a chat. Its patron can send a new file; staff who own or have joined the
+// chat can also send an upload. The file becomes a line of the kind FileLine, whose text is the
+// file's name; see Reader.LineFile. Too many or too large files for one chat are Busy (Field
+// "files").
 type PostFile struct {
 	Chat uint64
-	ID   string // the sender's own id; may be empty for staff
-	// File becomes File.ID. The proposer chooses a new one for each attempt; after a repeated command, Reader.LineFile returns the
-	// record that was created first.
+	ID   string // client-generated ID; may be empty for staff
+	// File becomes File.ID. The proposer chooses a new one for each attempt; after a repeated
+	// command, Reader.LineFile returns the record that was created first.
 	File   string
 	Upload string // id of an upload by staff (AddFile); then the four fields below are empty
-	Hash   string // of content that a majority of the nodes has
+	Hash   string // a majority of the nodes must have the content
 	Name   string
 	Type   string
 	Size   uint64
@@ -90,7 +101,7 @@ type PostFile struct {
 
 func (x *PostFile) refers() []string { return []string{x.Hash} }
 
-// asSent clears the id that the node chose.
+// asSent returns a copy without File, which differs between retries.
 func (x *PostFile) asSent() Command {
 	sent := *x
 	sent.File = ""
@@ -101,11 +112,13 @@ func (x *PostFile) apply(s *state) (Reply, error) {
 	if err := firstError(checkShort(x.ID, "id", 256), checkShort(x.Resend, "resend", 64)); err != nil {
 		return Reply{}, err
 	}
+
 	if x.Text != "" {
 		if err := checkText(x.Text, "text"); err != nil {
 			return Reply{}, err
 		}
 	}
+
 	if s.env.Actor.Kind == PatronKind {
 		chat, err := s.chat(x.Chat, WriteOwnChat)
 		if err != nil {
@@ -116,18 +129,22 @@ func (x *PostFile) apply(s *state) (Reply, error) {
 		}
 		return s.sendFile(chat, x, func(l Line) (Reply, error) { return s.patronSays(chat, l) })
 	}
+
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
+
 	chat, err := s.writableChat(x.Chat)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	reply, err := s.sendFile(chat, x, func(l Line) (reply Reply, _ error) {
 		if x.Text != "" {
 			reply = s.addLine(chat, Line{From: FromStaff, By: s.env.Actor.ID, Kind: TextLine, Text: x.Text})
 		}
-		l.From, l.By = FromStaff, s.env.Actor.ID
+		l.From = FromStaff
+		l.By = s.env.Actor.ID
 		reply = reply.and(s.addLine(chat, l))
 		put(s, chat)
 		return reply, nil
@@ -135,11 +152,12 @@ func (x *PostFile) apply(s *state) (Reply, error) {
 	if err == nil {
 		s.recordResend(x.Resend, reply)
 	}
+
 	return reply, err
 }
 
-// sendFile calls say to add the line of a file, and links the file to that line.
-func (s *state) sendFile(chat *Chat, x *PostFile, say func(Line) (Reply, error)) (Reply, error) {
+// sendFile calls addLine to post the line for a file, and links the file to that line.
+func (s *state) sendFile(chat *Chat, x *PostFile, addLine func(Line) (Reply, error)) (Reply, error) {
 	f, err := s.toSend(x)
 	if err != nil {
 		return Reply{}, err
@@ -147,32 +165,45 @@ func (s *state) sendFile(chat *Chat, x *PostFile, say func(Line) (Reply, error))
 	if err := s.hasRoom(chat, f); err != nil {
 		return Reply{}, err
 	}
-	reply, err := say(Line{Kind: FileLine, ID: x.ID, Text: f.Name})
+
+	reply, err := addLine(Line{Kind: FileLine, ID: x.ID, Text: f.Name})
 	if err != nil {
 		return Reply{}, err
 	}
-	f.Chat, f.Line, f.Expires = chat.Number, chat.Lines, 0
+
+	f.Chat = chat.Number
+	f.Line = chat.Lines
+	f.Expires = 0
 	put(s, f)
 	return reply, nil
 }
 
-// toSend returns the record of the file to send, which isn't used by any other line.
+// toSend returns the File record for a new line. An upload that was already sent gets a new record.
 func (s *state) toSend(x *PostFile) (*File, error) {
-	hash, name, kind, size := x.Hash, x.Name, x.Type, x.Size
+	hash := x.Hash
+	name := x.Name
+	mediaType := x.Type
+	size := x.Size
+
 	if x.Upload != "" {
 		f, err := s.upload(x.Upload)
 		if err != nil || f.unsent() {
 			return f, err
 		}
-		hash, name, kind, size = f.Hash, f.Name, f.Type, f.Size
+		hash = f.Hash
+		name = f.Name
+		mediaType = f.Type
+		size = f.Size
 	}
-	f, err := newFile(x.File, hash, name, kind, size)
+
+	f, err := newFile(x.File, hash, name, mediaType, size)
 	if err != nil {
 		return nil, err
 	}
 	if get[File](s, f.key()) != nil {
 		return nil, refuseField(Exists, "file")
 	}
+
 	f.At = s.now
 	if s.env.Actor.Kind == StaffKind {
 		f.Owner = s.env.Actor.ID
@@ -180,17 +211,20 @@ func (s *state) toSend(x *PostFile) (*File, error) {
 	return f, nil
 }
 
-// hasRoom returns a refusal if a file exceeds the limits of a chat.
+// hasRoom returns Busy if adding f would exceed the chat's file limits.
 func (s *state) hasRoom(chat *Chat, f *File) error {
-	all, own, bytes := 1, 1, f.Size
+	count := 1
+	fromPatron := 1
+	bytes := f.Size
 	for _, other := range filesOf(s.tx, chat.Number) {
-		all++
+		count++
 		bytes += other.Size
 		if other.Owner == "" {
-			own++
+			fromPatron++
 		}
 	}
-	if all > chatFiles || bytes > chatBytes || f.Owner == "" && own > patronFiles {
+
+	if count > chatFiles || bytes > chatBytes || (f.Owner == "" && fromPatron > patronFiles) {
 		return refuseField(Busy, "files")
 	}
 	return nil

@@ -47,11 +47,18 @@ func FuzzFileName(f *testing.F) {
 	})
 }
 
-// send is a file of the patron's as a front end would propose it.
+// send returns the PostFile that a front end would propose for a patron's file.
 func send(n int, change func(*desk.PostFile)) *desk.PostFile {
 	x := &desk.PostFile{
-		Chat: 1, ID: fmt.Sprint(n), File: desktest.FileID("p1", fmt.Sprint(n)), Hash: desktest.FileHash(fmt.Sprint(n)), Name: "a", Type: "a/b", Size: 1,
+		Chat: 1,
+		ID:   fmt.Sprint(n),
+		File: desktest.FileID("p1", fmt.Sprint(n)),
+		Hash: desktest.FileHash(fmt.Sprint(n)),
+		Name: "a",
+		Type: "a/b",
+		Size: 1,
 	}
+
 	if change != nil {
 		change(x)
 	}
@@ -74,9 +81,10 @@ func TestFilesAreRefused(t *testing.T) {
 	} {
 		_, err := do(t, s, desk.Request{Actor: patron, Command: send(0, c.change)})
 		if !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: c.field}) {
-			t.Errorf("%s: %v", c.rule, err)
+			t.Errorf("%s: got %v, want Invalid for field %q", c.rule, err, c.field)
 		}
 	}
+
 	if _, err := do(t, s, desk.Request{Actor: patron, Command: send(0, func(x *desk.PostFile) { x.Upload = x.File })}); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 		t.Errorf("a patron sends an upload: %v", err)
 	}
@@ -85,29 +93,33 @@ func TestFilesAreRefused(t *testing.T) {
 	}
 }
 
-func TestAChatHoldsSoManyFiles(t *testing.T) {
+func TestChatFileLimits(t *testing.T) {
 	s := claimed(t)
-	patron, ana := desk.PatronActor("p1"), desk.StaffActor("ana", "x")
+	patron := desk.PatronActor("p1")
+	ana := desk.StaffActor("ana", "x")
 	full := &desk.Error{Code: desk.Busy, Field: "files"}
 	for i := range 20 {
 		_, err := do(t, s, desk.Request{Actor: patron, Command: send(i, nil)})
 		must(t, err)
 	}
+
 	if _, err := do(t, s, desk.Request{Actor: patron, Command: send(20, nil)}); !errors.Is(err, full) {
 		t.Errorf("the patron's 21st: %v", err)
 	}
+
 	large := func(x *desk.PostFile) { x.Size = desk.MaxFile }
 	for i := range 9 {
 		_, err := do(t, s, desk.Request{Actor: ana, Command: send(30+i, large)})
 		must(t, err)
 	}
+
 	if _, err := do(t, s, desk.Request{Actor: ana, Command: send(40, large)}); !errors.Is(err, full) {
 		t.Errorf("more than 100 MB: %v", err)
 	}
 }
 
 // A retry comes over another node, which made another id. The record of the first attempt holds.
-func TestARepeatedFileIsOne(t *testing.T) {
+func TestPostFileIsIdempotent(t *testing.T) {
 	s := claimed(t)
 	patron := desk.PatronActor("p1")
 	first := send(1, nil)
@@ -120,6 +132,7 @@ func TestARepeatedFileIsOne(t *testing.T) {
 	if !again.Again || again.Line != one.Line {
 		t.Errorf("the repeat answers %+v, at first %+v", again, one)
 	}
+
 	must(t, s.View(t.Context(), patron, func(r desk.Reader) error {
 		f, err := r.LineFile(1, again.Line)
 		if err == nil && f.ID != first.File {
@@ -130,6 +143,7 @@ func TestARepeatedFileIsOne(t *testing.T) {
 		}
 		return err
 	}))
+
 	must(t, s.View(t.Context(), desk.PatronActor("p2"), func(r desk.Reader) error {
 		if _, err := r.ChatFiles(1); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 			t.Errorf("another patron lists the files: %v", err)
@@ -140,7 +154,7 @@ func TestARepeatedFileIsOne(t *testing.T) {
 }
 
 // At each command: bytes go exactly if a record has just stopped referring to them.
-func TestBytesGoWithTheLastReference(t *testing.T) {
+func TestFileReleasedWithLastReference(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
 		if _, err := step(t, m, desk.Envelope{Stamp: desktest.Start, Request: desk.Request{
@@ -148,31 +162,36 @@ func TestBytesGoWithTheLastReference(t *testing.T) {
 		}}); err != nil {
 			t.Fatal(err)
 		}
+
 		names := []string{"a.pdf", "b.pdf", "c.pdf"}
 		for _, env := range envelopes(t) {
 			before := map[string]bool{}
 			for _, n := range names {
 				before[n] = desk.FileReferenced(m, desktest.FileHash(n))
 			}
+
 			_, events, err := desk.Apply(m, env)
 			var refusal *desk.Error
 			if err != nil && !errors.As(err, &refusal) {
 				t.Fatal(err)
 			}
+
 			gone := map[string]bool{}
 			for _, e := range events {
 				if e.Kind == desk.FileGone {
 					gone[e.Value] = true
 				}
 			}
+
 			_, asked := env.Command.(*desk.ForgetFiles)
 			for _, n := range names {
 				h := desktest.FileHash(n)
-				if now := desk.FileReferenced(m, h); now && gone[h] || before[n] && !now && !gone[h] || !before[n] && gone[h] && !asked {
+				if now := desk.FileReferenced(m, h); (now && gone[h]) || (before[n] && !now && !gone[h]) || (!before[n] && gone[h] && !asked) {
 					t.Fatalf("%s: %s was referred to: %v, is: %v, gone: %v", desk.CommandName(env.Command), n, before[n], now, gone[h])
 				}
 			}
 		}
+
 		p, err := desk.Verify(m)
 		if err != nil || len(p.Problems) > 0 {
 			t.Fatal(err, p.Problems)
@@ -189,6 +208,7 @@ func TestFilesAfter(t *testing.T) {
 		_, err := do(t, s, desk.Request{Actor: desk.PatronActor("p1"), Command: x})
 		must(t, err)
 	}
+
 	must(t, s.Read(func(src desk.Source) error {
 		last := ""
 		for found := desk.ReferencedFiles(src, "", 3); len(found) > 0; found = desk.ReferencedFiles(src, last, 3) {
@@ -200,8 +220,10 @@ func TestFilesAfter(t *testing.T) {
 				last = h
 			}
 		}
+
 		return nil
 	}))
+
 	if len(want) > 0 {
 		t.Errorf("not found: %v", want)
 	}

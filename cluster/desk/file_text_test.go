@@ -14,15 +14,23 @@ import (
 // What staff say with a file is a line of its own before it, and both come or neither.
 func TestAFileComesWithItsText(t *testing.T) {
 	s := claimed(t)
-	ana, patron := desk.StaffActor("ana", "x"), desk.PatronActor("p1")
+	ana := desk.StaffActor("ana", "x")
+	patron := desk.PatronActor("p1")
 	with := func(text string, size uint64) *desk.PostFile {
 		return send(1, func(x *desk.PostFile) { x.Text, x.Size = text, size })
 	}
-	r := desk.Request{Actor: ana, Key: desk.Key{Kind: desk.KeyStanza, Principal: "x", ID: desk.StanzaID(1)}, Command: with("The form:", 1)}
+
+	r := desk.Request{
+		Actor:   ana,
+		Key:     desk.Key{Kind: desk.KeyStanza, Principal: "x", ID: desk.StanzaID(1)},
+		Command: with("The form:", 1),
+	}
+
 	for range 2 {
 		_, err := do(t, s, r)
 		must(t, err)
 	}
+
 	for _, c := range []struct {
 		who   desk.Actor
 		x     *desk.PostFile
@@ -36,6 +44,7 @@ func TestAFileComesWithItsText(t *testing.T) {
 			t.Errorf("%q by %s: %v", c.x.Text, c.who.ID, err)
 		}
 	}
+
 	var said []string
 	must(t, s.View(context.Background(), patron, func(r desk.Reader) error {
 		lines, err := r.Lines(1, 0, 0)
@@ -44,6 +53,7 @@ func TestAFileComesWithItsText(t *testing.T) {
 		}
 		return err
 	}))
+
 	if want := []string{"text Hello?", "text The form:", "file a"}; !slices.Equal(said, want) {
 		t.Errorf("the patron reads %q, want %q", said, want)
 	}

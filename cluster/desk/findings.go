@@ -4,41 +4,42 @@ package desk
 
 import "context"
 
-// Finder searches what an actor may read of chats and tickets, and the FAQs. It refuses no query.
+// Finder searches the FAQs and the chats and tickets that an actor may read. Any query string is
+// valid.
 type Finder interface {
 	Find(ctx context.Context, actor Actor, query string, o FindOptions) (Findings, error)
 }
 
 // FindOptions are the options of one search.
 type FindOptions struct {
-	After  string // Findings.Next of the page before
-	ByDate bool   // the newest first; otherwise the best first
-	Limit  int    // hits on a page
+	After  string // Findings.Next of the previous page
+	ByDate bool   // sort newest first instead of by relevance
+	Limit  int    // page size
 	Facets bool   // count departments, tags, staff and states
 }
 
-// Findings are one page of what was found.
+// Findings is one page of search results.
 type Findings struct {
 	Hits    []FindHit
-	Total   uint64                  // chats and tickets that match, before rights
-	Relaxed bool                    // nothing has all the words; these have some
-	Partial bool                    // time was up
-	Remarks []string                // sentences that say how the query was understood
-	FAQs    []FAQHit                // that are likely to answer it; on the first page of a search without filters
-	Facets  map[string][]FacetCount // by key of the query language, the commonest first
+	Total   uint64                  // matching chats and tickets, before permission checks
+	Relaxed bool                    // nothing matched all terms, so these match only some
+	Partial bool                    // the search timed out
+	Remarks []string                // notes for the user on how the query was interpreted
+	FAQs    []FAQHit                // likely answers; only on the first page of an unfiltered search
+	Facets  map[string][]FacetCount // by filter name, most frequent first
 	Next    string                  // "" on the last page
 }
 
-// FindHit is a chat or a ticket that was found.
+// FindHit is a matching chat or ticket.
 type FindHit struct {
-	Ticket      bool // Number is a ticket's
+	Ticket      bool // Number refers to a ticket
 	Number      uint64
 	State       string
-	Department  string // its id
-	Name        string // of the patron, as given
+	Department  string // department ID
+	Name        string // the patron's name, unverified
 	At          Time
-	Title, Text Excerpt    // of its part that matches best
-	Lines       []FindLine // the best ones, in the order of time
+	Title, Text Excerpt    // from the best-matching part
+	Lines       []FindLine // the best matches, in chronological order
 }
 
 // FindLine is a line or an entry that matches.
@@ -47,52 +48,53 @@ type FindLine struct {
 	Text Excerpt
 }
 
-// FAQHit is an FAQ that was found.
+// FAQHit is a matching FAQ.
 type FAQHit struct {
 	Slug             string
-	Language         string // BCP 47; "" if it can't be told
+	Language         string // BCP 47; "" if unknown
 	Question, Answer Excerpt
-	Score            float64 // for comparing within one search
-	Likely           bool    // it is likely to answer by itself
+	Score            float64 // comparable only within one search
+	Likely           bool    // the FAQ alone probably answers the query
 }
 
-// Excerpt is a piece of a text, with the places to highlight. Whoever shows it escapes it.
+// Excerpt is a snippet of plain text with ranges to highlight. The caller must escape it for
+// display.
 type Excerpt struct {
 	Text  string
 	Marks []Mark
-	Cut   bool // there is more before
-	More  bool // there is more behind
+	Cut   bool // truncated at the start
+	More  bool // truncated at the end
 }
 
-// Mark is a matching word: bytes of an excerpt.
+// Mark is the byte range of a match in Excerpt.Text.
 type Mark struct{ Start, End int }
 
-// FacetCount says how many of the matches have a value.
+// FacetCount is the number of matches with a facet value.
 type FacetCount struct {
 	Value string
 	Docs  uint64
 }
 
-// ProposalKind says where a proposed answer comes from.
+// ProposalKind is the source of a suggested answer.
 type ProposalKind string
 
 // The kinds of proposals.
 const (
 	ProposedFAQ    ProposalKind = "faq"
-	ProposedAnswer ProposalKind = "answer" // of a colleague to somebody else
-	ProposedReply  ProposalKind = "reply"  // canned
-	ProposedHelp   ProposalKind = "help"   // no answer: the patron may be in danger. Its text is for staff.
+	ProposedAnswer ProposalKind = "answer" // a colleague's answer to another patron
+	ProposedReply  ProposalKind = "reply"  // a saved reply
+	ProposedHelp   ProposalKind = "help"   // advice for staff, not an answer: the patron may be in danger
 )
 
-// Proposal is something that a question may be answered with.
+// Proposal is a suggested answer to a patron's question.
 type Proposal struct {
 	Kind   ProposalKind
-	Title  string // the question that it answers, or the name of the canned reply
-	Text   string // from the search, an FAQ's is Markdown and a canned reply's has gaps
+	Title  string // the question that it answers, or the name of the saved reply
+	Text   string // as returned by search: Markdown for an FAQ, with placeholders for a saved reply
 	Slug   string // of the FAQ
 	Number uint64 // of the chat or ticket in which it was answered
-	Ticket bool   // Number is a ticket's
-	By     string // the colleague who answered: their account from the search, their public name from the console
+	Ticket bool   // Number refers to a ticket
+	By     string // the author: an account from search, a public name from the console
 	At     Time
-	Fit    float64 // 0 to 1: how likely it answers
+	Fit    float64 // likelihood that it answers the question, 0 to 1
 }

@@ -7,33 +7,34 @@ import (
 	"time"
 )
 
+// Limits on chat slots, which the API calls fixed lines.
 const (
-	FixedLineCount = 4                // lines of each person
-	LineCooldown   = 15 * time.Minute // before another chat can use a line after the last one ended
-	maxLineUses    = 500              // remembered for each person
+	FixedLineCount = 4                // slots per account
+	LineCooldown   = 15 * time.Minute // delay before a slot is reused
+	maxLineUses    = 500              // history entries per account
 )
 
-// FixedLines are a few fixed addresses at which a member of staff has their chats, one after another, instead of an address for
-// each chat.
+// FixedLines holds a staff member's chat slots: a few fixed JIDs that successive chats reuse,
+// instead of one JID per chat.
 type FixedLines struct {
 	Account string
-	On      bool      // chats that the account claims get a line
+	On      bool      // newly claimed chats get a slot
 	Uses    []LineUse // in chronological order
 
-	Asks uint64 `since:"4"` // the line that is asking to become a contact on the library's own XMPP server; 0 = none
+	Asks uint64 `since:"4"` // the slot with a pending subscription request on the library's server; 0 = none
 }
 
-// LineUse is a chat on a line. The chat stays there until the next one takes its place.
+// LineUse is the assignment of a chat to a slot. It lasts until another chat takes the slot.
 type LineUse struct {
 	Line  uint64 // 1 to FixedLineCount
 	Chat  uint64
-	Seq   uint64 // of the event with which the chat got the line
-	Ended Time   // when the chat was closed or went to somebody else; 0 = it is still in progress
+	Seq   uint64 // seq of the event that assigned the slot
+	Ended Time   // when the chat ended or changed owner; 0 = in progress
 }
 
-// Free reports whether another chat can use the line at now.
+// Free reports whether another chat can use the slot at now. A nil LineUse is free.
 func (u *LineUse) Free(now Time) bool {
-	return u == nil || u.Ended != 0 && now.Sub(u.Ended) >= LineCooldown
+	return u == nil || (u.Ended != 0 && now.Sub(u.Ended) >= LineCooldown)
 }
 
 func (x *FixedLines) table() Table { return "fixed-lines" }
@@ -48,11 +49,12 @@ func (x *FixedLines) entries() (out []Entry) {
 	return out
 }
 
-// Last returns the newest use of a line; nil if it never had a chat.
+// Last returns the latest use of a slot, or nil if it was never used.
 func (x *FixedLines) Last(line uint64) *LineUse {
 	if x == nil {
 		return nil
 	}
+
 	for i := len(x.Uses) - 1; i >= 0; i-- {
 		if x.Uses[i].Line == line {
 			return &x.Uses[i]
@@ -61,12 +63,13 @@ func (x *FixedLines) Last(line uint64) *LineUse {
 	return nil
 }
 
-// UseOf returns the line that a chat used at the time of an event; nil if it had an address of its own. Without a seq it returns
-// the current line.
+// UseOf returns a chat's slot assignment as of event seq, or the current one if seq is 0. It
+// returns nil if the chat had its own JID.
 func (x *FixedLines) UseOf(chat, seq uint64) (found *LineUse) {
 	if x == nil {
 		return nil
 	}
+
 	for i := range x.Uses {
 		u := &x.Uses[i]
 		switch {
@@ -78,10 +81,11 @@ func (x *FixedLines) UseOf(chat, seq uint64) (found *LineUse) {
 			found = nil // another chat has taken it
 		}
 	}
+
 	return found
 }
 
-// LineOf returns the number of the line that UseOf finds; 0 for none.
+// LineOf returns the slot number that UseOf finds, or 0.
 func (x *FixedLines) LineOf(chat, seq uint64) uint64 {
 	if u := x.UseOf(chat, seq); u != nil {
 		return u.Line
@@ -89,7 +93,7 @@ func (x *FixedLines) LineOf(chat, seq uint64) uint64 {
 	return 0
 }
 
-// free returns the line that has been without a chat for longest; 0 if all are in use.
+// free returns the least recently used free slot, or 0 if all are in use.
 func (x *FixedLines) free(now Time) (line uint64) {
 	var since Time
 	for n := uint64(1); n <= FixedLineCount; n++ {
@@ -102,33 +106,39 @@ func (x *FixedLines) free(now Time) (line uint64) {
 			ended = u.Ended
 		}
 		if line == 0 || ended < since {
-			line, since = n, ended
+			line = n
+			since = ended
 		}
 	}
+
 	return line
 }
 
-// forget drops uses that are older than the stored events, except the last one of each line.
+// forget drops uses that are older than the stored events or beyond maxLineUses, except the latest
+// of each slot.
 func (x *FixedLines) forget(now Time) {
-	spare := len(x.Uses) - maxLineUses
+	excess := len(x.Uses) - maxLineUses
 	x.Uses = slices.DeleteFunc(slices.Clone(x.Uses), func(u LineUse) bool {
-		spare--
+		excess--
 		old := u.Ended != 0 && now.Sub(u.Ended) >= keepEvents
-		return (old || spare >= 0) && x.Last(u.Line).Seq != u.Seq
+		return (old || excess >= 0) && x.Last(u.Line).Seq != u.Seq
 	})
 }
 
-// settleLines frees the lines of previous owners of a chat, and gives it a line of its owner's if they use fixed lines. If all of
-// those are in use, the chat gets an address of its own. seq is that of the event that announces the change.
+// settleLines releases the slots of a chat's previous owners, and assigns one of the current
+// owner's if they use slots. If none is free, the chat gets its own JID. seq identifies the event
+// that announces the change.
 func (s *state) settleLines(chat *Chat, seq uint64) {
 	owner := ""
 	if chat.State == Claimed {
 		owner = chat.Owner
 	}
+
 	for _, x := range find[FixedLines](s, Range{Index: byChat, Prefix: string(key("").num(chat.Number))}) {
 		if x.Account == owner {
 			continue
 		}
+
 		for i := range x.Uses {
 			if u := &x.Uses[i]; u.Chat == chat.Number && u.Ended == 0 {
 				u.Ended = s.now
@@ -136,14 +146,17 @@ func (s *state) settleLines(chat *Chat, seq uint64) {
 		}
 		put(s, x)
 	}
+
 	if owner == "" {
 		return
 	}
+
 	x := get[FixedLines](s, staffKey(owner))
 	if x == nil {
 		return
 	}
-	if u := x.UseOf(chat.Number, 0); u != nil { // no other chat had the line meanwhile
+
+	if u := x.UseOf(chat.Number, 0); u != nil { // the slot has not been reused
 		u.Ended = 0
 		put(s, x)
 	} else if line := x.free(s.now); x.On && line != 0 {
@@ -153,7 +166,8 @@ func (s *state) settleLines(chat *Chat, seq uint64) {
 	}
 }
 
-// SetLineMode chooses whether chats that the actor claims from then on use a few fixed addresses, or one each.
+// SetLineMode chooses whether chats that the actor claims from now on use chat slots or one JID
+// each.
 type SetLineMode struct{ Fixed bool }
 
 func (x *SetLineMode) apply(s *state) (Reply, error) {
@@ -161,10 +175,12 @@ func (x *SetLineMode) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	l := loadOr(s.tx, &FixedLines{Account: me})
 	if l.On == x.Fixed {
 		return Reply{}, nil
 	}
+
 	l.On = x.Fixed
 	put(s, l)
 	e := Event{Kind: LineModeChanged, Staff: me, Value: "chats", Audience: toStaff(me)}
@@ -174,5 +190,5 @@ func (x *SetLineMode) apply(s *state) (Reply, error) {
 	return s.emit(e), nil
 }
 
-// FixedLines returns the fixed lines of the actor, a member of staff; nil if they have never had any.
+// FixedLines returns the actor's chat slots, or nil if they have never used any.
 func (r Reader) FixedLines() *FixedLines { return load[FixedLines](r.src, staffKey(r.who.ID)) }

@@ -7,14 +7,15 @@ import (
 	"time"
 )
 
-// ImportKind says what an import contains.
+// ImportKind is the type of data in an import.
 type ImportKind string
 
 // The kinds of import.
 const (
 	ImportedChats   ImportKind = "chats"
 	ImportedTickets ImportKind = "tickets"
-	// Files of these kinds are imported by the page itself. Their Import only stores the file while somebody assigns its columns.
+	// The web front end imports the following kinds itself. Their Import only holds the file while
+	// the user maps its columns.
 	ImportedFAQs    ImportKind = "faqs"
 	ImportedPatrons ImportKind = "patrons"
 	ImportedStaff   ImportKind = "staff"
@@ -36,20 +37,21 @@ const (
 const (
 	MaxImported    = 100_000 // conversations in one import
 	importLife     = 24 * time.Hour
-	importsAtOnce  = 20 // imports of one library that are ready or running
+	importsAtOnce  = 20 // ready or running imports per library
 	importSettings = 500
 )
 
-// Import is an import of chats or tickets from another system. The leader reads its file and proposes an ImportConversation for
-// each conversation. Their numbers are reserved as one range, First to First+Count-1, in which they are sorted by the time they
-// were opened. The record is kept so that this is known when the desk's own numbers have gone on.
+// Import is an import of chats or tickets from another system. The leader reads its file and
+// proposes an ImportConversation for each conversation. These are numbered by opening time within a
+// reserved range, First to First+Count-1. The record is kept afterwards, because that range is out
+// of chronological order with the desk's own numbers.
 type Import struct {
 	ID          string // ids sort by time
 	Kind        ImportKind
-	Name        string  // of the file
+	Name        string  // file name
 	File        string  // hash; "" = no longer needed
-	Columns     []Field // what somebody said that columns contain, by heading
-	Departments []Field // department for each department in the file; "" = all others
+	Columns     []Field // maps column headings to their meanings
+	Departments []Field // maps the file's departments to the desk's; the name "" is the fallback
 	DayFirst    bool    // how to read ambiguous dates
 	MonthFirst  bool
 	By          string // account that uploaded the file; "" = an administrator
@@ -60,7 +62,7 @@ type Import struct {
 	Done        uint64 // conversations imported so far
 	Left        uint64 // conversations skipped
 	Passed      uint64 // numbers that an undo has processed
-	Until       Time   // until when it can be undone or, if it is ready, started
+	Until       Time   // deadline for undoing it or, in ImportReady, for starting it
 	Failed      string // why it ended early
 	Whole       bool   `since:"4"` // an administrator started the import or its undo, which may affect any department
 }
@@ -79,7 +81,7 @@ func (i *Import) entries() []Entry {
 	return []Entry{hashEntry(i.File)}
 }
 
-// importsFollower is the account name under which nodes follow imports. No member of staff can have it.
+// importsFollower is the reserved account name whose topic carries import events for the nodes.
 const importsFollower = "!imports"
 
 // TopicImports selects the changes of all imports.
@@ -94,14 +96,16 @@ func (s *state) saveImport(i *Import) Reply {
 // endImport ends an import and releases its file.
 func (s *state) endImport(i *Import) Reply {
 	file := i.File
-	i.File, i.Columns, i.Departments = "", nil, nil
+	i.File = ""
+	i.Columns = nil
+	i.Departments = nil
 	reply := s.saveImport(i)
 	s.releaseFiles(file)
 	return reply
 }
 
-// SetImport prepares an import: it names the file, which a majority of the nodes must have, and says how to read it. It doesn't
-// import anything yet.
+// SetImport prepares an import with its file and mappings, without starting it. A majority of the
+// nodes must have the file.
 type SetImport struct {
 	ID          string
 	Kind        ImportKind
@@ -116,10 +120,14 @@ type SetImport struct {
 func (x *SetImport) refers() []string { return []string{x.File} }
 
 func (x *SetImport) check() error {
+	kinds := []ImportKind{
+		ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedReplies,
+	}
+
 	switch {
 	case !plain(x.ID, 64):
 		return refuseField(Invalid, "import")
-	case !slices.Contains([]ImportKind{ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedReplies}, x.Kind):
+	case !slices.Contains(kinds, x.Kind):
 		return refuseField(Invalid, "kind")
 	case !hexHash(x.File):
 		return refuseField(Invalid, "file")
@@ -145,6 +153,7 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 	if err := s.checkTargets(x.Departments); err != nil {
 		return Reply{}, err
 	}
+
 	i := get[Import](s, importKey(x.ID))
 	switch {
 	case i != nil && s.ownImport(x.ID) == nil:
@@ -156,9 +165,17 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 	case i == nil:
 		i = &Import{ID: x.ID, State: ImportReady, By: s.staffActor()}
 	}
+
 	was := i.File
-	i.Kind, i.Name, i.File, i.Columns, i.Departments = x.Kind, FileName(x.Name), x.File, x.Columns, x.Departments
-	i.DayFirst, i.MonthFirst, i.At, i.Until = x.DayFirst, x.MonthFirst, s.now, s.now.Add(importLife)
+	i.Kind = x.Kind
+	i.Name = FileName(x.Name)
+	i.File = x.File
+	i.Columns = x.Columns
+	i.Departments = x.Departments
+	i.DayFirst = x.DayFirst
+	i.MonthFirst = x.MonthFirst
+	i.At = s.now
+	i.Until = s.now.Add(importLife)
 	reply := s.saveImport(i)
 	if was != i.File {
 		s.releaseFiles(was)
@@ -166,11 +183,12 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// unfinishedImports counts the imports of the actor's library that still have their files. Those of people who work for none count together.
+// unfinishedImports counts the imports of the actor's library that still hold their files. Staff
+// outside any library share one count.
 func (s *state) unfinishedImports() (n int) {
 	own := homeOf(s.tx, s.staffActor())
 	for _, i := range find[Import](s, Range{}) {
-		if i.File != "" && (s.meta.Level < level5 || homeOf(s.tx, i.By) == own) {
+		if i.File != "" && (!s.has(featureLibraryScope) || homeOf(s.tx, i.By) == own) {
 			n++
 		}
 	}
@@ -184,6 +202,7 @@ func (x *BeginImport) apply(s *state) (Reply, error) {
 	if err := s.authorize(ImportRecords, Object{}); err != nil {
 		return Reply{}, err
 	}
+
 	i := s.ownImport(x.ID)
 	switch {
 	case i == nil:
@@ -191,18 +210,23 @@ func (x *BeginImport) apply(s *state) (Reply, error) {
 	case i.Kind != ImportedChats && i.Kind != ImportedTickets:
 		return Reply{}, refuseField(Invalid, "kind")
 	case i.State != ImportReady:
-		return Reply{}, nil // somebody has begun it
+		return Reply{}, nil // already started
 	}
+
 	if err := s.checkTargets(i.Departments); err != nil {
 		return Reply{}, err
 	}
+
 	s.auditChange("earlier " + string(i.Kind))
-	i.State, i.At, i.Until = ImportRunning, s.now, 0
+	i.State = ImportRunning
+	i.At = s.now
+	i.Until = 0
 	s.noteStarter(i)
 	return s.saveImport(i), nil
 }
 
-// ReserveImport reserves numbers for the conversations of an import. The leader proposes it once it has read the file.
+// ReserveImport reserves numbers for the conversations of an import. The leader proposes it once it
+// has read the file.
 type ReserveImport struct {
 	ID    string
 	Count uint64
@@ -219,7 +243,10 @@ func (x *ReserveImport) apply(s *state) (Reply, error) {
 	case i.Count != 0:
 		return Reply{}, nil
 	}
-	i.First, i.Count, i.Left = s.meta.Number+1, x.Count, x.Left
+
+	i.First = s.meta.Number + 1
+	i.Count = x.Count
+	i.Left = x.Left
 	s.meta.Number += x.Count
 	return s.saveImport(i), nil
 }
@@ -233,7 +260,7 @@ func (s *state) runningImport(id string) (*Import, error) {
 	return i, nil
 }
 
-// EndImport ends an import when everything possible was imported.
+// EndImport marks a running import as done.
 type EndImport struct {
 	ID     string
 	Left   uint64 // conversations that were refused
@@ -244,16 +271,21 @@ func (x *EndImport) apply(s *state) (Reply, error) {
 	if err := checkShort(x.Failed, "failed", 1000); err != nil {
 		return Reply{}, err
 	}
+
 	i, err := s.runningImport(x.ID)
 	if err != nil {
 		return Reply{}, err
 	}
-	i.State, i.Until, i.Failed = ImportDone, s.now.Add(importLife), x.Failed
+
+	i.State = ImportDone
+	i.Until = s.now.Add(importLife)
+	i.Failed = x.Failed
 	i.Left += x.Left
 	return s.endImport(i), nil
 }
 
-// dropImports deletes imports that nobody has started and that had to be started by the given time.
+// dropImports deletes the unstarted imports that expire at or before until, and returns their
+// number.
 func (s *state) dropImports(until Time) (n int) {
 	for _, i := range find[Import](s, Range{}) {
 		if i.State == ImportReady && i.Until <= until {
@@ -265,12 +297,13 @@ func (s *state) dropImports(until Time) (n int) {
 	return n
 }
 
-// expireImports deletes imports that nobody has started in time.
+// expireImports deletes imports that were not started in time.
 func (s *state) expireImports() int { return s.dropImports(s.now) }
 
 // Imports lists the imports that the actor may manage, newest first.
 func (r Reader) Imports() []*Import {
-	return slices.DeleteFunc(scanFor[Import](r, ImportRecords, Range{Desc: true}), func(i *Import) bool { return !r.who.owns(i.By) })
+	all := scanFor[Import](r, ImportRecords, Range{Desc: true})
+	return slices.DeleteFunc(all, func(i *Import) bool { return !r.who.owns(i.By) })
 }
 
 // Import returns an import that the actor may manage.

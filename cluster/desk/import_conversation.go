@@ -6,13 +6,13 @@ package desk
 type Conversation struct {
 	Department string
 	Opened     Time
-	Claimed    Time // when a member of staff claimed the chat; 0 = nobody did
+	Claimed    Time // when staff claimed the chat; 0 = never
 	Ended      Time
 	State      TicketState // of a ticket
 	Subject    string      // of a ticket
 	Name       string
 	Email      string
-	Staff      string // who handled it: an account, or the name of somebody without one
+	Staff      string // who handled it: an account, or a display name if they have none
 	Tags       []string
 	Score      uint64 // 1–5; 0 = none
 	Comment    string
@@ -24,13 +24,14 @@ type Conversation struct {
 type ImportedLine struct {
 	At   Time
 	From From
-	By   string // an account, or the name of somebody without one
+	By   string // an account, or a display name if the author has none
 	Note bool   // only for staff
 	Text string
 }
 
-// ImportConversation imports a conversation, or more of its lines. It doesn't ring or send mail, but the search indexes it.
-// Everything that identifies the patron is left out if the department's retention period is over.
+// ImportConversation imports a conversation, or more of its lines. It doesn't ring or send mail,
+// but the search indexes it. Everything that identifies the patron is left out if the department's
+// retention period is over.
 type ImportConversation struct {
 	Import string
 	At     uint64 // index of the conversation in the import
@@ -45,6 +46,7 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	d := get[Department](s, departmentKey(x.Department))
 	switch {
 	case x.At >= i.Count || len(x.Said) == 0:
@@ -52,24 +54,30 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 	case d == nil || d.NoStore || d.ID == PracticeDepartment || !s.mayImportInto(i, d):
 		return Reply{}, refuseField(Invalid, "department")
 	}
+
 	if err := x.check(s, i); err != nil {
 		return Reply{}, err
 	}
 	if x.Ended != 0 && s.now.Sub(x.Ended) >= d.RetentionPeriod() {
 		x = x.masked(s.meta.Level)
 	}
+
 	number := i.First + x.At
 	e := Event{Kind: ConversationImported, Department: d.ID, Ref: s.meta.Seq + 1, N: uint64(len(x.Said))}
 	var stored bool
 	if i.Kind == ImportedTickets {
-		e.Ticket, stored = number, x.storeTicket(s, number, e.Ref)
+		e.Ticket = number
+		stored = x.storeTicket(s, number, e.Ref)
 	} else {
-		e.Chat, stored = number, x.storeChat(s, number, e.Ref)
+		e.Chat = number
+		stored = x.storeChat(s, number, e.Ref)
 	}
+
 	if !stored {
-		return Reply{}, nil // it came twice
+		return Reply{}, nil // a duplicate command
 	}
-	s.meta.Seq += e.N // a line's seq is its own; one event tells of all
+
+	s.meta.Seq += e.N // reserve a seq per line; one event announces them all
 	reply := s.emit(e)
 	if x.Last {
 		i.Done++
@@ -87,6 +95,7 @@ func (x *ImportConversation) check(s *state, i *Import) error {
 	if x.Opened <= 0 || max(x.Opened, x.Claimed, x.Ended) > i.At || x.over(i.Kind) != (x.Ended != 0) {
 		return refuseField(Invalid, "time")
 	}
+
 	for _, l := range x.Said {
 		if l.At <= 0 || l.At > i.At {
 			return refuseField(Invalid, "time")
@@ -98,26 +107,35 @@ func (x *ImportConversation) check(s *state, i *Import) error {
 			return err
 		}
 	}
+
 	for _, t := range x.Tags {
 		if !plain(t, 64) {
 			return refuseField(Invalid, "tags")
 		}
 	}
+
 	for _, a := range x.Cc {
 		if err := checkEmail(a); err != nil {
 			return err
 		}
 	}
+
 	if x.Score > 5 {
 		return refuseField(Invalid, "score")
 	}
+
 	return firstError(
-		checkShort(x.Subject, "subject", maxSubject), checkShort(x.Name, "name", 200), checkEmail(x.Email), s.checkFormer(x.Staff),
-		checkBody(x.Comment, "comment", true), checkShort(x.PageURL, "page_url", 2000),
+		checkShort(x.Subject, "subject", maxSubject),
+		checkShort(x.Name, "name", 200),
+		checkEmail(x.Email),
+		s.checkFormer(x.Staff),
+		checkBody(x.Comment, "comment", true),
+		checkShort(x.PageURL, "page_url", 2000),
 	)
 }
 
-// checkFormer refuses a name that could become somebody's account, because they would get the rights of the person in the import.
+// checkFormer validates an imported staff name. It refuses a valid but unused account name, because
+// an account created with it later would gain access to the conversation.
 func (s *state) checkFormer(who string) error {
 	if name(who) && get[Staff](s, staffKey(who)) == nil {
 		return refuseField(NotFound, "staff")
@@ -127,33 +145,51 @@ func (s *state) checkFormer(who string) error {
 
 // masked returns the conversation without anything that identifies its patron.
 func (x *ImportConversation) masked(level uint64) *ImportConversation {
-	m, mask := *x, masking{level: level}
-	m.Name, m.Email, m.Cc, m.PageURL = "", "", nil, ""
-	m.Subject, m.Comment = mask.text(x.Subject), mask.text(x.Comment)
+	m := *x
+	mask := masking{level: level}
+	m.Name = ""
+	m.Email = ""
+	m.Cc = nil
+	m.PageURL = ""
+	m.Subject = mask.text(x.Subject)
+	m.Comment = mask.text(x.Comment)
 	m.Said = make([]ImportedLine, len(x.Said))
 	for i, l := range x.Said {
 		l.Text = mask.text(l.Text)
 		m.Said[i] = l
 	}
-	m.Ended = 0 // it has no term any more
+
+	m.Ended = 0 // marks it as already past retention
 	return &m
 }
 
 // importedToken takes the place of the patron's token in imported chats.
 const importedToken = "imported"
 
-// storeChat adds the lines to their chat, with seqs from seq on. It reports false if they aren't the next ones.
+// storeChat appends the lines to their chat, with seqs starting at seq. It returns false if x.After
+// doesn't match the lines already stored.
 func (x *ImportConversation) storeChat(s *state, number, seq uint64) bool {
 	chat := loadOr(s.tx, x.newChat(number))
 	if x.After != chat.Lines {
 		return false
 	}
+
 	for n, l := range x.Said {
 		chat.Lines++
-		line := &Line{Chat: number, Line: chat.Lines, Seq: seq + uint64(n), At: l.At, From: l.From, By: l.By, Kind: TextLine}
+		line := &Line{
+			Chat: number,
+			Line: chat.Lines,
+			Seq:  seq + uint64(n),
+			At:   l.At,
+			From: l.From,
+			By:   l.By,
+			Kind: TextLine,
+		}
+
 		if l.Note {
 			line.Kind = NoteLine
 		}
+
 		line.Text, _ = maskCards(l.Text)
 		put(s, line)
 		switch {
@@ -162,23 +198,44 @@ func (x *ImportConversation) storeChat(s *state, number, seq uint64) bool {
 		case l.From == FromStaff && !l.Note:
 			chat.Answered = true
 		}
-		chat.Received, chat.Shown = line.Seq, line.Seq
+
+		chat.Received = line.Seq
+		chat.Shown = line.Seq
 	}
+
 	put(s, chat)
 	return true
 }
 
 func (x *ImportConversation) newChat(number uint64) *Chat {
 	chat := &Chat{
-		Number: number, ID: x.Import, Token: importedToken, Department: x.Department, State: Closed, Owner: x.Staff, ClosedBy: x.Staff, Name: x.Name,
-		Email: x.Email, PageURL: x.PageURL, Tags: x.Tags, Score: x.Score, Comment: x.Comment, Opened: x.Opened, Queued: x.Opened, Since: x.Opened,
-		ClaimedAt: x.Claimed, ClosedAt: x.Ended, Masked: x.Ended == 0,
+		Number:     number,
+		ID:         x.Import,
+		Token:      importedToken,
+		Department: x.Department,
+		State:      Closed,
+		Owner:      x.Staff,
+		ClosedBy:   x.Staff,
+		Name:       x.Name,
+		Email:      x.Email,
+		PageURL:    x.PageURL,
+		Tags:       x.Tags,
+		Score:      x.Score,
+		Comment:    x.Comment,
+		Opened:     x.Opened,
+		Queued:     x.Opened,
+		Since:      x.Opened,
+		ClaimedAt:  x.Claimed,
+		ClosedAt:   x.Ended,
+		Masked:     x.Ended == 0,
 	}
 	if chat.Masked {
 		chat.ClosedAt = x.Said[len(x.Said)-1].At
 	}
-	if x.Claimed == 0 { // nobody took it
-		chat.State, chat.MissedAt = Dismissed, chat.ClosedAt
+
+	if x.Claimed == 0 { // never claimed
+		chat.State = Dismissed
+		chat.MissedAt = chat.ClosedAt
 	}
 	return chat
 }
@@ -188,33 +245,57 @@ func (x *ImportConversation) storeTicket(s *state, number, seq uint64) bool {
 	t := get[Ticket](s, ticketKey(number))
 	if t == nil {
 		t = &Ticket{
-			Number: number, Department: x.Department, State: x.State, Subject: x.Subject, Name: x.Name, Email: x.Email, Assignee: x.Staff,
-			Tags: x.Tags, Opened: x.Opened, Updated: x.Opened, Acked: true,
+			Number:     number,
+			Department: x.Department,
+			State:      x.State,
+			Subject:    x.Subject,
+			Name:       x.Name,
+			Email:      x.Email,
+			Assignee:   x.Staff,
+			Tags:       x.Tags,
+			Opened:     x.Opened,
+			Updated:    x.Opened,
+			Acked:      true,
 		}
+
 		t.addCc(x.Cc)
 		if t.State == TicketClosed {
 			t.ClosedAt = x.Ended
 		}
 	}
+
 	if x.After != t.Entries {
 		return false
 	}
+
 	for n, l := range x.Said {
 		t.Entries++
 		t.Updated = max(t.Updated, l.At)
-		e := &TicketEntry{Ticket: number, N: t.Entries, Seq: seq + uint64(n), At: l.At, Kind: EntryPublic, From: l.From, By: l.By}
+		e := &TicketEntry{
+			Ticket: number,
+			N:      t.Entries,
+			Seq:    seq + uint64(n),
+			At:     l.At,
+			Kind:   EntryPublic,
+			From:   l.From,
+			By:     l.By,
+		}
+
 		switch {
 		case l.From == FromSystem:
 			e.Kind = EntrySystem
 		case l.Note:
 			e.Kind = EntryNote
 		}
+
 		e.Text, _ = maskCards(l.Text)
 		put(s, e)
 	}
+
 	if x.Last {
 		s.inferWaits(t)
 	}
+
 	put(s, t)
 	return true
 }

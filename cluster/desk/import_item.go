@@ -7,8 +7,7 @@ import (
 	"slices"
 )
 
-// importItem is something that an import of people or canned replies added or changed. It is stored so that the whole import can be
-// undone.
+// importItem is the undo record for a staff account or saved reply that an import added or changed.
 type importItem struct {
 	Import  string
 	Kind    ImportKind // ImportedStaff or ImportedReplies
@@ -34,13 +33,16 @@ func recordHash(r record) []byte {
 	return sum[:]
 }
 
-// keepImportItem records a record that an import has written. If the import writes it twice, the state before the first change is
-// kept.
+// keepImportItem stores the undo record for r. If the import writes r twice, the state before the
+// first write is kept.
 func (s *state) keepImportItem(i *importItem, r record) {
 	if first := get[importItem](s, i.key()); first != nil {
 		i.Was = first.Was
 	}
-	i.Left, i.By, i.At, i.Expires = recordHash(r), s.staffActor(), s.now, s.now.Add(ImportUndo)
+	i.Left = recordHash(r)
+	i.By = s.staffActor()
+	i.At = s.now
+	i.Expires = s.now.Add(ImportUndo)
 	put(s, i)
 }
 
@@ -54,11 +56,13 @@ func (x *ImportStaff) apply(s *state) (Reply, error) {
 	if !plain(x.Import, 64) {
 		return Reply{}, refuseField(Invalid, "import")
 	}
+
 	i := &importItem{Import: x.Import, Kind: ImportedStaff, Name: x.Staff.Account}
-	again := get[importItem](s, i.key())
-	if again != nil && string(again.Left) == string(recordHash(&x.Staff)) {
+	existing := get[importItem](s, i.key())
+	if existing != nil && string(existing.Left) == string(recordHash(&x.Staff)) {
 		return Reply{}, s.authorize(i.action(s.tx))
 	}
+
 	reply, err := (&SetStaff{Staff: x.Staff, New: true}).apply(s)
 	if err == nil {
 		s.keepImportItem(i, &x.Staff)
@@ -66,7 +70,8 @@ func (x *ImportStaff) apply(s *state) (Reply, error) {
 	return reply, err
 }
 
-// ImportCanned creates or changes a canned reply like SetCanned, but so that the whole import can be undone.
+// ImportCanned creates or changes a saved reply like SetCanned, but so that the whole import can
+// be undone.
 type ImportCanned struct {
 	Import string // id of the import; ids sort by time
 	Canned Canned
@@ -76,12 +81,14 @@ func (x *ImportCanned) apply(s *state) (Reply, error) {
 	if !plain(x.Import, 64) {
 		return Reply{}, refuseField(Invalid, "import")
 	}
+
 	canned := x.Canned
 	canned.Owner = s.keeperOf(canned.Owner)
 	i := &importItem{Import: x.Import, Kind: ImportedReplies, Owner: canned.Owner, Name: canned.Name}
 	if old := get[Canned](s, canned.key()); old != nil {
 		i.Was = old.Text
 	}
+
 	reply, err := (&SetCanned{Canned: canned}).apply(s)
 	if err != nil {
 		return reply, err
@@ -89,15 +96,16 @@ func (x *ImportCanned) apply(s *state) (Reply, error) {
 	if !canned.personal() && scanFirst[importItem](s.tx, Range{Prefix: string(importItems(x.Import))}) == nil {
 		s.auditChange(auditReplies)
 	}
+
 	s.keepImportItem(i, get[Canned](s, canned.key()))
 	return reply, nil
 }
 
-// auditReplies is what the audit log calls shared replies. Each import is logged once.
+// auditReplies is the AuditEntry.Of for shared saved replies. Each import is logged once.
 const auditReplies = "canned replies"
 
-// UndoImportItems undoes an import of people or replies, some at a time: the reply's Value is "more" while there are others.
-// Whatever somebody has changed or used since stays.
+// UndoImportItems undoes one batch of an import of staff or saved replies. The reply's Value is
+// "more" if others remain. Items changed or used since the import are skipped.
 type UndoImportItems struct{ Import string }
 
 func (x *UndoImportItems) apply(s *state) (Reply, error) {
@@ -105,19 +113,22 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 	if len(all) == 0 {
 		return Reply{}, refuseField(NotFound, "import")
 	}
+
 	for _, i := range all {
 		if err := s.authorize(i.action(s.tx)); err != nil {
 			return Reply{}, err
 		}
-		if s.meta.Level >= level4 && !s.actor().owns(i.By) {
+		if s.has(featureImportPermissions) && !s.actor().owns(i.By) {
 			return Reply{}, refuseField(NotFound, "import")
 		}
 	}
+
 	var reply Reply
 	var named []string
 	if all[0].Kind == ImportedStaff {
 		named = s.namedStaff()
 	}
+
 	for _, i := range all {
 		remove(s, i)
 		if i.Kind == ImportedStaff {
@@ -126,6 +137,7 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 			reply = reply.and(s.undoImportedReply(i))
 		}
 	}
+
 	reply.Value = ""
 	if scanFirst[importItem](s.tx, Range{Prefix: string(importItems(x.Import))}) != nil {
 		reply.Value = "more"
@@ -135,7 +147,7 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// action returns the right that is needed to undo the item.
+// action returns the permission needed to undo the item.
 func (i *importItem) action(src Source) (Action, Object) {
 	if i.Kind == ImportedStaff {
 		return ManageStaff, Object{}
@@ -153,12 +165,17 @@ func (s *state) undoImportedReply(i *importItem) Reply {
 	return s.cannedChanged(canned)
 }
 
-// removeImportedStaff removes a member of staff whose record hasn't changed, who has never signed in, and to whom nothing refers.
+// removeImportedStaff removes a member of staff whose record hasn't changed, who has never signed
+// in, and to whom nothing refers.
 func (s *state) removeImportedStaff(i *importItem, named []string) Reply {
 	p := get[Staff](s, staffKey(i.Name))
-	if p == nil || string(recordHash(p)) != string(i.Left) || slices.Contains(named, p.Account) || s.hasUsedAccount(p.Account) {
+	if p == nil || string(recordHash(p)) != string(i.Left) {
 		return Reply{}
 	}
+	if slices.Contains(named, p.Account) || s.hasUsedAccount(p.Account) {
+		return Reply{}
+	}
+
 	reply := s.disableStaff(p)
 	s.dropLinks(p.Account, "")
 	remove(s, p)
@@ -172,13 +189,15 @@ func (s *state) hasUsedAccount(account string) bool {
 
 func hasUsedAccount(src Source, account string) bool {
 	own := staffKey(account)
-	keyed, indexed := Range{Prefix: string(own)}, Range{Index: byAccount, Prefix: string(own)}
+	keyed := Range{Prefix: string(own)}
+	indexed := Range{Index: byAccount, Prefix: string(own)}
 	return load[WebPassword](src, own) != nil || load[Duty](src, own) != nil || load[StaffAddress](src, own) != nil ||
 		scanFirst[Device](src, keyed) != nil || scanFirst[Canned](src, keyed) != nil ||
 		scanFirst[Identity](src, indexed) != nil || len(sessionsOf(src, account)) > 0
 }
 
-// namedStaff returns the accounts that have shifts, are a department's backups, or are contacts for urgent chats.
+// namedStaff returns the accounts that have shifts, are a department's backups, or are contacts for
+// urgent chats.
 func (s *state) namedStaff() []string {
 	named := urgentContacts(s.tx)
 	for _, r := range find[Rota](s, Range{}) {
@@ -186,26 +205,30 @@ func (s *state) namedStaff() []string {
 			named = append(named, r.Shifts[i].Staff)
 		}
 	}
+
 	for _, d := range find[Department](s, Range{}) {
 		named = append(named, d.Backups...)
 	}
 	return unique(named)
 }
 
-// ItemImport is an import of FAQs, people or canned replies that can still be undone.
+// ItemImport is an import of FAQs, people or saved replies that can still be undone.
 type ItemImport struct {
 	Import string
 	By     string
 	At     Time     // when the first item was imported
-	Until  Time     // until when it can be undone
+	Until  Time     // deadline for undoing it
 	Names  []string // slugs of the FAQs, accounts of the people, or names of the replies
 }
 
-// importedItems lists what imports of a kind have added or changed, as far as the actor has the right to change it.
+// importedItems lists the imported items of a kind that the actor may change.
 func (r Reader) importedItems(kind ImportKind) (out []*importItem) {
 	if kind != ImportedFAQs {
-		return slices.DeleteFunc(scan[importItem](r.src, Range{}), func(i *importItem) bool { return i.Kind != kind || r.can(i.action(r.src)) != nil })
+		return slices.DeleteFunc(scan[importItem](r.src, Range{}), func(i *importItem) bool {
+			return i.Kind != kind || r.can(i.action(r.src)) != nil
+		})
 	}
+
 	for _, b := range scanFor[faqBefore](r, WriteFAQ, Range{}) {
 		out = append(out, &importItem{Import: b.Import, Name: b.Slug, By: b.By, At: b.Left, Expires: b.Expires})
 	}
@@ -222,10 +245,13 @@ func (r Reader) ItemImports(kind ImportKind) []ItemImport {
 		if len(out) == 0 || out[len(out)-1].Import != i.Import {
 			out = append(out, ItemImport{Import: i.Import, By: i.By, At: i.At, Until: i.Expires})
 		}
+
 		x := &out[len(out)-1]
 		x.Names = append(x.Names, i.Name)
-		x.At, x.Until = min(x.At, i.At), min(x.Until, i.Expires)
+		x.At = min(x.At, i.At)
+		x.Until = min(x.Until, i.Expires)
 	}
+
 	slices.Reverse(out)
 	return out
 }

@@ -13,13 +13,19 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestAnImportOfPeopleCanBeUndone: who was added goes, so that a better file can be read, but for whom somebody has changed, and who has a password,
-// a device or a shift.
+// TestAnImportOfPeopleCanBeUndone: who was added goes, so that a better file can be read, but for
+// whom somebody has changed, and who has a password, a device or a shift.
 func TestAnImportOfPeopleCanBeUndone(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	person := func(account string) desk.Staff {
-		return desk.Staff{Account: account, Name: account, PublicName: account, Role: desk.RoleOperator, Departments: []string{"reference"}}
+		return desk.Staff{
+			Account:     account,
+			Name:        account,
+			PublicName:  account,
+			Role:        desk.RoleOperator,
+			Departments: []string{"reference"},
+		}
 	}
 	accounts := func() (out []string) {
 		must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -46,7 +52,13 @@ func TestAnImportOfPeopleCanBeUndone(t *testing.T) {
 	changed.Name = "Somebody"
 	must(t, s.Admin(&desk.SetStaff{Staff: changed}))
 	must(t, s.Admin(&desk.SetWebPassword{Account: "signed-in", PHC: "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0$aGFzaGhhc2hoYXNoaGFzaGhhc2hoYXNoaGFzaGhhc2g"}))
-	must(t, s.Admin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{{Staff: "on-a-shift", Days: 2, Every: 1, From: 540, To: 600}}}))
+	must(t, s.Admin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{{
+		Staff: "on-a-shift",
+		Days:  2,
+		Every: 1,
+		From:  540,
+		To:    600,
+	}}}))
 
 	_, err := do(t, s, desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.UndoImportItems{Import: "1"}})
 	refused(t, "a lead undoes it", err, desk.NotAllowed)
@@ -72,8 +84,8 @@ func undoItems(t *testing.T, s *desktest.Store, who desk.Actor) (steps int) {
 	return steps
 }
 
-// TestAnImportOfRepliesCanBeUndone: new ones go, changed ones say what they said before, and what somebody has changed since stays. The audit log tells of
-// both.
+// TestAnImportOfRepliesCanBeUndone: new ones go, changed ones say what they said before, and what
+// somebody has changed since stays. The audit log tells of both.
 func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
@@ -83,6 +95,7 @@ func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
 		_, err := do(t, s, desk.Request{Actor: who, Command: c})
 		return err
 	}
+
 	said := func() string {
 		var out []string
 		must(t, s.View(t.Context(), lena, func(r desk.Reader) error {
@@ -94,14 +107,18 @@ func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
 			}
 			return err
 		}))
+
 		return strings.Join(out, " ")
 	}
+
 	for _, name := range []string{"xa", "xb"} {
 		must(t, as(lena, &desk.SetCanned{Canned: desk.Canned{Name: name, Text: "old"}}))
 	}
+
 	for _, canned := range []desk.Canned{{Name: "xa", Text: "new"}, {Name: "xa", Text: "newer"}, {Name: "xb", Text: "new"}, {Name: "xc", Text: "new"}} {
 		must(t, as(lena, &desk.ImportCanned{Import: "1", Canned: canned}))
 	}
+
 	refused(t, "an operator imports for everybody", as(desk.StaffActor("ana", ""), &desk.ImportCanned{Import: "2", Canned: desk.Canned{Name: "xd", Text: "new"}}), desk.NotAllowed)
 	must(t, as(lena, &desk.SetCanned{Canned: desk.Canned{Name: "xb", Text: "mended"}}))
 	refused(t, "an operator undoes it", as(desk.StaffActor("ana", ""), &desk.UndoImportItems{Import: "1"}), desk.NotAllowed)
@@ -109,6 +126,7 @@ func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
 	if got := said(); got != "xa=old xb=mended" {
 		t.Errorf("afterwards: %s", got)
 	}
+
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		noted := r.AuditLog(desk.AuditFilter{By: "lena"}, desk.PageRequest{Limit: 10})
 		if len(noted.Rows) != 2 || noted.Rows[0].Of != "canned replies" {

@@ -4,18 +4,18 @@ package desk
 
 import "slices"
 
-// An import belongs to the person who uploaded it and to the administrators. It can only add to, and its undo only remove from,
-// departments for which the person who started it has the right to write, such as the lead of a department.
+// An import can be managed by its uploader and by admins. The import and its undo affect only the
+// departments for which the person who started it has ImportInto, such as a lead's own.
 
-// importObject describes a department to Can, for the action ImportInto.
+// importObject returns a department's authorization object for ImportInto.
 func (d *Department) importObject() Object { return Object{Departments: d.AnsweringDepartments()} }
 
-// owns reports whether an import belongs to the subject.
+// owns reports whether the subject may manage an import uploaded by the given account.
 func (who Subject) owns(by string) bool {
-	return by != "" && who.Kind == StaffKind && who.ID == by || Can(who, ManageDesk, Object{})
+	return (by != "" && who.Kind == StaffKind && who.ID == by) || Can(who, ManageDesk, Object{})
 }
 
-// startedBy returns the subject whose rights decide about the departments of an import.
+// startedBy returns the subject whose permissions limit the departments of an import.
 func (i *Import) startedBy(src Source) Subject {
 	if i.Whole || i.By == "" {
 		return Subject{Actor: Actor{Kind: AdminKind}}
@@ -23,7 +23,7 @@ func (i *Import) startedBy(src Source) Subject {
 	return subjectOf(src, StaffActor(i.By, ""))
 }
 
-// actor returns the command's actor with what the records say about them.
+// actor returns the command's actor with their current role and departments.
 func (s *state) actor() Subject {
 	return subjectOf(s.tx, s.env.Actor)
 }
@@ -31,7 +31,7 @@ func (s *state) actor() Subject {
 // ownImport returns an import that the command's actor may manage; nil if there is none.
 func (s *state) ownImport(id string) *Import {
 	i := get[Import](s, importKey(id))
-	if i != nil && s.meta.Level >= level4 && !s.actor().owns(i.By) {
+	if i != nil && s.has(featureImportPermissions) && !s.actor().owns(i.By) {
 		return nil
 	}
 	return i
@@ -39,12 +39,12 @@ func (s *state) ownImport(id string) *Import {
 
 // noteStarter records whether an administrator has started an import or its undo.
 func (s *state) noteStarter(i *Import) {
-	i.Whole = s.meta.Level >= level4 && Can(s.actor(), ManageDesk, Object{})
+	i.Whole = s.has(featureImportPermissions) && Can(s.actor(), ManageDesk, Object{})
 }
 
 // mayImportInto reports whether an import may change conversations in a department.
 func (s *state) mayImportInto(i *Import, d *Department) bool {
-	return s.meta.Level < level4 || Can(i.startedBy(s.tx), ImportInto, d.importObject())
+	return !s.has(featureImportPermissions) || Can(i.startedBy(s.tx), ImportInto, d.importObject())
 }
 
 // checkTargets refuses departments into which the command's actor may not import.
@@ -53,29 +53,33 @@ func (s *state) checkTargets(all []Field) error {
 		if f.Value == "" {
 			continue
 		}
+
 		d := get[Department](s, departmentKey(f.Value))
 		if d == nil {
 			return refuseField(NotFound, "department")
 		}
-		if s.meta.Level >= level4 && !Can(s.actor(), ImportInto, d.importObject()) {
+		if s.has(featureImportPermissions) && !Can(s.actor(), ImportInto, d.importObject()) {
 			return refuseField(NotAllowed, "department")
 		}
 	}
 	return nil
 }
 
-// ImportTargets lists the departments into which an import can go: those allowed to the actor or, for a node, to the person who
-// started the import.
+// ImportTargets lists the departments into which an import can go: those allowed to the actor or,
+// for a node, to the person who started the import.
 func (r Reader) ImportTargets(i *Import) []DepartmentView {
 	if !r.may(ImportRecords) {
 		return nil
 	}
+
 	who := *r.who
 	if who.Kind == NodeKind {
 		who = i.startedBy(r.src)
 	}
+
 	return slices.DeleteFunc(r.DepartmentNames(), func(v DepartmentView) bool {
 		d := load[Department](r.src, departmentKey(v.ID))
-		return d == nil || FeatureLevel(r.src) >= level4 && !Can(who, ImportInto, d.importObject())
+		checked := featureImportPermissions.enabledAt(FeatureLevel(r.src))
+		return d == nil || (checked && !Can(who, ImportInto, d.importObject()))
 	})
 }

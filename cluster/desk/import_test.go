@@ -14,7 +14,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// former is a desk into which conversations of an earlier system come.
+// former is a test desk for importing conversations.
 type former struct {
 	*testing.T
 	s *desktest.Store
@@ -44,14 +44,23 @@ func (f *former) begin(id string, kind desk.ImportKind, count int) {
 	f.node(&desk.ReserveImport{ID: id, Count: uint64(count), Left: 1})
 }
 
-// old is a conversation of some days ago.
+// old returns a conversation from the given number of days ago.
 func (f *former) old(id string, at int, days int) *desk.ImportConversation {
 	then := f.s.Now().Add(-time.Duration(days) * 24 * time.Hour)
 	return &desk.ImportConversation{
 		Import: id, At: uint64(at), Last: true,
 		Conversation: desk.Conversation{
-			Department: "reference", Opened: then, Claimed: then.Add(time.Minute), Ended: then.Add(time.Hour), State: desk.TicketClosed, Subject: "Atlas",
-			Name: "Mia", Email: "mia@patron.test", Staff: "Rosa Roe", Tags: []string{"maps"}, Score: 4,
+			Department: "reference",
+			Opened:     then,
+			Claimed:    then.Add(time.Minute),
+			Ended:      then.Add(time.Hour),
+			State:      desk.TicketClosed,
+			Subject:    "Atlas",
+			Name:       "Mia",
+			Email:      "mia@patron.test",
+			Staff:      "Rosa Roe",
+			Tags:       []string{"maps"},
+			Score:      4,
 		},
 		Said: []desk.ImportedLine{
 			{At: then, From: desk.FromPatron, Text: fmt.Sprintf("Atlas %d? Write to mia@patron.test", at)},
@@ -72,10 +81,11 @@ func (f *former) imported(id string) *desk.Import {
 		}
 		return nil
 	}))
+
 	return out
 }
 
-// chats are the chats that a lead finds of some days, by how long ago they began, with the names that they have.
+// chats describes the chats that a lead finds in a range of days, by age and patron name.
 func (f *former) chats(from, to int) string {
 	f.Helper()
 	var out []string
@@ -94,6 +104,7 @@ func (f *former) chats(from, to int) string {
 		}
 		return nil
 	}))
+
 	slices.Sort(out)
 	return strings.Join(out, " ")
 }
@@ -107,13 +118,18 @@ func newFormer(t *testing.T) *former {
 
 func openChat(f *former, patron string) {
 	f.Helper()
-	_, err := f.as(desk.PatronActor(patron), &desk.OpenChat{ID: "1", Department: "reference", Question: "?", Name: patron})
+	_, err := f.as(desk.PatronActor(patron), &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Question:   "?",
+		Name:       patron,
+	})
 	must(f.T, err)
 }
 
-// TestFormerChats: they keep their dates, say nothing of their patrons beyond the term, are counted and found by date beside the desk's own,
-// and tell nobody.
-func TestFormerChats(t *testing.T) {
+// TestImportChats: they keep their dates, say nothing of their patrons beyond the term, are counted
+// and found by date beside the desk's own, and tell nobody.
+func TestImportChats(t *testing.T) {
 	f := newFormer(t)
 	openChat(f, "before")
 	f.begin("a", desk.ImportedChats, 3)
@@ -122,8 +138,10 @@ func TestFormerChats(t *testing.T) {
 		f.node(f.old("a", i, days))
 		f.node(f.old("a", i, days)) // it is sent again
 	}
+
 	more := f.old("a", 2, 4)
-	more.After, more.Said = 2, more.Said[1:]
+	more.After = 2
+	more.Said = more.Said[1:]
 	f.node(more)
 	f.node(&desk.EndImport{ID: "a"})
 	if got := f.chats(500, 0); got != "0:after 0:before 400: 40:Mia 4:Mia" {
@@ -132,48 +150,57 @@ func TestFormerChats(t *testing.T) {
 	if got := f.chats(41, 3); got != "40:Mia 4:Mia" {
 		t.Errorf("from 41 days ago until 3 days ago: %s", got)
 	}
+
 	if i := f.imported("a"); i.State != desk.ImportDone || i.Done != 4 || i.Left != 1 || i.File != "" {
 		t.Errorf("the import: %+v", i)
 	}
+
 	first := f.imported("a").First
 	must(t, f.s.View(t.Context(), lead, func(r desk.Reader) error {
 		lines, err := r.Lines(first, 0, 0)
 		if err != nil || len(lines) != 2 || lines[0].Text != "Atlas 0? Write to [masked]" {
 			t.Errorf("an old chat: %+v, %v", lines, err)
 		}
+
 		lines, err = r.Lines(first+2, 0, 0)
 		if err != nil || len(lines) != 3 || lines[0].Text != "Atlas 2? Write to mia@patron.test" || lines[2].Seq <= lines[1].Seq {
 			t.Errorf("a new one: %+v, %v", lines, err)
 		}
+
 		x := r.Figures(desk.FiguresFilter{From: 1, To: f.s.Now() + 1, Now: f.s.Now()})
 		if wait, _ := x.All.Wait(100); x.All.Chats != 5 || x.All.Ratings != 3 || wait != time.Minute {
 			t.Errorf("figures: %+v", x.All)
 		}
 		return nil
 	}))
+
 	if told := toldOf(t, f.s, "ana", desk.ConversationImported, desk.ImportChanged); len(told) != 0 {
 		t.Errorf("staff were told %q", told)
 	}
+
 	must(t, f.s.Read(func(src desk.Source) error {
 		report, err := desk.Verify(src)
 		if err == nil && len(report.Problems) > 0 {
-			t.Errorf("%q", report.Problems)
+			t.Errorf("verify: got problems %q, want none", report.Problems)
 		}
 		return err
 	}))
 }
 
-// TestFormerTickets: closed ones stay closed, and open ones wait for staff.
-func TestFormerTickets(t *testing.T) {
+// TestImportTickets: closed ones stay closed, and open ones wait for staff.
+func TestImportTickets(t *testing.T) {
 	f := newFormer(t)
 	f.begin("a", desk.ImportedTickets, 3)
 	for i, days := range []int{400, 40, 4} {
 		x := f.old("a", i, days)
 		if i == 2 {
-			x.State, x.Ended, x.Staff = desk.TicketOpen, 0, "ana"
+			x.State = desk.TicketOpen
+			x.Ended = 0
+			x.Staff = "ana"
 		}
 		f.node(x)
 	}
+
 	first := f.imported("a").First
 	must(t, f.s.View(t.Context(), lead, func(r desk.Reader) error {
 		var got []string
@@ -182,18 +209,21 @@ func TestFormerTickets(t *testing.T) {
 			if err != nil {
 				return err
 			}
+
 			entries, err := r.Entries(k.Number, 0, 0)
 			if err != nil || len(entries) != 2 || entries[1].Mail != desk.OutNone || entries[1].By != "ana" {
 				t.Errorf("ticket %d: %+v, %v", k.Number, entries, err)
 			}
 			got = append(got, fmt.Sprintf("%s %q %s %s", k.State, k.Name, k.Assignee, entries[0].Text))
 		}
+
 		want := `closed "" Rosa Roe Atlas 0? Write to [masked]; closed "Mia" Rosa Roe Atlas 1? Write to mia@patron.test; open "Mia" ana Atlas 2? Write to mia@patron.test`
 		if all := strings.Join(got, "; "); all != want {
 			t.Errorf("got  %s\nwant %s", all, want)
 		}
 		return nil
 	}))
+
 	must(t, f.s.View(t.Context(), desk.NodeActor("n1"), func(r desk.Reader) error {
 		wanted := r.MailsWanted(10)
 		if len(wanted) > 0 {
@@ -203,7 +233,8 @@ func TestFormerTickets(t *testing.T) {
 	}))
 }
 
-// TestAnImportOfChatsCanBeUndone: what somebody has worked on since stays, and nothing is taken back after a day.
+// TestAnImportOfChatsCanBeUndone: what somebody has worked on since stays, and nothing is taken
+// back after a day.
 func TestAnImportOfChatsCanBeUndone(t *testing.T) {
 	f := newFormer(t)
 	f.begin("a", desk.ImportedChats, 60)
@@ -234,8 +265,9 @@ func TestAnImportOfChatsCanBeUndone(t *testing.T) {
 	refused(t, "a day later", err, desk.NotFound)
 }
 
-// TestImportsRefuse: a name that could become an account, a time to come, and departments that keep nothing.
-func TestImportsRefuse(t *testing.T) {
+// TestImportValidation: a name that could become an account, a time to come, and departments that keep
+// nothing.
+func TestImportValidation(t *testing.T) {
 	f := newFormer(t)
 	f.begin("a", desk.ImportedChats, 1)
 	for what, change := range map[string]func(*desk.ImportConversation){
@@ -249,15 +281,20 @@ func TestImportsRefuse(t *testing.T) {
 		change(x)
 		_, err := f.as(desk.NodeActor("n1"), x)
 		if e := (*desk.Error)(nil); !errors.As(err, &e) || e.Field != what {
-			t.Errorf("%s: %v", what, err)
+			t.Errorf("got %v, want a refusal for field %q", err, what)
 		}
 	}
-	_, err := f.as(desk.StaffActor("ana", ""), &desk.SetImport{ID: "b", Kind: desk.ImportedChats, File: desktest.FileHash("b")})
+
+	_, err := f.as(desk.StaffActor("ana", ""), &desk.SetImport{
+		ID:   "b",
+		Kind: desk.ImportedChats,
+		File: desktest.FileHash("b"),
+	})
 	refused(t, "an operator", err, desk.NotAllowed)
 }
 
-// TestAnErasureDropsFilesThatWait: they may speak of the person. An import that has begun goes on.
-func TestAnErasureDropsFilesThatWait(t *testing.T) {
+// TestErasureDropsUnstartedImports: they may speak of the person. An import that has begun goes on.
+func TestErasureDropsUnstartedImports(t *testing.T) {
 	f := newFormer(t)
 	must(t, f.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	f.begin("begun", desk.ImportedChats, 1)
@@ -270,7 +307,8 @@ func TestAnErasureDropsFilesThatWait(t *testing.T) {
 	}
 }
 
-// TestAuditedImports: the audit log says who brought patrons and earlier chats in, and who took them back.
+// TestAuditedImports: the audit log says who brought patrons and earlier chats in, and who took
+// them back.
 func TestAuditedImports(t *testing.T) {
 	f := newFormer(t)
 	must(t, f.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
@@ -286,6 +324,7 @@ func TestAuditedImports(t *testing.T) {
 		}))
 		return out
 	}
+
 	audited()
 	f.begin("a", desk.ImportedTickets, 1)
 	f.node(f.old("a", 0, 4))
@@ -294,21 +333,35 @@ func TestAuditedImports(t *testing.T) {
 		_, err := f.as(lead, c)
 		must(t, err)
 	}
+
 	want := []string{"lena changed patron directory", "lena changed earlier tickets", "lena changed earlier tickets"}
 	if got := audited(); !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
 
-// An import is its uploader's and the administrators', in each of its steps, and it goes to departments for which whoever has it done may
-// write.
-func TestWhoseImport(t *testing.T) {
+// An import is its uploader's and the administrators', in each of its steps, and it goes to
+// departments for which whoever has it done may write.
+func TestImportPermissions(t *testing.T) {
 	f := newFormer(t)
 	must(t, f.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	must(t, f.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{Account: "leo", Name: "Leo", PublicName: "Leo", Role: desk.RoleLead, Departments: []string{"digital"}}}))
-	leo, boss := desk.StaffActor("leo", ""), desk.Actor{Kind: desk.AdminKind, ID: "test"}
+	must(t, f.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
+		Account:     "leo",
+		Name:        "Leo",
+		PublicName:  "Leo",
+		Role:        desk.RoleLead,
+		Departments: []string{"digital"},
+	}}))
+	leo := desk.StaffActor("leo", "")
+	boss := desk.Actor{Kind: desk.AdminKind, ID: "test"}
 	set := func(to string) *desk.SetImport {
-		return &desk.SetImport{ID: "a", Kind: desk.ImportedChats, Name: "a.csv", File: desktest.FileHash("a"), Departments: []desk.Field{{Name: "Maps", Value: to}}}
+		return &desk.SetImport{
+			ID:          "a",
+			Kind:        desk.ImportedChats,
+			Name:        "a.csv",
+			File:        desktest.FileHash("a"),
+			Departments: []desk.Field{{Name: "Maps", Value: to}},
+		}
 	}
 	refuses := func(who desk.Actor, c desk.Command, code desk.Code, field string) {
 		t.Helper()
@@ -336,7 +389,8 @@ func TestWhoseImport(t *testing.T) {
 		refuses(leo, c, desk.NotFound, "import")
 	}
 
-	// What an administrator has chosen for the file isn't the uploader's to begin, and conversations go nowhere else than allowed.
+	// What an administrator has chosen for the file isn't the uploader's to begin, and
+	// conversations go nowhere else than allowed.
 	_, err = f.as(boss, set("digital"))
 	must(t, err)
 	refuses(lead, &desk.BeginImport{ID: "a"}, desk.NotAllowed, "department")
@@ -353,7 +407,8 @@ func TestWhoseImport(t *testing.T) {
 	f.node(&desk.EndImport{ID: "a", Left: 1})
 	refuses(leo, &desk.UndoImport{ID: "a"}, desk.NotFound, "import")
 
-	// The uploader has changed departments since: what is in the old one stays, until an administrator takes it back.
+	// The uploader has changed departments since: what is in the old one stays, until an
+	// administrator takes it back.
 	undo := func(who desk.Actor) (left int) {
 		t.Helper()
 		_, err := f.as(who, &desk.UndoImport{ID: "a"})
@@ -361,13 +416,20 @@ func TestWhoseImport(t *testing.T) {
 		for f.node(&desk.ContinueUndo{ID: "a"}).Value == "more" {
 			continue
 		}
+
 		must(t, f.s.View(t.Context(), boss, func(r desk.Reader) error {
 			left = len(r.ChatsByEmail("mia@patron.test", 5))
 			return nil
 		}))
 		return left
 	}
-	must(t, f.s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleLead, Departments: []string{"digital"}}}))
+	must(t, f.s.Admin(&desk.SetStaff{Staff: desk.Staff{
+		Account:     "lena",
+		Name:        "Lena",
+		PublicName:  "Lena",
+		Role:        desk.RoleLead,
+		Departments: []string{"digital"},
+	}}))
 	if n := undo(lead); n != 2 {
 		t.Errorf("%d chats are left of two that their uploader may not touch", n)
 	}

@@ -4,7 +4,8 @@ package desk
 
 import "encoding/binary"
 
-// key builds a key that sorts by its parts: numbers are eight bytes, big-endian; words end with a zero byte.
+// key builds a key that sorts by its parts: numbers are eight bytes, big-endian; words end with a
+// zero byte.
 type key string
 
 func (k key) word(s string) key { return k + key(s) + "\x00" }

@@ -8,7 +8,7 @@ package desk
 // lists what each later level changed.
 const Level = level6
 
-// Names of the levels, for what Apply does only from a level on. A level can grow until it is released.
+// The feature levels. Features can be added to a level until it is released.
 const (
 	level2 = 2
 	level3 = 3
@@ -17,35 +17,46 @@ const (
 	level6 = 6
 )
 
-// RaiseLevel raises the desk's feature level once every node knows the new one. A program that doesn't know it must stop.
+// RaiseLevel raises the desk's feature level once every node supports the new one, and migrates the
+// existing records. A node that doesn't support it must stop.
 type RaiseLevel struct{ Level uint64 }
 
 func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	if x.Level <= s.meta.Level {
 		return Reply{}, nil
 	}
+
 	for _, n := range find[Node](s, Range{}) {
-		if !n.Gone && n.Level < x.Level { // it joined, or went back to an older program, after the leader had looked
+		if !n.Gone && n.Level < x.Level { // it joined or was rolled back after the leader checked
 			return Reply{}, refuseField(Conflict, "level")
 		}
 	}
+
 	before := s.meta.Level
-	if before < level4 && x.Level >= level4 {
+	enables := func(f feature) bool { return !f.enabledAt(before) && f.enabledAt(x.Level) }
+	if enables(featureDefaultDepartment) {
 		s.settleOnlyDepartment()
 	}
+
 	s.meta.Level = x.Level
-	if before < level4 && x.Level >= level4 {
+	if enables(featureTicketWaits) {
 		s.visitTickets()
 	}
-	if before < level5 && x.Level >= level5 {
+	if enables(featureExplicitRecipients) {
 		s.addressDrafts()
+	}
+	if enables(featureUsernameConflicts) {
 		s.listJoinedNamesakes()
+	}
+	if enables(featureLibraryScope) {
 		s.settlePatrons()
 	}
+
 	return s.emit(Event{Kind: LevelRaised, N: x.Level}), nil
 }
 
-// FeatureLevel returns the desk's feature level. A program that doesn't know it must not open the desk.
+// FeatureLevel returns the desk's feature level. A binary with a lower Level must not open the
+// desk.
 func FeatureLevel(src Source) uint64 {
 	return loadMeta(src).Level
 }

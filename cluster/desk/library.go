@@ -10,37 +10,38 @@ import (
 	"unicode/utf8"
 )
 
-// Library is one of several libraries that share the desk. Its own staff answer first, those of others where its departments have them as
-// backups. What patrons write to it stays with it: nobody else's staff can read more than the chats that they answered themselves.
-// Departments without a library are the whole desk's. A desk without libraries has no such borders. library_border.go has the rule.
+// Library is a tenant of a shared desk. Its own staff answer first, and other libraries' staff help
+// as backups. Those can read only the chats that they answered themselves. Departments without a
+// library belong to the whole desk, and a desk without libraries has no tenant isolation. See
+// library_border.go for the rules.
 type Library struct {
 	ID          string   // slug
-	Name        string   // as patrons read it
+	Name        string   // shown to patrons
 	Departments []string // each belongs to one library at most
-	Color       string   // of its pages for patrons, such as "#7a1f3d"; "" = the desk's
+	Color       string   // for patron pages, such as "#7a1f3d"; "" = the desk's colour
 	URL         string   // its website, as CleanWebAddress returns it; "" = none
-	RingBackup  uint64   // seconds after which its chats ring for backups too; 0 = the desk's clock
+	RingBackup  uint64   // seconds; overrides ClockRingBackup unless 0
 
-	Card          string // in Markdown: what whoever answers has to know, such as hours, fees, guests' sign-ins and whom to call
-	CardConfirmed Time   // when somebody last wrote the card, or said that it is right; 0 = there is none
-	CardBy        string // their account; "" = the administrator
+	Card          string // the library profile for staff, in Markdown: hours, fees, guest access, contacts
+	CardConfirmed Time   // when the profile was last edited or confirmed; 0 = no profile
+	CardBy        string // the account that did so; "" = an admin using the CLI
 
-	Helpline string `since:"5"` // where its patrons can turn when they are in danger; "" = the desk's, see HelplineSetting
+	Helpline string `since:"5"` // crisis helpline for its patrons; "" = HelplineSetting
 
-	Contacts      []string `since:"5"` // accounts of its own that are called to its urgent chats, see contactsFor
-	Synonyms      string   `since:"5"` // for its patrons' questions, beside the desk's; as in SetSynonyms
-	NamesPartners bool     `since:"5"` // its patrons read for which library a partner works
-	Left          Time     `since:"5"` // when it was removed; the record stays for its border, and for its name in the figures
+	Contacts      []string `since:"5"` // its contacts for urgent chats; see contactsFor
+	Synonyms      string   `since:"5"` // in addition to the desk's; same format as SetSynonyms
+	NamesPartners bool     `since:"5"` // show patrons which library a partner works for
+	Left          Time     `since:"5"` // when it was removed; the record stays for isolation and statistics
 }
 
 // The limits of a library.
 const (
 	MaxLibraries = MaxDepartments
-	MaxCard      = 10_000 // characters, as of its synonyms
+	MaxCard      = 10_000 // characters in Card, and in Synonyms
 	maxContacts  = 20
 )
 
-// CardLife is how long a card counts as right after somebody has confirmed it. Then its leads are reminded.
+// CardLife is how long after the last confirmation leads are reminded to review a library profile.
 const CardLife = 182 * 24 * time.Hour
 
 func (l *Library) table() Table   { return "library" }
@@ -56,13 +57,15 @@ func (l *Library) entries() []Entry {
 	return out
 }
 
-// partnersOf returns the departments that keep a library's department open while it is closed itself, and ring when nobody there takes a chat.
-// They count with their own staff only. Departments without a library have none.
+// partnersOf returns the backup departments of a library's department. They cover it while it is
+// closed and ring for its unclaimed chats, with their own staff only. Departments outside a library
+// have no partners.
 func partnersOf(src Source, d *Department) (out []*Department) {
 	backups := backupsOf(src, d)
 	if len(backups) == 0 || libraryOf(src, d.ID) == nil {
 		return nil
 	}
+
 	for _, b := range backups {
 		if other := backupDepartment(src, b); other != nil {
 			out = append(out, other)
@@ -71,13 +74,15 @@ func partnersOf(src Source, d *Department) (out []*Department) {
 	return out
 }
 
-// Partners returns the departments that keep a library's department open while it is closed itself; none for other departments.
+// Partners returns the departments that cover a library's department while it is closed.
+// Departments outside a library have none.
 func (r Reader) Partners(d *Department) []*Department { return partnersOf(r.src, d) }
 
 // Employs reports whether a member of staff works for a library.
 func (l *Library) Employs(p *Staff) bool { return overlap(l.Departments, p.Departments) }
 
-// elsewhere returns the departments of libraries for which the actor doesn't work; nil on desks without libraries.
+// elsewhere returns a map that is true for the departments of libraries that the actor doesn't work
+// for.
 func (r Reader) elsewhere() map[string]bool {
 	out := map[string]bool{}
 	for _, l := range scan[Library](r.src, Range{}) {
@@ -94,42 +99,48 @@ func (r Reader) HomeDepartments() []DepartmentView {
 	return slices.DeleteFunc(r.DepartmentNames(), func(v DepartmentView) bool { return foreign[v.ID] })
 }
 
-// mayKeep reports whether the ticket that a chat became can go to somebody who has answered there.
+// mayKeep reports whether a chat's ticket may be assigned to the account that answered the chat.
+// Trainees and partners are excluded.
 func (s *state) mayKeep(account string, t *Ticket) bool {
 	p := get[Staff](s, staffKey(account))
 	return p.worksAs(RoleOperator) && !isPartner(s.tx, p, t.Department)
 }
 
-// backupDepartment returns the department that a backup names, as if only its own staff answered there; nil for an account.
+// backupDepartment resolves a "#id" backup to its department, with AnsweredBy and Backups cleared.
+// It returns nil if the backup is an account.
 func backupDepartment(src Source, backup string) *Department {
 	id, ok := strings.CutPrefix(backup, "#")
 	if !ok {
 		return nil
 	}
+
 	d := load[Department](src, departmentKey(id))
 	if d != nil {
-		d.AnsweredBy, d.Backups = nil, nil
+		d.AnsweredBy = nil
+		d.Backups = nil
 	}
 	return d
 }
 
-// SetLibrary creates or changes a library. Its leads decide on its card, its look and when its backups are rung; which libraries there are, and
-// which departments they have, is up to administrators. A new card counts as confirmed.
-// A department takes its chats and tickets along, whether it belonged to no library or to one that was removed.
+// SetLibrary creates or updates a library. Its leads can change settings such as the profile,
+// appearance and backup delay. Only admins can create or rename a library or change its
+// departments. An edited profile counts as confirmed. An added department, which must belong to no
+// library or to a removed one, brings its chats and tickets along.
 type SetLibrary struct {
 	Library Library
-	Adopt   bool `since:"5"` // the FAQs, the replies and the patron directory that belong to no library become this one's
+	Adopt   bool `since:"5"` // take over the desk-wide FAQs, saved replies and patron directory
 }
 
 func (x *SetLibrary) apply(s *state) (Reply, error) {
 	l := x.Library
 	was := get[Library](s, l.key())
 	action := ManageDesk
-	if was == nil || l.Left != was.Left { // it is new, or it is back
+	if was == nil || l.Left != was.Left { // created or restored
 		l.Left = 0
 	} else if l.Name == was.Name && slices.Equal(l.Departments, was.Departments) && !x.Adopt {
 		action = RunDepartment
 	}
+
 	if err := s.authorize(action, l.object()); err != nil {
 		return Reply{}, err
 	}
@@ -139,20 +150,28 @@ func (x *SetLibrary) apply(s *state) (Reply, error) {
 	if isOneTooMany(s, &l, "", MaxLibraries) {
 		return Reply{}, refuseField(Busy, "library")
 	}
+
 	switch {
 	case l.Card == "":
-		l.CardConfirmed, l.CardBy = 0, ""
+		l.CardConfirmed = 0
+		l.CardBy = ""
 	case was != nil && l.Card == was.Card:
-		l.CardConfirmed, l.CardBy = was.CardConfirmed, was.CardBy
+		l.CardConfirmed = was.CardConfirmed
+		l.CardBy = was.CardBy
 	default:
-		l.CardConfirmed, l.CardBy = s.now, s.staffActor()
+		l.CardConfirmed = s.now
+		l.CardBy = s.staffActor()
 	}
+
 	for _, other := range find[Library](s, Range{}) {
-		if other.ID != l.ID && overlap(other.Departments, l.Departments) { // it was removed
-			other.Departments = slices.DeleteFunc(other.Departments, func(id string) bool { return slices.Contains(l.Departments, id) })
+		if other.ID != l.ID && overlap(other.Departments, l.Departments) { // only a removed library can overlap
+			other.Departments = slices.DeleteFunc(other.Departments, func(id string) bool {
+				return slices.Contains(l.Departments, id)
+			})
 			put(s, other)
 		}
 	}
+
 	put(s, &l)
 	s.keepCardTimer(&l)
 	if x.Adopt {
@@ -182,9 +201,11 @@ func (l *Library) check(s *state) error {
 		return refuseField(Invalid, "helpline")
 	case l.Synonyms != cleanText(l.Synonyms) || utf8.RuneCountInString(l.Synonyms) > MaxCard:
 		return refuseField(Invalid, "synonyms")
-	case len(l.Contacts) > maxContacts || slices.ContainsFunc(l.Contacts, func(account string) bool { return !name(account) }):
+	case len(l.Contacts) > maxContacts,
+		slices.ContainsFunc(l.Contacts, func(account string) bool { return !name(account) }):
 		return refuseField(Invalid, "contacts")
 	}
+
 	for i, id := range l.Departments {
 		d := get[Department](s, departmentKey(id))
 		if d == nil || slices.Contains(l.Departments[:i], id) {
@@ -194,6 +215,7 @@ func (l *Library) check(s *state) error {
 			return refuseField(Exists, "departments")
 		}
 	}
+
 	for _, d := range find[Department](s, Range{}) {
 		if err := s.checkBorder(d, l); err != nil {
 			return err
@@ -202,21 +224,27 @@ func (l *Library) check(s *state) error {
 	return nil
 }
 
-// checkBorder refuses that a department of one library answers for another all the time, since its staff could read everything there then.
-// changed is a library as it is to be, or nil.
+// checkBorder refuses a d.AnsweredBy that includes another library's department, whose staff could
+// then read everything in d. If changed is not nil, it takes the place of the stored library with
+// its ID.
 func (s *state) checkBorder(d *Department, changed *Library) error {
-	in := func(department string) string {
+	libraryID := func(department string) string {
 		if changed != nil && slices.Contains(changed.Departments, department) {
 			return changed.ID
 		}
 		l := libraryOf(s.tx, department)
-		if l == nil || changed != nil && l.ID == changed.ID {
+		if l == nil || (changed != nil && l.ID == changed.ID) {
 			return ""
 		}
 		return l.ID
 	}
-	own := in(d.ID)
-	if own != "" && slices.ContainsFunc(d.AnsweredBy, func(id string) bool { other := in(id); return other != "" && other != own }) {
+
+	own := libraryID(d.ID)
+	foreign := func(id string) bool {
+		other := libraryID(id)
+		return other != "" && other != own
+	}
+	if own != "" && slices.ContainsFunc(d.AnsweredBy, foreign) {
 		return refuseField(Invalid, "border")
 	}
 	return nil
@@ -224,10 +252,15 @@ func (s *state) checkBorder(d *Department, changed *Library) error {
 
 func (s *state) libraryChanged(l *Library) Reply {
 	s.auditNew("library " + l.ID)
-	return s.emit(Event{Kind: LibraryChanged, Staff: s.staffActor(), Value: l.ID, Audience: Audience{Departments: l.Departments}})
+	return s.emit(Event{
+		Kind:     LibraryChanged,
+		Staff:    s.staffActor(),
+		Value:    l.ID,
+		Audience: Audience{Departments: l.Departments},
+	})
 }
 
-// ConfirmCard says that a library's card is right as it stands.
+// ConfirmCard confirms that a library's profile is up to date.
 type ConfirmCard struct{ Library string }
 
 func (x *ConfirmCard) apply(s *state) (Reply, error) {
@@ -238,14 +271,16 @@ func (x *ConfirmCard) apply(s *state) (Reply, error) {
 	if err := s.authorize(RunDepartment, l.object()); err != nil {
 		return Reply{}, err
 	}
-	l.CardConfirmed, l.CardBy = s.now, s.staffActor()
+
+	l.CardConfirmed = s.now
+	l.CardBy = s.staffActor()
 	put(s, l)
 	s.keepCardTimer(l)
 	return s.libraryChanged(l), nil
 }
 
-// Libraries lists the libraries that share the desk or have Left it, sorted by id; none on most desks. Only those who may answer a library's
-// chats get its card.
+// Libraries lists all libraries, including removed ones, sorted by ID. Card is empty unless the
+// actor may answer that library's chats.
 func (r Reader) Libraries() []*Library {
 	all := scan[Library](r.src, Range{})
 	for _, l := range all {
@@ -268,7 +303,8 @@ func (r Reader) LibraryOf(department string) *Library {
 	return l
 }
 
-// LibraryName returns what a department's patrons know the library by: the name of its own one, or that of the desk; "" if that isn't set.
+// LibraryName returns the library name shown to a department's patrons. It falls back to the desk's
+// name, which may be empty.
 func (r Reader) LibraryName(department string) string {
 	l := libraryOf(r.src, department)
 	if l == nil {
@@ -277,13 +313,14 @@ func (r Reader) LibraryName(department string) string {
 	return l.Name
 }
 
-// LibraryOfChat returns the library of a chat or a ticket that the actor may read; nil if it belongs to none. Whoever writes to its patron gets
-// the card.
+// LibraryOfChat returns the library of a chat or ticket that the actor may read, or nil if it has
+// none. Card is also included if the actor may write to that patron.
 func (r Reader) LibraryOfChat(number uint64) (*Library, error) {
 	department := r.departmentOf(number)
 	if department == "" {
 		return nil, refuseField(NotFound, "chat")
 	}
+
 	l := libraryOf(r.src, department)
 	if chat := load[Chat](r.src, chatKey(number)); chat != nil && !Can(*r.who, WriteInChat, objectOf(chat, nil)) {
 		r.hideCard(l)
@@ -291,7 +328,7 @@ func (r Reader) LibraryOfChat(number uint64) (*Library, error) {
 	return l, nil
 }
 
-// HasLibraries reports whether several libraries share the desk.
+// HasLibraries reports whether the desk has any Library records.
 func (r Reader) HasLibraries() bool {
 	return len(scan[Library](r.src, Range{Limit: 1})) > 0
 }
@@ -305,7 +342,8 @@ func (r Reader) LibrariesOf(account string) ([]*Library, error) {
 	return slices.DeleteFunc(r.Libraries(), func(l *Library) bool { return !l.Employs(p) }), nil
 }
 
-// answering describes a library to Can with everybody who may answer its chats: its own people, and the backups.
+// answering returns an authorization object that covers everyone who may answer the library's
+// chats: its own staff and its backups.
 func (l *Library) answering(src Source) Object {
 	o := l.object()
 	for _, id := range l.Departments {
@@ -313,6 +351,7 @@ func (l *Library) answering(src Source) Object {
 		if d == nil {
 			continue
 		}
+
 		o.Departments = slices.Concat(o.Departments, d.AnsweredBy)
 		for _, b := range backupsOf(src, d) {
 			if other, ok := strings.CutPrefix(b, "#"); ok {
@@ -322,16 +361,18 @@ func (l *Library) answering(src Source) Object {
 			}
 		}
 	}
+
 	return o
 }
 
-// hideCard removes the card from a library, which may be nil, if the actor may not read it.
+// hideCard clears l.Card unless the actor may read it. l may be nil.
 func (r Reader) hideCard(l *Library) {
 	if l == nil || l.Card == "" {
 		return
 	}
+
 	var o Object
-	if r.who.Kind == StaffKind { // for others the backups don't matter
+	if r.who.Kind == StaffKind { // backups matter only for staff
 		o = l.answering(r.src)
 	}
 	if !Can(*r.who, ReadCard, o) {
@@ -339,14 +380,15 @@ func (r Reader) hideCard(l *Library) {
 	}
 }
 
-// answersFor reports whether a member of staff may answer the chats of a department's library. Without libraries everybody may be called there.
+// answersFor reports whether p may answer the chats of a department's library. It is always true
+// for a department outside any library.
 func answersFor(src Source, p *Staff, department string) bool {
 	l := libraryOf(src, department)
 	return l == nil || Can(p.subject(), ReadCard, l.answering(src))
 }
 
-// CleanWebAddress returns the address of a web page that somebody has typed or copied: "WWW.Library.example/north/" becomes
-// "https://www.library.example/north/". It returns "" if that is none.
+// CleanWebAddress normalises a URL entered by a user: "WWW.Library.example/north/" becomes
+// "https://www.library.example/north/". It returns "" if the URL is invalid.
 func CleanWebAddress(typed string) string {
 	site := CleanSite(typed)
 	if site == "" || strings.Contains(site, "*") {
@@ -355,10 +397,12 @@ func CleanWebAddress(typed string) string {
 	if !strings.Contains(typed, "://") {
 		typed = "https://" + strings.TrimSpace(typed)
 	}
+
 	u, err := url.Parse(strings.TrimSpace(typed))
 	if err != nil {
 		return ""
 	}
+
 	address := site + u.EscapedPath()
 	if u.RawQuery != "" {
 		address += "?" + u.RawQuery
@@ -374,10 +418,11 @@ func validColor(s string) bool {
 	return len(s) == 7 && s[0] == '#' && strings.Trim(s[1:], "0123456789abcdef") == ""
 }
 
-// maxHelpline is the longest helpline of a library, in bytes: as long as a setting.
+// maxHelpline is the size limit of Library.Helpline, in bytes.
 const maxHelpline = maxSetting
 
-// Helpline returns the helpline for a department's patrons: that of its library, or else the desk's; "" if there is none.
+// Helpline returns the helpline for a department's patrons: that of its library, or else the
+// desk's; "" if there is none.
 func (r Reader) Helpline(department string) string {
 	if l := libraryOf(r.src, department); l != nil && l.Helpline != "" {
 		return l.Helpline

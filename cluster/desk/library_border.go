@@ -7,48 +7,56 @@ import (
 	"strings"
 )
 
-// Whose a record is. A chat or a ticket belongs to the library of the department that its patron turned to, and it stays in that library's
-// departments whoever helps: handing it across the border only says whom it is With. So the card, the FAQs, the replies, the mailbox, the
-// contacts and the term that hold for it are those of libraryOf(its Department). FAQs, replies and patron directories name their library
-// themselves. Three deeds change whose something is: AssignTicket with Move, SetLibrary and RemoveLibrary.
+// Tenant scope. A chat or ticket belongs to the library of the department that its patron
+// contacted, and stays in that library's departments: a transfer to a partner only sets its With
+// field. So libraryOf(Department) determines the profile, FAQs, saved replies, mailbox, contacts
+// and retention period that apply. FAQs, saved replies and patron directories store their library
+// themselves. Only three commands change a record's library: AssignTicket with Move, SetLibrary and
+// RemoveLibrary.
 
-// libraryOf returns the library of a department, and with that of its chats and tickets; nil if they are the whole desk's.
+// libraryOf returns the library of a department and of its chats and tickets, or nil if it has
+// none.
 func libraryOf(src Source, department string) *Library {
 	return scanFirst[Library](src, Range{Index: byDepartment, Prefix: string(departmentKey(department))})
 }
 
-// Side says where somebody stands to a library's patrons.
+// Side is the relationship of a staff member or department to a patron's library.
 type Side uint8
 
-// The sides of a border.
+// The values of Side.
 const (
-	AtHome   Side = iota // they work for the library, or the patron has none
-	Partner              // they work for a library that helps it, or for none
-	Stranger             // nothing of the library is handed to them
+	AtHome   Side = iota // works for the library, or the patron has no library
+	Partner              // works for a partner library, or for no library
+	Stranger             // may not be given the library's chats or tickets
 )
 
-// Border tells the sides apart for the patrons of one department.
+// Border is the tenant scope of one department's patrons. It classifies staff and departments by
+// Side.
 type Border struct {
-	Partners []*Library // sorted by id, without their cards
+	Partners []*Library // sorted by ID, with Card cleared
 
-	library   *Library // nil: there is no border
+	library   *Library // nil = unrestricted
 	home      []string // departments
 	strangers []string // departments
 }
 
-// borderOf returns the border around a department's patrons.
+// borderOf returns the tenant scope of a department's patrons.
 func borderOf(src Source, department string) (b Border) {
-	if b.library, b.home = homeOfDepartment(src, department); b.library == nil {
+	b.library, b.home = homeOfDepartment(src, department)
+	if b.library == nil {
 		return b
 	}
+
 	o := b.library.answering(src)
 	for _, account := range o.Rung {
 		if p := load[Staff](src, staffKey(account)); p != nil && !b.library.Employs(p) {
 			o.Departments = slices.Concat(o.Departments, p.Departments)
 		}
 	}
+
 	for _, l := range scan[Library](src, Range{}) {
-		switch l.Card = ""; {
+		l.Card = ""
+		switch {
 		case l.ID == b.library.ID:
 		case overlap(l.Departments, o.Departments):
 			b.Partners = append(b.Partners, l)
@@ -56,24 +64,26 @@ func borderOf(src Source, department string) (b Border) {
 			b.strangers = append(b.strangers, l.Departments...)
 		}
 	}
+
 	return b
 }
 
-// Border returns the border around a department's patrons.
+// Border returns the tenant scope of a department's patrons.
 func (r Reader) Border(department string) Border { return borderOf(r.src, department) }
 
-// Of returns the side of whoever works in some departments.
+// Of returns the Side of a person who works in the given departments.
 func (b Border) Of(departments ...string) Side {
+	employs := func(l *Library) bool { return overlap(l.Departments, departments) }
 	switch {
 	case b.library == nil || overlap(b.home, departments):
 		return AtHome
-	case overlap(b.strangers, departments) && !slices.ContainsFunc(b.Partners, func(l *Library) bool { return overlap(l.Departments, departments) }):
+	case overlap(b.strangers, departments) && !slices.ContainsFunc(b.Partners, employs):
 		return Stranger
 	}
 	return Partner
 }
 
-// OfStaff returns the side of a member of staff. Administrators are at home everywhere.
+// OfStaff returns the Side of a staff member. Admins are always AtHome.
 func (b Border) OfStaff(p *Staff) Side {
 	if p.Role >= RoleAdmin {
 		return AtHome
@@ -81,7 +91,7 @@ func (b Border) OfStaff(p *Staff) Side {
 	return b.Of(p.Departments...)
 }
 
-// Within returns those of some departments to which the patrons can be handed.
+// Within filters departments to those that the patrons may be transferred to.
 func (b Border) Within(all []DepartmentView) []DepartmentView {
 	return slices.DeleteFunc(slices.Clone(all), func(v DepartmentView) bool { return b.Of(v.ID) == Stranger })
 }
@@ -90,12 +100,14 @@ func overlap(a, b []string) bool {
 	return slices.ContainsFunc(a, func(x string) bool { return slices.Contains(b, x) })
 }
 
-// homeOfDepartment returns the library of a department, and the departments whose staff are at home there: its own, and those that answer for
-// them all the time.
+// homeOfDepartment returns a department's library and the departments that are AtHome in it: its
+// own, and those in their AnsweredBy.
 func homeOfDepartment(src Source, department string) (l *Library, home []string) {
-	if l = libraryOf(src, department); l == nil {
+	l = libraryOf(src, department)
+	if l == nil {
 		return nil, nil
 	}
+
 	for _, id := range l.Departments {
 		if d := load[Department](src, departmentKey(id)); d != nil {
 			home = append(home, d.AnsweringDepartments()...)
@@ -104,13 +116,14 @@ func homeOfDepartment(src Source, department string) (l *Library, home []string)
 	return l, home
 }
 
-// isPartner reports whether somebody isn't at home with a department's patrons. What they can't settle in a chat goes to the patron's library.
+// isPartner reports whether p is not AtHome in a department's library. Follow-up of such a person's
+// chats goes to the patron's library.
 func isPartner(src Source, p *Staff, department string) bool {
 	l, home := homeOfDepartment(src, department)
 	return p != nil && Border{library: l, home: home}.OfStaff(p) != AtHome
 }
 
-// IsPartner reports whether the actor answers a department's patrons for another library.
+// IsPartner reports whether the actor is a staff member from outside a department's library.
 func (r Reader) IsPartner(department string) bool {
 	if r.who.Kind != StaffKind {
 		return false
@@ -118,32 +131,34 @@ func (r Reader) IsPartner(department string) bool {
 	return isPartner(r.src, &Staff{Role: r.who.Role, Departments: r.who.Departments}, department)
 }
 
-// leaves reports whether what is in one department would leave its library by going to another one.
+// leaves reports whether department from is in a library that does not include department to.
 func (s *state) leaves(from, to string) bool {
-	if s.meta.Level < level5 {
+	if !s.has(featureLibraryPartners) {
 		return false
 	}
 	l := libraryOf(s.tx, from)
 	return l != nil && !slices.Contains(l.Departments, to)
 }
 
-// apart reports whether a border runs between two departments.
+// apart reports whether two departments are in different tenant scopes.
 func (s *state) apart(a, b string) bool { return s.leaves(a, b) || s.leaves(b, a) }
 
-// checkHelper refuses to hand what is in a department to a stranger: an account or a department, of which either may be "".
+// checkHelper refuses a transfer out of department from if the target account or department is a
+// Stranger. Either target may be empty.
 func (s *state) checkHelper(from, account, department string) error {
-	if s.meta.Level < level5 || account == "" && department == "" {
+	if !s.has(featureLibraryPartners) || (account == "" && department == "") {
 		return nil
 	}
+
 	b := borderOf(s.tx, from)
 	p := get[Staff](s, staffKey(account))
-	if b.Of(department) == Stranger || p != nil && b.OfStaff(p) == Stranger {
+	if b.Of(department) == Stranger || (p != nil && b.OfStaff(p) == Stranger) {
 		return refuseField(Invalid, "stranger")
 	}
 	return nil
 }
 
-// partnerOf returns the library for which an account answers a chat of another one, "" if it answers at home or works for none.
+// partnerOf returns the ID of the account's helpingLibrary for a chat, or "".
 func (s *state) partnerOf(chat *Chat, account string) string {
 	l := helpingLibrary(s.tx, chat.Department, get[Staff](s, staffKey(account)))
 	if l == nil {
@@ -152,12 +167,14 @@ func (s *state) partnerOf(chat *Chat, account string) string {
 	return l.ID
 }
 
-// helpingLibrary returns the library for which somebody answers a department's patrons; nil if they work for the patrons' own too, or for none.
+// helpingLibrary returns the library on whose behalf p helps a department's patrons. It returns nil
+// if p works for the patrons' library or for none.
 func helpingLibrary(src Source, department string, p *Staff) *Library {
 	home := libraryOf(src, department)
 	if home == nil || p == nil || home.Employs(p) {
 		return nil
 	}
+
 	for _, id := range p.Departments {
 		if l := libraryOf(src, id); l != nil {
 			return l
@@ -166,17 +183,19 @@ func helpingLibrary(src Source, department string, p *Staff) *Library {
 	return nil
 }
 
-// groupOf returns the departments of the group that help a department, in their order and as Department.Backups names them; none unless its
-// library has a department in the group itself. See GroupSetting.
+// groupOf returns the other libraries' departments in GroupSetting, in order and in the format of
+// Department.Backups. It returns nil unless the department's library is in the group itself.
 func groupOf(src Source, department string) (out []string) {
 	group := strings.Fields(settingOf(src, GroupSetting))
 	if len(group) == 0 {
 		return nil
 	}
+
 	l := libraryOf(src, department)
-	if FeatureLevel(src) < level5 || l == nil || l.Left != 0 || !overlap(l.Departments, group) {
+	if !featureLibraryPartners.enabledAt(FeatureLevel(src)) || l == nil || l.Left != 0 || !overlap(l.Departments, group) {
 		return nil
 	}
+
 	for _, id := range group {
 		if !slices.Contains(l.Departments, id) {
 			out = append(out, "#"+id)
@@ -190,20 +209,30 @@ func backupsOf(src Source, d *Department) []string {
 	return slices.Concat(d.Backups, groupOf(src, d.ID))
 }
 
-// OnlyRung reports whether all that somebody has to do with a chat is that it rings for them across a border. They learn its department, its
-// language and how long it has waited. The rest is for whoever takes it.
+// OnlyRung reports whether who's only access to a chat is being rung as another library's backup.
+// Until they claim it, they see only its department, language and wait time.
 func OnlyRung(who Subject, o Object) bool {
 	return who.Kind == StaffKind && o.Home != nil && !overlap(o.Home, who.Departments) && !Can(who, ReadChat, o)
 }
 
-// Unnamed returns a chat without what its patron and staff have put into it, see OnlyRung.
+// Unnamed returns a copy of the chat without the details entered by its patron or staff. See
+// OnlyRung.
 func (c *Chat) Unnamed() *Chat {
 	x := *c
-	x.Name, x.Email, x.PageURL, x.PageTitle, x.Comment, x.Tags, x.Fields, x.Code, x.Verified = "", "", "", "", "", nil, nil, AddressCode{}, false
+	x.Name = ""
+	x.Email = ""
+	x.PageURL = ""
+	x.PageTitle = ""
+	x.Comment = ""
+	x.Tags = nil
+	x.Fields = nil
+	x.Code = AddressCode{}
+	x.Verified = false
 	return &x
 }
 
-// callHome gives a ticket back to its department if whoever has it is a stranger by now.
+// callHome returns a ticket to its own department if its assignee or With department has become a
+// Stranger.
 func (s *state) callHome(t *Ticket) {
 	if s.checkHelper(t.Department, t.Assignee, t.With) != nil {
 		s.assign(t, "", t.Department)

@@ -12,24 +12,39 @@ import (
 
 const lateFee = "20 cents a day."
 
-// answeredByPartner is a chat with North that Sam of South has taken, answered and closed, while nobody of North was there.
+// answeredByPartner is a chat with North that Sam of South has taken, answered and closed, while
+// nobody of North was there.
 func answeredByPartner(t *testing.T) (s *shop, chat uint64) {
 	t.Helper()
 	s = newConsortium(t)
 	connect(t, s, "sam", "eve")
 	chat = s.do(desk.PatronActor("p1"), &desk.OpenChat{
-		ID: "1", Department: "north", Question: "What does a late book cost?", Name: "Zita", Email: "zita@patron.example", Node: "n0",
+		ID:         "1",
+		Department: "north",
+		Question:   "What does a late book cost?",
+		Name:       "Zita",
+		Email:      "zita@patron.example",
+		Node:       "n0",
 	}).Chat
+
 	s.do(staffOf("sam"), &desk.ClaimChat{Chat: chat})
 	s.do(staffOf("sam"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: lateFee})
 	return s, chat
 }
 
-// What a partner can't settle becomes a ticket of the patron's own library, which its people read and answer; the partner can't.
-func TestATicketGoesHome(t *testing.T) {
+// What a partner can't settle becomes a ticket of the patron's own library, which its people read
+// and answer; the partner can't.
+func TestPartnerTicketStaysInPatronLibrary(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	s.refused(staffOf("sam"), &desk.OpenTicket{Chat: chat, Answer: "I'll find out."}, desk.NotAllowed)
-	ticket := s.do(staffOf("sam"), &desk.OpenTicket{Chat: chat, Department: "south", For: desk.ForMaker, Text: "She asks for a waiver.", Close: true}).Ticket
+	ticket := s.do(staffOf("sam"), &desk.OpenTicket{
+		Chat:       chat,
+		Department: "south",
+		For:        desk.ForMaker,
+		Text:       "She asks for a waiver.",
+		Close:      true,
+	}).Ticket
+
 	s.view(staffOf("nils"), func(r desk.Reader) {
 		got := must1(r.Ticket(ticket))
 		if got.Department != "north" || got.Assignee != "" {
@@ -39,6 +54,7 @@ func TestATicketGoesHome(t *testing.T) {
 			t.Errorf("it has %d entries, want the chat and the note", len(all))
 		}
 	})
+
 	s.do(staffOf("nils"), &desk.ReplyTicket{Ticket: ticket, Text: "It is waived."})
 	for _, other := range []string{"sam", "sue", "eve", "emil"} {
 		s.refused(staffOf(other), &desk.ReplyTicket{Ticket: ticket, Text: "Hello"}, desk.NotFound)
@@ -54,11 +70,12 @@ func TestATicketGoesHome(t *testing.T) {
 }
 
 // A partner's last words reach a patron who has left by e-mail. That ticket stays at home, too.
-func TestAnAnswerByMailStaysAtHome(t *testing.T) {
+func TestPartnerMailReplyStaysInPatronLibrary(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	s.do(desk.PatronActor("p1"), &desk.LeaveChat{Chat: chat})
 	s.do(staffOf("sam"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "At most ten euros."})
 	must(t, s.Advance(10*time.Minute))
+
 	s.view(staffOf("nora"), func(r desk.Reader) {
 		if got := must1(r.TicketOf(chat)); got.Department != "north" || got.Assignee != "" {
 			t.Errorf("the ticket is %s's, in %s", got.Assignee, got.Department)
@@ -66,7 +83,8 @@ func TestAnAnswerByMailStaysAtHome(t *testing.T) {
 	})
 }
 
-// The partner rereads the chat that she answered, and nothing else of that library. A third library's people find nothing of it.
+// The partner rereads the chat that she answered, and nothing else of that library. A third
+// library's people find nothing of it.
 func TestThePartnerRereadsHerChat(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	s.do(staffOf("sam"), &desk.CloseChat{Chat: chat})
@@ -76,6 +94,7 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 	s.do(staffOf("nils"), &desk.CloseChat{Chat: other})
 	must(t, s.Advance(time.Hour))
 	period := desk.FiguresFilter{To: s.Now() + 1, Now: s.Now()}
+
 	for account, want := range map[string]struct {
 		chats    []uint64
 		exported int
@@ -90,6 +109,7 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 					reads = append(reads, n)
 				}
 			}
+
 			exported, _ := r.OpenedChats(period, 0)
 			if !slices.Equal(reads, want.chats) || len(exported) != want.exported {
 				t.Errorf("%s reads the chats %v and exports %v", account, reads, exported)
@@ -97,6 +117,7 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 			if n := r.Figures(period).All.Chats; n != want.counted {
 				t.Errorf("the figures of %s count %d chats", account, n)
 			}
+
 			found := r.ChatsByEmail("zita@patron.example", 9)
 			if len(found) > 0 != slices.Contains(want.chats, chat) {
 				t.Errorf("%s finds %d chats by the address", account, len(found))
@@ -106,13 +127,14 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 }
 
 // A missed chat is the patron's own library's to follow up, whomever it has rung for.
-func TestMissedChatsStayAtHome(t *testing.T) {
+func TestMissedChatsAreHiddenFromPartners(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "sam")
 	chat := s.asks("p1")
 	s.do(desk.PatronActor("p1"), &desk.LeaveChat{Chat: chat})
 	must(t, s.Advance(time.Hour))
 	s.refused(staffOf("sam"), &desk.ClaimChat{Chat: chat}, desk.NotFound)
+
 	for account, want := range map[string]int{"nils": 1, "sam": 0, "eve": 0} {
 		s.view(staffOf(account), func(r desk.Reader) {
 			if got := r.MissedPage("", desk.PageRequest{Limit: 1000}).Rows; len(got) != want {
@@ -130,6 +152,7 @@ func TestWhoIsCalledForHelp(t *testing.T) {
 	s.do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "nora emil"}})
 	connect(t, s, "sue", "nils")
 	s.do(staffOf("sam"), &desk.MarkUrgent{Chat: chat, Why: "She is not well."})
+
 	s.view(staffOf("emil"), func(r desk.Reader) {
 		if marks := r.UrgentChats(); len(marks) > 0 {
 			t.Error("another library's contact reads why")
@@ -138,15 +161,18 @@ func TestWhoIsCalledForHelp(t *testing.T) {
 			t.Error("another library's contact reads the chat")
 		}
 	})
+
 	s.view(staffOf("nora"), func(r desk.Reader) {
 		if marks := r.UrgentChats(); len(marks) != 1 {
 			t.Errorf("the library's own contact sees %d urgent chats", len(marks))
 		}
 	})
+
 	must(t, s.Advance(time.Minute))
 	if got := s.heard("eve"); len(got) > 0 {
 		t.Errorf("a third library's operator heard %v", got)
 	}
+
 	s.refused(staffOf("eve"), &desk.AnswerUrgent{Chat: chat}, desk.NotFound)
 	s.do(staffOf("sue"), &desk.AnswerUrgent{Chat: chat})
 	s.refused(staffOf("emil"), &desk.SettleUrgent{Chat: chat}, desk.NotAllowed)
@@ -179,7 +205,7 @@ func TestLeadsWriteForTheirOwnLibrary(t *testing.T) {
 	s.do(staffOf("sue"), &desk.SetPatrons{Hash: hash("b"), Count: 1, Size: 1})
 	for account, want := range map[string]string{"nils": file, "sam": hash("b"), "eve": ""} {
 		s.view(staffOf(account), func(r desk.Reader) {
-			if got, err := r.PatronLists(); (err != nil) != (want == "") || err == nil && (len(got) != 1 || got[0].Hash != want) {
+			if got, err := r.PatronLists(); (err != nil) != (want == "") || (err == nil && (len(got) != 1 || got[0].Hash != want)) {
 				t.Errorf("%s looks into the directory: %v", account, err)
 			}
 		})

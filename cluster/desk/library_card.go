@@ -4,21 +4,24 @@ package desk
 
 import "slices"
 
-// StaffCard is the kind of notice that asks a library's leads to look through its card, since outdated ones cause wrong answers.
+// StaffCard is the notice that asks a library's leads to review its profile, since an outdated one
+// causes wrong answers.
 const StaffCard StaffNoticeKind = "card"
 
-// keepCardTimer has a library's leads reminded once its card is CardLife old. The timer stays if the desk is off then.
+// keepCardTimer schedules the review reminder for a library's profile, or cancels it if there is no
+// profile. The timer is stored, so it survives downtime.
 func (s *state) keepCardTimer(l *Library) {
 	putOrRemove(s, &Due{Kind: DueCard, Name: l.ID, At: l.CardConfirmed.Add(CardLife)}, l.Card != "")
 }
 
-// cardDue asks for a look through a library's card, and again after the same time if nobody confirms it. Its leads are asked or, if there are none
-// with an address, the administrators.
+// cardDue sends the review reminder for an outdated profile and schedules the next one. It goes to
+// the library's leads or, if none has an email address, to the admins.
 func (s *state) cardDue(id string) Reply {
 	l := get[Library](s, libraryKey(id))
 	if l == nil || !l.outdated(s.now) {
 		return Reply{}
 	}
+
 	put(s, &Due{Kind: DueCard, Name: id, At: s.now.Add(CardLife)})
 	var leads, admins []string
 	for _, p := range find[Staff](s, Range{}) {
@@ -30,16 +33,18 @@ func (s *state) cardDue(id string) Reply {
 			admins = append(admins, p.Account)
 		}
 	}
+
 	if len(leads) == 0 {
 		leads = admins
 	}
+
 	for _, account := range leads {
 		put(s, &StaffNotice{Account: account, Kind: StaffCard, Library: id, At: s.now})
 	}
 	return s.emit(Event{Kind: LibraryChanged, Value: id, Audience: Audience{Departments: slices.Clone(l.Departments)}})
 }
 
-// outdated reports whether nobody has confirmed a library's card for CardLife.
+// outdated reports whether the library's profile was last confirmed at least CardLife ago.
 func (l *Library) outdated(now Time) bool {
 	return l.Card != "" && now.Sub(l.CardConfirmed) >= CardLife
 }

@@ -7,34 +7,36 @@ import (
 	"time"
 )
 
-// Times after which, below feature level 5, a chat counts as too quiet to be told that the link to the library's own XMPP server broke.
+// Thresholds for legacyChatActive.
 const (
-	quietAfter    = 2 * time.Minute  // since somebody wrote
-	answeredAfter = 15 * time.Minute // since the patron wrote, if staff haven't answered
-	sameBreak     = time.Minute      // links that break again within this time have one break
+	quietAfter    = 2 * time.Minute  // since the last line
+	answeredAfter = 15 * time.Minute // since the patron's unanswered line
+	sameBreak     = time.Minute      // breaks within this time count as one
 )
 
-// libraryLink is the desk's connection to the library's own XMPP server, where staff have accounts. The leading node holds it.
+// libraryLink is the state of the XEP-0114 component link to the library's XMPP server, where staff
+// have accounts. The Raft leader holds the link.
 type libraryLink struct {
-	Node     string // the node that holds it; "" = that node has ended it in good order
-	Restored Time   // when it last replaced one that had broken
-	Term     uint64 `since:"5"` // in which it was opened
+	Node     string // the node that holds it; "" = closed cleanly
+	Restored Time   // when it was last reopened after a break
+	Term     uint64 `since:"5"` // the Raft term in which it was opened
 }
 
 func (x *libraryLink) table() Table { return "librarylink" }
 func (x *libraryLink) key() key     { return "link" }
 
-// OpenLibraryLink records that a node has connected the desk to the library's own XMPP server. If the link before it broke, some of what
-// staff wrote then may be lost without an error. So LinkRestored names, in each chat that somebody has, the last line of staff that
-// the patron has; nothing that another node has read can follow it, see linkLost. After the end of its term it is a Conflict.
+// OpenLibraryLink records that a node has opened the component link. If the previous link broke,
+// staff messages may have been lost silently. In that case it emits LinkRestored for each claimed
+// chat, with the last staff line that arrived; linkLost rejects any that the old node proposes
+// later. A stale Term is a Conflict.
 type OpenLibraryLink struct {
 	Node  string
-	Lost  Time     // below level 5: since when there has been no link, as far as the node knows
-	Typed []Typing // below level 5: what staff were typing shortly before
-	Term  uint64   `since:"5"` // in which the node leads
+	Lost  Time     // below level 5: when the link went down, as far as the node knows
+	Typed []Typing // below level 5: staff typing activity shortly before that
+	Term  uint64   `since:"5"` // the node's Raft term as leader
 }
 
-// Typing says when staff last typed in a chat.
+// Typing records when staff last typed in a chat.
 type Typing struct {
 	Chat uint64
 	At   Time
@@ -47,16 +49,18 @@ func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
 	if x.Term != 0 && x.Term < s.env.Term {
 		return Reply{}, refuseField(Conflict, "term")
 	}
+
 	was := loadOr(s.tx, &libraryLink{})
-	now := &libraryLink{Node: x.Node, Restored: was.Restored, Term: x.Term}
+	link := &libraryLink{Node: x.Node, Restored: was.Restored, Term: x.Term}
 	skipped := was.Term != 0 && x.Term > was.Term+1 // a leader in between may have had a link that it never recorded
 	if was.Node != "" || skipped {
-		now.Restored = s.now
+		link.Restored = s.now
 		for _, chat := range find[Chat](s, chatsIn(Claimed, "")) {
 			reply = reply.and(s.confirmLines(chat, x, was.Restored))
 		}
 	}
-	put(s, now)
+
+	put(s, link)
 	return reply, nil
 }
 
@@ -66,20 +70,10 @@ func (s *state) confirmLines(chat *Chat, x *OpenLibraryLink, restored Time) Repl
 	if newest == nil {
 		return Reply{}
 	}
-	var typed Time
-	for _, t := range x.Typed {
-		if t.Chat == chat.Number && (answer == nil || t.At > answer.At) {
-			typed = max(typed, t.At)
-		}
-	}
-	lost := min(x.Lost, s.now)
-	underWay := typed != 0 || lost.Sub(newest.At) < quietAfter || newest.From == FromPatron && lost.Sub(newest.At) < answeredAfter
-	if s.now.Sub(restored) < sameBreak {
-		underWay = max(typed, newest.At) > restored
-	}
-	if !underWay && s.meta.Level < level5 {
+	if !s.has(featureComponentLinkBreaks) && !s.legacyChatActive(x, newest, answer, restored) {
 		return Reply{}
 	}
+
 	e := Event{Kind: LinkRestored, Chat: chat.Number, Department: chat.Department}
 	e.Audience.Staff = unique(append([]string{chat.Owner}, chat.Joined...))
 	if answer != nil {
@@ -88,31 +82,53 @@ func (s *state) confirmLines(chat *Chat, x *OpenLibraryLink, restored Time) Repl
 	return s.emit(e)
 }
 
-// linkLost reports whether the command comes from somebody on the library's own XMPP server, by way of a node that no longer holds the
-// link. Staff have been told which of their lines arrived, and have sent the others again.
+// legacyChatActive reports whether a chat was active when the link broke. Before
+// featureComponentLinkBreaks, only active chats get LinkRestored. newest is the chat's last line,
+// and answer its last staff line or nil.
+func (s *state) legacyChatActive(x *OpenLibraryLink, newest, answer *Line, restored Time) bool {
+	var typed Time
+	for _, t := range x.Typed {
+		if t.Chat == newest.Chat && (answer == nil || t.At > answer.At) {
+			typed = max(typed, t.At)
+		}
+	}
+
+	if s.now.Sub(restored) < sameBreak {
+		return max(typed, newest.At) > restored
+	}
+
+	idle := min(x.Lost, s.now).Sub(newest.At)
+	return typed != 0 || idle < quietAfter || (newest.From == FromPatron && idle < answeredAfter)
+}
+
+// linkLost reports whether the command came over the component link through a node that no longer
+// holds it. Such a command could be a duplicate: staff were shown which lines arrived, and resend
+// the rest.
 func (s *state) linkLost() bool {
-	if s.meta.Level < level5 || s.env.Actor.Session == "" {
+	if !s.has(featureComponentLinkBreaks) || s.env.Actor.Session == "" {
 		return false
 	}
+
 	l := get[libraryLink](s, (&libraryLink{}).key())
 	if l == nil {
 		return false
 	}
+
 	x := get[Session](s, key("").word(s.env.Actor.Session))
 	return x != nil && x.Library && x.Node != l.Node
 }
 
-// BrokeAgain reports whether a LinkRestored has been followed by another one, which says all that there is to say.
+// BrokeAgain reports whether a LinkRestored event has been superseded by a later one.
 func (r Reader) BrokeAgain(e Event) bool {
-	if FeatureLevel(r.src) < level5 {
+	if !featureComponentLinkBreaks.enabledAt(FeatureLevel(r.src)) {
 		return false
 	}
 	l := load[libraryLink](r.src, (&libraryLink{}).key())
 	return l != nil && l.Restored > e.At
 }
 
-// lastLines returns the newest line of a chat, and the newest one by staff; nil if there is none. Notes, and what the desk itself says,
-// don't count.
+// lastLines returns a chat's newest line and newest staff line, ignoring notes and system lines.
+// Either may be nil.
 func lastLines(src Source, chat uint64) (newest, staff *Line) {
 	for l := range linesBack(src, chat) {
 		if l.Kind == NoteLine || l.From == FromSystem {
@@ -126,15 +142,16 @@ func lastLines(src Source, chat uint64) (newest, staff *Line) {
 	return newest, nil
 }
 
-// CloseLibraryLink records that a node has ended the link in good order: everything that staff had written was handled. It does nothing
-// if another link has been opened since.
+// CloseLibraryLink records that a node closed the link cleanly, with all staff messages handled. It
+// does nothing if another link has been opened since.
 type CloseLibraryLink struct {
 	Node string
 	Term uint64 `since:"5"` // as in OpenLibraryLink
 }
 
 func (x *CloseLibraryLink) apply(s *state) (Reply, error) {
-	if l := get[libraryLink](s, (&libraryLink{}).key()); l != nil && l.Node == x.Node && (l.Term == 0 || l.Term == x.Term) {
+	l := get[libraryLink](s, (&libraryLink{}).key())
+	if l != nil && l.Node == x.Node && (l.Term == 0 || l.Term == x.Term) {
 		put(s, &libraryLink{Restored: l.Restored, Term: l.Term})
 	}
 	return Reply{}, nil

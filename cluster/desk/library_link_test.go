@@ -12,12 +12,15 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// After a break, staff learn in each chat where something may be lost which of their lines the patron has: once, and nowhere else.
+// After a break, staff learn in each chat where something may be lost which of their lines the
+// patron has: once, and nowhere else.
 func TestLibraryLink(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
-	ana, n0, n1 := desk.StaffActor("ana", desktest.SessionID("ana")), desk.NodeActor("n0"), desk.NodeActor("n1")
+	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
+	n0 := desk.NodeActor("n0")
+	n1 := desk.NodeActor("n1")
 	do := func(by desk.Actor, c desk.Command) desk.Reply {
 		t.Helper()
 		reply, err := s.Do(t.Context(), desk.Request{Actor: by, Command: c})
@@ -35,12 +38,14 @@ func TestLibraryLink(t *testing.T) {
 		must(t, s.Read(func(src desk.Source) error {
 			b, err := desk.EventsAfter(src, ana, desk.TopicAccount("ana"), desk.Cursor{Seq: seen}, 100)
 			for _, e := range b.Events {
-				if seen = e.Seq; e.Kind == desk.LinkRestored {
+				seen = e.Seq
+				if e.Kind == desk.LinkRestored {
 					out = append(out, fmt.Sprintf("%d:%d", e.Chat, e.Line))
 				}
 			}
 			return err
 		}))
+
 		return out
 	}
 	patrons := []desk.Actor{}
@@ -84,7 +89,8 @@ func TestLibraryLink(t *testing.T) {
 	check("after a quiet time")
 }
 
-// Who is connected with the library's own server gets fixed lines, unless they have chosen, or use the desk's own server.
+// Who is connected with the library's own server gets fixed lines, unless they have chosen, or use
+// the desk's own server.
 func TestBeginLines(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
@@ -95,6 +101,7 @@ func TestBeginLines(t *testing.T) {
 	must(t, err)
 	_, err = s.Do(t.Context(), desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.SetLineMode{}})
 	must(t, err)
+
 	for _, tc := range []struct {
 		account, session string
 		on               bool
@@ -103,12 +110,13 @@ func TestBeginLines(t *testing.T) {
 		must(t, err)
 		must(t, s.View(t.Context(), desk.StaffActor(tc.account, ""), func(r desk.Reader) error {
 			l := r.FixedLines()
-			if on := l != nil && l.On; on != tc.on || (reply.Value == "lines") != on || on && l.Asks != 1 {
+			if on := l != nil && l.On; on != tc.on || (reply.Value == "lines") != on || (on && l.Asks != 1) {
 				t.Errorf("%+v: got %+v, %+v", tc, l, reply)
 			}
 			return nil
 		}))
 	}
+
 	_, err = s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.NoteLineRequest{Account: "ana", Line: 3}})
 	must(t, err)
 	must(t, s.View(t.Context(), desk.StaffActor("ana", ""), func(r desk.Reader) error {

@@ -14,10 +14,15 @@ import (
 // asks opens a patron's chat with North.
 func (s *shop) asks(token string) uint64 {
 	s.t.Helper()
-	return s.do(desk.PatronActor(token), &desk.OpenChat{ID: token, Department: "north", Question: "What does a late book cost?", Node: "n0"}).Chat
+	return s.do(desk.PatronActor(token), &desk.OpenChat{
+		ID:         token,
+		Department: "north",
+		Question:   "What does a late book cost?",
+		Node:       "n0",
+	}).Chat
 }
 
-// heard lists the kinds of events about chats that somebody was told of.
+// heard lists the kinds of the chat events that an account received.
 func (s *shop) heard(account string) (kinds []desk.EventKind) {
 	s.t.Helper()
 	for b, err := range s.Follow(s.t.Context(), node, desk.TopicAccount(account), desk.Cursor{}) {
@@ -29,10 +34,11 @@ func (s *shop) heard(account string) (kinds []desk.EventKind) {
 		}
 		return kinds
 	}
+
 	return nil
 }
 
-// state is what patrons read about North.
+// state returns North's department as patrons see it.
 func (s *shop) state() (v desk.DepartmentView) {
 	s.t.Helper()
 	s.view(desk.Actor{}, func(r desk.Reader) { v = r.DepartmentView(must1(r.Department("north")), s.Now()) })
@@ -47,7 +53,7 @@ func connect(t *testing.T, s *shop, accounts ...string) {
 }
 
 // Home comes first, and the partner never hears of a chat that home takes in time.
-func TestHomeFirst(t *testing.T) {
+func TestOwnLibraryRingsFirst(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "nils", "sam", "eve")
 	chat := s.asks("p1")
@@ -59,6 +65,7 @@ func TestHomeFirst(t *testing.T) {
 	s.do(staffOf("nils"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "20 cents a day."})
 	s.do(staffOf("nils"), &desk.CloseChat{Chat: chat})
 	must(t, s.Advance(time.Hour))
+
 	for _, other := range []string{"sam", "sue", "eve"} {
 		if got := s.heard(other); len(got) > 0 {
 			t.Errorf("%s heard %v", other, got)
@@ -66,7 +73,8 @@ func TestHomeFirst(t *testing.T) {
 	}
 }
 
-// After the library's own time the partner is rung, takes the chat and answers; a third library's people hear nothing.
+// After the library's own time the partner is rung, takes the chat and answers; a third library's
+// people hear nothing.
 func TestThePartnerAnswersWhenHomeDoesNot(t *testing.T) {
 	for _, own := range []uint64{0, 25} {
 		s := newConsortium(t)
@@ -79,6 +87,7 @@ func TestThePartnerAnswersWhenHomeDoesNot(t *testing.T) {
 		if own > 0 {
 			home = time.Duration(own) * time.Second
 		}
+
 		received := &desk.RingReceived{Chat: chat, Session: desktest.SessionID("nils")}
 		s.do(staffOf("nils"), received)
 		must(t, s.Advance(20*time.Second))
@@ -87,11 +96,13 @@ func TestThePartnerAnswersWhenHomeDoesNot(t *testing.T) {
 		if got := s.heard("sam"); len(got) > 0 {
 			t.Errorf("after %v the partner heard %v", home-time.Second, got)
 		}
+
 		s.refused(staffOf("sam"), &desk.ClaimChat{Chat: chat}, desk.NotFound)
 		must(t, s.Advance(time.Second))
 		if got := s.heard("sam"); !slices.Equal(got, []desk.EventKind{desk.ChatRang}) {
 			t.Errorf("after %v the partner heard %v", home, got)
 		}
+
 		s.do(staffOf("sam"), &desk.ClaimChat{Chat: chat})
 		s.do(staffOf("sam"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "20 cents a day."})
 		if got := s.heard("eve"); len(got) > 0 {
@@ -100,7 +111,8 @@ func TestThePartnerAnswersWhenHomeDoesNot(t *testing.T) {
 	}
 }
 
-// In the evening only the partner is on: chat is open and rings there at once. When the last of them leaves, the library is closed.
+// In the evening only the partner is on: chat is open and rings there at once. When the last of
+// them leaves, the library is closed.
 func TestAPartnerKeepsALibraryOpen(t *testing.T) {
 	s := newConsortium(t)
 	evening := desk.Interval{From: s.Now().Add(2 * time.Hour), To: s.Now().Add(3 * time.Hour)}
@@ -131,7 +143,12 @@ func TestAPartnerKeepsALibraryOpen(t *testing.T) {
 		t.Errorf("without the partner it is %+v", v)
 	}
 	s.refused(desk.PatronActor("p2"), ask, desk.Offline)
-	s.do(desk.PatronActor("p2"), &desk.AskQuestion{ID: "2", Department: "north", Question: "Hello?", Email: "p2@patron.example"})
+	s.do(desk.PatronActor("p2"), &desk.AskQuestion{
+		ID:         "2",
+		Department: "north",
+		Question:   "Hello?",
+		Email:      "p2@patron.example",
+	})
 
 	// A partner keeps open who belongs to a library. Other departments open by their own hours only.
 	connect(t, s, "sue")
@@ -141,7 +158,8 @@ func TestAPartnerKeepsALibraryOpen(t *testing.T) {
 	}
 }
 
-// Somebody waits for longer than the ladder has steps: whoever of the partners comes on duty then is rung.
+// Somebody waits for longer than the ladder has steps: whoever of the partners comes on duty then
+// is rung.
 func TestAPartnerWhoComesLateIsRung(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "nils")

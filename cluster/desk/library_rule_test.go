@@ -20,24 +20,36 @@ func (s *shop) chatNow(number uint64) (chat *desk.Chat) {
 	return chat
 }
 
-// Whoever claims, transfers, assigns and merges in whatever order: North's chat and its tickets stay North's, North's lead reads them, and East,
-// which is no partner, never does.
+// Whoever claims, transfers, assigns and merges in whatever order: North's chat and its tickets
+// stay North's, North's lead reads them, and East, which is no partner, never does.
 func TestNothingLeavesItsLibrary(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := newConsortium(t)
 		everybody := []string{"nils", "nora", "sam", "sue", "eve", "emil"}
 		connect(t, s, everybody...)
 		ask := func(department string) uint64 {
-			return s.do(node, &desk.AskQuestion{ID: department, Department: department, Question: "Fees?", Email: "zita@patron.example"}).Ticket
+			return s.do(node, &desk.AskQuestion{
+				ID:         department,
+				Department: department,
+				Question:   "Fees?",
+				Email:      "zita@patron.example",
+			}).Ticket
 		}
-		chat, tickets, theirs := s.asks("p1"), []uint64{ask("north")}, ask("south")
+
+		chat := s.asks("p1")
+		tickets := []uint64{ask("north")}
+		theirs := ask("south")
 		must(t, s.Advance(45*time.Second))
+
 		for range 25 {
-			who, to := rapid.SampledFrom(everybody).Draw(rt, "who"), rapid.SampledFrom(everybody).Draw(rt, "to")
-			where, ticket := rapid.SampledFrom([]string{"north", "south", "east"}).Draw(rt, "where"), rapid.SampledFrom(tickets).Draw(rt, "ticket")
+			who := rapid.SampledFrom(everybody).Draw(rt, "who")
+			to := rapid.SampledFrom(everybody).Draw(rt, "to")
+			where := rapid.SampledFrom([]string{"north", "south", "east"}).Draw(rt, "where")
+			ticket := rapid.SampledFrom(tickets).Draw(rt, "ticket")
 			if owner := s.chatNow(chat).Owner; owner != "" && rapid.Bool().Draw(rt, "owner") {
 				who = owner
 			}
+
 			reply, _ := do(t, s.Store, desk.Request{Actor: staffOf(who), Command: rapid.SampledFrom([]desk.Command{
 				&desk.ClaimChat{Chat: chat}, &desk.ReleaseChat{Chat: chat}, &desk.AcceptTransfer{Chat: chat}, &desk.JoinChat{Chat: chat},
 				&desk.TransferChat{Chat: chat, To: to}, &desk.TransferChat{Chat: chat, Department: where},
@@ -48,6 +60,7 @@ func TestNothingLeavesItsLibrary(t *testing.T) {
 			if reply.Chat == chat && reply.Ticket != 0 {
 				tickets = append(tickets, reply.Ticket)
 			}
+
 			s.view(staffOf("nora"), func(r desk.Reader) {
 				if got, err := r.Chat(chat); err != nil || got.Department != "north" {
 					rt.Fatalf("the chat is %+v, %v", got, err)
@@ -58,6 +71,7 @@ func TestNothingLeavesItsLibrary(t *testing.T) {
 					}
 				}
 			})
+
 			for _, stranger := range []string{"eve", "emil"} {
 				s.view(staffOf(stranger), func(r desk.Reader) {
 					if _, err := r.Chat(chat); err == nil || len(r.Tickets(desk.TicketFilter{})) > 0 {
@@ -69,11 +83,20 @@ func TestNothingLeavesItsLibrary(t *testing.T) {
 	})
 }
 
-// A chat that is transferred across the border rings there first, then at home. Until somebody takes it, they don't read what it is about.
-func TestATransferAcrossTheBorder(t *testing.T) {
+// A chat that is transferred across the border rings there first, then at home. Until somebody
+// takes it, they don't read what it is about.
+func TestTransferToPartnerLibrary(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "nils", "sue")
-	chat := s.do(desk.PatronActor("p1"), &desk.OpenChat{ID: "1", Department: "north", Question: "My card is 99887.", Name: "Zita", Locale: "es", Node: "n0"}).Chat
+	chat := s.do(desk.PatronActor("p1"), &desk.OpenChat{
+		ID:         "1",
+		Department: "north",
+		Question:   "My card is 99887.",
+		Name:       "Zita",
+		Locale:     "es",
+		Node:       "n0",
+	}).Chat
+
 	s.do(staffOf("nils"), &desk.ClaimChat{Chat: chat})
 	s.do(staffOf("nils"), &desk.TransferChat{Chat: chat, Department: "south"})
 	same(t, "first it rings for", s.chatNow(chat).Rung, "sue")
@@ -83,6 +106,7 @@ func TestATransferAcrossTheBorder(t *testing.T) {
 			t.Errorf("the partner reads %+v, and its first line with %v", got, err)
 		}
 	})
+
 	s.do(staffOf("sue"), &desk.DeclineRing{Chat: chat})
 	same(t, "then it rings for", s.chatNow(chat).Rung, "nils", "sue")
 	s.do(staffOf("sue"), &desk.ClaimChat{Chat: chat})
@@ -103,6 +127,7 @@ func TestAGroupRingsInItsOrder(t *testing.T) {
 	same(t, "first it rings for", s.chatNow(chat).Rung, "eve")
 	s.do(staffOf("eve"), &desk.DeclineRing{Chat: chat})
 	same(t, "then it rings for", s.chatNow(chat).Rung, "eve", "sam")
+
 	partners := func() (ids []string) {
 		s.view(desk.Actor{}, func(r desk.Reader) {
 			for _, l := range r.Border("north").Partners {
@@ -111,18 +136,21 @@ func TestAGroupRingsInItsOrder(t *testing.T) {
 		})
 		return ids
 	}
+
 	same(t, "its partners are", partners(), "east", "south")
 	s.do(byAdmin, &desk.RemoveLibrary{ID: "east"})
 	same(t, "after East has left they are", partners(), "south")
 }
 
-// A library's leads are its contacts until somebody of its own is chosen, and never another library's people.
+// A library's leads are its contacts until somebody of its own is chosen, and never another
+// library's people.
 func TestALibraryHasItsOwnContacts(t *testing.T) {
 	s := newConsortium(t)
 	contacts := func() (got []string) {
 		s.view(node, func(r desk.Reader) { got = r.ContactsFor("north") })
 		return got
 	}
+
 	s.do(byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "emil"}})
 	same(t, "to begin with", contacts(), "nora")
 	north := s.library("north")
@@ -136,13 +164,20 @@ func TestALibraryHasItsOwnContacts(t *testing.T) {
 }
 
 // When a library leaves, what it had of a partner's goes home, and the figures keep what it gave.
-func TestALibraryLeaves(t *testing.T) {
+func TestRemoveLibrary(t *testing.T) {
 	s, _ := answeredByPartner(t)
-	ticket := s.do(node, &desk.AskQuestion{ID: "q", Department: "north", Question: "Fees?", Email: "zita@patron.example"}).Ticket
+	ticket := s.do(node, &desk.AskQuestion{
+		ID:         "q",
+		Department: "north",
+		Question:   "Fees?",
+		Email:      "zita@patron.example",
+	}).Ticket
+
 	s.do(staffOf("nils"), &desk.AssignTicket{Ticket: ticket, To: "sam"})
 	s.do(byAdmin, &desk.RemoveLibrary{ID: "south"})
 	s.refused(staffOf("sam"), &desk.ReplyTicket{Ticket: ticket, Text: "None."}, desk.NotFound)
 	s.refused(staffOf("nils"), &desk.AssignTicket{Ticket: ticket, To: "sam"}, desk.Invalid)
+
 	s.view(staffOf("nora"), func(r desk.Reader) {
 		got := r.LibraryFigures(desk.FiguresFilter{To: s.Now() + 1})
 		if len(got) != 1 || got[0].By["south"] != 1 || must1(r.Library("south")).Name != "South Library" {
@@ -151,16 +186,31 @@ func TestALibraryLeaves(t *testing.T) {
 	})
 }
 
-// Nobody lets more be read than they read themselves, and only their own library's people are theirs to disable.
+// Nobody lets more be read than they read themselves, and only their own library's people are
+// theirs to disable.
 func TestALeadStaysInHerDepartments(t *testing.T) {
 	s := newConsortium(t)
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
 	s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})
 	for _, account := range []string{"nora", "nils", "new"} {
-		p := desk.Staff{Account: account, Name: "N", PublicName: "N", Role: desk.RoleLead, Departments: []string{"north", "maps"}}
+		p := desk.Staff{
+			Account:     account,
+			Name:        "N",
+			PublicName:  "N",
+			Role:        desk.RoleLead,
+			Departments: []string{"north", "maps"},
+		}
 		s.refused(staffOf("nora"), &desk.SetStaff{Staff: p}, desk.NotAllowed)
 	}
-	s.do(byAdmin, &desk.SetStaff{Staff: desk.Staff{Account: "both", Name: "B", PublicName: "B", Role: desk.RoleOperator, Departments: []string{"north", "south"}}})
+
+	s.do(byAdmin, &desk.SetStaff{Staff: desk.Staff{
+		Account:     "both",
+		Name:        "B",
+		PublicName:  "B",
+		Role:        desk.RoleOperator,
+		Departments: []string{"north", "south"},
+	}})
+
 	for _, account := range []string{"nora", "sam", "both", "nobody"} {
 		s.refused(staffOf("nora"), &desk.DisableStaff{Account: account}, desk.NotAllowed)
 	}
@@ -172,6 +222,7 @@ func TestALibraryChoosesWhatPatronsRead(t *testing.T) {
 		s.view(desk.PatronActor("p1"), func(r desk.Reader) { got = []string{r.PublicName("sam"), r.PublicName("nils")} })
 		return got
 	}
+
 	same(t, "by default", names(), "Sam", "Nils")
 	north := s.library("north")
 	north.NamesPartners = true
@@ -179,9 +230,9 @@ func TestALibraryChoosesWhatPatronsRead(t *testing.T) {
 	same(t, "by choice", names(), "Sam (South Library)", "Nils")
 }
 
-// At level 4 a transfer moves a chat and a removal shares the replies, as in the logs of the releases. When the level rises, the directory
-// becomes that of its importer's library.
-func TestTheBorderBeginsAtLevel5(t *testing.T) {
+// At level 4 a transfer moves a chat and a removal shares the replies, as in the logs of the
+// releases. When the level rises, the directory becomes that of its importer's library.
+func TestTenantIsolationRequiresLevel5(t *testing.T) {
 	s := &shop{Store: desktest.NewStore(), t: t}
 	must(t, s.ConsortiumAt(4))
 	connect(t, s, "nils", "eve")
@@ -202,12 +253,19 @@ func TestTheBorderBeginsAtLevel5(t *testing.T) {
 }
 
 // What a desk had before stays in everybody's reach beside one library, and is given to one on purpose.
-func TestWhatBelongsToNoLibrary(t *testing.T) {
+func TestDeskWideData(t *testing.T) {
 	s := newShop(t)
 	s.do(node, &desk.RaiseLevel{Level: desk.Level})
 	s.do(byAdmin, &desk.SetPatrons{Hash: hash("a"), Count: 1, Size: 1})
 	s.do(byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: lateFee}})
-	s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "print", Question: "Printing?", Answer: "Mail it.", State: desk.FAQPublished}})
+
+	s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "print",
+		Question: "Printing?",
+		Answer:   "Mail it.",
+		State:    desk.FAQPublished,
+	}})
+
 	has := func(account string) (got []string) {
 		s.view(staffOf(account), func(r desk.Reader) {
 			_, err := r.PatronLists()
@@ -219,13 +277,20 @@ func TestWhatBelongsToNoLibrary(t *testing.T) {
 				}
 			}
 		})
+
 		slices.Sort(got)
 		return got
 	}
+
 	first := desk.Library{ID: "first", Name: "First", Departments: []string{"reference"}}
 	s.do(byAdmin, &desk.SetLibrary{Library: first})
 	same(t, "beside one library", has("ana"), "FAQ", "directory", "reply")
-	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "second", Name: "Second", Departments: []string{"digital"}}})
+	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{
+		ID:          "second",
+		Name:        "Second",
+		Departments: []string{"digital"},
+	}})
+
 	s.refused(lena, &desk.SetLibrary{Library: first, Adopt: true}, desk.NotAllowed)
 	s.do(byAdmin, &desk.SetLibrary{Library: first, Adopt: true})
 	same(t, "the first library", has("ana"), "FAQ", "directory", "reply")

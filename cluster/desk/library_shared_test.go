@@ -21,12 +21,14 @@ func (s *shop) searches(account string) (out []string) {
 	return out
 }
 
-// A library's searches stay its own when a lead dismisses them and undoes that, and a neighbour's list stays as it is.
+// A library's searches stay its own when a lead dismisses them and undoes that, and a neighbour's
+// list stays as it is.
 func TestSearchesStayWithTheirLibrary(t *testing.T) {
 	s := newConsortium(t)
 	for _, library := range []string{"north", "south"} {
 		s.do(node, &desk.CountFAQMiss{Query: "fines", Library: library})
 	}
+
 	seen := func(when string, want ...string) {
 		t.Helper()
 		for _, account := range []string{"nora", "sue", "emil"} {
@@ -35,6 +37,7 @@ func TestSearchesStayWithTheirLibrary(t *testing.T) {
 			}
 		}
 	}
+
 	fines := desk.WordingSource{Query: "fines"}
 	s.do(staffOf("nora"), &desk.DismissWording{Source: fines})
 	seen("dismissed in the north", "sue")
@@ -46,8 +49,9 @@ func TestSearchesStayWithTheirLibrary(t *testing.T) {
 	seen("restored for all", "nora", "sue")
 }
 
-// An import of FAQs is undone neither by a neighbour who uses its id, nor by a lead who has left the library.
-func TestUndoingEndsAtTheBorder(t *testing.T) {
+// An import of FAQs is undone neither by a neighbour who uses its id, nor by a lead who has left
+// the library.
+func TestUndoImportIsScopedToLibrary(t *testing.T) {
 	s := newConsortium(t)
 	first := feesFAQ("south")
 	first.Slug = "a"
@@ -59,8 +63,9 @@ func TestUndoingEndsAtTheBorder(t *testing.T) {
 	s.refused(staffOf("nora"), &desk.UndoFAQImport{Import: "2"}, desk.NotAllowed)
 }
 
-// The leads of a library that has the desk to itself keep the synonyms and the websites, until a department outside it is added.
-func TestASoleLibrarySharesWithNobody(t *testing.T) {
+// The leads of a library that has the desk to itself keep the synonyms and the websites, until a
+// department outside it is added.
+func TestSoleLibraryManagesSharedData(t *testing.T) {
 	s := newShop(t)
 	s.do(byAdmin, &desk.RaiseLevel{Level: 4})
 	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})
@@ -68,11 +73,18 @@ func TestASoleLibrarySharesWithNobody(t *testing.T) {
 	for _, c := range shared {
 		s.do(lena, c) // old logs replay as they did
 	}
+
 	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
 	for _, c := range shared {
 		s.refused(lena, c, desk.NotAllowed)
 	}
-	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference", "digital"}}})
+
+	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{
+		ID:          "ours",
+		Name:        "Ours",
+		Departments: []string{"reference", "digital"},
+	}})
+
 	for _, c := range shared {
 		s.do(lena, c)
 	}
@@ -84,9 +96,11 @@ func TestWaitingImportsAreCountedForEachLibrary(t *testing.T) {
 	upload := func(id string) *desk.SetImport {
 		return &desk.SetImport{ID: id, Kind: desk.ImportedChats, Name: "chats.csv", File: desktest.FileHash(id)}
 	}
+
 	for i := range 20 {
 		s.do(staffOf("nora"), upload(fmt.Sprint(i)))
 	}
+
 	s.refused(staffOf("nora"), upload("more"), desk.Busy)
 	s.refused(staffOf("nick"), upload("more"), desk.Busy)
 	s.do(staffOf("sue"), upload("south"))

@@ -4,22 +4,26 @@ package desk
 
 import "slices"
 
-// authorizeStaff returns a refusal if the actor may not change a member of staff to p; old is who they were, nil for somebody new. That is up to
-// administrators but for a library's leads: they add people to the departments that they lead and change them, as long as these work nowhere
-// else. So no lead lets anybody read more than they read themselves.
+// authorizeStaff checks that the actor may save p; old is the stored record, or nil for a new
+// account. Admins always may. A library's leads may add and edit staff who work only in the lead's
+// departments, so they cannot grant more access than they have.
 func (s *state) authorizeStaff(p, old *Staff) error {
 	o := s.colleagueObject(p.Departments)
 	o.Role = p.Role
 	if old != nil {
 		before := s.colleagueObject(old.Departments)
-		o.Role, o.Elsewhere = max(o.Role, old.Role), o.Elsewhere || before.Elsewhere || old.Disabled ||
-			old.Email != p.Email && s.hasUsedAccount(p.Account) // a new password goes there
+		// Password resets go to the email address, so changing it could take over the account.
+		redirectsReset := old.Email != p.Email && s.hasUsedAccount(p.Account)
+		o.Role = max(o.Role, old.Role)
+		o.Elsewhere = o.Elsewhere || before.Elsewhere || old.Disabled || redirectsReset
 	}
+
 	o.Elsewhere = o.Elsewhere || p.Disabled
 	return s.authorize(ManageColleague, o)
 }
 
-// colleagueObject describes somebody who works for some departments to Can, for the action ManageColleague.
+// colleagueObject returns the ManageColleague authorization object for a staff member in the given
+// departments.
 func (s *state) colleagueObject(departments []string) Object {
 	o := Object{Elsewhere: len(departments) == 0}
 	me := get[Staff](s, staffKey(s.staffActor()))
@@ -28,23 +32,27 @@ func (s *state) colleagueObject(departments []string) Object {
 			o.Departments = append(o.Departments, l.Departments...)
 		}
 	}
+
 	o.Elsewhere = o.Elsewhere || slices.ContainsFunc(departments, func(d string) bool {
-		return !slices.Contains(o.Departments, d) || s.meta.Level >= level5 && !slices.Contains(me.Departments, d)
+		return !slices.Contains(o.Departments, d) || (s.has(featureLibraryStaff) && !slices.Contains(me.Departments, d))
 	})
 	return o
 }
 
-// mayDisable reports whether somebody may shut a member of staff out: an administrator, or a lead of the only library for which they work.
+// mayDisable reports whether who may disable p. That requires an admin, or a lead of the only
+// library that p works for.
 func mayDisable(src Source, who Subject, p *Staff) bool {
 	all := scan[Library](src, Range{})
 	o := Object{Elsewhere: true}
-	if p != nil && FeatureLevel(src) >= level5 {
-		if all = slices.DeleteFunc(all, func(l *Library) bool { return !l.Employs(p) }); len(all) == 1 {
+	if p != nil && featureLibraryStaff.enabledAt(FeatureLevel(src)) {
+		all = slices.DeleteFunc(all, func(l *Library) bool { return !l.Employs(p) })
+		if len(all) == 1 {
 			o = Object{Departments: all[0].Departments, Role: p.Role, Elsewhere: p.Account == who.ID}
 		}
 	}
+
 	return Can(who, ManageColleague, o)
 }
 
-// MayDisable reports whether the actor may shut a member of staff out.
+// MayDisable reports whether the actor may disable a staff member.
 func (r Reader) MayDisable(p *Staff) bool { return mayDisable(r.src, *r.who, p) }

@@ -30,7 +30,8 @@ func (s *shop) library(id string) (l desk.Library) {
 	return l
 }
 
-// Administrators say which libraries there are. Each one's leads decide on its card, its look and its backups' time, and on nobody else's.
+// Administrators say which libraries there are. Each one's leads decide on its card, its look and
+// its backups' time, and on nobody else's.
 func TestLeadsRunTheirLibrary(t *testing.T) {
 	s := newConsortium(t)
 	change := func(id string, f func(*desk.Library)) *desk.SetLibrary {
@@ -72,13 +73,21 @@ func TestLeadsRunTheirLibrary(t *testing.T) {
 	}
 }
 
-// A lead closes on 24 December and adds a colleague, without an admin. Nobody touches a neighbour's hours or people, or makes an admin.
+// A lead closes on 24 December and adds a colleague, without an admin. Nobody touches a neighbour's
+// hours or people, or makes an admin.
 func TestALeadNeedsNoAdmin(t *testing.T) {
 	s := newConsortium(t)
 	nora := staffOf("nora")
 	s.do(nora, &desk.SetSpecialHours{Department: "north", Text: "24 Dec closed"})
 	s.refused(nora, &desk.SetSpecialHours{Department: "south", Text: "24 Dec closed"}, desk.NotAllowed)
-	paul := desk.Staff{Account: "paul", Name: "Paul Ode", PublicName: "Paul", Role: desk.RoleOperator, Departments: []string{"north"}, Email: "paul@north.example"}
+	paul := desk.Staff{
+		Account:     "paul",
+		Name:        "Paul Ode",
+		PublicName:  "Paul",
+		Role:        desk.RoleOperator,
+		Departments: []string{"north"},
+		Email:       "paul@north.example",
+	}
 	s.do(nora, &desk.SetStaff{Staff: paul, New: true})
 	s.do(nora, &desk.MakeLink{Account: "paul", Kind: desk.LinkInvite, Hash: hash("a")})
 
@@ -113,7 +122,7 @@ func TestALeadNeedsNoAdmin(t *testing.T) {
 }
 
 // The card is for whoever may answer the library's chats: its own people, and its backups.
-func TestWhoReadsACard(t *testing.T) {
+func TestLibraryCardAccess(t *testing.T) {
 	s := newConsortium(t)
 	for account, want := range map[string]bool{"nils": true, "sam": true, "eve": false, "emil": false} {
 		s.view(staffOf(account), func(r desk.Reader) {
@@ -126,6 +135,7 @@ func TestWhoReadsACard(t *testing.T) {
 			}
 		})
 	}
+
 	s.view(desk.PatronActor("p1"), func(r desk.Reader) {
 		for _, l := range r.Libraries() {
 			if l.Card != "" {
@@ -135,14 +145,25 @@ func TestWhoReadsACard(t *testing.T) {
 	})
 }
 
-// A department that answers for another one all the time reads everything there, so that ends at the library's border.
-func TestNobodyAnswersForAnotherLibraryAllTheTime(t *testing.T) {
+// A department that answers for another one all the time reads everything there, so that ends at
+// the library's border.
+func TestAnsweredByCannotCrossLibraries(t *testing.T) {
 	s := newConsortium(t)
 	admin := desk.Actor{Kind: desk.AdminKind}
 	across := &desk.SetDepartment{Department: desk.Department{ID: "east", Name: "East", AnsweredBy: []string{"south"}}}
 	s.refused(admin, across, desk.Invalid)
-	s.do(admin, &desk.SetDepartment{Department: desk.Department{ID: "west", Name: "West", AnsweredBy: []string{"south"}}})
-	s.refused(admin, &desk.SetLibrary{Library: desk.Library{ID: "west", Name: "West", Departments: []string{"west"}}}, desk.Invalid)
+
+	s.do(admin, &desk.SetDepartment{Department: desk.Department{
+		ID:         "west",
+		Name:       "West",
+		AnsweredBy: []string{"south"},
+	}})
+
+	s.refused(admin, &desk.SetLibrary{Library: desk.Library{
+		ID:          "west",
+		Name:        "West",
+		Departments: []string{"west"},
+	}}, desk.Invalid)
 }
 
 func TestCleanWebAddress(t *testing.T) {
@@ -154,36 +175,54 @@ func TestCleanWebAddress(t *testing.T) {
 			t.Errorf("%q becomes %q, want %q", typed, got, want)
 		}
 	}
+
 	stays := func(s string) bool { once := desk.CleanWebAddress(s); return desk.CleanWebAddress(once) == once }
 	if err := quick.Check(stays, nil); err != nil {
 		t.Error(err)
 	}
 }
 
-// Twice a year each lead is asked to look through the card, also if the desk was off on that day, until somebody confirms it.
+// Twice a year each lead is asked to look through the card, also if the desk was off on that day,
+// until somebody confirms it.
 func TestLeadsAreRemindedOfTheCard(t *testing.T) {
 	s := newConsortium(t)
 	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.SetStaff{Staff: desk.Staff{
-		Account: "nora", Name: "Nora", PublicName: "Nora", Role: desk.RoleLead, Departments: []string{"north"}, Email: "nora@north.example",
+		Account:     "nora",
+		Name:        "Nora",
+		PublicName:  "Nora",
+		Role:        desk.RoleLead,
+		Departments: []string{"north"},
+		Email:       "nora@north.example",
 	}})
+
 	told := func() (accounts []string) {
 		var all []*desk.StaffNotice
 		s.view(node, func(r desk.Reader) { all = r.StaffNotices(9) })
 		for _, n := range all {
 			accounts = append(accounts, n.Account+" "+n.Library)
-			s.do(node, &desk.QueueStaffNotice{Notice: *n, To: "nora@north.example", From: "north@desk.example", MessageID: fmt.Sprint(n.At), Body: []byte("x")})
+			s.do(node, &desk.QueueStaffNotice{
+				Notice:    *n,
+				To:        "nora@north.example",
+				From:      "north@desk.example",
+				MessageID: fmt.Sprint(n.At),
+				Body:      []byte("x"),
+			})
 		}
+
 		return accounts
 	}
+
 	must(t, s.Advance(desk.CardLife-time.Hour))
 	if got := told(); got != nil {
 		t.Errorf("before its time %q are told", got)
 	}
+
 	s.do(staffOf("nora"), &desk.ConfirmCard{Library: "north"})
 	must(t, s.Advance(48*time.Hour))
 	if got := told(); got != nil {
 		t.Errorf("after she has confirmed it %q are told", got)
 	}
+
 	for range 2 {
 		must(t, s.Advance(desk.CardLife+48*time.Hour)) // the desk runs its timers late
 		if got := told(); !slices.Equal(got, []string{"nora north"}) {

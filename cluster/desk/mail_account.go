@@ -8,50 +8,53 @@ import (
 	"strings"
 )
 
-// ConfiguredMail is the ID of the mail account that comes from the nodes' configuration. It is the desk's own mail server rather than a single
-// mailbox, so it may have no Address: each department then writes from its own.
+// ConfiguredMail is the ID of the mail account defined in the configuration file. It represents a
+// mail server rather than one mailbox, so its Address may be empty; each department then sends from
+// its own address.
 const ConfiguredMail = "config"
 
-// MailSignIn says how a mail account authenticates.
+// MailSignIn is the authentication method of a mail account.
 type MailSignIn string
 
-// The ways to sign in.
+// The authentication methods.
 const (
 	MailPassword MailSignIn = "password"
-	MailOAuth    MailSignIn = "oauth" // a person has signed in and allowed it
-	MailApp      MailSignIn = "app"   // the organisation's administrators have allowed it: client credentials
+	MailOAuth    MailSignIn = "oauth" // OAuth with a user's delegated consent
+	MailApp      MailSignIn = "app"   // OAuth client credentials, with admin consent
 )
 
-// MailAccount is a mailbox through which the desk sends and receives e-mail.
+// MailAccount is a mailbox through which the desk sends and receives email.
 type MailAccount struct {
-	ID          string   // a word that never changes
-	Address     string   // e-mails are sent from it; at Microsoft it also names the mailbox that is read
-	Departments []string // whose e-mail it handles; none = that of all departments without an account of their own
+	ID          string   // immutable slug
+	Address     string   // the From address; at Microsoft also the mailbox to read
+	Departments []string // departments served; empty = all that have no account of their own
 	Provider    string   // ProviderMicrosoft or ProviderGoogle; "" = another server
-	Server      string   // host:port that mail goes out by
+	Server      string   // SMTP host:port
 	TLS         string   // "starttls", "tls" or "none"
-	IMAP        string   // host:port of the mailbox; "" = nothing is read
+	IMAP        string   // IMAP host:port; "" = send only
 	IMAPTLS     string
 	Folder      string // "" = INBOX
-	User        string // signs in; "" = Address. At Microsoft, this is the person who may use a shared mailbox
-	IMAPUser    string `since:"4"` // signs in to the mailbox, if not User
+	User        string // login name; "" = Address. At Microsoft, a delegate of the shared mailbox
+	IMAPUser    string `since:"4"` // IMAP login name, if different from User
 	SignIn      MailSignIn
-	Client      string // OAuth: the client ID that the provider gave the desk
+	Client      string // OAuth client ID
 	Tenant      string // Microsoft: the organisation's ID or domain
-	AuthURL     string // OAuth, "" = the provider's
+	AuthURL     string // OAuth endpoint; "" = the provider's default
 	TokenURL    string
 	DeviceURL   string
 	SecretEnds  Time   // when the client secret expires, 0 = not known
-	Off         bool   // it neither sends nor reads
-	Version     uint64 // rises with every change
-	Confirmed   bool   `since:"4"` // somebody has recognised the mailbox as the library's, see Unconfirmed
-	Source      string `since:"4"` // ConfiguredMail: a digest of the configuration that it was made from
+	Off         bool   // disabled: neither sends nor reads
+	Version     uint64 // incremented on every change
+	Confirmed   bool   `since:"4"` // an admin confirmed that the mailbox is the library's; see Unconfirmed
+	Source      string `since:"4"` // for ConfiguredMail, a digest of its configuration
 
-	Typed []string `since:"5" json:",omitempty"` // those of its servers and URLs that only a page has named; see typedServers
+	// Typed lists the servers and URLs that were only entered on a web page; see typedServers.
+	Typed []string `since:"5" json:",omitempty"`
 }
 
-// MailboxUser returns the name that the account signs in to its mailbox with. Microsoft opens the mailbox that is named there, whoever
-// the access token belongs to, so a person's own name would open their private mailbox.
+// MailboxUser returns the IMAP login name. For Microsoft this is always Address: it opens the named
+// mailbox regardless of who owns the access token, so a delegate's name would open their private
+// one.
 func (a *MailAccount) MailboxUser() string {
 	if a.Provider == ProviderMicrosoft {
 		return a.Address
@@ -59,22 +62,27 @@ func (a *MailAccount) MailboxUser() string {
 	return cmp.Or(a.IMAPUser, a.User, a.Address)
 }
 
-// Name returns what people call the account.
+// Name returns the account's display name.
 func (a *MailAccount) Name() string { return cmp.Or(a.Address, "the desk") }
 
 func (a *MailAccount) record() *MailAccount { return a }
 
-// MailSender returns the account by which an e-mail leaves: the one that is meant, or else the one for everybody, which is that of the
-// configuration, the first one without departments, or the first. If all are off, e-mails wait for one of them. Nil means that none has a server.
-func MailSender[A interface{ record() *MailAccount }](all []A, meant func(*MailAccount) bool) (sender A) {
+// MailSender picks the account that sends an email: the first that matches preferred, or else the
+// configured account, the first without departments, or the first of all. If all are disabled it
+// picks among those, and the email waits. It returns the zero value if none has an SMTP server.
+func MailSender[A interface{ record() *MailAccount }](all []A, preferred func(*MailAccount) bool) (sender A) {
 	for _, off := range []bool{false, true} {
-		for _, is := range []func(*MailAccount) bool{
-			meant,
+		for _, matches := range []func(*MailAccount) bool{
+			preferred,
 			func(a *MailAccount) bool { return a.ID == ConfiguredMail },
 			func(a *MailAccount) bool { return len(a.Departments) == 0 },
 			func(*MailAccount) bool { return true },
 		} {
-			if i := slices.IndexFunc(all, func(x A) bool { a := x.record(); return a.Server != "" && a.Off == off && is(a) }); i >= 0 {
+			i := slices.IndexFunc(all, func(x A) bool {
+				a := x.record()
+				return a.Server != "" && a.Off == off && matches(a)
+			})
+			if i >= 0 {
 				return all[i]
 			}
 		}
@@ -82,19 +90,24 @@ func MailSender[A interface{ record() *MailAccount }](all []A, meant func(*MailA
 	return sender
 }
 
-// Unconfirmed reports whether the mailbox mustn't be read yet: a person signs in for it, and the address may turn out to be another name of
-// their private mailbox. Somebody who has seen its newest subjects confirms that it is the library's (ConfirmMailbox).
+// Unconfirmed reports whether the mailbox must not be read yet. With a Microsoft delegate's login,
+// Address could be an alias of their private mailbox, so an admin must first check its latest
+// subjects and send ConfirmMailbox.
 func (a *MailAccount) Unconfirmed() bool {
-	return a.Provider == ProviderMicrosoft && a.IMAP != "" && a.User != "" && !strings.EqualFold(a.User, a.Address) && !a.Confirmed
+	delegated := a.User != "" && !strings.EqualFold(a.User, a.Address)
+	return a.Provider == ProviderMicrosoft && a.IMAP != "" && delegated && !a.Confirmed
 }
 
 // sameMailbox reports whether a changed account still opens the mailbox that it opened before.
 func (a *MailAccount) sameMailbox(before *MailAccount) bool {
-	return a.Provider == before.Provider && strings.EqualFold(a.Address, before.Address) && strings.EqualFold(a.IMAP, before.IMAP)
+	return a.Provider == before.Provider &&
+		strings.EqualFold(a.Address, before.Address) &&
+		strings.EqualFold(a.IMAP, before.IMAP)
 }
 
-// SendsSecretElsewhere reports whether a changed account would send its password or tokens to a server that didn't get them before, or
-// without TLS. It has to be typed anew then: whoever changes an address could read it there. A Microsoft tenant is no address of its own.
+// SendsSecretElsewhere reports whether a changed account would send its password or tokens to a new
+// server, or newly without TLS. The secret must then be re-entered, or editing the account would be
+// a way to capture it. A different Microsoft tenant does not count as a new server.
 func (a *MailAccount) SendsSecretElsewhere(before *MailAccount) bool {
 	known := before.secretGoesTo()
 	return slices.ContainsFunc(a.secretGoesTo(), func(to secretPlace) bool {
@@ -115,10 +128,14 @@ func (a *MailAccount) secretGoesTo() []secretPlace {
 			out = append(out, secretPlace{strings.ToLower(to.address), to.readable})
 		}
 	}
+
 	if a.SignIn == MailPassword {
 		return out
 	}
-	return append(out, secretPlace{"tokens " + cmp.Or(a.TokenURL, a.Provider), false}, secretPlace{"codes " + cmp.Or(a.DeviceURL, a.Provider), false})
+	return append(out,
+		secretPlace{"tokens " + cmp.Or(a.TokenURL, a.Provider), false},
+		secretPlace{"codes " + cmp.Or(a.DeviceURL, a.Provider), false},
+	)
 }
 
 func (a *MailAccount) table() Table { return "mailaccount" }
@@ -127,9 +144,9 @@ func (a *MailAccount) key() key     { return key(a.ID) }
 // MailSecret is the password of a mail account, or its OAuth tokens.
 type MailSecret struct {
 	Account string
-	Sealed  []byte // with a key made of the desk's; empty = it has to be typed, or somebody has to sign in
+	Sealed  []byte // encrypted with a key derived from the desk key; empty = credentials needed
 	At      Time
-	Version uint64 // rises with every change
+	Version uint64 // incremented on every change
 }
 
 func (x *MailSecret) table() Table { return "mailsecret" }
@@ -143,9 +160,9 @@ const (
 
 // check validates a mail account.
 func (a *MailAccount) check(s *state) error {
-	configured := a.ID == ConfiguredMail && s.meta.Level >= level4
+	configured := a.ID == ConfiguredMail && s.has(featureConfiguredMailRecord)
 	switch {
-	case !name(a.ID) || a.ID == ConfiguredMail && !configured:
+	case !name(a.ID) || (a.ID == ConfiguredMail && !configured):
 		return refuseField(Invalid, "id")
 	case a.Address == "" && !configured, a.Address != "" && checkEmail(a.Address) != nil:
 		return refuseField(Invalid, "address")
@@ -156,6 +173,7 @@ func (a *MailAccount) check(s *state) error {
 	case a.SignIn != MailPassword && a.Client == "":
 		return refuseField(Invalid, "client")
 	}
+
 	for _, f := range []struct{ field, value string }{
 		{"provider", a.Provider},
 		{"tls", a.TLS},
@@ -175,11 +193,13 @@ func (a *MailAccount) check(s *state) error {
 			return err
 		}
 	}
+
 	for i, d := range a.Departments {
 		if get[Department](s, departmentKey(d)) == nil || slices.Contains(a.Departments[:i], d) {
 			return refuseField(Invalid, "departments")
 		}
 	}
+
 	for _, other := range find[MailAccount](s, Range{}) {
 		if other.ID == a.ID {
 			continue
@@ -191,13 +211,15 @@ func (a *MailAccount) check(s *state) error {
 			return refuseField(Exists, "departments")
 		}
 	}
+
 	return nil
 }
 
-// SetMailAccount creates or changes a mail account. Its Version is that of the account as its writer saw it; 0 creates one.
+// SetMailAccount creates or updates a mail account. Account.Version must match the stored version,
+// or be 0 to create one.
 type SetMailAccount struct {
 	Account MailAccount
-	Secret  []byte // sealed; empty = as it was, but for an account that sends it elsewhere: that one has none then
+	Secret  []byte // sealed; empty keeps the secret, or clears it if SendsSecretElsewhere
 }
 
 func (x *SetMailAccount) apply(s *state) (Reply, error) {
@@ -205,10 +227,12 @@ func (x *SetMailAccount) apply(s *state) (Reply, error) {
 	if err := a.check(s); err != nil {
 		return Reply{}, err
 	}
+
 	was := get[MailAccount](s, a.key())
 	if was == nil && a.ID == ConfiguredMail && s.authorize(RunNode, Object{}) != nil {
 		return Reply{}, refuseField(Invalid, "id")
 	}
+
 	switch {
 	case len(x.Secret) > maxMailSecret:
 		return Reply{}, refuseField(Invalid, "secret")
@@ -221,14 +245,16 @@ func (x *SetMailAccount) apply(s *state) (Reply, error) {
 	case was == nil && len(find[MailAccount](s, Range{})) >= MaxMailAccounts:
 		return Reply{}, refuseField(Busy, "account")
 	}
+
 	a.Version++
 	a.Typed = s.typedServers(&a)
 	a.Confirmed = was != nil && was.Confirmed && a.sameMailbox(was)
 	put(s, &a)
 	s.auditNew("mail account " + a.ID)
-	if len(x.Secret) > 0 || s.meta.Level >= level4 && was != nil && a.SendsSecretElsewhere(was) {
+	if len(x.Secret) > 0 || (s.has(featureClearRedirectedSecret) && was != nil && a.SendsSecretElsewhere(was)) {
 		s.putMailSecret(a.ID, x.Secret)
 	}
+
 	return s.mailAccountChanged(a.ID), nil
 }
 
@@ -241,8 +267,8 @@ func (s *state) mailAccountChanged(id string) Reply {
 	return s.emit(Event{Kind: MailAccountChanged, Staff: s.staffActor(), Value: id})
 }
 
-// ConfirmMailbox confirms that an account's mailbox is the library's. From then on it is read. Version is that of the account whose
-// mailbox somebody has looked into.
+// ConfirmMailbox confirms that an account's mailbox is the library's, which enables reading it.
+// Version is the version of the account that the admin previewed.
 type ConfirmMailbox struct {
 	Account string
 	Version uint64
@@ -258,6 +284,7 @@ func (x *ConfirmMailbox) apply(s *state) (Reply, error) {
 	case !a.Unconfirmed():
 		return Reply{}, nil
 	}
+
 	a.Confirmed = true
 	a.Version++
 	put(s, a)
@@ -265,7 +292,7 @@ func (x *ConfirmMailbox) apply(s *state) (Reply, error) {
 	return s.mailAccountChanged(a.ID), nil
 }
 
-// RemoveMailAccount removes a mail account and its secret. Its mails go by another account.
+// RemoveMailAccount removes a mail account and its secret. Its queued emails use another account.
 type RemoveMailAccount struct{ ID string }
 
 func (x *RemoveMailAccount) apply(s *state) (Reply, error) {
@@ -273,6 +300,7 @@ func (x *RemoveMailAccount) apply(s *state) (Reply, error) {
 	if a == nil {
 		return Reply{}, refuseField(NotFound, "account")
 	}
+
 	remove(s, a)
 	s.auditNew("mail account " + a.ID)
 	remove(s, &MailSecret{Account: x.ID})
@@ -282,8 +310,8 @@ func (x *RemoveMailAccount) apply(s *state) (Reply, error) {
 	return s.mailAccountChanged(x.ID), nil
 }
 
-// SetMailSecret replaces the password or the tokens of an account. Replaces is the Version of the secret that the new one was made from, so
-// that refreshed tokens never overwrite a sign-in that came meanwhile; 0 replaces any.
+// SetMailSecret replaces an account's password or tokens. Unless Replaces is 0, it must match the
+// current secret's Version, so that a token refresh never overwrites a newer sign-in.
 type SetMailSecret struct {
 	Account  string
 	Replaces uint64
@@ -300,6 +328,7 @@ func (x *SetMailSecret) apply(s *state) (Reply, error) {
 	if was := get[MailSecret](s, key(x.Account)); x.Replaces != 0 && (was == nil || was.Version != x.Replaces) {
 		return Reply{}, refuseField(Conflict, "secret")
 	}
+
 	s.putMailSecret(x.Account, x.Secret)
 	if s.env.Actor.Kind != NodeKind { // nodes renew tokens every hour
 		s.auditNew("mail account " + x.Account)
@@ -307,22 +336,23 @@ func (x *SetMailSecret) apply(s *state) (Reply, error) {
 	return s.mailAccountChanged(x.Account), nil
 }
 
-// MailAccounts lists the mail accounts by id, without their secrets. Those who manage the desk only.
+// MailAccounts lists the mail accounts by ID, without their secrets. It requires ManageDesk.
 func (r Reader) MailAccounts() []*MailAccount {
 	return scanFor[MailAccount](r, ManageDesk, Range{})
 }
 
-// MailAccount returns one mail account. Those who manage the desk only.
+// MailAccount returns one mail account. It requires ManageDesk.
 func (r Reader) MailAccount(id string) (*MailAccount, error) {
 	return oneFor[MailAccount](r, ManageDesk, key(id), "account")
 }
 
-// MailSecret returns the password or the tokens of an account, sealed; NotFound if it has none yet. Nodes only.
+// MailSecret returns the password or the tokens of an account, sealed; NotFound if it has none yet.
+// Nodes only.
 func (r Reader) MailSecret(account string) (*MailSecret, error) {
 	return oneFor[MailSecret](r, RunNode, key(account), "secret")
 }
 
-// MailProvider is an e-mail provider whose servers are known.
+// MailProvider is an email provider whose servers are known.
 type MailProvider struct{ ID, Name, Server, IMAP string }
 
 // The IDs of the providers.
@@ -331,7 +361,7 @@ const (
 	ProviderGoogle    = "google"
 )
 
-// MailProviders lists the e-mail providers whose servers are known.
+// MailProviders lists the email providers whose servers are known.
 func MailProviders() []MailProvider {
 	return []MailProvider{
 		{ProviderMicrosoft, "Microsoft 365", "smtp.office365.com:587", "outlook.office365.com:993"},
@@ -339,17 +369,20 @@ func MailProviders() []MailProvider {
 	}
 }
 
-// Complete fills in the servers of a known provider, and the usual kind of TLS for each server.
+// Complete fills in a known provider's servers and the default TLS mode of each server.
 func (a *MailAccount) Complete() {
 	for _, p := range MailProviders() {
 		if p.ID == a.Provider {
-			a.Server, a.IMAP = cmp.Or(a.Server, p.Server), cmp.Or(a.IMAP, p.IMAP)
+			a.Server = cmp.Or(a.Server, p.Server)
+			a.IMAP = cmp.Or(a.IMAP, p.IMAP)
 		}
 	}
-	a.TLS, a.IMAPTLS = cmp.Or(a.TLS, usualTLS(a.Server)), cmp.Or(a.IMAPTLS, usualTLS(a.IMAP))
+	a.TLS = cmp.Or(a.TLS, usualTLS(a.Server))
+	a.IMAPTLS = cmp.Or(a.IMAPTLS, usualTLS(a.IMAP))
 }
 
-// usualTLS returns the usual kind of TLS for the port of a server: some ports are for TLS from the first byte.
+// usualTLS returns the default TLS mode for a server: implicit TLS on ports 465 and 993, otherwise
+// STARTTLS.
 func usualTLS(server string) string {
 	if strings.HasSuffix(server, ":465") || strings.HasSuffix(server, ":993") {
 		return "tls"

@@ -7,33 +7,37 @@ import (
 	"time"
 )
 
-// What the mail service and the doors tell each other while somebody sets up an account. None of it is stored as it is.
+// These types pass between the mail service and the CLI or web form during account setup. They are
+// not stored in this form.
 
-// MailSecrets are what somebody typed for a mail account; "" = as it was.
+// MailSecrets holds the plaintext credentials entered for a mail account. An empty field keeps the
+// stored value.
 type MailSecrets struct{ Password, IMAPPassword, Client string }
 
-// MailCode is a code that somebody types at an address, on any device. With Handle the desk asks whether they have.
+// MailCode is a pending OAuth device authorization (RFC 8628). The user enters Code at URL, while
+// the desk polls with Handle.
 type MailCode struct {
 	URL, Code, Handle string
-	Every             time.Duration // between two questions
+	Every             time.Duration // polling interval
 	Expires           time.Time
 }
 
-// ErrMailCodePending means that nobody has typed a MailCode yet.
+// ErrMailCodePending means that the user has not entered the MailCode yet.
 var ErrMailCodePending = errors.New("nobody has confirmed the code yet")
 
-// PastedRedirect is where a provider's page leads if it can't lead back to the desk. Nobody listens there: people copy the address from their
-// browser, for FinishPasted. Providers accept it from desktop applications.
+// PastedRedirect is the OAuth redirect URI to use when the provider can't redirect to the desk.
+// Nothing listens there: the user copies the URL from their browser, for FinishPasted. Providers
+// accept it for desktop applications.
 const PastedRedirect = "http://localhost"
 
-// MailboxView is what somebody sees of an account's mailbox before the desk may read it.
+// MailboxView is the preview of a mailbox that an admin checks before confirming it.
 type MailboxView struct {
 	Address string
 	Version uint64 // of the account, for ConfirmMailbox
 	Newest  []Headline
 }
 
-// Headline is what an e-mail shows in a list.
+// Headline summarises an email in a MailboxView.
 type Headline struct {
 	Subject  string
 	Received Time

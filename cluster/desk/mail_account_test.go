@@ -14,8 +14,14 @@ import (
 func TestMailAccounts(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}))
-	boss, node := desk.Actor{Kind: desk.AdminKind, ID: "local"}, desk.NodeActor("n0")
+	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
+		Account:    "rosa",
+		Name:       "Rosa",
+		PublicName: "Rosa",
+		Role:       desk.RoleAdmin,
+	}}))
+	boss := desk.Actor{Kind: desk.AdminKind, ID: "local"}
+	node := desk.NodeActor("n0")
 	do := func(by desk.Actor, c desk.Command) error {
 		t.Helper()
 		if desk.RequiredLevel(c) != 3 {
@@ -31,7 +37,12 @@ func TestMailAccounts(t *testing.T) {
 		}
 	}
 	good := desk.MailAccount{
-		ID: "help", Address: "help@library.example", Server: "smtp.library.example:587", TLS: "starttls", User: "help", SignIn: desk.MailPassword,
+		ID:          "help",
+		Address:     "help@library.example",
+		Server:      "smtp.library.example:587",
+		TLS:         "starttls",
+		User:        "help",
+		SignIn:      desk.MailPassword,
 		Departments: []string{"reference"},
 	}
 	refused(do(desk.StaffActor("lena", "s"), &desk.SetMailAccount{Account: good}), desk.NotAllowed, "")
@@ -46,12 +57,15 @@ func TestMailAccounts(t *testing.T) {
 		"folder":      func(a *desk.MailAccount) { a.Folder = "a\nb" },
 	} {
 		a := good
-		a.ID, a.Address, a.Departments = "other", "other@library.example", nil
+		a.ID = "other"
+		a.Address = "other@library.example"
+		a.Departments = nil
 		change(&a)
 		refused(do(boss, &desk.SetMailAccount{Account: a}), desk.Invalid, field)
 	}
 	second := good
-	second.ID, second.Address = "second", "HELP@library.example"
+	second.ID = "second"
+	second.Address = "HELP@library.example"
 	refused(do(boss, &desk.SetMailAccount{Account: second}), desk.Exists, "address")
 	second.Address = "second@library.example"
 	refused(do(boss, &desk.SetMailAccount{Account: second}), desk.Exists, "departments")
@@ -62,7 +76,11 @@ func TestMailAccounts(t *testing.T) {
 	// A token that was renewed never replaces a sign-in that came meanwhile.
 	must(t, do(node, &desk.SetMailSecret{Account: "help", Replaces: 1, Secret: []byte("renewed")}))
 	must(t, do(boss, &desk.SetMailSecret{Account: "help", Secret: []byte("signed in")}))
-	refused(do(node, &desk.SetMailSecret{Account: "help", Replaces: 2, Secret: []byte("late")}), desk.Conflict, "secret")
+	refused(do(node, &desk.SetMailSecret{
+		Account:  "help",
+		Replaces: 2,
+		Secret:   []byte("late"),
+	}), desk.Conflict, "secret")
 	must(t, s.View(t.Context(), node, func(r desk.Reader) error {
 		v, err := r.MailSecret("help")
 		if err == nil && (string(v.Sealed) != "signed in" || v.Version != 3) {
@@ -91,7 +109,11 @@ func TestMailAccounts(t *testing.T) {
 	if !slices.Equal(told, []uint64{0, 30, 7, 0}) {
 		t.Errorf("told %d", told)
 	}
-	must(t, do(node, &desk.SetMailFindings{Findings: desk.MailFindings{Account: desk.ConfiguredMail, Sent: true, Plus: desk.MailFactYes}}))
+	must(t, do(node, &desk.SetMailFindings{Findings: desk.MailFindings{
+		Account: desk.ConfiguredMail,
+		Sent:    true,
+		Plus:    desk.MailFactYes,
+	}}))
 	must(t, do(boss, &desk.RemoveMailAccount{ID: "help"}))
 	refused(do(node, &desk.ReportMailAccount{Account: "help"}), desk.NotFound, "account")
 	must(t, s.View(t.Context(), boss, func(r desk.Reader) error {
@@ -105,14 +127,29 @@ func TestMailAccounts(t *testing.T) {
 	}))
 }
 
-// An account whose secret would go somewhere else has none any more, whoever changes it and by whatever way.
-func TestSecretStaysWithItsAddresses(t *testing.T) {
+// An account whose secret would go somewhere else has none any more, whoever changes it and by
+// whatever way.
+func TestMailSecretClearedOnServerChange(t *testing.T) {
 	own := desk.MailAccount{
-		ID: "own", Address: "own@library.example", Server: "mail.library.example:587", TLS: "starttls", IMAP: "mail.library.example:993", IMAPTLS: "tls", SignIn: desk.MailPassword,
+		ID:      "own",
+		Address: "own@library.example",
+		Server:  "mail.library.example:587",
+		TLS:     "starttls",
+		IMAP:    "mail.library.example:993",
+		IMAPTLS: "tls",
+		SignIn:  desk.MailPassword,
 	}
+
 	provided := desk.MailAccount{
-		ID: "own", Address: "own@library.example", Provider: "google", Server: "smtp.gmail.com:587", TLS: "starttls", SignIn: desk.MailOAuth, Client: "desk",
+		ID:       "own",
+		Address:  "own@library.example",
+		Provider: "google",
+		Server:   "smtp.gmail.com:587",
+		TLS:      "starttls",
+		SignIn:   desk.MailOAuth,
+		Client:   "desk",
 	}
+
 	for name, tc := range map[string]struct {
 		from   desk.MailAccount
 		change func(*desk.MailAccount)
@@ -139,6 +176,7 @@ func TestSecretStaysWithItsAddresses(t *testing.T) {
 		a.Version = 1
 		tc.change(&a)
 		must(t, s.Admin(&desk.SetMailAccount{Account: a}))
+
 		must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 			v, err := r.MailSecret("own")
 			if err == nil && (len(v.Sealed) > 0) != tc.keeps {
@@ -149,14 +187,22 @@ func TestSecretStaysWithItsAddresses(t *testing.T) {
 	}
 }
 
-// A mailbox at Microsoft for which a person signs in is read once somebody has recognised it, and again after it has become another one.
+// A mailbox at Microsoft for which a person signs in is read once somebody has recognised it, and
+// again after it has become another one.
 func TestConfirmMailbox(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	shared := desk.MailAccount{
-		ID: "help", Address: "help@library.example", Provider: desk.ProviderMicrosoft, Server: "smtp.office365.com:587", IMAP: "outlook.office365.com:993",
-		SignIn: desk.MailOAuth, Client: "desk", User: "ana@library.example",
+		ID:       "help",
+		Address:  "help@library.example",
+		Provider: desk.ProviderMicrosoft,
+		Server:   "smtp.office365.com:587",
+		IMAP:     "outlook.office365.com:993",
+		SignIn:   desk.MailOAuth,
+		Client:   "desk",
+		User:     "ana@library.example",
 	}
+
 	for name, tc := range map[string]struct {
 		change func(*desk.MailAccount)
 		asks   bool
@@ -173,6 +219,7 @@ func TestConfirmMailbox(t *testing.T) {
 			t.Errorf("%s: somebody has to confirm it: %t", name, a.Unconfirmed())
 		}
 	}
+
 	shared.Confirmed = true // counts for nothing here
 	must(t, s.Admin(&desk.SetMailAccount{Account: shared}))
 	is := func() (a desk.MailAccount) {
@@ -184,49 +231,73 @@ func TestConfirmMailbox(t *testing.T) {
 			}
 			return err
 		}))
+
 		return a
 	}
+
 	if a := is(); !a.Unconfirmed() || a.MailboxUser() != "help@library.example" {
 		t.Errorf("a new account reads the mailbox of %s; confirmed: %t", a.MailboxUser(), a.Confirmed)
 	}
 	if err := s.Admin(&desk.ConfirmMailbox{Account: "help", Version: 7}); !errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "account"}) {
 		t.Errorf("another mailbox than the one that was shown: %v", err)
 	}
+
 	must(t, s.Admin(&desk.ConfirmMailbox{Account: "help", Version: 1}))
 	a := is()
-	a.User, a.Departments = "ben@library.example", nil
+	a.User = "ben@library.example"
+	a.Departments = nil
 	must(t, s.Admin(&desk.SetMailAccount{Account: a}))
-	if a = is(); a.Unconfirmed() {
+	a = is()
+	if a.Unconfirmed() {
 		t.Error("somebody else signs in for the same mailbox, and has to confirm it again")
 	}
+
 	a.Address = "desk@library.example"
 	must(t, s.Admin(&desk.SetMailAccount{Account: a}))
-	if a = is(); !a.Unconfirmed() {
+	a = is()
+	if !a.Unconfirmed() {
 		t.Error("another mailbox is read without anybody having seen it")
 	}
 }
 
-// The account of the nodes' configuration is made by a node, and changed like the others. Its departments write from their own addresses.
+// The account of the nodes' configuration is made by a node, and changed like the others. Its
+// departments write from their own addresses.
 func TestConfiguredMailAccount(t *testing.T) {
 	s := desktest.NewStore()
-	own := desk.MailAccount{ID: desk.ConfiguredMail, Server: "127.0.0.1:25", TLS: "none", IMAPUser: "desk", SignIn: desk.MailPassword}
+	own := desk.MailAccount{
+		ID:       desk.ConfiguredMail,
+		Server:   "127.0.0.1:25",
+		TLS:      "none",
+		IMAPUser: "desk",
+		SignIn:   desk.MailPassword,
+	}
+
 	node := desk.NodeActor("n0")
 	do := func(by desk.Actor, c desk.Command) error {
 		_, err := s.Do(t.Context(), desk.Request{Actor: by, Command: c})
 		return err
 	}
+
 	invalid := func(err error, field, what string) {
 		t.Helper()
 		if !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: field}) {
 			t.Errorf("%s: got %v", what, err)
 		}
 	}
+
 	invalid(do(node, &desk.SetMailAccount{Account: own}), "id", "on a desk with older nodes")
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}))
+	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
+		Account:    "rosa",
+		Name:       "Rosa",
+		PublicName: "Rosa",
+		Role:       desk.RoleAdmin,
+	}}))
+
 	invalid(do(desk.StaffActor("rosa", "s"), &desk.SetMailAccount{Account: own}), "id", "made by a person")
 	must(t, do(node, &desk.SetMailAccount{Account: own}))
-	own.Version, own.Server = 1, ""
+	own.Version = 1
+	own.Server = ""
 	invalid(s.Admin(&desk.SetMailAccount{Account: own}), "server", "without any server")
 	own.IMAP = "mail.library.example:993"
 	must(t, s.Admin(&desk.SetMailAccount{Account: own}))

@@ -10,16 +10,30 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-func TestServersThatOnlyAPageHasNamed(t *testing.T) {
+func TestTypedMailServers(t *testing.T) {
 	l := &auditLog{t, desktest.NewStore()}
 	must(t, l.s.Admin(&desk.RaiseLevel{Level: 4}))
-	must(t, l.s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}))
-	page, versions := desk.StaffActor("rosa", ""), map[string]uint64{}
+	must(t, l.s.Admin(&desk.SetStaff{Staff: desk.Staff{
+		Account:    "rosa",
+		Name:       "Rosa",
+		PublicName: "Rosa",
+		Role:       desk.RoleAdmin,
+	}}))
+
+	page := desk.StaffActor("rosa", "")
+	versions := map[string]uint64{}
 	set := func(by desk.Actor, id, server, imap, want string) {
 		t.Helper()
 		l.do(by, &desk.SetMailAccount{Account: desk.MailAccount{
-			ID: id, Address: id + "@library.example", Server: server, IMAP: imap, SignIn: desk.MailPassword, Version: versions[id], Typed: []string{"made up"},
+			ID:      id,
+			Address: id + "@library.example",
+			Server:  server,
+			IMAP:    imap,
+			SignIn:  desk.MailPassword,
+			Version: versions[id],
+			Typed:   []string{"made up"},
 		}})
+
 		versions[id]++
 		must(t, l.s.View(t.Context(), byNode, func(r desk.Reader) error {
 			a, err := r.MailAccount(id)
@@ -29,6 +43,7 @@ func TestServersThatOnlyAPageHasNamed(t *testing.T) {
 			return err
 		}))
 	}
+
 	set(page, "old", "old.test:2525", "", "[]")
 	must(t, l.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	set(page, "old", "old.test:2525", "old.test:5432", "[old.test:5432]")

@@ -8,48 +8,53 @@ import (
 	"slices"
 )
 
-// OtherAddress is an address that a mail names besides that of its writer, or what is special about that one. The desk sends nothing there
-// unless staff tick it.
+// OtherAddress is an alternative contact address found in an email, or a classification of its From
+// address. The desk sends to it only if staff select it.
 type OtherAddress struct {
 	Kind  AddressKind
 	Email string `text:"name"`
 	Name  string `text:"name"`
 }
 
-// AddressKind says what an OtherAddress has to do with its mail.
+// AddressKind is the role of an OtherAddress in its email.
 type AddressKind string
 
-// The kinds. The first three may be the patron's own; the last two are shared by all who write through them.
+// The address kinds. The first three may belong to the patron; the last two are shared by many
+// senders.
 const (
-	AddressReplyTo   AddressKind = "reply-to"  // the mail asks for answers there
-	AddressInText    AddressKind = "in-text"   // its text has it in a field, as a form's would
-	AddressForwarded AddressKind = "forwarded" // it wrote the mail that this one forwards
-	AddressForm      AddressKind = "form"      // a form has sent the mail
-	AddressGroup     AddressKind = "group"     // a mailing list has
+	AddressReplyTo   AddressKind = "reply-to"  // the Reply-To header
+	AddressInText    AddressKind = "in-text"   // a form-style field in the body
+	AddressForwarded AddressKind = "forwarded" // the author of a forwarded message
+	AddressForm      AddressKind = "form"      // the sender address of a web form
+	AddressGroup     AddressKind = "group"     // a mailing list
 )
 
 // Shared reports whether many people write from an address of the kind.
 func (k AddressKind) Shared() bool { return k == AddressForm || k == AddressGroup }
 
-// maxOthers is how many other addresses a mail or a ticket has at most.
+// maxOthers limits the number of OtherAddress values per email or ticket.
 const maxOthers = 4
 
 // tidyOthers drops the other addresses that are malformed or too many, and cleans the rest.
 func tidyOthers(all []OtherAddress) (out []OtherAddress) {
 	for _, o := range all {
-		if o.Name = CutBytes(cleanLine(o.Name), 200); address(o.Email) != "" && plain(string(o.Kind), 16) {
+		o.Name = CutBytes(cleanLine(o.Name), 200)
+		if address(o.Email) != "" && plain(string(o.Kind), 16) {
 			out = append(out, o)
 		}
 	}
 	return firstN(out, maxOthers)
 }
 
-// isGroup reports whether an address is that of a mailing list, by what a mail says.
+// isGroup reports whether others marks addr as a mailing list.
 func isGroup(addr string, others []OtherAddress) bool {
-	return slices.ContainsFunc(others, func(o OtherAddress) bool { return o.Kind == AddressGroup && sameAddress(o.Email, addr) })
+	return slices.ContainsFunc(others, func(o OtherAddress) bool {
+		return o.Kind == AddressGroup && sameAddress(o.Email, addr)
+	})
 }
 
-// identity returns the address that tells the writer of a mail from other people; "" if there is none. A form's or a group's is nobody's.
+// identity returns the address that identifies an email's author, or "" if it has only a form's or
+// a mailing list's address.
 func identity(from string, others []OtherAddress) string {
 	if i := slices.IndexFunc(others, func(o OtherAddress) bool { return !o.Kind.Shared() }); i >= 0 {
 		return lower(others[i].Email)
@@ -60,7 +65,8 @@ func identity(from string, others []OtherAddress) string {
 	return lower(from)
 }
 
-// Identity returns the address that tells a ticket's patron from other people; "" if there is none.
+// Identity returns the address that identifies a ticket's patron, or "" if there is only a shared
+// or no-reply address.
 func (t *Ticket) Identity() string {
 	if id := identity(t.Email, t.Others); !NobodyReads(id) {
 		return id
@@ -68,37 +74,45 @@ func (t *Ticket) Identity() string {
 	return ""
 }
 
-var unreadAddress = regexp.MustCompile(`(?i)^(([^@]*[-+_.])?(no[-_.]?reply|do[-_.]?not[-_.]?reply|ne[-_.]?pas[-_.]?repondre|no[-_.]?responder)|` +
-	`mailer-daemon|postmaster|bounces?)([-+_.].*|\d*)@`)
+var unreadAddress = regexp.MustCompile(
+	`(?i)^(([^@]*[-+_.])?(no[-_.]?reply|do[-_.]?not[-_.]?reply|ne[-_.]?pas[-_.]?repondre|no[-_.]?responder)|` +
+		`mailer-daemon|postmaster|bounces?)([-+_.].*|\d*)@`)
 
-// NobodyReads reports whether an address says that mail to it isn't read, such as noreply@. It is for front ends: Apply mustn't depend on a
-// list that can grow.
+// NobodyReads reports whether addr looks like a no-reply address. It is for front ends only: the
+// pattern may change, so Apply must not depend on it.
 func NobodyReads(addr string) bool { return unreadAddress.MatchString(addr) }
 
-// noteReplyTo offers the address at which a later mail of the requester asks for answers.
+// noteReplyTo updates the ticket's Reply-To suggestion from a later email by the requester.
 func (t *Ticket) noteReplyTo(x *IngestMail) {
 	for _, o := range x.Others {
 		if o.Kind == AddressReplyTo && sameAddress(t.Email, x.From) {
-			t.Others = append(slices.DeleteFunc(slices.Clone(t.Others), func(was OtherAddress) bool { return was.Kind == o.Kind }), o)
+			isReplyTo := func(old OtherAddress) bool { return old.Kind == o.Kind }
+			t.Others = append(slices.DeleteFunc(slices.Clone(t.Others), isReplyTo), o)
 		}
 	}
 }
 
-// takeOffered adds the other addresses of a ticket that the writer of an answer has ticked. One that may be the patron's own takes the
-// requester's place, and with it their wait: the office that forwarded a question is in copy then, and the answer counts for both.
-func (t *Ticket) takeOffered(ticks []string) (changed bool) {
+// takeOffered adds the suggested addresses that the author of a reply selected, and reports whether
+// the requester changed. An address that may be the patron's becomes the requester and inherits
+// their wait. The previous requester, such as an office that forwarded the question, can then be
+// copied, and the reply counts for both.
+func (t *Ticket) takeOffered(selected []string) (changed bool) {
 	for _, o := range t.Others {
 		switch {
-		case !contains(ticks, o.Email) || sameAddress(t.Email, o.Email):
+		case !contains(selected, o.Email) || sameAddress(t.Email, o.Email):
 		case o.Kind.Shared() || changed:
 			t.list([]string{o.Email})
-		case !contains(t.Recipients(), o.Email) || !contains(ticks, t.Email):
+		case !contains(t.Recipients(), o.Email) || !contains(selected, t.Email):
 			was := t.Email
 			if o.Kind != AddressReplyTo {
 				t.Name = ""
 			}
-			t.Email, t.Name, t.Verified, changed = o.Email, cmp.Or(o.Name, t.Name), false, true
-			t.Cc, t.Listed = withoutAddress(t.Cc, o.Email), withoutAddress(t.Listed, o.Email)
+			t.Email = o.Email
+			t.Name = cmp.Or(o.Name, t.Name)
+			t.Verified = false
+			changed = true
+			t.Cc = withoutAddress(t.Cc, o.Email)
+			t.Listed = withoutAddress(t.Listed, o.Email)
 			t.list([]string{was})
 			t.Others = slices.DeleteFunc(slices.Clone(t.Others), func(k OtherAddress) bool { return k == o })
 		}

@@ -10,19 +10,29 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// writeWith takes in a mail that names another address.
+// writeWith ingests an email that has an OtherAddress.
 func (s *shop) writeWith(from string, other desk.OtherAddress) desk.Reply {
 	s.t.Helper()
 	s.mail++
 	return s.do(node, &desk.IngestMail{
-		Group: "help", Department: "reference", DedupeKey: fmt.Sprint(s.mail), From: from, Subject: "Renewals", Text: fmt.Sprint("Question ", s.mail),
-		BodyHash: fmt.Sprint(s.mail), Kind: desk.MailHuman, Auth: desk.AuthPass, Others: []desk.OtherAddress{other},
+		Group:      "help",
+		Department: "reference",
+		DedupeKey:  fmt.Sprint(s.mail),
+		From:       from,
+		Subject:    "Renewals",
+		Text:       fmt.Sprint("Question ", s.mail),
+		BodyHash:   fmt.Sprint(s.mail),
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
+		Others:     []desk.OtherAddress{other},
 	})
 }
 
-// TestOfferedAddress: an office forwards a question. Its writer gets nothing unless staff tick her; then she is the patron, and nobody waits.
+// TestOfferedAddress: an office forwards a question. Its writer gets nothing unless staff tick her;
+// then she is the patron, and nobody waits.
 func TestOfferedAddress(t *testing.T) {
-	office, mara := "office@college.test", "mara@patron.test"
+	office := "office@college.test"
+	mara := "mara@patron.test"
 	for name, tc := range map[string]struct {
 		answer       desk.ReplyTicket
 		gets, people []string
@@ -37,8 +47,10 @@ func TestOfferedAddress(t *testing.T) {
 			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			n := s.writeWith(office, desk.OtherAddress{Kind: desk.AddressForwarded, Email: mara, Name: "Mara"}).Ticket
 			s.expectPeople(n, "+"+office+"?", mara)
-			tc.answer.Ticket, tc.answer.Text = n, "Yes."
+			tc.answer.Ticket = n
+			tc.answer.Text = "Yes."
 			sent := s.do(ana, &tc.answer)
+
 			s.view(ana, func(r desk.Reader) {
 				if to := must1(r.Entry(n, sent.Entry)).Recipients; !slices.Equal(to, tc.gets) {
 					t.Errorf("it goes to %v, want %v", to, tc.gets)
@@ -49,28 +61,35 @@ func TestOfferedAddress(t *testing.T) {
 	}
 }
 
-// TestSharedAddressIsNobodys: those who write from one address are told apart by where they want their answers.
-func TestSharedAddressIsNobodys(t *testing.T) {
+// TestSharedAddressIsNoIdentity: those who write from one address are told apart by where they want
+// their answers.
+func TestSharedAddressIsNoIdentity(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	const service = "hello@service.test"
 	of := func(addr string) uint64 {
 		return s.writeWith(service, desk.OtherAddress{Kind: desk.AddressReplyTo, Email: addr}).Ticket
 	}
+
 	unknown := func() uint64 {
 		return s.writeWith(service, desk.OtherAddress{Kind: desk.AddressForm, Email: service}).Ticket
 	}
-	spam, nameless := of("seller@spam.test"), unknown()
+
+	spam := of("seller@spam.test")
+	nameless := unknown()
 	s.do(ana, &desk.MarkSpam{Ticket: spam})
 	s.do(ana, &desk.MarkSpam{Ticket: nameless})
 	if n := of("seller@spam.test"); n != spam {
 		t.Errorf("the seller's next mail is in ticket %d", n)
 	}
-	mara, other := of("mara@patron.test"), unknown()
+
+	mara := of("mara@patron.test")
+	other := unknown()
 	s.expectOn("", mara, other)
 	if n := s.write("seller@spam.test", desk.AuthPass, nil).Ticket; n == spam {
 		t.Error("whose address a spammer gave is taken for them")
 	}
+
 	s.view(ana, func(r desk.Reader) {
 		if also := r.AlsoOpen(must1(r.Ticket(other))); len(also) > 0 {
 			t.Errorf("a form has other open tickets: %v", numbers(also))
@@ -84,7 +103,7 @@ func TestNobodyReads(t *testing.T) {
 		"bruno.reply@a.test": false, "anna@noreply.test": false, "bouncer@a.test": false, "": false,
 	} {
 		if got := desk.NobodyReads(addr); got != want {
-			t.Errorf("%q: %v", addr, got)
+			t.Errorf("NobodyReads(%q) = %v, want %v", addr, got, want)
 		}
 	}
 }

@@ -9,27 +9,26 @@ import (
 	"time"
 )
 
-// The same mail can come in more than once: over a list as well as directly, through a forwarding rule, or because it went to several of the
-// library's addresses. From level 4 on all copies are one entry, whatever address they came to. Below that only those to one address are.
+// The same email can arrive more than once: through a list as well as directly, through a
+// forwarding rule, or at several of the library's addresses. With featureMailCopies all copies
+// share one entry. Before that, only copies within one mailbox group did.
 
-// variantLife is the time in which a second mail with the same Message-ID and sender counts as another copy of the first.
+// variantLife is the window in which an email with the same Message-ID and sender counts as a
+// duplicate.
 const variantLife = 7 * 24 * time.Hour
 
-// maxVariants is how many copies of a mail are kept beside the first.
+// maxVariants limits the duplicates stored per entry.
 const maxVariants = 10
 
-// firstCopy finds the entry that a mail is another copy of; nil if it is the first.
+// firstCopy returns the entry of the email that x duplicates, or nil.
 func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 	if x.MessageID == "" {
 		return nil
 	}
-	if s.meta.Level < level4 {
-		m := get[mailID](s, mailIDKey(x.MessageID, x.Group))
-		if m == nil || m.From != lower(x.From) || s.now.Sub(m.At) >= variantLife {
-			return nil
-		}
-		return get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
+	if !s.has(featureMailCopies) {
+		return s.legacyFirstCopy(x)
 	}
+
 	for _, m := range s.sameMessageID(x) {
 		e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 		if e != nil && s.now.Sub(m.At) < variantLife && x.copies(m, e) {
@@ -39,31 +38,47 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 	return nil
 }
 
-// copies reports whether a mail is another copy of one with the same Message-ID. Some programs give all their mails the same one, so the
-// words count too. A list may have put its own address in the place of the sender's.
-func (x *IngestMail) copies(m *mailID, e *TicketEntry) bool {
-	if m.From != lower(x.From) && (x.Kind != MailList && !isGroup(x.From, x.Others) || e.Auto) {
-		return false
+// legacyFirstCopy is firstCopy before featureMailCopies. It searches only the same mailbox group and
+// does not compare the text.
+func (s *state) legacyFirstCopy(x *IngestMail) *TicketEntry {
+	m := get[mailID](s, mailIDKey(x.MessageID, x.Group))
+	if m == nil || m.From != lower(x.From) || s.now.Sub(m.At) >= variantLife {
+		return nil
 	}
-	one, other := strings.Join(strings.Fields(e.Text), " "), strings.Join(strings.Fields(x.Text), " ")
-	if len(one) > len(other) {
-		one, other = other, one
-	}
-	return one == other || one != "" && strings.Contains(other, one) // lists add lines of their own
+	return get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 }
 
-// addCopy keeps another copy of a mail with the first. If the first counted for less, because it came over a list or its sender could be
-// forged, the entry counts as what the better copy says.
+// copies reports whether x duplicates an earlier email with the same Message-ID. Some senders reuse
+// one Message-ID for every email, so the text must match too. From may differ if a mailing list
+// rewrote it.
+func (x *IngestMail) copies(m *mailID, e *TicketEntry) bool {
+	viaList := x.Kind == MailList || isGroup(x.From, x.Others)
+	if m.From != lower(x.From) && (!viaList || e.Auto) {
+		return false
+	}
+
+	shorter := strings.Join(strings.Fields(e.Text), " ")
+	longer := strings.Join(strings.Fields(x.Text), " ")
+	if len(shorter) > len(longer) {
+		shorter, longer = longer, shorter
+	}
+	return shorter == longer || (shorter != "" && strings.Contains(longer, shorter)) // lists add footers
+}
+
+// addCopy stores a duplicate email with the first copy's entry. If the first came through a list or
+// was unauthenticated, a more trustworthy copy upgrades the entry.
 func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 	if x.Blob != "" && len(e.Variants) < maxVariants {
 		e.Variants = append(e.Variants, x.Blob)
 		put(s, e)
 	}
+
 	reply := Reply{Ticket: e.Ticket, Entry: e.N, Value: "variant"}
 	own := s.loadTicket(e.Ticket)
-	if s.meta.Level < level4 || own == nil {
+	if !s.has(featureMailCopies) || own == nil {
 		return reply
 	}
+
 	s.rememberMail(x, e.Ticket, e.N)
 	s.believeCopy(x, own, e)
 	if x.Department != own.Department {
@@ -72,41 +87,54 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 	return reply
 }
 
-// believeCopy has an entry count as much as the best copy of its mail.
+// believeCopy admits a held entry, or clears its Auto flag, if the duplicate x justifies it.
 func (s *state) believeCopy(x *IngestMail, own *Ticket, e *TicketEntry) {
-	on := s.resolveTicket(own.Number)
+	target := s.resolveTicket(own.Number)
 	human := x.Kind == MailHuman && !x.Auth.suspect()
 	switch {
-	case on == nil || !human || e.From != FromPatron:
+	case target == nil || !human || e.From != FromPatron:
 	case e.Held == HeldUnverified && x.Auth == AuthPass:
-		e.Auto, e.Auth = false, x.Auth
+		e.Auto = false
+		e.Auth = x.Auth
 		own.Verified = own.Verified || sameAddress(own.Email, x.From)
-		_, _ = s.admit(on, e) // if the ticket can take no more people, the mail stays held, and staff decide
+		_, _ = s.admit(target, e) // at the participant limit, it stays held for staff to review
 	case e.Auto && e.Held == NotHeld:
-		e.Auto, e.Auth = false, x.Auth
-		on.Unread++
+		e.Auto = false
+		e.Auth = x.Auth
+		target.Unread++
 		s.noteWaits(own, e)
 		put(s, e)
 		put(s, own)
-		s.updateState(on)
+		s.updateState(target)
 	}
 }
 
-// askedAlready finds the question that a mail repeats word for word, because its sender wrote to several addresses or pressed “Send” twice.
-// Once the question is answered or closed, somebody who repeats it wants to know more.
+// askedAlready returns the unanswered question that x repeats verbatim, because its sender wrote to
+// several addresses or sent it twice. A repeat of an answered or closed question counts as new.
 func (s *state) askedAlready(x *IngestMail) *TicketEntry {
-	if s.meta.Level < level4 || x.Kind != MailHuman || x.From == "" || x.PassedOn || x.Auth.suspect() {
+	if !s.has(featureMailCopies) || x.Kind != MailHuman || x.From == "" || x.PassedOn || x.Auth.suspect() {
 		return nil
 	}
+
 	for _, m := range s.sender(x.From).Mails {
 		if m.Ticket == 0 || m.Body != x.BodyHash || s.now.Sub(m.At) >= senderLife {
 			continue
 		}
-		t, e := s.loadTicket(m.Ticket), get[TicketEntry](s, entryKey(m.Ticket, 1))
-		if t != nil && e != nil && t.Subject == x.subject() && e.Name == x.FromName && slices.Equal(e.Files, x.Files) &&
-			slices.ContainsFunc(t.Waiting, func(w Wait) bool { return w.Entry == e.N && cmp.Or(w.Email, lower(t.Email)) == lower(x.From) }) {
+
+		t := s.loadTicket(m.Ticket)
+		e := get[TicketEntry](s, entryKey(m.Ticket, 1))
+		if t == nil || e == nil {
+			continue
+		}
+
+		same := t.Subject == x.subject() && e.Name == x.FromName && slices.Equal(e.Files, x.Files)
+		unanswered := slices.ContainsFunc(t.Waiting, func(w Wait) bool {
+			return w.Entry == e.N && cmp.Or(w.Email, lower(t.Email)) == lower(x.From)
+		})
+		if same && unanswered {
 			return e
 		}
 	}
+
 	return nil
 }

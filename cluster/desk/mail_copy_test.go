@@ -13,15 +13,23 @@ import (
 // TestCopiesAreOneTicket sends two mails and says whether they are one question.
 func TestCopiesAreOneTicket(t *testing.T) {
 	first := desk.IngestMail{
-		Group: "reference", MessageID: "<a@x>", From: "bea@patron.test", FromName: "Bea", Subject: "Renewals", Text: "How do I renew?", Kind: desk.MailHuman,
-		Auth: desk.AuthPass,
+		Group:     "reference",
+		MessageID: "<a@x>",
+		From:      "bea@patron.test",
+		FromName:  "Bea",
+		Subject:   "Renewals",
+		Text:      "How do I renew?",
+		Kind:      desk.MailHuman,
+		Auth:      desk.AuthPass,
 	}
+
 	again := first // through another program, or typed into a form twice
 	again.MessageID = "<b@x>"
 	with := func(x desk.IngestMail, change func(*desk.IngestMail)) desk.IngestMail {
 		change(&x)
 		return x
 	}
+
 	for name, tc := range map[string]struct {
 		first, second desk.IngestMail
 		one           bool
@@ -50,9 +58,11 @@ func TestCopiesAreOneTicket(t *testing.T) {
 				x.Department, x.BodyHash, x.DedupeKey = x.Group, strings.ReplaceAll(x.Text, "\n", " "), fmt.Sprint(i)
 				got[i] = s.do(node, &x)
 			}
+
 			if one := got[0].Ticket == got[1].Ticket; one != tc.one {
 				t.Errorf("they are in the tickets %d and %d", got[0].Ticket, got[1].Ticket)
 			}
+
 			s.view(node, func(r desk.Reader) {
 				if k := must1(r.Ticket(got[1].Ticket)); len(k.Waiting) != 1 {
 					t.Errorf("%d wait in ticket %d", len(k.Waiting), k.Number)
@@ -62,29 +72,42 @@ func TestCopiesAreOneTicket(t *testing.T) {
 	}
 }
 
-// TestAskedAgain: whoever repeats a question after it was closed wants to know more, and the same short answer in two threads is two answers.
-func TestAskedAgain(t *testing.T) {
+// TestRepeatedQuestion: whoever repeats a question after it was closed wants to know more, and the same
+// short answer in two threads is two answers.
+func TestRepeatedQuestion(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	ask := func(group, text string, about ...desk.MailCandidate) uint64 {
 		t.Helper()
 		s.mail++
 		return s.do(node, &desk.IngestMail{
-			Group: group, Department: group, DedupeKey: fmt.Sprint(s.mail), MessageID: fmt.Sprintf("<%d@x>", s.mail), From: "bea@patron.test", Text: text,
-			BodyHash: text, Kind: desk.MailHuman, Auth: desk.AuthPass, Candidates: about,
+			Group:      group,
+			Department: group,
+			DedupeKey:  fmt.Sprint(s.mail),
+			MessageID:  fmt.Sprintf("<%d@x>", s.mail),
+			From:       "bea@patron.test",
+			Text:       text,
+			BodyHash:   text,
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
+			Candidates: about,
 		}).Ticket
 	}
-	one, two := ask("reference", "How do I renew?"), ask("digital", "My reader is broken.")
+
+	one := ask("reference", "How do I renew?")
+	two := ask("digital", "My reader is broken.")
 	for _, n := range []uint64{one, two} {
 		if got := ask("reference", "Yes, please.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n}); got != n {
 			t.Errorf("the answer in ticket %d is in %d", n, got)
 		}
 	}
+
 	s.do(ana, &desk.SetTicketState{Ticket: one, State: desk.TicketClosed, NoAnswer: true})
 	three := ask("digital", "How do I renew?")
 	if three == one {
 		t.Error("a question that was closed swallows the same one")
 	}
+
 	s.view(node, func(r desk.Reader) {
 		if got := numbers(r.AlsoOpen(must1(r.Ticket(one)))); len(got) != 2 {
 			t.Errorf("also open: %v, want %v", got, []uint64{three, two})
@@ -92,24 +115,39 @@ func TestAskedAgain(t *testing.T) {
 	})
 }
 
-// A better copy lets a held mail in. If the ticket can take nobody else, the copy is kept all the same, and the mail stays held.
+// A better copy lets a held mail in. If the ticket can take nobody else, the copy is kept all the
+// same, and the mail stays held.
 func TestCopyOfHeldMailInAFullTicket(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	mail := desk.IngestMail{Group: "reference", Department: "reference", Subject: "Renewals", Kind: desk.MailHuman, Auth: desk.AuthPass}
+	mail := desk.IngestMail{
+		Group:      "reference",
+		Department: "reference",
+		Subject:    "Renewals",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
+	}
 	first := mail
-	first.From, first.MessageID, first.DedupeKey, first.Text = "bea@patron.test", "<a@x>", "1", "How do we renew?"
+	first.From = "bea@patron.test"
+	first.MessageID = "<a@x>"
+	first.DedupeKey = "1"
+	first.Text = "How do we renew?"
 	for i := range desk.MaxCc {
 		first.Cc = append(first.Cc, fmt.Sprintf("pupil%d@patron.test", i))
 	}
 	ticket := s.do(node, &first).Ticket
 
 	doubted := mail
-	doubted.From, doubted.MessageID, doubted.DedupeKey, doubted.Text = "col@patron.test", "<b@x>", "2", "And mine?"
-	doubted.Candidates, doubted.Auth = []desk.MailCandidate{{Ticket: ticket, Kind: desk.ByToken}}, desk.AuthFail
+	doubted.From = "col@patron.test"
+	doubted.MessageID = "<b@x>"
+	doubted.DedupeKey = "2"
+	doubted.Text = "And mine?"
+	doubted.Candidates = []desk.MailCandidate{{Ticket: ticket, Kind: desk.ByToken}}
+	doubted.Auth = desk.AuthFail
 	entry := s.do(node, &doubted).Entry
 	proven := doubted
-	proven.DedupeKey, proven.Auth = "3", desk.AuthPass
+	proven.DedupeKey = "3"
+	proven.Auth = desk.AuthPass
 	if reply := s.do(node, &proven); reply.Value != "variant" {
 		t.Errorf("the copy is taken as %q", reply.Value)
 	}

@@ -4,16 +4,18 @@ package desk
 
 import "time"
 
-// OutDoubtful is the state of a mail that may have arrived several times or not at all: staff decide whether to send it again.
+// OutDoubtful is the state of an email whose delivery is still unknown after all retries. Staff
+// decide whether to resend it.
 const OutDoubtful MailState = "doubtful"
 
-// Limits on sending a mail that may have arrived.
+// Limits on resending an email that may already have been delivered.
 const (
-	maxFullSends = 3              // how often the whole of it is sent
+	maxFullSends = 3              // complete transmissions
 	maxDoubtTime = 72 * time.Hour // from when it was queued
 )
 
-// mailDoubt counts how often a mail was sent again although it may have arrived. It is kept until that is settled.
+// mailDoubt counts the resends of an email that may already have been delivered. It is deleted when
+// the retries end.
 type mailDoubt struct {
 	Mail  uint64
 	Again uint64
@@ -22,30 +24,34 @@ type mailDoubt struct {
 func (d *mailDoubt) table() Table { return "mail-doubt" }
 func (d *mailDoubt) key() key     { return key("").num(d.Mail) }
 
-// countDoubtfulSend counts another attempt to send a mail that may have arrived. It returns false if there have been enough.
+// countDoubtfulSend counts a resend of an email that may already have been delivered. It returns
+// false if a limit has been reached.
 func (s *state) countDoubtfulSend(m *MailOut) bool {
-	if s.meta.Level < level3 {
+	if !s.has(featureDoubtfulSendLimit) {
 		return true
 	}
+
 	d := loadOr(s.tx, &mailDoubt{Mail: m.ID})
-	if d.Again++; d.Again >= maxFullSends || s.now.Sub(m.QueuedAt) >= maxDoubtTime {
+	d.Again++
+	if d.Again >= maxFullSends || s.now.Sub(m.QueuedAt) >= maxDoubtTime {
 		return false
 	}
+
 	put(s, d)
 	return true
 }
 
-// forgetDoubt deletes the count for a mail.
+// forgetDoubt deletes an email's resend count.
 func (s *state) forgetDoubt(mail uint64) { remove(s, &mailDoubt{Mail: mail}) }
 
-// leaveToStaff lets staff decide what to do about a mail that may have arrived.
+// leaveToStaff sets an email to OutDoubtful and reports that in its ticket.
 func (s *state) leaveToStaff(m *MailOut) Reply {
 	reply := s.setMailState(m, OutDoubtful)
 	s.mailUndelivered(m, mailDoubtful, m.LastError, m.To, false)
 	return reply
 }
 
-// ConfirmMail records that a mail has arrived after all whose state was OutDoubtful. ResendEntry sends it again instead.
+// ConfirmMail records that an OutDoubtful email did arrive. The alternative is ResendEntry.
 type ConfirmMail struct{ Ticket, Entry uint64 }
 
 func (x *ConfirmMail) apply(s *state) (Reply, error) {
@@ -53,15 +59,18 @@ func (x *ConfirmMail) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	m := s.mailOut(e.MailID)
 	if e.Mail != OutDoubtful || m == nil {
 		return Reply{}, refuseField(Conflict, "entry")
 	}
+
 	m.SentAt = s.now
 	s.setMailState(m, OutSent)
-	if s.meta.Level >= level4 && e.Purpose == MailAnswer {
+	if s.has(featureTicketWaits) && e.Purpose == MailAnswer {
 		s.restoreAnswer(e)
 	}
+
 	reply := s.addSystemEntry(t, "mail-arrived", "", m.ID)
 	reply.Entry = e.N
 	return reply, nil

@@ -4,7 +4,7 @@ package desk
 
 import "slices"
 
-// heldMail marks a mail that staff still have to accept or dismiss. Its ticket may be closed.
+// heldMail lists a held email that staff have yet to admit or dismiss. Its ticket may be closed.
 type heldMail struct {
 	Ticket uint64
 	Entry  uint64
@@ -14,15 +14,16 @@ type heldMail struct {
 func (m *heldMail) table() Table { return "held-mail" }
 func (m *heldMail) key() key     { return entryKey(m.Ticket, m.Entry) }
 
-// holdMail marks a mail as one that staff have to accept or dismiss. What a program wrote disturbs nobody.
+// holdMail lists a held entry for staff review. Automatic messages are not listed.
 func (s *state) holdMail(e *TicketEntry) {
-	if e.Held != NotHeld && !e.Auto && s.meta.Level >= level3 {
+	if e.Held != NotHeld && !e.Auto && s.has(featureHeldMailList) {
 		put(s, &heldMail{Ticket: e.Ticket, Entry: e.N, At: s.now})
 	}
 }
 
-// repliesAside reports whether a mail replies to one that wasn't for a ticket's requester. If it doesn't say which one it replies to, any
-// such mail counts: a missing tick does less harm than one too many.
+// repliesAside reports whether x replies to a side conversation: an email that did not go to the
+// ticket's requester. If x doesn't identify its parent, any recent such email counts, because
+// omitting a default recipient is safer than adding a wrong one.
 func (s *state) repliesAside(x *IngestMail, t *Ticket) bool {
 	for _, c := range x.Candidates {
 		if c.Kind != ByOwnID || c.Ticket != t.Number {
@@ -32,21 +33,27 @@ func (s *state) repliesAside(x *IngestMail, t *Ticket) bool {
 			return e.Aside
 		}
 	}
-	return slices.ContainsFunc(newestEntries(s.tx, t), func(e *TicketEntry) bool { return e.Aside && e.Purpose == MailAnswer && e.Mail != OutUndone })
+
+	return slices.ContainsFunc(newestEntries(s.tx, t), func(e *TicketEntry) bool {
+		return e.Aside && e.Purpose == MailAnswer && e.Mail != OutUndone
+	})
 }
 
-// JoinsUnticked reports whether the sender of a held mail, once it is accepted, gets answers only if staff tick them.
+// JoinsUnticked reports whether the sender of a held email, once admitted, receives replies only
+// when staff select them.
 func (e *TicketEntry) JoinsUnticked() bool { return e.Aside || isGroup(e.Email, e.Others) }
 
-// releaseMail removes the mark from a mail.
+// releaseMail removes an entry from the review list.
 func (s *state) releaseMail(e *TicketEntry) { remove(s, &heldMail{Ticket: e.Ticket, Entry: e.N}) }
 
-// releaseAllMail removes the marks from all mails of a ticket: whoever closes it has looked at them.
+// releaseAllMail removes all of a ticket's entries from the review list. Closing a ticket counts as
+// reviewing them.
 func (s *state) releaseAllMail(t *Ticket) {
 	removeAll[heldMail](s, Range{Prefix: string(ticketKey(t.Number))})
 }
 
-// DismissEntry rejects a held mail for good, because staff don't believe its sender. A ticket that has nothing else closes.
+// DismissEntry permanently rejects a held email whose sender staff don't trust. A ticket with
+// nothing else in it is closed.
 type DismissEntry struct{ Ticket, Entry uint64 }
 
 func (x *DismissEntry) apply(s *state) (Reply, error) {
@@ -60,11 +67,12 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 	if e.Held == NotHeld {
 		return Reply{}, refuseField(Conflict, "entry")
 	}
+
 	e.Held = HeldDismissed
 	put(s, e)
 	s.releaseMail(e)
 	switch {
-	case s.meta.Level >= level4:
+	case s.has(featureTicketWaits):
 		if t.AnsweredAt == 0 && !s.somebodyWaits(t) {
 			s.leaveAs(t, TicketClosed)
 		}
@@ -72,12 +80,14 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 	case t.State == TicketNew && t.Entries == 1:
 		t.setState(TicketClosed, s.now)
 	}
+
 	reply := s.saveTicket(t, "dismissed", "")
 	reply.Entry = e.N
 	return reply, nil
 }
 
-// Doubtful reports whether a held mail is all that the desk has from a ticket's patron: an answer may go to somebody who never asked.
+// Doubtful reports whether all email from the ticket's requester is held as unverified, so that a
+// reply might go to a forged address.
 func (t *Ticket) Doubtful(entries []*TicketEntry) bool {
 	doubt := false
 	for _, e := range entries {
@@ -89,6 +99,7 @@ func (t *Ticket) Doubtful(entries []*TicketEntry) bool {
 		}
 		doubt = doubt || e.Held != HeldUnknownSender
 	}
+
 	return doubt && !t.Verified
 }
 
@@ -97,10 +108,10 @@ func (r Reader) DoubtfulPatron(t *Ticket, limit int) bool {
 	return !t.Verified && t.Doubtful(scan[TicketEntry](r.src, Range{Prefix: string(ticketKey(t.Number)), Limit: limit}))
 }
 
-// maxHeldListed is the number of held mails that a list looks at.
+// maxHeldListed limits how many held emails a query scans.
 const maxHeldListed = 1000
 
-// HeldMail counts the mails that staff still have to accept or dismiss, by the ticket in which staff read them.
+// HeldMail counts the held emails awaiting review, by ticket. It follows merges.
 func (r Reader) HeldMail() map[uint64]int {
 	held := scan[heldMail](r.src, Range{Limit: maxHeldListed})
 	count := map[uint64]int{}
@@ -112,7 +123,7 @@ func (r Reader) HeldMail() map[uint64]int {
 	return count
 }
 
-// HeldIn counts the mails that staff still have to accept or dismiss in a ticket and in those that were merged into it.
+// HeldIn counts the held emails awaiting review in a ticket and in those merged into it.
 func (r Reader) HeldIn(t *Ticket) (n int) {
 	for _, number := range threadParts(r.src, t) {
 		held := scan[heldMail](r.src, Range{Prefix: string(ticketKey(number)), Limit: maxHeldListed})
@@ -126,7 +137,7 @@ func (r Reader) HeldIn(t *Ticket) (n int) {
 	return n
 }
 
-// closedHeld lists the closed tickets with mail that staff still have to accept or dismiss.
+// closedHeld lists the closed tickets that have held emails awaiting review.
 func (r Reader) closedHeld() []*Ticket {
 	var out []*Ticket
 	for n := range r.HeldMail() {

@@ -11,86 +11,88 @@ type MailKind string
 
 // The kinds of mail.
 const (
-	MailOwn       MailKind = "own"       // a copy of a mail of ours
-	MailBounce    MailKind = "bounce"    // a mail could not be delivered
-	MailDelayed   MailKind = "delayed"   // … not yet
-	MailDelivered MailKind = "delivered" // … was
-	MailOpened    MailKind = "opened"    // … was displayed (RFC 8098)
-	MailComplaint MailKind = "complaint" // the recipient wants no more mail (RFC 5965)
-	MailAuto      MailKind = "auto"      // a program answered or notifies
-	MailList      MailKind = "list"      // over a list or in bulk
+	MailOwn       MailKind = "own"       // a copy of an email that the desk sent
+	MailBounce    MailKind = "bounce"    // DSN: delivery failed
+	MailDelayed   MailKind = "delayed"   // DSN: delivery delayed
+	MailDelivered MailKind = "delivered" // DSN: delivered
+	MailOpened    MailKind = "opened"    // read receipt (RFC 8098)
+	MailComplaint MailKind = "complaint" // abuse report (RFC 5965)
+	MailAuto      MailKind = "auto"      // automatic reply or notification
+	MailList      MailKind = "list"      // mailing list or bulk mail
 	MailHuman     MailKind = "human"
-	MailColleague MailKind = "colleague" // a person wrote it from one of the desk's own mailboxes, to somebody outside
+	MailColleague MailKind = "colleague" // sent by staff from one of the desk's mailboxes to an outside address
 )
 
-// IsReport reports whether a mail of this kind tells what became of another one.
+// IsReport reports whether this kind is a report about another email.
 func (k MailKind) IsReport() bool {
 	return k == MailBounce || k == MailDelayed || k == MailDelivered || k == MailOpened || k == MailComplaint
 }
 
-// AuthState is the result of authenticating the sender of a mail.
+// AuthState is the result of authenticating the sender of an email.
 type AuthState string
 
-// The results, as the mail front end found them.
+// The authentication results, as determined by the mail front end.
 const (
 	AuthPass    AuthState = "pass"    // DMARC passed, or DKIM of the sender's own domain
 	AuthFail    AuthState = "fail"    // DMARC failed
-	AuthTemp    AuthState = "temp"    // could not be checked just now
-	AuthNone    AuthState = "none"    // checked, nothing to go by
-	AuthUnknown AuthState = "unknown" // nobody whom we trust has checked
+	AuthTemp    AuthState = "temp"    // temporary error during the check
+	AuthNone    AuthState = "none"    // checked, but inconclusive
+	AuthUnknown AuthState = "unknown" // no result from a trusted server
 )
 
 // suspect reports whether the sender may be forged: a check has failed, or couldn't be finished.
 func (a AuthState) suspect() bool { return a == AuthFail || a == AuthTemp }
 
-// CandidateKind says why a mail may belong to a ticket.
+// CandidateKind is the evidence that links an incoming email to a ticket.
 type CandidateKind string
 
-// The kinds, the surest first. Those with a code of ours in them (token, own-id, ref) prove that their sender has read
-// mail of that ticket.
+// The candidate kinds, strongest first. Those that contain a token from the desk (token, own-id,
+// ref) prove that the sender has seen an email of that ticket.
 const (
-	ByReport    CandidateKind = "report"     // an address or a returned Message-ID of ours, in a report
-	ByToken     CandidateKind = "token"      // the address that the mail was sent to
-	ByOwnID     CandidateKind = "own-id"     // it answers a mail of ours
-	ByForeignID CandidateKind = "foreign-id" // it answers a mail that came in before
+	ByReport    CandidateKind = "report"     // the desk's envelope address or Message-ID in a report
+	ByToken     CandidateKind = "token"      // a token in the recipient address
+	ByOwnID     CandidateKind = "own-id"     // it references a Message-ID of the desk's
+	ByForeignID CandidateKind = "foreign-id" // it references an earlier incoming email
 	ByRef       CandidateKind = "ref"        // a token in the quoted text
 	BySubject   CandidateKind = "subject"    // [#57]: proves nothing
 )
 
+// strong reports whether the kind proves that the sender has seen an email of the ticket.
 func (k CandidateKind) strong() bool { return k == ByToken || k == ByOwnID || k == ByRef }
 
-// MailCandidate is a ticket that a mail may belong to.
+// MailCandidate is a ticket that an email may belong to.
 type MailCandidate struct {
 	Kind      CandidateKind
 	Ticket    uint64 // 0 for ByForeignID, and for ByReport if only Mail is known
-	Entry     uint64 // that it answers, if known
+	Entry     uint64 // the entry replied to, if known
 	Mail      uint64 // ByReport: the MailOut, if known
-	MessageID string // ByForeignID: what to look for
-	Staff     bool   // ByToken: of a member of staff, not of the patron
+	MessageID string // ByForeignID: the referenced Message-ID
+	Staff     bool   // ByToken: the token was issued to staff, not to the patron
 }
 
-func (k MailCandidate) malformed() bool {
-	return !plain(string(k.Kind), 16) || checkShort(k.MessageID, "", maxMessageID) != nil
+func (c MailCandidate) malformed() bool {
+	return !plain(string(c.Kind), 16) || checkShort(c.MessageID, "", maxMessageID) != nil
 }
 
-// MailReport is what a delivery report says about one address.
+// MailReport is the per-recipient part of a DSN.
 type MailReport struct {
 	Address string
 	Status  string // RFC 3463, such as 5.1.1
-	Hard    bool   // the address is no good, rather than busy or full
+	Hard    bool   // the address is invalid, as opposed to busy or over quota
 }
 
-// IngestMail receives a mail that a front end has read and classified, and whose bytes a majority has. Apply looks the candidates up,
-// follows merges and decides. The same mail again (Group and DedupeKey) changes nothing, for ever.
+// IngestMail files an email that a front end has parsed and classified, and whose blob is on a
+// majority of the nodes. Apply resolves the candidates, following merges, to choose the ticket. It
+// is idempotent on Group and DedupeKey, without expiry.
 //
-// The reply's Value says what became of it: "new", "linked" (new, linked to another), "entry", "held", "note", "variant",
-// "report", "own"; Ticket and Entry say where.
+// The reply's Value is the outcome: "new", "linked" (new, linked to another), "entry", "held",
+// "note", "answer", "spam", "variant", "report" or "own". Ticket and Entry give the location.
 type IngestMail struct {
-	Group       string // the mailboxes that share their threads
+	Group       string // the group of mailboxes within which threads are matched
 	Mailbox     string
 	UIDValidity uint64
 	UID         uint64
-	DedupeKey   string // hex SHA-256 of Group and of what all copies of a mail share: Message-ID, body, From, Date
+	DedupeKey   string // hex SHA-256 of Group, Message-ID, body, From and Date
 	Department  string
 	From        string
 	FromName    string
@@ -99,23 +101,23 @@ type IngestMail struct {
 	Subject     string
 	MessageID   string // with its angle brackets, or ""
 	Locale      string
-	Text        string // what its writer wrote, at most MaxBody bytes
+	Text        string // the author's text, at most MaxBody bytes
 	Truncated   bool
-	Blob        string // hash of the mail as it came
+	Blob        string // hash of the raw message
 	BlobSize    uint64
 	BodyHash    string // equal bodies have equal hashes
 	Files       []MailFile
 	Kind        MailKind
 	Auth        AuthState
 	Candidates  []MailCandidate
-	Reports     []MailReport // of a bounce and its kin
-	Problems    []string     // what could not be read
-	Silent      bool         // the front end knows why it must not be acknowledged: old, no-reply, one of ours, …
-	PassedOn    bool         `since:"4"` // From isn't its author: somebody forwarded it, or it came over one of the library's addresses, forms or lists
+	Reports     []MailReport // for DSNs and other reports
+	Problems    []string     // parse problems
+	Silent      bool         // suppresses the acknowledgement: old, no-reply, from the desk itself, …
+	PassedOn    bool         `since:"4"` // From is not the author: forwarded, or relayed by an alias, form or list
 
 	Others     []OtherAddress `since:"5"`
 	NewSubject bool           `since:"5"` // no mail of its thread has this subject
-	Inline     bool           `since:"5"` // Text has answers between quoted lines
+	Inline     bool           `since:"5"` // Text has replies interleaved with quoted lines
 }
 
 // The bounds of an IngestMail; together they keep it within MaxCommand.
@@ -128,30 +130,38 @@ const (
 
 func (x *IngestMail) refers() []string { return []string{x.Blob} }
 
-// Tidy makes a mail fit the limits of the command: it cuts, cleans or drops over-long and malformed parts, so that nothing that a stranger
-// sends is refused. Front ends call it before they propose. A wrong Department, Group or DedupeKey is the front end's own fault and stays.
+// Tidy truncates, cleans or drops oversized and malformed fields, so that no sender can cause the
+// command to be refused. Front ends call it before proposing. It leaves Department, Group and
+// DedupeKey alone, since an invalid value there is a front-end bug.
 func (x *IngestMail) Tidy() {
 	text := cleanText(x.Text)
 	x.Text = CutBytes(text, MaxBody)
 	x.Truncated = x.Truncated || len(x.Text) < len(text)
-	x.Subject, x.FromName = CutBytes(cleanLine(x.Subject), maxSubject), CutBytes(cleanLine(x.FromName), 200)
+	x.Subject = CutBytes(cleanLine(x.Subject), maxSubject)
+	x.FromName = CutBytes(cleanLine(x.FromName), 200)
 	x.Locale = CutBytes(cleanLine(x.Locale), 35)
-	x.From, x.ReturnPath = address(x.From), address(x.ReturnPath)
+	x.From = address(x.From)
+	x.ReturnPath = address(x.ReturnPath)
 	x.Cc = firstN(addresses(x.Cc), MaxCc)
 	x.Others = tidyOthers(x.Others)
 	if !plain(x.MessageID, maxMessageID) {
 		x.MessageID = ""
 	}
+
 	x.BodyHash = CutBytes(cleanLine(x.BodyHash), 64)
 	x.Files = firstN(slices.Clone(x.Files), maxFiles)
 	for i := range x.Files {
-		x.Files[i].Name, x.Files[i].Type = CutBytes(cleanLine(x.Files[i].Name), 120), CutBytes(cleanLine(x.Files[i].Type), 80)
+		x.Files[i].Name = CutBytes(cleanLine(x.Files[i].Name), 120)
+		x.Files[i].Type = CutBytes(cleanLine(x.Files[i].Type), 80)
 	}
+
 	x.Candidates = firstN(slices.DeleteFunc(slices.Clone(x.Candidates), MailCandidate.malformed), maxCandidates)
 	x.Reports = firstN(slices.Clone(x.Reports), maxReports)
 	for i := range x.Reports {
-		x.Reports[i].Address, x.Reports[i].Status = address(x.Reports[i].Address), CutBytes(cleanLine(x.Reports[i].Status), 16)
+		x.Reports[i].Address = address(x.Reports[i].Address)
+		x.Reports[i].Status = CutBytes(cleanLine(x.Reports[i].Status), 16)
 	}
+
 	x.Problems = firstN(slices.Clone(x.Problems), 20)
 	for i := range x.Problems {
 		x.Problems[i] = CutBytes(cleanLine(x.Problems[i]), 40)
@@ -160,7 +170,7 @@ func (x *IngestMail) Tidy() {
 
 func firstN[T any](list []T, n int) []T { return list[:min(len(list), n)] }
 
-// address returns a text if it could be an e-mail address, and otherwise "".
+// address returns a if it is a valid email address, and otherwise "".
 func address(a string) string {
 	if checkEmail(a) != nil {
 		return ""
@@ -168,7 +178,7 @@ func address(a string) string {
 	return a
 }
 
-// addresses returns those of some texts that could be e-mail addresses.
+// addresses filters list to the valid email addresses.
 func addresses(list []string) []string {
 	return slices.DeleteFunc(slices.Clone(list), func(a string) bool { return !ValidEmail(a) })
 }
@@ -177,6 +187,7 @@ func (x *IngestMail) check() error {
 	if err := checkCc(x.Cc); err != nil {
 		return err
 	}
+
 	switch {
 	case slices.ContainsFunc(x.Candidates, MailCandidate.malformed):
 		return refuseField(Invalid, "candidates")
@@ -191,10 +202,18 @@ func (x *IngestMail) check() error {
 	case len(x.Cc) > MaxCc || len(x.Candidates) > maxCandidates || len(x.Files) > maxFiles || len(x.Reports) > maxReports:
 		return refuseField(Invalid, "size")
 	}
+
 	return firstError(
-		checkShort(x.Mailbox, "mailbox", 200), checkEmail(x.From), checkShort(x.FromName, "from_name", 200), checkEmail(x.ReturnPath),
-		checkShort(x.Subject, "subject", maxSubject), checkShort(x.MessageID, "message_id", maxMessageID),
-		checkShort(x.Locale, "locale", 35), checkBody(x.Text, "text", true), checkShort(x.Blob, "blob", 64), checkShort(x.BodyHash, "body", 64),
+		checkShort(x.Mailbox, "mailbox", 200),
+		checkEmail(x.From),
+		checkShort(x.FromName, "from_name", 200),
+		checkEmail(x.ReturnPath),
+		checkShort(x.Subject, "subject", maxSubject),
+		checkShort(x.MessageID, "message_id", maxMessageID),
+		checkShort(x.Locale, "locale", 35),
+		checkBody(x.Text, "text", true),
+		checkShort(x.Blob, "blob", 64),
+		checkShort(x.BodyHash, "body", 64),
 	)
 }
 
@@ -215,22 +234,31 @@ func (x *IngestMail) receiveOnce(s *state, receive func() Reply) (Reply, error) 
 	if err := x.check(); err != nil {
 		return Reply{}, err
 	}
-	k := &MailIn{Group: x.Group, Dedupe: x.DedupeKey}
-	if known := get[MailIn](s, k.key()); known != nil {
+
+	in := &MailIn{Group: x.Group, Dedupe: x.DedupeKey}
+	if known := get[MailIn](s, in.key()); known != nil {
 		return Reply{Ticket: known.Ticket, Entry: known.Entry, Value: known.Outcome, Again: true}, nil
 	}
 	if get[Department](s, departmentKey(x.Department)) == nil {
 		return Reply{}, refuseField(NotFound, "department")
 	}
-	k.Mailbox, k.UIDValidity, k.UID, k.At = x.Mailbox, x.UIDValidity, x.UID, s.now
+
+	in.Mailbox = x.Mailbox
+	in.UIDValidity = x.UIDValidity
+	in.UID = x.UID
+	in.At = s.now
+
 	reply := receive()
-	k.Ticket, k.Entry, k.Outcome = reply.Ticket, reply.Entry, reply.Value
-	put(s, k)
+	in.Ticket = reply.Ticket
+	in.Entry = reply.Entry
+	in.Outcome = reply.Value
+	put(s, in)
 	s.noteMail(true)
 	return reply, nil
 }
 
-// MailIn records for good that a mail was received, and what became of it. It holds nothing of the mail itself.
+// MailIn is the permanent deduplication record of a received email, with its outcome. It holds none
+// of the email's content.
 type MailIn struct {
 	Group       string
 	Dedupe      string
@@ -246,7 +274,7 @@ type MailIn struct {
 func (m *MailIn) table() Table { return "mail-in" }
 func (m *MailIn) key() key     { return key("").word(m.Group).word(m.Dedupe) }
 
-// mailID leads from the Message-ID of somebody else's mail to its entry, so that an answer to the mail finds the ticket.
+// mailID maps the Message-ID of an incoming email to its entry, for threading replies.
 type mailID struct {
 	MessageID string
 	Group     string

@@ -2,13 +2,16 @@
 
 package desk
 
-// MailNotice is a mail that belongs to no ticket: an invitation, a forgotten password.
+// MailNotice is the purpose of an email outside any ticket, such as an invitation or a password
+// reset.
 const MailNotice MailPurpose = "notice"
 
-// noticeLife is how long the desk keeps a notice. A notice may hold a one-time link, which holds no longer than this.
+// noticeLife is how long a notice is stored: the longest lifetime of a one-time link that it may
+// contain.
 const noticeLife = maxLink
 
-// expires returns when a mail is deleted; 0 = with its ticket. One to staff about a ticket goes with the ticket if that is earlier.
+// expires returns when an email is deleted, or 0 if it lives as long as its ticket. A staff
+// notification is deleted earlier if its ticket is.
 func (m *MailOut) expires() Time {
 	if m.Purpose != MailNotice && m.Purpose != MailStaff {
 		return 0
@@ -16,13 +19,14 @@ func (m *MailOut) expires() Time {
 	return m.QueuedAt.Add(noticeLife)
 }
 
-// Letter is a mail that belongs to no ticket, such as an invitation, before the mail service has composed it.
+// Letter is an email that belongs to no ticket, such as an invitation, before the mail service has
+// composed it.
 type Letter struct {
 	To      string // address
-	Name    string // of who gets it
+	Name    string // the recipient's name
 	Subject string
 	Text    string
-	ID      string // letters and digits; a letter with an ID that was used before isn't sent again; "" = a new one
+	ID      string // alphanumeric idempotency key; "" = generate one
 	Chat    uint64 // the chat that it is about, and is erased with; 0 = none
 
 	// Deadline is when the link or code in the letter stops working. If the letter is still queued
@@ -30,14 +34,14 @@ type Letter struct {
 	Deadline Time
 }
 
-// QueueNotice puts a mail that belongs to no ticket into the outbox, from which it is sent like every other. The reply's Mail
-// is its number. Only those who manage staff may read it.
+// QueueNotice adds an email outside any ticket to the outbox. The reply's Mail is its ID. Reading
+// it requires ManageStaff.
 type QueueNotice struct {
 	To        string
-	From      string // the envelope's sender
+	From      string // envelope sender (MAIL FROM)
 	MessageID string
 	Date      Time
-	Body      []byte // RFC 5322, whole, with CRLF
+	Body      []byte // the full RFC 5322 message with CRLF
 	Chat      uint64 `since:"6"` // see Letter.Chat
 	Deadline  Time   `since:"6"` // see Letter.Deadline
 }
@@ -69,7 +73,8 @@ func lettersOf(src Source, chat uint64) []*MailOut {
 	return scan[MailOut](src, Range{Index: byChat, Prefix: string(chatKey(chat))})
 }
 
-// readsMail reports whether the actor may read an outgoing mail: by its ticket, or a notice as who manages staff.
+// readsMail reports whether the actor may read an outgoing email. That requires access to its
+// ticket or, for a notice, ManageStaff.
 func (r Reader) readsMail(m *MailOut) bool {
 	if m.Purpose == MailNotice {
 		return Can(*r.who, ManageStaff, Object{})

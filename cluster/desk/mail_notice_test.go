@@ -19,8 +19,8 @@ func notice() *desk.QueueNotice {
 	}
 }
 
-// TestNotice: a mail without a ticket goes the way of every other mail, is read by those who manage staff, and is
-// forgotten when what it may open holds no more.
+// TestNotice: a mail without a ticket goes the way of every other mail, is read by those who manage
+// staff, and is forgotten when what it may open holds no more.
 func TestNotice(t *testing.T) {
 	s := desktest.NewStore()
 	if err := errors.Join(s.Library(), s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
@@ -28,13 +28,16 @@ func TestNotice(t *testing.T) {
 	}})); err != nil {
 		t.Fatal(err)
 	}
+
 	node := desk.NodeActor("n0")
 	do := func(by desk.Actor, c desk.Command) (desk.Reply, error) {
 		return s.Do(t.Context(), desk.Request{Actor: by, Command: c})
 	}
+
 	if _, err := do(desk.StaffActor("root", "s"), notice()); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("a notice by a member of staff: %v", err)
 	}
+
 	key := desk.Key{Kind: desk.KeyAdmin, Principal: "letters", ID: "1"}
 	answered := func(by desk.Actor) (known bool, err error) {
 		err = s.View(t.Context(), by, func(rd desk.Reader) error {
@@ -43,12 +46,14 @@ func TestNotice(t *testing.T) {
 		})
 		return known, err
 	}
+
 	if known, err := answered(node); known || err != nil {
 		t.Errorf("a key that nobody used: %t %v", known, err)
 	}
+
 	r, err := s.Do(t.Context(), desk.Request{Actor: node, Key: key, Command: notice()})
 	if err != nil || r.Mail == 0 || r.Value != string(desk.OutQueued) {
-		t.Fatalf("%+v %v", r, err)
+		t.Fatalf("QueueNotice = %+v, %v; want a queued email", r, err)
 	}
 	if known, err := answered(node); !known || err != nil {
 		t.Errorf("the notice's key: %t %v", known, err)
@@ -56,6 +61,7 @@ func TestNotice(t *testing.T) {
 	if _, err := answered(desk.StaffActor("root", "s")); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("keys are for nodes: %v", err)
 	}
+
 	seen := func(by desk.Actor) (listed int, body string) {
 		err := s.View(t.Context(), by, func(rd desk.Reader) error {
 			listed = len(rd.Outbox(desk.PageRequest{}).Rows)
@@ -67,16 +73,20 @@ func TestNotice(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		return listed, body
 	}
+
 	for account, may := range map[string]bool{"root": true, "lena": false, "ana": false} {
 		if n, body := seen(desk.StaffActor(account, "s")); (n == 1) != may || strings.Contains(body, "secret") != may {
 			t.Errorf("%s sees %d notices, reads %q", account, n, body)
 		}
 	}
+
 	if n, _ := seen(desk.PatronActor("x")); n != 0 {
 		t.Error("a patron sees a notice")
 	}
+
 	err = s.View(t.Context(), node, func(rd desk.Reader) error {
 		due := rd.MailsDue(s.Now(), 10)
 		if len(due) != 1 || due[0].ID != r.Mail || due[0].Purpose != desk.MailNotice {
@@ -87,15 +97,17 @@ func TestNotice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for id, found := range map[string]bool{"<n1@library.example>": true, "<n1@library.example": false, "<n2@library.example>": false} {
 		err := s.View(t.Context(), node, func(rd desk.Reader) error {
 			_, err := rd.Notice(id)
 			return err
 		})
-		if (err == nil) != found || err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+		if (err == nil) != found || (err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound})) {
 			t.Errorf("the notice %s: %v", id, err)
 		}
 	}
+
 	for _, c := range []desk.Command{
 		&desk.ClaimMail{ID: r.Mail, Term: 0}, &desk.MailDot{ID: r.Mail, Term: 0},
 		&desk.MailFailed{ID: r.Mail, Term: 0, Why: "550 nobody here", Hard: true},
@@ -104,6 +116,7 @@ func TestNotice(t *testing.T) {
 			t.Fatalf("%s: %v", desk.CommandName(c), err)
 		}
 	}
+
 	for _, after := range []struct {
 		wait time.Duration
 		n    int
@@ -132,7 +145,7 @@ func TestNoticeRefusals(t *testing.T) {
 		edit(x)
 		_, err := s.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: x})
 		if !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: field}) {
-			t.Errorf("%s: %v", field, err)
+			t.Errorf("got %v, want Invalid for field %q", err, field)
 		}
 	}
 }

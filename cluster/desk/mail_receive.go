@@ -8,17 +8,19 @@ import (
 	"strings"
 )
 
-// receiveMail handles an ordinary mail to the desk, by a person or a program. It is the first of these that fits: another copy of a mail,
-// a colleague's answer, a part of a ticket, a question asked once more, or a new ticket.
+// receiveMail files an ordinary email as the first of these that applies: a duplicate, a
+// colleague's reply, a message in an existing ticket, a repeated question, or a new ticket.
 func (s *state) receiveMail(x *IngestMail) Reply {
 	if first := s.firstCopy(x); first != nil {
 		return s.addCopy(x, first)
 	}
-	flood, calm := s.countMail(x)
+
+	flood, noLoop := s.countMail(x)
 	m := s.matchTicket(x)
-	if x.Kind == MailColleague && s.meta.Level >= level3 {
+	if x.Kind == MailColleague && s.has(featureColleagueMail) {
 		return s.receiveColleague(x, m)
 	}
+
 	if m.ticket != nil {
 		if reply, joined := s.joinTicket(x, m, flood); joined {
 			return reply
@@ -27,53 +29,71 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 	} else if first := s.askedAlready(x); first != nil {
 		return s.addCopy(x, first)
 	}
-	return s.openFromMail(x, m.links, flood, calm)
+
+	return s.openFromMail(x, m.links, flood, noLoop)
 }
 
-// receiveColleague handles a mail that a colleague sent to a patron from one of the desk's own mailboxes, with a mail program. It is an
-// answer: its ticket waits for the patron then. One that answers nothing opens a ticket for the one it was written to.
+// receiveColleague files an email that staff sent to a patron from one of the desk's mailboxes with
+// a mail client. It counts as a reply, so the ticket becomes pending. If it matches no ticket, one
+// is opened for its recipient.
 func (s *state) receiveColleague(x *IngestMail, m match) Reply {
 	e := x.entry()
 	e.From = FromStaff
 	if x.Auth.suspect() {
 		e.Held = HeldUnverified
 	}
+
 	t := m.ticket
-	if t == nil || m.kind == BySubject && !slices.ContainsFunc(x.Cc, t.HasParticipant) {
+	if t == nil || (m.kind == BySubject && !slices.ContainsFunc(x.Cc, t.HasParticipant)) {
 		to := ""
 		if len(x.Cc) > 0 && e.Held == NotHeld {
 			to = x.Cc[0]
 		}
-		t = s.newTicket(Ticket{Department: x.Department, Subject: cmp.Or(x.Subject, firstWords(x.Text)), Email: to, Locale: x.Locale})
+
+		t = s.newTicket(Ticket{
+			Department: x.Department,
+			Subject:    cmp.Or(x.Subject, firstWords(x.Text)),
+			Email:      to,
+			Locale:     x.Locale,
+		})
 	}
+
 	s.linkAll(t, m.links)
 	if e.Held != NotHeld {
 		return s.addMailEntry(x, t, e, "held")
 	}
-	own := t // of the patron whom it answers
+
+	own := t // the addressed patron's own ticket, which may be merged into t
 	for _, addr := range x.Cc {
 		if t == m.ticket && !own.HasParticipant(addr) {
 			own = s.ownTicketIn(m, addr)
 		}
 	}
+
 	before := t.State
 	if before != TicketClosed && slices.ContainsFunc(x.Cc, own.HasParticipant) {
 		s.leaveAs(t, TicketPending)
 		t.markAnswered()
 	}
+
 	reply := s.addMailEntry(x, own, e, "answer")
-	if before != t.State && s.meta.Level < level4 {
+	if before != t.State && !s.has(featureTicketWaits) {
 		reply = reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Value: "state", To: string(t.State)}))
 	}
 	return reply
 }
 
-// joinTicket adds a mail to the ticket that it speaks of: as a colleague's note, held for staff to judge, or as a participant's mail. It
-// declines a stranger's mail that shows no right to be there, and a person's if the ticket ended long ago.
+// joinTicket adds an email to its matched ticket: as a colleague's note, held for review, or as a
+// participant's message. It returns false for an unknown sender with only a weak match, and for a
+// person's email to a ticket that was closed long ago.
 func (s *state) joinTicket(x *IngestMail, m match, flood bool) (reply Reply, joined bool) {
-	t, own, e := m.ticket, s.ownTicketIn(m, x.From), x.entry()
-	participant, colleague := own.HasParticipant(x.From), s.staffWithAddress(x.From)
+	t := m.ticket
+	own := s.ownTicketIn(m, x.From)
+	e := x.entry()
+	participant := own.HasParticipant(x.From)
+	colleague := s.staffWithAddress(x.From)
 	stranger := !participant && colleague == ""
+
 	switch {
 	case stranger && !m.kind.strong() && (flood || !s.joinsThread(x, m)):
 		return Reply{}, false
@@ -84,43 +104,54 @@ func (s *state) joinTicket(x *IngestMail, m match, flood bool) (reply Reply, joi
 	case x.Auth != AuthPass && (!participant || !m.proves(x)):
 		e.Held = HeldUnverified
 	}
-	if e.Held != NotHeld && t.endedLongAgo(s.now) && s.meta.Level >= level4 {
+
+	if e.Held != NotHeld && t.endedLongAgo(s.now) && s.has(featureSharedThreads) {
 		return Reply{}, false
 	}
+
 	s.linkAll(t, m.links)
 	switch {
 	case e.Held != NotHeld:
-		e.Aside = s.meta.Level >= level5 && !contains(own.Recipients(), x.From) && s.repliesAside(x, own)
+		e.Aside = s.has(featureSideConversations) && !contains(own.Recipients(), x.From) && s.repliesAside(x, own)
 		return s.addMailEntry(x, own, e, "held"), true
 	case !participant:
-		e.Kind, e.From, e.By = EntryNote, FromStaff, colleague
+		e.Kind = EntryNote
+		e.From = FromStaff
+		e.By = colleague
 		return s.addMailEntry(x, own, e, "note"), true
 	case !e.Auto && t.endedLongAgo(s.now):
 		return Reply{}, false
 	}
+
 	return s.addParticipantsMail(x, m, e, flood), true
 }
 
-// addParticipantsMail adds a mail to its sender's own ticket. If a person wrote it, a closed ticket reopens, and its owner is told.
+// addParticipantsMail adds an email to its sender's own ticket. Unless it is automatic, it reopens
+// a closed ticket and notifies the assignee.
 func (s *state) addParticipantsMail(x *IngestMail, m match, e TicketEntry, flood bool) Reply {
-	own := s.ownTicketIn(m, x.From) // loaded again, with the links that it has just got
+	own := s.ownTicketIn(m, x.From) // reload to pick up the new links
 	if e.Auto {
 		return s.addMailEntry(x, own, e, "entry")
 	}
+
 	if sameAddress(own.Email, x.From) {
-		own.Verified = own.Verified || x.Auth == AuthPass || m.kind.strong() || s.meta.Level < level3
-		if x.Auth == AuthPass && m.kind.strong() && s.meta.Level < level4 {
+		own.Verified = own.Verified || x.Auth == AuthPass || m.kind.strong() || !s.has(featureStrictSenderVerification)
+		if x.Auth == AuthPass && m.kind.strong() && !s.has(featureTicketParticipants) {
 			own.addCc(x.Cc)
 		}
 	}
-	if s.meta.Level >= level4 {
+
+	if s.has(featureTicketParticipants) {
 		s.nameOthers(own, x)
 		own.noteReplyTo(x)
 	}
-	reopens := s.meta.Level < level4 && (own.State == TicketClosed || own.State == TicketPending) // later levels go by who waits
+
+	// With featureTicketWaits, the state is derived from who is waiting instead.
+	reopens := !s.has(featureTicketWaits) && (own.State == TicketClosed || own.State == TicketPending)
 	if reopens {
 		own.setState(TicketOpen, s.now)
 	}
+
 	reply := s.addMailEntry(x, own, e, "entry")
 	if !flood {
 		s.noticeStaff(own, StaffReplied, reply.Entry)
@@ -131,8 +162,9 @@ func (s *state) addParticipantsMail(x *IngestMail, m match, e TicketEntry, flood
 	return reply
 }
 
-// openFromMail opens a ticket for a mail, and acknowledges it. Spam, and a sender's flood, are collected in one ticket instead.
-func (s *state) openFromMail(x *IngestMail, links []uint64, flood, calm bool) Reply {
+// openFromMail opens a ticket for an email, and acknowledges it. Spam, and a sender's flood, are
+// collected in one ticket instead.
+func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) Reply {
 	e := x.entry()
 	if x.Auth.suspect() {
 		e.Held = HeldUnverified
@@ -140,30 +172,35 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, calm bool) Re
 	if t := s.spamTicket(x); t != nil && !s.apart(t.Department, x.Department) {
 		return s.addMailEntry(x, t, e, "spam")
 	}
+
 	if flood {
 		if t := s.floodTicket(x.From); t != nil {
 			return s.addMailEntry(x, t, e, "entry")
 		}
 	}
+
 	t := s.newTicket(Ticket{
 		Department: x.Department, Subject: x.subject(), Name: x.FromName, Email: x.From, Locale: x.Locale,
 		Verified: x.Auth == AuthPass && x.From != "", Others: x.Others,
 	})
+
 	if flood {
 		s.setFloodTicket(x.From, t.Number)
 	}
-	if s.meta.Level >= level4 && e.Held == NotHeld {
+	if s.has(featureTicketParticipants) && e.Held == NotHeld {
 		s.nameOthers(t, x)
 	}
+
 	s.linkAll(t, append(links, s.ticketsOfSameMail(x)...))
 	reply := s.addMailEntry(x, t, e, "new")
 	s.noteQuestion(x, t)
 	if len(t.Links) > 0 {
 		reply.Value = "linked"
 	}
-	if calm && !flood && !e.Auto && e.Held == NotHeld && !x.Silent {
+	if noLoop && !flood && !e.Auto && e.Held == NotHeld && !x.Silent {
 		s.acknowledge(t, cmp.Or(x.ReturnPath, x.From), acksByMailHour, acksByMailDay)
 	}
+
 	reply.Seq = s.meta.Seq // the acknowledgement's, if there is one
 	return reply
 }
@@ -173,32 +210,50 @@ func (t *Ticket) endedLongAgo(now Time) bool {
 	return t.State == TicketClosed && now.Sub(t.ClosedAt) >= reopenTicket
 }
 
-// entry returns the ticket entry for a mail.
+// entry returns the ticket entry for an email.
 func (x *IngestMail) entry() TicketEntry {
 	return TicketEntry{
-		Kind: EntryMailIn, From: FromPatron, Name: x.FromName, Email: x.From, Text: x.Text, Truncated: x.Truncated,
-		Blob: x.Blob, BlobSize: x.BlobSize, Files: x.Files, Auto: x.Kind != MailHuman && x.Kind != MailColleague, Auth: x.Auth,
-		Problems: x.Problems, MessageID: x.MessageID, References: x.references(), Cc: x.Cc, PassedOn: x.PassedOn,
-		Others: x.Others, Subject: x.Subject, NewSubject: x.NewSubject, Inline: x.Inline,
+		Kind:       EntryMailIn,
+		From:       FromPatron,
+		Name:       x.FromName,
+		Email:      x.From,
+		Text:       x.Text,
+		Truncated:  x.Truncated,
+		Blob:       x.Blob,
+		BlobSize:   x.BlobSize,
+		Files:      x.Files,
+		Auto:       x.Kind != MailHuman && x.Kind != MailColleague,
+		Auth:       x.Auth,
+		Problems:   x.Problems,
+		MessageID:  x.MessageID,
+		References: x.references(),
+		Cc:         x.Cc,
+		PassedOn:   x.PassedOn,
+		Others:     x.Others,
+		Subject:    x.Subject,
+		NewSubject: x.NewSubject,
+		Inline:     x.Inline,
 	}
 }
 
-// addMailEntry appends a mail's entry and remembers its Message-ID.
+// addMailEntry appends an email's entry and remembers its Message-ID.
 func (s *state) addMailEntry(x *IngestMail, t *Ticket, e TicketEntry, outcome string) Reply {
 	if !e.Auto && (e.From != FromStaff || e.Held != NotHeld) {
 		if t.Merged == 0 {
 			t.Unread++
-		} else if on := s.resolveTicket(t.Number); on != nil {
-			on.Unread++
+		} else if target := s.resolveTicket(t.Number); target != nil {
+			target.Unread++
 		}
 	}
+
 	reply := s.addEntry(t, e)
-	reply.Ticket, reply.Value = t.Number, outcome
+	reply.Ticket = t.Number
+	reply.Value = outcome
 	s.rememberMail(x, t.Number, reply.Entry)
 	return reply
 }
 
-// sameMessageID lists the mails with the Message-ID of a new one, in whichever mailboxes they arrived.
+// sameMessageID lists the emails with the Message-ID of a new one, in whichever mailboxes they arrived.
 func (s *state) sameMessageID(x *IngestMail) []*mailID {
 	if x.MessageID == "" {
 		return nil
@@ -209,11 +264,18 @@ func (s *state) sameMessageID(x *IngestMail) []*mailID {
 // rememberMail records which entry has the mail with a Message-ID.
 func (s *state) rememberMail(x *IngestMail, ticket, entry uint64) {
 	if x.MessageID != "" && get[mailID](s, mailIDKey(x.MessageID, x.Group)) == nil {
-		put(s, &mailID{MessageID: x.MessageID, Group: x.Group, From: lower(x.From), Ticket: ticket, Entry: entry, At: s.now})
+		put(s, &mailID{
+			MessageID: x.MessageID,
+			Group:     x.Group,
+			From:      lower(x.From),
+			Ticket:    ticket,
+			Entry:     entry,
+			At:        s.now,
+		})
 	}
 }
 
-// subject is what a ticket that the mail opens is about.
+// subject returns the subject for a new ticket, falling back to the first words of the text.
 func (x *IngestMail) subject() string {
 	if strings.TrimSpace(x.Subject) == "" {
 		return firstWords(x.Text)
@@ -221,7 +283,7 @@ func (x *IngestMail) subject() string {
 	return x.Subject
 }
 
-// linkAll links a ticket to those that a mail mentions.
+// linkAll links a ticket to those that an email mentions.
 func (s *state) linkAll(t *Ticket, numbers []uint64) {
 	for _, n := range numbers {
 		if other := s.resolveTicket(n); other != nil && other.Number != t.Number {

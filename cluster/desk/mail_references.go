@@ -4,10 +4,11 @@ package desk
 
 import "slices"
 
-// maxReferring limits how many mails that refer to the same one are looked at: thousands may answer a newsletter.
+// maxReferring limits the entries scanned per referenced Message-ID, since a newsletter may get
+// thousands of replies.
 const maxReferring = 50
 
-// references returns the Message-IDs of others' mails that a mail refers to.
+// references returns the referenced Message-IDs that the desk did not generate.
 func (x *IngestMail) references() []string {
 	var ids []string
 	for _, c := range x.Candidates {
@@ -18,47 +19,57 @@ func (x *IngestMail) references() []string {
 	return ids
 }
 
-// sharedThread finds the ticket of a mail that belongs to the same thread although neither answers the other: both refer to a mail that the
-// desk never got, or the older one came last. Strangers who answer the same newsletter share no thread: both mails must be by the same
-// person, or one of them must have gone to the writer of the other.
+// sharedThread finds a ticket in the same thread when x does not reply to any stored email: both
+// reference an email that the desk never received, or x is the parent and arrived late. To keep
+// replies to a newsletter apart, both emails must have the same sender, or one must be addressed to
+// the other's sender.
 //
-// It also reports whether a mail whose sender nobody has checked may pass for the same person's. Many may know the ID, so it may only
-// where nobody has checked the patron either.
-func sharedThread(src Source, x *IngestMail) (t *Ticket, believed bool) {
-	if x.From == "" || x.Auth != AuthPass && x.Auth != AuthUnknown {
+// trusted reports whether x may count as that sender's without authentication. Many people may know
+// the Message-ID, so this holds only if the ticket's address is unverified too.
+func sharedThread(src Source, x *IngestMail) (t *Ticket, trusted bool) {
+	if x.From == "" || (x.Auth != AuthPass && x.Auth != AuthUnknown) {
 		return nil, false
 	}
+
 	ids := x.references()
 	if x.MessageID != "" {
 		ids = append(ids, x.MessageID)
 	}
+
 	for _, id := range ids {
-		found := scan[TicketEntry](src, Range{Index: byReference, Prefix: string(key("").word(id)), Desc: true, Limit: maxReferring})
+		found := scan[TicketEntry](src, Range{
+			Index:  byReference,
+			Prefix: string(key("").word(id)),
+			Desc:   true,
+			Limit:  maxReferring,
+		})
 		for _, e := range found {
 			samePerson := sameAddress(e.Email, x.From)
-			if e.Held != NotHeld || !samePerson && !contains(e.Cc, x.From) && !contains(x.Cc, e.Email) {
+			if e.Held != NotHeld || (!samePerson && !contains(e.Cc, x.From) && !contains(x.Cc, e.Email)) {
 				continue
 			}
+
 			known := load[mailID](src, mailIDKey(e.MessageID, x.Group))
 			if known == nil || known.Ticket != e.Ticket {
-				continue // it came to another department
+				continue // it arrived in another mailbox group
 			}
 			if t := followMerges(src, e.Ticket); t != nil {
 				return t, samePerson && !t.Verified
 			}
 		}
 	}
+
 	return nil, false
 }
 
-// joinsThread reports whether a mail belongs to the thread of a ticket in which its sender takes no part. It is held: staff decide whether
-// its writer gets the ticket's answers, and until then they get nothing of it.
+// joinsThread reports whether a non-participant's email belongs to the matched ticket's thread.
+// Such an email is held, and its sender receives nothing until staff admit it.
 func (s *state) joinsThread(x *IngestMail, m match) bool {
-	return s.meta.Level >= level4 && m.kind == ByForeignID && m.ticket.State != TicketClosed &&
+	return s.has(featureSharedThreads) && m.kind == ByForeignID && m.ticket.State != TicketClosed &&
 		x.Kind == MailHuman && x.From != "" && !x.Auth.suspect()
 }
 
-// TicketOfThread returns the ticket with other mails of the same thread, or 0. Nodes only.
+// TicketOfThread returns the ticket with other emails of the same thread, or 0. Nodes only.
 func (r Reader) TicketOfThread(x *IngestMail) uint64 {
 	if r.can(RunNode, Object{}) != nil {
 		return 0

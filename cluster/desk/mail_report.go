@@ -9,22 +9,26 @@ import (
 	"time"
 )
 
-// askAgain is the time after a mail in which a bounce makes the page ask for the address again.
+// askAgain is the window after queueing in which a hard bounce makes the widget ask for the address
+// again.
 const askAgain = 10 * time.Minute
 
-// receiveOwnCopy handles a copy of a mail that the desk sent: it proves that the mail went out.
+// receiveOwnCopy handles a copy of an email that the desk sent: it proves that the mail went out.
 func (s *state) receiveOwnCopy(x *IngestMail) Reply {
 	reply := Reply{Value: "own"}
 	if x.MessageID == "" {
 		return reply
 	}
+
 	for _, m := range find[MailOut](s, Range{Index: byMessage, Prefix: string(key("").word(x.MessageID)), Limit: 5}) {
-		reply.Ticket, reply.Entry = m.Ticket, m.Entry
+		reply.Ticket = m.Ticket
+		reply.Entry = m.Entry
 		if m.State == OutDot || m.State == OutUnsure {
 			m.SentAt = s.now
 			reply.Seq = cmp.Or(s.setMailState(m, OutSent).Seq, reply.Seq)
 		}
 	}
+
 	return reply
 }
 
@@ -32,18 +36,21 @@ func (s *state) receiveOwnCopy(x *IngestMail) Reply {
 func (s *state) receiveReport(x *IngestMail) Reply {
 	m := s.reportedMail(x)
 	if m == nil {
-		return s.receiveMail(x) // a stray one is still a mail
+		return s.receiveMail(x) // an unmatched report is filed as ordinary email
 	}
+
 	t := s.resolveTicket(m.Ticket)
 	if t == nil {
 		return s.receiveMail(x)
 	}
-	if m.Purpose == MailStaff { // nothing that the patron's thread has to know
+
+	if m.Purpose == MailStaff { // keep reports on staff notifications out of the thread
 		if x.Kind == MailBounce {
 			s.setMailState(m, OutFailed)
 		}
 		return Reply{Ticket: t.Number, Value: "report"}
 	}
+
 	var reply Reply
 	switch x.Kind {
 	case MailBounce:
@@ -51,9 +58,11 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 		hard := false
 		for _, r := range x.Reports {
 			if r.Address != "" {
-				all, hard = append(all, r.Address), hard || r.Hard
+				all = append(all, r.Address)
+				hard = hard || r.Hard
 			}
 		}
+
 		if len(all) == 0 {
 			all = m.To
 		}
@@ -67,18 +76,19 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 	default:
 		reply = s.addSystemEntry(t, string(x.Kind), reportText(x), m.ID)
 	}
+
 	reply.Value = "report"
 	return reply
 }
 
-// What a system entry says of a mail that didn't arrive, or may not have.
+// Values of TicketEntry.What for delivery problems.
 const (
 	bounced      = "bounced"
 	mailFailed   = "mail-failed"
 	mailDoubtful = "mail-doubtful"
 )
 
-// reportText returns what staff read about a report: the delivery status of each address.
+// reportText formats a report for staff, with one line per address and its status.
 func reportText(x *IngestMail) string {
 	var lines []string
 	for _, r := range x.Reports {
@@ -96,27 +106,32 @@ func (s *state) reportedMail(x *IngestMail) *MailOut {
 		if m := s.mailOut(c.Mail); m != nil {
 			return m
 		}
+
 		if e := get[TicketEntry](s, entryKey(c.Ticket, c.Entry)); e != nil && c.Ticket != 0 {
 			if m := s.mailOut(e.MailID); m != nil {
 				return m
 			}
 		}
 	}
+
 	for _, c := range x.Candidates {
-		if !c.Kind.strong() || s.meta.Level < level5 {
+		if !c.Kind.strong() || !s.has(featureTicketOnlyReports) {
 			continue
 		}
 		if m := s.lastMailed(c, x.Reports); m != nil {
 			return m
 		}
 	}
+
 	return nil
 }
 
-// lastMailed finds the mail that a report is about which names only a ticket, by its reply address or its reference: the newest that has gone
-// to one of the reported addresses, or else the newest of all. An address may forward to another, and the report names that one then.
+// lastMailed finds the email for a report that identifies only a ticket: the newest sent to a
+// reported address, or else the newest of all, because after forwarding a report names a different
+// address.
 func (s *state) lastMailed(c MailCandidate, reports []MailReport) (newest *MailOut) {
-	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(ticketKey(c.Ticket)), Desc: true, Limit: maxNewEntries}) {
+	recent := Range{Index: byChat, Prefix: string(ticketKey(c.Ticket)), Desc: true, Limit: maxNewEntries}
+	for _, m := range find[MailOut](s, recent) {
 		if m.State == OutQueued || m.State == OutClaimed || (m.Purpose == MailStaff) != c.Staff {
 			continue
 		}
@@ -128,8 +143,9 @@ func (s *state) lastMailed(c MailCandidate, reports []MailReport) (newest *MailO
 	return newest
 }
 
-// mailUndelivered tells staff that a mail did not arrive. If it was an answer, its ticket is open again. An address that can't
-// be reached is noted, and a page that is still open asks for another.
+// mailUndelivered adds a delivery problem to an email's ticket, and reopens the ticket if the email
+// was a reply. After a hard failure it records the address, and a widget that is still open asks
+// for another.
 func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard bool) Reply {
 	t := s.resolveTicket(m.Ticket)
 	if t == nil || m.Purpose == MailStaff {
@@ -138,31 +154,40 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard 
 	if hard {
 		s.noteFailedAddresses(t, to)
 	}
+
 	t.Unread++
 	switch {
 	case m.Purpose != MailAnswer:
-	case s.meta.Level >= level4:
+	case s.has(featureTicketWaits):
 		s.revokeAnswer(t, get[TicketEntry](s, entryKey(m.Ticket, m.Entry)), to)
 	case t.State == TicketPending:
 		t.setState(TicketOpen, s.now)
 	}
+
 	reply := s.addEntry(t, TicketEntry{
-		Kind: EntrySystem, From: FromSystem, What: what, Text: CutBytes(strings.TrimSpace(strings.Join(to, ", ")+"\n"+why), MaxBody), Ref: m.ID,
+		Kind: EntrySystem,
+		From: FromSystem,
+		What: what,
+		Text: CutBytes(strings.TrimSpace(strings.Join(to, ", ")+"\n"+why), MaxBody),
+		Ref:  m.ID,
 	})
-	h := get[Chat](s, chatKey(t.Chat))
-	if hard && h != nil && contains(t.Failed, t.Email) && s.now.Sub(m.QueuedAt) < askAgain {
-		s.askContact(h)
-		reply.Seq = s.emitChat(h, true, Event{Kind: ContactWanted, Staff: t.Assignee}).Seq
+
+	chat := get[Chat](s, chatKey(t.Chat))
+	if hard && chat != nil && contains(t.Failed, t.Email) && s.now.Sub(m.QueuedAt) < askAgain {
+		s.askContact(chat)
+		reply.Seq = s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: t.Assignee}).Seq
 	}
 	return reply
 }
 
-// NotDelivered reports whether a ticket is open because an answer did not arrive: it wasn't sent again, and the patron has got no other since.
+// NotDelivered reports whether a ticket is open because a reply failed, and has been neither resent
+// nor followed by another reply.
 func (r Reader) NotDelivered(t *Ticket) bool {
 	if t.LeftAs != TicketOpen || t.Spam {
 		return false
 	}
-	var failed []uint64 // mails
+
+	var failed []uint64 // MailOut IDs
 	answered := false
 	for _, e := range r.Thread(t, PageRequest{Limit: maxNewEntries}).Rows {
 		switch {
@@ -174,6 +199,7 @@ func (r Reader) NotDelivered(t *Ticket) bool {
 			answered = true
 		}
 	}
+
 	return false
 }
 

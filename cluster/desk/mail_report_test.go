@@ -15,17 +15,24 @@ func (s *shop) deliver(answer desk.Reply) uint64 {
 	s.t.Helper()
 	s.mail++
 	id := s.do(node, &desk.ComposeMail{
-		Ticket: answer.Ticket, Entry: answer.Entry, MessageID: fmt.Sprintf("<%d@desk.test>", s.mail), From: "help@desk.test", Body: []byte("x"),
+		Ticket:    answer.Ticket,
+		Entry:     answer.Entry,
+		MessageID: fmt.Sprintf("<%d@desk.test>", s.mail),
+		From:      "help@desk.test",
+		Body:      []byte("x"),
 	}).Mail
+
 	must(s.t, s.Advance(5*time.Minute))
 	s.do(node, &desk.ClaimMail{ID: id, Term: s.Term})
 	s.do(node, &desk.MailSent{ID: id, Term: s.Term})
 	return id
 }
 
-// TestBounceToTheReplyAddress: a bounce that names no mail of ours, only its ticket, has the patron wait again since they asked.
+// TestBounceToTheReplyAddress: a bounce that names no mail of ours, only its ticket, has the patron
+// wait again since they asked.
 func TestBounceToTheReplyAddress(t *testing.T) {
-	bea, col := "bea@patron.test", "col@patron.test"
+	bea := "bea@patron.test"
+	col := "col@patron.test"
 	for name, tc := range map[string]struct {
 		by      desk.MailCandidate
 		reports []desk.MailReport
@@ -45,10 +52,18 @@ func TestBounceToTheReplyAddress(t *testing.T) {
 			n := s.write(bea, desk.AuthPass, []string{col}).Ticket
 			s.deliver(s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes.", State: desk.TicketClosed}))
 			tc.by.Ticket = n
+
 			s.do(node, &desk.IngestMail{
-				Group: "help", Department: "reference", DedupeKey: "bounce", From: "mailer-daemon@patron.test", Kind: desk.MailBounce, Auth: desk.AuthNone,
-				Candidates: []desk.MailCandidate{tc.by}, Reports: tc.reports,
+				Group:      "help",
+				Department: "reference",
+				DedupeKey:  "bounce",
+				From:       "mailer-daemon@patron.test",
+				Kind:       desk.MailBounce,
+				Auth:       desk.AuthNone,
+				Candidates: []desk.MailCandidate{tc.by},
+				Reports:    tc.reports,
 			})
+
 			s.expectPeople(n, tc.want...)
 			s.view(ana, func(r desk.Reader) {
 				k := must1(r.Ticket(n))

@@ -4,12 +4,13 @@ package desk
 
 import "slices"
 
-// claimedMail loads a mail that the actor's term has claimed and that is in one of the states. A command of an earlier
-// leader finds its claim gone, whatever its clock says.
+// claimedMail loads an email that was claimed in the current Raft term and is in one of the states.
+// The term fences off commands from a former leader without relying on clocks.
 func (s *state) claimedMail(id, term uint64, states ...MailState) (*MailOut, error) {
 	if err := s.authorize(RunNode, Object{}); err != nil {
 		return nil, err
 	}
+
 	m := s.mailOut(id)
 	switch {
 	case m == nil:
@@ -19,17 +20,20 @@ func (s *state) claimedMail(id, term uint64, states ...MailState) (*MailOut, err
 	case !slices.Contains(states, m.State):
 		return nil, refuseField(Conflict, "state")
 	}
+
 	return m, nil
 }
 
-// setMailState changes the state of a mail, also in its ticket entry.
+// setMailState changes the state of an email, also in its ticket entry.
 func (s *state) setMailState(m *MailOut, state MailState) Reply {
 	m.State = state
 	put(s, m)
 	if state == OutSent || state == OutFailed || state == OutDoubtful {
 		s.forgetDoubt(m.ID)
 	}
-	t, e := get[Ticket](s, ticketKey(m.Ticket)), get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
+
+	t := get[Ticket](s, ticketKey(m.Ticket))
+	e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 	if t == nil || e == nil || state == OutClaimed || state == OutDot {
 		return m.reply()
 	}
@@ -37,16 +41,23 @@ func (s *state) setMailState(m *MailOut, state MailState) Reply {
 		e.Mail = state
 		put(s, e)
 	}
-	return m.reply().and(s.emitTicket(t, Event{Kind: MailStateChanged, Entry: e.N, Staff: e.By, Value: string(state), Ref: m.ID}))
+
+	return m.reply().and(s.emitTicket(t, Event{
+		Kind:  MailStateChanged,
+		Entry: e.N,
+		Staff: e.By,
+		Value: string(state),
+		Ref:   m.ID,
+	}))
 }
 
-// ClaimMail claims a mail for sending by the leader of Term. A later leader takes over what an earlier one had claimed;
-// what was left at the dot becomes unsure first (reply's Value): it is looked for in the Sent folder, then either MailSent
-// or claimed with Again.
+// ClaimMail claims an email for sending by the leader of Term, taking over any earlier leader's
+// claim. An email left in OutDot becomes OutUnsure (see the reply's Value). The leader then
+// searches the Sent folder and proposes either MailSent or ClaimMail with Again.
 type ClaimMail struct {
 	ID    uint64
 	Term  uint64
-	Again bool // an unsure one that was looked for in vain: send the same bytes once more, or leave it to staff (OutDoubtful)
+	Again bool // not in the Sent folder: resend it or, at the limit, set OutDoubtful
 }
 
 func (x *ClaimMail) apply(s *state) (Reply, error) {
@@ -57,6 +68,7 @@ func (x *ClaimMail) apply(s *state) (Reply, error) {
 	case x.Term != s.env.Term || m.ClaimTerm > x.Term:
 		return Reply{}, refuseField(Conflict, "term")
 	}
+
 	mine := m.ClaimTerm == x.Term
 	switch {
 	case m.State == OutClaimed, (m.State == OutQueued || m.State == OutDeferred) && max(m.HoldUntil, m.NotBefore) <= s.now:
@@ -77,10 +89,12 @@ func (x *ClaimMail) apply(s *state) (Reply, error) {
 	case m.State == OutUnsure && mine:
 		return m.reply(), nil
 	}
+
 	return Reply{}, refuseField(Conflict, "state")
 }
 
-// MailDot records that a mail was sent up to its final dot: from here on it may arrive.
+// MailDot records that an email was transmitted up to the dot that ends SMTP DATA. From here on it
+// may be delivered.
 type MailDot struct{ ID, Term uint64 }
 
 func (x *MailDot) apply(s *state) (Reply, error) {
@@ -91,8 +105,8 @@ func (x *MailDot) apply(s *state) (Reply, error) {
 	return s.setMailState(m, OutDot), nil
 }
 
-// MailSent records that a server accepted a mail, or that the Sent folder proves it. Refused are the recipients that the server refused for
-// good, if it took the mail for others.
+// MailSent records that a server accepted an email, or that it was found in the Sent folder.
+// Refused lists any recipients that the server rejected permanently.
 type MailSent struct {
 	ID      uint64
 	Term    uint64
@@ -109,7 +123,10 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 	if err := firstError(checkShort(x.QueueID, "queue_id", 500), checkShort(x.Why, "why", maxWhy)); err != nil {
 		return Reply{}, err
 	}
-	m.QueueID, m.SentAt, m.LastError = x.QueueID, s.now, ""
+
+	m.QueueID = x.QueueID
+	m.SentAt = s.now
+	m.LastError = ""
 	s.noteMail(false)
 	if s.has(featureDeliveryStates) {
 		s.clearFailedAddresses(m, x.Refused)
@@ -122,17 +139,17 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// maxWhy is the longest reason that a mail server may give, in bytes.
+// maxWhy is the size limit of a mail server's error message, in bytes.
 const maxWhy = 1000
 
-// MailDeferred records that a mail could not be sent yet, and when to try again.
+// MailDeferred records that an email could not be sent yet, and when to try again.
 type MailDeferred struct {
 	ID   uint64
 	Term uint64
 	At   Time
 	Why  string
-	Free bool     // the account's fault, not the mail's: no try is used up
-	To   []string // who is still to get it; none = all as before
+	Free bool     // the account is at fault, so the attempt is not counted
+	To   []string // remaining recipients; empty = unchanged
 }
 
 func (x *MailDeferred) apply(s *state) (Reply, error) {
@@ -146,22 +163,25 @@ func (x *MailDeferred) apply(s *state) (Reply, error) {
 	if slices.ContainsFunc(x.To, func(a string) bool { return !contains(m.To, a) }) {
 		return Reply{}, refuseField(Invalid, "to")
 	}
+
 	if len(x.To) > 0 {
 		m.To = x.To
 	}
 	if !x.Free {
 		m.Tries++
 	}
-	m.NotBefore, m.LastError = x.At, x.Why
+
+	m.NotBefore = x.At
+	m.LastError = x.Why
 	return s.setMailState(m, OutDeferred), nil
 }
 
-// MailFailed records that a mail was refused for good, or that the desk has given up.
+// MailFailed records that an email was rejected permanently or ran out of retries.
 type MailFailed struct {
 	ID   uint64
 	Term uint64
 	Why  string
-	Hard bool // the address is no good, rather than the mail
+	Hard bool // the address was rejected, not the message
 }
 
 func (x *MailFailed) apply(s *state) (Reply, error) {
@@ -172,6 +192,7 @@ func (x *MailFailed) apply(s *state) (Reply, error) {
 	if err := checkShort(x.Why, "why", maxWhy); err != nil {
 		return Reply{}, err
 	}
+
 	m.LastError = x.Why
 	m.Tries++
 	reply := s.setMailState(m, OutFailed)
@@ -183,7 +204,8 @@ func (x *MailFailed) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// MailUnsure records that the connection broke at the final dot: nobody knows whether the mail was accepted.
+// MailUnsure records that the connection broke at the end of SMTP DATA, so it is unknown whether
+// the email was accepted.
 type MailUnsure struct {
 	ID   uint64
 	Term uint64
@@ -198,6 +220,7 @@ func (x *MailUnsure) apply(s *state) (Reply, error) {
 	if err := checkShort(x.Why, "why", maxWhy); err != nil {
 		return Reply{}, err
 	}
+
 	m.LastError = x.Why
 	return s.setMailState(m, OutUnsure), nil
 }

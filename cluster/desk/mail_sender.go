@@ -7,18 +7,19 @@ import (
 	"time"
 )
 
-// The limits that keep automatic mail from looping.
+// Limits that prevent mail loops.
 const (
-	floodMails  = 20 // more mails of one sender within floodTime are a flood
+	floodMails  = 20 // more emails than this from one sender within floodTime are a flood
 	floodTime   = 10 * time.Minute
-	sameBodies  = 3 // this many equal ones within sameTime are a loop
+	sameBodies  = 3 // this many identical bodies within sameTime are a loop
 	sameTime    = time.Hour
 	senderLife  = 24 * time.Hour
-	senderMails = 24  // how many of a sender's mails are remembered
-	deskAcks    = 200 // automatic mails that all addresses together get in an hour
+	senderMails = 24  // emails remembered per sender
+	deskAcks    = 200 // automatic emails per hour, across all recipients
 )
 
-// sender records what an address sent recently, and which automatic mail it got.
+// sender is the rate-limiting state of an address: its recent emails, and the automatic emails sent
+// to it.
 type sender struct {
 	Email string // lower case
 	Mails []sentMail
@@ -29,45 +30,48 @@ type sender struct {
 
 type sentMail struct {
 	At     Time
-	Body   string
-	Ticket uint64 `since:"4"` // that it opened; 0 = none
+	Body   string // IngestMail.BodyHash
+	Ticket uint64 `since:"4"` // the ticket that it opened; 0 = none
 }
 
-func (f *sender) table() Table     { return "sender" }
-func (f *sender) key() key         { return key("").word(f.Email) }
-func (f *sender) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(f.Last)))}} }
+func (rec *sender) table() Table     { return "sender" }
+func (rec *sender) key() key         { return key("").word(rec.Email) }
+func (rec *sender) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(rec.Last)))}} }
 
 func (s *state) sender(email string) *sender {
-	f := loadOr(s.tx, &sender{Email: lower(email)})
-	f.Last = s.now
-	return f
+	rec := loadOr(s.tx, &sender{Email: lower(email)})
+	rec.Last = s.now
+	return rec
 }
 
-// countMail counts a mail from its sender. It returns flood if there are too many, and calm unless it looks like a loop.
-func (s *state) countMail(x *IngestMail) (flood, calm bool) {
-	f := s.sender(x.From)
-	f.Mails = append(f.Mails, sentMail{At: s.now, Body: x.BodyHash})
-	if n := len(f.Mails); n > senderMails {
-		f.Mails = slices.Clone(f.Mails[n-senderMails:])
+// countMail records an email against its sender's limits. It reports whether the sender is
+// flooding, and whether the email passes the loop check.
+func (s *state) countMail(x *IngestMail) (flood, noLoop bool) {
+	rec := s.sender(x.From)
+	rec.Mails = append(rec.Mails, sentMail{At: s.now, Body: x.BodyHash})
+	if n := len(rec.Mails); n > senderMails {
+		rec.Mails = slices.Clone(rec.Mails[n-senderMails:])
 	}
-	lately, same := 0, 0
-	for _, m := range f.Mails {
+
+	recent, same := 0, 0
+	for _, m := range rec.Mails {
 		if s.now.Sub(m.At) < floodTime {
-			lately++
+			recent++
 		}
 		if x.BodyHash != "" && m.Body == x.BodyHash && s.now.Sub(m.At) < sameTime {
 			same++
 		}
 	}
-	put(s, f)
-	return lately > floodMails, same < sameBodies
+
+	put(s, rec)
+	return recent > floodMails, same < sameBodies
 }
 
 // noteQuestion records which ticket a sender's newest mail has opened.
 func (s *state) noteQuestion(x *IngestMail, t *Ticket) {
-	if f := s.sender(x.From); s.meta.Level >= level4 && len(f.Mails) > 0 {
-		f.Mails[len(f.Mails)-1].Ticket = t.Number
-		put(s, f)
+	if rec := s.sender(x.From); s.has(featureMailCopies) && len(rec.Mails) > 0 {
+		rec.Mails[len(rec.Mails)-1].Ticket = t.Number
+		put(s, rec)
 	}
 }
 
@@ -75,26 +79,28 @@ func (s *state) noteQuestion(x *IngestMail, t *Ticket) {
 func (s *state) floodTicket(email string) *Ticket { return s.ticketForMail(s.sender(email).Flood) }
 
 func (s *state) setFloodTicket(email string, number uint64) {
-	f := s.sender(email)
-	f.Flood = number
-	put(s, f)
+	rec := s.sender(email)
+	rec.Flood = number
+	put(s, rec)
 }
 
 // allowAutomaticMail reports whether an address may get another automatic mail, and counts it.
 func (s *state) allowAutomaticMail(email string, hourly, daily int) bool {
-	f := s.sender(email)
-	f.Acks = slices.DeleteFunc(slices.Clone(f.Acks), func(at Time) bool { return s.now.Sub(at) >= senderLife })
-	lately := 0
-	for _, at := range f.Acks {
+	rec := s.sender(email)
+	rec.Acks = slices.DeleteFunc(slices.Clone(rec.Acks), func(at Time) bool { return s.now.Sub(at) >= senderLife })
+	recent := 0
+	for _, at := range rec.Acks {
 		if s.now.Sub(at) < time.Hour {
-			lately++
+			recent++
 		}
 	}
-	if lately >= hourly || len(f.Acks) >= daily || !s.allowOneMore() {
+
+	if recent >= hourly || len(rec.Acks) >= daily || !s.allowOneMore() {
 		return false
 	}
-	f.Acks = append(f.Acks, s.now)
-	put(s, f)
+
+	rec.Acks = append(rec.Acks, s.now)
+	put(s, rec)
 	return true
 }
 
@@ -122,18 +128,20 @@ func (r Reader) AutomaticMailLimited(now Time) bool {
 	})
 }
 
-// allowOneMore reports whether the desk may send another automatic mail in this hour, to anybody, and counts it: forged senders are all
-// different.
+// allowOneMore takes one automatic email from the desk-wide hourly budget, and reports whether
+// there was any left. Per-address limits don't stop forged senders, who are all different.
 func (s *state) allowOneMore() bool {
-	if s.meta.Level < level3 {
+	if !s.has(featureAckLimit) {
 		return true
 	}
-	f := s.sender(s.automaticMailBudget())
-	f.Acks = slices.DeleteFunc(slices.Clone(f.Acks), func(at Time) bool { return s.now.Sub(at) >= time.Hour })
-	if len(f.Acks) >= deskAcks {
+
+	rec := s.sender(s.automaticMailBudget())
+	rec.Acks = slices.DeleteFunc(slices.Clone(rec.Acks), func(at Time) bool { return s.now.Sub(at) >= time.Hour })
+	if len(rec.Acks) >= deskAcks {
 		return false
 	}
-	f.Acks = append(f.Acks, s.now)
-	put(s, f)
+
+	rec.Acks = append(rec.Acks, s.now)
+	put(s, rec)
 	return true
 }

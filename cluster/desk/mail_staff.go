@@ -2,8 +2,9 @@
 
 package desk
 
-// StaffMail records that a member of staff gets their tickets by e-mail. Its Number is in the addresses that their answers go to. Whoever
-// switches it off and on again gets another one: what answers to earlier mails is no longer sent on.
+// StaffMail records that a staff member receives their tickets by email. Number is part of their
+// reply addresses. Turning the option off and on again changes it, so that replies to earlier
+// notifications no longer reach patrons.
 type StaffMail struct {
 	Account string
 	Number  uint64
@@ -13,8 +14,9 @@ type StaffMail struct {
 func (m *StaffMail) table() Table { return "staff-mail" }
 func (m *StaffMail) key() key     { return staffKey(m.Account) }
 
-// SetStaffMail switches e-mail about their tickets on or off for a member of staff. To switch it on, the desk has to allow it (Conflict,
-// Field "setting"), and the account needs an address (NeedsEmail).
+// SetStaffMail switches email about their tickets on or off for a member of staff. To switch it
+// on, the desk has to allow it (Conflict, Field "setting"), and the account needs an address
+// (NeedsEmail).
 type SetStaffMail struct {
 	Account string
 	On      bool
@@ -24,7 +26,9 @@ func (x *SetStaffMail) apply(s *state) (Reply, error) {
 	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
 		return Reply{}, err
 	}
-	p, was := get[Staff](s, staffKey(x.Account)), get[StaffMail](s, staffKey(x.Account))
+
+	p := get[Staff](s, staffKey(x.Account))
+	was := get[StaffMail](s, staffKey(x.Account))
 	switch {
 	case p == nil:
 		return Reply{}, refuseField(NotFound, "account")
@@ -39,6 +43,7 @@ func (x *SetStaffMail) apply(s *state) (Reply, error) {
 	case p.Email == "":
 		return Reply{}, refuse(NeedsEmail)
 	}
+
 	s.auditNew("tickets by e-mail of " + x.Account)
 	reply := s.emitTo(p.Account, Event{Kind: StaffChanged, Staff: p.Account})
 	if x.On {
@@ -49,7 +54,7 @@ func (x *SetStaffMail) apply(s *state) (Reply, error) {
 
 func (s *state) staffMailOn() bool { return settingOf(s.tx, StaffMailSetting) == SettingOn }
 
-// staffByMailNumber returns the member of staff whose reply addresses have a number, or nil.
+// staffByMailNumber returns the staff member with the given StaffMail.Number, or nil.
 func (s *state) staffByMailNumber(number uint64) *Staff {
 	for _, m := range find[StaffMail](s, Range{}) {
 		if m.Number == number {
@@ -59,12 +64,12 @@ func (s *state) staffByMailNumber(number uint64) *Staff {
 	return nil
 }
 
-// mayAnswer reports whether a member of staff could answer a ticket on its page.
+// mayAnswer reports whether p has permission to reply to a ticket.
 func (s *state) mayAnswer(p *Staff, t *Ticket) bool {
 	return Can(subjectOf(s.tx, StaffActor(p.Account, "")), HandleTicket, ticketObject(s.tx, t))
 }
 
-// StaffMail returns whether and by which number a member of staff gets their tickets by e-mail; nil = they don't.
+// StaffMail returns an account's StaffMail record, or nil if it does not receive tickets by email.
 func (r Reader) StaffMail(account string) *StaffMail {
 	if !r.mayFor(account) {
 		return nil

@@ -4,51 +4,53 @@ package desk
 
 import "slices"
 
-// NotSentReason says why a mail by a member of staff did not go to the patron. The entry that was made of it has the word as its What.
+// NotSentReason is why a staff member's emailed reply was not sent to the patron. It is stored in
+// the What field of the resulting note.
 type NotSentReason string
 
-// The reasons. Up to NotSentRights they hold for notes too.
+// The reasons. Those up to NotSentRights also apply to emailed notes.
 const (
-	NotSentAuto       NotSentReason = "staff-auto"       // a program wrote it
-	NotSentOff        NotSentReason = "staff-off"        // the desk doesn't take answers by e-mail
-	NotSentToken      NotSentReason = "staff-token"      // the address that it came to holds no longer
-	NotSentSender     NotSentReason = "staff-sender"     // it isn't from the address of whom the token belongs to
-	NotSentUnverified NotSentReason = "staff-unverified" // nobody vouches for its sender
-	NotSentRights     NotSentReason = "staff-rights"     // its writer can't answer the ticket
-	NotSentNewer      NotSentReason = "staff-newer"      // something has come in that its writer hasn't seen; it is their draft
-	NotSentRecipients NotSentReason = "staff-recipients" // answers go to others than the mail named that it answers; it is their draft
-	NotSentMerged     NotSentReason = "staff-merged"     // the ticket goes on in one of somebody else's
+	NotSentAuto       NotSentReason = "staff-auto"       // it is an automatic message
+	NotSentOff        NotSentReason = "staff-off"        // replying by email is disabled
+	NotSentToken      NotSentReason = "staff-token"      // the reply address is no longer valid
+	NotSentSender     NotSentReason = "staff-sender"     // From is not the owner of the reply address
+	NotSentUnverified NotSentReason = "staff-unverified" // the sender is not authenticated
+	NotSentRights     NotSentReason = "staff-rights"     // the sender may not reply to the ticket
+	NotSentNewer      NotSentReason = "staff-newer"      // the ticket has unseen messages; saved as a draft
+	NotSentRecipients NotSentReason = "staff-recipients" // the recipients have changed; saved as a draft
+	NotSentMerged     NotSentReason = "staff-merged"     // the ticket was merged into another patron's
 	NotSentAddress    NotSentReason = "staff-address"    // the patron has no address
-	NotSentDoubtful   NotSentReason = "staff-doubtful"   // the patron's own address is in doubt
+	NotSentDoubtful   NotSentReason = "staff-doubtful"   // the patron's address may be forged
 	NotSentEmpty      NotSentReason = "staff-empty"      // it has no text
-	NotSentLong       NotSentReason = "staff-long"       // … or more than the desk takes
+	NotSentLong       NotSentReason = "staff-long"       // the text is too long
 	NotSentFiles      NotSentReason = "staff-files"      // its files are too many or too large
-	NotSentQuote      NotSentReason = "staff-quote"      // what the desk wrote to its staff can't be told from the answer
+	NotSentQuote      NotSentReason = "staff-quote"      // the quoted notification can't be separated from the reply
 )
 
-// StaffFile is a file that was attached to an answer by e-mail. A majority has its bytes.
+// StaffFile is an attachment of an emailed staff reply. A majority of the nodes has its content.
 type StaffFile struct {
-	ID   string // as File.ID; the proposer makes it
+	ID   string // becomes File.ID; chosen by the proposer
 	Hash string
 	Name string
 	Type string
 	Size uint64
 }
 
-// IngestStaffMail receives a mail to a reply address, which belongs to one member of staff and one ticket. It becomes their answer to the
-// patron, as if it had been written on the ticket's page, if all of this holds: the desk allows it, the mail is from their address, the
-// provider vouches for that, and they may answer the ticket. Else it becomes a note that says why.
+// IngestStaffMail files an email sent to a reply address, which identifies one staff member and one
+// ticket. It is sent on to the patron like a reply from the ticket's page if the desk allows that,
+// From is the staff member's address, the provider authenticated it, and they may reply to the
+// ticket. Otherwise it becomes a note with the reason.
 //
-// The reply's Value is as IngestMail's, or "answer".
+// The reply's Value is as for IngestMail.
 type IngestStaffMail struct {
-	Mail    IngestMail // Text is what its writer wrote, without anything that the desk sent them
+	Mail    IngestMail // Text excludes the quoted notification
 	Ticket  uint64
-	Number  uint64 // of whom the address belongs to: StaffMail.Number
-	Proven  bool   // the provider says that DMARC passed
-	Note    bool   // it is for colleagues only
-	Wrong   NotSentReason
+	Number  uint64        // the StaffMail.Number in the reply address
+	Proven  bool          // the provider says that DMARC passed
+	Note    bool          // it is an internal note
+	Wrong   NotSentReason // a problem found by the front end, if any
 	Files   []StaffFile
-	Answers []string `since:"4"` // the Message-IDs that it answers, the nearest first
+	Answers []string `since:"4"` // the referenced Message-IDs, parent first
 }
 
 func (x *IngestStaffMail) refers() []string {
@@ -70,7 +72,7 @@ func (x *IngestStaffMail) apply(s *state) (Reply, error) {
 	return x.Mail.receiveOnce(s, func() Reply { return x.receive(s, files) })
 }
 
-// files makes the records of the attached files.
+// files validates the attachments and returns their File records.
 func (x *IngestStaffMail) files() ([]*File, error) {
 	var size uint64
 	var out []*File
@@ -79,11 +81,14 @@ func (x *IngestStaffMail) files() ([]*File, error) {
 		if err != nil {
 			return nil, err
 		}
-		if size += f.Size; size > MaxAttachedBytes || len(out) == MaxAttachedFiles {
+
+		size += f.Size
+		if size > MaxAttachedBytes || len(out) == MaxAttachedFiles {
 			return nil, refuseField(Invalid, "files")
 		}
 		out = append(out, file)
 	}
+
 	return out, nil
 }
 
@@ -92,22 +97,27 @@ func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
 	if t == nil {
 		return s.receiveMail(&x.Mail)
 	}
-	for _, m := range s.sameMessageID(&x.Mail) { // nobody is answered twice
+
+	for _, m := range s.sameMessageID(&x.Mail) { // don't send a duplicate on to the patron
 		if m.From == lower(x.Mail.From) && s.now.Sub(m.At) < variantLife {
 			return Reply{Ticket: m.Ticket, Entry: m.Entry, Value: "variant"}
 		}
 	}
+
 	p := s.staffByMailNumber(x.Number)
 	why := x.judge(s, t, p)
 	if why == "" && !x.Note {
-		if why = x.judgeAnswer(s, t); why == "" {
+		why = x.judgeAnswer(s, t)
+		if why == "" {
 			return x.answer(s, t, p, files)
 		}
 	}
+
 	return x.note(s, t, why)
 }
 
-// judge says why a mail can't be from the member of staff whom its reply address belongs to; "" = it can.
+// judge authenticates and authorizes the email as coming from p, the owner of the reply address. It
+// returns "" on success.
 func (x *IngestStaffMail) judge(s *state, t *Ticket, p *Staff) NotSentReason {
 	flood, _ := s.countMail(&x.Mail)
 	switch {
@@ -124,20 +134,22 @@ func (x *IngestStaffMail) judge(s *state, t *Ticket, p *Staff) NotSentReason {
 	case !s.mayAnswer(p, t):
 		return NotSentRights
 	}
+
 	return ""
 }
 
-// judgeAnswer says why a genuine mail from staff doesn't go to the patron; "" = it does.
+// judgeAnswer returns the reason why an authenticated staff reply can't go to the patron, or "".
 func (x *IngestStaffMail) judgeAnswer(s *state, t *Ticket) NotSentReason {
 	own := s.loadTicket(x.Ticket)
 	switch {
-	case s.meta.Level >= level4:
+	case s.has(featureTicketParts):
 		t = own
 	case t.Email == "":
 		return NotSentAddress
 	case own.Number != t.Number && !sameAddress(own.Email, t.Email):
 		return NotSentMerged
 	}
+
 	switch {
 	case t.Email == "":
 		return NotSentAddress
@@ -150,6 +162,7 @@ func (x *IngestStaffMail) judgeAnswer(s *state, t *Ticket) NotSentReason {
 	case x.Mail.Text == "":
 		return NotSentEmpty
 	}
+
 	return ""
 }
 
@@ -157,17 +170,20 @@ func (x *IngestStaffMail) judgeAnswer(s *state, t *Ticket) NotSentReason {
 func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) Reply {
 	node := s.env.Actor
 	defer func() { s.env.Actor = node }()
+
 	s.env.Actor = StaffActor(p.Account, "")
 	seen, named := x.told(s)
 	own := s.loadTicket(x.Ticket)
-	to := own.Ticked() // nobody whose ticket was merged with theirs
+	to := own.Ticked() // excludes the patrons of merged tickets
 	var why NotSentReason
+
 	switch {
 	case s.checkSeen(t, seen) != nil:
 		why = NotSentNewer
 	case s.checkNamed(named, to) != nil || isGroup(own.Email, own.Others):
 		why = NotSentRecipients
 	}
+
 	if why != "" {
 		if d := s.draft(t, p.Account); d.addFor(x.Mail.Text, named) {
 			d.Seen = seen
@@ -175,38 +191,48 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 		}
 		return x.note(s, t, why)
 	}
+
 	answer := &ReplyTicket{Ticket: t.Number, Text: x.Mail.Text, State: TicketPending}
-	if s.meta.Level >= level4 {
+	if s.has(featureTicketParticipants) {
 		answer.To = to
 	}
+
 	reply, err := answer.apply(s)
-	if err != nil { // the page would refuse it too
+	if err != nil { // the web form would refuse it too
 		return x.note(s, t, NotSentRights)
 	}
+
 	s.dropRefused(t, p.Account)
 	e := get[TicketEntry](s, entryKey(reply.Ticket, reply.Entry))
-	e.Email, e.Auth, e.Blob, e.BlobSize = x.Mail.From, x.Mail.Auth, x.Mail.Blob, x.Mail.BlobSize
+	e.Email = x.Mail.From
+	e.Auth = x.Mail.Auth
+	e.Blob = x.Mail.Blob
+	e.BlobSize = x.Mail.BlobSize
 	put(s, e)
+
 	if len(files) > 0 {
 		files = slices.DeleteFunc(files, func(f *File) bool { return get[File](s, f.key()) != nil })
 		for _, f := range files {
-			f.Owner, f.At = p.Account, s.now
+			f.Owner = p.Account
+			f.At = s.now
 			put(s, f)
 		}
 		s.attachFiles(e.Ticket, e.N, files)
 	}
+
 	s.rememberMail(&x.Mail, e.Ticket, e.N)
 	reply.Value = "answer"
 	return reply
 }
 
-// dropRefused drops the draft that was made of somebody's last answer by e-mail, because they have answered anew. What they have changed in it
-// since stays.
+// dropRefused discards the draft saved from an account's refused email reply, now that they have
+// replied again. A draft that they have edited is kept.
 func (s *state) dropRefused(t *Ticket, account string) {
 	d := get[Draft](s, draftKey(account, t.Number))
 	if d == nil {
 		return
 	}
+
 	for _, e := range newestEntries(s.tx, t) {
 		if (e.What == string(NotSentNewer) || e.What == string(NotSentRecipients)) && e.By == account && e.Text == d.Text() {
 			d.Lines = nil
@@ -216,15 +242,20 @@ func (s *state) dropRefused(t *Ticket, account string) {
 	}
 }
 
-// told returns how far the writer had seen the ticket, and whom they had seen named: what the mail told that they answer. If they don't say
-// which that is, they have seen the newest, and people are named only if all agree. A mail without recipients names the requester.
+// told returns what the author knew from the notification that they reply to: the last seq and the
+// recipients that it listed. If the reply references no notification, seen is the newest one's, and
+// named is set only if all agree. A notification without recipients implies the requester.
 func (x *IngestStaffMail) told(s *state) (seen uint64, named []string) {
 	requester := []string{s.loadTicket(x.Ticket).Email}
-	named, found := requester, false
-	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(ticketKey(x.Ticket)), Desc: true, Limit: maxNewEntries}) {
+	named = requester
+	found := false
+
+	recent := Range{Index: byChat, Prefix: string(ticketKey(x.Ticket)), Desc: true, Limit: maxNewEntries}
+	for _, m := range find[MailOut](s, recent) {
 		if len(m.Named) == 0 {
 			m.Named = requester
 		}
+
 		switch {
 		case m.Purpose != MailStaff || !contains(m.To, x.Mail.From):
 			continue
@@ -235,31 +266,40 @@ func (x *IngestStaffMail) told(s *state) (seen uint64, named []string) {
 		case !SameAddresses(named, m.Named):
 			named = nil
 		}
-		seen, found = max(seen, m.Seen), true
+
+		seen = max(seen, m.Seen)
+		found = true
 	}
-	if len(x.Answers) > 0 { // the desk keeps it no longer
+
+	if len(x.Answers) > 0 { // the referenced notification has expired
 		return seen, nil
 	}
 	return seen, named
 }
 
-// note adds a mail as a note for colleagues. One that its writer meant for the patron is unread, and they are told if they are who they
-// say.
+// note files the email as an internal note. If it was a refused reply, the ticket is marked unread,
+// and an authenticated author is notified.
 func (x *IngestStaffMail) note(s *state, t *Ticket, why NotSentReason) Reply {
 	e := x.Mail.entry()
-	e.Kind, e.From, e.MessageID, e.What, e.Auto = EntryNote, FromStaff, "", string(why), why == NotSentAuto
+	e.Kind = EntryNote
+	e.From = FromStaff
+	e.MessageID = ""
+	e.What = string(why)
+	e.Auto = why == NotSentAuto
 	if x.Proven {
 		e.By = s.staffWithAddress(x.Mail.From)
 	}
 	if why != "" && !e.Auto {
 		t.Unread++
 	}
+
 	reply := s.addEntry(t, e)
 	reply.Value = "note"
 	s.rememberMail(&x.Mail, t.Number, reply.Entry)
 	if why != "" && !e.Auto && e.By != "" && s.allowAutomaticMail(x.Mail.From, notSentHour, notSentDay) {
 		n := &StaffNotice{Ticket: t.Number, Account: e.By, Kind: StaffNotSent, Entry: reply.Entry, Why: why, At: s.now}
-		if s.meta.Level >= level5 { // the next try is for the same people, whatever their ticket was merged into
+		// Use the original ticket, so that a retry reaches the same people even after a merge.
+		if s.has(featureExplicitRecipients) {
 			n.Ticket = x.Ticket
 		}
 		if why == NotSentNewer {
@@ -267,10 +307,11 @@ func (x *IngestStaffMail) note(s *state, t *Ticket, why NotSentReason) Reply {
 		}
 		put(s, n)
 	}
+
 	return reply
 }
 
-// Limits on the mails that say "not sent" to one address, in an hour and in a day.
+// Hourly and daily limits on "not sent" notifications per address.
 const (
 	notSentHour = 10
 	notSentDay  = 50

@@ -2,31 +2,32 @@
 
 package desk
 
-// MailStaff is the purpose of a mail that tells a member of staff about one of their tickets. Its Entry is 0: it is no part of the thread.
+// MailStaff is the purpose of a ticket notification to a staff member. Its Entry is 0, since it is
+// not part of the thread.
 const MailStaff MailPurpose = "staff"
 
-// StaffNoticeKind says what a notice to a member of staff is about.
+// StaffNoticeKind is the reason for a staff notification.
 type StaffNoticeKind string
 
-// The kinds.
+// The kinds of staff notification.
 const (
-	StaffAssigned StaffNoticeKind = "assigned" // the ticket is theirs
-	StaffReplied  StaffNoticeKind = "replied"  // the patron has written in it
-	StaffBack     StaffNoticeKind = "back"     // the ticket is back: it was put off until today
-	StaffNotSent  StaffNoticeKind = "not-sent" // what they answered by e-mail did not go to the patron
+	StaffAssigned StaffNoticeKind = "assigned" // the ticket was assigned to them
+	StaffReplied  StaffNoticeKind = "replied"  // the patron replied
+	StaffBack     StaffNoticeKind = "back"     // the ticket's snooze ended
+	StaffNotSent  StaffNoticeKind = "not-sent" // their emailed reply was not sent to the patron
 )
 
-// StaffNotice is a notice to a member of staff that the leader's bridge still has to write.
+// StaffNotice is a staff notification that the leader's bridge has yet to compose.
 type StaffNotice struct {
 	Ticket  uint64
 	Account string
 	Kind    StaffNoticeKind
-	Entry   uint64 // the first message of the patron that it tells of, or the note that was made of an answer; 0 = none
-	By      string // account of who assigned the ticket
+	Entry   uint64 // the first patron message covered, or the note for a refused reply; 0 = none
+	By      string // the account that assigned the ticket
 	Why     NotSentReason
 	At      Time
-	Seen    uint64 `since:"4"` // seq up to which they had seen the ticket, if that is why
-	Library string `since:"4"` // StaffCard: whose card it is; there is no ticket then
+	Seen    uint64 `since:"4"` // for NotSentNewer: the last seq that they had seen
+	Library string `since:"4"` // for StaffCard, which has no ticket
 }
 
 func (n *StaffNotice) table() Table { return "staff-notice" }
@@ -38,23 +39,26 @@ func (n *StaffNotice) key() key {
 	return k
 }
 
-// noticeStaff requests a notice to the assignee of a ticket, if they get their tickets by e-mail. Nobody is told what they did themselves.
-// What they answer goes to the people of this ticket, also if it was merged into another.
+// noticeStaff requests a notification to a ticket's assignee, if they receive tickets by email and
+// are not the actor. A reply to it goes to t's participants, even if t was merged into another
+// ticket.
 func (s *state) noticeStaff(t *Ticket, kind StaffNoticeKind, entry uint64) {
 	me := s.staffActor()
-	if kind == StaffAssigned && s.env.Actor.Kind == NodeKind { // it followed from what its new owner wrote
+	if kind == StaffAssigned && s.env.Actor.Kind == NodeKind { // the assignee's own reply caused the assignment
 		return
 	}
-	on := s.resolveTicket(t.Number)
-	if on == nil || on.Assignee == "" || on.Assignee == me || get[StaffMail](s, staffKey(on.Assignee)) == nil {
+
+	target := s.resolveTicket(t.Number)
+	if target == nil || target.Assignee == "" || target.Assignee == me || get[StaffMail](s, staffKey(target.Assignee)) == nil {
 		return
 	}
-	n := &StaffNotice{Ticket: t.Number, Account: on.Assignee, Kind: kind, Entry: entry, By: me, At: s.now}
+
+	n := &StaffNotice{Ticket: t.Number, Account: target.Assignee, Kind: kind, Entry: entry, By: me, At: s.now}
 	if !s.noticeApplies(n) {
 		return
 	}
-	if unwritten := get[StaffNotice](s, n.key()); unwritten != nil && s.meta.Level >= level4 {
-		n.Entry = min(n.Entry, unwritten.Entry) // one e-mail tells of both
+	if pending := get[StaffNotice](s, n.key()); pending != nil && s.has(featureCombinedStaffNotices) {
+		n.Entry = min(n.Entry, pending.Entry) // one email covers both
 	}
 	put(s, n)
 }
@@ -62,33 +66,39 @@ func (s *state) noticeStaff(t *Ticket, kind StaffNoticeKind, entry uint64) {
 // noticeApplies reports whether a notice may still be sent: the ticket may have changed since.
 func (s *state) noticeApplies(n *StaffNotice) bool {
 	if n.Kind == StaffCard {
-		l, p := get[Library](s, libraryKey(n.Library)), get[Staff](s, staffKey(n.Account))
+		l := get[Library](s, libraryKey(n.Library))
+		p := get[Staff](s, staffKey(n.Account))
 		return l != nil && l.outdated(s.now) && p != nil && !p.Disabled && p.Email != ""
 	}
-	p, t := get[Staff](s, staffKey(n.Account)), s.resolveTicket(n.Ticket)
+
+	p := get[Staff](s, staffKey(n.Account))
+	t := s.resolveTicket(n.Ticket)
 	switch {
 	case p == nil || p.Disabled || p.Email == "" || t == nil:
 		return false
 	case n.Kind == StaffNotSent:
 		return true
 	}
-	return s.staffMailOn() && get[StaffMail](s, staffKey(n.Account)) != nil && !t.Masked() && !t.Spam && t.Assignee == n.Account && s.mayAnswer(p, t)
+
+	subscribed := s.staffMailOn() && get[StaffMail](s, staffKey(n.Account)) != nil
+	return subscribed && !t.Masked() && !t.Spam && t.Assignee == n.Account && s.mayAnswer(p, t)
 }
 
-// StaffNotices lists the notices to staff that still have to be written. Nodes only.
+// StaffNotices lists the staff notifications that have yet to be composed. Nodes only.
 func (r Reader) StaffNotices(limit int) []*StaffNotice {
 	return scanFor[StaffNotice](r, RunNode, Range{Limit: limit})
 }
 
-// QueueStaffNotice puts the mail of a StaffNotice into the outbox. One that is no longer fit to be sent is forgotten instead.
+// QueueStaffNotice adds the email for a StaffNotice to the outbox. If the notification no longer
+// applies, it is dropped instead.
 type QueueStaffNotice struct {
 	Notice    StaffNotice
 	To        string
-	From      string // the envelope's sender
+	From      string // envelope sender (MAIL FROM)
 	MessageID string
 	Date      Time
-	Body      []byte   // RFC 5322, whole, with CRLF; empty = it can't be written
-	Seen      uint64   `since:"4"` // seq up to which it tells of the ticket
+	Body      []byte   // the full RFC 5322 message with CRLF; empty drops the notification
+	Seen      uint64   `since:"4"` // MailOut.Seen
 	Named     []string `since:"5"` // MailOut.Named
 }
 
@@ -101,6 +111,7 @@ func (x *QueueStaffNotice) apply(s *state) (Reply, error) {
 		remove(s, n)
 		return Reply{Ticket: n.Ticket}, nil
 	}
+
 	switch p := get[Staff](s, staffKey(n.Account)); {
 	case p.Email != x.To:
 		return Reply{}, refuseField(Conflict, "to")
@@ -111,11 +122,13 @@ func (x *QueueStaffNotice) apply(s *state) (Reply, error) {
 	case len(x.Body) > MaxMail:
 		return Reply{}, refuseField(Invalid, "body")
 	}
+
 	remove(s, n)
 	purpose := MailStaff
 	if n.Kind == StaffCard { // it belongs to no ticket
 		purpose = MailNotice
 	}
+
 	m := s.queueMail(MailOut{
 		Ticket: n.Ticket, Purpose: purpose, From: x.From, To: []string{x.To}, MessageID: x.MessageID,
 		Date: x.Date, Body: x.Body, Seen: x.Seen, Named: x.Named,

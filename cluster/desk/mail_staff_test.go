@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// staffShop is a desk on which ana has her tickets by e-mail.
+// staffShop is a test desk on which ana receives her tickets by email.
 type staffShop struct {
 	*shop
 	number uint64 // in the addresses of her answers
@@ -26,8 +26,14 @@ func newStaffShop(t *testing.T) *staffShop {
 	s := &staffShop{shop: newShop(t)}
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{
-		Account: "ana", Name: "Ana Lima", PublicName: "Ana", Email: anasAddress, Role: desk.RoleOperator, Departments: []string{"reference"},
+		Account:     "ana",
+		Name:        "Ana Lima",
+		PublicName:  "Ana",
+		Email:       anasAddress,
+		Role:        desk.RoleOperator,
+		Departments: []string{"reference"},
 	}}))
+
 	s.refused(ana, &desk.SetStaffMail{Account: "ana", On: true}, desk.Conflict) // off by default
 	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}}))
 	s.refused(ana, &desk.SetStaffMail{Account: "lena", On: true}, desk.NotAllowed)
@@ -43,15 +49,23 @@ func (s *staffShop) switchOn() {
 	})
 }
 
-// answerTo is an answer of ana's by e-mail that is in order.
+// answerTo returns a valid emailed reply from ana.
 func (s *staffShop) answerTo(ticket uint64) *desk.IngestStaffMail {
 	s.mail++
 	id := fmt.Sprint("answer", s.mail)
 	return &desk.IngestStaffMail{
 		Ticket: ticket, Number: s.number, Proven: true,
 		Mail: desk.IngestMail{
-			Group: "reference", Department: "reference", DedupeKey: id, MessageID: "<" + id + "@staff.example>", From: anasAddress, Text: "Until nine.",
-			BodyHash: id, Kind: desk.MailHuman, Auth: desk.AuthPass, Blob: desktest.FileHash(id),
+			Group:      "reference",
+			Department: "reference",
+			DedupeKey:  id,
+			MessageID:  "<" + id + "@staff.example>",
+			From:       anasAddress,
+			Text:       "Until nine.",
+			BodyHash:   id,
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
+			Blob:       desktest.FileHash(id),
 		},
 	}
 }
@@ -65,24 +79,31 @@ func (s *staffShop) last(ticket uint64) (e *desk.TicketEntry) {
 	return e
 }
 
-// notices takes what is to be told to staff, as the bridge does.
+// notices drains the pending staff notifications, as the bridge does.
 func (s *staffShop) notices() (told []string) {
 	s.t.Helper()
 	var all []*desk.StaffNotice
 	s.view(node, func(r desk.Reader) {
 		all = r.StaffNotices(10)
 	})
+
 	for _, n := range all {
 		told = append(told, fmt.Sprintf("%s %s%s", n.Account, n.Kind, n.Why))
 		s.do(node, &desk.QueueStaffNotice{
-			Notice: *n, To: anasAddress, From: "help@library.example", MessageID: fmt.Sprintf("<%d@library.example>", n.At), Body: []byte("x"),
-			Seen: s.cursor(),
+			Notice:    *n,
+			To:        anasAddress,
+			From:      "help@library.example",
+			MessageID: fmt.Sprintf("<%d@library.example>", n.At),
+			Body:      []byte("x"),
+			Seen:      s.cursor(),
 		})
 	}
+
 	return told
 }
 
-// TestStaffAnswerByMail: an answer by e-mail is the writer's own, with the hold, the undo and the files of one that was written on the page.
+// TestStaffAnswerByMail: an answer by e-mail is the writer's own, with the hold, the undo and the
+// files of one that was written on the page.
 func TestStaffAnswerByMail(t *testing.T) {
 	s := newStaffShop(t)
 	n := s.ingest("p@patron.test", "reference")
@@ -94,7 +115,13 @@ func TestStaffAnswerByMail(t *testing.T) {
 		t.Errorf("told %v", told)
 	}
 	x := s.answerTo(n)
-	x.Files = []desk.StaffFile{{ID: desktest.FileID("ana", "plan"), Hash: desktest.FileHash("plan"), Name: "plan.pdf", Type: "application/pdf", Size: 100}}
+	x.Files = []desk.StaffFile{{
+		ID:   desktest.FileID("ana", "plan"),
+		Hash: desktest.FileHash("plan"),
+		Name: "plan.pdf",
+		Type: "application/pdf",
+		Size: 100,
+	}}
 	reply := s.do(node, x)
 	e := s.last(n)
 	if reply.Value != "answer" || e.Kind != desk.EntryPublic || e.By != "ana" || e.Text != "Until nine." || e.Mail != desk.OutWanted || e.HoldUntil <= s.Now() ||
@@ -107,7 +134,8 @@ func TestStaffAnswerByMail(t *testing.T) {
 	if again := s.do(node, x); again.Entry != e.N {
 		t.Errorf("the same mail again is entry %d", again.Entry)
 	}
-	x.Mail.Group, x.Mail.DedupeKey = "digital", "another mailbox"
+	x.Mail.Group = "digital"
+	x.Mail.DedupeKey = "another mailbox"
 	x.Files = nil
 	if again := s.do(node, x); again.Value != "variant" || s.last(n).N != e.N {
 		t.Errorf("a copy in another mailbox is %q", again.Value)
@@ -119,14 +147,22 @@ func TestStaffAnswerByMail(t *testing.T) {
 
 	note := s.answerTo(n)
 	note.Note = true
-	if s.do(node, note); s.last(n).Kind != desk.EntryNote || s.last(n).By != "ana" || s.last(n).What != "" {
+	s.do(node, note)
+	if s.last(n).Kind != desk.EntryNote || s.last(n).By != "ana" || s.last(n).What != "" {
 		t.Errorf("a note became %+v", s.last(n))
 	}
 	if told := s.notices(); told != nil {
 		t.Errorf("told %v of what she did herself", told)
 	}
 	s.do(node, &desk.IngestMail{
-		Group: "reference", Department: "reference", DedupeKey: "p2", From: "p@patron.test", Text: "Thanks!", BodyHash: "p2", Kind: desk.MailHuman, Auth: desk.AuthPass,
+		Group:      "reference",
+		Department: "reference",
+		DedupeKey:  "p2",
+		From:       "p@patron.test",
+		Text:       "Thanks!",
+		BodyHash:   "p2",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
 	})
 	if told := s.notices(); !slices.Equal(told, []string{"ana replied"}) {
@@ -139,7 +175,8 @@ func TestStaffAnswerByMail(t *testing.T) {
 	})
 }
 
-// TestStaffMailNotSent: what is not in order becomes a note that says why. Its writer is told if it is certain who that is.
+// TestStaffMailNotSent: what is not in order becomes a note that says why. Its writer is told if it
+// is certain who that is.
 func TestStaffMailNotSent(t *testing.T) {
 	s := newStaffShop(t)
 	for _, tc := range []struct {
@@ -176,6 +213,7 @@ func TestStaffMailNotSent(t *testing.T) {
 		if reply.Value != "note" || e.Kind != desk.EntryNote || e.What != string(tc.why) || e.Mail != desk.OutNone {
 			t.Errorf("%s: became %q: %+v", tc.name, reply.Value, e)
 		}
+
 		want := []string(nil)
 		if tc.told {
 			want = []string{"ana not-sent" + string(tc.why)}
@@ -186,17 +224,19 @@ func TestStaffMailNotSent(t *testing.T) {
 	}
 }
 
-// TestStaffMailOfMergedTicket: an answer by e-mail goes to whom the e-mail that it answers has named, and not to another patron whose ticket
-// was merged with theirs.
+// TestStaffMailOfMergedTicket: an answer by e-mail goes to whom the e-mail that it answers has
+// named, and not to another patron whose ticket was merged with theirs.
 func TestStaffMailOfMergedTicket(t *testing.T) {
 	s := newStaffShop(t)
-	n, other := s.ingest("p@patron.test", "reference"), s.ingest("other@patron.test", "reference")
+	n := s.ingest("p@patron.test", "reference")
+	other := s.ingest("other@patron.test", "reference")
 	x := s.answerTo(n)
 	s.do(ana, &desk.MergeTickets{Ticket: n, Into: other})
 	reply := s.do(node, x)
 	if e := s.last(reply.Ticket); reply.Value != "answer" || !slices.Equal(e.Recipients, []string{"p@patron.test"}) {
 		t.Errorf("became %q: %+v", reply.Value, e)
 	}
+
 	s.view(ana, func(r desk.Reader) {
 		if waits := r.Waits(must1(r.Ticket(other))); len(waits) != 1 || waits[0].Email != "other@patron.test" {
 			t.Errorf("there wait %+v", waits)
@@ -204,7 +244,8 @@ func TestStaffMailOfMergedTicket(t *testing.T) {
 	})
 }
 
-// TestStaffMailOfClosedTicket: who answers a closed ticket on its page opens it again, and so does an answer by e-mail.
+// TestStaffMailOfClosedTicket: who answers a closed ticket on its page opens it again, and so does
+// an answer by e-mail.
 func TestStaffMailOfClosedTicket(t *testing.T) {
 	s := newStaffShop(t)
 	n := s.ingest("p@patron.test", "reference")

@@ -7,25 +7,25 @@ import (
 	"time"
 )
 
-// MailAccountStatus says whether a mail account works, as the leading node has found.
+// MailAccountStatus is the health of a mail account, as observed by the leader.
 type MailAccountStatus struct {
 	Account string // a MailAccount's id, or ConfiguredMail
-	Problem string // in one line; "" = it works
-	Lasting bool   // somebody has to do something about it
+	Problem string // one-line error message; "" = healthy
+	Lasting bool   // the problem needs an admin's action
 	Since   Time
-	Told    uint64 // the last warning that its secret ends: days before
+	Told    uint64 // days left at the last warning that the secret expires
 }
 
 func (x *MailAccountStatus) table() Table { return "mailstanding" }
 func (x *MailAccountStatus) key() key     { return key(x.Account) }
 
-// ReportMailAccount reports whether a mail account works. Everyone who manages the desk is told of a new problem, and of a secret that
-// expires soon.
+// ReportMailAccount records the health of a mail account. Admins are notified of a new problem, and
+// of a secret that expires soon.
 type ReportMailAccount struct {
 	Account string
 	Problem string // "" = it works
 	Lasting bool
-	Days    uint64 // its secret ends in so many; 0 = nothing to tell
+	Days    uint64 // days until the secret expires; 0 = no warning
 }
 
 func (x *ReportMailAccount) apply(s *state) (Reply, error) {
@@ -35,24 +35,34 @@ func (x *ReportMailAccount) apply(s *state) (Reply, error) {
 	if !s.isMailAccount(x.Account) {
 		return Reply{}, refuseField(NotFound, "account")
 	}
-	v := loadOr(s.tx, &MailAccountStatus{Account: x.Account})
+
+	status := loadOr(s.tx, &MailAccountStatus{Account: x.Account})
 	var reply Reply
-	tell := func(days uint64) {
-		reply = s.emit(Event{Kind: MailAccountProblem, Value: x.Account, N: days, Audience: Audience{Staff: administrators(s.tx)}})
+	notify := func(days uint64) {
+		reply = s.emit(Event{
+			Kind:     MailAccountProblem,
+			Value:    x.Account,
+			N:        days,
+			Audience: Audience{Staff: administrators(s.tx)},
+		})
 	}
-	if x.Problem != "" && v.Problem == "" {
-		v.Since = s.now
-		tell(0)
+
+	if x.Problem != "" && status.Problem == "" {
+		status.Since = s.now
+		notify(0)
 	}
-	if x.Problem == "" && v.Problem != "" {
-		v.Since = s.now
+	if x.Problem == "" && status.Problem != "" {
+		status.Since = s.now
 		reply = s.mailAccountChanged(x.Account)
 	}
-	if x.Days != v.Told && x.Days != 0 {
-		tell(x.Days)
+	if x.Days != status.Told && x.Days != 0 {
+		notify(x.Days)
 	}
-	v.Problem, v.Lasting, v.Told = x.Problem, x.Lasting, x.Days
-	put(s, v)
+
+	status.Problem = x.Problem
+	status.Lasting = x.Lasting
+	status.Told = x.Days
+	put(s, status)
 	return reply, nil
 }
 
@@ -64,24 +74,25 @@ func (s *state) isMailAccount(id string) bool {
 type MailFindings struct {
 	Account       string
 	At            Time
-	Sent, Arrived bool     // the mail to itself left, and arrived
+	Sent, Arrived bool     // whether the test email to the account itself was sent, and arrived
 	Why           string   // what went wrong, in one line
 	Envelope      string   // the only envelope sender that the server allows; "" = any of the desk's
 	From          string   // the only From that it allows; "" = any of the desk's
-	Plus          MailFact // mail for NAME+ANYTHING arrives
+	Plus          MailFact // plus addressing works
 	Copies        MailFact // the provider keeps copies of sent mail
-	AuthServID    string   // the provider's name in Authentication-Results; NoAuthServID = it writes them without one; "" = not known
-	Hosts         []string // the provider's servers, by their domains
-	Advice        []string // what to ask the mail's administrators for
+	AuthServID    string   // the provider's authserv-id in Authentication-Results, or NoAuthServID; "" = unknown
+	Hosts         []string // domains of the provider's servers
+	Advice        []string // changes to request from the mail administrators
 }
 
-// NoAuthServID stands for a provider that names nobody in Authentication-Results, such as Microsoft 365.
+// NoAuthServID marks a provider that omits the authserv-id from Authentication-Results, such as
+// Microsoft 365.
 const NoAuthServID = "-"
 
-// MailFact is the answer to a yes-or-no question of a test.
+// MailFact is a test result: yes, no or unknown.
 type MailFact uint8
 
-// The answers.
+// The values of MailFact.
 const (
 	MailFactUnknown MailFact = iota
 	MailFactYes
@@ -99,32 +110,44 @@ func (x *SetMailFindings) apply(s *state) (Reply, error) {
 	if !s.isMailAccount(f.Account) {
 		return Reply{}, refuseField(NotFound, "account")
 	}
-	long := func(a string) bool { return checkShort(a, "advice", 1000) != nil }
-	if err := firstError(checkShort(f.Why, "why", 1000), checkShort(f.Envelope, "envelope", 320), checkShort(f.From, "from", 320), checkShort(f.AuthServID, "verdicts", 300)); err != nil {
+
+	err := firstError(
+		checkShort(f.Why, "why", 1000),
+		checkShort(f.Envelope, "envelope", 320),
+		checkShort(f.From, "from", 320),
+		checkShort(f.AuthServID, "verdicts", 300),
+	)
+	if err != nil {
 		return Reply{}, err
 	}
-	if len(f.Advice) > 20 || slices.ContainsFunc(f.Advice, long) || len(f.Hosts) > 20 || slices.ContainsFunc(f.Hosts, long) || f.Plus > MailFactNo || f.Copies > MailFactNo {
+
+	badItem := func(a string) bool { return checkShort(a, "advice", 1000) != nil }
+	badList := func(list []string) bool { return len(list) > 20 || slices.ContainsFunc(list, badItem) }
+	if badList(f.Advice) || badList(f.Hosts) || f.Plus > MailFactNo || f.Copies > MailFactNo {
 		return Reply{}, refuseField(Invalid, "advice")
 	}
+
 	f.At = s.now
 	put(s, &f)
-	if f.Sent { // the test has found out more
+	if f.Sent { // the test supersedes earlier observations
 		remove(s, &MailObservations{Account: f.Account})
 	}
 	return s.mailAccountChanged(f.Account), nil
 }
 
-// MailAccountStatus returns whether a mail account works; the zero value if nothing was ever wrong. Those who manage the desk only.
+// MailAccountStatus returns the health of a mail account, with no Problem if none was ever
+// reported. It requires ManageDesk.
 func (r Reader) MailAccountStatus(account string) MailAccountStatus {
 	return forAdmins(r, &MailAccountStatus{Account: account})
 }
 
-// MailFindings returns the result of the account's last test; At is 0 if there was none. Those who manage the desk only.
+// MailFindings returns the result of the account's last test; At is 0 if there was none. It
+// requires ManageDesk.
 func (r Reader) MailFindings(account string) MailFindings {
 	return forAdmins(r, &MailFindings{Account: account})
 }
 
-// forAdmins is loadOr for those who manage the desk. For others the View is refused.
+// forAdmins is like loadOr, but fails the View unless the actor has ManageDesk.
 func forAdmins[T any, P pointer[T]](r Reader, blank P) T {
 	if !r.may(ManageDesk) {
 		return *blank
@@ -132,18 +155,18 @@ func forAdmins[T any, P pointer[T]](r Reader, blank P) T {
 	return *loadOr(r.src, blank)
 }
 
-// MailObservations is what the desk has learnt from the mails of an account since the account's last test.
+// MailObservations records server behaviour observed while sending since the account's last test.
 type MailObservations struct {
 	Account     string // a MailAccount's id, or ConfiguredMail
-	PlainSender bool   // the server takes a mail's own From alone as the envelope's sender
-	Copies      string // why copies of sent mails are missing in the mailbox, in one line; "" = they aren't
+	PlainSender bool   // the server requires the envelope sender to equal From
+	Copies      string // why sent emails are not being saved in the mailbox; "" = they are
 	At          Time
 }
 
 func (x *MailObservations) table() Table { return "mail-learnt" }
 func (x *MailObservations) key() key     { return key(x.Account) }
 
-// SetMailObservations stores what the desk has learnt from the mails of an account.
+// SetMailObservations stores an account's MailObservations.
 type SetMailObservations struct{ Observations MailObservations }
 
 func (*SetMailObservations) loggedAs() string { return "SetMailLearnt" }
@@ -156,30 +179,32 @@ func (x *SetMailObservations) apply(s *state) (Reply, error) {
 	if err := checkShort(v.Copies, "copies", 1000); err != nil {
 		return Reply{}, err
 	}
+
 	v.At = s.now
 	put(s, &v)
 	return s.mailAccountChanged(v.Account), nil
 }
 
-// MailObservations returns what the desk has learnt from the mails of an account. Those who manage the desk only.
+// MailObservations returns the observed behaviour of an account's server. It requires ManageDesk.
 func (r Reader) MailObservations(account string) MailObservations {
 	return forAdmins(r, &MailObservations{Account: account})
 }
 
-// activityPrecision is how exact the times of MailActivity are.
+// activityPrecision is the granularity of the times in MailActivity.
 const activityPrecision = time.Hour
 
-// MailActivity says when mail last left the desk and when it last came in, to the hour; 0 = never.
+// MailActivity records when email was last sent and received, to the hour; 0 = never.
 type MailActivity struct{ Out, In Time }
 
-func (p *MailActivity) table() Table { return "mail-pulse" }
-func (p *MailActivity) key() key     { return key("pulse") }
+func (a *MailActivity) table() Table { return "mail-pulse" }
+func (a *MailActivity) key() key     { return key("pulse") }
 
-// noteMail records that a mail left or came in.
+// noteMail updates MailActivity for a received (in) or sent email.
 func (s *state) noteMail(in bool) {
-	if s.meta.Level < level3 {
+	if !s.has(featureMailActivity) {
 		return
 	}
+
 	p := loadOr(s.tx, &MailActivity{})
 	at := &p.Out
 	if in {
@@ -191,5 +216,5 @@ func (s *state) noteMail(in bool) {
 	}
 }
 
-// MailActivity returns when mail last left and came in. Those who manage the desk only.
+// MailActivity returns when email was last sent and received. It requires ManageDesk.
 func (r Reader) MailActivity() MailActivity { return forAdmins(r, &MailActivity{}) }

@@ -4,63 +4,73 @@ package desk
 
 import "cmp"
 
-// match is the ticket that a mail belongs to, and why.
+// match is the result of threading an incoming email: its ticket, and the evidence for it.
 type match struct {
 	ticket *Ticket
-	number uint64 // by which the mail speaks of it: that of a ticket that was merged into it, or its own
+	number uint64 // the referenced ticket, before following merges
 	kind   CandidateKind
-	links  []uint64 // tickets that the mail speaks of too
-	reader bool     // its writer knows the id of a mail of the ticket that they wrote themselves, or that staff wrote to them
+	links  []uint64 // other tickets that the email refers to
+	reader bool     // the sender references an email of the ticket that they wrote or received
 }
 
-// proves reports whether a mail may be taken as its sender's although nobody has authenticated it.
+// proves reports whether the match is enough to trust the sender of an unauthenticated email.
 func (m match) proves(x *IngestMail) bool {
-	return m.kind.strong() || m.reader && x.Auth == AuthUnknown
+	return m.kind.strong() || (m.reader && x.Auth == AuthUnknown)
 }
 
-// matchTicket looks up the tickets that a mail may belong to, the surest first. The first that leads to a ticket wins; others that disagree
-// become links.
+// matchTicket resolves an email's candidates, strongest first. The first that leads to a ticket
+// wins, and other tickets become links.
 func (s *state) matchTicket(x *IngestMail) match {
 	var m match
 	for _, c := range x.Candidates {
-		n, reader := c.Ticket, false
+		n := c.Ticket
+		knowsThread := false
 		if c.Kind == ByForeignID {
 			known := get[mailID](s, mailIDKey(c.MessageID, x.Group))
 			if known == nil {
 				continue
 			}
-			n, reader = known.Ticket, s.reads(known, x.From)
+			n = known.Ticket
+			knowsThread = s.reads(known, x.From)
 		}
+
 		t := s.ticketForMail(n)
 		switch {
 		case t == nil:
 		case c.Kind == BySubject && !s.subjectCounts(x, t):
 			m.links = append(m.links, t.Number)
 		case m.ticket == nil:
-			m.ticket, m.number, m.kind = t, n, c.Kind
+			m.ticket = t
+			m.number = n
+			m.kind = c.Kind
 		case m.ticket.Number != t.Number:
 			m.links = append(m.links, t.Number)
 		}
-		m.reader = m.reader || reader && m.ticket != nil && t != nil && m.ticket.Number == t.Number
+
+		m.reader = m.reader || (knowsThread && m.ticket != nil && t != nil && m.ticket.Number == t.Number)
 	}
-	if m.ticket == nil && s.meta.Level >= level4 {
+
+	if m.ticket == nil && s.has(featureSharedThreads) {
 		m.ticket, m.reader = sharedThread(s.tx, x)
 		m.kind = ByForeignID
 	}
 	return m
 }
 
-// reads reports whether an address received or wrote the mail with a Message-ID. Others don't know the id.
+// reads reports whether from wrote or received the known email. Only those people should know its
+// Message-ID.
 func (s *state) reads(known *mailID, from string) bool {
-	if s.meta.Level < level3 {
+	if !s.has(featureThreadReaders) {
 		return false
 	}
 	e := get[TicketEntry](s, entryKey(known.Ticket, known.Entry))
-	return known.From == lower(from) && from != "" ||
-		e != nil && e.Held == NotHeld && (e.From == FromStaff || s.meta.Level >= level4 && contains(e.Cc, from))
+	wrote := known.From == lower(from) && from != ""
+	received := e != nil && e.Held == NotHeld &&
+		(e.From == FromStaff || (s.has(featureSharedThreads) && contains(e.Cc, from)))
+	return wrote || received
 }
 
-// subjectCounts reports whether to believe a ticket number in the subject: anybody can write one.
+// subjectCounts reports whether to trust a ticket number in the subject, which anyone can forge.
 func (s *state) subjectCounts(x *IngestMail, t *Ticket) bool {
 	return t.HasParticipant(x.From) && !x.Auth.suspect() && s.now.Sub(t.Updated) < subjectLife
 }
@@ -70,6 +80,7 @@ func (s *state) staffWithAddress(addr string) string {
 	if addr == "" {
 		return ""
 	}
+
 	for _, p := range find[Staff](s, Range{}) {
 		if !p.Disabled && sameAddress(p.Email, addr) {
 			return p.Account
@@ -78,16 +89,19 @@ func (s *state) staffWithAddress(addr string) string {
 	return ""
 }
 
-// ownTicketIn returns the ticket in which somebody takes part: the one that their mail speaks of, or one that was merged with it. For a
-// stranger it is the one that the mail speaks of. Below level 4 everybody takes part in the ticket that goes on.
+// ownTicketIn returns the ticket in which from is a participant: the referenced ticket or one
+// merged with it. For a non-participant it returns the referenced ticket. Before featureTicketParts
+// it always returns the merge target.
 func (s *state) ownTicketIn(m match, from string) *Ticket {
-	if s.meta.Level < level4 {
+	if !s.has(featureTicketParts) {
 		return m.ticket
 	}
+
 	named := s.loadTicket(cmp.Or(m.number, m.ticket.Number))
 	if named.HasParticipant(from) {
 		return named
 	}
+
 	for _, part := range s.withMerged(m.ticket) {
 		if part.HasParticipant(from) {
 			return part
