@@ -14,10 +14,10 @@ import (
 	"time"
 )
 
-// asset is a file with its headers.
+// asset is a static file, ready to be served.
 type asset struct {
 	data, gzipped []byte
-	mime, tag     string
+	mime, etag    string
 	hashed        bool // the name changes with the content
 }
 
@@ -32,9 +32,10 @@ var mediaTypes = map[string]string{
 
 func newAsset(name string, data []byte, hashed bool) asset {
 	sum := sha256.Sum256(data)
-	a := asset{data: data, hashed: hashed, tag: base64.RawURLEncoding.EncodeToString(sum[:12])}
+	a := asset{data: data, hashed: hashed, etag: base64.RawURLEncoding.EncodeToString(sum[:12])}
 	a.mime = cmp.Or(mediaTypes[path.Ext(name)], "application/octet-stream")
 	var buf bytes.Buffer
+
 	// The level is valid, and writing to memory doesn't fail.
 	z, _ := gzip.NewWriterLevel(&buf, gzip.BestCompression)
 	_, _ = z.Write(data)
@@ -44,7 +45,8 @@ func newAsset(name string, data []byte, hashed bool) asset {
 	return a
 }
 
-// Assets serves scripts and styles. Files with a hash in their name may be cached for a year, the others for five minutes.
+// Assets serves scripts and styles. Files with a hash in their name may be cached for a year, the
+// others for five minutes.
 func (p *Pages) Assets() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		a, ok := p.latest().assets[r.URL.Path]
@@ -52,9 +54,12 @@ func (p *Pages) Assets() http.Handler {
 			http.NotFound(w, r)
 			return
 		}
+
 		h := w.Header()
 		h.Set("Content-Type", a.mime)
-		// Pages of other sites load the chat button, and may require the first header; a module needs the second.
+
+		// Other sites load the widget's script. Pages with a Cross-Origin-Embedder-Policy need the
+		// first header, and ES modules need CORS.
 		h.Set("Cross-Origin-Resource-Policy", "cross-origin")
 		h.Set("Access-Control-Allow-Origin", "*")
 		if a.hashed {
@@ -62,17 +67,23 @@ func (p *Pages) Assets() http.Handler {
 		} else {
 			h.Set("Cache-Control", "public, max-age=300")
 		}
+
 		if strings.HasPrefix(a.mime, "text/javascript") {
-			// These belong to pages. The first one lists every node, and would weigh a quarter of the button's script.
+			// These headers are meant for documents. The CSP lists every node, and would add a
+			// quarter to the size of the widget's script.
 			h.Del("Content-Security-Policy")
 			h.Del("Permissions-Policy")
 		}
-		data, tag := a.data, a.tag
+
+		data := a.data
+		tag := a.etag
 		h.Add("Vary", "Accept-Encoding")
 		if a.gzipped != nil && strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
 			h.Set("Content-Encoding", "gzip")
-			data, tag = a.gzipped, a.tag+"-gz"
+			data = a.gzipped
+			tag = a.etag + "-gz"
 		}
+
 		h.Set("ETag", `"`+tag+`"`)
 		http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(data))
 	})

@@ -13,9 +13,9 @@ import (
 type Brand struct {
 	Name  string // "" shows nothing
 	Site  string // the library's website, "" if unknown
-	Color string // such as "#7a1f3d", "" = the desk's own
+	Color string // such as "#7a1f3d"; "" selects the default
 
-	Helpline string // where patrons in danger can turn, "" shows nothing
+	Helpline string // crisis helpline; "" shows nothing
 }
 
 // Style returns the path of the style sheet with the library's colour, "" if it has none.
@@ -26,39 +26,46 @@ func (b Brand) Style() string {
 	return BrandPath + strings.TrimPrefix(b.Color, "#") + ".css"
 }
 
-// BrandPath begins the paths of the style sheets of colours: "/brand/7a1f3d.css".
+// BrandPath is the URL prefix of the generated colour style sheets, such as "/brand/7a1f3d.css".
 const BrandPath = "/brand/"
 
-// The backgrounds of the pages, as app.css has them: the accent has to be readable on each.
+// Page backgrounds, copied from app.css. The accent colour must be readable on each.
 const (
-	lightPaper = "#f1eee7"
-	darkPaper  = "#20282b"
+	lightBackground = "#f1eee7"
+	darkBackground  = "#20282b"
 )
 
-// leastContrast is the contrast that WCAG 2.2 requires for text at level AA.
-const leastContrast = 4.5
+// minContrast is the contrast that WCAG 2.2 requires for text at level AA.
+const minContrast = 4.5
 
-// BrandStyle returns the style sheet that gives the patrons' pages a colour such as "#7a1f3d". If text in that colour would be
-// hard to read in the light or the dark scheme, it uses a darker or lighter shade there. An invalid colour has no effect.
+// BrandStyle returns the style sheet that gives the patrons' pages a colour such as "#7a1f3d". If
+// text in that colour would be hard to read in the light or the dark scheme, it uses a darker or
+// lighter shade there. An invalid colour has no effect.
 func BrandStyle(color string) string {
 	c, err := colorful.Hex(color)
 	if err != nil {
 		return ""
 	}
-	black, white := colorful.Color{}, colorful.Color{R: 1, G: 1, B: 1}
-	light, dark := readable(c, lightPaper, black), readable(c, darkPaper, white)
-	rules := func(accent, further colorful.Color, on, soft string) string {
-		return fmt.Sprintf(":root{--accent:%s;--accent-strong:%s;--on-accent:%s;--soft:%s}", accent.Hex(), accent.BlendLab(further, 0.2).Clamped().Hex(), on, soft)
+
+	black := colorful.Color{}
+	white := colorful.Color{R: 1, G: 1, B: 1}
+	light := ensureContrast(c, lightBackground, black)
+	dark := ensureContrast(c, darkBackground, white)
+	rules := func(accent, towards colorful.Color, on, soft string) string {
+		strong := accent.BlendLab(towards, 0.2).Clamped().Hex()
+		return fmt.Sprintf(":root{--accent:%s;--accent-strong:%s;--on-accent:%s;--soft:%s}", accent.Hex(), strong, on, soft)
 	}
-	return rules(light, black, "#ffffff", light.BlendLab(white, 0.86).Clamped().Hex()) +
-		"@media screen and (prefers-color-scheme:dark){" + rules(dark, white, "#0c1214", dark.BlendLab(black, 0.72).Clamped().Hex()) + "}\n"
+
+	lightRules := rules(light, black, "#ffffff", light.BlendLab(white, 0.86).Clamped().Hex())
+	darkRules := rules(dark, white, "#0c1214", dark.BlendLab(black, 0.72).Clamped().Hex())
+	return lightRules + "@media screen and (prefers-color-scheme:dark){" + darkRules + "}\n"
 }
 
-// readable moves a colour towards black or white until it can be read on a background.
-func readable(c colorful.Color, background string, towards colorful.Color) colorful.Color {
-	paper, err := colorful.Hex(background)
+// ensureContrast moves a colour towards black or white until it can be read on a background.
+func ensureContrast(c colorful.Color, background string, towards colorful.Color) colorful.Color {
+	bg, err := colorful.Hex(background)
 	for share := 0.0; err == nil && share < 1; share += 0.04 {
-		if x := c.BlendLab(towards, share).Clamped(); contrast(x, paper) >= leastContrast {
+		if x := c.BlendLab(towards, share).Clamped(); contrast(x, bg) >= minContrast {
 			return x
 		}
 	}
@@ -67,7 +74,8 @@ func readable(c colorful.Color, background string, towards colorful.Color) color
 
 // contrast returns the contrast ratio of WCAG 2.2, from 1 to 21.
 func contrast(a, b colorful.Color) float64 {
-	x, y := luminance(a), luminance(b)
+	x := luminance(a)
+	y := luminance(b)
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
 }
 

@@ -16,13 +16,12 @@ import (
 	"refdesk/cluster/desk/locale"
 )
 
-// files are the files in the source tree that the program is started in. Only `make dev` builds with the tag that selects this
-// file.
+// files reads from the source tree in the working directory. Only `make dev` builds this file.
 var files fs.FS = sourceTree{os.DirFS("gateway/web/ui")}
 
 type sourceTree struct{ fs.FS }
 
-// Open opens a file. If the program was started elsewhere, the error says what to do.
+// Open implements fs.FS. It adds a hint about the working directory to fs.ErrNotExist.
 func (t sourceTree) Open(name string) (fs.File, error) {
 	f, err := t.FS.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -31,33 +30,37 @@ func (t sourceTree) Open(name string) (fs.File, error) {
 	return f, err
 }
 
-// tree caches the pages of the source tree, with the names, sizes and times that its files had then.
-var tree struct {
+// cache holds the most recently built pages and the fingerprint of their sources.
+var cache struct {
 	sync.Mutex
-	pages *Pages
-	state string
+	pages       *Pages
+	fingerprint string
 }
 
-// latest returns the pages of the source tree, built again if a file has changed. If that fails it prints why and returns the
-// previous ones.
+// latest returns the pages, rebuilding them if a source file has changed. If the build fails, it
+// prints the error and returns the previous pages.
 func (p *Pages) latest() *Pages {
-	tree.Lock()
-	defer tree.Unlock()
-	if tree.pages == nil {
-		tree.pages = p
+	cache.Lock()
+	defer cache.Unlock()
+
+	if cache.pages == nil {
+		cache.pages = p
 	}
-	state, err := sources()
-	if err == nil && state != tree.state {
-		tree.state = state
+
+	fingerprint, err := sourceFingerprint()
+	if err == nil && fingerprint != cache.fingerprint {
+		cache.fingerprint = fingerprint
 		var fresh *Pages
-		if fresh, err = build(); err == nil {
-			tree.pages = fresh
+		fresh, err = build()
+		if err == nil {
+			cache.pages = fresh
 		}
 	}
+
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "\nThe pages stay as they were:\n%v\n", err)
 	}
-	return tree.pages
+	return cache.pages
 }
 
 // build builds the scripts and styles, as `make generate` does, and parses everything.
@@ -68,8 +71,8 @@ func build() (*Pages, error) {
 	return parse()
 }
 
-// sources describes the source files by name, size and time.
-func sources() (string, error) {
+// sourceFingerprint lists the name, size and modification time of every source file.
+func sourceFingerprint() (string, error) {
 	var b strings.Builder
 	for _, root := range []struct {
 		fs.FS
@@ -79,10 +82,12 @@ func sources() (string, error) {
 			if err != nil {
 				return err
 			}
+
 			info, err := d.Info()
 			if err != nil {
 				return err
 			}
+
 			fmt.Fprintln(&b, name, info.Size(), info.ModTime().UnixNano())
 			return nil
 		})
@@ -90,5 +95,6 @@ func sources() (string, error) {
 			return "", err
 		}
 	}
+
 	return b.String(), nil
 }

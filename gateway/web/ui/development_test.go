@@ -12,7 +12,8 @@ import (
 	"testing"
 )
 
-// TestDevelopment changes a copy of the source tree, beside pages that are already served. TestSourceTree runs it.
+// TestDevelopment changes a copy of the source tree, beside pages that are already served.
+// TestSourceTree runs it.
 func TestDevelopment(t *testing.T) {
 	copied := t.TempDir()
 	for _, name := range []string{"go.mod", "go.sum", ".tools", "gateway/web/ui/ui.go", "cluster/desk/locale", "gateway/web/ui/src", "gateway/web/ui/templates", "gateway/web/ui/dist"} {
@@ -57,12 +58,14 @@ func copyInto(t *testing.T, to, from string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if info.IsDir() {
 		if err := os.CopyFS(to, os.DirFS(from)); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
+
 	text, err := os.ReadFile(from)
 	if err != nil {
 		t.Fatal(err)

@@ -9,14 +9,15 @@ import (
 	"testing"
 )
 
-// TestDockHasIdsOfItsOwn: the dock stands on every staff page, and finds its elements by their ids.
-func TestDockHasIdsOfItsOwn(t *testing.T) {
+// TestDockIDsAreUnique: the dock stands on every staff page, and finds its elements by their ids.
+func TestDockIDsAreUnique(t *testing.T) {
 	ids := regexp.MustCompile(`\sid="([a-z][a-z0-9-]*)"`)
 	const dock = staffDir + "/dock.part.html"
 	names, err := fs.Glob(files, staffDir+"/*.html")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	where := map[string][]string{}
 	for _, name := range names {
 		text, err := fs.ReadFile(files, name)
@@ -27,6 +28,7 @@ func TestDockHasIdsOfItsOwn(t *testing.T) {
 			where[m[1]] = append(where[m[1]], name)
 		}
 	}
+
 	for id, in := range where {
 		if files := strings.Join(in, ", "); len(in) > 1 && strings.Contains(files, dock) {
 			t.Errorf("the id %q stands in %s", id, files)

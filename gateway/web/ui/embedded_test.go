@@ -14,7 +14,7 @@ import (
 func TestSourceTree(t *testing.T) {
 	testenv.Integration(t)
 
-	reads(t, "development.go", "development_test.go", "src", "templates", "../../../cluster/desk/locale")
+	trackInputs(t, "development.go", "development_test.go", "src", "templates", "../../../cluster/desk/locale")
 	out, err := testenv.CommandContext(t.Context(), "go", "test", "-tags", "dev", "-run", "^TestDevelopment$", ".").CombinedOutput()
 	if err != nil {
 		t.Errorf("%v\n%s", err, out)

@@ -15,10 +15,12 @@ func TestLanguageMenu(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var page strings.Builder
 	if err := p.Render(&page, "faq", FAQsPage{Frame: p.Frame(Brand{}, "fr-CA", address), Query: "a&b"}); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, l := range p.languages.All() {
 		link := `<a href="/faq?department=music&amp;lang=` + l.Tag + `&amp;q=a%26b" lang="` + l.Tag + `" hreflang="` + l.Tag + `" dir="` + l.Direction + `">` + l.Name + `</a>`
 		if got := strings.Contains(page.String(), link); got != (l.Tag != "fr") {

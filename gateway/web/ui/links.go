@@ -4,19 +4,19 @@ package ui
 
 import "regexp"
 
-// textPart is a piece of a plain text.
+// textPart is a run of plain text or a URL.
 type textPart struct {
 	Text string
-	Link bool // it is a web address
+	Link bool // Text is a URL
 }
 
-// webAddress finds what withLinks finds in the pages' scripts.
-var webAddress = regexp.MustCompile(`https?://[^\s<>"']+[^\s<>"'.,;:!?)\]]`)
+// urlPattern matches the same URLs as withLinks in the browser scripts.
+var urlPattern = regexp.MustCompile(`https?://[^\s<>"']+[^\s<>"'.,;:!?)\]]`)
 
-// linked splits a plain text into web addresses and what stands between them.
-func linked(text string) (parts []textPart) {
+// splitLinks splits plain text into URLs and the text between them.
+func splitLinks(text string) (parts []textPart) {
 	from := 0
-	for _, m := range webAddress.FindAllStringIndex(text, -1) {
+	for _, m := range urlPattern.FindAllStringIndex(text, -1) {
 		parts = append(parts, textPart{Text: text[from:m[0]]}, textPart{Text: text[m[0]:m[1]], Link: true})
 		from = m[1]
 	}

@@ -27,14 +27,19 @@ type renderer struct {
 	policy *bluemonday.Policy
 }
 
-// newRenderer returns a renderer. Goldmark drops raw HTML, and its output is reduced to an allow-list: text with its
-// structure, pictures that the desk keeps, and links to web pages, mail addresses and phone numbers. Any other image becomes a link, since it
-// would reveal the reader to a third party. There are no ids, classes, styles or forms.
+// newRenderer returns a renderer. Goldmark drops raw HTML, and its output is then sanitised against
+// an allowlist: text markup, uploaded images, and http(s), mailto and tel links. External images
+// become links, since loading them would reveal the reader to a third party. IDs, classes, styles
+// and forms are removed.
 func newRenderer() renderer {
 	md := goldmark.New(
 		goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.Linkify),
-		goldmark.WithParserOptions(parser.WithASTTransformers(util.Prioritized(lowerHeadings{}, 500), util.Prioritized(imageLinks{}, 500))),
+		goldmark.WithParserOptions(parser.WithASTTransformers(
+			util.Prioritized(lowerHeadings{}, 500),
+			util.Prioritized(imageLinks{}, 500),
+		)),
 	)
+
 	p := bluemonday.NewPolicy()
 	p.AllowElements("p", "br", "hr", "h2", "h3", "h4", "strong", "em", "del", "code", "pre", "blockquote", "ul", "li")
 	p.AllowElements("table", "thead", "tbody", "tr", "th", "td")
@@ -73,33 +78,37 @@ func nodesOf[N ast.Node](doc *ast.Document) (found []N) {
 	return found
 }
 
-// picturePath is where the files host has the pictures that the desk keeps.
+// picturePath is the URL prefix of uploaded images on the files host.
 const picturePath = "/f/"
 
-// imageLinks puts a link in the place of each image that the desk doesn't keep, with the text that stands for it. Within a link only the text
-// stays.
+// imageLinks replaces each external image with a link labelled with its alt text. Inside another
+// link, only the alt text remains.
 type imageLinks struct{}
 
 // Transform implements parser.ASTTransformer.
 func (imageLinks) Transform(doc *ast.Document, _ text.Reader, _ parser.Context) {
 	for _, i := range nodesOf[*ast.Image](doc) {
-		if id, kept := bytes.CutPrefix(i.Destination, []byte(desk.PictureScheme)); kept {
+		if id, uploaded := bytes.CutPrefix(i.Destination, []byte(desk.PictureScheme)); uploaded {
 			i.Destination = append([]byte(picturePath), id...)
 			continue
 		}
+
 		link := ast.NewLink()
 		link.Destination = i.Destination
 		for c := i.FirstChild(); c != nil; c = i.FirstChild() {
 			link.AppendChild(link, c)
 		}
+
 		if !link.HasChildren() {
 			link.AppendChild(link, ast.NewString([]byte("picture")))
 		}
+
 		parent := i.Parent()
 		if _, within := parent.(*ast.Link); !within {
 			parent.ReplaceChild(parent, i, link)
 			continue
 		}
+
 		for c := link.FirstChild(); c != nil; c = link.FirstChild() {
 			parent.InsertBefore(parent, i, c)
 		}
@@ -107,16 +116,19 @@ func (imageLinks) Transform(doc *ast.Document, _ text.Reader, _ parser.Context) 
 	}
 }
 
-// Markdown converts the answer of an FAQ to HTML that is safe to show. The source is untrusted. files is the URL of the files host, from which
-// pictures are loaded.
+// Markdown converts the answer of an FAQ to HTML that is safe to show. The source is untrusted.
+// files is the URL of the files host, from which pictures are loaded.
 func (p *Pages) Markdown(source, files string) template.HTML {
 	var buf bytes.Buffer
 	if err := p.markdown.md.Convert([]byte(source), &buf); err != nil {
 		return template.HTML("<p>" + template.HTMLEscapeString(source) + "</p>") //nolint:gosec // escaped
 	}
+
 	clean := string(p.markdown.policy.SanitizeBytes(buf.Bytes()))
-	const picture = `<img src="`                                                                                               // text can't contain it: its < is escaped
-	return template.HTML(strings.ReplaceAll(clean, picture+picturePath, picture+template.HTMLEscapeString(files)+picturePath)) //nolint:gosec // sanitised
+	// Text cannot contain this prefix, because its < is escaped.
+	const img = `<img src="`
+	clean = strings.ReplaceAll(clean, img+picturePath, img+template.HTMLEscapeString(files)+picturePath)
+	return template.HTML(clean) //nolint:gosec // sanitised
 }
 
 // PlainText returns the words of a Markdown text on one line, without any markup.

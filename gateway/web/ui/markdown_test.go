@@ -66,6 +66,7 @@ func FuzzMarkdown(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	elements := strings.Fields("p br hr h2 h3 h4 strong em del code pre blockquote ul ol li table thead tbody tr th td a img")
 	scheme := regexp.MustCompile(`^(?i:https?:|mailto:|tel:)|^[^:]*$|^[^:]*[/?#]`)
 	f.Fuzz(func(t *testing.T, source string) {
@@ -81,6 +82,7 @@ func FuzzMarkdown(f *testing.F) {
 				if !slices.Contains(elements, token.Data) {
 					t.Errorf("%q has a %s", source, token.Data)
 				}
+
 				for _, a := range token.Attr {
 					switch {
 					case token.Data == "a" && (a.Key == "rel" || a.Key == "target"):

@@ -14,7 +14,7 @@ import (
 	"refdesk/cluster/desk/locale"
 )
 
-// Frame is what all pages for patrons have.
+// Frame is the template data common to all patron pages.
 type Frame struct {
 	Brand     Brand
 	Locale    string
@@ -24,12 +24,20 @@ type Frame struct {
 	language *locale.Language
 }
 
-// Frame returns the frame of a page in a locale. Its menu of other languages leads to address; without one there is no menu.
-func (p *Pages) Frame(brand Brand, tag string, address *url.URL) Frame {
-	return Frame{Brand: brand, Locale: tag, T: p.Texts(tag), Languages: p.languageMenu(tag, address), language: p.Language(tag)}
+// Frame returns the common data for a page in locale tag. The language menu links to pageURL, and
+// is omitted if that is nil.
+func (p *Pages) Frame(brand Brand, tag string, pageURL *url.URL) Frame {
+	return Frame{
+		Brand:     brand,
+		Locale:    tag,
+		T:         p.Texts(tag),
+		Languages: p.languageMenu(tag, pageURL),
+		language:  p.Language(tag),
+	}
 }
 
-// Render renders a page for patrons. Its name is that of its template without ".html", and stands in the comment of its data's type.
+// Render renders a patron page. name is the template's file name without ".html"; each page type
+// below gives it in parentheses.
 func (p *Pages) Render(w io.Writer, name string, data any) error {
 	if err := p.latest().templates.ExecuteTemplate(w, name+".html", data); err != nil {
 		return fmt.Errorf("render page %s: %w", name, err)
@@ -37,38 +45,38 @@ func (p *Pages) Render(w io.Writer, name string, data any) error {
 	return nil
 }
 
-// ChatPage ("chat") is the patron's chat, as a page of its own or in the widget's frame.
+// ChatPage ("chat") is the patron's chat, either standalone or in the widget's iframe.
 type ChatPage struct {
 	Frame
 	Department string   // slug
-	Name       string   // as patrons read it
+	Name       string   // public name of the department
 	State      string   // online, away or closed; the page updates it
 	Unattended bool     // nobody is on duty
-	Substitute bool     // the address names no department, so this is the default one
+	Substitute bool     // the URL's department is unknown, so the default one is shown
 	NextOpen   string   // RFC 3339, "" if unknown
 	Nodes      []string // base URLs of the desk's nodes
 	Sites      []string // origins that may frame the page
-	Websites   []string // those of them that are the library's own
+	Websites   []string // the subset of Sites that belongs to the library
 	Embedded   bool     // in the widget's frame
-	Titles     bool     // the desk keeps the titles of the pages that patrons come from
-	Parameters []string // that stay in the addresses of those pages
+	Titles     bool     // record the title of the referring page
+	Parameters []string // query parameters to keep in the referring page's URL
 	Files      bool     // files can be sent
 
-	Query, Lang string // of the search for FAQs
-	WaitSeconds int    // the longest that patrons wait, 0 = not known
-	Notice      string // what the department tells patrons before they ask
+	Query, Lang string // FAQ search parameters
+	WaitSeconds int    // maximum wait, 0 if unknown
+	Notice      string // department's notice, shown before the patron asks
 	Form        AskForm
 }
 
-// Window returns the text of the link to the chat in a window of its own.
+// Window returns the label of the link that opens the chat in a separate window.
 func (d ChatPage) Window() string { return d.language.Button["window"] }
 
 // DepartmentLink is a department on the index and demo pages.
 type DepartmentLink struct{ Department, Name string }
 
-// DemoPage ("demo") is the web page of the demo's made-up library.
+// DemoPage ("demo") is the website of the demo's fictional library.
 type DemoPage struct {
-	Department  string // the one that the widget opens
+	Department  string // department that the widget opens
 	Departments []DepartmentLink
 }
 
@@ -76,7 +84,7 @@ type DemoPage struct {
 type IndexPage struct {
 	Frame
 	Departments []DepartmentLink
-	FAQs        bool // there are some to link to
+	FAQs        bool // at least one FAQ is published
 }
 
 // ErrorPage ("notice") is a page that explains an error.
@@ -89,7 +97,7 @@ type ErrorPage struct {
 // Title returns the heading.
 func (d ErrorPage) Title() string { return cmp.Or(d.T["notice."+d.Code], d.T["notice.other"]) }
 
-// AskField is one of a department's own fields on a form.
+// AskField is a department's custom field on the question form.
 type AskField struct {
 	Name, Label string
 	Choices     []string
@@ -97,37 +105,37 @@ type AskField struct {
 	Value       string
 }
 
-// AskForm is the question form as browsers without scripts show it.
+// AskForm is the question form as rendered for browsers without JavaScript.
 type AskForm struct {
 	Department string // slug
-	ID, Stamp  string // hidden values
+	ID, Stamp  string // hidden form fields
 	Question   string
 	Person     string
 	Email      string
 	Fields     []AskField
-	Problem    string // key of the text that explains what is wrong, "" for none
+	Problem    string // text key of the validation error, if any
 	File       string // name of the file that Problem is about
-	Bad        string // the field with the problem
+	Bad        string // name of the invalid field
 }
 
-// AskPage ("ask") is the question form as a page of its own, or the confirmation that the question arrived.
+// AskPage ("ask") is the standalone question form, or the confirmation after submitting it.
 type AskPage struct {
 	Frame
-	Name       string // the department's, as patrons read it
+	Name       string // public name of the department
 	Department string // slug
 	Form       AskForm
-	Email      string // where the answer goes
-	Number     uint64 // of the ticket, 0 before the question has arrived
+	Email      string // reply address
+	Number     uint64 // ticket number, 0 before submission
 }
 
-// Thanks returns the sentence that confirms the question.
+// Thanks returns the confirmation message.
 func (d AskPage) Thanks() string { return d.T.Fill("ask.thanks", "number", fmt.Sprint(d.Number)) }
 
 // FAQLink is a link to an FAQ.
 type FAQLink struct {
 	Slug, Question, Snippet string
-	Lang                    string // "" = the page's
-	Language                string // name of the language, if it is another than the page's
+	Lang                    string // language tag, "" if the same as the page's
+	Language                string // language name, "" if the same as the page's
 }
 
 // FAQGroup is the FAQs of one topic, or those without a topic.
@@ -139,21 +147,21 @@ type FAQGroup struct {
 // FAQsPage ("faq") is the list of all FAQs, or of the results of a search.
 type FAQsPage struct {
 	Frame
-	Lang       string // parameter of the URL, kept in a search
-	Department string // parameter of the URL, kept in a search
-	Keep       string // the query of links that keeps these parameters, with its "?", or ""
+	Lang       string // query parameter, preserved across searches
+	Department string // query parameter, preserved across searches
+	Keep       string // query string (with "?") that preserves both in links, or ""
 	Query      string
 	Searched   bool
-	Danger     bool // the query says that its writer is in danger
+	Danger     bool // the query suggests that the patron is in crisis
 	Found      []FAQLink
 	Groups     []FAQGroup
 	Ask        string // path of the page where a question can be asked
 }
 
-// Count returns the sentence that says how many were found.
+// Count returns the localised result count.
 func (d FAQsPage) Count() string { return d.T.Count("find.found", "n", len(d.Found)) }
 
-// None returns the sentence for a search in vain.
+// None returns the message for a search without results.
 func (d FAQsPage) None() string { return d.T.Fill("faq.none", "query", d.Query) }
 
 // FAQPage ("answer") is the page of an FAQ.
@@ -161,11 +169,11 @@ type FAQPage struct {
 	Frame
 	Slug      string
 	Question  string
-	Answer    template.HTML // of Markdown
-	Lang      string        // of question and answer, "" = the page's
+	Answer    template.HTML // rendered from Markdown
+	Lang      string        // language tag of the FAQ, "" if the same as the page's
 	Updated   time.Time
 	Voted     string // "up", "down", "" = not yet
-	ID, Stamp string // hidden values of the vote
+	ID, Stamp string // hidden fields of the vote form
 	Keep      string // as in FAQsPage
 	Ask       string
 }
@@ -173,20 +181,21 @@ type FAQPage struct {
 // Date returns the day of the last change.
 func (d FAQPage) Date() string { return d.language.Date(d.Locale, d.Updated) }
 
-// PrivacyPage ("privacy") says what the desk keeps of patrons.
+// PrivacyPage ("privacy") explains what patron data is stored and for how long.
 type PrivacyPage struct {
 	Frame
-	Kept   []string // sentences
-	Others []string // departments that keep it for another time
-	Ask    string   // where to ask; "" = nowhere
+	Kept   []string // one sentence per kind of data
+	Others []string // departments with a different retention period
+	Ask    string   // link to the question page, or ""
 }
 
-// TranscriptPage ("transcript") is the transcript of a chat, or the message that it isn't available any more.
+// TranscriptPage ("transcript") is the transcript of a chat, or the message that it isn't available
+// any more.
 type TranscriptPage struct {
 	Frame
-	Number uint64           // of the chat
-	Text   iter.Seq[string] // in pieces; nil if it isn't available any more
-	Gone   bool             // the chat is no longer kept; if false the link has expired
+	Number uint64           // chat number
+	Text   iter.Seq[string] // streamed in chunks; nil if unavailable
+	Gone   bool             // why Text is nil: the chat was deleted (true) or the link expired (false)
 }
 
 // Title returns the heading.

@@ -11,21 +11,26 @@ import (
 	"refdesk/cluster/desk/locale"
 )
 
-// Names in the scripts for the library's own pages that stand for texts in all languages. They are put in when the desk starts, so that another
-// language needs no build of the scripts.
+// Placeholders in the embeddable scripts. They are replaced with translations at startup, so adding
+// a language does not require rebuilding the scripts.
 const (
-	buttonNames = "__BUTTON_NAMES__" // what the button says
-	panelTexts  = "__PANEL_TEXTS__"  // of what the button opens
+	buttonNames = "__BUTTON_NAMES__" // button labels
+	panelTexts  = "__PANEL_TEXTS__"  // texts of the panel that the button opens
 	searchTexts = "__SEARCH_TEXTS__"
 )
 
-// fillScript puts the texts into a script.
+// fillScript replaces the placeholders in script with JSON translations.
 func fillScript(script []byte, languages *locale.Set) ([]byte, error) {
-	names, panels, searches := map[string]string{}, map[string]locale.Texts{}, map[string]locale.Texts{}
+	names := map[string]string{}
+	panels := map[string]locale.Texts{}
+	searches := map[string]locale.Texts{}
 	for _, l := range languages.All() {
 		tag := strings.ToLower(l.Tag)
-		names[tag], panels[tag], searches[tag] = l.Button["open"], l.Button, l.Search
+		names[tag] = l.Button["open"]
+		panels[tag] = l.Button
+		searches[tag] = l.Search
 	}
+
 	for name, texts := range map[string]any{buttonNames: names, panelTexts: panels, searchTexts: searches} {
 		if !bytes.Contains(script, []byte(name)) {
 			continue
@@ -36,5 +41,6 @@ func fillScript(script []byte, languages *locale.Set) ([]byte, error) {
 		}
 		script = bytes.ReplaceAll(script, []byte(name), data)
 	}
+
 	return script, nil
 }

@@ -10,25 +10,30 @@ import (
 
 const staffDir = "templates/staff"
 
-// staffLayout parses the layout of the staff's pages, and the parts that several pages share: files that end with .part.html.
+// staffLayout parses the staff layout and the shared partials (*.part.html).
 func (p *Pages) staffLayout() (*template.Template, error) {
 	funcs := template.FuncMap{"asset": p.asset, "dict": dict, "invalid": invalid}
 	return template.New("").Funcs(funcs).ParseFS(files, staffDir+"/layout.html", staffDir+"/*.part.html")
 }
 
-// staffPage returns the layout with the "main" that a page defines. Pages are parsed when they are used: each has a copy of the layout and
-// of all shared parts, and together they would take half of a fresh node's memory.
+// staffPage returns the layout combined with the named page's "main" template. Pages are parsed on
+// first use: each clones the layout and all partials, and together they would take half of a fresh
+// node's memory.
 func (p *Pages) staffPage(name string) (*template.Template, error) {
 	if t, ok := p.staff.Load(name); ok {
 		return t.(*template.Template), nil
 	}
+
 	t, err := p.layout.Clone()
 	if err != nil {
 		return nil, err
 	}
-	if t, err = t.ParseFS(files, staffDir+"/"+name+".html"); err != nil {
+
+	t, err = t.ParseFS(files, staffDir+"/"+name+".html")
+	if err != nil {
 		return nil, err
 	}
+
 	p.staff.Store(name, t)
 	return t, nil
 }
@@ -45,16 +50,16 @@ func (p *Pages) Staff(w io.Writer, name string, data any) error {
 	return nil
 }
 
-// invalid returns the attributes that mark a form field as invalid and refer to the error message, if the error is about the
-// field.
-func invalid(wrong, field string) template.HTMLAttr {
-	if wrong != field {
+// invalid returns the attributes that mark a form field as invalid and refer to the error message,
+// if the error is about the field.
+func invalid(invalidField, field string) template.HTMLAttr {
+	if invalidField != field {
 		return ""
 	}
 	return `aria-invalid="true" aria-describedby="wrong"`
 }
 
-// dict makes a map of pairs of name and value, to pass several values to a shared part.
+// dict builds a map from key-value pairs, so that a template can pass several values to a partial.
 func dict(pairs ...any) (map[string]any, error) {
 	m := make(map[string]any, len(pairs)/2)
 	for i := 0; i+1 < len(pairs); i += 2 {
@@ -64,6 +69,7 @@ func dict(pairs ...any) (map[string]any, error) {
 		}
 		m[name] = pairs[i+1]
 	}
+
 	if len(pairs)%2 != 0 {
 		return nil, fmt.Errorf("dict: %v has no value", pairs[len(pairs)-1])
 	}

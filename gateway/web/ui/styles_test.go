@@ -34,9 +34,14 @@ func selectors(css string) (outer, all []string) {
 					outer = append(outer, list...)
 				}
 			}
-			open, head, list = append(open, rule), "", nil
+
+			open = append(open, rule)
+			head = ""
+			list = nil
 		case c == '}':
-			open, head, list = open[:len(open)-1], "", nil
+			open = open[:len(open)-1]
+			head = ""
+			list = nil
 		case c == ';':
 			head, list = "", nil
 		case c == ',' && brackets == 0:
@@ -46,10 +51,12 @@ func selectors(css string) (outer, all []string) {
 			head += string(c)
 		}
 	}
+
 	return outer, all
 }
 
-// styleFaults says where style sheets break the rule that staff.css states. parts names the sheets that are parts.
+// styleFaults says where style sheets break the rule that staff.css states. parts names the sheets
+// that are parts.
 func styleFaults(sheets map[string]string, parts []string) (faults []string) {
 	defined := map[string]string{}
 	for file, css := range sheets {
@@ -62,12 +69,14 @@ func styleFaults(sheets map[string]string, parts []string) (faults []string) {
 				}
 				defined[m[1]] = file
 			}
+
 			scoped := regexp.MustCompile(`^((:is\()?\[data-page|((html|body):has\()?\.` + name + `\b)`)
 			if slices.Contains(parts, file) && !scoped.MatchString(s) {
 				faults = append(faults, s+" in "+file+" reaches beyond its part")
 			}
 		}
 	}
+
 	return faults
 }
 
@@ -93,15 +102,17 @@ func staffStyles(t *testing.T) (sheets map[string]string, parts []string) {
 		}
 		sheets[file] = read(t, file)
 	}
+
 	return sheets, parts
 }
 
-// TestStylesKeepToTheirPart: no class is defined twice, and a part's rules reach nothing outside it.
-func TestStylesKeepToTheirPart(t *testing.T) {
+// TestStylesAreScoped: no class is defined twice, and a part's rules reach nothing outside it.
+func TestStylesAreScoped(t *testing.T) {
 	sheets, parts := staffStyles(t)
 	for _, fault := range styleFaults(sheets, parts) {
 		t.Error(fault)
 	}
+
 	sheets["menu.css"] = `.menu { .steps { gap: 0 } } @media print { .menu-head, .steps { display: flex } }`
 	want := []string{".steps in menu.css reaches beyond its part", ".steps is defined by menu.css and by src/staff/text.css"}
 	if got := slices.Sorted(slices.Values(styleFaults(sheets, append(parts, "menu.css")))); !slices.Equal(got, want) {
@@ -109,7 +120,8 @@ func TestStylesKeepToTheirPart(t *testing.T) {
 	}
 }
 
-// TestStylesAreUsed: each class of the staff's own sheets stands in a template or a script, or is written by the Go code of a page.
+// TestStylesAreUsed: each class of the staff's own sheets stands in a template or a script, or is
+// written by the Go code of a page.
 func TestStylesAreUsed(t *testing.T) {
 	var users strings.Builder
 	for _, pattern := range []string{"templates/staff/*.html", "src/*/*.ts", "../staff/*/*.go", "../../../bridge/mail/*.go"} {
@@ -121,10 +133,12 @@ func TestStylesAreUsed(t *testing.T) {
 			users.WriteString(read(t, file))
 		}
 	}
+
 	words := map[string]bool{}
 	for _, word := range regexp.MustCompile(`[a-z][a-z0-9-]*`).FindAllString(users.String(), -1) {
 		words[word] = true
 	}
+
 	sheets, _ := staffStyles(t)
 	for file, css := range sheets {
 		_, all := selectors(css)

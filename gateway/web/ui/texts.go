@@ -12,27 +12,28 @@ import (
 // Texts are the texts of a language by key.
 type Texts = locale.Texts
 
-// Pseudo-locales for tests, made from the English texts: one with longer texts and accents, one from right to left. They are
-// used only when requested by name.
+// Pseudo-locales for tests, made from the English texts: one with longer texts and accents, one
+// from right to left. They are used only when requested by name.
 const (
-	pseudoLocale = "en-XA"
-	mirrorLocale = "ar-XB"
+	pseudoLocale    = "en-XA"
+	rtlPseudoLocale = "ar-XB"
 )
 
-// Locale returns the tag of the best available language for a list of preferences, each a language tag or an Accept-Language header.
-func (p *Pages) Locale(wishes ...string) string {
-	for _, w := range wishes {
-		if w == pseudoLocale || w == mirrorLocale {
+// Locale returns the tag of the best available language for a list of preferences, each a language
+// tag or an Accept-Language header.
+func (p *Pages) Locale(preferences ...string) string {
+	for _, w := range preferences {
+		if w == pseudoLocale || w == rtlPseudoLocale {
 			return w
 		}
 	}
-	return p.latest().languages.Match(wishes...)
+	return p.latest().languages.Match(preferences...)
 }
 
 // Texts returns the texts of a locale that Locale has returned.
 func (p *Pages) Texts(tag string) Texts {
-	if tag == pseudoLocale || tag == mirrorLocale {
-		return pseudo(p.latest().languages.Get(locale.Base).Pages, tag == mirrorLocale)
+	if tag == pseudoLocale || tag == rtlPseudoLocale {
+		return pseudolocalize(p.latest().languages.Get(locale.Base).Pages, tag == rtlPseudoLocale)
 	}
 	return p.Language(tag).Pages
 }
@@ -40,27 +41,34 @@ func (p *Pages) Texts(tag string) Texts {
 // Language returns the language of a locale that Locale has returned.
 func (p *Pages) Language(tag string) *locale.Language { return p.latest().languages.Get(tag) }
 
-// pseudo returns the texts of a pseudo-locale. It shows what isn't translated, is too narrow or has a fixed direction.
-func pseudo(t Texts, mirror bool) Texts {
-	marks := strings.NewReplacer("a", "á", "e", "ë", "i", "ï", "o", "õ", "u", "ü", "n", "ñ", "c", "ç", "A", "Å", "E", "É", "S", "Š")
-	stretch := regexp.MustCompile(`\{[^}]*\}|[^{]+`) // a placeholder, or what stands between two
+// pseudolocalize returns a pseudo-locale's texts, which expose untranslated strings, narrow layouts
+// and hard-coded text direction.
+func pseudolocalize(t Texts, mirror bool) Texts {
+	accents := strings.NewReplacer(
+		"a", "á", "e", "ë", "i", "ï", "o", "õ", "u", "ü", "n", "ñ", "c", "ç", "A", "Å", "E", "É", "S", "Š",
+	)
+	segment := regexp.MustCompile(`\{[^}]*\}|[^{]+`) // a placeholder, or the text between placeholders
+
 	out := make(Texts, len(t))
 	for key, text := range t {
-		text = stretch.ReplaceAllStringFunc(text, func(s string) string {
+		text = segment.ReplaceAllStringFunc(text, func(s string) string {
 			if s[0] == '{' {
 				return s
 			}
-			return marks.Replace(s)
+			return accents.Replace(s)
 		})
+
 		if mirror {
 			out[key] = "شبه " + text
 			continue
 		}
 		out[key] = "[" + text + strings.Repeat(" ·", len(text)/6) + "]"
 	}
+
 	for _, key := range []string{"dir", "lang", "times.region", "times.sentence", "times.hour"} {
 		out[key] = t[key]
 	}
+
 	if mirror {
 		out["dir"] = "rtl"
 	}

@@ -12,9 +12,10 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// reads notes that the test's result depends on these files and folders. Without it, what another program reads for a test counts for
-// nothing, and the go command would go on telling the result of an earlier run.
-func reads(t *testing.T, names ...string) {
+// trackInputs notes that the test's result depends on these files and folders. Without it, what another
+// program reads for a test counts for nothing, and the go command would go on telling the result of
+// an earlier run.
+func trackInputs(t *testing.T, names ...string) {
 	t.Helper()
 	for _, name := range names {
 		err := filepath.WalkDir(name, func(file string, _ os.DirEntry, err error) error {
@@ -29,12 +30,13 @@ func reads(t *testing.T, names ...string) {
 	}
 }
 
-// TestTypes has tsc check the scripts, strictly, together with the samples of what the server sends (samples.ts).
+// TestTypes has tsc check the scripts, strictly, together with the samples of what the server sends
+// (samples.ts).
 func TestTypes(t *testing.T) {
 	testenv.Integration(t)
 
 	const compiler = "node_modules/typescript/bin/tsc"
-	reads(t, "src", "../../../cluster/desk/locale", "tsconfig.json", "package-lock.json")
+	trackInputs(t, "src", "../../../cluster/desk/locale", "tsconfig.json", "package-lock.json")
 	node, err := exec.LookPath("node")
 	if err == nil {
 		_, err = os.Stat(compiler)
@@ -53,11 +55,13 @@ func TestLockNamesNoRegistry(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, word := range []string{`"resolved"`, "http:", "https:"} {
 		if bytes.Contains(lock, []byte(word)) {
 			t.Errorf("package-lock.json has %s; it is written with omit-lockfile-registry-resolved=true", word)
 		}
 	}
+
 	if !bytes.Contains(lock, []byte(`"integrity": "sha512-`)) {
 		t.Error("package-lock.json has no digests")
 	}

@@ -2,14 +2,16 @@
 
 // Package ui holds the page templates, texts, styles and scripts that browsers get.
 //
-// Scripts and styles are written in src and built by esbuild, which runs as a Go tool. The output in dist is committed and
-// must equal a fresh build, which cmd/internal/repocheck checks. Pages have no inline scripts or styles. Package locale
-// holds every sentence that patrons read. A page gets only the texts of its own language.
+// Scripts and styles are written in src and built by esbuild, which runs as a Go tool. The output
+// in dist is committed and must equal a fresh build, which cmd/internal/repocheck checks. Pages
+// have no inline scripts or styles. Package locale holds every sentence that patrons read. A page
+// gets only the texts of its own language.
 //
 // Patrons' scripts are built for the oldest browsers that docs/compatibility.md names.
 //
-// The folders of src: website has what libraries put on their own pages, chat is the patron's page, board is the staff's board with the
-// dock, ticket the pages of tickets and the search, staff what the other staff pages need, and shared what several of them use.
+// Under src, website holds the scripts that libraries embed, chat the patron's page, board the
+// staff chat page and dock, ticket the ticket and search pages, staff the remaining staff pages,
+// and shared the common code.
 package ui
 
 //go:generate rm -rf dist
@@ -35,7 +37,7 @@ import (
 // Pages renders the templates. It is safe for concurrent use.
 type Pages struct {
 	templates *template.Template
-	layout    *template.Template // of the staff's pages
+	layout    *template.Template // layout of staff pages
 	staff     sync.Map           // name → *template.Template, see staffPage
 	languages *locale.Set
 	markdown  renderer
@@ -44,31 +46,37 @@ type Pages struct {
 }
 
 // New returns the pages. Their files are parsed and compressed once per process.
-func New() (*Pages, error) { return once() }
+func New() (*Pages, error) { return parseOnce() }
 
-var once = sync.OnceValues(parse)
+var parseOnce = sync.OnceValues(parse)
 
-// parse parses the files.
+// parse loads the locales, assets and templates.
 func parse() (*Pages, error) {
 	p := &Pages{names: make(map[string]string), markdown: newRenderer()}
 	var err error
-	if p.languages, err = locale.Load(locale.Files); err != nil {
+	p.languages, err = locale.Load(locale.Files)
+	if err != nil {
 		return nil, err
 	}
 	if err := p.loadAssets(); err != nil {
 		return nil, err
 	}
-	p.templates, err = template.New("").Funcs(template.FuncMap{"asset": p.asset, "linked": linked}).ParseFS(files, "templates/*.html")
+
+	funcs := template.FuncMap{"asset": p.asset, "linked": splitLinks}
+	p.templates, err = template.New("").Funcs(funcs).ParseFS(files, "templates/*.html")
 	if err != nil {
 		return nil, fmt.Errorf("parse page templates: %w", err)
 	}
-	if p.layout, err = p.staffLayout(); err != nil {
+
+	p.layout, err = p.staffLayout()
+	if err != nil {
 		return nil, fmt.Errorf("parse the staff's layout: %w", err)
 	}
 	return p, nil
 }
 
-// asset returns the URL of an asset by its plain name. Tests render all templates, so that a wrong name is found there.
+// asset returns the URL of an asset by its plain name. Tests render all templates, so that a wrong
+// name is found there.
 func (p *Pages) asset(name string) (string, error) {
 	u, ok := p.names[name]
 	if !ok {
@@ -85,22 +93,33 @@ func (p *Pages) loadAssets() error {
 	if err != nil {
 		return fmt.Errorf("read assets: %w", err)
 	}
+
 	for _, e := range entries {
 		data, err := fs.ReadFile(files, path.Join("dist", e.Name()))
 		if err != nil {
 			return fmt.Errorf("read assets: %w", err)
 		}
-		if data, err = fillScript(data, p.languages); err != nil {
+
+		data, err = fillScript(data, p.languages)
+		if err != nil {
 			return err
 		}
+
 		ext := path.Ext(e.Name())
 		stem := strings.TrimSuffix(e.Name(), ext)
-		url, plain, hashed := "/"+e.Name(), e.Name(), false
+		url := "/" + e.Name()
+		plain := e.Name()
+		hashed := false
+
 		if i := strings.LastIndexByte(stem, '-'); i > 0 {
-			url, plain, hashed = "/assets/"+e.Name(), stem[:i]+ext, true
+			url = "/assets/" + e.Name()
+			plain = stem[:i] + ext
+			hashed = true
 		}
+
 		p.names[plain] = url
 		p.assets[url] = newAsset(e.Name(), data, hashed)
 	}
+
 	return nil
 }

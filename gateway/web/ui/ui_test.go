@@ -32,8 +32,8 @@ func newPages(t *testing.T) *Pages {
 // hostile is a value that would break out of every place where a page can put it.
 const hostile = `"></script><script>alert(1)</script>'<img src=x onerror=alert(2)>{{.}} javascript:alert(3) </p>` + "\u2028\x00"
 
-// pages renders every template, with one value wherever strangers' words may stand.
-func pages(t *testing.T, p *Pages, value string) map[string]string {
+// renderPages renders every template, with one value wherever strangers' words may stand.
+func renderPages(t *testing.T, p *Pages, value string) map[string]string {
 	t.Helper()
 	out := map[string]string{}
 	in := func(locale string) Frame { return p.Frame(Brand{}, locale, nil) }
@@ -44,14 +44,29 @@ func pages(t *testing.T, p *Pages, value string) map[string]string {
 		}
 		out[name] = buf.String()
 	}
+
 	chat := ChatPage{
 		Frame: in("en"), Lang: "en", Department: value, Name: value, State: "online", NextOpen: value,
 		Nodes: []string{value}, Sites: []string{value}, Embedded: true, Titles: true, WaitSeconds: 60,
 		Form: AskForm{
-			Department: value, ID: value, Stamp: value, Question: value, Person: value, Email: value, Problem: "need.field", Bad: "email",
-			Fields: []AskField{{Name: value, Label: value, Value: value}, {Name: value, Label: value, Choices: []string{value}, Required: true, Value: value}},
+			Department: value,
+			ID:         value,
+			Stamp:      value,
+			Question:   value,
+			Person:     value,
+			Email:      value,
+			Problem:    "need.field",
+			Bad:        "email",
+			Fields: []AskField{{Name: value, Label: value, Value: value}, {
+				Name:     value,
+				Label:    value,
+				Choices:  []string{value},
+				Required: true,
+				Value:    value,
+			}},
 		},
 	}
+
 	render("chat", "chat", chat)
 	departments := []DepartmentLink{{Department: value, Name: value}}
 	render("demo", "demo", DemoPage{Department: value, Departments: departments})
@@ -59,27 +74,51 @@ func pages(t *testing.T, p *Pages, value string) map[string]string {
 	render("ask", "ask", AskPage{Frame: in("fr"), Name: value, Department: value, Form: chat.Form})
 	render("asked", "ask", AskPage{Frame: in("en"), Name: value, Department: value, Email: value, Number: 57})
 	links := []FAQLink{{Slug: value, Question: value, Snippet: value, Lang: value}}
-	list := FAQsPage{Frame: in("en"), Lang: value, Department: value, Keep: "?" + value, Query: value, Ask: "/chat/" + value}
+
+	list := FAQsPage{
+		Frame:      in("en"),
+		Lang:       value,
+		Department: value,
+		Keep:       "?" + value,
+		Query:      value,
+		Ask:        "/chat/" + value,
+	}
+
 	list.Groups = []FAQGroup{{Topic: value, Links: links}, {Links: links}}
 	render("faqs", "faq", list)
 	list.Searched = true
 	render("faqs in vain", "faq", list)
 	list.Found = links
 	render("faqs found", "faq", list)
+
 	render("faq", "answer", FAQPage{
-		Frame: in("es"), Slug: value, Question: value, Answer: p.Markdown("A *good* answer.", ""), Lang: value, ID: value, Stamp: value,
-		Keep: "?" + value, Ask: "/chat/" + value,
+		Frame:    in("es"),
+		Slug:     value,
+		Question: value,
+		Answer:   p.Markdown("A *good* answer.", ""),
+		Lang:     value,
+		ID:       value,
+		Stamp:    value,
+		Keep:     "?" + value,
+		Ask:      "/chat/" + value,
 	})
-	render("transcript", "transcript", TranscriptPage{Frame: in("en"), Number: 57, Text: slices.Values([]string{value})})
+
+	render("transcript", "transcript", TranscriptPage{
+		Frame:  in("en"),
+		Number: 57,
+		Text:   slices.Values([]string{value}),
+	})
+
 	render("notice", "notice", ErrorPage{Frame: in("es"), Code: value, Detail: value})
 	return out
 }
 
-// TestHostileValuesAreInert compares the elements and attributes of each page with those of a harmless value's: whatever
-// the value, they are the same.
+// TestHostileValuesAreInert compares the elements and attributes of each page with those of a
+// harmless value's: whatever the value, they are the same.
 func TestHostileValuesAreInert(t *testing.T) {
 	p := newPages(t)
-	harmless, bad := pages(t, p, "reference"), pages(t, p, hostile)
+	harmless := renderPages(t, p, "reference")
+	bad := renderPages(t, p, hostile)
 	for name, page := range bad {
 		if diff := cmp.Diff(markup(harmless[name]), markup(page)); diff != "" {
 			t.Errorf("%s: other markup:\n%s", name, diff)
@@ -90,6 +129,7 @@ func TestHostileValuesAreInert(t *testing.T) {
 			}
 		}
 	}
+
 	for name, page := range harmless {
 		if strings.Contains(page, " style=") || strings.Contains(page, "<style") || regexp.MustCompile(`<script>|\son[a-z]+=`).MatchString(page) {
 			t.Errorf("%s: inline script or style", name)
@@ -118,32 +158,36 @@ func markup(page string) []string {
 	}
 }
 
-// TestLocalesForTests are there for whoever names them, and for nobody else.
-func TestLocalesForTests(t *testing.T) {
+// TestPseudoLocales are there for whoever names them, and for nobody else.
+func TestPseudoLocales(t *testing.T) {
 	p := newPages(t)
-	for locale, dir := range map[string]string{pseudoLocale: "ltr", mirrorLocale: "rtl"} {
+	for locale, dir := range map[string]string{pseudoLocale: "ltr", rtlPseudoLocale: "rtl"} {
 		if got := p.Locale(locale, "fr"); got != locale {
 			t.Errorf("%s: %s", locale, got)
 		}
+
 		table := p.Texts(locale)
 		if table["dir"] != dir {
 			t.Errorf("%s is written %s", locale, table["dir"])
 		}
+
 		for k, text := range p.languages.Get("en").Pages {
 			if k != "dir" && k != "lang" && !strings.HasPrefix(k, "times.") && table[k] == text {
 				t.Errorf("%s: %s is the same", locale, k)
 			}
 		}
+
 		if got := table.Fill("ask.thanks", "number", "57"); !strings.Contains(got, "57") {
 			t.Errorf("%s: %s", locale, got)
 		}
 	}
+
 	if got := p.Locale("", "hu-HU,hu;q=0.9,en-XA;q=0.5"); got != "en" {
 		t.Errorf("a reader of Hungarian gets %s", got)
 	}
 }
 
-func zipped(t *testing.T, data []byte) int {
+func gzipSize(t *testing.T, data []byte) int {
 	t.Helper()
 	var buf bytes.Buffer
 	z, err := gzip.NewWriterLevel(&buf, gzip.BestCompression)
@@ -156,21 +200,23 @@ func zipped(t *testing.T, data []byte) int {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return buf.Len()
 }
 
 func TestSizeBudgets(t *testing.T) {
 	p := newPages(t)
 	const button = 4300 // with its headers of 500 bytes it stays below 5 kB
-	if n := zipped(t, p.assets["/widget.js"].data); n > button {
+	if n := gzipSize(t, p.assets["/widget.js"].data); n > button {
 		t.Errorf("widget.js has %d bytes, the limit is %d", n, button)
 	}
-	if n := zipped(t, p.assets["/panel.js"].data); n > 6<<10 {
+	if n := gzipSize(t, p.assets["/panel.js"].data); n > 6<<10 {
 		t.Errorf("panel.js has %d bytes, the limit is %d", n, 6<<10)
 	}
-	if n := zipped(t, p.assets["/faq.js"].data); n > 6<<10 {
+	if n := gzipSize(t, p.assets["/faq.js"].data); n > 6<<10 {
 		t.Errorf("faq.js has %d bytes, the limit is %d", n, 6<<10)
 	}
+
 	linked := regexp.MustCompile(`(?:src|rel="stylesheet" href)="(/[^"]+)"`)
 	for _, language := range p.languages.All() {
 		lang := language.Tag
@@ -178,15 +224,17 @@ func TestSizeBudgets(t *testing.T) {
 		if err := p.Render(&buf, "chat", ChatPage{Frame: p.Frame(Brand{}, lang, nil), Lang: lang, Department: "reference", Name: "Reference", State: "online"}); err != nil {
 			t.Fatal(err)
 		}
-		sum := zipped(t, buf.Bytes())
+
+		sum := gzipSize(t, buf.Bytes())
 		files := linked.FindAllStringSubmatch(buf.String(), -1)
 		for _, m := range files {
 			a, ok := p.assets[m[1]]
 			if !ok {
 				t.Errorf("%s: the page links %s, which is not there", lang, m[1])
 			}
-			sum += zipped(t, a.data)
+			sum += gzipSize(t, a.data)
 		}
+
 		if len(files) != 2 || sum > 60<<10 {
 			t.Errorf("%s: the chat page has %d bytes with its %d files, the limit is %d", lang, sum, len(files), 60<<10)
 		}
@@ -199,11 +247,13 @@ func TestStaffPagesParse(t *testing.T) {
 	if err != nil || len(names) == 0 {
 		t.Fatal(names, err)
 	}
+
 	for _, name := range names {
 		if _, err := p.staffPage(strings.TrimSuffix(path.Base(name), ".html")); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	if err := p.Staff(io.Discard, "nowhere", nil); err == nil {
 		t.Error("a page that doesn't exist is rendered")
 	}
@@ -220,7 +270,8 @@ func TestStaffPagesAreParsedOnce(t *testing.T) {
 	}
 }
 
-// BenchmarkParseStaffPage measures what the first view of a page takes in addition. Without data, rendering ends soon after escaping.
+// BenchmarkParseStaffPage measures what the first view of a page takes in addition. Without data,
+// rendering ends soon after escaping.
 func BenchmarkParseStaffPage(b *testing.B) {
 	p, err := parse()
 	if err != nil {
@@ -243,11 +294,13 @@ func TestAssets(t *testing.T) {
 		p.Assets().ServeHTTP(w, r)
 		return w.Result()
 	}
+
 	for plain, mime := range map[string]string{"app.css": "text/css; charset=utf-8", "chat.js": "text/javascript; charset=utf-8", "widget.js": "text/javascript; charset=utf-8", "panel.js": "text/javascript; charset=utf-8", "faq.js": "text/javascript; charset=utf-8"} {
 		path, err := p.asset(plain)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		whole := get(path)
 		packed := get(path, "Accept-Encoding", "gzip, br")
 		if whole.StatusCode != 200 || whole.Header.Get("Content-Type") != mime || whole.Header.Get("Content-Encoding") != "" {
@@ -256,10 +309,12 @@ func TestAssets(t *testing.T) {
 		if hashed := plain != "widget.js" && plain != "panel.js" && plain != "faq.js"; strings.Contains(whole.Header.Get("Cache-Control"), "immutable") != hashed {
 			t.Errorf("%s: Cache-Control %q", path, whole.Header.Get("Cache-Control"))
 		}
+
 		z, err := gzip.NewReader(packed.Body)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		a, err1 := io.ReadAll(z)
 		b, err2 := io.ReadAll(whole.Body)
 		if err1 != nil || err2 != nil || !bytes.Equal(a, b) || whole.Header.Get("ETag") == packed.Header.Get("ETag") {
@@ -269,9 +324,11 @@ func TestAssets(t *testing.T) {
 			t.Errorf("%s again: %d", path, again.StatusCode)
 		}
 	}
+
 	if _, err := p.asset("no.js"); err == nil {
 		t.Error("an asset that is not there has a URL")
 	}
+
 	for _, path := range []string{"/assets/", "/assets/../locale/en.json", "/locale/en.json", "/dist/widget.js"} {
 		if got := get(path).StatusCode; got != 404 {
 			t.Errorf("%s: %d", path, got)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package webtest helps to test pages: it drives a headless Chromium or Firefox, sets its user's preferences, and runs axe-core. If a
-// program is missing the test is skipped and says so, or fails if CI=true.
+// Package webtest drives a headless Chromium or Firefox in tests, emulates user preferences and
+// runs axe-core. If a required tool is missing, the test is skipped, or fails if CI=true.
 package webtest
 
 import (
@@ -24,12 +24,13 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// Browser is a tab of 1280 × 800 pixels in a headless Chromium, with its own cookies and storage. It is closed when the test ends.
+// Browser is a tab of 1280 × 800 pixels in a headless Chromium, with its own cookies and storage.
+// It is closed when the test ends.
 type Browser struct {
-	Ctx   context.Context // of the tab
-	t     testing.TB
-	looks int // number of pages checked so far
-	close func()
+	Ctx    context.Context // the tab's chromedp context
+	t      testing.TB
+	audits int // number of pages checked so far
+	close  func()
 }
 
 // shared is the Chromium that the tests of a package share. If it is nil each test starts its own.
@@ -52,17 +53,21 @@ type chromium struct {
 	once sync.Once
 	dir  string
 	ctx  context.Context
-	end  func()
+	stop func()
 	err  error
 }
 
-// launch returns the context of a new process's first tab. The process starts when the context is first used.
+// launch returns the context of a new process's first tab. The process starts when the context is
+// first used.
 func launch(path, dir string) (ctx context.Context, end func()) {
 	allocator, stop := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.UserDataDir(dir),
-		chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-quic", true), chromedp.Flag("no-pings", true),
+		chromedp.Flag("disable-component-update", true),
+		chromedp.Flag("disable-quic", true),
+		chromedp.Flag("no-pings", true),
 		chromedp.Flag("disable-site-isolation-trials", true), // so that tests reach the frames of other sites
 		chromedp.WSURLReadTimeout(testenv.Patience))...)
+
 	ctx, cancel := chromedp.NewContext(allocator)
 	return ctx, func() {
 		closeTab(ctx, cancel)
@@ -73,8 +78,9 @@ func launch(path, dir string) (ctx context.Context, end func()) {
 // start starts the process for the first test that needs it.
 func (c *chromium) start(path string) error {
 	c.once.Do(func() {
-		if c.dir, c.err = os.MkdirTemp("", "chromium-"); c.err == nil {
-			c.ctx, c.end = launch(path, c.dir)
+		c.dir, c.err = os.MkdirTemp("", "chromium-")
+		if c.err == nil {
+			c.ctx, c.stop = launch(path, c.dir)
 			c.err = chromedp.Do(c.ctx)
 		}
 	})
@@ -82,17 +88,17 @@ func (c *chromium) start(path string) error {
 }
 
 func (c *chromium) close() {
-	if c.end != nil {
-		c.end()
+	if c.stop != nil {
+		c.stop()
 		_ = os.RemoveAll(c.dir)
 	}
 }
 
 // closeTab closes a tab. Closing the first tab ends the browser.
 func closeTab(ctx context.Context, cancel func()) {
-	shut, late := context.WithTimeout(ctx, testenv.Patience)
-	_ = chromedp.Cancel(shut) // in order, or else:
-	late()
+	shutdownCtx, cancelShutdown := context.WithTimeout(ctx, testenv.Patience)
+	_ = chromedp.Cancel(shutdownCtx) // try a graceful shutdown before cancelling
+	cancelShutdown()
 	cancel()
 }
 
@@ -101,6 +107,7 @@ func Start(t testing.TB) *Browser {
 	t.Helper()
 	testenv.Integration(t)
 	testenv.NeedRealClock(t)
+
 	path := ""
 	for _, name := range []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome"} {
 		if p, err := exec.LookPath(name); err == nil {
@@ -108,9 +115,11 @@ func Start(t testing.TB) *Browser {
 			break
 		}
 	}
+
 	if path == "" {
 		testenv.Missing(t, "chromium is not installed")
 	}
+
 	b := &Browser{t: t}
 	if shared == nil {
 		ctx, end := launch(path, t.TempDir())
@@ -124,11 +133,13 @@ func Start(t testing.TB) *Browser {
 		t.Cleanup(func() { closeTab(ctx, cancel) })
 		b.Ctx = ctx
 	}
+
 	b.Do(chromedp.EmulateViewport(1280, 800))
 	return b
 }
 
-// Tab opens another tab of the same browser, which shares its cookies. It is closed when the test ends, or by its Close.
+// Tab opens another tab of the same browser, which shares its cookies. It is closed when the test
+// ends, or by its Close.
 func (b *Browser) Tab() *Browser {
 	b.t.Helper()
 	ctx, cancel := chromedp.NewContext(b.Ctx)
@@ -149,21 +160,23 @@ func (b *Browser) Do(steps ...chromedp.Action[chromedp.Void]) {
 	}
 }
 
-// run is Do that returns the error. The context of the first call is the browser's own, so the time limit can't be part of it.
+// run is like Do but returns the error. It uses a timer rather than a deadline, because chromedp
+// ties the browser's lifetime to the context of the first call.
 func (b *Browser) run(steps ...chromedp.Action[chromedp.Void]) error {
 	done := make(chan error, 1)
 	go func() { done <- chromedp.Do(b.Ctx, steps...) }()
-	late := time.NewTimer(testenv.Patience)
-	defer late.Stop()
+	timeout := time.NewTimer(testenv.Patience)
+	defer timeout.Stop()
+
 	select {
 	case err := <-done:
 		return err
-	case <-late.C:
+	case <-timeout.C:
 		return fmt.Errorf("not done in %s", testenv.Patience)
 	}
 }
 
-// Click clicks an element as a person does. If the page replaces the element just then, it clicks the new one.
+// Click clicks an element with the mouse, retrying if the page replaces the element meanwhile.
 func (b *Browser) Click(selector string) {
 	b.t.Helper()
 	for {
@@ -177,15 +190,15 @@ func (b *Browser) Click(selector string) {
 	}
 }
 
-// Until waits until a JavaScript expression is true. The error says why it never was. The page itself evaluates the expression:
-// polling from outside costs a browser more than the page does.
+// Until waits until a JavaScript expression is true, and returns the last failure on timeout.
+// Polling happens inside the page, which is cheaper than polling over the DevTools protocol.
 func (b *Browser) Until(expr string) error {
-	return testenv.Poll(func() error { return b.becomesTrue(expr) })
+	return testenv.Poll(func() error { return b.waitTrue(expr) })
 }
 
-// becomesTrue waits up to two seconds for an expression.
-func (b *Browser) becomesTrue(expr string, options ...chromedp.EvaluateOption) error {
-	const look = `(() => new Promise((done) => {
+// waitTrue waits up to two seconds for an expression.
+func (b *Browser) waitTrue(expr string, options ...chromedp.EvaluateOption) error {
+	const script = `(() => new Promise((done) => {
 		const end = Date.now() + 2000;
 		const look = () => {
 			let is = false, why;
@@ -195,11 +208,14 @@ func (b *Browser) becomesTrue(expr string, options ...chromedp.EvaluateOption) e
 		};
 		look();
 	}))()`
-	ctx, cancel := context.WithTimeout(b.Ctx, 5*time.Second) // a page that is left may never answer
+
+	ctx, cancel := context.WithTimeout(b.Ctx, 5*time.Second) // a page that navigates away may never answer
 	defer cancel()
-	why, err := chromedp.Run(ctx, chromedp.Evaluate[string](fmt.Sprintf(look, expr), append(options, chromedp.EvalAwaitPromise)...))
-	if err == nil && why != "" {
-		err = errors.New(why)
+
+	options = append(options, chromedp.EvalAwaitPromise)
+	failure, err := chromedp.Run(ctx, chromedp.Evaluate[string](fmt.Sprintf(script, expr), options...))
+	if err == nil && failure != "" {
+		err = errors.New(failure)
 	}
 	return err
 }
@@ -214,13 +230,15 @@ func call[P, R any](b *Browser, command cdp.Command[P, R], params P) (result R) 
 	return result
 }
 
-// Prefers sets a preference of the user's system, such as prefers-color-scheme: dark.
+// Prefers emulates a CSS media feature, such as prefers-color-scheme: dark.
 func (b *Browser) Prefers(feature, value string) {
 	b.t.Helper()
-	call(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: feature, Value: value}}})
+	call(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+		Features: []*emulation.MediaFeature{{Name: feature, Value: value}},
+	})
 }
 
-// OnPaper styles the page as for printing.
+// OnPaper emulates print media.
 func (b *Browser) OnPaper() {
 	b.t.Helper()
 	call(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
@@ -232,59 +250,63 @@ func (b *Browser) Inject(script string) {
 	call(b, cdpage.AddScriptToEvaluateOnNewDocument, cdpage.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 }
 
-// scheme is a set of colours that the user's system can ask for, with the axe rules to check a page by.
+// scheme is a colour scheme, the media feature that selects it, and the axe rules to run in it.
 type scheme struct{ Name, feature, value, rules string }
 
-// schemes are the colours in which pages are checked. Only the rules about colours can differ between them, so only the first
-// has all rules.
+// schemes are the colour schemes to check. Only contrast can differ between them, so only the first
+// runs all rules.
 var schemes = []scheme{
 	{"light", "prefers-color-scheme", "light", `{}`},
 	{"dark", "prefers-color-scheme", "dark", `{runOnly: ["color-contrast"]}`},
 	{"forced colours", "forced-colors", "active", `{runOnly: ["color-contrast"]}`},
 }
 
-// Thorough reports whether pages are checked in every scheme and at every width with every rule: with REFDESK_PROOF (make
-// proof), and for screenshots.
+// Thorough reports whether pages are checked in every scheme and at every width with every rule:
+// with REFDESK_PROOF (make proof), and for screenshots.
 func Thorough() bool { return os.Getenv("REFDESK_PROOF") != "" || os.Getenv("REFDESK_SHOTS") != "" }
 
-// Accessible checks the page as it is, frames included: axe finds nothing, and nothing scrolls sideways. The script of Axe must
-// have been injected before. A Thorough run checks every scheme, any other only one, light and dark in turn. then is called in
-// each scheme, for example for a screenshot.
-func (b *Browser) Accessible(state string, then ...func(scheme string)) {
+// Accessible asserts that the current page and its frames have no axe violations and no horizontal
+// scrolling. The script from Axe must already be injected. A Thorough run checks every scheme;
+// otherwise calls alternate between light and dark. The callbacks run once per scheme, for example
+// to take a screenshot.
+func (b *Browser) Accessible(state string, callbacks ...func(scheme string)) {
 	b.t.Helper()
 	if Thorough() {
-		b.look(state, schemes, schemes[0].rules, then)
+		b.audit(state, schemes, schemes[0].rules, callbacks)
 		return
 	}
-	b.look(state, schemes[b.looks%2:][:1], schemes[0].rules, then)
-	b.looks++
+	b.audit(state, schemes[b.audits%2:][:1], schemes[0].rules, callbacks)
+	b.audits++
 }
 
 // wideRules are the rules, apart from colours, whose result can depend on the width of the window.
 const wideRules = `{runOnly: ["target-size", "scrollable-region-focusable", "aria-hidden-focus", "page-has-heading-one", "landmark-one-main"]}`
 
-// AccessibleWide is Accessible for a page that was already checked in a narrower window. It leaves out the other schemes,
-// except the dark one for screenshots, and the rules that the width can't change.
-func (b *Browser) AccessibleWide(state string, then ...func(scheme string)) {
+// AccessibleWide is Accessible for a page that was already checked in a narrower window. It leaves
+// out the other schemes, except the dark one for screenshots, and the rules that the width can't
+// change.
+func (b *Browser) AccessibleWide(state string, callbacks ...func(scheme string)) {
 	b.t.Helper()
 	in := schemes[:1]
 	if os.Getenv("REFDESK_SHOTS") != "" {
 		in = schemes[:2]
 	}
+
 	rules := wideRules
 	if Thorough() {
 		rules = schemes[0].rules
 	}
-	b.look(state, in, rules, then)
+	b.audit(state, in, rules, callbacks)
 }
 
-// look checks the page in several schemes, in the first of them with the given rules.
-func (b *Browser) look(state string, in []scheme, rules string, then []func(scheme string)) {
+// audit runs axe in each of the given schemes. rules overrides the first scheme's rules.
+func (b *Browser) audit(state string, in []scheme, rules string, callbacks []func(scheme string)) {
 	b.t.Helper()
 	for i, scheme := range in {
 		if i == 0 {
 			scheme.rules = rules
 		}
+
 		b.Prefers(scheme.feature, scheme.value)
 		// axe doesn't notice that a modal dialog in a shadow root hides the page's own landmarks.
 		b.report(state+", "+scheme.Name, `(async () => {
@@ -299,11 +321,13 @@ func (b *Browser) look(state string, in []scheme, rules string, then []func(sche
 				wide.map((d) => "scrolls sideways: " + [...d.querySelectorAll("body *")].filter((e) => e.getBoundingClientRect().right > d.defaultView.innerWidth + 1)
 					.slice(0, 4).map((e) => e.outerHTML.slice(0, 90)).join(" | ")));
 		})()`)
-		for _, f := range then {
+
+		for _, f := range callbacks {
 			f(scheme.Name)
 		}
 	}
-	b.Prefers(schemes[0].feature, schemes[0].value) // the next page would keep the ground of forced colours
+
+	b.Prefers(schemes[0].feature, schemes[0].value) // or the next page would keep the forced-colours background
 }
 
 // Axe returns the script of axe-core, which npm ci installs next to the pages.
@@ -318,18 +342,20 @@ func Axe(t testing.TB) string {
 	return string(axe)
 }
 
-// Root returns the top folder of the repository.
+// Root returns the repository's root directory.
 func Root(t testing.TB) string {
 	t.Helper()
-	dir, err := filepath.Abs(".") // of the test's package
+	dir, err := filepath.Abs(".") // the test's package directory
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for at := dir; filepath.Dir(at) != at; at = filepath.Dir(at) {
 		if _, err := os.Stat(filepath.Join(at, "go.mod")); err == nil {
 			return at
 		}
 	}
+
 	t.Fatalf("%s lies in no module", dir)
 	return ""
 }

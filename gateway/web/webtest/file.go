@@ -26,14 +26,16 @@ func Picture(width int) []byte {
 			img.SetRGBA(x, y, c)
 		}
 	}
+
 	var b bytes.Buffer
 	if err := png.Encode(&b, img); err != nil {
-		panic(err) // a buffer takes everything
+		panic(err) // writing to a buffer cannot fail
 	}
 	return b.Bytes()
 }
 
-// Files returns a script that creates a DataTransfer with files: pairs of name and content. Pictures get their type.
+// Files returns a JavaScript expression that builds a DataTransfer from name-content pairs. Names
+// ending in .png get the type image/png.
 func Files(pairs ...string) string {
 	var b strings.Builder
 	b.WriteString("(() => { const d = new DataTransfer();")
@@ -42,8 +44,10 @@ func Files(pairs ...string) string {
 		if strings.HasSuffix(pairs[i], ".png") {
 			kind = "image/png"
 		}
-		b.WriteString(`d.items.add(new File([Uint8Array.from(atob("` + base64.StdEncoding.EncodeToString([]byte(pairs[i+1])) +
+		content := base64.StdEncoding.EncodeToString([]byte(pairs[i+1]))
+		b.WriteString(`d.items.add(new File([Uint8Array.from(atob("` + content +
 			`"), (c) => c.charCodeAt(0))], ` + strconv.Quote(pairs[i]) + `, {type: "` + kind + `"}));`)
 	}
+
 	return b.String() + " return d })()"
 }

@@ -15,7 +15,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// UntilInFrame is Until in the page's first frame, of whatever site. The expression sees the frame's document, but nothing of its scripts.
+// UntilInFrame is like Until but evaluates expr in the page's first frame, even if cross-origin. It
+// runs in an isolated world, so it sees the DOM but not the frame's script globals.
 func (b *Browser) UntilInFrame(expr string) error {
 	return testenv.Poll(func() error {
 		var world page.CreateIsolatedWorldResult
@@ -24,23 +25,26 @@ func (b *Browser) UntilInFrame(expr string) error {
 			if err != nil || len(got.FrameTree.ChildFrames) == 0 {
 				return errors.Join(err, errors.New("there is no frame"))
 			}
-			world, err = cdp.Call(ctx, target, page.CreateIsolatedWorld, page.CreateIsolatedWorldParams{FrameID: got.FrameTree.ChildFrames[0].Frame.ID, WorldName: "test"})
+			params := page.CreateIsolatedWorldParams{FrameID: got.FrameTree.ChildFrames[0].Frame.ID, WorldName: "test"}
+			world, err = cdp.Call(ctx, target, page.CreateIsolatedWorld, params)
 			return err
 		}))
 		if err != nil {
 			return err
 		}
-		return b.becomesTrue(expr, func(p *runtime.EvaluateParams) { p.ContextID = world.ExecutionContextID })
+
+		return b.waitTrue(expr, func(p *runtime.EvaluateParams) { p.ContextID = world.ExecutionContextID })
 	})
 }
 
-// Console returns a function that lists the warnings and errors that the browser's console has shown from now on.
+// Console starts recording console warnings and errors, and returns a function that lists them.
 func (b *Browser) Console() func() []string {
 	var mu sync.Mutex
 	var shown []string
 	var reader sync.WaitGroup
 	ctx, cancel := context.WithCancel(b.Ctx)
 	messages := chromedp.Console(ctx)
+
 	reader.Go(func() {
 		for m, err := range messages {
 			if err != nil {
@@ -53,10 +57,12 @@ func (b *Browser) Console() func() []string {
 			}
 		}
 	})
+
 	b.t.Cleanup(func() {
 		cancel()
 		reader.Wait()
 	})
+
 	return func() []string {
 		mu.Lock()
 		defer mu.Unlock()

@@ -9,11 +9,12 @@ import (
 )
 
 //go:embed layout.js
-var layoutFaults string
+var layoutCheckScript string
 
-// jumps lists what has moved since the page began to load. However little it is, it counts: Chromium names only the outermost element, and
-// what is inside may have moved much further. A conversation may grow.
-const jumps = `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => {
+// layoutShiftScript lists the layout shifts since the page began to load. Even tiny shifts count:
+// Chromium reports only the outermost element, whose children may have moved much further. Shifts
+// inside a chat log are ignored.
+const layoutShiftScript = `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => {
 	const shifts = new PerformanceObserver(() => {});
 	shifts.observe({type: "layout-shift", buffered: true});
 	done(shifts.takeRecords().flatMap((s) => s.sources).flatMap(({node, previousRect: a, currentRect: b}) => {
@@ -23,20 +24,21 @@ const jumps = `new Promise((done) => requestAnimationFrame(() => requestAnimatio
 	shifts.disconnect();
 })))`
 
-// Tidy checks the layout of the page as it is: no word is broken and no text cut, fields have their height, lines aren't too long, menus
-// keep within the window, and each part of the page has one button that stands out, at most.
+// Tidy checks the current page's layout: no broken words, clipped text, wrongly sized fields,
+// overlong lines or menus outside the viewport, and at most one primary button per section.
 func (b *Browser) Tidy(state string) {
 	b.t.Helper()
-	b.report(state, layoutFaults)
+	b.report(state, layoutCheckScript)
 }
 
-// Steady checks that nothing has jumped while the page was loaded. It is for a page on which nothing else has happened yet.
+// Steady asserts that no layout shift occurred during page load. Call it before interacting with
+// the page.
 func (b *Browser) Steady(state string) {
 	b.t.Helper()
-	b.report(state, jumps)
+	b.report(state, layoutShiftScript)
 }
 
-// report fails the test for each fault that a script lists.
+// report evaluates script and reports each string it returns as a test error.
 func (b *Browser) report(state, script string) {
 	b.t.Helper()
 	found, err := chromedp.Run(b.Ctx, chromedp.Evaluate[[]string](script, chromedp.EvalAwaitPromise))

@@ -41,6 +41,7 @@ func TestLayoutFaultsAreFound(t *testing.T) {
 		if err := b.Until(`!document.querySelector("[hidden]")`); err != nil {
 			t.Fatal(err)
 		}
+
 		b.Tidy("page")
 		b.Steady("page")
 		if got := strings.Join(f.found, "\n"); !strings.Contains(got, want) || (want == "") != (got == "") {

@@ -12,8 +12,9 @@ import (
 	"github.com/chromedp/cdproto/page"
 )
 
-// Tree returns the page's accessibility tree, which is what screen readers get: a line for each node, with its role, name, value and
-// states. Nodes within others are indented. Frames of the same site are included.
+// Tree returns the page's accessibility tree, which is what screen readers get: a line for each
+// node, with its role, name, value and states. Nodes within others are indented. Frames of the same
+// site are included.
 func (b *Browser) Tree() string {
 	b.t.Helper()
 	var out strings.Builder
@@ -29,45 +30,53 @@ func (b *Browser) writeFrame(out *strings.Builder, frame *page.FrameTree, depth 
 	for _, n := range got.Nodes {
 		nodes[n.NodeID] = n
 	}
+
 	frames := frame.ChildFrames
-	var write func(n *accessibility.Node, depth int, above string)
-	write = func(n *accessibility.Node, depth int, above string) {
-		line := describe(n, above)
+	var write func(n *accessibility.Node, depth int, ancestorNames string)
+	write = func(n *accessibility.Node, depth int, ancestorNames string) {
+		line := describe(n, ancestorNames)
 		if line != "" {
 			out.WriteString(strings.Repeat("  ", depth) + line + "\n")
 			depth++
 		}
+
 		if text(n.Role) == "Iframe" && len(frames) > 0 {
 			b.writeFrame(out, frames[0], depth)
 			frames = frames[1:]
 			return
 		}
+
 		for _, id := range n.ChildIDs {
 			if child := nodes[id]; child != nil {
-				write(child, depth, above+text(n.Name))
+				write(child, depth, ancestorNames+text(n.Name))
 			}
 		}
 	}
+
 	if len(got.Nodes) > 0 {
 		write(got.Nodes[0], depth, "")
 	}
 }
 
-// shownStates are the properties that a line of the tree shows, those with the value false left out.
+// shownStates are the accessibility properties that Tree prints, unless they are false.
 var shownStates = map[string]bool{
-	"focused": true, "live": true, "atomic": true, "disabled": true, "expanded": true, "pressed": true, "checked": true, "required": true,
-	"invalid": true, "modal": true, "hidden": true, "busy": true,
+	"focused": true, "live": true, "atomic": true, "disabled": true, "expanded": true, "pressed": true,
+	"checked": true, "required": true, "invalid": true, "modal": true, "hidden": true, "busy": true,
 }
 
-// describe returns the line of a node, "" if screen readers don't get it or the name of a node around it says the same.
-func describe(n *accessibility.Node, above string) string {
-	role, name := text(n.Role), text(n.Name)
-	if n.Ignored || role == "none" || role == "generic" && name == "" && len(n.Properties) == 0 || role == "InlineTextBox" {
+// describe formats a node. It returns "" if screen readers skip the node or if it only repeats an
+// ancestor's name.
+func describe(n *accessibility.Node, ancestorNames string) string {
+	role := text(n.Role)
+	name := text(n.Name)
+	emptyContainer := role == "generic" && name == "" && len(n.Properties) == 0
+	if n.Ignored || role == "none" || emptyContainer || role == "InlineTextBox" {
 		return ""
 	}
-	if role == "StaticText" && strings.Contains(above, name) {
+	if role == "StaticText" && strings.Contains(ancestorNames, name) {
 		return ""
 	}
+
 	line := role
 	if name != "" {
 		line += " " + strconv.Quote(name)
@@ -78,6 +87,7 @@ func describe(n *accessibility.Node, above string) string {
 	if s := text(n.Value); s != "" {
 		line += " = " + strconv.Quote(s)
 	}
+
 	for _, p := range n.Properties {
 		state := string(p.Name)
 		if v := text(p.Value); shownStates[state] && v != "false" && v != "" && v != "off" {
@@ -87,13 +97,14 @@ func describe(n *accessibility.Node, above string) string {
 			}
 		}
 	}
+
 	if line == "generic" {
 		return ""
 	}
 	return line
 }
 
-// text returns a value as a text.
+// text formats v as a string.
 func text(v *accessibility.Value) string {
 	if v == nil || len(v.Value) == 0 {
 		return ""
