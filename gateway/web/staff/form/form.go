@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package form parses the forms of the staff pages, and reports what is wrong with them.
+// Package form parses the forms of the staff pages and represents their validation errors.
 package form
 
 import (
@@ -16,7 +16,7 @@ import (
 	"refdesk/gateway/web"
 )
 
-// Parse parses the body of a form in either encoding. The server has limited its size.
+// Parse parses a URL-encoded or multipart form. The server has already limited the body size.
 func Parse(r *http.Request) error {
 	kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	switch {
@@ -27,6 +27,7 @@ func Parse(r *http.Request) error {
 	default:
 		return web.NewProblem(http.StatusUnsupportedMediaType, web.CodeMediaType, "This page takes forms only.")
 	}
+
 	if err == nil {
 		return nil
 	}
@@ -36,7 +37,8 @@ func Parse(r *http.Request) error {
 	return web.NewProblem(http.StatusBadRequest, web.CodeBadRequest, "The form could not be read. Please open the page again.")
 }
 
-// CheckLength parses a form without files, and refuses it if one of its texts is longer than any that the desk takes.
+// CheckLength parses a URL-encoded POST form and rejects it if any value exceeds desk.MaxBody. It
+// ignores other requests.
 func CheckLength(r *http.Request) error {
 	kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if r.Method != http.MethodPost || err != nil || kind != "application/x-www-form-urlencoded" {
@@ -45,6 +47,7 @@ func CheckLength(r *http.Request) error {
 	if err := Parse(r); err != nil {
 		return err
 	}
+
 	for _, values := range r.PostForm {
 		if slices.ContainsFunc(values, func(v string) bool { return len(Text(v)) > desk.MaxBody }) {
 			return web.NewProblem(http.StatusRequestEntityTooLarge, web.CodeTooLarge, TooLong)
@@ -53,24 +56,26 @@ func CheckLength(r *http.Request) error {
 	return nil
 }
 
-// TooLong says how long a text may be.
+// TooLong is the error message for a value that exceeds desk.MaxBody.
 const TooLong = "This text is too long. The desk takes up to 32 KB: about 32,000 letters in English, 16,000 in Greek or Russian, and 10,000 in Chinese."
 
-// Line cleans the value of a single-line field as the desk requires.
+// Line normalizes a single-line value: it applies Printable and collapses whitespace.
 func Line(s string) string {
 	return strings.Join(strings.Fields(Printable(s)), " ")
 }
 
-// Text cleans the value of a multi-line field as the desk requires.
+// Text normalizes a multi-line value: it converts line endings to LF, applies Printable and trims
+// it.
 func Text(s string) string {
 	s = strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\r", "\n")
 	return strings.Trim(Printable(s), " \n")
 }
 
-// Printable removes what isn't text: invalid UTF-8, and control characters other than tab and newline.
+// Printable replaces invalid UTF-8 with U+FFFD, and control characters other than tab and newline
+// with spaces.
 func Printable(s string) string {
 	return strings.Map(func(r rune) rune {
-		if r < ' ' && r != '\n' && r != '\t' || r == 0x7f {
+		if (r < ' ' && r != '\n' && r != '\t') || r == 0x7f {
 			return ' '
 		}
 		return r
@@ -81,29 +86,31 @@ func Printable(s string) string {
 func Lines(s string) []string {
 	var out []string
 	for l := range strings.Lines(Text(s)) {
-		if l = Line(l); l != "" {
+		l = Line(l)
+		if l != "" {
 			out = append(out, l)
 		}
 	}
 	return out
 }
 
-// Number parses a whole number from 0 to most; an empty field is 0.
-func Number(s string, most uint64) (n uint64, ok bool) {
-	if s = strings.TrimSpace(s); s == "" {
+// Number parses an integer from 0 to limit. An empty string yields 0.
+func Number(s string, limit uint64) (n uint64, ok bool) {
+	s = strings.TrimSpace(s)
+	if s == "" {
 		return 0, true
 	}
 	n, err := strconv.ParseUint(s, 10, 64)
-	return n, err == nil && n <= most
+	return n, err == nil && n <= limit
 }
 
 // Choice is one option of a form.
 type Choice struct {
 	Value, Name string
-	On          bool // it is selected
+	On          bool // selected
 }
 
-// PathNumber returns a number from the path. If it isn't a number, the error is that of a page that doesn't exist.
+// PathNumber parses a path parameter as a positive integer. It returns NotFound if it is invalid.
 func PathNumber(r *http.Request, name string) (uint64, error) {
 	n, err := strconv.ParseUint(r.PathValue(name), 10, 53)
 	if err != nil || n == 0 {
@@ -112,10 +119,10 @@ func PathNumber(r *http.Request, name string) (uint64, error) {
 	return n, nil
 }
 
-// NewChoice returns an option; on says that it is selected.
+// NewChoice returns an option, which is selected if on is true.
 func NewChoice(value, name string, on bool) Choice { return Choice{value, name, on} }
 
-// Choices returns options, given as pairs of value and name, with the one called chosen selected.
+// Choices builds options from alternating values and names, selecting the value chosen.
 func Choices(chosen string, pairs ...string) (out []Choice) {
 	for pair := range slices.Chunk(pairs, 2) {
 		out = append(out, Choice{pair[0], pair[1], pair[0] == chosen})
@@ -126,7 +133,8 @@ func Choices(chosen string, pairs ...string) (out []Choice) {
 // Field returns the value of a single-line field.
 func Field(r *http.Request, name string) string { return Line(r.PostFormValue(name)) }
 
-// Fingerprint returns what a form keeps, in its field "seen", of the records that it replaces.
+// Fingerprint hashes the records that a form edits. The form submits it in the field "seen", so
+// that concurrent changes can be detected.
 func Fingerprint(records ...any) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, records...)))
 }

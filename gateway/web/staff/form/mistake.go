@@ -9,33 +9,34 @@ import (
 	"refdesk/gateway/manage"
 )
 
-// Mistake says what is wrong with a form, and with which of its fields. The data of a page with a form embeds it.
+// Mistake is a validation error: a message and the field it refers to. The template data of every
+// form embeds one.
 type Mistake struct {
 	Error, Field string
 	status       int
 }
 
-// Wrong returns a mistake about the value of a field.
+// Wrong returns a Mistake for an invalid field value (status 422).
 func Wrong(text, field string) Mistake {
 	return Mistake{Error: text, Field: field, status: http.StatusUnprocessableEntity}
 }
 
-// Late returns the mistake that somebody else has changed the record of the form in the meantime.
-func Late(text, field string) Mistake {
+// Conflict returns a Mistake for a concurrent change to the form's record (status 409).
+func Conflict(text, field string) Mistake {
 	return Mistake{Error: text, Field: field, status: http.StatusConflict}
 }
 
-// Overtaken returns the mistake of an outdated form that is shown again as it was typed.
-func Overtaken(what string) error {
-	return Late("Somebody has changed "+what+" in the meantime. What you typed is still here: look at the page in another tab, then save again to replace it.", "").Err()
+// Stale returns the standard conflict error for an outdated form. what names the record.
+func Stale(what string) error {
+	return Conflict("Somebody has changed "+what+" in the meantime. What you typed is still here: look at the page in another tab, then save again to replace it.", "").Err()
 }
 
-// TooOften returns the mistake that something was tried too often.
+// TooOften returns a Mistake for a rate-limited request (status 429).
 func TooOften(text string) Mistake {
 	return Mistake{Error: text, status: http.StatusTooManyRequests}
 }
 
-// Unavailable returns the mistake that something which the form needs doesn't answer.
+// Unavailable returns a Mistake for an unreachable dependency (status 503).
 func Unavailable(text string) Mistake {
 	return Mistake{Error: text, status: http.StatusServiceUnavailable}
 }
@@ -48,26 +49,28 @@ func (m Mistake) Err() error {
 	if m.Error == "" {
 		return nil
 	}
-	return mistaken{m}
+	return validationError{m}
 }
 
-// Take stores an error that is a mistake, and returns any other error.
+// Take stores err in m and returns nil if it is a validation error. It returns other errors
+// unchanged.
 func (m *Mistake) Take(err error) error {
-	var x mistaken
-	var ofDeed *manage.Mistake
+	var x validationError
+	var manageErr *manage.Mistake
 	switch {
 	case errors.As(err, &x):
 		*m = x.mistake
-	case errors.As(err, &ofDeed):
-		*m = Wrong(ofDeed.Text, ofDeed.Field)
+	case errors.As(err, &manageErr):
+		*m = Wrong(manageErr.Text, manageErr.Field)
 	default:
 		return err
 	}
+
 	return nil
 }
 
-// mistaken is a Mistake as an error.
-type mistaken struct{ mistake Mistake }
+// validationError adapts Mistake to the error interface.
+type validationError struct{ mistake Mistake }
 
 // Error implements error.
-func (x mistaken) Error() string { return x.mistake.Error }
+func (x validationError) Error() string { return x.mistake.Error }
