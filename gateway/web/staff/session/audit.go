@@ -9,25 +9,26 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// noteWithin limits how long an export waits for its entry in the audit log.
-const noteWithin = time.Second
+// auditTimeout limits how long an export waits for its entry in the audit log.
+const auditTimeout = time.Second
 
-// NoteRead records in the audit log that somebody reads a chat or a ticket: desk.AuditChat, desk.AuditTicket. Those that are their own are
-// left out.
+// NoteRead writes an audit entry for reading a chat or ticket, unless it is the user's own. kind is
+// desk.AuditChat or desk.AuditTicket.
 func (s *Service) NoteRead(ctx context.Context, who *Identity, kind string, number uint64) {
-	s.unnoted(ctx, who, s.Console.NoteRead(ctx, who.Actor, kind, number))
+	s.logAuditError(ctx, who, s.Console.NoteRead(ctx, who.Actor, kind, number))
 }
 
-// NoteExport records in the audit log that somebody exports data.
+// NoteExport writes an audit entry for a data export.
 func (s *Service) NoteExport(ctx context.Context, who *Identity, what string) {
-	ctx, cancel := context.WithTimeout(ctx, noteWithin)
+	ctx, cancel := context.WithTimeout(ctx, auditTimeout)
 	defer cancel()
-	_, err := s.Store.Do(ctx, desk.Request{Actor: who.Actor, Command: &desk.NoteAccess{What: desk.AuditExported, Of: what}})
-	s.unnoted(ctx, who, err)
+	cmd := &desk.NoteAccess{What: desk.AuditExported, Of: what}
+	_, err := s.Store.Do(ctx, desk.Request{Actor: who.Actor, Command: cmd})
+	s.logAuditError(ctx, who, err)
 }
 
-// unnoted logs that an entry is missing.
-func (s *Service) unnoted(ctx context.Context, who *Identity, err error) {
+// logAuditError logs a failure to write an audit entry. It does nothing if err is nil.
+func (s *Service) logAuditError(ctx context.Context, who *Identity, err error) {
 	if err != nil {
 		s.Log.WarnContext(ctx, "no entry in the audit log", "staff", who.Account, "err", err)
 	}

@@ -8,21 +8,22 @@ import (
 	"time"
 )
 
-// browserCookie holds the accounts that have signed in with this browser before (account.RememberBrowser). It outlives the
-// sessions.
+// browserCookie holds the accounts that have signed in with this browser before
+// (account.RememberBrowser). It outlives the sessions.
 const (
-	browserCookie = "refdesk-browser"
-	browserLife   = 180 * 24 * time.Hour
+	browserCookie    = "refdesk-browser"
+	browserCookieTTL = 180 * 24 * time.Hour
 )
 
 func (s *Service) browser(r *http.Request) string { return s.cookie(r, browserCookie) }
 
-// keepBrowser sets the cookie that account.RememberBrowser or RememberCode returned.
-func (s *Service) keepBrowser(w http.ResponseWriter, r *http.Request, cookie string) {
-	s.setCookie(w, r, browserCookie, cookie, int(browserLife/time.Second))
+// setBrowserCookie stores a value returned by account.RememberBrowser or RememberCode.
+func (s *Service) setBrowserCookie(w http.ResponseWriter, r *http.Request, cookie string) {
+	s.setCookie(w, r, browserCookie, cookie, int(browserCookieTTL/time.Second))
 }
 
-// browserName returns what people call their browser, from its User-Agent: "Firefox on Windows". It is "" for unknown programs.
+// browserName derives a name such as "Firefox on Windows" from a User-Agent header. It returns ""
+// for unknown browsers.
 func browserName(agent string) string {
 	first := func(names [][2]string) string {
 		for _, n := range names {
@@ -32,7 +33,8 @@ func browserName(agent string) string {
 		}
 		return ""
 	}
-	// Nearly all of them name others too, so the order matters.
+
+	// Order matters, because most User-Agent strings also mention other browsers.
 	name := first([][2]string{
 		{"Edg", "Edge"},
 		{"OPR/", "Opera"},
@@ -44,6 +46,7 @@ func browserName(agent string) string {
 		{"Chrome/", "Chrome"},
 		{"Safari/", "Safari"},
 	})
+
 	system := first([][2]string{
 		{"iPhone", "an iPhone"},
 		{"iPad", "an iPad"},
@@ -56,5 +59,6 @@ func browserName(agent string) string {
 	if name == "" || system == "" {
 		return name
 	}
+
 	return name + " on " + system
 }

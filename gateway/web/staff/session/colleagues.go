@@ -12,22 +12,22 @@ import (
 	"refdesk/gateway/web/staff/form"
 )
 
-// fewColleagues is up to how many people a form lists by name.
-const fewColleagues = 100
+// maxListedColleagues limits the number of options in a staff picker.
+const maxListedColleagues = 100
 
-// Colleagues are the people that a form offers: everybody, or on a large desk those of one department, those already chosen,
-// and a field for somebody else's name.
+// Colleagues holds the options of a staff picker. If there are too many staff to list, People has
+// only one department plus the current selection, and More makes the form add a name field.
 type Colleagues struct {
 	People []*desk.Staff
 	More   bool
 }
 
-// ReadColleagues reads the people for a form: those who aren't disabled and have at least the role least.
-func ReadColleagues(rd desk.Reader, department string, least desk.Role, chosen ...string) Colleagues {
-	all := rd.StaffPage(desk.StaffFilter{}, desk.PageRequest{Limit: fewColleagues})
+// ReadColleagues returns the picker options for enabled staff with at least minRole.
+func ReadColleagues(rd desk.Reader, department string, minRole desk.Role, chosen ...string) Colleagues {
+	all := rd.StaffPage(desk.StaffFilter{}, desk.PageRequest{Limit: maxListedColleagues})
 	c := Colleagues{People: all.Rows, More: all.After != ""}
 	if c.More {
-		c.People = rd.StaffOf(department, fewColleagues)
+		c.People = rd.StaffOf(department, maxListedColleagues)
 		for _, account := range chosen {
 			member := OrNil(rd.StaffMember(account))
 			if member != nil && !slices.ContainsFunc(c.People, func(p *desk.Staff) bool { return p.Account == account }) {
@@ -35,61 +35,72 @@ func ReadColleagues(rd desk.Reader, department string, least desk.Role, chosen .
 			}
 		}
 	}
-	return c.Only(func(p *desk.Staff) bool { return !p.Disabled && p.Role >= least })
+
+	return c.Only(func(p *desk.Staff) bool { return !p.Disabled && p.Role >= minRole })
 }
 
-// ReadHelpers is ReadColleagues for those who can be given a department's tickets.
-func ReadHelpers(rd desk.Reader, department string, chosen ...string) Colleagues {
+// ReadAssignees is like ReadColleagues, limited to staff who can be assigned a department's
+// tickets.
+func ReadAssignees(rd desk.Reader, department string, chosen ...string) Colleagues {
 	b := rd.Border(department)
-	return ReadColleagues(rd, department, desk.RoleOperator, chosen...).Only(func(p *desk.Staff) bool { return b.OfStaff(p) != desk.Stranger })
+	inScope := func(p *desk.Staff) bool { return b.OfStaff(p) != desk.Stranger }
+	return ReadColleagues(rd, department, desk.RoleOperator, chosen...).Only(inScope)
 }
 
-// Only returns those of them who fit.
-func (c Colleagues) Only(fits func(*desk.Staff) bool) Colleagues {
-	c.People = slices.DeleteFunc(slices.Clone(c.People), func(p *desk.Staff) bool { return !fits(p) })
+// Only returns a copy of c with the staff for whom keep returns true.
+func (c Colleagues) Only(keep func(*desk.Staff) bool) Colleagues {
+	c.People = slices.DeleteFunc(slices.Clone(c.People), func(p *desk.Staff) bool { return !keep(p) })
 	return c
 }
 
-// Choices offers them, with the accounts in on selected.
-func (c Colleagues) Choices(on ...string) (out []form.Choice) {
+// Choices converts c to form options, with the given accounts selected.
+func (c Colleagues) Choices(selected ...string) (out []form.Choice) {
 	for _, p := range c.People {
-		out = append(out, form.NewChoice(p.Account, p.Name, slices.Contains(on, p.Account)))
+		out = append(out, form.NewChoice(p.Account, p.Name, slices.Contains(selected, p.Account)))
 	}
 	return out
 }
 
-// Colleague returns the account that a form names: typed into a field, or else chosen from the list. If it is nobody's, the
-// error is a form.Mistake about the field at.
-func (s *Service) Colleague(r *http.Request, who *Identity, field, at, chosen string) (account string, err error) {
+// Colleague resolves a staff picker to an account. A name typed into field takes precedence over
+// chosen. An unknown or ambiguous name yields a form.Mistake for errField.
+func (s *Service) Colleague(
+	r *http.Request, who *Identity, field, errField, chosen string,
+) (account string, err error) {
 	typed := form.Field(r, field)
 	if typed == "" {
 		return chosen, nil
 	}
-	return desk.Read(r.Context(), s, who.Actor, func(rd desk.Reader) (string, error) { return findColleague(rd, typed, at) })
+	return desk.Read(r.Context(), s, who.Actor, func(rd desk.Reader) (string, error) {
+		return findColleague(rd, typed, errField)
+	})
 }
 
-// findColleague looks for an account, then for a name that starts with the text.
-func findColleague(rd desk.Reader, typed, at string) (account string, err error) {
+// findColleague looks up staff by exact account name, then by name prefix.
+func findColleague(rd desk.Reader, typed, errField string) (account string, err error) {
 	if member, err := rd.StaffMember(strings.ToLower(typed)); err == nil {
 		return member.Account, nil
 	}
+
 	var found []*desk.Staff
 	for p := (desk.PageRequest{Limit: 4}); len(found) < 4; {
 		part := rd.StaffPage(desk.StaffFilter{Words: typed}, p)
 		found = append(found, slices.DeleteFunc(part.Rows, func(x *desk.Staff) bool { return x.Disabled })...)
-		if p.From = part.After; p.From == "" {
+		p.From = part.After
+		if p.From == "" {
 			break
 		}
 	}
+
 	switch len(found) {
 	case 0:
-		return "", form.Wrong(fmt.Sprintf("No colleague is called “%s”.", typed), at).Err()
+		return "", form.Wrong(fmt.Sprintf("No colleague is called “%s”.", typed), errField).Err()
 	case 1:
 		return found[0].Account, nil
 	}
+
 	var names []string
 	for _, member := range found[:min(3, len(found))] {
 		names = append(names, member.Name+" ("+member.Account+")")
 	}
-	return "", form.Wrong(fmt.Sprintf("More than one colleague is called “%s”: %s. Please type the account.", typed, strings.Join(names, ", ")), at).Err()
+	return "", form.Wrong(fmt.Sprintf("More than one colleague is called “%s”: %s. Please type the account.", typed, strings.Join(names, ", ")), errField).Err()
 }

@@ -16,12 +16,13 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// AsProblem converts any error to a status and a sentence for staff. The sentences of web.AsProblem are for developers who use
-// the patrons' API.
+// AsProblem converts an error to an HTTP status and a message for staff. In contrast, web.AsProblem
+// words its messages for developers who use the patron API.
 func AsProblem(err error) *web.Problem {
 	if p, ok := errors.AsType[*web.Problem](err); ok {
 		return p
 	}
+
 	e, refused := errors.AsType[*desk.Error](err)
 	if !refused {
 		p := web.AsProblem(err)
@@ -33,31 +34,34 @@ func AsProblem(err error) *web.Problem {
 		}
 		return p
 	}
-	made := func(status int, code string) *web.Problem {
+
+	newProblem := func(status int, code string) *web.Problem {
 		p := web.NewProblem(status, code, wording.RefusalSentence(e))
 		p.Field = e.Field
 		return p
 	}
+
 	switch e.Code {
 	case desk.NotFound:
-		return made(http.StatusNotFound, web.CodeNotFound)
+		return newProblem(http.StatusNotFound, web.CodeNotFound)
 	case desk.NotAllowed:
-		return made(http.StatusForbidden, web.CodeForbidden)
+		return newProblem(http.StatusForbidden, web.CodeForbidden)
 	case desk.Invalid, desk.NeedsEmail, desk.NeedsTag:
-		return made(http.StatusUnprocessableEntity, web.CodeInvalid)
+		return newProblem(http.StatusUnprocessableEntity, web.CodeInvalid)
 	case desk.Conflict, desk.Exists, desk.Over, desk.NewerLine, desk.Offline:
-		return made(http.StatusConflict, web.CodeConflict)
+		return newProblem(http.StatusConflict, web.CodeConflict)
 	case desk.Busy:
-		return made(http.StatusTooManyRequests, web.CodeThrottled)
+		return newProblem(http.StatusTooManyRequests, web.CodeThrottled)
 	case desk.NoQuorum, desk.Stopping, desk.TooOld:
-		p := made(http.StatusServiceUnavailable, web.CodeUnavailable)
+		p := newProblem(http.StatusServiceUnavailable, web.CodeUnavailable)
 		p.RetryAfter = time.Second
 		return p
 	}
-	return made(http.StatusInternalServerError, web.CodeInternal)
+
+	return newProblem(http.StatusInternalServerError, web.CodeInternal)
 }
 
-// Refusal returns a refusal by the desk that a form can show next to its field, or nil if err is something else.
+// Refusal returns err as a *desk.Error if it has one of the given codes, and nil otherwise.
 func Refusal(err error, codes ...desk.Code) *desk.Error {
 	if e, ok := errors.AsType[*desk.Error](err); ok && slices.Contains(codes, e.Code) {
 		return e
@@ -65,25 +69,26 @@ func Refusal(err error, codes ...desk.Code) *desk.Error {
 	return nil
 }
 
-// NotFound returns the error for something that isn't there, with a sentence of its own.
+// NotFound returns a 404 error with a custom message.
 func NotFound(text string) error { return web.NewProblem(http.StatusNotFound, web.CodeNotFound, text) }
 
 // PageNotFound returns the error for a page that doesn't exist.
 func PageNotFound() error { return NotFound("There is no page at this address.") }
 
-// Explain replaces a refusal that has one of the codes with the form's own words. It returns all other errors unchanged, and
-// refusals for which the form has no words.
-func Explain(err error, say func(*desk.Error) form.Mistake, codes ...desk.Code) error {
+// Explain uses describe to turn a desk.Error with one of the given codes into a form error. It
+// returns err unchanged if it does not match or describe returns an empty Mistake.
+func Explain(err error, describe func(*desk.Error) form.Mistake, codes ...desk.Code) error {
 	if e := Refusal(err, codes...); e != nil {
-		return cmp.Or(say(e).Err(), err)
+		return cmp.Or(describe(e).Err(), err)
 	}
 	return err
 }
 
-// Optional is desk.IgnoreHidden for a record and its error: without an error, the record may be nil.
+// Optional applies desk.IgnoreHidden to a lookup result, so a missing or hidden record is nil, nil.
 func Optional[T any](x *T, err error) (*T, error) { return x, desk.IgnoreHidden(err) }
 
-// OrNil returns a record that a Reader has looked for, or nil. Its only errors say that there is none, or none for this reader.
+// OrNil returns the result of a Reader lookup, or nil on error. Such lookups fail only if the
+// record is missing or hidden from the actor.
 func OrNil[T any](x *T, err error) *T {
 	if err != nil {
 		return nil
@@ -91,7 +96,7 @@ func OrNil[T any](x *T, err error) *T {
 	return x
 }
 
-// OrNoQuorum returns a commit's error; a timeout becomes NoQuorum, since no majority took the command.
+// OrNoQuorum converts a commit timeout to a NoQuorum error. Other errors pass through.
 func OrNoQuorum(err error) error {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return &desk.Error{Code: desk.NoQuorum}

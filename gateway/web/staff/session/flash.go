@@ -11,42 +11,42 @@ import (
 	"refdesk/gateway/web/staff/form"
 )
 
-// flash is a sentence for the next page: the result of a form. It travels in a cookie, so that it doesn't matter which node
-// answers the redirect. It is text and stays text.
+// flash is a one-time plain-text message for the next page. It is stored in a cookie, so that any
+// node can serve the redirect.
 type flash struct {
 	Bad  bool
 	Text string
 }
 
 const (
-	flashCookie = "refdesk-flash"
-	maxFlash    = 600 // bytes of text
+	flashCookie   = "refdesk-flash"
+	maxFlashBytes = 600 // bytes of text
 )
 
-// Say makes the next page report that something was done.
+// Say sets a success flash message.
 func (s *Service) Say(w http.ResponseWriter, r *http.Request, text string) {
 	s.setFlash(w, r, "+", text)
 }
 
-// Warn makes the next page report that something was not done.
+// Warn sets an error flash message.
 func (s *Service) Warn(w http.ResponseWriter, r *http.Request, text string) {
 	s.setFlash(w, r, "-", text)
 }
 
-// Done redirects to the page that shows a change, with a sentence that says what was done.
+// Done redirects with a success flash message.
 func (s *Service) Done(w http.ResponseWriter, r *http.Request, to, text string) error {
 	s.Say(w, r, text)
 	return Redirect(w, r, to)
 }
 
-// NotDone redirects to a page, with a sentence that says what was not done and why.
+// NotDone redirects with an error flash message.
 func (s *Service) NotDone(w http.ResponseWriter, r *http.Request, to, text string) error {
 	s.Warn(w, r, text)
 	return Redirect(w, r, to)
 }
 
-// NothingChanged redirects to a page, with a sentence that says what is wrong with a form. It returns errors other than
-// form.Mistake.
+// NothingChanged redirects with a validation error as the flash message. Any other error is
+// returned unchanged.
 func (s *Service) NothingChanged(w http.ResponseWriter, r *http.Request, to string, err error) error {
 	var wrong form.Mistake
 	if err := wrong.Take(err); err != nil {
@@ -56,17 +56,17 @@ func (s *Service) NothingChanged(w http.ResponseWriter, r *http.Request, to stri
 }
 
 func (s *Service) setFlash(w http.ResponseWriter, r *http.Request, kind, text string) {
-	for len(text) > maxFlash {
+	for len(text) > maxFlashBytes {
 		_, n := utf8.DecodeLastRuneInString(text)
 		text = text[:len(text)-n]
 	}
 	s.setCookie(w, r, flashCookie, base64.RawURLEncoding.EncodeToString([]byte(kind+text)), 60)
 }
 
-// takeFlash returns the sentence and deletes its cookie.
+// takeFlash returns the pending flash message, if any, and deletes its cookie.
 func (s *Service) takeFlash(w http.ResponseWriter, r *http.Request) *flash {
 	data := s.takeCookie(w, r, flashCookie)
-	if len(data) < 2 || len(data) > maxFlash+1 || !utf8.Valid(data) {
+	if len(data) < 2 || len(data) > maxFlashBytes+1 || !utf8.Valid(data) {
 		return nil
 	}
 	return &flash{Bad: strings.HasPrefix(string(data), "-"), Text: string(data[1:])}

@@ -15,12 +15,16 @@ import (
 	"refdesk/gateway/web/staff/form"
 )
 
-// Handler handles a route. Its error becomes a page with a sentence, or a problem for a program that asked for JSON. who is nil
-// if nobody is signed in, which only happens on routes for Anybody.
+// Handler handles a staff route. A returned error is rendered as an error page or a JSON problem,
+// depending on the Accept header. who is nil for anonymous requests, which only reach routes
+// mounted for Anybody.
 type Handler func(w http.ResponseWriter, r *http.Request, who *Identity) error
 
-// With passes to h what find returns for a request: the record that its path names, as far as the person may have it.
-func With[T any](find func(*http.Request, *Identity) (T, error), h func(http.ResponseWriter, *http.Request, *Identity, T) error) Handler {
+// With returns a Handler that loads a record with find and passes it to h. find is responsible for
+// checking that the user may access the record.
+func With[T any](
+	find func(*http.Request, *Identity) (T, error), h func(http.ResponseWriter, *http.Request, *Identity, T) error,
+) Handler {
 	return func(w http.ResponseWriter, r *http.Request, who *Identity) error {
 		x, err := find(r, who)
 		if err != nil {
@@ -33,7 +37,8 @@ func With[T any](find func(*http.Request, *Identity) (T, error), h func(http.Res
 // NumberHandler handles a route whose path contains the number of a chat or a ticket.
 type NumberHandler func(w http.ResponseWriter, r *http.Request, who *Identity, n uint64) error
 
-// Number passes the number with a name in the path to h. If it isn't a number the page doesn't exist.
+// Number returns a Handler that passes the named path parameter to h, or responds with 404 if it is
+// not a number.
 func Number(name string, h NumberHandler) Handler {
 	return With(func(r *http.Request, _ *Identity) (uint64, error) { return form.PathNumber(r, name) }, h)
 }
@@ -48,31 +53,34 @@ func ParsedForm(h Handler) Handler {
 	}
 }
 
-// Anybody is the least role of pages that need no sign-in.
+// Anybody is the minimum role for routes that need no authentication.
 const Anybody desk.Role = 0
 
-// Mount registers a handler on the staff host, for people with at least the role least. An empty
-// method means all. A route for Anybody must have a rate limit.
-func (s *Service) Mount(method, path string, least desk.Role, body web.BodyLimit, rate *limit.Buckets, h Handler) {
+// Mount registers a handler on the staff host for users with at least minRole. An empty method
+// matches all methods. A route for Anybody must have a rate limit.
+func (s *Service) Mount(method, path string, minRole desk.Role, body web.BodyLimit, rate *limit.Buckets, h Handler) {
 	s.Frame.Staff().Mount(web.Route{
 		Pattern:       strings.TrimSpace(method + " " + path),
 		Body:          body,
 		Rate:          rate,
-		Handler:       s.cross.Handler(s.guard(least, h)),
-		Authenticated: least != Anybody,
+		Handler:       s.csrf.Handler(s.guard(minRole, h)),
+		Authenticated: minRole != Anybody,
 	})
 }
 
-// guard calls a handler only for people with at least the role least, and answers with its errors.
-func (s *Service) guard(least desk.Role, handle Handler) http.HandlerFunc {
+// guard wraps a handler with security headers, authentication, the role check and error rendering.
+func (s *Service) guard(minRole desk.Role, handle Handler) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("Cross-Origin-Opener-Policy", "same-origin")
 		h.Set("Cross-Origin-Resource-Policy", "same-origin")
 		h.Set("Cache-Control", "no-store")
 		h.Set("Referrer-Policy", "same-origin")
-		who, err := s.signedIn(r)
-		enrolFirst := least != Anybody && who != nil && who.MustEnrol && r.URL.Path != SecondStepPath && r.URL.Path != ProofPath
+
+		who, err := s.authenticate(r)
+		enrolmentPage := r.URL.Path == SecondStepPath || r.URL.Path == ProofPath
+		enrolFirst := minRole != Anybody && who != nil && who.MustEnrol && !enrolmentPage
+
 		switch {
 		case err != nil:
 		case enrolFirst && r.Method == http.MethodGet && WantsPage(r):
@@ -80,10 +88,10 @@ func (s *Service) guard(least desk.Role, handle Handler) http.HandlerFunc {
 		case enrolFirst:
 			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Please set up the second step of signing in first.")
 		case r.Method == http.MethodPost && !s.Frame.Encrypted(r) && !s.plainLoopback(r):
-			words, line := s.Frame.Proxy(r)
+			advice, line := s.Frame.Proxy(r)
 			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, strings.TrimSpace(
-				"This connection is not encrypted, so nothing can be sent over it. Please open the page with https. "+words+" "+line))
-		case least == Anybody || who != nil && who.Role >= least:
+				"This connection is not encrypted, so nothing can be sent over it. Please open the page with https. "+advice+" "+line))
+		case minRole == Anybody || (who != nil && who.Role >= minRole):
 			if err = form.CheckLength(r); err == nil {
 				err = handle(w, r, who)
 			}
@@ -94,25 +102,27 @@ func (s *Service) guard(least desk.Role, handle Handler) http.HandlerFunc {
 		default:
 			err = web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "Nobody is signed in.")
 		}
+
 		if err != nil {
-			s.fail(w, r, who, err)
+			s.writeError(w, r, who, err)
 		}
 	}
 }
 
-// crossOrigin refuses a form that was sent from a page of another site.
-func (s *Service) crossOrigin(w http.ResponseWriter, r *http.Request) {
-	s.fail(w, r, nil, web.NewProblem(http.StatusForbidden, web.CodeOrigin,
+// rejectCrossOrigin responds to a request that failed the CSRF check.
+func (s *Service) rejectCrossOrigin(w http.ResponseWriter, r *http.Request) {
+	s.writeError(w, r, nil, web.NewProblem(http.StatusForbidden, web.CodeOrigin,
 		"This form was sent by a page of another site. Nothing was changed."))
 }
 
-// Redirect sends the browser to the page that shows a form's result. Like Render and Done, it is what a handler returns.
+// Redirect responds with 303 See Other. It always returns nil, so that handlers can return its
+// result.
 func Redirect(w http.ResponseWriter, r *http.Request, to string) error {
 	http.Redirect(w, r, to, http.StatusSeeOther)
 	return nil
 }
 
-// signInURL returns the URL of the sign-in page, which then leads back to the requested page.
+// signInURL returns the sign-in URL, with the requested page as its redirect target.
 func signInURL(r *http.Request) string {
 	if r.Method != http.MethodGet || r.URL.Path == "/" {
 		return "/sign-in"
@@ -120,23 +130,24 @@ func signInURL(r *http.Request) string {
 	return "/sign-in?next=" + url.QueryEscape(r.URL.RequestURI())
 }
 
-// OwnPath returns the path to go to after signing in, if it is one of these pages, or else "/".
+// OwnPath returns next if it is a local path, and "/" otherwise. It prevents open redirects.
 func OwnPath(next string) string {
 	u, err := url.Parse(next)
-	if err != nil || u.IsAbs() || u.Host != "" || u.User != nil || !strings.HasPrefix(next, "/") ||
-		strings.HasPrefix(next, "//") || strings.ContainsAny(next, "\\\r\n\t") || len(next) > 500 {
+	local := err == nil && !u.IsAbs() && u.Host == "" && u.User == nil
+	rooted := strings.HasPrefix(next, "/") && !strings.HasPrefix(next, "//")
+	if !local || !rooted || strings.ContainsAny(next, "\\\r\n\t") || len(next) > 500 {
 		return "/"
 	}
 	return next
 }
 
-// WantsPage reports whether a request comes from somebody's browser rather than from a script that asks for JSON.
+// WantsPage reports whether the request accepts HTML, as opposed to a script's request for JSON.
 func WantsPage(r *http.Request) bool {
 	return strings.Contains(r.Header.Get("Accept"), "text/html")
 }
 
-// fail answers with an error. Details that the reader may not see go to the log.
-func (s *Service) fail(w http.ResponseWriter, r *http.Request, who *Identity, err error) {
+// writeError sends an error response. The details of internal errors go only to the log.
+func (s *Service) writeError(w http.ResponseWriter, r *http.Request, who *Identity, err error) {
 	p := AsProblem(err)
 	if p.Code == web.CodeInternal && !errors.Is(err, r.Context().Err()) {
 		s.Log.ErrorContext(r.Context(), "staff page failed", "route", r.Pattern, "err", err)
@@ -148,5 +159,6 @@ func (s *Service) fail(w http.ResponseWriter, r *http.Request, who *Identity, er
 	if p.RetryAfter > 0 {
 		w.Header().Set("Retry-After", strconv.Itoa(p.RetrySeconds()))
 	}
+
 	s.showProblem(w, r, who, p)
 }

@@ -16,35 +16,36 @@ import (
 	"refdesk/gateway/web"
 )
 
-// Page is the content of a response: a template of ui/templates/staff and its data.
+// Page holds the data and layout options for rendering a staff template.
 type Page struct {
 	Title   string
 	Section string    // path of the current entry in the navigation
-	Board   bool      // it is the live board, where an open chat has its place
-	Scripts []string  // beside those that every page has
+	Board   bool      // the page is the live board, which embeds the chat pane
+	Scripts []string  // in addition to the common scripts
 	Status  int       // 0 means 200
-	Wide    bool      // it needs more room than a text
-	Undo    *Undo     // offered with the sentence that says what was just done
-	Confirm string    // the field for the password, if the page's form needs proof for account.OwnSignIn
-	Proof   ProofForm // what the template "proof" asks for; it follows from Confirm
+	Wide    bool      // use the wide layout
+	Undo    *Undo     // shown with the flash message
+	Confirm string    // password field name, if the form needs reauthentication (account.OwnSignIn)
+	Proof   ProofForm // data for the "proof" template; filled in if Confirm is set
 	Data    any
-	// Err is why a form was not accepted. A form.Mistake is shown on the page, whose data embeds one; any other error is
-	// returned to the handler's caller.
+	// Err is the reason a form was rejected. A validation error is displayed if Data embeds
+	// form.Mistake. Render returns any other error.
 	Err error
 }
 
-// Undo is a form that takes a change back.
+// Undo is a form that reverses the previous action.
 type Undo struct {
 	Path   string
 	Fields map[string]string
 }
 
-// explain stores a mistake in the page's data, and returns any other error.
-func (p *Page) explain() error {
-	if data, ok := p.Data.(interface {
+// takeFormError moves a validation error from Err into Data, and returns any other error.
+func (p *Page) takeFormError() error {
+	data, ok := p.Data.(interface {
 		Take(err error) error
 		Status() int
-	}); ok {
+	})
+	if ok {
 		p.Err = data.Take(p.Err)
 		p.Status = cmp.Or(data.Status(), p.Status)
 	}
@@ -55,19 +56,19 @@ func (p *Page) explain() error {
 type layoutData struct {
 	Page
 	Template   string
-	InSettings bool // it is one of the pages that Settings leads to
+	InSettings bool // the page is a subpage of Settings
 	Who        *Identity
 	Nav        []navGroup
 	Flash      *flash
-	Key        string // makes it harmless to send the page's forms twice
+	Key        string // idempotency key for the page's forms
 	Dock       *Dock
 	// Moment formats a time for pages.
 	Moment func(desk.Time) Moment
-	// Setting returns what the template "setting" makes the form of a setting from.
+	// Setting returns the data for the "setting" template.
 	Setting func(name string) (settingForm, error)
 }
 
-// settingForm is a row of the table of settings, with its value as people type it.
+// settingForm is a setting's definition with its value formatted for editing.
 type settingForm struct {
 	desk.SettingInfo
 	Value, Key string
@@ -75,13 +76,14 @@ type settingForm struct {
 
 // Render renders a template of ui/templates/staff, without its ".html", inside the layout.
 func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, name string, p Page) error {
-	err := p.explain()
+	err := p.takeFormError()
 	if err == nil && p.Confirm != "" {
 		p.Proof, err = s.ProofForm(r, who, account.OwnSignIn, p.Confirm)
 	}
 	if err != nil {
 		return err
 	}
+
 	v := layoutData{Page: p, Template: name, Who: who, Key: rand.Text(), Flash: s.takeFlash(w, r), Moment: s.Moment}
 	if who != nil {
 		v.Setting = func(name string) (settingForm, error) {
@@ -92,28 +94,35 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 			value, err := s.Setting(r.Context(), name)
 			return settingForm{row, row.Format(value), v.Key}, err
 		}
+
 		if s.Dock != nil && who.Role >= desk.RoleTrainee {
 			v.Dock = s.Dock(r.Context())
 		}
+
 		v.Nav = s.nav(r.Context(), who, p.Section)
 		v.InSettings = r.URL.Path == p.Section && inSettings(p.Section)
 	}
+
 	var buf bytes.Buffer
 	if err := s.Frame.Pages().Staff(&buf, name, v); err != nil {
 		return err
 	}
+
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	if p.Status != 0 {
 		w.WriteHeader(p.Status)
 	}
-	// The browser may be gone; there is nobody to tell.
+
+	// A write error means that the client has disconnected.
 	_, _ = w.Write(buf.Bytes())
 	return nil
 }
 
 // Show reads the data of a page and renders it. p.Data is a pointer to the data that read fills in.
-func (s *Service) Show(w http.ResponseWriter, r *http.Request, who *Identity, name string, p Page, read func(desk.Reader) error) error {
-	if err := p.explain(); err != nil {
+func (s *Service) Show(
+	w http.ResponseWriter, r *http.Request, who *Identity, name string, p Page, read func(desk.Reader) error,
+) error {
+	if err := p.takeFormError(); err != nil {
 		return err
 	}
 	if err := s.View(r.Context(), who.Actor, read); err != nil {
@@ -122,28 +131,34 @@ func (s *Service) Show(w http.ResponseWriter, r *http.Request, who *Identity, na
 	return s.Render(w, r, who, name, p)
 }
 
-// WriteJSON answers a script with a value.
+// WriteJSON writes x as a JSON response.
 func WriteJSON(w http.ResponseWriter, x any) error {
 	w.Header().Set("Content-Type", "application/json")
 	return json.NewEncoder(w).Encode(x)
 }
 
-// showProblem renders a page that explains a problem and says what to do.
+// showProblem renders the error page.
 func (s *Service) showProblem(w http.ResponseWriter, r *http.Request, who *Identity, p *web.Problem) {
 	title := map[string]string{
-		web.CodeNotFound: "We can’t find this", web.CodeForbidden: "Your role doesn’t allow this", web.CodeUnavailable: "One moment",
-		web.CodeThrottled: "One moment", web.CodeOrigin: "That wasn’t accepted",
+		web.CodeNotFound:    "We can’t find this",
+		web.CodeForbidden:   "Your role doesn’t allow this",
+		web.CodeUnavailable: "One moment",
+		web.CodeThrottled:   "One moment",
+		web.CodeOrigin:      "That wasn’t accepted",
 	}[p.Code]
+
 	switch {
 	case title == "":
 		title = "That didn’t work"
 	case p.Code == web.CodeForbidden && who == nil:
-		title = "That wasn't accepted" // somebody who isn't signed in has no role
+		title = "That wasn't accepted" // anonymous users have no role
 	}
-	if err := s.Render(w, r, who, "trouble", Page{Title: title, Status: p.Status, Data: struct {
+
+	data := struct {
 		Text string
 		Kept *unsentForm
-	}{p.Detail, unsentFormOf(r, p)}}); err != nil {
+	}{p.Detail, unsentFormOf(r, p)}
+	if err := s.Render(w, r, who, "trouble", Page{Title: title, Status: p.Status, Data: data}); err != nil {
 		s.Log.ErrorContext(r.Context(), "trouble page not rendered", "err", err)
 		http.Error(w, p.Title, p.Status)
 	}
@@ -160,9 +175,15 @@ func (s *Service) Moment(t desk.Time) Moment {
 	if t == 0 {
 		return Moment{}
 	}
-	at, now := t.Std().In(s.Config.Zone), s.Config.Now().In(s.Config.Zone)
+
+	at := t.Std().In(s.Config.Zone)
+	now := s.Config.Now().In(s.Config.Zone)
 	m := Moment{ISO: at.Format(time.RFC3339)}
-	day := func(t time.Time) time.Time { y, m, d := t.Date(); return time.Date(y, m, d, 0, 0, 0, 0, time.UTC) }
+	day := func(t time.Time) time.Time {
+		y, m, d := t.Date()
+		return time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
+	}
+
 	switch days := day(now).Sub(day(at)) / (24 * time.Hour); {
 	case days == 0:
 		m.Text = "today " + at.Format("15:04")
@@ -175,10 +196,11 @@ func (s *Service) Moment(t desk.Time) Moment {
 	default:
 		m.Text = at.Format("2 Jan 2006")
 	}
+
 	return m
 }
 
-// PublicName returns the name under which patrons and colleagues know an account; "" for no account.
+// PublicName returns an account's display name, falling back to the account name.
 func PublicName(rd desk.Reader, account string) string {
 	return cmp.Or(rd.PublicName(account), account)
 }

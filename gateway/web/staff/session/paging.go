@@ -12,10 +12,10 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// OnPage is the number of records on one page of a list.
-const OnPage = 50
+// PageSize is the number of records on one page of a list.
+const PageSize = 50
 
-// Paging has the links from one page of a list to the next and the previous. The template "paging" shows it.
+// Paging is the data for the "paging" template. Back links to the previous page and On to the next.
 type Paging struct {
 	Back, On PageLink
 	Where    string // "51–100 of 340", if known
@@ -26,70 +26,80 @@ type PageLink struct{ URL, Text string }
 
 // The query parameters that select a page of a list.
 const (
-	fromParam  = "from"  // after this place
-	untilParam = "until" // before it
-	pageParam  = "page"  // the number of a page, see Cut
+	fromParam  = "from"  // rows after this cursor
+	untilParam = "until" // rows before this cursor
+	pageParam  = "page"  // page number, see Paginate
 )
 
-// PartOf returns the part of a list that a request asks for.
-func PartOf(r *http.Request) desk.PageRequest {
-	q, p := r.URL.Query(), desk.PageRequest{Limit: OnPage}
+// RequestedPage parses a request's pagination cursor. It defaults to the first page.
+func RequestedPage(r *http.Request) desk.PageRequest {
+	q := r.URL.Query()
+	p := desk.PageRequest{Limit: PageSize}
 	text := q.Get(fromParam)
 	if text == "" {
-		text, p.Back = q.Get(untilParam), true
+		text = q.Get(untilParam)
+		p.Back = true
 	}
-	place, err := base64.RawURLEncoding.DecodeString(text)
-	if err != nil || len(place) == 0 {
-		return desk.PageRequest{Limit: OnPage}
+
+	cursor, err := base64.RawURLEncoding.DecodeString(text)
+	if err != nil || len(cursor) == 0 {
+		return desk.PageRequest{Limit: PageSize}
 	}
-	p.From = string(place)
+
+	p.From = string(cursor)
 	return p
 }
 
-// NewPaging returns the links around a part of a list. They keep all other parameters of r's URL, above all filters.
-func NewPaging[T any](r *http.Request, path string, l desk.Page[T], back, on string) Paging {
-	link := func(param, place, text string) PageLink {
-		if place == "" {
+// NewPaging returns the cursor links for a page of results. They preserve the request's other query
+// parameters, such as filters.
+func NewPaging[T any](r *http.Request, path string, l desk.Page[T], prevLabel, nextLabel string) Paging {
+	link := func(param, cursor, text string) PageLink {
+		if cursor == "" {
 			return PageLink{}
 		}
+
 		q := url.Values{}
 		for name, values := range r.URL.Query() {
 			if name != fromParam && name != untilParam && name != pageParam && name != "undo" {
 				q[name] = values
 			}
 		}
-		q.Set(param, base64.RawURLEncoding.EncodeToString([]byte(place)))
+
+		q.Set(param, base64.RawURLEncoding.EncodeToString([]byte(cursor)))
 		return PageLink{path + "?" + q.Encode(), text}
 	}
-	return Paging{Back: link(untilParam, l.Before, back), On: link(fromParam, l.After, on)}
+	return Paging{Back: link(untilParam, l.Before, prevLabel), On: link(fromParam, l.After, nextLabel)}
 }
 
-// Cut returns one page of a list that was read in full, because it is limited anyway. The query parameter param selects the
-// page.
-func Cut[T any](r *http.Request, path, param string, all []T, size int) ([]T, Paging) {
+// Paginate returns one page of an in-memory list. The query parameter param holds the page number.
+func Paginate[T any](r *http.Request, path, param string, all []T, size int) ([]T, Paging) {
 	q := r.URL.Query()
-	q.Del("edit") // what the page's form shows
+	q.Del("edit") // the row being edited
 	q.Del("undo")
 	last := max(0, len(all)-1) / size
 	page, err := strconv.Atoi(q.Get(param))
 	if err != nil {
 		page = 1
 	}
-	at := min(max(0, page-1), last)
+
+	index := min(max(0, page-1), last)
 	link := func(page int, text string) PageLink {
 		q.Set(param, strconv.Itoa(page+1))
 		return PageLink{path + "?" + q.Encode(), text}
 	}
+
 	var p Paging
-	from, to := at*size, min((at+1)*size, len(all))
+	from := index * size
+	to := min((index+1)*size, len(all))
 	if last > 0 {
 		p.Where = fmt.Sprintf("%d–%d of %d", from+1, to, len(all))
 	}
-	if at > 0 {
-		p.Back = link(at-1, "Previous")
+	if index > 0 {
+		p.Back = link(index-1, "Previous")
 	}
-	if at < last {
-		p.On = link(at+1, "Next")
+	if index < last {
+		p.On = link(index+1, "Next")
 	}
+
 	return all[from:to], p
 }

@@ -18,45 +18,47 @@ import (
 // Identity is the member of staff who is signed in.
 type Identity struct {
 	desk.Staff
-	Session   string     // hash that identifies the web session on the desk, also the principal of its keys
-	Since     desk.Time  // of the sign-in
-	Provider  bool       // it was at the provider
-	Actor     desk.Actor // for reading and changing the desk
-	MustEnrol bool       // must set up the second step of signing in before anything else
+	Session   string     // hash of the session token; also the principal of idempotency keys
+	Since     desk.Time  // sign-in time
+	Provider  bool       // signed in through OIDC
+	Actor     desk.Actor // for store access
+	MustEnrol bool       // must set up two-factor authentication first
 }
 
-// Serves reports whether the person belongs to a department.
-func (w *Identity) Serves(department string) bool { return slices.Contains(w.Departments, department) }
+// Serves reports whether the user belongs to a department.
+func (who *Identity) Serves(department string) bool {
+	return slices.Contains(who.Departments, department)
+}
 
-// Lead and Admin tell templates what to offer. What the person may do is up to desk.Can. Lead reports whether they run departments and change
-// what is shared, such as FAQs.
-func (w *Identity) Lead() bool { return w.Role >= desk.RoleLead }
+// Lead reports whether the user has at least the lead role. Like Operator and Admin, it only
+// controls what templates offer; desk.Can enforces permissions.
+func (who *Identity) Lead() bool { return who.Role >= desk.RoleLead }
 
-// Operator reports whether the person answers tickets.
-func (w *Identity) Operator() bool { return w.Role >= desk.RoleOperator }
+// Operator reports whether the user has at least the operator role.
+func (who *Identity) Operator() bool { return who.Role >= desk.RoleOperator }
 
-// Admin reports whether the person manages people and departments.
-func (w *Identity) Admin() bool { return w.Role >= desk.RoleAdmin }
+// Admin reports whether the user is an admin.
+func (who *Identity) Admin() bool { return who.Role >= desk.RoleAdmin }
 
-// maxKey is the greatest length of an id in a key (desk.Key).
-const maxKey = 64
+// maxKeyIDLength is the maximum length of desk.Key.ID.
+const maxKeyIDLength = 64
 
-// Key returns the idempotency key of a form, so that pressing its button twice does no harm. The id is the form's own, or a
-// file's; without one, or with one that is too long, every press counts.
-func (w *Identity) Key(id string) desk.Key {
-	if id == "" || len(id) > maxKey {
+// Key returns the idempotency key for a form or upload ID. If id is empty or too long, it returns
+// the zero key, which disables deduplication.
+func (who *Identity) Key(id string) desk.Key {
+	if id == "" || len(id) > maxKeyIDLength {
 		return desk.Key{}
 	}
-	return desk.Key{Kind: desk.KeyWeb, Principal: w.Session, ID: id}
+	return desk.Key{Kind: desk.KeyWeb, Principal: who.Session, ID: id}
 }
 
 const (
 	sessionCookie = "refdesk"
-	sessionLife   = 12 * time.Hour // without use; the domain's, here to know when half of it is over
+	sessionTTL    = 12 * time.Hour // mirrors the idle timeout in package desk; renewed at half time
 )
 
-// cookieName returns the name of a cookie on a connection. Its prefix binds it to this host and to TLS. Only an unencrypted
-// connection within one machine, as in the demo, has no prefix, since browsers would not store the cookie.
+// cookieName adds the __Host- prefix, which binds a cookie to this host and to TLS. Plain HTTP on
+// loopback, as in the demo, gets no prefix because browsers would reject the cookie.
 func (s *Service) cookieName(r *http.Request, name string) string {
 	switch {
 	case !s.plainLoopback(r):
@@ -67,14 +69,21 @@ func (s *Service) cookieName(r *http.Request, name string) string {
 	return name
 }
 
-// setCookie stores a value in the browser for some seconds, or with 0 until it is closed. A negative number deletes it.
-func (s *Service) setCookie(w http.ResponseWriter, r *http.Request, name, value string, seconds int) {
+// setCookie sets a cookie. maxAge is in seconds: 0 makes a session cookie, and a negative value
+// deletes it.
+func (s *Service) setCookie(w http.ResponseWriter, r *http.Request, name, value string, maxAge int) {
 	http.SetCookie(w, &http.Cookie{
-		Name: s.cookieName(r, name), Value: value, MaxAge: seconds, Path: "/", Secure: !s.plainLoopback(r), HttpOnly: true, SameSite: http.SameSiteLaxMode,
+		Name:     s.cookieName(r, name),
+		Value:    value,
+		MaxAge:   maxAge,
+		Path:     "/",
+		Secure:   !s.plainLoopback(r),
+		HttpOnly: true,
+		SameSite: http.SameSiteLaxMode,
 	})
 }
 
-// cookie returns a value that the browser has stored, or "".
+// cookie returns the value of the named cookie, or "".
 func (s *Service) cookie(r *http.Request, name string) string {
 	c, err := r.Cookie(s.cookieName(r, name))
 	if err != nil {
@@ -83,12 +92,14 @@ func (s *Service) cookie(r *http.Request, name string) string {
 	return c.Value
 }
 
-// takeCookie deletes a cookie that is meant for one request, and returns its value, decoded from base64; nil if it is missing or damaged.
+// takeCookie deletes a one-time cookie and returns its base64-decoded value, or nil if it is
+// missing or malformed.
 func (s *Service) takeCookie(w http.ResponseWriter, r *http.Request, name string) []byte {
 	sent := s.cookie(r, name)
 	if sent == "" {
 		return nil
 	}
+
 	s.setCookie(w, r, name, "", -1)
 	data, err := base64.RawURLEncoding.DecodeString(sent)
 	if err != nil {
@@ -97,87 +108,104 @@ func (s *Service) takeCookie(w http.ResponseWriter, r *http.Request, name string
 	return data
 }
 
-// plainLoopback reports whether a request came over plain HTTP from this machine to a name of this machine.
+// plainLoopback reports whether r is a plain HTTP request from a loopback address to localhost.
 func (s *Service) plainLoopback(r *http.Request) bool {
 	return !s.Frame.Encrypted(r) && web.IsLocalhost(r.Host) && s.Frame.Address(r).IsLoopback()
 }
 
-// signedIn returns who sent a request, or nil if nobody is signed in.
-func (s *Service) signedIn(r *http.Request) (*Identity, error) {
+// authenticate returns the request's user, or nil if it has no valid session.
+func (s *Service) authenticate(r *http.Request) (*Identity, error) {
 	hash := account.HashToken(s.cookie(r, sessionCookie))
 	if hash == "" {
 		return nil, nil
 	}
+
 	var session *desk.WebSession
 	var person *desk.Staff
 	var enrol bool
 	err := s.View(r.Context(), s.Node(), func(rd desk.Reader) error {
 		var err error
-		if session, err = rd.WebSession(hash, s.Now()); err == nil {
+		session, err = rd.WebSession(hash, s.Now())
+		if err == nil {
 			person, err = rd.StaffMember(session.Account)
 		}
 		if err == nil {
 			enrol = s.mustEnrol(rd, session, person)
 		}
+
 		return err
 	})
+
 	switch {
 	case desk.IsNotFound(err):
 		return nil, nil
 	case err != nil:
 		return nil, err
 	}
-	if session.Expires.Sub(s.Now()) < sessionLife/2 {
-		// Signed in is signed in: without a majority the session is touched by a later page.
+
+	if session.Expires.Sub(s.Now()) < sessionTTL/2 {
+		// Renewal is best-effort. Without a quorum the session stays valid, and a later request
+		// retries.
 		if _, err := s.Do(r.Context(), s.Node(), desk.Key{}, &desk.TouchWebSession{Hash: hash}); err != nil {
 			s.Log.DebugContext(r.Context(), "web session not touched", "staff", person.Account, "err", err)
 		}
 	}
+
 	return &Identity{
-		Staff: *person, Session: hash, Since: session.Opened, Provider: session.Provider, Actor: desk.StaffActor(person.Account, hash), MustEnrol: enrol,
+		Staff:     *person,
+		Session:   hash,
+		Since:     session.Opened,
+		Provider:  session.Provider,
+		Actor:     desk.StaffActor(person.Account, hash),
+		MustEnrol: enrol,
 	}, nil
 }
 
-// startSession opens a web session, whose hash it fills in, and gives the browser its cookie.
-func (s *Service) startSession(w http.ResponseWriter, r *http.Request, x *desk.OpenWebSession) error {
+// startSession generates a token, commits cmd with its hash and sets the session cookie.
+func (s *Service) startSession(w http.ResponseWriter, r *http.Request, cmd *desk.OpenWebSession) error {
 	ctx := r.Context()
 	token, hash := account.NewToken()
-	x.Hash = hash
-	if _, err := s.Do(ctx, s.Node(), desk.Key{}, x); err != nil {
+	cmd.Hash = hash
+	if _, err := s.Do(ctx, s.Node(), desk.Key{}, cmd); err != nil {
 		return err
 	}
+
 	s.awaitSession(ctx, hash)
 	if name := browserName(r.UserAgent()); name != "" {
-		if _, err := s.Do(ctx, s.Node(), desk.Key{}, &desk.NameBrowser{Hash: hash, Name: name}); err != nil { // only the list of browsers is poorer
-			s.Log.DebugContext(ctx, "browser not named", "staff", x.Account, "err", err)
+		// Best-effort: the name is only shown in the list of sessions.
+		if _, err := s.Do(ctx, s.Node(), desk.Key{}, &desk.NameBrowser{Hash: hash, Name: name}); err != nil {
+			s.Log.DebugContext(ctx, "browser not named", "staff", cmd.Account, "err", err)
 		}
 	}
+
 	s.setCookie(w, r, sessionCookie, token, 0)
 	return nil
 }
 
-// awaitSession waits until this node knows a session that the desk has opened: the next request comes here, and no event
-// announces the session.
+// awaitSession waits until this node has applied a new session, so that the next request finds it.
+// It polls, because opening a session emits no event.
 func (s *Service) awaitSession(ctx context.Context, hash string) {
 	ctx, cancel := context.WithTimeout(ctx, s.Config.CommitWithin)
 	defer cancel()
 	for {
-		_, err := desk.Read(ctx, s, s.Node(), func(rd desk.Reader) (*desk.WebSession, error) { return rd.WebSession(hash, s.Now()) })
+		_, err := desk.Read(ctx, s, s.Node(), func(rd desk.Reader) (*desk.WebSession, error) {
+			return rd.WebSession(hash, s.Now())
+		})
 		if Refusal(err, desk.NotFound) == nil || !lifetime.Sleep(ctx, 5*time.Millisecond) {
 			return
 		}
 	}
 }
 
-// closeEarlier ends the sign-in that a browser has, if any, since somebody signs in there anew.
-func (s *Service) closeEarlier(r *http.Request, who *Identity) (err error) {
+// closePreviousSession ends the browser's existing session, if any, before a new sign-in.
+func (s *Service) closePreviousSession(r *http.Request, who *Identity) (err error) {
 	if who != nil {
 		_, err = s.Do(r.Context(), s.Node(), desk.Key{}, &desk.CloseWebSession{Hash: who.Session})
 	}
 	return err
 }
 
-// SignOut handles POST /sign-out. It does no harm if nobody is signed in.
+// SignOut handles POST /sign-out. It also succeeds without a session.
 func (s *Service) SignOut(w http.ResponseWriter, r *http.Request, who *Identity) error {
 	if who != nil {
 		return s.EndSession(w, r, who, &desk.CloseWebSession{Hash: who.Session}, SignedOut)
@@ -186,17 +214,20 @@ func (s *Service) SignOut(w http.ResponseWriter, r *http.Request, who *Identity)
 	return s.Done(w, r, "/sign-in", SignedOut)
 }
 
-// SignedOut is what the sign-in page says after that.
+// SignedOut is the flash message after signing out.
 const SignedOut = "You are signed out."
 
-// EndSession signs somebody out of this browser with a command, and redirects to the sign-in page, which shows text.
-func (s *Service) EndSession(w http.ResponseWriter, r *http.Request, who *Identity, c *desk.CloseWebSession, text string) error {
+// EndSession commits c, deletes the session cookie and redirects to the sign-in page with text as
+// the flash message.
+func (s *Service) EndSession(
+	w http.ResponseWriter, r *http.Request, who *Identity, c *desk.CloseWebSession, text string,
+) error {
 	if _, err := s.Do(r.Context(), who.Actor, desk.Key{}, c); err != nil {
 		return err
 	}
 	s.setCookie(w, r, sessionCookie, "", -1)
 	if s.Provider() != nil {
-		s.setCookie(w, r, chooseCookie, "1", chooseSeconds)
+		s.setCookie(w, r, selectAccountCookie, "1", selectAccountMaxAge)
 	}
 	return s.Done(w, r, "/sign-in", text)
 }

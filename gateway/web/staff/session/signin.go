@@ -22,15 +22,15 @@ type signInData struct {
 	form.Mistake
 	Next     string
 	Username string
-	Link     string // token of the link that has led here, past the wait
-	Provider string // name of the provider where people can sign in as well
+	Link     string // token of a link that bypasses sign-in throttling
+	Provider string // name of the OIDC provider, if any
 	Insecure *Insecure
 }
 
 // Insecure is shown in place of a password form if the connection isn't encrypted.
 type Insecure struct {
-	URL, Path   string // the page's encrypted address
-	Words, Line string // what is missing in the proxy's configuration
+	URL, Path   string // the page's HTTPS URL
+	Words, Line string // advice and a configuration line for the reverse proxy
 }
 
 // Insecure returns nil if it is safe to type passwords.
@@ -38,10 +38,12 @@ func (s *Service) Insecure(r *http.Request) *Insecure {
 	if s.Frame.Encrypted(r) || s.plainLoopback(r) {
 		return nil
 	}
+
 	i := &Insecure{URL: s.URL()}
 	if !strings.HasPrefix(i.URL, "https://") {
 		i.URL = "https://" + r.Host
 	}
+
 	i.Words, i.Line = s.Frame.Proxy(r)
 	return i
 }
@@ -55,14 +57,16 @@ func (s *Service) SignInPage(w http.ResponseWriter, r *http.Request, who *Identi
 	return s.showSignIn(w, r, signInData{Next: next}, nil)
 }
 
-// WaitLinkPath begins the links that lead to the sign-in page, past the wait (account.NewWaitLink).
+// WaitLinkPath is the prefix of links that bypass sign-in throttling (account.NewWaitLink).
 const WaitLinkPath = "/link/sign-in/"
 
-// SignInByLink handles GET of such a link.
+// SignInByLink handles GET /link/sign-in/{token}, which shows the sign-in form for such a link.
 func (s *Service) SignInByLink(w http.ResponseWriter, r *http.Request, _ *Identity) error {
 	data := signInData{Link: r.PathValue("token")}
-	if data.Username = s.Accounts.WaitLinkOf(data.Link, s.Config.Now()); data.Username == "" {
-		return s.showSignIn(w, r, signInData{}, form.Wrong("This link has expired, or is incomplete. You can sign in here anyway.", "").Err())
+	data.Username = s.Accounts.WaitLinkOf(data.Link, s.Config.Now())
+	if data.Username == "" {
+		formErr := form.Wrong("This link has expired, or is incomplete. You can sign in here anyway.", "").Err()
+		return s.showSignIn(w, r, signInData{}, formErr)
 	}
 	return s.showSignIn(w, r, data, nil)
 }
@@ -75,28 +79,35 @@ func (s *Service) showSignIn(w http.ResponseWriter, r *http.Request, data signIn
 	return s.Render(w, r, nil, "sign_in", Page{Title: "Sign in", Data: &data, Err: err})
 }
 
-// SignIn handles POST /sign-in. A wrong name and a wrong password get the same answer.
+// SignIn handles POST /sign-in. An unknown username and a wrong password get the same response.
 func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) error {
-	data := signInData{Next: OwnPath(r.PostFormValue("next")), Username: form.Field(r, "username"), Link: r.PostFormValue("link")}
-	name, way, err := s.checkPassword(r, data.Username, r.PostFormValue("password"))
+	data := signInData{
+		Next:     OwnPath(r.PostFormValue("next")),
+		Username: form.Field(r, "username"),
+		Link:     r.PostFormValue("link"),
+	}
+
+	name, method, err := s.checkPassword(r, data.Username, r.PostFormValue("password"))
 	if err != nil {
 		wrong := form.Wrong("That name or password isn't right. Please try again, or ask for a new password below.", "password")
-		return s.showSignIn(w, r, data, s.refused(w, r, err, wrong))
+		return s.showSignIn(w, r, data, s.authError(w, r, err, wrong))
 	}
-	if err := s.closeEarlier(r, who); err != nil {
+	if err := s.closePreviousSession(r, who); err != nil {
 		return err
 	}
-	return s.Admit(w, r, name, way, data.Next)
+
+	return s.Admit(w, r, name, method, data.Next)
 }
 
-// refused says why a sign-in failed: wrong input, the desk's refusal, a silent directory, or too many attempts.
-func (s *Service) refused(w http.ResponseWriter, r *http.Request, err error, wrong form.Mistake) error {
+// authError converts an authentication failure to a form error: wrong for bad credentials, or a
+// message about denied access, an LDAP outage or throttling.
+func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, wrong form.Mistake) error {
 	var f *account.Failure
 	switch {
 	case !errors.As(err, &f):
 		return err
 	case account.Refused(f.Err) != nil && f.Condition == account.NotAuthorized:
-		return form.Wrong(strangerText(account.Refused(f.Err), DirectoryAccount, signon.Person{}), "").Err()
+		return form.Wrong(accessDeniedText(account.Refused(f.Err), DirectoryAccount, signon.Person{}), "").Err()
 	case f.Condition == account.NotAuthorized:
 		return wrong.Err()
 	case Refusal(f.Err, desk.NoQuorum, desk.Stopping) != nil:
@@ -104,9 +115,10 @@ func (s *Service) refused(w http.ResponseWriter, r *http.Request, err error, wro
 	case r.Context().Err() != nil:
 		return r.Context().Err()
 	case errors.Is(err, account.ErrNoAnswer):
-		s.Log.WarnContext(r.Context(), "sign-in with the directory failed", "err", err) // the desk's status has the reason, too
+		s.Log.WarnContext(r.Context(), "sign-in with the directory failed", "err", err) // also shown in the status
 		return form.Unavailable("The directory that checks your password doesn’t answer at the moment. Please try again in a few minutes, and tell an admin of the desk if it goes on.").Err()
 	}
+
 	s.Log.InfoContext(r.Context(), "web sign-in put off", "err", f)
 	wait := max(f.Wait, time.Second)
 	w.Header().Set("Retry-After", strconv.Itoa(int(math.Ceil(wait.Seconds()))))
@@ -117,11 +129,17 @@ func (s *Service) refused(w http.ResponseWriter, r *http.Request, err error, wro
 	return form.TooOften("There were many tries from here just now. Please wait " + minutes + ", then try again.").Err()
 }
 
-// checkPassword checks a web password and returns the account. Failures are counted by account and address.
-func (s *Service) checkPassword(r *http.Request, name, password string) (opened, way string, err error) {
+// checkPassword verifies a web password and returns the account and the sign-in method. Failures
+// are counted per account and IP address.
+func (s *Service) checkPassword(r *http.Request, name, password string) (accountName, method string, err error) {
 	return s.Accounts.WebLogin(r.Context(), passwords{s}, account.WebAttempt{
-		Username: name, Password: password, From: s.Frame.Address(r), Share: s.Frame.NetworkOf(r).Share, Browser: s.browser(r),
-		Link: r.PostFormValue("link"), Now: s.Config.Now(),
+		Username: name,
+		Password: password,
+		From:     s.Frame.Address(r),
+		Share:    s.Frame.NetworkOf(r).Share,
+		Browser:  s.browser(r),
+		Link:     r.PostFormValue("link"),
+		Now:      s.Config.Now(),
 	})
 }
 
@@ -130,7 +148,9 @@ type passwords struct{ s *Service }
 
 // WebPassword implements account.WebStore.
 func (p passwords) WebPassword(ctx context.Context, name string) (hash string, err error) {
-	x, err := desk.Read(ctx, p.s, p.s.Node(), func(rd desk.Reader) (*desk.WebPassword, error) { return rd.WebPassword(name) })
+	x, err := desk.Read(ctx, p.s, p.s.Node(), func(rd desk.Reader) (*desk.WebPassword, error) {
+		return rd.WebPassword(name)
+	})
 	switch {
 	case Refusal(err, desk.NotFound) != nil:
 		return "", nil
@@ -140,12 +160,14 @@ func (p passwords) WebPassword(ctx context.Context, name string) (hash string, e
 	return x.PHC, nil
 }
 
-// NewPassword checks and hashes a new password that was typed twice. If it isn't acceptable the error is a form.Mistake.
+// NewPassword checks and hashes a new password that was typed twice. If it isn't acceptable the
+// error is a form.Mistake.
 func NewPassword(r *http.Request) (phc string, err error) {
 	first := r.PostFormValue("password")
 	if first != r.PostFormValue("again") {
 		return "", form.Wrong("The two passwords are not the same. Please type them again.", "again").Err()
 	}
+
 	phc, err = account.HashWebPassword(first)
 	why := ""
 	switch {
@@ -160,5 +182,6 @@ func NewPassword(r *http.Request) (phc string, err error) {
 	default:
 		why = "A password can't have control characters such as a line break."
 	}
+
 	return "", form.Wrong(why, "password").Err()
 }

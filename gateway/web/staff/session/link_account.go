@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package session
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/account"
+	"refdesk/gateway/signon"
+	"refdesk/gateway/web/staff/form"
+)
+
+// JoinPath starts linking an account to an OIDC identity. The confirmation form is posted to
+// JoinPath + "/now".
+const JoinPath = "/devices/provider"
+
+// linkOfferTTL is how long the confirmation form is valid.
+const linkOfferTTL = 10 * time.Minute
+
+// linkOffer is a freshly authenticated OIDC identity. The confirmation form carries it sealed, to
+// prevent tampering.
+type linkOffer struct {
+	Command *desk.AdmitIdentity
+}
+
+// linkAccountData is the template data for the confirmation form.
+type linkAccountData struct {
+	form.Mistake
+	Provider string
+	Offer    string // sealed
+	Theirs   *desk.AdmitIdentity
+	Role     string // role mapped from the identity's groups, if it differs
+}
+
+// StartJoin handles GET /devices/provider, which redirects to the OIDC provider to choose the
+// identity to link. It uses GET because the CSP's form-action blocks cross-site redirects from
+// forms. It changes nothing by itself.
+func (s *Service) StartJoin(w http.ResponseWriter, r *http.Request, who *Identity) error {
+	return s.redirectToProvider(w, r, oidcState{Next: "/devices", Join: who.Account, Choose: true})
+}
+
+// offerToLink asks the user to confirm the link after authenticating at the provider. Confirmation
+// is needed because on a shared computer the identity may be a colleague's.
+func (s *Service) offerToLink(
+	w http.ResponseWriter, r *http.Request, who *Identity, state oidcState, person signon.Person,
+) error {
+	if who == nil || who.Account != state.Join {
+		message := "You were signed out of this desk in the meantime. Please sign in with its password, and join the two accounts then."
+		return s.showOIDCError(w, r, oidcState{Next: state.Next}, message)
+	}
+	x := s.Rules().SignIn(s.Provider().Issuer(), person)
+	return s.showLinkAccount(w, r, who, linkOffer{x}, nil)
+}
+
+func (s *Service) showLinkAccount(
+	w http.ResponseWriter, r *http.Request, who *Identity, offer linkOffer, formErr error,
+) error {
+	raw, err := json.Marshal(offer)
+	if err != nil {
+		return err
+	}
+
+	data := linkAccountData{
+		Provider: s.Provider().Name(),
+		Offer:    s.Seal(who, "join", string(raw), linkOfferTTL),
+		Theirs:   offer.Command,
+	}
+
+	if x := offer.Command; x.Managed && x.Role != 0 && x.Role != who.Role {
+		data.Role = x.Role.String()
+	}
+
+	return s.Render(w, r, who, "join", Page{
+		Title:   "Join two accounts",
+		Section: "/devices",
+		Confirm: "confirm",
+		Data:    &data,
+		Err:     formErr,
+	})
+}
+
+// Join handles POST /devices/provider/now, which links the confirmed identity. It requires the
+// local account's password and second factor.
+func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) error {
+	provider := s.Provider()
+	if provider == nil {
+		return PageNotFound()
+	}
+
+	var offer linkOffer
+	if json.Unmarshal([]byte(s.Open(who, "join", r.PostFormValue("offer"))), &offer) != nil || offer.Command == nil {
+		return s.NotDone(w, r, "/devices", "That took too long. Nothing was joined; please start again.")
+	}
+	if err := s.Prove(w, r, who, account.OwnSignIn, "confirm"); err != nil {
+		return s.showLinkAccount(w, r, who, offer, err)
+	}
+
+	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitWithin)
+	defer cancel()
+
+	err := s.identities().Join(ctx, offer.Command, who.Account)
+	if e := account.Refused(err); e != nil {
+		return s.NotDone(w, r, "/devices", linkRefusalText(e, provider.Name()))
+	}
+	if err != nil {
+		return OrNoQuorum(err)
+	}
+	message := "Joined. From now on your " + provider.Name() + " " + offer.Command.Login + " signs you in here, too."
+	return s.Done(w, r, "/devices", message)
+}
+
+// linkRefusalText explains why an OIDC or LDAP identity could not be linked.
+func linkRefusalText(e *desk.Error, provider string) string {
+	switch {
+	case errors.Is(e, account.ErrTaken):
+		return "Nothing was joined: another " + provider + " opens your account already. An admin can separate them."
+	case e.Code == desk.Exists:
+		return "Nothing was joined: this " + provider + " opens another account of this desk. If both are yours, ask an admin to separate that one first."
+	}
+	return "Nothing was joined. " + accessDeniedText(e, provider, signon.Person{})
+}
