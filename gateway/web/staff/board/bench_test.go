@@ -30,9 +30,10 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// BenchmarkBoards has chats arrive and be answered while boards are open, each of another colleague, and tells the processor time that
-// one chat takes in all: its commands, every reading, every frame, and the pages' ends of the sockets. The larger desk has ten times
-// the people, shifts and missed chats.
+// BenchmarkBoards has chats arrive and be answered while boards are open, each of another
+// colleague, and tells the processor time that one chat takes in all: its commands, every reading,
+// every frame, and the pages' ends of the sockets. The larger desk has ten times the people, shifts
+// and missed chats.
 func BenchmarkBoards(b *testing.B) {
 	for _, size := range []int{1, 10} {
 		for _, pages := range []int{0, 5, 50} {
@@ -52,11 +53,13 @@ func benchBoards(b *testing.B, size, pages int) {
 	for i := range all {
 		all[i] = d.page(url, person(i))
 	}
+
 	for i := range connected {
 		if i >= pages {
 			d.connect(person(i))
 		}
 	}
+
 	// Whoever reads is done when the last message has come: a page gets what happens in its order.
 	var reading sync.WaitGroup
 	var bytes atomic.Int64
@@ -68,6 +71,7 @@ func benchBoards(b *testing.B, size, pages int) {
 					b.Error(err)
 					return
 				}
+
 				bytes.Add(int64(len(data)))
 				if strings.HasPrefix(string(data), `{"type":"message"`) {
 					return
@@ -75,14 +79,21 @@ func benchBoards(b *testing.B, size, pages int) {
 			}
 		})
 	}
+
 	b.ResetTimer()
 	before := processorTime(b)
 	for n := range b.N {
 		d.chat(fmt.Sprint("p", n), person(n%connected))
 	}
+
 	for i := range pages {
-		d.do(desk.StaffActor("boss", ""), &desk.SendMessage{To: person(i), ID: fmt.Sprint("end-", i), Body: "That is all."})
+		d.do(desk.StaffActor("boss", ""), &desk.SendMessage{
+			To:   person(i),
+			ID:   fmt.Sprint("end-", i),
+			Body: "That is all.",
+		})
 	}
+
 	reading.Wait()
 	b.ReportMetric(float64((processorTime(b)-before).Microseconds())/1000/float64(b.N), "cpu-ms/chat")
 	b.ReportMetric(float64(bytes.Load())/1024/float64(b.N), "KiB/chat")
@@ -100,8 +111,8 @@ func processorTime(b *testing.B) time.Duration {
 	return time.Duration(r.Utime.Nano() + r.Stime.Nano())
 }
 
-// durable is a desk on one node's database, without a log.
-type durable struct {
+// durableStore is a desk on one node's database, without a log.
+type durableStore struct {
 	*testing.B
 	records *store.Store
 
@@ -110,44 +121,47 @@ type durable struct {
 	changed chan struct{}
 }
 
-func newDurable(b *testing.B) *durable {
+func newDurable(b *testing.B) *durableStore {
 	b.Helper()
 	s, err := store.Open(b.TempDir())
 	if err != nil {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = s.Close() })
-	return &durable{B: b, records: s, changed: make(chan struct{})}
+	return &durableStore{B: b, records: s, changed: make(chan struct{})}
 }
 
 // Do implements desk.Store.
-func (d *durable) Do(_ context.Context, r desk.Request) (desk.Reply, error) {
+func (d *durableStore) Do(_ context.Context, r desk.Request) (desk.Reply, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	tx, err := d.records.Begin()
 	if err != nil {
 		return desk.Reply{}, err
 	}
+
 	d.index++
 	reply, _, refusal := desk.Apply(tx, desk.Envelope{Request: r, Stamp: desk.At(time.Now())})
 	tx.SetApplied(d.index, 1)
 	if err := tx.Commit(); err != nil {
 		return desk.Reply{}, err
 	}
+
 	close(d.changed)
 	d.changed = make(chan struct{})
 	return reply, refusal
 }
 
 // View implements desk.Store.
-func (d *durable) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
+func (d *durableStore) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
 	return d.records.View(ctx, func(src desk.Source) error {
 		return desk.View(src, actor, f)
 	})
 }
 
 // Follow implements desk.Store.
-func (d *durable) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
+func (d *durableStore) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
 	return func(yield func(desk.Batch, error) bool) {
 		for first := true; ; first = false {
 			d.mu.Lock()
@@ -162,6 +176,7 @@ func (d *durable) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic
 				yield(desk.Batch{}, err)
 				return
 			}
+
 			after = batch.Cursor
 			if (first || len(batch.Events) > 0) && !yield(batch, nil) {
 				return
@@ -169,6 +184,7 @@ func (d *durable) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic
 			if len(batch.Events) > 0 {
 				continue
 			}
+
 			select {
 			case <-changed:
 			case <-ctx.Done():
@@ -180,9 +196,9 @@ func (d *durable) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic
 }
 
 // WaitApplied implements desk.Store: what Do answers is applied.
-func (d *durable) WaitApplied(context.Context, uint64) error { return nil }
+func (d *durableStore) WaitApplied(context.Context, uint64) error { return nil }
 
-func (d *durable) do(actor desk.Actor, c desk.Command) desk.Reply {
+func (d *durableStore) do(actor desk.Actor, c desk.Command) desk.Reply {
 	d.Helper()
 	reply, err := d.Do(d.Context(), desk.Request{Actor: actor, Command: c})
 	if err != nil {
@@ -192,18 +208,31 @@ func (d *durable) do(actor desk.Actor, c desk.Command) desk.Reply {
 }
 
 // library fills the desk: three departments with a rota of four weeks, its people, and missed chats.
-func (d *durable) library(size int) {
+func (d *durableStore) library(size int) {
 	d.Helper()
 	admin := desk.Actor{Kind: desk.AdminKind, ID: "bench"}
 	departments := []string{"reference", "digital", "maps"}
 	for _, id := range departments {
-		d.do(admin, &desk.SetDepartment{Department: desk.Department{ID: id, Name: strings.ToUpper(id[:1]) + id[1:], Default: id == "reference", Untagged: true}})
+		d.do(admin, &desk.SetDepartment{Department: desk.Department{
+			ID:       id,
+			Name:     strings.ToUpper(id[:1]) + id[1:],
+			Default:  id == "reference",
+			Untagged: true,
+		}})
 	}
-	d.do(admin, &desk.SetStaff{New: true, Staff: desk.Staff{Account: "boss", Name: "The Boss", PublicName: "Boss", Role: desk.RoleAdmin}})
+
+	d.do(admin, &desk.SetStaff{New: true, Staff: desk.Staff{
+		Account:    "boss",
+		Name:       "The Boss",
+		PublicName: "Boss",
+		Role:       desk.RoleAdmin,
+	}})
+
 	today := desk.At(time.Now().Truncate(24 * time.Hour))
 	day := func(n int) desk.Interval {
 		return desk.Interval{From: today.Add(time.Duration(n) * 24 * time.Hour), To: today.Add(time.Duration(n+1) * 24 * time.Hour)}
 	}
+
 	calendars := map[string]*desk.Calendar{}
 	for _, id := range departments {
 		calendars[id] = &desk.Calendar{Department: id}
@@ -211,23 +240,32 @@ func (d *durable) library(size int) {
 			calendars[id].Open = append(calendars[id].Open, day(n))
 		}
 	}
+
 	for i := range 55 * size {
 		own := departments[i%len(departments)]
 		if i < connected {
 			own = departments[0]
 		}
+
 		d.do(admin, &desk.SetStaff{New: true, Staff: desk.Staff{
-			Account: person(i), Name: fmt.Sprint("Person ", i), PublicName: fmt.Sprint("P. ", i), Role: desk.RoleOperator, Departments: []string{own},
+			Account:     person(i),
+			Name:        fmt.Sprint("Person ", i),
+			PublicName:  fmt.Sprint("P. ", i),
+			Role:        desk.RoleOperator,
+			Departments: []string{own},
 		}})
+
 		for n := range 28 {
-			if n < 2 || n%7 < 5 && i%3 == n%3 {
+			if n < 2 || (n%7 < 5 && i%3 == n%3) {
 				calendars[own].Shifts = append(calendars[own].Shifts, desk.ShiftInterval{Staff: person(i), Interval: day(n)})
 			}
 		}
 	}
+
 	for _, id := range departments {
 		d.do(admin, &desk.SetCalendar{Calendar: *calendars[id]})
 	}
+
 	d.connect("boss")
 	d.connect(person(connected + 2)) // of digital
 	for n := range 30 * size {
@@ -238,18 +276,33 @@ func (d *durable) library(size int) {
 }
 
 // connect has somebody be there with an XMPP client.
-func (d *durable) connect(account string) {
+func (d *durableStore) connect(account string) {
 	d.Helper()
 	id := "session-of-" + account + "-0123456789"
-	d.do(desk.NodeActor("n0"), &desk.OpenSession{ID: id, Account: account, FrontEnd: "xmpp", Node: "n0", Resource: "desk"})
+	d.do(desk.NodeActor("n0"), &desk.OpenSession{
+		ID:       id,
+		Account:  account,
+		FrontEnd: "xmpp",
+		Node:     "n0",
+		Resource: "desk",
+	})
+
 	d.do(desk.StaffActor(account, id), &desk.SetShow{ID: id, Show: desk.ShowOnline})
 }
 
 // chat is one chat from its question to its end.
-func (d *durable) chat(patron, account string) {
+func (d *durableStore) chat(patron, account string) {
 	d.Helper()
-	p, s := desk.PatronActor(patron), desk.StaffActor(account, "")
-	n := d.do(p, &desk.OpenChat{ID: "q", Department: "reference", Question: "How do I renew a book?", Name: "Mia", Node: "n0"}).Chat
+	p := desk.PatronActor(patron)
+	s := desk.StaffActor(account, "")
+	n := d.do(p, &desk.OpenChat{
+		ID:         "q",
+		Department: "reference",
+		Question:   "How do I renew a book?",
+		Name:       "Mia",
+		Node:       "n0",
+	}).Chat
+
 	d.do(s, &desk.ClaimChat{Chat: n})
 	d.do(s, &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On your account page."})
 	d.do(p, &desk.PostLine{Chat: n, ID: "l2", Kind: desk.TextLine, Text: "Thank you!"})
@@ -257,16 +310,18 @@ func (d *durable) chat(patron, account string) {
 }
 
 // serve opens the staff pages and returns their address.
-func (d *durable) serve() (url string) {
+func (d *durableStore) serve() (url string) {
 	d.Helper()
 	frame, err := web.New(web.Config{PatronHosts: []string{"desk.example"}, StaffHosts: []string{"staff.localhost"}, Nodes: []string{"https://desk.example"}})
 	if err != nil {
 		d.Fatal(err)
 	}
-	accounts, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, nobody{})
+
+	accounts, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, noDevices{})
 	if err != nil {
 		d.Fatal(err)
 	}
+
 	events := gateway.New("n0", d, nil)
 	deps := staff.Deps{Frame: frame, Store: d, Accounts: accounts}
 	deps.Board.Files = files.New(files.Config{Node: "n0", URL: "http://files.localhost"}, frame, d, new(desktest.Blobs))
@@ -275,6 +330,7 @@ func (d *durable) serve() (url string) {
 	if err != nil {
 		d.Fatal(err)
 	}
+
 	srv := httptest.NewServer(frame.Handler())
 	ctx, cancel := context.WithCancel(context.Background())
 	var work sync.WaitGroup
@@ -285,6 +341,7 @@ func (d *durable) serve() (url string) {
 			}
 		})
 	}
+
 	d.Cleanup(func() {
 		frame.Stop()
 		cancel()
@@ -295,19 +352,22 @@ func (d *durable) serve() (url string) {
 	return srv.Listener.Addr().String()
 }
 
-// nobody has a device password.
-type nobody struct{}
+// noDevices has a device password.
+type noDevices struct{}
 
-func (nobody) Devices(context.Context, string) ([]*desk.Device, bool, error) { return nil, false, nil }
+func (noDevices) Devices(context.Context, string) ([]*desk.Device, bool, error) {
+	return nil, false, nil
+}
 
 // page opens somebody's board and waits until it has come.
-func (d *durable) page(address, name string) *websocket.Conn {
+func (d *durableStore) page(address, name string) *websocket.Conn {
 	d.Helper()
 	token, hash := account.NewToken()
 	d.do(desk.NodeActor("n0"), &desk.OpenWebSession{Hash: hash, Account: name})
 	client := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, network, _ string) (net.Conn, error) {
 		return (&net.Dialer{}).DialContext(ctx, network, address)
 	}}}
+
 	conn, _, err := websocket.Dial(d.Context(), "ws://staff.localhost/board/socket", &websocket.DialOptions{
 		HTTPClient: client, Subprotocols: []string{"refdesk.board.v1"},
 		HTTPHeader: http.Header{"Origin": {"http://staff.localhost"}, "Cookie": {"refdesk-staff=" + token}},
@@ -315,18 +375,22 @@ func (d *durable) page(address, name string) *websocket.Conn {
 	if err != nil {
 		d.Fatal(err)
 	}
+
 	d.Cleanup(func() { _ = conn.CloseNow() })
 	conn.SetReadLimit(16 << 20)
 	hello, err := json.Marshal(map[string]any{"type": "hello", "page": "page-of-" + name, "show": "online", "changes": true})
 	if err == nil {
 		err = conn.Write(d.Context(), websocket.MessageText, hello)
 	}
+
 	for err == nil {
 		var data []byte
-		if _, data, err = conn.Read(d.Context()); strings.HasPrefix(string(data), `{"type":"board"`) {
+		_, data, err = conn.Read(d.Context())
+		if strings.HasPrefix(string(data), `{"type":"board"`) {
 			return conn
 		}
 	}
+
 	d.Fatal(err)
 	return nil
 }

@@ -10,7 +10,7 @@ func TestPagePath(t *testing.T) {
 		"https://library.example/%D8%A7": "/ا", "https://library.example/a%0Ab": "/a b", "javascript:alert(1)": "",
 	} {
 		if got := pagePath(raw); got != want {
-			t.Errorf("%q: %q", raw, got)
+			t.Errorf("pagePath(%q) = %q, want %q", raw, got, want)
 		}
 	}
 	for raw, want := range map[string]string{

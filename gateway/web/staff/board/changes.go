@@ -4,9 +4,9 @@ package board
 
 import "slices"
 
-// boardChanges turns the board that a page has into the newest one.
+// boardChanges is the diff between the board last sent to a page and the current one.
 type boardChanges struct {
-	facts
+	summary
 	Waiting     *patch[uint64, *row]        `json:"waiting,omitempty"`
 	Mine        *patch[uint64, *row]        `json:"mine,omitempty"`
 	Offered     *patch[uint64, *row]        `json:"offered,omitempty"`
@@ -16,58 +16,67 @@ type boardChanges struct {
 	Departments *patch[string, *department] `json:"departments,omitempty"`
 }
 
-// patch changes a list. First the rows that Gone and Put name are removed; then the rows of Put are inserted at their places, in order.
+// patch is the diff of one list. To apply it, remove the rows named in Gone and Put, then insert
+// the rows of Put at their indexes, in order.
 type patch[K comparable, T any] struct {
-	Gone []K         `json:"gone,omitempty"`
-	Put  []placed[T] `json:"put,omitempty"`
+	Gone []K             `json:"gone,omitempty"`
+	Put  []indexedRow[T] `json:"put,omitempty"`
 }
 
-// placed is a row with its place in the list, from 0.
-type placed[T any] struct {
+// indexedRow is a row with its zero-based index in the list.
+type indexedRow[T any] struct {
 	At  int `json:"at"`
 	Row T   `json:"row"`
 }
 
-// changesOf returns the differences between two boards of a person, or nil if only the time differs.
-func changesOf(old, b *board) *boardChanges {
+// diffBoards returns the changes from old to b, or nil if only the time differs.
+func diffBoards(old, b *board) *boardChanges {
 	chat := func(r *row) uint64 { return r.Chat }
 	c := &boardChanges{
-		facts: b.facts, Waiting: patchOf(old.Waiting, b.Waiting, chat), Mine: patchOf(old.Mine, b.Mine, chat),
-		Offered: patchOf(old.Offered, b.Offered, chat), Others: patchOf(old.Others, b.Others, chat), ToTag: patchOf(old.ToTag, b.ToTag, chat),
-		Colleagues:  patchOf(old.Colleagues, b.Colleagues, func(c *colleague) string { return c.Account }),
-		Departments: patchOf(old.Departments, b.Departments, func(d *department) string { return d.ID }),
+		summary:     b.summary,
+		Waiting:     diffList(old.Waiting, b.Waiting, chat),
+		Mine:        diffList(old.Mine, b.Mine, chat),
+		Offered:     diffList(old.Offered, b.Offered, chat),
+		Others:      diffList(old.Others, b.Others, chat),
+		ToTag:       diffList(old.ToTag, b.ToTag, chat),
+		Colleagues:  diffList(old.Colleagues, b.Colleagues, func(c *colleague) string { return c.Account }),
+		Departments: diffList(old.Departments, b.Departments, func(d *department) string { return d.ID }),
 	}
-	before := old.facts
+
+	before := old.summary
 	before.Now = b.Now
-	if *c == (boardChanges{facts: before}) {
+	if *c == (boardChanges{summary: before}) {
 		return nil
 	}
 	return c
 }
 
-// patchOf returns the patch that turns one list into another, or nil if they are equal.
-func patchOf[K, T comparable](old, list []*T, key func(*T) K) *patch[K, *T] {
+// diffList returns the patch that turns old into list, or nil if they are equal.
+func diffList[K, T comparable](old, list []*T, key func(*T) K) *patch[K, *T] {
 	same := func(a, b *T) bool { return a == b || *a == *b }
 	if slices.EqualFunc(old, list, same) {
 		return nil
 	}
-	places := make(map[K]int, len(old))
+
+	oldIndex := make(map[K]int, len(old))
 	for i, x := range old {
-		places[key(x)] = i
+		oldIndex[key(x)] = i
 	}
+
 	p := &patch[K, *T]{}
-	last := -1 // place in the old list of the last row that stays
+	last := -1 // old index of the last unchanged row
 	for at, x := range list {
-		i, had := places[key(x)]
-		delete(places, key(x))
+		i, had := oldIndex[key(x)]
+		delete(oldIndex, key(x))
 		if had && i > last && same(old[i], x) {
 			last = i
 		} else {
-			p.Put = append(p.Put, placed[*T]{at, x})
+			p.Put = append(p.Put, indexedRow[*T]{at, x})
 		}
 	}
+
 	for _, x := range old {
-		if _, gone := places[key(x)]; gone {
+		if _, gone := oldIndex[key(x)]; gone {
 			p.Gone = append(p.Gone, key(x))
 		}
 	}

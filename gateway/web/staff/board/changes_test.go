@@ -23,19 +23,23 @@ func TestPatches(t *testing.T) {
 		}
 		return out
 	}
+
 	list := draw()
 	for range 2000 {
 		next := draw()
-		p := patchOf(list, next, key)
+		p := diffList(list, next, key)
 		if p == nil {
 			p = &patch[string, *department]{}
 		}
+
 		got := slices.DeleteFunc(slices.Clone(list), func(d *department) bool {
-			return slices.Contains(p.Gone, d.ID) || slices.ContainsFunc(p.Put, func(x placed[*department]) bool { return x.Row.ID == d.ID })
+			return slices.Contains(p.Gone, d.ID) || slices.ContainsFunc(p.Put, func(x indexedRow[*department]) bool { return x.Row.ID == d.ID })
 		})
+
 		for _, x := range p.Put {
 			got = slices.Insert(got, x.At, x.Row)
 		}
+
 		if diff := cmp.Diff(next, got); len(next)+len(got) > 0 && diff != "" {
 			t.Fatalf("%+v (-want +got):\n%s", p, diff)
 		}
@@ -43,28 +47,33 @@ func TestPatches(t *testing.T) {
 	}
 }
 
-// TestOnlyWhatChanged: a page gets the row that has changed, and nothing when only the time has.
-func TestOnlyWhatChanged(t *testing.T) {
-	one, two, three := &row{Chat: 1}, &row{Chat: 2}, &row{Chat: 3}
-	old := &board{facts: facts{Now: 1}, Waiting: []*row{one, two, three}}
+// TestDiffOmitsUnchangedRows: a page gets the row that has changed, and nothing when only the time has.
+func TestDiffOmitsUnchangedRows(t *testing.T) {
+	one := &row{Chat: 1}
+	two := &row{Chat: 2}
+	three := &row{Chat: 3}
+	old := &board{summary: summary{Now: 1}, Waiting: []*row{one, two, three}}
 	same := *old
 	same.Now, same.Waiting = 2, []*row{{Chat: 1}, two, three}
-	if c := changesOf(old, &same); c != nil {
+	if c := diffBoards(old, &same); c != nil {
 		t.Errorf("nothing has changed: %+v", c)
 	}
+
 	next := same
 	next.Waiting, next.Mine = []*row{one, {Chat: 3, Text: "Hello?"}}, []*row{{Chat: 2, Owner: "Ana"}}
 	want := &boardChanges{
-		facts:   next.facts,
-		Waiting: &patch[uint64, *row]{Gone: []uint64{2}, Put: []placed[*row]{{1, next.Waiting[1]}}},
-		Mine:    &patch[uint64, *row]{Put: []placed[*row]{{0, next.Mine[0]}}},
+		summary: next.summary,
+		Waiting: &patch[uint64, *row]{Gone: []uint64{2}, Put: []indexedRow[*row]{{1, next.Waiting[1]}}},
+		Mine:    &patch[uint64, *row]{Put: []indexedRow[*row]{{0, next.Mine[0]}}},
 	}
-	if diff := cmp.Diff(want, changesOf(old, &next), cmp.AllowUnexported(boardChanges{}, facts{}, self{})); diff != "" {
+
+	if diff := cmp.Diff(want, diffBoards(old, &next), cmp.AllowUnexported(boardChanges{}, summary{}, selfStatus{})); diff != "" {
 		t.Errorf("changes (-want +got):\n%s", diff)
 	}
+
 	counted := same
 	counted.Missed = 1
-	if c := changesOf(old, &counted); c == nil || c.Missed != 1 || c.Waiting != nil {
+	if c := diffBoards(old, &counted); c == nil || c.Missed != 1 || c.Waiting != nil {
 		t.Errorf("one more is missed: %+v", c)
 	}
 }

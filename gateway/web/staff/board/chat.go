@@ -18,40 +18,40 @@ type chatState struct {
 	Chat       uint64    `json:"chat"`
 	Who        string    `json:"who"`
 	Email      string    `json:"email"`
-	Verified   bool      `json:"verified"` // the address is the patron's
+	Verified   bool      `json:"verified"` // Email is known to belong to the patron
 	Department string    `json:"department"`
 	State      string    `json:"state"`
 	Owner      string    `json:"owner"` // public name
 	Mine       bool      `json:"mine"`
-	Writable   bool      `json:"writable"` // the person's lines go to the patron
+	Writable   bool      `json:"writable"` // the user may write to the patron
 	Joined     []string  `json:"joined"`   // public names of the others in the chat
 	Tags       []string  `json:"tags"`
 	Page       string    `json:"page"`
-	PageURL    string    `json:"page_url"` // "" unless it is a web address
+	PageURL    string    `json:"page_url"` // "" unless it is safe to link to
 	PageTitle  string    `json:"page_title"`
 	Opened     desk.Time `json:"opened"`
 	Claimed    desk.Time `json:"claimed"`   // when it was last claimed, 0 = never
-	Waits      desk.Time `json:"waits"`     // since when the patron has waited for an answer; 0 = it is their turn
-	Promised   desk.Time `json:"promised"`  // by when staff have promised to be with the patron; 0 = they haven't
-	Ended      desk.Time `json:"ended"`     // 0 = it is still open
-	Gone       bool      `json:"gone"`      // the patron is not attached
-	Left       string    `json:"left_text"` // says that the patron has left or is offline, and what happens to an answer; "" = they are there
-	MailAt     desk.Time `json:"mail_at"`   // when the last answer is mailed and can't be undone any more; 0 = none is waiting
-	Received   uint64    `json:"received"`  // highest seq that the patron's page has
-	Shown      uint64    `json:"shown"`     // highest seq that it has shown
-	OfferTo    string    `json:"offer_to"`  // public name of who is asked to take it over
-	Ticket     uint64    `json:"ticket"`    // 0 = it has none
-	Pending    bool      `json:"pending"`   // a ticket waits for the patron's address
-	Urgent     string    `json:"urgent"`    // who called the safeguarding contacts, and why; "" = nobody did
-	Held       string    `json:"held"`      // the person's own text that was held back
+	Waits      desk.Time `json:"waits"`     // when the patron began waiting for an answer; 0 if not waiting
+	Promised   desk.Time `json:"promised"`  // promised response time; 0 if none
+	Ended      desk.Time `json:"ended"`     // 0 while the chat is open
+	Gone       bool      `json:"gone"`      // the patron is disconnected
+	Left       string    `json:"left_text"` // notice for staff if the patron has left or is offline
+	MailAt     desk.Time `json:"mail_at"`   // when the pending answer is emailed, ending undo; 0 if none
+	Received   uint64    `json:"received"`  // highest seq delivered to the patron
+	Shown      uint64    `json:"shown"`     // highest seq displayed to the patron
+	OfferTo    string    `json:"offer_to"`  // public name of the target of a pending transfer
+	Ticket     uint64    `json:"ticket"`    // 0 if none
+	Pending    bool      `json:"pending"`   // a ticket is waiting for the patron's email address
+	Urgent     string    `json:"urgent"`    // who called the safeguarding contacts and why; "" if not urgent
+	Held       string    `json:"held"`      // the user's held message, if any
 	Lines      uint64    `json:"lines"`
-	Card       string    `json:"card"` // path of the card of the patron's library; "" = there is none
+	Card       string    `json:"card"` // path of the library profile; "" if none
 	Commands   []command `json:"commands"`
 
-	others bool // it is a colleague's, or was, and the person has no part in it: reading it is noted in the audit log
+	foreign bool // a colleague's chat that the user has not joined, so reading it is audited
 }
 
-// command is a command that is possible in a chat now.
+// command is a console command that is currently available in a chat.
 type command struct {
 	Name  string `json:"name"`
 	Label string `json:"label"`
@@ -66,7 +66,7 @@ type line struct {
 	By       string    `json:"by"`   // public name
 	Mine     bool      `json:"mine"`
 	Note     bool      `json:"note"`
-	ID       string    `json:"id"` // an own line's client id
+	ID       string    `json:"id"` // client ID, only on the user's own lines
 	Text     string    `json:"text"`
 	Redacted bool      `json:"redacted"`
 	File     *file     `json:"file,omitempty"` // the line's file, unless it was deleted
@@ -75,9 +75,16 @@ type line struct {
 // readLine converts a line for a page, with its file if it has one.
 func (b *Board) readLine(r desk.Reader, l *desk.Line, me string) (x line, err error) {
 	x = line{
-		N: l.Line, Seq: l.Seq, At: l.At, From: string(l.From), Mine: l.By == me && me != "", Note: l.Kind == desk.NoteLine,
-		Text: l.Text, Redacted: l.Redacted,
+		N:        l.Line,
+		Seq:      l.Seq,
+		At:       l.At,
+		From:     string(l.From),
+		Mine:     l.By == me && me != "",
+		Note:     l.Kind == desk.NoteLine,
+		Text:     l.Text,
+		Redacted: l.Redacted,
 	}
+
 	if l.By != "" {
 		x.By = console.Names(r)(l.By)
 		x.Text = wording.Action(l.Text, x.By)
@@ -88,10 +95,11 @@ func (b *Board) readLine(r desk.Reader, l *desk.Line, me string) (x line, err er
 	if l.Kind == desk.FileLine {
 		x.File, err = b.fileOf(r, l)
 	}
+
 	return x, err
 }
 
-// readLines reads the lines of a chat that follow one, but only the newest if there are many.
+// readLines returns a chat's lines with numbers greater than after, limited to the newest maxLines.
 func (b *Board) readLines(r desk.Reader, number, after uint64, me string) ([]line, error) {
 	chat, err := r.Chat(number)
 	if err != nil {
@@ -100,66 +108,91 @@ func (b *Board) readLines(r desk.Reader, number, after uint64, me string) ([]lin
 	if chat.Lines > maxLines {
 		after = max(after, chat.Lines-maxLines)
 	}
+
 	found, err := r.Lines(number, after, 0)
 	out := make([]line, 0, len(found))
 	for _, l := range found {
 		x, errLine := b.readLine(r, l, me)
-		out, err = append(out, x), errors.Join(err, errLine)
+		out = append(out, x)
+		err = errors.Join(err, errLine)
 	}
 	return out, err
 }
 
-// readChat reads the state of a chat for somebody, without the commands.
+// readChat returns a chat's state as the user sees it. It leaves Commands unset.
 func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time) (*chatState, error) {
 	chat, err := r.Chat(number)
 	if err != nil {
 		return nil, err
 	}
+
 	name := console.Names(r)
-	x := &chatState{
-		Chat: chat.Number, Who: chat.Name, Email: chat.Email, Department: chat.Department, State: string(chat.State), Mine: chat.Owner == who.Account,
-		Tags: append([]string{}, chat.Tags...), Joined: []string{}, Page: pagePath(chat.PageURL), PageURL: webURL(chat.PageURL), PageTitle: chat.PageTitle,
-		Opened: chat.Opened, Claimed: chat.ClaimedAt, Ended: chat.EndTime(),
-		Promised: chat.Promise.Until, Gone: len(chat.Attached) == 0, Received: chat.Received, Shown: chat.Shown, Lines: chat.Lines,
+	state := &chatState{
+		Chat:       chat.Number,
+		Who:        chat.Name,
+		Email:      chat.Email,
+		Department: chat.Department,
+		State:      string(chat.State),
+		Mine:       chat.Owner == who.Account,
+		Tags:       append([]string{}, chat.Tags...),
+		Joined:     []string{},
+		Page:       pagePath(chat.PageURL),
+		PageURL:    webURL(chat.PageURL),
+		PageTitle:  chat.PageTitle,
+		Opened:     chat.Opened,
+		Claimed:    chat.ClaimedAt,
+		Ended:      chat.EndTime(),
+		Promised:   chat.Promise.Until,
+		Gone:       len(chat.Attached) == 0,
+		Received:   chat.Received,
+		Shown:      chat.Shown,
+		Lines:      chat.Lines,
 	}
-	x.others = chat.ForeignTo(who.Account)
-	x.Writable = chat.State == desk.Claimed && (x.Mine || slices.Contains(chat.Joined, who.Account))
-	x.Owner = name(chat.Owner)
+
+	state.foreign = chat.ForeignTo(who.Account)
+	state.Writable = chat.State == desk.Claimed && (state.Mine || slices.Contains(chat.Joined, who.Account))
+	state.Owner = name(chat.Owner)
 	for _, a := range chat.Helpers() {
 		if a != who.Account {
-			x.Joined = append(x.Joined, name(a))
+			state.Joined = append(state.Joined, name(a))
 		}
 	}
-	x.OfferTo = name(chat.Offer.To)
-	return x, x.readRest(r, chat, now)
+
+	state.OfferTo = name(chat.Offer.To)
+	return state, state.readRelated(r, chat, now)
 }
 
-// readRest reads what other records say about a chat.
-func (x *chatState) readRest(r desk.Reader, chat *desk.Chat, now desk.Time) error {
-	_, _, leaves, err := r.RepliesByMail(chat.Number)
-	x.Left, x.MailAt, x.Waits = console.LeftOnPage(r, chat), leaves, r.Waiter(chat).Since
-	x.Card, x.Pending = cardPath(r, chat.Number), session.OrNil(r.PendingTicket(chat.Number)) != nil
+// readRelated fills in the fields that come from records other than the chat itself.
+func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) error {
+	_, _, mailAt, err := r.RepliesByMail(chat.Number)
+	s.Left = console.LeftOnPage(r, chat)
+	s.MailAt = mailAt
+	s.Waits = r.Waiter(chat).Since
+	s.Card = profilePath(r, chat.Number)
+	s.Pending = session.OrNil(r.PendingTicket(chat.Number)) != nil
 	if d := session.OrNil(r.Department(chat.Department)); d != nil {
-		x.Department = d.Name
+		s.Department = d.Name
 	}
-	x.Verified = chat.Verified
+
+	s.Verified = chat.Verified
 	if t := session.OrNil(r.TicketOf(chat.Number)); t != nil {
-		x.Ticket = t.Number
-		x.Verified = x.Verified || t.Verified && desk.SameAddress(t.Email, chat.Email)
+		s.Ticket = t.Number
+		s.Verified = s.Verified || (t.Verified && desk.SameAddress(t.Email, chat.Email))
 	}
 	if u := session.OrNil(r.Urgent(chat.Number)); u != nil {
-		x.Urgent = console.UrgentWords(r, u)
+		s.Urgent = console.UrgentWords(r, u)
 	}
 	if held := session.OrNil(r.HeldText(chat.Number)); held != nil && now.Sub(held.At) <= r.Clock(desk.ClockHeld) {
-		x.Held = held.Text
+		s.Held = held.Text
 	}
+
 	return err
 }
 
-// commands lists what somebody can do in a chat now.
+// commands returns the commands currently available to actor in a chat.
 func (b *Board) commands(ctx context.Context, actor desk.Actor, chat uint64) []command {
 	out := []command{}
-	for _, c := range b.Console.Commands(ctx, actor, place(chat)) {
+	for _, c := range b.Console.Commands(ctx, actor, consolePlace(chat)) {
 		out = append(out, command{Name: c.Name, Label: c.Label})
 	}
 	return out

@@ -15,7 +15,7 @@ import (
 // FilesPath is the path for uploading files to a chat's patron.
 const FilesPath = "/chats/{chat}/files"
 
-// file is a file in a chat as pages show it.
+// file describes a chat attachment to the page.
 type file struct {
 	URL  string `json:"url"`
 	Name string `json:"name"`
@@ -23,7 +23,7 @@ type file struct {
 	Size uint64 `json:"size"` // bytes
 }
 
-// HumanSize returns the file's size in words.
+// HumanSize formats the file's size for display.
 func (f *file) HumanSize() string { return wording.SizeOnPage(f.Size) }
 
 // fileOf reads the file of a line, or returns nil if it was deleted.
@@ -35,16 +35,17 @@ func (b *Board) fileOf(r desk.Reader, l *desk.Line) (*file, error) {
 	return &file{URL: b.deps.Files.URL(f), Name: f.Name, Type: f.Type, Size: f.Size}, nil
 }
 
-// SendFile handles POST /chats/{chat}/files, a file for the chat's patron. The board gets the same answer as for typed text; a
-// form is redirected to the chat.
+// SendFile handles POST /chats/{chat}/files, which sends a file to the patron. Scripts get the same
+// JSON response as for a text message. Plain forms are redirected to the chat.
 func (b *Board) SendFile(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	up, err := b.deps.Files.Receive(r, who.Account)
 	if err != nil {
 		return err
 	}
+
 	reply, err := b.Do(r.Context(), who.Actor, who.Key(up.ID), up.Command(n))
 	if err != nil {
-		return unsent(files.UploadProblem(err), up.Name)
+		return explainUnsentFile(files.UploadProblem(err), up.Name)
 	}
 	if session.WantsPage(r) {
 		return b.Done(w, r, session.ChatURL(n), "Sent: "+up.Name)
@@ -52,12 +53,13 @@ func (b *Board) SendFile(w http.ResponseWriter, r *http.Request, who *session.Id
 	return session.WriteJSON(w, answer{Posted: true, Chat: n, Seq: reply.Seq, Line: reply.Line})
 }
 
-// unsent explains, as the chat would, why a file was not sent to the patron.
-func unsent(err error, name string) error {
+// explainUnsentFile rewords the common reasons for rejecting a file. Other errors pass through.
+func explainUnsentFile(err error, name string) error {
 	e, refused := errors.AsType[*desk.Error](err)
 	if !refused {
 		return err
 	}
+
 	why := ""
 	switch e.Code {
 	case desk.NotAllowed:
@@ -69,6 +71,7 @@ func unsent(err error, name string) error {
 	default:
 		return err
 	}
+
 	p := session.AsProblem(e)
 	p.Detail = "Not sent: " + name + "; " + why
 	return p

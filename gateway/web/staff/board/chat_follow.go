@@ -17,106 +17,119 @@ const maxLines = 500
 
 // followedChat is a chat that a page has open.
 type followedChat struct {
-	stop     func()    // ends the forwarding of its patron's typing
-	writable bool      // the person may write in it
-	toNote   bool      // it is a colleague's, and its reading is still to be noted
-	typedAt  time.Time // when its patron last typed; zero: they have stopped
+	stop       func()    // stops forwarding typing notifications
+	writable   bool      // the user may write to the patron
+	needsAudit bool      // a colleague's chat whose read is not yet in the audit log
+	typedAt    time.Time // when the patron last typed; zero if they have stopped
 }
 
-// ifOpen calls f with a chat, under the lock, if the page has it open.
-func (u *updates) ifOpen(chat uint64, f func(*followedChat)) {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	if c := u.open[chat]; c != nil {
+// ifOpen calls f with mu held if the page has the chat open.
+func (feed *eventFeed) ifOpen(chat uint64, f func(*followedChat)) {
+	feed.mu.Lock()
+	defer feed.mu.Unlock()
+	if c := feed.open[chat]; c != nil {
 		f(c)
 	}
 }
 
 // follows reports whether the page has a chat open.
-func (u *updates) follows(chat uint64) bool {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	return u.open[chat] != nil
+func (feed *eventFeed) follows(chat uint64) bool {
+	feed.mu.Lock()
+	defer feed.mu.Unlock()
+	return feed.open[chat] != nil
 }
 
-// openChat makes the page follow a chat, and sends the chat's state and the lines that follow the one that the page has.
-func (u *updates) openChat(ctx context.Context, chat, after uint64) error {
-	// A page may ask before the feed has begun; what happened between its reading and the first event would never come.
-	if !lifetime.Wait(ctx, u.attached) {
+// openChat subscribes the page to a chat and sends its state and the lines numbered above after.
+func (feed *eventFeed) openChat(ctx context.Context, chat, after uint64) error {
+	// Wait for the event subscription. Otherwise anything that happens between the read below and
+	// the start of the subscription would be lost.
+	if !lifetime.Wait(ctx, feed.subscribed) {
 		return ctx.Err()
 	}
-	if chat == 0 || !u.subscribe(ctx, chat) {
+	if chat == 0 || !feed.subscribe(ctx, chat) {
 		return web.BadRequest("That chat can't be opened on this page.")
 	}
-	// From here on events of the chat come. What is read now holds everything before.
-	x := serverFrame{Type: "chat", Chat: chat}
-	err := u.view(ctx, func(r desk.Reader) (err error) {
-		x.Seq = r.Cursor().Seq
-		if x.Head, err = u.readHead(r, chat); err != nil {
+
+	// Later changes now arrive as events, and this read covers all earlier ones.
+	frame := serverFrame{Type: "chat", Chat: chat}
+	err := feed.view(ctx, func(r desk.Reader) (err error) {
+		frame.Seq = r.Cursor().Seq
+		frame.Head, err = feed.readChatState(r, chat)
+		if err != nil {
 			return err
 		}
-		x.Lines, err = u.client.board.readLines(r, chat, after, u.client.who.Account)
+		frame.Lines, err = feed.client.board.readLines(r, chat, after, feed.client.who.Account)
 		return err
 	})
 	if err != nil {
-		return u.lostChat(ctx, chat, err)
+		return feed.closeUnreadableChat(ctx, chat, err)
 	}
-	x.Head.Commands = u.client.board.commands(ctx, u.client.actor(), chat)
-	u.noteRead(ctx, chat)
-	return u.client.conn.Write(ctx, x)
+
+	frame.Head.Commands = feed.client.board.commands(ctx, feed.client.actor(), chat)
+	feed.auditRead(ctx, chat)
+	return feed.client.conn.Write(ctx, frame)
 }
 
-// lostChat closes a chat that couldn't be read. If it isn't there for the person, the page is told so.
-func (u *updates) lostChat(ctx context.Context, chat uint64, err error) error {
-	u.closeChat(chat)
+// closeUnreadableChat closes a chat after a failed read. It sends a "gone" frame if the chat is
+// missing or hidden from the user, and returns any other error.
+func (feed *eventFeed) closeUnreadableChat(ctx context.Context, chat uint64, err error) error {
+	feed.closeChat(chat)
 	if desk.IgnoreHidden(err) != nil {
 		return err
 	}
-	return u.client.conn.Write(ctx, serverFrame{Type: "gone", Chat: chat, Text: wording.RefusalSentence(&desk.Error{Code: desk.NotFound})})
+
+	return feed.client.conn.Write(ctx, serverFrame{
+		Type: "gone",
+		Chat: chat,
+		Text: wording.RefusalSentence(&desk.Error{Code: desk.NotFound}),
+	})
 }
 
-// sendWithheld sends an open chat anew to a partner who has taken it: while it only rang, they got none of its lines.
-func (u *updates) sendWithheld(ctx context.Context, e desk.Event) error {
-	if e.Kind != desk.ChatClaimed || e.Staff != u.client.who.Account || !u.follows(e.Chat) {
+// sendWithheld resends an open chat once staff of a partner library claim it. Its lines were
+// withheld from them while it was ringing.
+func (feed *eventFeed) sendWithheld(ctx context.Context, e desk.Event) error {
+	if e.Kind != desk.ChatClaimed || e.Staff != feed.client.who.Account || !feed.follows(e.Chat) {
 		return nil
 	}
-	partner, err := get(ctx, u, func(r desk.Reader) bool { return r.IsPartner(e.Department) })
+	partner, err := get(ctx, feed, func(r desk.Reader) bool { return r.IsPartner(e.Department) })
 	if err != nil || !partner {
 		return err
 	}
-	return u.openChat(ctx, e.Chat, 0)
+	return feed.openChat(ctx, e.Chat, 0)
 }
 
-// noteRead records in the audit log that the person reads an open chat, if it is a colleague's. The page doesn't wait for that.
-func (u *updates) noteRead(ctx context.Context, chat uint64) {
-	u.ifOpen(chat, func(c *followedChat) {
-		if c.toNote {
-			c.toNote = false // once is enough
-			u.work.Go(func() { u.client.board.NoteRead(ctx, u.client.who, desk.AuditChat, chat) })
+// auditRead writes an audit entry in the background if the open chat belongs to a colleague.
+func (feed *eventFeed) auditRead(ctx context.Context, chat uint64) {
+	feed.ifOpen(chat, func(c *followedChat) {
+		if c.needsAudit {
+			c.needsAudit = false
+			feed.wg.Go(func() { feed.client.board.NoteRead(ctx, feed.client.who, desk.AuditChat, chat) })
 		}
 	})
 }
 
 // subscribe marks a chat as open and forwards its patron's typing until closeChat.
-func (u *updates) subscribe(ctx context.Context, chat uint64) bool {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	if u.open[chat] != nil {
+func (feed *eventFeed) subscribe(ctx context.Context, chat uint64) bool {
+	feed.mu.Lock()
+	defer feed.mu.Unlock()
+
+	if feed.open[chat] != nil {
 		return true
 	}
-	if len(u.open) >= maxOpen {
+	if len(feed.open) >= maxOpenChats {
 		return false
 	}
-	hints, stop := u.client.board.deps.Hints.PatronTypes(chat)
+
+	hints, stop := feed.client.board.deps.Hints.PatronTypes(chat)
 	open, cancel := context.WithCancel(ctx)
-	u.open[chat] = &followedChat{stop: cancel}
-	u.work.Go(func() {
+	feed.open[chat] = &followedChat{stop: cancel}
+	feed.wg.Go(func() {
 		defer stop()
 		for {
 			select {
 			case on, ok := <-hints:
-				u.noteTyping(chat, on)
-				if !ok || u.client.conn.Write(ctx, serverFrame{Type: "typing", Chat: chat, On: on}) != nil {
+				feed.setPatronTyping(chat, on)
+				if !ok || feed.client.conn.Write(ctx, serverFrame{Type: "typing", Chat: chat, On: on}) != nil {
 					return
 				}
 			case <-open.Done():
@@ -124,79 +137,89 @@ func (u *updates) subscribe(ctx context.Context, chat uint64) bool {
 			}
 		}
 	})
+
 	return true
 }
 
 // closeChat undoes openChat.
-func (u *updates) closeChat(chat uint64) {
-	u.ifOpen(chat, func(c *followedChat) {
+func (feed *eventFeed) closeChat(chat uint64) {
+	feed.ifOpen(chat, func(c *followedChat) {
 		c.stop()
-		delete(u.open, chat)
+		delete(feed.open, chat)
 	})
 }
 
-// readHead reads the state of a chat, and remembers whether the person may write in it.
-func (u *updates) readHead(r desk.Reader, chat uint64) (*chatState, error) {
-	h, err := readChat(r, chat, u.client.who, u.client.board.Now())
+// readChatState reads a chat's state and updates the flags of its followedChat.
+func (feed *eventFeed) readChatState(r desk.Reader, chat uint64) (*chatState, error) {
+	h, err := readChat(r, chat, feed.client.who, feed.client.board.Now())
 	if err != nil {
 		return nil, err
 	}
-	u.ifOpen(chat, func(c *followedChat) { c.writable, c.toNote = h.Writable, h.others })
+
+	feed.ifOpen(chat, func(c *followedChat) {
+		c.writable = h.Writable
+		c.needsAudit = h.foreign
+	})
 	return h, nil
 }
 
 // sendChat sends the state of an open chat.
-func (u *updates) sendChat(ctx context.Context, chat uint64) error {
-	if !u.follows(chat) {
+func (feed *eventFeed) sendChat(ctx context.Context, chat uint64) error {
+	if !feed.follows(chat) {
 		return nil
 	}
-	h, err := read(ctx, u, func(r desk.Reader) (*chatState, error) { return u.readHead(r, chat) })
+
+	h, err := read(ctx, feed, func(r desk.Reader) (*chatState, error) { return feed.readChatState(r, chat) })
 	if err != nil {
-		return u.lostChat(ctx, chat, err)
+		return feed.closeUnreadableChat(ctx, chat, err)
 	}
-	h.Commands = u.client.board.commands(ctx, u.client.actor(), chat)
-	return u.client.conn.Write(ctx, serverFrame{Type: "head", Chat: chat, Head: h})
+
+	h.Commands = feed.client.board.commands(ctx, feed.client.actor(), chat)
+	return feed.client.conn.Write(ctx, serverFrame{Type: "head", Chat: chat, Head: h})
 }
 
-// staffTypes tells a chat's patron that the person is typing, or has stopped.
-func (u *updates) staffTypes(chat uint64, on bool) {
+// forwardStaffTyping sends the user's typing state to the patron, if the user may write in the
+// chat.
+func (feed *eventFeed) forwardStaffTyping(chat uint64, on bool) {
 	var writable bool
-	u.ifOpen(chat, func(c *followedChat) { writable = c.writable })
+	feed.ifOpen(chat, func(c *followedChat) { writable = c.writable })
 	if writable {
-		u.client.board.deps.Hints.StaffTypes(chat, on)
+		feed.client.board.deps.Hints.StaffTypes(chat, on)
 	}
 }
 
-// typingFor is how long a patron counts as typing after a hint. During that time the chat can't be closed without a warning.
-const typingFor = 10 * time.Second
+// typingTTL is how long a patron counts as typing after a typing notification. Closing the chat
+// during that time triggers a warning.
+const typingTTL = 10 * time.Second
 
-func (u *updates) noteTyping(chat uint64, on bool) {
+func (feed *eventFeed) setPatronTyping(chat uint64, on bool) {
 	var at time.Time
 	if on {
 		at = time.Now()
 	}
-	u.ifOpen(chat, func(c *followedChat) { c.typedAt = at })
+	feed.ifOpen(chat, func(c *followedChat) { c.typedAt = at })
 }
 
-// patronTypes reports whether the patron of an open chat was typing a moment ago.
-func (u *updates) patronTypes(chat uint64) (types bool) {
-	u.ifOpen(chat, func(c *followedChat) { types = time.Since(c.typedAt) < typingFor })
-	return types
+// isPatronTyping reports whether the patron of an open chat has typed within typingTTL.
+func (feed *eventFeed) isPatronTyping(chat uint64) (typing bool) {
+	feed.ifOpen(chat, func(c *followedChat) { typing = time.Since(c.typedAt) < typingTTL })
+	return typing
 }
 
-// shown records how far the person has been shown an open chat. It reports whether that is further than before.
-func (u *updates) shown(chat, seq uint64) bool {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	if u.open[chat] == nil || u.shownSeqs[chat] >= seq {
+// markShown records that the page has displayed an open chat up to seq. It reports whether the read
+// marker advanced.
+func (feed *eventFeed) markShown(chat, seq uint64) bool {
+	feed.mu.Lock()
+	defer feed.mu.Unlock()
+	if feed.open[chat] == nil || feed.shownSeqs[chat] >= seq {
 		return false
 	}
-	u.shownSeqs[chat] = seq
+	feed.shownSeqs[chat] = seq
 	return true
 }
 
-func (u *updates) shownUpTo(chat uint64) uint64 {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	return u.shownSeqs[chat]
+func (feed *eventFeed) shownUpTo(chat uint64) uint64 {
+	feed.mu.Lock()
+	defer feed.mu.Unlock()
+	return feed.shownSeqs[chat]
 }

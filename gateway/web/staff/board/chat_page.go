@@ -17,7 +17,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// chatData is the data of a chat's own page: its transcript, its commands, and a box to write in.
+// chatData is the template data for the standalone chat page.
 type chatData struct {
 	Head   *chatState
 	First  []command // the most common commands
@@ -25,8 +25,8 @@ type chatData struct {
 	Lines  []chatLine
 	Waited string
 	Got    uint64 // seq of the last line on the page
-	Left   uint64 // lines before those on the page
-	Files  bool   // they can be sent
+	Left   uint64 // number of earlier lines omitted from the page
+	Files  bool   // file uploads are available
 }
 
 // chatLine is a line as the page shows it.
@@ -35,13 +35,18 @@ type chatLine struct {
 	Who string
 }
 
+// primaryCommands are shown first on the chat page.
+var primaryCommands = []string{"claim", "accept", "decline", "close", "tag", "note", "transfer", "ticket", "faq"}
+
 // ChatPage handles GET /chats/{chat}: the transcript of a chat, with its commands.
 func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	var c chatData
 	err := b.View(r.Context(), who.Actor, func(rd desk.Reader) (err error) {
-		if c.Head, err = readChat(rd, n, who, b.Now()); err != nil {
+		c.Head, err = readChat(rd, n, who, b.Now())
+		if err != nil {
 			return err
 		}
+
 		lines, err := b.readLines(rd, n, 0, who.Account)
 		for _, l := range lines {
 			c.Lines = append(c.Lines, chatLine{line: l, Who: speaker(l, c.Head)})
@@ -52,29 +57,34 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	if err != nil {
 		return err
 	}
-	if c.Head.others {
+
+	if c.Head.foreign {
 		b.NoteRead(r.Context(), who, desk.AuditChat, n)
 	}
 	if len(c.Lines) > 0 {
 		c.Left = c.Lines[0].N - 1
 	}
+
 	c.Files = b.deps.Files.Ready(r.Context())
 	c.Head.Commands = b.commands(r.Context(), who.Actor, n)
 	for _, x := range c.Head.Commands {
-		if slices.Contains([]string{"claim", "accept", "decline", "close", "tag", "note", "transfer", "ticket", "faq"}, x.Name) {
+		if slices.Contains(primaryCommands, x.Name) {
 			c.First = append(c.First, x)
 		} else {
 			c.More = append(c.More, x)
 		}
 	}
+
 	if c.Head.State == string(desk.Waiting) {
 		c.Waited = wording.Roughly(b.Now().Sub(c.Head.Waits))
 	}
+
 	name := cmp.Or(c.Head.Who, "Guest")
-	return b.Render(w, r, who, "chat", session.Page{Title: "Chat " + strconv.FormatUint(n, 10) + ", " + wording.FirstWords(name, 60), Data: c})
+	title := "Chat " + strconv.FormatUint(n, 10) + ", " + wording.FirstWords(name, 60)
+	return b.Render(w, r, who, "chat", session.Page{Title: title, Data: c})
 }
 
-// speaker returns the name of a line's writer.
+// speaker returns the label for a line's author.
 func speaker(l line, h *chatState) string {
 	switch {
 	case l.Note && l.Mine:
@@ -91,9 +101,9 @@ func speaker(l line, h *chatState) string {
 	return cmp.Or(h.Who, "Patron")
 }
 
-// Type handles POST /chats/{chat}/say: text or a command typed in the box.
+// Type handles POST /chats/{chat}/say, which submits a message or a typed command.
 func (b *Board) Type(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	a, err := b.ask(r, n, who, func(ctx context.Context, in console.Input) (console.Answer, error) {
+	a, err := b.callConsole(r, n, who, func(ctx context.Context, in console.Input) (console.Answer, error) {
 		in.Body = r.PostFormValue("text")
 		return b.Console.Handle(ctx, in)
 	})
@@ -103,12 +113,12 @@ func (b *Board) Type(w http.ResponseWriter, r *http.Request, who *session.Identi
 	return b.showAnswer(w, r, a, n)
 }
 
-// DropHeld handles POST /chats/{chat}/drop: the text that was held back is not to be sent.
+// DropHeld handles POST /chats/{chat}/drop, which discards the user's held message.
 func (b *Board) DropHeld(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	return b.Perform(w, r, who, &desk.DropHeld{Chat: n}, session.ChatURL(n), "The text was dropped.")
 }
 
-// commandFormData is the data of the page with a command's form.
+// commandFormData is the template data for a command's form.
 type commandFormData struct {
 	form.Mistake
 	Chat, Got uint64
@@ -117,35 +127,41 @@ type commandFormData struct {
 
 // CommandForm handles GET /chats/{chat}/do/{command}: the form of a command.
 func (b *Board) CommandForm(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	f, err := b.Console.Form(r.Context(), who.Actor, place(n), r.PathValue("command"))
+	f, err := b.Console.Form(r.Context(), who.Actor, consolePlace(n), r.PathValue("command"))
 	if err != nil {
 		return err
 	}
 	return b.showCommandForm(w, r, who, n, f, nil)
 }
 
-func (b *Board) showCommandForm(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, f console.Form, formErr error) error {
+func (b *Board) showCommandForm(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, f console.Form, formErr error,
+) error {
 	got, _ := strconv.ParseUint(r.FormValue("got"), 10, 53)
-	data := commandFormData{Chat: n, Got: got, Form: shownForm(r.PathValue("command"), f)}
+	data := commandFormData{Chat: n, Got: got, Form: newFormView(r.PathValue("command"), f)}
 	return b.Render(w, r, who, "do", session.Page{Title: f.Title, Section: "/board", Data: &data, Err: formErr})
 }
 
-// RunCommand handles POST /chats/{chat}/do/{command}: the completed form of a command. If that is refused, it comes back as it was filled in.
+// RunCommand handles POST /chats/{chat}/do/{command}. If the command fails, it shows the form again
+// with the submitted values.
 func (b *Board) RunCommand(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if err := form.Parse(r); err != nil {
 		return err
 	}
+
 	values := maps.Clone(r.PostForm)
 	values.Del("key")
 	values.Del("got")
-	a, err := b.ask(r, n, who, func(ctx context.Context, in console.Input) (console.Answer, error) {
+	a, err := b.callConsole(r, n, who, func(ctx context.Context, in console.Input) (console.Answer, error) {
 		return b.Console.Submit(ctx, in, r.PathValue("command"), values)
 	})
 	if err != nil {
 		return err
 	}
+
 	if a.Failed && r.PostFormValue("back") == "" {
-		if f, err := b.Console.Form(r.Context(), who.Actor, place(n), r.PathValue("command")); err == nil && len(f.Fields) > 0 {
+		f, err := b.Console.Form(r.Context(), who.Actor, consolePlace(n), r.PathValue("command"))
+		if err == nil && len(f.Fields) > 0 {
 			for i := range f.Fields {
 				if x := &f.Fields[i]; x.Type != console.Fixed {
 					x.Values = values[x.Var]
@@ -154,13 +170,20 @@ func (b *Board) RunCommand(w http.ResponseWriter, r *http.Request, who *session.
 			return b.showCommandForm(w, r, who, n, f, form.Wrong(a.Text, a.Field).Err())
 		}
 	}
+
 	return b.showAnswer(w, r, a, n)
 }
 
-// ask calls the console about a chat. The form says how far the person has read it.
-func (b *Board) ask(r *http.Request, chat uint64, who *session.Identity, run func(context.Context, console.Input) (console.Answer, error)) (console.Answer, error) {
+// callConsole calls run with console input for a chat. The form field "got" holds the user's read
+// marker.
+func (b *Board) callConsole(
+	r *http.Request,
+	chat uint64,
+	who *session.Identity,
+	run func(context.Context, console.Input) (console.Answer, error),
+) (console.Answer, error) {
 	got, _ := strconv.ParseUint(r.PostFormValue("got"), 10, 53)
-	return b.Ask(r, who, place(chat), func(ctx context.Context, in console.Input) (console.Answer, error) {
+	return b.Ask(r, who, consolePlace(chat), func(ctx context.Context, in console.Input) (console.Answer, error) {
 		in.Got = func(c uint64) uint64 {
 			if c == chat {
 				return got
@@ -171,7 +194,8 @@ func (b *Board) ask(r *http.Request, chat uint64, who *session.Identity, run fun
 	})
 }
 
-// showAnswer shows the console's answer on the chat's page, or on the page that the form names.
+// showAnswer flashes the console's response and redirects to the chat, or to the path in the form
+// field "back".
 func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, a console.Answer, chat uint64) error {
 	switch {
 	case a.Text == "":
@@ -180,6 +204,7 @@ func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, a console.Ans
 	default:
 		b.Say(w, r, a.OnPage())
 	}
+
 	to := session.ChatURL(cmp.Or(a.Chat, chat))
 	if back := r.PostFormValue("back"); back != "" {
 		to = session.OwnPath(back)

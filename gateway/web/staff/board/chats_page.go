@@ -18,29 +18,36 @@ type chatsData struct {
 	Paging session.Paging
 }
 
-// ChatsPage handles GET /chats: the lists that are too long for the board. ?list= selects one.
+// ChatsPage handles GET /chats, a paginated version of the board list selected by ?list=.
 func (b *Board) ChatsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	list := r.URL.Query().Get("list")
-	f, title := desk.ChatFilter{State: desk.Waiting}, "Waiting chats"
+	f := desk.ChatFilter{State: desk.Waiting}
+	title := "Waiting chats"
 	switch list {
 	case "others":
-		f.State, f.Excluding, title = desk.Claimed, who.Account, "Chats with colleagues"
+		f.State = desk.Claimed
+		f.Excluding = who.Account
+		title = "Chats with colleagues"
 	case "to-tag":
-		f, title = desk.ChatFilter{ToTag: who.Account}, "Your chats to tag"
+		f = desk.ChatFilter{ToTag: who.Account}
+		title = "Your chats to tag"
 	default:
 		list = "waiting"
 	}
+
 	data := chatsData{Lists: form.Choices(list, "waiting", "Waiting", "others", "With colleagues", "to-tag", "To tag")}
-	return b.Show(w, r, who, "chats", session.Page{Title: title, Section: "/board", Data: &data}, func(rd desk.Reader) error {
-		found := rd.ChatPage(f, session.PartOf(r))
+	page := session.Page{Title: title, Section: "/board", Data: &data}
+	return b.Show(w, r, who, "chats", page, func(rd desk.Reader) error {
+		found := rd.ChatPage(f, session.RequestedPage(r))
 		data.Paging = session.NewPaging(r, "/chats", found, "Earlier", "Later")
 		for _, chat := range found.Rows {
 			e, err := readEntry(rd, chat, session.OrNil(rd.Department(chat.Department)))
 			if err != nil {
 				return err
 			}
-			data.Rows = append(data.Rows, newListRow(strings.ReplaceAll(list, "-", "_"), e.asked, b.Now(), true))
+			data.Rows = append(data.Rows, newListRow(strings.ReplaceAll(list, "-", "_"), e.base, b.Now(), true))
 		}
+
 		return nil
 	})
 }

@@ -17,138 +17,155 @@ import (
 	"refdesk/gateway/console"
 )
 
-// Limits of what is kept for one board.
+// Per-connection limits.
 const (
-	maxEvents = 4096 // beyond it the socket is closed; the page reconnects and resumes
-	maxOpen   = 24   // chats that one page follows
-	maxMissed = 2000 // events that are sent after a broken connection; beyond it the page starts afresh
+	maxEvents         = 4096 // queued events; on overflow the socket closes and the page resumes
+	maxOpenChats      = 24   // chats that one page follows
+	maxReplayedEvents = 2000 // events replayed after a reconnect; beyond this the page resets
 )
 
-// othersFresh is how often a board looks whose turn it is in colleagues' chats, whose lines aren't among the person's events. For every
-// manyOthers of these chats it waits that much longer.
+// A user gets no line events for colleagues' chats, so the board polls their waiting state. The
+// interval grows by othersPollInterval for every othersPerInterval such chats.
 const (
-	othersFresh = 2 * time.Second
-	manyOthers  = 500
+	othersPollInterval = 2 * time.Second
+	othersPerInterval  = 500
 )
 
-// nextLook tells when a board looks at so many chats again. Boards look at the same moment, so that what has changed is read in one go, and is
-// still in the processor's cache for the last of them.
-func nextLook(others int) <-chan time.Time {
-	return lifetime.Tick(othersFresh * time.Duration(1+others/manyOthers))
+// nextPoll returns a channel that fires at the next poll, given the number of colleagues' chats.
+// Polls are aligned across boards, so that changes are read once and stay in the CPU cache.
+func nextPoll(others int) <-chan time.Time {
+	return lifetime.Tick(othersPollInterval * time.Duration(1+others/othersPerInterval))
 }
 
-// updates sends one page what happens on the desk. run is a single goroutine, so that events are sent in order.
-type updates struct {
-	client   *client
-	wake     lifetime.Flag
-	mine     atomic.Bool   // the person has done something that may extend their duty
-	attached chan struct{} // closed once the subscription works: reads after it miss no event
+// eventFeed streams desk events and board updates to one page. A single goroutine, run, sends them,
+// which preserves their order.
+type eventFeed struct {
+	client     *client
+	wake       lifetime.Flag
+	selfStale  atomic.Bool   // the user did something that may have extended their duty
+	subscribed chan struct{} // closed once subscribed; later reads miss no event
 
-	mu        sync.Mutex
-	events    []desk.Event
-	over      bool // the queue is too long, or events were missed
-	open      map[uint64]*followedChat
-	shownSeqs map[uint64]uint64 // by chat: the seq up to which its lines were shown
-	readSeqs  map[uint64]uint64 // by chat: the seq up to which another page has shown it, still to be sent
-	show      desk.Show         // as the page shows it
-	work      sync.WaitGroup
+	mu         sync.Mutex
+	events     []desk.Event
+	lostEvents bool // the queue overflowed, or the event stream had a gap
+	open       map[uint64]*followedChat
+	shownSeqs  map[uint64]uint64 // by chat: highest seq displayed by this page
+	readSeqs   map[uint64]uint64 // by chat: read markers from other pages, not yet sent
+	show       desk.Show         // availability that the page displays
+	wg         sync.WaitGroup
 
 	// Only run uses the following fields.
-	dirty    bool
-	heads    map[uint64]bool
-	sent     time.Time       // when the board was last sent
-	board    *board          // as the page has it; nil: it has none yet
-	boardSeq uint64          // the last event before it was read
-	me       self            // as last read
-	meUntil  desk.Time       // when it has to be read again; 0: now
-	ringing  map[uint64]bool // chats that the page was told to ring for
+	dirty      bool
+	dirtyChats map[uint64]bool
+	sentAt     time.Time       // when the board was last sent
+	board      *board          // last board sent; nil before the first
+	boardSeq   uint64          // seq of the last event before board was read
+	me         selfStatus      // cached status of the user
+	meExpires  desk.Time       // 0 forces a reload
+	ringing    map[uint64]bool // chats currently ringing on the page
 }
 
-var _ gateway.Subscriber = (*updates)(nil)
+var _ gateway.Subscriber = (*eventFeed)(nil)
 
-func newUpdates(c *client) *updates {
-	return &updates{
-		client: c, wake: lifetime.NewFlag(), attached: make(chan struct{}), open: map[uint64]*followedChat{},
-		shownSeqs: map[uint64]uint64{}, readSeqs: map[uint64]uint64{}, heads: map[uint64]bool{}, ringing: map[uint64]bool{},
+func newEventFeed(c *client) *eventFeed {
+	return &eventFeed{
+		client:     c,
+		wake:       lifetime.NewFlag(),
+		subscribed: make(chan struct{}),
+		open:       map[uint64]*followedChat{},
+		shownSeqs:  map[uint64]uint64{},
+		readSeqs:   map[uint64]uint64{},
+		dirtyChats: map[uint64]bool{},
+		ringing:    map[uint64]bool{},
 	}
 }
 
-// HandleEvents takes events from the dispatcher.
-func (u *updates) HandleEvents(events []desk.Event) {
-	u.mu.Lock()
-	if len(u.events)+len(events) > maxEvents {
-		u.over, u.events = true, nil
+// HandleEvents implements gateway.Subscriber by queueing the events for run.
+func (feed *eventFeed) HandleEvents(events []desk.Event) {
+	feed.mu.Lock()
+	if len(feed.events)+len(events) > maxEvents {
+		feed.lostEvents = true
+		feed.events = nil
 	} else {
-		u.events = append(u.events, events...)
+		feed.events = append(feed.events, events...)
 	}
-	u.mu.Unlock()
-	u.wake.Set()
+	feed.mu.Unlock()
+	feed.wake.Set()
 }
 
 // HandleGap closes the socket: its page reconnects and learns whether it can resume from its cursor.
-func (u *updates) HandleGap(desk.Cursor) {
-	u.mu.Lock()
-	u.over = true
-	u.mu.Unlock()
-	u.wake.Set()
+func (feed *eventFeed) HandleGap(desk.Cursor) {
+	feed.mu.Lock()
+	feed.lostEvents = true
+	feed.mu.Unlock()
+	feed.wake.Set()
 }
 
-func (u *updates) takeEvents() (events []desk.Event, over bool) {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	events, u.events = u.events, nil
-	return events, u.over
+func (feed *eventFeed) takeEvents() (events []desk.Event, lostEvents bool) {
+	feed.mu.Lock()
+	defer feed.mu.Unlock()
+	events = feed.events
+	feed.events = nil
+	return events, feed.lostEvents
 }
 
-// view reads the desk with the person's rights.
-func (u *updates) view(ctx context.Context, read func(desk.Reader) error) error {
-	return u.client.board.View(ctx, u.client.actor(), read)
+// view reads the store with the user's permissions.
+func (feed *eventFeed) view(ctx context.Context, read func(desk.Reader) error) error {
+	return feed.client.board.View(ctx, feed.client.actor(), read)
 }
 
-// get returns one value that is read with the rights of a page's person.
-func get[T any](ctx context.Context, u *updates, f func(desk.Reader) T) (T, error) {
-	return desk.Get(ctx, u.client.board.Store, u.client.actor(), f)
+// get reads one value with the permissions of the feed's user.
+func get[T any](ctx context.Context, feed *eventFeed, f func(desk.Reader) T) (T, error) {
+	return desk.Get(ctx, feed.client.board.Store, feed.client.actor(), f)
 }
 
-// read is get for what has an error of its own.
-func read[T any](ctx context.Context, u *updates, f func(desk.Reader) (T, error)) (T, error) {
-	return desk.Read(ctx, u.client.board.Store, u.client.actor(), f)
+// read is like get, for a function that can fail.
+func read[T any](ctx context.Context, feed *eventFeed, f func(desk.Reader) (T, error)) (T, error) {
+	return desk.Read(ctx, feed.client.board.Store, feed.client.actor(), f)
 }
 
 // publicName reads the name of a colleague.
-func (u *updates) publicName(ctx context.Context, account string) (string, error) {
-	return get(ctx, u, func(r desk.Reader) string { return console.Names(r)(account) })
+func (feed *eventFeed) publicName(ctx context.Context, account string) (string, error) {
+	return get(ctx, feed, func(r desk.Reader) string { return console.Names(r)(account) })
 }
 
-// run sends the desk's cursor, the board, the events that the page missed, and then new ones as they happen.
-func (u *updates) run(ctx context.Context, after desk.Cursor) {
-	at, unsubscribe, err := u.client.board.deps.Events.Subscribe(ctx, u.client.who.Account, u)
+// run sends the desk's cursor, the board, the events that the page missed, and then new ones as
+// they happen.
+func (feed *eventFeed) run(ctx context.Context, after desk.Cursor) {
+	at, unsubscribe, err := feed.client.board.deps.Events.Subscribe(ctx, feed.client.who.Account, feed)
 	if err != nil {
 		if ctx.Err() == nil {
-			_ = u.client.fail(ctx, "", err)
-			u.client.conn.Close(websocket.StatusTryAgainLater, "")
+			_ = feed.client.sendError(ctx, "", err)
+			feed.client.conn.Close(websocket.StatusTryAgainLater, "")
 		}
 		return
 	}
 	defer unsubscribe()
-	close(u.attached)
-	missed, ok := u.missed(ctx, after, at)
-	show := u.client.session.currentShow()
-	u.noteShow(show)
-	if u.client.conn.Write(ctx, serverFrame{Type: "ready", Epoch: at.Epoch, Seq: at.Seq, Reset: !ok, Show: showName(show)}) != nil || u.sendBoard(ctx) != nil ||
-		u.sendCalls(ctx, at.Seq) != nil {
+
+	close(feed.subscribed)
+	missed, ok := feed.missedEvents(ctx, after, at)
+	show := feed.client.session.currentShow()
+	feed.swapShow(show)
+	ready := serverFrame{Type: "ready", Epoch: at.Epoch, Seq: at.Seq, Reset: !ok, Show: showName(show)}
+	if feed.client.conn.Write(ctx, ready) != nil {
 		return
 	}
+	if feed.sendBoard(ctx) != nil || feed.sendOpenHelpCalls(ctx, at.Seq) != nil {
+		return
+	}
+
 	for _, e := range missed {
-		if u.handle(ctx, e, true) != nil {
+		if feed.handle(ctx, e, true) != nil {
 			return
 		}
 	}
-	defer u.client.session.follow(u)()
-	u.follow(ctx)
+
+	stop := feed.client.session.addFeed(feed)
+	defer stop()
+	feed.stream(ctx)
 }
 
-// showName returns the board's word for a show.
+// showName returns the wire name of an availability. See parseShow.
 func showName(s desk.Show) string {
 	switch s {
 	case desk.NoShow:
@@ -159,87 +176,102 @@ func showName(s desk.Show) string {
 	return "online"
 }
 
-// missed returns the events between the page's cursor and now that name the person. If they can't be had (another epoch, too
-// long ago, too many) ok is false, and the page starts afresh.
-func (u *updates) missed(ctx context.Context, after, at desk.Cursor) (out []desk.Event, ok bool) {
+// missedEvents returns the user's events in the range (after, at]. ok is false if they cannot be
+// replayed because the epoch changed or they are too old or too many. The page must then reset.
+func (feed *eventFeed) missedEvents(ctx context.Context, after, at desk.Cursor) (out []desk.Event, ok bool) {
 	if after.Epoch != at.Epoch || after.Seq > at.Seq || after.Seq == 0 {
 		return nil, false
 	}
-	for b, err := range u.client.board.Store.Follow(ctx, u.client.actor(), desk.TopicAccount(u.client.who.Account), after) {
+
+	topic := desk.TopicAccount(feed.client.who.Account)
+	for b, err := range feed.client.board.Store.Follow(ctx, feed.client.actor(), topic, after) {
 		if err != nil {
 			return nil, false
 		}
+
 		for _, e := range b.Events {
 			if e.Seq <= at.Seq {
 				out = append(out, e)
 			}
 		}
-		if len(out) > maxMissed {
+
+		if len(out) > maxReplayedEvents {
 			return nil, false
 		}
 		if b.Cursor.Seq >= at.Seq {
 			break
 		}
 	}
+
 	return out, true
 }
 
-// follow sends events as they happen, and the board when they have changed it, but not too often.
-func (u *updates) follow(ctx context.Context) {
+// stream sends events as they arrive, and board updates at most once per RefreshEvery.
+func (feed *eventFeed) stream(ctx context.Context) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
-	others := nextLook(u.board.Total.Others)
+
+	poll := nextPoll(feed.board.Total.Others)
 	for {
-		events, over := u.takeEvents()
-		if over {
-			u.client.conn.Close(websocket.StatusTryAgainLater, "behind")
+		events, lostEvents := feed.takeEvents()
+		if lostEvents {
+			feed.client.conn.Close(websocket.StatusTryAgainLater, "behind")
 			return
 		}
+
 		for _, e := range events {
-			if u.handle(ctx, e, false) != nil {
+			if feed.handle(ctx, e, false) != nil {
 				return
 			}
 		}
-		if u.sendReads(ctx) != nil {
+
+		if feed.sendReadMarkers(ctx) != nil {
 			return
 		}
-		if u.mine.Swap(false) {
-			u.dirty, u.meUntil = true, 0
+		if feed.selfStale.Swap(false) {
+			feed.dirty = true
+			feed.meExpires = 0
 		}
-		if u.dirty || len(u.heads) > 0 {
-			wait := time.Until(u.sent.Add(u.client.board.deps.RefreshEvery))
+
+		if feed.dirty || len(feed.dirtyChats) > 0 {
+			wait := time.Until(feed.sentAt.Add(feed.client.board.deps.RefreshEvery))
 			if wait <= 0 {
-				if u.refresh(ctx) != nil {
+				if feed.refresh(ctx) != nil {
 					return
 				}
 				continue
 			}
 			timer.Reset(wait)
 		}
+
 		select {
-		case <-u.wake:
+		case <-feed.wake:
 		case <-timer.C:
-		case <-others:
-			others = nextLook(u.board.Total.Others)
-			u.dirty = u.dirty || u.board.Total.Others+len(u.board.Offered) > 0 && u.client.board.overview.tracker.seq() > u.boardSeq
+		case <-poll:
+			poll = nextPoll(feed.board.Total.Others)
+			showsOthers := feed.board.Total.Others+len(feed.board.Offered) > 0
+			if showsOthers && feed.client.board.overview.tracker.seq() > feed.boardSeq {
+				feed.dirty = true
+			}
 		case <-ctx.Done():
-			u.client.conn.Close(websocket.StatusGoingAway, "")
+			feed.client.conn.Close(websocket.StatusGoingAway, "")
 			return
 		}
 	}
 }
 
-// readFailed closes the socket after a failed read: the page reconnects, or signs in again if the person may not read.
-func (u *updates) readFailed(ctx context.Context, err error) error {
+// closeOnReadError closes the socket and returns err. The close code makes the page reconnect or,
+// after a permission error, sign in again.
+func (feed *eventFeed) closeOnReadError(ctx context.Context, err error) error {
 	switch {
 	case errors.Is(err, &desk.Error{Code: desk.NotAllowed}):
-		u.client.conn.Close(signInAgain, "sign in")
+		feed.client.conn.Close(statusSignInAgain, "sign in")
 	case ctx.Err() == nil:
-		u.client.board.Log.WarnContext(ctx, "board not read", "staff", u.client.who.Account, "err", err)
-		u.client.conn.Close(websocket.StatusTryAgainLater, "")
+		feed.client.board.Log.WarnContext(ctx, "board not read", "staff", feed.client.who.Account, "err", err)
+		feed.client.conn.Close(websocket.StatusTryAgainLater, "")
 	}
 	return err
 }
 
-// errSignIn ends a feed whose person has to be authenticated again.
+// errSignIn stops a feed whose user must authenticate again.
 var errSignIn = errors.New("staff: sign in again")

@@ -12,195 +12,231 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// handle sends the page what an event means for it. late means that it happened while the page was disconnected, so it doesn't
-// ring.
-func (u *updates) handle(ctx context.Context, e desk.Event, late bool) error {
-	u.dirty = u.dirty || e.Kind != desk.LineSeen && e.Kind != desk.DraftChanged && e.Kind != desk.WritingChanged
-	if u.changesSelf(&e) {
-		u.meUntil = 0
+// handle translates an event into frames. replayed is true for events that the page missed while
+// disconnected, which do not ring.
+func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) error {
+	feed.dirty = feed.dirty || (e.Kind != desk.LineSeen && e.Kind != desk.DraftChanged && e.Kind != desk.WritingChanged)
+	if feed.changesSelf(&e) {
+		feed.meExpires = 0
 	}
-	if e.Chat != 0 && u.follows(e.Chat) {
-		u.heads[e.Chat] = true
+	if e.Chat != 0 && feed.follows(e.Chat) {
+		feed.dirtyChats[e.Chat] = true
 	}
-	if u.concerns(e) {
-		u.client.session.noteSent(e)
+	if feed.inAudience(e) {
+		feed.client.session.recordSent(e)
 	}
+
 	switch e.Kind {
 	case desk.LinePosted, desk.LineRedacted:
-		return u.sendLine(ctx, e)
+		return feed.sendLine(ctx, e)
 	case desk.LineSeen:
-		if u.concerns(e) {
-			return u.client.conn.Write(ctx, serverFrame{Type: "seen", Chat: e.Chat, Seq: e.Ref, Shown: e.Value == "shown"})
+		if feed.inAudience(e) {
+			return feed.client.conn.Write(ctx, serverFrame{
+				Type:  "seen",
+				Chat:  e.Chat,
+				Seq:   e.Ref,
+				Shown: e.Value == "shown",
+			})
 		}
 		return nil
 	case desk.ChatRang:
-		return u.sendRing(ctx, e, late)
+		return feed.sendRing(ctx, e, replayed)
 	case desk.ChatClaimed, desk.ChatMissed, desk.ChatClosed:
-		if err := errors.Join(u.sendAnswered(ctx, e, late), u.sendWithheld(ctx, e)); err != nil {
+		if err := errors.Join(feed.sendAnswered(ctx, e, replayed), feed.sendWithheld(ctx, e)); err != nil {
 			return err
 		}
 	case desk.UrgencyChanged:
-		return u.sendCall(ctx, e, late)
+		return feed.sendHelpCall(ctx, e, replayed)
 	case desk.WritingChanged:
-		return u.sendWriting(ctx, e, late)
+		return feed.sendWriting(ctx, e, replayed)
 	case desk.MessageSent:
-		return u.sendMessage(ctx, e)
+		return feed.sendMessage(ctx, e)
 	case desk.ShowChanged:
-		return u.sendShow(ctx, e)
+		return feed.sendShow(ctx, e)
 	case desk.SessionClosed:
-		if e.Session == u.client.session.id && e.Value != "lost" {
-			u.client.board.presence.forget(u.client.session)
-			u.client.conn.Close(signInAgain, "session")
+		if e.Session == feed.client.session.id && e.Value != "lost" {
+			feed.client.board.presence.forget(feed.client.session)
+			feed.client.conn.Close(statusSignInAgain, "session")
 			return errSignIn
 		}
 	case desk.WebSessionEnded, desk.StaffDisabled, desk.StaffChanged:
-		if e.Staff == u.client.who.Account && !late {
-			u.client.conn.Close(signInAgain, "sign in")
+		if e.Staff == feed.client.who.Account && !replayed {
+			feed.client.conn.Close(statusSignInAgain, "sign in")
 			return errSignIn
 		}
 	}
-	return u.sendEventText(ctx, e)
+
+	return feed.sendEventText(ctx, e)
 }
 
-// concerns reports whether an event names the person.
-func (u *updates) concerns(e desk.Event) bool {
-	return slices.Contains(e.Audience.Staff, u.client.who.Account)
+// inAudience reports whether the event is addressed to the user.
+func (feed *eventFeed) inAudience(e desk.Event) bool {
+	return slices.Contains(e.Audience.Staff, feed.client.who.Account)
 }
 
-// sendLine sends a line of a chat that the person has a part in, or that the page shows.
-func (u *updates) sendLine(ctx context.Context, e desk.Event) error {
-	if !u.concerns(e) && !u.follows(e.Chat) {
+// sendLine sends a new or redacted line if the user participates in the chat or has it open.
+func (feed *eventFeed) sendLine(ctx context.Context, e desk.Event) error {
+	if !feed.inAudience(e) && !feed.follows(e.Chat) {
 		return nil
 	}
-	x, err := read(ctx, u, func(r desk.Reader) (line, error) {
+
+	x, err := read(ctx, feed, func(r desk.Reader) (line, error) {
 		l, err := r.Line(e.Chat, e.Line)
 		if err != nil {
 			return line{}, err
 		}
-		return u.client.board.readLine(r, l, u.client.who.Account)
+		return feed.client.board.readLine(r, l, feed.client.who.Account)
 	})
 	if err != nil {
 		return desk.IgnoreHidden(err)
 	}
+
 	if x.From == string(desk.FromPatron) {
-		u.noteTyping(e.Chat, false)
+		feed.setPatronTyping(e.Chat, false)
 	}
-	u.noteRead(ctx, e.Chat)
-	return u.client.conn.Write(ctx, serverFrame{Type: "line", Seq: e.Seq, Chat: e.Chat, Line: &x})
+
+	feed.auditRead(ctx, e.Chat)
+	return feed.client.conn.Write(ctx, serverFrame{Type: "line", Seq: e.Seq, Chat: e.Chat, Line: &x})
 }
 
 // sendRing sends a ring for a chat that is still waiting.
-func (u *updates) sendRing(ctx context.Context, e desk.Event, late bool) error {
-	off := u.client.session.currentShow() == desk.NoShow && e.Department != desk.PracticeDepartment // off duty is when one practises
-	if late || !u.concerns(e) || off {
+func (feed *eventFeed) sendRing(ctx context.Context, e desk.Event, replayed bool) error {
+	// Practice chats ring even for offline staff, since that is when they practise.
+	off := feed.client.session.currentShow() == desk.NoShow && e.Department != desk.PracticeDepartment
+	if replayed || !feed.inAudience(e) || off {
 		return nil
 	}
-	text, heard, err := u.client.board.overview.ring(ctx, e.Chat, u.client.who.Account)
+
+	text, confirmed, err := feed.client.board.overview.ringText(ctx, e.Chat, feed.client.who.Account)
 	if err != nil || text == "" {
 		return desk.IgnoreHidden(err)
 	}
-	u.ringing[e.Chat] = true
-	if err := u.client.conn.Write(ctx, serverFrame{Type: "ring", Seq: e.Seq, Chat: e.Chat, Text: text}); err != nil {
+
+	feed.ringing[e.Chat] = true
+	if err := feed.client.conn.Write(ctx, serverFrame{Type: "ring", Seq: e.Seq, Chat: e.Chat, Text: text}); err != nil {
 		return err
 	}
-	// It was written to the socket: the ring has been received. The desk asks only whether anybody has it.
-	if heard || !u.client.board.confirms.first(e.Seq) {
+
+	// A ring counts as received once it is written to the socket. One receipt per ring is enough.
+	if confirmed || !feed.client.board.ringReceipts.add(e.Seq) {
 		return nil
 	}
-	u.work.Go(func() {
-		_, err := u.client.board.Do(ctx, u.client.actor(), desk.Key{}, &desk.RingReceived{Chat: e.Chat, Session: u.client.session.id})
+
+	feed.wg.Go(func() {
+		receipt := &desk.RingReceived{Chat: e.Chat, Session: feed.client.session.id}
+		_, err := feed.client.board.Do(ctx, feed.client.actor(), desk.Key{}, receipt)
 		if err != nil && ctx.Err() == nil {
-			u.client.board.Log.DebugContext(ctx, "ring not confirmed", "chat", e.Chat, "err", err)
+			feed.client.board.Log.DebugContext(ctx, "ring not confirmed", "chat", e.Chat, "err", err)
 		}
 	})
 	return nil
 }
 
-// sendWriting says that a colleague is writing in a ticket, or has stopped.
-func (u *updates) sendWriting(ctx context.Context, e desk.Event, late bool) error {
-	if late || e.Staff == u.client.who.Account {
+// sendWriting notifies the page that a colleague started or stopped typing in a ticket.
+func (feed *eventFeed) sendWriting(ctx context.Context, e desk.Event, replayed bool) error {
+	if replayed || e.Staff == feed.client.who.Account {
 		return nil
 	}
-	name, err := u.publicName(ctx, e.Staff)
+	name, err := feed.publicName(ctx, e.Staff)
 	if err != nil {
 		return err
 	}
-	return u.client.conn.Write(ctx, serverFrame{Type: "writing", Ticket: e.Ticket, By: name, Seconds: e.N})
+	return feed.client.conn.Write(ctx, serverFrame{Type: "writing", Ticket: e.Ticket, By: name, Seconds: e.N})
 }
 
-// sendAnswered stops the ringing for a chat. A late event is older than the page's board, on which the chat may be ringing again.
-func (u *updates) sendAnswered(ctx context.Context, e desk.Event, late bool) error {
-	if late || !u.ringing[e.Chat] {
+// sendAnswered stops a chat's ringing. It ignores replayed events: they predate the page's board,
+// on which the chat may be ringing again.
+func (feed *eventFeed) sendAnswered(ctx context.Context, e desk.Event, replayed bool) error {
+	if replayed || !feed.ringing[e.Chat] {
 		return nil
 	}
-	delete(u.ringing, e.Chat)
+
+	delete(feed.ringing, e.Chat)
 	name := ""
-	if e.Staff != "" && e.Staff != u.client.who.Account {
-		name, _ = u.publicName(ctx, e.Staff) // the ringing has to stop in any case
+	if e.Staff != "" && e.Staff != feed.client.who.Account {
+		name, _ = feed.publicName(ctx, e.Staff) // stop the ringing even if the lookup fails
 	}
-	return u.client.conn.Write(ctx, serverFrame{Type: "answered", Seq: e.Seq, Chat: e.Chat, By: name})
+	return feed.client.conn.Write(ctx, serverFrame{Type: "answered", Seq: e.Seq, Chat: e.Chat, By: name})
 }
 
-// sendShow tells the page the person's availability, if another page of theirs has changed it.
-func (u *updates) sendShow(ctx context.Context, e desk.Event) error {
-	if e.Session != u.client.session.id {
+// sendShow sends the user's availability if another of their pages has changed it.
+func (feed *eventFeed) sendShow(ctx context.Context, e desk.Event) error {
+	if e.Session != feed.client.session.id {
 		return nil
 	}
-	u.client.session.showChanged(desk.Show(e.Value), e.Seq)
-	show := u.client.session.currentShow() // the event may be older than what the page was told when it connected
-	if u.noteShow(show) == show {
+
+	feed.client.session.showChanged(desk.Show(e.Value), e.Seq)
+	show := feed.client.session.currentShow() // the event may predate the "ready" frame
+	if feed.swapShow(show) == show {
 		return nil
 	}
-	return u.client.conn.Write(ctx, serverFrame{Type: "show", Show: showName(show)})
+	return feed.client.conn.Write(ctx, serverFrame{Type: "show", Show: showName(show)})
 }
 
-// noteShow records the availability that the page shows, and returns the one before.
-func (u *updates) noteShow(show desk.Show) (before desk.Show) {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	before, u.show = u.show, show
+// swapShow records the availability that the page displays and returns the previous value.
+func (feed *eventFeed) swapShow(show desk.Show) (before desk.Show) {
+	feed.mu.Lock()
+	defer feed.mu.Unlock()
+	before = feed.show
+	feed.show = show
 	return before
 }
 
-// sendMessage sends a colleague's message to the person.
-func (u *updates) sendMessage(ctx context.Context, e desk.Event) error {
-	if e.To != u.client.who.Account || e.Staff == u.client.who.Account {
+// sendMessage delivers a direct message from a colleague.
+func (feed *eventFeed) sendMessage(ctx context.Context, e desk.Event) error {
+	if e.To != feed.client.who.Account || e.Staff == feed.client.who.Account {
 		return nil
 	}
-	x := serverFrame{Type: "message", Seq: e.Seq}
-	err := u.view(ctx, func(r desk.Reader) error {
+
+	frame := serverFrame{Type: "message", Seq: e.Seq}
+	err := feed.view(ctx, func(r desk.Reader) error {
 		m, err := r.Message(e.Ref)
 		if err != nil {
 			return err
 		}
-		kept, err := r.Stanza(e.Ref)
-		if err == nil && (kept == nil || kept.Session == "") { // else it is for one client alone
-			x.By, x.From, x.Text, x.Chat = console.Names(r)(m.From), m.From, m.Body, m.AskedAbout()
+
+		stanza, err := r.Stanza(e.Ref)
+		if err == nil && (stanza == nil || stanza.Session == "") { // skip messages addressed to one XMPP client
+			frame.By = console.Names(r)(m.From)
+			frame.From = m.From
+			frame.Text = m.Body
+			frame.Chat = m.AskedAbout()
 		}
 		return err
 	})
-	if err != nil || x.Text == "" {
+	if err != nil || frame.Text == "" {
 		return desk.IgnoreHidden(err)
 	}
-	return u.client.conn.Write(ctx, x)
+
+	return feed.client.conn.Write(ctx, frame)
 }
 
-// sendEventText sends an event as a sentence, if the console has one for this person.
-func (u *updates) sendEventText(ctx context.Context, e desk.Event) error {
-	if !console.MayTell(u.client.who.Account, e) || e.Kind == desk.DutyChanged { // the dock shows how one stands
+// sendEventText sends a notification for the event, if the console has one for this user.
+func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event) error {
+	if !console.MayTell(feed.client.who.Account, e) || e.Kind == desk.DutyChanged { // the dock shows the duty state
 		return nil
 	}
-	x := serverFrame{Type: "told", Seq: e.Seq, Chat: e.Chat, Button: noticeButton(e), Alert: aboutPromise(e) || helperWent(e)}
-	err := u.view(ctx, func(r desk.Reader) error {
-		if text, ok := console.EventOnPage(r, u.client.who.Account, e); ok {
+
+	frame := serverFrame{
+		Type:   "told",
+		Seq:    e.Seq,
+		Chat:   e.Chat,
+		Button: noticeButton(e),
+		Alert:  isPromiseEvent(e) || isHelperLeftEvent(e),
+	}
+
+	err := feed.view(ctx, func(r desk.Reader) error {
+		if text, ok := console.EventOnPage(r, feed.client.who.Account, e); ok {
 			chat := session.OrNil(r.Chat(e.Chat))
-			x.Text, x.While = text, noticeWhile(e, chat)
-			x.Link, x.Label = noticeLink(e, chat)
+			frame.Text = text
+			frame.While = noticeWhile(e, chat)
+			frame.Link, frame.Label = noticeLink(e, chat)
 		}
 		return nil
 	})
-	if err != nil || x.Text == "" {
+	if err != nil || frame.Text == "" {
 		return desk.IgnoreHidden(err)
 	}
-	return u.client.conn.Write(ctx, x)
+
+	return feed.client.conn.Write(ctx, frame)
 }

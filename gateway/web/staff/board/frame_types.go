@@ -16,107 +16,111 @@ import (
 
 // frameType is a type of frame that a page can send after its hello.
 type frameType struct {
-	asks bool // it counts against the person's limit of requests
-	take func(*client, context.Context, clientFrame) error
+	rateLimited bool // counts against the user's request limit
+	handle      func(*client, context.Context, clientFrame) error
 }
 
-// frameTypes lists the types. A test sends each of them with every role, about chats of one's own department and of others.
+// frameTypes maps frame types to their handlers. A test sends each type with every role, for chats
+// inside and outside the user's departments.
 var frameTypes = map[string]frameType{
-	"ping":    {false, (*client).pong},
-	"typing":  {false, (*client).typing},
-	"got":     {false, (*client).got},
-	"moved":   {false, (*client).moved},
-	"used":    {false, (*client).used},
-	"shut":    {false, (*client).shut},
-	"open":    {true, (*client).open},
-	"show":    {true, (*client).show},
-	"form":    {true, (*client).form},
-	"say":     {true, (*client).request},
-	"run":     {true, (*client).request},
-	"duty":    {true, (*client).request},
-	"decline": {true, (*client).request},
-	"drop":    {true, (*client).request},
-	"tell":    {true, (*client).request},
+	"ping":    {false, (*client).handlePing},
+	"typing":  {false, (*client).handleTyping},
+	"got":     {false, (*client).handleReadMarker},
+	"moved":   {false, (*client).handleAck},
+	"used":    {false, (*client).handleSavedReplyUsed},
+	"shut":    {false, (*client).handleCloseChat},
+	"open":    {true, (*client).handleOpenChat},
+	"show":    {true, (*client).handleShow},
+	"form":    {true, (*client).handleForm},
+	"say":     {true, (*client).handleRequest},
+	"run":     {true, (*client).handleRequest},
+	"duty":    {true, (*client).handleRequest},
+	"decline": {true, (*client).handleRequest},
+	"drop":    {true, (*client).handleRequest},
+	"tell":    {true, (*client).handleRequest},
 }
 
-// FrameTypes returns the names of the types, sorted.
+// FrameTypes returns the sorted names of the frames that a page can send after its hello.
 func FrameTypes() []string { return slices.Sorted(maps.Keys(frameTypes)) }
 
-var errNoFrame = web.BadRequest("There is no such frame.")
+var errUnknownFrame = web.BadRequest("There is no such frame.")
 
-func (c *client) pong(ctx context.Context, _ clientFrame) error {
+func (c *client) handlePing(ctx context.Context, _ clientFrame) error {
 	return c.conn.Write(ctx, serverFrame{Type: "pong"})
 }
 
-func (c *client) typing(_ context.Context, f clientFrame) error {
-	c.feed.staffTypes(f.Chat, f.On)
+func (c *client) handleTyping(_ context.Context, f clientFrame) error {
+	c.feed.forwardStaffTyping(f.Chat, f.On)
 	return nil
 }
 
-func (c *client) got(_ context.Context, f clientFrame) error {
-	if c.feed.shown(f.Chat, f.Seq) && c.board.presence.read(c.who.Account, f.Chat, f.Seq) {
+func (c *client) handleReadMarker(_ context.Context, f clientFrame) error {
+	if c.feed.markShown(f.Chat, f.Seq) && c.board.presence.markRead(c.who.Account, f.Chat, f.Seq) {
 		c.board.deps.Hints.StaffReads(c.who.Account, f.Chat, f.Seq)
 	}
 	return nil
 }
 
-func (c *client) moved(_ context.Context, f clientFrame) error {
-	c.board.presence.received(c.session, f.Seq)
+func (c *client) handleAck(_ context.Context, f clientFrame) error {
+	c.board.presence.recordAck(c.session, f.Seq)
 	return nil
 }
 
-func (c *client) used(ctx context.Context, f clientFrame) error {
+func (c *client) handleSavedReplyUsed(ctx context.Context, f clientFrame) error {
 	if _, err := c.board.Do(ctx, c.actor(), desk.Key{}, &desk.UseCanned{Name: f.Text}); err != nil {
 		c.board.Log.DebugContext(ctx, "use of a reply not counted", "err", err)
 	}
 	return nil
 }
 
-func (c *client) shut(_ context.Context, f clientFrame) error {
+func (c *client) handleCloseChat(_ context.Context, f clientFrame) error {
 	c.feed.closeChat(f.Chat)
 	return nil
 }
 
-func (c *client) open(ctx context.Context, f clientFrame) error {
+func (c *client) handleOpenChat(ctx context.Context, f clientFrame) error {
 	return c.feed.openChat(ctx, f.Chat, f.After)
 }
 
-// show sets the availability that the person has chosen.
-func (c *client) show(ctx context.Context, f clientFrame) error {
+// handleShow sets the user's availability.
+func (c *client) handleShow(ctx context.Context, f clientFrame) error {
 	show, ok := parseShow(f.Show)
 	if !ok {
-		return errNoFrame
+		return errUnknownFrame
 	}
-	c.feed.noteShow(show)
+
+	c.feed.swapShow(show)
 	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitWithin)
 	defer cancel()
+
 	err := session.OrNoQuorum(c.board.presence.setShow(ctx, c.session, show))
-	if desk.IsNotFound(err) { // the desk has ended the session: the page begins anew
+	if desk.IsNotFound(err) { // the session has ended, so make the page reconnect
 		c.board.presence.forget(c.session)
 		c.conn.Close(websocket.StatusTryAgainLater, "session")
 	}
 	return err
 }
 
-func (c *client) form(ctx context.Context, f clientFrame) error {
-	form, err := c.board.Console.Form(ctx, c.actor(), place(f.Chat), f.Command)
+func (c *client) handleForm(ctx context.Context, f clientFrame) error {
+	form, err := c.board.Console.Form(ctx, c.actor(), consolePlace(f.Chat), f.Command)
 	if err != nil {
 		return err
 	}
-	return c.conn.Write(ctx, serverFrame{Type: "form", ID: f.ID, Chat: f.Chat, Form: shownForm(f.Command, form)})
+	return c.conn.Write(ctx, serverFrame{Type: "form", ID: f.ID, Chat: f.Chat, Form: newFormView(f.Command, form)})
 }
 
-// request executes a frame that expects an answer.
-func (c *client) request(ctx context.Context, f clientFrame) error {
+// handleRequest executes a frame that expects an answer.
+func (c *client) handleRequest(ctx context.Context, f clientFrame) error {
 	if !validID(f.ID) {
 		return web.BadRequest("What waits for an answer has an id.")
 	}
-	a, err := c.do(ctx, f)
+
+	a, err := c.execute(ctx, f)
 	if err != nil {
 		return err
 	}
 	if f.Chat == 0 {
-		c.feed.changedSelf()
+		c.feed.invalidateSelf()
 	}
 	return c.conn.Write(ctx, serverFrame{Type: "answer", ID: f.ID, Chat: f.Chat, Answer: a})
 }

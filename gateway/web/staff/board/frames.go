@@ -8,33 +8,33 @@ import (
 	"refdesk/gateway/console"
 )
 
-// clientFrame is a frame from the board. Type says which of the other fields are used.
+// clientFrame is a frame sent by the page. Type determines which other fields are used.
 type clientFrame struct {
 	Type    string              `json:"type"`
 	ID      string              `json:"id"`      // say, run, form, duty, tell: for matching the answer
 	Page    string              `json:"page"`    // hello: the page's own id
-	Changes bool                `json:"changes"` // hello: the page accepts changes of its board; otherwise it gets whole boards
+	Changes bool                `json:"changes"` // hello: the page accepts board diffs
 	Answers bool                `json:"answers"` // hello: the page's script sends a frame at least once a minute
 	Epoch   uint64              `json:"epoch"`   // hello
-	After   uint64              `json:"after"`   // hello: highest seq that the page has; open: number of the last line it has
-	Show    string              `json:"show"`    // show: online, away, off; hello: as the page remembers it
-	Chat    uint64              `json:"chat"`    // 0 = the desk as a whole
+	After   uint64              `json:"after"`   // hello: last seq received; open: last line number received
+	Show    string              `json:"show"`    // online, away or off; in hello, the page's last known value
+	Chat    uint64              `json:"chat"`    // 0 if not specific to a chat
 	To      string              `json:"to"`      // tell: a colleague's account
 	Text    string              `json:"text"`    // say, tell; used: the name of a canned reply
 	Command string              `json:"command"` // run, form
 	Values  map[string][]string `json:"values"`  // run
-	Seq     uint64              `json:"seq"`     // got: up to which the person was shown the chat; moved: up to which the page has events
+	Seq     uint64              `json:"seq"`     // got: last seq displayed in Chat; moved: last seq received
 	On      bool                `json:"on"`      // typing, duty
 	Seconds uint64              `json:"seconds"` // duty: for how long; 0 = the default
 }
 
-// serverFrame is a frame to the board.
+// serverFrame is a frame sent to the page. Type determines which other fields are used.
 type serverFrame struct {
 	Type       string        `json:"type"`
 	ID         string        `json:"id,omitempty"`
 	Epoch      uint64        `json:"epoch,omitempty"`
 	Seq        uint64        `json:"seq,omitempty"`
-	Reset      bool          `json:"reset,omitempty"` // ready: the page has to discard what it has of its chats
+	Reset      bool          `json:"reset,omitempty"` // ready: the page must discard its cached chats
 	Show       string        `json:"show,omitempty"`
 	Board      *board        `json:"board,omitempty"`
 	Changes    *boardChanges `json:"changes,omitempty"`
@@ -46,12 +46,12 @@ type serverFrame struct {
 	Link       string        `json:"link,omitempty"`   // told: the path of a page that shows more
 	Label      string        `json:"label,omitempty"`  // told: the text of the link
 	Button     *command      `json:"button,omitempty"` // told: a command for the chat
-	Alert      bool          `json:"alert,omitempty"`  // told: has to be noticed at once, whatever the person is doing
-	While      string        `json:"while,omitempty"`  // told: it holds only while the patron waits, and the chat has this state
+	Alert      bool          `json:"alert,omitempty"`  // told: alert the user, whichever chat is open
+	While      string        `json:"while,omitempty"`  // told: valid only while the patron waits in this chat state
 	By         string        `json:"by,omitempty"`
 	Ticket     uint64        `json:"ticket,omitempty"`  // writing
-	Seconds    uint64        `json:"seconds,omitempty"` // writing: for which it counts; 0 = they have stopped
-	From       string        `json:"from,omitempty"`    // message: the colleague's account, for the answer
+	Seconds    uint64        `json:"seconds,omitempty"` // writing: TTL of the indicator; 0 if typing stopped
+	From       string        `json:"from,omitempty"`    // message: the sender's account, for replying
 	On         bool          `json:"on,omitempty"`
 	Urgent     bool          `json:"urgent,omitempty"` // ring: a colleague calls for help
 	Shown      bool          `json:"shown,omitempty"`  // seen: shown, not only received
@@ -61,10 +61,10 @@ type serverFrame struct {
 	RetryAfter int           `json:"retry_after,omitempty"`
 }
 
-// answer is the result of something that was typed or clicked. It is sent after the commit.
+// answer is the response to a request frame. It is sent after the command has committed.
 type answer struct {
 	Command string `json:"command,omitempty"`
-	Posted  bool   `json:"posted,omitempty"` // it became a line for the patron
+	Posted  bool   `json:"posted,omitempty"` // the text was posted to the patron
 	Note    bool   `json:"note,omitempty"`
 	Held    bool   `json:"held,omitempty"` // held back: !send sends it
 	Refused string `json:"refused,omitempty"`
@@ -72,28 +72,38 @@ type answer struct {
 	Chat    uint64 `json:"chat,omitempty"`
 	Seq     uint64 `json:"seq,omitempty"`
 	Line    uint64 `json:"line,omitempty"`
-	Steps   []step `json:"steps,omitempty"`  // what the person may want to do next
-	Failed  string `json:"failed,omitempty"` // why a form has to stay open
-	Field   string `json:"field,omitempty"`  // the field of it that has to change
+	Steps   []step `json:"steps,omitempty"`  // suggested next actions
+	Failed  string `json:"failed,omitempty"` // validation error that keeps the form open
+	Field   string `json:"field,omitempty"`  // the form field that Failed refers to
 }
 
-// step is a button below an answer.
+// step is a follow-up action, shown as a button below an answer.
 type step struct {
 	Label string `json:"label"`
-	Text  string `json:"text"`           // what the button says to the desk in the person's place
+	Text  string `json:"text"`           // console input that the button submits
 	Form  string `json:"form,omitempty"` // the command whose form it opens instead
 }
 
 func answerOf(a console.Answer) *answer {
 	out := &answer{
-		Command: a.Command, Posted: a.Posted, Note: a.Note, Held: a.Held, Text: a.OnPage(), Chat: a.Chat, Seq: a.Reply.Seq, Line: a.Reply.Line,
+		Command: a.Command,
+		Posted:  a.Posted,
+		Note:    a.Note,
+		Held:    a.Held,
+		Text:    a.OnPage(),
+		Chat:    a.Chat,
+		Seq:     a.Reply.Seq,
+		Line:    a.Reply.Line,
 	}
+
 	if a.Failed {
-		out.Failed, out.Field = a.Text, a.Field
+		out.Failed = a.Text
+		out.Field = a.Field
 	}
 	if a.Refused != nil {
 		out.Refused = string(a.Refused.Code)
 	}
+
 	for _, s := range a.Buttons() {
 		out.Steps = append(out.Steps, step{Label: s.Label, Text: s.Command, Form: s.Form})
 	}
@@ -125,18 +135,28 @@ type option struct {
 	On    bool   `json:"on"`
 }
 
-// shownForm converts a console's form for a page.
-func shownForm(command string, f console.Form) *formView {
+// newFormView converts a console form to its wire format.
+func newFormView(command string, f console.Form) *formView {
 	out := &formView{Command: command, Title: f.Title, Instructions: f.Instructions, Fields: []field{}}
 	for _, x := range f.Fields {
 		y := field{
-			Var: x.Var, Label: x.Label, Type: string(x.Type), Required: x.Required,
-			Values: append([]string{}, x.Values...), Options: []option{},
+			Var:      x.Var,
+			Label:    x.Label,
+			Type:     string(x.Type),
+			Required: x.Required,
+			Values:   append([]string{}, x.Values...),
+			Options:  []option{},
 		}
+
 		for _, o := range x.Options {
-			y.Options = append(y.Options, option{Label: o.Label, Value: o.Value, On: slices.Contains(x.Values, o.Value)})
+			y.Options = append(y.Options, option{
+				Label: o.Label,
+				Value: o.Value,
+				On:    slices.Contains(x.Values, o.Value),
+			})
 		}
 		out.Fields = append(out.Fields, y)
 	}
+
 	return out
 }

@@ -18,16 +18,16 @@ import (
 
 // Limits of the board's lists.
 const (
-	maxRows       = 50  // of a list; the person's own chats and ringing ones are always shown
+	maxRows       = 50  // per list; the user's own chats and ringing chats are exempt
 	maxRinging    = 200 // waiting chats, ringing ones included
 	maxColleagues = 100
 	maxExcerpt    = 140
 )
 
-// board is the content of the board at one moment. Times are milliseconds since 1970. The rows are shared by the boards of many
-// people and never change.
+// board is a snapshot of one user's board. Times are Unix milliseconds. Rows are shared between
+// users' boards and must not be modified.
 type board struct {
-	facts
+	summary
 	Waiting     []*row        `json:"waiting"`
 	Mine        []*row        `json:"mine"`
 	Offered     []*row        `json:"offered"`
@@ -37,54 +37,54 @@ type board struct {
 	Departments []*department `json:"departments"`
 }
 
-// facts are what the board shows beside its lists. Every change of a board contains all of them.
-type facts struct {
-	Now     desk.Time `json:"now"`
-	Me      self      `json:"me"`
-	Missed  int       `json:"missed"`
-	Urgent  int       `json:"urgent"`  // chats with a call for help to the reader
-	Tickets int       `json:"tickets"` // with something unread for the reader
-	Total   total     `json:"total"`
+// summary is the part of the board other than its lists. Every diff includes it in full.
+type summary struct {
+	Now     desk.Time  `json:"now"`
+	Me      selfStatus `json:"me"`
+	Missed  int        `json:"missed"`
+	Urgent  int        `json:"urgent"`  // chats with a call for help to the user
+	Tickets int        `json:"tickets"` // tickets with entries that the user has not read
+	Total   listTotals `json:"total"`
 }
 
-// total has the lengths of the lists that the board may show only in part.
-type total struct {
+// listTotals holds the full lengths of the lists that may be truncated.
+type listTotals struct {
 	Waiting    int `json:"waiting"`
 	Others     int `json:"others"`
 	ToTag      int `json:"to_tag"`
 	Colleagues int `json:"colleagues"`
 }
 
-// self is the reader of the board.
-type self struct {
+// selfStatus describes the user who is viewing the board.
+type selfStatus struct {
 	Account string    `json:"account"`
 	Name    string    `json:"name"`
 	Role    string    `json:"role"`
 	Duty    string    `json:"duty"`   // on, away, off, off-shift, gone, no-department
-	Until   desk.Time `json:"until"`  // of the duty, 0 = open
-	Shifts  string    `json:"shifts"` // a sentence on the next shifts, "" = on no rota; or how to get into a department
+	Until   desk.Time `json:"until"`  // end of the duty; 0 if open-ended
+	Shifts  string    `json:"shifts"` // upcoming shifts, or how to join a department; "" if not on a rota
 }
 
 // row is a chat in one of the lists.
 type row struct {
 	Chat       uint64    `json:"chat"`
-	Who        string    `json:"who"` // as given, "" = unknown
+	Who        string    `json:"who"` // patron's name; "" if unknown
 	Department string    `json:"department"`
 	State      string    `json:"state"`
 	Owner      string    `json:"owner"` // public name
 	Since      desk.Time `json:"since"` // when it began to wait, was claimed or was offered
-	Text       string    `json:"text"`  // the question, or the patron's last words if the chat is the reader's or offered to them
+	Text       string    `json:"text"`  // the question; in own and offered chats, the patron's last message
 	Page       string    `json:"page"`
-	Rings      uint64    `json:"rings"` // how often it has rung for the reader; 0 = it isn't ringing
+	Rings      uint64    `json:"rings"` // number of rings; 0 if it is not ringing for the user
 	Lines      uint64    `json:"lines"` // 0 in the chats of colleagues
-	Gone       bool      `json:"gone"`  // the patron is not attached
-	By         string    `json:"by"`    // offered by; promised by
+	Gone       bool      `json:"gone"`  // the patron is disconnected
+	By         string    `json:"by"`    // who offered the chat or promised a response
 	Why        string    `json:"why"`
-	Waits      desk.Time `json:"waits"`    // since when the patron has waited for an answer; 0 = it is their turn
-	Promised   desk.Time `json:"promised"` // by when staff have promised to be with the patron; 0 = they haven't
-	Late       bool      `json:"late"`     // it is offered because By hasn't kept such a promise
+	Waits      desk.Time `json:"waits"`    // when the patron began waiting for an answer; 0 if not waiting
+	Promised   desk.Time `json:"promised"` // promised response time; 0 if none
+	Late       bool      `json:"late"`     // offered because By missed the promised time
 	Danger     bool      `json:"danger"`   // its patron has written that they are in danger, or it is Urgent
-	Urgent     bool      `json:"urgent"`   // somebody has called for help in it
+	Urgent     bool      `json:"urgent"`   // staff have called for help
 }
 
 // colleague is a member of staff with their duty state.
@@ -92,10 +92,10 @@ type colleague struct {
 	Account string `json:"account"`
 	Name    string `json:"name"`
 	Duty    string `json:"duty"`  // as desk.DutyState, or "busy"
-	Chats   int    `json:"chats"` // that the reader may read
+	Chats   int    `json:"chats"` // counts only chats that the user may read
 }
 
-// department has the state and the figures of a department.
+// department holds a department's state, queue length and number of available staff.
 type department struct {
 	ID      string `json:"id"`
 	Name    string `json:"name"`
@@ -104,67 +104,90 @@ type department struct {
 	On      int    `json:"on"`
 }
 
-// readSelf reads what only the person themselves is shown.
-func readSelf(r desk.Reader, account string, now desk.Time) (self, error) {
+// readSelf reads the user's own duty state and shifts.
+func readSelf(r desk.Reader, account string, now desk.Time) (selfStatus, error) {
 	p, err := r.StaffMember(account)
 	if err != nil {
-		return self{}, err
+		return selfStatus{}, err
 	}
+
 	duty, until, err := r.Duty(account, now)
 	if err != nil {
-		return self{}, err
+		return selfStatus{}, err
 	}
-	me := self{
-		Account: account, Name: p.PublicName, Role: p.Role.String(), Duty: string(duty), Until: until,
-		Shifts: console.OwnShifts(r, account, now, 2),
+
+	me := selfStatus{
+		Account: account,
+		Name:    p.PublicName,
+		Role:    p.Role.String(),
+		Duty:    string(duty),
+		Until:   until,
+		Shifts:  console.OwnShifts(r, account, now, 2),
 	}
-	way, err := console.NoDepartment(r, account)
-	if way != "" {
-		me.Duty, me.Until, me.Shifts = noDepartment, 0, way
+
+	advice, err := console.NoDepartment(r, account)
+	if advice != "" {
+		me.Duty = noDepartment
+		me.Until = 0
+		me.Shifts = advice
 	}
 	return me, err
 }
 
-// noDepartment replaces the duty state of somebody for whom no chat can ring.
+// noDepartment is shown as the duty state of staff without a department, for whom no chat rings.
 const noDepartment = "no-department"
 
-// boardOf returns the board of a member of staff, made from what was read for all.
-func (o *overview) boardOf(me self, now desk.Time) (*board, error) {
+// boardOf filters the overview by the user's permissions. The caller must hold mu.
+func (o *overview) boardOf(me selfStatus, now desk.Time) (*board, error) {
 	p := o.people[me.Account]
 	if p == nil || p.Disabled {
 		return nil, &desk.Error{Code: desk.NotAllowed}
 	}
+
 	who := p.subject()
 	b := &board{
-		facts:   facts{Now: now, Me: me, Missed: o.missed.count(who, o.departments), Tickets: o.tickets.count(who, o.departments)},
-		Waiting: []*row{}, Mine: []*row{}, Offered: []*row{}, Others: []*row{}, ToTag: []*row{},
+		summary: summary{
+			Now:     now,
+			Me:      me,
+			Missed:  o.missed.count(who, o.departments),
+			Tickets: o.tickets.count(who, o.departments),
+		},
+		Waiting: []*row{},
+		Mine:    []*row{},
+		Offered: []*row{},
+		Others:  []*row{},
+		ToTag:   []*row{},
 	}
+
 	b.Urgent = o.urgent[me.Account]
-	chats := map[string]int{} // how many each account has
+	chats := map[string]int{} // number of chats by owner
 	for _, e := range o.queue {
 		if !desk.CanRead(who, e.chat.State, e.object) {
 			continue
 		}
-		b.place(e.shownTo(who), me.Account)
+		b.addChat(e.shownTo(who), me.Account)
 		if e.chat.State == desk.Claimed {
 			chats[e.chat.Owner]++
 		}
 	}
+
 	for _, e := range o.toTag[me.Account] {
 		if !desk.CanRead(who, e.chat.State, e.object) {
 			continue
 		}
-		if b.Total.ToTag++; b.Total.ToTag <= maxRows {
-			b.ToTag = append(b.ToTag, e.asked)
+		b.Total.ToTag++
+		if b.Total.ToTag <= maxRows {
+			b.ToTag = append(b.ToTag, e.base)
 		}
 	}
-	b.Departments = o.figures
+
+	b.Departments = o.departmentRows
 	b.Colleagues, b.Total.Colleagues = o.colleaguesOf(me.Account, chats)
 	return b, nil
 }
 
-// place puts a waiting or claimed chat into the right list for the reader.
-func (b *board) place(e *entry, me string) {
+// addChat appends a waiting or claimed chat to the appropriate list for account me.
+func (b *board) addChat(e *entry, me string) {
 	chat := e.chat
 	switch {
 	case chat.State == desk.Waiting:
@@ -172,133 +195,163 @@ func (b *board) place(e *entry, me string) {
 		rings := e.ringing != nil && slices.Contains(chat.Rung, me) && !slices.Contains(chat.Declined, me)
 		if rings && len(b.Waiting) < maxRinging {
 			b.Waiting = append(b.Waiting, e.ringing)
-		} else if b.Total.Waiting <= maxRows || e.asked.Danger && len(b.Waiting) < maxRinging {
-			b.Waiting = append(b.Waiting, e.asked)
+		} else if b.Total.Waiting <= maxRows || (e.base.Danger && len(b.Waiting) < maxRinging) {
+			b.Waiting = append(b.Waiting, e.base)
 		}
 	case chat.Owner == me || slices.Contains(chat.Joined, me):
 		b.Mine = append(b.Mine, e.own)
 	case chat.Offer.To == me:
 		b.Offered = append(b.Offered, e.offered)
 	default:
-		if b.Total.Others++; b.Total.Others <= maxRows {
-			b.Others = append(b.Others, e.asked)
+		b.Total.Others++
+		if b.Total.Others <= maxRows {
+			b.Others = append(b.Others, e.base)
 		}
 	}
 }
 
-// colleaguesOf lists a person's colleagues with the number of chats that each has, and counts them. If there are many it lists
-// only those who are connected.
+// colleaguesOf returns the user's colleagues with their chat counts, and the total number of
+// colleagues. Above maxColleagues, it omits those who are disconnected.
 func (o *overview) colleaguesOf(me string, chats map[string]int) (out []*colleague, all int) {
-	beside := func(p *person) bool { return p.Account != me && !p.Disabled && p.Role >= desk.RoleTrainee }
+	isColleague := func(p *person) bool { return p.Account != me && !p.Disabled && p.Role >= desk.RoleTrainee }
 	for _, p := range o.staff {
-		if beside(p) {
+		if isColleague(p) {
 			all++
 		}
 	}
+
 	out = make([]*colleague, 0, min(all, maxColleagues))
 	for _, p := range o.staff {
-		if !beside(p) || all > maxColleagues && p.standing.Reach == desk.Unavailable || len(out) == maxColleagues {
+		if !isColleague(p) || (all > maxColleagues && p.status.Reach == desk.Unavailable) || len(out) == maxColleagues {
 			continue
 		}
+
 		c := p.row
 		if n := chats[p.Account]; n > 0 {
-			with := *c
-			with.Chats, c = n, &with
+			clone := *c
+			clone.Chats = n
+			c = &clone
 		}
 		out = append(out, c)
 	}
+
 	return out, all
 }
 
-// entry is a chat with its rows, one for each list that it may be in. It never changes.
+// entry is a cached chat with a prebuilt row for each list that it can appear in. It is immutable.
 type entry struct {
-	chat    *desk.Chat
-	object  desk.Object
-	first   *desk.Line // the question or, if that was removed, the patron's last words; nil if nothing is left
-	asked   *row       // with the question
-	ringing *row       // for those for whom it rings; nil: it isn't ringing
-	own     *row       // with the last line; nil while nobody has claimed the chat
-	offered *row       // for the person to whom it is offered; nil: it isn't
-	across  *entry     // for those who are desk.OnlyRung; nil: nobody is
+	chat      *desk.Chat
+	object    desk.Object
+	first     *desk.Line // the question or, if removed, the patron's last message; may be nil
+	base      *row       // default row, showing the question
+	ringing   *row       // for staff being rung; nil if not ringing
+	own       *row       // for participants, showing the last message; nil if unclaimed
+	offered   *row       // for the transfer target; nil if there is no offer
+	anonymous *entry     // for partner staff (see desk.OnlyRung); nil if there are none
 }
 
-// shownTo returns the entry as somebody may see it.
+// shownTo returns the version of the entry that who may see.
 func (e *entry) shownTo(who desk.Subject) *entry {
 	if desk.OnlyRung(who, e.object) {
-		return e.across
+		return e.anonymous
 	}
 	return e
 }
 
-// unnamed returns the entry of a waiting chat with the patron's language in the place of all that they have written.
-func (e *entry) unnamed() *entry {
-	asked := *e.asked
-	asked.Who, asked.Page, asked.Text = "", "", "A partner’s patron, in "+locale.Get(e.chat.Locale).English+". Take the chat to read the question."
-	x := &entry{chat: e.chat.Unnamed(), asked: &asked}
+// anonymize returns a copy of a waiting chat's entry that shows the patron's language instead of
+// their name, page and question.
+func (e *entry) anonymize() *entry {
+	base := *e.base
+	base.Who = ""
+	base.Page = ""
+	base.Text = "A partner’s patron, in " + locale.Get(e.chat.Locale).English + ". Take the chat to read the question."
+
+	x := &entry{chat: e.chat.Unnamed(), base: &base}
 	if e.ringing != nil {
-		ringing := asked
-		ringing.Rings, x.ringing = e.ringing.Rings, &ringing
+		ringing := base
+		ringing.Rings = e.ringing.Rings
+		x.ringing = &ringing
 	}
+
 	return x
 }
 
-// readEntry reads what boards show of a chat that is waiting, claimed, or still to be tagged.
+// readEntry builds the entry for a chat that is waiting, claimed or still to be tagged.
 func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, error) {
 	e := &entry{chat: chat, object: r.ObjectOf(chat, d), first: session.OrNil(r.Line(chat.Number, 1))}
 	name := console.Names(r)
-	asked := row{
-		Chat: chat.Number, Who: chat.Name, Department: chat.Department, State: string(chat.State), Since: chat.ClosedAt, Page: pagePath(chat.PageURL),
-		Gone: len(chat.Attached) == 0, Promised: chat.Promise.Until, Waits: r.Waiter(chat).Since,
+	base := row{
+		Chat:       chat.Number,
+		Who:        chat.Name,
+		Department: chat.Department,
+		State:      string(chat.State),
+		Since:      chat.ClosedAt,
+		Page:       pagePath(chat.PageURL),
+		Gone:       len(chat.Attached) == 0,
+		Promised:   chat.Promise.Until,
+		Waits:      r.Waiter(chat).Since,
 	}
+
 	if d != nil && d.Name != "" {
-		asked.Department = d.Name
+		base.Department = d.Name
 	}
-	asked.Owner = name(chat.Owner)
+
+	base.Owner = name(chat.Owner)
 	if e.first != nil && e.first.Removed() {
-		e.first = lastSaid(r, chat)
+		e.first = lastPatronLine(r, chat)
 	}
-	asked.Text = excerpt(e.first)
-	e.asked = &asked
+
+	base.Text = excerpt(e.first)
+	e.base = &base
 	if chat.State == desk.Waiting || chat.State == desk.Claimed {
-		said, err := danger.InChat(r, chat)
+		inDanger, err := danger.InChat(r, chat)
 		if err != nil {
 			return nil, err
 		}
-		asked.Urgent = session.OrNil(r.Urgent(chat.Number)) != nil
-		asked.Danger = asked.Urgent || said
+		base.Urgent = session.OrNil(r.Urgent(chat.Number)) != nil
+		base.Danger = base.Urgent || inDanger
 	}
+
 	switch chat.State {
 	case desk.Waiting:
-		asked.Since, asked.Lines = asked.Waits, chat.Lines
-		asked.By = name(chat.Promise.By)
-		if len(chat.Rung) > 0 && !asked.Gone {
-			ringing := asked
+		base.Since = base.Waits
+		base.Lines = chat.Lines
+		base.By = name(chat.Promise.By)
+		if len(chat.Rung) > 0 && !base.Gone {
+			ringing := base
 			ringing.Rings = max(chat.Rings, 1)
 			e.ringing = &ringing
 		}
+
 		if e.object.Home != nil {
-			e.across = e.unnamed()
+			e.anonymous = e.anonymize()
 		}
 	case desk.Claimed:
-		asked.Since = chat.ClaimedAt
-		own := asked
-		own.Text, own.Lines = excerpt(cmp.Or(lastSaid(r, chat), e.first)), chat.Lines
+		base.Since = chat.ClaimedAt
+		own := base
+		own.Text = excerpt(cmp.Or(lastPatronLine(r, chat), e.first))
+		own.Lines = chat.Lines
 		e.own = &own
+
 		if chat.Offer.To != "" {
 			offered := own
-			offered.By, offered.Why, offered.Since = name(chat.Offer.By), chat.Offer.Why, chat.Offer.At
+			offered.By = name(chat.Offer.By)
+			offered.Why = chat.Offer.Why
+			offered.Since = chat.Offer.At
 			offered.Late = chat.Offer.Late
 			e.offered = &offered
 		}
 	}
+
 	return e, nil
 }
 
-// lastSaid returns the patron's last words that still exist, or nil if they are far back: a row is to remind of what the patron wants.
-func lastSaid(r desk.Reader, chat *desk.Chat) *desk.Line {
-	const mostLines = 30
-	for n := chat.Lines; n > chat.Lines-min(chat.Lines, mostLines); n-- {
-		if l := session.OrNil(r.Line(chat.Number, n)); l == nil || l.From == desk.FromPatron && !l.Removed() {
+// lastPatronLine returns the patron's latest line that has not been removed, or nil if there is no
+// recent one. Rows show it as a reminder of what the patron wants.
+func lastPatronLine(r desk.Reader, chat *desk.Chat) *desk.Line {
+	const maxLookback = 30
+	for n := chat.Lines; n > chat.Lines-min(chat.Lines, maxLookback); n-- {
+		if l := session.OrNil(r.Line(chat.Number, n)); l == nil || (l.From == desk.FromPatron && !l.Removed()) {
 			return l
 		}
 	}
@@ -313,21 +366,24 @@ func excerpt(l *desk.Line) string {
 	return wording.FirstWords(l.Text, maxExcerpt)
 }
 
-// pagePath returns the path of the page on which a patron asked, or "" for the front page, whose path says nothing.
+// pagePath returns the path of the page where the chat started. It returns "" for the home page,
+// whose path is uninformative.
 func pagePath(raw string) string {
 	u, err := url.Parse(raw)
 	if raw == "" || err != nil {
 		return ""
 	}
+
 	path := u.EscapedPath()
 	if decoded, err := url.PathUnescape(path); err == nil && utf8.ValidString(decoded) {
 		path = decoded
 	}
-	if u.RawQuery != "" { // the parameters that an admin has named
+	if u.RawQuery != "" { // only parameters allowed by an admin are stored
 		path += "?" + u.RawQuery
 	}
 	if path == "/" {
 		return ""
 	}
+
 	return wording.FirstWords(path, 80)
 }

@@ -9,7 +9,7 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// noticeButton returns the command, with a label, for which an event's notice in a chat has a button, or nil.
+// noticeButton returns the button for an event's notification, or nil if it has none.
 func noticeButton(e desk.Event) *command {
 	switch e.Kind {
 	case desk.AnswerHeld:
@@ -19,24 +19,29 @@ func noticeButton(e desk.Event) *command {
 	case desk.PatronSilent:
 		return &command{"still", "Ask if they’re still there"}
 	}
-	if helperWent(e) {
+
+	if isHelperLeftEvent(e) {
 		return &command{"urgent", "Call for help again"}
 	}
 	return nil
 }
 
-func aboutPromise(e desk.Event) bool { return e.Kind == desk.WaitDue || e.Kind == desk.WaitLapsed }
-func helperWent(e desk.Event) bool   { return e.Kind == desk.StaffLeft && e.Value == desk.HelperWent }
+func isPromiseEvent(e desk.Event) bool { return e.Kind == desk.WaitDue || e.Kind == desk.WaitLapsed }
 
-// noticeWhile returns the state of the event's chat if its notice is about a patron's wait, and so ends with that; otherwise "".
+func isHelperLeftEvent(e desk.Event) bool {
+	return e.Kind == desk.StaffLeft && e.Value == desk.HelperWent
+}
+
+// noticeWhile returns serverFrame.While for an event: the chat's state if the notification should
+// disappear when the patron stops waiting, and "" otherwise.
 func noticeWhile(e desk.Event, chat *desk.Chat) string {
-	if chat != nil && (chat.State == desk.Waiting || aboutPromise(e)) {
+	if chat != nil && (chat.State == desk.Waiting || isPromiseEvent(e)) {
 		return string(chat.State)
 	}
 	return ""
 }
 
-// noticeLink returns the page that an event's notice links to, and the text of the link. chat is the event's; nil if it has none.
+// noticeLink returns the link for an event's notification. chat is nil if the event has no chat.
 func noticeLink(e desk.Event, chat *desk.Chat) (path, label string) {
 	switch {
 	case e.Kind == desk.MissedListSent && e.N == 0:

@@ -14,44 +14,44 @@ import (
 	"refdesk/gateway/console"
 )
 
-// overview has what the boards of a node show. It is read once for all of them, with the rights of the node, and each board is
-// made from it with the rights of its person.
+// overview caches the records behind all boards on a node. It is read with the node's permissions
+// and filtered for each user by boardOf.
 //
-// The desk's events say which chats and people have changed (changeTracker). These are read when the next board is asked for: changes in
-// the meantime are read together, and nothing is read while no board is open.
+// Events mark chats and staff as stale (see changeTracker), and the next request for a board
+// reloads them. Changes are thus batched, and nothing is read while no board is open.
 type overview struct {
 	view    func(context.Context, func(desk.Reader) error) error // as the node
 	now     func() desk.Time
 	tracker *changeTracker
 
 	mu sync.Mutex
-	contents
+	overviewCache
 }
 
-// contents is what an overview has read.
-type contents struct {
-	queue       []*entry // waiting and claimed chats, byNeed
-	toTag       map[string][]*entry
-	chats       map[uint64]*entry // those of both lists
-	missed      missed
-	tickets     unreadTickets
-	urgent      map[string]int // number of urgent chats, by the accounts that are told about them
-	people      map[string]*person
-	staff       []*person // sorted by account
-	departments map[string]*desk.Department
-	statuses    []*departmentStatus // sorted by id
-	figures     []*department
-	dutyReadAt  desk.Time // when everybody's duty state was last read
+// overviewCache holds an overview's cached records.
+type overviewCache struct {
+	queue          []*entry // waiting and claimed chats, sorted with byPriority
+	toTag          map[string][]*entry
+	chats          map[uint64]*entry // index of queue and toTag by chat number
+	missed         missedChats
+	tickets        unreadTickets
+	urgent         map[string]int // number of urgent chats by safeguarding contact
+	people         map[string]*person
+	staff          []*person // sorted by account
+	departments    map[string]*desk.Department
+	statuses       []*departmentStatus // sorted by id
+	departmentRows []*department
+	dutyReadAt     desk.Time // when all duty states were last read
 }
 
 // person is a member of staff with their duty state.
 type person struct {
 	*desk.Staff
-	standing desk.StaffStatus
-	row      *colleague
+	status desk.StaffStatus
+	row    *colleague
 }
 
-// subject returns the person with their rights.
+// subject returns the person as a subject for permission checks.
 func (p *person) subject() desk.Subject {
 	return desk.Subject{Actor: desk.StaffActor(p.Account, ""), Role: p.Role, Departments: p.Departments}
 }
@@ -61,30 +61,30 @@ type departmentStatus struct {
 	*desk.Department
 	hours                *desk.Calendar
 	connected, available int
-	partners             []*departmentStatus // those of other libraries that keep it open
+	partners             []*departmentStatus // departments of other libraries that cover for it
 }
 
-func (x *departmentStatus) state(now desk.Time) desk.DepartmentState {
-	state := desk.StateOf(x.hours.OpenAt(now), x.connected, x.available)
-	for _, p := range x.partners {
+func (d *departmentStatus) state(now desk.Time) desk.DepartmentState {
+	state := desk.StateOf(d.hours.OpenAt(now), d.connected, d.available)
+	for _, p := range d.partners {
 		state = desk.BestState(state, p.state(now))
 	}
 	return state
 }
 
-// dutyFresh is how long duty states stay right if no event says otherwise: departments also open and close just because time
-// passes.
-const dutyFresh = time.Minute
+// dutyTTL is how long duty states are cached. Events invalidate them sooner, but no event marks the
+// start or end of opening hours.
+const dutyTTL = time.Minute
 
-// overviewReader reads an overview.
+// overviewReader loads records into an overview within one read transaction.
 type overviewReader struct {
 	o   *overview
 	r   desk.Reader
 	now desk.Time
 }
 
-// board returns somebody's board. It reflects all events so far.
-func (o *overview) board(ctx context.Context, me self) (*board, error) {
+// board returns a user's board, reflecting all events received so far.
+func (o *overview) board(ctx context.Context, me selfStatus) (*board, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if err := o.refresh(ctx); err != nil {
@@ -93,18 +93,22 @@ func (o *overview) board(ctx context.Context, me self) (*board, error) {
 	return o.boardOf(me, o.now())
 }
 
-// ring returns the text that rings for somebody about a waiting chat, or "" if the chat no longer rings for them. heard reports
-// whether a client has confirmed the ring.
-func (o *overview) ring(ctx context.Context, chat uint64, account string) (text string, heard bool, err error) {
+// ringText returns the ring notification for a waiting chat, or "" if the chat no longer rings for
+// account. confirmed reports whether any client has confirmed the ring.
+func (o *overview) ringText(ctx context.Context, chat uint64, account string) (text string, confirmed bool, err error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+
 	if err := o.refresh(ctx); err != nil {
 		return "", false, err
 	}
-	e, p := o.chats[chat], o.people[account]
+
+	e := o.chats[chat]
+	p := o.people[account]
 	if e == nil || p == nil || e.chat.State != desk.Waiting || !slices.Contains(e.chat.Rung, account) {
 		return "", false, nil
 	}
+
 	e = e.shownTo(p.subject())
 	return console.Ring(e.chat, o.departments[e.chat.Department], e.first, o.now()), len(e.chat.Heard) > 0, nil
 }
@@ -113,45 +117,57 @@ func (o *overview) ring(ctx context.Context, chat uint64, account string) (text 
 func (o *overview) refresh(ctx context.Context) error {
 	c := o.tracker.take()
 	now := o.now()
-	c.standing = c.standing || now.Sub(o.dutyReadAt) >= dutyFresh
-	if !c.all && !c.standing && len(c.chats) == 0 && len(c.tickets) == 0 && len(c.staff) == 0 {
+	c.allDuty = c.allDuty || now.Sub(o.dutyReadAt) >= dutyTTL
+	if !c.all && !c.allDuty && len(c.chats) == 0 && len(c.tickets) == 0 && len(c.staff) == 0 {
 		return nil
 	}
-	// Who asks reads for all, and may be gone before the end.
+
+	// The result is shared, so finish the read even if this caller disconnects.
 	err := o.view(context.WithoutCancel(ctx), func(r desk.Reader) error {
 		v := overviewReader{o: o, r: r, now: now}
 		if c.all {
-			return v.everything()
+			return v.loadAll()
 		}
-		c.standing = c.standing || o.anyUrgent(c.chats) // who is busy may have changed
-		if err := v.changedChats(c.chats); err != nil {
+
+		// Urgent chats make their staff busy, so check both before and after the reload.
+		c.allDuty = c.allDuty || o.anyUrgent(c.chats)
+		if err := v.reloadChats(c.chats); err != nil {
 			return err
 		}
-		c.standing = c.standing || o.anyUrgent(c.chats)
-		v.changedTickets(c.tickets)
-		return v.standings(c)
+
+		c.allDuty = c.allDuty || o.anyUrgent(c.chats)
+		v.reloadTickets(c.tickets)
+		return v.reloadDuty(c)
 	})
 	if err != nil {
-		o.tracker.readAll()
+		o.tracker.invalidateAll()
 	}
+
 	return err
 }
 
-// everything reads the whole overview.
-func (v overviewReader) everything() error {
+// loadAll rebuilds the overview from scratch.
+func (v overviewReader) loadAll() error {
 	o := v.o
-	o.contents = contents{
-		toTag: map[string][]*entry{}, chats: map[uint64]*entry{}, tickets: unreadTickets{}, urgent: map[string]int{},
-		people: map[string]*person{}, departments: map[string]*desk.Department{},
+	o.overviewCache = overviewCache{
+		toTag:       map[string][]*entry{},
+		chats:       map[uint64]*entry{},
+		tickets:     unreadTickets{},
+		urgent:      map[string]int{},
+		people:      map[string]*person{},
+		departments: map[string]*desk.Department{},
 	}
+
 	if err := v.countUrgent(); err != nil {
 		return err
 	}
+
 	for _, x := range v.r.DepartmentNames() {
 		d, err := v.r.Department(x.ID)
 		if err != nil {
 			return err
 		}
+
 		o.departments[d.ID] = d
 		status := &departmentStatus{Department: d}
 		for _, p := range v.r.Partners(d) {
@@ -159,25 +175,29 @@ func (v overviewReader) everything() error {
 		}
 		o.statuses = append(o.statuses, status)
 	}
+
 	for _, s := range v.r.StaffList() {
 		p := &person{Staff: s}
-		o.people[s.Account], o.staff = p, append(o.staff, p)
-		if err := v.add(v.r.ChatsToTag(s.Account)); err != nil {
+		o.people[s.Account] = p
+		o.staff = append(o.staff, p)
+		if err := v.addChats(v.r.ChatsToTag(s.Account)); err != nil {
 			return err
 		}
 	}
+
 	for _, state := range []desk.ChatState{desk.Waiting, desk.Claimed, desk.Missed} {
-		if err := v.add(v.r.Chats(desk.ChatFilter{State: state})); err != nil {
+		if err := v.addChats(v.r.Chats(desk.ChatFilter{State: state})); err != nil {
 			return err
 		}
 	}
+
 	for _, t := range v.r.UnreadTickets(maxUnread) {
 		v.addUnread(t)
 	}
-	return v.standings(changes{standing: true})
+	return v.reloadDuty(staleSet{allDuty: true})
 }
 
-// countUrgent counts the urgent chats that each contact is told about.
+// countUrgent counts the urgent chats of each safeguarding contact.
 func (v overviewReader) countUrgent() error {
 	for _, u := range v.r.UrgentChats() {
 		chat, err := v.r.Chat(u.Chat)
@@ -191,14 +211,14 @@ func (v overviewReader) countUrgent() error {
 	return nil
 }
 
-func (v overviewReader) add(found []*desk.Chat) (err error) {
+func (v overviewReader) addChats(found []*desk.Chat) (err error) {
 	for _, chat := range found {
-		err = errors.Join(err, v.put(chat))
+		err = errors.Join(err, v.addChat(chat))
 	}
 	return err
 }
 
-// anyUrgent reports whether one of some chats is urgent, and somebody has it.
+// anyUrgent reports whether any of the given chats is cached as urgent.
 func (o *overview) anyUrgent(numbers map[uint64]bool) bool {
 	for n := range numbers {
 		if e := o.chats[n]; e != nil && e.object.Urgent {
@@ -208,13 +228,13 @@ func (o *overview) anyUrgent(numbers map[uint64]bool) bool {
 	return false
 }
 
-// changedChats reads changed chats again.
-func (v overviewReader) changedChats(numbers map[uint64]bool) error {
+// reloadChats replaces the cached entries of the given chats.
+func (v overviewReader) reloadChats(numbers map[uint64]bool) error {
 	for n := range numbers {
 		v.o.remove(n)
 		chat, err := v.r.Chat(n)
 		if err == nil {
-			err = v.put(chat)
+			err = v.addChat(chat)
 		}
 		if desk.IgnoreHidden(err) != nil {
 			return err
@@ -223,8 +243,8 @@ func (v overviewReader) changedChats(numbers map[uint64]bool) error {
 	return nil
 }
 
-// put adds a chat to the lists that it belongs to.
-func (v overviewReader) put(chat *desk.Chat) error {
+// addChat adds a chat to the lists that it belongs to.
+func (v overviewReader) addChat(chat *desk.Chat) error {
 	o := v.o
 	tag := chat.State == desk.Closed && chat.ToTag
 	if chat.List() == desk.Missed {
@@ -233,15 +253,17 @@ func (v overviewReader) put(chat *desk.Chat) error {
 	if chat.State != desk.Waiting && chat.State != desk.Claimed && !tag {
 		return nil
 	}
+
 	e, err := readEntry(v.r, chat, o.departments[chat.Department])
 	if err != nil {
 		return err
 	}
+
 	o.chats[chat.Number] = e
 	if tag {
-		o.toTag[chat.Owner] = insert(o.toTag[chat.Owner], e, byNumber)
+		o.toTag[chat.Owner] = insertSorted(o.toTag[chat.Owner], e, byNumber)
 	} else {
-		o.queue = insert(o.queue, e, byNeed)
+		o.queue = insertSorted(o.queue, e, byPriority)
 	}
 	return nil
 }
@@ -253,49 +275,56 @@ func (o *overview) remove(n uint64) {
 	if e == nil {
 		return
 	}
+
 	delete(o.chats, n)
 	if e.chat.State == desk.Closed {
-		o.toTag[e.chat.Owner] = without(o.toTag[e.chat.Owner], e, byNumber)
+		o.toTag[e.chat.Owner] = deleteSorted(o.toTag[e.chat.Owner], e, byNumber)
 	} else {
-		o.queue = without(o.queue, e, byNeed)
+		o.queue = deleteSorted(o.queue, e, byPriority)
 	}
 }
 
 func byNumber(a, b *entry) int { return cmp.Compare(a.chat.Number, b.chat.Number) }
 
-// byNeed is the order of the lists: first those who may be in danger and wait for an answer, then those who have waited longest, in the
-// queue or, once claimed, for an answer.
-func byNeed(a, b *entry) int {
-	need := func(e *entry) (rank int, waits desk.Time) {
-		if e.asked.Danger && e.asked.Waits != 0 {
+// byPriority orders unanswered patrons who may be in danger first, and the rest by longest wait: in
+// the queue or, once claimed, for an answer.
+func byPriority(a, b *entry) int {
+	priority := func(e *entry) (rank int, waits desk.Time) {
+		if e.base.Danger && e.base.Waits != 0 {
 			rank--
 		}
 		if e.chat.State == desk.Claimed {
-			waits = e.asked.Waits
+			waits = e.base.Waits
 		}
 		return rank, waits
 	}
-	rankA, waitsA := need(a)
-	rankB, waitsB := need(b)
-	return cmp.Or(rankA-rankB, desk.LongestWait(waitsA, waitsB), cmp.Compare(a.chat.Queued, b.chat.Queued), byNumber(a, b))
+
+	rankA, waitsA := priority(a)
+	rankB, waitsB := priority(b)
+	return cmp.Or(
+		rankA-rankB,
+		desk.LongestWait(waitsA, waitsB),
+		cmp.Compare(a.chat.Queued, b.chat.Queued),
+		byNumber(a, b),
+	)
 }
 
-func insert(list []*entry, e *entry, order func(a, b *entry) int) []*entry {
+func insertSorted(list []*entry, e *entry, order func(a, b *entry) int) []*entry {
 	i, _ := slices.BinarySearchFunc(list, e, order)
 	return slices.Insert(list, i, e)
 }
 
-func without(list []*entry, e *entry, order func(a, b *entry) int) []*entry {
+func deleteSorted(list []*entry, e *entry, order func(a, b *entry) int) []*entry {
 	if i, found := slices.BinarySearchFunc(list, e, order); found {
 		return slices.Delete(list, i, i+1)
 	}
 	return list
 }
 
-// standings reads the duty states that have changed, or all of them, and updates the departments.
-func (v overviewReader) standings(c changes) error {
+// reloadDuty reloads the duty states that c marks as stale and recomputes the department rows.
+func (v overviewReader) reloadDuty(c staleSet) error {
 	o := v.o
-	if c.standing {
+	if c.allDuty {
 		for _, x := range o.withPartners() {
 			calendar, err := v.r.Calendar(x.ID)
 			if err != nil {
@@ -305,27 +334,33 @@ func (v overviewReader) standings(c changes) error {
 		}
 		o.dutyReadAt = v.now
 	}
+
 	for _, p := range o.staff {
-		if !c.standing && !c.staff[p.Account] {
+		if !c.allDuty && !c.staff[p.Account] {
 			continue
 		}
+
 		var err error
-		if p.standing, err = v.r.StaffStatus(p.Account, v.now); err != nil {
+		p.status, err = v.r.StaffStatus(p.Account, v.now)
+		if err != nil {
 			return err
 		}
-		p.row = &colleague{Account: p.Account, Name: p.PublicName, Duty: string(p.standing.Duty)}
-		if p.standing.Busy {
+
+		p.row = &colleague{Account: p.Account, Name: p.PublicName, Duty: string(p.status.Duty)}
+		if p.status.Busy {
 			p.row.Duty = "busy"
 		}
 	}
-	if c.standing || len(c.staff) > 0 {
+
+	if c.allDuty || len(c.staff) > 0 {
 		o.countStaff()
 	}
-	o.sumUp(v.now)
+
+	o.buildDepartmentRows(v.now)
 	return nil
 }
 
-// withPartners lists the departments, and their partners as they count for them.
+// withPartners returns the status of every department, followed by those of their partners.
 func (o *overview) withPartners() []*departmentStatus {
 	all := slices.Clone(o.statuses)
 	for _, x := range o.statuses {
@@ -337,33 +372,43 @@ func (o *overview) withPartners() []*departmentStatus {
 // countStaff counts the staff who are connected in each department.
 func (o *overview) countStaff() {
 	for _, x := range o.withPartners() {
-		x.connected, x.available = 0, 0
+		x.connected = 0
+		x.available = 0
 		answering := x.AnsweringDepartments()
-		among := func(ids []string) bool {
+		anyAnswering := func(ids []string) bool {
 			return slices.ContainsFunc(ids, func(id string) bool { return slices.Contains(answering, id) })
 		}
+
 		for _, p := range o.staff {
-			if p.Disabled || p.Role < desk.RoleTrainee || p.standing.Reach == desk.Unavailable || !among(p.Departments) {
+			takesChats := !p.Disabled && p.Role >= desk.RoleTrainee
+			if !takesChats || p.status.Reach == desk.Unavailable || !anyAnswering(p.Departments) {
 				continue
 			}
 			x.connected++
-			if p.standing.Reach == desk.Available && among(p.standing.On) {
+			if p.status.Reach == desk.Available && anyAnswering(p.status.On) {
 				x.available++
 			}
 		}
 	}
 }
 
-// sumUp computes the figures of the departments.
-func (o *overview) sumUp(now desk.Time) {
+// buildDepartmentRows recomputes each department's state and queue length.
+func (o *overview) buildDepartmentRows(now desk.Time) {
 	waiting := map[string]int{}
 	for _, e := range o.queue {
 		if e.chat.State == desk.Waiting {
 			waiting[e.chat.Department]++
 		}
 	}
-	o.figures = make([]*department, len(o.statuses))
+
+	o.departmentRows = make([]*department, len(o.statuses))
 	for i, x := range o.statuses {
-		o.figures[i] = &department{ID: x.ID, Name: x.Name, State: string(x.state(now)), Waiting: waiting[x.ID], On: x.available}
+		o.departmentRows[i] = &department{
+			ID:      x.ID,
+			Name:    x.Name,
+			State:   string(x.state(now)),
+			Waiting: waiting[x.ID],
+			On:      x.available,
+		}
 	}
 }

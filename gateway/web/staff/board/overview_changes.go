@@ -11,90 +11,93 @@ import (
 	"refdesk/gateway"
 )
 
-// maxChanged limits how many changed chats are remembered. Beyond it everything is read again.
+// maxChanged is the number of stale chats above which the whole overview is reloaded.
 const maxChanged = 2000
 
-// changes says what has to be read again.
-type changes struct {
-	all      bool
-	standing bool // all duty states
-	chats    map[uint64]bool
-	tickets  map[uint64]bool
-	staff    map[string]bool // the duty states of these people
+// staleSet identifies the parts of the overview that must be reloaded.
+type staleSet struct {
+	all     bool
+	allDuty bool // all duty states
+	chats   map[uint64]bool
+	tickets map[uint64]bool
+	staff   map[string]bool // accounts whose duty state is stale
 }
 
-// changeTracker collects the changes that events report, until they are read.
+// changeTracker accumulates a staleSet from events until the overview is next refreshed.
 type changeTracker struct {
-	mu      sync.Mutex
-	begun   bool // it is subscribed
-	at      uint64
-	waits   chan struct{} // closed at the next event; nil: nobody is waiting
-	waiting changes
+	mu         sync.Mutex
+	subscribed bool
+	lastSeq    uint64
+	advanced   chan struct{} // closed at the next event; nil if there are no waiters
+	stale      staleSet
 }
 
 var _ gateway.Subscriber = (*changeTracker)(nil)
 
-func newChangeTracker() *changeTracker { return &changeTracker{waiting: changes{all: true}} }
+func newChangeTracker() *changeTracker { return &changeTracker{stale: staleSet{all: true}} }
 
-// HandleEvents takes all events of the desk from the dispatcher.
-func (n *changeTracker) HandleEvents(events []desk.Event) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
+// HandleEvents implements gateway.Subscriber by marking the affected records as stale.
+func (t *changeTracker) HandleEvents(events []desk.Event) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	for i := range events {
-		n.note(&events[i])
+		t.markStale(&events[i])
 	}
-	n.reach(events[len(events)-1].Seq)
+	t.advance(events[len(events)-1].Seq)
 }
 
-// HandleGap has everything read again.
-func (n *changeTracker) HandleGap(at desk.Cursor) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.waiting = changes{all: true}
-	n.reach(at.Seq)
+// HandleGap implements gateway.Subscriber by marking everything as stale.
+func (t *changeTracker) HandleGap(at desk.Cursor) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.stale = staleSet{all: true}
+	t.advance(at.Seq)
 }
 
-func (n *changeTracker) reach(seq uint64) {
-	n.at = seq
-	if n.waits != nil {
-		close(n.waits)
-		n.waits = nil
+func (t *changeTracker) advance(seq uint64) {
+	t.lastSeq = seq
+	if t.advanced != nil {
+		close(t.advanced)
+		t.advanced = nil
 	}
 }
 
-func (n *changeTracker) note(e *desk.Event) {
-	c := &n.waiting
+func (t *changeTracker) markStale(e *desk.Event) {
+	c := &t.stale
 	switch e.Kind {
 	case desk.LineSeen, desk.DraftChanged, desk.WritingChanged:
 		return
 	case desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged, desk.LibraryChanged, desk.SettingChanged:
-		*c = changes{all: true}
+		*c = staleSet{all: true}
 	case desk.UrgencyChanged:
 		if e.Value == "marked" || e.Value == "settled" {
-			*c = changes{all: true}
+			*c = staleSet{all: true}
 		}
 	case desk.CalendarSet:
-		c.standing = true
+		c.allDuty = true
 	}
+
 	if c.all {
 		return
 	}
+
 	switch e.Kind {
 	case desk.SessionOpened, desk.SessionClosed, desk.ShowChanged, desk.DutyChanged:
-		mark(&c.staff, e.Staff)
+		addToSet(&c.staff, e.Staff)
 	}
+
 	if e.Ticket != 0 {
-		mark(&c.tickets, e.Ticket)
+		addToSet(&c.tickets, e.Ticket)
 	}
 	if e.Chat != 0 {
-		mark(&c.chats, e.Chat)
+		addToSet(&c.chats, e.Chat)
 	}
 	if len(c.chats) > maxChanged {
-		*c = changes{all: true}
+		*c = staleSet{all: true}
 	}
 }
 
-func mark[K comparable](set *map[K]bool, key K) {
+func addToSet[K comparable](set *map[K]bool, key K) {
 	if *set == nil {
 		*set = map[K]bool{}
 	}
@@ -102,62 +105,68 @@ func mark[K comparable](set *map[K]bool, key K) {
 }
 
 // take returns the changes since the last call.
-func (n *changeTracker) take() changes {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	c := n.waiting
-	if n.waiting = (changes{}); !n.begun {
-		n.waiting.all = true
+func (t *changeTracker) take() staleSet {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	c := t.stale
+	t.stale = staleSet{}
+	if !t.subscribed {
+		t.stale.all = true
 	}
 	return c
 }
 
-// seq returns that of the last event.
-func (n *changeTracker) seq() uint64 {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.at
+// seq returns the sequence number of the last event received.
+func (t *changeTracker) seq() uint64 {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.lastSeq
 }
 
-// readAll has everything read again.
-func (n *changeTracker) readAll() {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.waiting = changes{all: true}
+// invalidateAll forces a full reload at the next refresh.
+func (t *changeTracker) invalidateAll() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.stale = staleSet{all: true}
 }
 
-// follow subscribes to the desk's events, unless it has already.
-func (n *changeTracker) follow(ctx context.Context, events Events) error {
-	n.mu.Lock()
-	begun := n.begun
-	n.mu.Unlock()
+// subscribe subscribes the tracker to all events. It does nothing if already subscribed.
+func (t *changeTracker) subscribe(ctx context.Context, events Events) error {
+	t.mu.Lock()
+	begun := t.subscribed
+	t.mu.Unlock()
 	if begun || events == nil {
 		return nil
 	}
-	at, err := events.SubscribeAll(ctx, n)
+
+	at, err := events.SubscribeAll(ctx, t)
 	if err != nil {
 		return err
 	}
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.begun, n.at = true, max(n.at, at.Seq)
+
+	t.mu.Lock()
+	defer t.mu.Unlock()
+
+	t.subscribed = true
+	t.lastSeq = max(t.lastSeq, at.Seq)
 	return nil
 }
 
-// wait waits until the event with a seq has arrived.
-func (n *changeTracker) wait(ctx context.Context, seq uint64) error {
+// wait blocks until the tracker has received event seq. It returns at once if not subscribed.
+func (t *changeTracker) wait(ctx context.Context, seq uint64) error {
 	for {
-		n.mu.Lock()
-		if n.at >= seq || !n.begun {
-			n.mu.Unlock()
+		t.mu.Lock()
+		if t.lastSeq >= seq || !t.subscribed {
+			t.mu.Unlock()
 			return nil
 		}
-		if n.waits == nil {
-			n.waits = make(chan struct{})
+		if t.advanced == nil {
+			t.advanced = make(chan struct{})
 		}
-		moved := n.waits
-		n.mu.Unlock()
-		if !lifetime.Wait(ctx, moved) {
+
+		advanced := t.advanced
+		t.mu.Unlock()
+		if !lifetime.Wait(ctx, advanced) {
 			return ctx.Err()
 		}
 	}

@@ -16,54 +16,68 @@ import (
 	"refdesk/gateway"
 )
 
-// TestOverviewKeepsUp has anything happen on a desk: the boards made of what events told to read again are those that are read from
-// nothing, for each role and department.
+// TestOverviewKeepsUp has anything happen on a desk: the boards made of what events told to read
+// again are those that are read from nothing, for each role and department.
 func TestOverviewKeepsUp(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := desktest.NewStore()
 		if err := s.Library(); err != nil {
 			t.Fatal(err)
 		}
+
 		for _, p := range []desk.Staff{
-			{Account: "tia", Name: "Tia", PublicName: "Tia", Role: desk.RoleTrainee, Departments: []string{"reference"}},
+			{
+				Account:     "tia",
+				Name:        "Tia",
+				PublicName:  "Tia",
+				Role:        desk.RoleTrainee,
+				Departments: []string{"reference"},
+			},
 			{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin},
 		} {
 			if err := s.Admin(&desk.SetStaff{Staff: p, New: true}); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		view := func(ctx context.Context, f func(desk.Reader) error) error {
 			return s.View(ctx, desk.NodeActor("n0"), f)
 		}
+
 		kept := &overview{view: view, now: s.Now, tracker: newChangeTracker()}
-		events := &script{store: s}
-		if err := kept.tracker.follow(t.Context(), events); err != nil {
+		events := &scriptedEvents{store: s}
+		if err := kept.tracker.subscribe(t.Context(), events); err != nil {
 			t.Fatal(err)
 		}
+
 		for range rapid.IntRange(1, 40).Draw(t, "length") {
 			if err := s.Advance(time.Duration(rapid.SampledFrom([]int{0, 0, 1, 20, 90, 400}).Draw(t, "seconds")) * time.Second); err != nil {
 				t.Fatal(err)
 			}
+
 			_, err := s.Do(t.Context(), desktest.DrawRequest(t))
 			var refused *desk.Error
 			if err != nil && !errors.As(err, &refused) {
 				t.Fatal(err)
 			}
-			events.tell(t)
+
+			events.deliver(t)
 			if rapid.IntRange(0, 2).Draw(t, "look") > 0 {
 				continue
 			}
+
 			for _, account := range []string{"ana", "ben", "lena", "dora", "tia", "rosa"} {
 				fresh := &overview{view: view, now: s.Now, tracker: newChangeTracker()}
-				want, err := fresh.board(t.Context(), self{Account: account})
+				want, err := fresh.board(t.Context(), selfStatus{Account: account})
 				if err != nil {
 					t.Fatal(err)
 				}
-				got, err := kept.board(t.Context(), self{Account: account})
+
+				got, err := kept.board(t.Context(), selfStatus{Account: account})
 				if err != nil {
 					t.Fatal(err)
 				}
-				if diff := cmp.Diff(want, got, cmp.AllowUnexported(board{}, facts{})); diff != "" {
+				if diff := cmp.Diff(want, got, cmp.AllowUnexported(board{}, summary{})); diff != "" {
 					t.Fatalf("%s's board (-read anew +kept):\n%s", account, diff)
 				}
 			}
@@ -71,14 +85,14 @@ func TestOverviewKeepsUp(t *testing.T) {
 	})
 }
 
-// script hands out the events of a store when it is told to.
-type script struct {
+// scriptedEvents hands out the events of a store when it is told to.
+type scriptedEvents struct {
 	store *desktest.Store
 	to    gateway.Subscriber
 	at    desk.Cursor
 }
 
-func (s *script) SubscribeAll(_ context.Context, to gateway.Subscriber) (at desk.Cursor, err error) {
+func (s *scriptedEvents) SubscribeAll(_ context.Context, to gateway.Subscriber) (at desk.Cursor, err error) {
 	s.to = to
 	err = s.store.Read(func(src desk.Source) error {
 		s.at = desk.CurrentCursor(src)
@@ -87,11 +101,11 @@ func (s *script) SubscribeAll(_ context.Context, to gateway.Subscriber) (at desk
 	return s.at, err
 }
 
-func (*script) Subscribe(context.Context, string, gateway.Subscriber) (desk.Cursor, func(), error) {
+func (*scriptedEvents) Subscribe(context.Context, string, gateway.Subscriber) (desk.Cursor, func(), error) {
 	return desk.Cursor{}, nil, errors.New("nobody subscribes to an account here")
 }
 
-func (s *script) tell(t *rapid.T) {
+func (s *scriptedEvents) deliver(t *rapid.T) {
 	err := s.store.Read(func(src desk.Source) error {
 		b, err := desk.EventsAfter(src, desk.NodeActor("n0"), desk.TopicAll(), s.at, 0)
 		if err == nil && len(b.Events) > 0 {
@@ -105,7 +119,7 @@ func (s *script) tell(t *rapid.T) {
 	}
 }
 
-func TestListsAreInTheOrderOfNeed(t *testing.T) {
+func TestListsAreSortedByPriority(t *testing.T) {
 	var queue []*entry
 	for number, x := range []struct {
 		state         desk.ChatState
@@ -121,12 +135,14 @@ func TestListsAreInTheOrderOfNeed(t *testing.T) {
 		{desk.Claimed, 4, 70, true},
 	} {
 		chat := &desk.Chat{Number: uint64(number), State: x.state, Queued: x.queued}
-		queue = insert(queue, &entry{chat: chat, asked: &row{Waits: x.waits, Danger: x.danger}}, byNeed)
+		queue = insertSorted(queue, &entry{chat: chat, base: &row{Waits: x.waits, Danger: x.danger}}, byPriority)
 	}
+
 	got := map[desk.ChatState][]uint64{}
 	for _, e := range queue {
 		got[e.chat.State] = append(got[e.chat.State], e.chat.Number)
 	}
+
 	if diff := cmp.Diff(map[desk.ChatState][]uint64{desk.Waiting: {2, 1, 0}, desk.Claimed: {6, 5, 4, 3}}, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}

@@ -8,41 +8,51 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// noteSent records an event that names the person and is sent to a page, if their other clients would otherwise get it later.
-func (p *pageSession) noteSent(e desk.Event) {
+// recordSent tracks an event sent to a page, if it is of a kind that would otherwise be redelivered
+// to the user's other clients.
+func (p *pageSession) recordSent(e desk.Event) {
 	switch e.Kind {
 	case desk.LinePosted, desk.MessageSent, desk.EntryAdded, desk.TicketAssigned, desk.ChatClaimed:
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.brought = max(p.brought, e.Seq)
+		p.sentSeq = max(p.sentSeq, e.Seq)
 	}
 }
 
-// received records how far a page has received the events that concern its person.
-func (s *presence) received(p *pageSession, seq uint64) {
+// recordAck records that a page has received its events up to seq.
+func (s *presence) recordAck(p *pageSession, seq uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.moved = max(p.moved, seq); p.undelivered() {
+	p.ackedSeq = max(p.ackedSeq, seq)
+	if p.hasUncommittedAck() {
 		s.wake.Set()
 	}
 }
 
-// undelivered reports whether a page has received events that the desk doesn't know to be delivered. The caller holds mu.
-func (p *pageSession) undelivered() bool { return p.moved > p.told && p.brought > p.told }
+// hasUncommittedAck reports whether the stored delivery position needs to advance. The caller must
+// hold mu.
+func (p *pageSession) hasUncommittedAck() bool {
+	return p.ackedSeq > p.committedSeq && p.sentSeq > p.committedSeq
+}
 
-// commitPosition commits how far a page has come, so that the person's other clients don't get the same again.
+// commitPosition stores the acknowledged position, so that the user's other clients do not receive
+// the same events again.
 func (s *presence) commitPosition(ctx context.Context, p *pageSession) {
 	p.mu.Lock()
-	seq, news := p.moved, p.undelivered()
+	seq := p.ackedSeq
+	pending := p.hasUncommittedAck()
 	p.mu.Unlock()
-	if !news {
+	if !pending {
 		return
 	}
-	_, err := s.store.Do(ctx, desk.Request{Actor: desk.NodeActor(s.node), Command: &desk.MovePosition{Account: p.account, Seq: seq}})
+
+	cmd := &desk.MovePosition{Account: p.account, Seq: seq}
+	_, err := s.store.Do(ctx, desk.Request{Actor: desk.NodeActor(s.node), Command: cmd})
 	if desk.Undecided(err) {
 		return
 	}
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.told = max(p.told, seq)
+	p.committedSeq = max(p.committedSeq, seq)
 }

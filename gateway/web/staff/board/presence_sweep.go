@@ -12,14 +12,15 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// sweepEvery is the shortest time between two sweeps.
-const sweepEvery = 500 * time.Millisecond
+// sweepInterval is the shortest time between two sweeps.
+const sweepInterval = 500 * time.Millisecond
 
-// run closes the sessions of pages that are gone and commits how far the others have come, until ctx ends. Then it closes all
-// sessions: their pages continue on another node.
+// run closes expired sessions and commits delivery positions until ctx is done. It then closes all
+// sessions, and their pages fail over to another node.
 func (s *presence) run(ctx context.Context) {
-	tick := time.NewTicker(sweepEvery)
+	tick := time.NewTicker(sweepInterval)
 	defer tick.Stop()
+
 	for {
 		s.sweep(ctx, s.grace)
 		if !lifetime.Wait(ctx, tick.C) {
@@ -29,34 +30,38 @@ func (s *presence) run(ctx context.Context) {
 			lifetime.Wait(ctx, s.wake)
 		}
 	}
-	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
+
+	shutdownCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 	defer cancel()
-	s.sweep(last, -1)
+	s.sweep(shutdownCtx, -1)
 }
 
 // needsSweep reports whether a session is to be closed, or has something to commit. The caller holds mu.
-func (p *pageSession) needsSweep() bool { return p.sockets == 0 || p.undelivered() }
+func (p *pageSession) needsSweep() bool { return p.sockets == 0 || p.hasUncommittedAck() }
 
-// anySession reports whether one of the sessions fits. Each is locked while it is looked at.
-func (s *presence) anySession(fits func(*pageSession) bool) bool {
+// anySession reports whether match is true for any session. match is called with the session
+// locked.
+func (s *presence) anySession(match func(*pageSession) bool) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, p := range s.rows {
+
+	for _, p := range s.byAccount {
 		p.mu.Lock()
-		found := fits(p)
+		found := match(p)
 		p.mu.Unlock()
 		if found {
 			return true
 		}
 	}
+
 	return false
 }
 
 func (s *presence) sweep(ctx context.Context, grace time.Duration) {
 	s.mu.Lock()
-	rows := slices.Collect(maps.Values(s.rows))
+	sessions := slices.Collect(maps.Values(s.byAccount))
 	s.mu.Unlock()
-	for _, p := range rows {
+	for _, p := range sessions {
 		s.commitPosition(ctx, p)
 		if s.expire(p, grace) {
 			s.closeSession(ctx, p)
@@ -64,16 +69,20 @@ func (s *presence) sweep(ctx context.Context, grace time.Duration) {
 	}
 }
 
-// expire drops a session whose last socket has been gone for the grace period. With a negative grace it drops any session.
+// expire drops a session whose last socket has been gone for the grace period. With a negative
+// grace it drops any session.
 func (s *presence) expire(p *pageSession, grace time.Duration) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if grace >= 0 && (p.sockets > 0 || time.Since(p.empty) < grace) {
+
+	if grace >= 0 && (p.sockets > 0 || time.Since(p.disconnectedAt) < grace) {
 		return false
 	}
-	delete(s.rows, p.account)
+
+	delete(s.byAccount, p.account)
 	return true
 }
 
@@ -83,9 +92,11 @@ func (s *presence) closeSession(ctx context.Context, p *pageSession) {
 	if !desk.Undecided(err) || ctx.Err() != nil {
 		return
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.rows[p.account] == nil {
-		s.rows[p.account] = p
+
+	if s.byAccount[p.account] == nil {
+		s.byAccount[p.account] = p
 	}
 }

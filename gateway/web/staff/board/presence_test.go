@@ -10,17 +10,17 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// shift is a library in which a patron talks to ana, who uses the staff pages alone.
-type shift struct {
+// presenceFixture is a library in which a patron talks to ana, who uses the staff pages alone.
+type presenceFixture struct {
 	*testing.T
 	store *desktest.Store
 	one   *presence
 	two   *presence // of another node
 }
 
-func newShift(t *testing.T) *shift {
+func newPresenceFixture(t *testing.T) *presenceFixture {
 	t.Helper()
-	s := &shift{T: t, store: desktest.NewStore()}
+	s := &presenceFixture{T: t, store: desktest.NewStore()}
 	s.one, s.two = newPresence("n0", s.store, 0), newPresence("n1", s.store, 0)
 	if err := s.store.Library(); err != nil {
 		t.Fatal(err)
@@ -28,14 +28,14 @@ func newShift(t *testing.T) *shift {
 	return s
 }
 
-func (s *shift) do(actor desk.Actor, c desk.Command) {
+func (s *presenceFixture) do(actor desk.Actor, c desk.Command) {
 	s.Helper()
 	if _, err := s.store.Do(s.Context(), desk.Request{Actor: actor, Command: c}); err != nil {
 		s.Fatalf("%s: %v", desk.CommandName(c), err)
 	}
 }
 
-func (s *shift) open(p *presence, remembered desk.Show) *pageSession {
+func (s *presenceFixture) open(p *presence, remembered desk.Show) *pageSession {
 	s.Helper()
 	x, err := p.connect(s.Context(), "ana", remembered)
 	if err != nil {
@@ -45,12 +45,12 @@ func (s *shift) open(p *presence, remembered desk.Show) *pageSession {
 }
 
 // leave closes a page, and has the time pass after which its session would end.
-func (s *shift) leave(p *presence, x *pageSession) {
+func (s *presenceFixture) leave(p *presence, x *pageSession) {
 	p.disconnect(x, time.Now())
 	p.sweep(s.Context(), 0)
 }
 
-func (s *shift) duty() (state desk.DutyState) {
+func (s *presenceFixture) duty() (state desk.DutyState) {
 	s.Helper()
 	err := s.store.View(s.Context(), desk.NodeActor("n0"), func(r desk.Reader) (err error) {
 		state, _, err = r.Duty("ana", s.store.Now())
@@ -59,10 +59,11 @@ func (s *shift) duty() (state desk.DutyState) {
 	if err != nil {
 		s.Fatal(err)
 	}
+
 	return state
 }
 
-func (s *shift) chat() (chat *desk.Chat) {
+func (s *presenceFixture) chat() (chat *desk.Chat) {
 	s.Helper()
 	err := s.store.View(s.Context(), desk.NodeActor("n0"), func(r desk.Reader) (err error) {
 		chat, err = r.Chat(1)
@@ -71,20 +72,21 @@ func (s *shift) chat() (chat *desk.Chat) {
 	if err != nil {
 		s.Fatal(err)
 	}
+
 	return chat
 }
 
-func (s *shift) wait(d time.Duration) {
+func (s *presenceFixture) wait(d time.Duration) {
 	s.Helper()
 	if err := s.store.Advance(d); err != nil {
 		s.Fatal(err)
 	}
 }
 
-// TestOnWhileAnyPageIsOpen goes from page to page and from node to node for ten minutes: the patron isn't told that ana is away. When the
-// last page is closed the clocks run.
-func TestOnWhileAnyPageIsOpen(t *testing.T) {
-	s := newShift(t)
+// TestOnlineWhileAnyPageIsOpen goes from page to page and from node to node for ten minutes: the patron
+// isn't told that ana is away. When the last page is closed the clocks run.
+func TestOnlineWhileAnyPageIsOpen(t *testing.T) {
+	s := newPresenceFixture(t)
 	board := s.open(s.one, desk.ShowOnline)
 	s.do(desk.PatronActor("p1"), &desk.OpenChat{ID: "q", Department: "reference", Question: "Hello?", Node: "n0"})
 	s.do(board.actor, &desk.ClaimChat{Chat: 1})
@@ -122,10 +124,12 @@ func TestOnWhileAnyPageIsOpen(t *testing.T) {
 	}
 }
 
-// TestOneWordForAllPages: how somebody says that they are holds for their pages on all nodes, whatever other pages remember.
-func TestOneWordForAllPages(t *testing.T) {
-	s := newShift(t)
-	here, there := s.open(s.one, desk.ShowOnline), s.open(s.two, desk.NoShow)
+// TestAvailabilityAppliesToAllPages: how somebody says that they are holds for their pages on all nodes,
+// whatever other pages remember.
+func TestAvailabilityAppliesToAllPages(t *testing.T) {
+	s := newPresenceFixture(t)
+	here := s.open(s.one, desk.ShowOnline)
+	there := s.open(s.two, desk.NoShow)
 	for _, c := range []struct {
 		show desk.Show
 		want desk.DutyState
@@ -137,6 +141,7 @@ func TestOneWordForAllPages(t *testing.T) {
 			t.Errorf("%q: she is %s, want %s", c.show, got, c.want)
 		}
 	}
+
 	s.open(s.two, desk.ShowOnline) // it was cut off when she went off
 	if got := s.duty(); got != desk.DutyGone {
 		t.Errorf("a page that remembers otherwise has put her %s", got)

@@ -7,16 +7,16 @@ import (
 	"sync"
 )
 
-// receipts remembers the latest rings that a page of this node has confirmed. The desk only wants to know whether anybody has
-// received a ring, so one page confirms it for all.
+// receipts remembers the rings most recently confirmed on this node. One receipt per ring is
+// enough, so only the first page sends one.
 type receipts struct {
 	mu   sync.Mutex
 	seqs [64]uint64
 	next int
 }
 
-// first reports whether nobody has confirmed the ring with this seq before.
-func (r *receipts) first(seq uint64) bool {
+// add records the ring with this seq and reports whether it is new.
+func (r *receipts) add(seq uint64) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if slices.Contains(r.seqs[:], seq) {

@@ -19,32 +19,32 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// signOutChatsPath is the page where people who sign out with open chats choose what happens to them.
+// signOutChatsPath is the page for handing over open chats before signing out.
 const signOutChatsPath = "/sign-out/chats"
 
-// What can happen to a chat. toColleague is followed by an account.
+// Form values for handing over a chat. toColleague is a prefix, followed by an account.
 const (
 	toQueue     = "queue"
 	toMail      = "mail"
 	toColleague = "to:"
 )
 
-// signOutData is the data of that page.
+// signOutData is the template data for the handover page.
 type signOutData struct {
 	form.Mistake
 	Chats   []signOutChat
 	Helping []*desk.Chat // urgent chats of colleagues
-	Alone   bool         // there is nobody who could take over a chat
+	Alone   bool         // no colleague is available to take over
 	Tickets []signOutTicket
 	More    int // tickets that aren't listed
 }
 
-// signOutChat is an open chat with the choices for it.
+// signOutChat is an open chat with its handover options.
 type signOutChat struct {
 	Number     uint64
 	Who, Where string
 	Text       string
-	Promised   session.Moment // until when the patron was told to wait; zero = not at all
+	Promised   session.Moment // promised response time; zero if none
 	Danger     bool           // its patron has written that they are in danger
 	Left       bool           // its patron has left
 	Ways       []form.Choice
@@ -56,15 +56,18 @@ func (c signOutChat) Field() string { return signOutField(c.Number) }
 
 func signOutField(chat uint64) string { return "chat-" + strconv.FormatUint(chat, 10) }
 
-// SignOut handles POST /sign-out. People who would leave patrons alone are first asked what happens to their chats.
+// SignOut handles POST /sign-out. If that would leave chats unattended, it redirects to the
+// handover page instead.
 func (b *Board) SignOut(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	if who == nil || who.Role < desk.RoleTrainee {
 		return b.Service.SignOut(w, r, who)
 	}
+
 	chats, helping, err := b.ownChats(r.Context(), who)
 	if err != nil {
 		return err
 	}
+
 	stays, err := b.staysConnected(r.Context(), who)
 	switch {
 	case err != nil:
@@ -74,11 +77,13 @@ func (b *Board) SignOut(w http.ResponseWriter, r *http.Request, who *session.Ide
 	case len(chats) == 0:
 		return b.EndSession(w, r, who, &desk.CloseWebSession{Hash: who.Session, Leaves: !stays}, session.SignedOut)
 	}
+
 	return b.EndSession(w, r, who, &desk.CloseWebSession{Hash: who.Session}, fmt.Sprintf(
 		"You are signed out here. You keep your %s: you are still connected elsewhere.", wording.Count(len(chats), "chat")))
 }
 
-// ownChats lists somebody's open chats, the earliest claimed first, and the urgent ones in which they help. Practice chats don't count.
+// ownChats returns the user's open chats in claim order, excluding practice chats, and the urgent
+// chats that the user is helping with.
 func (b *Board) ownChats(ctx context.Context, who *session.Identity) (chats, helping []*desk.Chat, err error) {
 	err = b.View(ctx, who.Actor, func(r desk.Reader) error {
 		for _, chat := range r.Chats(desk.ChatFilter{Party: who.Account}) {
@@ -90,21 +95,25 @@ func (b *Board) ownChats(ctx context.Context, who *session.Identity) (chats, hel
 		}
 		return nil
 	})
+
 	slices.SortFunc(chats, func(x, y *desk.Chat) int {
 		return cmp.Or(cmp.Compare(x.ClaimedAt, y.ClaimedAt), cmp.Compare(x.Number, y.Number))
 	})
 	return chats, helping, err
 }
 
-// staysConnected reports whether somebody who signs out of a browser can still answer their patrons: in an XMPP client, or on
-// pages in another browser. A browser talks to one node at a time.
+// staysConnected reports whether the user can still answer patrons after signing out of this
+// browser, through an XMPP client or another browser. It assumes that a browser is connected to one
+// node at a time.
 func (b *Board) staysConnected(ctx context.Context, who *session.Identity) (bool, error) {
-	if b.presence.otherBrowser(who) {
+	if b.presence.hasOtherBrowser(who) {
 		return true, nil
 	}
 	return desk.Read(ctx, b.Store, b.Node(), func(r desk.Reader) (bool, error) {
 		browsers := r.WebSessions(who.Account)
-		signedIn := slices.ContainsFunc(browsers, func(w *desk.WebSession) bool { return w.Hash != who.Session && w.Expires > b.Now() })
+		signedIn := slices.ContainsFunc(browsers, func(w *desk.WebSession) bool {
+			return w.Hash != who.Session && w.Expires > b.Now()
+		})
 		return slices.ContainsFunc(r.Sessions(who.Account), func(o *desk.Session) bool {
 			if o.FrontEnd == desk.WebFrontEnd {
 				return signedIn && o.Live() && o.Node != b.Config.Node
@@ -124,32 +133,37 @@ func (b *Board) showSignOutChats(w http.ResponseWriter, r *http.Request, who *se
 	if err != nil {
 		return err
 	}
+
 	data := signOutData{Alone: true, Helping: helping}
-	return b.Show(w, r, who, "sign_out", session.Page{Title: "End of shift", Data: &data, Err: formErr}, func(rd desk.Reader) error {
+	page := session.Page{Title: "End of shift", Data: &data, Err: formErr}
+	return b.Show(w, r, who, "sign_out", page, func(rd desk.Reader) error {
 		data.Tickets, data.More = b.signOutTickets(r, rd, who)
-		there, err := b.colleagues(rd, who)
+		targets, err := b.handoverTargets(rd, who)
 		if err != nil {
 			return err
 		}
+
 		for _, chat := range chats {
-			c, alone, err := b.signOutChoices(r, rd, who, chat, there)
+			c, alone, err := b.signOutChoices(r, rd, who, chat, targets)
 			if err != nil {
 				return err
 			}
 			data.Chats = append(data.Chats, c)
 			data.Alone = data.Alone && alone
 		}
+
 		return nil
 	})
 }
 
-// colleagues lists those who are connected and may take a chat, with the number of chats that they have.
-func (b *Board) colleagues(rd desk.Reader, who *session.Identity) (out []form.Choice, err error) {
+// handoverTargets returns the connected colleagues who can take over a chat, sorted by name.
+func (b *Board) handoverTargets(rd desk.Reader, who *session.Identity) (out []form.Choice, err error) {
 	seen := map[string]bool{who.Account: true}
 	for _, o := range rd.AllSessions() {
 		if seen[o.Account] || !o.Live() || o.Show == desk.NoShow || len(out) == maxColleagues {
 			continue
 		}
+
 		seen[o.Account] = true
 		p, err := rd.StaffMember(o.Account)
 		if err != nil {
@@ -158,6 +172,7 @@ func (b *Board) colleagues(rd desk.Reader, who *session.Identity) (out []form.Ch
 		if p.Disabled || p.Role < desk.RoleTrainee {
 			continue
 		}
+
 		status, err := rd.StaffStatus(o.Account, b.Now())
 		if err != nil {
 			return nil, err
@@ -165,127 +180,163 @@ func (b *Board) colleagues(rd desk.Reader, who *session.Identity) (out []form.Ch
 		if status.Busy {
 			continue
 		}
+
 		name := session.PublicName(rd, o.Account)
 		if status.Reach != desk.Available {
 			name += " (away)"
 		}
 		out = append(out, form.Choice{Value: toColleague + o.Account, Name: name})
 	}
+
 	slices.SortFunc(out, func(x, y form.Choice) int { return strings.Compare(x.Name, y.Name) })
 	return out, nil
 }
 
-// signOutChoices returns the choices for a chat. An earlier choice stays selected.
-func (b *Board) signOutChoices(r *http.Request, rd desk.Reader, who *session.Identity, chat *desk.Chat, there []form.Choice) (c signOutChat, alone bool, err error) {
+// signOutChoices builds a chat's handover options, preserving a submitted selection. alone reports
+// that no colleague is available.
+func (b *Board) signOutChoices(
+	r *http.Request, rd desk.Reader, who *session.Identity, chat *desk.Chat, targets []form.Choice,
+) (c signOutChat, alone bool, err error) {
 	e, err := readEntry(rd, chat, session.OrNil(rd.Department(chat.Department)))
 	if err != nil {
 		return c, false, err
 	}
-	c = signOutChat{Number: chat.Number, Who: chat.Name, Where: e.own.Department, Text: e.own.Text, Danger: e.own.Danger}
+
+	c = signOutChat{
+		Number: chat.Number,
+		Who:    chat.Name,
+		Where:  e.own.Department,
+		Text:   e.own.Text,
+		Danger: e.own.Danger,
+	}
+
 	if chat.Promise.Until > b.Now() {
 		c.Promised = b.Moment(chat.Promise.Until)
 	}
-	if c.Left, _, _, err = rd.RepliesByMail(chat.Number); err != nil {
+
+	c.Left, _, _, err = rd.RepliesByMail(chat.Number)
+	if err != nil {
 		return c, false, err
 	}
+
 	available, _, err := rd.AvailableStaff(chat.Department, b.Now())
 	if err != nil {
 		return c, false, err
 	}
+
 	alone = !slices.ContainsFunc(available, func(a string) bool { return a != who.Account })
 	queue := "Back to the queue"
 	if c.Left {
 		queue = "End the chat"
 	}
+
 	byMail := chat.Email != "" && who.Role >= desk.RoleOperator
 	chosen := toQueue
-	if byMail && (alone || c.Left && !chat.Answered) {
+	if byMail && (alone || (c.Left && !chat.Answered)) {
 		chosen = toMail
 	}
-	first := []string{chat.Offer.To} // who gets it unless something else is chosen: the first of them who can
+
+	preferred := []string{chat.Offer.To} // the first eligible account is preselected
 	if e.own.Urgent {
-		first = slices.Concat(first, chat.Helpers(), available)
-		there = withHelpers(rd, chat, there)
+		preferred = slices.Concat(preferred, chat.Helpers(), available)
+		targets = withHelpers(rd, chat, targets)
 	}
-	border := rd.Border(chat.Department)
-	for _, x := range there {
+
+	scope := rd.Border(chat.Department)
+	for _, x := range targets {
 		p, errOne := rd.StaffMember(strings.TrimPrefix(x.Value, toColleague))
-		if err = errors.Join(err, errOne); errOne == nil && !c.Left && border.OfStaff(p) != desk.Stranger {
+		err = errors.Join(err, errOne)
+		if errOne == nil && !c.Left && scope.OfStaff(p) != desk.Stranger {
 			c.Colleagues = append(c.Colleagues, x)
 		}
 	}
-	if i := slices.IndexFunc(first, func(a string) bool { return slices.ContainsFunc(c.Colleagues, choosing(a)) }); i >= 0 {
-		chosen, alone = toColleague+first[i], false
+
+	eligible := func(a string) bool { return slices.ContainsFunc(c.Colleagues, matchesColleague(a)) }
+	if i := slices.IndexFunc(preferred, eligible); i >= 0 {
+		chosen = toColleague + preferred[i]
+		alone = false
 	}
+
 	chosen = cmp.Or(r.PostFormValue(c.Field()), chosen)
 	c.Ways = []form.Choice{form.NewChoice(toQueue, queue, chosen == toQueue)}
 	if byMail {
 		c.Ways = append(c.Ways, form.NewChoice(toMail, "Go on by e-mail: "+chat.Email, chosen == toMail))
 	}
+
 	for i, x := range c.Colleagues {
 		c.Colleagues[i].On = x.Value == chosen
 	}
 	return c, alone, err
 }
 
-// choosing returns a test for the choice of a colleague.
-func choosing(account string) func(form.Choice) bool {
+// matchesColleague returns a predicate that matches the option for account.
+func matchesColleague(account string) func(form.Choice) bool {
 	return func(x form.Choice) bool { return x.Value == toColleague+account }
 }
 
-// withHelpers puts the connected helpers of an urgent chat before other colleagues. They may be off duty, or busy with this very chat.
-func withHelpers(rd desk.Reader, chat *desk.Chat, there []form.Choice) []form.Choice {
+// withHelpers puts the connected helpers of an urgent chat before other colleagues. They may be off
+// duty, or busy with this very chat.
+func withHelpers(rd desk.Reader, chat *desk.Chat, targets []form.Choice) []form.Choice {
 	open := rd.AllSessions()
 	for _, a := range slices.Backward(chat.Helpers()) {
 		if slices.ContainsFunc(open, func(o *desk.Session) bool { return o.Account == a && o.Live() }) {
 			helper := form.Choice{Value: toColleague + a, Name: session.PublicName(rd, a) + " (helps in this chat)"}
-			there = append([]form.Choice{helper}, slices.DeleteFunc(slices.Clone(there), choosing(a))...)
+			targets = append([]form.Choice{helper}, slices.DeleteFunc(slices.Clone(targets), matchesColleague(a))...)
 		}
 	}
-	return there
+	return targets
 }
 
-// SignOutWithChats handles POST /sign-out/chats: it does with each chat and ticket what the person chose, and signs them out unless
-// they want to stay. If one choice is impossible nothing happens.
+// SignOutWithChats handles POST /sign-out/chats. It hands over the user's chats and tickets, and
+// signs the user out unless "stay" is set. The operation is atomic.
 func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	chats, _, err := b.ownChats(r.Context(), who)
 	if err != nil {
 		return err
 	}
-	x := &desk.CloseWebSession{Hash: who.Session, Leaves: true}
+
+	cmd := &desk.CloseWebSession{Hash: who.Session, Leaves: true}
 	for _, chat := range chats {
-		way := r.PostFormValue(signOutField(chat.Number))
-		p := desk.Handover{Chat: chat.Number, Mail: way == toMail}
-		if to, ok := strings.CutPrefix(way, toColleague); ok {
+		choice := r.PostFormValue(signOutField(chat.Number))
+		p := desk.Handover{Chat: chat.Number, Mail: choice == toMail}
+		if to, ok := strings.CutPrefix(choice, toColleague); ok {
 			p.To = to
 		}
-		x.Chats = append(x.Chats, p)
+		cmd.Chats = append(cmd.Chats, p)
 	}
-	x.Tickets = ticketHandovers(r)
+
+	cmd.Tickets = ticketHandovers(r)
 	if r.PostFormValue("stay") == "" {
-		err = b.EndSession(w, r, who, x, session.SignedOut)
-	} else if _, err = b.Do(r.Context(), who.Actor, desk.Key{}, &desk.EndShift{Chats: x.Chats, Tickets: x.Tickets}); err == nil {
-		return b.Done(w, r, "/board", "Everything is handed over as you chose. You are still signed in.")
+		err = b.EndSession(w, r, who, cmd, session.SignedOut)
+	} else {
+		_, err = b.Do(r.Context(), who.Actor, desk.Key{}, &desk.EndShift{Chats: cmd.Chats, Tickets: cmd.Tickets})
+		if err == nil {
+			return b.Done(w, r, "/board", "Everything is handed over as you chose. You are still signed in.")
+		}
 	}
+
 	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) {
-		return b.showSignOutChats(w, r, who, b.signOutRefused(r.Context(), refused).Err())
+		return b.showSignOutChats(w, r, who, b.signOutError(r.Context(), refused).Err())
 	}
 	return err
 }
 
-// signOutRefused says why somebody is still signed in.
-func (b *Board) signOutRefused(ctx context.Context, refused *desk.Error) form.Mistake {
+// signOutError converts a rejected handover into a form error.
+func (b *Board) signOutError(ctx context.Context, refused *desk.Error) form.Mistake {
 	const still = " You are still signed in, and nothing was changed."
-	at := signOutField(refused.Chat)
+	field := signOutField(refused.Chat)
 	if refused.Field == "ticket" {
-		return form.Late("That colleague can’t have tickets any more. Please choose again."+still, ticketField(refused.Chat))
+		return form.Conflict("That colleague can’t have tickets any more. Please choose again."+still, ticketField(refused.Chat))
 	}
+
 	switch refused.Code {
 	case desk.Offline, desk.NotFound:
-		name, _ := desk.Get(ctx, b.Store, b.Node(), func(r desk.Reader) string { return console.Names(r)(refused.Staff) })
-		return form.Late(cmp.Or(name, "That colleague")+" has just gone offline. Please choose again."+still, at)
+		name, _ := desk.Get(ctx, b.Store, b.Node(), func(r desk.Reader) string {
+			return console.Names(r)(refused.Staff)
+		})
+		return form.Conflict(cmp.Or(name, "That colleague")+" has just gone offline. Please choose again."+still, field)
 	case desk.NeedsEmail:
-		return form.Late("The patron’s e-mail address is gone. Please choose again."+still, at)
+		return form.Conflict("The patron’s e-mail address is gone. Please choose again."+still, field)
 	}
-	return form.Wrong(wording.RefusalSentence(refused)+still, at)
+	return form.Wrong(wording.RefusalSentence(refused)+still, field)
 }

@@ -12,53 +12,58 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// mostSignOutTickets is how many tickets are listed at the end of a shift, those first whose patrons have waited longest.
-const mostSignOutTickets = 30
+// maxSignOutTickets limits the tickets on the handover page, which lists the longest-waiting first.
+const maxSignOutTickets = 30
 
-// toDepartment is the choice that leaves a ticket to the whole department. No choice means that it stays with the person.
+// toDepartment is the form value that unassigns a ticket. An empty value keeps the assignee.
 const toDepartment = "department"
 
-// ticketFieldPrefix begins the names of the tickets' fields in the form.
+// ticketFieldPrefix is followed by the ticket number in form field names.
 const ticketFieldPrefix = "ticket-"
 
 func ticketField(ticket uint64) string { return ticketFieldPrefix + strconv.FormatUint(ticket, 10) }
 
-// signOutTicket is a ticket of somebody who ends a shift, with the choices for it.
+// signOutTicket is one of the user's tickets with its handover options.
 type signOutTicket struct {
 	*desk.Ticket
-	Waits      session.Moment // since when its patron has waited for an answer
+	Waits      session.Moment // when the patron began waiting for an answer
 	Where      string
 	Colleagues []form.Choice
-	ToAll      bool // that choice was made
+	ToAll      bool // toDepartment is selected
 }
 
 // FormField returns the name of the ticket's field in the form.
 func (t signOutTicket) FormField() string { return ticketField(t.Number) }
 
-// signOutTickets lists the person's tickets whose patrons wait for an answer, and how many more there are. Earlier choices stay selected.
+// signOutTickets returns the user's unanswered tickets and the number omitted. It preserves
+// submitted selections.
 func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Identity) (out []signOutTicket, more int) {
 	if who.Role < desk.RoleOperator {
 		return nil, 0
 	}
+
 	found := rd.Tickets(desk.TicketFilter{Waiting: true, Assignee: who.Account})
-	more = max(0, len(found)-mostSignOutTickets)
+	more = max(0, len(found)-maxSignOutTickets)
 	for _, t := range found[:len(found)-more] {
 		chosen := r.PostFormValue(ticketField(t.Number))
 		x := signOutTicket{Ticket: t, Waits: b.Moment(t.Since()), Where: t.Department, ToAll: chosen == toDepartment}
 		if d := session.OrNil(rd.Department(t.Department)); d != nil {
 			x.Where = d.Name
 		}
-		for _, p := range session.ReadHelpers(rd, t.Department).People {
-			if value := toColleague + p.Account; p.Account != who.Account {
+
+		for _, p := range session.ReadAssignees(rd, t.Department).People {
+			if p.Account != who.Account {
+				value := toColleague + p.Account
 				x.Colleagues = append(x.Colleagues, form.NewChoice(value, p.Name, value == chosen))
 			}
 		}
 		out = append(out, x)
 	}
+
 	return out, more
 }
 
-// ticketHandovers reads from the form which tickets go to somebody else.
+// ticketHandovers parses the ticket reassignments in the form.
 func ticketHandovers(r *http.Request) (out []desk.TicketHandover) {
 	for name := range r.PostForm {
 		digits, ok := strings.CutPrefix(name, ticketFieldPrefix)
@@ -66,8 +71,9 @@ func ticketHandovers(r *http.Request) (out []desk.TicketHandover) {
 		if !ok || err != nil {
 			continue
 		}
-		way := r.PostFormValue(name)
-		if to, isColleague := strings.CutPrefix(way, toColleague); isColleague || way == toDepartment {
+
+		choice := r.PostFormValue(name)
+		if to, isColleague := strings.CutPrefix(choice, toColleague); isColleague || choice == toDepartment {
 			out = append(out, desk.TicketHandover{Ticket: ticket, To: strings.TrimPrefix(to, toDepartment)})
 		}
 	}

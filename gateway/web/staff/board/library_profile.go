@@ -12,16 +12,16 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// libraryCard is a library's card, as those read it who may answer its chats.
-type libraryCard struct {
+// libraryProfile is the template data for a library's profile, shown to staff who answer its chats.
+type libraryProfile struct {
 	ID, Name  string
-	Text      template.HTML // of Markdown
+	Text      template.HTML // rendered from Markdown
 	Confirmed session.Moment
-	Mine      bool // the reader leads the library, and may say that the card is right
+	Mine      bool // the user is a lead of the library and may confirm the profile
 }
 
-// cardPath returns the path of the card of a chat's library; "" if there is none for the reader.
-func cardPath(rd desk.Reader, chat uint64) string {
+// profilePath returns the path of the profile of a chat's library, or "" if the user can see none.
+func profilePath(rd desk.Reader, chat uint64) string {
 	l := session.OrNil(rd.LibraryOfChat(chat))
 	if l == nil || l.Card == "" {
 		return ""
@@ -29,7 +29,8 @@ func cardPath(rd desk.Reader, chat uint64) string {
 	return "/libraries/" + url.PathEscape(l.ID) + "/card?chat=" + strconv.FormatUint(chat, 10)
 }
 
-// readLibrary reads the library of a card's address. Who answers one of its chats reads the card even if they are no backup.
+// readLibrary reads the library named in the URL. Access to one of its chats (?chat=) is
+// sufficient, even for users who are not its fallback staff.
 func readLibrary(rd desk.Reader, r *http.Request) (*desk.Library, error) {
 	id := r.PathValue("id")
 	if chat, err := strconv.ParseUint(r.URL.Query().Get("chat"), 10, 53); err == nil {
@@ -40,9 +41,10 @@ func readLibrary(rd desk.Reader, r *http.Request) (*desk.Library, error) {
 	return rd.Library(id)
 }
 
-// CardPage handles GET /libraries/{id}/card. Scripts take the card out of the page, to show it beside a chat.
+// CardPage handles GET /libraries/{id}/card, the library profile. The board's script also extracts
+// the profile from this page to show it next to a chat.
 func (b *Board) CardPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	var c libraryCard
+	var c libraryProfile
 	err := b.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		l, err := readLibrary(rd, r)
 		if err != nil {
@@ -51,18 +53,27 @@ func (b *Board) CardPage(w http.ResponseWriter, r *http.Request, who *session.Id
 		if l.Card == "" {
 			return session.PageNotFound()
 		}
-		c = libraryCard{ID: l.ID, Name: l.Name, Text: b.Frame.Pages().Markdown(l.Card, b.deps.Files.Base()), Confirmed: b.Moment(l.CardConfirmed)}
-		c.Mine = rd.WritesFAQs(l.ID) // the library's leads do both
+
+		c = libraryProfile{
+			ID:        l.ID,
+			Name:      l.Name,
+			Text:      b.Frame.Pages().Markdown(l.Card, b.deps.Files.Base()),
+			Confirmed: b.Moment(l.CardConfirmed),
+		}
+
+		c.Mine = rd.WritesFAQs(l.ID) // confirming needs the same permission as editing FAQs
 		return nil
 	})
 	if err != nil {
 		return err
 	}
+
 	return b.Render(w, r, who, "librarycard", session.Page{Title: c.Name, Data: c})
 }
 
 // ConfirmCard handles POST /libraries/{id}/confirm.
 func (b *Board) ConfirmCard(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
-	return b.Perform(w, r, who, &desk.ConfirmCard{Library: id}, "/libraries/"+url.PathEscape(id)+"/card", "Thank you. Everybody sees that the card is up to date.")
+	message := "Thank you. Everybody sees that the card is up to date."
+	return b.Perform(w, r, who, &desk.ConfirmCard{Library: id}, "/libraries/"+url.PathEscape(id)+"/card", message)
 }
