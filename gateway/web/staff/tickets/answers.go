@@ -15,8 +15,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// answer is something that a question may be answered with, as scripts read it.
-type answer struct {
+// suggestion is the JSON form of a suggested answer.
+type suggestion struct {
 	Kind  desk.ProposalKind `json:"kind"`
 	Title string            `json:"title"` // the question that it answers, or the name of a canned reply
 	Text  string            `json:"text"`
@@ -25,35 +25,39 @@ type answer struct {
 	URL   string            `json:"url"`
 }
 
-// maxTitle is how much of a question is shown.
+// maxTitle limits the length of a suggestion's title.
 const maxTitle = 160
 
-// Answers is GET /answers?chat=N&q=TEXT: what the question may be answered with, the best first. Without a text it is what the chat's
-// patron asked last; with replies=1 all canned replies follow then, those first that are used most.
+// Answers handles GET /answers?chat=N&q=TEXT and returns suggested answers, best first. Without q,
+// it uses the patron's last question, and replies=1 appends all saved replies, most used first.
 func (p *Pages) Answers(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	q := r.URL.Query()
 	chat, ok := form.Number(q.Get("chat"), 1<<53)
 	text := form.Text(q.Get("q"))
-	if !ok || chat == 0 && text == "" {
+	if !ok || (chat == 0 && text == "") {
 		return web.BadRequest("Answers need a chat's number or a question.")
 	}
+
 	found, err := p.Console.Answers(r.Context(), who.Actor, chat, text, q.Get("replies") != "")
 	if err != nil {
 		return err
 	}
-	answers := make([]answer, len(found))
+
+	answers := make([]suggestion, len(found))
 	for i, x := range found {
-		answers[i] = p.answer(x)
+		answers[i] = p.newSuggestion(x)
 	}
-	return session.WriteJSON(w, map[string][]answer{"answers": answers})
+	return session.WriteJSON(w, map[string][]suggestion{"answers": answers})
 }
 
-func (p *Pages) answer(x desk.Proposal) answer {
-	a := answer{Kind: x.Kind, Title: wording.FirstWords(x.Title, maxTitle), Text: x.Text}
+func (p *Pages) newSuggestion(x desk.Proposal) suggestion {
+	a := suggestion{Kind: x.Kind, Title: wording.FirstWords(x.Title, maxTitle), Text: x.Text}
 	if x.At != 0 {
 		at := x.At.Std().In(p.Config.Zone)
-		a.At, a.From = at.Format(time.RFC3339), strings.TrimPrefix(x.By+", "+at.Format("January 2006"), ", ")
+		a.At = at.Format(time.RFC3339)
+		a.From = strings.TrimPrefix(x.By+", "+at.Format("January 2006"), ", ")
 	}
+
 	switch {
 	case x.Kind == desk.ProposedHelp: // it has no page
 	case x.Kind == desk.ProposedFAQ:
@@ -65,5 +69,6 @@ func (p *Pages) answer(x desk.Proposal) answer {
 	default:
 		a.URL = session.ChatURL(x.Number)
 	}
+
 	return a
 }

@@ -15,28 +15,33 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// mostAtOnce is how many chats or tickets one press of a button may change.
-const mostAtOnce = 100
+// maxBulk limits the number of chats or tickets in one bulk action.
+const maxBulk = 100
 
-// others is why a chat or a ticket usually isn't as its list said.
-const others = "somebody else was first"
+// conflictReason is the default explanation for items that a bulk action could not change.
+const conflictReason = "somebody else was first"
 
-// chosen are the numbers that a form's boxes were ticked for. What is no number names nothing.
-func chosen(values []string) (out []uint64) {
+// parseSelection parses up to maxBulk checkbox values as chat or ticket numbers, skipping invalid
+// ones.
+func parseSelection(values []string) (out []uint64) {
 	for _, v := range values {
-		if n, err := strconv.ParseUint(v, 10, 53); err == nil && n != 0 && len(out) < mostAtOnce {
+		if n, err := strconv.ParseUint(v, 10, 53); err == nil && n != 0 && len(out) < maxBulk {
 			out = append(out, n)
 		}
 	}
 	return out
 }
 
-// submitOne commits a command for one of several chats or tickets, each under a key of its own, so that a second press does nothing twice.
-func (p *Pages) submitOne(r *http.Request, who *session.Identity, step string, n uint64, c desk.Command) (refused bool, err error) {
+// submitOne commits the command for one item of a bulk action. Each item gets its own idempotency
+// key, so resubmitting the form is safe.
+func (p *Pages) submitOne(
+	r *http.Request, who *session.Identity, step string, n uint64, c desk.Command,
+) (refused bool, err error) {
 	key := desk.Key{}
 	if id := r.PostFormValue("key"); id != "" {
 		key = who.Key(id + "-" + step + strconv.FormatUint(n, 10))
 	}
+
 	_, err = p.Do(r.Context(), who.Actor, key, c)
 	if session.Refusal(err, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Over, desk.Busy, desk.NewerLine) != nil {
 		return true, nil
@@ -44,9 +49,12 @@ func (p *Pages) submitOne(r *http.Request, who *session.Identity, step string, n
 	return false, err
 }
 
-// bulkDone says what a bulk action did, and why not for all.
-func (p *Pages) bulkDone(w http.ResponseWriter, r *http.Request, to string, done, refused int, thing, what, why string) error {
-	text := wording.CountPlain(done, thing) + " " + what
+// finishBulk redirects with a flash message that summarizes a bulk action. why explains the refused
+// items.
+func (p *Pages) finishBulk(
+	w http.ResponseWriter, r *http.Request, to string, done, refused int, noun, action, why string,
+) error {
+	text := wording.CountPlain(done, noun) + " " + action
 	switch {
 	case done+refused == 0:
 		return p.NotDone(w, r, to, "Nothing was selected: tick the boxes first.")
@@ -55,105 +63,135 @@ func (p *Pages) bulkDone(w http.ResponseWriter, r *http.Request, to string, done
 	case done == 0:
 		return p.NotDone(w, r, to, "Nothing was changed: "+why+".")
 	}
+
 	return p.NotDone(w, r, to, fmt.Sprintf("%s; %d not: %s.", text, refused, why))
 }
 
-// DismissMany is POST /missed/dismiss: nobody needs to follow the chosen ones up, and why.
+// DismissMany handles POST /missed/dismiss, which dismisses the selected chats with a reason.
 func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	numbers, why := chosen(r.PostForm["chat"]), form.Field(r, "why")
+	numbers := parseSelection(r.PostForm["chat"])
+	why := form.Field(r, "why")
 	if why == "" && len(numbers) > 0 {
 		return p.NotDone(w, r, "/missed", "Nothing was changed: say why nobody needs to follow them up.")
 	}
+
 	refused := 0
 	for _, n := range numbers {
-		no, err := p.submitOne(r, who, "", n, &desk.DismissChat{Chat: n, Why: why})
+		rejected, err := p.submitOne(r, who, "", n, &desk.DismissChat{Chat: n, Why: why})
 		if session.Refusal(err, desk.Invalid) != nil {
 			return p.NotDone(w, r, "/missed", "Nothing was changed: the reason is longer than 500 characters.")
 		}
 		if err != nil {
 			return err
 		}
-		if no {
+		if rejected {
 			refused++
 		}
 	}
-	return p.bulkDone(w, r, "/missed", len(numbers)-refused, refused, "chat", "off the list; your reason is kept as a note", others)
+
+	return p.finishBulk(w, r, "/missed", len(numbers)-refused, refused, "chat",
+		"off the list; your reason is kept as a note", conflictReason)
 }
 
-// nobody stands for no assignee where an empty choice is none.
-const nobody = "-"
+// unassignedValue is the form value for "no assignee". An empty value means that nothing was
+// selected.
+const unassignedValue = "-"
 
-// CloseMany is POST /tickets/close: those in which nobody waits or, with “No answer needed”, all but those with an e-mail on hold. The list
-// that it leads to can take it back, as it can for the other changes of several tickets.
+// CloseMany handles POST /tickets/close. It skips tickets with a held email and, unless "no-answer"
+// is set, unanswered ones. Like the other bulk actions, it offers an undo.
 func (p *Pages) CloseMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	open := func(t *desk.Ticket) bool { return t.State != desk.TicketClosed }
-	excuse, why := r.PostFormValue("no-answer") != "", "somebody is waiting for an answer there, or an e-mail is on hold"
-	if excuse {
+	noAnswer := r.PostFormValue("no-answer") != ""
+	why := "somebody is waiting for an answer there, or an e-mail is on hold"
+	if noAnswer {
 		why = "an e-mail is on hold there, or something has just come in"
 	}
-	return p.changeMany(w, r, who, undo{what: undoClosed}, open, why, func(t desk.Ticket) desk.Command {
-		return &desk.SetTicketState{Ticket: t.Number, State: desk.TicketClosed, NoAnswer: excuse, Seen: seen(r)}
+
+	return p.changeMany(w, r, who, undo{action: undoClosed}, open, why, func(t desk.Ticket) desk.Command {
+		return &desk.SetTicketState{Ticket: t.Number, State: desk.TicketClosed, NoAnswer: noAnswer, Seen: seenSeq(r)}
 	})
 }
 
-// DismissOverlooked is POST /tickets/overlooked: the list of closed tickets that may lack an answer has been looked at.
+// DismissOverlooked handles POST /tickets/overlooked, which clears the list of tickets that may
+// have been closed without an answer.
 func (p *Pages) DismissOverlooked(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.Perform(w, r, who, &desk.DismissOverlooked{}, "/tickets", "The list is gone. The tickets stay as they are.")
+	message := "The list is gone. The tickets stay as they are."
+	return p.Perform(w, r, who, &desk.DismissOverlooked{}, "/tickets", message)
 }
 
-// AssignMany is POST /tickets/assign: to a person, or to nobody.
+// AssignMany handles POST /tickets/assign, which assigns or unassigns the selected tickets.
 func (p *Pages) AssignMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	to, err := p.Colleague(r, who, "name", "", r.PostFormValue("to"))
 	if err != nil {
 		return p.NothingChanged(w, r, listURL(r), err)
 	}
+
 	switch to {
 	case "":
 		return p.NotDone(w, r, listURL(r), "Nothing was changed: choose who gets the tickets.")
-	case nobody:
+	case unassignedValue:
 		to = ""
 	}
-	elsewhere := func(t *desk.Ticket) bool { return t.Assignee != to }
-	return p.changeMany(w, r, who, undo{what: undoAssigned}, elsewhere, "they are not here any more", func(t desk.Ticket) desk.Command {
+
+	differs := func(t *desk.Ticket) bool { return t.Assignee != to }
+	const why = "they are not here any more"
+	return p.changeMany(w, r, who, undo{action: undoAssigned}, differs, why, func(t desk.Ticket) desk.Command {
 		return &desk.AssignTicket{Ticket: t.Number, To: to}
 	})
 }
 
-// TagMany is POST /tickets/tag.
+// TagMany handles POST /tickets/tag.
 func (p *Pages) TagMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	tag := form.Field(r, "tag")
 	if tag == "" {
 		return p.NotDone(w, r, listURL(r), "Nothing was changed: write or choose a tag.")
 	}
+
 	untagged := func(t *desk.Ticket) bool { return !slices.Contains(t.Tags, tag) }
-	return p.changeMany(w, r, who, undo{what: undoTagged, tag: tag}, untagged, "their department doesn’t have this tag", func(t desk.Ticket) desk.Command {
+	const why = "their department doesn’t have this tag"
+	return p.changeMany(w, r, who, undo{action: undoTagged, tag: tag}, untagged, why, func(t desk.Ticket) desk.Command {
 		return &desk.TagTicket{Ticket: t.Number, Tags: []string{tag}}
 	})
 }
 
-// changeMany commits a change of the chosen tickets that it is for, and leads back to the list with a way to undo it.
-func (p *Pages) changeMany(w http.ResponseWriter, r *http.Request, who *session.Identity, u undo, fits func(*desk.Ticket) bool, why string, c func(desk.Ticket) desk.Command) error {
-	before, err := p.chosenTickets(r, who, fits)
+// changeMany commits a command for each selected ticket that satisfies match, then redirects to the
+// list with an Undo button.
+func (p *Pages) changeMany(
+	w http.ResponseWriter,
+	r *http.Request,
+	who *session.Identity,
+	u undo,
+	match func(*desk.Ticket) bool,
+	why string,
+	c func(desk.Ticket) desk.Command,
+) error {
+	before, err := p.selectedTickets(r, who, match)
 	if err != nil {
 		return err
 	}
+
 	refused := 0
-	if u.tickets, refused, err = p.eachTicket(r, who, "", before, c); err != nil {
+	u.tickets, refused, err = p.submitEach(r, who, "", before, c)
+	if err != nil {
 		return err
 	}
+
 	to := listURL(r)
 	if len(u.tickets) > 0 {
-		to = u.offeredAt(to)
+		to = u.addToURL(to)
 	}
-	return p.bulkDone(w, r, to, len(u.tickets), refused, "ticket", u.what, why)
+	return p.finishBulk(w, r, to, len(u.tickets), refused, "ticket", u.action, why)
 }
 
-// eachTicket commits a command for each ticket, and returns those that were changed. step tells apart several calls for one form.
-func (p *Pages) eachTicket(r *http.Request, who *session.Identity, step string, all []desk.Ticket, c func(desk.Ticket) desk.Command) (done []desk.Ticket, refused int, err error) {
+// submitEach commits a command for each ticket and returns the tickets that changed. step keeps the
+// idempotency keys distinct if one request calls it more than once.
+func (p *Pages) submitEach(
+	r *http.Request, who *session.Identity, step string, all []desk.Ticket, c func(desk.Ticket) desk.Command,
+) (done []desk.Ticket, refused int, err error) {
 	for _, t := range all {
-		no, err := p.submitOne(r, who, step, t.Number, c(t))
+		rejected, err := p.submitOne(r, who, step, t.Number, c(t))
 		switch {
-		case no || session.Refusal(err, desk.Invalid) != nil:
+		case rejected || session.Refusal(err, desk.Invalid) != nil:
 			refused++
 		case err != nil:
 			return done, refused, err
@@ -164,7 +202,7 @@ func (p *Pages) eachTicket(r *http.Request, who *session.Identity, step string, 
 	return done, refused, nil
 }
 
-// listURL is the list that a form was on.
+// listURL returns the URL of the ticket list from which a form was submitted.
 func listURL(r *http.Request) string {
 	to := session.OwnPath(r.PostFormValue("back"))
 	if u, err := url.Parse(to); err != nil || u.Path != "/tickets" {
@@ -173,11 +211,13 @@ func listURL(r *http.Request) string {
 	return to
 }
 
-// chosenTickets reads those of the chosen tickets that the person may read and that a change is for.
-func (p *Pages) chosenTickets(r *http.Request, who *session.Identity, fits func(*desk.Ticket) bool) ([]desk.Ticket, error) {
+// selectedTickets returns the selected tickets that the user may read and that satisfy match.
+func (p *Pages) selectedTickets(
+	r *http.Request, who *session.Identity, match func(*desk.Ticket) bool,
+) ([]desk.Ticket, error) {
 	return desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) (out []desk.Ticket) {
-		for _, n := range chosen(r.PostForm["ticket"]) {
-			if t := session.OrNil(rd.Ticket(n)); t != nil && t.Number == n && fits(t) {
+		for _, n := range parseSelection(r.PostForm["ticket"]) {
+			if t := session.OrNil(rd.Ticket(n)); t != nil && t.Number == n && match(t) {
 				out = append(out, *t)
 			}
 		}

@@ -10,8 +10,8 @@ import (
 // mailStalled reports whether outgoing mail stays queued for lack of a mail account.
 func (p *Pages) mailStalled() bool { return p.deps.MailStalled != nil && p.deps.MailStalled() }
 
-// captures reports whether this is the demo, whose mail ends in the Outbox.
-func (p *Pages) captures() bool { return p.Config.Demo && p.deps.Replier != nil }
+// capturesMail reports whether outgoing email stays in the Outbox, as it does in the demo.
+func (p *Pages) capturesMail() bool { return p.Config.Demo && p.deps.Replier != nil }
 
 // readDelivery reads what the ticket page says about how a reply would be delivered.
 func (p *Pages) readDelivery(rd desk.Reader, t *ticketData) {
@@ -33,7 +33,7 @@ func (p *Pages) deliveryText(state desk.MailState) string {
 		}
 		return "E-mail is on its way"
 	case desk.OutCaptured:
-		if p.captures() {
+		if p.capturesMail() {
 			return "In the Outbox: the demo sends no email"
 		}
 		return "Not sent: the desk had no mail account"

@@ -15,38 +15,49 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// maxCounted is how many tickets the filters count: of those that wait for the library, the ones that have waited longest. These are also
-// sorted by the time in which their departments were open. Behind them the list goes on by the clock.
+// maxCounted limits how many tickets are loaded for the filter counts. For waiting tickets these
+// are the oldest, and they are sorted by wait within opening hours. Later pages are sorted by
+// wall-clock time.
 const maxCounted = 500
 
-// ticketList says which tickets a list has. It stands in the list's address.
+// ticketList holds the filters of a ticket list, as given in its URL.
 type ticketList struct {
-	State      string // "" = those that wait for the library, "all", or a state
+	State      string // a state, "all", or "" for tickets waiting for staff
 	Department string
-	Whose      string // "" = anybody's, "mine", "nobody", or an account
+	Whose      string // assignee: an account, "mine", "nobody", or "" for any
 	Tag        string
-	Age        string // one of ages; "" = any
+	Age        string // a key of ageFilters, or "" for any
 
-	page url.Values // which page it is
+	page url.Values // pagination parameters
 }
 
-// The filters by age.
+// Keys of the age filters.
 const (
-	ageLate  = "late" // past the department's target
+	ageLate  = "late" // past the department's response target
 	ageWeek  = "week"
 	ageMonth = "month"
 )
 
-var ages = []struct {
+var ageFilters = []struct {
 	key, name string
-	least     time.Duration
-}{{ageLate, "Overdue", 0}, {ageWeek, "Over a week", 7 * 24 * time.Hour}, {ageMonth, "Over a month", 30 * 24 * time.Hour}}
+	minAge    time.Duration
+}{
+	{ageLate, "Overdue", 0},
+	{ageWeek, "Over a week", 7 * 24 * time.Hour},
+	{ageMonth, "Over a month", 30 * 24 * time.Hour},
+}
 
-// parseList reads the query of a list's address.
+// parseList parses the query parameters of a list URL.
 func parseList(q url.Values) ticketList {
 	l := ticketList{
-		State: q.Get("state"), Department: q.Get("department"), Whose: q.Get("whose"), Tag: q.Get("tag"), Age: q.Get("age"), page: url.Values{},
+		State:      q.Get("state"),
+		Department: q.Get("department"),
+		Whose:      q.Get("whose"),
+		Tag:        q.Get("tag"),
+		Age:        q.Get("age"),
+		page:       url.Values{},
 	}
+
 	for _, name := range []string{"page", "from", "until"} {
 		if v := q.Get(name); v != "" {
 			l.page.Set(name, v)
@@ -55,11 +66,19 @@ func parseList(q url.Values) ticketList {
 	return l
 }
 
-// query is the list's address without its path.
+// query is the inverse of parseList.
 func (l ticketList) query() url.Values {
 	q := url.Values{}
 	maps.Copy(q, l.page)
-	for name, v := range map[string]string{"state": l.State, "department": l.Department, "whose": l.Whose, "tag": l.Tag, "age": l.Age} {
+
+	filters := map[string]string{
+		"state":      l.State,
+		"department": l.Department,
+		"whose":      l.Whose,
+		"tag":        l.Tag,
+		"age":        l.Age,
+	}
+	for name, v := range filters {
 		if v != "" {
 			q.Set(name, v)
 		}
@@ -67,7 +86,7 @@ func (l ticketList) query() url.Values {
 	return q
 }
 
-// link is the address of the list's first page.
+// link returns the URL of the list's first page.
 func (l ticketList) link() string {
 	l.page = nil
 	if q := l.query().Encode(); q != "" {
@@ -76,21 +95,21 @@ func (l ticketList) link() string {
 	return "/tickets"
 }
 
-// Waits reports whether the list has tickets that wait for the library.
+// Waits reports whether this is a list of tickets waiting for staff.
 func (l ticketList) Waits() bool {
 	return l.State == "" || l.State == string(desk.TicketNew) || l.State == string(desk.TicketOpen)
 }
 
-// PutOff reports whether the list has tickets that come back.
+// PutOff reports whether this is the list of snoozed tickets.
 func (l ticketList) PutOff() bool { return l.State == string(desk.ListPostponed) }
 
-// Spam reports whether the list has tickets that are marked as spam.
+// Spam reports whether this is the spam list.
 func (l ticketList) Spam() bool { return l.State == string(desk.ListSpam) }
 
-// Filtered reports whether the list leaves out tickets of its state.
+// Filtered reports whether any filter other than the state is set.
 func (l ticketList) Filtered() bool { return l.Department+l.Whose+l.Tag+l.Age != "" }
 
-// filter is the list for the desk.
+// filter converts the list's filters to a store query for account me.
 func (l ticketList) filter(me string, now desk.Time) desk.TicketFilter {
 	f := desk.TicketFilter{Department: l.Department, Tag: l.Tag, Held: true}
 	switch l.State {
@@ -100,6 +119,7 @@ func (l ticketList) filter(me string, now desk.Time) desk.TicketFilter {
 	default:
 		f.State = desk.TicketState(l.State)
 	}
+
 	switch l.Whose {
 	case "":
 	case "nobody":
@@ -109,78 +129,91 @@ func (l ticketList) filter(me string, now desk.Time) desk.TicketFilter {
 	default:
 		f.Assignee = l.Whose
 	}
-	for _, a := range ages {
-		if a.key == l.Age && a.least != 0 {
-			f.Until = now.Add(-a.least)
+
+	for _, a := range ageFilters {
+		if a.key == l.Age && a.minAge != 0 {
+			f.Until = now.Add(-a.minAge)
 		}
 	}
 	return f
 }
 
-// narrowing returns the field of the filter with a name, as addresses have it.
-func (l *ticketList) narrowing(name string) *string {
+// filterField returns a pointer to the field for the named query parameter.
+func (l *ticketList) filterField(name string) *string {
 	return map[string]*string{"department": &l.Department, "whose": &l.Whose, "tag": &l.Tag, "age": &l.Age}[name]
 }
 
-// fits reports whether a ticket is in the list.
-func (l ticketList) fits(t waitingTicket, me string, now desk.Time) bool {
+// matches reports whether a ticket passes all of the list's filters.
+func (l ticketList) matches(t waitingTicket, me string, now desk.Time) bool {
 	f := l.filter(me, now)
-	return (l.State == "" || l.State == "all" || f.State == t.List()) && (f.Department == "" || f.Department == t.Department) &&
-		(f.Assignee == "" || f.Assignee == t.Assignee) && (!f.Unassigned || t.Assignee == "") && (f.Tag == "" || slices.Contains(t.Tags, f.Tag)) &&
-		(f.Until == 0 || t.Since() <= f.Until) && (l.Age != ageLate || t.Late)
+
+	stateOK := l.State == "" || l.State == "all" || f.State == t.List()
+	departmentOK := f.Department == "" || f.Department == t.Department
+	assigneeOK := (f.Assignee == "" || f.Assignee == t.Assignee) && (!f.Unassigned || t.Assignee == "")
+	tagOK := f.Tag == "" || slices.Contains(t.Tags, f.Tag)
+	ageOK := (f.Until == 0 || t.Since() <= f.Until) && (l.Age != ageLate || t.Late)
+	return stateOK && departmentOK && assigneeOK && tagOK && ageOK
 }
 
-// foundTickets is a page of a list, and what its filters count.
-type foundTickets struct {
+// listResult is one page of a ticket list, plus the tickets used for the filter counts.
+type listResult struct {
 	rows    []waitingTicket
-	first   int // place of the first row in the list, where it is read whole
+	first   int // index of rows[0] in the list, if it is paginated in memory
 	paging  session.Paging
 	counted []waitingTicket
-	more    bool // than were counted
+	more    bool // counted was truncated at maxCounted
 }
 
 // readList reads a page of a list.
-func (p *Pages) readList(rd desk.Reader, r *http.Request, l ticketList, me string) (x foundTickets, err error) {
-	part := session.PartOf(r)
+func (p *Pages) readList(rd desk.Reader, r *http.Request, l ticketList, me string) (result listResult, err error) {
+	part := session.RequestedPage(r)
 	if l.Waits() {
-		behind := ""
-		if x.counted, behind, err = p.readWaiting(rd); err != nil {
-			return x, err
+		nextCursor := ""
+		result.counted, nextCursor, err = p.readWaiting(rd)
+		if err != nil {
+			return result, err
 		}
-		x.more = behind != ""
+
+		result.more = nextCursor != ""
 		if part.From == "" {
-			p.cutWaiting(r, l, me, behind, &x)
-			return x, nil
+			p.paginateWaiting(r, l, me, nextCursor, &result)
+			return result, nil
 		}
 	}
+
 	found := rd.TicketPage(l.filter(me, p.Now()), part)
 	if l.Waits() {
-		rows, err := p.measure(rd, found.Rows)
-		x.rows, x.paging = p.inList(rows, l, me), session.NewPaging(r, "/tickets", found, "Previous", "Next")
-		return x, err
+		rows, err := p.measureWaits(rd, found.Rows)
+		result.rows = p.applyFilters(rows, l, me)
+		result.paging = session.NewPaging(r, "/tickets", found, "Previous", "Next")
+		return result, err
 	}
+
 	counted := rd.TicketPage(ticketList{State: l.State}.filter(me, p.Now()), desk.PageRequest{Limit: maxCounted})
-	x.rows, x.counted, x.more = notWaiting(found.Rows), notWaiting(counted.Rows), counted.After != ""
-	x.paging = session.NewPaging(r, "/tickets", found, "Newer", "Older")
-	return x, nil
+	result.rows = withZeroWaits(found.Rows)
+	result.counted = withZeroWaits(counted.Rows)
+	result.more = counted.After != ""
+	result.paging = session.NewPaging(r, "/tickets", found, "Newer", "Older")
+	return result, nil
 }
 
-// cutWaiting takes a page out of the tickets that were counted. The last one leads to those behind them.
-func (p *Pages) cutWaiting(r *http.Request, l ticketList, me, behind string, x *foundTickets) {
-	all := p.inList(x.counted, l, me)
-	x.rows, x.paging = session.Cut(r, "/tickets", "page", all, session.OnPage)
-	if len(x.rows) > 0 {
-		x.first = slices.IndexFunc(all, func(t waitingTicket) bool { return t.Number == x.rows[0].Number })
+// paginateWaiting selects the requested page of the counted tickets. The last page links to the
+// remaining tickets through nextCursor.
+func (p *Pages) paginateWaiting(r *http.Request, l ticketList, me, nextCursor string, result *listResult) {
+	all := p.applyFilters(result.counted, l, me)
+	result.rows, result.paging = session.Paginate(r, "/tickets", "page", all, session.PageSize)
+	if len(result.rows) > 0 {
+		result.first = slices.IndexFunc(all, func(t waitingTicket) bool { return t.Number == result.rows[0].Number })
 	}
-	if x.paging.On.URL == "" && behind != "" {
-		x.paging.On = session.NewPaging(r, "/tickets", desk.Page[*desk.Ticket]{After: behind}, "", "Next").On
+	if result.paging.On.URL == "" && nextCursor != "" {
+		result.paging.On = session.NewPaging(r, "/tickets", desk.Page[*desk.Ticket]{After: nextCursor}, "", "Next").On
 	}
 }
 
-// inList picks the tickets of a list.
-func (p *Pages) inList(all []waitingTicket, l ticketList, me string) (out []waitingTicket) {
+// applyFilters returns the tickets that match l.
+func (p *Pages) applyFilters(all []waitingTicket, l ticketList, me string) (out []waitingTicket) {
 	for _, t := range all {
-		if l.fits(t, me, p.Now()) {
+		if l.matches(t, me, p.Now()) {
 			out = append(out, t)
 		}
 	}
@@ -193,21 +226,21 @@ type ticketFilter struct {
 	Values []filterValue
 }
 
-// filterValue is one of them.
+// filterValue is one button of a ticketFilter.
 type filterValue struct {
 	Name  string
-	Count string // "" = it isn't counted
-	Link  string // with this filter or, if it is on, without it
+	Count string // "" if not counted
+	Link  string // URL that toggles this filter
 	On    bool
-	New   uint64 // messages that the reader hasn't seen, of spam
+	New   uint64 // number of unread messages; set only for the spam list
 	n     int
 }
 
-// maxFilterValues is how many buttons a filter has.
+// maxFilterValues limits the number of buttons in a filter.
 const maxFilterValues = 12
 
-// states are the buttons above the list.
-func (p *Pages) states(rd desk.Reader, l ticketList, me string, x foundTickets) ticketFilter {
+// stateFilter builds the state tabs above the list.
+func (p *Pages) stateFilter(rd desk.Reader, l ticketList, me string, result listResult) ticketFilter {
 	out := ticketFilter{Name: "State"}
 	for _, s := range []struct{ state, name string }{
 		{"", "Waiting for us"},
@@ -220,64 +253,74 @@ func (p *Pages) states(rd desk.Reader, l ticketList, me string, x foundTickets) 
 		other := l
 		other.State = s.state
 		if s.state != "" && l.Age == ageLate {
-			other.Age = "" // only the library can be late
+			other.Age = "" // only tickets waiting for staff can be overdue
 		}
-		v := filterValue{Name: s.name, Link: other.link(), On: s.state == l.State || s.state == "" && l.Waits()}
+
+		v := filterValue{Name: s.name, Link: other.link(), On: s.state == l.State || (s.state == "" && l.Waits())}
 		switch {
 		case s.state == "all":
 		case s.state == "" && l.Waits():
-			v.Count = count(len(p.inList(x.counted, other, me)), x.more)
+			v.Count = formatCount(len(p.applyFilters(result.counted, other, me)), result.more)
 		default:
 			found := rd.TicketPage(other.filter(me, p.Now()), desk.PageRequest{Limit: maxCounted})
-			v.Count = count(len(found.Rows), found.After != "")
+			v.Count = formatCount(len(found.Rows), found.After != "")
 			if s.state == string(desk.ListSpam) {
 				for _, t := range found.Rows {
 					v.New += t.UnreadFor(me)
 				}
 			}
 		}
+
 		out.Values = append(out.Values, v)
 	}
+
 	return out
 }
 
-// count is a number, with a plus if there may be more.
-func count(n int, more bool) string {
+// formatCount formats n, with a plus sign if it is a lower bound.
+func formatCount(n int, more bool) string {
 	if more {
 		return strconv.Itoa(n) + "+"
 	}
 	return strconv.Itoa(n)
 }
 
-// filters are the buttons beside the list, each with the number of tickets that it leads to.
-func (p *Pages) filters(rd desk.Reader, l ticketList, me string, x foundTickets, departments func(string) string) []ticketFilter {
+// sidebarFilters builds the filters next to the list, with a ticket count for each value.
+func (p *Pages) sidebarFilters(
+	rd desk.Reader, l ticketList, me string, result listResult, departments func(string) string,
+) []ticketFilter {
 	now := p.Now()
-	// A filter counts the tickets that fit all the others.
+	// Each filter's counts are computed with all the other filters applied.
 	tally := func(key string, values func(waitingTicket) []string) map[string]int {
-		wider, n := l, map[string]int{}
-		*wider.narrowing(key) = ""
-		for _, t := range p.inList(x.counted, wider, me) {
+		wider := l
+		n := map[string]int{}
+		*wider.filterField(key) = ""
+		for _, t := range p.applyFilters(result.counted, wider, me) {
 			for _, v := range values(t) {
 				n[v]++
 			}
 		}
+
 		return n
 	}
-	late := tally("age", func(t waitingTicket) (out []string) {
-		for _, a := range ages {
-			if a.key == ageLate && t.Late || a.key != ageLate && t.Since() <= now.Add(-a.least) {
+
+	byAge := tally("age", func(t waitingTicket) (out []string) {
+		for _, a := range ageFilters {
+			if (a.key == ageLate && t.Late) || (a.key != ageLate && t.Since() <= now.Add(-a.minAge)) {
 				out = append(out, a.key)
 			}
 		}
 		return out
 	})
+
 	age := ticketFilter{Name: "Age"}
-	for _, a := range ages {
-		if n := late[a.key]; n > 0 || l.Age == a.key {
-			age.Values = append(age.Values, l.value("age", a.key, a.name, n, x.more))
+	for _, a := range ageFilters {
+		if n := byAge[a.key]; n > 0 || l.Age == a.key {
+			age.Values = append(age.Values, l.buildFilterValue("age", a.key, a.name, n, result.more))
 		}
 	}
-	whose := tally("whose", func(t waitingTicket) []string {
+
+	byAssignee := tally("whose", func(t waitingTicket) []string {
 		switch t.Assignee {
 		case "":
 			return []string{"nobody"}
@@ -286,9 +329,13 @@ func (p *Pages) filters(rd desk.Reader, l ticketList, me string, x foundTickets,
 		}
 		return []string{t.Assignee}
 	})
+
+	byDepartment := tally("department", func(t waitingTicket) []string { return []string{t.Department} })
+	byTag := tally("tag", func(t waitingTicket) []string { return t.Tags })
+
 	out := []ticketFilter{
 		age,
-		l.group("Colleague", "whose", l.Whose, whose, x.more, func(v string) string {
+		l.buildFilter("Colleague", "whose", l.Whose, byAssignee, result.more, func(v string) string {
 			switch v {
 			case "nobody":
 				return "Nobody"
@@ -297,31 +344,38 @@ func (p *Pages) filters(rd desk.Reader, l ticketList, me string, x foundTickets,
 			}
 			return session.PublicName(rd, v)
 		}),
-		l.group("Department", "department", l.Department, tally("department", func(t waitingTicket) []string { return []string{t.Department} }), x.more, departments),
-		l.group("Tag", "tag", l.Tag, tally("tag", func(t waitingTicket) []string { return t.Tags }), x.more, func(v string) string { return v }),
+		l.buildFilter("Department", "department", l.Department, byDepartment, result.more, departments),
+		l.buildFilter("Tag", "tag", l.Tag, byTag, result.more, func(v string) string { return v }),
 	}
-	return slices.DeleteFunc(out, func(f ticketFilter) bool { // a single department is no choice
-		return len(f.Values) == 0 || f.Name == "Department" && len(f.Values) == 1 && l.Department == ""
+
+	// Hide filters that offer no choice.
+	return slices.DeleteFunc(out, func(f ticketFilter) bool {
+		return len(f.Values) == 0 || (f.Name == "Department" && len(f.Values) == 1 && l.Department == "")
 	})
 }
 
-// group makes the buttons of a filter, those with most tickets first. The one that is on is always among them.
-func (l ticketList) group(name, key, on string, n map[string]int, more bool, called func(string) string) ticketFilter {
+// buildFilter builds a filter with the selected value first and the rest by descending count.
+func (l ticketList) buildFilter(
+	name, key, selected string, n map[string]int, more bool, label func(string) string,
+) ticketFilter {
 	f := ticketFilter{Name: name}
-	if _, ok := n[on]; !ok && on != "" {
-		n[on] = 0
+	if _, ok := n[selected]; !ok && selected != "" {
+		n[selected] = 0
 	}
+
 	for v, n := range n {
-		f.Values = append(f.Values, l.value(key, v, called(v), n, more))
+		f.Values = append(f.Values, l.buildFilterValue(key, v, label(v), n, more))
 	}
+
 	slices.SortFunc(f.Values, func(a, b filterValue) int {
 		return cmp.Or(trueFirst(a.On, b.On), cmp.Compare(b.n, a.n), cmp.Compare(a.Name, b.Name))
 	})
+
 	f.Values = f.Values[:min(len(f.Values), maxFilterValues)]
 	return f
 }
 
-// trueFirst sorts what has a property before what hasn't.
+// trueFirst is a comparison function that orders true before false.
 func trueFirst(a, b bool) int {
 	switch {
 	case a == b:
@@ -332,12 +386,13 @@ func trueFirst(a, b bool) int {
 	return 1
 }
 
-// value makes one button.
-func (l ticketList) value(key, value, name string, n int, more bool) filterValue {
-	at := l.narrowing(key)
-	v := filterValue{Name: name, Count: count(n, more), On: *at == value, n: n}
-	if *at = value; v.On {
-		*at = ""
+// buildFilterValue builds the button that toggles one filter value.
+func (l ticketList) buildFilterValue(key, value, name string, n int, more bool) filterValue {
+	field := l.filterField(key)
+	v := filterValue{Name: name, Count: formatCount(n, more), On: *field == value, n: n}
+	*field = value
+	if v.On {
+		*field = ""
 	}
 	v.Link = l.link()
 	return v

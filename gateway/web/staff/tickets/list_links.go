@@ -14,35 +14,37 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// The parameters of a ticket's address that say from which list somebody has come.
+// Query parameters of a ticket URL that identify the list the user came from.
 const (
-	listParam  = "list"  // the query of the list's address
-	placeParam = "place" // of the ticket in it: if it is in the list no more, the next one has its place
+	listParam     = "list"  // the list's query string
+	positionParam = "place" // the ticket's index, used to find its successor once it leaves the list
 )
 
-// listLinks lead from a ticket back to its list, and to the next ticket there.
+// listLinks holds a ticket page's links to its list and to the next ticket in it.
 type listLinks struct {
 	Back string
-	Next string // "" = the ticket was the last one, or has no list
-	Name string // of the next one
+	Next string // "" if there is no next ticket or no list
+	Name string // number and subject of the next ticket
 }
 
-// ticketURL is the address of a ticket's page for somebody who comes from the list.
-func (l ticketList) ticketURL(n uint64, place int) string {
-	return ticketURL(n) + "?" + url.Values{listParam: {l.query().Encode()}, placeParam: {strconv.Itoa(place)}}.Encode()
+// ticketURL returns the URL of ticket n, recording this list and the ticket's position in it.
+func (l ticketList) ticketURL(n uint64, position int) string {
+	q := url.Values{listParam: {l.query().Encode()}, positionParam: {strconv.Itoa(position)}}
+	return ticketURL(n) + "?" + q.Encode()
 }
 
-// rowURL is the address of a ticket's page in a row of the list. Only tickets that wait change their places, so that the others need no more
-// than the Referer.
-func (l ticketList) rowURL(n uint64, place int) string {
+// rowURL returns the link for a row of the list. Only waiting tickets change position. For other
+// lists the Referer is enough.
+func (l ticketList) rowURL(n uint64, position int) string {
 	if l.Waits() {
-		return l.ticketURL(n, place)
+		return l.ticketURL(n, position)
 	}
 	return ticketURL(n)
 }
 
-// cameFrom finds the list from which somebody has come to a ticket: the address of the ticket's page has it, also if they send a form there.
-func cameFrom(r *http.Request) (l ticketList, place int, ok bool) {
+// originList returns the list from which the user opened a ticket. It uses the request URL or, for
+// form submissions and plain links, the Referer.
+func originList(r *http.Request) (l ticketList, position int, ok bool) {
 	q := r.URL.Query()
 	if from, err := url.Parse(r.Referer()); !q.Has(listParam) && err == nil {
 		switch {
@@ -52,59 +54,68 @@ func cameFrom(r *http.Request) (l ticketList, place int, ok bool) {
 			q = from.Query()
 		}
 	}
+
 	list, err := url.ParseQuery(q.Get(listParam))
 	if err != nil || !q.Has(listParam) {
 		return ticketList{}, 0, false
 	}
-	place, _ = strconv.Atoi(q.Get(placeParam)) // without one it is the first
-	return parseList(list), max(0, place), true
+
+	position, _ = strconv.Atoi(q.Get(positionParam)) // defaults to 0
+	return parseList(list), max(0, position), true
 }
 
-// backTo is the address of a ticket's page for somebody who has sent a form there. The files of the answer that they are writing stay
-// attached: the page's script names them as "attached".
-func backTo(r *http.Request, n uint64) string { return backWith(r, n, r.PostForm["attached"]) }
+// returnURL returns the ticket URL to redirect to after a form submission. It preserves the draft's
+// attachments, which the page's script submits as "attached".
+func returnURL(r *http.Request, n uint64) string {
+	return returnURLWithFiles(r, n, r.PostForm["attached"])
+}
 
-// backWith is backTo with the ids of the files that are attached.
-func backWith(r *http.Request, n uint64, attached []string) string {
+// returnURLWithFiles is like returnURL, with explicit attachment IDs.
+func returnURLWithFiles(r *http.Request, n uint64, attached []string) string {
 	q := url.Values{"file": attached}
-	if l, place, ok := cameFrom(r); ok {
+	if l, position, ok := originList(r); ok {
 		q.Set(listParam, l.query().Encode())
-		q.Set(placeParam, strconv.Itoa(place))
+		q.Set(positionParam, strconv.Itoa(position))
 	}
 	return strings.TrimSuffix(ticketURL(n)+"?"+q.Encode(), "?")
 }
 
-// readLinks finds the way back from a ticket, and on from it.
+// readLinks computes the Back and Next links of a ticket page.
 func (p *Pages) readLinks(rd desk.Reader, r *http.Request, me string, t *desk.Ticket) (listLinks, error) {
-	l, place, ok := cameFrom(r)
+	l, position, ok := originList(r)
 	if !ok {
 		return listLinks{Back: "/tickets"}, nil
 	}
-	next, at := (*desk.Ticket)(nil), t.Number
+
+	var next *desk.Ticket
+	anchor := t.Number
 	if l.Waits() {
 		all, _, err := p.readWaiting(rd)
 		if err != nil {
 			return listLinks{}, err
 		}
-		all = p.inList(all, l, me)
+
+		all = p.applyFilters(all, l, me)
 		i := slices.IndexFunc(all, func(o waitingTicket) bool { return o.Number == t.Number })
 		switch {
 		case i >= 0:
-			place = i + 1
-		case place >= len(all):
-			place = 0 // somebody else may have waited since
+			position = i + 1
+		case position >= len(all):
+			position = 0 // wrap around, since earlier tickets may still be waiting
 		}
-		if place < len(all) {
-			next = all[place].Ticket
+
+		if position < len(all) {
+			next = all[position].Ticket
 		}
 		if i < 0 && next != nil {
-			at = next.Number
+			anchor = next.Number
 		}
+
 		l.page = url.Values{}
 		if i < 0 {
-			i = place
+			i = position
 		}
-		if page := i / session.OnPage; page > 0 {
+		if page := i / session.PageSize; page > 0 {
 			l.page.Set("page", strconv.Itoa(page+1))
 		}
 	} else {
@@ -115,9 +126,11 @@ func (p *Pages) readLinks(rd desk.Reader, r *http.Request, me string, t *desk.Ti
 			next = found.Rows[0]
 		}
 	}
-	x := listLinks{Back: fmt.Sprintf("/tickets?%s#t-%d", l.query().Encode(), at)}
+
+	x := listLinks{Back: fmt.Sprintf("/tickets?%s#t-%d", l.query().Encode(), anchor)}
 	if next != nil {
-		x.Next, x.Name = l.ticketURL(next.Number, place), fmt.Sprintf("%d %s", next.Number, next.Subject)
+		x.Next = l.ticketURL(next.Number, position)
+		x.Name = fmt.Sprintf("%d %s", next.Number, next.Subject)
 	}
 	return x, nil
 }

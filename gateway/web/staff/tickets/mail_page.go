@@ -14,89 +14,105 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// MailView is a mail as a page shows it.
+// MailView is an email rendered for display.
 type MailView struct {
 	Subject string
 	Fields  []MailField   // From, To, Date, …
-	Body    template.HTML // made of the desk's own tags
-	Remote  int           // pictures on other servers, which were left out
+	Body    template.HTML // sanitized HTML
+	Remote  int           // number of remote images that were blocked
 }
 
-// MailField is a field of a mail's header, in words.
+// MailField is a decoded header field.
 type MailField struct{ Name, Value string }
 
-// mailPageData is a mail with those that were forwarded in it.
+// mailPageData is the template data for an original email and the messages forwarded in it.
 type mailPageData struct {
 	Ticket, Entry uint64
 	Mails         []MailView
-	Attached      []attached
+	Attached      []attachmentView
 	Missing       []string
 	Download      string
 }
 
-// OriginalPage is GET /tickets/{ticket}/entries/{entry}/original: the mail as it came, with its pictures in their places.
-func (p *Pages) OriginalPage(w http.ResponseWriter, r *http.Request, who *session.Identity, e *desk.TicketEntry) (err error) {
-	at := fmt.Sprintf("/tickets/%d/entries/%d", e.Ticket, e.N)
-	data := &mailPageData{Ticket: e.Ticket, Entry: e.N, Download: at + "/mail"}
+// OriginalPage handles GET /tickets/{ticket}/entries/{entry}/original, which shows the original
+// email with its inline images.
+func (p *Pages) OriginalPage(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, e *desk.TicketEntry,
+) (err error) {
+	entryURL := fmt.Sprintf("/tickets/%d/entries/%d", e.Ticket, e.N)
+	data := &mailPageData{Ticket: e.Ticket, Entry: e.N, Download: entryURL + "/mail"}
 	data.Mails, err = p.deps.Originals.Read(r.Context(), e.Blob, func(file int) string {
 		if file >= len(e.Files) {
 			return ""
 		}
-		return fmt.Sprintf("%s/pictures/%d", at, file+1)
+		return fmt.Sprintf("%s/pictures/%d", entryURL, file+1)
 	})
 	if err != nil {
 		return fmt.Errorf("read the mail of ticket %d: %w", e.Ticket, err)
 	}
-	data.Attached, data.Missing = p.attachments(e), missing(e)
+
+	data.Attached = p.attachments(e)
+	data.Missing = mailProblems(e)
 	subject := ""
 	if len(data.Mails) > 0 {
 		subject = data.Mails[0].Subject
 	}
-	return p.Render(w, r, who, "original", session.Page{Title: "E-mail: " + wording.FirstWords(subject, 80), Section: "/tickets", Data: data})
+
+	return p.Render(w, r, who, "original", session.Page{
+		Title:   "E-mail: " + wording.FirstWords(subject, 80),
+		Section: "/tickets",
+		Data:    data,
+	})
 }
 
-// Picture is GET /tickets/{ticket}/entries/{entry}/pictures/{file}: an attachment that is a picture, whatever its sender calls it.
+// Picture handles GET /tickets/{ticket}/entries/{entry}/pictures/{file}. It serves an attachment
+// only if its content is an image, regardless of the declared type.
 func (p *Pages) Picture(w http.ResponseWriter, r *http.Request, _ *session.Identity, e *desk.TicketEntry) error {
-	n, err := fileIn(r, e)
+	n, err := attachmentIndex(r, e)
 	if err != nil {
 		return err
 	}
-	out := &pictureWriter{w: w}
+
+	out := &imageWriter{w: w}
 	err = p.deps.Originals.Attachment(r.Context(), e.Blob, n, out)
-	if !out.begun { // it is no picture, or there is none
+	if !out.started { // missing, or not an image
 		return &desk.Error{Code: desk.NotFound, Field: "file"}
 	}
-	p.ended(r, err)
+
+	p.logStreamError(r, err)
 	return nil
 }
 
-// pictureWriter passes a picture on, and nothing else: what a file is, its first bytes tell.
-type pictureWriter struct {
-	w     http.ResponseWriter
-	begun bool
-	head  []byte
+// imageWriter sniffs the first bytes written to it, and forwards the data only if it is an image.
+type imageWriter struct {
+	w       http.ResponseWriter
+	started bool
+	head    []byte
 }
 
 // Write implements io.Writer.
-func (p *pictureWriter) Write(b []byte) (int, error) {
-	if p.begun {
+func (p *imageWriter) Write(b []byte) (int, error) {
+	if p.started {
 		return p.w.Write(b)
 	}
+
 	p.head = append(p.head, b...)
 	if len(p.head) < 16 {
 		return len(b), nil
 	}
+
 	kind := http.DetectContentType(p.head)
 	if !files.IsPicture(kind) {
-		return 0, errNoPicture
+		return 0, errNotImage
 	}
-	sandboxed(p.w, kind)
+
+	setSandboxHeaders(p.w, kind)
 	p.w.Header().Set("Cache-Control", "private, max-age=3600")
-	p.begun = true
+	p.started = true
 	if _, err := p.w.Write(p.head); err != nil {
 		return 0, err
 	}
 	return len(b), nil
 }
 
-var errNoPicture = errors.New("no picture that browsers show")
+var errNotImage = errors.New("no picture that browsers show")

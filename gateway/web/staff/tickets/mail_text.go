@@ -15,25 +15,25 @@ import (
 	"refdesk/gateway/web/staff/form"
 )
 
-// The desk's own outgoing mails are read back for the outbox: headers, the plain text, and what is attached. They are of
-// our making, yet they hold strangers' words; what can't be read is shown as it is.
+// This file parses outgoing email for display in the Outbox. The desk composes these messages, but
+// they contain untrusted text. A message that cannot be parsed is shown raw.
 
 const (
 	maxMailParts = 50
 	maxMailDepth = 4
 )
 
-// mailSubject finds the subject of a mail, "" if it has none.
+// mailSubject returns the decoded subject of a raw message, or "".
 func mailSubject(body []byte) string {
 	m, err := mail.ReadMessage(bytes.NewReader(body))
 	if err != nil {
 		return ""
 	}
-	return header(m.Header.Get("Subject"))
+	return decodeHeader(m.Header.Get("Subject"))
 }
 
-// header decodes a header for people (RFC 2047).
-func header(s string) string {
+// decodeHeader decodes RFC 2047 encoded words and returns a single line.
+func decodeHeader(s string) string {
 	words := mime.WordDecoder{}
 	if d, err := words.DecodeHeader(s); err == nil {
 		s = d
@@ -41,21 +41,22 @@ func header(s string) string {
 	return form.Line(s)
 }
 
-// mailText finds who a mail is from, its plain text, and the names of its attachments.
+// mailText returns a raw message's sender, plain-text body and attachment names.
 func mailText(body []byte) (from, text string, attached []string) {
 	m, err := mail.ReadMessage(bytes.NewReader(body))
 	if err != nil {
 		return "", form.Printable(string(body)), nil
 	}
+
 	p := mailParts{}
 	p.read(m.Header.Get("Content-Type"), m.Header.Get("Content-Transfer-Encoding"), "", m.Body, 0)
 	if !p.found {
 		p.text = string(body)
 	}
-	return header(m.Header.Get("From")), form.Text(p.text), p.attached
+	return decodeHeader(m.Header.Get("From")), form.Text(p.text), p.attached
 }
 
-// mailParts gathers what a mail is made of.
+// mailParts accumulates the text and attachment names while walking a MIME tree.
 type mailParts struct {
 	text     string
 	found    bool
@@ -68,6 +69,7 @@ func (p *mailParts) read(contentType, encoding, disposition string, body io.Read
 	if err != nil {
 		kind = "text/plain"
 	}
+
 	_, file, err := mime.ParseMediaType(disposition)
 	switch {
 	case disposition != "" && err == nil && file["filename"] != "":
@@ -90,15 +92,18 @@ func (p *mailParts) read(contentType, encoding, disposition string, body io.Read
 		case "base64":
 			body = base64.NewDecoder(base64.StdEncoding, body)
 		}
+
 		data, err := io.ReadAll(body)
-		p.text, p.found = string(data), err == nil || len(data) > 0
+		p.text = string(data)
+		p.found = err == nil || len(data) > 0
 		if strings.EqualFold(params["format"], "flowed") {
 			p.text = unflow(p.text)
 		}
 	}
 }
 
-// unflow joins the lines of flowed text (RFC 3676 §4.1): one that ends in a blank goes on in the next.
+// unflow decodes format=flowed text, in which a trailing space marks a soft line break (RFC 3676
+// §4.1).
 func unflow(s string) string {
 	var b strings.Builder
 	for l := range strings.Lines(strings.ReplaceAll(s, "\r\n", "\n")) {
@@ -107,10 +112,12 @@ func unflow(s string) string {
 		if !quoted {
 			l = strings.TrimPrefix(l, " ")
 		}
+
 		b.WriteString(l)
 		if !strings.HasSuffix(l, " ") || l == "-- " || quoted {
 			b.WriteByte('\n')
 		}
 	}
+
 	return b.String()
 }

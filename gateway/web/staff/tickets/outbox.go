@@ -15,8 +15,8 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// Replier answers a mail of the outbox as its patron would, on the way that real mail takes. The demo
-// has it, so that a thread can be tried without a mail server.
+// Replier simulates a patron's reply to an outgoing email, through the normal inbound path. It lets
+// the demo show a thread without a mail server.
 type Replier interface {
 	Reply(ctx context.Context, mailID uint64, text string) error
 }
@@ -29,25 +29,25 @@ type mailRow struct {
 	State   mailState
 }
 
-// mailState says in words what became of a mail.
+// mailState describes an email's delivery status for display.
 type mailState struct {
 	Word  string         // "sent", "not sent yet", …
-	Kind  string         // good, wait, bad: its colour
-	Until session.Moment // until when it can be undone, or when it is tried again
-	Why   string         // what the mail server said last
+	Kind  string         // CSS class: good, wait or bad
+	Until session.Moment // end of the undo window, or time of the next retry
+	Why   string         // last error from the mail server
 	Late  bool
 }
 
-// outboxData is the list of outgoing mails.
+// outboxData is the template data for the Outbox.
 type outboxData struct {
 	Mails   []mailRow
 	Paging  session.Paging
-	Waiting int  // of those shown, not sent yet
-	Capture bool // the demo's mails end here
+	Waiting int  // number of unsent emails on this page
+	Capture bool // demo mode: email is captured instead of sent
 	Stalled bool // no mail account can send
 }
 
-// mailData is one outgoing mail.
+// mailData is the template data for one outgoing email.
 type mailData struct {
 	form.Mistake
 	mailRow
@@ -55,34 +55,37 @@ type mailData struct {
 	Text     string
 	Attached []string
 	MayReply bool
-	Soon     bool // the patron can answer it when it has gone
+	Soon     bool // a simulated reply will be possible once it is sent
 	Draft    string
 }
 
-// lateAfter is how long a mail may wait before the page says that it is late.
+// lateAfter is how long an email can be queued before it is flagged as late.
 const lateAfter = 2 * time.Minute
 
-// stateOf puts a mail's state into words.
+// stateOf describes an email's delivery status.
 func (p *Pages) stateOf(m *desk.MailOut) mailState {
 	s := mailState{Why: m.LastError, Kind: "wait", Word: "not sent yet"}
 	switch m.Delivery() {
 	case desk.OutCaptured:
-		if p.captures() {
+		if p.capturesMail() {
 			return mailState{Kind: "wait", Word: "kept by the demo"}
 		}
 		return mailState{Kind: "bad", Word: "not sent", Why: "the desk had no mail account"}
 	case desk.OutExpired:
 		return mailState{Kind: "bad", Word: "not sent", Why: m.LastError}
 	case desk.OutSent:
-		s.Kind, s.Word = "good", "sent"
+		s.Kind = "good"
+		s.Word = "sent"
 	case desk.OutFailed:
-		s.Kind, s.Word = "bad", "refused for good"
+		s.Kind = "bad"
+		s.Word = "refused for good"
 	case desk.OutUndone:
 		s.Word = "taken back"
 	case desk.OutUnsure:
 		s.Word = "perhaps sent: being looked for"
 	case desk.OutDoubtful:
-		s.Kind, s.Word = "bad", "perhaps sent: please decide in the ticket"
+		s.Kind = "bad"
+		s.Word = "perhaps sent: please decide in the ticket"
 	case desk.OutClaimed, desk.OutDot:
 		s.Word = "being sent"
 	case desk.OutDeferred:
@@ -91,9 +94,11 @@ func (p *Pages) stateOf(m *desk.MailOut) mailState {
 		}
 	case desk.OutQueued:
 		if m.HoldUntil > p.Now() {
-			s.Word, s.Until = "held, can be undone", p.Moment(m.HoldUntil)
+			s.Word = "held, can be undone"
+			s.Until = p.Moment(m.HoldUntil)
 		}
 	}
+
 	s.Late = s.Kind == "wait" && m.State != desk.OutUndone && p.Now().Sub(max(m.QueuedAt, m.HoldUntil)) > lateAfter
 	return s
 }
@@ -103,11 +108,12 @@ func (p *Pages) mailRow(m *desk.MailOut) mailRow {
 	return mailRow{MailOut: m, Subject: subject, At: p.Moment(cmp.Or(m.SentAt, m.QueuedAt)), State: p.stateOf(m)}
 }
 
-// OutboxPage is GET /outbox.
+// OutboxPage handles GET /outbox.
 func (p *Pages) OutboxPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := outboxData{Capture: p.captures(), Stalled: p.mailStalled()}
-	return p.Show(w, r, who, "outbox", session.Page{Title: "Outbox", Section: "/outbox", Data: &data}, func(rd desk.Reader) error {
-		all := rd.Outbox(session.PartOf(r))
+	data := outboxData{Capture: p.capturesMail(), Stalled: p.mailStalled()}
+	page := session.Page{Title: "Outbox", Section: "/outbox", Data: &data}
+	return p.Show(w, r, who, "outbox", page, func(rd desk.Reader) error {
+		all := rd.Outbox(session.RequestedPage(r))
 		data.Paging = session.NewPaging(r, "/outbox", all, "Newer", "Older")
 		for _, m := range all.Rows {
 			row := p.mailRow(m)
@@ -116,11 +122,12 @@ func (p *Pages) OutboxPage(w http.ResponseWriter, r *http.Request, who *session.
 			}
 			data.Mails = append(data.Mails, row)
 		}
+
 		return nil
 	})
 }
 
-// MailPage is GET /outbox/{mail}.
+// MailPage handles GET /outbox/{mail}.
 func (p *Pages) MailPage(w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut) error {
 	if m.Ticket != 0 {
 		p.NoteRead(r.Context(), who, desk.AuditTicket, m.Ticket)
@@ -128,10 +135,13 @@ func (p *Pages) MailPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	return p.showMail(w, r, who, m, mailData{}, nil)
 }
 
-// personalLink finds the links in mails to staff that open or end their sign-ins. They are for the mail's reader alone.
+// personalLink matches the secret links in staff email that grant or revoke access. The Outbox
+// hides them, because only the recipient may see them.
 var personalLink = regexp.MustCompile(`(/link/)\S+`)
 
-func (p *Pages) showMail(w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut, data mailData, formErr error) error {
+func (p *Pages) showMail(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut, data mailData, formErr error,
+) error {
 	data.mailRow = p.mailRow(m)
 	data.From, data.Text, data.Attached = mailText(m.Body)
 	if m.Purpose == desk.MailNotice {
@@ -152,17 +162,18 @@ func (p *Pages) Mail(r *http.Request, who *session.Identity) (m *desk.MailOut, e
 }
 
 func (p *Pages) mayReply(m *desk.MailOut) bool {
-	return p.captures() && m.Purpose != desk.MailNotice && m.Purpose != desk.MailStaff && len(m.Body) > 0
+	return p.capturesMail() && m.Purpose != desk.MailNotice && m.Purpose != desk.MailStaff && len(m.Body) > 0
 }
 
-// ReplyAsPatron is POST /outbox/{mail}/reply, in the demo only.
+// ReplyAsPatron handles POST /outbox/{mail}/reply, in the demo only.
 func (p *Pages) ReplyAsPatron(w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut) error {
 	if !p.mayReply(m) {
 		return &desk.Error{Code: desk.NotFound, Field: "mail"}
 	}
-	if m.State != desk.OutSent { // the page is older than the mail's fate, or the mail can still be taken back
-		return p.showMail(w, r, who, m, mailData{Mistake: form.Late("", "")}, nil)
+	if m.State != desk.OutSent { // the page is stale, or the email is still in its undo window
+		return p.showMail(w, r, who, m, mailData{Mistake: form.Conflict("", "")}, nil)
 	}
+
 	text := form.Text(r.PostFormValue("text"))
 	if text == "" || len(text) > desk.MaxBody {
 		wrong := form.Wrong("Please write what the patron answers, of at most 32,000 characters.", "text")
@@ -171,5 +182,6 @@ func (p *Pages) ReplyAsPatron(w http.ResponseWriter, r *http.Request, who *sessi
 	if err := p.deps.Replier.Reply(r.Context(), m.ID, text); err != nil {
 		return err
 	}
+
 	return p.Done(w, r, ticketURL(m.Ticket), "The patron's answer has arrived by e-mail.")
 }

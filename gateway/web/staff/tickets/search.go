@@ -16,18 +16,18 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Bounds of the search page.
+// Limits of the search page.
 const (
-	maxQuery   = 1000 // bytes of a query that are looked at
-	hitsOnPage = 20
+	maxQueryBytes = 1000 // longer queries are truncated
+	hitsPerPage   = 20
 )
 
-// searchData is the search page.
+// searchData is the template data for the search page.
 type searchData struct {
 	Query    string
 	ByDate   bool
-	Asked    bool // something was asked for
-	Here     bool // this desk has a search
+	Asked    bool // the query is not empty
+	Here     bool // search is available
 	Found    desk.Findings
 	FAQs     []faqView
 	Hits     []hitView
@@ -35,52 +35,58 @@ type searchData struct {
 	Examples []string
 	TipDate  time.Time // a recent date for the search tips
 	Next     string
-	Again    string // the first page
+	Again    string // URL of the first page
 }
 
-// hitView is a chat or ticket that was found, as the page shows it.
+// hitView is a chat or ticket in the search results.
 type hitView struct {
 	desk.FindHit
 	Link  string
 	Where string
 	When  session.Moment
-	Head  []piece
+	Head  []textSpan
 	Lines []lineView
 }
 
-// faqView is an FAQ that was found.
+// faqView is an FAQ in the search results.
 type faqView struct {
 	Slug             string
-	Question, Answer []piece
+	Question, Answer []textSpan
 }
 
-// lineView is a line that was found.
+// lineView is a matching line of a search result.
 type lineView struct {
 	When  session.Moment
-	Parts []piece
+	Parts []textSpan
 }
 
-// piece is a part of a text. The template escapes it.
-type piece struct {
+// textSpan is a run of plain text, highlighted if Mark is set. The template escapes it.
+type textSpan struct {
 	Text string
 	Mark bool
 }
 
-// SearchPage is GET /search?q=…&sort=date&after=….
+// SearchPage handles GET /search?q=…&sort=date&after=….
 func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	q := r.URL.Query()
 	s := searchData{
-		Query: cleanQuery(q.Get("q")), ByDate: q.Get("sort") == "date", Here: p.deps.Finder != nil,
+		Query:   cleanQuery(q.Get("q")),
+		ByDate:  q.Get("sort") == "date",
+		Here:    p.deps.Finder != nil,
 		TipDate: p.Config.Now().AddDate(0, -2, 0),
 		Examples: []string{
-			"late fee", `"interlibrary loan"`, "renew* -printing", "tag:renewals last:30d", "is:missed", "has:rating rating:<3", "patron:lima", "scanner last spring",
+			"late fee", `"interlibrary loan"`, "renew* -printing", "tag:renewals last:30d",
+			"is:missed", "has:rating rating:<3", "patron:lima", "scanner last spring",
 		},
 	}
-	if s.Asked = s.Query != ""; s.Asked && s.Here {
+
+	s.Asked = s.Query != ""
+	if s.Asked && s.Here {
 		if err := p.find(r, who, &s, q.Get("after")); err != nil {
 			return err
 		}
 	}
+
 	title := "Search"
 	if s.Asked {
 		title = wording.FirstWords(s.Query, 60) + ", search"
@@ -88,10 +94,10 @@ func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.
 	return p.Render(w, r, who, "search", session.Page{Title: title, Section: "/search", Data: s})
 }
 
-// cleanQuery keeps what may be shown again in a box and given to the search.
+// cleanQuery truncates a query, drops invalid UTF-8 and replaces control characters with spaces.
 func cleanQuery(s string) string {
 	s = strings.ToValidUTF8(s, "")
-	s = strings.ToValidUTF8(s[:min(len(s), maxQuery)], "") // the cut may split a letter
+	s = strings.ToValidUTF8(s[:min(len(s), maxQueryBytes)], "") // truncation may split a rune
 	return strings.TrimSpace(strings.Map(func(c rune) rune {
 		if c < ' ' || c == 0x7f {
 			return ' '
@@ -104,22 +110,26 @@ func (p *Pages) find(r *http.Request, who *session.Identity, s *searchData, afte
 	if len(after) > 200 {
 		after = ""
 	}
+
 	var err error
 	s.Found, err = p.deps.Finder.Find(r.Context(), who.Actor, s.Query, desk.FindOptions{
-		After: after, ByDate: s.ByDate, Limit: hitsOnPage, Facets: after == "",
+		After: after, ByDate: s.ByDate, Limit: hitsPerPage, Facets: after == "",
 	})
 	if err != nil {
 		return err
 	}
+
 	for _, q := range s.Found.FAQs {
-		s.FAQs = append(s.FAQs, faqView{q.Slug, pieces(q.Question), pieces(q.Answer)})
+		s.FAQs = append(s.FAQs, faqView{q.Slug, highlightSpans(q.Question), highlightSpans(q.Answer)})
 	}
+
 	if s.Found.Next != "" {
 		s.Next = s.link(s.Query, s.Found.Next)
 	}
 	if after != "" {
 		s.Again = s.link(s.Query, "")
 	}
+
 	return p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		departments := session.DepartmentNames(rd.DepartmentNames())
 		for _, h := range s.Found.Hits {
@@ -131,46 +141,64 @@ func (p *Pages) find(r *http.Request, who *session.Identity, s *searchData, afte
 }
 
 func (p *Pages) hit(h desk.FindHit, names func(string) string) hitView {
-	x := hitView{FindHit: h, Link: session.ChatURL(h.Number), Where: names(h.Department), When: p.Moment(h.At), Head: pieces(h.Title)}
+	x := hitView{
+		FindHit: h,
+		Link:    session.ChatURL(h.Number),
+		Where:   names(h.Department),
+		When:    p.Moment(h.At),
+		Head:    highlightSpans(h.Title),
+	}
+
 	if h.Ticket {
 		x.Link = ticketURL(h.Number)
 	}
 	if len(h.Lines) == 0 && strings.TrimSpace(h.Text.Text) != "" {
 		h.Lines = []desk.FindLine{{At: h.At, Text: h.Text}}
 	}
+
 	for _, l := range h.Lines {
-		if parts := pieces(l.Text); len(parts) > 0 && l.Text.Text != h.Title.Text { // some imported tickets are only a subject
+		// Skip lines that repeat the title: some imported tickets have only a subject.
+		if parts := highlightSpans(l.Text); len(parts) > 0 && l.Text.Text != h.Title.Text {
 			v := lineView{When: p.Moment(l.At), Parts: parts}
 			if v.When.Text == x.When.Text {
-				v.When = session.Moment{} // it stands above already
+				v.When = session.Moment{} // already shown in the result's heading
 			}
 			x.Lines = append(x.Lines, v)
 		}
 	}
+
 	return x
 }
 
-// pieces cuts a text at its marks. Marks that don't fit the text are left out.
-func pieces(t desk.Excerpt) []piece {
-	var out []piece
+// highlightSpans splits an excerpt at its highlights, ignoring invalid ranges.
+func highlightSpans(t desk.Excerpt) []textSpan {
+	var out []textSpan
 	add := func(s string, mark bool) {
 		if s != "" {
-			out = append(out, piece{Text: s, Mark: mark})
+			out = append(out, textSpan{Text: s, Mark: mark})
 		}
 	}
+
 	at := 0
 	if t.Cut {
 		add("… ", false)
 	}
+
 	for _, m := range t.Marks {
-		if m.Start < at || m.End <= m.Start || m.End > len(t.Text) || !utf8.RuneStart(t.Text[m.Start]) ||
-			m.End < len(t.Text) && !utf8.RuneStart(t.Text[m.End]) {
+		inRange := at <= m.Start && m.Start < m.End && m.End <= len(t.Text)
+		if !inRange {
 			continue
 		}
+		splitsRune := !utf8.RuneStart(t.Text[m.Start]) || (m.End < len(t.Text) && !utf8.RuneStart(t.Text[m.End]))
+		if splitsRune {
+			continue
+		}
+
 		add(t.Text[at:m.Start], false)
 		add(t.Text[m.Start:m.End], true)
 		at = m.End
 	}
+
 	add(t.Text[at:], false)
 	if t.More {
 		add(" …", false)
@@ -178,7 +206,7 @@ func pieces(t desk.Excerpt) []piece {
 	return out
 }
 
-// link is this page with another query, or further down.
+// link returns the search URL for a query and cursor, keeping the sort order.
 func (s *searchData) link(query, after string) string {
 	q := url.Values{"q": {query}}
 	if s.ByDate {
@@ -190,24 +218,25 @@ func (s *searchData) link(query, after string) string {
 	return "/search?" + q.Encode()
 }
 
-// Sorted is this page in the other order.
+// Sorted returns the URL of the current search, sorted by date or by relevance.
 func (s searchData) Sorted(date bool) string {
 	s.ByDate = date
 	return s.link(s.Query, "")
 }
 
-// Try is the page of an example.
+// Try returns the search URL for an example query.
 func (s searchData) Try(query string) string {
 	s.ByDate = false
 	return s.link(query, "")
 }
 
-// facets are the filters beside the results, each a link that adds it to the query or takes it off.
+// facets builds the filters next to the results. Each link toggles a clause in the query.
 func (s *searchData) facets(departments, staff func(string) string) (out []ticketFilter) {
 	for _, f := range []struct{ key, name string }{
 		{"dept", "Department"}, {"tag", "Tag"}, {"staff", "Colleague"}, {"is", "State"}, {"has", "With"},
 	} {
-		x, all := ticketFilter{Name: f.name}, s.Found.Facets[f.key]
+		x := ticketFilter{Name: f.name}
+		all := s.Found.Facets[f.key]
 		for _, c := range all[:min(len(all), maxFilterValues)] {
 			v := filterValue{Name: c.Value, Count: strconv.FormatUint(c.Docs, 10)}
 			switch f.key {
@@ -216,17 +245,22 @@ func (s *searchData) facets(departments, staff func(string) string) (out []ticke
 			case "staff":
 				v.Name = cmp.Or(staff(c.Value), c.Value)
 			}
+
 			clause := f.key + ":" + c.Value
 			if strings.ContainsRune(c.Value, ' ') {
 				clause = f.key + `:"` + strings.ReplaceAll(c.Value, `"`, "") + `"`
 			}
-			with := s.Query + " " + clause
-			if rest, found := without(s.Query, clause); found {
-				v.On, with = true, rest
+
+			toggled := s.Query + " " + clause
+			if rest, found := removeClause(s.Query, clause); found {
+				v.On = true
+				toggled = rest
 			}
-			v.Link = s.link(strings.TrimSpace(with), "")
+
+			v.Link = s.link(strings.TrimSpace(toggled), "")
 			x.Values = append(x.Values, v)
 		}
+
 		if len(x.Values) > 0 {
 			out = append(out, x)
 		}
@@ -234,12 +268,13 @@ func (s *searchData) facets(departments, staff func(string) string) (out []ticke
 	return out
 }
 
-// without takes a clause out of a query.
-func without(query, clause string) (rest string, found bool) {
+// removeClause removes the first occurrence of clause from query.
+func removeClause(query, clause string) (rest string, found bool) {
 	i := strings.Index(" "+query+" ", " "+clause+" ")
 	if i < 0 {
 		return query, false
 	}
-	before, after := query[:i], query[min(len(query), i+len(clause)):]
+	before := query[:i]
+	after := query[min(len(query), i+len(clause)):]
 	return strings.TrimSpace(strings.TrimSpace(before) + " " + strings.TrimSpace(after)), true
 }

@@ -11,54 +11,63 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// longThread is from how many entries on a thread is folded. Its newest ones stay open, those that the reader hasn't seen, and those that
-// somebody has to do something about.
+// Threads with at least minEntriesToCollapse entries are collapsed, except for the newest entries,
+// unread ones and those that need action.
 const (
-	longThread = 6
-	staysOpen  = 2
+	minEntriesToCollapse = 6
+	newestExpanded       = 2
 )
 
-// summaryRunes is how much of a folded entry its line shows.
+// summaryRunes is the length of a collapsed entry's preview.
 const summaryRunes = 100
 
-// fold folds the entries of a page that the reader has most likely read. newest says that the page has the end of the thread; unseen is how
-// many of what came in the reader hasn't seen.
-func fold(all []entryView, newest bool, unseen uint64) {
-	said := 0
+// collapseRead collapses the entries that the user has probably read. It does nothing unless the
+// page holds the newest entries. unseen is the number of unread patron messages.
+func collapseRead(all []entryView, newest bool, unseen uint64) {
+	messages := 0
 	for i := range all {
 		if !all[i].System {
-			said++
+			messages++
 		}
 	}
-	if !newest || said < longThread {
+
+	if !newest || messages < minEntriesToCollapse {
 		return
 	}
-	open := staysOpen
+
+	open := newestExpanded
 	for i := range slices.Backward(all) {
 		x := &all[i]
 		if x.System {
 			continue
 		}
-		fresh := unseen > 0 && x.From == desk.FromPatron && !x.Auto
-		if fresh {
+
+		unread := unseen > 0 && x.From == desk.FromPatron && !x.Auto
+		if unread {
 			unseen--
 		}
-		if open > 0 || fresh || x.CanUndo || x.Resend || x.TicketEntry.Mail == desk.OutDeferred || x.TicketEntry.Held != desk.NotHeld && !x.LeftOut {
+
+		held := x.TicketEntry.Held != desk.NotHeld && !x.LeftOut
+		needsAction := x.CanUndo || x.Resend || x.TicketEntry.Mail == desk.OutDeferred || held
+		if open > 0 || unread || needsAction {
 			open--
 			continue
 		}
-		x.Folded, x.Summary = true, wording.FirstWords(x.Text, summaryRunes)
+
+		x.Folded = true
+		x.Summary = wording.FirstWords(x.Text, summaryRunes)
 	}
 }
 
-// pictures lists the pictures of an entry that the thread shows: attachments of types that the page of the mail shows, too. A mail on hold
-// shows none: nobody has said yet that its sender is who they say.
-func (p *Pages) pictures(x *entryView) (out []attached) {
+// inlineImages returns the image attachments to display in the thread. Held emails show none,
+// because their sender has not been verified.
+func (p *Pages) inlineImages(x *entryView) (out []attachmentView) {
 	if x.TicketEntry.Held != desk.NotHeld {
 		return nil
 	}
+
 	for i, a := range x.Attached {
-		if a.Link == "" || a.Flagged || !files.IsPicture(a.Type) || a.Size < smallestPicture {
+		if a.Link == "" || a.Flagged || !files.IsPicture(a.Type) || a.Size < minInlineImageBytes {
 			continue
 		}
 		if x.Kind == desk.EntryMailIn {
@@ -66,8 +75,9 @@ func (p *Pages) pictures(x *entryView) (out []attached) {
 		}
 		out = append(out, a)
 	}
+
 	return out
 }
 
-// smallestPicture leaves out the symbols and logos that mail programs put below a text, in bytes.
-const smallestPicture = 8 << 10
+// minInlineImageBytes filters out the icons and logos in email signatures.
+const minInlineImageBytes = 8 << 10

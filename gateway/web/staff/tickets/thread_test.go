@@ -16,10 +16,12 @@ func TestLongThreadsAreFolded(t *testing.T) {
 	entry := func(from desk.From) entryView {
 		return entryView{TicketEntry: &desk.TicketEntry{From: from, Kind: desk.EntryPublic, Text: "Well."}}
 	}
+
 	var long []entryView
 	for range 5 {
 		long = append(long, entry(desk.FromPatron), entry(desk.FromStaff))
 	}
+
 	long[2].TicketEntry.Held = desk.HeldUnknownSender
 	long[3].Resend = true
 	for _, tc := range []struct {
@@ -34,32 +36,39 @@ func TestLongThreadsAreFolded(t *testing.T) {
 		{"an earlier page, which was asked for", long, false, 0, []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9}},
 		{"a short thread", long[4:9], true, 0, []int{0, 1, 2, 3, 4}},
 	} {
-		all, open := slices.Clone(tc.all), []int(nil)
-		fold(all, tc.newest, tc.unseen)
+		all := slices.Clone(tc.all)
+		open := []int(nil)
+		collapseRead(all, tc.newest, tc.unseen)
 		for i, x := range all {
 			if !x.Folded {
 				open = append(open, i)
 			}
 		}
+
 		if diff := cmp.Diff(tc.open, open); diff != "" {
-			t.Errorf("%s: %s", tc.rule, diff)
+			t.Errorf("%s: expanded entries (-want +got): %s", tc.rule, diff)
 		}
 	}
 }
 
-// TestPicturesInTheThread: they come from the desk alone, in types that browsers show as pictures and nothing else.
+// TestPicturesInTheThread: they come from the desk alone, in types that browsers show as pictures
+// and nothing else.
 func TestPicturesInTheThread(t *testing.T) {
-	file := func(kind string, size uint64) attached {
-		return attached{MailFile: desk.MailFile{Name: "x", Type: kind, Size: size}, Link: "/tickets/7/entries/2/files/1"}
+	file := func(kind string, size uint64) attachmentView {
+		return attachmentView{MailFile: desk.MailFile{Name: "x", Type: kind, Size: size}, Link: "/tickets/7/entries/2/files/1"}
 	}
-	x := &entryView{TicketEntry: &desk.TicketEntry{Ticket: 7, N: 2, Kind: desk.EntryMailIn}, Attached: []attached{
+
+	x := &entryView{TicketEntry: &desk.TicketEntry{Ticket: 7, N: 2, Kind: desk.EntryMailIn}, Attached: []attachmentView{
 		file("image/svg+xml", 1<<20), file("image/png", 1<<20), file("image/png", 300), file("text/html", 1<<20),
 	}}
-	got := (&Pages{}).pictures(x)
+
+	got := (&Pages{}).inlineImages(x)
 	if len(got) != 1 || got[0].Link != "/tickets/7/entries/2/pictures/2" {
 		t.Errorf("the thread shows %+v", got)
 	}
-	if x.TicketEntry.Held = desk.HeldUnverified; len((&Pages{}).pictures(x)) != 0 {
+
+	x.TicketEntry.Held = desk.HeldUnverified
+	if len((&Pages{}).inlineImages(x)) != 0 {
 		t.Error("a mail on hold shows pictures")
 	}
 }

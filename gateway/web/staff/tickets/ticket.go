@@ -15,11 +15,11 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// ticketData is a ticket's thread with all that can be done with it.
+// ticketData is the template data for a ticket page.
 type ticketData struct {
 	*desk.Ticket
 	List    listLinks
-	Asked   uint64 // the number that was asked for, if it leads to another ticket
+	Asked   uint64 // the requested number, if that ticket was merged into this one
 	Where   string
 	To      string // the assignee's public name
 	Entries []entryView
@@ -27,53 +27,54 @@ type ticketData struct {
 
 	Recipients     []string
 	Correspondents []correspondentView
-	Apart          bool          // some of them asked in tickets that were merged into this one, and get an e-mail of their own
-	Offers         bool          // one of them may be the patron's own address, and isn't the ticket's
-	AlsoOpen       []otherTicket // of the same address
+	Apart          bool          // some are from merged tickets and get separate emails
+	Offers         bool          // one may be an alternative address of the patron
+	AlsoOpen       []otherTicket // other open tickets from the same address
 	OffList        offListView
-	Unanswered     bool        // somebody waits for an answer
-	Seen           uint64      // how much of the desk the page shows
-	Draft          *desk.Draft // the reader's; empty if there is none
+	Unanswered     bool        // a patron is waiting for an answer
+	Seen           uint64      // event seq at which the page was read
+	Draft          *desk.Draft // the user's draft; never nil
 	Writers        writersView
-	News           []entryView // what has come in since the answer was begun
-	Doubtful       bool        // the patron is known by a held mail alone
-	Unchecked      bool        // nobody has checked who sent the patron's last mail
-	Keeper         string      // public name of its owner, if somebody covers for them
-	Danger         bool        // its patron waits, and has written that they are in danger
+	News           []entryView // entries added since the reply was started
+	Doubtful       bool        // the patron is known only from a held email
+	Unchecked      bool        // the patron's last email did not pass sender authentication
+	Keeper         string      // see absentOwnerName
+	Danger         bool        // see inDanger
 	Departments    []desk.DepartmentView
-	People         []person
-	MorePeople     bool     // than are listed: others are typed
-	AllTags        []string // that it may get
-	FreeTags       bool     // its department takes any tag
-	Signature      string   // below the answer that is being written
-	Files          bool     // can go with an answer
-	Chosen         []uploaded
+	People         []assigneeOption
+	MorePeople     bool     // People is truncated, so the form also has a text field
+	AllTags        []string // tags that can still be added
+	FreeTags       bool     // the department allows arbitrary tags
+	Signature      string   // appended to the user's replies
+	Files          bool     // file uploads are available
+	Chosen         []uploadView
 	Undeliverable  []string // see desk.Reader.Undeliverable
 	MailStalled    bool     // no mail account can send
 	QuoteWithheld  bool     // the department quotes questions, but not to this unverified address
-	typedAnswer
+	replyForm
 }
 
-// typedAnswer is an answer that was not taken: the page comes back with it.
-type typedAnswer struct {
+// replyForm holds a submitted reply, so that the form can be shown again after a rejection.
+type replyForm struct {
 	form.Mistake
-	Typed   string
-	Also    string   // further addresses
-	ticks   bool     // its writer has set the ticks; else the desk does
-	ticked  []string // whom they have named
-	seen    uint64   // how much of the desk its writer had seen, if something has come in since
-	files   []string // that were chosen for it
-	doubted bool     // it was held back because the patron is doubtful
+	Typed              string
+	Also               string   // additional Cc addresses
+	explicitRecipients bool     // recipients overrides the default selection
+	recipients         []string // selected email addresses
+	seen               uint64   // event seq of the submitted page, set if newer entries exist
+	files              []string // attachment IDs
+	doubtfulPatron     bool     // rejected because the patron is known only from a held email
 }
 
-// doubtEntries is how many entries the page reads to see whether the patron is doubtful. Sending an answer reads all.
-const doubtEntries = 50
+// doubtfulScanLimit limits the entries that DoubtfulPatron examines when the page is rendered.
+// Sending a reply examines all of them.
+const doubtfulScanLimit = 50
 
-// person is one to whom a ticket can be given.
-type person struct {
+// assigneeOption is a staff member to whom the ticket can be assigned.
+type assigneeOption struct {
 	Account, Name string
-	Away          string // the day on which they are back; "" = they aren't away
-	Serves        bool   // works for the ticket's department
+	Away          string // return date; "" if not away
+	Serves        bool   // is a member of the ticket's department
 }
 
 // entryView is an entry as the thread shows it.
@@ -81,117 +82,133 @@ type entryView struct {
 	*desk.TicketEntry
 	Who      string
 	Time     session.Moment
-	Held     string // why it was held, in words
-	LeftOut  bool   // staff have judged it
-	Mail     string // the state of its mail, in words
-	Look     string // good, wait, bad: its colour
-	What     string // what happened, of a system entry
+	Held     string // why the email was held
+	LeftOut  bool   // staff dismissed the held email
+	Mail     string // delivery status text
+	Look     string // CSS class for Mail: good, wait or bad
+	What     string // description of a system entry
 	CanUndo  bool
 	Resend   bool
-	ResendTo []string // who would get it
-	Doubt    bool     // staff decide whether its mail arrived
+	ResendTo []string // recipients of a resend
+	Doubt    bool     // delivery is unknown and needs staff confirmation
 	Staff    bool
 	Note     bool
 	System   bool
 	CanSplit bool
-	Repeated bool        // the page shows the same answer to another patron
-	Opens    uint64      // the ticket that a system entry leads to
-	Names    []otherView // the other addresses of its mail
-	ByMail   bool        // a member of staff wrote it in their mail program
-	Unsent   string      // why that didn't go to the patron, in words
+	Repeated bool               // the page already shows this reply, sent to another patron
+	Opens    uint64             // the ticket that a system entry links to
+	Names    []otherAddressView // other addresses mentioned in the email
+	ByMail   bool               // staff sent it from their own email client
+	Unsent   string             // why that email was not relayed to the patron
 
-	Chat     []saidLine // of the question: what was said in the chat
-	Original string     // address of the mail as it came
-	Attached []attached
-	Pictures []attached // those of the attachments that the thread shows
-	Missing  []string   // what of the mail isn't here, in words
+	Chat     []transcriptLine // transcript, if the entry represents a chat
+	Original string           // URL of the original email
+	Attached []attachmentView
+	Pictures []attachmentView // attachments displayed inline
+	Missing  []string         // see mailProblems
 
-	Folded  bool   // a line shows it; a press opens it
-	Summary string // its first words
+	Folded  bool   // collapsed to a single line
+	Summary string // preview shown while collapsed
 }
 
-// otherView is an other address of a mail, with what it has to do with it.
-type otherView struct {
+// otherAddressView is an additional address found in an email, with a label for its role.
+type otherAddressView struct {
 	desk.OtherAddress
 	Role string
 }
 
-// stretch is some lines of a text that are quoted, or aren't.
-type stretch struct {
+// textBlock is a run of lines that are either all quoted or all unquoted.
+type textBlock struct {
 	Text   string
 	Quoted bool
 }
 
-// Stretches takes the text of an entry apart that has answers between quoted lines.
-func (x entryView) Stretches() (all []stretch) {
+// Stretches splits an entry with inline replies into quoted and unquoted blocks.
+func (x entryView) Stretches() (all []textBlock) {
 	for l := range strings.Lines(x.Text) {
 		quoted := strings.HasPrefix(strings.TrimLeft(l, " \t"), ">")
 		if n := len(all); n > 0 && (all[n-1].Quoted == quoted || strings.TrimSpace(l) == "") {
 			all[n-1].Text += l
 		} else {
-			all = append(all, stretch{l, quoted})
+			all = append(all, textBlock{l, quoted})
 		}
 	}
 	return all
 }
 
-// saidLine is a line of the chat that a ticket came from.
-type saidLine struct {
+// transcriptLine is a line of the chat that a ticket was created from.
+type transcriptLine struct {
 	*desk.Line
 	Who  string
 	Time session.Moment
-	Look string // of the line: patron, staff, staff-note, told
-	File *attached
+	Look string // CSS class: patron, staff, staff-note or told
+	File *attachmentView
 }
 
-// attached is an attachment with the address that it is kept from, if it can be had.
-type attached struct {
+// attachmentView is an attachment with its formatted size and, if available, its download link.
+type attachmentView struct {
 	desk.MailFile
 	Link, Bytes string
 }
 
-// TicketPage is GET /tickets/{ticket}.
+// TicketPage handles GET /tickets/{ticket}.
 func (p *Pages) TicketPage(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	return p.showTicket(w, r, who, n, typedAnswer{files: r.URL.Query()["file"]})
+	return p.showTicket(w, r, who, n, replyForm{files: r.URL.Query()["file"]})
 }
 
-func (p *Pages) showTicket(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, typed typedAnswer) error {
+func (p *Pages) showTicket(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, typed replyForm,
+) error {
 	var t *ticketData
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) (err error) {
-		if t, err = p.readTicket(rd, r, n, who.Account); err != nil {
+		t, err = p.readTicket(rd, r, n, who.Account)
+		if err != nil {
 			return err
 		}
-		if t.List, err = p.readLinks(rd, r, who.Account, t.Ticket); err != nil {
+
+		t.List, err = p.readLinks(rd, r, who.Account, t.Ticket)
+		if err != nil {
 			return err
 		}
+
 		if p.deps.Signer != nil {
-			if t.Signature, err = p.deps.Signer.Signature(rd, who.Account, t.Department); err != nil {
+			t.Signature, err = p.deps.Signer.Signature(rd, who.Account, t.Department)
+			if err != nil {
 				return err
 			}
 		}
-		t.typedAnswer = typed
-		t.Doubtful = typed.doubted || rd.DoubtfulPatron(t.Ticket, doubtEntries)
-		t.keepTicks()
-		p.readNews(rd, t)
-		return p.readChosen(rd, who, t)
+
+		t.replyForm = typed
+		t.Doubtful = typed.doubtfulPatron || rd.DoubtfulPatron(t.Ticket, doubtfulScanLimit)
+		t.restoreRecipients()
+		p.readNewEntries(rd, t)
+		return p.readReplyAttachments(rd, who, t)
 	})
 	if err != nil {
 		return err
 	}
+
 	if t.Assignee != who.Account {
 		p.NoteRead(r.Context(), who, desk.AuditTicket, t.Number)
 	}
-	fold(t.Entries, t.Paging.Back.URL == "", t.UnreadFor(who.Account))
+
+	collapseRead(t.Entries, t.Paging.Back.URL == "", t.UnreadFor(who.Account))
 	t.Files = p.deps.Files.Ready(r.Context())
-	// The page is shown even if it can't be noted at the moment that the person has seen it.
+
+	// Marking the ticket as read is best-effort.
 	if t.UnreadFor(who.Account) > 0 || len(t.News) > 0 {
-		if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, &desk.MarkTicketRead{Ticket: t.Number, Seen: t.Seen}); err != nil {
+		markRead := &desk.MarkTicketRead{Ticket: t.Number, Seen: t.Seen}
+		if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, markRead); err != nil {
 			p.Log.DebugContext(r.Context(), "ticket not marked as seen", "err", err)
 		}
 	}
+
 	return p.Render(w, r, who, "ticket", session.Page{
-		Title: fmt.Sprintf("Ticket %d, %s", t.Number, wording.FirstWords(t.Subject, 80)), Section: "/tickets", Scripts: []string{"ticket.js"}, Data: t,
-		Undo: undoForm(r, t.Seen, "values", valuesOf(t.Ticket)),
+		Title:   fmt.Sprintf("Ticket %d, %s", t.Number, wording.FirstWords(t.Subject, 80)),
+		Section: "/tickets",
+		Scripts: []string{"ticket.js"},
+		Data:    t,
+		Undo:    undoForm(r, t.Seen, "values", fingerprint(t.Ticket)),
 	})
 }
 
@@ -200,42 +217,53 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64, me string)
 	if err != nil {
 		return nil, err
 	}
+
 	t := &ticketData{Ticket: ticket, Recipients: ticket.Recipients()}
 	if n != ticket.Number {
 		t.Asked = n
 	}
-	p.readAround(rd, t)
+
+	p.readFormOptions(rd, t)
 	p.readPeople(rd, t, me)
 	p.readOffList(rd, t)
 	p.readDelivery(rd, t)
-	if t.Danger, err = inDanger(rd, ticket); err != nil {
+	t.Danger, err = inDanger(rd, ticket)
+	if err != nil {
 		return nil, err
 	}
-	t.Unanswered, t.Seen = len(rd.Waits(ticket)) > 0, rd.Cursor().Seq
-	found := rd.Thread(ticket, session.PartOf(r))
+
+	t.Unanswered = len(rd.Waits(ticket)) > 0
+	t.Seen = rd.Cursor().Seq
+	found := rd.Thread(ticket, session.RequestedPage(r))
 	t.Paging = session.NewPaging(r, ticketURL(ticket.Number), found, "Later entries", "Earlier entries")
-	t.Unchecked = found.Before == "" && unchecked(found.Rows)
+	t.Unchecked = found.Before == "" && lastSenderUnverified(found.Rows)
+
 	for _, e := range slices.Backward(found.Rows) {
 		x := p.entryView(rd, t, e)
-		if err := p.addSaid(rd, &x); err != nil {
+		if err := p.addTranscriptAndFiles(rd, &x); err != nil {
 			return nil, err
 		}
+
 		if x.Resend {
-			if x.ResendTo, err = rd.ResendGoesTo(e); err != nil {
+			x.ResendTo, err = rd.ResendGoesTo(e)
+			if err != nil {
 				return nil, err
 			}
 		}
+
 		x.CanSplit = rd.CanSplit(ticket, e)
-		x.Pictures, x.Repeated = p.pictures(&x), e.Repeats(found.Rows)
+		x.Pictures = p.inlineImages(&x)
+		x.Repeated = e.Repeats(found.Rows)
 		t.Entries = append(t.Entries, x)
 	}
-	t.Entries = placeLaterLines(t.Entries)
+
+	t.Entries = interleaveChatLines(t.Entries)
 	return t, nil
 }
 
-// unchecked reports whether the provider has not vouched for the sender of the patron's last mail. Somebody who has seen an earlier one may have
-// written it. The newest entry comes first.
-func unchecked(entries []*desk.TicketEntry) bool {
+// lastSenderUnverified reports whether the patron's last email did not pass sender authentication.
+// Anyone who saw an earlier message could have forged it. entries must be sorted newest first.
+func lastSenderUnverified(entries []*desk.TicketEntry) bool {
 	for _, e := range entries {
 		if e.Kind == desk.EntryMailIn && e.From == desk.FromPatron && !e.Auto && e.Held == desk.NotHeld {
 			return e.Auth != desk.AuthPass
@@ -244,95 +272,121 @@ func unchecked(entries []*desk.TicketEntry) bool {
 	return false
 }
 
-// readAround reads what the forms offer.
-func (p *Pages) readAround(rd desk.Reader, t *ticketData) {
+// readFormOptions loads the departments, tags, assignees and draft for the ticket's forms.
+func (p *Pages) readFormOptions(rd desk.Reader, t *ticketData) {
 	departments := rd.DepartmentNames()
 	names := session.DepartmentNames(departments)
-	t.Departments, t.Where = rd.Border(t.Department).Within(departments), names(t.Department)
-	t.To, t.Keeper = holder(rd, t.Ticket, names), keeper(rd, t.Ticket)
+	t.Departments = rd.Border(t.Department).Within(departments)
+	t.Where = names(t.Department)
+	t.To = assigneeName(rd, t.Ticket, names)
+	t.Keeper = absentOwnerName(rd, t.Ticket)
 	if dept := session.OrNil(rd.Department(t.Department)); dept != nil {
 		t.FreeTags = len(dept.Tags) == 0
-		t.AllTags = slices.DeleteFunc(slices.Clone(dept.Tags), func(x string) bool { return slices.Contains(t.Tags, x) })
+		t.AllTags = slices.DeleteFunc(slices.Clone(dept.Tags), func(x string) bool {
+			return slices.Contains(t.Tags, x)
+		})
 	}
+
 	t.Draft = cmp.Or(session.OrNil(rd.Draft(t.Number)), &desk.Draft{})
-	staff := session.ReadHelpers(rd, t.Department, t.Assignee)
+	staff := session.ReadAssignees(rd, t.Department, t.Assignee)
 	t.MorePeople = staff.More
 	for _, member := range staff.People {
 		absence := rd.Absence(member.Account, p.Now())
-		t.People = append(t.People, person{
-			Account: member.Account, Name: member.Name, Away: p.day(absence.Until, "2 Jan"), Serves: slices.Contains(member.Departments, t.Department),
+		t.People = append(t.People, assigneeOption{
+			Account: member.Account,
+			Name:    member.Name,
+			Away:    p.formatDate(absence.Until, "2 Jan"),
+			Serves:  slices.Contains(member.Departments, t.Department),
 		})
 	}
-	slices.SortStableFunc(t.People, func(a, b person) int {
+
+	slices.SortStableFunc(t.People, func(a, b assigneeOption) int {
 		return cmp.Or(trueFirst(a.Serves, b.Serves), strings.Compare(a.Name, b.Name))
 	})
 }
 
 func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) entryView {
 	delivery := rd.Delivery(e)
-	x := entryView{
-		TicketEntry: e, Time: p.Moment(e.At), Look: mailColour(delivery), Mail: p.deliveryText(delivery),
-		Staff: e.From == desk.FromStaff, Note: e.Kind == desk.EntryNote, System: e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut,
+	view := entryView{
+		TicketEntry: e,
+		Time:        p.Moment(e.At),
+		Look:        mailColour(delivery),
+		Mail:        p.deliveryText(delivery),
+		Staff:       e.From == desk.FromStaff,
+		Note:        e.Kind == desk.EntryNote,
+		System:      e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut,
 	}
+
 	switch {
 	case e.By != "" && e.From == desk.FromStaff:
-		x.Who = session.PublicName(rd, e.By)
+		view.Who = session.PublicName(rd, e.By)
 	case e.Kind == desk.EntryMailOut && delivery != desk.OutSent:
-		x.What = "Automatic acknowledgement to the patron."
+		view.What = "Automatic acknowledgement to the patron."
 	case e.Kind == desk.EntryMailOut:
-		x.What = "The desk confirmed by e-mail that the question has arrived."
-	case x.System:
-		x.What = systemEntryText(e)
+		view.What = "The desk confirmed by e-mail that the question has arrived."
+	case view.System:
+		view.What = systemEntryText(e)
 		shown := *e
-		x.TicketEntry = &shown
+		view.TicketEntry = &shown
 		switch e.What {
 		case "copy":
-			x.What, shown.Text = "The same question also went to "+session.DepartmentNames(t.Departments)(e.Text)+".", ""
+			view.What = "The same question also went to " + session.DepartmentNames(t.Departments)(e.Text) + "."
+			shown.Text = ""
 		case "bounced", "delayed":
 			shown.Text = wording.DeliveryReport(e.Text)
 		}
-		x.Who = session.PublicName(rd, e.By)
+
+		view.Who = session.PublicName(rd, e.By)
 	case e.Email != "" && e.Name != "":
-		x.Who = e.Name + " <" + e.Email + ">"
+		view.Who = e.Name + " <" + e.Email + ">"
 	default:
-		x.Who = cmp.Or(e.Email, t.Name, "Patron")
+		view.Who = cmp.Or(e.Email, t.Name, "Patron")
 	}
+
 	switch e.Held {
 	case desk.HeldUnverified:
-		x.Held = "Sender not verified: somebody else may have written this in their name. No answer went out. If you are sure of the sender, accept the e-mail; if not, leave it out."
+		view.Held = "Sender not verified: somebody else may have written this in their name. No answer went out. If you are sure of the sender, accept the e-mail; if not, leave it out."
 	case desk.HeldUnknownSender:
-		x.Held = "This address is new to the ticket. If it belongs to the patron or to somebody they asked to join, accept the e-mail; if not, leave it out."
+		view.Held = "This address is new to the ticket. If it belongs to the patron or to somebody they asked to join, accept the e-mail; if not, leave it out."
 		if e.Aside {
-			x.Held = "This address is new to the ticket, and seems to reply to an e-mail that wasn’t for the patron. If it belongs to somebody you asked, accept the e-mail; if not, leave it out. They won’t get your answers to the patron."
+			view.Held = "This address is new to the ticket, and seems to reply to an e-mail that wasn’t for the patron. If it belongs to somebody you asked, accept the e-mail; if not, leave it out. They won’t get your answers to the patron."
 		}
 	case desk.HeldDismissed:
-		x.Held, x.LeftOut = "Staff have left this e-mail out.", true
+		view.Held = "Staff have left this e-mail out."
+		view.LeftOut = true
 	}
+
 	if e.Blob != "" && p.deps.Originals != nil {
-		x.Original = fmt.Sprintf("/tickets/%d/entries/%d/original", e.Ticket, e.N)
+		view.Original = fmt.Sprintf("/tickets/%d/entries/%d/original", e.Ticket, e.N)
 	}
 	if e.What == "split" || e.What == "split-from" {
-		x.Opens = e.Ref
+		view.Opens = e.Ref
 	}
+
 	for _, o := range e.Others {
 		if o.Email != e.Email {
-			x.Names = append(x.Names, otherView{o, wording.OtherAddress(o.Kind)})
+			view.Names = append(view.Names, otherAddressView{o, wording.OtherAddress(o.Kind)})
 		}
 	}
-	x.ByMail = x.Staff && !x.System && e.Email != ""
-	x.Unsent = wording.NotSent(e, x.Who)
-	x.Attached, x.Missing = p.attachments(e), missing(e)
-	x.CanUndo = e.Purpose == desk.MailAnswer && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued) && p.Now() < e.HoldUntil
-	x.Doubt = e.Mail == desk.OutDoubtful
-	x.Resend = rd.CanResend(e)
-	if delivery == desk.OutCaptured && p.captures() { // expected in the demo
-		x.Look = "wait"
-		x.Resend = false
+
+	view.ByMail = view.Staff && !view.System && e.Email != ""
+	view.Unsent = wording.NotSent(e, view.Who)
+	view.Attached = p.attachments(e)
+	view.Missing = mailProblems(e)
+
+	queued := e.Mail == desk.OutWanted || e.Mail == desk.OutQueued
+	view.CanUndo = e.Purpose == desk.MailAnswer && queued && p.Now() < e.HoldUntil
+	view.Doubt = e.Mail == desk.OutDoubtful
+	view.Resend = rd.CanResend(e)
+	if delivery == desk.OutCaptured && p.capturesMail() { // expected in the demo
+		view.Look = "wait"
+		view.Resend = false
 	}
-	return x
+
+	return view
 }
 
-// systemEntryText says what a system entry tells.
+// systemEntryText returns the description of a system entry.
 func systemEntryText(e *desk.TicketEntry) string {
 	return cmp.Or(map[string]string{
 		"no-answer":        "No answer needed.",
@@ -362,14 +416,14 @@ func systemEntryText(e *desk.TicketEntry) string {
 	}[e.What], wording.FirstWords(strings.ReplaceAll(e.What, "-", " "), 80))
 }
 
-// finish leads to a ticket again, and says what was done or why it was not.
+// finish redirects to the ticket and flashes text, or the reason why the change was rejected.
 func (p *Pages) finish(w http.ResponseWriter, r *http.Request, n uint64, text string, err error) error {
 	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.NotFound, desk.Conflict, desk.Over, desk.Busy, desk.NewerLine)
 	switch {
 	case err == nil:
-		return p.Done(w, r, backTo(r, n), text)
-	case e == nil || e.Code == desk.NotFound && e.Field == "ticket":
+		return p.Done(w, r, returnURL(r, n), text)
+	case e == nil || (e.Code == desk.NotFound && e.Field == "ticket"):
 		return err
 	}
-	return p.NotDone(w, r, backTo(r, n), "Nothing was changed: "+wording.Refusal(e, nil)+".")
+	return p.NotDone(w, r, returnURL(r, n), "Nothing was changed: "+wording.Refusal(e, nil)+".")
 }

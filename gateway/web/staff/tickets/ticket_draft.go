@@ -14,63 +14,76 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// keptDraft is what somebody has typed in a ticket, as scripts read it.
-type keptDraft struct {
+// draftResponse is the JSON response to a draft autosave.
+type draftResponse struct {
 	Version uint64 `json:"version"`
 	Text    string `json:"text"`
 	Note    string `json:"note"`
-	Newer   bool   `json:"newer"` // it was changed on another page or device, and isn't what was sent here
+	Newer   bool   `json:"newer"` // conflict: this is a newer draft from another page or device
 }
 
-// notTheirs is said if a page that somebody has left open comes from a browser in which somebody else has signed in since.
-const notTheirs = "Not sent: somebody else wrote this before you signed in here. It is still in their drafts."
+// wrongAuthorMessage is shown if a form is submitted after a different user has signed in to the
+// same browser.
+const wrongAuthorMessage = "Not sent: somebody else wrote this before you signed in here. It is still in their drafts."
 
-// writtenBy reports whether a form is from a page that was made for the person who is signed in.
-func writtenBy(r *http.Request, who *session.Identity) bool {
+// isFormAuthor reports whether the submitted form was rendered for the current user.
+func isFormAuthor(r *http.Request, who *session.Identity) bool {
 	by := r.PostFormValue("by")
 	return by == "" || by == who.Account
 }
 
-// KeepDraft is POST /tickets/{ticket}/kept: what the person has typed so far. If they have gone on elsewhere, the answer is what stands there.
+// KeepDraft handles POST /tickets/{ticket}/kept, which autosaves the user's draft. On a version
+// conflict it responds with the stored draft.
 func (p *Pages) KeepDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	if !writtenBy(r, who) {
+	if !isFormAuthor(r, who) {
 		return web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Somebody else has signed in here.")
 	}
-	x := &desk.KeepDraft{
-		Ticket: n, Text: form.Text(r.PostFormValue("text")), Note: form.Text(r.PostFormValue("note")), Version: draftVersion(r), Seen: seen(r),
-		Also: form.Field(r, "cc"),
+
+	cmd := &desk.KeepDraft{
+		Ticket:  n,
+		Text:    form.Text(r.PostFormValue("text")),
+		Note:    form.Text(r.PostFormValue("note")),
+		Version: draftVersion(r),
+		Seen:    seenSeq(r),
+		Also:    form.Field(r, "cc"),
 	}
-	x.To, _ = named(r)
-	reply, err := p.Do(r.Context(), who.Actor, desk.Key{}, x)
-	kept := keptDraft{Newer: session.Refusal(err, desk.Conflict) != nil}
+
+	cmd.To, _ = formRecipients(r)
+	reply, err := p.Do(r.Context(), who.Actor, desk.Key{}, cmd)
+	response := draftResponse{Newer: session.Refusal(err, desk.Conflict) != nil}
 	switch {
-	case kept.Newer:
+	case response.Newer:
 		d, err := session.Optional(session.Read(p.Service, r, who, desk.Reader.Draft, n))
 		if err != nil {
 			return err
 		}
 		if d != nil {
-			kept.Version, kept.Text, kept.Note = d.Version, d.Text(), d.Note
+			response.Version = d.Version
+			response.Text = d.Text()
+			response.Note = d.Note
 		}
 	case err != nil:
 		return err
-	case x.Text+x.Note != "": // else there is no draft
-		kept.Version, kept.Text, kept.Note = reply.Seq, x.Text, x.Note
+	case cmd.Text+cmd.Note != "": // an empty draft is not stored
+		response.Version = reply.Seq
+		response.Text = cmd.Text
+		response.Note = cmd.Note
 	}
-	return session.WriteJSON(w, kept)
+
+	return session.WriteJSON(w, response)
 }
 
-// draftVersion is the version of the draft that a form was made with; 0 = there was none.
+// draftVersion returns the draft version that the form is based on, or 0 if there was no draft.
 func draftVersion(r *http.Request) uint64 {
 	n, _ := form.Number(r.PostFormValue("draft"), 1<<53)
 	return n
 }
 
-// newsRunes is how much of a new entry stands beside an answer that waits for it.
-const newsRunes = 2000
+// newEntryRunes limits the preview of a new entry shown next to an unsent reply.
+const newEntryRunes = 2000
 
-// readNews reads what has come in since somebody began the answer that is in the field.
-func (p *Pages) readNews(rd desk.Reader, t *ticketData) {
+// readNewEntries loads the entries added since the user started the current reply.
+func (p *Pages) readNewEntries(rd desk.Reader, t *ticketData) {
 	since := t.seen
 	if since == 0 && t.Draft.Text() != "" {
 		since = t.Draft.Seen
@@ -78,16 +91,17 @@ func (p *Pages) readNews(rd desk.Reader, t *ticketData) {
 	if since == 0 {
 		return
 	}
+
 	for _, e := range rd.News(t.Ticket, since) {
-		e.Text = wording.Cut(e.Text, newsRunes) // the thread has all of it
+		e.Text = wording.Cut(e.Text, newEntryRunes) // the thread has all of it
 		t.News = append(t.News, p.entryView(rd, t, e))
 	}
 }
 
-// writersView says who is writing in a ticket. Scripts go on from there.
+// writersView is the initial state of a ticket's typing indicator, which the page's script updates.
 type writersView struct {
 	Text string
-	Now  string // JSON: names, and for how many seconds they count as writing
+	Now  string // JSON-encoded []writer
 }
 
 type writer struct {
@@ -100,15 +114,18 @@ func (p *Pages) readWriters(rd desk.Reader, t *desk.Ticket) writersView {
 	if len(found) == 0 {
 		return writersView{}
 	}
-	writers, names := make([]writer, len(found)), make([]string, len(found))
+
+	writers := make([]writer, len(found))
+	names := make([]string, len(found))
 	for i, x := range found {
 		names[i] = session.PublicName(rd, x.Account)
 		writers[i] = writer{names[i], int(x.Until.Sub(p.Now())/time.Second) + 1}
 	}
-	now, _ := json.Marshal(writers) // texts and numbers can be encoded
-	is := " is writing…"
+
+	encoded, _ := json.Marshal(writers) // cannot fail for strings and ints
+	suffix := " is writing…"
 	if len(names) > 1 {
-		is = " are writing…"
+		suffix = " are writing…"
 	}
-	return writersView{wording.List(names) + is, string(now)}
+	return writersView{wording.List(names) + suffix, string(encoded)}
 }

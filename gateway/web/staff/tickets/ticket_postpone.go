@@ -13,82 +13,95 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// backAt is the hour at which tickets that were put off come back, in the library's time zone.
-const backAt = 7
+// snoozeEndHour is the hour at which snoozed tickets return, in the library's time zone.
+const snoozeEndHour = 7
 
-// returnDay is a day that people can put a ticket off to.
-type returnDay struct {
-	Value string // as forms write it
+// snoozeOption is a date offered in the snooze menu.
+type snoozeOption struct {
+	Value string // YYYY-MM-DD
 	Name  string // "Tomorrow", "Thursday", "In a week", "Monday, 4 Jan"
-	Date  string // "24 Dec"; "" = its name has it
+	Date  string // "24 Dec"; "" if Name includes the date
 }
 
-// offListView tells why a ticket isn't on the list of its state, and how it can be put off.
+// offListView holds a ticket's snooze and spam status, and the snooze options.
 type offListView struct {
-	Until    session.Moment // it was put off
-	By       string         // public name of who did that
-	Days     []returnDay
-	Tomorrow string // as forms write a day
-	Spammer  string // whose new mails go to the ticket because it is spam; "" = nobody's
-	Answered bool   // spam, but the library has answered the address before: they may be a patron
+	Until    session.Moment // end of the snooze
+	By       string         // public name of the user who snoozed it
+	Days     []snoozeOption
+	Tomorrow string // YYYY-MM-DD
+	Spammer  string // sender whose new email is filed in this spam ticket, if any
+	Answered bool   // marked as spam, although staff have replied to the address before
 }
 
 func (p *Pages) readOffList(rd desk.Reader, t *ticketData) {
 	x := &t.OffList
-	x.Until, x.Tomorrow, x.Days = p.Moment(t.PostponedUntil), p.tomorrow(), p.returnDays(rd, t.Department)
+	x.Until = p.Moment(t.PostponedUntil)
+	x.Tomorrow = p.tomorrow()
+	x.Days = p.snoozeOptions(rd, t.Department)
 	x.By = session.PublicName(rd, t.PostponedBy)
 	if t.Spam {
-		x.Spammer, x.Answered = rd.SpamSender(t.Ticket), rd.AnsweredElsewhere(t.Ticket)
+		x.Spammer = rd.SpamSender(t.Ticket)
+		x.Answered = rd.AnsweredElsewhere(t.Ticket)
 	}
 }
 
-// returnDays offers days on which a department is open.
-func (p *Pages) returnDays(rd desk.Reader, department string) (out []returnDay) {
-	d, special := readDepartment(rd, department), rota.SpecialOf(rd, department)
+// snoozeOptions returns suggested snooze dates on which the department is open.
+func (p *Pages) snoozeOptions(rd desk.Reader, department string) (out []snoozeOption) {
+	d := readDepartment(rd, department)
+	special := rota.SpecialOf(rd, department)
 	today := p.Now().Std().In(p.Config.Zone)
-	monday := 1 + (7-int(today.Weekday()))%7 // days until the next one
+	daysToMonday := 1 + (7-int(today.Weekday()))%7
+
 	for _, x := range []struct {
 		name string
 		days int
-	}{{"Tomorrow", 1}, {"", 3}, {"", monday}, {"In a week", 7}, {"In two weeks", 14}} {
+	}{{"Tomorrow", 1}, {"", 3}, {"", daysToMonday}, {"In a week", 7}, {"In two weeks", 14}} {
 		day := today.AddDate(0, 0, x.days)
-		on := rota.OpenDay(d, special, day)
-		o := returnDay{Value: on.Format(time.DateOnly), Name: x.name, Date: on.Format("2 Jan")}
+		openDay := rota.OpenDay(d, special, day)
+		o := snoozeOption{Value: openDay.Format(time.DateOnly), Name: x.name, Date: openDay.Format("2 Jan")}
 		switch {
-		case on.After(today.AddDate(0, 0, 7)) && !on.Equal(day):
-			o.Name, o.Date = on.Format("Monday, 2 Jan"), ""
-		case x.name == "" || !on.Equal(day):
-			o.Name = on.Format("Monday")
+		case openDay.After(today.AddDate(0, 0, 7)) && !openDay.Equal(day):
+			o.Name = openDay.Format("Monday, 2 Jan")
+			o.Date = ""
+		case x.name == "" || !openDay.Equal(day):
+			o.Name = openDay.Format("Monday")
 		}
-		if !slices.ContainsFunc(out, func(a returnDay) bool { return a.Value == o.Value }) {
+
+		if !slices.ContainsFunc(out, func(a snoozeOption) bool { return a.Value == o.Value }) {
 			out = append(out, o)
 		}
 	}
-	slices.SortFunc(out, func(a, b returnDay) int { return cmp.Compare(a.Value, b.Value) })
+
+	slices.SortFunc(out, func(a, b snoozeOption) int { return cmp.Compare(a.Value, b.Value) })
 	return out
 }
 
-// typedDay reads the day that a form puts tickets off to.
-func (p *Pages) typedDay(r *http.Request) (time.Time, bool) {
-	day, err := time.ParseInLocation(time.DateOnly, cmp.Or(r.PostFormValue("until"), r.PostFormValue("date")), p.Config.Zone)
+// formDate parses the form's "until" or "date" field in the library's time zone.
+func (p *Pages) formDate(r *http.Request) (time.Time, bool) {
+	value := cmp.Or(r.PostFormValue("until"), r.PostFormValue("date"))
+	day, err := time.ParseInLocation(time.DateOnly, value, p.Config.Zone)
 	return day, err == nil
 }
 
-// morning is when tickets come back on a day.
-func morning(day time.Time) desk.Time {
-	return desk.At(time.Date(day.Year(), day.Month(), day.Day(), backAt, 0, 0, 0, day.Location()))
+// snoozeEnd returns the time at which tickets snoozed until day return.
+func snoozeEnd(day time.Time) desk.Time {
+	return desk.At(time.Date(day.Year(), day.Month(), day.Day(), snoozeEndHour, 0, 0, 0, day.Location()))
 }
 
-// Postpone is POST /tickets/{ticket}/postpone: off the list until a day on which the department is open, or until the patron writes. Without
-// a day it is back at once.
+// Postpone handles POST /tickets/{ticket}/postpone. It snoozes the ticket until the department's
+// first open day on or after the given date, or until the patron writes. "back-now" ends the
+// snooze.
 func (p *Pages) Postpone(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if r.PostFormValue("back-now") != "" {
-		return p.changeValue(w, r, who, n, undo{what: undoBack}, &desk.PostponeTicket{Ticket: n}, "The ticket is back on the list.")
+		message := "The ticket is back on the list."
+		return p.changeWithUndo(w, r, who, n, undo{action: undoUnsnoozed}, &desk.PostponeTicket{Ticket: n}, message)
 	}
-	day, ok := p.typedDay(r)
+
+	day, ok := p.formDate(r)
 	if !ok {
-		return p.NotDone(w, r, backTo(r, n), "Nothing was changed: choose a day.")
+		return p.NotDone(w, r, returnURL(r, n), "Nothing was changed: choose a day.")
 	}
+
 	day, err := desk.Read(r.Context(), p.Store, who.Actor, func(rd desk.Reader) (time.Time, error) {
 		t, err := rd.Ticket(n)
 		if err != nil {
@@ -99,22 +112,27 @@ func (p *Pages) Postpone(w http.ResponseWriter, r *http.Request, who *session.Id
 	if err != nil {
 		return err
 	}
-	return p.changeValue(w, r, who, n, undo{what: undoPostponed}, &desk.PostponeTicket{Ticket: n, Until: morning(day), Seen: seen(r)},
-		"The ticket comes back on "+day.Format(dayInWords)+", or when the patron writes.")
+
+	cmd := &desk.PostponeTicket{Ticket: n, Until: snoozeEnd(day), Seen: seenSeq(r)}
+	message := "The ticket comes back on " + day.Format(longDateLayout) + ", or when the patron writes."
+	return p.changeWithUndo(w, r, who, n, undo{action: undoSnoozed}, cmd, message)
 }
 
-// PostponeMany is POST /tickets/postpone: the same for several tickets.
+// PostponeMany handles POST /tickets/postpone, which snoozes or unsnoozes the selected tickets.
 func (p *Pages) PostponeMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	until, u := desk.Time(0), undo{what: undoBack}
+	until := desk.Time(0)
+	u := undo{action: undoUnsnoozed}
 	if r.PostFormValue("back-now") == "" {
-		day, ok := p.typedDay(r)
+		day, ok := p.formDate(r)
 		if !ok {
 			return p.NotDone(w, r, listURL(r), "Nothing was changed: choose when the tickets come back.")
 		}
-		until, u.what = morning(day), undoPostponed
+		until = snoozeEnd(day)
+		u.action = undoSnoozed
 	}
-	other := func(t *desk.Ticket) bool { return t.PostponedUntil != until }
-	return p.changeMany(w, r, who, u, other, "something has just come in there", func(t desk.Ticket) desk.Command {
-		return &desk.PostponeTicket{Ticket: t.Number, Until: until, Seen: seen(r)}
+
+	differs := func(t *desk.Ticket) bool { return t.PostponedUntil != until }
+	return p.changeMany(w, r, who, u, differs, "something has just come in there", func(t desk.Ticket) desk.Command {
+		return &desk.PostponeTicket{Ticket: t.Number, Until: until, Seen: seenSeq(r)}
 	})
 }

@@ -9,21 +9,25 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// MarkSpam is POST /tickets/{ticket}/spam: the ticket is spam, or with “not” it isn't.
+// MarkSpam handles POST /tickets/{ticket}/spam. The form field "not" removes the spam flag.
 func (p *Pages) MarkSpam(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if r.PostFormValue("not") != "" {
-		return p.change(w, r, who, n, &desk.MarkSpam{Ticket: n, Not: true}, "The ticket is back, with all that has come in since.")
+		message := "The ticket is back, with all that has come in since."
+		return p.change(w, r, who, n, &desk.MarkSpam{Ticket: n, Not: true}, message)
 	}
-	return p.change(w, r, who, n, &desk.MarkSpam{Ticket: n, Seen: seen(r)}, "The ticket is off the list, as spam.")
+	return p.change(w, r, who, n, &desk.MarkSpam{Ticket: n, Seen: seenSeq(r)}, "The ticket is off the list, as spam.")
 }
 
-// MarkManySpam is POST /tickets/spam: the same for several tickets.
+// MarkManySpam handles POST /tickets/spam, the bulk version of MarkSpam.
 func (p *Pages) MarkManySpam(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	not, u := r.PostFormValue("not") != "", undo{what: undoSpam}
-	if not {
-		u.what = undoNoSpam
+	notSpam := r.PostFormValue("not") != ""
+	u := undo{action: undoSpam}
+	if notSpam {
+		u.action = undoNoSpam
 	}
-	return p.changeMany(w, r, who, u, func(t *desk.Ticket) bool { return t.Spam == not }, "something has just come in there", func(t desk.Ticket) desk.Command {
-		return &desk.MarkSpam{Ticket: t.Number, Not: not, Seen: seen(r)}
+
+	differs := func(t *desk.Ticket) bool { return t.Spam == notSpam }
+	return p.changeMany(w, r, who, u, differs, "something has just come in there", func(t desk.Ticket) desk.Command {
+		return &desk.MarkSpam{Ticket: t.Number, Not: notSpam, Seen: seenSeq(r)}
 	})
 }

@@ -27,7 +27,7 @@ func TestMailText(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			from, text, attached := mailText([]byte(c.body))
 			if from != c.from || text != c.text || strings.Join(attached, ",") != c.attached {
-				t.Errorf("%q %q %q", from, text, attached)
+				t.Errorf("mailText = %q, %q, %q; want %q, %q, %q", from, text, attached, c.from, c.text, c.attached)
 			}
 		})
 	}
@@ -42,7 +42,7 @@ func FuzzMailText(f *testing.F) {
 		from, text, attached := mailText(body)
 		for _, s := range append(attached, from, text, mailSubject(body)) {
 			if strings.ContainsFunc(s, func(r rune) bool { return r < ' ' && r != '\n' && r != '\t' }) {
-				t.Errorf("%q", s)
+				t.Errorf("got %q, want no control characters", s)
 			}
 		}
 	})
@@ -55,7 +55,7 @@ func FuzzPieces(f *testing.F) {
 	f.Add("", -1, 1, 5, 2)
 	f.Fuzz(func(t *testing.T, text string, a, b, c, d int) {
 		got := ""
-		for _, p := range pieces(desk.Excerpt{Text: text, Marks: []desk.Mark{{Start: a, End: b}, {Start: c, End: d}}}) {
+		for _, p := range highlightSpans(desk.Excerpt{Text: text, Marks: []desk.Mark{{Start: a, End: b}, {Start: c, End: d}}}) {
 			got += p.Text
 		}
 		if got != text {
@@ -64,17 +64,18 @@ func FuzzPieces(f *testing.F) {
 	})
 }
 
-// FuzzQuery: a filter that is put on and taken off again leaves the words, and no query is too long or has a control
-// character.
+// FuzzQuery: a filter that is put on and taken off again leaves the words, and no query is too long
+// or has a control character.
 func FuzzQuery(f *testing.F) {
 	f.Add("late fee", "tag:renewals")
 	f.Add(`"a b" tag:x`, `tag:"x y"`)
 	f.Fuzz(func(t *testing.T, q, clause string) {
 		q = cleanQuery(q)
-		if len(q) > maxQuery || strings.ContainsFunc(q, func(c rune) bool { return c < ' ' || c == 0x7f }) {
-			t.Errorf("%q", q)
+		if len(q) > maxQueryBytes || strings.ContainsFunc(q, func(c rune) bool { return c < ' ' || c == 0x7f }) {
+			t.Errorf("query = %q, want at most maxQueryBytes and no control characters", q)
 		}
-		rest, found := without(q, clause)
+
+		rest, found := removeClause(q, clause)
 		if !found && rest != q {
 			t.Errorf("%q without %q is %q", q, clause, rest)
 		}
@@ -84,7 +85,7 @@ func FuzzQuery(f *testing.F) {
 	})
 }
 
-func TestUndoTakesWhatFits(t *testing.T) {
+func TestParseUndoSkipsInvalidItems(t *testing.T) {
 	for name, c := range map[string]struct {
 		typed string
 		want  int
@@ -98,7 +99,7 @@ func TestUndoTakesWhatFits(t *testing.T) {
 		"it was closed before":       {"closed:57.closed", 0},
 		"no number":                  {"closed:x.open,0.open,-1.open,57.open", 1},
 		"a state that no ticket has": {"closed:57.<b>", 0},
-		"too many":                   {"closed:" + strings.Repeat("57.open,", 300), mostAtOnce},
+		"too many":                   {"closed:" + strings.Repeat("57.open,", 300), maxBulk},
 		"far too long":               {"closed:" + strings.Repeat("57.open,", 3000), 0},
 	} {
 		got := parseUndo(c.typed)
@@ -111,13 +112,14 @@ func TestUndoTakesWhatFits(t *testing.T) {
 	}
 }
 
-// TestFileNames: what a stranger calls a file can't lead out of a directory, hide it, or make a program look like a picture.
+// TestFileNames: what a stranger calls a file can't lead out of a directory, hide it, or make a
+// program look like a picture.
 func TestFileNames(t *testing.T) {
 	for name, want := range map[string]string{
 		"a.pdf": "a.pdf", "../../etc/passwd": "passwd", `C:\x\y.doc`: "y.doc", "": "", "..": "", "/": "", ".bashrc": "bashrc",
 		"a\r\nb.txt": "a b.txt", "\u202ecod.exe": "cod.exe", "photo\u202egpj.exe": "photogpj.exe", "\xff.txt": "\uFFFD.txt",
 	} {
-		if got := fileName(name); got != want {
+		if got := safeFileName(name); got != want {
 			t.Errorf("%q: %q, want %q", name, got, want)
 		}
 	}

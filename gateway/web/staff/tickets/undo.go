@@ -14,7 +14,7 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// What can be taken back, also as people read it.
+// Actions that can be undone. The values appear in both URLs and flash messages.
 const (
 	undoClosed    = "closed"
 	undoState     = "given another state"
@@ -22,44 +22,47 @@ const (
 	undoMerged    = "merged"
 	undoTagged    = "tagged"
 	undoUntagged  = "untagged"
-	undoPostponed = "put off"
-	undoBack      = "brought back"
+	undoSnoozed   = "put off"
+	undoUnsnoozed = "brought back"
 	undoSpam      = "marked as spam"
 	undoNoSpam    = "marked as not spam"
 )
 
-// undo is a change of one or several tickets, with what of them was there before. It travels in the address of the page that follows.
+// undo records an action and the previous values of the tickets it changed. It is passed to the
+// next page in the URL.
 type undo struct {
-	what    string
-	tag     string // that they got or lost
+	action  string
+	tag     string // the tag that was added or removed
 	tickets []desk.Ticket
 }
 
-// offeredAt returns the address of one of these pages, with the way to take the change back.
-func (u undo) offeredAt(page string) string {
-	link, _ := url.Parse(page) // it is one of ours
+// addToURL returns page with u as its "undo" query parameter.
+func (u undo) addToURL(page string) string {
+	link, _ := url.Parse(page) // built or validated by this package
 	q := link.Query()
 	q.Set("undo", u.String())
 	link.RawQuery = q.Encode()
 	return link.String()
 }
 
-// undoForm returns the form for the change that a page's address names, or nil. A list says where it is as "back", a ticket what its values
-// are as "values".
+// undoForm returns the Undo form for the action in the request URL, or nil. It has one extra hidden
+// field: "back" (the URL) on a list, or "values" (the fingerprint) on a ticket page.
 func undoForm(r *http.Request, seen uint64, field, value string) *session.Undo {
 	change := r.URL.Query().Get("undo")
 	if len(parseUndo(change).tickets) == 0 {
 		return nil
 	}
-	return &session.Undo{Path: "/tickets/restore", Fields: map[string]string{"undo": change, "seen": strconv.FormatUint(seen, 10), field: value}}
+
+	fields := map[string]string{"undo": change, "seen": strconv.FormatUint(seen, 10), field: value}
+	return &session.Undo{Path: "/tickets/restore", Fields: fields}
 }
 
-// valuesOf writes down a ticket's values, to tell later whether somebody has changed one.
-func valuesOf(t *desk.Ticket) string {
+// fingerprint encodes a ticket's assignment and state, so that Restore can detect later changes.
+func fingerprint(t *desk.Ticket) string {
 	return fmt.Sprint(t.Number, t.Assignee, "/", t.Queue(), "/", t.List(), t.PostponedUntil)
 }
 
-// Restore is POST /tickets/restore: what was just changed is again as it was.
+// Restore handles POST /tickets/restore, which undoes the action given in the form.
 func (p *Pages) Restore(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	u := parseUndo(r.PostFormValue("undo"))
 	values := r.PostFormValue("values")
@@ -68,36 +71,46 @@ func (p *Pages) Restore(w http.ResponseWriter, r *http.Request, who *session.Ide
 		if err != nil {
 			return err
 		}
-		return p.bulkDone(w, r, listURL(r), done, refused, "ticket", "as before", others)
+		return p.finishBulk(w, r, listURL(r), done, refused, "ticket", "as before", conflictReason)
 	}
-	n, done := u.tickets[0].Number, 0
+
+	n := u.tickets[0].Number
+	done := 0
 	t, err := session.Read(p.Service, r, who, desk.Reader.Ticket, n)
-	if err == nil && valuesOf(t) == values {
+	if err == nil && fingerprint(t) == values {
 		done, _, err = p.restore(r, who, u)
 	}
+
 	switch {
 	case err != nil:
 		return err
 	case done == 0:
-		return p.NotDone(w, r, backTo(r, n), "That can’t be undone any more: something has happened in the ticket since.")
+		message := "That can’t be undone any more: something has happened in the ticket since."
+		return p.NotDone(w, r, returnURL(r, n), message)
 	}
-	return p.Done(w, r, backTo(r, n), "The ticket is as it was before.")
+	return p.Done(w, r, returnURL(r, n), "The ticket is as it was before.")
 }
 
-// restore takes a change back, and counts the tickets for which that worked and didn't.
+// restore undoes an action and returns how many tickets were restored and refused.
 func (p *Pages) restore(r *http.Request, who *session.Identity, u undo) (done, refused int, err error) {
-	back, refused, err := p.eachTicket(r, who, "", u.tickets, func(t desk.Ticket) desk.Command { return u.reverse(t, seen(r)) })
-	done = len(back)
-	if err == nil && (u.what == undoClosed || u.what == undoState) { // a new state had also ended that it was put off, or spam
-		back = slices.DeleteFunc(back, func(t desk.Ticket) bool { return t.PostponedUntil == 0 && !t.Spam })
-		_, _, err = p.eachTicket(r, who, "off", back, func(t desk.Ticket) desk.Command { return offList(t, seen(r)) })
+	restored, refused, err := p.submitEach(r, who, "", u.tickets, func(t desk.Ticket) desk.Command {
+		return u.reverse(t, seenSeq(r))
+	})
+	done = len(restored)
+	// A state change also cleared the snooze and the spam flag, so restore those too.
+	if err == nil && (u.action == undoClosed || u.action == undoState) {
+		restored = slices.DeleteFunc(restored, func(t desk.Ticket) bool { return t.PostponedUntil == 0 && !t.Spam })
+		_, _, err = p.submitEach(r, who, "off", restored, func(t desk.Ticket) desk.Command {
+			return restoreSpamOrSnooze(t, seenSeq(r))
+		})
 	}
 	return done, refused, err
 }
 
-// reverse returns the command that takes the change of one ticket back. seen is how much of the desk the page with the button showed.
+// reverse returns the command that undoes the action for one ticket. seen is the event seq of the
+// page with the Undo button.
 func (u undo) reverse(t desk.Ticket, seen uint64) desk.Command {
-	switch u.what {
+	switch u.action {
 	case undoAssigned:
 		return &desk.AssignTicket{Ticket: t.Number, To: t.Assignee, Department: t.Department}
 	case undoMerged:
@@ -106,72 +119,95 @@ func (u undo) reverse(t desk.Ticket, seen uint64) desk.Command {
 		return &desk.TagTicket{Ticket: t.Number, Untag: []string{u.tag}}
 	case undoUntagged:
 		return &desk.TagTicket{Ticket: t.Number, Tags: []string{u.tag}}
-	case undoPostponed, undoBack:
-		return offList(t, 0)
+	case undoSnoozed, undoUnsnoozed:
+		return restoreSpamOrSnooze(t, 0)
 	case undoSpam, undoNoSpam:
-		return &desk.MarkSpam{Ticket: t.Number, Not: u.what == undoSpam}
+		return &desk.MarkSpam{Ticket: t.Number, Not: u.action == undoSpam}
 	}
-	if t.State == desk.TicketPending || t.State == desk.TicketClosed { // nobody waited then; whoever has written since stops this
+
+	// No patron was waiting in these states. Seen makes the command fail if one has written since.
+	if t.State == desk.TicketPending || t.State == desk.TicketClosed {
 		return &desk.SetTicketState{Ticket: t.Number, State: t.State, NoAnswer: seen != 0, Seen: seen}
 	}
 	return &desk.SetTicketState{Ticket: t.Number, State: t.State}
 }
 
-// offList returns the command that makes a ticket spam, or put off, or neither, as it was.
-func offList(t desk.Ticket, seen uint64) desk.Command {
+// restoreSpamOrSnooze returns the command that restores t's spam flag or snooze time.
+func restoreSpamOrSnooze(t desk.Ticket, seen uint64) desk.Command {
 	if t.Spam {
 		return &desk.MarkSpam{Ticket: t.Number, Seen: seen}
 	}
 	return &desk.PostponeTicket{Ticket: t.Number, Until: t.PostponedUntil, Seen: seen}
 }
 
-// String writes it for an address: "closed:57.open/0,58.new/spam", "assigned:57.ana/reference,58./reference", "tagged:57.new/0:renewals",
-// "put off:57.open/1798437600000".
+// String encodes u for use in a URL. Examples:
+//
+//   - "closed:57.open/0,58.new/spam"
+//   - "assigned:57.ana/reference,58./reference"
+//   - "tagged:57.new/0:renewals"
+//   - "put off:57.open/1798437600000"
 func (u undo) String() string {
 	words := make([]string, len(u.tickets))
 	for i, t := range u.tickets {
-		was, more := string(t.State), strconv.FormatInt(int64(t.PostponedUntil), 10)
+		previous := string(t.State)
+		detail := strconv.FormatInt(int64(t.PostponedUntil), 10)
 		switch {
-		case u.what == undoAssigned:
-			was, more = t.Assignee, t.Queue()
+		case u.action == undoAssigned:
+			previous = t.Assignee
+			detail = t.Queue()
 		case t.Spam:
-			more = "spam"
+			detail = "spam"
 		}
-		words[i] = strconv.FormatUint(t.Number, 10) + "." + was + "/" + more
+
+		words[i] = strconv.FormatUint(t.Number, 10) + "." + previous + "/" + detail
 	}
-	s := u.what + ":" + strings.Join(words, ",")
+
+	s := u.action + ":" + strings.Join(words, ",")
 	if u.tag != "" {
 		s += ":" + u.tag
 	}
 	return s
 }
 
-// parseUndo reads what String wrote. What doesn't fit is left out.
+// parseUndo is the inverse of String. It skips invalid items.
 func parseUndo(s string) (u undo) {
 	what, list, _ := strings.Cut(s, ":")
 	list, tag, _ := strings.Cut(list, ":")
-	known := []string{undoClosed, undoState, undoAssigned, undoMerged, undoTagged, undoUntagged, undoPostponed, undoBack, undoSpam, undoNoSpam}
-	if len(list) > 160*mostAtOnce || !slices.Contains(known, what) || (what == undoTagged || what == undoUntagged) != (tag != "") {
+	known := []string{
+		undoClosed, undoState, undoAssigned, undoMerged, undoTagged,
+		undoUntagged, undoSnoozed, undoUnsnoozed, undoSpam, undoNoSpam,
+	}
+	needsTag := what == undoTagged || what == undoUntagged
+	if len(list) > 160*maxBulk || !slices.Contains(known, what) || needsTag != (tag != "") {
 		return undo{}
 	}
-	u = undo{what: what, tag: tag}
+
+	u = undo{action: what, tag: tag}
 	for word := range strings.SplitSeq(list, ",") {
-		number, was, _ := strings.Cut(word, ".")
-		was, more, _ := strings.Cut(was, "/")
+		number, previous, _ := strings.Cut(word, ".")
+		previous, detail, _ := strings.Cut(previous, "/")
 		n, err := strconv.ParseUint(number, 10, 53)
-		if err != nil || n == 0 || len(u.tickets) == mostAtOnce {
+		if err != nil || n == 0 || len(u.tickets) == maxBulk {
 			continue
 		}
-		until, _ := strconv.ParseInt(more, 10, 64)
-		t := desk.Ticket{Number: n, State: desk.TicketState(was), PostponedUntil: desk.Time(until), Spam: more == "spam"}
+
+		until, _ := strconv.ParseInt(detail, 10, 64)
+		t := desk.Ticket{
+			Number:         n,
+			State:          desk.TicketState(previous),
+			PostponedUntil: desk.Time(until),
+			Spam:           detail == "spam",
+		}
+
 		open := slices.Contains([]desk.TicketState{desk.TicketNew, desk.TicketOpen, desk.TicketPending}, t.State)
 		switch {
 		case what == undoAssigned:
-			t = desk.Ticket{Number: n, Assignee: was, Department: more}
+			t = desk.Ticket{Number: n, Assignee: previous, Department: detail}
 		case what == undoClosed && !open, what == undoState && !open && t.State != desk.TicketClosed:
 			continue
 		}
 		u.tickets = append(u.tickets, t)
 	}
+
 	return u
 }

@@ -12,42 +12,46 @@ import (
 	"refdesk/gateway/danger"
 )
 
-// waitingTicket is a ticket with how long somebody has waited in it for the library. Only the time counts in which its department was open.
+// waitingTicket is a ticket with the patron's wait, counting only the department's opening hours.
 type waitingTicket struct {
 	*desk.Ticket
 	Waited time.Duration
-	Late   bool // longer than the department aims at
+	Late   bool // past the department's response target
 }
 
-// readWaiting reads the tickets that have waited longest for the library, in that order. behind is the place of the others, "" if there are
-// none.
-func (p *Pages) readWaiting(rd desk.Reader) (out []waitingTicket, behind string, err error) {
+// readWaiting returns up to maxCounted waiting tickets, longest wait first. nextCursor points to
+// the remaining ones, or is "" if there are none.
+func (p *Pages) readWaiting(rd desk.Reader) (out []waitingTicket, nextCursor string, err error) {
 	found := rd.TicketPage(desk.TicketFilter{Waiting: true, Held: true}, desk.PageRequest{Limit: maxCounted})
-	out, err = p.measure(rd, found.Rows)
+	out, err = p.measureWaits(rd, found.Rows)
 	slices.SortStableFunc(out, func(a, b waitingTicket) int { return cmp.Compare(b.Waited, a.Waited) })
 	return out, found.After, err
 }
 
-// measure finds out how long tickets have waited. They come in the order of time, so that the first of a department has waited longest.
-func (p *Pages) measure(rd desk.Reader, all []*desk.Ticket) (out []waitingTicket, err error) {
-	clocks := map[string]*departmentClock{}
+// measureWaits computes each ticket's wait. The tickets must be sorted oldest first, because a
+// department's opening hours are loaded starting from its first ticket.
+func (p *Pages) measureWaits(rd desk.Reader, all []*desk.Ticket) (out []waitingTicket, err error) {
+	hours := map[string]*departmentHours{}
 	for _, t := range all {
-		c := clocks[t.Department]
+		c := hours[t.Department]
 		if c == nil {
-			if c, err = p.readClock(rd, t.Department, t.Since()); err != nil {
+			c, err = p.readHours(rd, t.Department, t.Since())
+			if err != nil {
 				return nil, err
 			}
-			clocks[t.Department] = c
+			hours[t.Department] = c
 		}
+
 		x := waitingTicket{Ticket: t, Waited: c.open.Since(t.Since())}
 		x.Late = x.Waited > c.target
 		out = append(out, x)
 	}
+
 	return out, nil
 }
 
-// notWaiting are tickets in which nobody waits for the library.
-func notWaiting(all []*desk.Ticket) []waitingTicket {
+// withZeroWaits wraps tickets that are not waiting for staff.
+func withZeroWaits(all []*desk.Ticket) []waitingTicket {
 	out := make([]waitingTicket, len(all))
 	for i, t := range all {
 		out[i].Ticket = t
@@ -55,19 +59,20 @@ func notWaiting(all []*desk.Ticket) []waitingTicket {
 	return out
 }
 
-// departmentClock tells how long somebody has waited for a department, and how long they should.
-type departmentClock struct {
+// departmentHours holds a department's past opening hours and its response target.
+type departmentHours struct {
 	open   *rota.OpenTime
 	target time.Duration
 }
 
-func (p *Pages) readClock(rd desk.Reader, department string, from desk.Time) (*departmentClock, error) {
+func (p *Pages) readHours(rd desk.Reader, department string, from desk.Time) (*departmentHours, error) {
 	d := readDepartment(rd, department)
 	open, err := rota.OpenTimeUntil(p.Config.Now(), d, rota.SpecialOf(rd, department), from.Std())
-	return &departmentClock{open: open, target: cmp.Or(time.Duration(d.AnswerWithin)*time.Hour, rota.Workday(d))}, err
+	return &departmentHours{open: open, target: cmp.Or(time.Duration(d.AnswerWithin)*time.Hour, rota.Workday(d))}, err
 }
 
-// inDanger reports whether somebody waits in a ticket who has written that they are in danger, there or in its chat.
+// inDanger reports whether a waiting patron has written that they are in danger, in the ticket or
+// its chat.
 func inDanger(rd desk.Reader, t *desk.Ticket) (bool, error) {
 	if t.WaitingSince == 0 || t.Spam {
 		return false, nil
