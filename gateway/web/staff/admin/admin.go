@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package admin has the pages for running a desk: people and their invitations, departments with their rota, FAQs, canned
-// replies, nodes, statistics and erasure. It also has the pages of a person's own account: devices, password, browsers.
+// Package admin serves the administration pages: staff and invitations, departments and rotas,
+// FAQs, saved replies, nodes, statistics and erasure. It also serves each user's account pages:
+// devices, password and sessions.
 package admin
 
 import (
@@ -22,87 +23,98 @@ import (
 // Deps are the services that the administration pages get from the node.
 type Deps struct {
 	Connect  Connect       // how XMPP clients connect
-	ChatURL  string        // base URL for patrons, without a final slash: "https://chat.desk.example"
+	ChatURL  string        // base URL of the patron pages, without a trailing slash
 	Mailer   manage.Mailer // sends invitations; nil: the page shows the link instead
-	Captured func() bool   // whether mails stay on the desk instead of being sent, as in the demo
+	Captured func() bool   // reports whether email is captured instead of sent, as in the demo
 	Cluster  Cluster
 
-	MailStatus func(context.Context) (manage.MailStatus, error) // whether mails to staff get out; nil: they do
+	MailStatus func(context.Context) (manage.MailStatus, error) // whether email to staff can be sent; nil means yes
 
-	FiguresFetched func() // is told whenever a program fetches the figures
+	FiguresFetched func() // called for each request served by the statistics feed
 
 	FAQSearch FAQSearch
 	Accounts  MailAccounts
 	Patrons   Patrons
 	Files     desk.Blobs
-	Uploads   *files.Service // receives the pictures of FAQs
+	Uploads   *files.Service // handles image uploads for FAQs
 	Push      Push
 	Webhooks  manage.Webhooks
 }
 
-// Pages serves the administration pages, and those of a person's own account.
+// Pages holds the handlers of the administration and account pages.
 type Pages struct {
 	*session.Service
-	deps   Deps
-	forgot *limit.Buckets // mails requested by people without a password, by network
-	asked  chan linkRequest
+	deps          Deps
+	forgotLimiter *limit.Buckets // limits password reset requests per network
+	linkRequests  chan linkRequest
 
-	counting  chan struct{} // full while statistics are being read
-	importing chan struct{} // full while a file with patrons is being read
+	statsSem  chan struct{} // allows one statistics query at a time
+	importSem chan struct{} // allows one import file to be parsed at a time
 }
 
 // New creates the administration pages.
 func New(s *session.Service, deps Deps) *Pages {
-	return &Pages{s, deps, limit.NewBuckets(forgotEvery, forgotBurst), make(chan linkRequest, linkQueue), make(chan struct{}, 1), make(chan struct{}, 1)}
+	return &Pages{
+		Service:       s,
+		deps:          deps,
+		forgotLimiter: limit.NewBuckets(forgotInterval, forgotBurst),
+		linkRequests:  make(chan linkRequest, linkQueueSize),
+		statsSem:      make(chan struct{}, 1),
+		importSem:     make(chan struct{}, 1),
+	}
 }
 
-// Manager returns what does deeds for an actor. Every call of it counts.
+// Manager returns a manage.Manager for admin operations as actor, without an idempotency key.
 func (p *Pages) Manager(actor desk.Actor) manage.Manager {
 	m := p.Service.Manager(actor, desk.Key{})
-	m.URL, m.Mailer, m.MailStatus = p.URL(), p.deps.Mailer, p.deps.MailStatus
+	m.URL = p.URL()
+	m.Mailer = p.deps.Mailer
+	m.MailStatus = p.deps.MailStatus
 	return m
 }
 
-// manage returns what does the deed of a form.
-func (p *Pages) manage(r *http.Request, who *session.Identity) manage.Manager {
+// formManager is like Manager, but uses the submitted form's idempotency key.
+func (p *Pages) formManager(r *http.Request, who *session.Identity) manage.Manager {
 	m := p.Manager(who.Actor)
 	m.Key = cmp.Or(who.Key(r.PostFormValue("key")), m.Key)
 	return m
 }
 
-// outdated reports whether records have changed since a form was shown, so that saving it would undo somebody's work. A form that is sent
-// twice has changed them itself.
-func (p *Pages) outdated(r *http.Request, who *session.Identity, fingerprint string) bool {
-	again, _ := desk.Get(r.Context(), p, p.Node(), func(rd desk.Reader) bool { return rd.Applied(who.Key(r.PostFormValue("key"))) })
+// isStaleForm reports whether the records have changed since the form was rendered, so that saving
+// would overwrite another edit. A resubmission of an already applied form is not stale.
+func (p *Pages) isStaleForm(r *http.Request, who *session.Identity, fingerprint string) bool {
+	resubmitted, _ := desk.Get(r.Context(), p, p.Node(), func(rd desk.Reader) bool {
+		return rd.Applied(who.Key(r.PostFormValue("key")))
+	})
 	seen := r.PostFormValue("seen")
-	return seen != "" && seen != fingerprint && !again
+	return seen != "" && seen != fingerprint && !resubmitted
 }
 
-// outcome redirects to a page, with the sentence for a deed that was done, or with the mistake that kept it from being done.
-func (p *Pages) outcome(w http.ResponseWriter, r *http.Request, page, done string, err error) error {
+// finish redirects to page and flashes message, or the validation error if err is one.
+func (p *Pages) finish(w http.ResponseWriter, r *http.Request, page, message string, err error) error {
 	if err != nil {
 		return p.NothingChanged(w, r, page, err)
 	}
-	return p.Done(w, r, page, done)
+	return p.Done(w, r, page, message)
 }
 
-// removed is Done for the removal of something that may have been gone already.
-func (p *Pages) removed(w http.ResponseWriter, r *http.Request, page, done string, err error) error {
+// finishDelete redirects to page after a deletion. NotFound counts as success.
+func (p *Pages) finishDelete(w http.ResponseWriter, r *http.Request, page, message string, err error) error {
 	if err != nil && session.Refusal(err, desk.NotFound) == nil {
 		return session.OrNoQuorum(err)
 	}
-	return p.Done(w, r, page, done)
+	return p.Done(w, r, page, message)
 }
 
 func (p *Pages) mailStatus(ctx context.Context) (manage.MailStatus, error) {
 	return p.Manager(p.Node()).CheckMail(ctx)
 }
 
-// takeTurn waits for work that one request does at a time. done lets the next one begin.
-func takeTurn(r *http.Request, turn chan struct{}) (done func(), err error) {
+// acquire blocks until it holds the semaphore or the request is cancelled.
+func acquire(r *http.Request, sem chan struct{}) (release func(), err error) {
 	select {
-	case turn <- struct{}{}:
-		return func() { <-turn }, nil
+	case sem <- struct{}{}:
+		return func() { <-sem }, nil
 	case <-r.Context().Done():
 		return nil, r.Context().Err()
 	}
@@ -110,22 +122,23 @@ func takeTurn(r *http.Request, turn chan struct{}) (done func(), err error) {
 
 const csvType = "text/csv; charset=utf-8"
 
-// download makes the response a file that the browser saves.
-func download(w http.ResponseWriter, name, contentType string) {
+// setDownloadHeaders marks the response as an attachment with the given file name.
+func setDownloadHeaders(w http.ResponseWriter, name, contentType string) {
 	w.Header().Set("Content-Type", contentType)
 	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
 }
 
-// decimal formats a number for a field; 0, which means the default, becomes empty.
-func decimal(n uint64) string {
+// formatNonZero formats n, or returns "" for 0, which forms use to mean the default.
+func formatNonZero(n uint64) string {
 	if n == 0 {
 		return ""
 	}
 	return strconv.FormatUint(n, 10)
 }
 
-// typedNumber is the reverse of decimal. What is no number becomes one beyond every limit, so that the deed refuses it with its own sentence.
-func typedNumber(typed string) uint64 {
+// parseNumberField is the inverse of formatNonZero. Invalid input yields an out-of-range value, so
+// that the operation rejects it with its own message.
+func parseNumberField(typed string) uint64 {
 	if n, ok := form.Number(typed, math.MaxInt32); ok {
 		return n
 	}

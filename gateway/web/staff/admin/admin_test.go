@@ -8,13 +8,21 @@ import (
 )
 
 func TestEachClientHasSettings(t *testing.T) {
-	s := settings{Account: "ana", Connect: Connect{Domain: "d.example", Bot: "desk@chat.d.example", Host: "127.0.0.1", Port: 5222, TLS: 5223}}
+	s := xmppSettings{Account: "ana", Connect: Connect{
+		Domain: "d.example",
+		Bot:    "desk@chat.d.example",
+		Host:   "127.0.0.1",
+		Port:   5222,
+		TLS:    5223,
+	}}
+
 	seen := map[string]bool{}
 	for _, c := range xmppClients() {
 		steps := strings.Join(c.Steps(s), "\n")
-		if seen[c.ID] || clientNamed(c.ID).Name != c.Name || !strings.Contains(steps, "ana") || len(c.Steps(s)) < 2 {
-			t.Errorf("%s: %s", c.ID, steps)
+		if seen[c.ID] || xmppClientByID(c.ID).Name != c.Name || !strings.Contains(steps, "ana") || len(c.Steps(s)) < 2 {
+			t.Errorf("client %s: steps = %s, want a unique client with at least 2 steps naming ana", c.ID, steps)
 		}
+
 		seen[c.ID] = true
 		s2 := s
 		s2.Host, s2.TLS = "", 0
@@ -22,20 +30,22 @@ func TestEachClientHasSettings(t *testing.T) {
 			t.Errorf("%s keeps a host", c.ID)
 		}
 	}
+
 	for _, id := range []string{"gajim", "dino", "conversations", "monal", "pidgin", "psi", "profanity", "converse"} {
 		if !seen[id] {
-			t.Errorf("no %s", id)
+			t.Errorf("client %s is missing", id)
 		}
 	}
-	if clientNamed("<script>").ID != "other" {
+
+	if xmppClientByID("<script>").ID != "other" {
 		t.Error("an unknown client")
 	}
 }
 
-func TestSentenceOf(t *testing.T) {
-	for said, want := range map[string]string{"": "", "no such mailbox..": "No such mailbox.", "échec": "Échec."} {
-		if got := sentenceOf(said); got != want {
-			t.Errorf("%q: %q", said, got)
+func TestAsSentence(t *testing.T) {
+	for message, want := range map[string]string{"": "", "no such mailbox..": "No such mailbox.", "échec": "Échec."} {
+		if got := asSentence(message); got != want {
+			t.Errorf("asSentence(%q) = %q, want %q", message, got, want)
 		}
 	}
 }

@@ -23,7 +23,7 @@ type auditData struct {
 	What             []form.Choice
 	Filtered         bool
 	Rows             []auditRow
-	Download         string // URL of the same entries as a file
+	Download         string // URL of the CSV export with the same filter
 }
 
 type auditRow struct {
@@ -32,7 +32,7 @@ type auditRow struct {
 	Changes        []string
 }
 
-// auditFilter returns the filter of a URL. Invalid dates are ignored.
+// auditFilter parses the filter in the request's query. Invalid dates are ignored.
 func (p *Pages) auditFilter(r *http.Request) (f desk.AuditFilter, data auditData) {
 	q := r.URL.Query()
 	day := func(name string, plus int) (desk.Time, string) {
@@ -42,19 +42,34 @@ func (p *Pages) auditFilter(r *http.Request) (f desk.AuditFilter, data auditData
 		}
 		return desk.At(t.AddDate(0, 0, plus)), t.Format(time.DateOnly)
 	}
-	f.By, f.What = strings.ToLower(form.Line(q.Get("by"))), q.Get("what")
+
+	f.By = strings.ToLower(form.Line(q.Get("by")))
+	f.What = q.Get("what")
 	f.From, data.From = day("since", 0)
 	f.To, data.To = day("to", 1)
 	data.Of = strings.ToLower(strings.TrimPrefix(form.Line(q.Get("of")), "#"))
+
 	if n, err := strconv.ParseUint(data.Of, 10, 53); err == nil {
 		f.Ref = n
 	} else {
 		f.Owner = data.Of
 	}
-	data.By, data.Filtered = f.By, f != desk.AuditFilter{}
-	data.What = form.Choices(f.What, "", "Everything but sign-ins", "all", "Everything", desk.AuditChanged, "Changes of rights and settings",
-		desk.AuditRead, "Chats and tickets read by others", desk.AuditSearched, "Searches", desk.AuditExported, "Exports", desk.AuditAnswered, "Calls for help",
-		"erasure", "Erasures", desk.AuditSignIn, "Sign-ins", desk.AuditRefused, "Refused sign-ins")
+
+	data.By = f.By
+	data.Filtered = f != desk.AuditFilter{}
+	data.What = form.Choices(f.What,
+		"", "Everything but sign-ins",
+		"all", "Everything",
+		desk.AuditChanged, "Changes of rights and settings",
+		desk.AuditRead, "Chats and tickets read by others",
+		desk.AuditSearched, "Searches",
+		desk.AuditExported, "Exports",
+		desk.AuditAnswered, "Calls for help",
+		"erasure", "Erasures",
+		desk.AuditSignIn, "Sign-ins",
+		desk.AuditRefused, "Refused sign-ins",
+	)
+
 	switch f.What {
 	case "":
 		f.Except = desk.AuditSignIn
@@ -68,8 +83,9 @@ func (p *Pages) auditFilter(r *http.Request) (f desk.AuditFilter, data auditData
 func (p *Pages) AuditPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f, data := p.auditFilter(r)
 	data.Download = "/audit.csv?" + r.URL.RawQuery
-	return p.Show(w, r, who, "audit", session.Page{Title: "Audit log", Section: "/audit", Data: &data}, func(rd desk.Reader) error {
-		found := rd.AuditLog(f, session.PartOf(r))
+	page := session.Page{Title: "Audit log", Section: "/audit", Data: &data}
+	return p.Show(w, r, who, "audit", page, func(rd desk.Reader) error {
+		found := rd.AuditLog(f, session.RequestedPage(r))
 		data.Paging = session.NewPaging(r, "/audit", found, "Newer", "Older")
 		for _, a := range found.Rows {
 			data.Rows = append(data.Rows, p.auditRow(a))
@@ -79,16 +95,21 @@ func (p *Pages) AuditPage(w http.ResponseWriter, r *http.Request, who *session.I
 }
 
 func (p *Pages) auditRow(a *desk.AuditEntry) auditRow {
-	row := auditRow{At: p.Moment(a.At), By: cmp.Or(a.By, "The desk"), What: p.auditText(a), Changes: differences(a)}
-	_, account, ofSomebody := strings.Cut(a.Of, " of ")
+	row := auditRow{
+		At:      p.Moment(a.At),
+		By:      cmp.Or(a.By, "The desk"),
+		What:    p.auditText(a),
+		Changes: describeFieldChanges(a),
+	}
+	_, account, hasOwner := strings.Cut(a.Of, " of ")
 	kind, name, _ := strings.Cut(a.Of, " ")
 	switch {
 	case a.Of == desk.AuditChat:
-		row.Link = "/chats/" + decimal(a.Ref)
+		row.Link = "/chats/" + formatNonZero(a.Ref)
 	case a.Of == desk.AuditTicket:
-		row.Link = "/tickets/" + decimal(a.Ref)
+		row.Link = "/tickets/" + formatNonZero(a.Ref)
 	case strings.HasPrefix(a.What, "erasure"):
-		row.Link = "/erase/" + decimal(a.Ref)
+		row.Link = "/erase/" + formatNonZero(a.Ref)
 	case a.What == desk.AuditFetched:
 		row.By = "A program"
 	case a.What != desk.AuditChanged:
@@ -96,25 +117,29 @@ func (p *Pages) auditRow(a *desk.AuditEntry) auditRow {
 		row.Link = "/departments/" + account
 	case kind == "staff":
 		row.Link = "/people/" + name
-	case ofSomebody:
+	case hasOwner:
 		account, _, _ = strings.Cut(account, ":")
 		row.Link = "/people/" + account
 	case kind == "department":
 		row.Link = "/departments/" + name
 	}
+
 	return row
 }
 
 // auditText describes an entry.
 func (p *Pages) auditText(a *desk.AuditEntry) string {
-	since, times := a.Since.Std().In(p.Config.Zone), wording.Count(int(a.Count), "time")
+	since := a.Since.Std().In(p.Config.Zone)
+	times := wording.Count(int(a.Count), "time")
 	if a.Count == 1 {
 		times = "once"
 	}
-	hour := " between " + since.Format("15:04") + " and " + since.Add(time.Hour).Format("15:04") + since.Format(" on 2 January")
+
+	hour := " between " + since.Format("15:04") + " and " + since.Add(time.Hour).Format("15:04") +
+		since.Format(" on 2 January")
 	switch a.What {
 	case desk.AuditSignIn:
-		return "signed in " + cmp.Or(signInWays[a.Of], "to these pages")
+		return "signed in " + cmp.Or(signInMethods[a.Of], "to these pages")
 	case desk.AuditRefused:
 		return "had " + wording.Count(int(a.Count), "sign-in") + " refused" + hour
 	case desk.AuditSearched:
@@ -122,28 +147,33 @@ func (p *Pages) auditText(a *desk.AuditEntry) string {
 	case desk.AuditFetched:
 		return "fetched the figures from their address " + times + since.Format(" on 2 January")
 	case desk.AuditRead:
-		return "read " + readText(a)
+		return "read " + describeRead(a)
 	case desk.AuditAnswered:
-		return "answered the call for help in chat " + decimal(a.Ref)
+		return "answered the call for help in chat " + formatNonZero(a.Ref)
 	case desk.AuditExported:
 		return "downloaded the " + a.Of
 	case desk.AuditChanged:
-		return changeText(a)
+		return describeChange(a)
 	case string(desk.ErasureBegun):
-		return "began erasure " + decimal(a.Ref) + " of a " + a.Of
+		return "began erasure " + formatNonZero(a.Ref) + " of a " + a.Of
 	case string(desk.ErasureDone):
-		return "erasure " + decimal(a.Ref) + " is done on every node: " + decimal(a.Count) + " records"
+		return "erasure " + formatNonZero(a.Ref) + " is done on every node: " + formatNonZero(a.Count) + " records"
 	}
+
 	return a.What + " " + a.Of
 }
 
-var signInWays = map[string]string{
-	desk.ByPassword: "with their password", desk.ByLink: "by a one-time link", desk.ByDirectory: "with their password in the directory",
-	desk.ByProvider: "at the provider", desk.ByProgram: "with a chat program", desk.ByLibrary: "from the library’s XMPP server",
+var signInMethods = map[string]string{
+	desk.ByPassword:  "with their password",
+	desk.ByLink:      "by a one-time link",
+	desk.ByDirectory: "with their password in the directory",
+	desk.ByProvider:  "at the provider",
+	desk.ByProgram:   "with a chat program",
+	desk.ByLibrary:   "from the library’s XMPP server",
 }
 
-// differences says what an entry's change has made of each field.
-func differences(a *desk.AuditEntry) (out []string) {
+// describeFieldChanges returns one line for each changed field of an audit entry.
+func describeFieldChanges(a *desk.AuditEntry) (out []string) {
 	for _, c := range a.Changes {
 		switch {
 		case c.Hidden:
@@ -157,26 +187,26 @@ func differences(a *desk.AuditEntry) (out []string) {
 	return out
 }
 
-// readText names what was read, and whose it was.
-func readText(a *desk.AuditEntry) string {
+// describeRead names the record and its owner for an AuditRead entry.
+func describeRead(a *desk.AuditEntry) string {
 	switch {
 	case a.Of == desk.AuditDirectory:
 		return "entries of the patron directory"
 	case a.Owner != "":
-		return a.Of + " " + decimal(a.Ref) + " of " + a.Owner
+		return a.Of + " " + formatNonZero(a.Ref) + " of " + a.Owner
 	}
-	return a.Of + " " + decimal(a.Ref)
+	return a.Of + " " + formatNonZero(a.Ref)
 }
 
-// changeText says what was changed.
-func changeText(a *desk.AuditEntry) string {
+// describeChange describes an AuditChanged entry.
+func describeChange(a *desk.AuditEntry) string {
 	kind, name, _ := strings.Cut(a.Of, " ")
 	verb := cmp.Or(a.How, "changed")
 	switch kind {
 	case "staff":
 		return verb + " the account of " + name
 	case desk.AuditBan:
-		return verb + " the ban of the patron in chat " + decimal(a.Ref)
+		return verb + " the ban of the patron in chat " + formatNonZero(a.Ref)
 	case "device":
 		return verb + " a chat program " + name // "of ana"
 	case "sign-ins":
@@ -197,39 +227,50 @@ func changeText(a *desk.AuditEntry) string {
 		}
 		return "had the names in the chats and tickets " + name + " kept for " + wording.Count(int(a.Count), "day")
 	}
+
 	return verb + " the " + a.Of
 }
 
-// maxAuditRows limits the entries of a file; a filter selects the others.
+// maxAuditRows limits the size of an export. Older entries can be reached with a filter.
 const maxAuditRows = 50_000
 
-// AuditFile handles GET /audit.csv: the log for a spreadsheet, the newest entries first.
+// AuditFile handles GET /audit.csv, which exports the audit log, newest first.
 func (p *Pages) AuditFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f, _ := p.auditFilter(r)
 	p.NoteExport(r.Context(), who, "audit log")
-	rows := [][]string{{"\ufeffEntry", "Time", "Account", "What", "Of", "Number", "Records", "Whose", "How", "Changes", "Since"}}
+	rows := [][]string{{
+		"\ufeffEntry", "Time", "Account", "What", "Of", "Number", "Records", "Whose", "How", "Changes", "Since",
+	}}
 	part := desk.PageRequest{Limit: 1000}
+
 	for len(rows) <= maxAuditRows {
-		found, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) desk.Page[*desk.AuditEntry] { return rd.AuditLog(f, part) })
+		found, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) desk.Page[*desk.AuditEntry] {
+			return rd.AuditLog(f, part)
+		})
 		if err != nil {
 			return err
 		}
+
 		for _, a := range found.Rows {
 			since := ""
 			if a.Since != 0 {
 				since = a.Since.Std().Format(time.RFC3339)
 			}
+
 			rows = append(rows, []string{
-				strconv.FormatUint(a.N, 10), a.At.Std().UTC().Format(time.RFC3339), sheet.Plain(a.By), sheet.Plain(a.What), sheet.Plain(a.Of),
+				strconv.FormatUint(a.N, 10), a.At.Std().UTC().Format(time.RFC3339),
+				sheet.Plain(a.By), sheet.Plain(a.What), sheet.Plain(a.Of),
 				strconv.FormatUint(a.Ref, 10), strconv.FormatUint(a.Count, 10), sheet.Plain(a.Owner),
-				a.How, sheet.Plain(strings.Join(differences(a), "; ")), since,
+				a.How, sheet.Plain(strings.Join(describeFieldChanges(a), "; ")), since,
 			})
 		}
+
 		if found.After == "" {
 			break
 		}
 		part.From = found.After
 	}
-	download(w, "audit.csv", csvType)
+
+	setDownloadHeaders(w, "audit.csv", csvType)
 	return csv.NewWriter(w).WriteAll(rows)
 }

@@ -11,45 +11,53 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// banRow is a ban that holds.
+// banRow is an active ban.
 type banRow struct {
 	desk.BanView
-	Library string // where it counts
-	Who     string // banned the patron
-	Reads   bool   // the reader may open the chat
+	Library string // the library where the ban applies
+	Who     string // name of the staff member who issued it
+	Reads   bool   // the user may open the chat
 }
 
 type bansData struct {
 	Rows   []banRow
 	Paging session.Paging
-	Campus string // the networks that bans leave alone
+	Campus string // networks exempt from IP bans
 }
 
-// BansPage handles GET /bans: the bans of the libraries that the reader leads.
+// BansPage handles GET /bans, which lists the bans in the libraries that the user leads.
 func (p *Pages) BansPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := bansData{Campus: p.campus()}
-	return p.Show(w, r, who, "bans", session.Page{Title: "Bans", Section: "/bans", Data: &data}, func(rd desk.Reader) error {
-		bans, paging := session.Cut(r, "/bans", "page", rd.Bans(p.Now()), session.OnPage)
+	data := bansData{Campus: p.campusNetworks()}
+	page := session.Page{Title: "Bans", Section: "/bans", Data: &data}
+	return p.Show(w, r, who, "bans", page, func(rd desk.Reader) error {
+		bans, paging := session.Paginate(r, "/bans", "page", rd.Bans(p.Now()), session.PageSize)
 		data.Paging = paging
 		for _, b := range bans {
 			_, err := rd.Chat(b.Chat)
-			data.Rows = append(data.Rows, banRow{BanView: b, Library: rd.LibraryName(b.Department), Who: rd.StaffNames()(b.By), Reads: err == nil})
+			data.Rows = append(data.Rows, banRow{
+				BanView: b,
+				Library: rd.LibraryName(b.Department),
+				Who:     rd.StaffNames()(b.By),
+				Reads:   err == nil,
+			})
 		}
+
 		return nil
 	})
 }
 
 // LiftBan handles POST /bans/{chat}/lift.
 func (p *Pages) LiftBan(w http.ResponseWriter, r *http.Request, who *session.Identity, chat uint64) error {
-	err := p.Perform(w, r, who, &desk.LiftBan{Chat: chat}, "/bans", fmt.Sprintf("The patron of chat %d can chat again.", chat))
+	message := fmt.Sprintf("The patron of chat %d can chat again.", chat)
+	err := p.Perform(w, r, who, &desk.LiftBan{Chat: chat}, "/bans", message)
 	if session.Refusal(err, desk.NotFound) != nil {
 		return p.NotDone(w, r, "/bans", "Your library has no such ban. Perhaps a colleague has lifted it already.")
 	}
 	return err
 }
 
-// campus lists the networks that many people share, from the desk's setting and this node's configuration.
-func (p *Pages) campus() string {
+// campusNetworks formats the shared networks from the desk's setting and the node's configuration.
+func (p *Pages) campusNetworks() string {
 	var all []string
 	for _, network := range p.Frame.CampusNetworks() {
 		all = append(all, network.String())

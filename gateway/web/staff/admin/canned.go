@@ -17,7 +17,7 @@ type cannedRow struct {
 	Name, Text string
 	Shared     bool
 	MayChange  bool
-	MayDelete  bool // a library's lead changes everybody's reply for that library alone
+	MayDelete  bool // a library lead can override a desk-wide reply, but not delete it
 }
 
 type cannedData struct {
@@ -26,9 +26,9 @@ type cannedData struct {
 	Paging  session.Paging
 	Form    cannedRow
 	Edit    bool // the form changes an existing reply
-	Shares  bool // the reader may share replies
+	Shares  bool // the user may edit shared replies
 
-	Languages []form.Choice // that a version of a reply can be in
+	Languages []form.Choice // languages available for translations
 }
 
 // CannedPage handles GET /replies; ?edit=NAME loads a reply into the form.
@@ -38,11 +38,12 @@ func (p *Pages) CannedPage(w http.ResponseWriter, r *http.Request, who *session.
 
 func (p *Pages) showCanned(w http.ResponseWriter, r *http.Request, who *session.Identity, data cannedData) error {
 	for _, l := range locale.All() {
-		if l.Tag != locale.Base { // the usual one of replies
+		if l.Tag != locale.Base { // replies are in the base language by default
 			data.Languages = append(data.Languages, form.Choice{Value: strings.ToLower(l.Tag), Name: l.English})
 		}
 	}
-	return p.Show(w, r, who, "replies", session.Page{Title: "Replies", Section: "/replies", Data: &data}, func(rd desk.Reader) error {
+	page := session.Page{Title: "Replies", Section: "/replies", Data: &data}
+	return p.Show(w, r, who, "replies", page, func(rd desk.Reader) error {
 		data.Shares = rd.SharesCanned("")
 		all, err := rd.Canned(who.Account)
 		for _, canned := range all {
@@ -50,10 +51,12 @@ func (p *Pages) showCanned(w http.ResponseWriter, r *http.Request, who *session.
 			row := cannedRow{canned.Name, canned.Text, !own, own || data.Shares, own || rd.SharesCanned(canned.Name)}
 			data.Replies = append(data.Replies, row)
 			if data.Error == "" && row.Name == data.Form.Name && row.MayChange {
-				data.Form, data.Edit = row, true
+				data.Form = row
+				data.Edit = true
 			}
 		}
-		data.Replies, data.Paging = session.Cut(r, "/replies", "page", data.Replies, session.OnPage)
+
+		data.Replies, data.Paging = session.Paginate(r, "/replies", "page", data.Replies, session.PageSize)
 		if !data.Edit && data.Error == "" {
 			data.Form = cannedRow{}
 		}
@@ -61,8 +64,8 @@ func (p *Pages) showCanned(w http.ResponseWriter, r *http.Request, who *session.
 	})
 }
 
-// owner returns whose reply a form is about: the person's own, or, with "shared", everybody's.
-func owner(r *http.Request, who *session.Identity) string {
+// cannedOwner returns the owner of the saved reply in a form: the user, or "" if it is shared.
+func cannedOwner(r *http.Request, who *session.Identity) string {
 	if r.FormValue("shared") != "" {
 		return ""
 	}
@@ -71,10 +74,15 @@ func owner(r *http.Request, who *session.Identity) string {
 
 // SetCanned handles POST /replies.
 func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	canned := desk.Canned{Owner: owner(r, who), Name: form.Field(r, "name"), Text: form.Text(r.PostFormValue("text"))}
+	canned := desk.Canned{
+		Owner: cannedOwner(r, who),
+		Name:  form.Field(r, "name"),
+		Text:  form.Text(r.PostFormValue("text")),
+	}
 	if language := form.Field(r, "language"); language != "" {
 		canned.Name += "." + language
 	}
+
 	_, err := p.Submit(r, who, &desk.SetCanned{Canned: canned})
 	if e := session.Refusal(err, desk.Invalid, desk.Busy); e != nil {
 		data := cannedData{Form: cannedRow{Name: canned.Name, Text: canned.Text, Shared: canned.Owner == ""}}
@@ -86,8 +94,10 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 		default:
 			data.Mistake = form.Wrong("Please write the reply, of at most 4,000 characters.", "text")
 		}
+
 		return p.showCanned(w, r, who, data)
 	}
+
 	if err != nil {
 		return err
 	}
@@ -97,16 +107,16 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 // DeleteCanned handles POST /replies/delete.
 func (p *Pages) DeleteCanned(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	name := r.PostFormValue("name")
-	_, err := p.Submit(r, who, &desk.DeleteCanned{Owner: owner(r, who), Name: name})
-	return p.removed(w, r, "/replies", "“"+name+"” was removed.", err)
+	_, err := p.Submit(r, who, &desk.DeleteCanned{Owner: cannedOwner(r, who), Name: name})
+	return p.finishDelete(w, r, "/replies", "“"+name+"” was removed.", err)
 }
 
-// CannedFile handles GET /replies.csv: the reader's replies as a table that can be imported.
+// CannedFile handles GET /replies.csv, which exports the user's saved replies in the import format.
 func (p *Pages) CannedFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	all, err := session.Read(p.Service, r, who, desk.Reader.Canned, who.Account)
 	if err != nil {
 		return err
 	}
-	download(w, "replies.csv", csvType)
+	setDownloadHeaders(w, "replies.csv", csvType)
 	return cannedfile.Write(w, all)
 }

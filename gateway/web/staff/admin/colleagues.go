@@ -12,30 +12,39 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// colleaguesData is the data of the page with a library's people.
+// colleaguesData is the template data for a library's staff page.
 type colleaguesData struct {
 	form.Mistake
-	ID, Link    string // a link that somebody has to pass on, since no mail was sent
+	ID, Link    string // Link is an invitation to pass on manually, if no email was sent
 	People      []*desk.Staff
 	Form        manage.Person
 	Roles       []form.Choice
 	Departments []form.Choice
-	Edit        string // the account that the form changes; "" = it adds somebody
-	MayDisable  bool   // that one
+	Edit        string // account being edited; "" when adding one
+	MayDisable  bool   // the user may disable that account
 }
 
-// colleaguesOf lists the people of a library, by account.
+// colleaguesOf returns a library's staff, sorted by account.
 func colleaguesOf(rd desk.Reader, l *desk.Library) []*desk.Staff {
 	return slices.DeleteFunc(rd.StaffList(), func(p *desk.Staff) bool { return !l.Employs(p) })
 }
 
-// ColleaguesPage handles GET /libraries/{id}/people, and /libraries/{id}/people/{account}, which has that person in its form.
+// ColleaguesPage handles GET /libraries/{id}/people. With a trailing /{account}, it loads that
+// staff member into the form.
 func (p *Pages) ColleaguesPage(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
 	return p.showColleagues(w, r, who, l, colleaguesData{Form: manage.Person{Role: desk.RoleOperator.String()}}, nil)
 }
 
-func (p *Pages) showColleagues(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library, data colleaguesData, formErr error) error {
-	data.ID, data.Edit = l.ID, r.PathValue("account")
+func (p *Pages) showColleagues(
+	w http.ResponseWriter,
+	r *http.Request,
+	who *session.Identity,
+	l *desk.Library,
+	data colleaguesData,
+	formErr error,
+) error {
+	data.ID = l.ID
+	data.Edit = r.PathValue("account")
 	page := session.Page{Title: "People of " + l.Name, Section: "/libraries", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "colleagues", page, func(rd desk.Reader) error {
 		data.People = colleaguesOf(rd, l)
@@ -47,25 +56,31 @@ func (p *Pages) showColleagues(w http.ResponseWriter, r *http.Request, who *sess
 			if formErr == nil {
 				data.Form = manage.PersonOf(data.People[i])
 			}
+
 			data.Form.Disabled = data.People[i].Disabled
 			data.MayDisable = rd.MayDisable(data.People[i])
 		}
+
 		views := slices.DeleteFunc(rd.DepartmentNames(), func(v desk.DepartmentView) bool {
-			return !slices.Contains(data.Form.Departments, v.ID) && (!slices.Contains(l.Departments, v.ID) || !runsDepartment(who, v.ID))
+			assignable := slices.Contains(l.Departments, v.ID) && managesDepartment(who, v.ID)
+			return !slices.Contains(data.Form.Departments, v.ID) && !assignable
 		})
 		if data.Form.Departments == nil && len(views) > 0 {
 			data.Form.Departments = []string{views[0].ID}
 		}
-		data.Departments = choicesOf(views, data.Form.Departments...)
-		data.Roles = slices.DeleteFunc(roles(data.Form.Role), func(c form.Choice) bool { return c.Value == desk.RoleAdmin.String() && !c.On })
+
+		data.Departments = departmentChoices(views, data.Form.Departments...)
+		data.Roles = slices.DeleteFunc(roleChoices(data.Form.Role), func(c form.Choice) bool {
+			return c.Value == desk.RoleAdmin.String() && !c.On
+		})
 		return nil
 	})
 }
 
 // SetColleague handles POST /libraries/{id}/people/{account}.
 func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
-	f := readPerson(r)
-	member, err := p.manage(r, who).ChangeStaff(r.Context(), r.PathValue("account"), func(x *manage.Person) {
+	f := parsePersonForm(r)
+	member, err := p.formManager(r, who).ChangeStaff(r.Context(), r.PathValue("account"), func(x *manage.Person) {
 		f.Disabled = x.Disabled
 		*x = f
 	})
@@ -76,6 +91,7 @@ func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *sessio
 	if err != nil {
 		return p.showColleagues(w, r, who, l, colleaguesData{Form: f}, err)
 	}
+
 	return p.Done(w, r, "/libraries/"+l.ID+"/people", member.Name+" was changed.")
 }
 
@@ -84,19 +100,22 @@ func (p *Pages) DisableColleague(w http.ResponseWriter, r *http.Request, who *se
 	return p.disable(w, r, who, "/libraries/"+l.ID+"/people")
 }
 
-// AddColleague handles POST /libraries/{id}/people: a lead adds somebody to their own library, and invites them.
+// AddColleague handles POST /libraries/{id}/people, with which a lead adds and invites a staff
+// member.
 func (p *Pages) AddColleague(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
-	f := readPerson(r)
-	member, err := p.manage(r, who).AddStaff(r.Context(), f)
+	f := parsePersonForm(r)
+	member, err := p.formManager(r, who).AddStaff(r.Context(), f)
 	if err != nil {
 		return p.showColleagues(w, r, who, l, colleaguesData{Form: f}, err)
 	}
-	x, err := p.manage(r, who).Invite(r.Context(), member.Account, desk.LinkInvite, true)
+
+	x, err := p.formManager(r, who).Invite(r.Context(), member.Account, desk.LinkInvite, true)
 	switch {
 	case x.Link == "":
 		return err
 	case !x.OnItsWay():
 		return p.showColleagues(w, r, who, l, colleaguesData{Link: x.Link, Form: manage.Person{Role: f.Role}}, nil)
 	}
-	return p.Done(w, r, "/libraries/"+l.ID+"/people", member.Name+" was added. An invitation is on its way to "+x.Sent+".")
+	message := member.Name + " was added. An invitation is on its way to " + x.Sent + "."
+	return p.Done(w, r, "/libraries/"+l.ID+"/people", message)
 }

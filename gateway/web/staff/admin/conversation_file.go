@@ -23,8 +23,8 @@ type conversationWriter interface {
 
 // conversationJSON writes an array with one conversation per line.
 type conversationJSON struct {
-	w     io.Writer
-	begun bool
+	w       io.Writer
+	started bool
 }
 
 func (j *conversationJSON) write(c *conversation) error {
@@ -32,82 +32,94 @@ func (j *conversationJSON) write(c *conversation) error {
 	if err != nil {
 		return err
 	}
+
 	start := "[\n"
-	if j.begun {
+	if j.started {
 		start = ",\n"
 	}
-	j.begun = true
+
+	j.started = true
 	_, err = j.w.Write(append([]byte(start), b...))
 	return err
 }
 
 func (j *conversationJSON) end() error {
 	rest := "\n]\n"
-	if !j.begun {
+	if !j.started {
 		rest = "[]\n"
 	}
 	_, err := io.WriteString(j.w, rest)
 	return err
 }
 
-// cellRunes limits the text in one cell. Spreadsheets accept 32,767 UTF-16 code units, and a character has one or two.
-const cellRunes = 16_000
+// maxCellRunes limits the text in one cell. Spreadsheets accept 32,767 UTF-16 code units, and a
+// rune takes up to two.
+const maxCellRunes = 16_000
 
-// conversationTable writes a row for each conversation. A long one continues in further rows, which have only its number.
-type conversationTable struct {
+// conversationCSV writes one row per conversation. A long transcript continues in extra rows that
+// repeat only the number.
+type conversationCSV struct {
 	out  *csv.Writer
 	zone *time.Location
 }
 
-func newConversationTable(w io.Writer, zone *time.Location) *conversationTable {
-	t := &conversationTable{csv.NewWriter(w), zone}
-	// An error of the writer stays with it until end.
+func newConversationCSV(w io.Writer, zone *time.Location) *conversationCSV {
+	t := &conversationCSV{csv.NewWriter(w), zone}
+	// Write errors are sticky, and end reports them.
 	_ = t.out.Write([]string{
-		"\ufeffNumber", "Kind", "Opened", "Ended", "Department", "State", "Subject", "Name", "E-mail", "Staff", "Tags", "Closing fields", "Rating",
-		"Comment", "Page", "From chat", "Conversation",
+		"\ufeffNumber", "Kind", "Opened", "Ended", "Department", "State", "Subject", "Name", "E-mail",
+		"Staff", "Tags", "Closing fields", "Rating", "Comment", "Page", "From chat", "Conversation",
 	})
 	return t
 }
 
-func (t *conversationTable) write(c *conversation) error {
+func (t *conversationCSV) write(c *conversation) error {
 	var text strings.Builder
 	for i := range c.Messages {
 		text.WriteString(c.Messages[i].text(c, t.zone))
 	}
+
 	var fields []string
 	for _, name := range slices.Sorted(maps.Keys(c.Fields)) {
 		fields = append(fields, name+": "+c.Fields[name])
 	}
+
 	row := []string{
-		strconv.FormatUint(c.Number, 10), c.Kind, t.moment(c.Opened), t.moment(c.Ended), c.Department, c.State, c.Subject, c.Name, c.Email, c.Staff,
-		strings.Join(c.Tags, ", "), strings.Join(fields, ", "), decimal(c.Rating), c.Comment, c.Page, decimal(c.Chat), "",
+		strconv.FormatUint(c.Number, 10), c.Kind, t.formatTime(c.Opened), t.formatTime(c.Ended),
+		c.Department, c.State, c.Subject, c.Name, c.Email, c.Staff,
+		strings.Join(c.Tags, ", "), strings.Join(fields, ", "),
+		formatNonZero(c.Rating), c.Comment, c.Page, formatNonZero(c.Chat), "",
 	}
+
 	rest := []rune(strings.TrimSuffix(text.String(), "\n"))
 	for first := true; first || len(rest) > 0; first = false {
 		if !first {
 			row = make([]string, len(row))
 			row[0] = strconv.FormatUint(c.Number, 10)
 		}
-		n := min(len(rest), cellRunes)
+
+		n := min(len(rest), maxCellRunes)
 		row[len(row)-1] = string(rest[:n])
 		rest = rest[n:]
 		for i := range row {
 			row[i] = sheet.Plain(row[i])
 		}
+
 		if err := t.out.Write(row); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
-func (t *conversationTable) end() error {
+func (t *conversationCSV) end() error {
 	t.out.Flush()
 	return t.out.Error()
 }
 
-// moment formats a time for spreadsheets.
-func (t *conversationTable) moment(at time.Time) string {
+// formatTime formats a time for spreadsheets.
+func (t *conversationCSV) formatTime(at time.Time) string {
 	if at.IsZero() {
 		return ""
 	}

@@ -25,37 +25,38 @@ type conversation struct {
 	Ended      time.Time         `json:"ended,omitzero"`
 	Department string            `json:"department"`
 	State      string            `json:"state"`
-	Subject    string            `json:"subject"` // for a chat: how it began
+	Subject    string            `json:"subject"` // for a chat, the start of the patron's first line
 	Name       string            `json:"name"`
 	Email      string            `json:"email"`
 	Staff      string            `json:"staff"`            // account of its last owner
 	Tags       []string          `json:"tags"`             // never nil, so that JSON always has a list
-	Fields     map[string]string `json:"fields,omitempty"` // filled in at the end
+	Fields     map[string]string `json:"fields,omitempty"` // closing fields
 	Rating     uint64            `json:"rating,omitzero"`  // 1 to 5
 	Comment    string            `json:"comment,omitempty"`
 	Page       string            `json:"page,omitempty"` // where the chat began
-	Chat       uint64            `json:"chat,omitzero"`  // that the ticket continues
+	Chat       uint64            `json:"chat,omitzero"`  // the chat that the ticket was created from
 	Messages   []message         `json:"messages"`
 
-	attached []archived // its files or original e-mails, in exports that have them
+	attached []archiveFile // attachments and original emails, for archive exports
 }
 
 // message is a line of a chat or an entry of a ticket.
 type message struct {
 	At    time.Time `json:"at"`
 	From  desk.From `json:"from"`
-	By    string    `json:"by,omitempty"` // the account of staff, or the sender of a mail
+	By    string    `json:"by,omitempty"` // staff account or sender address
 	Kind  string    `json:"kind"`         // desk.LineKind or desk.EntryKind
 	Text  string    `json:"text"`
 	Held  string    `json:"held,omitempty"`      // why the sender may be forged: desk.HeldReason
-	Cut   bool      `json:"truncated,omitempty"` // the rest is only in the original mail
+	Cut   bool      `json:"truncated,omitempty"` // the full text is only in the original email
 	Files []string  `json:"files,omitempty"`
 }
 
 // subjectRunes is how much of a chat's first line serves as its subject.
 const subjectRunes = 120
 
-// conversationKind says how an export lists and reads chats or tickets. read returns nil for one that is left out.
+// conversationKind defines how an export lists and reads chats or tickets. read returns nil to skip
+// a conversation.
 type conversationKind struct {
 	name   string
 	opened func(rd desk.Reader, f desk.FiguresFilter, after uint64) (numbers []uint64, next uint64)
@@ -65,7 +66,7 @@ type conversationKind struct {
 type conversationReader func(rd desk.Reader, number uint64) (*conversation, error)
 
 var (
-	exportedChats   = conversationKind{"chats", desk.Reader.OpenedChats, keptChat}
+	exportedChats   = conversationKind{"chats", desk.Reader.OpenedChats, readRetainedChat}
 	exportedTickets = conversationKind{"tickets", desk.Reader.OpenedTickets, readTicket}
 )
 
@@ -79,26 +80,31 @@ func (p *Pages) TicketsFile(w http.ResponseWriter, r *http.Request, who *session
 	return p.sendConversations(w, r, who, exportedTickets)
 }
 
-// conversationTime is how long a client may take to receive a conversation.
-const conversationTime = time.Minute
+// exportWriteTimeout is the write deadline for each exported conversation.
+const exportWriteTimeout = time.Minute
 
-func (p *Pages) sendConversations(w http.ResponseWriter, r *http.Request, who *session.Identity, kind conversationKind) error {
-	wanted, filter, err := p.readPeriod(r, who.Actor)
+func (p *Pages) sendConversations(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, kind conversationKind,
+) error {
+	wanted, filter, err := p.parseStatsQuery(r, who.Actor)
 	if err != nil {
 		return err
 	}
+
 	p.NoteExport(r.Context(), who, kind.name)
 	var out conversationWriter
-	if name := kind.name + "-" + wanted.From + "-" + wanted.To; path.Ext(r.URL.Path) == ".json" {
-		download(w, name+".json", "application/json")
+	name := kind.name + "-" + wanted.From + "-" + wanted.To
+	if path.Ext(r.URL.Path) == ".json" {
+		setDownloadHeaders(w, name+".json", "application/json")
 		out = &conversationJSON{w: w}
 	} else {
-		download(w, name+".csv", csvType)
-		out = newConversationTable(w, filter.Zone)
+		setDownloadHeaders(w, name+".csv", csvType)
+		out = newConversationCSV(w, filter.Zone)
 	}
+
 	controller := http.NewResponseController(w)
 	err = kind.each(r.Context(), p.Store, who.Actor, filter, func(c *conversation) error {
-		_ = controller.SetWriteDeadline(time.Now().Add(conversationTime)) // recorders in tests have none
+		_ = controller.SetWriteDeadline(time.Now().Add(exportWriteTimeout)) // unsupported by test recorders
 		return out.write(c)
 	})
 	if err == nil {
@@ -107,19 +113,22 @@ func (p *Pages) sendConversations(w http.ResponseWriter, r *http.Request, who *s
 	if err != nil {
 		p.abortExport(r, who, kind.name, err)
 	}
+
 	return nil
 }
 
-// abortExport ends a download that has failed. What was written can't be taken back; a connection that breaks tells the browser that the file
-// isn't whole.
+// abortExport logs err and aborts the connection. Once the response has started, that is the only
+// way to tell the browser that the file is incomplete.
 func (p *Pages) abortExport(r *http.Request, who *session.Identity, of string, err error) {
 	p.Log.WarnContext(r.Context(), "an export ended early", "of", of, "staff", who.Account, "err", err)
 	panic(http.ErrAbortHandler)
 }
 
-// each calls do with the conversations that a filter selects. It reads them one by one, so that neither their number nor a slow client burdens
-// the desk.
-func (k conversationKind) each(ctx context.Context, store desk.Store, actor desk.Actor, f desk.FiguresFilter, do func(*conversation) error) error {
+// each calls do for every conversation matching f. Each is read in its own transaction, so that a
+// large export or a slow client does not tie up the store.
+func (k conversationKind) each(
+	ctx context.Context, store desk.Store, actor desk.Actor, f desk.FiguresFilter, do func(*conversation) error,
+) error {
 	for after, more := uint64(0), true; more; more = after != 0 {
 		numbers, err := desk.Get(ctx, store, actor, func(rd desk.Reader) (numbers []uint64) {
 			numbers, after = k.opened(rd, f, after)
@@ -128,6 +137,7 @@ func (k conversationKind) each(ctx context.Context, store desk.Store, actor desk
 		if err != nil {
 			return err
 		}
+
 		for _, n := range numbers {
 			c, err := readConversation(ctx, store, actor, k.read, n)
 			if c != nil {
@@ -142,13 +152,17 @@ func (k conversationKind) each(ctx context.Context, store desk.Store, actor desk
 }
 
 // readConversation reads a chat or a ticket. It returns nil for one that was erased since it was listed.
-func readConversation(ctx context.Context, store desk.Store, actor desk.Actor, read conversationReader, number uint64) (*conversation, error) {
-	return session.Optional(desk.Read(ctx, store, actor, func(rd desk.Reader) (*conversation, error) { return read(rd, number) }))
+func readConversation(
+	ctx context.Context, store desk.Store, actor desk.Actor, read conversationReader, number uint64,
+) (*conversation, error) {
+	return session.Optional(desk.Read(ctx, store, actor, func(rd desk.Reader) (*conversation, error) {
+		return read(rd, number)
+	}))
 }
 
-// keptChat reads a chat for an export of many. It returns nil if the patron or the department doesn't want it kept: its lines are deleted
-// soon after its end, and a file would outlive them.
-func keptChat(rd desk.Reader, number uint64) (*conversation, error) {
+// readRetainedChat reads a chat for a bulk export. It returns nil for NoStore chats, whose
+// transcripts are deleted soon after they end and must not survive in an export.
+func readRetainedChat(rd desk.Reader, number uint64) (*conversation, error) {
 	chat, err := rd.Chat(number)
 	if err != nil || chat.NoStore {
 		return nil, err
@@ -161,27 +175,50 @@ func readChat(rd desk.Reader, number uint64) (*conversation, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	lines, err := rd.Lines(number, 0, 0)
 	if err != nil {
 		return nil, err
 	}
+
 	c := &conversation{
-		Number: number, Kind: "chat", Opened: chat.Opened.Std().UTC(), Department: chat.Department, State: string(chat.State), Name: chat.Name, Email: chat.Email,
-		Staff: chat.Owner, Tags: append([]string{}, chat.Tags...), Rating: chat.Score, Comment: chat.Comment, Page: chat.PageURL, Messages: make([]message, 0, len(lines)),
+		Number:     number,
+		Kind:       "chat",
+		Opened:     chat.Opened.Std().UTC(),
+		Department: chat.Department,
+		State:      string(chat.State),
+		Name:       chat.Name,
+		Email:      chat.Email,
+		Staff:      chat.Owner,
+		Tags:       append([]string{}, chat.Tags...),
+		Rating:     chat.Score,
+		Comment:    chat.Comment,
+		Page:       chat.PageURL,
+		Messages:   make([]message, 0, len(lines)),
 	}
+
 	if ended := cmp.Or(chat.ClosedAt, chat.MissedAt); ended != 0 {
 		c.Ended = ended.Std().UTC()
 	}
+
 	c.Fields = map[string]string{}
 	for _, f := range chat.Fields {
 		c.Fields[f.Name] = f.Value
 	}
+
 	for _, l := range lines {
 		if c.Subject == "" && l.From == desk.FromPatron {
 			c.Subject = wording.FirstWords(l.Text, subjectRunes)
 		}
-		c.Messages = append(c.Messages, message{At: l.At.Std().UTC(), From: l.From, By: l.By, Kind: string(l.Kind), Text: l.Text})
+		c.Messages = append(c.Messages, message{
+			At:   l.At.Std().UTC(),
+			From: l.From,
+			By:   l.By,
+			Kind: string(l.Kind),
+			Text: l.Text,
+		})
 	}
+
 	return c, nil
 }
 
@@ -197,7 +234,7 @@ func readTicket(rd desk.Reader, number uint64) (*conversation, error) {
 		entries = append(entries, found.Rows...)
 		part.From = found.After
 	}
-	slices.Reverse(entries) // a thread has its newest first
+	slices.Reverse(entries) // Thread returns the newest entry first
 
 	return ticketConversation(rd, t, entries)
 }
@@ -205,8 +242,18 @@ func readTicket(rd desk.Reader, number uint64) (*conversation, error) {
 // ticketConversation converts a ticket with the given entries, and lists their files.
 func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEntry) (*conversation, error) {
 	c := &conversation{
-		Number: t.Number, Kind: "ticket", Opened: t.Opened.Std().UTC(), Department: t.Department, State: string(t.State), Subject: t.Subject,
-		Name: t.Name, Email: t.Email, Staff: t.Assignee, Tags: append([]string{}, t.Tags...), Chat: t.Chat, Messages: []message{},
+		Number:     t.Number,
+		Kind:       "ticket",
+		Opened:     t.Opened.Std().UTC(),
+		Department: t.Department,
+		State:      string(t.State),
+		Subject:    t.Subject,
+		Name:       t.Name,
+		Email:      t.Email,
+		Staff:      t.Assignee,
+		Tags:       append([]string{}, t.Tags...),
+		Chat:       t.Chat,
+		Messages:   []message{},
 	}
 	if t.ClosedAt != 0 {
 		c.Ended = t.ClosedAt.Std().UTC()
@@ -215,7 +262,7 @@ func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEn
 	for _, e := range entries {
 		name := fmt.Sprintf("ticket-%d-%d", e.Ticket, e.N)
 		if e.Blob != "" {
-			c.attached = append(c.attached, archived{e.Blob, "mails/" + name + ".eml"})
+			c.attached = append(c.attached, archiveFile{e.Blob, "mails/" + name + ".eml"})
 		}
 
 		files, err := rd.Attached(e.Ticket, e.N)
@@ -224,7 +271,7 @@ func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEn
 		}
 		m := entryMessage(e)
 		for i, f := range files {
-			c.attached = append(c.attached, archived{f.Hash, fmt.Sprintf("files/%s-%d-%s", name, i+1, f.Name)})
+			c.attached = append(c.attached, archiveFile{f.Hash, fmt.Sprintf("files/%s-%d-%s", name, i+1, f.Name)})
 			if !slices.Contains(m.Files, f.Name) {
 				m.Files = append(m.Files, f.Name)
 			}
@@ -236,16 +283,23 @@ func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEn
 
 func entryMessage(e *desk.TicketEntry) message {
 	m := message{
-		At: e.At.Std().UTC(), From: e.From, By: cmp.Or(e.By, e.Email), Kind: string(e.Kind), Text: cmp.Or(e.Text, e.What), Held: string(e.Held),
-		Cut: e.Truncated,
+		At:   e.At.Std().UTC(),
+		From: e.From,
+		By:   cmp.Or(e.By, e.Email),
+		Kind: string(e.Kind),
+		Text: cmp.Or(e.Text, e.What),
+		Held: string(e.Held),
+		Cut:  e.Truncated,
 	}
+
 	for _, f := range e.Files {
 		m.Files = append(m.Files, f.Name)
 	}
 	return m
 }
 
-// text returns a message as a line of text. Further lines are indented, so that none looks like another message.
+// text returns a message as a line of text. Further lines are indented, so that none looks like
+// another message.
 func (m *message) text(c *conversation, zone *time.Location) string {
 	by := m.By
 	switch {
@@ -254,12 +308,14 @@ func (m *message) text(c *conversation, zone *time.Location) string {
 	case by == "" && m.From == desk.FromPatron:
 		by = cmp.Or(c.Name, "Patron")
 	}
+
 	switch {
 	case m.Kind == string(desk.NoteLine):
 		by += " (note)"
 	case m.Held != "":
 		by += " (on hold)"
 	}
+
 	text := m.Text
 	if len(m.Files) > 0 {
 		text = strings.TrimSpace(text + "\n[" + strings.Join(m.Files, ", ") + "]")

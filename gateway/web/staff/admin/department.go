@@ -14,54 +14,74 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// departmentData is the data of a department's page. Its own fields are those of the record as the form has them.
+// departmentData is the template data for a department's page. Fields that shadow those of
+// Department hold their form representation.
 type departmentData struct {
 	form.Mistake
 	*desk.Department
 	Seen       string // see form.Fingerprint
 	Tags       string // one per line
-	Days       []day
+	Days       []openingDay
 	AnsweredBy []form.Choice
 	Backups    []form.Choice // staff
-	MorePeople bool          // the list isn't complete: other names can be typed
+	MorePeople bool          // Backups is truncated, so the form also has a text field
 	Retention  string
 	Deadline   string           // seconds
 	ToDefault  bool             // the form makes it the default
-	Special    string           // days with other hours, as typed
-	Coming     []rota.ComingDay // of the next weeks
+	Special    string           // special opening hours, as typed
+	Coming     []rota.ComingDay // special days in the next few weeks
 	MostNotice int
-	MayChange  bool // the department's leads and admins
+	MayChange  bool // see managesDepartment
 }
 
-// Department reads the department in a page's path.
+// Department loads the department named in the request path.
 func (p *Pages) Department(r *http.Request, who *session.Identity) (*desk.Department, error) {
 	return session.Read(p.Service, r, who, desk.Reader.Department, r.PathValue("id"))
 }
 
 // DepartmentPage handles GET /departments/{id}.
-func (p *Pages) DepartmentPage(w http.ResponseWriter, r *http.Request, who *session.Identity, x *desk.Department) error {
-	data := departmentData{Department: x, Tags: strings.Join(x.Tags, "\n"), Days: days(x.Hours), Retention: decimal(x.Retention), Deadline: decimal(x.Deadline)}
+func (p *Pages) DepartmentPage(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
+) error {
+	data := departmentData{
+		Department: dept,
+		Tags:       strings.Join(dept.Tags, "\n"),
+		Days:       openingDays(dept.Hours),
+		Retention:  formatNonZero(dept.Retention),
+		Deadline:   formatNonZero(dept.Deadline),
+	}
 	return p.showDepartment(w, r, who, data, nil)
 }
 
-func (p *Pages) showDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity, data departmentData, formErr error) error {
-	x := data.Department
-	data.MayChange, data.MostNotice = runsDepartment(who, x.ID), desk.MaxNotice
-	page := session.Page{Title: x.Name, Section: "/departments", Data: &data, Err: formErr}
+func (p *Pages) showDepartment(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, data departmentData, formErr error,
+) error {
+	dept := data.Department
+	data.MayChange = managesDepartment(who, dept.ID)
+	data.MostNotice = desk.MaxNotice
+	page := session.Page{Title: dept.Name, Section: "/departments", Data: &data, Err: formErr}
+
 	return p.Show(w, r, who, "department", page, func(rd desk.Reader) error {
-		if rd.IsPartner(x.ID) {
+		if rd.IsPartner(dept.ID) {
 			return session.PageNotFound()
 		}
-		if data.Seen = departmentFingerprint(rd, x.ID); formErr == nil {
-			data.Special, data.Coming = rd.SpecialHours(x.ID), rota.Coming(*x, rota.SpecialOf(rd, x.ID), p.Config.Now())
+
+		data.Seen = departmentFingerprint(rd, dept.ID)
+		if formErr == nil {
+			data.Special = rd.SpecialHours(dept.ID)
+			data.Coming = rota.Coming(*dept, rota.SpecialOf(rd, dept.ID), p.Config.Now())
 		}
-		data.AnsweredBy = choicesOf(rd.DepartmentNames(), x.AnsweredBy...)
+
+		data.AnsweredBy = departmentChoices(rd.DepartmentNames(), dept.AnsweredBy...)
 		data.AnsweredBy = slices.DeleteFunc(data.AnsweredBy, func(c form.Choice) bool { return c.Value == data.ID })
 		for _, c := range data.AnsweredBy {
-			data.Backups = append(data.Backups, form.NewChoice("#"+c.Value, "Everybody of "+c.Name, slices.Contains(x.Backups, "#"+c.Value)))
+			selected := slices.Contains(dept.Backups, "#"+c.Value)
+			data.Backups = append(data.Backups, form.NewChoice("#"+c.Value, "Everybody of "+c.Name, selected))
 		}
-		people := session.ReadColleagues(rd, x.ID, desk.RoleTrainee, x.Backups...)
-		data.Backups, data.MorePeople = append(data.Backups, people.Choices(x.Backups...)...), people.More
+
+		people := session.ReadColleagues(rd, dept.ID, desk.RoleTrainee, dept.Backups...)
+		data.Backups = append(data.Backups, people.Choices(dept.Backups...)...)
+		data.MorePeople = people.More
 		return nil
 	})
 }
@@ -72,61 +92,87 @@ func departmentFingerprint(rd desk.Reader, id string) string {
 }
 
 // SetDepartment handles POST /departments/{id}.
-func (p *Pages) SetDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity, x *desk.Department) error {
+func (p *Pages) SetDepartment(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
+) error {
 	data := departmentData{
-		Department: x, Tags: form.Text(r.PostFormValue("tags")), Special: form.Text(r.PostFormValue("special")),
-		Retention: decimal(x.Retention), Deadline: strings.TrimSpace(r.PostFormValue("deadline")),
+		Department: dept,
+		Tags:       form.Text(r.PostFormValue("tags")),
+		Special:    form.Text(r.PostFormValue("special")),
+		Retention:  formatNonZero(dept.Retention),
+		Deadline:   strings.TrimSpace(r.PostFormValue("deadline")),
 	}
 	if err := p.changeDepartment(r, who, &data); err != nil {
 		return p.showDepartment(w, r, who, data, err)
 	}
-	return p.Done(w, r, "/departments/"+x.ID, x.Name+" was changed.")
+	return p.Done(w, r, "/departments/"+dept.ID, dept.Name+" was changed.")
 }
 
 // changeDepartment applies the form to a department.
 func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *departmentData) (formErr error) {
-	x := data.Department
-	x.Name, x.PublicName, x.TimeZone = form.Field(r, "name"), form.Field(r, "public_name"), form.Field(r, "zone")
-	x.Tags, x.Untagged = form.Lines(data.Tags), r.PostFormValue("untagged") != ""
-	x.Notice, x.ClosedNotice = form.Text(r.PostFormValue("notice")), form.Text(r.PostFormValue("closed_notice"))
-	data.Days, x.Hours, formErr = readHours(r)
-	if who.Admin() { // the form of others hasn't got these
-		data.Retention, data.ToDefault = strings.TrimSpace(r.PostFormValue("retention")), r.PostFormValue("default") != ""
-		x.AnsweredBy, x.Backups, x.Default = r.PostForm["answered_by"], r.PostForm["backups"], x.Default || data.ToDefault
-		x.NoStore = r.PostFormValue("no_store") != ""
+	dept := data.Department
+	dept.Name = form.Field(r, "name")
+	dept.PublicName = form.Field(r, "public_name")
+	dept.TimeZone = form.Field(r, "zone")
+	dept.Tags = form.Lines(data.Tags)
+	dept.Untagged = r.PostFormValue("untagged") != ""
+	dept.Notice = form.Text(r.PostFormValue("notice"))
+	dept.ClosedNotice = form.Text(r.PostFormValue("closed_notice"))
+	data.Days, dept.Hours, formErr = parseOpeningHours(r)
+
+	if who.Admin() { // only admins have these fields
+		data.Retention = strings.TrimSpace(r.PostFormValue("retention"))
+		data.ToDefault = r.PostFormValue("default") != ""
+		dept.AnsweredBy = r.PostForm["answered_by"]
+		dept.Backups = r.PostForm["backups"]
+		dept.Default = dept.Default || data.ToDefault
+		dept.NoStore = r.PostFormValue("no_store") != ""
 		other, err := p.Colleague(r, who, "colleague", "backups", "")
 		if err != nil {
 			return err
 		}
-		if other != "" && !slices.Contains(x.Backups, other) {
-			x.Backups = append(x.Backups, other)
+		if other != "" && !slices.Contains(dept.Backups, other) {
+			dept.Backups = append(dept.Backups, other)
 		}
 	}
-	now, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) string { return departmentFingerprint(rd, x.ID) })
-	if p.outdated(r, who, now) {
-		formErr = form.Overtaken("this department")
+
+	fingerprint, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) string {
+		return departmentFingerprint(rd, dept.ID)
+	})
+	if p.isStaleForm(r, who, fingerprint) {
+		formErr = form.Stale("this department")
 	}
 	if err := cmp.Or(err, formErr); err != nil {
 		return err
 	}
-	x.Retention, x.Deadline = typedNumber(data.Retention), desk.Seconds(data.Deadline)
-	_, err = p.manage(r, who).SetDepartment(r.Context(), *x, &data.Special)
+
+	dept.Retention = parseNumberField(data.Retention)
+	dept.Deadline = desk.Seconds(data.Deadline)
+	_, err = p.formManager(r, who).SetDepartment(r.Context(), *dept, &data.Special)
 	return err
 }
 
-// runsDepartment reports whether somebody may change how a department works.
-func runsDepartment(who *session.Identity, department string) bool {
-	return who.Admin() || who.Lead() && who.Serves(department)
+// managesDepartment reports whether the user is an admin or a lead of the department.
+func managesDepartment(who *session.Identity, department string) bool {
+	return who.Admin() || (who.Lead() && who.Serves(department))
 }
 
 // SetTicketPolicy handles POST /departments/{id}/tickets.
-func (p *Pages) SetTicketPolicy(w http.ResponseWriter, r *http.Request, who *session.Identity, x *desk.Department) error {
+func (p *Pages) SetTicketPolicy(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
+) error {
 	typed := strings.TrimSpace(r.PostFormValue("within"))
-	page := "/departments/" + x.ID
+	page := "/departments/" + dept.ID
 	within, ok := form.Number(typed, desk.MaxAnswerWithin)
 	if !ok {
-		return p.NotDone(w, r, page, "Nothing was changed: the time for an answer is a whole number of hours, at most 1,000.")
+		message := "Nothing was changed: the time for an answer is a whole number of hours, at most 1,000."
+		return p.NotDone(w, r, page, message)
 	}
-	return p.Perform(w, r, who, &desk.SetTicketPolicy{Department: x.ID, AnswerWithin: within, NoQuote: r.PostFormValue("quote") == ""}, page,
-		"How "+x.Name+" answers tickets was changed.")
+
+	cmd := &desk.SetTicketPolicy{
+		Department:   dept.ID,
+		AnswerWithin: within,
+		NoQuote:      r.PostFormValue("quote") == "",
+	}
+	return p.Perform(w, r, who, cmd, page, "How "+dept.Name+" answers tickets was changed.")
 }

@@ -11,37 +11,42 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// disownData is the data of the page "That wasn't me".
+// disownData is the template data for the "That wasn't me" page.
 type disownData struct {
 	Account    string
 	Done       bool
-	Moved      bool // the account has another e-mail address than the mail went to
-	Elsewhere  bool // a provider or a directory opens it
+	Moved      bool // the account's email address has changed since the notification
+	Elsewhere  bool // the account signs in through OIDC or LDAP
 	SecondStep bool
 }
 
-// Disown handles /link/not-me/{token}, the link in a mail about a change of an account. GET only says what the button does, since mail
-// programs open links, too. POST ends all sign-ins, and says how to get back in.
+// Disown handles /link/not-me/{token}, the link in an account change notification. GET only asks
+// for confirmation, because email clients may prefetch links. POST ends all sessions and explains
+// how to regain access.
 func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	hash, data := account.HashToken(r.PathValue("token")), disownData{Done: r.Method == http.MethodPost}
+	hash := account.HashToken(r.PathValue("token"))
+	data := disownData{Done: r.Method == http.MethodPost}
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
 		n, member, err := rd.ChangeNotice(hash, p.Now())
 		if err == nil {
-			data.Account, data.Moved = member.Account, !strings.EqualFold(n.To, member.Email)
+			data.Account = member.Account
+			data.Moved = !strings.EqualFold(n.To, member.Email)
 		}
 		return err
 	})
 	if err == nil && data.Done {
 		_, err = p.Do(r.Context(), p.Node(), desk.Key{}, &desk.DisownChanges{Hash: hash})
 	}
+
 	if session.Refusal(err, desk.NotFound) != nil {
 		return session.NotFound("This link was used already, has expired, or is incomplete. " +
 			"If somebody else may be using your account, choose a new password with “Forgot your password?” on the sign-in page, and tell an admin of the desk.")
 	}
+
 	if err == nil {
 		err = p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
 			data.SecondStep = rd.SecondFactor(data.Account) != nil
-			data.Elsewhere = p.signsInElsewhere(rd, data.Account)
+			data.Elsewhere = p.usesSSO(rd, data.Account)
 			return nil
 		})
 	}

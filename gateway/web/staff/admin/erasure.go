@@ -18,10 +18,10 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// eraseForm is what to erase, as typed. It is sent only in forms, never in a URL that might be logged.
+// eraseForm identifies what to erase. It is only sent in POST bodies, because URLs may be logged.
 type eraseForm struct{ Number, Email, Name, Card string }
 
-// eraseData is the data of the page where an erasure begins, with the earlier ones.
+// eraseData is the template data for the erasure form and the list of past erasures.
 type eraseData struct {
 	form.Mistake
 	Form   eraseForm
@@ -29,37 +29,37 @@ type eraseData struct {
 	Paging session.Paging
 }
 
-// confirmEraseData is the data of the page that says what would be erased, and asks for confirmation.
+// confirmEraseData is the template data for the preview and confirmation of an erasure.
 type confirmEraseData struct {
 	form.Mistake
 	Form    eraseForm
 	What    string
 	Counts  []string
-	Records uint64 // 0: only the log still has something
-	Server  string // domain of the library's own XMPP server; "" = there is none
+	Records uint64 // 0 if the data remains only in the Raft log
+	Server  string // domain of the library's own XMPP server, if any
 }
 
-// eraseRequest is what somebody asked to erase, and what the desk has of it.
+// eraseRequest is a parsed erasure form with the number of matching records.
 type eraseRequest struct {
 	Form  eraseForm
 	What  manage.Erasure
-	Tally desk.ErasureTally // zero: only the log still has it, since it was refused or changed
+	Tally desk.ErasureTally // zero if only the Raft log has the data, from rejected or superseded commands
 }
 
-// erasureRow describes an erasure. It contains nobody's name.
+// erasureRow describes an erasure without identifying the patron.
 type erasureRow struct {
 	*desk.Erasure
 	What   string
 	Counts []string
 	State  string
 	Over   bool // every node has finished
-	Nodes  []erasedNode
+	Nodes  []nodeProgress
 	Away   bool // a node is down
 	Server string
 }
 
-// erasedNode says how far a node has got.
-type erasedNode struct {
+// nodeProgress is one node's progress in an erasure.
+type nodeProgress struct {
 	ID, State string
 	Well      bool
 }
@@ -69,10 +69,13 @@ func (p *Pages) ErasePage(w http.ResponseWriter, r *http.Request, who *session.I
 	return p.showErase(w, r, who, eraseForm{}, nil)
 }
 
-func (p *Pages) showErase(w http.ResponseWriter, r *http.Request, who *session.Identity, f eraseForm, formErr error) error {
+func (p *Pages) showErase(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, f eraseForm, formErr error,
+) error {
 	data := eraseData{Form: f}
-	return p.Show(w, r, who, "erase", session.Page{Title: "Erase", Section: "/erase", Data: &data, Err: formErr}, func(rd desk.Reader) error {
-		all := rd.ErasurePage(session.PartOf(r))
+	page := session.Page{Title: "Erase", Section: "/erase", Data: &data, Err: formErr}
+	return p.Show(w, r, who, "erase", page, func(rd desk.Reader) error {
+		all := rd.ErasurePage(session.RequestedPage(r))
 		data.Paging = session.NewPaging(r, "/erase", all, "Newer", "Older")
 		for _, e := range all.Rows {
 			data.Past = append(data.Past, p.erasureRow(rd, e))
@@ -81,19 +84,30 @@ func (p *Pages) showErase(w http.ResponseWriter, r *http.Request, who *session.I
 	})
 }
 
-// whatToErase reads the form, and counts what the desk has of it. A number is that of a chat or a ticket.
-func (p *Pages) whatToErase(r *http.Request, who *session.Identity) (e eraseRequest, err error) {
-	e.Form = eraseForm{Number: form.Field(r, "number"), Email: form.Field(r, "email"), Name: form.Field(r, "name"), Card: form.Field(r, "card")}
+// parseEraseRequest parses the form and counts the matching records. A number is tried as a chat,
+// then as a ticket.
+func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e eraseRequest, err error) {
+	e.Form = eraseForm{
+		Number: form.Field(r, "number"),
+		Email:  form.Field(r, "email"),
+		Name:   form.Field(r, "name"),
+		Card:   form.Field(r, "card"),
+	}
+
 	n, ok := form.Number(e.Form.Number, math.MaxInt64)
-	if !ok || n == 0 && e.Form.Number != "" {
+	if !ok || (n == 0 && e.Form.Number != "") {
 		return e, form.Wrong("The number of a chat or a ticket has digits only.", "number").Err()
 	}
-	m, inLog := p.manage(r, who), false
+
+	m := p.formManager(r, who)
+	inLog := false
 	e.What = manage.Erasure{Chat: n, Person: desk.Person{Email: e.Form.Email, Name: e.Form.Name, Card: e.Form.Card}}
-	if e.Tally, inLog, err = m.CountErasure(r.Context(), e.What, p.deps.Cluster.LogHolds); session.Refusal(err, desk.NotFound) != nil {
+	e.Tally, inLog, err = m.CountErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
+	if session.Refusal(err, desk.NotFound) != nil {
 		e.What = manage.Erasure{Ticket: n}
 		e.Tally, inLog, err = m.CountErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
 	}
+
 	switch {
 	case session.Refusal(err, desk.NotFound) != nil:
 		err = form.Wrong("There is no chat and no ticket with that number.", "number").Err()
@@ -105,54 +119,78 @@ func (p *Pages) whatToErase(r *http.Request, who *session.Identity) (e eraseRequ
 
 // PreviewErase handles POST /erase: it shows what would be erased, and changes nothing yet.
 func (p *Pages) PreviewErase(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	e, err := p.whatToErase(r, who)
+	e, err := p.parseEraseRequest(r, who)
 	if err != nil {
 		return p.showErase(w, r, who, e.Form, err)
 	}
 	return p.showConfirmErase(w, r, who, e, nil)
 }
 
-func (p *Pages) showConfirmErase(w http.ResponseWriter, r *http.Request, who *session.Identity, e eraseRequest, formErr error) error {
-	data := confirmEraseData{Form: e.Form, Counts: tallyInWords(e.Tally), Records: e.Tally.Records(), Server: p.deps.Connect.Library}
+func (p *Pages) showConfirmErase(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, e eraseRequest, formErr error,
+) error {
+	data := confirmEraseData{
+		Form:    e.Form,
+		Counts:  formatTally(e.Tally),
+		Records: e.Tally.Records(),
+		Server:  p.deps.Connect.Library,
+	}
+
 	switch {
 	case e.What.Chat != 0:
 		data.What = "chat " + e.Form.Number
 	case e.What.Ticket != 0:
 		data.What = "ticket " + e.Form.Number
 	default:
-		known := slices.DeleteFunc([]string{e.Form.Email, e.Form.Name, e.Form.Card}, func(s string) bool { return s == "" })
+		known := slices.DeleteFunc([]string{e.Form.Email, e.Form.Name, e.Form.Card}, func(s string) bool {
+			return s == ""
+		})
 		data.What = strings.Join(known, ", ")
 	}
-	return p.Render(w, r, who, "erasesure", session.Page{Title: "Erase for good?", Section: "/erase", Confirm: "password", Data: &data, Err: formErr})
+
+	return p.Render(w, r, who, "erasesure", session.Page{
+		Title:   "Erase for good?",
+		Section: "/erase",
+		Confirm: "password",
+		Data:    &data,
+		Err:     formErr,
+	})
 }
 
-// Erase handles POST /erase/now. The number of records proves that the person has read the previous page, the password that it is them.
+// Erase handles POST /erase/now. The user must confirm by typing the record count from the preview
+// and by reauthenticating.
 func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	e, err := p.whatToErase(r, who)
+	e, err := p.parseEraseRequest(r, who)
 	if err != nil {
 		return p.showErase(w, r, who, e.Form, err)
 	}
+
 	if n, ok := form.Number(r.PostFormValue("records"), math.MaxInt64); !ok || n != e.Tally.Records() {
-		err = form.Wrong(fmt.Sprintf("There are %d records now. Please type that number.", e.Tally.Records()), "records").Err()
+		message := fmt.Sprintf("There are %d records now. Please type that number.", e.Tally.Records())
+		err = form.Wrong(message, "records").Err()
 	} else {
 		err = p.Prove(w, r, who, account.OwnSignIn, "password")
 	}
+
 	if err != nil {
 		return p.showConfirmErase(w, r, who, e, err)
 	}
-	id, err := p.manage(r, who).Erase(r.Context(), e.What)
+
+	id, err := p.formManager(r, who).Erase(r.Context(), e.What)
 	if err != nil {
 		return p.showErase(w, r, who, e.Form, err)
 	}
 	return p.Done(w, r, fmt.Sprint("/erase/", id), "The erasure has begun.")
 }
 
-// ErasurePage handles GET /erase/{id}: the progress of an erasure, and what it can't reach.
+// ErasurePage handles GET /erase/{id}, which shows an erasure's progress and the copies that it
+// cannot delete.
 func (p *Pages) ErasurePage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id, err := strconv.ParseUint(r.PathValue("id"), 10, 64)
 	if err != nil {
 		return &desk.Error{Code: desk.NotFound}
 	}
+
 	var row erasureRow
 	page := session.Page{Title: fmt.Sprintf("Erasure %d", id), Section: "/erase", Data: &row}
 	return p.Show(w, r, who, "erasure", page, func(rd desk.Reader) error {
@@ -166,35 +204,47 @@ func (p *Pages) ErasurePage(w http.ResponseWriter, r *http.Request, who *session
 
 // erasureRow describes an erasure for a page.
 func (p *Pages) erasureRow(rd desk.Reader, e *desk.Erasure) erasureRow {
-	row := erasureRow{Erasure: e, What: "a person", Counts: tallyInWords(e.Tally), State: "removes the records", Server: p.deps.Connect.Library}
+	row := erasureRow{
+		Erasure: e,
+		What:    "a person",
+		Counts:  formatTally(e.Tally),
+		State:   "removes the records",
+		Server:  p.deps.Connect.Library,
+	}
+
 	if e.Number != 0 {
 		row.What = fmt.Sprintf("%s %d", e.Kind, e.Number)
 	}
 	if e.Done == 0 {
 		return row
 	}
+
 	var waiting []string
 	for _, s := range e.Progress(rd.Nodes()) {
-		n := erasedNode{ID: s.ID, State: "clears its disk", Well: s.Done != 0}
+		n := nodeProgress{ID: s.ID, State: "clears its disk", Well: s.Done != 0}
 		if n.Well {
 			n.State = "done " + p.Moment(s.Done).Text
 		} else {
 			waiting = append(waiting, s.ID)
 			if s.Away != 0 {
-				row.Away, n.State = true, "away since "+p.Moment(s.Away).Text
+				row.Away = true
+				n.State = "away since " + p.Moment(s.Away).Text
 			}
 		}
+
 		row.Nodes = append(row.Nodes, n)
 	}
-	row.State, row.Over = "done", len(waiting) == 0
+
+	row.State = "done"
+	row.Over = len(waiting) == 0
 	if !row.Over {
 		row.State = "waits for " + strings.Join(waiting, ", ")
 	}
 	return row
 }
 
-// tallyInWords lists what is erased with its numbers, leaving out zeros.
-func tallyInWords(t desk.ErasureTally) (out []string) {
+// formatTally formats the non-zero counts of an erasure, such as "3 chats".
+func formatTally(t desk.ErasureTally) (out []string) {
 	for _, c := range []struct {
 		n    uint64
 		what string

@@ -13,11 +13,11 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// PicturesPath is the path for uploading pictures for the answers of FAQs.
+// PicturesPath is the route for uploading FAQ images.
 const PicturesPath = "/faqs/pictures/add"
 
-// AddPicture handles POST /faqs/pictures/add. It answers with the Markdown that shows the picture. The desk keeps it for a day, and then for as
-// long as an FAQ shows it.
+// AddPicture handles POST /faqs/pictures/add and responds with the Markdown for the image. The
+// upload expires after a day unless an FAQ references it.
 func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	up, err := p.deps.Uploads.Receive(r, who.Account)
 	if err != nil {
@@ -26,16 +26,18 @@ func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.
 	if !files.IsPicture(up.Type) {
 		return web.Invalid("file", "Browsers can’t show it. Save it as PNG, JPEG, GIF or WebP first.")
 	}
+
 	keep := up.Keep(who.Session)
 	if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, keep); err != nil {
 		return files.UploadProblem(err)
 	}
+
 	return session.WriteJSON(w, struct {
 		Text string `json:"text"`
 	}{"![" + altText(up.Name) + "](" + desk.PictureScheme + keep.File + ")"})
 }
 
-// altText makes a first text for people who don't see a picture of its file's name.
+// altText derives default alt text from a file name.
 func altText(name string) string {
 	words := strings.Map(func(c rune) rune {
 		if strings.ContainsRune("_-[]()!\\`*", c) {

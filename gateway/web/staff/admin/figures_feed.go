@@ -17,41 +17,48 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// figuresFeedDays is how far back the files go if their URL names no first day.
-const figuresFeedDays = 365
+// defaultFeedDays is the period that the statistics feed covers without a "from" parameter.
+const defaultFeedDays = 365
 
-// SetFiguresFeed handles POST /figures/address: it creates a new URL for the figures, which replaces the old one, or removes it.
+// SetFiguresFeed handles POST /figures/address, which replaces or revokes the secret URL of the
+// statistics feed.
 func (p *Pages) SetFiguresFeed(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	secret, hash := newFeedSecret(r)
-	if _, err := p.Submit(r, who, &desk.SetSetting{Setting: desk.Setting{Name: desk.FiguresSetting, Value: string(hash)}}); err != nil {
+	setting := desk.Setting{Name: desk.FiguresSetting, Value: string(hash)}
+	if _, err := p.Submit(r, who, &desk.SetSetting{Setting: setting}); err != nil {
 		return err
 	}
+
 	if secret == "" {
 		return p.Done(w, r, "/figures", "The address for the figures no longer works.")
 	}
-	return p.showFigures(w, r, who, feedData{On: true, Address: p.URL() + "/figures/" + secret + "/days.csv"})
+	return p.showStats(w, r, who, feedData{On: true, Address: p.URL() + "/figures/" + secret + "/days.csv"})
 }
 
-// figureFile is a file with figures, and how to read its rows. Names of columns are lower case without spaces, and nothing in the files goes beyond ASCII, so that every
-// program reads them alike, whatever encoding and language it expects.
-type figureFile struct {
+// statsFeedFile defines one file of the statistics feed. Column names are snake_case and all
+// content is ASCII, so that consumers read it correctly regardless of encoding and locale.
+type statsFeedFile struct {
 	columns []string
 	read    func(desk.Reader, desk.FiguresFilter, func(...any) error) error
 }
 
-// figureFiles returns the files that the secret URL has, by name.
-func figureFiles() map[string]figureFile {
-	return map[string]figureFile{
+// statsFeedFiles returns the feed's files by name.
+func statsFeedFiles() map[string]statsFeedFile {
+	return map[string]statsFeedFile{
 		"days": {
-			[]string{"date", "department", "chats", "missed", "wait_median_seconds", "wait_80_percent_seconds", "tickets", "tickets_open", "ratings", "rating_total"},
-			figureDays,
+			[]string{
+				"date", "department", "chats", "missed", "wait_median_seconds", "wait_80_percent_seconds",
+				"tickets", "tickets_open", "ratings", "rating_total",
+			},
+			readDailyStats,
 		},
 		"chats": {
 			[]string{"chat", "date", "time", "department", "missed", "wait_seconds", "rating"},
 			func(rd desk.Reader, f desk.FiguresFilter, row func(...any) error) error {
 				return rd.EachChatFigure(f, func(x desk.ChatFigure) error {
 					date, clock := dateAndTime(x.Opened, f.Zone)
-					return row(x.Chat, date, clock, x.Department, number(x.Missed), seconds(x.Wait, x.Claimed), known(x.Score))
+					wait := secondsOrNil(x.Wait, x.Claimed)
+					return row(x.Chat, date, clock, x.Department, boolToInt(x.Missed), wait, nilIfZero(x.Score))
 				})
 			},
 		},
@@ -68,15 +75,17 @@ func figureFiles() map[string]figureFile {
 	}
 }
 
-func figureDays(rd desk.Reader, f desk.FiguresFilter, row func(...any) error) error {
+func readDailyStats(rd desk.Reader, f desk.FiguresFilter, row func(...any) error) error {
 	f.Daily = true
 	x := rd.Figures(f)
 	days := slices.SortedFunc(maps.Keys(x.Days), func(a, b desk.DepartmentDay) int {
 		return cmp.Or(cmp.Compare(a.Date, b.Date), cmp.Compare(a.Department, b.Department))
 	})
+
 	for _, d := range days {
 		t := x.Days[d]
-		err := row(d.Date, d.Department, t.Chats, t.Missed, seconds(t.Wait(50)), seconds(t.Wait(80)), t.Tickets, t.Open, t.Ratings, t.Stars)
+		err := row(d.Date, d.Department, t.Chats, t.Missed, secondsOrNil(t.Wait(50)), secondsOrNil(t.Wait(80)),
+			t.Tickets, t.Open, t.Ratings, t.Stars)
 		if err != nil {
 			return err
 		}
@@ -84,7 +93,7 @@ func figureDays(rd desk.Reader, f desk.FiguresFilter, row func(...any) error) er
 	return nil
 }
 
-// dateAndTime returns a date and a time of day, each in a cell of its own: some programs don't know both in one.
+// dateAndTime splits t into two cells, because some consumers cannot parse a combined timestamp.
 func dateAndTime(t desk.Time, zone *time.Location) (date, clock any) {
 	if t == 0 {
 		return nil, nil
@@ -93,55 +102,60 @@ func dateAndTime(t desk.Time, zone *time.Location) (date, clock any) {
 	return at.Format(time.DateOnly), at.Format(time.TimeOnly)
 }
 
-func seconds(d time.Duration, ok bool) any {
+func secondsOrNil(d time.Duration, ok bool) any {
 	if !ok {
 		return nil
 	}
 	return int(d / time.Second)
 }
 
-func known(n uint64) any {
+func nilIfZero(n uint64) any {
 	if n == 0 {
 		return nil
 	}
 	return n
 }
 
-func number(b bool) int {
+func boolToInt(b bool) int {
 	if b {
 		return 1
 	}
 	return 0
 }
 
-// FiguresFeed handles GET /figures/{token}/{file}: the figures as CSV or JSON, for programs. It names nobody and quotes nobody.
+// FiguresFeed handles GET /figures/{token}/{file}, which serves anonymous statistics as CSV or
+// JSON.
 func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	hash, err := p.Setting(r.Context(), desk.FiguresSetting)
 	if err != nil {
 		return err
 	}
-	if !opensFeed(r, []byte(hash)) {
+	if !validFeedToken(r, []byte(hash)) {
 		return session.NotFound("This address no longer works. An admin can make a new one on the page Figures.")
 	}
+
 	name, kind, _ := strings.Cut(r.PathValue("file"), ".")
-	file, ok := figureFiles()[name]
-	if !ok || kind != "csv" && kind != "json" {
+	file, ok := statsFeedFiles()[name]
+	if !ok || (kind != "csv" && kind != "json") {
 		return session.NotFound("There are days, chats and tickets, each as .csv and .json.")
 	}
+
 	q := r.URL.Query()
 	if q.Get("from") == "" {
-		q.Set("from", p.Config.Now().AddDate(0, 0, -figuresFeedDays).Format(time.DateOnly))
+		q.Set("from", p.Config.Now().AddDate(0, 0, -defaultFeedDays).Format(time.DateOnly))
 		r.URL.RawQuery = q.Encode()
 	}
-	wanted, filter, err := p.readPeriod(r, p.Node())
+
+	wanted, filter, err := p.parseStatsQuery(r, p.Node())
 	if err != nil {
 		return err
 	}
 	if wanted.Wrong != "" {
 		return web.NewProblem(http.StatusBadRequest, web.CodeBadRequest, wanted.Wrong)
 	}
+
 	rows := [][]any{}
-	err = p.count(r, p.Node(), func(rd desk.Reader) error {
+	err = p.viewStats(r, p.Node(), func(rd desk.Reader) error {
 		return file.read(rd, filter, func(cells ...any) error {
 			rows = append(rows, cells)
 			return r.Context().Err()
@@ -150,10 +164,12 @@ func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.I
 	if err != nil {
 		return err
 	}
+
 	p.deps.FiguresFetched()
 	if kind == "json" {
-		return writeFigures(w, file.columns, rows)
+		return writeJSONRows(w, file.columns, rows)
 	}
+
 	w.Header().Set("Content-Type", csvType)
 	lines := [][]string{file.columns}
 	for _, cells := range rows {
@@ -165,11 +181,12 @@ func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.I
 		}
 		lines = append(lines, line)
 	}
+
 	return csv.NewWriter(w).WriteAll(lines)
 }
 
-// writeFigures writes rows as a JSON list of objects.
-func writeFigures(w http.ResponseWriter, columns []string, rows [][]any) error {
+// writeJSONRows writes rows as a JSON list of objects.
+func writeJSONRows(w http.ResponseWriter, columns []string, rows [][]any) error {
 	all := make([]map[string]any, len(rows))
 	for i, cells := range rows {
 		all[i] = map[string]any{}

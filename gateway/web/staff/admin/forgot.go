@@ -17,96 +17,116 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// How often somebody without a password may ask for a new one.
+// Rate limits for password reset requests.
 const (
-	resetAgain  = 5 * time.Minute
-	forgotEvery = time.Minute // one more request for each network
-	forgotBurst = 5
+	resetCooldown  = 5 * time.Minute // per account
+	forgotInterval = time.Minute     // refill interval per network
+	forgotBurst    = 5
 )
 
-// Requests for links wait in a queue, which is emptied by the clock. So neither the answer to a request nor the work after it shows by
-// its time whether there is such an account.
+// Link requests are queued and processed on a timer, so that neither the response time nor the work
+// after it reveals whether an account exists.
 const (
-	linkQueue = 256
-	linkEvery = time.Second
+	linkQueueSize = 256
+	linkInterval  = time.Second
 )
 
-// linkRequest is somebody's request for a link by e-mail.
+// linkRequest is a queued request to email a link to an account.
 type linkRequest struct {
-	name string // normalised; perhaps nobody's
-	wait bool   // they want to get past the wait, and keep their password
+	name           string // normalised username; the account may not exist
+	bypassThrottle bool   // send a link that bypasses throttling, instead of a password reset
 }
 
-// forgotData is the data of the page where people ask for a new password.
+// forgotData is the template data for the "Forgot your password?" page.
 type forgotData struct {
 	manage.MailStatus
 	Asked     bool
-	Wait      bool // as linkRequest.wait
-	Holds     string
-	Elsewhere bool // some people's passwords are at a provider or in a directory
+	Wait      bool   // see linkRequest.bypassThrottle
+	Holds     string // how long the link is valid
+	Elsewhere bool   // OIDC or LDAP is configured
 }
 
 // ForgotPage handles GET /forgot.
 func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	post, err := p.mailStatus(r.Context())
+	mailStatus, err := p.mailStatus(r.Context())
 	if err != nil {
 		return err
 	}
-	q, title, holds := r.URL.Query(), "A new password", manage.ResetLife
+
+	q := r.URL.Query()
+	title := "A new password"
+	ttl := manage.ResetLife
 	if q.Has("wait") {
-		title, holds = "Sign in without waiting", account.WaitLinkLife
+		title = "Sign in without waiting"
+		ttl = account.WaitLinkLife
 	}
+
 	return p.Render(w, r, nil, "forgot", session.Page{Title: title, Data: forgotData{
-		MailStatus: post, Asked: q.Has("asked"), Wait: q.Has("wait"), Holds: wording.InWords(holds), Elsewhere: len(p.issuers()) > 0,
+		MailStatus: mailStatus,
+		Asked:      q.Has("asked"),
+		Wait:       q.Has("wait"),
+		Holds:      wording.InWords(ttl),
+		Elsewhere:  len(p.issuers()) > 0,
 	}})
 }
 
-// AskForLink handles POST /forgot, and /forgot?wait. It reads nothing of the desk, so its answer can't tell who has an account.
+// AskForLink handles POST /forgot and /forgot?wait. It does not read the store, which prevents
+// account enumeration.
 func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	if ok, _ := p.forgot.Take(p.Frame.NetworkOf(r).Key); !ok {
+	if ok, _ := p.forgotLimiter.Take(p.Frame.NetworkOf(r).Key); !ok {
 		return web.Throttled(time.Minute, "There were many requests from here just now. Please wait a minute, then ask again.")
 	}
+
 	name, _ := p.Accounts.Normalise(form.Line(r.PostFormValue("username")))
-	x, to := linkRequest{name, r.URL.Query().Has("wait")}, "/forgot?asked"
-	if x.wait {
+	req := linkRequest{name, r.URL.Query().Has("wait")}
+	to := "/forgot?asked"
+	if req.bypassThrottle {
 		to += "&wait"
 	}
+
 	select {
-	case p.asked <- x:
+	case p.linkRequests <- req:
 		return session.Redirect(w, r, to)
 	default:
 		return web.Throttled(time.Minute, "There were many requests just now. Please wait a minute, then ask again.")
 	}
 }
 
-// MailLinks mails the links that were asked for. Nobody is told of a failure: the page says what to do when no mail comes.
+// MailLinks sends the queued links. Failures are only logged; the page explains what to do if no
+// email arrives.
 func (p *Pages) MailLinks(ctx context.Context) {
-	for range len(p.asked) {
-		x := <-p.asked
-		if err := desk.IgnoreHidden(p.mailLink(ctx, x)); err != nil && ctx.Err() == nil {
-			p.Log.ErrorContext(ctx, "link not mailed", "err", err) // the name may be a password in the wrong field
+	for range len(p.linkRequests) {
+		req := <-p.linkRequests
+		if err := desk.IgnoreHidden(p.mailLink(ctx, req)); err != nil && ctx.Err() == nil {
+			// Do not log the username, which may be a mistyped password.
+			p.Log.ErrorContext(ctx, "link not mailed", "err", err)
 		}
 	}
 }
 
-func (p *Pages) mailLink(ctx context.Context, x linkRequest) error {
-	if post, err := p.mailStatus(ctx); err != nil || post.None { // a link would only end the one that an admin has handed over
+func (p *Pages) mailLink(ctx context.Context, req linkRequest) error {
+	// If email cannot be sent, a new link would only invalidate one that an admin passed on by
+	// hand.
+	if mailStatus, err := p.mailStatus(ctx); err != nil || mailStatus.None {
 		return err
 	}
-	if x.wait {
-		return p.mailWaitLink(ctx, x.name)
+	if req.bypassThrottle {
+		return p.mailBypassLink(ctx, req.name)
 	}
-	kind, err := p.linkDue(ctx, x.name)
+
+	kind, err := p.linkKindFor(ctx, req.name)
 	if err == nil && kind != "" {
-		_, err = p.Manager(p.Node()).Invite(ctx, x.name, kind, true)
+		_, err = p.Manager(p.Node()).Invite(ctx, req.name, kind, true)
 	}
 	return err
 }
 
-// linkDue returns the kind of link that an account may be sent now. It is "" if there is no such account, if it can't get mail,
-// or if it was sent a link a moment ago. People who have never signed in are invited again, since the new link replaces the old
-// one. People of a provider or a directory have their passwords there: a link would let in those who have left.
-func (p *Pages) linkDue(ctx context.Context, account string) (due desk.LinkKind, err error) {
+// linkKindFor returns the kind of link to send to an account: a reset or, if it has no password
+// yet, a new invitation to replace the old one.
+//
+// It returns "" if the account is unknown or disabled, has no email address, or got a link
+// recently. OIDC and LDAP users get none either, because a link would let in former staff.
+func (p *Pages) linkKindFor(ctx context.Context, account string) (kind desk.LinkKind, err error) {
 	err = p.View(ctx, p.Node(), func(rd desk.Reader) error {
 		member, err := rd.StaffMember(account)
 		if session.Refusal(err, desk.NotFound) != nil {
@@ -115,29 +135,36 @@ func (p *Pages) linkDue(ctx context.Context, account string) (due desk.LinkKind,
 		if err != nil || member.Disabled || member.Email == "" {
 			return err
 		}
-		if p.signsInElsewhere(rd, account) {
+		if p.usesSSO(rd, account) {
 			return nil
 		}
+
 		links := rd.Links(account)
-		if slices.ContainsFunc(links, func(l *desk.Link) bool { return l.Used == 0 && p.Now().Sub(l.Made) <= resetAgain }) {
+		isRecent := func(l *desk.Link) bool { return l.Used == 0 && p.Now().Sub(l.Made) <= resetCooldown }
+		if slices.ContainsFunc(links, isRecent) {
 			return nil
 		}
-		due = desk.LinkReset
-		if _, err = rd.WebPassword(account); session.Refusal(err, desk.NotFound) != nil {
-			due, err = desk.LinkInvite, nil
+
+		kind = desk.LinkReset
+		_, err = rd.WebPassword(account)
+		if session.Refusal(err, desk.NotFound) != nil {
+			kind = desk.LinkInvite
+			err = nil
 		}
 		return err
 	})
-	return due, err
+	return kind, err
 }
 
-// signsInElsewhere reports whether an account signs in with a provider or a directory.
-func (p *Pages) signsInElsewhere(rd desk.Reader, account string) bool {
+// usesSSO reports whether an account has an active OIDC or LDAP identity.
+func (p *Pages) usesSSO(rd desk.Reader, account string) bool {
 	known := rd.IdentitiesOf(account)
-	return slices.ContainsFunc(known, func(i *desk.Identity) bool { return !i.Missing && slices.Contains(p.issuers(), i.Issuer) })
+	return slices.ContainsFunc(known, func(i *desk.Identity) bool {
+		return !i.Missing && slices.Contains(p.issuers(), i.Issuer)
+	})
 }
 
-// issuers returns the provider and the directory with which people can sign in instead of with a password of the desk.
+// issuers returns the configured OIDC and LDAP issuers.
 func (p *Pages) issuers() (out []string) {
 	if provider := p.Provider(); provider != nil {
 		out = append(out, provider.Issuer())

@@ -11,7 +11,8 @@ import (
 // TestColumnNames: the page of each kind offers all that a column can hold, each once.
 func TestColumnNames(t *testing.T) {
 	for _, k := range ImportKinds() {
-		names, offered := importer.KindOf(k.kind).Names, map[string]bool{}
+		names := importer.KindOf(k.kind).Names
+		offered := map[string]bool{}
 		for i := 0; i < len(k.columns); i += 2 {
 			c := k.columns[i]
 			if _, ok := names[c]; !ok || offered[c] {
@@ -19,6 +20,7 @@ func TestColumnNames(t *testing.T) {
 			}
 			offered[c] = true
 		}
+
 		if len(offered) != len(names) {
 			t.Errorf("%s: %d of %d are offered", k.Path, len(offered), len(names))
 		}

@@ -65,7 +65,9 @@ func (p *Pages) LegacySignInRule(w http.ResponseWriter, r *http.Request, who *se
 
 // forwardSetting handles r as POST /settings/{name}. It rewrites the path too, so that a form
 // that asks for re-authentication is submitted to the current route.
-func (p *Pages) forwardSetting(w http.ResponseWriter, r *http.Request, who *session.Identity, name, value string) error {
+func (p *Pages) forwardSetting(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, name, value string,
+) error {
 	r = r.Clone(r.Context())
 	r.URL.Path = session.SettingsPath + "/" + name
 	r.SetPathValue("name", name)

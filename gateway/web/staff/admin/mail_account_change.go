@@ -17,12 +17,12 @@ import (
 
 // AddMailAccount handles POST /mail-accounts/new.
 func (p *Pages) AddMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.saveMailAccount(w, r, who, mailData{New: true})
+	return p.saveMailAccount(w, r, who, mailAccountData{New: true})
 }
 
 // SetMailAccount handles POST /mail-accounts/{id}.
 func (p *Pages) SetMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	var data mailData
+	var data mailAccountData
 	if err := p.readMailAccount(r, who, &data); err != nil {
 		return err
 	}
@@ -32,53 +32,73 @@ func (p *Pages) SetMailAccount(w http.ResponseWriter, r *http.Request, who *sess
 	return p.saveMailAccount(w, r, who, data)
 }
 
-func (p *Pages) saveMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity, data mailData) error {
-	was := data.Form.MailAccount
-	err := data.Form.read(r, data.New)
+func (p *Pages) saveMailAccount(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, data mailAccountData,
+) error {
+	previous := data.Form.MailAccount
+	err := data.Form.parse(r, data.New)
 	var a *desk.MailAccount
 	if err == nil {
-		a, err = p.manage(r, who).SetMailAccount(r.Context(), p.deps.Accounts, data.Form.MailAccount, desk.MailSecrets{
-			Password: r.PostFormValue("password"), IMAPPassword: r.PostFormValue("imap_password"), Client: r.PostFormValue("client_secret"),
+		a, err = p.formManager(r, who).SetMailAccount(r.Context(), p.deps.Accounts, data.Form.MailAccount, desk.MailSecrets{
+			Password:     r.PostFormValue("password"),
+			IMAPPassword: r.PostFormValue("imap_password"),
+			Client:       r.PostFormValue("client_secret"),
 		})
 	}
+
 	if err != nil {
 		return p.showMailAccount(w, r, who, data, err)
 	}
-	said := "The account was saved. Test it, to see whether mail goes out and comes back."
+
+	message := "The account was saved. Test it, to see whether mail goes out and comes back."
 	switch {
 	case a.SignIn == desk.MailOAuth && data.New:
-		said = "The account was added. Next, somebody who may use this mailbox needs to sign in."
-	case a.SignIn == desk.MailOAuth && a.SendsSecretElsewhere(&was):
-		said = "The account was saved. Its server or provider has changed, so somebody who may use this mailbox has to sign in again."
+		message = "The account was added. Next, somebody who may use this mailbox needs to sign in."
+	case a.SignIn == desk.MailOAuth && a.SendsSecretElsewhere(&previous):
+		message = "The account was saved. Its server or provider has changed, so somebody who may use this mailbox has to sign in again."
 	}
-	return p.Done(w, r, mailAccountsPath+"/"+a.ID, said)
+	return p.Done(w, r, mailAccountsPath+"/"+a.ID, message)
 }
 
-// read parses the form. Values that the form doesn't have stay unchanged.
-func (f *mailForm) read(r *http.Request, isNew bool) error {
-	server, imap := f.Server, f.IMAP
+// parse updates f from the request. Connection settings missing from the form keep their values.
+func (f *mailAccountForm) parse(r *http.Request, isNew bool) error {
+	server := f.Server
+	imap := f.IMAP
 	for name, to := range map[string]*string{
-		"address": &f.Address, "server": &f.Server, "imap": &f.IMAP, "user": &f.User, "imap_user": &f.IMAPUser, "client": &f.Client, "tenant": &f.Tenant,
-		"auth_url": &f.AuthURL, "token_url": &f.TokenURL, "device_url": &f.DeviceURL, "folder": &f.Folder,
+		"address":    &f.Address,
+		"server":     &f.Server,
+		"imap":       &f.IMAP,
+		"user":       &f.User,
+		"imap_user":  &f.IMAPUser,
+		"client":     &f.Client,
+		"tenant":     &f.Tenant,
+		"auth_url":   &f.AuthURL,
+		"token_url":  &f.TokenURL,
+		"device_url": &f.DeviceURL,
+		"folder":     &f.Folder,
 	} {
-		if _, there := r.PostForm[name]; there {
+		if _, present := r.PostForm[name]; present {
 			*to = form.Field(r, name)
 		}
 	}
+
 	if isNew {
 		f.Provider = form.Field(r, "provider")
 	}
 	if s := form.Field(r, "sign_in"); s != "" {
 		f.SignIn = desk.MailSignIn(s)
 	}
-	if f.Server != server { // its port says how it is spoken to
+	if f.Server != server { // derive the TLS mode from the new port
 		f.TLS = ""
 	}
 	if f.IMAP != imap {
 		f.IMAPTLS = ""
 	}
-	f.Departments, f.Off = r.PostForm["departments"], form.Field(r, "off") != ""
-	f.Ends, f.SecretEnds = form.Field(r, "ends"), 0
+
+	f.Departments = r.PostForm["departments"]
+	f.Off = form.Field(r, "off") != ""
+	f.Ends = form.Field(r, "ends")
+	f.SecretEnds = 0
 	if f.Ends != "" {
 		day, err := time.Parse(time.DateOnly, f.Ends)
 		if err != nil {
@@ -86,25 +106,39 @@ func (f *mailForm) read(r *http.Request, isNew bool) error {
 		}
 		f.SecretEnds = desk.At(day)
 	}
+
 	return nil
 }
 
-// SignMailAccountIn handles POST /mail-accounts/{id}/sign-in: on the provider's page, or with a code for another device.
+// SignMailAccountIn handles POST /mail-accounts/{id}/sign-in. It starts or continues OAuth
+// authorization by redirect, by pasted redirect URL or by device code.
 func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	var data mailData
+	var data mailAccountData
 	var err error
-	service, ctx, id := p.deps.Accounts, r.Context(), r.PathValue("id")
-	switch handle, address, by := r.PostFormValue("handle"), r.PostFormValue("address"), r.PostFormValue("by"); {
+	service := p.deps.Accounts
+	ctx := r.Context()
+	id := r.PathValue("id")
+
+	handle := r.PostFormValue("handle")
+	address := r.PostFormValue("address")
+	by := r.PostFormValue("by")
+
+	switch {
 	case handle != "":
-		if id, err = service.FinishDevice(ctx, who.Actor, handle); err == nil {
-			return p.signedIn(w, r, who, id)
+		id, err = service.FinishDevice(ctx, who.Actor, handle)
+		if err == nil {
+			return p.finishMailSignIn(w, r, who, id)
 		}
+
 		if errors.Is(err, desk.ErrMailCodePending) {
-			data.Code, data.Waits, err = pendingCode(r), true, nil
+			data.Code = pendingCode(r)
+			data.Waits = true
+			err = nil
 		}
 	case address != "":
-		if id, err = service.FinishPasted(ctx, who.Actor, address); err == nil {
-			return p.signedIn(w, r, who, id)
+		id, err = service.FinishPasted(ctx, who.Actor, address)
+		if err == nil {
+			return p.finishMailSignIn(w, r, who, id)
 		}
 	case by == "code":
 		data.Code, err = service.BeginDevice(ctx, who.Actor, id)
@@ -112,14 +146,16 @@ func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *s
 		data.Page, err = service.SignInURL(ctx, who.Actor, id, desk.PastedRedirect)
 	default:
 		var to string
-		if to, err = service.SignInURL(ctx, who.Actor, id, p.mailRedirect()); err == nil {
+		to, err = service.SignInURL(ctx, who.Actor, id, p.mailRedirect())
+		if err == nil {
 			return session.Redirect(w, r, to)
 		}
 	}
+
 	return p.showStoredAccount(w, r, who, data, err)
 }
 
-// pendingCode returns the code that a form carries, to be shown again.
+// pendingCode returns the device code submitted with the form, so that it can be shown again.
 func pendingCode(r *http.Request) desk.MailCode {
 	code := desk.MailCode{Code: form.Field(r, "code"), Handle: r.PostFormValue("handle")}
 	if page := form.Field(r, "url"); strings.HasPrefix(page, "https://") || strings.HasPrefix(page, "http://") {
@@ -128,12 +164,13 @@ func pendingCode(r *http.Request) desk.MailCode {
 	return code
 }
 
-// signedIn shows the page of an account that somebody has signed in, and says what comes next.
-func (p *Pages) signedIn(w http.ResponseWriter, r *http.Request, who *session.Identity, id string) error {
+// finishMailSignIn redirects to a newly authorized mail account and flashes the next step.
+func (p *Pages) finishMailSignIn(w http.ResponseWriter, r *http.Request, who *session.Identity, id string) error {
 	a, err := session.Read(p.Service, r, who, desk.Reader.MailAccount, id)
 	if err != nil {
 		return err
 	}
+
 	next := "Test the account, to see whether it comes back."
 	if a.Unconfirmed() {
 		next = "Before the desk reads any, please confirm that the mailbox is the library’s."
@@ -141,23 +178,25 @@ func (p *Pages) signedIn(w http.ResponseWriter, r *http.Request, who *session.Id
 	return p.Done(w, r, mailAccountsPath+"/"+id, "Signed in. Mail that has waited goes out now. "+next)
 }
 
-// MailSignedIn handles GET /mail-accounts/signed-in, to which the provider's page leads back. The state in the URL proves that
-// the same person began the sign-in here.
+// MailSignedIn handles GET /mail-accounts/signed-in, the OAuth redirect URI. The state parameter
+// proves that the same user started the flow.
 func (p *Pages) MailSignedIn(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	q := r.URL.Query()
 	if why := q.Get("error"); why != "" {
 		text, _, _ := strings.Cut(form.Line(q.Get("error_description")), " Trace ID")
-		return p.NotDone(w, r, mailAccountsPath, "The provider did not allow it: "+strings.TrimSpace(form.Line(why)+" "+text))
+		message := "The provider did not allow it: " + strings.TrimSpace(form.Line(why)+" "+text)
+		return p.NotDone(w, r, mailAccountsPath, message)
 	}
+
 	id, err := p.deps.Accounts.FinishSignIn(r.Context(), who.Actor, p.mailRedirect(), q.Get("state"), q.Get("code"))
 	if err != nil {
 		return p.NothingChanged(w, r, mailAccountsPath, manage.ExplainMail(err))
 	}
-	return p.signedIn(w, r, who, id)
+	return p.finishMailSignIn(w, r, who, id)
 }
 
-// ConfirmMailbox handles POST /mail-accounts/{id}/mailbox. It shows the newest e-mails of the mailbox, and takes the answer whether this is the
-// library's.
+// ConfirmMailbox handles POST /mail-accounts/{id}/mailbox. It previews the newest messages or, if
+// "edition" is set, confirms that this is the library's mailbox.
 func (p *Pages) ConfirmMailbox(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
 	if seen := r.PostFormValue("edition"); seen != "" {
@@ -165,24 +204,28 @@ func (p *Pages) ConfirmMailbox(w http.ResponseWriter, r *http.Request, who *sess
 		if err != nil {
 			return &desk.Error{Code: desk.Invalid, Field: "edition"}
 		}
-		return p.outcome(w, r, mailAccountsPath+"/"+id, "Confirmed. Emails received since the account was added become tickets. Test the account next.",
-			p.manage(r, who).ConfirmMailbox(r.Context(), id, version))
+
+		const message = "Confirmed. Emails received since the account was added become tickets. Test the account next."
+		err = p.formManager(r, who).ConfirmMailbox(r.Context(), id, version)
+		return p.finish(w, r, mailAccountsPath+"/"+id, message, err)
 	}
+
 	view, err := p.deps.Accounts.ViewMailbox(r.Context(), who.Actor, id)
-	return p.showStoredAccount(w, r, who, mailData{View: &view}, err)
+	return p.showStoredAccount(w, r, who, mailAccountData{View: &view}, err)
 }
 
 // TestMailAccount handles POST /mail-accounts/{id}/test.
 func (p *Pages) TestMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
 	if err := p.deps.Accounts.TestAccount(r.Context(), who.Actor, id); err != nil {
-		return p.showStoredAccount(w, r, who, mailData{}, err)
+		return p.showStoredAccount(w, r, who, mailAccountData{}, err)
 	}
-	return p.Done(w, r, mailAccountsPath+"/"+id, "The desk is writing to itself. That takes up to a minute; then open this page again.")
+	message := "The desk is writing to itself. That takes up to a minute; then open this page again."
+	return p.Done(w, r, mailAccountsPath+"/"+id, message)
 }
 
 // RemoveMailAccount handles POST /mail-accounts/{id}/remove.
 func (p *Pages) RemoveMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.outcome(w, r, mailAccountsPath, "The mail account was removed. The mailbox itself stays as it is.",
-		p.manage(r, who).RemoveMailAccount(r.Context(), r.PathValue("id")))
+	err := p.formManager(r, who).RemoveMailAccount(r.Context(), r.PathValue("id"))
+	return p.finish(w, r, mailAccountsPath, "The mail account was removed. The mailbox itself stays as it is.", err)
 }

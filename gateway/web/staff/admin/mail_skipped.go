@@ -25,13 +25,14 @@ func skippedMailOf(rd desk.Reader, accounts ...*desk.MailAccount) []skippedMail 
 		if state := rd.MailboxState(a.ID, a.Address); state.Skipped() > 0 {
 			warnings = append(warnings, skippedMail{
 				Account:   a.ID,
-				Name:      mailName(a),
+				Name:      mailAccountTitle(a),
 				Text:      wording.SkippedMail(state),
 				Revision:  int64(state.Revision),
 				CanImport: state.Importable() > 0 && !state.Importing,
 			})
 		}
 	}
+
 	return warnings
 }
 
@@ -43,6 +44,7 @@ func (p *Pages) DecideSkippedMail(w http.ResponseWriter, r *http.Request, who *s
 	}
 
 	action := desk.SkippedMailAction(r.PostFormValue("decision"))
-	err = p.manage(r, who).DecideSkippedMail(r.Context(), p.deps.Accounts, r.PathValue("id"), action, desk.Time(revision))
-	return p.outcome(w, r, mailAccountsPath, wording.SkippedMailDecided(action), err)
+	id := r.PathValue("id")
+	err = p.formManager(r, who).DecideSkippedMail(r.Context(), p.deps.Accounts, id, action, desk.Time(revision))
+	return p.finish(w, r, mailAccountsPath, wording.SkippedMailDecided(action), err)
 }

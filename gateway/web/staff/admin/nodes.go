@@ -11,39 +11,39 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Cluster returns what the nodes know beside the records.
+// Cluster provides node state that is not part of the replicated store.
 type Cluster interface {
-	// Nodes returns the state of the desk's nodes. It works without a majority, too.
+	// Nodes returns the cluster status. It also works without a quorum.
 	Nodes(ctx context.Context) (ClusterStatus, error)
-	// LogHolds reports whether this node's log contains one of the words.
+	// LogHolds reports whether this node's Raft log contains any of the words.
 	LogHolds(ctx context.Context, words ...string) (bool, error)
 }
 
-// ClusterStatus is the state of the desk as this node knows it.
+// ClusterStatus is this node's view of the cluster.
 type ClusterStatus struct {
-	Here, Leader string // ids; Leader is "" if unknown
+	Here, Leader string // IDs of this node and the leader; Leader is "" if unknown
 	Term, Level  uint64
 	Quorum       bool
-	Summary      string    // how many are up, and what that means
-	Problems     []Problem // what else needs attention
-	Untrusted    bool      // browsers don't trust the certificate, since the desk itself has signed it
-	Backup       string    // state of the nightly backups; "" = none are configured
-	BackedUp     bool      // a good one was made
-	Address      string    // shared address of all nodes; "" = none
-	Reach        string    // where the shared address leads
+	Summary      string // one-line health summary
+	Problems     []Problem
+	Untrusted    bool   // the TLS certificate is self-signed
+	Backup       string // status of the nightly backups; "" if not configured
+	BackedUp     bool   // a backup has succeeded
+	Address      string // the cluster's shared address, if any
+	Reach        string // result of the reachability check for Address
 	Nodes        []NodeRow
 }
 
-// Problem is something that needs a person.
+// Problem is a health issue that needs an admin's attention.
 type Problem struct {
 	Topic Topic
 	Text  string // what is wrong, why, and what to do
 }
 
-// Topic names the step of the set-up that a problem concerns; "" = none of them.
+// Topic identifies the setup task that a Problem belongs to. It is "" for other problems.
 type Topic string
 
-// The topics.
+// Topics of the setup tasks.
 const (
 	TopicAddress     Topic = "address"
 	TopicCertificate Topic = "certificate"
@@ -51,8 +51,8 @@ const (
 	TopicBackup      Topic = "backup"
 )
 
-// about returns the sentences of all problems with a topic.
-func (s ClusterStatus) about(topic Topic) (out []string) {
+// problemTexts returns the texts of the problems with the given topic.
+func (s ClusterStatus) problemTexts(topic Topic) (out []string) {
 	for _, p := range s.Problems {
 		if p.Topic == topic {
 			out = append(out, p.Text)
@@ -67,36 +67,37 @@ type NodeRow struct {
 	Voter            bool
 	Leader           bool
 	Up               bool
-	Silent           time.Duration // for how long it hasn't been heard; below 0: it never was
+	Silent           time.Duration // time since last contact; negative if never
 	Lag              uint64        // log entries behind
 	Level            uint64
 	DiskFree         uint64 // bytes; 0 = unknown
 }
 
-// nodeLine describes a node in words.
-type nodeLine struct {
+// nodeView is a NodeRow formatted for display.
+type nodeView struct {
 	NodeRow
 	Part, State, Behind, Disk string
 }
 
 // NodesPage handles GET /nodes.
 func (p *Pages) NodesPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	standing, err := p.deps.Cluster.Nodes(r.Context())
+	status, err := p.deps.Cluster.Nodes(r.Context())
 	if err != nil {
 		return err
 	}
-	return p.Render(w, r, who, "nodes", session.Page{Title: "Nodes", Section: "/nodes", Data: standing})
+	return p.Render(w, r, who, "nodes", session.Page{Title: "Nodes", Section: "/nodes", Data: status})
 }
 
-// InWords describes the node for the page.
-func (n NodeRow) InWords() nodeLine {
-	l := nodeLine{NodeRow: n, Part: "catches up", State: "up", Behind: "nothing", Disk: "unknown"}
+// InWords formats the node's role, state, lag and free disk space.
+func (n NodeRow) InWords() nodeView {
+	l := nodeView{NodeRow: n, Part: "catches up", State: "up", Behind: "nothing", Disk: "unknown"}
 	switch {
 	case n.Leader:
 		l.Part = "leads"
 	case n.Voter:
 		l.Part = "votes"
 	}
+
 	switch {
 	case n.Up:
 	case n.Silent < 0:
@@ -106,6 +107,7 @@ func (n NodeRow) InWords() nodeLine {
 	default:
 		l.State = "silent for " + wording.InWords(n.Silent)
 	}
+
 	if n.Lag > 0 {
 		l.Behind = wording.CountPlain(int(n.Lag), "entry")
 	}

@@ -13,20 +13,20 @@ import (
 	"refdesk/gateway/web/staff/form"
 )
 
-// day is a row in the table of opening hours. Two spans a day are enough for most libraries.
-type day struct {
+// openingDay is a row of the opening hours form. It offers two spans, enough for most libraries.
+type openingDay struct {
 	Number int // 0 = Sunday
 	Name   string
-	Spans  []hours
+	Spans  []timeSpan
 }
 
 // Closed reports whether the day has no hours.
-func (d day) Closed() bool {
-	return !slices.ContainsFunc(d.Spans, func(h hours) bool { return h != hours{} })
+func (d openingDay) Closed() bool {
+	return !slices.ContainsFunc(d.Spans, func(h timeSpan) bool { return h != timeSpan{} })
 }
 
-// hours is one span as it is typed: "9:00", "17:30".
-type hours struct{ From, To string }
+// timeSpan is a start and end time as typed, such as "9:00" and "17:30".
+type timeSpan struct{ From, To string }
 
 const spansPerDay = 2
 
@@ -35,56 +35,60 @@ func weekdays() []time.Weekday {
 	return []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Thursday, time.Friday, time.Saturday, time.Sunday}
 }
 
-// days arranges opening hours as a week.
-func days(open []desk.Opening) []day {
-	var out []day
+// openingDays groups opening hours by weekday for the form.
+func openingDays(open []desk.Opening) []openingDay {
+	var out []openingDay
 	for _, wd := range weekdays() {
-		var spans []hours
+		var spans []timeSpan
 		for _, o := range open {
 			if int(o.Weekday) == int(wd) {
-				spans = append(spans, hours{rota.Clock(o.From), rota.Clock(o.To)})
+				spans = append(spans, timeSpan{rota.Clock(o.From), rota.Clock(o.To)})
 			}
 		}
-		out = append(out, newDay(wd, spans))
+		out = append(out, newOpeningDay(wd, spans))
 	}
+
 	return out
 }
 
-// newDay returns a day with empty spans for further input.
-func newDay(wd time.Weekday, spans []hours) day {
+// newOpeningDay returns a row padded with empty spans up to spansPerDay.
+func newOpeningDay(wd time.Weekday, spans []timeSpan) openingDay {
 	for len(spans) < spansPerDay {
-		spans = append(spans, hours{})
+		spans = append(spans, timeSpan{})
 	}
-	return day{Number: int(wd), Name: wd.String(), Spans: spans}
+	return openingDay{Number: int(wd), Name: wd.String(), Spans: spans}
 }
 
 // maxSpans limits the spans of a day in a form.
 const maxSpans = 12
 
-// readHours parses the table of a week.
-func readHours(r *http.Request) (rows []day, open []desk.Opening, formErr error) {
+// parseOpeningHours parses the opening hours form. rows holds the input for redisplay.
+func parseOpeningHours(r *http.Request) (rows []openingDay, open []desk.Opening, formErr error) {
 	for _, wd := range weekdays() {
-		from, to := r.PostForm[fmt.Sprintf("from%d", wd)], r.PostForm[fmt.Sprintf("to%d", wd)]
-		var spans []hours
+		from := r.PostForm[fmt.Sprintf("from%d", wd)]
+		to := r.PostForm[fmt.Sprintf("to%d", wd)]
+		var spans []timeSpan
 		for i := range min(len(from), len(to), maxSpans) {
-			h := hours{form.Line(from[i]), form.Line(to[i])}
+			h := timeSpan{form.Line(from[i]), form.Line(to[i])}
 			spans = append(spans, h)
-			if h == (hours{}) {
+			if h == (timeSpan{}) {
 				continue
 			}
+
 			a, b, err := rota.ParseTimes(h.From, h.To)
-			if err != nil || b > 24*60 { // the next day has a row of its own
+			if err != nil || b > 24*60 { // spans must not cross midnight
 				formErr = form.Wrong(wd.String()+": hours are typed like 9:00 to 17:30, and 24:00 is midnight. Later hours go into the next day, from 0:00.", "hours").Err()
 				continue
 			}
 			open = append(open, desk.Opening{Weekday: uint8(wd), From: a, To: b})
 		}
-		rows = append(rows, newDay(wd, spans))
+
+		rows = append(rows, newOpeningDay(wd, spans))
 	}
 	return rows, open, formErr
 }
 
 // HasHours reports whether the department's form has hours on any day.
 func (d departmentData) HasHours() bool {
-	return slices.ContainsFunc(d.Days, func(x day) bool { return !x.Closed() })
+	return slices.ContainsFunc(d.Days, func(x openingDay) bool { return !x.Closed() })
 }

@@ -17,8 +17,9 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// MailOwners sends what people who aren't signed in cause, until ctx ends: the links that they ask for, and warnings that somebody is
-// guessing a password or codes (account.Service.Guessed and CodesGuessed).
+// MailOwners sends the email triggered by unauthenticated requests, until ctx is done: requested
+// links, and warnings about guessed passwords or two-factor codes (account.Service.Guessed and
+// CodesGuessed).
 func (p *Pages) MailOwners(ctx context.Context) {
 	for {
 		var owner string
@@ -26,7 +27,7 @@ func (p *Pages) MailOwners(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-lifetime.Tick(linkEvery):
+		case <-lifetime.Tick(linkInterval):
 			p.MailLinks(ctx)
 		case owner = <-p.Accounts.Guessed():
 			p.Log.WarnContext(ctx, "somebody tries passwords", "staff", owner)
@@ -46,17 +47,19 @@ func (p *Pages) MailOwners(ctx context.Context) {
 					"When you sign in, type two codes that your app shows one after the other:\n\n{page}\n",
 			})
 		}
+
 		if err != nil && ctx.Err() == nil {
 			p.Log.WarnContext(ctx, "warning of guesses not mailed", "staff", owner, "err", err)
 		}
 	}
 }
 
-// mailWaitLink mails the link past the wait, at most once an hour. If the mailbox has had its share for the day, an earlier link still works.
-func (p *Pages) mailWaitLink(ctx context.Context, owner string) error {
-	once := sha256.Sum256(fmt.Append(nil, "wait ", owner, " ", p.Config.Now().Truncate(time.Hour).Unix()))
+// mailBypassLink emails a link that bypasses sign-in throttling, at most once an hour. Hitting the
+// recipient's daily limit is not an error, since an earlier link still works.
+func (p *Pages) mailBypassLink(ctx context.Context, owner string) error {
+	dedupKey := sha256.Sum256(fmt.Append(nil, "wait ", owner, " ", p.Config.Now().Truncate(time.Hour).Unix()))
 	err := p.mailOwner(ctx, owner, desk.Letter{
-		Subject: "Sign in without waiting", ID: fmt.Sprintf("%x", once[:16]),
+		Subject: "Sign in without waiting", ID: fmt.Sprintf("%x", dedupKey[:16]),
 		Text: "Somebody, hopefully you, had to wait when signing in to {account}, because many wrong passwords came from the same network.\n\n" +
 			"On this page you can sign in at once, with your usual password. The link works for {life}:\n\n{link}\n\n" +
 			"If it wasn't you, you can ignore this e-mail: the link is useless without your password.\n",
@@ -64,42 +67,49 @@ func (p *Pages) mailWaitLink(ctx context.Context, owner string) error {
 	if session.Refusal(err, desk.Busy) != nil {
 		return nil
 	}
+
 	return err
 }
 
-// mailOwner addresses a notice to the owner of an account, fills in the words in braces, and sends it.
-func (p *Pages) mailOwner(ctx context.Context, owner string, n desk.Letter) error {
+// mailOwner expands the {placeholders} in a letter and sends it to the account's owner.
+func (p *Pages) mailOwner(ctx context.Context, owner string, letter desk.Letter) error {
 	member, library, err := p.Manager(p.Node()).Addressee(ctx, owner)
 	if err != nil || p.deps.Mailer == nil || member.Email == "" || member.Disabled {
 		return err
 	}
+
 	token := p.Accounts.NewWaitLink(owner, p.Config.Now())
-	if strings.Contains(n.Text, "{link}") {
-		n.Deadline = desk.At(p.Config.Now().Add(account.WaitLinkLife))
+	if strings.Contains(letter.Text, "{link}") {
+		letter.Deadline = desk.At(p.Config.Now().Add(account.WaitLinkLife))
 	}
-	n.Name, n.To = member.Name, member.Email
-	n.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
+
+	letter.Name = member.Name
+	letter.To = member.Email
+	letter.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
 		"{account}", "your account "+owner+" at the desk of "+library, "{page}", p.URL()+"/devices",
 		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(account.WaitLinkLife),
-	).Replace(n.Text)
-	return p.deps.Mailer.Notify(ctx, n)
+	).Replace(letter.Text)
+	return p.deps.Mailer.Notify(ctx, letter)
 }
 
-// WarnOfIdle warns somebody, once, that their account will soon be disabled because they don't sign in at the provider.
+// WarnOfIdle sends a one-time warning that an account will be disabled because its owner has not
+// signed in through OIDC recently.
 func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
-	post, err := p.mailStatus(ctx)
+	mailStatus, err := p.mailStatus(ctx)
 	provider := p.Provider()
-	if err != nil || post.None || who.Email == "" || provider == nil {
+	if err != nil || mailStatus.None || who.Email == "" || provider == nil {
 		return err
 	}
+
 	_, library, err := p.Manager(p.Node()).Addressee(ctx, who.Account)
 	if err != nil {
 		return err
 	}
+
 	day := who.At.Std().In(p.Config.Zone).Format("2 January 2006")
-	once := sha256.Sum256([]byte("idle " + who.Account + " " + day))
+	dedupKey := sha256.Sum256([]byte("idle " + who.Account + " " + day))
 	return p.deps.Mailer.Notify(ctx, desk.Letter{
-		Name: who.Name, To: who.Email, ID: hex.EncodeToString(once[:16]), Deadline: who.At,
+		Name: who.Name, To: who.Email, ID: hex.EncodeToString(dedupKey[:16]), Deadline: who.At,
 		Subject: "Please sign in at the desk of " + library,
 		Text: "Hello " + who.Name + ",\n\n" +
 			"You haven't signed in at the desk of " + library + " with your " + provider.Name() + " for a long time. On " + day +

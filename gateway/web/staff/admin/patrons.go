@@ -19,19 +19,24 @@ type Patrons interface {
 
 // patronsData describes the patron directory.
 type patronsData struct {
-	Other  bool   // it isn't the reader's to replace
-	Shared bool   // several libraries share the desk, and the reader is an administrator
-	Count  uint64 // people in it
+	Other  bool   // the user may not replace the directory
+	Shared bool   // the desk has several libraries and the user is an admin
+	Count  uint64 // number of entries
 	At     session.Moment
-	By     string // who imported them; "" = an administrator on the command line
+	By     string // who imported it; "" if through the CLI
 }
 
-// patrons returns the description of the directory.
-func (p *Pages) patrons(rd desk.Reader, who *session.Identity) *patronsData {
+// readPatronsData summarizes the patron directory for the import page.
+func (p *Pages) readPatronsData(rd desk.Reader, who *session.Identity) *patronsData {
 	list, err := rd.PatronList("")
-	data := &patronsData{Other: session.Refusal(err, desk.NotAllowed) != nil, Shared: len(rd.Libraries()) > 1 && who.Admin()}
+	data := &patronsData{
+		Other:  session.Refusal(err, desk.NotAllowed) != nil,
+		Shared: len(rd.Libraries()) > 1 && who.Admin(),
+	}
 	if err == nil {
-		data.Count, data.At, data.By = list.Count, p.Moment(list.At), rd.StaffNames()(list.By)
+		data.Count = list.Count
+		data.At = p.Moment(list.At)
+		data.By = rd.StaffNames()(list.By)
 	}
 	return data
 }
@@ -40,5 +45,6 @@ func (p *Pages) patrons(rd desk.Reader, who *session.Identity) *patronsData {
 func (p *Pages) ClearPatrons(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitWithin)
 	defer cancel()
-	return p.removed(w, r, "/import/patrons", "The patron directory is empty.", p.deps.Patrons.Clear(ctx, who.Actor, ""))
+	err := p.deps.Patrons.Clear(ctx, who.Actor, "")
+	return p.finishDelete(w, r, "/import/patrons", "The patron directory is empty.", err)
 }

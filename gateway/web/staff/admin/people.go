@@ -18,30 +18,30 @@ type personRow struct {
 	State       string   // "", "disabled", "invited", "invitation expired"
 }
 
-// peopleData is the data of the list of people and its form.
+// peopleData is the template data for the staff list and its creation form.
 type peopleData struct {
 	form.Mistake
 	People      []personRow
-	Find        string // start of a name or account to search for
+	Find        string // name or account prefix to search for
 	Paging      session.Paging
 	Form        manage.Person
-	Invite      bool // the form's tick
+	Invite      bool // state of the invitation checkbox
 	Roles       []form.Choice
 	Departments []form.Choice
-	Mails       bool   // invitations are sent by mail
-	Provider    string // what people call the provider's accounts; "" = there is none
-	Problem     string // what an admin has to do about its groups
-	Elsewhere   bool   // people can sign in with a provider or a directory
-	Nowhere     bool   // some of them belong to no department
-	Default     string // name of the department that they can be added to
-	Library     librarySection
+	Mails       bool   // invitations can be sent by email
+	Provider    string // name of the OIDC provider, if any
+	Problem     string // warning about the provider's group configuration
+	Elsewhere   bool   // OIDC or LDAP is configured
+	Nowhere     bool   // some of the listed staff have no department
+	Default     string // name of the default department
+	Library     externalXMPPSection
 
-	Namesakes     []namesakeRow // the first ones about whom an admin has to decide
+	Namesakes     []usernameConflictRow // unresolved username conflicts, up to maxUsernameConflicts
 	MoreNamesakes int
 }
 
-// roles lists the roles with what they allow.
-func roles(chosen string) []form.Choice {
+// roleChoices returns the roles as form options, each with a short description.
+func roleChoices(chosen string) []form.Choice {
 	return form.Choices(chosen,
 		desk.RoleTrainee.String(), "Trainee: takes chats, with a colleague's help",
 		desk.RoleOperator.String(), "Operator: chats and tickets",
@@ -51,10 +51,10 @@ func roles(chosen string) []form.Choice {
 	)
 }
 
-// choicesOf offers departments, with those in on selected.
-func choicesOf(departments []desk.DepartmentView, on ...string) (out []form.Choice) {
+// departmentChoices returns departments as form options, with the given IDs selected.
+func departmentChoices(departments []desk.DepartmentView, selected ...string) (out []form.Choice) {
 	for _, d := range departments {
-		out = append(out, form.NewChoice(d.ID, d.Name, slices.Contains(on, d.ID)))
+		out = append(out, form.NewChoice(d.ID, d.Name, slices.Contains(selected, d.ID)))
 	}
 	return out
 }
@@ -64,29 +64,43 @@ func (p *Pages) PeoplePage(w http.ResponseWriter, r *http.Request, who *session.
 	return p.showPeople(w, r, who, manage.Person{Role: desk.RoleOperator.String()}, nil)
 }
 
-func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.Identity, f manage.Person, formErr error) error {
-	post, err := p.mailStatus(r.Context())
+func (p *Pages) showPeople(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, f manage.Person, formErr error,
+) error {
+	mailStatus, err := p.mailStatus(r.Context())
 	if err != nil {
 		return err
 	}
-	data := peopleData{Form: f, Find: form.Line(r.URL.Query().Get("find")), Roles: roles(f.Role), Mails: !post.None, Elsewhere: len(p.issuers()) > 0}
+
+	data := peopleData{
+		Form:      f,
+		Find:      form.Line(r.URL.Query().Get("find")),
+		Roles:     roleChoices(f.Role),
+		Mails:     !mailStatus.None,
+		Elsewhere: len(p.issuers()) > 0,
+	}
+
 	data.Invite = formErr == nil || r.PostFormValue("invite") != ""
-	return p.Show(w, r, who, "people", session.Page{Title: "People", Section: "/people", Data: &data, Err: formErr}, func(rd desk.Reader) error {
-		people := rd.StaffPage(desk.StaffFilter{Words: data.Find}, session.PartOf(r))
+	page := session.Page{Title: "People", Section: "/people", Data: &data, Err: formErr}
+	return p.Show(w, r, who, "people", page, func(rd desk.Reader) error {
+		people := rd.StaffPage(desk.StaffFilter{Words: data.Find}, session.RequestedPage(r))
 		views := rd.DepartmentNames()
 		if provider := p.Provider(); provider != nil {
 			data.Provider = provider.Name()
 			data.Problem = provider.GroupsProblem(rd, p.Rules(), p.Now())
 		}
-		p.readOpenNamesakes(rd, &data)
+
+		p.readUnresolvedConflicts(rd, &data)
 		if f.Departments == nil && formErr == nil {
-			f.Departments = []string{arrivalDepartment(views)}
+			f.Departments = []string{defaultOrFirstDepartment(views)}
 		}
-		data.Departments = choicesOf(views, f.Departments...)
-		if to := defaultOf(views); to != nil {
+
+		data.Departments = departmentChoices(views, f.Departments...)
+		if to := defaultDepartment(views); to != nil {
 			data.Default = to.Name
 		}
-		data.Library = p.librarySection(rd)
+
+		data.Library = p.externalXMPPSection(rd)
 		data.Nowhere = slices.ContainsFunc(people.Rows, manage.LacksDepartment)
 		data.Paging = session.NewPaging(r, "/people", people, "Previous", "Next")
 		for _, member := range people.Rows {
@@ -99,15 +113,17 @@ func (p *Pages) showPeople(w http.ResponseWriter, r *http.Request, who *session.
 			row.State = p.accountState(rd, member)
 			data.People = append(data.People, row)
 		}
+
 		return nil
 	})
 }
 
-// accountState says why somebody can't sign in: they are disabled, or haven't used their invitation. Normally it is "".
+// accountState returns "disabled", "invited", "invitation expired", or "" for an active account.
 func (p *Pages) accountState(rd desk.Reader, member *desk.Staff) string {
 	if member.Disabled {
 		return "disabled"
 	}
+
 	for _, l := range rd.Links(member.Account) {
 		if l.Kind == desk.LinkInvite && l.Used == 0 {
 			if p.Now() < l.Expires {
@@ -116,26 +132,33 @@ func (p *Pages) accountState(rd desk.Reader, member *desk.Staff) string {
 			return "invitation expired"
 		}
 	}
+
 	return ""
 }
 
-// readPerson reads the form of a person.
-func readPerson(r *http.Request) manage.Person {
+// parsePersonForm parses the form for adding or editing a staff member.
+func parsePersonForm(r *http.Request) manage.Person {
 	return manage.Person{
-		Account: form.Field(r, "account"), Name: form.Field(r, "name"), PublicName: form.Field(r, "public_name"), Email: form.Field(r, "email"),
-		Role: r.PostFormValue("role"), Limit: r.PostFormValue("limit"), Departments: r.PostForm["departments"],
+		Account:     form.Field(r, "account"),
+		Name:        form.Field(r, "name"),
+		PublicName:  form.Field(r, "public_name"),
+		Email:       form.Field(r, "email"),
+		Role:        r.PostFormValue("role"),
+		Limit:       r.PostFormValue("limit"),
+		Departments: r.PostForm["departments"],
 	}
 }
 
 // AddPerson handles POST /people.
 func (p *Pages) AddPerson(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	f := readPerson(r)
-	member, err := p.manage(r, who).AddStaff(r.Context(), f)
+	f := parsePersonForm(r)
+	member, err := p.formManager(r, who).AddStaff(r.Context(), f)
 	switch {
 	case err != nil:
 		return p.showPeople(w, r, who, f, err)
 	case r.PostFormValue("invite") == "":
 		return p.Done(w, r, "/people/"+member.Account, member.Name+" was added. Invite them when you are ready.")
 	}
+
 	return p.sendInvitation(w, r, who, member.Account)
 }

@@ -16,20 +16,20 @@ type personData struct {
 	form.Mistake
 	*desk.Staff                // as stored
 	Seen        string         // see form.Fingerprint
-	Form        *manage.Person // as typed; nil: as stored
+	Form        *manage.Person // submitted values; nil to show the stored ones
 	Roles       []form.Choice
 	Departments []form.Choice
 	Self        bool
 	State       string
-	SecondStep  bool // they have one
+	SecondStep  bool // two-factor authentication is enabled
 	Mails       bool
-	Link        string // shown once
+	Link        string // invitation or reset link, shown once
 	Why         string // why the link is shown, instead of only mailed
-	Library     libraryAccount
-	Typed       string // of that account's address
-	Joined      []joinedRow
-	Namesakes   []namesakeRow
-	Returns     bool // they are disabled only until the provider or the directory vouches for them again
+	Library     externalXMPPAccount
+	Typed       string // submitted JID for Library
+	Joined      []linkedIdentityRow
+	Namesakes   []usernameConflictRow
+	Returns     bool // disabled only until OIDC or LDAP grants access again
 }
 
 // PersonPage handles GET /people/{account}.
@@ -37,43 +37,58 @@ func (p *Pages) PersonPage(w http.ResponseWriter, r *http.Request, who *session.
 	return p.showPerson(w, r, who, r.PathValue("account"), personData{}, nil)
 }
 
-func (p *Pages) showPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, account string, data personData, formErr error) error {
+func (p *Pages) showPerson(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, account string, data personData, formErr error,
+) error {
 	member, err := session.Read(p.Service, r, who, desk.Reader.StaffMember, account)
 	if err != nil {
 		return err
 	}
-	post, err := p.mailStatus(r.Context())
+
+	mailStatus, err := p.mailStatus(r.Context())
 	if err != nil {
 		return err
 	}
-	data.Staff, data.Self, data.Mails = member, member.Account == who.Account, !post.None
+
+	data.Staff = member
+	data.Self = member.Account == who.Account
+	data.Mails = !mailStatus.None
 	if data.Form == nil {
 		data.Form = new(manage.PersonOf(member))
 	}
-	data.Roles, data.Seen = roles(data.Form.Role), form.Fingerprint(member)
-	return p.Show(w, r, who, "person", session.Page{Title: member.Name, Section: "/people", Data: &data, Err: formErr}, func(rd desk.Reader) error {
-		data.Library, data.Departments = p.libraryAccount(rd, account), choicesOf(rd.DepartmentNames(), data.Form.Departments...)
-		data.State, data.SecondStep = p.accountState(rd, member), rd.SecondFactor(account) != nil
+
+	data.Roles = roleChoices(data.Form.Role)
+	data.Seen = form.Fingerprint(member)
+	page := session.Page{Title: member.Name, Section: "/people", Data: &data, Err: formErr}
+	return p.Show(w, r, who, "person", page, func(rd desk.Reader) error {
+		data.Library = p.externalXMPPAccount(rd, account)
+		data.Departments = departmentChoices(rd.DepartmentNames(), data.Form.Departments...)
+		data.State = p.accountState(rd, member)
+		data.SecondStep = rd.SecondFactor(account) != nil
 		p.readIdentities(rd, member, &data)
 		return nil
 	})
 }
 
-// Person reads the member of staff in a page's path.
+// Person loads the staff member named in the request path.
 func (p *Pages) Person(r *http.Request, who *session.Identity) (*desk.Staff, error) {
 	return session.Read(p.Service, r, who, desk.Reader.StaffMember, r.PathValue("account"))
 }
 
-// SetPerson handles POST /people/{account}. It also enables somebody who was disabled.
+// SetPerson handles POST /people/{account}. Saving also re-enables a disabled account.
 func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff) error {
-	f := readPerson(r)
-	if p.outdated(r, who, form.Fingerprint(member)) { // what was typed goes, so that no second click brings back an earlier role
-		return p.showPerson(w, r, who, member.Account, personData{}, form.Late(member.Name+" has been changed since you opened the page. Here is the current version.", "").Err())
+	f := parsePersonForm(r)
+	// Discard the stale input, so that submitting again cannot restore an old role.
+	if p.isStaleForm(r, who, form.Fingerprint(member)) {
+		formErr := form.Conflict(member.Name+" has been changed since you opened the page. Here is the current version.", "").Err()
+		return p.showPerson(w, r, who, member.Account, personData{}, formErr)
 	}
-	changed, err := p.manage(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f })
+
+	changed, err := p.formManager(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f })
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Form: &f}, err)
 	}
+
 	text := changed.Name + " was changed."
 	if member.Disabled {
 		text = changed.Name + " may sign in again, and their chat programs’ passwords work again."
@@ -87,44 +102,52 @@ func (p *Pages) DisablePerson(w http.ResponseWriter, r *http.Request, who *sessi
 }
 
 func (p *Pages) disable(w http.ResponseWriter, r *http.Request, who *session.Identity, page string) error {
-	was, err := p.manage(r, who).DisableStaff(r.Context(), r.PathValue("account"))
+	previous, err := p.formManager(r, who).DisableStaff(r.Context(), r.PathValue("account"))
 	switch {
 	case err != nil:
 		return p.NothingChanged(w, r, page, err)
-	case was.Disabled:
-		return p.Done(w, r, page, was.Name+" stays out until an admin lets them in again.")
+	case previous.Disabled:
+		return p.Done(w, r, page, previous.Name+" stays out until an admin lets them in again.")
 	}
-	return p.Done(w, r, page, was.Name+" is signed out everywhere and can't sign in. Their chats wait for somebody else.")
+	message := previous.Name + " is signed out everywhere and can't sign in. Their chats wait for somebody else."
+	return p.Done(w, r, page, message)
 }
 
-// InvitePerson handles POST /people/{account}/invite: a link for the first sign-in, or, with kind=reset, for a new password.
-// With "show" the link is shown here instead of mailed.
+// InvitePerson handles POST /people/{account}/invite: a link for the first sign-in, or, with
+// kind=reset, for a new password. With "show" the link is shown here instead of mailed.
 func (p *Pages) InvitePerson(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.sendInvitation(w, r, who, r.PathValue("account"))
 }
 
 func (p *Pages) sendInvitation(w http.ResponseWriter, r *http.Request, who *session.Identity, account string) error {
-	kind, what := desk.LinkInvite, "An invitation"
+	kind := desk.LinkInvite
+	what := "An invitation"
 	if r.PostFormValue("kind") == "reset" {
-		kind, what = desk.LinkReset, "A link to a new password"
+		kind = desk.LinkReset
+		what = "A link to a new password"
 	}
-	mail, page := r.PostFormValue("show") == "", "/people/"+url.PathEscape(account)
-	x, err := p.manage(r, who).Invite(r.Context(), account, kind, mail)
+
+	mail := r.PostFormValue("show") == ""
+	page := "/people/" + url.PathEscape(account)
+	invitation, err := p.formManager(r, who).Invite(r.Context(), account, kind, mail)
 	why := "Here is the link, since there is no e-mail address to send it to."
+
 	switch {
-	case err != nil && x.Link != "":
+	case err != nil && invitation.Link != "":
 		p.Log.ErrorContext(r.Context(), "link not mailed", "staff", account, "err", err)
 		why = what + " could not be put into the outbox, so nothing was sent. Here is the link."
 	case err != nil:
 		return p.NothingChanged(w, r, page, err)
-	case x.OnItsWay():
-		return p.Done(w, r, page, what+" is on its way to "+x.Sent+".")
-	case x.Sent != "":
-		why = what + " is waiting to be e-mailed to " + x.Sent + ", but the desk’s mail is at a standstill: " + x.Problem + ". So here is the link, too."
+	case invitation.OnItsWay():
+		return p.Done(w, r, page, what+" is on its way to "+invitation.Sent+".")
+	case invitation.Sent != "":
+		why = what + " is waiting to be e-mailed to " + invitation.Sent + ", but the desk’s mail is at a standstill: " +
+			invitation.Problem + ". So here is the link, too."
 	case !mail:
 		why = "Here is the link. Nothing was e-mailed."
-	case x.Unsent != "":
+	case invitation.Unsent != "":
 		why = "Here is the link, since it can’t be sent by e-mail."
 	}
-	return p.showPerson(w, r, who, account, personData{Link: x.Link, Why: why}, nil)
+
+	return p.showPerson(w, r, who, account, personData{Link: invitation.Link, Why: why}, nil)
 }

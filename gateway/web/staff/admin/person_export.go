@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Export collects everything that a desk has about a patron or a library, for handing it over.
+// Export writes archives of all data about a patron or a library.
 type Export struct {
 	Store   desk.Store
 	Files   desk.Blobs
@@ -22,7 +22,7 @@ type Export struct {
 	}
 }
 
-// ExportTally counts what was collected.
+// ExportTally summarizes the contents of an archive.
 type ExportTally struct {
 	Chats, Tickets, Files int
 	Missing               []string // files that no node has
@@ -41,26 +41,33 @@ func (x Export) Write(ctx context.Context, actor desk.Actor, email string, w io.
 	if err != nil {
 		return t, err
 	}
+
 	all := []*conversation{}
 	for i, n := range slices.Concat(chats, tickets) {
-		read, count := personChat(email), &t.Chats
+		read := personChat(email)
+		count := &t.Chats
 		if i >= len(chats) {
-			read, count = personTicket(email), &t.Tickets
+			read = personTicket(email)
+			count = &t.Tickets
 		}
+
 		c, err := readConversation(ctx, x.Store, actor, withFiles(read), n)
 		if c != nil {
 			*count++
 			all = append(all, c)
 			err = x.copyFiles(ctx, z, c.attached, &t)
 		}
+
 		if err != nil {
 			return t, err
 		}
 	}
+
 	known, _, err := x.Patrons.LookUp(ctx, actor, email)
 	if err := desk.IgnoreHidden(err); err != nil {
 		return t, err
 	}
+
 	known = slices.DeleteFunc(known, func(p desk.Patron) bool { return !desk.SameAddress(p.Email, email) })
 	t.Directory = len(known)
 	for name, what := range map[string]any{"conversations.json": all, "patron-directory.json": known} {
@@ -105,8 +112,8 @@ func writeJSON(z *zip.Writer, name string, what any) error {
 	return out.Encode(what)
 }
 
-// archive adds a file to an archive.
-func archive(z *zip.Writer, name string, content io.Reader) error {
+// addToZip adds a file to z.
+func addToZip(z *zip.Writer, name string, content io.Reader) error {
 	f, err := z.Create(name)
 	if err == nil {
 		_, err = io.Copy(f, content)
@@ -114,31 +121,34 @@ func archive(z *zip.Writer, name string, content io.Reader) error {
 	return err
 }
 
-// archived is a file for the archive.
-type archived struct{ hash, name string }
+// archiveFile is a blob and its path in the archive.
+type archiveFile struct{ hash, name string }
 
-// withFiles adds to what read returns the files of a chat. A ticket has its files already.
+// withFiles wraps read so that it also lists a chat's attachments. Tickets already include theirs.
 func withFiles(read conversationReader) conversationReader {
 	return func(rd desk.Reader, number uint64) (*conversation, error) {
 		c, err := read(rd, number)
 		if c == nil || err != nil {
 			return nil, err
 		}
+
 		if c.Kind == "chat" {
 			files, err := rd.ChatFiles(number)
 			for _, f := range files {
 				if !f.Gone() {
-					c.attached = append(c.attached, archived{f.Hash, fmt.Sprintf("files/chat-%d-%d-%s", number, f.Line, f.Name)})
+					name := fmt.Sprintf("files/chat-%d-%d-%s", number, f.Line, f.Name)
+					c.attached = append(c.attached, archiveFile{f.Hash, name})
 				}
 			}
 			return c, desk.IgnoreHidden(err)
 		}
+
 		return c, nil
 	}
 }
 
-// copyFiles copies files into the archive. Those that no node has are named in the tally.
-func (x Export) copyFiles(ctx context.Context, z *zip.Writer, files []archived, t *ExportTally) error {
+// copyFiles copies blobs into the archive, and records unavailable ones in t.Missing.
+func (x Export) copyFiles(ctx context.Context, z *zip.Writer, files []archiveFile, t *ExportTally) error {
 	for _, f := range files {
 		r, _, err := x.Files.Open(ctx, f.hash)
 		if err != nil {
@@ -148,9 +158,10 @@ func (x Export) copyFiles(ctx context.Context, z *zip.Writer, files []archived, 
 			t.Missing = append(t.Missing, f.name)
 			continue
 		}
+
 		t.Files++
-		err = archive(z, f.name, r)
-		_ = r.Close() // it was only read
+		err = addToZip(z, f.name, r)
+		_ = r.Close() // read-only
 		if err != nil {
 			return err
 		}

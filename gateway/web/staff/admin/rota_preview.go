@@ -16,38 +16,46 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// rotaOutlook describes the effect of a change before it is saved.
-type rotaOutlook struct {
+// rotaPreview describes the effect of a change before it is saved.
+type rotaPreview struct {
 	rota.Outlook
-	Note  string `json:"note"`  // what a file would change
-	Error string `json:"error"` // why there is nothing to show
+	Note  string `json:"note"`  // summary of an uploaded file's changes
+	Error string `json:"error"` // validation error
 }
 
-// MaxRotaFile limits a form with a file of shifts, in bytes.
+// MaxRotaFile is the maximum size of a rota upload form, in bytes.
 const MaxRotaFile = rota.MaxFile + 64<<10
 
-// PreviewRota handles POST /rota/{id}/preview: the effect of the form's shift, or of a file that replaces all shifts. It stores
-// nothing. The page's script requests JSON while somebody fills in the form.
-func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session.Identity, all *desk.Rota) error {
-	out, data := &rotaOutlook{}, rotaData{}
+// PreviewRota handles POST /rota/{id}/preview, which shows the effect of a shift or an uploaded
+// file without saving. The page's script requests it as JSON while the user edits the form.
+func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session.Identity, schedule *desk.Rota) error {
+	out := &rotaPreview{}
+	data := rotaData{}
 	var shifts []desk.Shift
 	var err error
-	if _, _, missing := r.FormFile("file"); missing == nil {
-		var read rota.Imported
-		read, err = p.readRotaFile(r, who, all.Department)
-		shifts, out.Note = read.Shifts, fileSays(all.Shifts, read)
-	} else if data.Form, err = p.readShift(r, who); err == nil {
-		shifts, _, err = data.Form.change(r, all)
+
+	if _, _, fileErr := r.FormFile("file"); fileErr == nil {
+		var imported rota.Imported
+		imported, err = p.readRotaFile(r, who, schedule.Department)
+		shifts = imported.Shifts
+		out.Note = summarizeRotaImport(schedule.Shifts, imported)
+	} else {
+		data.Form, err = p.readShift(r, who)
+		if err == nil {
+			shifts, _, err = data.Form.apply(r, schedule)
+		}
 	}
+
 	if err == nil {
 		err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-			x, err := rd.Department(all.Department)
+			dept, err := rd.Department(schedule.Department)
 			if err == nil {
-				out.Outlook, err = rota.Look(rd, *x, shifts, p.Config.Now())
+				out.Outlook, err = rota.Look(rd, *dept, shifts, p.Config.Now())
 			}
 			return err
 		})
 	}
+
 	var wrong form.Mistake
 	if err := wrong.Take(err); err != nil {
 		return err
@@ -59,82 +67,95 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 	if wrong.Error == "" {
 		data.Outlook = out
 	}
+
 	return p.showRota(w, r, who, data, form.Wrong(wrong.Error, wrong.Field).Err())
 }
 
-// RotaToChange reads the rota that a form is about. The person must have the right to change it.
+// RotaToChange loads the rota named in the request path and checks that the user may edit it.
 func (p *Pages) RotaToChange(r *http.Request, who *session.Identity) (*desk.Rota, error) {
-	all, err := session.Read(p.Service, r, who, desk.Reader.Rota, r.PathValue("id"))
-	if err == nil && !runsDepartment(who, all.Department) {
+	schedule, err := session.Read(p.Service, r, who, desk.Reader.Rota, r.PathValue("id"))
+	if err == nil && !managesDepartment(who, schedule.Department) {
 		err = &desk.Error{Code: desk.NotAllowed}
 	}
-	return all, err
+	return schedule, err
 }
 
-// change applies the form to the shifts of a rota. said describes the change.
-func (f *shiftForm) change(r *http.Request, all *desk.Rota) (shifts []desk.Shift, said string, err error) {
-	shifts = slices.Clone(all.Shifts)
-	at, known := form.Number(f.Index, uint64(max(len(shifts), 1)-1))
-	if f.Index != "" && (!known || len(shifts) == 0) || r.PostFormValue("edition") != fmt.Sprint(all.Version) {
-		return nil, "", form.Late(manage.RotaChanged, "rota").Err()
+// apply returns the rota's shifts with the form's change, and a message describing it.
+func (f *shiftForm) apply(r *http.Request, schedule *desk.Rota) (shifts []desk.Shift, message string, err error) {
+	shifts = slices.Clone(schedule.Shifts)
+	index, known := form.Number(f.Index, uint64(max(len(shifts), 1)-1))
+	badIndex := f.Index != "" && (!known || len(shifts) == 0)
+	stale := r.PostFormValue("edition") != fmt.Sprint(schedule.Version)
+	if badIndex || stale {
+		return nil, "", form.Conflict(manage.RotaChanged, "rota").Err()
 	}
 	if r.PostFormValue("do") == "remove" && f.Index != "" {
-		return slices.Delete(shifts, int(at), int(at)+1), "The shift is off the rota.", nil
+		return slices.Delete(shifts, int(index), int(index)+1), "The shift is off the rota.", nil
 	}
+
 	shift, err := f.shift()
 	if f.Index == "" {
 		shifts = append(shifts, shift)
 	} else {
-		shifts[at] = shift
+		shifts[index] = shift
 	}
-	return shifts, "On the rota: " + dayWords.Replace(rota.Describe(&shift)) + ".", err
+	return shifts, "On the rota: " + dayCapitaliser.Replace(rota.Describe(&shift)) + ".", err
 }
 
-// readRotaFile parses the uploaded file as the shifts of a department. The error says what is wrong with it.
-func (p *Pages) readRotaFile(r *http.Request, who *session.Identity, department string) (read rota.Imported, err error) {
-	data, err := uploaded(r, "file")
+// readRotaFile parses an upload as a department's shifts. An unusable file yields a validation
+// error.
+func (p *Pages) readRotaFile(
+	r *http.Request, who *session.Identity, department string,
+) (imported rota.Imported, err error) {
+	data, err := readUpload(r, "file")
 	if err != nil {
-		return read, form.Wrong("Please choose a calendar (.ics) or a table (.csv).", "file").Err()
+		return imported, form.Wrong("Please choose a calendar (.ics) or a table (.csv).", "file").Err()
 	}
-	var bad error
+
+	var parseErr error
 	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		x, err := rd.Department(department)
+		dept, err := rd.Department(department)
 		if err != nil {
 			return err
 		}
-		read, bad = rota.Import(data, *x, rd.StaffList(), p.Config.Now(), rota.Unsure, nil)
+		imported, parseErr = rota.Import(data, *dept, rd.StaffList(), p.Config.Now(), rota.Unsure, nil)
 		return nil
 	})
-	ambiguous := (*rota.AmbiguousDates)(nil)
+
+	var ambiguous *rota.AmbiguousDates
 	why := ""
 	switch {
 	case err != nil:
-		return read, err
-	case errors.As(bad, &ambiguous):
-		why = fmt.Sprintf("%s. Please write it in the file as %s or %s.", bad, isoDate(ambiguous.Day), isoDate(ambiguous.Month))
-	case bad != nil:
-		why = bad.Error() + "."
-	case len(read.Shifts) == 0:
-		why = "this file has no future shifts." + remarks(read)
+		return imported, err
+	case errors.As(parseErr, &ambiguous):
+		why = fmt.Sprintf("%s. Please write it in the file as %s or %s.",
+			parseErr, isoDate(ambiguous.Day), isoDate(ambiguous.Month))
+	case parseErr != nil:
+		why = parseErr.Error() + "."
+	case len(imported.Shifts) == 0:
+		why = "this file has no future shifts." + formatRotaWarnings(imported)
 	default:
-		return read, nil
+		return imported, nil
 	}
-	return read, form.Wrong("Nothing was changed: "+why, "file").Err()
+
+	return imported, form.Wrong("Nothing was changed: "+why, "file").Err()
 }
 
-// fileSays describes what a file changes, and what in it was not understood.
-func fileSays(before []desk.Shift, read rota.Imported) string {
-	added, gone := rota.Changes(before, read.Shifts)
-	return fmt.Sprintf("%d new, %d gone, %d as they were.%s", len(added), len(gone), len(read.Shifts)-len(added), remarks(read))
+// summarizeRotaImport describes an imported file's changes and parse warnings.
+func summarizeRotaImport(before []desk.Shift, imported rota.Imported) string {
+	added, gone := rota.Changes(before, imported.Shifts)
+	return fmt.Sprintf("%d new, %d gone, %d as they were.%s",
+		len(added), len(gone), len(imported.Shifts)-len(added), formatRotaWarnings(imported))
 }
 
-// unstaffed lists the opening hours of the next days for which nobody is on the rota. It is empty if the department's time zone
-// is unknown.
-func (p *Pages) unstaffed(rd desk.Reader, x *desk.Department, shifts []desk.Shift) ([]string, error) {
+// staffingGaps returns the upcoming opening hours without a shift. It returns nil if the
+// department's time zone is unknown.
+func (p *Pages) staffingGaps(rd desk.Reader, dept *desk.Department, shifts []desk.Shift) ([]string, error) {
 	if len(shifts) == 0 {
 		return nil, nil
 	}
-	out, err := rota.Look(rd, *x, shifts, p.Config.Now())
+
+	out, err := rota.Look(rd, *dept, shifts, p.Config.Now())
 	var refused *desk.Error
 	if err != nil && !errors.As(err, &refused) {
 		return nil, nil

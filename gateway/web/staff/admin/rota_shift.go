@@ -19,16 +19,16 @@ import (
 
 // shiftForm is the form of a shift, as typed.
 type shiftForm struct {
-	Index    string // of the shift to change; "" = a new one
+	Index    string // index of the shift being edited; "" for a new one
 	Staff    string
 	People   []form.Choice
-	More     bool     // the list isn't complete: other names can be typed
+	More     bool     // People is truncated, so the form also has a text field
 	On       []string // weekdays, "0" = Sunday
 	Weekdays []form.Choice
 	Date     string // instead of weekdays
 	From, To string
 	Place    string
-	Every    string // weeks
+	Every    string // repeat interval in weeks
 	First    string
 	Last     string
 	Except   string
@@ -37,10 +37,19 @@ type shiftForm struct {
 // readShift parses the fields of a shift, and looks up a colleague whose name was typed.
 func (p *Pages) readShift(r *http.Request, who *session.Identity) (f shiftForm, err error) {
 	f = shiftForm{
-		Index: form.Field(r, "index"), Staff: form.Field(r, "staff"), On: r.PostForm["on"], Date: form.Field(r, "date"),
-		From: form.Field(r, "from"), To: form.Field(r, "to"), Place: form.Field(r, "place"), Every: form.Field(r, "every"),
-		First: form.Field(r, "first"), Last: form.Field(r, "last"), Except: form.Field(r, "except"),
+		Index:  form.Field(r, "index"),
+		Staff:  form.Field(r, "staff"),
+		On:     r.PostForm["on"],
+		Date:   form.Field(r, "date"),
+		From:   form.Field(r, "from"),
+		To:     form.Field(r, "to"),
+		Place:  form.Field(r, "place"),
+		Every:  form.Field(r, "every"),
+		First:  form.Field(r, "first"),
+		Last:   form.Field(r, "last"),
+		Except: form.Field(r, "except"),
 	}
+
 	staff, err := p.Colleague(r, who, "name", "staff", f.Staff)
 	if err == nil {
 		f.Staff = staff
@@ -48,15 +57,15 @@ func (p *Pages) readShift(r *http.Request, who *session.Identity) (f shiftForm, 
 	return f, err
 }
 
-// staffOf returns whose shift a form is about.
-func staffOf(shifts []desk.Shift, f *shiftForm) string {
+// shiftOwner returns the account in the form, or else that of the shift being edited.
+func shiftOwner(shifts []desk.Shift, f *shiftForm) string {
 	if at, err := strconv.Atoi(f.Index); f.Staff == "" && err == nil && at >= 0 && at < len(shifts) {
 		return shifts[at].Staff
 	}
 	return f.Staff
 }
 
-// shift converts the form to a shift. The error says what is wrong with it.
+// shift validates the form and converts it to a desk.Shift.
 func (f *shiftForm) shift() (shift desk.Shift, err error) {
 	var days []string
 	for _, n := range f.On {
@@ -64,6 +73,7 @@ func (f *shiftForm) shift() (shift desk.Shift, err error) {
 			days = append(days, time.Weekday(i).String())
 		}
 	}
+
 	switch {
 	case f.Staff == "":
 		return shift, form.Wrong("Please choose who is on.", "staff").Err()
@@ -72,41 +82,50 @@ func (f *shiftForm) shift() (shift desk.Shift, err error) {
 	case f.Date != "" && len(days) > 0:
 		return shift, form.Wrong("Please choose either weekdays or one date, not both.", "date").Err()
 	}
+
 	if _, _, err := rota.ParseTimes(f.From, f.To); err != nil {
 		return shift, form.Wrong("Hours are typed like 9:00 to 17:30. A shift that ends earlier than it begins goes on into the next day.", "from").Err()
 	}
+
 	shift, err = rota.ParseShift(f.Date+strings.Join(days, " "), f.From, f.To, f.First, f.Last, f.Except)
 	every, ok := form.Number(f.Every, 52)
 	if err != nil || !ok {
 		return shift, form.Wrong("Dates are typed like 2026-12-24, and the last day can't be before the first. A shift on one date has neither.", "first").Err()
 	}
-	shift.Staff, shift.Place, shift.Every = f.Staff, f.Place, uint16(max(every, 1))
+
+	shift.Staff = f.Staff
+	shift.Place = f.Place
+	shift.Every = uint16(max(every, 1))
 	if shift.Every > 1 && shift.First == 0 {
 		return shift, form.Wrong("A shift that repeats every few weeks needs a first day.", "first").Err()
 	}
 	return shift, nil
 }
 
-// formable reports whether the form can show a shift. It can't show shifts of every few days, which only files have.
-func formable(shift *desk.Shift) bool { return shift.Days != 0 || shift.Every == 1 }
+// editableInForm reports whether the form can represent a shift. Shifts that repeat every N days
+// can only be imported.
+func editableInForm(shift *desk.Shift) bool { return shift.Days != 0 || shift.Every == 1 }
 
-// fill loads the selected shift into the form, unless the form has new input, and offers people and days.
-func (data *rotaData) fill(shifts []desk.Shift, department string, people session.Colleagues) {
+// fillForm loads the selected shift, unless there is submitted input to preserve, and sets the
+// staff and weekday options.
+func (data *rotaData) fillForm(shifts []desk.Shift, department string, people session.Colleagues) {
 	f := &data.Form
 	if data.Error == "" && data.Outlook == nil {
 		at, err := strconv.Atoi(f.Index)
-		if err != nil || at < 0 || at >= len(shifts) || !formable(&shifts[at]) {
+		if err != nil || at < 0 || at >= len(shifts) || !editableInForm(&shifts[at]) {
 			*f = shiftForm{}
 		} else {
 			*f = shiftFormOf(&shifts[at], f.Index)
 		}
 	} else if data.Field == "rota" || data.Field == "file" || data.Field == "swap" {
-		*f = shiftForm{} // the number may be another shift's now
+		*f = shiftForm{} // the index may refer to another shift by now
 	}
+
 	f.More = people.More
 	f.People = people.Only(func(p *desk.Staff) bool {
-		return slices.Contains(p.Departments, department) || p.Account == f.Staff && f.Index != ""
+		return slices.Contains(p.Departments, department) || (p.Account == f.Staff && f.Index != "")
 	}).Choices(f.Staff)
+
 	for _, wd := range weekdays() {
 		n := strconv.Itoa(int(wd))
 		f.Weekdays = append(f.Weekdays, form.NewChoice(n, wd.String(), slices.Contains(f.On, n)))
@@ -114,30 +133,42 @@ func (data *rotaData) fill(shifts []desk.Shift, department string, people sessio
 }
 
 func shiftFormOf(shift *desk.Shift, index string) shiftForm {
-	f := shiftForm{Index: index, Staff: shift.Staff, Place: shift.Place, From: rota.Clock(shift.From), To: rota.Clock(shift.To)}
+	f := shiftForm{
+		Index: index,
+		Staff: shift.Staff,
+		Place: shift.Place,
+		From:  rota.Clock(shift.From),
+		To:    rota.Clock(shift.To),
+	}
+
 	if shift.First == shift.Last && shift.First != 0 {
 		f.Date = isoDate(shift.First)
 		return f
 	}
-	f.First, f.Last = either(shift.First != 0, isoDate(shift.First), ""), either(shift.Last != 0, isoDate(shift.Last), "")
+
+	f.First = either(shift.First != 0, isoDate(shift.First), "")
+	f.Last = either(shift.Last != 0, isoDate(shift.Last), "")
 	if shift.Every > 1 {
 		f.Every = strconv.Itoa(int(shift.Every))
 	}
+
 	for day := range 7 {
 		if shift.Days == 0 || shift.Days>>day&1 == 1 {
 			f.On = append(f.On, strconv.Itoa(day))
 		}
 	}
+
 	var except []string
 	for _, d := range shift.Except {
 		except = append(except, isoDate(d))
 	}
+
 	f.Except = strings.Join(except, " ")
 	return f
 }
 
-// uploaded returns the file in a form. The server has limited its size.
-func uploaded(r *http.Request, field string) ([]byte, error) {
+// readUpload returns the contents of an uploaded file. The server has already limited its size.
+func readUpload(r *http.Request, field string) ([]byte, error) {
 	f, _, err := r.FormFile(field)
 	if err != nil {
 		return nil, err

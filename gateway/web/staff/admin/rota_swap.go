@@ -16,39 +16,52 @@ import (
 
 // swapData is the part of the rota page for swapping shifts.
 type swapData struct {
-	Asked  []askedRow    // what colleagues ask, and what the reader has asked
-	Own    []form.Choice // the reader's next shifts
-	People []form.Choice // who may take one
-	Theirs []form.Choice // shifts of colleagues to swap for
-	More   bool          // more people may take one: they are typed
+	Asked  []swapRequestRow // incoming and outgoing requests
+	Own    []form.Choice    // the user's upcoming shifts
+	People []form.Choice    // colleagues who can take a shift
+	Theirs []form.Choice    // shifts of colleagues to swap for
+	More   bool             // People is truncated, so the form also has a text field
 }
 
-// askedRow is a request between two colleagues.
-type askedRow struct {
+// swapRequestRow is a pending request to take or swap a shift.
+type swapRequestRow struct {
 	Key  string
 	Text string
-	Mine bool // the reader has asked
+	Mine bool // the user sent the request
 }
 
-// mostTheirs is how many shifts of colleagues the page offers to swap for.
-const mostTheirs = 60
+// maxColleagueShifts limits the colleagues' shifts offered for swapping.
+const maxColleagueShifts = 60
 
-// swaps returns the shifts and requests of somebody who works for a department.
-func (p *Pages) swaps(rd desk.Reader, who *session.Identity, x *desk.Department, calendar *desk.Calendar, all *desk.Rota, people session.Colleagues) *swapData {
-	if who.Role < desk.RoleTrainee || !who.Serves(x.ID) {
+// readSwaps returns the user's swap requests and options, or nil if they do not work in the
+// department.
+func (p *Pages) readSwaps(
+	rd desk.Reader,
+	who *session.Identity,
+	dept *desk.Department,
+	calendar *desk.Calendar,
+	schedule *desk.Rota,
+	people session.Colleagues,
+) *swapData {
+	if who.Role < desk.RoleTrainee || !who.Serves(dept.ID) {
 		return nil
 	}
+
 	names := rd.StaffNames()
-	out, now := &swapData{More: people.More}, p.Now()
+	out := &swapData{More: people.More}
+	now := p.Now()
 	for _, o := range rd.ShiftOffers(now) {
-		if o.Department != x.ID {
+		if o.Department != dept.ID {
 			continue
 		}
-		row := askedRow{Key: rota.TurnKey(o.Give), Mine: o.Give.Staff == who.Account}
-		give, want := rota.SayTurn(x, o.Give), ""
+
+		row := swapRequestRow{Key: rota.TurnKey(o.Give), Mine: o.Give.Staff == who.Account}
+		give := rota.SayTurn(dept, o.Give)
+		want := ""
 		if o.Want.Staff != "" {
-			want = rota.SayTurn(x, o.Want)
+			want = rota.SayTurn(dept, o.Want)
 		}
+
 		switch {
 		case row.Mine && want != "":
 			row.Text = "You have asked " + names(o.To) + " to swap your shift " + give + " for " + want + "."
@@ -59,41 +72,57 @@ func (p *Pages) swaps(rd desk.Reader, who *session.Identity, x *desk.Department,
 		default:
 			row.Text = names(o.Give.Staff) + " asks you to take the shift " + give + "."
 		}
+
 		out.Asked = append(out.Asked, row)
 	}
-	for _, t := range rota.Turns(x, calendar, all, who.Account, false, now) {
-		out.Own = append(out.Own, form.NewChoice(rota.TurnKey(t), rota.SayTurn(x, t), false))
+
+	for _, t := range rota.Turns(dept, calendar, schedule, who.Account, false, now) {
+		out.Own = append(out.Own, form.NewChoice(rota.TurnKey(t), rota.SayTurn(dept, t), false))
 	}
+
 	if len(out.Own) > 0 {
-		out.People = people.Only(func(m *desk.Staff) bool { return m.Account != who.Account && slices.Contains(m.Departments, x.ID) }).Choices()
-		for _, t := range rota.Turns(x, calendar, all, who.Account, true, now) {
-			if len(out.Theirs) < mostTheirs {
-				out.Theirs = append(out.Theirs, form.NewChoice(rota.TurnKey(t), names(t.Staff)+", "+rota.SayTurn(x, t), false))
+		isColleague := func(m *desk.Staff) bool {
+			return m.Account != who.Account && slices.Contains(m.Departments, dept.ID)
+		}
+		out.People = people.Only(isColleague).Choices()
+
+		for _, t := range rota.Turns(dept, calendar, schedule, who.Account, true, now) {
+			if len(out.Theirs) < maxColleagueShifts {
+				label := names(t.Staff) + ", " + rota.SayTurn(dept, t)
+				out.Theirs = append(out.Theirs, form.NewChoice(rota.TurnKey(t), label, false))
 			}
 		}
 	}
+
 	return out
 }
 
-// SwapShift handles POST /rota/{id}/swap: asks a colleague to take a shift or to swap it, or answers such a request.
+// SwapShift handles POST /rota/{id}/swap: asks a colleague to take a shift or to swap it, or
+// answers such a request.
 func (p *Pages) SwapShift(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	department, shift, do, with := r.PathValue("id"), r.PostFormValue("shift"), r.PostFormValue("do"), ""
+	department := r.PathValue("id")
+	shift := r.PostFormValue("shift")
+	do := r.PostFormValue("do")
+	with := ""
 	refuse := func(err error) error { return p.showRota(w, r, who, rotaData{}, err) }
 	what := department + "/" + shift
+
 	if do == "ask" {
 		var err error
-		if with, err = p.Colleague(r, who, "name", "swap", r.PostFormValue("with")); err != nil {
+		with, err = p.Colleague(r, who, "name", "swap", r.PostFormValue("with"))
+		if err != nil {
 			return refuse(err)
 		}
 		if shift == "" || with == "" {
 			return refuse(form.Wrong("Please choose one of your shifts, and a colleague.", "swap").Err())
 		}
-		if strings.Contains(with, "/") { // one of their shifts
+		if strings.Contains(with, "/") { // a colleague's shift rather than an account
 			with = department + "/" + with
 		}
 	} else {
 		what = do + " " + what
 	}
+
 	a, err := p.RunCommand(r, who, console.Place{}, "swap", map[string][]string{"text": {what}, "to": {with}})
 	if err != nil {
 		return err

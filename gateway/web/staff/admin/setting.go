@@ -11,7 +11,8 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// SetSetting handles POST /settings/{name}, the form of every setting. It leads back to the setting's page.
+// SetSetting handles POST /settings/{name}. It saves any setting and redirects to that setting's
+// page.
 func (p *Pages) SetSetting(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	s, _ := desk.SettingNamed(r.PathValue("name"))
 	save := func(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
@@ -20,6 +21,7 @@ func (p *Pages) SetSetting(w http.ResponseWriter, r *http.Request, who *session.
 		}
 		return p.setSetting(w, r, who, s, r.PostFormValue("value"))
 	}
+
 	switch {
 	case s.Page == "":
 		return session.PageNotFound()
@@ -29,17 +31,20 @@ func (p *Pages) SetSetting(w http.ResponseWriter, r *http.Request, who *session.
 	return save(w, r, who)
 }
 
-func (p *Pages) setSetting(w http.ResponseWriter, r *http.Request, who *session.Identity, s desk.SettingInfo, typed string) error {
-	value, err := p.manage(r, who).SetSetting(r.Context(), s, typed)
-	if err != nil && s.Label != "" { // its form once more, with what was typed
+func (p *Pages) setSetting(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, s desk.SettingInfo, typed string,
+) error {
+	value, err := p.formManager(r, who).SetSetting(r.Context(), s, typed)
+	if err != nil && s.Label != "" { // show the form again with the submitted value
 		return p.Render(w, r, who, "setting", session.Page{Title: s.Label, Err: err, Data: &struct {
 			form.Mistake
 			Name string
 		}{Name: s.Name}})
 	}
-	said := strings.ReplaceAll(s.Set, "$value", value)
+
+	message := strings.ReplaceAll(s.Set, "$value", value)
 	if value == s.Usual {
-		said = s.Unset
+		message = s.Unset
 	}
-	return p.outcome(w, r, s.Page, "Saved. "+said, err)
+	return p.finish(w, r, s.Page, "Saved. "+message, err)
 }

@@ -16,64 +16,79 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// task is a step in setting up a new desk.
-type task struct {
+// setupTask is an item on the checklist for a new desk.
+type setupTask struct {
 	Name  string
 	Done  bool
-	Text  string // the state, or what to do
-	Path  string // the page for it; "" = the configuration file
+	Text  string // current status or instructions
+	Path  string // page for the task; "" if it is done in the configuration file
 	Page  string // name of that page
 	Lines string // lines to add to the configuration file; "" = none
-	Later bool   // it can wait
-	Topic Topic  // of the problems that keep it from being done
-	Start bool   // the lines take effect at the next start, not at once
+	Later bool   // the task is optional
+	Topic Topic  // problems with this topic mark the task as not done
+	Start bool   // Lines need a restart
 }
 
-// setupData is the data of the page that leads a new desk to its first answered chat.
+// setupData is the template data for the setup checklist.
 type setupData struct {
-	Needed, Later []task   // before the first chat, and when there is time
-	Problems      []string // those that belong to no task
-	Left          int      // number of needed ones still to do
-	Ready         bool     // chats can be answered
-	Answered      bool     // one has been answered
-	Serves        bool     // the reader can answer chats, too
-	Chat          string   // URL of the patrons' page
+	Needed, Later []setupTask // required and optional tasks
+	Problems      []string    // problems not related to a task
+	Left          int         // number of unfinished required tasks
+	Ready         bool        // chats can be answered
+	Answered      bool        // at least one chat has been answered
+	Serves        bool        // the user belongs to a department
+	Chat          string      // URL of the patrons' page
 }
 
-// SetupPage handles GET /setup: what is set up, what is missing, and how to try the desk.
+// SetupPage handles GET /setup, the setup checklist.
 func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	standing, err := p.deps.Cluster.Nodes(r.Context())
+	status, err := p.deps.Cluster.Nodes(r.Context())
 	if err != nil {
 		return err
 	}
-	data := setupData{Problems: standing.about(""), Serves: len(who.Departments) > 0}
-	return p.Show(w, r, who, "setup", session.Page{Title: "Set up the desk", Section: "/setup", Data: &data}, func(rd desk.Reader) error {
+
+	data := setupData{Problems: status.problemTexts(""), Serves: len(who.Departments) > 0}
+	page := session.Page{Title: "Set up the desk", Section: "/setup", Data: &data}
+	return p.Show(w, r, who, "setup", page, func(rd desk.Reader) error {
 		mail := p.mailTask(rd)
 		departments := rd.DepartmentNames()
-		people := slices.DeleteFunc(rd.StaffList(), func(x *desk.Staff) bool { return x.Disabled || x.Role < desk.RoleTrainee || len(x.Departments) == 0 })
+		people := slices.DeleteFunc(rd.StaffList(), func(x *desk.Staff) bool {
+			return x.Disabled || x.Role < desk.RoleTrainee || len(x.Departments) == 0
+		})
+
 		data.Ready = len(departments) > 0 && len(people) > 0
-		data.Chat = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + "/chat/" + arrivalDepartment(departments)
-		data.Needed, data.Later = p.neededTasks(rd, len(departments), len(people), mail, standing), p.laterTasks(rd, standing)
+		data.Chat = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + "/chat/" + defaultOrFirstDepartment(departments)
+		data.Needed = p.requiredTasks(rd, len(departments), len(people), mail, status)
+		data.Later = p.optionalTasks(rd, status)
+
 		for i := range data.Needed {
 			t := &data.Needed[i]
-			if wrong := standing.about(t.Topic); t.Topic != "" && len(wrong) > 0 {
-				t.Done, t.Text, t.Lines = false, strings.Join(wrong, " "), ""
+			if problems := status.problemTexts(t.Topic); t.Topic != "" && len(problems) > 0 {
+				t.Done = false
+				t.Text = strings.Join(problems, " ")
+				t.Lines = ""
 			}
 			if !t.Done {
 				data.Left++
 			}
 		}
+
 		data.Answered = rd.HasAnswered()
 		return nil
 	})
 }
 
-// neededTasks lists what a desk needs before patrons come.
-func (p *Pages) neededTasks(rd desk.Reader, departments, people int, mail task, standing ClusterStatus) []task {
-	return []task{
+// requiredTasks returns the tasks to finish before going live.
+func (p *Pages) requiredTasks(
+	rd desk.Reader, departments, people int, mail setupTask, status ClusterStatus,
+) []setupTask {
+	return []setupTask{
 		p.nameTask(rd.Setting(desk.NameSetting)),
 		{
-			Name: "A department with hours", Path: "/departments", Page: "Departments", Done: departments > 0,
+			Name: "A department with hours",
+			Path: "/departments",
+			Page: "Departments",
+			Done: departments > 0,
 			Text: either(departments > 0, wording.CountPlain(departments, "department")+".", "Patrons ask a department. Make the first one, and say when it is open."),
 		},
 		{
@@ -81,30 +96,42 @@ func (p *Pages) neededTasks(rd desk.Reader, departments, people int, mail task, 
 			Text: either(people > 0, wording.CountPlain(people, "colleague")+" can answer.",
 				"Nobody can take a chat yet. Add people and put them into a department, yourself too if you answer. They get a link by e-mail, or you hand it over."),
 		},
-		p.encryptionTask(standing),
+		p.certificateTask(status),
 		mail,
-		p.buttonTask(),
+		p.widgetTask(),
 		{
-			Name: "A backup every night", Topic: TopicBackup, Path: "/nodes", Page: "Nodes", Done: standing.BackedUp,
-			Text:  cmp.Or(standing.Backup, "Nothing is saved yet. Name a directory on another disk, where the service may write."),
-			Lines: either(standing.Backup == "", "[backup]\ndir = \"/var/backups/refdesk\"", ""),
+			Name:  "A backup every night",
+			Topic: TopicBackup,
+			Path:  "/nodes",
+			Page:  "Nodes",
+			Done:  status.BackedUp,
+			Text:  cmp.Or(status.Backup, "Nothing is saved yet. Name a directory on another disk, where the service may write."),
+			Lines: either(status.Backup == "", "[backup]\ndir = \"/var/backups/refdesk\"", ""),
 		},
 	}
 }
 
-// laterTasks lists what improves a desk but can wait.
-func (p *Pages) laterTasks(rd desk.Reader, standing ClusterStatus) []task {
-	helpline, campus := rd.Setting(desk.HelplineSetting), p.campus()
-	faqs, voters := len(rd.FAQs()), 0
-	for _, n := range standing.Nodes {
+// optionalTasks returns the recommended tasks that can wait.
+func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask {
+	helpline := rd.Setting(desk.HelplineSetting)
+	campus := p.campusNetworks()
+	faqs := len(rd.FAQs())
+	voters := 0
+
+	for _, n := range status.Nodes {
 		if n.Voter {
 			voters++
 		}
 	}
-	return []task{
+
+	return []setupTask{
 		{
-			Name: "A helpline for patrons in danger", Later: true, Path: "/urgent#helpline", Page: "Urgent chats", Done: helpline != "",
-			Text: cmp.Or(helpline, "Somebody may write in despair while the chat is closed. Tell them where to turn, for example: “"+proposedHelpline+"”"),
+			Name:  "A helpline for patrons in danger",
+			Later: true,
+			Path:  "/urgent#helpline",
+			Page:  "Urgent chats",
+			Done:  helpline != "",
+			Text:  cmp.Or(helpline, "Somebody may write in despair while the chat is closed. Tell them where to turn, for example: “"+proposedHelpline+"”"),
 		},
 		{
 			Name: "Your campus’s networks", Later: true, Path: "/bans#campus", Page: "Bans", Done: campus != "",
@@ -112,8 +139,12 @@ func (p *Pages) laterTasks(rd desk.Reader, standing ClusterStatus) []task {
 				"Which addresses do your campus and your public computers share? List them, or banning one patron there will block the others too."),
 		},
 		{
-			Name: "FAQs", Later: true, Path: "/faqs", Page: "FAQs", Done: faqs > 0,
-			Text: either(faqs > 0, wording.CountPlain(faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
+			Name:  "FAQs",
+			Later: true,
+			Path:  "/faqs",
+			Page:  "FAQs",
+			Done:  faqs > 0,
+			Text:  either(faqs > 0, wording.CountPlain(faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
 		},
 		{
 			Name: "More than one node", Later: true, Path: "/nodes", Page: "Nodes", Done: voters >= 3,
@@ -131,74 +162,87 @@ func either(ok bool, yes, no string) string {
 	return no
 }
 
-// nameTask is done if patrons see the library's own name, at a URL that they can reach.
-func (p *Pages) nameTask(name string) task {
-	t := task{Name: "The library’s name and address", Topic: TopicAddress}
+// nameTask checks that the desk has a library name and a public URL.
+func (p *Pages) nameTask(name string) setupTask {
+	t := setupTask{Name: "The library’s name and address", Topic: TopicAddress}
 	address := p.Frame.PatronURL(p.deps.ChatURL)
 	u, err := url.Parse(address)
 	switch {
 	case name == "" || name == "Library":
-		t.Text, t.Lines = "Patrons read only “Library”. Write your library’s name.", "[desk]\nname = \"Willowmere Library\""
+		t.Text = "Patrons read only “Library”. Write your library’s name."
+		t.Lines = "[desk]\nname = \"Willowmere Library\""
 	case err != nil || web.IsLocalhost(u.Host):
 		t.Text = "Patrons can’t reach " + address + " from other machines. Write the addresses that lead here."
 		t.Lines = "[http]\npublic_url = \"https://desk.library.example\"\nstaff_host = \"staff.desk.library.example\"\nfiles_host = \"files.desk.library.example\""
 		t.Start = true
 	default:
-		t.Done, t.Text = true, name+", at "+address+"."
+		t.Done = true
+		t.Text = name + ", at " + address + "."
 	}
+
 	return t
 }
 
-// encryptionTask is done if people reach the desk over HTTPS, and their browsers trust its certificate.
-func (p *Pages) encryptionTask(standing ClusterStatus) task {
-	t := task{Name: "A certificate", Topic: TopicCertificate}
-	const order = "[tls.acme]\nemail = \"it@library.example\""
+// certificateTask checks that the desk uses HTTPS with a trusted certificate.
+func (p *Pages) certificateTask(status ClusterStatus) setupTask {
+	t := setupTask{Name: "A certificate", Topic: TopicCertificate}
+	const acmeConfig = "[tls.acme]\nemail = \"it@library.example\""
 	switch {
 	case !strings.HasPrefix(p.URL(), "https://"):
-		t.Text, t.Lines = "What people write isn’t encrypted on its way. The desk gets a certificate by itself if port 443 leads here. Write your own e-mail address, and https:// into public_url.", "[http]\ntls_listen = \":443\"\n\n"+order
+		t.Text = "What people write isn’t encrypted on its way. The desk gets a certificate by itself if port 443 leads here. Write your own e-mail address, and https:// into public_url."
+		t.Lines = "[http]\ntls_listen = \":443\"\n\n" + acmeConfig
 		t.Start = true
-	case standing.Untrusted:
-		t.Text, t.Lines = "Browsers show a warning because the certificate is self-signed. The desk gets one that they trust if port 443 leads here. Write your own e-mail address.", order
+	case status.Untrusted:
+		t.Text = "Browsers show a warning because the certificate is self-signed. The desk gets one that they trust if port 443 leads here. Write your own e-mail address."
+		t.Lines = acmeConfig
 	default:
-		t.Done, t.Text = true, "Patrons and staff reach the desk by https."
+		t.Done = true
+		t.Text = "Patrons and staff reach the desk by https."
 	}
+
 	return t
 }
 
-// buttonTask is done if the library's website may show the chat button.
-func (p *Pages) buttonTask() task {
-	t := task{Name: "The chat button on your site", Path: "/widget", Page: "Chat button"}
+// widgetTask checks that at least one site may embed the widget.
+func (p *Pages) widgetTask() setupTask {
+	t := setupTask{Name: "The chat button on your site", Path: "/widget", Page: "Chat button"}
 	if sites := p.Frame.Sites(); len(sites) > 0 {
-		t.Done, t.Text = true, "These sites may show it: "+strings.Join(sites, ", ")+"."
+		t.Done = true
+		t.Text = "These sites may show it: " + strings.Join(sites, ", ") + "."
 		return t
 	}
+
 	t.Text = "List the library’s site, then copy the button’s code into its pages."
-	if asked := p.Frame.RefusedSites(); len(asked) > 0 {
-		t.Text = asked[0].Origin + " has the button’s code and may not show it yet. Add it if it is yours."
+	if refused := p.Frame.RefusedSites(); len(refused) > 0 {
+		t.Text = refused[0].Origin + " has the button’s code and may not show it yet. Add it if it is yours."
 	}
 	return t
 }
 
-// mailProofAge is how recent a sent and a received mail must be to prove that mail works.
-const mailProofAge = 30 * 24 * time.Hour
+// mailActivityWindow is how recently email must have been sent and received to count as working.
+const mailActivityWindow = 30 * 24 * time.Hour
 
-// mailTask is done if mail was sent and received recently. The name of a server in the configuration proves nothing.
-func (p *Pages) mailTask(r desk.Reader) task {
-	t := task{Name: "Mail", Topic: TopicMail, Path: "/mail-accounts", Page: "Mail accounts"}
+// mailTask checks that email was recently sent and received. A configured server is not enough.
+func (p *Pages) mailTask(r desk.Reader) setupTask {
+	t := setupTask{Name: "Mail", Topic: TopicMail, Path: "/mail-accounts", Page: "Mail accounts"}
 	accounts := slices.DeleteFunc(p.deps.Accounts.Accounts(r), func(a *desk.MailAccount) bool { return a.Off })
-	if p.deps.Mailer == nil || p.deps.Captured() && len(accounts) == 0 {
+	if p.deps.Mailer == nil || (p.deps.Captured() && len(accounts) == 0) {
 		t.Text = "Tickets are answered by e-mail, and the desk can't send any yet. Connect the library's mailbox."
 		return t
 	}
-	pulse := r.MailActivity()
-	left, came := p.Now().Sub(pulse.Out) < mailProofAge, p.Now().Sub(pulse.In) < mailProofAge
+
+	activity := r.MailActivity()
+	sent := p.Now().Sub(activity.Out) < mailActivityWindow
+	received := p.Now().Sub(activity.In) < mailActivityWindow
 	switch {
-	case left && came:
-		t.Done, t.Text = true, "E-mails leave the desk, and answers come in."
-	case left:
+	case sent && received:
+		t.Done = true
+		t.Text = "E-mails leave the desk, and answers come in."
+	case sent:
 		t.Text = "E-mails leave the desk, but none has come in lately. Answer one of its e-mails, and see whether your answer arrives."
 	default:
 		t.Text = "No e-mail has left the desk lately. Open a ticket with your own address, and answer the e-mail that you get."
 	}
+
 	return t
 }

@@ -14,40 +14,44 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// signInsData is the data of the page that shows which groups came at the last sign-ins.
+// signInsData is the template data for the page listing the groups reported at recent SSO sign-ins.
 type signInsData struct {
-	Elsewhere bool   // people can sign in with a provider or a directory
-	Provider  string // name of the provider, "" = none
-	Claim     string // from which the desk reads its groups
-	NoGroups  bool   // it can't send any
+	Elsewhere bool   // OIDC or LDAP is configured
+	Provider  string // name of the OIDC provider, if any
+	Claim     string // name of the groups claim
+	NoGroups  bool   // the provider does not support groups
 	Problem   string
-	Rules     bool // groups give roles
+	Rules     bool // some groups are mapped to roles
 	Groups    []groupRow
-	Example   string // a group that gives nothing yet
+	Example   string // group for the configuration example, preferably an unmapped one
 	SignIns   []signInRow
 }
 
-// groupRow is a group that came.
+// groupRow is a group reported by OIDC or LDAP.
 type groupRow struct {
 	Name  string
-	Who   string // who has it
-	Gives string // what it allows here, "" = nothing
+	Who   string // summary of its members
+	Gives string // the role and departments that it grants, if any
 }
 
-// signInRow is somebody's last sign-in.
+// signInRow is a user's most recent sign-in.
 type signInRow struct {
 	*desk.SignInReport
-	Came string // how many groups, or why none did
+	Came string // see describeGroupCount
 }
 
 // SignInsPage handles GET /sign-ins.
 func (p *Pages) SignInsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := signInsData{Elsewhere: len(p.issuers()) > 0, Rules: len(p.Rules().Roles) > 0}
-	return p.Show(w, r, who, "sign_ins", session.Page{Title: "Groups at sign-in", Section: "/people", Data: &data}, func(rd desk.Reader) error {
+	page := session.Page{Title: "Groups at sign-in", Section: "/people", Data: &data}
+	return p.Show(w, r, who, "sign_ins", page, func(rd desk.Reader) error {
 		if provider := p.Provider(); provider != nil {
-			data.Provider, data.Claim, data.NoGroups = provider.Name(), provider.GroupsClaim(), !provider.SendsGroups()
+			data.Provider = provider.Name()
+			data.Claim = provider.GroupsClaim()
+			data.NoGroups = !provider.SendsGroups()
 			data.Problem = provider.GroupsProblem(rd, p.Rules(), p.Now())
 		}
+
 		reports := rd.SignInReports()
 		data.Groups = p.groupRows(reports, rd.DepartmentNames())
 		for _, g := range slices.Backward(data.Groups) {
@@ -55,15 +59,16 @@ func (p *Pages) SignInsPage(w http.ResponseWriter, r *http.Request, who *session
 				data.Example = g.Name
 			}
 		}
+
 		for _, a := range reports {
-			data.SignIns = append(data.SignIns, signInRow{a, groupsThatCame(a)})
+			data.SignIns = append(data.SignIns, signInRow{a, describeGroupCount(a)})
 		}
 		return nil
 	})
 }
 
-// groupsThatCame says how many groups came at a sign-in.
-func groupsThatCame(a *desk.SignInReport) string {
+// describeGroupCount returns the number of groups reported at a sign-in, or why there were none.
+func describeGroupCount(a *desk.SignInReport) string {
 	switch n := len(a.Groups) + int(a.More); {
 	case a.TooMany:
 		return "too many to be sent"
@@ -76,62 +81,67 @@ func groupsThatCame(a *desk.SignInReport) string {
 	}
 }
 
-// groupRows lists the groups that came: first those that give something here, then the most common ones.
+// groupRows lists the reported groups: mapped ones first, then by number of members.
 func (p *Pages) groupRows(reports []*desk.SignInReport, departments []desk.DepartmentView) []groupRow {
-	people, strangers := map[string][]string{}, map[string]int{}
+	people := map[string][]string{}
+	denied := map[string]int{}
 	var names []string
 	for _, a := range reports {
 		for _, g := range a.Groups {
-			if people[g] == nil && strangers[g] == 0 {
+			if people[g] == nil && denied[g] == 0 {
 				names = append(names, g)
 			}
 			if a.Account == "" {
-				strangers[g]++
+				denied[g]++
 			} else if !slices.Contains(people[g], a.Account) {
 				people[g] = append(people[g], a.Account)
 			}
 		}
 	}
+
 	rows := make([]groupRow, 0, len(names))
 	for _, g := range names {
-		rows = append(rows, groupRow{g, whoHas(people[g], strangers[g]), p.groupGives(g, departments)})
+		rows = append(rows, groupRow{g, describeMembers(people[g], denied[g]), p.describeGrants(g, departments)})
 	}
+
 	slices.SortFunc(rows, func(a, b groupRow) int {
-		first := func(x groupRow) int { return min(len(x.Gives), 1) }
-		size := func(x groupRow) int { return len(people[x.Name]) + strangers[x.Name] }
-		return cmp.Or(first(b)-first(a), size(b)-size(a), strings.Compare(a.Name, b.Name))
+		mapped := func(x groupRow) int { return min(len(x.Gives), 1) }
+		size := func(x groupRow) int { return len(people[x.Name]) + denied[x.Name] }
+		return cmp.Or(mapped(b)-mapped(a), size(b)-size(a), strings.Compare(a.Name, b.Name))
 	})
 	return rows
 }
 
-// whoHas names some of the people who have a group.
-func whoHas(accounts []string, strangers int) string {
-	const named = 5
+// describeMembers names a group's first few members, and counts those who were denied access.
+func describeMembers(accounts []string, denied int) string {
+	const maxNames = 5
 	slices.Sort(accounts)
 	who := accounts
-	if len(accounts) > named {
-		who = append(slices.Clone(accounts[:named]), fmt.Sprintf("%d more", len(accounts)-named))
+	if len(accounts) > maxNames {
+		who = append(slices.Clone(accounts[:maxNames]), fmt.Sprintf("%d more", len(accounts)-maxNames))
 	}
+
 	switch {
-	case strangers == 1:
+	case denied == 1:
 		who = append(slices.Clone(who), "somebody who wasn’t let in")
-	case strangers > 1:
-		who = append(slices.Clone(who), fmt.Sprintf("%d people who weren’t let in", strangers))
+	case denied > 1:
+		who = append(slices.Clone(who), fmt.Sprintf("%d people who weren’t let in", denied))
 	}
 	return wording.List(who)
 }
 
-// groupGives says what a group allows here, or returns "".
-func (p *Pages) groupGives(group string, departments []desk.DepartmentView) string {
+// describeGrants returns the role and departments that a group grants, or "".
+func (p *Pages) describeGrants(group string, departments []desk.DepartmentView) string {
 	role, ids := p.Rules().Gives(group)
-	var gives []string
+	var grants []string
 	if role != 0 {
-		gives = append(gives, role.String())
+		grants = append(grants, role.String())
 	}
+
 	for _, d := range departments {
 		if slices.Contains(ids, d.ID) {
-			gives = append(gives, d.Name)
+			grants = append(grants, d.Name)
 		}
 	}
-	return strings.Join(gives, ", ")
+	return strings.Join(grants, ", ")
 }

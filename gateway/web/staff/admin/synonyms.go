@@ -15,29 +15,33 @@ import (
 
 // FAQSearch is the part of the node's search that the pages about FAQs use.
 type FAQSearch interface {
-	// Likely returns the short names of the published FAQs that may answer a question, the likeliest first. good reports that
-	// the first one probably does.
+	// Likely returns the slugs of the published FAQs that match a question, best first. good
+	// reports that the first is a confident match.
 	Likely(question string, libraries []string, limit int) (slugs []string, good bool)
-	// Unpaired returns the numbers, from 1, of lines that are neither a set of synonyms nor a comment.
+	// Unpaired returns the 1-based numbers of the lines that are neither a synonym set nor a
+	// comment.
 	Unpaired(text string) []int
 }
 
 type synonymsData struct {
 	form.Mistake
 	Text string
-	May  bool   // the reader may change it
+	May  bool   // the user may edit the synonyms
 	Seen string // see form.Fingerprint
 }
 
 // SynonymsPage handles GET /synonyms.
 func (p *Pages) SynonymsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	kept, err := p.Setting(r.Context(), desk.SynonymsSetting)
-	return p.showSynonyms(w, r, who, kept, kept, err)
+	stored, err := p.Setting(r.Context(), desk.SynonymsSetting)
+	return p.showSynonyms(w, r, who, stored, stored, err)
 }
 
-func (p *Pages) showSynonyms(w http.ResponseWriter, r *http.Request, who *session.Identity, kept, text string, formErr error) error {
-	data := synonymsData{Text: text, Seen: form.Fingerprint(kept)}
-	return p.Show(w, r, who, "synonyms", session.Page{Title: "Synonyms", Section: "/faqs", Data: &data, Err: formErr}, func(rd desk.Reader) error {
+func (p *Pages) showSynonyms(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, stored, text string, formErr error,
+) error {
+	data := synonymsData{Text: text, Seen: form.Fingerprint(stored)}
+	page := session.Page{Title: "Synonyms", Section: "/faqs", Data: &data, Err: formErr}
+	return p.Show(w, r, who, "synonyms", page, func(rd desk.Reader) error {
 		data.May = rd.CanShared(desk.WriteFAQ)
 		return nil
 	})
@@ -45,38 +49,41 @@ func (p *Pages) showSynonyms(w http.ResponseWriter, r *http.Request, who *sessio
 
 // SetSynonyms handles POST /synonyms.
 func (p *Pages) SetSynonyms(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	kept, err := p.Setting(r.Context(), desk.SynonymsSetting)
+	stored, err := p.Setting(r.Context(), desk.SynonymsSetting)
 	if err != nil {
 		return err
 	}
+
 	text := form.Text(r.PostFormValue("text"))
 	unpaired := p.deps.FAQSearch.Unpaired(text)
 	switch {
-	case p.outdated(r, who, form.Fingerprint(kept)):
-		err = form.Overtaken("the synonyms")
+	case p.isStaleForm(r, who, form.Fingerprint(stored)):
+		err = form.Stale("the synonyms")
 	case len(unpaired) > 0:
-		err = form.Wrong(unpairedText(text, unpaired), "text").Err()
+		err = form.Wrong(invalidSynonymsText(text, unpaired), "text").Err()
 	default:
 		_, err = p.Submit(r, who, &desk.SetSynonyms{Text: text})
 	}
+
 	if err != nil {
-		return p.showSynonyms(w, r, who, kept, text, session.Explain(err, func(*desk.Error) form.Mistake {
+		return p.showSynonyms(w, r, who, stored, text, session.Explain(err, func(*desk.Error) form.Mistake {
 			return form.Wrong("The list is too long: the limit is 32,000 characters.", "text")
 		}, desk.Invalid))
 	}
 	return p.Done(w, r, "/synonyms", "The synonyms were saved. Searches use them from now on.")
 }
 
-// maxUnpaired limits the lines that a message mentions.
-const maxUnpaired = 3
+// maxReportedLines limits the invalid lines listed in an error message.
+const maxReportedLines = 3
 
-// unpairedText says which lines of a text aren't sets of synonyms.
-func unpairedText(text string, numbers []int) string {
+// invalidSynonymsText returns the error message for the given invalid lines of text.
+func invalidSynonymsText(text string, numbers []int) string {
 	lines := strings.Split(text, "\n")
 	var named []string
-	for _, n := range numbers[:min(len(numbers), maxUnpaired)] {
+	for _, n := range numbers[:min(len(numbers), maxReportedLines)] {
 		named = append(named, fmt.Sprintf("line %d (“%s”)", n, wording.Cut(form.Line(lines[n-1]), 40)))
 	}
+
 	if more := len(numbers) - len(named); more > 0 {
 		named = append(named, fmt.Sprintf("%d more", more))
 	}

@@ -15,48 +15,53 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// proposedHelpline is true in every country. A library does better with its local numbers.
+// proposedHelpline is a suggestion that works in any country. Local numbers are preferable.
 const proposedHelpline = "In danger, or thinking of ending your life? Call your emergency number now, or find someone to talk to at https://findahelpline.com"
 
 type urgentRow struct {
 	*desk.UrgentChat
 	Who, Where, By string
 	State          string
-	Answered       []string // names of those who have answered its calls for help
+	Answered       []string // names of the staff who responded to its calls for help
 	Ticket         uint64
 }
 
 type urgentData struct {
-	Settles  bool // the reader is one of those who are told
+	Settles  bool // the user is a safeguarding contact
 	Rows     []urgentRow
 	Paging   session.Paging
-	Told     []string      // names of those who are told
-	Contacts []form.Choice // for administrators: the people to choose from
-	More     bool          // the list isn't complete: other names can be typed
-	Helpline string        // the desk's
-	Proposal string        // for a desk that has none
+	Told     []string      // names of the safeguarding contacts
+	Contacts []form.Choice // candidates for contact; admins only
+	More     bool          // Contacts is truncated, so the form also has a text field
+	Helpline string        // the desk-wide helpline text
+	Proposal string        // suggested if Helpline is empty
 }
 
-// UrgentPage handles GET /urgent: for those who are told, the chats in which somebody may be in danger, and who is told about
-// them.
+// UrgentPage handles GET /urgent. It lists the safeguarding contacts and, for those contacts, the
+// urgent chats.
 func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := urgentData{Proposal: proposedHelpline}
-	return p.Show(w, r, who, "urgent", session.Page{Title: "Urgent chats", Section: "/urgent", Data: &data}, func(rd desk.Reader) (err error) {
+	page := session.Page{Title: "Urgent chats", Section: "/urgent", Data: &data}
+	return p.Show(w, r, who, "urgent", page, func(rd desk.Reader) (err error) {
 		data.Settles = rd.CanSettle()
 		data.Helpline = rd.Setting(desk.HelplineSetting)
 		for _, account := range rd.UrgentContacts() {
 			data.Told = append(data.Told, rd.StaffNames()(account))
 		}
+
 		if who.Admin() {
 			chosen := strings.Fields(rd.Setting(desk.UrgentContactsSetting))
 			people := session.ReadColleagues(rd, "", 0, chosen...)
-			data.Contacts, data.More = people.Choices(chosen...), people.More
+			data.Contacts = people.Choices(chosen...)
+			data.More = people.More
 		}
-		marks := rd.UrgentPage(session.PartOf(r))
-		data.Paging = session.NewPaging(r, "/urgent", marks, "Newer", "Older")
-		for _, u := range marks.Rows {
+
+		urgent := rd.UrgentPage(session.RequestedPage(r))
+		data.Paging = session.NewPaging(r, "/urgent", urgent, "Newer", "Older")
+		for _, u := range urgent.Rows {
 			row, errRow := readUrgent(rd, u)
-			data.Rows, err = append(data.Rows, row), errors.Join(err, errRow)
+			data.Rows = append(data.Rows, row)
+			err = errors.Join(err, errRow)
 		}
 		return err
 	})
@@ -67,12 +72,16 @@ func readUrgent(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {
 	for _, account := range u.Answered {
 		row.Answered = append(row.Answered, console.Names(rd)(account))
 	}
+
 	chat, err := rd.Chat(u.Chat)
 	if err != nil {
 		return row, err
 	}
-	row.Who, row.State, row.Where = chat.Name, string(chat.State), chat.Department
-	if left, _, _, err := rd.RepliesByMail(u.Chat); left && err == nil || chat.EndTime() != 0 {
+
+	row.Who = chat.Name
+	row.State = string(chat.State)
+	row.Where = chat.Department
+	if left, _, _, err := rd.RepliesByMail(u.Chat); (left && err == nil) || chat.EndTime() != 0 {
 		row.State = "the patron has gone: follow it up"
 	}
 	if d, err := rd.Department(chat.Department); err == nil {
@@ -81,6 +90,7 @@ func readUrgent(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {
 	if t, err := rd.TicketOf(u.Chat); err == nil {
 		row.Ticket = t.Number
 	}
+
 	return row, nil
 }
 
@@ -96,10 +106,11 @@ func (p *Pages) SettleUrgent(w http.ResponseWriter, r *http.Request, who *sessio
 	if a.Refused != nil {
 		return p.NotDone(w, r, "/urgent", a.OnPage())
 	}
+
 	return p.Done(w, r, "/urgent", a.OnPage())
 }
 
-// SetUrgentContacts handles POST /urgent/contacts: who is told about urgent chats.
+// SetUrgentContacts handles POST /urgent/contacts, which sets the safeguarding contacts.
 func (p *Pages) SetUrgentContacts(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	accounts := strings.Fields(strings.Join(r.PostForm["contact"], " "))
 	other, err := p.Colleague(r, who, "name", "", "")

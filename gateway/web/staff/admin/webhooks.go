@@ -14,8 +14,8 @@ import (
 
 const webhooksPath = "/webhooks"
 
-// webhookWords says what webhooks are told, in the order of desk.WebhookTypes.
-var webhookWords = map[desk.WebhookType]string{
+// webhookEventLabels describes each event type, in the order of desk.WebhookTypes.
+var webhookEventLabels = map[desk.WebhookType]string{
 	desk.ChatWaitingType:    "a chat is waiting",
 	desk.ChatMissedType:     "a chat was missed",
 	desk.ChatClosedType:     "a chat is over",
@@ -25,16 +25,21 @@ var webhookWords = map[desk.WebhookType]string{
 	desk.WebhookAlarm:       "alarms: nobody takes a chat, somebody calls for help, the desk needs you",
 }
 
-// webhookKinds names the kinds of webhook.
+// webhookKinds returns the webhook formats as form options.
 func webhookKinds(chosen string) []form.Choice {
-	return form.Choices(chosen, string(desk.WebhookProgram), "A program", string(desk.WebhookTeams), "Microsoft Teams", string(desk.WebhookSlack), "Slack, Mattermost or Rocket.Chat",
-		string(desk.WebhookNtfy), "ntfy", string(desk.WebhookMatrix), "Matrix")
+	return form.Choices(chosen,
+		string(desk.WebhookProgram), "A program",
+		string(desk.WebhookTeams), "Microsoft Teams",
+		string(desk.WebhookSlack), "Slack, Mattermost or Rocket.Chat",
+		string(desk.WebhookNtfy), "ntfy",
+		string(desk.WebhookMatrix), "Matrix",
+	)
 }
 
 type webhookRow struct {
 	desk.WebhookView
-	Kind, Told          string
-	State, Word, Answer string // "good", "wait" or "bad"; its name; what was answered last
+	Kind, Told          string // labels of the format and of the subscribed events
+	State, Word, Answer string // CSS class, label and details of the last delivery
 }
 
 type webhooksData struct {
@@ -44,24 +49,30 @@ type webhooksData struct {
 	Kinds       []form.Choice
 	Types       []form.Choice
 	Departments []form.Choice
-	Secret      string // of a program, shown once
-	Added       string // its name
+	Secret      string // signing secret of a new webhook, shown once
+	Added       string // ID of that webhook
 }
 
 // WebhooksPage handles GET /webhooks.
 func (p *Pages) WebhooksPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showWebhooks(w, r, who, webhooksData{Typed: desk.NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()}}, nil)
+	defaults := desk.NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()}
+	return p.showWebhooks(w, r, who, webhooksData{Typed: defaults}, nil)
 }
 
-func (p *Pages) showWebhooks(w http.ResponseWriter, r *http.Request, who *session.Identity, data webhooksData, formErr error) error {
+func (p *Pages) showWebhooks(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, data webhooksData, formErr error,
+) error {
 	data.Kinds = webhookKinds(string(data.Typed.Kind))
 	for _, t := range desk.WebhookTypes() {
-		data.Types = append(data.Types, form.NewChoice(string(t), webhookWords[t], slices.Contains(data.Typed.Types, t)))
+		selected := slices.Contains(data.Typed.Types, t)
+		data.Types = append(data.Types, form.NewChoice(string(t), webhookEventLabels[t], selected))
 	}
-	return p.Show(w, r, who, "webhooks", session.Page{Title: "Webhooks", Section: webhooksPath, Data: &data, Err: formErr}, func(rd desk.Reader) error {
+
+	page := session.Page{Title: "Webhooks", Section: webhooksPath, Data: &data, Err: formErr}
+	return p.Show(w, r, who, "webhooks", page, func(rd desk.Reader) error {
 		views := rd.DepartmentNames()
 		name := session.DepartmentNames(views)
-		data.Departments = choicesOf(views, data.Typed.Department)
+		data.Departments = departmentChoices(views, data.Typed.Department)
 		for _, x := range rd.Webhooks() {
 			data.Rows = append(data.Rows, p.webhookRow(x, name))
 		}
@@ -76,66 +87,91 @@ func (p *Pages) webhookRow(x desk.WebhookView, department func(string) string) w
 			row.Kind = k.Name
 		}
 	}
-	var told []string
+
+	var events []string
 	for _, t := range desk.WebhookTypes() {
 		if slices.Contains(x.Types, t) {
-			word, _, _ := strings.Cut(webhookWords[t], ":")
-			told = append(told, word)
+			word, _, _ := strings.Cut(webhookEventLabels[t], ":")
+			events = append(events, word)
 		}
 	}
-	if row.Told = strings.Join(told, ", "); len(told) == len(webhookWords) {
-		row.Told = "any of these happens" // as the form below lists them
+
+	row.Told = strings.Join(events, ", ")
+	if len(events) == len(webhookEventLabels) {
+		row.Told = "any of these happens" // refers to the list in the form below it
 	}
 	if x.Department != "" {
 		row.Told = department(x.Department) + ": " + row.Told
 	}
+
 	switch {
 	case x.Status.At == 0:
-		row.State, row.Word, row.Answer = "wait", "not tried", "Nothing was sent yet."
+		row.State = "wait"
+		row.Word = "not tried"
+		row.Answer = "Nothing was sent yet."
 	case x.Status.Taken:
-		row.State, row.Word, row.Answer = "good", "works", "The last message was delivered."
+		row.State = "good"
+		row.Word = "works"
+		row.Answer = "The last message was delivered."
 	default:
-		row.State, row.Word, row.Answer = "bad", "not taken", sentenceOf(x.Status.Answer)
+		row.State = "bad"
+		row.Word = "not taken"
+		row.Answer = asSentence(x.Status.Answer)
 	}
+
 	return row
 }
 
-// AddWebhook handles POST /webhooks. The page then shows the secret of a program, once.
+// AddWebhook handles POST /webhooks. If the webhook has a signing secret, only this response shows
+// it.
 func (p *Pages) AddWebhook(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	x := desk.NewWebhook{
-		Kind: desk.WebhookKind(r.PostFormValue("kind")), URL: form.Field(r, "url"), Room: form.Field(r, "room"), Token: form.Field(r, "token"),
-		Department: r.PostFormValue("department"), Text: r.PostFormValue("text") != "",
+		Kind:       desk.WebhookKind(r.PostFormValue("kind")),
+		URL:        form.Field(r, "url"),
+		Room:       form.Field(r, "room"),
+		Token:      form.Field(r, "token"),
+		Department: r.PostFormValue("department"),
+		Text:       r.PostFormValue("text") != "",
 	}
+
 	for _, t := range r.PostForm["type"] {
 		x.Types = append(x.Types, desk.WebhookType(t))
 	}
-	id, secret, err := p.manage(r, who).AddWebhook(r.Context(), p.deps.Webhooks, x)
+
+	id, secret, err := p.formManager(r, who).AddWebhook(r.Context(), p.deps.Webhooks, x)
 	switch {
 	case err != nil:
 		return p.showWebhooks(w, r, who, webhooksData{Typed: x}, err)
 	case secret == "":
 		return p.Done(w, r, webhooksPath, "The webhook "+id+" was added. Send a test to see whether it works.")
 	}
-	return p.showWebhooks(w, r, who, webhooksData{Typed: desk.NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()}, Secret: secret, Added: id}, nil)
+
+	return p.showWebhooks(w, r, who, webhooksData{
+		Typed:  desk.NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()},
+		Secret: secret,
+		Added:  id,
+	}, nil)
 }
 
 // TestWebhook handles POST /webhooks/{id}/test.
 func (p *Pages) TestWebhook(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
-	is, err := p.deps.Webhooks.TryWebhook(r.Context(), who.Actor, id)
+	result, err := p.deps.Webhooks.TryWebhook(r.Context(), who.Actor, id)
 	switch {
 	case err != nil:
 		return err
-	case is.Taken:
+	case result.Taken:
 		return p.Done(w, r, webhooksPath, "The test message to "+id+" was taken.")
-	case is.Answer == "":
+	case result.Answer == "":
 		return p.NotDone(w, r, webhooksPath, "There is no answer from "+id+" yet. Look at this page again in a minute.")
 	}
-	return p.NotDone(w, r, webhooksPath, "The test message to "+id+" wasn’t taken. "+sentenceOf(is.Answer))
+
+	return p.NotDone(w, r, webhooksPath, "The test message to "+id+" wasn’t taken. "+asSentence(result.Answer))
 }
 
 // RemoveWebhook handles POST /webhooks/{id}/remove.
 func (p *Pages) RemoveWebhook(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
-	return p.outcome(w, r, webhooksPath, "The webhook "+id+" was removed.", p.manage(r, who).RemoveWebhook(r.Context(), id))
+	err := p.formManager(r, who).RemoveWebhook(r.Context(), id)
+	return p.finish(w, r, webhooksPath, "The webhook "+id+" was removed.", err)
 }

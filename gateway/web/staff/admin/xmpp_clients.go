@@ -13,35 +13,45 @@ import (
 type xmppClient struct {
 	ID, Name string
 	On       string // operating systems
-	steps    string // one per line, with settings in braces
+	steps    string // one per line, with {placeholders}
 }
 
-// Steps returns the instructions with somebody's settings.
-func (c xmppClient) Steps(s settings) []string {
-	started, direct := "", ""
+// Steps returns the setup instructions with the placeholders filled in from s.
+func (c xmppClient) Steps(s xmppSettings) []string {
+	var serverArgs, direct string
 	if s.Host != "" {
-		started = fmt.Sprintf(" server %s port %d", s.Host, s.Port)
+		serverArgs = fmt.Sprintf(" server %s port %d", s.Host, s.Port)
 	}
 	if s.TLS != 0 {
 		direct = "Or: " + s.server(true) + ", TLS from the first byte.\n"
 	}
-	return strings.Split(strings.NewReplacer(
-		"{address}", s.Address(), "{account}", s.Account, "{domain}", s.Domain, "{bot}", s.Bot, "{port}", strconv.Itoa(s.Port),
-		"{server}", s.server(false), "{direct server}", s.server(true), "{at server}", started, "{or direct}\n", direct,
-	).Replace(c.steps), "\n")
+
+	placeholders := strings.NewReplacer(
+		"{address}", s.Address(),
+		"{account}", s.Account,
+		"{domain}", s.Domain,
+		"{bot}", s.Bot,
+		"{port}", strconv.Itoa(s.Port),
+		"{server}", s.server(false),
+		"{direct server}", s.server(true),
+		"{at server}", serverArgs,
+		"{or direct}\n", direct,
+	)
+	return strings.Split(placeholders.Replace(c.steps), "\n")
 }
 
-// settings are what somebody has to type into a client.
-type settings struct {
+// xmppSettings holds the connection settings for one account.
+type xmppSettings struct {
 	Connect
 	Account string
 }
 
-// Address returns the account's XMPP address: ana@desk.example.
-func (s settings) Address() string { return s.Account + "@" + s.Domain }
+// Address returns the account's bare JID, such as ana@desk.example.
+func (s xmppSettings) Address() string { return s.Account + "@" + s.Domain }
 
-// server says where to connect, with the port for direct TLS or for STARTTLS.
-func (s settings) server(tls bool) string {
+// server formats the host with the direct TLS port, if requested and available, or else the
+// STARTTLS port.
+func (s xmppSettings) server(tls bool) string {
 	port := s.Port
 	if tls && s.TLS != 0 {
 		port = s.TLS
@@ -81,8 +91,8 @@ Mechanisms: SCRAM-SHA-256, SCRAM-SHA-1, PLAIN.`},
 	}
 }
 
-// clientNamed returns a client by its id. Unknown ids mean "other".
-func clientNamed(id string) xmppClient {
+// xmppClientByID returns a client by its id. Unknown ids mean "other".
+func xmppClientByID(id string) xmppClient {
 	all := xmppClients()
 	for _, c := range all {
 		if c.ID == id {
@@ -92,16 +102,18 @@ func clientNamed(id string) xmppClient {
 	return all[len(all)-1]
 }
 
-func (p *Pages) settings(account string) settings { return settings{p.deps.Connect, account} }
+func (p *Pages) xmppSettings(account string) xmppSettings {
+	return xmppSettings{p.deps.Connect, account}
+}
 
-// Connect says how XMPP clients reach the desk.
+// Connect holds the connection settings for XMPP clients.
 type Connect struct {
-	Domain string // of the accounts: "desk.example"
-	Bot    string // the desk's own address: "desk@chat.desk.example"
-	Host   string // host to type into clients, "" if they find it through DNS
-	Port   int    // with STARTTLS
+	Domain string // XMPP domain of the accounts: "desk.example"
+	Bot    string // JID of the bot: "desk@chat.desk.example"
+	Host   string // server host name; "" if clients discover it through DNS
+	Port   int    // port for STARTTLS
 	TLS    int    // port for direct TLS; 0 if there is none
-	CA     string // a sentence on how to trust a certificate that no public authority has signed, or ""
+	CA     string // instructions for trusting a private CA, if one is used
 
-	Library string // domain of the staff's accounts on the library's own XMPP server; "" = there is none
+	Library string // domain of the library's own XMPP server, if any
 }

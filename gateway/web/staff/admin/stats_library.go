@@ -16,15 +16,16 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// libraryRow says what a library gave and got in a month.
-type libraryRow struct {
+// libraryStatsRow counts the chats that a library and its partners answered for each other in a
+// month.
+type libraryStatsRow struct {
 	desk.LibraryFigures
 	Name     string
-	From, To string // the partners who answered for it, and for whom it did: "North Library 3, South Library 1"
+	From, To string // chats answered by and for each partner: "North Library 3, South Library 1"
 }
 
-// When returns the month in words.
-func (x libraryRow) When() string {
+// When formats the month, as in "January 2026".
+func (x libraryStatsRow) When() string {
 	t, err := time.Parse("2006-01", x.Month)
 	if err != nil {
 		return x.Month
@@ -32,43 +33,52 @@ func (x libraryRow) When() string {
 	return t.Format("January 2006")
 }
 
-// readGiveAndTake reads what the libraries that concern the reader gave and got; none on a desk without libraries.
-func readGiveAndTake(rd desk.Reader, f desk.FiguresFilter) (out []libraryRow) {
+// readLibraryStats returns the monthly rows for the user's libraries, or nil on a desk without
+// libraries.
+func readLibraryStats(rd desk.Reader, f desk.FiguresFilter) (out []libraryStatsRow) {
 	all := rd.Libraries()
 	if len(all) == 0 {
 		return nil
 	}
+
 	name := libraryNames(all)
-	each := func(counts map[string]int) string {
+	formatCounts := func(counts map[string]int) string {
 		var parts []string
 		for _, id := range slices.Sorted(maps.Keys(counts)) {
 			parts = append(parts, name(id)+" "+strconv.Itoa(counts[id]))
 		}
 		return strings.Join(parts, ", ")
 	}
+
 	for _, x := range rd.LibraryFigures(f) {
-		out = append(out, libraryRow{x, name(x.Library), each(x.By), each(x.For)})
+		out = append(out, libraryStatsRow{x, name(x.Library), formatCounts(x.By), formatCounts(x.For)})
 	}
 	return out
 }
 
-// LibrariesFile handles GET /figures/libraries.csv: who answered whose chats, by month.
+// LibrariesFile handles GET /figures/libraries.csv, which exports the monthly statistics per
+// library.
 func (p *Pages) LibrariesFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	wanted, filter, err := p.readPeriod(r, who.Actor)
+	wanted, filter, err := p.parseStatsQuery(r, who.Actor)
 	if err != nil {
 		return err
 	}
-	var found []libraryRow
-	err = p.count(r, who.Actor, func(rd desk.Reader) error {
-		found = readGiveAndTake(rd, filter)
+
+	var found []libraryStatsRow
+	err = p.viewStats(r, who.Actor, func(rd desk.Reader) error {
+		found = readLibraryStats(rd, filter)
 		return nil
 	})
 	if err != nil {
 		return err
 	}
+
 	p.NoteExport(r.Context(), who, "figures of libraries")
-	download(w, "libraries-"+wanted.From+"-"+wanted.To+".csv", csvType)
-	rows := [][]string{{"\ufeffMonth", "Library", "Chats", "Answered at home", "Answered by partners", "Not answered", "Answered for partners", "Who answered", "For whom"}}
+	setDownloadHeaders(w, "libraries-"+wanted.From+"-"+wanted.To+".csv", csvType)
+	rows := [][]string{{
+		"\ufeffMonth", "Library", "Chats", "Answered at home", "Answered by partners", "Not answered",
+		"Answered for partners", "Who answered", "For whom",
+	}}
 	for _, x := range found {
 		row := []string{x.Month, sheet.Plain(x.Name)}
 		for _, n := range []int{x.Chats, x.AtHome, x.ByPartners, x.Unanswered(), x.ForPartners} {
@@ -76,5 +86,6 @@ func (p *Pages) LibrariesFile(w http.ResponseWriter, r *http.Request, who *sessi
 		}
 		rows = append(rows, append(row, sheet.Plain(x.From), sheet.Plain(x.To)))
 	}
+
 	return csv.NewWriter(w).WriteAll(rows)
 }

@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin
+
+import (
+	"crypto/rand"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/form"
+	"refdesk/gateway/web/staff/session"
+)
+
+// Limits for suggesting alternative phrasings.
+const (
+	phrasingsPerPage  = 10
+	maxComparedMisses = 100 // failed searches compared with an FAQ
+	maxSuggestedFAQs  = 3   // per failed search
+)
+
+// phrasingRow is a patron's question, proposed as an alternative phrasing of an FAQ.
+type phrasingRow struct {
+	desk.WordingSource
+	ID     string // makes the row's element IDs unique
+	Key    string // idempotency key
+	Back   string // path to return to
+	Text   string // proposed phrasing
+	FAQ    string // question of the FAQ that answered it, unless this is that FAQ's page
+	Ticket bool   // Number refers to a ticket rather than a chat
+	Count  uint64 // how often it was searched for
+	When   session.Moment
+	FAQs   []form.Choice // suggested FAQs; empty on an FAQ's own page
+	Full   bool          // the FAQ has reached desk.MaxWordings
+}
+
+// phrasingsData is one page of proposed phrasings.
+type phrasingsData struct {
+	Rows []phrasingRow
+	Full bool
+	Next string // URL of the next page
+	Undo *phrasingUndo
+}
+
+// phrasingUndo is the undo form for the phrasing that the user last added or dismissed.
+type phrasingUndo struct {
+	desk.WordingSource
+	Back, Key, Text, To string
+	Added               bool
+}
+
+func newPhrasingRow(source desk.WordingSource, back, text string) phrasingRow {
+	id := strconv.FormatUint(source.Number, 10)
+	if source.Number == 0 {
+		id = form.Fingerprint(source.Query)
+	}
+	return phrasingRow{WordingSource: source, ID: id, Key: rand.Text(), Back: back, Text: text}
+}
+
+// readProposedPhrasings returns the questions that staff answered with the given FAQ, or with any
+// FAQ if slug is "".
+func (p *Pages) readProposedPhrasings(rd desk.Reader, r *http.Request, slug, back string) (data phrasingsData) {
+	f := desk.WordingFilter{Slug: slug, Limit: phrasingsPerPage + 1}
+	if at, number, ok := strings.Cut(r.URL.Query().Get("before"), "-"); ok {
+		t, err1 := strconv.ParseInt(at, 10, 64)
+		n, err2 := strconv.ParseUint(number, 10, 53)
+		if err1 == nil && err2 == nil {
+			f.Before = &desk.Wording{At: desk.Time(t), Number: n}
+		}
+	}
+
+	found := rd.ProposedWordings(f)
+	if len(found) > phrasingsPerPage {
+		found = found[:phrasingsPerPage]
+		last := found[phrasingsPerPage-1]
+		data.Next = fmt.Sprintf("%s?before=%d-%d#wordings", back, last.At, last.Number)
+	}
+
+	for _, w := range found {
+		x := newPhrasingRow(w.Source(), back, w.Question)
+		x.Ticket = w.Ticket
+		x.When = p.Moment(w.At)
+		if q, err := rd.FAQ(w.Slug); slug == "" && err == nil {
+			x.FAQ = q.Question
+		}
+		data.Rows = append(data.Rows, x)
+	}
+
+	if r.URL.Query().Get("undo") != "" {
+		data.Undo = readPhrasingUndo(rd, back)
+	}
+	return data
+}
+
+// readPhrasings returns one FAQ's proposed phrasings, from conversations and failed searches.
+func (p *Pages) readPhrasings(rd desk.Reader, r *http.Request, q *desk.FAQ) phrasingsData {
+	back := "/faqs/" + q.Slug
+	data := p.readProposedPhrasings(rd, r, q.Slug, back)
+	if data.Next == "" && q.State == desk.FAQPublished {
+		p.addMatchingMisses(rd, q.Slug, back, &data)
+	}
+
+	data.Full = len(q.Also) >= desk.MaxWordings
+	for i := range data.Rows {
+		data.Rows[i].Full = data.Full
+	}
+	return data
+}
+
+// readPhrasingUndo returns the user's last added or dismissed phrasing, or nil.
+func readPhrasingUndo(rd desk.Reader, back string) *phrasingUndo {
+	w, err := rd.LastWording()
+	if err != nil {
+		return nil
+	}
+
+	x := &phrasingUndo{
+		WordingSource: w.Source(),
+		Back:          back,
+		Key:           rand.Text(),
+		Text:          w.Text,
+		Added:         w.State == desk.WordingAdded,
+	}
+
+	if q, err := rd.FAQ(w.Slug); err == nil {
+		x.To = q.Question
+	}
+	return x
+}
+
+// addMatchingMisses appends the failed searches whose best match is the given FAQ.
+func (p *Pages) addMatchingMisses(rd desk.Reader, slug, back string, data *phrasingsData) {
+	for _, m := range rd.FAQMisses(maxComparedMisses) {
+		if len(data.Rows) >= phrasingsPerPage {
+			break
+		}
+		if likely := p.searchFAQs(rd, m.Query, 1); len(likely) == 0 || likely[0] != slug {
+			continue
+		}
+		if !rd.DismissedFor(slug, m.Query) {
+			data.Rows = append(data.Rows, p.missRow(m, slug, back))
+		}
+	}
+}
+
+func (p *Pages) missRow(m *desk.FAQMiss, slug, back string) phrasingRow {
+	x := newPhrasingRow(desk.WordingSource{Slug: slug, Query: m.Query}, back, desk.RemovePersonalData(m.Query))
+	x.Count = m.Count
+	x.When = p.Moment(m.Last)
+	return x
+}
+
+// parsePhrasingSource returns the conversation or search that the form refers to.
+func parsePhrasingSource(r *http.Request) desk.WordingSource {
+	number, err := strconv.ParseUint(r.PostFormValue("number"), 10, 53)
+	if err != nil {
+		number = 0
+	}
+	return desk.WordingSource{Slug: r.PostFormValue("slug"), Number: number, Query: r.PostFormValue("query")}
+}
+
+// faqsPath returns the form's "back" path if it is an FAQ page, and "/faqs" otherwise.
+func faqsPath(r *http.Request) string {
+	u, err := url.Parse(session.OwnPath(r.PostFormValue("back")))
+	if err != nil || (u.Path != "/faqs" && !strings.HasPrefix(u.Path, "/faqs/")) {
+		return "/faqs"
+	}
+	return u.EscapedPath()
+}
+
+// AddWording handles POST /faqs/wordings/add, which adds an alternative phrasing to an FAQ.
+func (p *Pages) AddWording(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	from := parsePhrasingSource(r)
+	_, err := p.Submit(r, who, &desk.AddWording{Source: from, Text: form.Line(r.PostFormValue("text"))})
+	switch e := session.Refusal(err, desk.Busy, desk.Invalid); {
+	case e == nil:
+		return p.finishPhrasingChange(w, r, err)
+	case e.Code == desk.Busy:
+		return p.NotDone(w, r, "/faqs/"+url.PathEscape(from.Slug), "Not added: "+phrasingsFullText)
+	}
+
+	return p.NotDone(w, r, faqsPath(r), "Not added: please write the question, in at most 500 characters.")
+}
+
+// Error messages for exceeding desk.MaxWordings.
+var (
+	phrasingsFullText    = fmt.Sprintf("this FAQ has %d other wordings already. Remove one that hardly differs from another, save, and then add this one.", desk.MaxWordings)
+	tooManyPhrasingsText = fmt.Sprintf("An FAQ can have %d other wordings. Keep those that differ most from one another.", desk.MaxWordings)
+)
+
+// DismissWording handles POST /faqs/wordings/dismiss, which dismisses a proposal for one FAQ or,
+// with ?all=, for all of them.
+func (p *Pages) DismissWording(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	from := parsePhrasingSource(r)
+	if r.URL.Query().Get("all") != "" {
+		from.Slug = ""
+	}
+	_, err := p.Submit(r, who, &desk.DismissWording{Source: from})
+	return p.finishPhrasingChange(w, r, err)
+}
+
+// finishPhrasingChange redirects to the list, which offers to undo the change.
+func (p *Pages) finishPhrasingChange(w http.ResponseWriter, r *http.Request, err error) error {
+	if session.Refusal(err, desk.NotFound) != nil {
+		message := "That question is off the list already: a colleague was first, or the chat was erased."
+		return p.NotDone(w, r, faqsPath(r), message)
+	}
+	if err != nil {
+		return err
+	}
+	return session.Redirect(w, r, faqsPath(r)+"?undo=1#wordings")
+}
+
+// RestoreWording handles POST /faqs/wordings/restore, which undoes AddWording or DismissWording.
+func (p *Pages) RestoreWording(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	_, err := p.Submit(r, who, &desk.RestoreWording{Source: parsePhrasingSource(r)})
+	return p.finishDelete(w, r, faqsPath(r), "Undone: the question is on the list again.", err)
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin
+
+import (
+	"cmp"
+	"net/http"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/form"
+	"refdesk/gateway/web/staff/session"
+)
+
+// externalXMPPAccount is a staff member's account on the library's own XMPP server. It is the zero
+// value if there is no such server.
+type externalXMPPAccount struct {
+	Address string
+	Usual   string // default JID
+	Bot     string // JID of the bot, whose subscription request the user must accept
+	State   desk.Subscription
+	Match   desk.AddressState // whether the JID is confirmed as theirs
+	Since   session.Moment    // when they first wrote, if awaiting confirmation
+	Only    bool              // the built-in XMPP server is disabled
+}
+
+func (p *Pages) externalXMPPAccount(rd desk.Reader, account string) externalXMPPAccount {
+	c := p.deps.Connect
+	if c.Library == "" {
+		return externalXMPPAccount{}
+	}
+
+	x := rd.StaffAddress(account, c.Library)
+	defaultJID := account + "@" + c.Library
+	return externalXMPPAccount{
+		Address: cmp.Or(x.Address, defaultJID),
+		Usual:   defaultJID,
+		Bot:     c.Bot,
+		State:   x.Subscription,
+		Match:   x.State,
+		Since:   p.Moment(x.Since),
+		Only:    c.Port == 0 && c.TLS == 0,
+	}
+}
+
+// externalXMPPSection is the part of the People page about the library's own XMPP server.
+type externalXMPPSection struct {
+	Domain  string // "" if there is no such server
+	Same    bool   // usernames on that server match account names
+	Waiting []pendingXMPPLink
+	Others  int // number of staff who are neither linked nor waiting
+}
+
+// pendingXMPPLink is a staff member whose JID has written to the desk and awaits an admin's
+// confirmation.
+type pendingXMPPLink struct {
+	Account, Name, Address string
+	Since                  session.Moment
+}
+
+func (p *Pages) externalXMPPSection(rd desk.Reader) (l externalXMPPSection) {
+	l.Domain = p.deps.Connect.Library
+	if l.Domain == "" {
+		return l
+	}
+
+	l.Same = rd.Setting(desk.StaffDomainSetting) == l.Domain
+	for _, x := range rd.StaffAddresses(l.Domain) {
+		switch x.State {
+		case desk.AddressNew:
+			l.Others++
+		case desk.AddressWaiting:
+			l.Waiting = append(l.Waiting, pendingXMPPLink{
+				Account: x.Account,
+				Name:    rd.StaffNames()(x.Account),
+				Address: x.Account + "@" + l.Domain,
+				Since:   p.Moment(x.Since),
+			})
+		}
+	}
+
+	return l
+}
+
+// SetAddress handles POST /people/{account}/address. It links a JID on the library's XMPP server to
+// the account or, if "refuse" is set, rejects it.
+func (p *Pages) SetAddress(w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff) error {
+	m := p.formManager(r, who)
+	page := "/people/" + member.Account
+	typed := form.Field(r, "address")
+	if r.PostFormValue("refuse") != "" {
+		err := m.DisconnectStaff(r.Context(), member)
+		return p.finish(w, r, page, "No chats of "+member.Name+" go to the library’s XMPP server.", err)
+	}
+
+	address, err := m.ConnectStaff(r.Context(), member, p.deps.Connect.Library, typed)
+	if err != nil {
+		return p.showPerson(w, r, who, member.Account, personData{Typed: typed}, err)
+	}
+	return p.Done(w, r, page, "Chats ring for "+member.Name+" at "+address+".")
+}
