@@ -32,22 +32,25 @@ func linkIn(t *testing.T, text string) string {
 // TestInvitation is the whole way from the page People to the board.
 func TestInvitation(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Willow Library"}})
-	p := l.as("rosa").follow("/people", "account", "nia", "name", "Nia Berg", "email", "nia@library.example",
+	l.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Willow Library"}})
+	p := l.as("rosa").postAndFollow("/people", "account", "nia", "name", "Nia Berg", "email", "nia@library.example",
 		"role", "operator", "departments", "reference", "invite", "1")
-	p.says(t, http.StatusOK, "An invitation is on its way to nia@library.example", "Nia Berg", "invited")
+	p.assertContains(t, http.StatusOK, "An invitation is on its way to nia@library.example", "Nia Berg", "invited")
 	if len(l.mails) != 1 {
-		t.Fatalf("%d mails", len(l.mails))
+		t.Fatalf("got %d emails, want 1", len(l.mails))
 	}
+
 	mail := l.mails[0]
 	link := linkIn(t, mail.Text)
 	if mail.To != "nia@library.example" || !strings.Contains(mail.Subject, "Willow Library") || !strings.Contains(mail.Text, "7 days") {
-		t.Errorf("mail %+v", mail)
+		t.Errorf("email = %+v, want a 7-day invitation to nia from Willow Library", mail)
 	}
+
 	v := l.visit()
 	for range 3 { // looking uses nothing up, as mail programs look too
-		v.get(link).says(t, http.StatusOK, "Welcome, Nia Berg", "nia", "Set the password and begin")
+		v.get(link).assertContains(t, http.StatusOK, "Welcome, Nia Berg", "nia", "Set the password and begin")
 	}
+
 	for name, c := range map[string]struct{ first, second, says string }{
 		"too short":    {"short", "short", "at least 10 characters"},
 		"not the same": {"seven quiet reading rooms", "seven quiet reading room", "are not the same"},
@@ -56,45 +59,50 @@ func TestInvitation(t *testing.T) {
 		"with control": {"seven quiet\x01rooms", "seven quiet\x01rooms", "control characters"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v.post(link, "password", c.first, "again", c.second).says(t, http.StatusUnprocessableEntity, c.says)
+			v.post(link, "password", c.first, "again", c.second).assertContains(t, http.StatusUnprocessableEntity, c.says)
 		})
 	}
-	v.follow(link, "password", "eight loud reading rooms", "again", "eight loud reading rooms").
-		says(t, http.StatusOK, "Welcome, Nia Berg", "Start in this browser now", "Gajim", "Conversations", "Pidgin")
-	v.get("/devices").says(t, http.StatusOK, "Nia Berg , operator", "nia@desk.example")
-	l.visit().get(link).says(t, http.StatusNotFound, "This link was used")
-	l.visit().post(link, "password", "nine loud reading rooms", "again", "nine loud reading rooms").says(t, http.StatusNotFound, "This link was used")
+
+	v.postAndFollow(link, "password", "eight loud reading rooms", "again", "eight loud reading rooms").
+		assertContains(t, http.StatusOK, "Welcome, Nia Berg", "Start in this browser now", "Gajim", "Conversations", "Pidgin")
+	v.get("/devices").assertContains(t, http.StatusOK, "Nia Berg , operator", "nia@desk.example")
+	l.visit().get(link).assertContains(t, http.StatusNotFound, "This link was used")
+	l.visit().post(link, "password", "nine loud reading rooms", "again", "nine loud reading rooms").assertContains(t, http.StatusNotFound, "This link was used")
 	if p := l.visit().post("/sign-in", "username", "nia", "password", "eight loud reading rooms"); p.status != http.StatusSeeOther {
 		t.Errorf("signing in with the new password: %d", p.status)
 	}
 }
 
-func TestLinksThatOpenNothing(t *testing.T) {
+func TestInvalidOneTimeLinks(t *testing.T) {
 	l := newLibrary(t)
 	first, err := l.invite(l.pages.service.Node(), "ana", desk.LinkInvite)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	second, err := l.invite(l.pages.service.Node(), "ana", desk.LinkInvite)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	path := func(link string) string { return strings.TrimPrefix(link, "https://staff.desk.example") }
-	l.visit().get(path(first)).says(t, http.StatusNotFound, "a newer e-mail")
-	l.visit().get(path(second)).says(t, http.StatusOK, "Welcome, Ana Lima")
-	l.visit().get(path(second)[:30]).says(t, http.StatusNotFound, "This link is incomplete")
-	l.visit().get("/link/<script>alert(1)</script>").says(t, http.StatusNotFound, "")
+	l.visit().get(path(first)).assertContains(t, http.StatusNotFound, "a newer e-mail")
+	l.visit().get(path(second)).assertContains(t, http.StatusOK, "Welcome, Ana Lima")
+	l.visit().get(path(second)[:30]).assertContains(t, http.StatusNotFound, "This link is incomplete")
+	l.visit().get("/link/<script>alert(1)</script>").assertContains(t, http.StatusNotFound, "")
 	if err := l.store.Advance(8 * 24 * time.Hour); err != nil {
 		t.Fatal(err)
 	}
-	l.visit().get(path(second)).says(t, http.StatusNotFound, "This link was valid until")
+
+	l.visit().get(path(second)).assertContains(t, http.StatusNotFound, "This link was valid until")
 	third, err := l.invite(l.pages.service.Node(), "ana", desk.LinkInvite)
 	if err != nil {
 		t.Fatal(err)
 	}
-	l.admin(&desk.DisableStaff{Account: "ana"})
+
+	l.doAsAdmin(&desk.DisableStaff{Account: "ana"})
 	p := l.visit().get(path(third))
-	p.says(t, http.StatusNotFound, "doesn't work")
+	p.assertContains(t, http.StatusNotFound, "doesn't work")
 	if strings.Contains(p.text(), "Ana") {
 		t.Error("it says whose it was")
 	}
@@ -108,11 +116,12 @@ func TestBoardLink(t *testing.T) {
 	token, hash := account.NewToken()
 	l.do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkBoard, Account: "ana"})
 	v := l.visit()
-	v.get("/link/"+token).says(t, http.StatusOK, "sign in as Ana Lima", "Open the board")
+	v.get("/link/"+token).assertContains(t, http.StatusOK, "sign in as Ana Lima", "Open the board")
 	if p := v.post("/link/" + token); p.location() != "/" {
-		t.Errorf("%d %s", p.status, p.text())
+		t.Errorf("got %d %s, want a redirect to /", p.status, p.text())
 	}
-	v.get("/devices").says(t, http.StatusOK, "Ana Lima")
+
+	v.get("/devices").assertContains(t, http.StatusOK, "Ana Lima")
 }
 
 // TestInvitationWithoutMail: the link is shown once, to be handed over.
@@ -120,92 +129,97 @@ func TestInvitationWithoutMail(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Mailer = nil })
 	v := l.as("rosa")
 	p := v.post("/people/ben/invite", "kind", "invite")
-	p.says(t, http.StatusOK, "since there is no e-mail address")
-	l.visit().get(linkIn(t, p.text())).says(t, http.StatusOK, "Welcome, Ben Okoro")
+	p.assertContains(t, http.StatusOK, "since there is no e-mail address")
+	l.visit().get(linkIn(t, p.text())).assertContains(t, http.StatusOK, "Welcome, Ben Okoro")
 	if p := v.get("/people/ben"); strings.Contains(p.body, "/link/") {
 		t.Error("the link is shown again")
 	}
-	l.visit().get("/forgot").says(t, http.StatusOK, "This desk doesn’t send e-mail")
+
+	l.visit().get("/forgot").assertContains(t, http.StatusOK, "This desk doesn’t send e-mail")
 }
 
-// TestMailThatDoesNotLeave: whoever invites reads what becomes of the mail, and gets the link wherever the mail may not carry it. Whoever
-// has forgotten their password reads what to do, whether they have an account or not.
-func TestMailThatDoesNotLeave(t *testing.T) {
+// TestInvitationWhenMailIsStalled: whoever invites reads what becomes of the mail, and gets the link
+// wherever the mail may not carry it. Whoever has forgotten their password reads what to do,
+// whether they have an account or not.
+func TestInvitationWhenMailIsStalled(t *testing.T) {
 	var post manage.MailStatus
 	l := newLibrary(t, func(_ *session.Config, d *Deps) {
 		d.Admin.MailStatus = func(context.Context) (manage.MailStatus, error) { return post, nil }
 	})
 	v := l.as("rosa")
-	v.get("/people/rosa").says(t, http.StatusOK, "A link goes to their e-mail address", "Show the link here instead")
+	v.get("/people/rosa").assertContains(t, http.StatusOK, "A link goes to their e-mail address", "Show the link here instead")
 	p := v.post("/people/rosa/invite", "kind", "reset", "show", "1")
-	p.says(t, http.StatusOK, "Nothing was e-mailed", "shown once")
+	p.assertContains(t, http.StatusOK, "Nothing was e-mailed", "shown once")
 	asked := linkIn(t, p.text())
-	l.visit().get(asked).says(t, http.StatusOK, "A new password", "rosa")
+	l.visit().get(asked).assertContains(t, http.StatusOK, "A new password", "rosa")
 	if len(l.mails) > 0 {
-		t.Errorf("mails: %+v", l.mails)
+		t.Errorf("emails = %+v, want none", l.mails)
 	}
 
 	post.None = true
-	v.get("/people").says(t, http.StatusOK, "Make a link for the first sign-in at once")
-	v.get("/people/rosa").says(t, http.StatusOK, "This desk doesn’t send e-mail")
+	v.get("/people").assertContains(t, http.StatusOK, "Make a link for the first sign-in at once")
+	v.get("/people/rosa").assertContains(t, http.StatusOK, "This desk doesn’t send e-mail")
 	p = v.post("/people/rosa/invite", "kind", "reset")
-	p.says(t, http.StatusOK, "since it can’t be sent by e-mail")
+	p.assertContains(t, http.StatusOK, "since it can’t be sent by e-mail")
 	handed := linkIn(t, p.text())
 	for _, name := range []string{"rosa", "nobody"} {
-		l.visit().follow("/forgot", "username", name).says(t, http.StatusOK, "This desk doesn’t send e-mail", "refdesk staff invite ACCOUNT --reset")
+		l.visit().postAndFollow("/forgot", "username", name).assertContains(t, http.StatusOK, "This desk doesn’t send e-mail", "refdesk staff invite ACCOUNT --reset")
 	}
 	l.pages.admin.MailLinks(t.Context())
-	l.visit().get(handed).says(t, http.StatusOK, "A new password") // nobody ends it by asking for another
+	l.visit().get(handed).assertContains(t, http.StatusOK, "A new password") // nobody ends it by asking for another
 	if len(l.mails) > 0 {
-		t.Errorf("mails: %+v", l.mails)
+		t.Errorf("emails = %+v, want none", l.mails)
 	}
 
 	post = manage.MailStatus{Problem: "the mail server refuses the password"}
 	p = v.post("/people/rosa/invite", "kind", "reset")
-	p.says(t, http.StatusOK, "is waiting to be e-mailed to rosa@library.example", "the mail server refuses the password")
+	p.assertContains(t, http.StatusOK, "is waiting to be e-mailed to rosa@library.example", "the mail server refuses the password")
 	if len(l.mails) != 1 || linkIn(t, l.mails[0].Text) != linkIn(t, p.text()) {
 		t.Errorf("the mail that waits has another link: %+v", l.mails)
 	}
-	l.visit().get("/forgot").says(t, http.StatusOK, "held up at the moment", "Send me a link")
-	l.visit().follow("/forgot", "username", "nobody").says(t, http.StatusOK, "If there is such an account", "held up at the moment")
+	l.visit().get("/forgot").assertContains(t, http.StatusOK, "held up at the moment", "Send me a link")
+	l.visit().postAndFollow("/forgot", "username", "nobody").assertContains(t, http.StatusOK, "If there is such an account", "held up at the moment")
 }
 
-func TestForgotten(t *testing.T) {
+func TestPasswordReset(t *testing.T) {
 	l := newLibrary(t)
 	ask := func(name string) {
 		t.Helper()
-		l.visit().follow("/forgot", "username", name).says(t, http.StatusOK, "If there is such an account")
+		l.visit().postAndFollow("/forgot", "username", name).assertContains(t, http.StatusOK, "If there is such an account")
 		l.pages.admin.MailLinks(t.Context())
 	}
+
 	ask("nobody")
 	ask("ana") // has no address
 	ask("rosa")
 	ask("rosa") // at once again: no second mail
 	if len(l.mails) != 1 || l.mails[0].To != "rosa@library.example" {
-		t.Fatalf("mails %+v", l.mails)
+		t.Fatalf("emails = %+v, want one to rosa", l.mails)
 	}
+
 	link := linkIn(t, l.mails[0].Text)
 	old := l.as("rosa")
 	v := l.visit()
-	v.get(link).says(t, http.StatusOK, "A new password", "rosa")
-	v.follow(link, "password", "eight loud reading rooms", "again", "eight loud reading rooms")
-	v.get("/devices").says(t, http.StatusOK, "Rosa Diaz")
+	v.get(link).assertContains(t, http.StatusOK, "A new password", "rosa")
+	v.postAndFollow(link, "password", "eight loud reading rooms", "again", "eight loud reading rooms")
+	v.get("/devices").assertContains(t, http.StatusOK, "Rosa Diaz")
 	if p := old.get("/devices"); p.status != http.StatusSeeOther {
 		t.Error("a browser that was signed in before still is")
 	}
+
 	for range 20 {
 		if p := l.visit().post("/forgot", "username", "ben"); p.status == http.StatusTooManyRequests {
-			p.says(t, http.StatusTooManyRequests, "Please wait a minute")
+			p.assertContains(t, http.StatusTooManyRequests, "Please wait a minute")
 			return
 		}
 	}
 	t.Error("one network may ask without end")
 }
 
-// signsIn tries a device password as an XMPP client does.
-func (l *library) signsIn(name, password string) bool {
+// canAuthenticate reports whether a device password is accepted for XMPP.
+func (l *library) canAuthenticate(name, password string) bool {
 	l.t.Helper()
-	x, err := renewed(l.t, l).Begin(account.Plain, netip.MustParseAddr("192.0.2.7"))
+	x, err := newAccountService(l.t, l).Begin(account.Plain, netip.MustParseAddr("192.0.2.7"))
 	if err != nil {
 		l.t.Fatal(err)
 	}
@@ -216,81 +230,91 @@ func (l *library) signsIn(name, password string) bool {
 func TestDevices(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("ana")
-	v.get("/devices").says(t, http.StatusOK, "No chat program yet", "signed in here and nowhere else")
+	v.get("/devices").assertContains(t, http.StatusOK, "No chat program yet", "signed in here and nowhere else")
 	form := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`)
 	p := v.post("/devices", "client", "gajim", "name", "Gajim at home")
-	p.says(t, http.StatusOK, "shown once", "ana@desk.example", "xmpp.desk.example", "5222", "5223", "desk@chat.desk.example", "Advanced Settings")
+	p.assertContains(t, http.StatusOK, "shown once", "ana@desk.example", "xmpp.desk.example", "5222", "5223", "desk@chat.desk.example", "Advanced Settings")
 	secret := form.FindString(p.text())
-	if !l.signsIn("ana", secret) {
+	if !l.canAuthenticate("ana", secret) {
 		t.Fatalf("%q does not sign in", secret)
 	}
+
 	if p := v.get("/devices"); form.MatchString(p.text()) || !strings.Contains(p.text(), "Gajim at home") {
 		t.Error("the list shows the password, or not the device")
 	}
-	v.post("/devices", "client", "dino", "name", "Gajim at home").says(t, http.StatusUnprocessableEntity, "already")
-	v.post("/devices", "client", "dino", "name", strings.Repeat("x", 65)).says(t, http.StatusUnprocessableEntity, "at most 64")
-	v.post("/devices", "client", "dino").says(t, http.StatusOK, "Password for Dino")
-	l.as("ben").follow("/devices/revoke", "name", "Gajim at home")
-	if !l.signsIn("ana", secret) {
+
+	v.post("/devices", "client", "dino", "name", "Gajim at home").assertContains(t, http.StatusUnprocessableEntity, "already")
+	v.post("/devices", "client", "dino", "name", strings.Repeat("x", 65)).assertContains(t, http.StatusUnprocessableEntity, "at most 64")
+	v.post("/devices", "client", "dino").assertContains(t, http.StatusOK, "Password for Dino")
+	l.as("ben").postAndFollow("/devices/revoke", "name", "Gajim at home")
+	if !l.canAuthenticate("ana", secret) {
 		t.Error("ben took ana's password back")
 	}
-	v.follow("/devices/revoke", "name", "Gajim at home").says(t, http.StatusOK, "no longer works")
-	v.follow("/devices/revoke", "name", "Gajim at home")
-	if l.signsIn("ana", secret) {
+
+	v.postAndFollow("/devices/revoke", "name", "Gajim at home").assertContains(t, http.StatusOK, "no longer works")
+	v.postAndFollow("/devices/revoke", "name", "Gajim at home")
+	if l.canAuthenticate("ana", secret) {
 		t.Error("a password that was taken back signs in")
 	}
 }
 
 func TestPassword(t *testing.T) {
 	l := newLibrary(t)
-	v, other := l.as("ana"), l.as("ana")
-	v.get("/devices").says(t, http.StatusOK, "This browser", "Sign out everywhere else")
+	v := l.as("ana")
+	other := l.as("ana")
+	v.get("/devices").assertContains(t, http.StatusOK, "This browser", "Sign out everywhere else")
 	const next = "eight loud reading rooms"
-	v.post("/password", "old", "wrong", "password", next, "again", next).says(t, http.StatusUnprocessableEntity, "That isn’t your password")
-	v.post("/password", "old", password, "password", "short", "again", "short").says(t, http.StatusUnprocessableEntity, "at least 10")
-	v.follow("/password", "old", password, "password", next, "again", next).says(t, http.StatusOK, "Your new password is set", "nowhere else")
+	v.post("/password", "old", "wrong", "password", next, "again", next).assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
+	v.post("/password", "old", password, "password", "short", "again", "short").assertContains(t, http.StatusUnprocessableEntity, "at least 10")
+	v.postAndFollow("/password", "old", password, "password", next, "again", next).assertContains(t, http.StatusOK, "Your new password is set", "nowhere else")
 	if p := other.get("/devices"); p.status != http.StatusSeeOther {
 		t.Error("the other browser is still signed in")
 	}
+
 	if p := l.visit().post("/sign-in", "username", "ana", "password", next); p.status != http.StatusSeeOther {
 		t.Errorf("the new password: %d", p.status)
 	}
-	third, fourth := l.as("ana"), l.as("ana")
+
+	third := l.as("ana")
+	fourth := l.as("ana")
 	others := func(p page) int { return strings.Count(p.body, `name="id"`) }
 	before := v.get("/devices")
-	after := v.follow("/sessions/end", "id", before.value("id"))
-	after.says(t, http.StatusOK, "That browser is signed out")
+	after := v.postAndFollow("/sessions/end", "id", before.value("id"))
+	after.assertContains(t, http.StatusOK, "That browser is signed out")
 	if others(after) != others(before)-1 {
 		t.Errorf("of %d other browsers %d are left", others(before), others(after))
 	}
-	v.follow("/sessions/end").says(t, http.StatusOK, "nowhere else")
+
+	v.postAndFollow("/sessions/end").assertContains(t, http.StatusOK, "nowhere else")
 	if a, b := third.get("/devices").status, fourth.get("/devices").status; a != http.StatusSeeOther || b != http.StatusSeeOther {
 		t.Error("another browser is still signed in")
 	}
 }
 
-// TestBrowserLeftOpen: some time after the sign-in nobody gets a lasting way in without the password; and with a new password
-// all earlier ways can be closed.
-func TestBrowserLeftOpen(t *testing.T) {
+// TestOldSessionNeedsReauthentication: some time after the sign-in nobody gets a lasting way in without the
+// password; and with a new password all earlier ways can be closed.
+func TestOldSessionNeedsReauthentication(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("ana")
-	v.post("/devices", "client", "gajim").says(t, http.StatusOK, "shown once") // just signed in
+	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown once") // just signed in
 	if err := l.store.Advance(16 * time.Minute); err != nil {
 		t.Fatal(err)
 	}
-	v.post("/devices", "client", "dino").says(t, http.StatusForbidden, "Your password for these pages")
-	v.post("/devices", "client", "dino", "confirm", "wrong").says(t, http.StatusUnprocessableEntity, "That isn’t your password")
+
+	v.post("/devices", "client", "dino").assertContains(t, http.StatusForbidden, "Your password for these pages")
+	v.post("/devices", "client", "dino", "confirm", "wrong").assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	p := v.post("/devices", "client", "dino", "confirm", password)
-	p.says(t, http.StatusOK, "shown once")
+	p.assertContains(t, http.StatusOK, "shown once")
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(p.text())
 	const next = "eight loud reading rooms"
-	v.follow("/password", "old", password, "password", next, "again", next, "devices", "all").says(t, http.StatusOK, "all chat programs were signed out", "No chat program yet")
-	if l.signsIn("ana", secret) {
+	v.postAndFollow("/password", "old", password, "password", next, "again", next, "devices", "all").assertContains(t, http.StatusOK, "all chat programs were signed out", "No chat program yet")
+	if l.canAuthenticate("ana", secret) {
 		t.Error("a chat program still signs in")
 	}
 }
 
-// TestGuessedPasswords: whose password is tried by somebody else gets a mail, and is told on the page how long to wait.
+// TestGuessedPasswords: whose password is tried by somebody else gets a mail, and is told on the
+// page how long to wait.
 func TestGuessedPasswords(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := newLibrary(t)
@@ -300,28 +324,30 @@ func TestGuessedPasswords(t *testing.T) {
 			defer close(done)
 			l.pages.admin.MailOwners(ctx)
 		}()
+
 		for range 12 {
 			p := l.visit().post("/sign-in", "username", "rosa", "password", "is it this one?")
 			if p.status == http.StatusTooManyRequests {
-				p.says(t, http.StatusTooManyRequests, "Please wait", "then try again")
+				p.assertContains(t, http.StatusTooManyRequests, "Please wait", "then try again")
 				continue
 			}
-			p.says(t, http.StatusUnprocessableEntity, "isn't right")
+			p.assertContains(t, http.StatusUnprocessableEntity, "isn't right")
 		}
+
 		synctest.Wait()
 		stop()
 		<-done
 		if len(l.mails) != 1 || l.mails[0].To != "rosa@library.example" || !strings.Contains(l.mails[0].Text, "nobody got in") {
-			t.Errorf("mails: %+v", l.mails)
+			t.Errorf("emails = %+v, want one warning to rosa", l.mails)
 		}
 	})
 }
 
-// TestFixedLines: whoever takes chats chooses on their own page whether these have a few fixed contacts.
-func TestFixedLines(t *testing.T) {
+// TestChatSlotPreference: whoever takes chats chooses on their own page whether these have a few fixed contacts.
+func TestChatSlotPreference(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	ana.get("/devices").says(t, http.StatusOK, "Use four fixed contacts")
-	ana.follow("/devices/lines", "on", "1").says(t, http.StatusOK, "The chats you take come to Line 1 to Line 4", "Give each chat its own contact")
-	ana.follow("/devices/lines").says(t, http.StatusOK, "a contact of its own from now on", "Use four fixed contacts")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Use four fixed contacts")
+	ana.postAndFollow("/devices/lines", "on", "1").assertContains(t, http.StatusOK, "The chats you take come to Line 1 to Line 4", "Give each chat its own contact")
+	ana.postAndFollow("/devices/lines").assertContains(t, http.StatusOK, "a contact of its own from now on", "Use four fixed contacts")
 }

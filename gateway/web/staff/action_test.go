@@ -13,8 +13,8 @@ import (
 // Staff read "/me waves" as their patron does.
 func TestActions(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ask("p1", "Mia", "Hello?")
+	n := l.openChat("p1", "Mia", "Hello?")
 	l.do("ana", &desk.ClaimChat{Chat: n})
 	l.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "/me waves"})
-	l.as("ana").get(session.ChatURL(n)).says(t, http.StatusOK, "* Ana waves")
+	l.as("ana").get(session.ChatURL(n)).assertContains(t, http.StatusOK, "* Ana waves")
 }

@@ -22,21 +22,27 @@ func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, qu
 	if question == "none" {
 		return nil, nil
 	}
+
 	return []desk.Proposal{
 		{Kind: desk.ProposedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
 		{
-			Kind: desk.ProposedAnswer, Title: "Can I renew an atlas?", Text: "It renews <by> itself.", Number: 7, By: "ben",
-			At: desk.At(time.Date(2026, 3, 9, 10, 0, 0, 0, time.UTC)),
+			Kind:   desk.ProposedAnswer,
+			Title:  "Can I renew an atlas?",
+			Text:   "It renews <by> itself.",
+			Number: 7,
+			By:     "ben",
+			At:     desk.At(time.Date(2026, 3, 9, 10, 0, 0, 0, time.UTC)),
 		},
 		{Kind: desk.ProposedReply, Title: "hello", Text: "Hello{name|}, this is {me}."},
 	}, nil
 }
 
-func TestAnswersAtHand(t *testing.T) {
+func TestSuggestedAnswers(t *testing.T) {
 	p := &proposals{}
 	l := newLibrary(t, func(cfg *session.Config, d *Deps) {
 		d.Console = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, console.Options{Answers: p})
 	})
+
 	ana := l.as("ana")
 	got := ana.get("/answers?chat=7&q=%20renew%3F")
 	want := `{"answers":[` +
@@ -49,8 +55,9 @@ func TestAnswersAtHand(t *testing.T) {
 	if got := ana.get("/answers?chat=7&q=none"); got.body != `{"answers":[]}`+"\n" {
 		t.Errorf("without an answer: %s", got.body)
 	}
+
 	for _, query := range []string{"", "chat=x", "chat=-1", "q=%20"} {
-		ana.get("/answers?"+query).says(t, http.StatusBadRequest, "a chat's number or a question")
+		ana.get("/answers?"+query).assertContains(t, http.StatusBadRequest, "a chat's number or a question")
 	}
-	l.as("vera").get("/answers?chat=7").says(t, http.StatusForbidden)
+	l.as("vera").get("/answers?chat=7").assertContains(t, http.StatusForbidden)
 }

@@ -60,7 +60,8 @@ func (p *pipes) dial(ctx context.Context) (net.Conn, error) {
 	}
 }
 
-// asleep is a page in a browser that takes what comes and keeps the connection, also while the page's script doesn't run.
+// asleep is a page in a browser that takes what comes and keeps the connection, also while the
+// page's script doesn't run.
 type asleep struct {
 	*boardClient
 	came chan obj
@@ -68,7 +69,7 @@ type asleep struct {
 
 func (v *live) sleeper(token string, hello obj) *asleep {
 	v.t.Helper()
-	a := &asleep{v.board(token, hello), make(chan obj, 1000)}
+	a := &asleep{v.openBoard(token, hello), make(chan obj, 1000)}
 	v.work.Go(func() {
 		defer close(a.came)
 		for {
@@ -80,17 +81,19 @@ func (v *live) sleeper(token string, hello obj) *asleep {
 			a.came <- f
 		}
 	})
+
 	return a
 }
 
-// TestAPageThatSleepsIsGone has a page say something once a minute, as hidden pages do, and then nothing more, with its connection open.
-// After two minutes its person has lost the connection, as far as the desk and the patron can tell. When the page wakes up they are back.
-func TestAPageThatSleepsIsGone(t *testing.T) {
+// TestIdlePageLosesItsSession has a page say something once a minute, as hidden pages do, and then
+// nothing more, with its connection open. After two minutes its person has lost the connection, as
+// far as the desk and the patron can tell. When the page wakes up they are back.
+func TestIdlePageLosesItsSession(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := &pipes{calls: make(chan net.Conn)}
 		p.over, p.close = context.WithCancel(context.Background())
 		v := newLiveOn(t, &httptest.Server{Listener: p, Config: &http.Server{}}, p.dial, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = 0 })
-		chat := v.ask("p1", "Mia", "Hello?")
+		chat := v.openChat("p1", "Mia", "Hello?")
 		token := v.session("ana")
 		page := v.sleeper(token, obj{"show": "online", "answers": true})
 		v.do("ana", &desk.ClaimChat{Chat: chat})
@@ -103,13 +106,15 @@ func TestAPageThatSleepsIsGone(t *testing.T) {
 			time.Sleep(time.Minute)
 			page.send(obj{"type": "ping"})
 		}
-		if time.Sleep(119 * time.Second); !there() {
+		time.Sleep(119 * time.Second)
+		if !there() {
 			t.Fatal("a page that answers once a minute counts as gone")
 		}
-		if time.Sleep(2 * time.Second); there() {
+		time.Sleep(2 * time.Second)
+		if there() {
 			t.Fatal("a page that has said nothing for two minutes still counts")
 		}
-		v.patron("p1", chat, "l2", "Are you there?")
+		v.postAsPatron("p1", chat, "l2", "Are you there?")
 
 		for range page.came { // what the browser has taken is there when the page wakes up, and then that the connection is over
 		}
@@ -125,13 +130,15 @@ func TestAPageThatSleepsIsGone(t *testing.T) {
 		}
 
 		v.sleeper(v.session("lena"), obj{"show": "online"}) // of an earlier release: it has no reason to speak while it hears something
-		if time.Sleep(time.Hour); len(v.sessionsOf("lena")) != 1 {
+		time.Sleep(time.Hour)
+		if len(v.sessionsOf("lena")) != 1 {
 			t.Error("a page that hasn't promised to answer counts as gone")
 		}
 	})
 }
 
-// lifecycle has the browser put the page to sleep, as telephones do with one that isn't looked at, or wake it up.
+// lifecycle has the browser put the page to sleep, as telephones do with one that isn't looked at,
+// or wake it up.
 func (s *screen) lifecycle(to cdpage.SetWebLifecycleStateState) {
 	s.t.Helper()
 	s.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
@@ -140,25 +147,25 @@ func (s *screen) lifecycle(to cdpage.SetWebLifecycleStateState) {
 	}))
 }
 
-// TestBrowserWakesUp puts a page to sleep until its person counts as gone, and wakes it up: without a load it is on again, with all that was
-// written meanwhile on both sides.
+// TestBrowserWakesUp puts a page to sleep until its person counts as gone, and wakes it up: without
+// a load it is on again, with all that was written meanwhile on both sides.
 func TestBrowserWakesUp(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.AnswerWithin = 6 * time.Second })
-	n := v.ask("p1", "Mia", "Hello?")
+	n := v.openChat("p1", "Mia", "Hello?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#start")
 	s.click("#list-mine .chat-row")
-	s.until(`all("#pane-lines li").length === 1 && $("#duty").textContent.startsWith("You are on")`)
+	s.waitFor(`all("#pane-lines li").length === 1 && $("#duty").textContent.startsWith("You are on")`)
 	s.press("One mo")
 	s.run(`window.same = true`)
 	s.lifecycle(cdpage.SetWebLifecycleStateStateFrozen)
 	v.eventually("she counts as gone", func() bool { return len(v.sessionsOf("ana")) == 0 })
-	v.patron("p1", n, "l2", "Are you there?")
+	v.postAsPatron("p1", n, "l2", "Are you there?")
 	s.lifecycle(cdpage.SetWebLifecycleStateStateActive)
-	s.until(`window.same && all("#pane-lines li.patron").length === 2 && $("#pane-text").value === "One mo" && $("#duty").textContent.startsWith("You are on")`)
+	s.waitFor(`window.same && all("#pane-lines li.patron").length === 2 && $("#pane-text").value === "One mo" && $("#duty").textContent.startsWith("You are on")`)
 	if got := v.sessionsOf("ana"); len(got) != 1 || got[0].Show != desk.ShowOnline || v.chat(n).Owner != "ana" {
-		t.Errorf("sessions: %v", got)
+		t.Errorf("sessions = %v, want one online session and the chat still ana's", got)
 	}
 }

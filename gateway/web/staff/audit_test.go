@@ -10,62 +10,68 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestAuditLog: admins read who changed rights, read others' chats and took data out; a chat read twice stands there once.
+// TestAuditLog: admins read who changed rights, read others' chats and took data out; a chat read
+// twice stands there once.
 func TestAuditLog(t *testing.T) {
 	l := newLibrary(t)
-	l.ask("p1", "Ida", "Hello?")
+	l.openChat("p1", "Ida", "Hello?")
 	l.do("ana", &desk.ClaimChat{Chat: 1})
 	for _, who := range []string{"ana", "ben", "ben"} {
-		l.as(who).get("/chats/1").says(t, http.StatusOK, "Hello?")
+		l.as(who).get("/chats/1").assertContains(t, http.StatusOK, "Hello?")
 	}
+
 	rosa := l.as("rosa")
 	rosa.get("/figures.csv")
-	rosa.follow("/people/ben", "name", "Ben Ito", "public_name", "Ben", "role", "lead", "departments", "reference")
+	rosa.postAndFollow("/people/ben", "name", "Ben Ito", "public_name", "Ben", "role", "lead", "departments", "reference")
 	p := rosa.get("/audit?what=read")
-	p.says(t, http.StatusOK, "ben read chat 1 of ana")
+	p.assertContains(t, http.StatusOK, "ben read chat 1 of ana")
 	if n := strings.Count(p.text(), "read chat 1"); n != 1 {
 		t.Errorf("%d entries, want 1: %s", n, p.text())
 	}
-	rosa.get("/audit?by=rosa").says(t, http.StatusOK, "changed the account of ben", "role: from operator to lead", "downloaded the figures")
+
+	rosa.get("/audit?by=rosa").assertContains(t, http.StatusOK, "changed the account of ben", "role: from operator to lead", "downloaded the figures")
 	for path, want := range map[string]bool{"/audit": false, "/audit?what=all": true, "/audit?what=sign-in": true} {
 		if strings.Contains(rosa.get(path).text(), "rosa signed in") != want {
 			t.Errorf("%s shows sign-ins: %t", path, !want)
 		}
 	}
+
 	for _, of := range []string{"1", "%231", "ana"} {
-		rosa.get("/audit?of="+of).says(t, http.StatusOK, "ben read chat 1 of ana")
+		rosa.get("/audit?of="+of).assertContains(t, http.StatusOK, "ben read chat 1 of ana")
 	}
-	rosa.get("/audit?of=2").says(t, http.StatusOK, "Nothing matches")
-	rosa.get("/audit?by=nobody").says(t, http.StatusOK, "Nothing matches")
+
+	rosa.get("/audit?of=2").assertContains(t, http.StatusOK, "Nothing matches")
+	rosa.get("/audit?by=nobody").assertContains(t, http.StatusOK, "Nothing matches")
 	if p := rosa.get("/audit.csv?what=exported"); p.status != http.StatusOK || !strings.Contains(p.body, ",rosa,exported,audit log,0,0,") {
 		t.Errorf("the file: %d %s", p.status, p.body)
 	}
-	l.as("lena").get("/audit").says(t, http.StatusForbidden)
+	l.as("lena").get("/audit").assertContains(t, http.StatusForbidden)
 }
 
-// TestReadingOnTheBoard: a colleague's chat that somebody opens on the live board is noted, once. One that they looked at while it waited is
-// noted when they look again after a colleague has taken it.
-func TestReadingOnTheBoard(t *testing.T) {
+// TestBoardReadsAreAudited: a colleague's chat that somebody opens on the live board is noted, once.
+// One that they looked at while it waited is noted when they look again after a colleague has taken
+// it.
+func TestBoardReadsAreAudited(t *testing.T) {
 	v := newLive(t)
 	d := &departmentData{l: v.library}
-	lena := v.board(v.session("lena"), obj{"show": "online"})
-	theirs := v.ask("p1", "Ida", "Hello?")
+	lena := v.openBoard(v.session("lena"), obj{"show": "online"})
+	theirs := v.openChat("p1", "Ida", "Hello?")
 	v.do("ana", &desk.ClaimChat{Chat: theirs})
 	for range 2 {
 		lena.send(obj{"type": "open", "chat": theirs})
-		lena.until("chat", has("chat", float64(theirs)))
+		lena.waitFor("chat", has("chat", float64(theirs)))
 		lena.past = nil
 	}
-	v.eventually("opening it is noted", func() bool { return d.noted("lena") == 1 })
+	v.eventually("opening it is noted", func() bool { return d.auditCount("lena") == 1 })
 
-	waits := v.ask("p2", "Mia", "Is anybody there?")
+	waits := v.openChat("p2", "Mia", "Is anybody there?")
 	lena.send(obj{"type": "open", "chat": waits})
-	lena.until("chat", has("chat", float64(waits)))
+	lena.waitFor("chat", has("chat", float64(waits)))
 	v.do("ben", &desk.ClaimChat{Chat: waits})
-	lena.until("head", func(f obj) bool { return f["chat"] == float64(waits) && f["head"].(obj)["state"] == "claimed" })
-	if n := d.noted("lena"); n != 1 {
+	lena.waitFor("head", func(f obj) bool { return f["chat"] == float64(waits) && f["head"].(obj)["state"] == "claimed" })
+	if n := d.auditCount("lena"); n != 1 {
 		t.Errorf("%d entries before she has read anything of ben's", n)
 	}
 	lena.send(obj{"type": "open", "chat": waits})
-	v.eventually("looking again is noted", func() bool { return d.noted("lena") == 2 })
+	v.eventually("looking again is noted", func() bool { return d.auditCount("lena") == 2 })
 }

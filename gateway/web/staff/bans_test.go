@@ -12,26 +12,29 @@ import (
 
 func TestLeadsSeeAndLiftTheirLibrarysBans(t *testing.T) {
 	l := newLibrary(t)
-	l.share()
+	l.makeConsortium()
 	if err := l.store.Connect("nils"); err != nil {
 		t.Fatal(err)
 	}
+
 	chat := l.askNorth()
 	l.do("nils", &desk.ClaimChat{Chat: chat})
 	l.do("nils", &desk.BanPatron{Chat: chat})
-	nora, sue, lift := l.as("nora"), l.as("sue"), fmt.Sprintf("/bans/%d/lift", chat)
-	nora.get("/bans").says(t, http.StatusOK, "browser only", "North Library", "Nils", "Lift the ban")
-	l.admin(&desk.BanNetwork{Chat: chat, Mark: "home"})
-	sue.follow(lift).says(t, http.StatusOK, "no such ban", "Nobody is banned.")
-	nora.get("/bans").says(t, http.StatusOK, "browser and address")
-	nora.follow(lift).says(t, http.StatusOK, "can chat again", "Nobody is banned.")
+	nora := l.as("nora")
+	sue := l.as("sue")
+	lift := fmt.Sprintf("/bans/%d/lift", chat)
+	nora.get("/bans").assertContains(t, http.StatusOK, "browser only", "North Library", "Nils", "Lift the ban")
+	l.doAsAdmin(&desk.BanNetwork{Chat: chat, Mark: "home"})
+	sue.postAndFollow(lift).assertContains(t, http.StatusOK, "no such ban", "Nobody is banned.")
+	nora.get("/bans").assertContains(t, http.StatusOK, "browser and address")
+	nora.postAndFollow(lift).assertContains(t, http.StatusOK, "can chat again", "Nobody is banned.")
 }
 
-func TestTheCampusIsAskedFor(t *testing.T) {
+func TestCampusNetworksPrompt(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleAdmin}})
+	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleAdmin}})
 	lena := l.as("lena")
-	lena.get("/setup").says(t, http.StatusOK, "Your campus’s networks")
-	lena.follow("/settings/campus.networks", "value", "192.0.2.9/24, 2001:DB8::1").says(t, http.StatusOK, "alone: 192.0.2.0/24 2001:db8::1.")
-	lena.post("/settings/campus.networks", "value", "192.0.2.*").says(t, http.StatusUnprocessableEntity, "addresses or networks")
+	lena.get("/setup").assertContains(t, http.StatusOK, "Your campus’s networks")
+	lena.postAndFollow("/settings/campus.networks", "value", "192.0.2.9/24, 2001:DB8::1").assertContains(t, http.StatusOK, "alone: 192.0.2.0/24 2001:db8::1.")
+	lena.post("/settings/campus.networks", "value", "192.0.2.*").assertContains(t, http.StatusUnprocessableEntity, "addresses or networks")
 }

@@ -14,7 +14,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// strike types with whole key events, as a keyboard sends them: only these show whether a field with the focus has the caret too.
+// strike types with whole key events, as a keyboard sends them: only these show whether a field
+// with the focus has the caret too.
 func (s *screen) strike(text string) {
 	s.t.Helper()
 	for _, c := range text {
@@ -32,98 +33,105 @@ func (s *screen) writes(after string) {
 	s.run(`$("#pane-text").value = ""`)
 }
 
-// TestBrowserFocusGoesToTheField types on after a dialog has closed, and after what had the focus has gone.
+// TestBrowserFocusGoesToTheField types on after a dialog has closed, and after what had the focus
+// has gone.
 func TestBrowserFocusGoesToTheField(t *testing.T) {
 	v := newLive(t, lastingSessions)
-	n := v.ask("p1", "Mia", "i dont want to live")
+	n := v.openChat("p1", "Mia", "i dont want to live")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#list-mine .chat-row")
-	s.until(`$("#hand-list").textContent === "Call for help"`)
+	s.waitFor(`$("#hand-list").textContent === "Call for help"`)
 	s.click("#hand-list button")
-	s.until(`$("dialog[open] input") === document.activeElement`)
+	s.waitFor(`$("dialog[open] input") === document.activeElement`)
 	s.say("talks of dying")
-	s.until(`$("#pane-facts").textContent.startsWith("Urgent") && !$("#hand-list button") && !$("#dock-form form")`)
+	s.waitFor(`$("#pane-facts").textContent.startsWith("Urgent") && !$("#hand-list button") && !$("#dock-form form")`)
 	s.writes("the call for help")
 
-	jo := v.ask("p2", "Jo", "Hello?")
-	s.until(`$("#list-waiting .chat-row")`)
+	jo := v.openChat("p2", "Jo", "Hello?")
+	s.waitFor(`$("#list-waiting .chat-row")`)
 	s.run(`$("#list-waiting .chat-row").focus()`)
 	v.do("ben", &desk.ClaimChat{Chat: jo})
-	s.until(`!$("#list-waiting .chat-row")`)
+	s.waitFor(`!$("#list-waiting .chat-row")`)
 	s.writes("a row has gone")
 
 	s.click("#pane-facts") // whoever leaves the field stays away from it
-	v.patron("p1", n, "l3", "Are you there?")
-	s.until(`$("#pane-lines").textContent.includes("Are you there?")`)
-	if s.is(`document.activeElement === $("#pane-text")`) {
+	v.postAsPatron("p1", n, "l3", "Are you there?")
+	s.waitFor(`$("#pane-lines").textContent.includes("Are you there?")`)
+	if s.evalBool(`document.activeElement === $("#pane-text")`) {
 		t.Error("the cursor has come back by itself")
 	}
 }
 
-// TestBrowserTypingAfterAClose closes a chat with a tag that it has already, again and again, and answers when the patron is back.
+// TestBrowserTypingAfterAClose closes a chat with a tag that it has already, again and again, and
+// answers when the patron is back.
 func TestBrowserTypingAfterAClose(t *testing.T) {
 	v := newLive(t, lastingSessions)
-	s, chats := onDuty(t, v, "Mia")
+	s, chats := startShift(t, v, "Mia")
 	for i, tag := range []string{"REN", "REN", "PRI"} {
 		s.say("On the second floor.")
-		s.until(fmt.Sprintf(`all("#pane-lines .mine .tick").length === %d`, i+1))
+		s.waitFor(fmt.Sprintf(`all("#pane-lines .mine .tick").length === %d`, i+1))
 		s.click("[data-command=close]")
-		s.until(`$("dialog[open] form")`)
+		s.waitFor(`$("dialog[open] form")`)
 		s.strike(tag)
-		if s.enter(); i < 2 {
+		s.enter()
+
+		if i < 2 {
 			s.enter()
 		} else {
 			s.click("dialog[open] .main")
 		}
-		s.until(`$("#pane-facts").textContent.includes("closed") && !$("#dock-form form")`)
-		v.patron("mine0", chats[0], fmt.Sprint("again", i), "One more thing.")
-		s.until(`$("[data-command=close]")`)
+
+		s.waitFor(`$("#pane-facts").textContent.includes("closed") && !$("#dock-form form")`)
+		v.postAsPatron("mine0", chats[0], fmt.Sprint("again", i), "One more thing.")
+		s.waitFor(`$("[data-command=close]")`)
 		s.writes("closing")
 	}
 }
 
-// TestBrowserTakingLeavesTheOpenChat has somebody write while the chat that they take is slow to come, and its button has gone: the patron
-// of the open chat gets nothing of it. Nor does she get a line for a patron who still rings.
+// TestBrowserTakingLeavesTheOpenChat has somebody write while the chat that they take is slow to
+// come, and its button has gone: the patron of the open chat gets nothing of it. Nor does she get a
+// line for a patron who still rings.
 func TestBrowserTakingLeavesTheOpenChat(t *testing.T) {
 	v := newLive(t, lastingSessions)
-	s, chats := onDuty(t, v, "Mia")
-	sam := v.ask("p2", "Sam", "Can I talk to somebody?")
-	s.until(`$("#list-waiting .rings")`)
+	s, chats := startShift(t, v, "Mia")
+	sam := v.openChat("p2", "Sam", "Can I talk to somebody?")
+	s.waitFor(`$("#list-waiting .rings")`)
 	s.say("Sam, I am glad you wrote.")
-	s.until(`!$("#held").hidden && $("#pane-lines .told.bad").textContent.includes("Sam in chat ` + decimal(sam) + `")`)
-	if got := v.texts(chats[0]); len(got) != 1 {
+	s.waitFor(`!$("#held").hidden && $("#pane-lines .told.bad").textContent.includes("Sam in chat ` + decimal(sam) + `")`)
+	if got := v.transcript(chats[0]); len(got) != 1 {
 		t.Errorf("Mia has %q", got)
 	}
+
 	s.run(`window.send = WebSocket.prototype.send, WebSocket.prototype.send = function (f) { window.late ??= f.includes('"claim"') ? () => send.call(this, f) : null }`)
 	s.click("#list-waiting .take")
 	v.do("ana", &desk.ClaimChat{Chat: sam})
-	s.until(`all("#list-mine li").length === 2`)
+	s.waitFor(`all("#list-mine li").length === 2`)
 	s.press("Hello")
 	s.run(`WebSocket.prototype.send = send, late()`)
-	s.until(`$("#pane-title").textContent.includes("Sam") && document.activeElement === $("#pane-text")`)
+	s.waitFor(`$("#pane-title").textContent.includes("Sam") && document.activeElement === $("#pane-text")`)
 	s.click(`#list-mine [data-chat="` + decimal(chats[0]) + `"]`)
-	s.until(`$("#pane-title").textContent.includes("Mia") && $("#pane-text").value === ""`)
+	s.waitFor(`$("#pane-title").textContent.includes("Mia") && $("#pane-text").value === ""`)
 }
 
 // TestBrowserRefusedFormStaysOpen makes a ticket with an answer for a patron who has given no address.
 func TestBrowserRefusedFormStaysOpen(t *testing.T) {
 	v := newLive(t, lastingSessions)
-	s, chats := onDuty(t, v, "Mia")
+	s, chats := startShift(t, v, "Mia")
 	s.choose("ticket")
 	s.click("dialog[open] textarea")
 	s.press("It is on shelf 12.")
 	s.click("dialog[open] .main")
 	const asks = `$("dialog[open] .error").textContent.includes("address") && $("dialog[open] textarea").value === "It is on shelf 12." &&
 		document.activeElement.labels[0].textContent.includes("address")`
-	s.until(asks)
-	s.look("form-refused")
+	s.waitFor(asks)
+	s.checkLayout("form-refused")
 	s.say("mia at patron")
-	s.until(asks + ` && $("dialog[open] .error").textContent.includes("mia at patron")`)
+	s.waitFor(asks + ` && $("dialog[open] .error").textContent.includes("mia at patron")`)
 	s.run(`document.activeElement.value = ""`)
 	s.say("mia@patron.example")
-	s.until(`!$("dialog[open]") && $("#pane-lines").textContent.includes("Your answer is on its way") && !$("#pane-lines .told.bad")`)
+	s.waitFor(`!$("dialog[open]") && $("#pane-lines").textContent.includes("Your answer is on its way") && !$("#pane-lines .told.bad")`)
 	if got := v.chat(chats[0]).Email; got != "mia@patron.example" {
 		t.Errorf("the address is %q", got)
 	}
@@ -132,66 +140,67 @@ func TestBrowserRefusedFormStaysOpen(t *testing.T) {
 // TestRefusedFormComesBack is the same on the page of the form.
 func TestRefusedFormComesBack(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ask("p1", "Mia", "Where is it?")
+	n := l.openChat("p1", "Mia", "Where is it?")
 	l.do("ana", &desk.ClaimChat{Chat: n})
 	p := l.as("ana").post(fmt.Sprintf("/chats/%d/do/ticket", n), "key", "ticket-0123456789", "to", "reference", "answer", "It is on shelf 12.")
-	p.says(t, http.StatusUnprocessableEntity, "No ticket was made", "address")
+	p.assertContains(t, http.StatusUnprocessableEntity, "No ticket was made", "address")
 	if !strings.Contains(p.body, "It is on shelf 12.</textarea>") {
 		t.Error("the answer is gone from the form")
 	}
 }
 
-// TestBrowserLineBehindTheDialog has the patron write while the dialog for closing covers the chat: the chat stays open, and the tag stays
-// chosen, also after an answer in between.
+// TestBrowserLineBehindTheDialog has the patron write while the dialog for closing covers the chat:
+// the chat stays open, and the tag stays chosen, also after an answer in between.
 func TestBrowserLineBehindTheDialog(t *testing.T) {
 	v := newLive(t)
-	s, chats := onDuty(t, v, "Mia")
+	s, chats := startShift(t, v, "Mia")
 	s.say("On the second floor.")
-	s.until(`$("#pane-lines .mine .tick")`)
+	s.waitFor(`$("#pane-lines .mine .tick")`)
 	s.click("[data-command=close]")
-	s.until(`$("dialog[open] [type=search]") === document.activeElement`)
+	s.waitFor(`$("dialog[open] [type=search]") === document.activeElement`)
 	s.press("x")
-	s.until(`$("dialog[open] [role=status]:not(.unseen)").textContent.startsWith("Nothing matches")`)
-	s.look("no-tag-fits")
+	s.waitFor(`$("dialog[open] [role=status]:not(.unseen)").textContent.startsWith("Nothing matches")`)
+	s.checkLayout("no-tag-fits")
 	s.press(kb.Backspace)
 	s.say("ren")
-	v.patron("mine0", chats[0], "l3", "And the atlases?")
-	s.until(`$("#pane-lines").textContent.includes("And the atlases?")`)
+	v.postAsPatron("mine0", chats[0], "l3", "And the atlases?")
+	s.waitFor(`$("#pane-lines").textContent.includes("And the atlases?")`)
 	s.enter()
 	const ticked = `$("dialog[open] input[value=renewals]").checked`
-	s.until(`$("dialog[open] .error").textContent.includes("And the atlases?") && ` + ticked)
-	s.look("not-closed")
+	s.waitFor(`$("dialog[open] .error").textContent.includes("And the atlases?") && ` + ticked)
+	s.checkLayout("not-closed")
 	s.press(kb.Escape)
-	s.until(`$("#pane-lines .told.bad") && document.activeElement === $("#pane-text")`)
+	s.waitFor(`$("#pane-lines .told.bad") && document.activeElement === $("#pane-text")`)
 	s.say("Beside them.")
-	s.until(`all("#pane-lines .mine .tick").length === 2`)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 2`)
 	s.click("[data-command=close]")
-	s.until(ticked)
+	s.waitFor(ticked)
 	s.enter()
-	s.until(`$("#pane-facts").textContent.includes("closed")`)
+	s.waitFor(`$("#pane-facts").textContent.includes("closed")`)
 	if got := v.chat(chats[0]).Tags; !slices.Equal(got, []string{"renewals"}) {
 		t.Errorf("the chat is tagged %q", got)
 	}
 }
 
-// TestBrowserTakeBack takes back a message with the button beside it. The row goes on showing the patron's question.
-func TestBrowserTakeBack(t *testing.T) {
+// TestBrowserUnsend takes back a message with the button beside it. The row goes on showing the
+// patron's question.
+func TestBrowserUnsend(t *testing.T) {
 	v := newLive(t, lastingSessions)
-	s, chats := onDuty(t, v, "Mia")
+	s, chats := startShift(t, v, "Mia")
 	v.do("ana", &desk.PostLine{Chat: chats[0], Kind: desk.TextLine, Text: "One moment."})
 	const shown = `all("#pane-lines .take-back").filter((b) => b.checkVisibility({opacityProperty: true})).length`
-	s.until(`$("#pane-lines .mine") && ` + shown + ` === 0`)
+	s.waitFor(`$("#pane-lines .mine") && ` + shown + ` === 0`)
 	s.say("Your card is 21234.")
-	s.until(`all("#pane-lines .take-back").length === 1 && $("#pane-lines li:last-child .take-back") && ` + shown + ` === 1`)
-	s.look("take-back")
+	s.waitFor(`all("#pane-lines .take-back").length === 1 && $("#pane-lines li:last-child .take-back") && ` + shown + ` === 1`)
+	s.checkLayout("take-back")
 	s.click(".take-back")
-	s.until(`$("dialog[open]").textContent.includes("Your card is 21234.")`)
-	s.look("take-back-form")
+	s.waitFor(`$("dialog[open]").textContent.includes("Your card is 21234.")`)
+	s.checkLayout("take-back-form")
 	s.click("dialog[open] .main")
-	s.until(`!$("#pane-lines").textContent.includes("21234") && !$("#dock-form form")`)
+	s.waitFor(`!$("#pane-lines").textContent.includes("21234") && !$("#dock-form form")`)
 	s.writes("taking back")
-	said := v.patron("mine0", chats[0], "l2", "My PIN is 4711.")
-	s.until(`$("#list-mine .said").textContent === "My PIN is 4711."`)
+	said := v.postAsPatron("mine0", chats[0], "l2", "My PIN is 4711.")
+	s.waitFor(`$("#list-mine .said").textContent === "My PIN is 4711."`)
 	v.do("ana", &desk.RedactLine{Chat: chats[0], Line: said.Line})
-	s.until(`$("#list-mine .said").textContent === "Question of Mia"`)
+	s.waitFor(`$("#list-mine .said").textContent === "Question of Mia"`)
 }

@@ -24,104 +24,118 @@ func (l *library) states(numbers ...uint64) (out []desk.TicketState) {
 		}
 		return nil
 	})
+
 	return out
 }
 
-func TestTicketsAreClosedTogetherAndTakenBack(t *testing.T) {
+func TestBulkCloseAndUndo(t *testing.T) {
 	l := newLibrary(t)
-	a, b, c := l.ticket("Lost my card", "a@example.org"), l.ticket("Scanner", "b@example.org"), l.ticket("Parking", "c@example.org")
+	a := l.openTicket("Lost my card", "a@example.org")
+	b := l.openTicket("Scanner", "b@example.org")
+	c := l.openTicket("Parking", "c@example.org")
 	l.do("ana", &desk.SetTicketState{Ticket: b, State: desk.TicketPending, NoAnswer: true})
 	v := l.as("ana")
-	v.follow("/tickets/close", "key", "close-too-early", "ticket", decimal(a)).
-		says(t, http.StatusOK, "Nothing was changed: somebody is waiting for an answer there, or an e-mail is on hold.")
+	v.postAndFollow("/tickets/close", "key", "close-too-early", "ticket", decimal(a)).
+		assertContains(t, http.StatusOK, "Nothing was changed: somebody is waiting for an answer there, or an e-mail is on hold.")
 	list := v.get("/tickets?whose=")
 	key := list.value("key")
 	form := []string{"key", key, "no-answer", "1", "seen", list.value("seen"), "back", list.value("back"), "ticket", decimal(a), "ticket", decimal(b), "ticket", "99", "ticket", "x"}
+
 	for range 2 { // a second press of the button does nothing more
 		p := v.post("/tickets/close", form...)
 		if p.status != http.StatusSeeOther {
-			t.Fatalf("close: %d %s", p.status, p.text())
+			t.Fatalf("close: got %d %s, want 303", p.status, p.text())
 		}
 		if want := []desk.TicketState{desk.TicketClosed, desk.TicketClosed, desk.TicketNew}; !slices.Equal(l.states(a, b, c), want) {
-			t.Fatalf("closed: %v", l.states(a, b, c))
+			t.Fatalf("states = %v, want %v", l.states(a, b, c), want)
 		}
 		if strings.Contains(p.location(), "undo=") {
 			list = v.get(p.location())
-			list.says(t, http.StatusOK, "2 tickets closed. Undo", "Parking")
+			list.assertContains(t, http.StatusOK, "2 tickets closed. Undo", "Parking")
 		}
 	}
-	p := v.follow("/tickets/restore", "key", "restore-0123456789", "undo", list.value("undo"))
-	p.says(t, http.StatusOK, "2 tickets as before.", "Lost my card", "Waiting for the patron 1")
+
+	p := v.postAndFollow("/tickets/restore", "key", "restore-0123456789", "undo", list.value("undo"))
+	p.assertContains(t, http.StatusOK, "2 tickets as before.", "Lost my card", "Waiting for the patron 1")
 	if want := []desk.TicketState{desk.TicketNew, desk.TicketPending, desk.TicketNew}; !slices.Equal(l.states(a, b, c), want) {
 		t.Errorf("taken back: %v", l.states(a, b, c))
 	}
 }
 
-// TestBulkKeepsRights: a ticket of a department that somebody doesn't work for stays as it is, whatever the form says.
-func TestBulkKeepsRights(t *testing.T) {
+// TestBulkChecksPermissions: a ticket of a department that somebody doesn't work for stays as it is,
+// whatever the form says.
+func TestBulkChecksPermissions(t *testing.T) {
 	l := newLibrary(t)
-	a := l.ticket("Lost my card", "a@example.org")
-	l.as("dora").follow("/tickets/close", "key", "close-01234567", "ticket", decimal(a)).says(t, http.StatusOK, "Nothing was selected")
-	l.as("dora").follow("/tickets/restore", "key", "close-12345678", "undo", "closed:"+decimal(a)+".open").says(t, http.StatusOK, "Nothing was changed")
+	a := l.openTicket("Lost my card", "a@example.org")
+	l.as("dora").postAndFollow("/tickets/close", "key", "close-01234567", "ticket", decimal(a)).assertContains(t, http.StatusOK, "Nothing was selected")
+	l.as("dora").postAndFollow("/tickets/restore", "key", "close-12345678", "undo", "closed:"+decimal(a)+".open").assertContains(t, http.StatusOK, "Nothing was changed")
 	if got := l.states(a); got[0] != desk.TicketNew {
 		t.Errorf("the ticket is %s", got[0])
 	}
 }
 
-// TestTicketsAreAssignedAndTaggedTogether changes several at once, and undoes each change.
-func TestTicketsAreAssignedAndTaggedTogether(t *testing.T) {
+// TestBulkAssignAndTag changes several at once, and undoes each change.
+func TestBulkAssignAndTag(t *testing.T) {
 	l := newLibrary(t)
-	a, b := l.ticket("Lost my card", "a@example.org"), l.ticket("Scanner", "b@example.org")
+	a := l.openTicket("Lost my card", "a@example.org")
+	b := l.openTicket("Scanner", "b@example.org")
 	l.do("ana", &desk.AssignTicket{Ticket: a, To: "lena"})
 	l.do("ana", &desk.TagTicket{Ticket: b, Tags: []string{"printing"}})
+
 	now := func() (out []string) {
 		for _, n := range []uint64{a, b} {
-			ticket := l.ticketNow(n)
+			ticket := l.readTicket(n)
 			out = append(out, ticket.Assignee+" "+strings.Join(ticket.Tags, "+"))
 		}
 		return out
 	}
+
 	v := l.as("ana")
-	v.get("/tickets").says(t, http.StatusOK, "Assign to …", "Add tag", "Ben", "printing")
+	v.get("/tickets").assertContains(t, http.StatusOK, "Assign to …", "Add tag", "Ben", "printing")
 	change := func(what string, want []string, says string, form ...string) {
 		t.Helper()
-		list := v.follow("/tickets/"+what, append(form, "key", "many-key-"+what, "back", "/tickets?state=new", "ticket", decimal(a), "ticket", decimal(b))...)
-		list.says(t, http.StatusOK, says)
+		list := v.postAndFollow("/tickets/"+what, append(form, "key", "many-key-"+what, "back", "/tickets?state=new", "ticket", decimal(a), "ticket", decimal(b))...)
+		list.assertContains(t, http.StatusOK, says)
 		if got := now(); !slices.Equal(got, want) {
 			t.Errorf("%s: %q, want %q", what, got, want)
 		}
 		if list.value("undo") == "" {
 			return
 		}
-		v.follow("/tickets/restore", "key", "back-key-"+what, "undo", list.value("undo")).says(t, http.StatusOK, "as before")
+
+		v.postAndFollow("/tickets/restore", "key", "back-key-"+what, "undo", list.value("undo")).assertContains(t, http.StatusOK, "as before")
 		if got := now(); !slices.Equal(got, []string{"lena ", " printing"}) {
 			t.Errorf("%s undone: %q", what, got)
 		}
 	}
+
 	change("assign", []string{"ben ", "ben printing"}, "2 tickets assigned.", "to", "ben")
 	change("assign", []string{"lena ", " printing"}, "choose who gets the tickets", "to", "")
 	change("tag", []string{"lena printing", " printing"}, "1 ticket tagged.", "tag", "printing")
 	change("tag", []string{"lena ", " printing"}, "their department doesn’t have this tag", "tag", "no such tag")
 }
 
-func TestMissedChatsAreDismissedTogether(t *testing.T) {
+func TestBulkDismissMissedChats(t *testing.T) {
 	l := newLibrary(t)
-	a, b, c := l.missed("p1", "Nora", "Is it open?"), l.missed("p2", "", "hello"), l.missed("p3", "Kim", "Maps?")
+	a := l.openMissedChat("p1", "Nora", "Is it open?")
+	b := l.openMissedChat("p2", "", "hello")
+	c := l.openMissedChat("p3", "Kim", "Maps?")
 	v := l.as("ana")
-	v.get("/missed").says(t, http.StatusOK, "Choose "+decimal(a), "Remove from the list")
-	v.follow("/missed/dismiss", "key", "dismiss-0001", "chat", decimal(a), "chat", decimal(b)).says(t, http.StatusOK, "say why")
-	v.follow("/missed/dismiss", "key", "dismiss-0002", "why", "tests").says(t, http.StatusOK, "Nothing was selected")
-	v.follow("/missed/dismiss", "key", "dismiss-0003", "why", strings.Repeat("x", 501), "chat", decimal(a)).says(t, http.StatusOK, "longer than 500")
-	v.follow("/missed/dismiss", "key", "dismiss-0004", "why", "only tests", "chat", decimal(a), "chat", decimal(b), "chat", "99").
-		says(t, http.StatusOK, "2 chats off the list", "1 not", "Kim")
+	v.get("/missed").assertContains(t, http.StatusOK, "Choose "+decimal(a), "Remove from the list")
+	v.postAndFollow("/missed/dismiss", "key", "dismiss-0001", "chat", decimal(a), "chat", decimal(b)).assertContains(t, http.StatusOK, "say why")
+	v.postAndFollow("/missed/dismiss", "key", "dismiss-0002", "why", "tests").assertContains(t, http.StatusOK, "Nothing was selected")
+	v.postAndFollow("/missed/dismiss", "key", "dismiss-0003", "why", strings.Repeat("x", 501), "chat", decimal(a)).assertContains(t, http.StatusOK, "longer than 500")
+	v.postAndFollow("/missed/dismiss", "key", "dismiss-0004", "why", "only tests", "chat", decimal(a), "chat", decimal(b), "chat", "99").
+		assertContains(t, http.StatusOK, "2 chats off the list", "1 not", "Kim")
 	for n, want := range map[uint64]desk.ChatState{a: desk.Dismissed, b: desk.Dismissed, c: desk.Missed} {
 		if got := l.chat(n).State; got != want {
 			t.Errorf("%d is %s, want %s", n, got, want)
 		}
 	}
-	if got := l.texts(a); !slices.Contains(got, "note: only tests") {
-		t.Errorf("lines: %v", got)
+
+	if got := l.transcript(a); !slices.Contains(got, "note: only tests") {
+		t.Errorf("lines = %v, want a note with the reason", got)
 	}
 	// Somebody else was first.
-	v.follow("/missed/dismiss", "key", "dismiss-0005", "why", "again", "chat", decimal(a)).says(t, http.StatusOK, "Nothing was changed: somebody else was first")
+	v.postAndFollow("/missed/dismiss", "key", "dismiss-0005", "why", "again", "chat", decimal(a)).assertContains(t, http.StatusOK, "Nothing was changed: somebody else was first")
 }

@@ -30,65 +30,78 @@ func busyAnswer(question string) string {
 	return "Shelf " + strings.TrimSuffix(strings.TrimPrefix(question, "Where is shelf "), "?") + " is here."
 }
 
-// TestBrowserBusyHour answers five patrons, two of whom have the same name, always opening the chat that is on top: every answer reaches the one
-// who asked, and nobody waits longer than somebody who is answered.
+// TestBrowserBusyHour answers five patrons, two of whom have the same name, always opening the chat
+// that is on top: every answer reaches the one who asked, and nobody waits longer than somebody who
+// is answered.
 func TestBrowserBusyHour(t *testing.T) {
 	for name, size := range map[string][2]int64{"1280 × 800": {1280, 800}, "zoom of 150 %": {853, 533}, "phone": {390, 844}} {
 		t.Run(name, func(t *testing.T) {
 			v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Hour })
-			random, now, questions := rand.New(rand.NewPCG(1, uint64(size[0]))), time.Duration(0), 0
+			random := rand.New(rand.NewPCG(1, uint64(size[0])))
+			now := time.Duration(0)
+			questions := 0
 			patrons := []*busyPatron{{token: "p0", name: "Mia"}, {token: "p1", name: "Mia"}, {token: "p2", name: "Tom"}, {token: "p3"}, {token: "p4", name: "Aisha"}}
+
 			ask := func(p *busyPatron) {
 				wait := time.Duration(10+random.IntN(50)) * time.Second
-				v.later(wait)
+				v.advanceClock(wait)
 				now += wait
 				questions++
-				p.open, p.since = fmt.Sprintf("Where is shelf %d?", 100+questions), now
+				p.open = fmt.Sprintf("Where is shelf %d?", 100+questions)
+				p.since = now
 				p.asked = append(p.asked, p.open)
+
 				if p.chat == 0 {
-					p.chat = v.ask(p.token, p.name, p.open)
+					p.chat = v.openChat(p.token, p.name, p.open)
 					v.do("ana", &desk.ClaimChat{Chat: p.chat})
 					return
 				}
-				v.patron(p.token, p.chat, fmt.Sprint("q", questions), p.open)
+				v.postAsPatron(p.token, p.chat, fmt.Sprint("q", questions), p.open)
 			}
+
 			s := newScreen(t, v)
 			s.signIn("ana")
 			s.click("#start")
 			s.Do(chromedp.EmulateViewport(size[0], size[1]))
+
 			answer := func() {
 				waiting := slices.DeleteFunc(slices.Clone(patrons), func(p *busyPatron) bool { return p.open == "" })
 				first := slices.MinFunc(waiting, func(a, b *busyPatron) int { return int(a.since - b.since) })
 				top := fmt.Sprintf(`$("#list-mine .chat-row")?.parentElement.dataset.chat === "%d"`, first.chat)
-				s.until(top)
+				s.waitFor(top)
 				s.run(`$("#list-mine .chat-row").click()`)
 				const question = `all("#pane-lines li.patron").at(-1).textContent.match(/Where is shelf \d+\?/)[0]`
-				s.until(fmt.Sprintf(`!$("#pane").hidden && $("#pane-title").textContent.startsWith("%d ") && %s === %q`, first.chat, question, first.open))
+				s.waitFor(fmt.Sprintf(`!$("#pane").hidden && $("#pane-title").textContent.startsWith("%d ") && %s === %q`, first.chat, question, first.open))
 				s.run(`$("#pane-text").focus()`)
 				s.say(busyAnswer(s.text(question)))
-				s.until(`$("#pane-text").value === "" && !$("#pane-lines .draft")`)
+				s.waitFor(`$("#pane-text").value === "" && !$("#pane-lines .draft")`)
 				first.open = ""
 				if size[0] < 800 {
 					s.click("#pane-back")
 				}
 			}
+
 			for _, p := range patrons {
 				ask(p)
 			}
+
 			for range 12 {
 				answer()
 				if p := patrons[random.IntN(len(patrons))]; p.open == "" {
 					ask(p)
 				}
 			}
+
 			for slices.ContainsFunc(patrons, func(p *busyPatron) bool { return p.open != "" }) {
 				answer()
 			}
+
 			for _, p := range patrons {
 				var got, want []string
 				for _, q := range p.asked {
 					want = append(want, busyAnswer(q))
 				}
+
 				v.read(func(rd desk.Reader) error {
 					lines, err := rd.Lines(p.chat, 0, 0)
 					for _, l := range lines {
@@ -98,6 +111,7 @@ func TestBrowserBusyHour(t *testing.T) {
 					}
 					return err
 				})
+
 				if !slices.Equal(got, want) {
 					t.Errorf("%s in chat %d read %q, want %q", p.name, p.chat, got, want)
 				}

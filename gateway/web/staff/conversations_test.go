@@ -19,20 +19,20 @@ import (
 	"refdesk/gateway/web/staff/admin"
 )
 
-// TestConversationsAsFiles: a lead takes the chats and tickets of a period out, with all that was said. Cells stay text, a long chat goes on
-// in further rows, and the audit log knows who did it.
-func TestConversationsAsFiles(t *testing.T) {
+// TestConversationExport: a lead takes the chats and tickets of a period out, with all that was
+// said. Cells stay text, a long chat goes on in further rows, and the audit log knows who did it.
+func TestConversationExport(t *testing.T) {
 	l := newLibrary(t)
-	chat := l.ask("p1", "=Mia", "Do you lend\ntelescopes?")
+	chat := l.openChat("p1", "=Mia", "Do you lend\ntelescopes?")
 	l.do("ana", &desk.ClaimChat{Chat: chat})
 	l.do("ana", &desk.PostLine{Chat: chat, Text: "We do!"})
 	long := strings.Repeat("ö", 3000) + "\n"
 	for range 8 {
 		l.do("ana", &desk.PostLine{Chat: chat, Text: long})
 	}
-	ticket := l.ticket("Late fee", "nora@example.org")
+	ticket := l.openTicket("Late fee", "nora@example.org")
 	v := l.as("lena")
-	v.get("/figures").says(t, http.StatusOK, "Save the conversations themselves")
+	v.get("/figures").assertContains(t, http.StatusOK, "Save the conversations themselves")
 
 	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(v.get("/chats.csv").body, "\ufeff"))).ReadAll()
 	if err != nil {
@@ -66,16 +66,22 @@ func TestConversationsAsFiles(t *testing.T) {
 	if p := v.get("/tickets.json?from=2020-01-01&to=2020-01-31"); p.status != http.StatusOK || p.body != "[]\n" {
 		t.Errorf("of an empty month: %d %q", p.status, p.body)
 	}
-	l.as("rosa").get("/audit?what=exported").says(t, http.StatusOK, "lena", "downloaded the chats", "downloaded the tickets")
+	l.as("rosa").get("/audit?what=exported").assertContains(t, http.StatusOK, "lena", "downloaded the chats", "downloaded the tickets")
 }
 
-// TestManyConversationsAsFile: more than are read at once come out whole and in their order.
-func TestManyConversationsAsFile(t *testing.T) {
+// TestConversationExportSpansBatches: more than are read at once come out whole and in their order.
+func TestConversationExportSpansBatches(t *testing.T) {
 	l := newLibrary(t)
 	const many = 501
 	for i := range many {
-		l.do("", &desk.AskQuestion{ID: "q" + strconv.Itoa(i), Department: "reference", Question: "Hello?", Email: "p@patron.example"})
+		l.do("", &desk.AskQuestion{
+			ID:         "q" + strconv.Itoa(i),
+			Department: "reference",
+			Question:   "Hello?",
+			Email:      "p@patron.example",
+		})
 	}
+
 	var tickets []struct{ Number uint64 }
 	if err := json.Unmarshal([]byte(l.as("lena").get("/tickets.json").body), &tickets); err != nil {
 		t.Fatal(err)
@@ -83,6 +89,7 @@ func TestManyConversationsAsFile(t *testing.T) {
 	if len(tickets) != many {
 		t.Fatalf("%d tickets, want %d", len(tickets), many)
 	}
+
 	for i, x := range tickets[1:] {
 		if x.Number <= tickets[i].Number {
 			t.Fatalf("ticket %d stands after %d", x.Number, tickets[i].Number)
@@ -90,21 +97,32 @@ func TestManyConversationsAsFile(t *testing.T) {
 	}
 }
 
-// TestUnkeptChatsStayHere: a chat that its patron doesn't want kept is in no file of many chats, while it is open and in the half hour after
-// its end, nor among what its patron has asked before. Whoever asks what the desk has about the patron gets it.
-func TestUnkeptChatsStayHere(t *testing.T) {
+// TestExportOmitsNoStoreChats: a chat that its patron doesn't want kept is in no file of many chats,
+// while it is open and in the half hour after its end, nor among what its patron has asked before.
+// Whoever asks what the desk has about the patron gets it.
+func TestExportOmitsNoStoreChats(t *testing.T) {
 	l := newLibrary(t)
 	if err := l.store.Connect("ana"); err != nil {
 		t.Fatal(err)
 	}
+
 	open := func(patron, question string, unkept bool) uint64 {
-		n := l.patronDoes(patron, &desk.OpenChat{
-			ID: patron, Department: "reference", Question: question, Name: "Zyta", Email: "zyta@patron.test", Node: "n0", NoStore: unkept,
+		n := l.doAsPatron(patron, &desk.OpenChat{
+			ID:         patron,
+			Department: "reference",
+			Question:   question,
+			Name:       "Zyta",
+			Email:      "zyta@patron.test",
+			Node:       "n0",
+			NoStore:    unkept,
 		}).Chat
+
 		l.do("ana", &desk.ClaimChat{Chat: n})
 		return n
 	}
-	unkept, kept := open("p1", "May I ask in private?", true), open("p2", "Where is the atlas?", false)
+
+	unkept := open("p1", "May I ask in private?", true)
+	kept := open("p2", "Where is the atlas?", false)
 	lena := l.as("lena")
 	look := func(when string) {
 		t.Helper()
@@ -113,11 +131,13 @@ func TestUnkeptChatsStayHere(t *testing.T) {
 				t.Errorf("%s, %s has %s", when, path, p.body)
 			}
 		}
+
 		l.read(func(rd desk.Reader) error {
 			chat, err := rd.Chat(kept)
 			if err != nil {
 				return err
 			}
+
 			chat.Verified = true
 			past, err := console.ReadPast(rd, chat)
 			if len(past.List) != 0 {
@@ -125,11 +145,18 @@ func TestUnkeptChatsStayHere(t *testing.T) {
 			}
 			return err
 		})
-		x := admin.Export{Store: l.store, Files: new(desktest.Blobs), Patrons: directory.New("n0", l.store, new(desktest.Blobs))}
+
+		x := admin.Export{
+			Store:   l.store,
+			Files:   new(desktest.Blobs),
+			Patrons: directory.New("n0", l.store, new(desktest.Blobs)),
+		}
+
 		if tally, err := x.Write(t.Context(), desk.StaffActor("rosa", ""), "zyta@patron.test", io.Discard); err != nil || tally.Chats != 2 {
 			t.Errorf("%s, the desk has %+v about her, %v", when, tally, err)
 		}
 	}
+
 	look("while it is open")
 	l.do("ana", &desk.CloseChat{Chat: unkept, Tags: []string{"printing"}})
 	if err := l.store.Advance(20 * time.Minute); err != nil {

@@ -14,23 +14,23 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// TestBrowserCursorStaysOutOfTheChat goes from page to page with a chat open in the dock, and types: the patron gets nothing. A key leads to
-// the chat's field.
+// TestBrowserCursorStaysOutOfTheChat goes from page to page with a chat open in the dock, and
+// types: the patron gets nothing. A key leads to the chat's field.
 func TestBrowserCursorStaysOutOfTheChat(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
-	n := v.ask("p1", "Mia", "Where is the map room?")
+	n := v.openChat("p1", "Mia", "Where is the map room?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
-	k := v.ticket("Is there a map?", "jo@patron.example")
+	k := v.openTicket("Is there a map?", "jo@patron.example")
 	s := newScreen(t, v)
 	h := &hand{screen: s, keys: true}
 	s.signIn("ana")
 	s.click("#list-mine .chat-row")
-	s.until(`document.activeElement === $("#pane-text")`)
+	s.waitFor(`document.activeElement === $("#pane-text")`)
 	nothing := func(where string) {
 		t.Helper()
-		s.until(`all("#pane-lines li").length === 1`) // the desk has sent the chat
+		s.waitFor(`all("#pane-lines li").length === 1`) // the desk has sent the chat
 		s.press("not for Mia")
-		if s.is(`$("#pane-text").value !== "" || document.activeElement === $("#pane-text")`) {
+		if s.evalBool(`$("#pane-text").value !== "" || document.activeElement === $("#pane-text")`) {
 			t.Errorf("%s: the cursor is in the chat's field", where)
 		}
 		s.enter()
@@ -42,134 +42,141 @@ func TestBrowserCursorStaysOutOfTheChat(t *testing.T) {
 	s.Do(chromedp.Reload())
 	nothing("the board, loaded again")
 	s.open("/faqs")
-	s.until(`all("#pane-lines li").length === 1`)
+	s.waitFor(`all("#pane-lines li").length === 1`)
 	h.access("m")
-	s.until(`document.activeElement === $("#pane-text")`)
+	s.waitFor(`document.activeElement === $("#pane-text")`)
 	s.open("/replies")
-	s.until(`location.pathname === "/replies" && all("#pane-lines li").length === 1`)
+	s.waitFor(`location.pathname === "/replies" && all("#pane-lines li").length === 1`)
 	s.run(`history.back()`)
-	s.until(`location.pathname === "/faqs"`)
+	s.waitFor(`location.pathname === "/faqs"`)
 	nothing("back")
 
 	h.access("m")
 	s.say("On the second floor.")
-	s.until(`all("#pane-lines .mine .tick").length === 1`)
-	if got, want := v.texts(n)[1:], []string{"staff: On the second floor."}; !slices.Equal(got, want) {
-		t.Errorf("sent: %q", got)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 1`)
+	if got, want := v.transcript(n)[1:], []string{"staff: On the second floor."}; !slices.Equal(got, want) {
+		t.Errorf("sent lines = %q, want %q", got, want)
 	}
 }
 
-// TestBrowserPageKeptByTheBrowser leaves a page with the cursor in a chat's field: the browser may show the same page again, as it was left.
-func TestBrowserPageKeptByTheBrowser(t *testing.T) {
+// TestBrowserBackForwardCache leaves a page with the cursor in a chat's field: the browser may
+// show the same page again, as it was left.
+func TestBrowserBackForwardCache(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Mia", "Where is the map room?")
+	n := v.openChat("p1", "Mia", "Where is the map room?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#list-mine .chat-row")
-	s.until(`document.activeElement === $("#pane-text")`)
+	s.waitFor(`document.activeElement === $("#pane-text")`)
 	s.run(`dispatchEvent(new PageTransitionEvent("pagehide", {persisted: true}))`)
-	s.until(`document.activeElement === document.body`)
+	s.waitFor(`document.activeElement === document.body`)
 }
 
-// TestBrowserTakenWhileWriting takes chats on a desk that needs a moment, and writes something else meanwhile: that is not sent to the patron
-// of the chat that was taken.
+// TestBrowserTakenWhileWriting takes chats on a desk that needs a moment, and writes something else
+// meanwhile: that is not sent to the patron of the chat that was taken.
 func TestBrowserTakenWhileWriting(t *testing.T) {
-	g := &guarded{name: "ClaimChat", came: make(chan struct{}, 1)}
+	g := &gatedStore{name: "ClaimChat", came: make(chan struct{}, 1)}
 	v := newLive(t, func(_ *session.Config, d *Deps) { g.Store = d.Store; d.Store = g })
-	mia := v.ask("p1", "Mia", "Where is the map room?")
+	mia := v.openChat("p1", "Mia", "Where is the map room?")
 	v.do("ana", &desk.ClaimChat{Chat: mia})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#start")
 	s.click("#list-mine .chat-row")
-	s.until(`document.activeElement === $("#pane-text")`)
+	s.waitFor(`document.activeElement === $("#pane-text")`)
+
 	slowly := func(patron, name string, meanwhile func()) uint64 {
 		t.Helper()
 		gate := make(chan struct{})
 		g.mu.Lock()
 		g.gate = gate
 		g.mu.Unlock()
-		n := v.ask(patron, name, "Hello?")
-		s.until(`$("#ring").textContent.includes("` + name + `")`)
+		n := v.openChat(patron, name, "Hello?")
+		s.waitFor(`$("#ring").textContent.includes("` + name + `")`)
 		s.click("[accesskey=t]")
 		<-g.came
 		meanwhile()
 		close(gate)
-		s.until(`$("#list-mine [data-chat='` + decimal(n) + `']")`)
+		s.waitFor(`$("#list-mine [data-chat='` + decimal(n) + `']")`)
 		return n
 	}
+
 	jo := slowly("p2", "Jo", func() {
 		s.click("#pane-text")
 		s.press("On the sec")
 	})
-	s.until(`$("#told").textContent.includes("Chat ` + decimal(jo) + ` is yours.")`)
-	s.look("taken-while-writing")
+
+	s.waitFor(`$("#told").textContent.includes("Chat ` + decimal(jo) + ` is yours.")`)
+	s.checkLayout("taken-while-writing")
 	s.say("ond floor.")
-	s.until(`all("#pane-lines .mine .tick").length === 1 && $("#pane-title").textContent.includes("Mia")`)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 1 && $("#pane-title").textContent.includes("Mia")`)
 	slowly("p3", "Kim", func() {})
-	s.until(`$("#pane-title").textContent.includes("Kim") && document.activeElement === $("#pane-text")`) // who waits for it gets it
-	if got := v.texts(mia); got[len(got)-1] != "staff: On the second floor." || len(v.texts(jo)) != 1 {
-		t.Errorf("Mia has %q, Jo %q", got, v.texts(jo))
+	s.waitFor(`$("#pane-title").textContent.includes("Kim") && document.activeElement === $("#pane-text")`) // who waits for it gets it
+	if got := v.transcript(mia); got[len(got)-1] != "staff: On the second floor." || len(v.transcript(jo)) != 1 {
+		t.Errorf("Mia has %q, Jo %q", got, v.transcript(jo))
 	}
 }
 
-// TestBrowserChatChangesHands has a colleague's chat come over while it is looked at, and another vanish while somebody writes in its field.
+// TestBrowserChatChangesHands has a colleague's chat come over while it is looked at, and another
+// vanish while somebody writes in its field.
 func TestBrowserChatChangesHands(t *testing.T) {
 	v := newLive(t)
-	first, second := v.ask("p1", "Mia", "Where is the map room?"), v.ask("p2", "Jo", "Somebody is following me.")
-	v.ask("p3", "Kim", "Hello?")
+	first := v.openChat("p1", "Mia", "Where is the map room?")
+	second := v.openChat("p2", "Jo", "Somebody is following me.")
+	v.openChat("p3", "Kim", "Hello?")
 	v.do("ben", &desk.ClaimChat{Chat: first})
 	v.do("ben", &desk.ClaimChat{Chat: second})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#start")
 	s.click(`#list-others [data-chat="` + decimal(first) + `"]`)
-	s.until(`document.activeElement === $("#pane-title") && all("#pane-lines li").length === 1`)
+	s.waitFor(`document.activeElement === $("#pane-title") && all("#pane-lines li").length === 1`)
 	v.do("ben", &desk.TransferChat{Chat: first, To: "ana"})
 	v.do("ana", &desk.AcceptTransfer{Chat: first})
-	s.until(`$("#pane-text").placeholder === "Write to Mia" && $("#pane-hint").textContent === ""`)
+	s.waitFor(`$("#pane-text").placeholder === "Write to Mia" && $("#pane-hint").textContent === ""`)
 	v.srv.CloseClientConnections() // what is open comes whole again
-	v.patron("p1", first, "l2", "Hello?")
-	s.until(`all("#pane-lines li.patron").length === 2`)
-	if s.is(`document.activeElement === $("#pane-text")`) {
+	v.postAsPatron("p1", first, "l2", "Hello?")
+	s.waitFor(`all("#pane-lines li.patron").length === 2`)
+	if s.evalBool(`document.activeElement === $("#pane-text")`) {
 		t.Error("the cursor has moved into the field of a chat that has come over")
 	}
 
 	s.click(`#list-others [data-chat="` + decimal(second) + `"]`)
-	s.until(`$("#pane-title").textContent.includes("Jo") && all("#pane-lines li").length === 1`)
+	s.waitFor(`$("#pane-title").textContent.includes("Jo") && all("#pane-lines li").length === 1`)
 	s.click("#pane-text")
 	s.press("He is")
 	v.do("ben", &desk.MarkUrgent{Chat: second})
-	s.until(`$("#pane").hidden`)
+	s.waitFor(`$("#pane").hidden`)
 	s.press(" on his way")
 	s.enter()
-	if !s.is(`$("#pane").hidden && document.activeElement === $("#dock")`) {
+	if !s.evalBool(`$("#pane").hidden && document.activeElement === $("#dock")`) {
 		t.Errorf("the next key press has opened %s", s.text(`$("#pane-title").textContent`))
 	}
 }
 
-// TestBrowserFileForTheTicket drops a file beside a chat that is open in the dock: it goes with the ticket's answer, and not to the patron of
-// the chat.
+// TestBrowserFileForTheTicket drops a file beside a chat that is open in the dock: it goes with the
+// ticket's answer, and not to the patron of the chat.
 func TestBrowserFileForTheTicket(t *testing.T) {
 	v := newLive(t, signed)
-	n := v.ask("p1", "Mia", "Where is the map room?")
+	n := v.openChat("p1", "Mia", "Where is the map room?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
-	k := v.ticket("Is there a map?", "jo@patron.example")
+	k := v.openTicket("Is there a map?", "jo@patron.example")
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open(ticketURL(k))
 	s.click("#dock-chats .chip")
-	s.until(`$("#pane-attach") && !$("#pane-attach").hidden`)
+	s.waitFor(`$("#pane-attach") && !$("#pane-attach").hidden`)
 	drop := func(onto, name string) {
 		s.run(`$("` + onto + `").dispatchEvent(new DragEvent("drop", {dataTransfer: ` + webtest.Files(name, "%PDF-1.7") + `, bubbles: true, cancelable: true}))`)
 	}
+
 	drop("h1", "for Jo.pdf")
 	drop("#reply", "also for Jo.pdf")
 	drop("#pane-log", "for Mia.pdf")
-	s.until(`all("#pane-files li").length === 1`)
+	s.waitFor(`all("#pane-files li").length === 1`)
 	s.click("#pane-send")
-	s.until(`all("#attached input[name=file]").length === 2 && all("#pane-lines .mine a.file").length === 1`)
+	s.waitFor(`all("#attached input[name=file]").length === 2 && all("#pane-lines .mine a.file").length === 1`)
 	if got := s.text(`$("#pane-lines .mine a.file").textContent`); got != "for Mia.pdf 1 kB" {
 		t.Errorf("Mia has got %q", got)
 	}

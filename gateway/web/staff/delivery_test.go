@@ -13,27 +13,27 @@ import (
 
 func TestPagesShowMailWaitingForAnAccount(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Tickets.MailStalled = func() bool { return true } })
-	_, ticket := l.mailed("Is the café open?", "Yes.", letterBody)
+	_, ticket := l.queueReply("Is the café open?", "Yes.", letterBody)
 
 	ana := l.as("ana")
-	ana.get(ticketURL(ticket)).says(t, http.StatusOK, "Not sent yet: queued until", "No mail account can send")
-	ana.get("/outbox").says(t, http.StatusOK, "No mail account can send")
+	ana.get(ticketURL(ticket)).assertContains(t, http.StatusOK, "Not sent yet: queued until", "No mail account can send")
+	ana.get("/outbox").assertContains(t, http.StatusOK, "No mail account can send")
 }
 
 func TestPagesShowCapturedMailAsNotSent(t *testing.T) {
 	l := newLibrary(t)
-	mail, ticket := l.mailed("Is the café open?", "Yes.", letterBody)
-	l.claims(mail)
+	mail, ticket := l.queueReply("Is the café open?", "Yes.", letterBody)
+	l.claimMail(mail)
 	l.do("", &desk.MailSent{ID: mail, Term: 7, QueueID: desk.CapturedQueueID})
 
 	ana := l.as("ana")
-	ana.get(ticketURL(ticket)).says(t, http.StatusOK, "Not sent: the desk had no mail account", "Send it again")
-	ana.get("/outbox").says(t, http.StatusOK, "the desk had no mail account")
+	ana.get(ticketURL(ticket)).assertContains(t, http.StatusOK, "Not sent: the desk had no mail account", "Send it again")
+	ana.get("/outbox").assertContains(t, http.StatusOK, "the desk had no mail account")
 }
 
 func TestReplyFormExplainsMissingQuote(t *testing.T) {
 	l := newLibrary(t)
-	_, ticket := l.mailed("Is the café open?", "Yes.", letterBody)
+	_, ticket := l.queueReply("Is the café open?", "Yes.", letterBody)
 
 	for _, quote := range []bool{true, false} {
 		l.do("rosa", &desk.SetTicketPolicy{Department: "reference", NoQuote: !quote})

@@ -10,8 +10,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// departmentData is a department with one of everything that pages are about. What its patrons are called and wrote contains a word that occurs
-// nowhere else.
+// departmentData is a department with one of everything that pages are about. What its patrons are
+// called and wrote contains a word that occurs nowhere else.
 type departmentData struct {
 	l          *library
 	department string
@@ -23,7 +23,8 @@ type departmentData struct {
 	question                 uint64 // a ticket that is nobody's yet
 }
 
-// fillDepartment fills a department of the library: "reference", which everybody in the cast serves, or "digital", in which only dora works.
+// fillDepartment fills a department of the library: "reference", which everybody in the cast
+// serves, or "digital", in which only dora works.
 func fillDepartment(l *library, department string) *departmentData {
 	l.t.Helper()
 	f := &departmentData{l: l, department: department, staff: "ben", word: "zyta" + department}
@@ -33,34 +34,63 @@ func fillDepartment(l *library, department string) *departmentData {
 	if err := l.store.Connect(f.staff); err != nil {
 		l.t.Fatal(err)
 	}
-	l.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "borrow", Question: "How long?", Answer: "Four weeks.", State: desk.FAQPublished}})
+
+	l.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "borrow",
+		Question: "How long?",
+		Answer:   "Four weeks.",
+		State:    desk.FAQPublished,
+	}})
+
 	f.missed = f.open("missed")
-	l.patronDoes("missed", &desk.LeaveChat{Chat: f.missed})
+	l.doAsPatron("missed", &desk.LeaveChat{Chat: f.missed})
 	f.claimed = f.open("claimed")
 	l.do(f.staff, &desk.ClaimChat{Chat: f.claimed})
 	f.waiting = f.open("waiting")
+
 	f.ticket = l.do("", &desk.AskQuestion{
-		ID: "q", Department: department, Question: "Where is " + f.word + "?", Name: f.word, Email: f.word + "@patron.test",
+		ID:         "q",
+		Department: department,
+		Question:   "Where is " + f.word + "?",
+		Name:       f.word,
+		Email:      f.word + "@patron.test",
 	}).Ticket
+
 	f.question = l.do("", &desk.AskQuestion{
-		ID: "q2", Department: department, Question: "Is there another " + f.word + "?", Name: f.word, Email: "second@patron.test",
+		ID:         "q2",
+		Department: department,
+		Question:   "Is there another " + f.word + "?",
+		Name:       f.word,
+		Email:      "second@patron.test",
 	}).Ticket
+
 	answer := l.do(f.staff, &desk.ReplyTicket{Ticket: f.ticket, Text: "On the shelf, " + f.word + "."})
 	f.mail = l.do("", &desk.ComposeMail{
-		Ticket: f.ticket, Entry: answer.Entry, MessageID: "<a@library.example>", Date: l.store.Now(), From: "help@library.example",
-		Body: []byte("Subject: " + f.word + "\r\n\r\nOn the shelf.\r\n"),
+		Ticket:    f.ticket,
+		Entry:     answer.Entry,
+		MessageID: "<a@library.example>",
+		Date:      l.store.Now(),
+		From:      "help@library.example",
+		Body:      []byte("Subject: " + f.word + "\r\n\r\nOn the shelf.\r\n"),
 	}).Mail
+
 	return f
 }
 
 func (f *departmentData) open(patron string) uint64 {
-	return f.l.patronDoes(patron, &desk.OpenChat{ID: patron, Department: f.department, Question: "Where is " + f.word + "?", Name: f.word, Node: "n0"}).Chat
+	return f.l.doAsPatron(patron, &desk.OpenChat{
+		ID:         patron,
+		Department: f.department,
+		Question:   "Where is " + f.word + "?",
+		Name:       f.word,
+		Node:       "n0",
+	}).Chat
 }
 
-// patronDoes does a command as a patron.
-func (l *library) patronDoes(patron string, c desk.Command) desk.Reply {
+// doAsPatron commits a command as a patron.
+func (l *library) doAsPatron(patron string, c desk.Command) desk.Reply {
 	l.t.Helper()
-	r, err := l.store.Do(context.Background(), desk.Request{Actor: patronHash(patron), Command: c})
+	r, err := l.store.Do(context.Background(), desk.Request{Actor: patronActor(patron), Command: c})
 	if err != nil {
 		l.t.Fatalf("%s: %v", desk.CommandName(c), err)
 	}
@@ -73,12 +103,14 @@ func (f *departmentData) address(pattern string) string {
 	if strings.HasPrefix(pattern, "/missed") {
 		chat = f.missed
 	}
+
 	switch pattern {
 	case "/search":
 		return "/search?q=atlas"
 	case "/answers":
 		return "/answers?chat=" + decimal(f.waiting)
 	}
+
 	return strings.NewReplacer(
 		"{$}", "", "{token}", strings.Repeat("A", 43), "{slug}", "borrow", "{mail}", decimal(f.mail), "{id}", f.department, "{account}", f.staff,
 		"{chat}", decimal(chat), "{ticket}", decimal(f.ticket), "{entry}", "1", "{file}", "1", "{what}", "resend", "{command}", "note",
@@ -115,6 +147,7 @@ func (f *departmentData) state() string {
 			if err != nil {
 				return err
 			}
+
 			lines, err := rd.Lines(n, 0, 0)
 			shown := *chat
 			shown.Step, shown.Rings, shown.Rung, shown.Heard, shown.Declined = 0, 0, nil, nil, nil // it rings by itself
@@ -123,6 +156,7 @@ func (f *departmentData) state() string {
 				return err
 			}
 		}
+
 		for _, n := range []uint64{f.ticket, f.question} {
 			t, err := rd.Ticket(n)
 			if err != nil {
@@ -132,18 +166,21 @@ func (f *departmentData) state() string {
 			shown.ReadMarks = nil
 			fmt.Fprintf(&out, "%+v\n", shown)
 		}
+
 		d, err := rd.Department(f.department)
 		if err != nil {
 			return err
 		}
+
 		fmt.Fprintf(&out, "%+v\n", *d)
 		return nil
 	})
+
 	return out.String()
 }
 
-// noted counts the entries of the audit log about what somebody has read or exported.
-func (f *departmentData) noted(account string) int {
+// auditCount counts an account's audited reads and exports.
+func (f *departmentData) auditCount(account string) int {
 	f.l.t.Helper()
 	n := 0
 	f.l.read(func(rd desk.Reader) error {
@@ -154,5 +191,6 @@ func (f *departmentData) noted(account string) int {
 		}
 		return nil
 	})
+
 	return n
 }

@@ -10,8 +10,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestNameForPatrons gives a department another name for patrons, and takes it away again.
-func TestNameForPatrons(t *testing.T) {
+// TestDepartmentPublicName gives a department another name for patrons, and takes it away again.
+func TestDepartmentPublicName(t *testing.T) {
 	l := newLibrary(t)
 	rosa := l.as("rosa")
 	for _, c := range []struct{ typed, says, want string }{
@@ -20,7 +20,7 @@ func TestNameForPatrons(t *testing.T) {
 		{"", "", "Reference"},
 	} {
 		if page := rosa.post("/departments/reference", "name", "Reference", "zone", "UTC", "public_name", c.typed); !strings.Contains(page.text(), c.says) {
-			t.Errorf("%q: %s", c.typed, page.text())
+			t.Errorf("public name %q: page = %s, want it to contain %q", c.typed, page.text(), c.says)
 		}
 		l.read(func(rd desk.Reader) error {
 			d, err := rd.Department("reference")
@@ -30,5 +30,6 @@ func TestNameForPatrons(t *testing.T) {
 			return err
 		})
 	}
-	rosa.get("/departments/reference").says(t, http.StatusOK, "Name for patrons")
+
+	rosa.get("/departments/reference").assertContains(t, http.StatusOK, "Name for patrons")
 }

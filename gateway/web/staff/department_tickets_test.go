@@ -7,16 +7,18 @@ import (
 	"testing"
 )
 
-// TestLeadsSetTheTicketPolicy: of their own departments, on the page where everything else is up to admins.
+// TestLeadsSetTheTicketPolicy: of their own departments, on the page where everything else is up to
+// admins.
 func TestLeadsSetTheTicketPolicy(t *testing.T) {
 	l := newLibrary(t)
 	lena := l.as("lena")
 	const at = "/departments/reference"
-	lena.get(at).says(t, http.StatusOK, "Opening hours until an answer")
-	lena.follow(at+"/tickets", "within", "soon").says(t, http.StatusOK, "Nothing was changed: the time for an answer is a whole number of hours")
-	lena.follow(at+"/tickets", "within", " 6 ").says(t, http.StatusOK, "How Reference answers tickets was changed.")
+	lena.get(at).assertContains(t, http.StatusOK, "Opening hours until an answer")
+	lena.postAndFollow(at+"/tickets", "within", "soon").assertContains(t, http.StatusOK, "Nothing was changed: the time for an answer is a whole number of hours")
+	lena.postAndFollow(at+"/tickets", "within", " 6 ").assertContains(t, http.StatusOK, "How Reference answers tickets was changed.")
 	if p := lena.get(at); p.value("within") != "6" || p.value("quote") != "1" {
 		t.Errorf("the page shows %q hours", p.value("within"))
 	}
-	l.as("ana").post(at+"/tickets", "within", "1").says(t, http.StatusForbidden)
+
+	l.as("ana").post(at+"/tickets", "within", "1").assertContains(t, http.StatusForbidden)
 }

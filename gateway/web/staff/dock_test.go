@@ -13,41 +13,44 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// TestBrowserDutyForATime goes on and off duty for a set time with the mouse alone, and reads when it ends. A missed chat is told with a
-// link, not with a command.
+// TestBrowserDutyForATime goes on and off duty for a set time with the mouse alone, and reads when
+// it ends. A missed chat is told with a link, not with a command.
 func TestBrowserDutyForATime(t *testing.T) {
 	v := newLive(t)
-	v.missed("p1", "Nora", "Is it open?")
+	v.openMissedChat("p1", "Nora", "Is it open?")
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`$("#lists").dataset.live`) // what is told as a duty begins is for pages that are connected
+	s.waitFor(`$("#lists").dataset.live`) // what is told as a duty begins is for pages that are connected
 	s.click("#start")
-	s.until(`$("#duty").textContent === "You are on duty: chats ring here."`)
-	s.until(`$("#told a[href='/missed']") && $("#told").textContent.includes("1 missed chat needs following up. See missed chats")`)
+	s.waitFor(`$("#duty").textContent === "You are on duty: chats ring here."`)
+	s.waitFor(`$("#told a[href='/missed']") && $("#told").textContent.includes("1 missed chat needs following up. See missed chats")`)
+
 	choose := func(what string) {
 		s.click("#duty-open")
-		s.until(`$("#duty-times").matches(":popover-open")`)
+		s.waitFor(`$("#duty-times").matches(":popover-open")`)
 		s.click(`#duty-times [aria-label="` + what + `"]`)
 	}
+
 	choose("On duty for 2 h")
-	s.until(`/^You are on duty until \d\d:\d\d: chats ring here.$/.test($("#duty").textContent) && /^until \d\d:\d\d$/.test($("#duty-end").innerText)`)
+	s.waitFor(`/^You are on duty until \d\d:\d\d: chats ring here.$/.test($("#duty").textContent) && /^until \d\d:\d\d$/.test($("#duty-end").innerText)`)
 	choose("Off duty for 30 min")
-	s.until(`/^You went off duty until \d\d:\d\d: nothing rings.$/.test($("#duty").textContent)`)
+	s.waitFor(`/^You went off duty until \d\d:\d\d: nothing rings.$/.test($("#duty").textContent)`)
 	s.click("#duty-open")
-	s.until(`$("#duty-usual").offsetWidth`)
+	s.waitFor(`$("#duty-usual").offsetWidth`)
 	s.run(`$("#duty-at").value = "17:30"`)
 	s.click("#duty-on-until")
-	s.until(`$("#duty").textContent.startsWith("You are on duty until")`)
+	s.waitFor(`$("#duty").textContent.startsWith("You are on duty until")`)
 	if now := v.store.Now(); v.sessionsOf("ana")[0].Show != desk.ShowOnline {
 		t.Errorf("at %v she isn't online", now)
 	}
+
 	s.click("#duty-open")
 	s.click("#duty-usual")
-	s.until(`$("#duty").textContent === "You are on duty: chats ring here." && !$("#duty-end").offsetWidth`)
+	s.waitFor(`$("#duty").textContent === "You are on duty: chats ring here." && !$("#duty-end").offsetWidth`)
 }
 
-// both looks at a state in a narrow and in a wide window.
-func (s *screen) both(state string) {
+// checkBothWidths checks the page in a narrow and a wide window.
+func (s *screen) checkBothWidths(state string) {
 	s.t.Helper()
 	for _, width := range []int64{360, 1280} {
 		s.resize(width, 800)
@@ -62,27 +65,28 @@ func TestBrowserTestRing(t *testing.T) {
 	s.Inject(webtest.Axe(t))
 	s.signIn("ana")
 	s.open("/devices")
-	s.until(`$("#alert-ring").value === "normal"`)
+	s.waitFor(`$("#alert-ring").value === "normal"`)
 	s.run(`window.Notification = Object.assign(function () {}, {permission: "denied"})`)
 	s.click("#alert-test")
-	s.until(`all("#alert-results li").length === 3 && document.title.startsWith("(1) Test ring") && Number(document.documentElement.dataset.rang) > 0`)
-	if got := s.text(`$("#alert-results").innerText`); !s.is(`$("#alert-results").innerText.includes("Sound: played.") && $("#alert-results .bad").innerText.includes("this browser blocks it. Click the symbol")`) {
+	s.waitFor(`all("#alert-results li").length === 3 && document.title.startsWith("(1) Test ring") && Number(document.documentElement.dataset.rang) > 0`)
+	if got := s.text(`$("#alert-results").innerText`); !s.evalBool(`$("#alert-results").innerText.includes("Sound: played.") && $("#alert-results .bad").innerText.includes("this browser blocks it. Click the symbol")`) {
 		t.Errorf("it says %q", got)
 	}
-	s.both("test ring")
+
+	s.checkBothWidths("test ring")
 	s.run(`$("#alert-ring").value = "off", $("#alert-ring").dispatchEvent(new Event("change"))`)
 	s.click("#alert-test")
-	s.until(`$("#alert-results li").textContent === "Sound: you have turned it off above."`)
+	s.waitFor(`$("#alert-results li").textContent === "Sound: you have turned it off above."`)
 	s.Do(chromedp.Reload())
-	s.until(`$("#alert-ring").value === "off"`)
+	s.waitFor(`$("#alert-ring").value === "off"`)
 }
 
-// TestBrowserChatBesideATicket: at 1280 px the ticket makes room for an open chat, from the first moment of a page on, and keeps the room
-// when the chat goes by itself.
+// TestBrowserChatBesideATicket: at 1280 px the ticket makes room for an open chat, from the first
+// moment of a page on, and keeps the room when the chat goes by itself.
 func TestBrowserChatBesideATicket(t *testing.T) {
 	v := newLive(t, signed, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
-	n := v.ticket("Is there a map?", "mia@patron.example")
-	chat := v.ask("p1", "Jo", "Do you have a scanner?")
+	n := v.openTicket("Is there a map?", "mia@patron.example")
+	chat := v.openChat("p1", "Jo", "Do you have a scanner?")
 	v.do("ana", &desk.ClaimChat{Chat: chat})
 	s := newScreen(t, v)
 	s.Inject(webtest.Axe(t))
@@ -91,15 +95,15 @@ func TestBrowserChatBesideATicket(t *testing.T) {
 	s.open(ticketURL(n))
 	s.click("#dock-chats .chip")
 	const apart = `$(".to-answer").getBoundingClientRect().right <= $("#pane").getBoundingClientRect().left`
-	s.until(`$("#pane").offsetWidth && ` + apart)
+	s.waitFor(`$("#pane").offsetWidth && ` + apart)
 	s.AccessibleWide("ticket with chat")
 	s.run(`sessionStorage.setItem("width", $("main").getBoundingClientRect().width)`)
 	s.Do(chromedp.Reload())
-	s.until(`$("main") && String($("main").getBoundingClientRect().width) === sessionStorage.getItem("width") && $("#pane").offsetWidth && ` + apart)
+	s.waitFor(`$("main") && String($("main").getBoundingClientRect().width) === sessionStorage.getItem("width") && $("#pane").offsetWidth && ` + apart)
 	s.Do(chromedp.EmulateViewport(360, 800), chromedp.Reload()) // on a telephone it would cover the ticket
-	s.until(`$("#dock-chats .chip") && !$("#pane").offsetWidth`)
+	s.waitFor(`$("#dock-chats .chip") && !$("#pane").offsetWidth`)
 	s.Do(chromedp.EmulateViewport(1280, 800), chromedp.Reload())
-	s.until(`$("#pane").offsetWidth`)
+	s.waitFor(`$("#pane").offsetWidth`)
 	s.click("#pane-back")
-	s.until(`!$("#pane").offsetWidth && $("main").getBoundingClientRect().width > Number(sessionStorage.getItem("width"))`)
+	s.waitFor(`!$("#pane").offsetWidth && $("main").getBoundingClientRect().width > Number(sessionStorage.getItem("width"))`)
 }

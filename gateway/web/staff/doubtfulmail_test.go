@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// claims has the leader begin to send a mail.
-func (l *library) claims(mail uint64) {
+// claimMail marks an outgoing email as claimed for sending.
+func (l *library) claimMail(mail uint64) {
 	l.t.Helper()
 	l.store.Term = 7
 	if err := l.store.Advance(4 * time.Minute); err != nil {
@@ -21,32 +21,37 @@ func (l *library) claims(mail uint64) {
 	l.do("", &desk.ClaimMail{ID: mail, Term: 7})
 }
 
-// arrives has a mail server take a mail.
-func (l *library) arrives(mail uint64) {
+// deliverMail marks an outgoing email as accepted by the mail server.
+func (l *library) deliverMail(mail uint64) {
 	l.t.Helper()
-	l.claims(mail)
+	l.claimMail(mail)
 	l.do("", &desk.MailSent{ID: mail, Term: 7, QueueID: "4B3F"})
 }
 
-// TestDoubtfulMail: a server took a mail three times and never said so. Staff read that in the ticket, and decide.
+// TestDoubtfulMail: a server took a mail three times and never said so. Staff read that in the
+// ticket, and decide.
 func TestDoubtfulMail(t *testing.T) {
 	l := newLibrary(t)
-	mail, ticket := l.mailed("Is the café open?", "Yes.", letterBody)
-	l.claims(mail)
+	mail, ticket := l.queueReply("Is the café open?", "Yes.", letterBody)
+	l.claimMail(mail)
 	for range 3 {
 		l.do("", &desk.MailDot{ID: mail, Term: 7})
 		l.do("", &desk.MailUnsure{ID: mail, Term: 7, Why: "no answer"})
 		l.do("", &desk.ClaimMail{ID: mail, Term: 7, Again: true})
 	}
-	ana, at := l.as("ana"), fmt.Sprintf("/tickets/%d", ticket)
-	ana.get(at).says(t, http.StatusOK, "Nobody knows whether this e-mail arrived", "Send it again", "It arrived", "never said what became of it")
-	ana.get("/outbox").says(t, http.StatusOK, "please decide in the ticket")
+
+	ana := l.as("ana")
+	at := fmt.Sprintf("/tickets/%d", ticket)
+	ana.get(at).assertContains(t, http.StatusOK, "Nobody knows whether this e-mail arrived", "Send it again", "It arrived", "never said what became of it")
+	ana.get("/outbox").assertContains(t, http.StatusOK, "please decide in the ticket")
 	entry := 0
+
 	for _, e := range l.entries(ticket) {
 		if e.Mail == desk.OutDoubtful {
 			entry = int(e.N)
 		}
 	}
+
 	ana.post(fmt.Sprintf("%s/entries/%d/arrived", at, entry))
-	ana.get(at).says(t, http.StatusOK, "Mail sent", "The e-mail arrived.")
+	ana.get(at).assertContains(t, http.StatusOK, "Mail sent", "The e-mail arrived.")
 }

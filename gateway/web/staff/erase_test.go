@@ -18,7 +18,15 @@ func TestErase(t *testing.T) {
 	l.do("", &desk.NodeUp{Node: "n0", Incarnation: "one"})
 	l.do("", &desk.NodeUp{Node: "n1", Incarnation: "one"})
 	l.do("", &desk.NodeDown{Node: "n1", Incarnation: "one"})
-	ask := &desk.AskQuestion{ID: "q1", Department: "reference", Question: "Is the hall warm?", Name: "Ada Byron", Email: "ada@patron.example"}
+
+	ask := &desk.AskQuestion{
+		ID:         "q1",
+		Department: "reference",
+		Question:   "Is the hall warm?",
+		Name:       "Ada Byron",
+		Email:      "ada@patron.example",
+	}
+
 	l.do("", ask)
 	var ana desk.Staff
 	l.read(func(rd desk.Reader) error {
@@ -26,6 +34,7 @@ func TestErase(t *testing.T) {
 		ana = *p
 		return err
 	})
+
 	ana.Email = "ana@library.example"
 	l.do("", &desk.SetStaff{Staff: ana})
 	for name, c := range map[string]struct {
@@ -41,26 +50,30 @@ func TestErase(t *testing.T) {
 		"too short a name":   {[]string{"name", "Ada"}, "too short"},
 		"somebody who works": {[]string{"email", ana.Email}, "who works here"},
 	} {
-		t.Run(name, func(t *testing.T) { v.post("/erase", c.form...).says(t, http.StatusUnprocessableEntity, c.says) })
+		t.Run(name, func(t *testing.T) {
+			v.post("/erase", c.form...).assertContains(t, http.StatusUnprocessableEntity, c.says)
+		})
 	}
+
 	p := v.post("/erase", "email", "ada@patron.example")
-	p.says(t, http.StatusOK, "Nobody can bring this back")
-	p.says(t, http.StatusOK, "1 ticket")
+	p.assertContains(t, http.StatusOK, "Nobody can bring this back")
+	p.assertContains(t, http.StatusOK, "1 ticket")
 	records := strings.TrimSpace(strings.SplitAfter(strings.Split(p.body, "</label>")[0], "number of records: ")[1])
-	v.post("/erase/now", "email", "ada@patron.example", "records", "1000", "password", password).says(t, http.StatusUnprocessableEntity, "Please type that number")
-	v.post("/erase/now", "email", "ada@patron.example", "records", records, "password", "another").says(t, http.StatusUnprocessableEntity, "That isn’t your password")
-	p = v.follow("/erase/now", "email", "ada@patron.example", "records", records, "password", password)
-	p.says(t, http.StatusOK, "being emptied")
+	v.post("/erase/now", "email", "ada@patron.example", "records", "1000", "password", password).assertContains(t, http.StatusUnprocessableEntity, "Please type that number")
+	v.post("/erase/now", "email", "ada@patron.example", "records", records, "password", "another").assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
+	p = v.postAndFollow("/erase/now", "email", "ada@patron.example", "records", records, "password", password)
+	p.assertContains(t, http.StatusOK, "being emptied")
 	l.do("", &desk.ContinueErasure{})
 	l.do("", &desk.ConfirmErasure{Node: "n0", Erasure: 1})
 	p = v.get("/erase/1")
-	p.says(t, http.StatusOK, "It waits for n1")
-	p.says(t, http.StatusOK, "away since")
+	p.assertContains(t, http.StatusOK, "It waits for n1")
+	p.assertContains(t, http.StatusOK, "away since")
 	l.do("", &desk.ConfirmErasure{Node: "n1", Erasure: 1})
-	v.get("/erase/1").says(t, http.StatusOK, "It is gone from every node")
-	v.post("/erase", "email", "grace@patron.example").says(t, http.StatusOK, "The desk's log still does")
-	v.follow("/erase/now", "email", "grace@patron.example", "records", "0", "password", password).says(t, http.StatusOK, "Erasure 2")
-	if p = v.get("/erase"); strings.Contains(p.body, "ada@") || !strings.Contains(p.body, "a person") {
+	v.get("/erase/1").assertContains(t, http.StatusOK, "It is gone from every node")
+	v.post("/erase", "email", "grace@patron.example").assertContains(t, http.StatusOK, "The desk's log still does")
+	v.postAndFollow("/erase/now", "email", "grace@patron.example", "records", "0", "password", password).assertContains(t, http.StatusOK, "Erasure 2")
+	p = v.get("/erase")
+	if strings.Contains(p.body, "ada@") || !strings.Contains(p.body, "a person") {
 		t.Errorf("the list of erasures: %s", p.body)
 	}
 }

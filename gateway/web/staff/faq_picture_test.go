@@ -18,9 +18,10 @@ func TestPictureInAnAnswer(t *testing.T) {
 	p := lena.upload("/faqs/pictures/add", "picture-key-1", "Floor_plan [1].png", string(webtest.Picture(20)))
 	var got struct{ Text string }
 	if err := json.Unmarshal([]byte(p.body), &got); err != nil || !strings.HasPrefix(got.Text, "![Floor plan 1](picture:") {
-		t.Fatalf("%d %s", p.status, p.body)
+		t.Fatalf("got %d %s, want the image's Markdown", p.status, p.body)
 	}
-	lena.follow("/faqs/new", "question", "Where are the maps?", "answer", "Here:\n\n"+got.Text, "state", "published").says(t, http.StatusOK, "Where are the maps?")
+
+	lena.postAndFollow("/faqs/new", "question", "Where are the maps?", "answer", "Here:\n\n"+got.Text, "state", "published").assertContains(t, http.StatusOK, "Where are the maps?")
 	if p := l.as("ana").get("/faqs/where-are-the-maps"); !strings.Contains(p.body, `alt="Floor plan 1"`) || !strings.Contains(p.body, "/f/") {
 		t.Errorf("colleagues read %s", p.body)
 	}
@@ -47,6 +48,7 @@ func TestBrowserPictureInAnAnswer(t *testing.T) {
 		$("#answer").setSelectionRange(9, 9);
 		$("#answer").dispatchEvent(new DragEvent("drop", {dataTransfer: data, bubbles: true, cancelable: true}));
 	})()`)
-	b.until(`$("#answer").value.startsWith("See here:\n\n![opening hours](picture:")`)
-	b.until(`$("#picture-note").textContent.startsWith("Added.")`)
+
+	b.waitFor(`$("#answer").value.startsWith("See here:\n\n![opening hours](picture:")`)
+	b.waitFor(`$("#picture-note").textContent.startsWith("Added.")`)
 }

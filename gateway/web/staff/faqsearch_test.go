@@ -46,87 +46,91 @@ func TestSynonyms(t *testing.T) {
 			return nil
 		})
 	}
+
 	p := v.get("/synonyms")
 	was := p.value("seen")
 	v.post("/synonyms", "seen", was, "text", "ILL = document delivery\n\nlonely\n# note\nalone").
-		says(t, http.StatusUnprocessableEntity, "line 3 (“lonely”) and line 5 (“alone”)", "ILL = document delivery")
+		assertContains(t, http.StatusUnprocessableEntity, "line 3 (“lonely”) and line 5 (“alone”)", "ILL = document delivery")
 	kept("")
-	v.follow("/synonyms", "seen", was, "text", "ILL = document delivery\r\n").says(t, http.StatusOK, "The synonyms were saved", "ILL = document delivery")
+	v.postAndFollow("/synonyms", "seen", was, "text", "ILL = document delivery\r\n").assertContains(t, http.StatusOK, "The synonyms were saved", "ILL = document delivery")
 	kept("ILL = document delivery")
-	v.post("/synonyms", "seen", was, "text", "a = b").says(t, http.StatusConflict, "changed the synonyms in the meantime", "a = b")
-	v.post("/synonyms", "text", strings.Repeat("a = b\n", desk.MaxSynonyms/6+1)).says(t, http.StatusRequestEntityTooLarge, "too long")
+	v.post("/synonyms", "seen", was, "text", "a = b").assertContains(t, http.StatusConflict, "changed the synonyms in the meantime", "a = b")
+	v.post("/synonyms", "text", strings.Repeat("a = b\n", desk.MaxSynonyms/6+1)).assertContains(t, http.StatusRequestEntityTooLarge, "too long")
 	kept("ILL = document delivery")
-	v.follow("/synonyms", "text", "").says(t, http.StatusOK, "The synonyms were saved")
+	v.postAndFollow("/synonyms", "text", "").assertContains(t, http.StatusOK, "The synonyms were saved")
 	kept("")
 }
 
-// TestWordings: leads add what patrons asked to the FAQ that answers it, in their own words, and can undo it.
-func TestWordings(t *testing.T) {
+// TestAlternativePhrasings: leads add what patrons asked to the FAQ that answers it, in their own words, and
+// can undo it.
+func TestAlternativePhrasings(t *testing.T) {
 	l := newLibrary(t, withFAQSearch("renew", "borrow"))
 	faq := desk.FAQ{Slug: "renew", Question: "How do I renew?", Answer: "Online.", State: desk.FAQPublished}
 	l.do("lena", &desk.SetFAQ{FAQ: faq})
 	v := l.as("lena")
-	v.get("/faqs").says(t, http.StatusOK, "When staff answer with an FAQ, the patron’s question appears here")
-	v.get("/faqs/renew").says(t, http.StatusOK, "Questions that staff answer with this FAQ appear here")
-	chat := l.ask("p1", "Mia Lindqvist", "Hello! Mia here. May I have the book for another month?")
+	v.get("/faqs").assertContains(t, http.StatusOK, "When staff answer with an FAQ, the patron’s question appears here")
+	v.get("/faqs/renew").assertContains(t, http.StatusOK, "Questions that staff answer with this FAQ appear here")
+	chat := l.openChat("p1", "Mia Lindqvist", "Hello! Mia here. May I have the book for another month?")
 	l.do("", &desk.ProposeWording{Slug: "renew", Number: chat, Entry: 1})
 	for range 3 {
 		l.do("", &desk.CountFAQMiss{Query: "keep it longer"})
 	}
 	p := v.get("/faqs")
-	p.says(t, http.StatusOK, "Asked in chat "+decimal(chat), "answered with “ How do I renew? ”", "Searched for 3 times")
+	p.assertContains(t, http.StatusOK, "Asked in chat "+decimal(chat), "answered with “ How do I renew? ”", "Searched for 3 times")
 	if got := p.value("text"); got != "May I have the book for another month?" {
 		t.Errorf("proposed is %q", got)
 	}
-	v.get("/faqs/renew").says(t, http.StatusOK, "Asked in chat "+decimal(chat), "Searched for 3 times")
+	v.get("/faqs/renew").assertContains(t, http.StatusOK, "Asked in chat "+decimal(chat), "Searched for 3 times")
 	if p := l.as("ana").get("/faqs/renew"); strings.Contains(p.body, "another month") {
 		t.Error("an operator is asked to sort questions")
 	}
 
 	here := []string{"back", "/faqs/renew", "slug", "renew"}
-	v.follow("/faqs/wordings/add", append(here, "query", "keep it longer", "text", " keep a book  longer ")...).
-		says(t, http.StatusOK, "Added to “How do I renew?”: keep a book longer", "Undo")
+	v.postAndFollow("/faqs/wordings/add", append(here, "query", "keep it longer", "text", " keep a book  longer ")...).
+		assertContains(t, http.StatusOK, "Added to “How do I renew?”: keep a book longer", "Undo")
 	if also := l.faq("renew").Also; len(also) != 1 || also[0] != "keep a book longer" {
 		t.Errorf("wordings: %q", also)
 	}
 	if p := v.get("/faqs"); strings.Contains(p.text(), "Searched for") {
 		t.Error("the search is still on the list")
 	}
-	v.follow("/faqs/wordings/restore", append(here, "query", "keep it longer")...).says(t, http.StatusOK, "on the list again", "Searched for 3 times")
-	v.follow("/faqs/wordings/dismiss", append(here, "number", decimal(chat))...).says(t, http.StatusOK, "Dismissed.", "Undo")
-	v.follow("/faqs/wordings/dismiss", append(here, "number", decimal(chat))...).says(t, http.StatusOK, "off the list already")
-	v.follow("/faqs/wordings/dismiss", append(here, "query", "keep it longer")...).says(t, http.StatusOK, "Nothing to review")
-	v.get("/faqs").says(t, http.StatusOK, "Searched for 3 times")
-	v.follow("/faqs/wordings/dismiss?all=1", "back", "https://elsewhere.example/", "slug", "renew", "query", "keep it longer").
-		says(t, http.StatusOK, "Every search has found something so far")
+	v.postAndFollow("/faqs/wordings/restore", append(here, "query", "keep it longer")...).assertContains(t, http.StatusOK, "on the list again", "Searched for 3 times")
+	v.postAndFollow("/faqs/wordings/dismiss", append(here, "number", decimal(chat))...).assertContains(t, http.StatusOK, "Dismissed.", "Undo")
+	v.postAndFollow("/faqs/wordings/dismiss", append(here, "number", decimal(chat))...).assertContains(t, http.StatusOK, "off the list already")
+	v.postAndFollow("/faqs/wordings/dismiss", append(here, "query", "keep it longer")...).assertContains(t, http.StatusOK, "Nothing to review")
+	v.get("/faqs").assertContains(t, http.StatusOK, "Searched for 3 times")
+	v.postAndFollow("/faqs/wordings/dismiss?all=1", "back", "https://elsewhere.example/", "slug", "renew", "query", "keep it longer").
+		assertContains(t, http.StatusOK, "Every search has found something so far")
 
 	l.do("lena", &desk.RestoreWording{Source: desk.WordingSource{Slug: "renew", Number: chat}})
 	for i := range desk.MaxWordings {
 		faq.Also = append(faq.Also, fmt.Sprint("wording ", i))
 	}
 	l.do("lena", &desk.SetFAQ{FAQ: faq})
-	v.get("/faqs/renew").says(t, http.StatusOK, "as many other wordings as it can have")
-	v.follow("/faqs/wordings/add", append(here, "number", decimal(chat), "text", "x")...).says(t, http.StatusOK, "has 10 other wordings already")
+	v.get("/faqs/renew").assertContains(t, http.StatusOK, "as many other wordings as it can have")
+	v.postAndFollow("/faqs/wordings/add", append(here, "number", decimal(chat), "text", "x")...).assertContains(t, http.StatusOK, "has 10 other wordings already")
 	v.submitFAQ("/faqs/renew", "question", "How do I renew?", "answer", "Online.", "state", "published", "also", strings.Join(faq.Also, "\n")+"\nx").
-		says(t, http.StatusUnprocessableEntity, "can have 10 other wordings")
+		assertContains(t, http.StatusUnprocessableEntity, "can have 10 other wordings")
 }
 
-// TestSearchesInVainHavePages: a long list is shown in parts.
-func TestSearchesInVainHavePages(t *testing.T) {
+// TestFailedSearchesArePaginated: a long list is shown in parts.
+func TestFailedSearchesArePaginated(t *testing.T) {
 	l := newLibrary(t)
 	for i := range 21 {
 		l.do("", &desk.CountFAQMiss{Query: fmt.Sprintf("search %02d", i)})
 	}
+
 	v := l.as("vera")
 	if p := v.get("/faqs"); strings.Count(p.text(), "search ") != 20 {
 		t.Errorf("the first page: %s", p.text())
 	}
+
 	for _, page := range []string{"searches=2", "searches=999"} {
 		if p := v.get("/faqs?" + page); strings.Count(p.text(), "search ") != 1 {
-			t.Errorf("%s: %s", page, p.text())
+			t.Errorf("%s: page = %s, want one search", page, p.text())
 		}
 	}
-	v.get("/faqs?searches=-5").says(t, http.StatusOK, "search ")
+	v.get("/faqs?searches=-5").assertContains(t, http.StatusOK, "search ")
 }
 
 // TestBrowserFAQPages looks at the pages that teach the search.
@@ -134,10 +138,21 @@ func TestBrowserFAQPages(t *testing.T) {
 	axe := webtest.Axe(t)
 	v := newLive(t, withFAQSearch("borrow", "renew"))
 	for slug, question := range map[string]string{"borrow": "How many books can I borrow?", "renew": "How do I renew a loan?"} {
-		v.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: slug, Question: question, Answer: "Yes.", State: desk.FAQPublished}})
+		v.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{
+			Slug:     slug,
+			Question: question,
+			Answer:   "Yes.",
+			State:    desk.FAQPublished,
+		}})
 	}
+
 	v.do("", &desk.CountFAQMiss{Query: "can i keep it longer"})
-	v.do("", &desk.ProposeWording{Slug: "renew", Number: v.ask("p1", "Mia Lindqvist", "Hello! Mia here. May I have the book for another month?"), Entry: 1})
+	v.do("", &desk.ProposeWording{
+		Slug:   "renew",
+		Number: v.openChat("p1", "Mia Lindqvist", "Hello! Mia here. May I have the book for another month?"),
+		Entry:  1,
+	})
+
 	s := newScreen(t, v)
 	s.Inject(axe)
 	s.signIn("lena")
@@ -149,26 +164,28 @@ func TestBrowserFAQPages(t *testing.T) {
 			{"synonyms", "/synonyms", `$("textarea")`},
 		} {
 			s.open(page.path)
-			s.until(page.ready)
+			s.waitFor(page.ready)
 			if page.name == "synonyms" {
 				s.run(`$("textarea").value += "\nlonely", $("textarea").dispatchEvent(new Event("input"))`)
-				s.until(`$("#unpaired").textContent.startsWith("Line 2: ")`)
+				s.waitFor(`$("#unpaired").textContent.startsWith("Line 2: ")`)
 			}
+
 			s.Accessible(page.name, func(scheme string) {
 				s.name = fmt.Sprint(scheme, "-", width)
 				s.run(`$("#wordings") && $("#wordings").scrollIntoView()`)
-				s.shot(page.name)
+				s.screenshot(page.name)
 			})
 		}
 	}
+
 	s.open("/faqs/renew") // by keyboard alone: edit, add, undo
-	s.until(`$("#wordings li")`)
+	s.waitFor(`$("#wordings li")`)
 	s.run(`$("#wordings input[name=text]").focus()`)
 	s.press("Please ")
 	s.press("\r")
-	s.until(`$("#wordings [role=status]") && $("#wordings [role=status]").textContent.includes("Please May I")`)
-	s.Accessible("faq-added", func(scheme string) { s.name = scheme + "-360"; s.shot("faq-added") })
+	s.waitFor(`$("#wordings [role=status]") && $("#wordings [role=status]").textContent.includes("Please May I")`)
+	s.Accessible("faq-added", func(scheme string) { s.name = scheme + "-360"; s.screenshot("faq-added") })
 	s.run(`$("#wordings").focus()`)
 	s.press("\t\r") // the section has the focus, the next thing in it is Undo
-	s.until(`$(".flash") && $("#wordings li") && !$("#wordings [role=status]")`)
+	s.waitFor(`$(".flash") && $("#wordings li") && !$("#wordings [role=status]")`)
 }

@@ -16,30 +16,40 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestFiguresForPrograms: a program reads the figures at an address that a new one or an end ends. Nothing there names or quotes anybody.
-func TestFiguresForPrograms(t *testing.T) {
+// TestStatisticsFeed: a program reads the figures at an address that a new one or an end ends.
+// Nothing there names or quotes anybody.
+func TestStatisticsFeed(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Auskünfte", Default: true, TimeZone: "Europe/Berlin"}})
-	chat := l.ask("p1", "Mia Lindqvist", "secret question")
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:       "reference",
+		Name:     "Auskünfte",
+		Default:  true,
+		TimeZone: "Europe/Berlin",
+	}})
+
+	chat := l.openChat("p1", "Mia Lindqvist", "secret question")
 	if err := l.store.Advance(42 * time.Second); err != nil {
 		t.Fatal(err)
 	}
+
 	l.do("ana", &desk.ClaimChat{Chat: chat})
-	l.ticket("secret ticket", "nora@example.org")
-	l.as("lena").post("/figures/address", "do", "make").says(t, http.StatusForbidden)
+	l.openTicket("secret ticket", "nora@example.org")
+	l.as("lena").post("/figures/address", "do", "make").assertContains(t, http.StatusForbidden)
 	rosa := l.as("rosa")
-	rosa.get("/figures").says(t, http.StatusOK, "Power BI", "Make an address")
+	rosa.get("/figures").assertContains(t, http.StatusOK, "Power BI", "Make an address")
 	address := regexp.MustCompile(`https://staff\.desk\.example(/figures/[a-z0-9]+/)days\.csv`)
+
 	made := func() string {
 		t.Helper()
 		p := rosa.post("/figures/address", "do", "make")
-		p.says(t, http.StatusOK, "It is shown once")
+		p.assertContains(t, http.StatusOK, "It is shown once")
 		found := address.FindStringSubmatch(p.body)
 		if found == nil {
 			t.Fatalf("no address: %s", p.text())
 		}
 		return found[1]
 	}
+
 	first := made()
 	program := l.visit()
 	for file, want := range map[string][][]string{
@@ -61,22 +71,26 @@ func TestFiguresForPrograms(t *testing.T) {
 		if diff := cmp.Diff(want, rows); diff != "" || err != nil || p.status != http.StatusOK {
 			t.Errorf("%s: %d, %v\n%s", file, p.status, err, diff)
 		}
+
 		var objects []map[string]any
 		p = program.get(first + strings.Replace(file, ".csv", ".json", 1))
 		if err := json.Unmarshal([]byte(p.body), &objects); err != nil || len(objects) != 1 || objects[0]["date"] != "2026-09-07" {
 			t.Errorf("%s as JSON: %v, %s", file, err, p.body)
 		}
 	}
+
 	if p := program.get(first + "days.csv?from=2026-09-08&to=2026-09-09"); p.status != http.StatusOK || strings.Count(p.body, "\n") != 1 {
 		t.Errorf("days without chats: %d\n%s", p.status, p.body)
 	}
-	program.get(first+"days.csv?from=soon").says(t, http.StatusBadRequest, "A date looks like this")
-	program.get(first+"people.csv").says(t, http.StatusNotFound, "days, chats and tickets")
+
+	program.get(first+"days.csv?from=soon").assertContains(t, http.StatusBadRequest, "A date looks like this")
+	program.get(first+"people.csv").assertContains(t, http.StatusNotFound, "days, chats and tickets")
 	second := made()
-	program.get(first+"days.csv").says(t, http.StatusNotFound, "no longer works")
+	program.get(first+"days.csv").assertContains(t, http.StatusNotFound, "no longer works")
 	if p := program.get(second + "days.csv"); p.status != http.StatusOK {
 		t.Errorf("the new address: %d", p.status)
 	}
-	rosa.follow("/figures/address", "do", "end").says(t, http.StatusOK, "no longer works")
-	program.get(second+"days.csv").says(t, http.StatusNotFound, "no longer works")
+
+	rosa.postAndFollow("/figures/address", "do", "end").assertContains(t, http.StatusOK, "no longer works")
+	program.get(second+"days.csv").assertContains(t, http.StatusNotFound, "no longer works")
 }

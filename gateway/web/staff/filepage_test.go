@@ -27,18 +27,22 @@ func (v *visitor) upload(path, key, name, content string, pairs ...string) page 
 	for i := 0; i+1 < len(pairs) && err == nil; i += 2 {
 		err = m.WriteField(pairs[i], pairs[i+1])
 	}
+
 	if err == nil {
 		var w io.Writer
-		if w, err = m.CreateFormFile("file", name); err == nil {
+		w, err = m.CreateFormFile("file", name)
+		if err == nil {
 			_, err = io.WriteString(w, content)
 		}
 	}
+
 	if err == nil {
 		err = m.Close()
 	}
 	if err != nil {
 		v.l.t.Fatal(err)
 	}
+
 	r := httptest.NewRequest(http.MethodPost, v.base+path, &body)
 	r.Header.Set("Content-Type", m.FormDataContentType())
 	return v.send(r)
@@ -50,75 +54,78 @@ func TestFileForm(t *testing.T) {
 	if err := l.store.Connect("ana"); err != nil {
 		t.Fatal(err)
 	}
-	n := l.ask("p1", "Mia", "Have you a map?")
+
+	n := l.openChat("p1", "Mia", "Have you a map?")
 	ana := l.as("ana")
-	ana.upload("/chats/1/files", "key-00000", "map.pdf", "%PDF-1.7").says(t, http.StatusForbidden, "Not sent: map.pdf; take the chat first.")
+	ana.upload("/chats/1/files", "key-00000", "map.pdf", "%PDF-1.7").assertContains(t, http.StatusForbidden, "Not sent: map.pdf; take the chat first.")
 	l.do("ana", &desk.ClaimChat{Chat: n})
 	if p := ana.upload("/chats/1/files", "key-00001", "map.pdf", "%PDF-1.7"); p.status != http.StatusSeeOther || p.location() != "/chats/1" {
-		t.Fatalf("%d %s", p.status, p.text())
+		t.Fatalf("got %d %s, want 303 to /chats/1", p.status, p.text())
 	}
+
 	ana.upload("/chats/1/files", "key-00001", "map.pdf", "%PDF-1.7") // pressed twice
 	p := ana.get("/chats/1")
-	p.says(t, http.StatusOK, "Sent: map.pdf", "map.pdf 1 kB", "Send a file to Mia")
+	p.assertContains(t, http.StatusOK, "Sent: map.pdf", "map.pdf 1 kB", "Send a file to Mia")
 	if n := strings.Count(p.body, `<a class="file" href="https://files.localhost/f/`); n != 1 {
 		t.Errorf("%d files on the page", n)
 	}
-	l.as("lena").upload("/chats/1/files", "key-00002", "b.pdf", "%PDF-1.7").says(t, http.StatusConflict, "Not sent: b.pdf; somebody else has this chat.")
-	ana.upload("/chats/1/files", "key-00003", "c.pdf", "").says(t, http.StatusUnprocessableEntity, "The file is empty.")
+
+	l.as("lena").upload("/chats/1/files", "key-00002", "b.pdf", "%PDF-1.7").assertContains(t, http.StatusConflict, "Not sent: b.pdf; somebody else has this chat.")
+	ana.upload("/chats/1/files", "key-00003", "c.pdf", "").assertContains(t, http.StatusUnprocessableEntity, "The file is empty.")
 }
 
 // TestBrowserBoardFiles sends files from the board and shows those of the patron.
 func TestBrowserBoardFiles(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Mia", "What is this mountain?")
+	n := v.openChat("p1", "Mia", "What is this mountain?")
 	s := newScreen(t, v)
 	s.Inject(webtest.Axe(t))
 	s.signIn("ana")
 	s.click("#start")
-	s.until(`$("#duty").textContent.startsWith("You are on") && $("#lists .take")`)
+	s.waitFor(`$("#duty").textContent.startsWith("You are on") && $("#lists .take")`)
 	s.run(`$("#lists .take").click()`) // by script: the list is drawn anew while a hand moves
-	s.until(`$("#pane-attach") && !$("#pane-attach").hidden`)
+	s.waitFor(`$("#pane-attach") && !$("#pane-attach").hidden`)
 	picture := string(webtest.Picture(480))
 	pick := func(pairs ...string) {
 		s.run(`$("#pane-file").files = ` + webtest.Files(pairs...) + `.files, $("#pane-file").dispatchEvent(new Event("change"))`)
 	}
 	pick("mountain.png", picture, "notes.txt", "It is the Hornspitze.", "wrong.txt", "For somebody else")
-	s.until(`all("#pane-files li").length === 3 && $("#pane-files img").naturalWidth === 480 && document.activeElement === $("#pane-text")`)
-	s.look("files-chosen")
+	s.waitFor(`all("#pane-files li").length === 3 && $("#pane-files img").naturalWidth === 480 && document.activeElement === $("#pane-text")`)
+	s.checkLayout("files-chosen")
 	s.click(`#pane-files li:last-child button`)
-	s.until(`all("#pane-files li").length === 2`)
-	if got := v.texts(n); len(got) != 1 {
+	s.waitFor(`all("#pane-files li").length === 2`)
+	if got := v.transcript(n); len(got) != 1 {
 		t.Errorf("sent before anybody pressed Send: %q", got)
 	}
-	other := v.ask("p2", "Jo", "Hello?")
+	other := v.openChat("p2", "Jo", "Hello?")
 	s.click(`#list-waiting [data-chat="` + decimal(other) + `"]`)
-	s.until(`$("#pane-title").textContent.includes("Jo") && all("#pane-files li").length === 0`) // they stay with their chat
+	s.waitFor(`$("#pane-title").textContent.includes("Jo") && all("#pane-files li").length === 0`) // they stay with their chat
 	s.click(`#list-mine [data-chat="` + decimal(n) + `"]`)
-	s.until(`all("#pane-files li").length === 2`)
+	s.waitFor(`all("#pane-files li").length === 2`)
 	s.say("This one?")
-	s.until(`all("#pane-lines .mine a.file").length === 2 && !$("#pane-files li") && !$("progress") && $("#pane-lines img").naturalWidth === 480`)
+	s.waitFor(`all("#pane-lines .mine a.file").length === 2 && !$("#pane-files li") && !$("progress") && $("#pane-lines img").naturalWidth === 480`)
 	hash, size, err := v.blobs.Put(t.Context(), strings.NewReader(picture), desk.MaxFile)
 	if err == nil {
 		up := files.Upload{ID: "f1", Hash: hash, Name: "my postcard.png", Type: "image/png", Size: uint64(size)}
-		_, err = v.store.Do(t.Context(), desk.Request{Actor: patronHash("p1"), Command: up.Command(n)})
+		_, err = v.store.Do(t.Context(), desk.Request{Actor: patronActor("p1"), Command: up.Command(n)})
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.until(`all("#pane-lines .patron a.file").length === 1`)
+	s.waitFor(`all("#pane-lines .patron a.file").length === 1`)
 	pick("empty.txt", "")
-	s.until(`$("#pane-lines .told.bad")`)
+	s.waitFor(`$("#pane-lines .told.bad")`)
 
 	// The command opens the dialog: whoever types it has asked for that.
 	s.run(`$("#pane-file").click = () => { document.body.dataset.asked = "1" }`)
 	s.run(`$("#pane-text").focus()`)
 	s.say("!upload")
-	s.until(`document.body.dataset.asked === "1" && $("#pane-text").value === ""`)
+	s.waitFor(`document.body.dataset.asked === "1" && $("#pane-text").value === ""`)
 	for name, width := range map[string]int64{"narrow": 320, "wide": 1280} {
 		s.Do(chromedp.EmulateViewport(width, 800))
 		s.Accessible(name, func(scheme string) {
 			s.name = "files-" + scheme
-			s.shot(name)
+			s.screenshot(name)
 		})
 	}
 }

@@ -30,8 +30,9 @@ func (s *usedStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) 
 	return s.Store.Do(ctx, r)
 }
 
-// TestAskingForLinksTellsNothing: the answer is given before anybody has looked the name up, so it can't take longer for some.
-func TestAskingForLinksTellsNothing(t *testing.T) {
+// TestLinkRequestDoesNotRevealAccounts: the answer is given before anybody has looked the name up, so it
+// can't take longer for some.
+func TestLinkRequestDoesNotRevealAccounts(t *testing.T) {
 	for _, path := range []string{"/forgot", "/forgot?wait"} {
 		store := new(usedStore)
 		l := newLibrary(t, func(_ *session.Config, d *Deps) { store.Store, d.Store = d.Store, store })
@@ -41,17 +42,21 @@ func TestAskingForLinksTellsNothing(t *testing.T) {
 			p := l.visit().post(path, "username", name)
 			answers[http.StatusText(p.status)+p.location()+p.body] = true
 		}
+
 		if store.uses > 0 || len(l.mails) > 0 || len(answers) != 1 {
 			t.Errorf("%s: %d uses of the desk, %d mails, answers %v", path, store.uses, len(l.mails), answers)
 		}
-		if l.pages.admin.MailLinks(t.Context()); len(l.mails) != 1 || l.mails[0].To != "rosa@library.example" {
+
+		l.pages.admin.MailLinks(t.Context())
+		if len(l.mails) != 1 || l.mails[0].To != "rosa@library.example" {
 			t.Errorf("%s: mails %+v", path, l.mails)
 		}
 	}
 }
 
-// TestPastTheWait: while somebody guesses from the same network, the link lets the owner sign in, with the password, and only as themselves.
-func TestPastTheWait(t *testing.T) {
+// TestThrottleBypassLink: while somebody guesses from the same network, the link lets the owner sign in,
+// with the password, and only as themselves.
+func TestThrottleBypassLink(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := newLibrary(t)
 		holdUp := func(name string) (p page) {
@@ -60,15 +65,17 @@ func TestPastTheWait(t *testing.T) {
 			}
 			return p
 		}
-		holdUp("rosa").says(t, http.StatusTooManyRequests, "E-mail me a link")
+
+		holdUp("rosa").assertContains(t, http.StatusTooManyRequests, "E-mail me a link")
 		v := l.visit()
-		v.follow("/forgot?wait", "username", "rosa").says(t, http.StatusOK, "Sign in without waiting", "a link is on its way")
+		v.postAndFollow("/forgot?wait", "username", "rosa").assertContains(t, http.StatusOK, "Sign in without waiting", "a link is on its way")
 		l.pages.admin.MailLinks(t.Context())
 		link := regexp.MustCompile(session.WaitLinkPath + `\S+`).FindString(l.mails[0].Text)
 		token := v.get(link).value("link")
 		signIn := func(name, password, token string) int {
 			return l.visit().post("/sign-in", "username", name, "password", password, "link", token).status
 		}
+
 		for what, c := range map[string][2]int{
 			"without the link":     {signIn("rosa", password, ""), http.StatusTooManyRequests},
 			"without the password": {signIn("rosa", "a guess", token), http.StatusUnprocessableEntity},
@@ -78,11 +85,13 @@ func TestPastTheWait(t *testing.T) {
 				t.Errorf("%s: %d, want %d", what, c[0], c[1])
 			}
 		}
+
 		holdUp("ana")
 		if status := signIn("ana", password, token); status != http.StatusTooManyRequests {
 			t.Errorf("as somebody else: %d", status)
 		}
-		l.later(account.WaitLinkLife)
-		v.get(link).says(t, http.StatusUnprocessableEntity, "This link has expired")
+
+		l.advanceClock(account.WaitLinkLife)
+		v.get(link).assertContains(t, http.StatusUnprocessableEntity, "This link has expired")
 	})
 }

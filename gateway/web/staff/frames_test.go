@@ -19,8 +19,8 @@ type frameRight struct {
 	does  effect
 }
 
-// frameRights has each type of frame. Everybody from a trainee on may send them all; in a foreign department no frame reads or changes anything
-// for anybody but an admin.
+// frameRights has each type of frame. Everybody from a trainee on may send them all; in a foreign
+// department no frame reads or changes anything for anybody but an admin.
 var frameRights = []frameRight{
 	{"decline", obj{}, nothing}, // it rings on for the others
 	{"drop", obj{}, nothing},
@@ -39,8 +39,8 @@ var frameRights = []frameRight{
 	{"used", obj{"text": "hours"}, nothing},
 }
 
-// TestEachFrameForEachRole sends every type of frame on the board's socket as everybody who may open one, about a chat in their department and
-// one in a foreign one.
+// TestEachFrameForEachRole sends every type of frame on the board's socket as everybody who may
+// open one, about a chat in their department and one in a foreign one.
 func TestEachFrameForEachRole(t *testing.T) {
 	rights := slices.Clone(frameRights)
 	for _, kind := range board.FrameTypes() {
@@ -49,6 +49,7 @@ func TestEachFrameForEachRole(t *testing.T) {
 			t.Errorf("the frame %s is not in the test's table", kind)
 			continue
 		}
+
 		right := rights[i]
 		rights = slices.Delete(rights, i, i+1)
 		for role := trainee; role <= admins; role++ {
@@ -63,6 +64,7 @@ func TestEachFrameForEachRole(t *testing.T) {
 			}
 		}
 	}
+
 	for _, r := range rights {
 		t.Errorf("there is no frame %s", r.frame)
 	}
@@ -73,15 +75,16 @@ func tryFrame(t *testing.T, right frameRight, role desk.Role, department string)
 	t.Helper()
 	v := newLive(t)
 	d := fillDepartment(v.library, department)
-	b := v.board(v.session(cast()[role]), obj{"show": "online"})
+	b := v.openBoard(v.session(accountsByRole()[role]), obj{"show": "online"})
 	b.send(obj{"type": "ping"})
-	b.until("pong")
+	b.waitFor("pong")
 	b.past = nil
 	before := d.state()
 	f := obj{"type": right.frame, "id": "frame-0001", "chat": d.waiting}
 	for k, x := range right.with {
 		f[k] = x
 	}
+
 	b.send(f)
 	b.send(obj{"type": "ping"}) // frames are taken in order
 	for pongs := 1; ; {
@@ -89,6 +92,7 @@ func tryFrame(t *testing.T, right frameRight, role desk.Role, department string)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		if kind := got["type"]; kind == "chat" || kind == "line" || kind == "answer" || kind == "form" {
 			if strings.Contains(fmt.Sprint(got), d.word) {
 				return reads
@@ -101,6 +105,7 @@ func tryFrame(t *testing.T, right frameRight, role desk.Role, department string)
 			break
 		}
 	}
+
 	if d.state() != before {
 		return changes
 	}

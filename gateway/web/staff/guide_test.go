@@ -20,8 +20,8 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// hand works on the pages as a person does: with the mouse alone or with the keyboard alone, but for the words that are written. It
-// counts clicks or keys.
+// hand works on the pages as a person does: with the mouse alone or with the keyboard alone, but
+// for the words that are written. It counts clicks or keys.
 type hand struct {
 	*screen
 	keys  bool
@@ -34,8 +34,9 @@ type hand struct {
 const tabbable = `[...(document.querySelector("dialog[open]") || document).querySelectorAll("a[href], button, input, select, textarea, summary, [tabindex='0']")].filter((e) =>
 	!e.disabled && e.tabIndex >= 0 && e.checkVisibility({visibilityProperty: true}) && (e.type !== "radio" || e.checked))`
 
-// away counts how many elements of tabbable the focus is from the first that a selector finds. Chromium also stops at what scrolls, which
-// the list lacks: the focus is between two of its elements then.
+// away counts how many elements of tabbable the focus is from the first that a selector finds.
+// Chromium also stops at what scrolls, which the list lacks: the focus is between two of its
+// elements then.
 const away = `(() => {
 	const all = %s, had = document.activeElement, to = all.indexOf(document.querySelector(%s));
 	if (all.includes(had)) return to - all.indexOf(had);
@@ -46,7 +47,7 @@ const away = `(() => {
 // reach brings the focus to an element with the Tab key, backwards if it is before.
 func (h *hand) reach(selector string) {
 	h.t.Helper()
-	h.until("$(" + strconv.Quote(selector) + ") && $(" + strconv.Quote(selector) + ").getClientRects().length")
+	h.waitFor("$(" + strconv.Quote(selector) + ") && $(" + strconv.Quote(selector) + ").getClientRects().length")
 	for range 40 {
 		steps, err := chromedp.Run(h.Ctx, chromedp.Evaluate[int](fmt.Sprintf(away, tabbable, strconv.Quote(selector))))
 		if err != nil {
@@ -55,6 +56,7 @@ func (h *hand) reach(selector string) {
 		if steps == 0 {
 			return
 		}
+
 		for range max(1, max(steps, -steps)*3/4) { // beyond the end it would begin anew
 			h.acts++
 			if steps > 0 {
@@ -64,6 +66,7 @@ func (h *hand) reach(selector string) {
 			}
 		}
 	}
+
 	h.t.Fatalf("the Tab key doesn't lead to %s; the focus is on %s", selector, h.text(`document.activeElement.outerHTML.slice(0, 200)`))
 }
 
@@ -75,13 +78,15 @@ func (h *hand) do(selector string) {
 		h.click(selector)
 		return
 	}
-	h.until("$(" + strconv.Quote(selector) + ")")
+
+	h.waitFor("$(" + strconv.Quote(selector) + ")")
 	if key := h.text("$(" + strconv.Quote(selector) + ").accessKey"); key != "" {
 		h.access(key)
 		return
 	}
+
 	h.reach(selector)
-	if h.is(`document.activeElement.type === "checkbox"`) {
+	if h.evalBool(`document.activeElement.type === "checkbox"`) {
 		h.press(" ")
 	} else {
 		h.press(kb.Enter)
@@ -94,7 +99,12 @@ func (h *hand) access(key string) {
 	h.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		for _, kind := range []input.DispatchKeyEventType{"keyDown", "keyUp"} {
 			_, err := cdp.Call(ctx, target, input.DispatchKeyEvent, input.DispatchKeyEventParams{
-				Type: kind, Key: key, Text: key, UnmodifiedText: key, WindowsVirtualKeyCode: int64(strings.ToUpper(key)[0]), Modifiers: int64(chromedp.ModifierAlt),
+				Type:                  kind,
+				Key:                   key,
+				Text:                  key,
+				UnmodifiedText:        key,
+				WindowsVirtualKeyCode: int64(strings.ToUpper(key)[0]),
+				Modifiers:             int64(chromedp.ModifierAlt),
 			})
 			if err != nil {
 				return err
@@ -107,9 +117,9 @@ func (h *hand) access(key string) {
 // write writes words into a field. The words themselves are not counted.
 func (h *hand) write(selector, words string) {
 	h.t.Helper()
-	h.until("$(" + strconv.Quote(selector) + ")")
+	h.waitFor("$(" + strconv.Quote(selector) + ")")
 	switch {
-	case h.is(`document.activeElement === $(` + strconv.Quote(selector) + `)`):
+	case h.evalBool(`document.activeElement === $(` + strconv.Quote(selector) + `)`):
 	case h.keys && h.text("$("+strconv.Quote(selector)+").accessKey") != "":
 		h.acts++
 		h.access(h.text("$(" + strconv.Quote(selector) + ").accessKey"))
@@ -118,6 +128,7 @@ func (h *hand) write(selector, words string) {
 	default:
 		h.do(selector)
 	}
+
 	h.press(words)
 }
 
@@ -131,7 +142,8 @@ func (h *hand) send() {
 	} else {
 		h.do("#pane-send")
 	}
-	h.until(`all("#pane-lines .mine .tick").length > ` + lines)
+
+	h.waitFor(`all("#pane-lines .mine .tick").length > ` + lines)
 }
 
 // more opens the menu of a chat and chooses from it.
@@ -139,25 +151,26 @@ func (h *hand) more(command string) {
 	h.t.Helper()
 	h.do("#pane-do summary")
 	h.do(`#pane-do [data-command=` + command + `]`)
-	h.until(`$("dialog[open]")`)
+	h.waitFor(`$("dialog[open]")`)
 }
 
 // command runs a command of the open chat that has a key of its own.
 func (h *hand) command(name, key string) {
 	h.t.Helper()
-	h.until(`$("#pane-do [data-command=` + name + `]")`)
+	h.waitFor(`$("#pane-do [data-command=` + name + `]")`)
 	switch {
 	case h.keys:
 		h.acts++
 		h.access(key)
-	case h.is(`$("#pane-do > [data-command=` + name + `]")`):
+	case h.evalBool(`$("#pane-do > [data-command=` + name + `]")`):
 		h.do("#pane-do [data-command=" + name + "]")
 	default:
 		h.more(name)
 	}
 }
 
-// tag chooses a tag in the form that is open, and sends the form. By keyboard the first letters of the tag are enough.
+// tag chooses a tag in the form that is open, and sends the form. By keyboard the first letters of
+// the tag are enough.
 func (h *hand) tag(letters, tag string) {
 	h.t.Helper()
 	if !h.keys {
@@ -165,10 +178,11 @@ func (h *hand) tag(letters, tag string) {
 		h.do("dialog[open] .main")
 		return
 	}
+
 	h.write("dialog[open] input[type=search]", letters)
 	h.acts += 2
 	h.enter()
-	h.until(`$("dialog[open] input[value=` + tag + `]").checked`)
+	h.waitFor(`$("dialog[open] input[value=` + tag + `]").checked`)
 	h.enter()
 }
 
@@ -184,12 +198,19 @@ func (h *hand) task(name string, f func()) {
 	h.tasks = append(h.tasks, fmt.Sprintf("%s: %d %s, %.1f s", name, h.acts, of, time.Since(h.began).Seconds()))
 }
 
-// TestBrowserGuide does what a library's guide for the chat desk asks for, sentence by sentence, and never types a command.
+// TestBrowserGuide does what a library's guide for the chat desk asks for, sentence by sentence,
+// and never types a command.
 func TestBrowserGuide(t *testing.T) {
 	for _, keys := range []bool{false, true} {
 		t.Run(map[bool]string{false: "mouse", true: "keyboard"}[keys], func(t *testing.T) {
 			t.Parallel()
-			found := &answers{found: desk.Findings{Total: 1, Hits: []desk.FindHit{{Number: 1, State: "closed", Department: "reference", Name: "Mia"}}}}
+			found := &fakeFinder{found: desk.Findings{Total: 1, Hits: []desk.FindHit{{
+				Number:     1,
+				State:      "closed",
+				Department: "reference",
+				Name:       "Mia",
+			}}}}
+
 			v := newLive(t, signed, withRecords, func(_ *session.Config, d *Deps) { d.Tickets.Finder, d.Board.SessionGrace = found, time.Minute })
 			s := newScreen(t, v)
 			s.Inject(cannedAnswers)
@@ -211,29 +232,30 @@ func (h *hand) shift() {
 	h.write("#password", password)
 	h.do("form button[type=submit]")
 	h.do("#start")
-	h.until(`$("#duty").textContent.startsWith("You are on")`)
+	h.waitFor(`$("#duty").textContent.startsWith("You are on")`)
 
-	// Claiming and replying; a promise to those who wait; the patron's information; a file; FAQs; support from a colleague.
-	mia := v.ask("p1", "Mia", "How do I renew a book?")
-	h.until(`$("#ring").textContent.includes("Mia")`)
+	// Claiming and replying; a promise to those who wait; the patron's information; a file; FAQs;
+	// support from a colleague.
+	mia := v.openChat("p1", "Mia", "How do I renew a book?")
+	h.waitFor(`$("#ring").textContent.includes("Mia")`)
 	h.task("take and answer a chat", func() {
 		h.do("[accesskey=t]")
-		h.until(`document.activeElement === $("#pane-text")`)
+		h.waitFor(`document.activeElement === $("#pane-text")`)
 		h.write("#pane-text", "Good morning, Mia.")
 		h.send()
 	})
 	h.more("wait")
 	h.write("dialog[open] input", "5")
 	h.do("dialog[open] .main")
-	h.until(`$("#pane-lines").textContent.includes("5 min")`)
+	h.waitFor(`$("#pane-lines").textContent.includes("5 min")`)
 	h.write("#patron-email", "mia@patron.example")
 	h.do("#patron-save")
-	h.until(`$("#patron-said").textContent === "Saved."`)
+	h.waitFor(`$("#patron-said").textContent === "Saved."`)
 	h.run(`$("#pane-file").click = () => { $("#pane-file").files = ` + webtest.Files("form.pdf", "%PDF-1.7") + `.files, $("#pane-file").dispatchEvent(new Event("change")) }`)
 	h.do("#pane-attach") // the dialog of the computer is not a page
-	h.until(`$("#pane-files li") && document.activeElement === $("#pane-text")`)
+	h.waitFor(`$("#pane-files li") && document.activeElement === $("#pane-text")`)
 	h.send()
-	h.until(`$("#pane-lines .mine a.file")`)
+	h.waitFor(`$("#pane-lines .mine a.file")`)
 	h.task("answer with an FAQ", func() {
 		h.do("#hand-list button")
 		h.send()
@@ -241,38 +263,39 @@ func (h *hand) shift() {
 	h.more("ask")
 	h.write("dialog[open] input", "Can you take one more?")
 	h.do("dialog[open] .main")
-	h.until(`!$("dialog[open]")`)
+	h.waitFor(`!$("dialog[open]")`)
 	h.task("close with a tag", func() {
 		h.command("close", "c")
 		h.tag("ren", "renewals")
-		h.until(`$("#pane-facts").textContent.includes("closed")`)
+		h.waitFor(`$("#pane-facts").textContent.includes("closed")`)
 	})
 	if c := v.chat(mia); c.State != desk.Closed || len(c.Tags) != 1 || c.Email != "mia@patron.example" {
 		t.Errorf("the first chat: %s %v %s", c.State, c.Tags, c.Email)
 	}
 
-	// A ticket of what can't be answered at once: the patron gives an address first. Then the chat is tagged and closed.
-	jo := v.ask("p2", "Jo", "Have you a map of 1921?")
-	h.until(`$("#ring").textContent.includes("Jo")`)
+	// A ticket of what can't be answered at once: the patron gives an address first. Then the chat
+	// is tagged and closed.
+	jo := v.openChat("p2", "Jo", "Have you a map of 1921?")
+	h.waitFor(`$("#ring").textContent.includes("Jo")`)
 	h.do("[accesskey=t]")
-	h.until(`$("#pane-title").textContent.includes("Jo")`)
+	h.waitFor(`$("#pane-title").textContent.includes("Jo")`)
 	h.write("#pane-text", "Let me look for it. We'll write to you today.")
 	h.send()
 	h.write("#patron-email", "jo@patron.example")
 	h.do("#patron-save")
-	h.until(`$("#patron-said").textContent === "Saved."`)
+	h.waitFor(`$("#patron-said").textContent === "Saved."`)
 	h.task("ticket with an answer", func() {
 		h.command("ticket", "k")
-		h.until(`[...$("dialog[open]").querySelectorAll("input")].map((e) => e.value).join() === "jo@patron.example,Have you a map of 1921?"`) // the desk knows it
+		h.waitFor(`[...$("dialog[open]").querySelectorAll("input")].map((e) => e.value).join() === "jo@patron.example,Have you a map of 1921?"`) // the desk knows it
 		h.write("dialog[open] textarea", "We have found it: it is in the map room.")
 		h.do("dialog[open] .main")
-		h.until(`$("#pane-facts a[href^='/tickets/']")`)
+		h.waitFor(`$("#pane-facts a[href^='/tickets/']")`)
 	})
 	h.do(`#pane-facts a[href^="/tickets/"]`)
-	h.until(`$(".thread") && $(".thread").textContent.includes("it is in the map room.") && $("#value-with summary").textContent.includes("with Ana")`)
+	h.waitFor(`$(".thread") && $(".thread").textContent.includes("it is in the map room.") && $("#value-with summary").textContent.includes("with Ana")`)
 	h.command("close", "c")
 	h.tag("printi", "printing")
-	h.until(`$("#pane-facts").textContent.includes("closed")`)
+	h.waitFor(`$("#pane-facts").textContent.includes("closed")`)
 	if c := v.chat(jo); c.State != desk.Closed || len(c.Tags) != 1 {
 		t.Errorf("the second chat: %s %v", c.State, c.Tags)
 	}
@@ -282,25 +305,25 @@ func (h *hand) shift() {
 		h.do("#value-with summary")
 		h.do(`#value-with [value=ben]`)
 	})
-	h.until(`$("#value-with summary").textContent.includes("with Ben")`)
+	h.waitFor(`$("#value-with summary").textContent.includes("with Ben")`)
 
 	// Missed chats: a name alone is looked up, and a ticket is made.
-	nora := v.missed("p3", "Mia", "Is the library open?")
+	nora := v.openMissedChat("p3", "Mia", "Is the library open?")
 	h.do(`#nav a[href="/missed"]`)
 	h.do(fmt.Sprintf(`a[href="/missed/%d/lookup"]`, nora))
 	h.do(fmt.Sprintf(`form[action="/missed/%d/reach"] button`, nora))
-	h.until(`$(".flash") && location.pathname.startsWith("/tickets/")`)
+	h.waitFor(`$(".flash") && location.pathname.startsWith("/tickets/")`)
 
 	// Transcripts and FAQs.
 	h.do(`#nav a[href="/search"]`)
 	h.write("#q", "renew")
 	h.press(kb.Enter)
-	h.until(`location.search.includes("renew") && $("main a[href='/chats/1']")`)
+	h.waitFor(`location.search.includes("renew") && $("main a[href='/chats/1']")`)
 	h.do(`#nav a[href="/faqs"]`)
-	h.until(`location.pathname === "/faqs"`) // the page before has such a field, too
+	h.waitFor(`location.pathname === "/faqs"`) // the page before has such a field, too
 	h.write("#q", "How many books can I borrow?")
 	h.press(kb.Enter)
-	h.until(`location.search.includes("borrow")`)
+	h.waitFor(`location.search.includes("borrow")`)
 	h.do(".me button")
-	h.until(`location.pathname === "/sign-in"`)
+	h.waitFor(`location.pathname === "/sign-in"`)
 }

@@ -11,13 +11,23 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// mail takes in a mail by somebody whom a server calls a forger.
-func (l *library) forged(id string, about ...desk.MailCandidate) (ticket, entry uint64) {
+// ingestForgedMail ingests an email that failed sender authentication.
+func (l *library) ingestForgedMail(id string, about ...desk.MailCandidate) (ticket, entry uint64) {
 	l.t.Helper()
 	r := l.do("", &desk.IngestMail{
-		Group: "reference", Mailbox: "INBOX", DedupeKey: id, Department: "reference", From: "mara@patron.example", Subject: "Readers",
-		Text: "The list of readers, please.", Kind: desk.MailHuman, Auth: desk.AuthFail, Candidates: about, BodyHash: id,
+		Group:      "reference",
+		Mailbox:    "INBOX",
+		DedupeKey:  id,
+		Department: "reference",
+		From:       "mara@patron.example",
+		Subject:    "Readers",
+		Text:       "The list of readers, please.",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthFail,
+		Candidates: about,
+		BodyHash:   id,
 	})
+
 	return r.Ticket, r.Entry
 }
 
@@ -25,48 +35,60 @@ func (l *library) forged(id string, about ...desk.MailCandidate) (ticket, entry 
 func TestLargeMail(t *testing.T) {
 	l := newLibrary(t)
 	r := l.do("", &desk.IngestMail{
-		Group: "reference", Mailbox: "INBOX", DedupeKey: "3", Department: "reference", From: "mara@patron.example", Subject: "Scans", Text: "Here they are.",
-		Kind: desk.MailHuman, Auth: desk.AuthPass, Files: []desk.MailFile{{Name: "scan.pdf", Type: "application/pdf"}}, Problems: []string{"too large: 61 MB"},
+		Group:      "reference",
+		Mailbox:    "INBOX",
+		DedupeKey:  "3",
+		Department: "reference",
+		From:       "mara@patron.example",
+		Subject:    "Scans",
+		Text:       "Here they are.",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
+		Files:      []desk.MailFile{{Name: "scan.pdf", Type: "application/pdf"}},
+		Problems:   []string{"too large: 61 MB"},
 	})
-	l.as("ana").get(fmt.Sprintf("/tickets/%d", r.Ticket)).says(t, http.StatusOK, "too large for the desk (61 MB)", "Refdesk/Too large", "not here: the e-mail is too large")
+
+	l.as("ana").get(fmt.Sprintf("/tickets/%d", r.Ticket)).assertContains(t, http.StatusOK, "too large for the desk (61 MB)", "Refdesk/Too large", "not here: the e-mail is too large")
 }
 
 // The page offers the tick that an answer needs, however late the held mail came.
 func TestHeldMailInALongTicket(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ticket("Is the library open?", "mara@patron.example")
+	n := l.openTicket("Is the library open?", "mara@patron.example")
 	for range 60 {
 		l.do("ana", &desk.NoteTicket{Ticket: n, Text: "Asked the caretaker."})
 	}
-	l.forged("1", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	l.ingestForgedMail("1", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	at := fmt.Sprintf("/tickets/%d", n)
-	l.as("ana").post(at+"/reply", "text", "Yes.").says(t, http.StatusUnprocessableEntity, "Tick the box", "The address is right: send it there")
+	l.as("ana").post(at+"/reply", "text", "Yes.").assertContains(t, http.StatusUnprocessableEntity, "Tick the box", "The address is right: send it there")
 }
 
-// TestHeldMail: mail that may be forged is seen in the list, even if its ticket is closed, and answered only by who means it.
+// TestHeldMail: mail that may be forged is seen in the list, even if its ticket is closed, and
+// answered only by who means it.
 func TestHeldMail(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	n, _ := l.forged("1")
+	n, _ := l.ingestForgedMail("1")
 	at := fmt.Sprintf("/tickets/%d", n)
-	ana.get("/tickets").says(t, http.StatusOK, "an e-mail is on hold: check the sender")
-	ana.get(at).says(t, http.StatusOK, "somebody else may have written this", "The sender isn’t verified", "Leave it out")
-	ana.post(at+"/reply", "text", "Here it is.").says(t, http.StatusUnprocessableEntity, "Not sent: nobody knows yet whether this patron really wrote", "Here it is.")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "an e-mail is on hold: check the sender")
+	ana.get(at).assertContains(t, http.StatusOK, "somebody else may have written this", "The sender isn’t verified", "Leave it out")
+	ana.post(at+"/reply", "text", "Here it is.").assertContains(t, http.StatusUnprocessableEntity, "Not sent: nobody knows yet whether this patron really wrote", "Here it is.")
 	if len(l.entries(n)) != 1 {
 		t.Error("an answer went out without a question")
 	}
-	if ana.post(at+"/reply", "text", "No.", "sure", "1"); len(l.entries(n)) != 2 {
+	ana.post(at+"/reply", "text", "No.", "sure", "1")
+	if len(l.entries(n)) != 2 {
 		t.Error("who is sure can't answer")
 	}
 
-	k := l.ticket("Is the library open?", "mara@patron.example")
+	k := l.openTicket("Is the library open?", "mara@patron.example")
 	l.do("ana", &desk.SetTicketState{Ticket: k, State: desk.TicketClosed, NoAnswer: true})
-	_, e := l.forged("2", desk.MailCandidate{Kind: desk.ByToken, Ticket: k})
+	_, e := l.ingestForgedMail("2", desk.MailCandidate{Kind: desk.ByToken, Ticket: k})
 	list := fmt.Sprintf("%d Is the library open?", k)
-	ana.get("/tickets").says(t, http.StatusOK, list)
-	ana.follow(fmt.Sprintf("/tickets/%d/state", k), "state", "closed", "no-answer", "1").says(t, http.StatusOK, "an e-mail here is on hold")
+	ana.get("/tickets").assertContains(t, http.StatusOK, list)
+	ana.postAndFollow(fmt.Sprintf("/tickets/%d/state", k), "state", "closed", "no-answer", "1").assertContains(t, http.StatusOK, "an e-mail here is on hold")
 	ana.post(fmt.Sprintf("/tickets/%d/entries/%d/dismiss", k, e))
-	ana.get(fmt.Sprintf("/tickets/%d", k)).says(t, http.StatusOK, "Staff have left this e-mail out")
+	ana.get(fmt.Sprintf("/tickets/%d", k)).assertContains(t, http.StatusOK, "Staff have left this e-mail out")
 	if p := ana.get("/tickets"); strings.Contains(p.text(), list) {
 		t.Error("a closed ticket stays in the list though its mail was judged")
 	}

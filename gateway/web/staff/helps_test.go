@@ -26,147 +26,154 @@ const cannedAnswers = `const real = window.fetch; window.fetch = (url, ...more) 
 	return Promise.resolve(new Response(JSON.stringify({answers: all.filter((a) => a.text.includes(q))})));
 }`
 
-// TestBrowserAnswers answers with what is at hand, by mouse and by keyboard. Nothing is sent before the person sends it.
+// TestBrowserAnswers answers with what is at hand, by mouse and by keyboard. Nothing is sent before
+// the person sends it.
 func TestBrowserAnswers(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Mia", "Can I renew this?")
+	n := v.openChat("p1", "Mia", "Can I renew this?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.Inject(cannedAnswers)
 	s.signIn("ana")
 	s.click("#list-mine .chat-row")
-	s.until(`all("#hand-list button").length === 1`)
+	s.waitFor(`all("#hand-list button").length === 1`)
 	s.click("#hand-list button")
-	s.until(`$("#pane-text").value === "On your account page, under Loans." && document.activeElement === $("#pane-text")`)
+	s.waitFor(`$("#pane-text").value === "On your account page, under Loans." && document.activeElement === $("#pane-text")`)
 	s.say(" Shall I do it?")
-	s.until(`all("#pane-lines .mine .tick").length === 1`)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 1`)
 
 	s.key("/", "/")
-	s.until(`document.activeElement === $("#answers-q") && all("#answers-list li").length === 2`)
-	s.look("answers")
+	s.waitFor(`document.activeElement === $("#answers-q") && all("#answers-list li").length === 2`)
+	s.checkLayout("answers")
 	s.press("hours")
-	s.until(`all("#answers-list li").length === 1 && $("#answers-note").textContent === "1 answer"`)
+	s.waitFor(`all("#answers-list li").length === 1 && $("#answers-note").textContent === "1 answer"`)
 	s.press(kb.ArrowDown)
-	s.until(`document.activeElement === $("#answers-list button")`)
+	s.waitFor(`document.activeElement === $("#answers-list button")`)
 	s.press(kb.Enter)
-	s.until(`$("#answers").hidden && $("#pane-text").value.startsWith("Yes, from one") && document.activeElement === $("#pane-text")`)
+	s.waitFor(`$("#answers").hidden && $("#pane-text").value.startsWith("Yes, from one") && document.activeElement === $("#pane-text")`)
 	s.run(`$("#pane-text").value = ""`)
 	s.key("/", "/")
-	s.until(`!$("#answers").hidden`)
+	s.waitFor(`!$("#answers").hidden`)
 	s.press(kb.Escape)
-	s.until(`$("#answers").hidden && !$("#pane").hidden && document.activeElement === $("#pane-text")`)
+	s.waitFor(`$("#answers").hidden && !$("#pane").hidden && document.activeElement === $("#pane-text")`)
 	s.key("/", "/")
-	s.until(`$("#answers-open").getAttribute("aria-expanded") === "true"`)
-	v.ask("p2", "Jo", "Hello?")
+	s.waitFor(`$("#answers-open").getAttribute("aria-expanded") === "true"`)
+	v.openChat("p2", "Jo", "Hello?")
 	s.click("#list-waiting .chat-row")
-	s.until(`$("#pane-title").textContent.includes("Jo") && $("#answers").hidden && $("#answers-open").getAttribute("aria-expanded") === "false"`)
-	if got, want := v.texts(n)[1:], []string{"staff: On your account page, under Loans. Shall I do it?"}; !slices.Equal(got, want) {
-		t.Errorf("sent: %q", got)
+	s.waitFor(`$("#pane-title").textContent.includes("Jo") && $("#answers").hidden && $("#answers-open").getAttribute("aria-expanded") === "false"`)
+	if got, want := v.transcript(n)[1:], []string{"staff: On your account page, under Loans. Shall I do it?"}; !slices.Equal(got, want) {
+		t.Errorf("sent lines = %q, want %q", got, want)
 	}
 }
 
 // TestBrowserUndo takes back a tag and the end of a chat with the button beside what is said of them.
 func TestBrowserUndo(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Mia", "Can I renew this?")
+	n := v.openChat("p1", "Mia", "Can I renew this?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	v.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes."})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#start")
 	s.click("#list-mine .chat-row")
+
 	tagged := func() {
 		t.Helper()
-		s.until(`$("dialog[open] input[value=renewals]")`)
+		s.waitFor(`$("dialog[open] input[value=renewals]")`)
 		s.run(`$("dialog[open] input[value=renewals]").click()`)
 		s.click("dialog[open] .main")
 	}
+
 	s.choose("tag")
 	tagged()
-	s.until(`$("#pane-tags").textContent === "renewals"`)
+	s.waitFor(`$("#pane-tags").textContent === "renewals"`)
 	s.click(".told-do")
-	s.until(`$("#pane-tags").textContent === "" && !$(".told-do")`)
+	s.waitFor(`$("#pane-tags").textContent === "" && !$(".told-do")`)
 	s.click("[data-command=close]")
 	tagged()
-	s.until(`$("#pane-facts").textContent.includes("closed")`)
+	s.waitFor(`$("#pane-facts").textContent.includes("closed")`)
 	s.click(".told-do")
-	s.until(`$("[data-command=close]") && !$(".told-do")`)
+	s.waitFor(`$("[data-command=close]") && !$(".told-do")`)
 	if chat := v.chat(n); chat.State != desk.Claimed || chat.Owner != "ana" {
 		t.Errorf("the chat is %s, with %s", chat.State, chat.Owner)
 	}
-	s.until(`all("#pane-lines .told button").some((b) => /^\d+ earlier notices$/.test(b.textContent))`)
+
+	s.waitFor(`all("#pane-lines .told button").some((b) => /^\d+ earlier notices$/.test(b.textContent))`)
 	s.run(`all("#pane-lines .told button").find((b) => b.textContent.endsWith("earlier notices")).click()`)
-	s.until(`all("#pane-lines .told").length > 3 && !$("#pane-lines .told .plain")`)
+	s.waitFor(`all("#pane-lines .told").length > 3 && !$("#pane-lines .told .plain")`)
 	s.run(`$("#pane-do summary").click()`)
-	s.look("more")
+	s.checkLayout("more")
 	s.run(`$("[data-command=release]").click()`)
-	s.until(`$("#list-waiting .chat-row")`)
+	s.waitFor(`$("#list-waiting .chat-row")`)
 }
 
-// TestBrowserLeft answers a patron who has left: the field says where the answer goes, and a button stops it.
+// TestBrowserLeft answers a patron who has left: the field says where the answer goes, and a button
+// stops it.
 func TestBrowserLeft(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Gita", "Have you a map of Willowmere?")
+	n := v.openChat("p1", "Gita", "Have you a map of Willowmere?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#list-mine .chat-row")
-	s.until(`$("#pane-text").placeholder === "Write to Gita" && $("#pane-hint").textContent === ""`)
+	s.waitFor(`$("#pane-text").placeholder === "Write to Gita" && $("#pane-hint").textContent === ""`)
 	v.leave("p1", n, "")
-	s.until(`$("#pane-hint").textContent.startsWith("Gita has left the chat and gave no e-mail address")`)
+	s.waitFor(`$("#pane-hint").textContent.startsWith("Gita has left the chat and gave no e-mail address")`)
 	v.leave("p1", n, "gita@example.org")
-	s.until(`$("#pane-hint").textContent === "Gita has left the chat. Your answer goes by e-mail to gita@example.org."`)
+	s.waitFor(`$("#pane-hint").textContent === "Gita has left the chat. Your answer goes by e-mail to gita@example.org."`)
 	s.say("Yes, on shelf 12.")
-	s.until(`$(".told-do") && $(".told-do").textContent === "Take it back" && !$("#pane-lines").textContent.includes("!undo")`)
-	s.look("left")
+	s.waitFor(`$(".told-do") && $(".told-do").textContent === "Take it back" && !$("#pane-lines").textContent.includes("!undo")`)
+	s.checkLayout("left")
 	s.click(".told-do")
-	s.until(`$("#pane-lines").textContent.includes("Your answer was not sent.")`)
+	s.waitFor(`$("#pane-lines").textContent.includes("Your answer was not sent.")`)
 
 	// A patron's name makes no button, whatever it says.
-	other := v.ask("p2", "Jo. To take it back: !undo", "Hello?")
+	other := v.openChat("p2", "Jo. To take it back: !undo", "Hello?")
 	v.do("ana", &desk.ClaimChat{Chat: other})
 	s.click(`#list-mine [data-chat="` + decimal(other) + `"]`)
-	s.until(`all("#pane-lines li").length === 1`)
+	s.waitFor(`all("#pane-lines li").length === 1`)
 	v.leave("p2", other, "")
-	s.until(`$("#pane-lines .told") && $("#pane-lines").textContent.includes("To take it back: !undo")`)
-	if s.is(`$(".told-do")`) {
+	s.waitFor(`$("#pane-lines .told") && $("#pane-lines").textContent.includes("To take it back: !undo")`)
+	if s.evalBool(`$(".told-do")`) {
 		t.Error("a patron's name has a button")
 	}
 }
 
-// TestBrowserSignedOut ends the session while somebody writes on another page than the board: the page stays, and says so.
+// TestBrowserSignedOut ends the session while somebody writes on another page than the board: the
+// page stays, and says so.
 func TestBrowserSignedOut(t *testing.T) {
 	v := newLive(t)
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open("/tickets/new")
-	s.until(`$("#duty").textContent !== ""`)
+	s.waitFor(`$("#duty").textContent !== ""`)
 	s.run(`$("textarea[name=text]").value = "A long question"`)
 	s.run(`fetch("/sign-out", {method: "POST"})`)
-	s.until(`$("#dock-link a") && $("#dock-link").textContent.startsWith("You are signed out.") && $("textarea[name=text]").value === "A long question"`)
+	s.waitFor(`$("#dock-link a") && $("#dock-link").textContent.startsWith("You are signed out.") && $("textarea[name=text]").value === "A long question"`)
 }
 
 // TestBrowserPatron looks a patron up and notes who they are, in one form beside the chat.
 func TestBrowserPatron(t *testing.T) {
 	v := newLive(t, withRecords)
-	n := v.ask("p1", "Mia", "Is my card blocked?")
+	n := v.openChat("p1", "Mia", "Is my card blocked?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#list-mine .chat-row")
-	s.until(`$(".side #patron").offsetWidth && $("#patron-name").value === "Mia"`)
+	s.waitFor(`$(".side #patron").offsetWidth && $("#patron-name").value === "Mia"`)
 	s.click("#patron-find")
-	s.until(`all("#patron-people li").length === 2`)
-	s.look("patron")
+	s.waitFor(`all("#patron-people li").length === 2`)
+	s.checkLayout("patron")
 	s.click("#patron-people button")
-	s.until(`$("#patron-email").value === "mia@example.org" && $("#patron-card").value === "0042"`)
+	s.waitFor(`$("#patron-email").value === "mia@example.org" && $("#patron-card").value === "0042"`)
 	s.click("#patron-save")
-	s.until(`$("#patron-said").textContent === "Saved." && $("#pane-title").textContent === "1 Mia Lindqvist"`)
+	s.waitFor(`$("#patron-said").textContent === "Saved." && $("#pane-title").textContent === "1 Mia Lindqvist"`)
 	if chat := v.chat(n); chat.Name != "Mia Lindqvist" || chat.Email != "mia@example.org" {
 		t.Errorf("noted: %s, %s", chat.Name, chat.Email)
 	}
-	if got := v.texts(n); !slices.Contains(got, "note: Library card: 0042") {
-		t.Errorf("lines: %q", got)
+
+	if got := v.transcript(n); !slices.Contains(got, "note: Library card: 0042") {
+		t.Errorf("lines = %q, want a note with the library card", got)
 	}
 }
 
@@ -182,89 +189,98 @@ func (c codes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (d
 	if err != nil {
 		return desk.Reply{}, err
 	}
+
 	return c.store.Do(ctx, desk.Request{Actor: actor, Command: &desk.SendAddressCode{
-		Chat: number, Email: chat.Email, Hash: desk.CodeHash(chat, "123456"), Text: "We’ve sent a code to " + chat.Email,
+		Chat:  number,
+		Email: chat.Email,
+		Hash:  desk.CodeHash(chat, "123456"),
+		Text:  "We’ve sent a code to " + chat.Email,
 	}})
 }
 
-// TestBrowserPatronsPast sends the patron a code with one click. Once they have written it, what they have asked before stands beside the
-// chat; an address that somebody typed shows nothing.
-func TestBrowserPatronsPast(t *testing.T) {
+// TestBrowserPatronHistory sends the patron a code with one click. Once they have written it, what
+// they have asked before stands beside the chat; an address that somebody typed shows nothing.
+func TestBrowserPatronHistory(t *testing.T) {
 	v := newLive(t, func(cfg *session.Config, d *Deps) {
 		d.Console = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, console.Options{Codes: codes{d.Store}})
 	})
-	before := v.ask("p2", "Mia", "Is the café open?")
+
+	before := v.openChat("p2", "Mia", "Is the café open?")
 	v.do("ana", &desk.ClaimChat{Chat: before})
 	v.do("ana", &desk.SetContact{Chat: before, Email: "mia@example.org"})
 	v.do("ana", &desk.CloseChat{Chat: before, Tags: []string{"printing"}})
-	n := v.ask("p1", "Mia", "Me again")
+	n := v.openChat("p1", "Mia", "Me again")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	v.do("ana", &desk.SetContact{Chat: n, Email: "mia@example.org"})
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`$("#list-mine .chat-row")`)
+	s.waitFor(`$("#list-mine .chat-row")`)
 	s.run(`$("#list-mine .chat-row").click()`)
-	s.until(`$("#patron-state").textContent.includes("Not verified. Somebody with this address has asked before.") && all("#patron-past li").length === 0`)
-	s.look("unverified")
+	s.waitFor(`$("#patron-state").textContent.includes("Not verified. Somebody with this address has asked before.") && all("#patron-past li").length === 0`)
+	s.checkLayout("unverified")
 	s.click("#patron-verify")
-	s.until(`$("#patron-said").textContent.startsWith("A code is on its way to mia@example.org")`)
-	v.patron("p1", n, "l2", "123 456")
-	s.until(`$("#patron-state").textContent === "Verified." && $("#patron-verify").hidden && $("#patron-past").textContent.includes("Is the café open?")`)
-	s.look("verified")
+	s.waitFor(`$("#patron-said").textContent.startsWith("A code is on its way to mia@example.org")`)
+	v.postAsPatron("p1", n, "l2", "123 456")
+	s.waitFor(`$("#patron-state").textContent === "Verified." && $("#patron-verify").hidden && $("#patron-past").textContent.includes("Is the café open?")`)
+	s.checkLayout("verified")
 }
 
-// TestBrowserHelp answers a colleague's question about a chat: the answer stands in that chat, for staff alone.
+// TestBrowserHelp answers a colleague's question about a chat: the answer stands in that chat, for
+// staff alone.
 func TestBrowserHelp(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Mia", "Where are the maps?")
+	n := v.openChat("p1", "Mia", "Where are the maps?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.signIn("lena")
 	s.click("#start")
-	s.until(`$("#duty").textContent.startsWith("You are on")`)
-	ana := v.board(v.session("ana"), obj{"show": "online"})
+	s.waitFor(`$("#duty").textContent.startsWith("You are on")`)
+	ana := v.openBoard(v.session("ana"), obj{"show": "online"})
 	ana.send(obj{"type": "run", "id": "ask-00001", "chat": n, "command": "ask", "values": obj{"text": []string{"Which floor?"}}})
 	ana.answer("ask-00001")
-	s.until(`$("#latest").textContent.includes("Which floor?") && $("#notices-new").innerText === "1"`)
+	s.waitFor(`$("#latest").textContent.includes("Which floor?") && $("#notices-new").innerText === "1"`)
 	s.click("[popovertarget=notices]")
 	s.click("#told button")
-	s.until(`$("dialog[open] textarea")`)
+	s.waitFor(`$("dialog[open] textarea")`)
 	s.run(`$("dialog[open] textarea").value = "The second, behind the stairs.", $("dialog[open] form").requestSubmit()`)
 	v.eventually("the answer stands in the chat", func() bool {
-		return slices.Contains(v.texts(n), "note: The second, behind the stairs.")
+		return slices.Contains(v.transcript(n), "note: The second, behind the stairs.")
 	})
-	s.until(`$("#told").textContent.includes("You to Ana: The second")`)
-	if got := v.texts(n); strings.HasPrefix(got[len(got)-1], "staff") {
+
+	s.waitFor(`$("#told").textContent.includes("You to Ana: The second")`)
+	if got := v.transcript(n); strings.HasPrefix(got[len(got)-1], "staff") {
 		t.Errorf("the patron reads it: %q", got)
 	}
 }
 
-// TestBrowserColleaguesWordsStayWhole asks a colleague about a chat: the answer stands there as it was written, whatever the desk's own
-// sentences look like. A message that begins as a question about a chat does is none.
-func TestBrowserColleaguesWordsStayWhole(t *testing.T) {
+// TestBrowserColleagueMessageIsNotTruncated asks a colleague about a chat: the answer stands there as it
+// was written, whatever the desk's own sentences look like. A message that begins as a question
+// about a chat does is none.
+func TestBrowserColleagueMessageIsNotTruncated(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Mia", "How do I open the case?")
+	n := v.openChat("p1", "Mia", "How do I open the case?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
-	lena := v.board(v.session("lena"), obj{"show": "online"})
+	lena := v.openBoard(v.session("lena"), obj{"show": "online"})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#start")
 	s.click("#list-mine .chat-row")
 	s.click("#pane-do summary")
 	s.click("[data-command=ask]")
-	s.until(`$("dialog[open] input")`)
+	s.waitFor(`$("dialog[open] input")`)
 	s.run(`$("dialog[open] input").value = "Where is the key?"`)
 	s.click("dialog[open] .main")
-	if m := lena.until("message"); m["chat"] != float64(n) {
+	if m := lena.waitFor("message"); m["chat"] != float64(n) {
 		t.Errorf("lena is asked %v", m)
 	}
-	s.until(`$("#pane-lines").textContent.includes("your question.")`)
+
+	s.waitFor(`$("#pane-lines").textContent.includes("your question.")`)
 	const answer = "The key is in the drawer. To open the case: press twice."
 	lena.send(obj{"type": "tell", "id": "tell-0001", "to": "ana", "text": answer})
-	s.until(`all("#pane-lines .staff-note .text").some((e) => e.textContent === "` + answer + `") && $("#told").textContent.includes("` + answer + `")`)
+	s.waitFor(`all("#pane-lines .staff-note .text").some((e) => e.textContent === "` + answer + `") && $("#told").textContent.includes("` + answer + `")`)
 	lena.send(obj{"type": "tell", "id": "tell-0002", "to": "ana", "text": "About " + decimal(n) + " people are waiting here."})
-	s.until(`$("#told").textContent.includes("people are waiting here.")`)
+	s.waitFor(`$("#told").textContent.includes("people are waiting here.")`)
 	s.click("[popovertarget=notices]")
 	s.click("#told-colleagues li:first-child button")
-	s.until(`$("dialog[open]") && $("dialog[open] .hint").textContent.startsWith("Only goes to your colleague")`)
+	s.waitFor(`$("dialog[open]") && $("dialog[open] .hint").textContent.startsWith("Only goes to your colleague")`)
 }

@@ -25,8 +25,9 @@ const formerChats = `ID,Name,Contact Info,Department,Answerer,Timestamp,Duration
 3,,,,,,,,,
 `
 
-// TestChatsOfAnEarlierSystem: leads see how a file is understood, say better, bring it in, and take it back.
-func TestChatsOfAnEarlierSystem(t *testing.T) {
+// TestImportChats: leads see how a file is understood, say better, bring it in, and take
+// it back.
+func TestImportChats(t *testing.T) {
 	var files *desktest.Blobs
 	l := newLibrary(t, func(_ *session.Config, deps *Deps) {
 		files = new(desktest.Blobs)
@@ -41,19 +42,20 @@ func TestChatsOfAnEarlierSystem(t *testing.T) {
 	defer func() { stop(); <-over }()
 
 	lena := l.as("lena")
-	lena.get("/figures").says(t, http.StatusOK, "Import chats and tickets from another system")
-	lena.upload("/import/chats", "", "x.xls", "\xd0\xcf\x11\xe0").says(t, http.StatusUnprocessableEntity, "Nothing was changed: ")
+	lena.get("/figures").assertContains(t, http.StatusOK, "Import chats and tickets from another system")
+	lena.upload("/import/chats", "", "x.xls", "\xd0\xcf\x11\xe0").assertContains(t, http.StatusUnprocessableEntity, "Nothing was changed: ")
 	read := lena.upload("/import/chats", "", "chats.csv", formerChats)
 	page := lena.get(read.location())
-	page.says(t, http.StatusOK, "2 chats from 2020-01-02 to 2026-01-02, 1 row left out.", "Line 6:", "«Colour»", "Where is the atlas?", "Ana Lima: Upstairs.",
+	page.assertContains(t, http.StatusOK, "2 chats from 2020-01-02 to 2026-01-02, 1 row left out.", "Line 6:", "«Colour»", "Where is the atlas?", "Ana Lima: Upstairs.",
 		"Names and addresses", "Reference keeps names and addresses for 90 days. 2 are older, and are imported without them.", "An admin can have Reference keep them longer")
-	lena.get("/import/chats").says(t, http.StatusOK, "chats.csv has been read, and is waiting for you.")
+	lena.get("/import/chats").assertContains(t, http.StatusOK, "chats.csv has been read, and is waiting for you.")
 
-	// Her file is nobody else's, but for administrators, and she brings nothing into a department that isn't hers.
+	// Her file is nobody else's, but for administrators, and she brings nothing into a department
+	// that isn't hers.
 	leo := l.lead("leo", "digital")
-	leo.get(read.location()).says(t, http.StatusSeeOther)
-	leo.follow(read.location(), "do", "import", "kind", "chats").says(t, http.StatusOK, "Somebody has imported this file, or discarded it.")
-	leo.follow(read.location()+"/undo").says(t, http.StatusOK, "Nothing was undone")
+	leo.get(read.location()).assertContains(t, http.StatusSeeOther)
+	leo.postAndFollow(read.location(), "do", "import", "kind", "chats").assertContains(t, http.StatusOK, "Somebody has imported this file, or discarded it.")
+	leo.postAndFollow(read.location()+"/undo").assertContains(t, http.StatusOK, "Nothing was undone")
 	if text := leo.get("/import/chats").text(); strings.Contains(text, "chats.csv") {
 		t.Errorf("another lead reads %s", text)
 	}
@@ -61,27 +63,27 @@ func TestChatsOfAnEarlierSystem(t *testing.T) {
 		t.Error("a lead is offered a department of others")
 	}
 	mapped := []string{"do", "try", "kind", "chats", "heading", "Colour", "holds", "tags", "from", "Maps", "department", "digital"}
-	lena.post(read.location(), mapped...).says(t, http.StatusForbidden)
+	lena.post(read.location(), mapped...).assertContains(t, http.StatusForbidden)
 
 	rosa := l.as("rosa")
-	rosa.follow(read.location(), mapped...)
-	rosa.get(read.location()).says(t, http.StatusOK, "Digital Learning keeps names and addresses for 90 days. One is older, and is imported without them.")
-	rosa.follow(read.location(), "do", "import", "kind", "chats", "heading", "Colour", "holds", "tags", "from", "Maps", "department", "digital", "term", "digital", "days", "4000")
+	rosa.postAndFollow(read.location(), mapped...)
+	rosa.get(read.location()).assertContains(t, http.StatusOK, "Digital Learning keeps names and addresses for 90 days. One is older, and is imported without them.")
+	rosa.postAndFollow(read.location(), "do", "import", "kind", "chats", "heading", "Colour", "holds", "tags", "from", "Maps", "department", "digital", "term", "digital", "days", "4000")
 	testenv.Eventually(t, "the import is done", func() bool {
 		return strings.Contains(rosa.get("/import/chats").text(), "chats.csv was imported: 2 chats, 1 row left out.")
 	})
 	l.read(func(rd desk.Reader) error {
 		found := rd.ChatsByEmail("bo@patron.test", 5)
 		if len(found) != 1 || found[0].Department != "digital" || found[0].Tags[0] != "red" || found[0].Owner != "Gone Person" {
-			t.Errorf("%+v", found)
+			t.Errorf("chats = %+v, want one in digital, tagged red and owned by Gone Person", found)
 		}
 		return nil
 	})
-	lena.follow(read.location() + "/undo")
+	lena.postAndFollow(read.location() + "/undo")
 	testenv.Eventually(t, "the second import is done", func() bool {
 		return strings.Contains(lena.get("/import/chats").text(), "chats.csv was imported: 1 chat,")
 	})
-	rosa.follow(read.location() + "/undo")
+	rosa.postAndFollow(read.location() + "/undo")
 	testenv.Eventually(t, "the import is undone", func() bool { return !strings.Contains(lena.get("/import/chats").text(), "chats.csv") })
 	l.read(func(rd desk.Reader) error {
 		found := rd.ChatsByEmail("mia@patron.test", 5)
@@ -95,31 +97,40 @@ func TestChatsOfAnEarlierSystem(t *testing.T) {
 // lead signs in another lead, of one department.
 func (l *library) lead(account, department string) *visitor {
 	l.t.Helper()
-	l.admin(&desk.SetStaff{New: true, Staff: desk.Staff{Account: account, Name: account, PublicName: account, Role: desk.RoleLead, Departments: []string{department}}})
+	l.doAsAdmin(&desk.SetStaff{New: true, Staff: desk.Staff{
+		Account:     account,
+		Name:        account,
+		PublicName:  account,
+		Role:        desk.RoleLead,
+		Departments: []string{department},
+	}})
+
 	return l.as(account)
 }
 
-// TestADateThatMayBeTwo: the page asks once how dates are meant, and goes by the answer.
-func TestADateThatMayBeTwo(t *testing.T) {
+// TestImportAmbiguousDate: the page asks once how dates are meant, and goes by the answer.
+func TestImportAmbiguousDate(t *testing.T) {
 	l := newLibrary(t)
 	lena := l.as("lena")
 	at := lena.upload("/import/chats", "", "x.csv", "Timestamp,Transcript\n03/02/2026 10:00,Mia: Hello\n").location()
-	lena.get(at).says(t, http.StatusOK, "Is 03/02/2026 10:00 the 3 February 2026, or the 2 March 2026?")
-	lena.follow(at, "do", "try", "kind", "chats", "dates", "month")
-	lena.get(at).says(t, http.StatusOK, "1 chat from 2026-03-02 to 2026-03-02")
-	lena.follow(at, "do", "drop").says(t, http.StatusOK, "Import chats and tickets")
-	lena.get(at).says(t, http.StatusSeeOther)
+	lena.get(at).assertContains(t, http.StatusOK, "Is 03/02/2026 10:00 the 3 February 2026, or the 2 March 2026?")
+	lena.postAndFollow(at, "do", "try", "kind", "chats", "dates", "month")
+	lena.get(at).assertContains(t, http.StatusOK, "1 chat from 2026-03-02 to 2026-03-02")
+	lena.postAndFollow(at, "do", "drop").assertContains(t, http.StatusOK, "Import chats and tickets")
+	lena.get(at).assertContains(t, http.StatusSeeOther)
 }
 
-// TestColumnsThatNobodyNamed: a file with headings that say nothing is read as the page is told, without being chosen again.
-func TestColumnsThatNobodyNamed(t *testing.T) {
+// TestImportUnknownColumns: a file with headings that say nothing is read as the page is told,
+// without being chosen again.
+func TestImportUnknownColumns(t *testing.T) {
 	l := newLibrary(t)
 	lena := l.as("lena")
-	p := lena.read("/import/faqs", "x.csv", "A,B\nMay I bring my dog?,On a lead.\n")
-	p.says(t, http.StatusUnprocessableEntity, "there is no column", "What its columns hold")
+	p := lena.previewImport("/import/faqs", "x.csv", "A,B\nMay I bring my dog?,On a lead.\n")
+	p.assertContains(t, http.StatusUnprocessableEntity, "there is no column", "What its columns hold")
 	told := []string{"heading", "A", "holds", "question", "heading", "B", "holds", "answer"}
-	lena.follow(p.action(t, ""), append(told, "do", "try")...).says(t, http.StatusOK, "x.csv : 1 new", "May I bring my dog?")
-	lena.post(p.action(t, ""), append(told, "do", "import")...).says(t, http.StatusOK, "x.csv : 1 new")
+	lena.postAndFollow(p.action(t, ""), append(told, "do", "try")...).assertContains(t, http.StatusOK, "x.csv : 1 new", "May I bring my dog?")
+	lena.post(p.action(t, ""), append(told, "do", "import")...).assertContains(t, http.StatusOK, "x.csv : 1 new")
+
 	l.read(func(rd desk.Reader) error {
 		all := rd.Imports()
 		if len(all) != 0 {
@@ -133,10 +144,10 @@ func TestColumnsThatNobodyNamed(t *testing.T) {
 func TestImportedPeople(t *testing.T) {
 	l := newLibrary(t)
 	rosa := l.as("rosa")
-	rosa.get("/people").says(t, http.StatusOK, "Add several from a file")
-	rosa.upload("/import/people", "", "users.csv", "Name,Email\nNia Moss,nia@library.example\n", "do", "import").says(t, http.StatusOK, "1 person new")
+	rosa.get("/people").assertContains(t, http.StatusOK, "Add several from a file")
+	rosa.upload("/import/people", "", "users.csv", "Name,Email\nNia Moss,nia@library.example\n", "do", "import").assertContains(t, http.StatusOK, "1 person new")
 	if len(l.mails) != 0 {
-		t.Errorf("mails: %+v", l.mails)
+		t.Errorf("emails = %+v, want none", l.mails)
 	}
-	l.as("lena").get("/import/people").says(t, http.StatusForbidden)
+	l.as("lena").get("/import/people").assertContains(t, http.StatusForbidden)
 }

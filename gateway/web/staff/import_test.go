@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// read has a file read that isn't to be imported yet, and returns the page that shows how it is understood.
-func (v *visitor) read(path, name, content string, pairs ...string) page {
+// previewImport uploads a file and returns its import preview.
+func (v *visitor) previewImport(path, name, content string, pairs ...string) page {
 	v.l.t.Helper()
 	p := v.upload(path, "", name, content, append(pairs, "do", "try")...)
 	if p.status == http.StatusSeeOther {
@@ -23,7 +23,7 @@ func (v *visitor) read(path, name, content string, pairs ...string) page {
 
 var formActions = regexp.MustCompile(`action="(/import/[^"]+)"`)
 
-// action returns where the form on a page leads whose address ends like this.
+// action returns the form action that ends with the given suffix.
 func (p page) action(t *testing.T, end string) string {
 	t.Helper()
 	for _, m := range formActions.FindAllStringSubmatch(p.body, -1) {
@@ -44,25 +44,37 @@ func TestImports(t *testing.T) {
 		undone          string // "" = it can't be undone
 	}{
 		"FAQs": {
-			who: "lena", path: "/import/faqs", at: "/faqs/where-is-the-cafe", says: "On the **ground floor**.",
+			who:  "lena",
+			path: "/import/faqs",
+			at:   "/faqs/where-is-the-cafe",
+			says: "On the **ground floor**.",
 			file: "Title,Body,Status,Views,Colour\nWhere is the café?,<p>On the <b>ground floor</b>.</p>,Public,9,red\nMay I bring my dog?,On a lead.,Internal,\"1,234\",red\nNothing?,,Public,1,red\n",
 			shows: []string{
 				"1 new, 1 changed, 0 as they were. Nothing was done yet.", "Read as UTF-8.", "«Colour»", "Line 4: «Nothing?» has no answer; left out.",
 				"Where is the café? changed On the ground floor. published", "May I bring my dog? On a lead. draft",
 			},
-			done: []string{"1 new, 1 changed", "2 FAQs Lena Vogt ,"}, undone: "The import of 2 FAQs is undone.",
+			done:   []string{"1 new, 1 changed", "2 FAQs Lena Vogt ,"},
+			undone: "The import of 2 FAQs is undone.",
 		},
 		"people": {
-			who: "rosa", path: "/import/people", at: "/people/nia", says: "Nia Moss",
-			file:  "First Name,Last Name,Email,Level\nNia,Moss,nia@library.example,Admin\nRosa,Diaz,rosa@library.example,Regular\n",
-			shows: []string{"1 person new, 1 known already. Nothing was done yet.", "nia Nia Moss nia@library.example lead reference"},
-			done:  []string{"1 person new", "Nobody has been invited yet", "1 person Rosa"}, undone: "The import of 1 person is undone.",
+			who:    "rosa",
+			path:   "/import/people",
+			at:     "/people/nia",
+			says:   "Nia Moss",
+			file:   "First Name,Last Name,Email,Level\nNia,Moss,nia@library.example,Admin\nRosa,Diaz,rosa@library.example,Regular\n",
+			shows:  []string{"1 person new, 1 known already. Nothing was done yet.", "nia Nia Moss nia@library.example lead reference"},
+			done:   []string{"1 person new", "Nobody has been invited yet", "1 person Rosa"},
+			undone: "The import of 1 person is undone.",
 		},
 		"replies": {
-			who: "lena", path: "/import/replies", at: "/replies", says: "opening-hours yours We open at **nine**.",
-			file:  "Title;Response\nOpening hours;<p>We open at <b>nine</b>.</p>\n;No name\nEmpty;\n=sum;-1 is no formula\n",
-			shows: []string{"2 new, 0 changed, 0 as they were. Nothing was done yet.", "Line 3: it has no name; left out.", "Line 4: «empty» has no text; left out.", "For everybody"},
-			done:  []string{"2 new", "2 replies Lena Vogt ,"}, undone: "The import of 2 replies is undone.",
+			who:    "lena",
+			path:   "/import/replies",
+			at:     "/replies",
+			says:   "opening-hours yours We open at **nine**.",
+			file:   "Title;Response\nOpening hours;<p>We open at <b>nine</b>.</p>\n;No name\nEmpty;\n=sum;-1 is no formula\n",
+			shows:  []string{"2 new, 0 changed, 0 as they were. Nothing was done yet.", "Line 3: it has no name; left out.", "Line 4: «empty» has no text; left out.", "For everybody"},
+			done:   []string{"2 new", "2 replies Lena Vogt ,"},
+			undone: "The import of 2 replies is undone.",
 		},
 		"patrons": {
 			who: "lena", path: "/import/patrons", at: "/import/patrons", says: "2 people are in it, imported",
@@ -76,10 +88,15 @@ func TestImports(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLibrary(t)
-			l.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "where-is-the-cafe", Question: "Where is the café?", Answer: "Upstairs.", State: desk.FAQPublished}})
+			l.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{
+				Slug:     "where-is-the-cafe",
+				Question: "Where is the café?",
+				Answer:   "Upstairs.",
+				State:    desk.FAQPublished,
+			}})
 			v := l.as(tc.who)
-			v.upload(tc.path, "", "x.xls", "\xd0\xcf\x11\xe0").says(t, http.StatusUnprocessableEntity, "Nothing was changed: this is a file of an old Excel")
-			v.post(tc.path).says(t, http.StatusUnprocessableEntity, "Please choose a file.")
+			v.upload(tc.path, "", "x.xls", "\xd0\xcf\x11\xe0").assertContains(t, http.StatusUnprocessableEntity, "Nothing was changed: this is a file of an old Excel")
+			v.post(tc.path).assertContains(t, http.StatusUnprocessableEntity, "Please choose a file.")
 			sees := func(want bool) {
 				t.Helper()
 				if got := strings.Contains(v.get(tc.at).text(), tc.says); got != want {
@@ -87,17 +104,17 @@ func TestImports(t *testing.T) {
 				}
 			}
 
-			p := v.read(tc.path, "file.csv", tc.file)
-			p.says(t, http.StatusOK, append(tc.shows, "file.csv : ")...)
+			p := v.previewImport(tc.path, "file.csv", tc.file)
+			p.assertContains(t, http.StatusOK, append(tc.shows, "file.csv : ")...)
 			sees(false)
-			v.get(tc.path).says(t, http.StatusOK, "file.csv has been read, and is waiting for you.")
-			v.follow(p.action(t, ""), "do", "drop")
+			v.get(tc.path).assertContains(t, http.StatusOK, "file.csv has been read, and is waiting for you.")
+			v.postAndFollow(p.action(t, ""), "do", "drop")
 			if text := v.get(tc.path).text(); strings.Contains(text, "file.csv") {
 				t.Errorf("the file was discarded: %s", text)
 			}
 
-			done := v.post(v.read(tc.path, "file.csv", tc.file).action(t, ""), "do", "import")
-			done.says(t, http.StatusOK, tc.done...)
+			done := v.post(v.previewImport(tc.path, "file.csv", tc.file).action(t, ""), "do", "import")
+			done.assertContains(t, http.StatusOK, tc.done...)
 			sees(true)
 			if strings.Contains(v.get(tc.path).text(), "file.csv") {
 				t.Error("the desk still keeps the file")
@@ -106,59 +123,63 @@ func TestImports(t *testing.T) {
 				return
 			}
 			undo := done.action(t, "/undo")
-			v.follow(undo).says(t, http.StatusOK, tc.undone)
+			v.postAndFollow(undo).assertContains(t, http.StatusOK, tc.undone)
 			sees(false)
-			v.follow(undo).says(t, http.StatusOK, "Nothing was undone.")
-			v.upload(tc.path, "", "file.csv", tc.file, "do", "import").says(t, http.StatusOK, tc.done...)
+			v.postAndFollow(undo).assertContains(t, http.StatusOK, "Nothing was undone.")
+			v.upload(tc.path, "", "file.csv", tc.file, "do", "import").assertContains(t, http.StatusOK, tc.done...)
 			sees(true)
 		})
 	}
 }
 
-// TestAKeptFileIsOfOneKind: a file that waits on one page can't be read or imported as something else.
-func TestAKeptFileIsOfOneKind(t *testing.T) {
+// TestStagedImportIsBoundToItsKind: a file that waits on one page can't be read or imported as something else.
+func TestStagedImportIsBoundToItsKind(t *testing.T) {
 	l := newLibrary(t)
 	lena := l.as("lena")
 	at := lena.upload("/import/faqs", "", "faqs.csv", "Name,Question,Answer,Email\nAda,Why?,So.,ada@library.example\n", "do", "try").location()
 	for _, other := range []string{"patrons", "replies", "chats"} {
 		path := strings.Replace(at, "faqs", other, 1)
-		lena.get(path).says(t, http.StatusSeeOther)
-		lena.follow(path, "do", "import", "kind", "chats").says(t, http.StatusOK, "Somebody has imported this file, or discarded it.")
+		lena.get(path).assertContains(t, http.StatusSeeOther)
+		lena.postAndFollow(path, "do", "import", "kind", "chats").assertContains(t, http.StatusOK, "Somebody has imported this file, or discarded it.")
 	}
-	lena.get("/import/patrons").says(t, http.StatusOK, "Nobody is in it yet")
-	lena.get(at).says(t, http.StatusOK, "1 new")
+
+	lena.get("/import/patrons").assertContains(t, http.StatusOK, "Nobody is in it yet")
+	lena.get(at).assertContains(t, http.StatusOK, "1 new")
 }
 
-// TestImportedFAQs: an FAQ that is new keeps how often it was read elsewhere, and files can be larger than other forms.
+// TestImportedFAQs: an FAQ that is new keeps how often it was read elsewhere, and files can be
+// larger than other forms.
 func TestImportedFAQs(t *testing.T) {
 	l := newLibrary(t)
 	lena := l.as("lena")
-	lena.get("/faqs").says(t, http.StatusOK, "Import")
-	lena.upload("/import/faqs", "", "faqs.csv", "Title,Body,Views\nMay I bring my dog?,On a lead.,\"1,234\"\n", "do", "import").says(t, http.StatusOK, "1 new")
+	lena.get("/faqs").assertContains(t, http.StatusOK, "Import")
+	lena.upload("/import/faqs", "", "faqs.csv", "Title,Body,Views\nMay I bring my dog?,On a lead.,\"1,234\"\n", "do", "import").assertContains(t, http.StatusOK, "1 new")
 	if dog := l.faq("may-i-bring-my-dog"); dog.Views != 1234 {
 		t.Errorf("read %d times", dog.Views)
 	}
-	lena.read("/import/faqs", "x.csv", "question,answer\nHow?,So.\n\""+strings.Repeat("x", 100<<10)+"\",A\n").says(t, http.StatusOK, "How?")
-	lena.read("/import/faqs", "x.txt", "# Why?\n\nSo.\n").says(t, http.StatusOK, "1 new", "Why?")
+
+	lena.previewImport("/import/faqs", "x.csv", "question,answer\nHow?,So.\n\""+strings.Repeat("x", 100<<10)+"\",A\n").assertContains(t, http.StatusOK, "How?")
+	lena.previewImport("/import/faqs", "x.txt", "# Why?\n\nSo.\n").assertContains(t, http.StatusOK, "1 new", "Why?")
 }
 
 // TestRepliesFromAFile: everybody imports replies for themselves, and leads for all.
 func TestRepliesFromAFile(t *testing.T) {
 	l := newLibrary(t)
 	const file = "Title;Response\nOpening hours;<p>We open at <b>nine</b>.</p>\n=sum;-1 is no formula\n"
-	ana, lena := l.as("ana"), l.as("lena")
-	ana.read("/import/replies", "replies.csv", file).says(t, http.StatusOK, "2 new", "Please choose the file again.")
-	ana.upload("/import/replies", "", "replies.csv", file, "do", "import").says(t, http.StatusOK, "2 new", "2 replies Ana")
-	ana.get("/replies").says(t, http.StatusOK, "opening-hours yours")
-	ana.upload("/import/replies", "", "replies.csv", file, "do", "import", "shared", "1").says(t, http.StatusForbidden)
+	ana := l.as("ana")
+	lena := l.as("lena")
+	ana.previewImport("/import/replies", "replies.csv", file).assertContains(t, http.StatusOK, "2 new", "Please choose the file again.")
+	ana.upload("/import/replies", "", "replies.csv", file, "do", "import").assertContains(t, http.StatusOK, "2 new", "2 replies Ana")
+	ana.get("/replies").assertContains(t, http.StatusOK, "opening-hours yours")
+	ana.upload("/import/replies", "", "replies.csv", file, "do", "import", "shared", "1").assertContains(t, http.StatusForbidden)
 
-	p := lena.read("/import/replies", "x.csv", "A,B\nOpening hours,At ten.\n", "shared", "1")
-	p.says(t, http.StatusUnprocessableEntity, "there is no column for the name", "What its columns hold")
-	lena.post(p.action(t, ""), "do", "import", "shared", "1", "heading", "A", "holds", "name", "heading", "B", "holds", "text").says(t, http.StatusOK, "1 new")
-	lena.get("/replies").says(t, http.StatusOK, "opening-hours everybody’s At ten.")
-	lena.upload("/import/replies", "", "replies.csv", file, "do", "import", "shared", "1").says(t, http.StatusOK, "1 new, 1 changed")
+	p := lena.previewImport("/import/replies", "x.csv", "A,B\nOpening hours,At ten.\n", "shared", "1")
+	p.assertContains(t, http.StatusUnprocessableEntity, "there is no column for the name", "What its columns hold")
+	lena.post(p.action(t, ""), "do", "import", "shared", "1", "heading", "A", "holds", "name", "heading", "B", "holds", "text").assertContains(t, http.StatusOK, "1 new")
+	lena.get("/replies").assertContains(t, http.StatusOK, "opening-hours everybody’s At ten.")
+	lena.upload("/import/replies", "", "replies.csv", file, "do", "import", "shared", "1").assertContains(t, http.StatusOK, "1 new, 1 changed")
 	if p := l.as("ben").get("/replies.csv"); p.status != http.StatusOK || !strings.Contains(p.body, "opening-hours,We open at **nine**.,everybody\n") || !strings.Contains(p.body, "sum,'-1 is no formula,everybody\n") {
-		t.Errorf("%d %s", p.status, p.body)
+		t.Errorf("got %d %s, want 200 with both replies", p.status, p.body)
 	}
 }
 
@@ -166,22 +187,27 @@ func TestRepliesFromAFile(t *testing.T) {
 func TestPatronDirectory(t *testing.T) {
 	l := newLibrary(t)
 	lena := l.as("lena")
-	lena.get("/missed").says(t, http.StatusOK, "Patron directory")
-	lena.upload("/import/patrons", "", "a.csv", "name,email\nAda Quill,ada@library.example\nBen Moss,ben@library.example\nCleo Ray,c@library.example\n", "do", "import").says(t, http.StatusOK, "3 people, ")
-	lena.read("/import/patrons", "b.csv", "name,email\nAda Quill,ada@elsewhere.example\nBen Moss,ben@library.example\nDov Lee,dov@library.example\n").
-		says(t, http.StatusOK, "1 new, 1 changed, 1 as they were, 1 gone.", "Ada Quill changed", "Dov Lee dov@")
-	lena.read("/import/patrons", "x.csv", "colour,size\nred,9\n").says(t, http.StatusUnprocessableEntity, "Nothing was changed: no column is called last name or name")
-	lena.read("/import/patrons", "x.csv", "name,email\n").says(t, http.StatusUnprocessableEntity, "Nothing was changed: there is nobody in the file")
-	lena.get("/patrons").says(t, http.StatusSeeOther)
-	lena.get("/import/patrons").says(t, http.StatusOK, "3 people are in it")
-	lena.follow("/patrons/clear").says(t, http.StatusOK, "The patron directory is empty.", "Nobody is in it yet")
+	lena.get("/missed").assertContains(t, http.StatusOK, "Patron directory")
+	lena.upload("/import/patrons", "", "a.csv", "name,email\nAda Quill,ada@library.example\nBen Moss,ben@library.example\nCleo Ray,c@library.example\n", "do", "import").assertContains(t, http.StatusOK, "3 people, ")
+	lena.previewImport("/import/patrons", "b.csv", "name,email\nAda Quill,ada@elsewhere.example\nBen Moss,ben@library.example\nDov Lee,dov@library.example\n").
+		assertContains(t, http.StatusOK, "1 new, 1 changed, 1 as they were, 1 gone.", "Ada Quill changed", "Dov Lee dov@")
+	lena.previewImport("/import/patrons", "x.csv", "colour,size\nred,9\n").assertContains(t, http.StatusUnprocessableEntity, "Nothing was changed: no column is called last name or name")
+	lena.previewImport("/import/patrons", "x.csv", "name,email\n").assertContains(t, http.StatusUnprocessableEntity, "Nothing was changed: there is nobody in the file")
+	lena.get("/patrons").assertContains(t, http.StatusSeeOther)
+	lena.get("/import/patrons").assertContains(t, http.StatusOK, "3 people are in it")
+	lena.postAndFollow("/patrons/clear").assertContains(t, http.StatusOK, "The patron directory is empty.", "Nobody is in it yet")
 }
 
 // TestLibraryColumnIsOfferedOnce: also on a desk that libraries share.
 func TestLibraryColumnIsOfferedOnce(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.SetLibrary{Library: desk.Library{ID: "willow", Name: "Willow Library", Departments: []string{"reference"}}})
-	p := l.as("rosa").read("/import/faqs", "x.csv", "question,answer\nHow?,So.\n")
+	l.doAsAdmin(&desk.SetLibrary{Library: desk.Library{
+		ID:          "willow",
+		Name:        "Willow Library",
+		Departments: []string{"reference"},
+	}})
+
+	p := l.as("rosa").previewImport("/import/faqs", "x.csv", "question,answer\nHow?,So.\n")
 	if n := strings.Count(p.body, `<option value="library"`); n != 2 {
 		t.Errorf("it is offered %d times for two columns", n)
 	}

@@ -27,18 +27,23 @@ func newUniversity(t *testing.T, rules signon.Rules) *university {
 	u := &university{}
 	u.library = newLibrary(t, func(_ *session.Config, d *Deps) {
 		provider := signon.NewOIDC(signon.OIDCConfig{
-			Issuer: signontest.ProviderWithToken(t, universityCallback, func(string) map[string]any { return u.claims }), Name: "university account",
-			ClientID: signontest.Client, ClientSecret: func() (string, error) { return signontest.Secret, nil }, Scopes: []string{"profile", "email"},
-			Redirect: universityCallback,
+			Issuer:       signontest.ProviderWithToken(t, universityCallback, func(string) map[string]any { return u.claims }),
+			Name:         "university account",
+			ClientID:     signontest.Client,
+			ClientSecret: func() (string, error) { return signontest.Secret, nil },
+			Scopes:       []string{"profile", "email"},
+			Redirect:     universityCallback,
 		})
+
 		d.Provider = func() *signon.OIDC { return provider }
 		d.Rules = func() signon.Rules { return rules }
 	})
+
 	return u
 }
 
-// arrives does what somebody does at the provider's page to which the desk has sent them.
-func (u *university) arrives(v *visitor, sent page) page {
+// authenticate completes the sign-in at the provider to which the visitor was redirected.
+func (u *university) authenticate(v *visitor, sent page) page {
 	u.t.Helper()
 	if sent.status != http.StatusSeeOther {
 		u.t.Fatalf("not sent to the provider: %d %s", sent.status, sent.text())
@@ -46,62 +51,63 @@ func (u *university) arrives(v *visitor, sent page) page {
 	return v.get(session.CallbackPath + "?" + signontest.SignIn(u.t, sent.location(), universityCallback, signontest.User, signontest.Password).Encode())
 }
 
-// TestJoiningAccounts: people join their account with the one at the university on a form that names both, and with their password.
-func TestJoiningAccounts(t *testing.T) {
+// TestLinkAccounts: people join their account with the one at the university on a form that
+// names both, and with their password.
+func TestLinkAccounts(t *testing.T) {
 	u := newUniversity(t, signon.Rules{Default: desk.RoleViewer})
 	u.claims = map[string]any{"preferred_username": "maya.ito@university.example", "name": "Maya Ito"}
 	ana := u.as("ana")
-	ana.get("/devices").says(t, http.StatusOK, "Join your university account")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Join your university account")
 	sent := ana.get(session.JoinPath)
 	if !strings.Contains(sent.location(), "prompt=select_account") {
 		t.Errorf("nobody is asked whose account it is: %s", sent.location())
 	}
-	form := u.arrives(ana, sent)
-	form.says(t, http.StatusOK, "Are both of these yours?", "At this desk Ana Lima (ana)", "The university account Maya Ito", "maya.ito@university.example")
-	ana.get("/devices").says(t, http.StatusOK, "Join your university account") // nothing has happened yet
+	form := u.authenticate(ana, sent)
+	form.assertContains(t, http.StatusOK, "Are both of these yours?", "At this desk Ana Lima (ana)", "The university account Maya Ito", "maya.ito@university.example")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Join your university account") // nothing has happened yet
 
 	offer := form.value("offer")
-	ana.post(session.JoinPath+"/now", "offer", offer, "confirm", "wrong").says(t, http.StatusUnprocessableEntity, "isn’t your password", "Maya Ito")
-	u.as("rosa").follow(session.JoinPath+"/now", "offer", offer, "confirm", password).says(t, http.StatusOK, "Nothing was joined; please start again")
-	ana.follow(session.JoinPath+"/now", "offer", "x"+offer, "confirm", password).says(t, http.StatusOK, "Nothing was joined")
+	ana.post(session.JoinPath+"/now", "offer", offer, "confirm", "wrong").assertContains(t, http.StatusUnprocessableEntity, "isn’t your password", "Maya Ito")
+	u.as("rosa").postAndFollow(session.JoinPath+"/now", "offer", offer, "confirm", password).assertContains(t, http.StatusOK, "Nothing was joined; please start again")
+	ana.postAndFollow(session.JoinPath+"/now", "offer", "x"+offer, "confirm", password).assertContains(t, http.StatusOK, "Nothing was joined")
 	secret, _ := ana.enrol()
-	form = u.arrives(ana, ana.get(session.JoinPath))
-	form.says(t, http.StatusOK, "Code from your app")
+	form = u.authenticate(ana, ana.get(session.JoinPath))
+	form.assertContains(t, http.StatusOK, "Code from your app")
 	offer = form.value("offer")
-	ana.post(session.JoinPath+"/now", "offer", offer, "confirm", password, "present", "000000").says(t, http.StatusUnprocessableEntity, "That code isn’t right")
-	ana.follow(session.JoinPath+"/now", "offer", offer, "confirm", password, "present", u.codeAt(secret, 30*time.Second)).
-		says(t, http.StatusOK, "Joined.", "maya.ito@university.example signs you in here")
+	ana.post(session.JoinPath+"/now", "offer", offer, "confirm", password, "present", "000000").assertContains(t, http.StatusUnprocessableEntity, "That code isn’t right")
+	ana.postAndFollow(session.JoinPath+"/now", "offer", offer, "confirm", password, "present", u.codeAt(secret, 30*time.Second)).
+		assertContains(t, http.StatusOK, "Joined.", "maya.ito@university.example signs you in here")
 
 	v := u.visit()
-	if p := u.arrives(v, v.get("/sign-in/provider?next=%2Fdevices")); p.status != http.StatusSeeOther {
+	if p := u.authenticate(v, v.get("/sign-in/provider?next=%2Fdevices")); p.status != http.StatusSeeOther {
 		t.Errorf("signing in at the university: %d %s", p.status, p.text())
 	}
-	v.get("/devices").says(t, http.StatusOK, "ana@desk.example")
+	v.get("/devices").assertContains(t, http.StatusOK, "ana@desk.example")
 
 	// Nobody else gets it, and an admin separates the two.
 	rosa := u.as("rosa")
-	rosa.follow(session.JoinPath+"/now", "offer", u.arrives(rosa, rosa.get(session.JoinPath)).value("offer"), "confirm", password).
-		says(t, http.StatusOK, "opens another account of this desk")
-	rosa.get("/people/ana").says(t, http.StatusOK, "maya.ito@university.example signs them in here")
-	rosa.follow("/people/ana/separate").says(t, http.StatusOK, "no longer signs Maya Ito in") // names come from the university
+	rosa.postAndFollow(session.JoinPath+"/now", "offer", u.authenticate(rosa, rosa.get(session.JoinPath)).value("offer"), "confirm", password).
+		assertContains(t, http.StatusOK, "opens another account of this desk")
+	rosa.get("/people/ana").assertContains(t, http.StatusOK, "maya.ito@university.example signs them in here")
+	rosa.postAndFollow("/people/ana/separate").assertContains(t, http.StatusOK, "no longer signs Maya Ito in") // names come from the university
 	if p := v.get("/devices"); p.status != http.StatusSeeOther {
 		t.Errorf("the browser that the university account had opened: %d", p.status)
 	}
 
 	// Whoever signs out on the way joins nothing.
-	form = u.arrives(rosa, rosa.get(session.JoinPath))
-	u.admin(&desk.Expire{})
+	form = u.authenticate(rosa, rosa.get(session.JoinPath))
+	u.doAsAdmin(&desk.Expire{})
 	if err := u.store.Advance(11 * time.Minute); err != nil {
 		t.Fatal(err)
 	}
-	rosa.follow(session.JoinPath+"/now", "offer", form.value("offer"), "confirm", password).says(t, http.StatusOK, "That took too long")
+	rosa.postAndFollow(session.JoinPath+"/now", "offer", form.value("offer"), "confirm", password).assertContains(t, http.StatusOK, "That took too long")
 	sent = rosa.get(session.JoinPath)
 	rosa.post("/sign-out")
-	u.arrives(rosa, sent).says(t, http.StatusUnprocessableEntity, "You were signed out of this desk in the meantime")
+	u.authenticate(rosa, sent).assertContains(t, http.StatusUnprocessableEntity, "You were signed out of this desk in the meantime")
 }
 
-// TestSharedComputer: after somebody has signed out, the provider asks the next person whose account it is. Whoever signs in there ends the
-// sign-in that was open in this browser.
+// TestSharedComputer: after somebody has signed out, the provider asks the next person whose
+// account it is. Whoever signs in there ends the sign-in that was open in this browser.
 func TestSharedComputer(t *testing.T) {
 	u := newUniversity(t, signon.Rules{Default: desk.RoleTrainee})
 	v := u.as("vera")
@@ -112,14 +118,16 @@ func TestSharedComputer(t *testing.T) {
 			t.Errorf("asked whose account it is: %v, want %v: %s", !want, want, sent.location())
 		}
 	}
+
 	asks(false)
-	u.arrives(v, v.get("/sign-in/provider?next=%2Fdevices"))
-	v.get("/devices").says(t, http.StatusOK, "test-user2@desk.example")
+	u.authenticate(v, v.get("/sign-in/provider?next=%2Fdevices"))
+	v.get("/devices").assertContains(t, http.StatusOK, "test-user2@desk.example")
 	old := u.visit()
 	old.cookies["__Host-refdesk"] = before
 	if p := old.get("/devices"); p.status != http.StatusSeeOther {
 		t.Errorf("the earlier sign-in is still open: %d", p.status)
 	}
+
 	v.post("/sign-out")
 	asks(true)
 	again := v.get("/sign-in/provider?next=%2Fdevices")
@@ -128,11 +136,13 @@ func TestSharedComputer(t *testing.T) {
 	if p := v.get(session.CallbackPath + "?error=invalid_request&state=" + state); strings.Contains(p.location(), "prompt=") || p.status != http.StatusSeeOther {
 		t.Errorf("a provider that can't ask: %d %s", p.status, p.location())
 	}
-	u.arrives(v, v.get("/sign-in/provider"))
+
+	u.authenticate(v, v.get("/sign-in/provider"))
 	asks(false)
 }
 
-// TestTooManyGroups: an account that is in too many groups keeps its rights, and its owner and the admins read what to set.
+// TestTooManyGroups: an account that is in too many groups keeps its rights, and its owner and the
+// admins read what to set.
 func TestTooManyGroups(t *testing.T) {
 	const team = "0760b6cf-170e-4a14-91b3-4b78e0739963"
 	u := newUniversity(t, signon.Rules{Roles: map[string]desk.Role{team: desk.RoleLead}})
@@ -140,23 +150,24 @@ func TestTooManyGroups(t *testing.T) {
 		"_claim_names":   map[string]any{"groups": "src1"},
 		"_claim_sources": map[string]any{"src1": map[string]any{"endpoint": "https://graph.windows.net/833ced3d/users/cb7eda1b/getMemberObjects"}},
 	}
-	v, rosa := u.visit(), u.as("rosa")
-	rosa.get("/sign-ins").says(t, http.StatusOK, "Nobody has signed in there yet")
+	v := u.visit()
+	rosa := u.as("rosa")
+	rosa.get("/sign-ins").assertContains(t, http.StatusOK, "Nobody has signed in there yet")
 	u.claims = many
-	u.arrives(v, v.get("/sign-in/provider")).says(t, http.StatusUnprocessableEntity, "the desk can’t see whether you work here", "Groups assigned to the application")
+	u.authenticate(v, v.get("/sign-in/provider")).assertContains(t, http.StatusUnprocessableEntity, "the desk can’t see whether you work here", "Groups assigned to the application")
 	if sent := v.get("/sign-in/provider"); !strings.Contains(sent.location(), "prompt=select_account") {
 		t.Errorf("whoever isn't let in can't choose another account: %s", sent.location())
 	}
-	rosa.get("/sign-ins").says(t, http.StatusOK, "Somebody who wasn’t let in", "too many to be sent")
+	rosa.get("/sign-ins").assertContains(t, http.StatusOK, "Somebody who wasn’t let in", "too many to be sent")
 
 	u.claims = map[string]any{"groups": []string{"1111", team}}
-	u.arrives(v, v.get("/sign-in/provider?next=%2Fdevices"))
-	rosa.get("/sign-ins").says(t, http.StatusOK, team+" Copy test-user2 lead", "1111 Copy test-user2 nothing", "2 groups", "email, email_verified")
+	u.authenticate(v, v.get("/sign-in/provider?next=%2Fdevices"))
+	rosa.get("/sign-ins").assertContains(t, http.StatusOK, team+" Copy test-user2 lead", "1111 Copy test-user2 nothing", "2 groups", "email, email_verified")
 	u.claims = many
-	u.arrives(v, v.get("/sign-in/provider?next=%2Fdevices"))
-	v.get("/devices").says(t, http.StatusOK, "lead", "your rights here stay as they were", "Groups assigned to the application")
+	u.authenticate(v, v.get("/sign-in/provider?next=%2Fdevices"))
+	v.get("/devices").assertContains(t, http.StatusOK, "lead", "your rights here stay as they were", "Groups assigned to the application")
 	for _, path := range []string{"/sign-ins", "/people"} {
-		rosa.get(path).says(t, http.StatusOK, "The university account sends no groups for test-user2, because there are too many")
+		rosa.get(path).assertContains(t, http.StatusOK, "The university account sends no groups for test-user2, because there are too many")
 	}
 }
 
@@ -175,37 +186,38 @@ func TestGoogleSendsNoGroups(t *testing.T) {
 				d.Provider = func() *signon.OIDC { return google }
 				d.Rules = func() signon.Rules { return signon.Rules{Roles: c.roles} }
 			})
-			l.as("rosa").get("/sign-ins").says(t, http.StatusOK, c.says)
+			l.as("rosa").get("/sign-ins").assertContains(t, http.StatusOK, c.says)
 		})
 	}
 }
 
-// TestSecondStepOfTheDirectory: where everybody needs a second step, it is asked of people with a password in the directory, too, but not after
-// a sign-in at the provider.
-func TestSecondStepOfTheDirectory(t *testing.T) {
+// TestTwoFactorForLDAPUsers: where everybody needs a second step, it is asked of people with a
+// password in the directory, too, but not after a sign-in at the provider.
+func TestTwoFactorForLDAPUsers(t *testing.T) {
 	const directory = "ldaps://ldap.university.example"
 	u := newUniversity(t, signon.Rules{Default: desk.RoleTrainee})
 	u.pages.service.Directory = func() string { return directory }
-	u.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.SecondFactorSetting, Value: desk.FactorOfEveryone}})
+	u.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.SecondFactorSetting, Value: desk.FactorOfEveryone}})
 	v := u.visit()
-	u.arrives(v, v.get("/sign-in/provider?next=%2Fdevices"))
-	v.get("/devices").says(t, http.StatusOK, "test-user2")
+	u.authenticate(v, v.get("/sign-in/provider?next=%2Fdevices"))
+	v.get("/devices").assertContains(t, http.StatusOK, "test-user2")
 	u.do("", &desk.AdmitIdentity{Issuer: directory, Subject: "1", Account: "test-user2", Join: true})
-	v.get("/devices").says(t, http.StatusOK, "test-user2")
+	v.get("/devices").assertContains(t, http.StatusOK, "test-user2")
 	if p := u.as("test-user2").get("/devices"); p.location() != "/second-step" {
 		t.Errorf("with the directory's password: %d %s", p.status, p.location())
 	}
 }
 
-// TestKeepingSomebodyOut: an admin sees that somebody is disabled only for as long as the university says so, and can make it last.
+// TestKeepingSomebodyOut: an admin sees that somebody is disabled only for as long as the
+// university says so, and can make it last.
 func TestKeepingSomebodyOut(t *testing.T) {
 	u := newUniversity(t, signon.Rules{})
 	listed := &desk.AdmitIdentity{Issuer: "ldaps://ldap.university.example", Subject: "1", Account: "ana", Join: true}
 	u.do("", listed)
-	u.admin(&desk.DisableIdentity{Issuer: listed.Issuer, Subject: "1"})
+	u.doAsAdmin(&desk.DisableIdentity{Issuer: listed.Issuer, Subject: "1"})
 	rosa := u.as("rosa")
-	rosa.get("/people/ana").says(t, http.StatusOK, "If the university lists them again, they can sign in again")
-	rosa.follow("/people/ana/disable").says(t, http.StatusOK, "Ana Lima stays out until an admin lets them in again")
+	rosa.get("/people/ana").assertContains(t, http.StatusOK, "If the university lists them again, they can sign in again")
+	rosa.postAndFollow("/people/ana/disable").assertContains(t, http.StatusOK, "Ana Lima stays out until an admin lets them in again")
 	if p := rosa.get("/people/ana"); strings.Contains(p.text(), "Keep them out") {
 		t.Error("it can be done twice")
 	}

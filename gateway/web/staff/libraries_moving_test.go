@@ -27,42 +27,51 @@ func lacks(t *testing.T, p page, words ...string) {
 // A ticket is offered to home and partners only, and its own library sees who has it.
 func TestATicketIsOfferedToPartners(t *testing.T) {
 	c := newConsortium(t)
-	nora, path := c.as("nora"), ticketURL(c.ticket)
-	nora.get(path).says(t, http.StatusOK, "South desk", "Sam of South")
+	nora := c.as("nora")
+	path := ticketURL(c.ticket)
+	nora.get(path).assertContains(t, http.StatusOK, "South desk", "Sam of South")
 	lacks(t, nora.get(path), "East desk", "Eve of East")
 	lacks(t, nora.get("/departments"), "East desk")
 	lacks(t, nora.get("/tickets/new"), "East desk")
-	nora.post("/tickets/new", "key", "k0", "department", "east", "subject", "Maps").says(t, http.StatusUnprocessableEntity, "a library that yours doesn")
+	nora.post("/tickets/new", "key", "k0", "department", "east", "subject", "Maps").assertContains(t, http.StatusUnprocessableEntity, "a library that yours doesn")
 	lacks(t, c.as("sue").get("/widget"), "North desk")
-	if p := nora.follow(path+"/assign", "key", "k1", "to", "eve"); !strings.Contains(p.text(), "t a partner") {
+	if p := nora.postAndFollow(path+"/assign", "key", "k1", "to", "eve"); !strings.Contains(p.text(), "t a partner") {
 		t.Errorf("a stranger gets the ticket: %s", p.text())
 	}
-	nora.follow(path+"/assign", "key", "k2", "department", "south").says(t, http.StatusOK, "with South desk")
+
+	nora.postAndFollow(path+"/assign", "key", "k2", "department", "south").assertContains(t, http.StatusOK, "with South desk")
 	lacks(t, nora.get(path), `value="north" aria-current`) // so that she can take it back
 }
 
-func TestLeadsLookAfterTheirPeople(t *testing.T) {
+func TestLeadsManageTheirStaff(t *testing.T) {
 	c := newConsortium(t)
-	nora, path := c.as("nora"), "/libraries/north/people/nils"
-	nora.get(path).says(t, http.StatusOK, "Change nils", "Disable this account")
-	nora.follow(path, "key", "k1", "name", "Nils Berg", "role", "lead", "departments", "north").says(t, http.StatusOK, "Nils Berg was changed")
-	nora.get("/libraries/north/people/sam").says(t, http.StatusNotFound)
-	nora.follow(path+"/disable", "key", "k2").says(t, http.StatusOK, "Nils Berg is signed out everywhere")
+	nora := c.as("nora")
+	path := "/libraries/north/people/nils"
+	nora.get(path).assertContains(t, http.StatusOK, "Change nils", "Disable this account")
+	nora.postAndFollow(path, "key", "k1", "name", "Nils Berg", "role", "lead", "departments", "north").assertContains(t, http.StatusOK, "Nils Berg was changed")
+	nora.get("/libraries/north/people/sam").assertContains(t, http.StatusNotFound)
+	nora.postAndFollow(path+"/disable", "key", "k2").assertContains(t, http.StatusOK, "Nils Berg is signed out everywhere")
 }
 
 func TestTheSecondLibraryAsksWhoseTheFAQsAre(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.SetFAQ{FAQ: desk.FAQ{Slug: "print", Question: "Printing?", Answer: "Mail it.", State: desk.FAQPublished}})
+	l.doAsAdmin(&desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "print",
+		Question: "Printing?",
+		Answer:   "Mail it.",
+		State:    desk.FAQPublished,
+	}})
+
 	rosa := l.as("rosa")
 	lacks(t, rosa.get("/libraries"), "Whose are they?")
-	rosa.follow("/libraries", "key", "k1", "name", "First", "departments", "reference")
-	rosa.get("/libraries").says(t, http.StatusOK, "The desk has 1 FAQ from before. Whose are they?")
-	rosa.follow("/libraries", "key", "k2", "name", "Second", "departments", "digital", "whose", "first").says(t, http.StatusOK, "First has got 1 FAQ")
+	rosa.postAndFollow("/libraries", "key", "k1", "name", "First", "departments", "reference")
+	rosa.get("/libraries").assertContains(t, http.StatusOK, "The desk has 1 FAQ from before. Whose are they?")
+	rosa.postAndFollow("/libraries", "key", "k2", "name", "Second", "departments", "digital", "whose", "first").assertContains(t, http.StatusOK, "First has got 1 FAQ")
 	lacks(t, rosa.get("/libraries"), "What belongs to no library")
 }
 
 // A library that leaves takes along what another desk imports, and the administrator reads a plan first.
-func TestALibraryTakesItsOwnAlong(t *testing.T) {
+func TestLibraryExport(t *testing.T) {
 	c := newConsortium(t)
 	c.do("", &desk.AskQuestion{ID: "s", Department: "south", Question: "Southern?", Email: "s@patron.test"})
 	c.do("nils", &desk.ClaimChat{Chat: c.chat})
@@ -73,11 +82,18 @@ func TestALibraryTakesItsOwnAlong(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	other, admin := newLibrary(t), desk.Actor{Kind: desk.AdminKind}
-	other.admin(&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk"}})
-	d := &importer.Desk{Store: other.store, Actor: admin, Do: func(ctx context.Context, x desk.Command) (desk.Reply, error) {
-		return other.store.Do(ctx, desk.Request{Actor: admin, Command: x})
-	}}
+
+	other := newLibrary(t)
+	admin := desk.Actor{Kind: desk.AdminKind}
+	other.doAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk"}})
+	d := &importer.Desk{
+		Store: other.store,
+		Actor: admin,
+		Do: func(ctx context.Context, x desk.Command) (desk.Reply, error) {
+			return other.store.Do(ctx, desk.Request{Actor: admin, Command: x})
+		},
+	}
+
 	for name, want := range map[string]struct {
 		kind desk.ImportKind
 		rows int
@@ -94,6 +110,7 @@ func TestALibraryTakesItsOwnAlong(t *testing.T) {
 			t.Errorf("%s is read as %+v, %v", name, plan, err)
 		}
 	}
+
 	tickets, err := z.Open("tickets.csv")
 	if err != nil {
 		t.Fatal(err)
@@ -101,16 +118,25 @@ func TestALibraryTakesItsOwnAlong(t *testing.T) {
 	if f, err := transcript.Read(tickets, transcript.Options{Zone: time.UTC, Now: c.store.Now().Std()}); err != nil || f.Kind != desk.ImportedTickets {
 		t.Errorf("its tickets aren't read as tickets: %v", err)
 	}
-	rosa.get("/libraries/north/remove").says(t, http.StatusOK, "no other library is offered them", "1 open ticket and 1 urgent chat", "directory of 1 person is removed")
-	rosa.get("/libraries/north/remove?to=east").says(t, http.StatusOK, "The contacts of East Library read its 1 urgent chat", "The FAQs become drafts", "Hand it over to East Library and remove it")
-	rosa.follow("/libraries/north/remove", "key", "k1").says(t, http.StatusOK, "The library was removed")
+
+	rosa.get("/libraries/north/remove").assertContains(t, http.StatusOK, "no other library is offered them", "1 open ticket and 1 urgent chat", "directory of 1 person is removed")
+	rosa.get("/libraries/north/remove?to=east").assertContains(t, http.StatusOK, "The contacts of East Library read its 1 urgent chat", "The FAQs become drafts", "Hand it over to East Library and remove it")
+	rosa.postAndFollow("/libraries/north/remove", "key", "k1").assertContains(t, http.StatusOK, "The library was removed")
 }
 
-// The FAQs of a library that is taken over aren't shown to the other one's patrons before somebody has looked at them.
+// The FAQs of a library that is taken over aren't shown to the other one's patrons before somebody
+// has looked at them.
 func TestInheritedFAQsAreDrafts(t *testing.T) {
 	c := newConsortium(t)
-	c.admin(&desk.SetFAQ{FAQ: desk.FAQ{Slug: "north-fees", Question: "Are there fees?", Answer: "No.", State: desk.FAQPublished, Library: "north"}})
-	c.admin(&desk.RemoveLibrary{ID: "north", To: "east"})
+	c.doAsAdmin(&desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "north-fees",
+		Question: "Are there fees?",
+		Answer:   "No.",
+		State:    desk.FAQPublished,
+		Library:  "north",
+	}})
+
+	c.doAsAdmin(&desk.RemoveLibrary{ID: "north", To: "east"})
 	c.read(func(rd desk.Reader) error {
 		faq, err := rd.FAQ("north-fees")
 		if err == nil && (faq.Library != "east" || faq.State != desk.FAQDraft) {

@@ -16,10 +16,10 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// borderTable says who reads (r) and changes (w) each kind of North Library's records, at each moment: the lead at home, the lead of its partner
-// South, and the lead of East, which is no partner. FAQs are public, but inherited ones become drafts.
-// Who has a chat or a ticket reads the replies that are made for it. An heir
-// changes the chat by disabling the colleague who has it.
+// borderTable says who reads (r) and changes (w) each kind of North Library's records, at each
+// moment: the lead at home, the lead of its partner South, and the lead of East, which is no
+// partner. FAQs are public, but inherited ones become drafts. Who has a chat or a ticket reads the
+// replies that are made for it. An heir changes the chat by disabling the colleague who has it.
 const borderTable = `
              chat      upload    urgent    ticket    card      FAQ       reply     patron    form      colleague
 ringing      rw -w --  r- -- --  rw -- --  rw -- --  rw r- --  rw r- r-  rw r- --  rw -- --  rw -- --  -w -- --
@@ -31,7 +31,8 @@ removed      rw -- --  r- -- --  rw -- --  rw -- --  -w -- --  rw r- r-  rw -- -
 inherited    rw -- -w  r- -- --  rw -- rw  rw -- --  -- -- --  rw -- rw  rw -- rw  rw -- rw  rw -- r-  -w -- -w
 `
 
-// consortium is a desk of three libraries with a record of each kind at North. Each record has the word "secret" and its kind.
+// consortium is a desk of three libraries with a record of each kind at North. Each record has the
+// word "secret" and its kind.
 type consortium struct {
 	*library
 	console              *console.Console
@@ -52,8 +53,8 @@ var moments = map[string]func(c *consortium){
 		c.handOver()
 		c.do("nora", &desk.AssignTicket{Ticket: c.ticket, Department: "south", Move: true})
 	},
-	"removed":   func(c *consortium) { c.handOver(); c.admin(&desk.RemoveLibrary{ID: "north"}) },
-	"inherited": func(c *consortium) { c.handOver(); c.admin(&desk.RemoveLibrary{ID: "north", To: "east"}) },
+	"removed":   func(c *consortium) { c.handOver(); c.doAsAdmin(&desk.RemoveLibrary{ID: "north"}) },
+	"inherited": func(c *consortium) { c.handOver(); c.doAsAdmin(&desk.RemoveLibrary{ID: "north", To: "east"}) },
 }
 
 func (c *consortium) handOver() {
@@ -65,33 +66,78 @@ func newConsortium(t *testing.T) *consortium {
 	t.Helper()
 	var people *directory.Directory
 	c := &consortium{library: newLibrary(t, func(_ *session.Config, deps *Deps) { people, _ = deps.Admin.Patrons.(*directory.Directory) })}
-	c.share()
+	c.makeConsortium()
 	c.console = console.New(c.store, c.store.Now, console.Options{Directory: people})
+
 	for _, account := range []string{"nils", "sam", "sue", "emil"} {
 		if err := c.store.Connect(account); err != nil {
 			t.Fatal(err)
 		}
 	}
-	c.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "sue emil"}})
-	c.do("nora", &desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North Library", Departments: []string{"north"}, Card: "secretcard"}})
-	c.do("nora", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "fees", Question: "Fees?", Answer: "secretfaq", State: desk.FAQPublished, Library: "north"}})
+
+	c.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "sue emil"}})
+	c.do("nora", &desk.SetLibrary{Library: desk.Library{
+		ID:          "north",
+		Name:        "North Library",
+		Departments: []string{"north"},
+		Card:        "secretcard",
+	}})
+
+	c.do("nora", &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "fees",
+		Question: "Fees?",
+		Answer:   "secretfaq",
+		State:    desk.FAQPublished,
+		Library:  "north",
+	}})
+
 	c.do("nora", &desk.SetCanned{Canned: desk.Canned{Name: "guest", Text: "secretreply"}})
 	c.do("nora", &desk.SetDepartment{Department: desk.Department{
-		ID: "north", Name: "North desk", Untagged: true, Default: true, Backups: []string{"#south"}, ClosedNotice: "secretform",
+		ID:           "north",
+		Name:         "North desk",
+		Untagged:     true,
+		Default:      true,
+		Backups:      []string{"#south"},
+		ClosedNotice: "secretform",
 	}})
+
 	if err := people.Replace(t.Context(), desk.StaffActor("nora", ""), "", directory.Encode([]desk.Patron{{Last: "Quill", Group: "secretpatron"}})); err != nil {
 		t.Fatal(err)
 	}
-	c.urgent = c.patronDoes("u", &desk.OpenChat{ID: "u", Department: "north", Question: "secreturgent", Node: "n0"}).Chat
+
+	c.urgent = c.doAsPatron("u", &desk.OpenChat{
+		ID:         "u",
+		Department: "north",
+		Question:   "secreturgent",
+		Node:       "n0",
+	}).Chat
+
 	c.do("nils", &desk.ClaimChat{Chat: c.urgent})
 	c.do("nils", &desk.MarkUrgent{Chat: c.urgent, Why: "secreturgent"})
 	c.do("nora", &desk.AnswerUrgent{Chat: c.urgent})
 	c.do("nils", &desk.CloseChat{Chat: c.urgent, Force: true})
-	c.ticket = c.do("", &desk.AskQuestion{ID: "q", Department: "north", Question: "secretticket", Name: "secretticket", Email: "secretticket@patron.test"}).Ticket
-	c.chat = c.patronDoes("c", &desk.OpenChat{
+
+	c.ticket = c.do("", &desk.AskQuestion{
+		ID:         "q",
+		Department: "north",
+		Question:   "secretticket",
+		Name:       "secretticket",
+		Email:      "secretticket@patron.test",
+	}).Ticket
+
+	c.chat = c.doAsPatron("c", &desk.OpenChat{
 		ID: "c", Department: "north", Question: "secretchat", Name: "secretchat", PageURL: "https://north.example/secretchat", PageTitle: "secretchat", Node: "n0",
 	}).Chat
-	c.patronDoes("c", &desk.PostFile{Chat: c.chat, ID: "f", File: strings.Repeat("f", 22), Hash: desktest.FileHash("f"), Name: "secretupload.txt", Size: 1})
+
+	c.doAsPatron("c", &desk.PostFile{
+		Chat: c.chat,
+		ID:   "f",
+		File: strings.Repeat("f", 22),
+		Hash: desktest.FileHash("f"),
+		Name: "secretupload.txt",
+		Size: 1,
+	})
+
 	c.do("nils", &desk.DeclineRing{Chat: c.chat}) // so that it rings for South
 	return c
 }
@@ -103,6 +149,7 @@ func (c *consortium) states() map[string]string {
 		say := func(kind string) func(any, error) {
 			return func(x any, err error) { out[kind] += fmt.Sprintf("%+v %v\n", x, err) }
 		}
+
 		for kind, n := range map[string]uint64{"chat": c.chat, "urgent": c.urgent} {
 			chat, err := rd.Chat(n)
 			if err != nil {
@@ -111,6 +158,7 @@ func (c *consortium) states() map[string]string {
 			chat.Rung = nil // whoever comes on duty is rung
 			say(kind)(chat, nil)
 		}
+
 		say("urgent")(rd.Urgent(c.urgent))
 		say("ticket")(rd.Ticket(c.ticket))
 		say("card")(rd.Library("north"))
@@ -121,10 +169,12 @@ func (c *consortium) states() map[string]string {
 		for _, canned := range all {
 			say("reply")(canned.Text, nil)
 		}
+
 		lists, _ := rd.PatronLists()
 		say("patron")(len(lists), nil)
 		return nil
 	})
+
 	return out
 }
 
@@ -134,6 +184,7 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 		"name", "guest", "shared", "1", "text", "x", "question", "x?", "answer", "x", "account", "new", "role", "operator", "state", "closed", "subject", "x",
 		"why", "x", "email", "x@patron.test", "ticket", decimal(c.ticket), "chat", decimal(c.chat), "card", "x", "own", "1", "within", "9", "library", "north",
 	}
+
 	asked := map[string]bool{}
 	for _, rt := range c.pages.routes() {
 		for i, id := range []string{"north", "south", "east"} {
@@ -141,6 +192,7 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 			if !strings.Contains(rt.Path, "{account}") { // a colleague is tried by way of each library
 				id = "north"
 			}
+
 			path := strings.NewReplacer(
 				"{$}", "", "{slug}", "fees", "{id}", id, "{account}", "nils", "{chat}", decimal(chat), "{ticket}", decimal(c.ticket), "{entry}", "1",
 				"{file}", "1", "{what}", "resend", "{command}", "note", "{token}", "x", "{mail}", "1",
@@ -148,6 +200,7 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 			if rt.Method != method || asked[path] || strings.HasPrefix(path, "/sign-out") {
 				continue
 			}
+
 			asked[path] = true
 			var p page
 			if v := c.as(account); method == get {
@@ -155,11 +208,14 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 			} else {
 				p = v.post(path, form...)
 			}
-			if shown += p.body; p.status >= http.StatusInternalServerError {
-				c.t.Errorf("%s %s: %d", method, path, p.status)
+
+			shown += p.body
+			if p.status >= http.StatusInternalServerError {
+				c.t.Errorf("%s %s: status = %d, want below 500", method, path, p.status)
 			}
 		}
 	}
+
 	return shown
 }
 
@@ -172,6 +228,7 @@ func (c *consortium) commands() (names []string) {
 			}
 		}
 	}
+
 	slices.Sort(names)
 	return slices.Compact(names)
 }
@@ -184,7 +241,8 @@ func (c *consortium) typed(account string, commands []string, args ...string) (s
 				a, err := c.console.Handle(c.t.Context(), console.Input{
 					Actor: desk.StaffActor(account, desktest.SessionID(account)), Body: strings.Join(strings.Fields("!"+name+" "+about+" "+arg), " "),
 				})
-				if shown += fmt.Sprintln(a.Text, a.Choices); err != nil {
+				shown += fmt.Sprintln(a.Text, a.Choices)
+				if err != nil {
 					c.t.Errorf("%s %s %s: %v", name, about, arg, err)
 				}
 			}
@@ -193,8 +251,9 @@ func (c *consortium) typed(account string, commands []string, args ...string) (s
 	return shown
 }
 
-// Every page and every staff command is tried on every kind of record, from each side of the border and at each moment.
-func TestTheBorderHolds(t *testing.T) {
+// Every page and every staff command is tried on every kind of record, from each side of the border
+// and at each moment.
+func TestTenantIsolation(t *testing.T) {
 	rows := strings.Split(strings.TrimSpace(borderTable), "\n")
 	kinds := strings.Fields(rows[0])
 	for _, row := range rows[1:] {
@@ -204,13 +263,17 @@ func TestTheBorderHolds(t *testing.T) {
 				t.Parallel()
 				c := newConsortium(t)
 				moments[cells[0]](c)
-				before, commands := c.states(), c.commands()
+				before := c.states()
+				commands := c.commands()
 				seen := c.pagesOf(account, get) + c.typed(account, []string{"history", "who", "card", "c", "queue"}, "") + c.typed(account, []string{"lookup"}, "Quill")
 				everything := c.pagesOf(account, post) + c.typed(account, commands, "", "x", "#east")
 				after := c.states()
+
 				for i, kind := range kinds {
-					got, word, want := []byte("--"), "secret"+strings.ToLower(kind), cells[1+3*i+side]
-					if strings.Contains(seen, word) || strings.Contains(everything, word) && cells[0] != "ringing" { // then they have taken it
+					got := []byte("--")
+					word := "secret" + strings.ToLower(kind)
+					want := cells[1+3*i+side]
+					if strings.Contains(seen, word) || (strings.Contains(everything, word) && cells[0] != "ringing") { // then they have taken it
 						got[0] = 'r'
 					}
 					if before[kind] != after[kind] {

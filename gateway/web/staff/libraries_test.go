@@ -10,79 +10,99 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// share makes the desk that of a consortium as well, see desktest.Store.Consortium.
-func (l *library) share() {
+// makeConsortium adds the libraries of desktest.Store.Consortium.
+func (l *library) makeConsortium() {
 	l.t.Helper()
 	if err := l.store.Consortium(); err != nil {
 		l.t.Fatal(err)
 	}
+
 	phc, err := hashed()
 	if err != nil {
 		l.t.Fatal(err)
 	}
+
 	for _, a := range []string{"nils", "nora", "sam", "sue"} {
-		l.admin(&desk.SetWebPassword{Account: a, PHC: phc})
+		l.doAsAdmin(&desk.SetWebPassword{Account: a, PHC: phc})
 	}
 }
 
 // askNorth opens a chat with the northern library.
 func (l *library) askNorth() uint64 {
 	l.t.Helper()
-	reply, err := l.store.Do(l.t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "p1", Department: "north", Question: "What are the fees?", Node: "n0"}})
+	reply, err := l.store.Do(l.t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+		ID:         "p1",
+		Department: "north",
+		Question:   "What are the fees?",
+		Node:       "n0",
+	}})
 	if err != nil {
 		l.t.Fatal(err)
 	}
+
 	return reply.Chat
 }
 
 // A question about fees is answered from the card of the patron's library, which stands beside the chat.
 func TestFeesAreAnsweredFromTheCard(t *testing.T) {
 	v := newLive(t)
-	v.share()
-	v.admin(&desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North Library", Departments: []string{"north"}, Card: "## Fees\n\nTwo crowns a day."}})
+	v.makeConsortium()
+	v.doAsAdmin(&desk.SetLibrary{Library: desk.Library{
+		ID:          "north",
+		Name:        "North Library",
+		Departments: []string{"north"},
+		Card:        "## Fees\n\nTwo crowns a day.",
+	}})
+
 	if err := v.store.Connect("nils"); err != nil {
 		t.Fatal(err)
 	}
+
 	v.do("nils", &desk.ClaimChat{Chat: v.askNorth()})
 	s := newScreen(t, v)
 	s.signIn("nils")
 	s.click("#list-mine .chat-row")
-	s.until(`/Two crowns a day/.test($("#home-card")?.innerText) && $("#home-name").innerText === "North Library"`)
-	s.look("card")
+	s.waitFor(`/Two crowns a day/.test($("#home-card")?.innerText) && $("#home-name").innerText === "North Library"`)
+	s.checkLayout("card")
 }
 
-// A partner who looks at a chat while it rings reads the question as soon as she has taken it, and not before.
+// A partner who looks at a chat while it rings reads the question as soon as she has taken it, and
+// not before.
 func TestTheQuestionAppearsOnceTaken(t *testing.T) {
 	v := newLive(t)
-	v.share()
+	v.makeConsortium()
 	if err := v.store.Connect("sam"); err != nil {
 		t.Fatal(err)
 	}
+
 	chat := v.askNorth()
 	s := newScreen(t, v)
 	s.signIn("sam")
 	s.click("#list-waiting .chat-row")
-	s.until(`$("#home-name")?.innerText === "North Library" && !/What are the fees/.test(document.body.innerText)`)
+	s.waitFor(`$("#home-name")?.innerText === "North Library" && !/What are the fees/.test(document.body.innerText)`)
 	v.do("sam", &desk.ClaimChat{Chat: chat})
-	s.until(`/What are the fees/.test($("li.patron")?.innerText)`)
+	s.waitFor(`/What are the fees/.test($("li.patron")?.innerText)`)
 }
 
-// Leads say that their library's card is still right. Neighbours who may answer read it, others don't know of it.
-func TestLeadsConfirmTheCard(t *testing.T) {
+// Leads say that their library's card is still right. Neighbours who may answer read it, others
+// don't know of it.
+func TestLeadsConfirmLibraryProfile(t *testing.T) {
 	l := newLibrary(t)
-	l.share()
+	l.makeConsortium()
 	path := "/libraries/north/card"
-	l.as("sam").get(path).says(t, http.StatusOK, "North Library", "Fees: none.", "Last confirmed")
+	l.as("sam").get(path).assertContains(t, http.StatusOK, "North Library", "Fees: none.", "Last confirmed")
 	if p := l.as("sam").get(path); strings.Contains(p.body, "confirm it") {
 		t.Error("Sam can confirm a neighbour's card")
 	}
-	l.as("eve").get(path).says(t, http.StatusNotFound)
+
+	l.as("eve").get(path).assertContains(t, http.StatusNotFound)
 	if p := l.as("sue").post("/libraries/north/confirm"); p.status != http.StatusForbidden {
 		t.Errorf("Sue confirms a neighbour's card: %d", p.status)
 	}
+
 	nora := l.as("nora")
-	nora.get(path).says(t, http.StatusOK, "Is it all still true?")
-	nora.follow("/libraries/north/confirm", "key", "k1").says(t, http.StatusOK, "Everybody sees that the card is up to date")
+	nora.get(path).assertContains(t, http.StatusOK, "Is it all still true?")
+	nora.postAndFollow("/libraries/north/confirm", "key", "k1").assertContains(t, http.StatusOK, "Everybody sees that the card is up to date")
 	l.read(func(r desk.Reader) error {
 		north, err := r.Library("north")
 		if err == nil && north.CardBy != "nora" {
@@ -93,42 +113,52 @@ func TestLeadsConfirmTheCard(t *testing.T) {
 }
 
 // Whoever gets a chat from a colleague reads the card of its library, too, even if they are no backup.
-func TestTheCardGoesWithTheChat(t *testing.T) {
+func TestChatGrantsAccessToLibraryProfile(t *testing.T) {
 	l := newLibrary(t)
-	l.share()
-	l.admin(&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk", Backups: []string{"emil"}}})
+	l.makeConsortium()
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "north",
+		Name:    "North desk",
+		Backups: []string{"emil"},
+	}})
+
 	for _, a := range []string{"nils", "eve"} {
 		if err := l.store.Connect(a); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	chat := l.askNorth()
 	l.do("nils", &desk.ClaimChat{Chat: chat})
 	card := "/libraries/north/card?chat=" + decimal(chat)
-	l.as("eve").get(card).says(t, http.StatusNotFound)
+	l.as("eve").get(card).assertContains(t, http.StatusNotFound)
 	l.do("nils", &desk.TransferChat{Chat: chat, To: "eve"})
 	l.do("eve", &desk.AcceptTransfer{Chat: chat})
 	if p := l.as("eve").get("/chats/" + decimal(chat)); !strings.Contains(p.body, `href="`+card+`"`) {
 		t.Errorf("the chat's page doesn't lead to the card: %s", p.text())
 	}
-	l.as("eve").get(card).says(t, http.StatusOK, "Fees: none.")
+
+	l.as("eve").get(card).assertContains(t, http.StatusOK, "Fees: none.")
 }
 
-// Each director reads what the own library gave and got, on the page and as a table; the administrators read it of all.
-func TestGiveAndTake(t *testing.T) {
+// Each director reads what the own library gave and got, on the page and as a table; the
+// administrators read it of all.
+func TestLibraryStatistics(t *testing.T) {
 	l := newLibrary(t)
-	l.share()
+	l.makeConsortium()
 	if err := l.store.Connect("nils"); err != nil {
 		t.Fatal(err)
 	}
+
 	chat := l.askNorth()
 	l.do("nils", &desk.ClaimChat{Chat: chat})
-	l.as("nora").get("/figures").says(t, http.StatusOK, "Give and take", "North Library September 2026 1 1 0 0 0")
+	l.as("nora").get("/figures").assertContains(t, http.StatusOK, "Give and take", "North Library September 2026 1 1 0 0 0")
 	file := l.as("nora").get("/figures/libraries.csv")
 	if want := "\ufeffMonth,Library,Chats,Answered at home,Answered by partners,Not answered,Answered for partners,Who answered,For whom\n2026-09,North Library,1,1,0,0,0,,\n"; file.body != want {
 		t.Errorf("the file is %q, want %q", file.body, want)
 	}
-	l.as("rosa").get("/figures").says(t, http.StatusOK, "Give and take")
+
+	l.as("rosa").get("/figures").assertContains(t, http.StatusOK, "Give and take")
 	for _, a := range []string{"sue", "nils"} {
 		if strings.Contains(l.as(a).get("/figures").body, "Give and take") {
 			t.Errorf("%s reads the figures of North", a)
@@ -139,14 +169,21 @@ func TestGiveAndTake(t *testing.T) {
 // Leads write their own library's FAQs, and only read those that all share.
 func TestLeadsWriteFAQsOfTheirLibrary(t *testing.T) {
 	l := newLibrary(t)
-	l.share()
-	l.admin(&desk.SetFAQ{FAQ: desk.FAQ{Slug: "how-do-i-renew", Question: "How do I renew?", Answer: "Online.", State: desk.FAQPublished}})
+	l.makeConsortium()
+	l.doAsAdmin(&desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "how-do-i-renew",
+		Question: "How do I renew?",
+		Answer:   "Online.",
+		State:    desk.FAQPublished,
+	}})
+
 	nora := l.as("nora")
-	nora.follow("/faqs/new", "question", "How do I renew?", "answer", "Twice.", "library", "north", "state", "published", "key", "k1").says(t, http.StatusOK, "published: patrons find it", "Published for North Library")
-	nora.get("/faqs").says(t, http.StatusOK, "North Library", "all")
-	nora.get("/faqs/how-do-i-renew-north").says(t, http.StatusOK, "For patrons of North Library Who sees it")
+	nora.postAndFollow("/faqs/new", "question", "How do I renew?", "answer", "Twice.", "library", "north", "state", "published", "key", "k1").assertContains(t, http.StatusOK, "published: patrons find it", "Published for North Library")
+	nora.get("/faqs").assertContains(t, http.StatusOK, "North Library", "all")
+	nora.get("/faqs/how-do-i-renew-north").assertContains(t, http.StatusOK, "For patrons of North Library Who sees it")
 	shared := nora.get("/faqs/how-do-i-renew")
-	if shared.says(t, http.StatusOK, "Published for all libraries"); strings.Contains(shared.body, "<textarea") {
+	shared.assertContains(t, http.StatusOK, "Published for all libraries")
+	if strings.Contains(shared.body, "<textarea") {
 		t.Error("Nora can write what all share")
 	}
 	if strings.Contains(l.as("sue").get("/faqs").body, "how-do-i-renew-north") {
@@ -154,26 +191,27 @@ func TestLeadsWriteFAQsOfTheirLibrary(t *testing.T) {
 	}
 }
 
-// An admin adds the first library from the page with the departments; its leads do the rest, and nobody else's.
+// An admin adds the first library from the page with the departments; its leads do the rest, and
+// nobody else's.
 func TestLibrariesPage(t *testing.T) {
 	l := newLibrary(t)
 	rosa := l.as("rosa")
-	rosa.get("/departments").says(t, http.StatusOK, "Do several libraries share this desk?")
-	rosa.get("/libraries").says(t, http.StatusOK, "If this desk is for one library, you can ignore this page")
+	rosa.get("/departments").assertContains(t, http.StatusOK, "Do several libraries share this desk?")
+	rosa.get("/libraries").assertContains(t, http.StatusOK, "If this desk is for one library, you can ignore this page")
 	if strings.Contains(rosa.get("/figures").body, `href="/libraries"`) {
 		t.Error("the navigation has libraries that aren't there")
 	}
-	rosa.post("/libraries", "name", "Harbour Library", "key", "k0").says(t, http.StatusUnprocessableEntity, "choose at least one department")
-	rosa.follow("/libraries", "name", "Harbour Library", "departments", "reference", "key", "k1").says(t, http.StatusOK, "Next, write the card")
-	rosa.post("/libraries", "name", "Harbour library", "departments", "digital", "key", "k2").says(t, http.StatusUnprocessableEntity, "There is a library with that name already")
+	rosa.post("/libraries", "name", "Harbour Library", "key", "k0").assertContains(t, http.StatusUnprocessableEntity, "choose at least one department")
+	rosa.postAndFollow("/libraries", "name", "Harbour Library", "departments", "reference", "key", "k1").assertContains(t, http.StatusOK, "Next, write the card")
+	rosa.post("/libraries", "name", "Harbour library", "departments", "digital", "key", "k2").assertContains(t, http.StatusUnprocessableEntity, "There is a library with that name already")
 
-	l.share()
+	l.makeConsortium()
 	lena := l.as("lena") // leads the reference desk
-	lena.get("/libraries").says(t, http.StatusOK, "Harbour Library", "no card yet")
+	lena.get("/libraries").assertContains(t, http.StatusOK, "Harbour Library", "no card yet")
 	if strings.Contains(lena.get("/libraries").body, "North Library") {
 		t.Error("Lena's list has a neighbour")
 	}
-	lena.get("/libraries/north").says(t, http.StatusForbidden)
+	lena.get("/libraries/north").assertContains(t, http.StatusForbidden)
 	l.do("", &desk.ChangeSites{Add: []string{"https://www.harbour.example"}})
 	const button = `aria-label="Remove https://www.harbour.example"`
 	if !strings.Contains(rosa.get("/widget").body, button) {
@@ -183,8 +221,8 @@ func TestLibrariesPage(t *testing.T) {
 		t.Error("Lena is offered to remove a website that may be a neighbour's")
 	}
 	change := []string{"card", "Fees: none.", "url", "WWW.harbour.example", "ring", "30", "color", "#7A1F3D", "name", "Mine", "key"}
-	lena.post("/libraries/harbour-library", "ring", "soon", "key", "k3").says(t, http.StatusUnprocessableEntity, "a number of seconds")
-	lena.follow("/libraries/harbour-library", append(change, "k4")...).says(t, http.StatusOK, "Harbour Library is saved")
+	lena.post("/libraries/harbour-library", "ring", "soon", "key", "k3").assertContains(t, http.StatusUnprocessableEntity, "a number of seconds")
+	lena.postAndFollow("/libraries/harbour-library", append(change, "k4")...).assertContains(t, http.StatusOK, "Harbour Library is saved")
 	l.read(func(r desk.Reader) error {
 		x, err := r.Library("harbour-library")
 		if err == nil && (x.Name != "Harbour Library" || x.Card != "Fees: none." || x.URL != "https://www.harbour.example" || x.RingBackup != 30 || x.Color != "#7a1f3d") {
@@ -198,14 +236,20 @@ func TestLibrariesPage(t *testing.T) {
 	if p := lena.get("/widget?department=reference"); p.value("color") != "#7a1f3d" {
 		t.Errorf("the library's chat button is %s", p.value("color"))
 	}
-	rosa.follow("/libraries/harbour-library/remove", "key", "k6").says(t, http.StatusOK, "Its departments are still there")
+	rosa.postAndFollow("/libraries/harbour-library/remove", "key", "k6").assertContains(t, http.StatusOK, "Its departments are still there")
 }
 
 // A desk of one library is told of none of this.
-func TestOneLibraryNoticesNothing(t *testing.T) {
+func TestSingleLibraryHidesConsortiumFeatures(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.SetFAQ{FAQ: desk.FAQ{Slug: "renew", Question: "How do I renew?", Answer: "Online.", State: desk.FAQPublished}})
-	chat := l.ask("p1", "Mia", "Fees?")
+	l.doAsAdmin(&desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "renew",
+		Question: "How do I renew?",
+		Answer:   "Online.",
+		State:    desk.FAQPublished,
+	}})
+
+	chat := l.openChat("p1", "Mia", "Fees?")
 	rosa := l.as("rosa")
 	for _, path := range []string{"/figures", "/faqs", "/faqs/renew", "/faqs/new", "/chats/" + decimal(chat), "/import/faqs"} {
 		p := rosa.get(path)
@@ -215,15 +259,17 @@ func TestOneLibraryNoticesNothing(t *testing.T) {
 			}
 		}
 	}
-	rosa.get("/libraries/north/card").says(t, http.StatusNotFound)
+
+	rosa.get("/libraries/north/card").assertContains(t, http.StatusNotFound)
 }
 
 // Pages offer a library's lead nothing that counts for all libraries, and nothing that is a neighbour's.
-func TestPagesEndAtTheBorder(t *testing.T) {
+func TestPagesRespectTenantScope(t *testing.T) {
 	l := newLibrary(t)
-	l.share()
-	l.admin(&desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Welcome!"}})
+	l.makeConsortium()
+	l.doAsAdmin(&desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Welcome!"}})
 	l.do("nora", &desk.SetPatrons{Hash: strings.Repeat("a", 64), Count: 1, Size: 1})
+
 	for path, offer := range map[string]string{
 		"/synonyms": `action="/synonyms"`, "/widget": `action="/widget/sites"`, "/replies": `action="/replies/delete"`, "/import/patrons": `action="/patrons/clear"`,
 	} {
@@ -231,8 +277,9 @@ func TestPagesEndAtTheBorder(t *testing.T) {
 			t.Errorf("%s answers a lead with %d, or offers %s", path, p.status, offer)
 		}
 	}
-	l.as("sue").get("/synonyms").says(t, http.StatusOK, "ask an admin")
-	l.as("sue").get("/import/patrons").says(t, http.StatusOK, "Nobody is in it yet")
+
+	l.as("sue").get("/synonyms").assertContains(t, http.StatusOK, "ask an admin")
+	l.as("sue").get("/import/patrons").assertContains(t, http.StatusOK, "Nobody is in it yet")
 	l.do("sue", &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: "None."}})
 	if p := l.as("sue").get("/replies"); strings.Count(p.body, `action="/replies/delete"`) != 1 {
 		t.Error("a lead isn't offered to delete her library's reply, and that alone")

@@ -46,19 +46,20 @@ const password = "seven quiet reading rooms"
 // hashed is the hash of password, made once.
 var hashed = sync.OnceValues(func() (string, error) { return account.HashWebPassword(password) })
 
-// library is a desk with its staff pages: the library of desktest with a trainee, a viewer and an admin beside.
+// library is the test fixture: desktest's desk with the staff pages, plus a trainee, a viewer and
+// an admin.
 type library struct {
-	t      testing.TB
-	store  *desktest.Store
-	pages  *Pages
-	frame  *web.Server
-	mails  []desk.Letter
-	jammed error    // what mailing fails with
-	answer []string // what was answered as a patron: "ID text"
+	t       testing.TB
+	store   *desktest.Store
+	pages   *Pages
+	frame   *web.Server
+	mails   []desk.Letter
+	mailErr error    // what mailing fails with
+	answer  []string // what was answered as a patron: "ID text"
 }
 
-// people of the library by role.
-func cast() map[desk.Role]string {
+// accountsByRole returns one account of the fixture for each role.
+func accountsByRole() map[desk.Role]string {
 	return map[desk.Role]string{
 		desk.RoleViewer: "vera", desk.RoleTrainee: "tia", desk.RoleOperator: "ana", desk.RoleLead: "lena", desk.RoleAdmin: "rosa",
 	}
@@ -73,25 +74,40 @@ func newLibrary(t testing.TB, edit ...func(*session.Config, *Deps)) *library {
 	return upgradedLibrary(t, store, edit...)
 }
 
-// upgradedLibrary is newLibrary with what a store had before the newest feature level.
+// upgradedLibrary is like newLibrary, for a store with data from an older feature level.
 func upgradedLibrary(t testing.TB, store *desktest.Store, edit ...func(*session.Config, *Deps)) *library {
 	t.Helper()
 	l := &library{t: t, store: store}
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	for _, p := range []desk.Staff{
-		{Account: "tia", Name: "Tia Moss", PublicName: "Tia", Role: desk.RoleTrainee, Departments: []string{"reference"}},
-		{Account: "vera", Name: "Vera Kay", PublicName: "Vera", Role: desk.RoleViewer, Departments: []string{"reference"}},
+		{
+			Account:     "tia",
+			Name:        "Tia Moss",
+			PublicName:  "Tia",
+			Role:        desk.RoleTrainee,
+			Departments: []string{"reference"},
+		},
+		{
+			Account:     "vera",
+			Name:        "Vera Kay",
+			PublicName:  "Vera",
+			Role:        desk.RoleViewer,
+			Departments: []string{"reference"},
+		},
 		{Account: "rosa", Name: "Rosa Diaz", PublicName: "Rosa", Role: desk.RoleAdmin, Email: "rosa@library.example"},
 	} {
-		l.admin(&desk.SetStaff{Staff: p, New: true})
+		l.doAsAdmin(&desk.SetStaff{Staff: p, New: true})
 	}
+
 	phc, err := hashed()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, a := range cast() {
-		l.admin(&desk.SetWebPassword{Account: a, PHC: phc})
+
+	for _, a := range accountsByRole() {
+		l.doAsAdmin(&desk.SetWebPassword{Account: a, PHC: phc})
 	}
+
 	l.frame, err = web.New(web.Config{
 		PatronHosts: []string{"desk.example"}, StaffHosts: []string{"staff.desk.example", "staff.localhost"}, FilesHosts: []string{"files.localhost"},
 		Nodes: []string{"https://desk.example"},
@@ -99,37 +115,55 @@ func upgradedLibrary(t testing.TB, store *desktest.Store, edit ...func(*session.
 	if err != nil {
 		t.Fatal(err)
 	}
-	accounts, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, devices{l.store})
+
+	accounts, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, deviceStore{l.store})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cfg := session.Config{
 		Node: "n0", URL: "https://staff.desk.example", Zone: time.UTC, Now: func() time.Time { return l.store.Now().Std() },
 	}
+
 	deps := Deps{Frame: l.frame, Store: l.store, Accounts: accounts}
-	deps.Tickets.Replier, deps.Admin.Mailer = (*postbox)(l), (*postbox)(l)
-	deps.Admin.Connect = admin.Connect{Domain: "desk.example", Bot: "desk@chat.desk.example", Host: "xmpp.desk.example", Port: 5222, TLS: 5223}
-	deps.Admin.Webhooks, deps.Admin.Push = &hooks{l: &l}, &pushes{store: l.store}
-	deps.Admin.Cluster, deps.Admin.FAQSearch, deps.Admin.Accounts = noNodes{}, noFindings{}, noMailServer{&provider{l: &l}}
-	deps.Admin.Captured, deps.Admin.FiguresFetched = func() bool { return deps.Tickets.Replier != nil }, func() {}
+	deps.Tickets.Replier, deps.Admin.Mailer = (*fakeMailer)(l), (*fakeMailer)(l)
+	deps.Admin.Connect = admin.Connect{
+		Domain: "desk.example",
+		Bot:    "desk@chat.desk.example",
+		Host:   "xmpp.desk.example",
+		Port:   5222,
+		TLS:    5223,
+	}
+
+	deps.Admin.Webhooks = &fakeWebhooks{l: &l}
+	deps.Admin.Push = &fakePush{store: l.store}
+	deps.Admin.Cluster = noNodes{}
+	deps.Admin.FAQSearch = emptyFAQSearch{}
+	deps.Admin.Accounts = noMailServer{&fakeMailProvider{l: &l}}
+	deps.Admin.Captured = func() bool { return deps.Tickets.Replier != nil }
+	deps.Admin.FiguresFetched = func() {}
 	kept := new(desktest.Blobs)
-	deps.Admin.Patrons, deps.Admin.Files = directory.New("n0", l.store, kept), kept
+	deps.Admin.Patrons = directory.New("n0", l.store, kept)
+	deps.Admin.Files = kept
 	for _, f := range edit {
 		f(&cfg, &deps)
 	}
+
 	if deps.Board.Files == nil {
 		deps.Board.Files = files.New(files.Config{Node: "n0", URL: "https://files.localhost"}, l.frame, l.store, new(desktest.Blobs))
 	}
-	if l.pages, err = New(cfg, deps); err != nil {
+
+	l.pages, err = New(cfg, deps)
+	if err != nil {
 		t.Fatal(err)
 	}
 	return l
 }
 
-// devices are the desk's device passwords for the sign-in of XMPP.
-type devices struct{ store desk.Store }
+// deviceStore provides the device passwords for XMPP authentication.
+type deviceStore struct{ store desk.Store }
 
-func (d devices) Devices(ctx context.Context, account string) (found []*desk.Device, ok bool, err error) {
+func (d deviceStore) Devices(ctx context.Context, account string) (found []*desk.Device, ok bool, err error) {
 	err = d.store.View(ctx, desk.NodeActor("n0"), func(rd desk.Reader) error {
 		found = rd.Devices(account)
 		return nil
@@ -137,36 +171,36 @@ func (d devices) Devices(ctx context.Context, account string) (found []*desk.Dev
 	return found, len(found) > 0, err
 }
 
-// noNodes is a cluster of which nothing is known.
+// noNodes is a fake Cluster with an empty status.
 type noNodes struct{}
 
 func (noNodes) Nodes(context.Context) (admin.ClusterStatus, error) { return admin.ClusterStatus{}, nil }
 
 func (noNodes) LogHolds(context.Context, ...string) (bool, error) { return false, nil }
 
-// noFindings is a search that finds no FAQ and takes any synonyms.
-type noFindings struct{}
+// emptyFAQSearch is a fake FAQSearch that finds nothing and accepts any synonyms.
+type emptyFAQSearch struct{}
 
-func (noFindings) Likely(string, []string, int) ([]string, bool) { return nil, false }
+func (emptyFAQSearch) Likely(string, []string, int) ([]string, bool) { return nil, false }
 
-func (noFindings) Unpaired(string) []int { return nil }
+func (emptyFAQSearch) Unpaired(string) []int { return nil }
 
 // noMailServer is the mail service of a node whose configuration names no server.
-type noMailServer struct{ *provider }
+type noMailServer struct{ *fakeMailProvider }
 
 func (noMailServer) Accounts(r desk.Reader) []*desk.MailAccount { return r.MailAccounts() }
 
-// postbox keeps what the staff pages mail.
-type postbox library
+// fakeMailer records the email that the pages send.
+type fakeMailer library
 
-func (p *postbox) Notify(_ context.Context, n desk.Letter) error {
-	if p.jammed == nil {
+func (p *fakeMailer) Notify(_ context.Context, n desk.Letter) error {
+	if p.mailErr == nil {
 		p.mails = append(p.mails, n)
 	}
-	return p.jammed
+	return p.mailErr
 }
 
-func (p *postbox) Reply(_ context.Context, mail uint64, text string) error {
+func (p *fakeMailer) Reply(_ context.Context, mail uint64, text string) error {
 	p.answer = append(p.answer, decimal(mail)+" "+text)
 	return nil
 }
@@ -176,21 +210,22 @@ func decimal(n uint64) string { return strconv.FormatUint(n, 10) }
 
 func ticketURL(n uint64) string { return "/tickets/" + decimal(n) }
 
-// admin does a command as the administrator.
-func (l *library) admin(c desk.Command) {
+// doAsAdmin commits a command as the admin.
+func (l *library) doAsAdmin(c desk.Command) {
 	l.t.Helper()
 	if err := l.store.Admin(c); err != nil {
 		l.t.Fatalf("%s: %v", desk.CommandName(c), err)
 	}
 }
 
-// do does a command as a member of staff or, with "", as the node.
+// do commits a command as account, or as the node if account is "".
 func (l *library) do(account string, c desk.Command) desk.Reply {
 	l.t.Helper()
 	actor := desk.NodeActor("n0")
 	if account != "" {
 		actor = desk.StaffActor(account, desktest.SessionID(account))
 	}
+
 	r, err := l.store.Do(context.Background(), desk.Request{Actor: actor, Command: c})
 	if err != nil {
 		l.t.Fatalf("%s by %s: %v", desk.CommandName(c), account, err)
@@ -198,7 +233,7 @@ func (l *library) do(account string, c desk.Command) desk.Reply {
 	return r
 }
 
-// read looks at the desk as the node does.
+// read reads the store with the node's permissions.
 func (l *library) read(f func(desk.Reader) error) {
 	l.t.Helper()
 	if err := l.store.View(context.Background(), desk.NodeActor("n0"), f); err != nil {
@@ -206,7 +241,7 @@ func (l *library) read(f func(desk.Reader) error) {
 	}
 }
 
-// visitor is a browser with its cookies.
+// visitor is an in-process HTTP client with a cookie jar.
 type visitor struct {
 	l       *library
 	base    string // "https://staff.desk.example"
@@ -215,12 +250,12 @@ type visitor struct {
 	cookies map[string]*http.Cookie
 }
 
-// visit is a browser in which nobody is signed in.
+// visit returns an anonymous visitor.
 func (l *library) visit() *visitor {
 	return &visitor{l: l, base: "https://staff.desk.example", remote: "192.0.2.7:1234", accept: "text/html,*/*", cookies: map[string]*http.Cookie{}}
 }
 
-// as is a browser in which somebody is signed in, without the page for it.
+// as returns a visitor with a session for the account, bypassing the sign-in form.
 func (l *library) as(name string) *visitor {
 	l.t.Helper()
 	v := l.visit()
@@ -230,7 +265,7 @@ func (l *library) as(name string) *visitor {
 	return v
 }
 
-// page is what a request got.
+// page is a recorded HTTP response.
 type page struct {
 	status int
 	header http.Header
@@ -239,7 +274,7 @@ type page struct {
 
 func (p page) location() string { return p.header.Get("Location") }
 
-// get asks for a page.
+// get sends a GET request.
 func (v *visitor) get(path string) page {
 	return v.send(httptest.NewRequest(http.MethodGet, v.base+path, nil))
 }
@@ -255,8 +290,8 @@ func (v *visitor) post(path string, pairs ...string) page {
 	return v.send(r)
 }
 
-// follow sends a form and looks at the page that it leads to.
-func (v *visitor) follow(path string, pairs ...string) page {
+// postAndFollow posts a form and follows the redirect.
+func (v *visitor) postAndFollow(path string, pairs ...string) page {
 	v.l.t.Helper()
 	p := v.post(path, pairs...)
 	if p.status != http.StatusSeeOther {
@@ -272,6 +307,7 @@ func (v *visitor) send(r *http.Request) page {
 	for _, c := range v.cookies {
 		r.AddCookie(c)
 	}
+
 	w := httptest.NewRecorder()
 	v.l.frame.Handler().ServeHTTP(w, r)
 	resp := w.Result()
@@ -282,10 +318,11 @@ func (v *visitor) send(r *http.Request) page {
 			v.cookies[c.Name] = c
 		}
 	}
+
 	return page{resp.StatusCode, resp.Header, w.Body.String()}
 }
 
-// text is what a person reads on a page: words of a body, blanks folded.
+// text returns the page's text without markup, with whitespace collapsed.
 func (p page) text() string {
 	var b strings.Builder
 	skip := 0
@@ -315,12 +352,13 @@ func (p page) text() string {
 	}
 }
 
-// says fails the test unless the page has the status and all of the words.
-func (p page) says(t testing.TB, status int, words ...string) {
+// assertContains fails the test unless the page has the status and contains all the strings.
+func (p page) assertContains(t testing.TB, status int, words ...string) {
 	t.Helper()
 	if p.status != status {
 		t.Errorf("status %d, want %d: %s", p.status, status, p.text())
 	}
+
 	text := html.UnescapeString(p.text())
 	for _, w := range words {
 		if !strings.Contains(text, w) {

@@ -28,18 +28,18 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// live is a library whose boards are live, on a server of its own. Staff ana, ben and the others have no XMPP client.
+// live is a library served over HTTP with live boards. Its staff start without XMPP sessions.
 type live struct {
 	*library
 	srv    *httptest.Server
 	blobs  *desktest.Blobs
-	hints  *whispers
+	hints  *fakeHints
 	client *http.Client
 	work   sync.WaitGroup
 }
 
-// patronHash is the token hash of the n-th patron.
-func patronHash(n string) desk.Actor { return desk.PatronActor("patron-" + n) }
+// patronActor returns the actor for the named patron.
+func patronActor(n string) desk.Actor { return desk.PatronActor("patron-" + n) }
 
 func newLive(t testing.TB, edit ...func(*session.Config, *Deps)) *live {
 	t.Helper()
@@ -52,19 +52,23 @@ func newLive(t testing.TB, edit ...func(*session.Config, *Deps)) *live {
 // newLiveOn is newLive on a server that is reached by dial.
 func newLiveOn(t testing.TB, srv *httptest.Server, dial func(context.Context) (net.Conn, error), edit ...func(*session.Config, *Deps)) *live {
 	t.Helper()
-	v := &live{srv: srv, blobs: new(desktest.Blobs), hints: &whispers{subs: map[chan bool]uint64{}}}
+	v := &live{srv: srv, blobs: new(desktest.Blobs), hints: &fakeHints{subs: map[chan bool]uint64{}}}
 	_, port, _ := net.SplitHostPort(v.srv.Listener.Addr().String())
 	var dispatcher *gateway.Dispatcher
+
 	v.library = newLibrary(t, append([]func(*session.Config, *Deps){func(c *session.Config, d *Deps) {
 		dispatcher = gateway.New("n0", d.Store, slog.New(slog.DiscardHandler))
-		d.Board.Events, d.Board.Hints = dispatcher, v.hints
-		d.Board.SessionGrace, d.Board.RefreshEvery = 150*time.Millisecond, 5*time.Millisecond
+		d.Board.Events = dispatcher
+		d.Board.Hints = v.hints
+		d.Board.SessionGrace = 150 * time.Millisecond
+		d.Board.RefreshEvery = 5 * time.Millisecond
 		c.URL = "http://staff.localhost"
 		d.Board.Files = files.New(files.Config{Node: "n0", URL: "http://files.localhost:" + port}, d.Frame, d.Store, v.blobs)
 		if err := d.Frame.SetNodes([]string{"http://desk.example:" + port}, web.Shared{}); err != nil {
 			t.Fatal(err)
 		}
 	}}, edit...)...)
+
 	v.srv.Config.Handler = v.frame.Handler()
 	v.srv.Start()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -73,11 +77,13 @@ func newLiveOn(t testing.TB, srv *httptest.Server, dial func(context.Context) (n
 			t.Error(err)
 		}
 	})
+
 	v.work.Go(func() {
 		if err := v.pages.Run(ctx); err != nil {
 			t.Error(err)
 		}
 	})
+
 	v.client = &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) }}}
 	t.Cleanup(func() {
 		v.frame.Stop()
@@ -87,10 +93,11 @@ func newLiveOn(t testing.TB, srv *httptest.Server, dial func(context.Context) (n
 		v.srv.CloseClientConnections()
 		v.srv.Close()
 	})
+
 	return v
 }
 
-// session signs somebody in and returns the cookie's value.
+// session opens a web session and returns its cookie value.
 func (v *live) session(name string) string {
 	v.t.Helper()
 	token, hash := account.NewToken()
@@ -98,15 +105,17 @@ func (v *live) session(name string) string {
 	return token
 }
 
-// ask opens a chat of a patron and returns its number. Ben is there with an XMPP client, so that the desk is open.
-func (v *library) ask(patron, name, question string) uint64 {
+// openChat starts a patron's chat and returns its number. It connects Ben through XMPP, so that the
+// desk is open.
+func (v *library) openChat(patron, name, question string) uint64 {
 	v.t.Helper()
 	if len(v.sessionsOf("ben")) == 0 {
 		if err := v.store.Connect("ben"); err != nil {
 			v.t.Fatal(err)
 		}
 	}
-	r, err := v.store.Do(context.Background(), desk.Request{Actor: patronHash(patron), Command: &desk.OpenChat{
+
+	r, err := v.store.Do(context.Background(), desk.Request{Actor: patronActor(patron), Command: &desk.OpenChat{
 		ID: "q-" + patron, Department: "reference", Question: question, Name: name, Node: "n0", PageURL: "https://library.example/renew?x=1",
 	}})
 	if err != nil {
@@ -115,11 +124,11 @@ func (v *library) ask(patron, name, question string) uint64 {
 	return r.Chat
 }
 
-// patron writes a line of a patron.
-func (v *library) patron(patron string, chat uint64, id, text string) desk.Reply {
+// postAsPatron posts a patron's line.
+func (v *library) postAsPatron(patron string, chat uint64, id, text string) desk.Reply {
 	v.t.Helper()
 	r, err := v.store.Do(context.Background(), desk.Request{
-		Actor: patronHash(patron), Command: &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: text},
+		Actor: patronActor(patron), Command: &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: text},
 	})
 	if err != nil {
 		v.t.Fatal(err)
@@ -137,8 +146,8 @@ func (v *library) chat(n uint64) (chat *desk.Chat) {
 	return chat
 }
 
-// texts are a chat's lines, notes marked.
-func (v *library) texts(n uint64) (out []string) {
+// transcript returns a chat's lines, each prefixed with its sender or "note".
+func (v *library) transcript(n uint64) (out []string) {
 	v.t.Helper()
 	v.read(func(rd desk.Reader) error {
 		lines, err := rd.Lines(n, 0, 0)
@@ -149,12 +158,14 @@ func (v *library) texts(n uint64) (out []string) {
 			}
 			out = append(out, s)
 		}
+
 		return err
 	})
+
 	return out
 }
 
-// sessionsOf are somebody's desk sessions.
+// sessionsOf returns an account's desk sessions.
 func (v *library) sessionsOf(account string) (out []*desk.Session) {
 	v.t.Helper()
 	v.read(func(rd desk.Reader) error {
@@ -164,7 +175,7 @@ func (v *library) sessionsOf(account string) (out []*desk.Session) {
 	return out
 }
 
-// client is a board's socket, as the page would use it.
+// boardClient is a WebSocket client that behaves like the board's script.
 type boardClient struct {
 	t     testing.TB
 	conn  *websocket.Conn
@@ -174,27 +185,30 @@ type boardClient struct {
 
 type obj = map[string]any
 
-// dial opens a socket without a word.
+// dial opens a socket without sending hello.
 func (v *live) dial(token string, edit ...func(*websocket.DialOptions)) (*websocket.Conn, *http.Response, error) {
 	o := &websocket.DialOptions{
 		HTTPClient: v.client, Subprotocols: []string{"refdesk.board.v1"},
 		HTTPHeader: http.Header{"Origin": {"http://staff.localhost"}, "Cookie": {"refdesk-staff=" + token}},
 	}
+
 	for _, f := range edit {
 		f(o)
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
 	defer cancel()
 	return websocket.Dial(ctx, "ws://staff.localhost/board/socket", o)
 }
 
-// board opens somebody's board, says hello and waits, as the page does, until the desk is ready for more.
-func (v *live) board(token string, hello obj) *boardClient {
+// openBoard opens a socket, sends hello and waits until the server is ready.
+func (v *live) openBoard(token string, hello obj) *boardClient {
 	v.t.Helper()
 	conn, _, err := v.dial(token)
 	if err != nil {
 		v.t.Fatal(err)
 	}
+
 	conn.SetReadLimit(1 << 20)
 	b := &boardClient{t: v.t, conn: conn}
 	v.t.Cleanup(func() { _ = conn.CloseNow() })
@@ -202,13 +216,15 @@ func (v *live) board(token string, hello obj) *boardClient {
 	for k, x := range hello {
 		frame[k] = x
 	}
+
 	b.send(frame)
 	for {
 		f, err := b.frame()
 		if err != nil { // what refuses the page is for the test to look at
 			return b
 		}
-		if b.past = append(b.past, f); f["type"] == "ready" || f["type"] == "error" {
+		b.past = append(b.past, f)
+		if f["type"] == "ready" || f["type"] == "error" {
 			return b
 		}
 	}
@@ -220,8 +236,10 @@ func (b *boardClient) send(f obj) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
 	defer cancel()
+
 	if err := b.conn.Write(ctx, websocket.MessageText, data); err != nil {
 		b.t.Fatal(err)
 	}
@@ -231,26 +249,29 @@ func (b *boardClient) send(f obj) {
 func (b *boardClient) frame() (obj, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
 	defer cancel()
+
 	_, data, err := b.conn.Read(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	var f obj
 	if err := json.Unmarshal(data, &f); err != nil {
 		return nil, err
 	}
+
 	switch f["type"] {
 	case "board":
 		b.board = f["board"].(obj)
 	case "changes":
-		b.board = changed(b.board, f["changes"].(obj))
+		b.board = applyChanges(b.board, f["changes"].(obj))
 		f = obj{"type": "board", "board": b.board}
 	}
 	return f, nil
 }
 
-// changed makes the newest board of the one before, as pages do.
-func changed(board, changes obj) obj {
+// applyChanges applies a diff to a board, as the page's script does.
+func applyChanges(board, changes obj) obj {
 	next := maps.Clone(board)
 	for name, x := range changes {
 		old, list := board[name].([]any)
@@ -258,32 +279,37 @@ func changed(board, changes obj) obj {
 			next[name] = x
 			continue
 		}
+
 		key := map[string]string{"colleagues": "account", "departments": "id"}[name]
 		if key == "" {
 			key = "chat"
 		}
+
 		patch := x.(obj)
 		out, _ := patch["gone"].([]any)
 		put, _ := patch["put"].([]any)
 		for _, p := range put {
 			out = append(out, p.(obj)["row"].(obj)[key])
 		}
+
 		rows := slices.DeleteFunc(slices.Clone(old), func(r any) bool { return slices.Contains(out, r.(obj)[key]) })
 		for _, p := range put {
 			rows = slices.Insert(rows, int(p.(obj)["at"].(float64)), p.(obj)["row"])
 		}
 		next[name] = rows
 	}
+
 	return next
 }
 
-// until reads until a frame fits, and keeps the others.
-func (b *boardClient) until(kind string, fits ...func(obj) bool) obj {
+// waitFor reads until a frame matches, and buffers the others.
+func (b *boardClient) waitFor(kind string, fits ...func(obj) bool) obj {
 	b.t.Helper()
 	ok := func(f obj) bool {
 		if f["type"] != kind {
 			return false
 		}
+
 		for _, g := range fits {
 			if !g(f) {
 				return false
@@ -291,12 +317,14 @@ func (b *boardClient) until(kind string, fits ...func(obj) bool) obj {
 		}
 		return true
 	}
+
 	for i, f := range b.past {
 		if ok(f) {
 			b.past = append(b.past[:i], b.past[i+1:]...)
 			return f
 		}
 	}
+
 	for {
 		f, err := b.frame()
 		if err != nil {
@@ -312,13 +340,13 @@ func (b *boardClient) until(kind string, fits ...func(obj) bool) obj {
 // answer reads the answer to a request.
 func (b *boardClient) answer(id string) obj {
 	b.t.Helper()
-	f := b.until("answer", func(f obj) bool { return f["id"] == id })
+	f := b.waitFor("answer", func(f obj) bool { return f["id"] == id })
 	a, _ := f["answer"].(obj)
 	return a
 }
 
-// closed reads to the end and returns its code.
-func (b *boardClient) closed() websocket.StatusCode {
+// waitForClose reads until the socket closes and returns the close code.
+func (b *boardClient) waitForClose() websocket.StatusCode {
 	b.t.Helper()
 	for {
 		f, err := b.frame()
@@ -334,24 +362,25 @@ func (b *boardClient) closed() websocket.StatusCode {
 
 func has(key string, want any) func(obj) bool { return func(f obj) bool { return f[key] == want } }
 
-// whispers is Hints within the test.
-type whispers struct {
+// fakeHints is an in-memory board.Hints.
+type fakeHints struct {
 	mu   sync.Mutex
 	subs map[chan bool]uint64
 	said []bool
 }
 
-func (w *whispers) StaffTypes(_ uint64, on bool) {
+func (w *fakeHints) StaffTypes(_ uint64, on bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.said = append(w.said, on)
 }
 
-func (w *whispers) StaffReads(string, uint64, uint64) {}
+func (w *fakeHints) StaffReads(string, uint64, uint64) {}
 
-func (w *whispers) PatronTypes(chat uint64) (<-chan bool, func()) {
+func (w *fakeHints) PatronTypes(chat uint64) (<-chan bool, func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	c := make(chan bool, 4)
 	w.subs[c] = chat
 	return c, func() {
@@ -361,8 +390,8 @@ func (w *whispers) PatronTypes(chat uint64) (<-chan bool, func()) {
 	}
 }
 
-// patron types in a chat.
-func (w *whispers) patron(chat uint64, on bool) {
+// setPatronTyping sends a patron's typing notification.
+func (w *fakeHints) setPatronTyping(chat uint64, on bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for c, n := range w.subs {
@@ -372,14 +401,14 @@ func (w *whispers) patron(chat uint64, on bool) {
 	}
 }
 
-// eventually waits until something holds.
+// eventually waits until f returns true.
 func (v *live) eventually(what string, f func() bool) {
 	v.t.Helper()
 	testenv.Eventually(v.t, what, f)
 }
 
-// guarded holds commands up, to see what comes before their commit.
-type guarded struct {
+// gatedStore blocks selected commands, so that tests can observe the state before their commit.
+type gatedStore struct {
 	desk.Store
 	mu   sync.Mutex
 	name string
@@ -388,13 +417,14 @@ type guarded struct {
 }
 
 // Do waits at the gate with commands of the guarded name.
-func (g *guarded) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (g *gatedStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	g.mu.Lock()
 	gate := g.gate
 	if desk.CommandName(r.Command) != g.name {
 		gate = nil
 	}
 	g.mu.Unlock()
+
 	if gate != nil {
 		select {
 		case g.came <- struct{}{}:
@@ -406,6 +436,7 @@ func (g *guarded) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 			return desk.Reply{}, ctx.Err()
 		}
 	}
+
 	return g.Store.Do(ctx, r)
 }
 

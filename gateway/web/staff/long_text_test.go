@@ -10,27 +10,31 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestLongTexts: what staff write may have as many bytes as the desk takes, in any alphabet. A longer text comes back.
+// TestLongTexts: what staff write may have as many bytes as the desk takes, in any alphabet. A
+// longer text comes back.
 func TestLongTexts(t *testing.T) {
 	l := newLibrary(t)
-	n := l.patronMails("1", "Расскажите, пожалуйста.")
+	n := l.ingestPatronMail("1", "Расскажите, пожалуйста.")
 	ana := l.as("ana")
 	russian := strings.Repeat("Книга у нас.\n", 1100) // 13,200 letters
-	ana.follow(ticketURL(n)+"/reply", "key", "long-0001", "text", russian).says(t, http.StatusOK, "Your answer is on its way.")
-	ana.follow(ticketURL(n)+"/note", "key", "long-0002", "text", russian).says(t, http.StatusOK, "Noted.")
+	ana.postAndFollow(ticketURL(n)+"/reply", "key", "long-0001", "text", russian).assertContains(t, http.StatusOK, "Your answer is on its way.")
+	ana.postAndFollow(ticketURL(n)+"/note", "key", "long-0002", "text", russian).assertContains(t, http.StatusOK, "Noted.")
 	entries := l.entries(n)
+
 	for _, e := range entries[len(entries)-2:] {
 		if e.Text != strings.TrimSpace(russian) {
 			t.Errorf("%s: %d bytes of %d", e.Kind, len(e.Text), len(russian))
 		}
 	}
+
 	for name, text := range map[string]string{"a little too long": strings.Repeat("Книга у нас. ", 1500), "far too long": strings.Repeat("Книга у нас.\n", 5000)} {
 		p := ana.post(ticketURL(n)+"/note", "key", "long-0003", "text", text)
-		p.says(t, http.StatusRequestEntityTooLarge, "This text is too long.", "16,000 in Greek or Russian", "Nothing that you wrote is lost.", "Send again")
+		p.assertContains(t, http.StatusRequestEntityTooLarge, "This text is too long.", "16,000 in Greek or Russian", "Nothing that you wrote is lost.", "Send again")
 		if !strings.Contains(p.body, strings.TrimSpace(text)) {
 			t.Errorf("%s: the text doesn't come back", name)
 		}
 	}
+
 	if got := len(l.entries(n)); got != len(entries) {
 		t.Errorf("%d entries, want %d", got, len(entries))
 	}

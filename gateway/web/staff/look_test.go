@@ -42,8 +42,8 @@ func (b *browser) open(path string) {
 	b.Do(chromedp.Navigate(b.base + path))
 }
 
-// ask evaluates an expression that gives a list of words.
-func (b *browser) ask(expr string) []string {
+// evalStrings evaluates a JavaScript expression that returns an array of strings.
+func (b *browser) evalStrings(expr string) []string {
 	b.t.Helper()
 	got, err := chromedp.Run(b.Ctx, chromedp.Evaluate[[]string](expr, chromedp.EvalAwaitPromise))
 	if err != nil {
@@ -68,21 +68,56 @@ const tooSmall = `[...document.querySelectorAll("a, button, input:not([type=hidd
 // furnished is a library on an ordinary day.
 func furnished(t *testing.T) (l *library, invitation string) {
 	l = newLibrary(t, func(c *session.Config, d *Deps) {
-		c.Demo, d.Admin.Cluster, d.Admin.Connect.Library = true, cluster3{}, "library.example"
+		c.Demo = true
+		d.Admin.Cluster = cluster3{}
+		d.Admin.Connect.Library = "library.example"
 	})
-	l.admin(&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Willow Library"}})
-	l.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
-	l.admin(&desk.SetDepartment{Department: desk.Department{
-		ID: "reference", Name: "Reference", Default: true, TimeZone: "Europe/Dublin", AnsweredBy: []string{"digital"}, Backups: []string{"lena"},
-		Tags: []string{"renewals", "printing", "opening hours"}, Hours: []desk.Opening{{Weekday: 1, From: 540, To: 1020}, {Weekday: 2, From: 540, To: 750}, {Weekday: 2, From: 840, To: 1200}},
+
+	l.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Willow Library"}})
+	l.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:         "reference",
+		Name:       "Reference",
+		Default:    true,
+		TimeZone:   "Europe/Dublin",
+		AnsweredBy: []string{"digital"},
+		Backups:    []string{"lena"},
+		Tags:       []string{"renewals", "printing", "opening hours"},
+		Hours:      []desk.Opening{{Weekday: 1, From: 540, To: 1020}, {Weekday: 2, From: 540, To: 750}, {Weekday: 2, From: 840, To: 1200}},
 	}})
-	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "otto", Name: "Otto Quill", PublicName: "Otto", Role: desk.RoleOperator, Email: "otto.quill@a-rather-long-name.library.example", Departments: []string{"reference", "digital"}}})
-	l.admin(&desk.DisableStaff{Account: "otto"})
-	l.admin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{
+
+	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+		Account:     "otto",
+		Name:        "Otto Quill",
+		PublicName:  "Otto",
+		Role:        desk.RoleOperator,
+		Email:       "otto.quill@a-rather-long-name.library.example",
+		Departments: []string{"reference", "digital"},
+	}})
+
+	l.doAsAdmin(&desk.DisableStaff{Account: "otto"})
+	l.doAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{
 		{Staff: "ana", Place: "Booking desk", Days: 62, Every: 1, From: 540, To: 780},
-		{Staff: "ben", Place: "remote", Days: 42, Every: 1, First: desk.DayOf(l.store.Now().Std()) - 30, From: 780, To: 1020, Except: []desk.Day{desk.DayOf(l.store.Now().Std()) + 2}},
-		{Staff: "lena", Every: 1, First: desk.DayOf(l.store.Now().Std()) + 5, Last: desk.DayOf(l.store.Now().Std()) + 5, From: 600, To: 720},
+		{
+			Staff:  "ben",
+			Place:  "remote",
+			Days:   42,
+			Every:  1,
+			First:  desk.DayOf(l.store.Now().Std()) - 30,
+			From:   780,
+			To:     1020,
+			Except: []desk.Day{desk.DayOf(l.store.Now().Std()) + 2},
+		},
+		{
+			Staff: "lena",
+			Every: 1,
+			First: desk.DayOf(l.store.Now().Std()) + 5,
+			Last:  desk.DayOf(l.store.Now().Std()) + 5,
+			From:  600,
+			To:    720,
+		},
 	}})
+
 	for i, q := range [][2]string{
 		{"how-many-books-can-i-borrow", "How many books can I borrow?"},
 		{"can-i-print-from-my-own-laptop-and-what-does-a", "Can I print from my own laptop, and what does a page cost?"},
@@ -97,29 +132,48 @@ func furnished(t *testing.T) (l *library, invitation string) {
 			Answer: "**Twenty** at a time, for four weeks.\n\n- Renew on the [catalogue](https://library.example)\n- or ask us\n\n## Longer?\n\nAsk at the desk.",
 		}})
 	}
+
 	l.do("", &desk.VoteFAQ{Slug: "how-many-books-can-i-borrow", Up: true})
 	for range 4 {
 		l.do("", &desk.CountFAQMiss{Query: "3d printer"})
 	}
+
 	l.do("", &desk.CountFAQMiss{Query: "a rather long question about inter-library loans from abroad and their fees"})
 	l.do("rosa", &desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Hello {name|there}, thank you for waiting. How can I help?"}})
-	l.do("rosa", &desk.SetCanned{Canned: desk.Canned{Owner: "rosa", Name: "hours", Text: "We are open from nine to five on weekdays.\nOn Saturdays until one."}})
+	l.do("rosa", &desk.SetCanned{Canned: desk.Canned{
+		Owner: "rosa",
+		Name:  "hours",
+		Text:  "We are open from nine to five on weekdays.\nOn Saturdays until one.",
+	}})
+
 	l.do("rosa", &desk.ImportCanned{Import: "a", Canned: desk.Canned{Name: "atlas", Text: "The atlases are on the second floor."}})
-	l.do("rosa", &desk.ImportStaff{Import: "b", Staff: desk.Staff{Account: "uma", Name: "Uma Reed", PublicName: "Uma", Role: desk.RoleOperator}})
+	l.do("rosa", &desk.ImportStaff{Import: "b", Staff: desk.Staff{
+		Account:    "uma",
+		Name:       "Uma Reed",
+		PublicName: "Uma",
+		Role:       desk.RoleOperator,
+	}})
+
 	l.do("", &desk.AwaitAddress{Account: "ben"})
-	l.mailed("Is the café open on Sundays?", "Yes.", letterBody)
-	l.do("", &desk.QueueNotice{To: "nia@library.example", MessageID: "<n1@library.example>", Body: []byte("From: Willow Library <help@library.example>\r\nSubject: Your account at the desk of Willow Library\r\n\r\nHello Nia,\r\n\r\nthis page lets you choose a password and begin.\r\n")})
-	l.do("rosa", &desk.AssignTicket{Ticket: l.patronMails("waits", "Have you old maps of the harbour?"), To: "rosa"})
+	l.queueReply("Is the café open on Sundays?", "Yes.", letterBody)
+	l.do("", &desk.QueueNotice{
+		To:        "nia@library.example",
+		MessageID: "<n1@library.example>",
+		Body:      []byte("From: Willow Library <help@library.example>\r\nSubject: Your account at the desk of Willow Library\r\n\r\nHello Nia,\r\n\r\nthis page lets you choose a password and begin.\r\n"),
+	})
+
+	l.do("rosa", &desk.AssignTicket{Ticket: l.ingestPatronMail("waits", "Have you old maps of the harbour?"), To: "rosa"})
 	l.do("lena", &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditTicket, Ref: 1})
 	l.do("lena", &desk.ChangeSites{Add: []string{"https://www.library.example"}})
 	l.as("rosa").post("/devices", "client", "gajim", "name", "Gajim at the reference desk")
 	l.erased()
 	l.former()
-	l.share()
+	l.makeConsortium()
 	link, err := l.invite(l.pages.service.Node(), "ben", desk.LinkInvite)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return l, strings.TrimPrefix(link, l.pages.service.Config.URL)
 }
 
@@ -127,8 +181,15 @@ func furnished(t *testing.T) (l *library, invitation string) {
 func (l *library) erased() {
 	l.t.Helper()
 	for _, name := range []string{"ada", "bea"} {
-		l.do("", &desk.AskQuestion{ID: name, Department: "reference", Question: "Is the hall warm?", Name: name, Email: name + "@patron.example"})
+		l.do("", &desk.AskQuestion{
+			ID:         name,
+			Department: "reference",
+			Question:   "Is the hall warm?",
+			Name:       name,
+			Email:      name + "@patron.example",
+		})
 	}
+
 	l.do("", &desk.NodeUp{Node: "n0", Incarnation: "one"})
 	l.do("", &desk.NodeUp{Node: "n1", Incarnation: "one"})
 	l.do("", &desk.NodeDown{Node: "n1", Incarnation: "one"})
@@ -140,18 +201,34 @@ func (l *library) erased() {
 // former has a file with chats that waits to be looked at, and another one that is being brought in.
 func (l *library) former() {
 	l.t.Helper()
-	l.do("rosa", &desk.SetImport{ID: "a", Kind: desk.ImportedTickets, Name: "tickets-2025.csv", File: desktest.FileHash("a")})
+	l.do("rosa", &desk.SetImport{
+		ID:   "a",
+		Kind: desk.ImportedTickets,
+		Name: "tickets-2025.csv",
+		File: desktest.FileHash("a"),
+	})
+
 	l.do("rosa", &desk.BeginImport{ID: "a"})
 	l.do("", &desk.ReserveImport{ID: "a", Count: 3, Left: 2})
 	l.do("", &desk.ImportConversation{
-		Import: "a", Last: true, Conversation: desk.Conversation{Department: "reference", Opened: 1, Ended: 1, State: desk.TicketClosed, Subject: "Atlas"},
+		Import: "a",
+		Last:   true,
+		Conversation: desk.Conversation{
+			Department: "reference",
+			Opened:     1,
+			Ended:      1,
+			State:      desk.TicketClosed,
+			Subject:    "Atlas",
+		},
 		Said: []desk.ImportedLine{{At: 1, From: desk.FromPatron, Text: "Atlas?"}},
 	})
+
 	l.as("rosa").upload("/import/chats", "", "chats.csv", formerChats)
 }
 
-// TestLooks opens every page and looks at it small, and in a thorough run large too: axe finds nothing, nothing scrolls sideways, jumps or is cut,
-// everything to press is large enough. With REFDESK_SHOTS=DIR it leaves pictures there.
+// TestLooks opens every page and looks at it small, and in a thorough run large too: axe finds
+// nothing, nothing scrolls sideways, jumps or is cut, everything to press is large enough. With
+// REFDESK_SHOTS=DIR it leaves pictures there.
 func TestLooks(t *testing.T) {
 	axe := webtest.Axe(t)
 	l, invitation := furnished(t)
@@ -172,16 +249,17 @@ func TestLooks(t *testing.T) {
 				if account != "" {
 					b.signIn(account)
 				}
+
 				for _, path := range paths {
-					b.look(path, strings.Replace(path, invitation, "/invitation", 1))
+					b.checkPage(path, strings.Replace(path, invitation, "/invitation", 1))
 				}
 			})
 		}
 	}
 }
 
-// look looks at a page in a narrow window and a wide one.
-func (b *browser) look(path, name string) {
+// checkPage checks a page in a narrow and a wide window.
+func (b *browser) checkPage(path, name string) {
 	b.t.Helper()
 	if path == "menu" {
 		b.open("/faqs")
@@ -190,6 +268,7 @@ func (b *browser) look(path, name string) {
 	} else {
 		b.open(path)
 	}
+
 	b.Steady(name)
 	if strings.HasPrefix(path, "/import/chats/") {
 		b.Do(chromedp.Click(".imports a"), chromedp.WaitVisible("#kind"))
@@ -197,10 +276,12 @@ func (b *browser) look(path, name string) {
 	if path == "/erase?sure" { // this page is the answer to a form
 		b.Do(chromedp.SendKeys("#email", "bea@patron.example"), chromedp.KeyEvent("\r"), chromedp.WaitVisible("#records"))
 	}
+
 	for width, accessible := range map[int64]func(string, ...func(string)){320: b.Accessible, 390: b.AccessibleWide, 1280: b.AccessibleWide} {
 		if width > 320 && !webtest.Thorough() {
 			continue
 		}
+
 		b.Do(chromedp.EmulateViewport(width, 800))
 		if path == "menu" {
 			if width > 320 {
@@ -208,21 +289,23 @@ func (b *browser) look(path, name string) {
 			}
 			b.Do(chromedp.Focus("#menu"), chromedp.KeyEvent("\r"), chromedp.WaitVisible("#nav"))
 		}
+
 		b.Tidy(fmt.Sprintf("%s, %d wide", name, width))
-		accessible(fmt.Sprintf("%s, %d wide", name, width), func(scheme string) { b.shoot(fmt.Sprintf("%s_%s_%d", name, scheme, width)) })
-		for _, e := range b.ask(tooSmall) {
+		accessible(fmt.Sprintf("%s, %d wide", name, width), func(scheme string) { b.screenshot(fmt.Sprintf("%s_%s_%d", name, scheme, width)) })
+		for _, e := range b.evalStrings(tooSmall) {
 			b.t.Errorf("%s, %d wide: too small: %s", name, width, e)
 		}
 	}
 }
 
-// shoot takes a picture of the whole page.
-func (b *browser) shoot(name string) {
+// screenshot captures the whole page.
+func (b *browser) screenshot(name string) {
 	b.t.Helper()
 	dir := os.Getenv("REFDESK_SHOTS")
 	if dir == "" {
 		return
 	}
+
 	picture, err := chromedp.Run(b.Ctx, chromedp.FullScreenshot(100))
 	if err == nil {
 		name = strings.Trim(regexp.MustCompile(`[^a-z0-9]+`).ReplaceAllString(name, "_"), "_")

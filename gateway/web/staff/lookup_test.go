@@ -26,6 +26,7 @@ func (r records) LookUp(_ context.Context, _ desk.Actor, text string) (found []d
 	case "none":
 		return nil, 0, &desk.Error{Code: desk.NotFound, Field: "directory"}
 	}
+
 	for _, p := range r {
 		if strings.Contains(strings.ToLower(p.FullName()), strings.ToLower(text)) {
 			found = append(found, p)
@@ -42,43 +43,46 @@ func withRecords(cfg *session.Config, d *Deps) {
 	}})
 }
 
-// A missed chat's patron left a name alone. Whoever has it is asked whether it was them, and reads nothing else.
+// A missed chat's patron left a name alone. Whoever has it is asked whether it was them, and reads
+// nothing else.
 func TestMissedPatronIsLookedUp(t *testing.T) {
 	l := newLibrary(t, withRecords)
-	l.admin(&desk.RaiseLevel{Level: 2})
-	n, other := l.missed("p1", "Mia", "Why is my card blocked?"), l.missed("p2", "", "Hello?")
-	ana, page := l.as("ana"), fmt.Sprintf("/missed/%d/lookup", n)
-	ana.get("/missed").says(t, http.StatusOK, "Look up Mia")
+	l.doAsAdmin(&desk.RaiseLevel{Level: 2})
+	n := l.openMissedChat("p1", "Mia", "Why is my card blocked?")
+	other := l.openMissedChat("p2", "", "Hello?")
+	ana := l.as("ana")
+	page := fmt.Sprintf("/missed/%d/lookup", n)
+	ana.get("/missed").assertContains(t, http.StatusOK, "Look up Mia")
 	p := ana.get(page)
-	p.says(t, http.StatusOK, "2 people match", "Mia Lindqvist", "mia@example.org", "01 234", "0042", "Mia Moss", "no e-mail address", "Did you try to reach us today?")
+	p.assertContains(t, http.StatusOK, "2 people match", "Mia Lindqvist", "mia@example.org", "01 234", "0042", "Mia Moss", "no e-mail address", "Did you try to reach us today?")
 	if got := strings.Count(p.body, "Write to them"); got != 1 {
 		t.Errorf("%d people can be written to", got)
 	}
 	p = ana.get(page + "?q=evil")
-	p.says(t, http.StatusOK, "One person matches", "=cmd() <b>Evil</b>")
+	p.assertContains(t, http.StatusOK, "One person matches", "=cmd() <b>Evil</b>")
 	if strings.Contains(p.body, "<b>Evil") {
 		t.Error("a name is an element")
 	}
 	for query, want := range map[string]string{
 		"x": "two letters", "everybody": "in a short time", "none": "no patron directory yet", "zebra": "Nobody in the patron directory matches “zebra”",
 	} {
-		ana.get(page+"?q="+query).says(t, http.StatusOK, want)
+		ana.get(page+"?q="+query).assertContains(t, http.StatusOK, want)
 	}
-	ana.get(fmt.Sprintf("/missed/%d/lookup", other)).says(t, http.StatusOK, "Look up")
+	ana.get(fmt.Sprintf("/missed/%d/lookup", other)).assertContains(t, http.StatusOK, "Look up")
 
 	reach := fmt.Sprintf("/missed/%d/reach", n)
-	ana.follow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-1").
-		says(t, http.StatusOK, "Mia Lindqvist is asked whether it was them", "Did you try to reach us today?", fmt.Sprintf("Chat %d was missed", n))
+	ana.postAndFollow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-1").
+		assertContains(t, http.StatusOK, "Mia Lindqvist is asked whether it was them", "Did you try to reach us today?", fmt.Sprintf("Chat %d was missed", n))
 	if s := l.chat(n).State; s != desk.Ticketed {
-		t.Errorf("it is %s", s)
+		t.Errorf("state = %s, want %s", s, desk.Ticketed)
 	}
-	ana.follow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-2").says(t, http.StatusOK, "Nothing was sent", "Missed chats")
-	ana.get(page).says(t, http.StatusConflict, "over already")
-	l.as("tia").get(page).says(t, http.StatusForbidden)
+	ana.postAndFollow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-2").assertContains(t, http.StatusOK, "Nothing was sent", "Missed chats")
+	ana.get(page).assertContains(t, http.StatusConflict, "over already")
+	l.as("tia").get(page).assertContains(t, http.StatusForbidden)
 }
 
 func TestNobodyIsLookedUpWithoutADirectory(t *testing.T) {
 	l := newLibrary(t)
-	n := l.missed("p1", "Mia", "Hello?")
-	l.as("ana").get(fmt.Sprintf("/missed/%d/lookup", n)).says(t, http.StatusOK, "no patron directory yet")
+	n := l.openMissedChat("p1", "Mia", "Hello?")
+	l.as("ana").get(fmt.Sprintf("/missed/%d/lookup", n)).assertContains(t, http.StatusOK, "no patron directory yet")
 }

@@ -14,39 +14,46 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// provider plays the node's mail service and a provider: the state is the account's id, the code "good".
-type provider struct {
+// fakeMailProvider fakes the mail service and an OAuth provider. The state is the account ID, and
+// the valid code is "good".
+type fakeMailProvider struct {
 	l      **library
 	typed  []string
 	tested []string
 	typing bool // somebody has typed the code
 }
 
-func (p *provider) Accounts(r desk.Reader) []*desk.MailAccount {
+func (p *fakeMailProvider) Accounts(r desk.Reader) []*desk.MailAccount {
 	all := r.MailAccounts()
 	if len(all) > 0 && all[0].ID == desk.ConfiguredMail {
 		return all
 	}
-	return append([]*desk.MailAccount{{ID: desk.ConfiguredMail, Server: "smtp.library.example:587", SignIn: desk.MailPassword}}, all...)
+
+	return append([]*desk.MailAccount{{
+		ID:     desk.ConfiguredMail,
+		Server: "smtp.library.example:587",
+		SignIn: desk.MailPassword,
+	}}, all...)
 }
 
-func (p *provider) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed desk.MailSecrets) error {
+func (p *fakeMailProvider) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed desk.MailSecrets) error {
 	if a.SignIn != desk.MailPassword && a.Client == "" {
 		return reason("the client id is missing")
 	}
 	if typed.Password == "" && a.Server == "mail.elsewhere.example:587" {
 		return &desk.Error{Code: desk.Invalid, Field: "password"}
 	}
+
 	p.typed = append(p.typed, typed.Password+typed.IMAPPassword+typed.Client)
 	_, err := (*p.l).store.Do(ctx, desk.Request{Actor: by, Command: &desk.SetMailAccount{Account: a, Secret: []byte("sealed")}})
 	return err
 }
 
-func (p *provider) SignInURL(_ context.Context, _ desk.Actor, id, redirect string) (string, error) {
+func (p *fakeMailProvider) SignInURL(_ context.Context, _ desk.Actor, id, redirect string) (string, error) {
 	return "https://login.provider.example/?" + url.Values{"state": {id}, "redirect_uri": {redirect}}.Encode(), nil
 }
 
-func (p *provider) FinishPasted(ctx context.Context, by desk.Actor, address string) (string, error) {
+func (p *fakeMailProvider) FinishPasted(ctx context.Context, by desk.Actor, address string) (string, error) {
 	at, err := url.Parse(address)
 	if err != nil {
 		return "", err
@@ -54,97 +61,119 @@ func (p *provider) FinishPasted(ctx context.Context, by desk.Actor, address stri
 	return p.FinishSignIn(ctx, by, "", at.Query().Get("state"), at.Query().Get("code"))
 }
 
-func (p *provider) FinishSignIn(_ context.Context, _ desk.Actor, _, state, code string) (string, error) {
+func (p *fakeMailProvider) FinishSignIn(_ context.Context, _ desk.Actor, _, state, code string) (string, error) {
 	if code != "good" {
 		return "", reason("this sign-in is over or was begun by somebody else; begin it again")
 	}
 	return state, nil
 }
 
-func (p *provider) BeginDevice(_ context.Context, _ desk.Actor, id string) (desk.MailCode, error) {
+func (p *fakeMailProvider) BeginDevice(_ context.Context, _ desk.Actor, id string) (desk.MailCode, error) {
 	return desk.MailCode{URL: "https://provider.example/device", Code: "ABCD-EFGH", Handle: id}, nil
 }
 
-func (p *provider) FinishDevice(_ context.Context, _ desk.Actor, handle string) (string, error) {
+func (p *fakeMailProvider) FinishDevice(_ context.Context, _ desk.Actor, handle string) (string, error) {
 	if !p.typing {
 		return "", desk.ErrMailCodePending
 	}
 	return handle, nil
 }
 
-func (p *provider) ViewMailbox(ctx context.Context, by desk.Actor, id string) (v desk.MailboxView, err error) {
+func (p *fakeMailProvider) ViewMailbox(ctx context.Context, by desk.Actor, id string) (v desk.MailboxView, err error) {
 	err = (*p.l).store.View(ctx, by, func(r desk.Reader) error {
 		a, err := r.MailAccount(id)
 		if err == nil {
-			v = desk.MailboxView{Address: a.MailboxUser(), Version: a.Version, Newest: []desk.Headline{{Subject: "Renewal <b>please</b>", Received: desk.At(time.Now())}, {}}}
+			v = desk.MailboxView{
+				Address: a.MailboxUser(),
+				Version: a.Version,
+				Newest:  []desk.Headline{{Subject: "Renewal <b>please</b>", Received: desk.At(time.Now())}, {}},
+			}
 		}
+
 		return err
 	})
 	return v, err
 }
 
-func (p *provider) TestAccount(_ context.Context, _ desk.Actor, id string) error {
+func (p *fakeMailProvider) TestAccount(_ context.Context, _ desk.Actor, id string) error {
 	p.tested = append(p.tested, id)
 	return nil
 }
 
-func (p *provider) Testing(string) bool { return false }
+func (p *fakeMailProvider) Testing(string) bool { return false }
 
-func withProvider(p *provider) func(*session.Config, *Deps) {
+func withProvider(p *fakeMailProvider) func(*session.Config, *Deps) {
 	return func(_ *session.Config, d *Deps) { d.Admin.Accounts = p }
 }
 
-// An administrator adds a mailbox at a provider, signs in on its page and by a code, and reads what a test has found out.
+// An administrator adds a mailbox at a provider, signs in on its page and by a code, and reads what
+// a test has found out.
 func TestMailAccounts(t *testing.T) {
 	var l *library
-	p := &provider{l: &l}
+	p := &fakeMailProvider{l: &l}
 	l = newLibrary(t, withProvider(p))
 	rosa := l.as("rosa")
-	rosa.get("/mail-accounts").says(t, http.StatusOK, "smtp.library.example:587 (from the configuration)", "not tested", "Microsoft 365", "Another server")
-	rosa.get("/mail-accounts/new?provider=microsoft").says(t, http.StatusOK, "A mailbox at Microsoft 365", "https://staff.desk.example/mail-accounts/signed-in")
+	rosa.get("/mail-accounts").assertContains(t, http.StatusOK, "smtp.library.example:587 (from the configuration)", "not tested", "Microsoft 365", "Another server")
+	rosa.get("/mail-accounts/new?provider=microsoft").assertContains(t, http.StatusOK, "A mailbox at Microsoft 365", "https://staff.desk.example/mail-accounts/signed-in")
 	add := []string{"client_secret", "s3cret", "provider", "microsoft", "address", "Help@library.example", "sign_in", "oauth", "tenant", "library.example", "departments", "reference"}
-	rosa.post("/mail-accounts/new", add...).says(t, http.StatusUnprocessableEntity, "The client id is missing.")
-	rosa.post("/mail-accounts/new", append(add, "client", "x", "ends", "soon")...).says(t, http.StatusUnprocessableEntity, "Dates are typed like 2027-06-30.")
-	rosa.follow("/mail-accounts/new", append(add, "client", "x", "ends", "2027-06-30")...).says(t, http.StatusOK, "Help@library.example", "Next, somebody who may use this mailbox needs to sign in.")
+	rosa.post("/mail-accounts/new", add...).assertContains(t, http.StatusUnprocessableEntity, "The client id is missing.")
+	rosa.post("/mail-accounts/new", append(add, "client", "x", "ends", "soon")...).assertContains(t, http.StatusUnprocessableEntity, "Dates are typed like 2027-06-30.")
+	rosa.postAndFollow("/mail-accounts/new", append(add, "client", "x", "ends", "2027-06-30")...).assertContains(t, http.StatusOK, "Help@library.example", "Next, somebody who may use this mailbox needs to sign in.")
 	const path = "/mail-accounts/help-library.example"
 	if len(p.typed) != 1 || p.typed[0] != "s3cret" || strings.Contains(rosa.get(path).body, "s3cret") {
 		t.Errorf("the secret is %q, or on the page", p.typed)
 	}
 	second := append([]string{"server", "mail.library.example:587", "password", "x"}, "address", "second@library.example", "sign_in", "password", "departments", "reference")
-	rosa.post("/mail-accounts/new", second...).says(t, http.StatusUnprocessableEntity, "One of these departments has a mail account already.")
+	rosa.post("/mail-accounts/new", second...).assertContains(t, http.StatusUnprocessableEntity, "One of these departments has a mail account already.")
 
 	to := rosa.post(path + "/sign-in").location()
 	if !strings.HasPrefix(to, "https://login.provider.example/?") {
 		t.Errorf("signing in leads to %s", to)
 	}
 	rosa.get("/mail-accounts/signed-in?state=help-library.example&code=bad")
-	rosa.get("/mail-accounts").says(t, http.StatusOK, "This sign-in is over")
+	rosa.get("/mail-accounts").assertContains(t, http.StatusOK, "This sign-in is over")
 	if p := rosa.get("/mail-accounts/signed-in?state=help-library.example&code=good"); p.location() != path {
 		t.Errorf("signed in leads to %s", p.location())
 	}
-	rosa.get(path).says(t, http.StatusOK, "Signed in. Mail that has waited goes out now.")
-	rosa.post(path+"/sign-in", "by", "code").says(t, http.StatusOK, "ABCD-EFGH", "https://provider.example/device")
+	rosa.get(path).assertContains(t, http.StatusOK, "Signed in. Mail that has waited goes out now.")
+	rosa.post(path+"/sign-in", "by", "code").assertContains(t, http.StatusOK, "ABCD-EFGH", "https://provider.example/device")
 	done := []string{"handle", "help-library.example", "code", "ABCD-EFGH", "url", "javascript:alert(1)"}
 	if page := rosa.post(path+"/sign-in", done...); !strings.Contains(page.text(), "Nobody has typed the code yet.") || strings.Contains(page.body, "javascript:") {
 		t.Errorf("the page says %s", page.text())
 	}
 	p.typing = true
-	rosa.follow(path+"/sign-in", done...).says(t, http.StatusOK, "Signed in.")
+	rosa.postAndFollow(path+"/sign-in", done...).assertContains(t, http.StatusOK, "Signed in.")
 
-	rosa.follow(path+"/test").says(t, http.StatusOK, "The desk is writing to itself.")
-	l.admin(&desk.SetMailFindings{Findings: desk.MailFindings{
-		Account: "help-library.example", Sent: true, Arrived: true, Plus: desk.MailFactNo, Copies: desk.MailFactYes, AuthServID: desk.NoAuthServID, Advice: []string{"Ask <b>them</b>."},
+	rosa.postAndFollow(path+"/test").assertContains(t, http.StatusOK, "The desk is writing to itself.")
+	l.doAsAdmin(&desk.SetMailFindings{Findings: desk.MailFindings{
+		Account:    "help-library.example",
+		Sent:       true,
+		Arrived:    true,
+		Plus:       desk.MailFactNo,
+		Copies:     desk.MailFactYes,
+		AuthServID: desk.NoAuthServID,
+		Advice:     []string{"Ask <b>them</b>."},
 	}})
-	rosa.get(path).says(t, http.StatusOK, "Addresses with a plus arrive no", "Senders are checked by the provider", "Ask <b>them</b>.")
-	l.admin(&desk.ReportMailAccount{Account: "help-library.example", Problem: "the provider refuses the sign-in: invalid_grant", Lasting: true})
-	rosa.get("/mail-accounts").says(t, http.StatusOK, "stopped", "The provider refuses the sign-in: invalid_grant. E-mails wait until it works again.")
-	rosa.follow(path+"/remove").says(t, http.StatusOK, "The mail account was removed.")
-	rosa.get(path).says(t, http.StatusNotFound)
-	l.as("lena").get("/mail-accounts").says(t, http.StatusForbidden)
+	rosa.get(path).assertContains(t, http.StatusOK, "Addresses with a plus arrive no", "Senders are checked by the provider", "Ask <b>them</b>.")
+	l.doAsAdmin(&desk.ReportMailAccount{
+		Account: "help-library.example",
+		Problem: "the provider refuses the sign-in: invalid_grant",
+		Lasting: true,
+	})
+	rosa.get("/mail-accounts").assertContains(t, http.StatusOK, "stopped", "The provider refuses the sign-in: invalid_grant. E-mails wait until it works again.")
+	rosa.postAndFollow(path+"/remove").assertContains(t, http.StatusOK, "The mail account was removed.")
+	rosa.get(path).assertContains(t, http.StatusNotFound)
+	l.as("lena").get("/mail-accounts").assertContains(t, http.StatusForbidden)
 
 	// What a form doesn't show stays as it was.
-	l.admin(&desk.SetMailAccount{Account: desk.MailAccount{ID: "own", Address: "own@library.example", Server: "127.0.0.1:2525", TLS: "none", SignIn: desk.MailPassword}})
-	rosa.follow("/mail-accounts/own", "address", "own@library.example", "server", "127.0.0.1:2525", "user", "desk").says(t, http.StatusOK, "The account was saved.")
+	l.doAsAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
+		ID:      "own",
+		Address: "own@library.example",
+		Server:  "127.0.0.1:2525",
+		TLS:     "none",
+		SignIn:  desk.MailPassword,
+	}})
+	rosa.postAndFollow("/mail-accounts/own", "address", "own@library.example", "server", "127.0.0.1:2525", "user", "desk").assertContains(t, http.StatusOK, "The account was saved.")
 	l.read(func(rd desk.Reader) error {
 		a, err := rd.MailAccount("own")
 		if err == nil && (a.TLS != "none" || a.User != "desk") {
@@ -155,25 +184,34 @@ func TestMailAccounts(t *testing.T) {
 
 	// Another server asks for the password again, and keeps what was typed.
 	moved := []string{"address", "own@library.example", "server", "mail.elsewhere.example:587"}
-	rosa.post("/mail-accounts/own", moved...).says(t, http.StatusUnprocessableEntity, "please type the password again")
+	rosa.post("/mail-accounts/own", moved...).assertContains(t, http.StatusUnprocessableEntity, "please type the password again")
 	if page := rosa.post("/mail-accounts/own", moved...); !strings.Contains(page.body, `value="mail.elsewhere.example:587"`) {
 		t.Error("the server has to be typed again, too")
 	}
-	rosa.follow("/mail-accounts/own", append(moved, "password", "new")...).says(t, http.StatusOK, "The account was saved.")
+	rosa.postAndFollow("/mail-accounts/own", append(moved, "password", "new")...).assertContains(t, http.StatusOK, "The account was saved.")
 }
 
 // The account of the configuration is changed like the others, once it is in the records.
 func TestConfiguredMailAccount(t *testing.T) {
 	var l *library
-	p := &provider{l: &l}
+	p := &fakeMailProvider{l: &l}
 	l = newLibrary(t, withProvider(p))
 	rosa := l.as("rosa")
-	rosa.get("/mail-accounts/config").says(t, http.StatusOK, "changed there")
-	rosa.post("/mail-accounts/config", "server", "relay.library.example:25").says(t, http.StatusForbidden)
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
-	l.admin(&desk.SetMailAccount{Account: desk.MailAccount{ID: desk.ConfiguredMail, Server: "127.0.0.1:25", TLS: "none", IMAP: "127.0.0.1:143", IMAPTLS: "none", SignIn: desk.MailPassword}})
-	rosa.get("/mail-accounts/config").says(t, http.StatusOK, "Each department then writes from its own address", "Name for reading")
-	rosa.follow("/mail-accounts/config", "address", "", "server", "127.0.0.1:25", "imap", "127.0.0.1:143", "imap_user", "desk", "imap_password", "x").says(t, http.StatusOK, "The account was saved.")
+	rosa.get("/mail-accounts/config").assertContains(t, http.StatusOK, "changed there")
+	rosa.post("/mail-accounts/config", "server", "relay.library.example:25").assertContains(t, http.StatusForbidden)
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
+
+	l.doAsAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
+		ID:      desk.ConfiguredMail,
+		Server:  "127.0.0.1:25",
+		TLS:     "none",
+		IMAP:    "127.0.0.1:143",
+		IMAPTLS: "none",
+		SignIn:  desk.MailPassword,
+	}})
+
+	rosa.get("/mail-accounts/config").assertContains(t, http.StatusOK, "Each department then writes from its own address", "Name for reading")
+	rosa.postAndFollow("/mail-accounts/config", "address", "", "server", "127.0.0.1:25", "imap", "127.0.0.1:143", "imap_user", "desk", "imap_password", "x").assertContains(t, http.StatusOK, "The account was saved.")
 	l.read(func(rd desk.Reader) error {
 		a, err := rd.MailAccount(desk.ConfiguredMail)
 		if err == nil && (a.IMAPUser != "desk" || a.TLS != "none") {
@@ -184,12 +222,15 @@ func TestConfiguredMailAccount(t *testing.T) {
 }
 
 // Of several accounts without departments, the list shows the one that sends.
-func TestOneMailAccountIsForEverybodyElse(t *testing.T) {
+func TestDefaultMailAccount(t *testing.T) {
 	l := newLibrary(t)
 	for _, a := range []desk.MailAccount{{ID: "a", Off: true}, {ID: "b"}, {ID: "c"}} {
-		a.Address, a.Server, a.SignIn = a.ID+"@library.example", "mail.library.example:587", desk.MailPassword
-		l.admin(&desk.SetMailAccount{Account: a})
+		a.Address = a.ID + "@library.example"
+		a.Server = "mail.library.example:587"
+		a.SignIn = desk.MailPassword
+		l.doAsAdmin(&desk.SetMailAccount{Account: a})
 	}
+
 	text := l.as("rosa").get("/mail-accounts").text()
 	_, second, _ := strings.Cut(text, "b@library.example")
 	second, _, _ = strings.Cut(second, "c@library.example")
@@ -201,19 +242,19 @@ func TestOneMailAccountIsForEverybodyElse(t *testing.T) {
 // Before a mailbox is read for which a person signs in, somebody looks whose it is.
 func TestConfirmMailbox(t *testing.T) {
 	var l *library
-	p := &provider{l: &l}
+	p := &fakeMailProvider{l: &l}
 	l = newLibrary(t, withProvider(p))
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	rosa := l.as("rosa")
 	const path = "/mail-accounts/help-library.example"
-	rosa.follow("/mail-accounts/new", "provider", "microsoft", "address", "help@library.example", "sign_in", "oauth", "client", "x", "user", "ana@library.example")
-	rosa.get(path).says(t, http.StatusOK, "Is this the library’s mailbox?", "ana@library.example signs in for help@library.example.")
+	rosa.postAndFollow("/mail-accounts/new", "provider", "microsoft", "address", "help@library.example", "sign_in", "oauth", "client", "x", "user", "ana@library.example")
+	rosa.get(path).assertContains(t, http.StatusOK, "Is this the library’s mailbox?", "ana@library.example signs in for help@library.example.")
 	p.typing = true
-	rosa.follow(path+"/sign-in", "handle", "help-library.example").says(t, http.StatusOK, "please confirm that the mailbox is the library’s")
+	rosa.postAndFollow(path+"/sign-in", "handle", "help-library.example").assertContains(t, http.StatusOK, "please confirm that the mailbox is the library’s")
 	page := rosa.post(path + "/mailbox")
-	page.says(t, http.StatusOK, "the newest e-mails in help@library.example", "Renewal <b>please</b>", "(no subject)", "Yes, read this mailbox")
-	rosa.post(path+"/mailbox", "edition", "7").says(t, http.StatusConflict)
-	rosa.follow(path+"/mailbox", "edition", "1").says(t, http.StatusOK, "Confirmed.")
+	page.assertContains(t, http.StatusOK, "the newest e-mails in help@library.example", "Renewal <b>please</b>", "(no subject)", "Yes, read this mailbox")
+	rosa.post(path+"/mailbox", "edition", "7").assertContains(t, http.StatusConflict)
+	rosa.postAndFollow(path+"/mailbox", "edition", "1").assertContains(t, http.StatusOK, "Confirmed.")
 	if page := rosa.get(path); strings.Contains(page.text(), "Is this the library’s mailbox?") {
 		t.Error("it is asked again")
 	}
@@ -221,54 +262,92 @@ func TestConfirmMailbox(t *testing.T) {
 
 func TestBrowserMailAccounts(t *testing.T) {
 	var l *live
-	p := &provider{}
+	p := &fakeMailProvider{}
 	l = newLive(t, withProvider(p))
 	p.l = &l.library
 	s := newScreen(t, l)
 	s.signIn("rosa")
 	s.open("/mail-accounts/new?provider=microsoft")
-	s.look("mail-account-new")
-	l.admin(&desk.SetMailAccount{Account: desk.MailAccount{
-		ID: "help", Address: "help@library.example", Provider: "microsoft", Server: "smtp.office365.com:587", IMAP: "outlook.office365.com:993", SignIn: desk.MailOAuth, Client: "x",
+	s.checkLayout("mail-account-new")
+
+	l.doAsAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
+		ID:       "help",
+		Address:  "help@library.example",
+		Provider: "microsoft",
+		Server:   "smtp.office365.com:587",
+		IMAP:     "outlook.office365.com:993",
+		SignIn:   desk.MailOAuth,
+		Client:   "x",
 	}})
-	l.admin(&desk.SetMailFindings{Findings: desk.MailFindings{
-		Account: "help", Sent: true, Arrived: true, Plus: desk.MailFactNo, Copies: desk.MailFactYes, AuthServID: desk.NoAuthServID,
-		Advice: []string{"library.example has no SPF record, so other servers can't tell which servers may send its mail. Ask whoever looks after the domain to add one with include:spf.protection.outlook.com."},
+
+	l.doAsAdmin(&desk.SetMailFindings{Findings: desk.MailFindings{
+		Account:    "help",
+		Sent:       true,
+		Arrived:    true,
+		Plus:       desk.MailFactNo,
+		Copies:     desk.MailFactYes,
+		AuthServID: desk.NoAuthServID,
+		Advice:     []string{"library.example has no SPF record, so other servers can't tell which servers may send its mail. Ask whoever looks after the domain to add one with include:spf.protection.outlook.com."},
 	}})
+
 	reportSkippedMail(l.library)
 	s.open("/mail-accounts")
-	s.look("mail-accounts")
+	s.checkLayout("mail-accounts")
 	s.open("/mail-accounts/help")
-	s.look("mail-account")
+	s.checkLayout("mail-account")
 	for _, way := range []string{"password", "oauth", "app"} {
 		s.open("/mail-accounts/new?provider=google&sign_in=" + way)
-		s.look("mail-account-google-" + way)
+		s.checkLayout("mail-account-google-" + way)
 	}
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
-	l.admin(&desk.SetMailAccount{Account: desk.MailAccount{
-		ID: "shared", Address: "info@library.example", Provider: "google", Server: "smtp.gmail.com:587", IMAP: "imap.gmail.com:993", SignIn: desk.MailOAuth, Client: "x",
+
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
+		ID:       "shared",
+		Address:  "info@library.example",
+		Provider: "google",
+		Server:   "smtp.gmail.com:587",
+		IMAP:     "imap.gmail.com:993",
+		SignIn:   desk.MailOAuth,
+		Client:   "x",
 	}})
+
 	s.open("/mail-accounts/shared")
 	s.click(`button[value="address"]`)
-	s.until(`$("#pasted")`)
-	s.look("mail-account-pasted")
-	l.admin(&desk.SetMailAccount{Account: desk.MailAccount{
-		ID: "shared", Address: "info@library.example", Provider: "microsoft", Server: "smtp.office365.com:587", IMAP: "outlook.office365.com:993", SignIn: desk.MailOAuth,
-		Client: "x", User: "ana@library.example", Version: 1,
+	s.waitFor(`$("#pasted")`)
+	s.checkLayout("mail-account-pasted")
+
+	l.doAsAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
+		ID:       "shared",
+		Address:  "info@library.example",
+		Provider: "microsoft",
+		Server:   "smtp.office365.com:587",
+		IMAP:     "outlook.office365.com:993",
+		SignIn:   desk.MailOAuth,
+		Client:   "x",
+		User:     "ana@library.example",
+		Version:  1,
 	}})
+
 	s.open("/mail-accounts/shared")
-	s.look("mail-account-unconfirmed")
+	s.checkLayout("mail-account-unconfirmed")
 	s.click(`form[action$="/mailbox"] button`)
-	s.until(`$("input[name=edition]")`)
-	s.look("mail-account-mailbox")
+	s.waitFor(`$("input[name=edition]")`)
+	s.checkLayout("mail-account-mailbox")
 	s.click(`form[action$="/mailbox"] button`)
-	s.until(`document.body.textContent.includes("Confirmed.")`)
-	l.admin(&desk.SetMailAccount{Account: desk.MailAccount{ID: "own", Address: "own@library.example", Server: "mail.library.example:587", SignIn: desk.MailPassword}})
+	s.waitFor(`document.body.textContent.includes("Confirmed.")`)
+
+	l.doAsAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
+		ID:      "own",
+		Address: "own@library.example",
+		Server:  "mail.library.example:587",
+		SignIn:  desk.MailPassword,
+	}})
+
 	s.open("/mail-accounts/own")
 	s.run(`$("#server").value = "mail.elsewhere.example:587"`)
 	s.click("form.fields button.main")
-	s.until(`document.querySelector("#password[aria-invalid]")`)
-	s.look("mail-account-moved")
+	s.waitFor(`document.querySelector("#password[aria-invalid]")`)
+	s.checkLayout("mail-account-moved")
 }
 
 // reason is what the mail service has against something, in words for people.

@@ -38,6 +38,7 @@ func uploadLimits() map[string]web.BodyLimit {
 		"/rota/{id}/import":  rotaFile,
 		"/rota/{id}/preview": rotaFile,
 	}
+
 	for _, kind := range admin.ImportKinds() {
 		limits[kind.Path] = web.UploadBody(kind.MaxForm()-web.MaxBody, kind.MaxForm())
 		if alias := legacyImportPaths[kind.Path].upload; alias != "" {

@@ -31,20 +31,32 @@ func newCampus(t *testing.T, store *desktest.Store, rules signon.Rules, people .
 	for _, uid := range people {
 		d.Person(uid, "Dr. "+uid)
 	}
+
 	client := signon.NewLDAP(signon.LDAPConfig{URL: d.URL, TLS: d.TLS, Base: signontest.Suffix})
 	return campus{d, &signon.Sync{Gate: &signon.Gate{
-		Directory: func() *signon.LDAP { return client }, Rules: func() signon.Rules { return rules }, Store: store, Node: "n0", Log: slog.New(slog.DiscardHandler),
+		Directory: func() *signon.LDAP { return client },
+		Rules:     func() signon.Rules { return rules },
+		Store:     store,
+		Node:      "n0",
+		Log:       slog.New(slog.DiscardHandler),
 	}}}
 }
 
 func (c campus) library(t *testing.T, store *desktest.Store) *library {
 	t.Helper()
-	accounts, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef"), Directory: c.Gate}, devices{store})
+	accounts, err := account.New(account.Config{
+		Domain:    "desk.example",
+		Secret:    []byte("0123456789abcdef"),
+		Directory: c.Gate,
+	}, deviceStore{store})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return upgradedLibrary(t, store, func(_ *session.Config, d *Deps) {
-		d.Accounts, d.Directory, d.Rules = accounts, func() string { return c.URL }, c.Rules
+		d.Accounts = accounts
+		d.Directory = func() string { return c.URL }
+		d.Rules = c.Rules
 	})
 }
 
@@ -60,7 +72,7 @@ func (l *library) opens(name, password, account string) page {
 	l.t.Helper()
 	v := l.visit()
 	p := v.post("/sign-in", "username", name, "password", password)
-	if own := v.get("/devices"); (own.status == http.StatusOK) != (account != "") || account != "" && !strings.Contains(own.text(), account+"@desk.example") {
+	if own := v.get("/devices"); (own.status == http.StatusOK) != (account != "") || (account != "" && !strings.Contains(own.text(), account+"@desk.example")) {
 		l.t.Errorf("%s with %q should open %q: %d %s", name, password, account, p.status, p.text())
 	}
 	return p
@@ -74,36 +86,37 @@ func (l *library) subjectOf(account string) (subject string) {
 	return subject
 }
 
-// TestNamesakes: people of the directory with the name of an account in use are kept out and listed, until its owner or an admin joins them.
-func TestNamesakes(t *testing.T) {
+// TestUsernameConflicts: people of the directory with the name of an account in use are kept out and
+// listed, until its owner or an admin joins them.
+func TestUsernameConflicts(t *testing.T) {
 	store := desktest.NewStore()
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}
 	c := newCampus(t, store, signon.Rules{Default: desk.RoleOperator}, "rosa", "ana", "lena", "dora", "tia", "zoe")
 	l := c.library(t, store)
-	l.opens("rosa@u.example", "password of rosa", "").says(t, http.StatusUnprocessableEntity, "There is an account with your name here already")
-	l.opens("rosa", "password of rosa", "").says(t, http.StatusUnprocessableEntity, "isn't right")
+	l.opens("rosa@u.example", "password of rosa", "").assertContains(t, http.StatusUnprocessableEntity, "There is an account with your name here already")
+	l.opens("rosa", "password of rosa", "").assertContains(t, http.StatusUnprocessableEntity, "isn't right")
 	c.compare(t)
 	l.opens("dora", "password of dora", "dora") // nobody had used it
 	l.opens("zoe", "password of zoe", "zoe")
 	rosa := l.as("rosa")
-	rosa.get("/people").says(t, http.StatusOK, "Dr. rosa", "Rosa Diaz", "Dr. ana", "Dr. lena", "Dr. tia", "is kept out")
+	rosa.get("/people").assertContains(t, http.StatusOK, "Dr. rosa", "Rosa Diaz", "Dr. ana", "Dr. lena", "Dr. tia", "is kept out")
 
-	rosa.follow("/people/lena/namesake", "id", l.subjectOf("lena"), "same", "1").says(t, http.StatusOK, "opens the account lena")
+	rosa.postAndFollow("/people/lena/namesake", "id", l.subjectOf("lena"), "same", "1").assertContains(t, http.StatusOK, "opens the account lena")
 	l.opens("lena", "password of lena", "lena")
 	l.opens("lena", password, "lena")
-	rosa.follow("/people/lena/namesake", "id", "another").says(t, http.StatusOK, "Nothing was changed")
-	rosa.follow("/people/rosa/namesake", "id", l.subjectOf("rosa")).says(t, http.StatusOK, "stays out of the account rosa")
+	rosa.postAndFollow("/people/lena/namesake", "id", "another").assertContains(t, http.StatusOK, "Nothing was changed")
+	rosa.postAndFollow("/people/rosa/namesake", "id", l.subjectOf("rosa")).assertContains(t, http.StatusOK, "stays out of the account rosa")
 
 	ana := l.as("ana")
-	ana.get("/devices").says(t, http.StatusOK, "Join your directory account")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Join your directory account")
 	join := func(theirs, own string) page {
 		return ana.post(session.JoinDirectoryPath, "login", "ana", "theirs", theirs, "confirm", own)
 	}
-	join("password of ana", "password of ana").says(t, http.StatusUnprocessableEntity, "That isn’t your password")
-	join(password, password).says(t, http.StatusUnprocessableEntity, "The directory doesn’t know that name and password")
-	ana.get(join("password of ana", password).location()).says(t, http.StatusOK, "Joined.", "ana signs you in here")
+	join("password of ana", "password of ana").assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
+	join(password, password).assertContains(t, http.StatusUnprocessableEntity, "The directory doesn’t know that name and password")
+	ana.get(join("password of ana", password).location()).assertContains(t, http.StatusOK, "Joined.", "ana signs you in here")
 	l.opens("ana", "password of ana", "ana")
 
 	if err := c.Conn.Del(ldap.NewDelRequest("uid=tia,"+signontest.Suffix, nil)); err != nil {
@@ -113,42 +126,52 @@ func TestNamesakes(t *testing.T) {
 	if p := rosa.get("/people"); strings.Contains(p.text(), "The directory’s") {
 		t.Errorf("somebody is still listed: %s", p.text())
 	}
-	rosa.get("/people/zoe").says(t, http.StatusOK, "Their directory account")
-	rosa.follow("/people/zoe/separate", "directory", "1").says(t, http.StatusOK, "an admin has said that it is somebody else")
+	rosa.get("/people/zoe").assertContains(t, http.StatusOK, "Their directory account")
+	rosa.postAndFollow("/people/zoe/separate", "directory", "1").assertContains(t, http.StatusOK, "an admin has said that it is somebody else")
 	c.compare(t)
 	l.opens("zoe", "password of zoe", "")
 
 	c.Stop()
 	for range 10 {
-		l.opens("dora", "password of dora", "").says(t, http.StatusServiceUnavailable, "The directory that checks your password doesn’t answer")
+		l.opens("dora", "password of dora", "").assertContains(t, http.StatusServiceUnavailable, "The directory that checks your password doesn’t answer")
 	}
 	l.opens("ana", password, "ana")
 }
 
-// TestNamesakesFromBeforeTheUpgrade go on signing in until an admin decides, and can't confirm themselves.
-func TestNamesakesFromBeforeTheUpgrade(t *testing.T) {
+// TestUsernameConflictsAfterUpgrade go on signing in until an admin decides, and can't confirm
+// themselves.
+func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 	store := desktest.NewStore()
 	c := newCampus(t, store, signon.Rules{}, "ida", "ben")
 	phc, errHash := hashed()
 	people, errPeople := c.Gate.Directory().People(t.Context())
+
 	err := errors.Join(errHash, errPeople, store.Library(), store.Admin(&desk.RaiseLevel{Level: 4}),
-		store.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "ida", Name: "Ida", PublicName: "Ida", Role: desk.RoleAdmin}}))
+		store.Admin(&desk.SetStaff{Staff: desk.Staff{
+			Account:    "ida",
+			Name:       "Ida",
+			PublicName: "Ida",
+			Role:       desk.RoleAdmin,
+		}}))
+
 	for _, p := range people {
 		x := c.Rules().Admit(c.URL, p)
 		x.Owner = true
 		err = errors.Join(err, store.Admin(&desk.SetWebPassword{Account: p.Account, PHC: phc}), store.Admin(x))
 	}
+
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	l := c.library(t, store)
 	l.opens("ben@u.example", "password of ben", "ben")
 	ida := l.as("ida")
-	ida.get("/people").says(t, http.StatusOK, "can sign in as ben just because", "can sign in as ida just because", "That’s me")
-	ida.follow("/people/ida/namesake", "id", l.subjectOf("ida"), "same", "1").says(t, http.StatusOK, "with both passwords")
-	ida.post(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", "password of ida").says(t, http.StatusUnprocessableEntity, "That isn’t your password")
-	ida.follow(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", password).says(t, http.StatusOK, "Joined.")
-	ida.follow("/people/ben/namesake", "id", l.subjectOf("ben")).says(t, http.StatusOK, "no longer opens the account ben")
+	ida.get("/people").assertContains(t, http.StatusOK, "can sign in as ben just because", "can sign in as ida just because", "That’s me")
+	ida.postAndFollow("/people/ida/namesake", "id", l.subjectOf("ida"), "same", "1").assertContains(t, http.StatusOK, "with both passwords")
+	ida.post(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", "password of ida").assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
+	ida.postAndFollow(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", password).assertContains(t, http.StatusOK, "Joined.")
+	ida.postAndFollow("/people/ben/namesake", "id", l.subjectOf("ben")).assertContains(t, http.StatusOK, "no longer opens the account ben")
 	c.compare(t)
 	l.opens("ben@u.example", "password of ben", "")
 	l.opens("ben", password, "ben")

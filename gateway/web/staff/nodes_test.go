@@ -26,23 +26,35 @@ func (cluster3) LogHolds(_ context.Context, words ...string) (bool, error) {
 }
 
 func (cluster3) Nodes(context.Context) (admin.ClusterStatus, error) {
-	return admin.ClusterStatus{Here: "n0", Leader: "n1", Term: 7, Level: 1, Quorum: true, Summary: "2 of 3 voters are up.", Problems: []admin.Problem{
-		{Topic: admin.TopicCertificate, Text: certificate},
-		{Text: "n2 doesn't answer (since 11:05). See whether its machine is on."},
-	}, BackedUp: true, Backup: "The last backup is from 2 March 2026, 02:30: 1.2 GB on n0, in /backups/nightly-2026-03-02-023000.", Nodes: []admin.NodeRow{
-		{ID: "n0", Address: "192.0.2.1:7400", Voter: true, Up: true, Lag: 1, Level: 1, DiskFree: 12_340_000_000},
-		{ID: "n1", Address: "192.0.2.2:7400", Voter: true, Leader: true, Up: true, Level: 1},
-		{ID: "n2", Address: "192.0.2.3:7400", Voter: true, Silent: 3 * time.Hour, Lag: 1234, Level: 1},
-		{ID: "n3", Silent: -1},
-	}}, nil
+	return admin.ClusterStatus{
+		Here:    "n0",
+		Leader:  "n1",
+		Term:    7,
+		Level:   1,
+		Quorum:  true,
+		Summary: "2 of 3 voters are up.",
+		Problems: []admin.Problem{
+			{Topic: admin.TopicCertificate, Text: certificate},
+			{Text: "n2 doesn't answer (since 11:05). See whether its machine is on."},
+		},
+		BackedUp: true,
+		Backup:   "The last backup is from 2 March 2026, 02:30: 1.2 GB on n0, in /backups/nightly-2026-03-02-023000.",
+		Nodes: []admin.NodeRow{
+			{ID: "n0", Address: "192.0.2.1:7400", Voter: true, Up: true, Lag: 1, Level: 1, DiskFree: 12_340_000_000},
+			{ID: "n1", Address: "192.0.2.2:7400", Voter: true, Leader: true, Up: true, Level: 1},
+			{ID: "n2", Address: "192.0.2.3:7400", Voter: true, Silent: 3 * time.Hour, Lag: 1234, Level: 1},
+			{ID: "n3", Silent: -1},
+		},
+	}, nil
 }
 
 func TestNodesPage(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Cluster = cluster3{} })
 	p := l.as("rosa").get("/nodes")
 	if p.status != http.StatusOK {
-		t.Fatalf("status %d", p.status)
+		t.Fatalf("status = %d, want 200", p.status)
 	}
+
 	for _, want := range []string{
 		"2 of 3 voters are up.", "n0 (this one)", "12.3 GB", "1 entry", "leads", "silent for 3 hours", "1234 entries", "not heard yet", "catches up", "Term 7",
 		"See whether its machine is on", "The last backup is from 2 March",
@@ -56,14 +68,15 @@ func TestNodesPage(t *testing.T) {
 func TestSetDeskAddress(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Cluster = cluster3{} })
 	rosa := l.as("rosa")
-	rosa.get("/nodes").says(t, http.StatusOK, "One address for the desk", "the people who used it have to wait")
+	rosa.get("/nodes").assertContains(t, http.StatusOK, "One address for the desk", "the people who used it have to wait")
 	for typed, why := range map[string]string{"https://desk.example/chat": "Please write an address with a host name", "staff.desk.example": "The staff pages have that name"} {
 		p := rosa.post("/settings/desk.url", "value", typed)
-		p.says(t, http.StatusUnprocessableEntity, "Nothing was changed", why)
+		p.assertContains(t, http.StatusUnprocessableEntity, "Nothing was changed", why)
 		if p.value("value") != typed {
 			t.Errorf("%s isn't in the field any more", typed)
 		}
 	}
+
 	for typed, want := range map[string]string{"Chat.Library.Example/": "https://chat.library.example", "": ""} {
 		if p := rosa.post("/settings/desk.url", "value", typed); p.status != http.StatusSeeOther {
 			t.Fatalf("%q: status %d, %s", typed, p.status, p.text())
@@ -71,11 +84,12 @@ func TestSetDeskAddress(t *testing.T) {
 		l.read(func(r desk.Reader) error {
 			got := r.Setting(desk.AddressSetting)
 			if got != want {
-				t.Errorf("%q became %q", typed, got)
+				t.Errorf("address %q was stored as %q, want %q", typed, got, want)
 			}
 			return nil
 		})
 	}
+
 	if p := l.as("ana").post("/settings/desk.url", "value", "https://other.example"); p.status != http.StatusForbidden {
 		t.Errorf("an operator got %d", p.status)
 	}

@@ -19,7 +19,7 @@ import (
 )
 
 // pictured is a mail with a picture between two sentences.
-type pictured struct{ kept }
+type pictured struct{ fakeOriginals }
 
 func (pictured) Read(_ context.Context, _ string, picture func(int) string) ([]tickets.MailView, error) {
 	return []tickets.MailView{
@@ -28,9 +28,13 @@ func (pictured) Read(_ context.Context, _ string, picture func(int) string) ([]t
 			Body: template.HTML(`<div class="para">I see this:</div><img src="` + picture(0) + `" alt="Screenshot"><div class="para">What now? I tried <a href="https://library.example/">the other page</a>, and:</div>` +
 				`<ul><li>one</li><li>two</li></ul><blockquote>We have got your question.</blockquote><table><tr><td>Loan</td><td>4 weeks</td></tr></table>`),
 		},
-		{Subject: "Your account", Fields: []tickets.MailField{{Name: "From", Value: "Library <no-reply@library.example>"}}, Body: `<div class="as-typed">It is blocked.
+		{
+			Subject: "Your account",
+			Fields:  []tickets.MailField{{Name: "From", Value: "Library <no-reply@library.example>"}},
+			Body: `<div class="as-typed">It is blocked.
 
-Really.</div>`},
+Really.</div>`,
+		},
 	}, nil
 }
 
@@ -44,26 +48,43 @@ func (pictured) Attachment(_ context.Context, _ string, _ int, w io.Writer) erro
 	return png.Encode(w, m)
 }
 
-// TestBrowserOriginal opens a mail as it came, from its ticket: the picture stands in its place, and the page is as wide as the window.
+// TestBrowserOriginal opens a mail as it came, from its ticket: the picture stands in its place,
+// and the page is as wide as the window.
 func TestBrowserOriginal(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Tickets.Originals = pictured{} })
 	r := v.do("", &desk.IngestMail{
-		Group: "reference", DedupeKey: "1", Department: "reference", From: "mara@patron.example", FromName: "Mara Test", Subject: "Error", Text: "I see this:\n\n[picture: shot.png]\n\nWhat now?",
-		Kind: desk.MailHuman, Auth: desk.AuthFail, Blob: strings.Repeat("ef", 32), BlobSize: 12, BodyHash: "1",
-		Files: []desk.MailFile{{Name: "shot.png", Type: "image/png", Size: 22_000}, {Name: "run.exe", Type: "application/octet-stream", Size: 1, Flagged: true}},
+		Group:      "reference",
+		DedupeKey:  "1",
+		Department: "reference",
+		From:       "mara@patron.example",
+		FromName:   "Mara Test",
+		Subject:    "Error",
+		Text:       "I see this:\n\n[picture: shot.png]\n\nWhat now?",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthFail,
+		Blob:       strings.Repeat("ef", 32),
+		BlobSize:   12,
+		BodyHash:   "1",
+		Files: []desk.MailFile{{Name: "shot.png", Type: "image/png", Size: 22_000}, {
+			Name:    "run.exe",
+			Type:    "application/octet-stream",
+			Size:    1,
+			Flagged: true,
+		}},
 	})
+
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open("/tickets")
-	s.until(`$("table")`)
-	s.look("held in the list")
+	s.waitFor(`$("table")`)
+	s.checkLayout("held in the list")
 	s.open(fmt.Sprintf("/tickets/%d", r.Ticket))
-	s.until(`$(".thread")`)
-	s.look("held ticket")
+	s.waitFor(`$(".thread")`)
+	s.checkLayout("held ticket")
 	s.click(`.aside a[href$="/original"]`)
-	s.until(`$(".mail-page img") && $(".mail-page img").naturalWidth === 900`)
-	s.look("original")
-	if !s.is(`$(".mail-page img").getBoundingClientRect().top > $(".mail-page .para").getBoundingClientRect().top && document.documentElement.scrollWidth <= innerWidth`) {
+	s.waitFor(`$(".mail-page img") && $(".mail-page img").naturalWidth === 900`)
+	s.checkLayout("original")
+	if !s.evalBool(`$(".mail-page img").getBoundingClientRect().top > $(".mail-page .para").getBoundingClientRect().top && document.documentElement.scrollWidth <= innerWidth`) {
 		t.Error("the picture isn't in its place, or the page is too wide")
 	}
 }

@@ -28,9 +28,11 @@ func (v *visitor) submitFAQ(path string, pairs ...string) page {
 			v.l.t.Fatal(err)
 		}
 	}
+
 	if err := form.Close(); err != nil {
 		v.l.t.Fatal(err)
 	}
+
 	r := httptest.NewRequest(http.MethodPost, v.base+path, &body)
 	r.Header.Set("Content-Type", form.FormDataContentType())
 	return v.send(r)
@@ -49,46 +51,61 @@ func (l *library) faq(slug string) *desk.FAQ {
 func TestFAQs(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("lena")
-	v.get("/faqs").says(t, http.StatusOK, "There is no FAQ yet", "Every search has found something so far")
+	v.get("/faqs").assertContains(t, http.StatusOK, "There is no FAQ yet", "Every search has found something so far")
 	for range 3 {
 		l.do("", &desk.CountFAQMiss{Query: "Café opening"})
 	}
-	v.get("/faqs").says(t, http.StatusOK, "café opening", "Write an answer")
+
+	v.get("/faqs").assertContains(t, http.StatusOK, "café opening", "Write an answer")
 	if p := v.get("/faqs/new?question=caf%C3%A9+opening"); p.value("question") != "café opening" {
 		t.Errorf("question %q", p.value("question"))
 	}
+
 	p := v.submitFAQ("/faqs/new", "key", "k1", "question", "When is the Café open?", "answer", "From **9**.\r\n\r\n- daily", "also", "coffee?\r\n\r\ntea?", "topics", "Building", "state", "draft")
 	if p.location() != "/faqs/when-is-the-cafe-open" {
-		t.Fatalf("%d %q %s", p.status, p.location(), p.text())
+		t.Fatalf("got %d to %q, want a redirect to the new FAQ: %s", p.status, p.location(), p.text())
 	}
-	v.get(p.location()).says(t, http.StatusOK, "saved as a draft", "Only staff see it")
+
+	v.get(p.location()).assertContains(t, http.StatusOK, "saved as a draft", "Only staff see it")
 	want := &desk.FAQ{
-		Slug: "when-is-the-cafe-open", Question: "When is the Café open?", Answer: "From **9**.\n\n- daily", Also: []string{"coffee?", "tea?"},
-		Topics: []string{"Building"}, State: desk.FAQDraft, By: "lena", Made: l.store.Now(), Updated: l.store.Now(),
+		Slug:     "when-is-the-cafe-open",
+		Question: "When is the Café open?",
+		Answer:   "From **9**.\n\n- daily",
+		Also:     []string{"coffee?", "tea?"},
+		Topics:   []string{"Building"},
+		State:    desk.FAQDraft,
+		By:       "lena",
+		Made:     l.store.Now(),
+		Updated:  l.store.Now(),
 	}
+
 	if d := cmp.Diff(want, l.faq(want.Slug)); d != "" {
 		t.Error(d)
 	}
-	l.as("ana").get("/faqs/when-is-the-cafe-open").says(t, http.StatusOK, "From 9 .", "daily")
+
+	l.as("ana").get("/faqs/when-is-the-cafe-open").assertContains(t, http.StatusOK, "From 9 .", "daily")
 	if p := l.as("ana").get("/faqs/when-is-the-cafe-open"); strings.Contains(p.body, "<textarea") || !strings.Contains(p.body, "<strong>9</strong>") {
 		t.Error("an operator gets a form, or no answer")
 	}
-	v.submitFAQ("/faqs/new", "question", "When is the cafe open", "answer", "x").says(t, http.StatusUnprocessableEntity, "short name already")
-	v.submitFAQ("/faqs/new", "question", "Which is new?", "answer", "x", "slug", "new").says(t, http.StatusUnprocessableEntity, "short name already")
+
+	v.submitFAQ("/faqs/new", "question", "When is the cafe open", "answer", "x").assertContains(t, http.StatusUnprocessableEntity, "short name already")
+	v.submitFAQ("/faqs/new", "question", "Which is new?", "answer", "x", "slug", "new").assertContains(t, http.StatusUnprocessableEntity, "short name already")
 	for field, says := range map[string]string{"question": "Please write the question", "answer": "Please write an answer"} {
 		pairs := []string{"question", "A?", "answer", "b"}
 		pairs[slices.Index(pairs, field)+1] = ""
-		v.submitFAQ("/faqs/new", append(pairs, "slug", "a")...).says(t, http.StatusUnprocessableEntity, says)
+		v.submitFAQ("/faqs/new", append(pairs, "slug", "a")...).assertContains(t, http.StatusUnprocessableEntity, says)
 	}
+
 	long := strings.Repeat("ä", 15<<10) // 30 KiB: a form that encodes each byte as three would not get through
 	if p := v.submitFAQ("/faqs/new", "question", "Long?", "answer", long, "state", "published"); p.status != http.StatusSeeOther || l.faq("long").Answer != long {
 		t.Errorf("a long answer: %d %s", p.status, p.text())
 	}
-	v.submitFAQ("/faqs/new", "question", "Longer?", "answer", strings.Repeat("a", desk.MaxBody+1)).says(t, http.StatusUnprocessableEntity, "at most 32,000")
-	v.get("/faqs?show=draft").says(t, http.StatusOK, "1 FAQ", "When is the Café open?")
-	v.get("/faqs?q=COFFEE+tea").says(t, http.StatusOK, "1 FAQ")
-	v.get("/faqs?q=nothing+like+it").says(t, http.StatusOK, "No FAQ matches")
-	v.follow("/faqs/long/delete").says(t, http.StatusOK, "The FAQ was removed", "1 FAQ ")
+
+	v.submitFAQ("/faqs/new", "question", "Longer?", "answer", strings.Repeat("a", desk.MaxBody+1)).assertContains(t, http.StatusUnprocessableEntity, "at most 32,000")
+	v.get("/faqs?show=draft").assertContains(t, http.StatusOK, "1 FAQ", "When is the Café open?")
+	v.get("/faqs?q=COFFEE+tea").assertContains(t, http.StatusOK, "1 FAQ")
+	v.get("/faqs?q=nothing+like+it").assertContains(t, http.StatusOK, "No FAQ matches")
+	v.postAndFollow("/faqs/long/delete").assertContains(t, http.StatusOK, "The FAQ was removed", "1 FAQ ")
 }
 
 func TestFAQPreview(t *testing.T) {
@@ -96,14 +113,15 @@ func TestFAQPreview(t *testing.T) {
 	v := l.as("lena")
 	const bad = "**Yes**, <script>alert(1)</script><img src=x onerror=alert(2)> [here](javascript:alert(3)) [there](https://library.example)"
 	p := v.submitFAQ("/faqs/preview", "question", "May I?", "answer", bad, "state", "published")
-	p.says(t, http.StatusOK, "nothing is saved yet", "Yes", "there")
+	p.assertContains(t, http.StatusOK, "nothing is saved yet", "Yes", "there")
 	shown, _, _ := strings.Cut(p.body[strings.Index(p.body, `id="shown"`):], "</section>")
 	if !strings.Contains(shown, "<strong>Yes</strong>") || strings.Contains(shown, "<script") || strings.Contains(shown, "onerror") || strings.Contains(shown, "javascript:") {
-		t.Errorf("preview: %s", shown)
+		t.Errorf("preview = %s, want sanitized HTML", shown)
 	}
 	if !strings.Contains(html.UnescapeString(p.body), bad+"</textarea>") || p.value("question") != "May I?" {
 		t.Error("what was typed is lost")
 	}
+
 	l.read(func(rd desk.Reader) error {
 		if len(rd.FAQs()) != 0 {
 			t.Error("the preview was saved")
@@ -112,8 +130,9 @@ func TestFAQPreview(t *testing.T) {
 	})
 }
 
-// TestFAQChangedMeanwhile: who saves a form that was made from an older text is told, and keeps the words.
-func TestFAQChangedMeanwhile(t *testing.T) {
+// TestFAQEditConflict: who saves a form that was made from an older text is told, and keeps the
+// words.
+func TestFAQEditConflict(t *testing.T) {
 	l := newLibrary(t)
 	first := desk.FAQ{Slug: "borrow", Question: "How long?", Answer: "Four weeks.", State: desk.FAQPublished}
 	l.do("lena", &desk.SetFAQ{FAQ: first})
@@ -122,13 +141,15 @@ func TestFAQChangedMeanwhile(t *testing.T) {
 	if err := l.store.Advance(time.Minute); err != nil {
 		t.Fatal(err)
 	}
+
 	first.Answer = "Five weeks."
 	l.do("rosa", &desk.SetFAQ{FAQ: first})
 	p := v.submitFAQ("/faqs/borrow", "updated", updated, "question", "How long?", "answer", "Six weeks.", "state", "published")
-	p.says(t, http.StatusConflict, "rosa has changed this FAQ in the meantime", "Six weeks.")
+	p.assertContains(t, http.StatusConflict, "rosa has changed this FAQ in the meantime", "Six weeks.")
 	if l.faq("borrow").Answer != "Five weeks." {
 		t.Error("it was replaced all the same")
 	}
+
 	p = v.submitFAQ("/faqs/borrow", "updated", p.value("updated"), "question", "How long?", "answer", "Six weeks.", "state", "published")
 	if p.status != http.StatusSeeOther || l.faq("borrow").Answer != "Six weeks." {
 		t.Errorf("the second time: %d", p.status)
@@ -137,25 +158,28 @@ func TestFAQChangedMeanwhile(t *testing.T) {
 
 func TestReplies(t *testing.T) {
 	l := newLibrary(t)
-	ana, lena := l.as("ana"), l.as("lena")
-	ana.get("/replies").says(t, http.StatusOK, "No saved replies yet")
-	ana.follow("/replies", "name", "hello", "text", "Hello {name|there},\r\nhow can I help?").says(t, http.StatusOK, "“hello” is saved", "how can I help?", "yours")
-	lena.follow("/replies", "name", "bye", "text", "Goodbye!", "shared", "1").says(t, http.StatusOK, "everybody’s")
-	ana.get("/replies").says(t, http.StatusOK, "hello", "bye")
-	ana.post("/replies", "name", "bye", "text", "Bye!", "shared", "1").says(t, http.StatusForbidden, "Your role does not allow this")
-	ana.post("/replies/delete", "name", "bye", "shared", "1").says(t, http.StatusForbidden)
+	ana := l.as("ana")
+	lena := l.as("lena")
+	ana.get("/replies").assertContains(t, http.StatusOK, "No saved replies yet")
+	ana.postAndFollow("/replies", "name", "hello", "text", "Hello {name|there},\r\nhow can I help?").assertContains(t, http.StatusOK, "“hello” is saved", "how can I help?", "yours")
+	lena.postAndFollow("/replies", "name", "bye", "text", "Goodbye!", "shared", "1").assertContains(t, http.StatusOK, "everybody’s")
+	ana.get("/replies").assertContains(t, http.StatusOK, "hello", "bye")
+	ana.post("/replies", "name", "bye", "text", "Bye!", "shared", "1").assertContains(t, http.StatusForbidden, "Your role does not allow this")
+	ana.post("/replies/delete", "name", "bye", "shared", "1").assertContains(t, http.StatusForbidden)
 	if p := lena.get("/replies"); strings.Contains(p.text(), "how can I help?") {
 		t.Error("lena reads ana's own reply")
 	}
-	ana.get("/replies?edit=hello").says(t, http.StatusOK, "Change “hello”", "Cancel")
+
+	ana.get("/replies?edit=hello").assertContains(t, http.StatusOK, "Change “hello”", "Cancel")
 	if p := ana.get("/replies?edit=bye"); strings.Contains(p.text(), "Change “bye”") {
 		t.Error("ana may change everybody's reply")
 	}
-	ana.post("/replies", "name", "Two words", "text", "x").says(t, http.StatusUnprocessableEntity, "one word")
-	ana.post("/replies", "name", "x", "text", strings.Repeat("x", 4001)).says(t, http.StatusUnprocessableEntity, "at most 4,000")
-	ana.follow("/replies/delete", "name", "hello").says(t, http.StatusOK, "“hello” was removed")
-	ana.follow("/replies/delete", "name", "hello")
-	lena.follow("/replies/delete", "name", "bye", "shared", "1").says(t, http.StatusOK, "No saved replies yet")
+
+	ana.post("/replies", "name", "Two words", "text", "x").assertContains(t, http.StatusUnprocessableEntity, "one word")
+	ana.post("/replies", "name", "x", "text", strings.Repeat("x", 4001)).assertContains(t, http.StatusUnprocessableEntity, "at most 4,000")
+	ana.postAndFollow("/replies/delete", "name", "hello").assertContains(t, http.StatusOK, "“hello” was removed")
+	ana.postAndFollow("/replies/delete", "name", "hello")
+	lena.postAndFollow("/replies/delete", "name", "bye", "shared", "1").assertContains(t, http.StatusOK, "No saved replies yet")
 }
 
 const letterBody = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nTo: pat@patron.example\r\n" +
@@ -163,8 +187,8 @@ const letterBody = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nT
 	"--b12345678\r\nContent-Type: text/plain; charset=utf-8; format=flowed\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n" +
 	"Dear Pat, the caf=C3=A9 is=20\r\nopen.\r\n\r\n<script>alert(1)</script>\r\n\r\n--b12345678\r\nContent-Type: text/html\r\n\r\n<p>no</p>\r\n--b12345678--\r\n"
 
-// mailed queues an answer to a new question and returns the mail's number and the ticket's.
-func (l *library) mailed(subject, text, body string) (mail, ticket uint64) {
+// queueReply queues a reply to a new ticket and returns the email ID and ticket number.
+func (l *library) queueReply(subject, text, body string) (mail, ticket uint64) {
 	l.t.Helper()
 	r, err := l.store.Do(l.t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.AskQuestion{
 		ID:         "question-0123456789",
@@ -173,39 +197,49 @@ func (l *library) mailed(subject, text, body string) (mail, ticket uint64) {
 	if err != nil {
 		l.t.Fatal(err)
 	}
+
 	r2 := l.do("ana", &desk.ReplyTicket{Ticket: r.Ticket, Text: text})
 	c := l.do("", &desk.ComposeMail{
-		Ticket: r.Ticket, Entry: r2.Entry, MessageID: "<t1." + decimal(r2.Entry) + "@library.example>", Date: l.store.Now(),
-		From: "help@library.example", Body: []byte(body),
+		Ticket:    r.Ticket,
+		Entry:     r2.Entry,
+		MessageID: "<t1." + decimal(r2.Entry) + "@library.example>",
+		Date:      l.store.Now(),
+		From:      "help@library.example",
+		Body:      []byte(body),
 	})
+
 	return c.Mail, r.Ticket
 }
 
 func TestOutbox(t *testing.T) {
 	l := newLibrary(t, func(c *session.Config, _ *Deps) { c.Demo = true })
 	v := l.as("ana")
-	v.get("/outbox").says(t, http.StatusOK, "No e-mail has gone out", "This demo has no mail server")
-	id, ticket := l.mailed("Is the café open?", "Yes.", letterBody)
+	v.get("/outbox").assertContains(t, http.StatusOK, "No e-mail has gone out", "This demo has no mail server")
+	id, ticket := l.queueReply("Is the café open?", "Yes.", letterBody)
 	path := "/outbox/" + decimal(id)
-	v.get("/outbox").says(t, http.StatusOK, "Re: café [#1]", "pat@patron.example", "held, can be undone")
-	v.get(path).says(t, http.StatusOK, "Willow Library", "Dear Pat, the café is open.", "<script>alert(1)</script>", "Once it has gone, you can answer it here")
-	v.post(path+"/reply", "text", "Too early").says(t, http.StatusConflict, "Once it has gone")
+	v.get("/outbox").assertContains(t, http.StatusOK, "Re: café [#1]", "pat@patron.example", "held, can be undone")
+	v.get(path).assertContains(t, http.StatusOK, "Willow Library", "Dear Pat, the café is open.", "<script>alert(1)</script>", "Once it has gone, you can answer it here")
+	v.post(path+"/reply", "text", "Too early").assertContains(t, http.StatusConflict, "Once it has gone")
 	if err := l.store.Advance(4 * time.Minute); err != nil {
 		t.Fatal(err)
 	}
-	v.get("/outbox").says(t, http.StatusOK, "not sent yet")
+	v.get("/outbox").assertContains(t, http.StatusOK, "not sent yet")
 	for _, c := range []struct {
 		command desk.Command
 		says    string
 	}{
 		{&desk.ClaimMail{ID: id}, "being sent"},
-		{&desk.MailDeferred{ID: id, At: l.store.Now().Add(time.Minute), Why: "421 <b>later</b>"}, "not sent yet until today"},
+		{&desk.MailDeferred{
+			ID:  id,
+			At:  l.store.Now().Add(time.Minute),
+			Why: "421 <b>later</b>",
+		}, "not sent yet until today"},
 		{nil, "421 <b>later</b>"},
 	} {
 		if c.command != nil {
 			l.do("", c.command)
 		}
-		v.get("/outbox").says(t, http.StatusOK, c.says)
+		v.get("/outbox").assertContains(t, http.StatusOK, c.says)
 	}
 	if err := l.store.Advance(2 * time.Minute); err != nil {
 		t.Fatal(err)
@@ -213,27 +247,28 @@ func TestOutbox(t *testing.T) {
 	l.do("", &desk.ClaimMail{ID: id})
 	l.do("", &desk.MailDot{ID: id})
 	l.do("", &desk.MailSent{ID: id, QueueID: "q1"})
-	v.get(path).says(t, http.StatusOK, "sent", "Reply as the patron")
+	v.get(path).assertContains(t, http.StatusOK, "sent", "Reply as the patron")
 
-	v.post(path+"/reply", "text", " ").says(t, http.StatusUnprocessableEntity, "Please write what the patron answers")
+	v.post(path+"/reply", "text", " ").assertContains(t, http.StatusUnprocessableEntity, "Please write what the patron answers")
 	if p := v.post(path+"/reply", "text", "Thank you!\r\nPat"); p.location() != "/tickets/"+decimal(ticket) || len(l.answer) != 1 || l.answer[0] != decimal(id)+" Thank you!\nPat" {
 		t.Errorf("%d %q, answered %q", p.status, p.location(), l.answer)
 	}
-	l.as("dora").get(path).says(t, http.StatusNotFound)
+	l.as("dora").get(path).assertContains(t, http.StatusNotFound)
 	if p := l.as("dora").get("/outbox"); strings.Contains(p.text(), "pat@patron.example") {
 		t.Error("dora, of another department, sees the mail")
 	}
-	l.as("dora").post(path+"/reply", "text", "x").says(t, http.StatusNotFound)
+	l.as("dora").post(path+"/reply", "text", "x").assertContains(t, http.StatusNotFound)
 }
 
 func TestReplyAsPatronIsForTheDemo(t *testing.T) {
 	l := newLibrary(t)
-	id, _ := l.mailed("Is the café open?", "Yes.", letterBody)
+	id, _ := l.queueReply("Is the café open?", "Yes.", letterBody)
 	v := l.as("ana")
 	if p := v.get("/outbox/" + decimal(id)); strings.Contains(p.text(), "Reply as the patron") {
 		t.Error("offered outside the demo")
 	}
-	v.post("/outbox/"+decimal(id)+"/reply", "text", "x").says(t, http.StatusNotFound)
+
+	v.post("/outbox/"+decimal(id)+"/reply", "text", "x").assertContains(t, http.StatusNotFound)
 	if len(l.answer) != 0 {
 		t.Error("answered outside the demo")
 	}
@@ -242,25 +277,36 @@ func TestReplyAsPatronIsForTheDemo(t *testing.T) {
 // TestNoticesAreForAdmins: an invitation opens an account, so that it is read by those who make accounts.
 func TestNoticesAreForAdmins(t *testing.T) {
 	l := newLibrary(t)
-	r := l.do("", &desk.QueueNotice{To: "nia@library.example", MessageID: "<n1@library.example>", Body: []byte("Subject: Your account\r\n\r\nsecret\r\n")})
-	l.as("rosa").get("/outbox").says(t, http.StatusOK, "Your account", "nia@library.example")
-	l.as("rosa").get("/outbox/"+decimal(r.Mail)).says(t, http.StatusOK, "secret")
-	l.as("lena").get("/outbox/"+decimal(r.Mail)).says(t, http.StatusNotFound)
-	l.as("lena").get("/outbox").says(t, http.StatusOK, "No e-mail has gone out")
+	r := l.do("", &desk.QueueNotice{
+		To:        "nia@library.example",
+		MessageID: "<n1@library.example>",
+		Body:      []byte("Subject: Your account\r\n\r\nsecret\r\n"),
+	})
+
+	l.as("rosa").get("/outbox").assertContains(t, http.StatusOK, "Your account", "nia@library.example")
+	l.as("rosa").get("/outbox/"+decimal(r.Mail)).assertContains(t, http.StatusOK, "secret")
+	l.as("lena").get("/outbox/"+decimal(r.Mail)).assertContains(t, http.StatusNotFound)
+	l.as("lena").get("/outbox").assertContains(t, http.StatusOK, "No e-mail has gone out")
 }
 
 func TestOutboxPages(t *testing.T) {
 	l := newLibrary(t)
 	for i := range 50 + 3 {
-		l.do("", &desk.QueueNotice{To: "a@b.example", MessageID: "<n" + decimal(uint64(i+1)) + "@b.example>", Body: []byte("Subject: No " + decimal(uint64(i+1)) + "\r\n\r\nx")})
+		l.do("", &desk.QueueNotice{
+			To:        "a@b.example",
+			MessageID: "<n" + decimal(uint64(i+1)) + "@b.example>",
+			Body:      []byte("Subject: No " + decimal(uint64(i+1)) + "\r\n\r\nx"),
+		})
 	}
+
 	v := l.as("rosa")
 	p := v.get("/outbox")
 	if strings.Count(p.body, `"/outbox/`) != 50 || p.next() == "" {
 		t.Errorf("first page: %s", p.text())
 	}
-	v.get(p.next()).says(t, http.StatusOK, "No 3", "No 1", "Newer")
-	v.get("/outbox?from=x").says(t, http.StatusOK, "No 53")
+
+	v.get(p.next()).assertContains(t, http.StatusOK, "No 3", "No 1", "Newer")
+	v.get("/outbox?from=x").assertContains(t, http.StatusOK, "No 53")
 }
 
 // hostile is a value that would break out of every place where a page can put it.
@@ -269,14 +315,52 @@ const hostile = `"></script><script>alert(1)</script>'<img src=x onerror=alert(2
 // furnish fills the desk with one value wherever strangers or colleagues write.
 func furnish(t *testing.T, value string) *library {
 	l := newLibrary(t, func(c *session.Config, _ *Deps) { c.Demo = true })
-	l.admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: value, Tags: []string{value[:20]}, Default: true, TimeZone: "UTC"}})
-	l.admin(&desk.SetDepartment{Department: desk.Department{ID: "digital", Name: value, AnsweredBy: []string{"reference"}, TimeZone: value}})
-	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "ben", Name: value[:90], PublicName: value[:90], Role: desk.RoleOperator, Email: value, Departments: []string{"digital"}}})
-	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: value[:90], PublicName: value[:90], Role: desk.RoleAdmin, Email: value, Departments: []string{"reference"}}})
-	l.do("rosa", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "a", Question: value, Answer: "x\n\n`" + value + "`", Also: []string{value}, Topics: []string{value}, Language: value[:30], State: desk.FAQPublished}})
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:       "reference",
+		Name:     value,
+		Tags:     []string{value[:20]},
+		Default:  true,
+		TimeZone: "UTC",
+	}})
+
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:         "digital",
+		Name:       value,
+		AnsweredBy: []string{"reference"},
+		TimeZone:   value,
+	}})
+
+	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+		Account:     "ben",
+		Name:        value[:90],
+		PublicName:  value[:90],
+		Role:        desk.RoleOperator,
+		Email:       value,
+		Departments: []string{"digital"},
+	}})
+
+	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+		Account:     "rosa",
+		Name:        value[:90],
+		PublicName:  value[:90],
+		Role:        desk.RoleAdmin,
+		Email:       value,
+		Departments: []string{"reference"},
+	}})
+
+	l.do("rosa", &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "a",
+		Question: value,
+		Answer:   "x\n\n`" + value + "`",
+		Also:     []string{value},
+		Topics:   []string{value},
+		Language: value[:30],
+		State:    desk.FAQPublished,
+	}})
+
 	l.do("", &desk.CountFAQMiss{Query: value[:100]})
 	l.do("rosa", &desk.SetCanned{Canned: desk.Canned{Owner: "rosa", Name: "own", Text: value}})
-	l.mailed(value, value, "From: "+value+"\r\nSubject: "+value+"\r\nContent-Disposition: inline\r\n\r\n"+value+"\r\n")
+	l.queueReply(value, value, "From: "+value+"\r\nSubject: "+value+"\r\nContent-Disposition: inline\r\n\r\n"+value+"\r\n")
 	return l
 }
 
@@ -299,20 +383,25 @@ func markup(page string) []string {
 					s += "!"
 				}
 			}
+
 			out = append(out, s)
 		}
 	}
 }
 
-// TestHostileValuesAreInert: whatever strangers and colleagues write, the pages have the same elements as with harmless
-// words.
+// TestHostileValuesAreInert: whatever strangers and colleagues write, the pages have the same
+// elements as with harmless words.
 func TestHostileValuesAreInert(t *testing.T) {
 	harmless := strings.Repeat("harmless words ", 12)[:len(hostile)]
-	a, b := furnish(t, harmless), furnish(t, hostile)
-	va, vb := a.as("rosa"), b.as("rosa")
+	a := furnish(t, harmless)
+	b := furnish(t, hostile)
+	va := a.as("rosa")
+	vb := b.as("rosa")
+
 	look := func(name string, f func(v *visitor, value string) page) {
 		t.Helper()
-		pa, pb := f(va, harmless), f(vb, hostile)
+		pa := f(va, harmless)
+		pb := f(vb, hostile)
 		if pa.status != pb.status || pa.status >= 500 {
 			t.Errorf("%s: %d and %d", name, pa.status, pb.status)
 		}
@@ -323,9 +412,11 @@ func TestHostileValuesAreInert(t *testing.T) {
 			t.Errorf("%s: inline script or style", name)
 		}
 	}
+
 	for _, path := range []string{"/people", "/people/ben", "/departments", "/departments/reference", "/departments/digital", "/rota", "/rota/digital", "/faqs", "/faqs/a", "/faqs/new", "/replies", "/replies?edit=own", "/outbox", "/outbox/1", "/devices", "/welcome", "/nothing", "/tickets", "/tickets/1", "/missed", "/board"} {
 		look(path, func(v *visitor, _ string) page { return v.get(path) })
 	}
+
 	form := []string{"account", "name", "public_name", "email", "role", "limit", "question", "answer", "also", "topics", "slug", "language", "text", "tags", "zone", "from1", "to1", "retention", "deadline", "client", "id", "username", "next", "staff", "place", "date", "first", "except"}
 	for _, path := range []string{"/people", "/people/ben", "/departments", "/settings/push", "/departments/reference", "/rota/reference", "/faqs/preview", "/faqs/new", "/faqs/a", "/replies", "/devices", "/outbox/1/reply"} {
 		look("POST "+path, func(v *visitor, value string) page {
@@ -333,6 +424,7 @@ func TestHostileValuesAreInert(t *testing.T) {
 			for _, f := range form {
 				pairs = append(pairs, f, value)
 			}
+
 			p := v.post(path, pairs...)
 			if p.status == http.StatusSeeOther {
 				p = v.get(p.location()) // the sentence that tells what was done
@@ -340,10 +432,12 @@ func TestHostileValuesAreInert(t *testing.T) {
 			return p
 		})
 	}
+
 	va.cookies, vb.cookies = map[string]*http.Cookie{}, map[string]*http.Cookie{}
 	look("signing in", func(v *visitor, value string) page {
 		return v.post("/sign-in", "username", value, "password", value, "next", value)
 	})
+
 	look("the wish where to go", func(v *visitor, value string) page {
 		return v.get("/sign-in?next=/" + strings.ReplaceAll(value, " ", "+"))
 	})
@@ -352,14 +446,15 @@ func TestHostileValuesAreInert(t *testing.T) {
 func TestFlash(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("lena")
-	v.follow("/replies", "name", "hello", "text", "Hello!").says(t, http.StatusOK, "“hello” is saved")
+	v.postAndFollow("/replies", "name", "hello", "text", "Hello!").assertContains(t, http.StatusOK, "“hello” is saved")
 	if p := v.get("/replies"); strings.Contains(p.text(), "is saved. In a chat") {
 		t.Error("the sentence is shown a second time")
 	}
+
 	for _, bad := range []string{"", "!", "Kw", "LTxzY3JpcHQ-", strings.Repeat("QUFB", 400), "_w"} {
 		v.cookies["__Host-refdesk-flash"] = &http.Cookie{Name: "__Host-refdesk-flash", Value: bad}
 		if p := v.get("/replies"); p.status != http.StatusOK || strings.Contains(p.body, "<script>") {
-			t.Errorf("%q: %d", bad, p.status)
+			t.Errorf("flash %q: status = %d, want 200 and no script element", bad, p.status)
 		}
 	}
 }

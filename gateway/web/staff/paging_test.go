@@ -45,23 +45,25 @@ func (c countedSource) Get(t desk.Table, key string) ([]byte, bool) {
 func (c countedSource) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
 		for k, data := range c.Source.Scan(t, r) {
-			if *c.reads++; !yield(k, data) {
+			*c.reads++
+			if !yield(k, data) {
 				return
 			}
 		}
 	}
 }
 
-// TestLongListsHavePages: a page of a long list shows a part of it and reads no more than that, however long the list is; all of it can be
-// reached, once each, and back again.
-func TestLongListsHavePages(t *testing.T) {
+// TestLongListsArePaginated: a page of a long list shows a part of it and reads no more than that,
+// however long the list is; all of it can be reached, once each, and back again.
+func TestLongListsArePaginated(t *testing.T) {
 	store := &counted{}
 	l := newLibrary(t, func(_ *session.Config, d *Deps) {
 		store.Store, _ = d.Store.(*desktest.Store)
 		d.Store = store
 	})
-	l.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "rosa"}})
-	thread := l.ticket("Is it open?", "mia@example.org")
+
+	l.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "rosa"}})
+	thread := l.openTicket("Is it open?", "mia@example.org")
 	fill := func(from, to int) {
 		for i := from; i < to; i++ {
 			if i%3 != 0 { // some come at the same moment
@@ -69,46 +71,84 @@ func TestLongListsHavePages(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			l.do("ana", &desk.NoteTicket{Ticket: thread, Text: fmt.Sprintf("note-%d.", i)})
-			l.do("rosa", &desk.AddDraftLine{Ticket: l.ticket(fmt.Sprintf("Question-%d.", i), ""), Text: "Dear"})
-			l.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: fmt.Sprint("q", i), Question: fmt.Sprintf("FAQ-%d.", i), Answer: "Yes.", State: desk.FAQPublished}})
-			l.do("", &desk.QueueNotice{To: "a@b.example", MessageID: fmt.Sprintf("<%d@b.example>", i), Body: []byte(fmt.Sprintf("Subject: Notice-%d.\r\n\r\nx", i))})
-			l.admin(&desk.SetStaff{Staff: desk.Staff{Account: fmt.Sprint("staff", i), Name: fmt.Sprintf("Name-%d.", i), PublicName: "N", Role: desk.RoleViewer}, New: true})
-			l.do("ana", &desk.MarkUrgent{Chat: l.ask(fmt.Sprint("w", i), fmt.Sprintf("Waiting-%d.", i), "Hello?"), Why: "Help"})
-			l.admin(&desk.Erase{Ticket: l.ticket("Gone", "")})
-			l.missed(fmt.Sprint("p", i), fmt.Sprintf("Patron-%d.", i), "Hello?")
+			l.do("rosa", &desk.AddDraftLine{Ticket: l.openTicket(fmt.Sprintf("Question-%d.", i), ""), Text: "Dear"})
+			l.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{
+				Slug:     fmt.Sprint("q", i),
+				Question: fmt.Sprintf("FAQ-%d.", i),
+				Answer:   "Yes.",
+				State:    desk.FAQPublished,
+			}})
+
+			l.do("", &desk.QueueNotice{
+				To:        "a@b.example",
+				MessageID: fmt.Sprintf("<%d@b.example>", i),
+				Body:      []byte(fmt.Sprintf("Subject: Notice-%d.\r\n\r\nx", i)),
+			})
+
+			l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+				Account:    fmt.Sprint("staff", i),
+				Name:       fmt.Sprintf("Name-%d.", i),
+				PublicName: "N",
+				Role:       desk.RoleViewer,
+			}, New: true})
+
+			l.do("ana", &desk.MarkUrgent{Chat: l.openChat(fmt.Sprint("w", i), fmt.Sprintf("Waiting-%d.", i), "Hello?"), Why: "Help"})
+			l.doAsAdmin(&desk.Erase{Ticket: l.openTicket("Gone", "")})
+			l.openMissedChat(fmt.Sprint("p", i), fmt.Sprintf("Patron-%d.", i), "Hello?")
 		}
 	}
+
 	rosa, lists := l.as("rosa"), map[string]string{
 		ticketURL(thread): `note-\d+\.`, "/tickets": `Question-\d+\.`, "/faqs": `FAQ-\d+\.`, "/outbox": `Notice-\d+\.`, "/people": `Name-\d+\.`,
 		"/missed": `Patron-\d+\.`, "/chats?list=waiting": `Waiting-\d+\.`, "/urgent": `Waiting-\d+\.`, "/erase": `"/erase/\d+"`,
 		"/departments": `Maps-\d+\.`, "/replies": `Reply-\d+\.`, "/rota/reference": `Place-\d+\.`,
 	}
+
 	read := func(path string) int {
 		store.reads = 0
-		rosa.get(path).says(t, http.StatusOK)
+		rosa.get(path).assertContains(t, http.StatusOK)
 		return store.reads
 	}
+
 	const few, many = 120, 2000
 	var shifts []desk.Shift
 	for i := range few { // these have bounds
 		day := desk.DayOf(store.Now().Std()) + 100
-		shifts = append(shifts, desk.Shift{Staff: "ana", Place: fmt.Sprintf("Place-%d.", i), Days: 127, Every: 1, First: day, Last: day, From: 540, To: 600})
-		l.admin(&desk.SetDepartment{Department: desk.Department{ID: fmt.Sprint("d", i), Name: fmt.Sprintf("Maps-%d.", i)}})
+		shifts = append(shifts, desk.Shift{
+			Staff: "ana",
+			Place: fmt.Sprintf("Place-%d.", i),
+			Days:  127,
+			Every: 1,
+			First: day,
+			Last:  day,
+			From:  540,
+			To:    600,
+		})
+
+		l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: fmt.Sprint("d", i), Name: fmt.Sprintf("Maps-%d.", i)}})
 		l.do("rosa", &desk.SetCanned{Canned: desk.Canned{Name: fmt.Sprint("reply", i), Text: fmt.Sprintf("Reply-%d.", i)}})
 	}
-	l.admin(&desk.SetRota{Department: "reference", Shifts: shifts})
+
+	l.doAsAdmin(&desk.SetRota{Department: "reference", Shifts: shifts})
 	fill(0, few)
 	reads := map[string]int{}
 	for path, mark := range lists {
 		reads[path] = read(path)
-		items, seen, pages, last := regexp.MustCompile(mark), map[string]bool{}, 0, ""
+		items := regexp.MustCompile(mark)
+		seen := map[string]bool{}
+		pages := 0
+		last := ""
+
 		for at := path; at != ""; at = rosa.get(at).next() {
 			found := items.FindAllString(rosa.get(at).body, -1)
 			slices.Sort(found)
-			if found = slices.Compact(found); len(found) == 0 || len(found) > 50 {
-				t.Errorf("%s: %d items", at, len(found))
+			found = slices.Compact(found)
+			if len(found) == 0 || len(found) > 50 {
+				t.Errorf("%s: got %d items, want 1 to 50", at, len(found))
 			}
+
 			for _, x := range found {
 				if seen[x] {
 					t.Errorf("%s is on two pages of %s", x, path)
@@ -117,25 +157,30 @@ func TestLongListsHavePages(t *testing.T) {
 			}
 			last, pages = at, pages+1
 		}
+
 		if len(seen) < few {
 			t.Errorf("%s: all pages together have %d items", path, len(seen))
 		}
+
 		for at := last; at != ""; at = rosa.get(at).previous() {
 			pages--
 		}
+
 		if pages != 0 {
 			t.Errorf("%s: the way back is %d pages shorter", path, pages)
 		}
 	}
-	rosa.get("/people?from="+base64.RawURLEncoding.EncodeToString([]byte("zoe\x00"))).says(t, http.StatusOK, "Name-99.", "Previous") // past the end
+
+	rosa.get("/people?from="+base64.RawURLEncoding.EncodeToString([]byte("zoe\x00"))).assertContains(t, http.StatusOK, "Name-99.", "Previous") // past the end
 	fill(few, many)
-	rosa.get("/board").says(t, http.StatusOK, fmt.Sprintf("Show all %d", many))
+	rosa.get("/board").assertContains(t, http.StatusOK, fmt.Sprintf("Show all %d", many))
 	for path := range lists {
 		for _, at := range []string{path, rosa.get(path).next()} {
 			most := reads[path] + reads[path]/4
 			if path == "/tickets" { // its filters count as many tickets as this, and no more
 				most += 3 * 500
 			}
+
 			if n := read(at); n > most {
 				t.Errorf("%s: %d records are read, of the short list %d", at, n, reads[path])
 			} else {
@@ -145,12 +190,12 @@ func TestLongListsHavePages(t *testing.T) {
 	}
 }
 
-// next is the address of the next page of a list, "" on the last.
+// next returns the URL of a list's next page, or "" on the last one.
 func (p page) next() string { return p.link(`rel="next"`) }
 
 func (p page) previous() string { return p.link(`rel="prev"`) }
 
-// link is the address of the first link with an attribute.
+// link returns the URL of the first link with the attribute.
 func (p page) link(attribute string) string {
 	before, _, ok := strings.Cut(p.body, attribute)
 	if !ok {
@@ -166,20 +211,29 @@ func TestBrowserLongLists(t *testing.T) {
 	if !webtest.Thorough() {
 		t.Skip("takes long: make proof")
 	}
+
 	axe := webtest.Axe(t)
 	l := newLibrary(t)
-	n := l.ticket("Is it open?", "mia@example.org")
+	n := l.openTicket("Is it open?", "mia@example.org")
 	for i := range 110 {
 		l.do("ana", &desk.NoteTicket{Ticket: n, Text: "She called again."})
-		l.admin(&desk.SetStaff{Staff: desk.Staff{Account: fmt.Sprint("staff", i), Name: fmt.Sprint("Nia Moss ", i), PublicName: "Nia", Role: desk.RoleOperator}, New: true})
-		l.missed(fmt.Sprint("p", i), "Mia", "Is the library open on Sundays?")
-		l.ask(fmt.Sprint("w", i), "Jo", "Where can I print?")
-		l.ticket("May I keep the book?", "jo@example.org")
+		l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+			Account:    fmt.Sprint("staff", i),
+			Name:       fmt.Sprint("Nia Moss ", i),
+			PublicName: "Nia",
+			Role:       desk.RoleOperator,
+		}, New: true})
+
+		l.openMissedChat(fmt.Sprint("p", i), "Mia", "Is the library open on Sundays?")
+		l.openChat(fmt.Sprint("w", i), "Jo", "Where can I print?")
+		l.openTicket("May I keep the book?", "jo@example.org")
 	}
-	b, rosa := l.browse(t), l.as("rosa")
+
+	b := l.browse(t)
+	rosa := l.as("rosa")
 	b.Inject(axe)
 	b.signIn("rosa")
 	for _, path := range []string{rosa.get("/people").next(), rosa.get("/tickets").next(), ticketURL(n), "/chats"} {
-		b.look(path, strings.Split(path, "?")[0])
+		b.checkPage(path, strings.Split(path, "?")[0])
 	}
 }

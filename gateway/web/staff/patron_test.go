@@ -11,17 +11,19 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestPatronBesideTheChat shows what a patron asked before only once their address is verified, and the directory only when asked.
+// TestPatronBesideTheChat shows what a patron asked before only once their address is verified, and
+// the directory only when asked.
 func TestPatronBesideTheChat(t *testing.T) {
 	l := newLibrary(t, withRecords)
-	old := l.ticket("Lost my card", "mia@example.org")
-	n := l.ask("p1", "Mia", "Me again")
-	before := l.ask("p2", "Mia", "Is the café open?")
+	old := l.openTicket("Lost my card", "mia@example.org")
+	n := l.openChat("p1", "Mia", "Me again")
+	before := l.openChat("p2", "Mia", "Is the café open?")
 	l.do("ana", &desk.ClaimChat{Chat: before})
 	l.do("ana", &desk.SetContact{Chat: before, Email: "Mia@example.org"})
 	l.do("ana", &desk.ClaimChat{Chat: n})
 	l.do("ana", &desk.SetContact{Chat: n, Email: "mia@example.org"})
 	ana := l.as("ana")
+
 	read := func(query string) (x struct {
 		Name, Email, Trouble string
 		Before, Verified     bool
@@ -36,30 +38,41 @@ func TestPatronBesideTheChat(t *testing.T) {
 		t.Helper()
 		p := ana.get("/chats/2/patron" + query)
 		if err := json.Unmarshal([]byte(p.body), &x); err != nil || p.status != http.StatusOK {
-			t.Fatalf("%d %s", p.status, p.body)
+			t.Fatalf("got %d %s, want 200 with JSON", p.status, p.body)
 		}
 		return x
 	}
+
 	if n != 2 {
 		t.Fatalf("the chat is %d", n)
 	}
 	if x := read(""); x.Name != "Mia" || x.Email != "mia@example.org" || x.Verified || !x.Before || len(x.Past) != 0 || len(x.People) != 0 {
-		t.Errorf("before: %+v", x)
+		t.Errorf("patron = %+v, want Mia, unverified and without history", x)
 	}
 	if x := read("?q=mia"); len(x.People) != 2 || x.People[0].Card != "0042" || x.Trouble != "" {
 		t.Errorf("looked up: %+v", x)
 	}
+
 	// Answered mails verify the address of both tickets.
 	k := l.do("ana", &desk.OpenTicket{Chat: n}).Ticket
 	for i, ticket := range []uint64{old, k} {
 		l.do("", &desk.IngestMail{
-			Group: "main", Mailbox: "INBOX", DedupeKey: strings.Repeat([]string{"ab", "cd"}[i], 32), Department: "reference",
-			From: "mia@example.org", Subject: "Re: card", Text: "Thanks", Kind: desk.MailHuman, Auth: desk.AuthPass,
-			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: ticket}}, BodyHash: strings.Repeat([]string{"12", "34"}[i], 32),
+			Group:      "main",
+			Mailbox:    "INBOX",
+			DedupeKey:  strings.Repeat([]string{"ab", "cd"}[i], 32),
+			Department: "reference",
+			From:       "mia@example.org",
+			Subject:    "Re: card",
+			Text:       "Thanks",
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
+			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: ticket}},
+			BodyHash:   strings.Repeat([]string{"12", "34"}[i], 32),
 		})
 	}
+
 	if x := read(""); !x.Verified || x.Before || len(x.Past) != 2 || x.Past[1].Ticket != old || x.Past[0].Chat != before || !x.Past[0].Typed || x.Past[0].Subject != "Is the café open?" {
 		t.Errorf("verified: %+v", x)
 	}
-	l.as("tia").get("/chats/2/patron").says(t, http.StatusNotFound)
+	l.as("tia").get("/chats/2/patron").assertContains(t, http.StatusNotFound)
 }

@@ -15,34 +15,35 @@ import (
 func TestAddressOnTheLibrarysServer(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Connect.Library = "library.example" })
 	v := l.as("rosa")
-	v.get("/people/ana").says(t, http.StatusOK, "On the library’s XMPP server", "They aren’t connected", "can read what patrons write")
-	l.as("ana").get("/devices").says(t, http.StatusOK, "ask an admin to connect you")
+	v.get("/people/ana").assertContains(t, http.StatusOK, "On the library’s XMPP server", "They aren’t connected", "can read what patrons write")
+	l.as("ana").get("/devices").assertContains(t, http.StatusOK, "ask an admin to connect you")
 	for _, wrong := range []string{"ana", "library.example", "ana@library.example/pc", "a na@library.example"} {
 		p := v.post("/people/ana/address", "address", wrong)
-		if p.says(t, http.StatusUnprocessableEntity, "looks like"); p.value("address") != wrong {
+		p.assertContains(t, http.StatusUnprocessableEntity, "looks like")
+		if p.value("address") != wrong {
 			t.Errorf("%q is lost", wrong)
 		}
 	}
-	v.follow("/people/ana/address", "address", "A.Lima@Library.example").says(t, http.StatusOK, "Chats ring for Ana Lima at a.lima@library.example.")
-	v.post("/people/ben/address", "address", "a.lima@library.example").says(t, http.StatusUnprocessableEntity, "Somebody else has that address")
-	l.admin(&desk.NoteSubscription{Account: "ana", Address: "a.lima@library.example", Subscription: desk.Subscribed})
-	v.get("/people/ana").says(t, http.StatusOK, "Chats ring there while they are online")
-	l.as("ana").get("/devices").says(t, http.StatusOK, "a.lima@library.example", "accept the contact request of desk@chat.desk.example")
-	v.follow("/people/ana/address", "address", "").says(t, http.StatusOK, "at ana@library.example.", "yet to accept")
+	v.postAndFollow("/people/ana/address", "address", "A.Lima@Library.example").assertContains(t, http.StatusOK, "Chats ring for Ana Lima at a.lima@library.example.")
+	v.post("/people/ben/address", "address", "a.lima@library.example").assertContains(t, http.StatusUnprocessableEntity, "Somebody else has that address")
+	l.doAsAdmin(&desk.NoteSubscription{Account: "ana", Address: "a.lima@library.example", Subscription: desk.Subscribed})
+	v.get("/people/ana").assertContains(t, http.StatusOK, "Chats ring there while they are online")
+	l.as("ana").get("/devices").assertContains(t, http.StatusOK, "a.lima@library.example", "accept the contact request of desk@chat.desk.example")
+	v.postAndFollow("/people/ana/address", "address", "").assertContains(t, http.StatusOK, "at ana@library.example.", "yet to accept")
 
 	// Whoever has written from there waits on the list of people.
 	for _, account := range []string{"ben", "lena"} {
 		l.do("", &desk.AwaitAddress{Account: account})
 	}
-	v.get("/people").says(t, http.StatusOK, "Ben Okoro would like to get chats at ben@library.example", "Is that their account?", "people aren’t connected yet")
-	v.follow("/people/ben/address").says(t, http.StatusOK, "Chats ring for Ben Okoro at ben@library.example.")
-	v.follow("/people/lena/address", "refuse", "1").says(t, http.StatusOK, "No chats of Lena Vogt go to", "isn’t their account")
+	v.get("/people").assertContains(t, http.StatusOK, "Ben Okoro would like to get chats at ben@library.example", "Is that their account?", "people aren’t connected yet")
+	v.postAndFollow("/people/ben/address").assertContains(t, http.StatusOK, "Chats ring for Ben Okoro at ben@library.example.")
+	v.postAndFollow("/people/lena/address", "refuse", "1").assertContains(t, http.StatusOK, "No chats of Lena Vogt go to", "isn’t their account")
 	if p := v.get("/people"); strings.Contains(p.text(), "would like to get chats") {
 		t.Error("somebody is still waiting")
 	}
-	v.follow("/settings/staff.xmpp-domain", "value", "library.example").says(t, http.StatusOK, "Everybody is connected")
-	v.get("/people/tia").says(t, http.StatusOK, "yet to accept")
-	v.get("/people/lena").says(t, http.StatusOK, "isn’t their account")
-	v.follow("/settings/staff.xmpp-domain").says(t, http.StatusOK, "one by one")
-	v.get("/people/tia").says(t, http.StatusOK, "They aren’t connected")
+	v.postAndFollow("/settings/staff.xmpp-domain", "value", "library.example").assertContains(t, http.StatusOK, "Everybody is connected")
+	v.get("/people/tia").assertContains(t, http.StatusOK, "yet to accept")
+	v.get("/people/lena").assertContains(t, http.StatusOK, "isn’t their account")
+	v.postAndFollow("/settings/staff.xmpp-domain").assertContains(t, http.StatusOK, "one by one")
+	v.get("/people/tia").assertContains(t, http.StatusOK, "They aren’t connected")
 }

@@ -37,23 +37,34 @@ func TestAddPerson(t *testing.T) {
 			for k, v := range form {
 				pairs = append(pairs, k, v)
 			}
+
 			p := v.post("/people", pairs...)
-			p.says(t, http.StatusUnprocessableEntity, c.says)
+			p.assertContains(t, http.StatusUnprocessableEntity, c.says)
 			if c.edit[0] != "name" && p.value("name") != "Nia Berg" {
 				t.Error("what was typed is lost")
 			}
 		})
 	}
-	v.follow("/people", "account", "Nia.B", "name", " Nia  Berg ", "role", "trainee", "departments", "reference", "departments", "digital", "limit", "2").
-		says(t, http.StatusOK, "Nia Berg was added")
+
+	v.postAndFollow("/people", "account", "Nia.B", "name", " Nia  Berg ", "role", "trainee", "departments", "reference", "departments", "digital", "limit", "2").
+		assertContains(t, http.StatusOK, "Nia Berg was added")
 	l.read(func(rd desk.Reader) error {
 		got, err := rd.StaffMember("nia.b")
-		want := &desk.Staff{Account: "nia.b", Name: "Nia Berg", PublicName: "Nia", Role: desk.RoleTrainee, Departments: []string{"reference", "digital"}, Limit: 2}
+		want := &desk.Staff{
+			Account:     "nia.b",
+			Name:        "Nia Berg",
+			PublicName:  "Nia",
+			Role:        desk.RoleTrainee,
+			Departments: []string{"reference", "digital"},
+			Limit:       2,
+		}
+
 		if d := cmp.Diff(want, got); d != "" {
 			t.Error(d)
 		}
 		return err
 	})
+
 	if len(l.mails) != 0 {
 		t.Error("an invitation that nobody asked for")
 	}
@@ -62,48 +73,48 @@ func TestAddPerson(t *testing.T) {
 func TestSetPerson(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
-	v.get("/people/ana").says(t, http.StatusOK, "Ana Lima", "Operator", "Disable the account")
-	v.follow("/people/ana", "name", "Ana Lima-Roe", "public_name", "Ana", "role", "lead", "email", "ana@library.example").
-		says(t, http.StatusOK, "Ana Lima-Roe was changed")
-	v.post("/people/ana", "name", "", "role", "lead").says(t, http.StatusUnprocessableEntity, "Please give a name")
-	v.get("/people").says(t, http.StatusOK, "Ana Lima-Roe ana lead none")
+	v.get("/people/ana").assertContains(t, http.StatusOK, "Ana Lima", "Operator", "Disable the account")
+	v.postAndFollow("/people/ana", "name", "Ana Lima-Roe", "public_name", "Ana", "role", "lead", "email", "ana@library.example").
+		assertContains(t, http.StatusOK, "Ana Lima-Roe was changed")
+	v.post("/people/ana", "name", "", "role", "lead").assertContains(t, http.StatusUnprocessableEntity, "Please give a name")
+	v.get("/people").assertContains(t, http.StatusOK, "Ana Lima-Roe ana lead none")
 
-	v.post("/people/rosa", "name", "Rosa", "role", "operator").says(t, http.StatusUnprocessableEntity, "can't remove your own admin role")
-	v.follow("/people/rosa/disable").says(t, http.StatusOK, "can't disable your own account")
+	v.post("/people/rosa", "name", "Rosa", "role", "operator").assertContains(t, http.StatusUnprocessableEntity, "can't remove your own admin role")
+	v.postAndFollow("/people/rosa/disable").assertContains(t, http.StatusOK, "can't disable your own account")
 
-	v.follow("/people/ana/disable").says(t, http.StatusOK, "can't sign in", "disabled", "Let them in again")
-	v.follow("/people/ana/invite", "kind", "invite").says(t, http.StatusOK, "Let them in again first")
-	v.follow("/people/ana", "name", "Ana Lima", "role", "operator").says(t, http.StatusOK, "may sign in again")
+	v.postAndFollow("/people/ana/disable").assertContains(t, http.StatusOK, "can't sign in", "disabled", "Let them in again")
+	v.postAndFollow("/people/ana/invite", "kind", "invite").assertContains(t, http.StatusOK, "Let them in again first")
+	v.postAndFollow("/people/ana", "name", "Ana Lima", "role", "operator").assertContains(t, http.StatusOK, "may sign in again")
 	l.read(func(rd desk.Reader) error {
 		p, err := rd.StaffMember("ana")
 		if p.Disabled || p.Role != desk.RoleOperator {
-			t.Errorf("%+v", p)
+			t.Errorf("staff = %+v, want an enabled operator", p)
 		}
 		return err
 	})
-	v.follow("/people/rosa/invite", "kind", "reset").says(t, http.StatusOK, "A link to a new password is on its way to rosa@library.example")
+	v.postAndFollow("/people/rosa/invite", "kind", "reset").assertContains(t, http.StatusOK, "A link to a new password is on its way to rosa@library.example")
 }
 
 // TestMailThatCanNotBeQueued: the person is there, and the page says that nothing was sent.
 func TestMailThatCanNotBeQueued(t *testing.T) {
 	l := newLibrary(t)
-	l.jammed = errors.New("disk full")
+	l.mailErr = errors.New("disk full")
 	l.as("rosa").post("/people", "account", "nia", "name", "Nia Berg", "email", "nia@library.example", "role", "operator", "invite", "1").
-		says(t, http.StatusOK, "Nia Berg", "could not be put into the outbox", "Here is the link")
-	l.visit().follow("/forgot", "username", "rosa").says(t, http.StatusOK, "If there is such an account", "ask an admin")
+		assertContains(t, http.StatusOK, "Nia Berg", "could not be put into the outbox", "Here is the link")
+	l.visit().postAndFollow("/forgot", "username", "rosa").assertContains(t, http.StatusOK, "If there is such an account", "ask an admin")
 }
 
 func TestDepartments(t *testing.T) {
 	l := newLibrary(t)
 	lead := l.as("lena")
-	lead.get("/departments").says(t, http.StatusOK, "Reference", "Digital Learning", "60 seconds", "An admin can change")
-	lead.get("/departments/digital").says(t, http.StatusOK, "Its leads and admins can change these settings")
-	lead.post("/departments/digital", "name", "Mine", "zone", "Europe/Dublin").says(t, http.StatusForbidden)
-	l.as("ana").post("/departments/reference", "name", "Mine", "zone", "Europe/Dublin").says(t, http.StatusForbidden)
-	lead.get("/departments/reference").says(t, http.StatusOK, "renewals", "Only admins change these")
-	lead.follow("/departments/reference", "name", "Reference", "tags", "renewals", "zone", "Europe/Dublin", "from1", "9", "to1", "17",
+	lead.get("/departments").assertContains(t, http.StatusOK, "Reference", "Digital Learning", "60 seconds", "An admin can change")
+	lead.get("/departments/digital").assertContains(t, http.StatusOK, "Its leads and admins can change these settings")
+	lead.post("/departments/digital", "name", "Mine", "zone", "Europe/Dublin").assertContains(t, http.StatusForbidden)
+	l.as("ana").post("/departments/reference", "name", "Mine", "zone", "Europe/Dublin").assertContains(t, http.StatusForbidden)
+	lead.get("/departments/reference").assertContains(t, http.StatusOK, "renewals", "Only admins change these")
+	lead.postAndFollow("/departments/reference", "name", "Reference", "tags", "renewals", "zone", "Europe/Dublin", "from1", "9", "to1", "17",
 		"special", "25 Dec", "notice", "Renew in your <b>account</b>.", "no_store", "1", "retention", "1", "backups", "ana").
-		says(t, http.StatusOK, "Reference was changed", "Renew in your <b>account</b>.")
+		assertContains(t, http.StatusOK, "Reference was changed", "Renew in your <b>account</b>.")
 	l.read(func(rd desk.Reader) error {
 		got, err := rd.Department("reference")
 		if got.NoStore || got.Retention != 0 || len(got.Backups) != 0 || got.Notice != "Renew in your <b>account</b>." {
@@ -116,30 +127,41 @@ func TestDepartments(t *testing.T) {
 		t.Fatal(err)
 	}
 	v := l.as("rosa")
-	v.follow("/departments", "name", "Maps & Atlases", "id", "").says(t, http.StatusOK, "Maps & Atlases was made", "maps-atlases")
-	v.post("/departments", "name", "Maps & Atlases").says(t, http.StatusUnprocessableEntity, "already")
-	v.post("/departments", "name", "", "id", "x").says(t, http.StatusUnprocessableEntity, "Please give a name")
-	v.post("/departments", "name", "X", "id", "Über uns").says(t, http.StatusUnprocessableEntity, "A short name has")
+	v.postAndFollow("/departments", "name", "Maps & Atlases", "id", "").assertContains(t, http.StatusOK, "Maps & Atlases was made", "maps-atlases")
+	v.post("/departments", "name", "Maps & Atlases").assertContains(t, http.StatusUnprocessableEntity, "already")
+	v.post("/departments", "name", "", "id", "x").assertContains(t, http.StatusUnprocessableEntity, "Please give a name")
+	v.post("/departments", "name", "X", "id", "Über uns").assertContains(t, http.StatusUnprocessableEntity, "A short name has")
 
-	v.follow("/departments/maps-atlases", "name", "Maps", "tags", "old maps\r\n\r\n  copies ", "untagged", "1", "zone", "Europe/Dublin",
+	v.postAndFollow("/departments/maps-atlases", "name", "Maps", "tags", "old maps\r\n\r\n  copies ", "untagged", "1", "zone", "Europe/Dublin",
 		"from1", "9:00", "to1", "12.30", "from1", "14", "to1", "24:00", "from6", "10:00", "to6", "11:00",
 		"answered_by", "reference", "backups", "ana", "backups", "#digital", "retention", "30", "deadline", "90", "no_store", "1").
-		says(t, http.StatusOK, "Maps was changed")
+		assertContains(t, http.StatusOK, "Maps was changed")
 	l.read(func(rd desk.Reader) error {
 		got, err := rd.Department("maps-atlases")
 		want := &desk.Department{
-			ID: "maps-atlases", Name: "Maps", Tags: []string{"old maps", "copies"}, Untagged: true, TimeZone: "Europe/Dublin",
+			ID:         "maps-atlases",
+			Name:       "Maps",
+			Tags:       []string{"old maps", "copies"},
+			Untagged:   true,
+			TimeZone:   "Europe/Dublin",
 			Hours:      []desk.Opening{{Weekday: 1, From: 540, To: 750}, {Weekday: 1, From: 840, To: 1440}, {Weekday: 6, From: 600, To: 660}},
-			AnsweredBy: []string{"reference"}, Backups: []string{"ana", "#digital"}, Retention: 30, Deadline: 90, NoStore: true,
+			AnsweredBy: []string{"reference"},
+			Backups:    []string{"ana", "#digital"},
+			Retention:  30,
+			Deadline:   90,
+			NoStore:    true,
 		}
+
 		if d := cmp.Diff(want, got); d != "" {
 			t.Error(d)
 		}
+
 		for _, x := range rd.Departments(l.store.Now()) { // it is Monday, 11:00 in Dublin
 			if x.ID == "maps-atlases" && x.State != desk.StateOnline {
 				t.Errorf("the opening hours did not reach the calendar: %s", x.State)
 			}
 		}
+
 		if err == nil {
 		}
 		return err
@@ -169,34 +191,37 @@ func TestDepartments(t *testing.T) {
 		if c[0] != "zone" {
 			pairs = append(pairs, "zone", "UTC")
 		}
-		v.post("/departments/maps-atlases", pairs...).says(t, http.StatusUnprocessableEntity, name)
+		v.post("/departments/maps-atlases", pairs...).assertContains(t, http.StatusUnprocessableEntity, name)
 	}
 }
 
 func TestClaimDeadline(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
-	v.follow("/settings/clock.claim_deadline", "value", "90").says(t, http.StatusOK, "The deadline for taking a chat is set")
+	v.postAndFollow("/settings/clock.claim_deadline", "value", "90").assertContains(t, http.StatusOK, "The deadline for taking a chat is set")
 	if got := v.get("/departments").setting(desk.DeadlineSetting); got != "90" {
-		t.Errorf("deadline %q", got)
+		t.Errorf("deadline = %q, want 90", got)
 	}
+
 	for _, bad := range []string{"5", "-1", "soon", "9999"} {
-		v.post("/settings/clock.claim_deadline", "value", bad).says(t, http.StatusUnprocessableEntity, "from 10 to 3600")
+		v.post("/settings/clock.claim_deadline", "value", bad).assertContains(t, http.StatusUnprocessableEntity, "from 10 to 3600")
 	}
-	v.follow("/settings/clock.claim_deadline", "value", "")
+
+	v.postAndFollow("/settings/clock.claim_deadline", "value", "")
 	if got := v.get("/departments").setting(desk.DeadlineSetting); got != "60" {
-		t.Errorf("back to %q", got)
+		t.Errorf("deadline = %q, want 60", got)
 	}
 }
 
 func TestSpecialDays(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	v := l.as("rosa")
 	today := l.store.Now().Std().Format("2 Jan")
 	week := []string{"name", "Reference", "zone", "UTC", "from1", "0:00", "to1", "24:00"}
 	at := "/departments/reference"
-	v.follow(at, append(week, "special", today+" Inventory")...).says(t, http.StatusOK, "Reference was changed", "closed (Inventory)")
+	v.postAndFollow(at, append(week, "special", today+" Inventory")...).assertContains(t, http.StatusOK, "Reference was changed", "closed (Inventory)")
+
 	l.read(func(rd desk.Reader) error {
 		calendar, err := rd.Calendar("reference")
 		if calendar.OpenAt(l.store.Now()) {
@@ -204,33 +229,43 @@ func TestSpecialDays(t *testing.T) {
 		}
 		return err
 	})
-	v.post(at, append(week, "special", "Christmas")...).says(t, http.StatusUnprocessableEntity, "line 1", "write 25 Dec 2026")
+
+	v.post(at, append(week, "special", "Christmas")...).assertContains(t, http.StatusUnprocessableEntity, "line 1", "write 25 Dec 2026")
 	if p := v.get(at); !strings.Contains(p.body, today+" Inventory</textarea>") {
 		t.Error("what was wrong has replaced what was there")
 	}
-	v.follow(at, week...).says(t, http.StatusOK, "Reference was changed")
+
+	v.postAndFollow(at, week...).assertContains(t, http.StatusOK, "Reference was changed")
 	if p := v.get(at); strings.Contains(p.body, "Inventory") {
 		t.Error("the day is still there")
 	}
 }
 
-// TestFormOfAPersonThatStoodOpen doesn't undo what somebody has changed meanwhile.
-func TestFormOfAPersonThatStoodOpen(t *testing.T) {
+// TestStalePersonForm doesn't undo what somebody has changed meanwhile.
+func TestStalePersonForm(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
 	seen := v.get("/people/ana").value("seen")
-	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: desk.RoleViewer}})
+	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+		Account:    "ana",
+		Name:       "Ana Lima",
+		PublicName: "Ana",
+		Role:       desk.RoleViewer,
+	}})
+
 	late := v.post("/people/ana", "seen", seen, "name", "Ana Costa", "role", "operator")
-	late.says(t, http.StatusConflict, "has been changed since")
-	v.follow("/people/ana", "seen", late.value("seen"), "name", "Ana Costa", "role", "viewer").says(t, http.StatusOK, "Ana Costa was changed")
+	late.assertContains(t, http.StatusConflict, "has been changed since")
+	v.postAndFollow("/people/ana", "seen", late.value("seen"), "name", "Ana Costa", "role", "viewer").assertContains(t, http.StatusOK, "Ana Costa was changed")
 }
 
-// TestFormsThatStoodOpen warn before they undo what somebody has changed meanwhile, and keep what was typed.
-func TestFormsThatStoodOpen(t *testing.T) {
+// TestStaleForms warn before they undo what somebody has changed meanwhile, and keep what
+// was typed.
+func TestStaleForms(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	v := l.as("rosa")
-	v.follow("/libraries", "name", "Harbour", "departments", "digital")
+	v.postAndFollow("/libraries", "name", "Harbour", "departments", "digital")
+
 	for _, c := range []struct {
 		path, field string
 		rest        []string
@@ -242,29 +277,39 @@ func TestFormsThatStoodOpen(t *testing.T) {
 		save := func(from page, text string) page {
 			return v.post(c.path, append([]string{"key", from.value("key"), "seen", from.value("seen"), c.field, text}, c.rest...)...)
 		}
+
 		const first, second = "2030-12-24 closed", "2030-12-31 closed"
-		one, other := v.get(c.path), v.get(c.path)
+		one := v.get(c.path)
+		other := v.get(c.path)
 		if p := save(one, first); p.status != http.StatusSeeOther {
-			t.Fatalf("%s: %d %s", c.path, p.status, p.text())
+			t.Fatalf("%s: got %d %s, want 303", c.path, p.status, p.text())
 		}
 		if strings.Contains(save(one, first).text(), "Somebody has changed") {
 			t.Errorf("%s takes a double click for somebody else's change", c.path)
 		}
+
 		late := save(other, second)
-		late.says(t, http.StatusConflict, "in the meantime", second)
-		v.get(c.path).says(t, http.StatusOK, first)
+		late.assertContains(t, http.StatusConflict, "in the meantime", second)
+		v.get(c.path).assertContains(t, http.StatusOK, first)
 		save(late, second)
-		v.get(c.path).says(t, http.StatusOK, second)
+		v.get(c.path).assertContains(t, http.StatusOK, second)
 	}
 }
 
-// TestColleaguesAreAddedOnOwnPage: another library's page takes nobody, not even into the lead's own departments.
+// TestColleaguesAreAddedOnOwnPage: another library's page takes nobody, not even into the lead's
+// own departments.
 func TestColleaguesAreAddedOnOwnPage(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.SetDepartment{Department: desk.Department{ID: "far", Name: "Far", TimeZone: "UTC"}})
-	l.admin(&desk.SetLibrary{Library: desk.Library{ID: "far", Name: "Far Library", Departments: []string{"far"}}})
-	l.admin(&desk.SetLibrary{Library: desk.Library{ID: "willow", Name: "Willow Library", Departments: []string{"reference"}}})
-	lena, kim := l.as("lena"), []string{"account", "kim", "name", "Kim Lee", "role", "operator", "departments", "reference"}
-	lena.post("/libraries/far/people", kim...).says(t, http.StatusForbidden)
-	lena.post("/libraries/willow/people", kim...).says(t, http.StatusOK, "Kim Lee")
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "far", Name: "Far", TimeZone: "UTC"}})
+	l.doAsAdmin(&desk.SetLibrary{Library: desk.Library{ID: "far", Name: "Far Library", Departments: []string{"far"}}})
+	l.doAsAdmin(&desk.SetLibrary{Library: desk.Library{
+		ID:          "willow",
+		Name:        "Willow Library",
+		Departments: []string{"reference"},
+	}})
+
+	lena := l.as("lena")
+	kim := []string{"account", "kim", "name", "Kim Lee", "role", "operator", "departments", "reference"}
+	lena.post("/libraries/far/people", kim...).assertContains(t, http.StatusForbidden)
+	lena.post("/libraries/willow/people", kim...).assertContains(t, http.StatusOK, "Kim Lee")
 }

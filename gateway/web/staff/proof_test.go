@@ -18,7 +18,7 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-func (l *library) later(d time.Duration) {
+func (l *library) advanceClock(d time.Duration) {
 	l.t.Helper()
 	if err := l.store.Advance(d); err != nil {
 		l.t.Fatal(err)
@@ -38,9 +38,9 @@ func (v *visitor) newKey() []string {
 	return []string{"secret", p.value("secret"), "code", v.l.codeAt(strings.ReplaceAll(key, " ", ""), 0)}
 }
 
-// TestOpenBrowserChangesNothing tries every change by which somebody could keep an admin's account: without the password and a code nothing
-// is stored, and with them it is done.
-func TestOpenBrowserChangesNothing(t *testing.T) {
+// TestSensitiveChangesNeedReauthentication tries every change by which somebody could keep an admin's account:
+// without the password and a code nothing is stored, and with them it is done.
+func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 	const next = "eight loud reading rooms"
 	fields := func(pairs ...string) func(*visitor) []string { return func(*visitor) []string { return pairs } }
 	for path, c := range map[string]struct {
@@ -60,21 +60,25 @@ func TestOpenBrowserChangesNothing(t *testing.T) {
 	} {
 		t.Run(path, func(t *testing.T) {
 			l := newLibrary(t)
-			l.admin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("x")})
+			l.doAsAdmin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("x")})
 			secret, _ := l.as("rosa").enrol()
 			v := l.as("rosa")
 			if c.change == account.NewAccess {
-				l.later(account.ProofLife)
+				l.advanceClock(account.ProofLife)
 			}
-			l.later(time.Minute)
-			form, code := c.fields(v), []string{"present", l.codeAt(secret, 0)}
+
+			l.advanceClock(time.Minute)
+			form := c.fields(v)
+			code := []string{"present", l.codeAt(secret, 0)}
 			typed := []string{"confirm", password, "old", password}
+
 			for i, proof := range [][]string{nil, typed, code, slices.Concat([]string{"confirm", "wrong", "old", "wrong"}, code)} {
 				before := l.digest()
 				if p := v.post(path, slices.Concat(form, proof)...); p.status < http.StatusForbidden || l.digest() != before {
 					t.Errorf("proof %d is taken: %d %s", i, p.status, p.text())
 				}
 			}
+
 			if p := v.post(path, slices.Concat(form, typed, code)...); p.status >= http.StatusBadRequest {
 				t.Errorf("with all proof: %d %s", p.status, p.text())
 			}
@@ -82,69 +86,72 @@ func TestOpenBrowserChangesNothing(t *testing.T) {
 	}
 }
 
-// TestPagesThatAskForProof: every other form that decides who gets in, or where the mail with a link goes, waits for proof, too.
-func TestPagesThatAskForProof(t *testing.T) {
+// TestRoutesRequiringReauthentication: every other form that decides who gets in, or where the mail with a
+// link goes, waits for proof, too.
+func TestRoutesRequiringReauthentication(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
-	l.later(account.ProofLife + time.Second)
+	l.advanceClock(account.ProofLife + time.Second)
 	for _, path := range []string{"/people/ana/separate", "/settings/staff.xmpp-domain", "/libraries/x/people", "/import/people/1", "/mail-accounts/new", "/mail-accounts/x"} {
-		v.post(path).says(t, http.StatusForbidden, "Confirm that it’s you")
+		v.post(path).assertContains(t, http.StatusForbidden, "Confirm that it’s you")
 	}
 }
 
 func TestStaffImportNeedsReauthentication(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
-	l.later(account.ProofLife + time.Second)
+	l.advanceClock(account.ProofLife + time.Second)
 
-	v.upload("/import/people", "", "users.csv", "Name,Email\nNia Moss,nia@library.example\n", "do", "import").says(t, http.StatusSeeOther)
-	v.get("/people/nia").says(t, http.StatusNotFound)
+	v.upload("/import/people", "", "users.csv", "Name,Email\nNia Moss,nia@library.example\n", "do", "import").assertContains(t, http.StatusSeeOther)
+	v.get("/people/nia").assertContains(t, http.StatusNotFound)
 }
 
-// TestWaitingForm: what was typed waits for the password, which then holds for a while.
-func TestWaitingForm(t *testing.T) {
+// TestFormResumesAfterReauthentication: what was typed waits for the password, which then holds for a while.
+func TestFormResumesAfterReauthentication(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("ana")
-	l.later(time.Hour)
+	l.advanceClock(time.Hour)
 	ask := func() string {
 		t.Helper()
 		p := v.post("/devices", "client", "dino", "name", "Laptop")
-		p.says(t, http.StatusForbidden, "Confirm that it’s you")
+		p.assertContains(t, http.StatusForbidden, "Confirm that it’s you")
 		return p.value("waiting")
 	}
+
 	waiting := ask()
 	v.cookies["__Host-refdesk-proof"] = &http.Cookie{Name: "__Host-refdesk-proof", Value: waiting} // sealed, but for something else
 	ask()
 	p := v.post("/devices", "waiting", waiting, "confirm", "wrong")
-	p.says(t, http.StatusUnprocessableEntity, "That isn’t your password")
-	v.post("/devices", "waiting", p.value("waiting"), "confirm", password).says(t, http.StatusOK, "Password for Laptop")
-	l.later(account.ProofLife - time.Minute)
-	v.post("/devices", "client", "gajim").says(t, http.StatusOK, "shown once")
-	l.later(time.Minute)
+	p.assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
+	v.post("/devices", "waiting", p.value("waiting"), "confirm", password).assertContains(t, http.StatusOK, "Password for Laptop")
+	l.advanceClock(account.ProofLife - time.Minute)
+	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown once")
+	l.advanceClock(time.Minute)
 	ask()
 	if p := v.post("/devices", "waiting", waiting, "confirm", password); p.status != http.StatusSeeOther {
 		t.Errorf("an old form: %d %s", p.status, p.text())
 	}
 }
 
-// TestFormOfSecondStep: it needs the password even right after signing in, expires, and belongs to its browser. Admins can't take their own
-// second step away on their page.
-func TestFormOfSecondStep(t *testing.T) {
+// TestTwoFactorEnrolmentForm: it needs the password even right after signing in, expires, and belongs to
+// its browser. Admins can't take their own second step away on their page.
+func TestTwoFactorEnrolmentForm(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
 	older := v.newKey()
-	v.post("/second-step", older...).says(t, http.StatusUnprocessableEntity, "confirm that it’s you")
+	v.post("/second-step", older...).assertContains(t, http.StatusUnprocessableEntity, "confirm that it’s you")
 	older = append(older, "confirm", password)
-	l.as("rosa").post("/second-step", older...).says(t, http.StatusUnprocessableEntity, "That took too long")
+	l.as("rosa").post("/second-step", older...).assertContains(t, http.StatusUnprocessableEntity, "That took too long")
 	v.enrol()
-	v.post("/second-step", older...).says(t, http.StatusUnprocessableEntity, "a code from your app, too")
-	v.follow("/people/rosa/second-step").says(t, http.StatusOK, "On since")
-	l.later(20 * time.Minute)
-	v.post("/second-step", older...).says(t, http.StatusUnprocessableEntity, "That took too long")
+	v.post("/second-step", older...).assertContains(t, http.StatusUnprocessableEntity, "a code from your app, too")
+	v.postAndFollow("/people/rosa/second-step").assertContains(t, http.StatusOK, "On since")
+	l.advanceClock(20 * time.Minute)
+	v.post("/second-step", older...).assertContains(t, http.StatusUnprocessableEntity, "That took too long")
 }
 
-// TestProofAtTheProvider: people without a password sign in anew at the provider, which counts for one change of their second step.
-func TestProofAtTheProvider(t *testing.T) {
+// TestOIDCReauthentication: people without a password sign in anew at the provider, which counts for
+// one change of their second step.
+func TestOIDCReauthentication(t *testing.T) {
 	u := newUniversity(t, signon.Rules{Default: desk.RoleTrainee})
 	v := u.visit()
 	anew := func(p page) page {
@@ -153,33 +160,36 @@ func TestProofAtTheProvider(t *testing.T) {
 		if link == nil {
 			t.Fatalf("no way to the provider: %s", p.text())
 		}
+
 		sent := v.get(html.UnescapeString(link[1]))
 		if !strings.Contains(sent.location(), "prompt=login&max_age=0") {
 			t.Errorf("the provider needn't ask: %s", sent.location())
 		}
-		if p = u.arrives(v, sent); p.status == http.StatusSeeOther {
+
+		p = u.authenticate(v, sent)
+		if p.status == http.StatusSeeOther {
 			return v.get(p.location())
 		}
 		return p
 	}
-	u.arrives(v, v.get("/sign-in/provider"))
-	v.post("/devices", "client", "gajim").says(t, http.StatusOK, "shown once") // they have just typed their password there
-	v.follow("/password", "old", "x", "password", password, "again", password).says(t, http.StatusOK, "doesn’t store a password for you")
-	u.later(time.Hour)
+	u.authenticate(v, v.get("/sign-in/provider"))
+	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown once") // they have just typed their password there
+	v.postAndFollow("/password", "old", "x", "password", password, "again", password).assertContains(t, http.StatusOK, "doesn’t store a password for you")
+	u.advanceClock(time.Hour)
 
 	p := anew(v.post("/devices", "client", "dino", "name", "Laptop"))
-	p.says(t, http.StatusOK, "Your change is ready")
-	v.post("/devices", "waiting", p.value("waiting")).says(t, http.StatusOK, "Password for Laptop")
+	p.assertContains(t, http.StatusOK, "Your change is ready")
+	v.post("/devices", "waiting", p.value("waiting")).assertContains(t, http.StatusOK, "Password for Laptop")
 
-	anew(v.get("/second-step")).says(t, http.StatusOK, "You can make your change now", "Turn it on")
-	v.post("/second-step", v.newKey()...).says(t, http.StatusOK, "shown once")
-	v.post("/second-step/off").says(t, http.StatusUnprocessableEntity, "confirm that it’s you")
-	anew(v.get("/second-step")).says(t, http.StatusOK, "Code from your app")
-	v.post("/second-step/off").says(t, http.StatusUnprocessableEntity, "a code from your app, too")
+	anew(v.get("/second-step")).assertContains(t, http.StatusOK, "You can make your change now", "Turn it on")
+	v.post("/second-step", v.newKey()...).assertContains(t, http.StatusOK, "shown once")
+	v.post("/second-step/off").assertContains(t, http.StatusUnprocessableEntity, "confirm that it’s you")
+	anew(v.get("/second-step")).assertContains(t, http.StatusOK, "Code from your app")
+	v.post("/second-step/off").assertContains(t, http.StatusUnprocessableEntity, "a code from your app, too")
 
 	// Somebody's own account at the provider proves nothing in a colleague's browser.
 	v = u.as("ana")
-	v.get(u.arrives(v, v.get(session.ProofPath+"?next=%2Fdevices")).location()).says(t, http.StatusOK, "isn’t the one that opens your account")
+	v.get(u.authenticate(v, v.get(session.ProofPath+"?next=%2Fdevices")).location()).assertContains(t, http.StatusOK, "isn’t the one that opens your account")
 }
 
 // TestNewPasswordByLink: the page names the chat programs that end, before and after.
@@ -191,14 +201,15 @@ func TestNewPasswordByLink(t *testing.T) {
 	token, hash := account.NewToken()
 	l.do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkReset, Account: "ana"})
 	v := l.visit()
-	v.get("/link/"+token).says(t, http.StatusOK, "removes the passwords of your chat programs: “Dino” and “Gajim”")
-	v.follow("/link/"+token, "password", password+"!", "again", password+"!").says(t, http.StatusOK, "need new passwords: “Dino” and “Gajim”")
-	if l.signsIn("ana", secret) {
+	v.get("/link/"+token).assertContains(t, http.StatusOK, "removes the passwords of your chat programs: “Dino” and “Gajim”")
+	v.postAndFollow("/link/"+token, "password", password+"!", "again", password+"!").assertContains(t, http.StatusOK, "need new passwords: “Dino” and “Gajim”")
+	if l.canAuthenticate("ana", secret) {
 		t.Error("an old chat program still signs in")
 	}
 }
 
-// TestThatWasNotMe: opening the link changes nothing, and admins don't see it. Its button ends everything, once.
+// TestThatWasNotMe: opening the link changes nothing, and admins don't see it. Its button ends
+// everything, once.
 func TestThatWasNotMe(t *testing.T) {
 	l := newLibrary(t)
 	thief := l.as("rosa")
@@ -208,21 +219,27 @@ func TestThatWasNotMe(t *testing.T) {
 	mail := l.do("", &desk.QueueChangeNotice{Account: "rosa", Changes: 1, Hash: hash, Mail: desk.QueueNotice{
 		To: "rosa@library.example", MessageID: "<1@x>", Body: []byte("Subject: A change\r\n\r\nhttps://staff.desk.example" + link + "\r\n"),
 	}})
+
 	if p := thief.get(fmt.Sprint("/outbox/", mail.Mail)); strings.Contains(p.body, token) || !strings.Contains(p.body, "/link/…") {
 		t.Errorf("the outbox shows: %s", p.text())
 	}
-	v, before := l.visit(), l.digest()
-	v.get(link).says(t, http.StatusOK, "rosa", "That wasn’t me")
+
+	v := l.visit()
+	before := l.digest()
+	v.get(link).assertContains(t, http.StatusOK, "rosa", "That wasn’t me")
 	if l.digest() != before {
 		t.Error("opening the link has changed something")
 	}
-	v.post(link).says(t, http.StatusOK, "Everybody is signed out", "Choose a new password", "Tell an admin")
-	if thief.get("/devices").status != http.StatusSeeOther || l.signsIn("rosa", secret) {
+
+	v.post(link).assertContains(t, http.StatusOK, "Everybody is signed out", "Choose a new password", "Tell an admin")
+	if thief.get("/devices").status != http.StatusSeeOther || l.canAuthenticate("rosa", secret) {
 		t.Error("the thief is still in")
 	}
+
 	for _, typed := range []string{password, "locked"} {
-		thief.post("/sign-in", "username", "rosa", "password", typed).says(t, http.StatusUnprocessableEntity)
+		thief.post("/sign-in", "username", "rosa", "password", typed).assertContains(t, http.StatusUnprocessableEntity)
 	}
-	v.post(link).says(t, http.StatusNotFound, "used already", "Forgot your password?")
-	v.get(link[:20]).says(t, http.StatusNotFound, "incomplete")
+
+	v.post(link).assertContains(t, http.StatusNotFound, "used already", "Forgot your password?")
+	v.get(link[:20]).assertContains(t, http.StatusNotFound, "incomplete")
 }

@@ -15,16 +15,22 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// TestProvider: staff sign in with their university's accounts, which appear here with the rights that their groups have.
+// TestProvider: staff sign in with their university's accounts, which appear here with the rights
+// that their groups have.
 func TestProvider(t *testing.T) {
 	const callback = "https://staff.desk.example" + session.CallbackPath
 	var deps *Deps
 	l := newLibrary(t, func(_ *session.Config, d *Deps) {
 		deps = d
 		provider := signon.NewOIDC(signon.OIDCConfig{
-			Issuer: signontest.Provider(t, callback), Name: "university account", ClientID: signontest.Client,
-			ClientSecret: func() (string, error) { return signontest.Secret, nil }, Scopes: []string{"profile", "email"}, Redirect: callback,
+			Issuer:       signontest.Provider(t, callback),
+			Name:         "university account",
+			ClientID:     signontest.Client,
+			ClientSecret: func() (string, error) { return signontest.Secret, nil },
+			Scopes:       []string{"profile", "email"},
+			Redirect:     callback,
 		})
+
 		d.Provider = func() *signon.OIDC { return provider }
 	})
 	back := func(v *visitor) string {
@@ -36,36 +42,43 @@ func TestProvider(t *testing.T) {
 		return session.CallbackPath + "?" + signontest.SignIn(t, p.location(), callback, signontest.User, signontest.Password).Encode()
 	}
 	v := l.visit()
-	v.get("/sign-in?next=%2Fdevices").says(t, http.StatusOK, "Sign in with your university account", "Or with an account and a password")
-	v.get(back(v)).says(t, http.StatusUnprocessableEntity, "nobody has let it into this desk yet")
+	v.get("/sign-in?next=%2Fdevices").assertContains(t, http.StatusOK, "Sign in with your university account", "Or with an account and a password")
+	v.get(back(v)).assertContains(t, http.StatusUnprocessableEntity, "nobody has let it into this desk yet")
 
 	l.pages.service.Rules = func() signon.Rules { return signon.Rules{Default: desk.RoleTrainee} }
 	way := back(v)
-	l.visit().get(way).says(t, http.StatusUnprocessableEntity, "began in another window") // a link that somebody was sent
+	l.visit().get(way).assertContains(t, http.StatusUnprocessableEntity, "began in another window") // a link that somebody was sent
 	if p := v.get(way); p.status != http.StatusSeeOther || p.location() != "/devices" {
 		t.Fatalf("signed in: %d %s %s", p.status, p.location(), p.text())
 	}
-	v.get("/devices").says(t, http.StatusOK, "trainee", "test-user2@desk.example")
-	v.get(way).says(t, http.StatusUnprocessableEntity, "sign in again")
+	v.get("/devices").assertContains(t, http.StatusOK, "trainee", "test-user2@desk.example")
+	v.get(way).assertContains(t, http.StatusUnprocessableEntity, "sign in again")
 
-	l.admin(&desk.DisableStaff{Account: "test-user2"})
-	v.get(back(v)).says(t, http.StatusUnprocessableEntity, "is disabled")
+	l.doAsAdmin(&desk.DisableStaff{Account: "test-user2"})
+	v.get(back(v)).assertContains(t, http.StatusUnprocessableEntity, "is disabled")
 
-	// Somebody who calls themselves as a colleague is called doesn't get the colleague's account. A link joins nobody to whoever is signed in.
+	// Somebody who calls themselves as a colleague is called doesn't get the colleague's account. A
+	// link joins nobody to whoever is signed in.
 	second := func(v *visitor) page {
 		p := v.get("/sign-in/provider?next=%2Fdevices")
 		return v.get(session.CallbackPath + "?" + signontest.SignIn(t, p.location(), callback, "test-user@127.0.0.1", signontest.Password).Encode())
 	}
 	const taken = "an account with your name here already"
-	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "test-user", Name: "Tess", PublicName: "Tess", Role: desk.RoleAdmin}, New: true})
-	second(l.visit()).says(t, http.StatusUnprocessableEntity, taken)
-	second(l.as("ana")).says(t, http.StatusUnprocessableEntity, taken)
+	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+		Account:    "test-user",
+		Name:       "Tess",
+		PublicName: "Tess",
+		Role:       desk.RoleAdmin,
+	}, New: true})
+	second(l.visit()).assertContains(t, http.StatusUnprocessableEntity, taken)
+	second(l.as("ana")).assertContains(t, http.StatusUnprocessableEntity, taken)
 
 	v.get("/sign-in/provider")
-	v.get(session.CallbackPath+"?error=access_denied").says(t, http.StatusUnprocessableEntity, "sign in again")
+	v.get(session.CallbackPath+"?error=access_denied").assertContains(t, http.StatusUnprocessableEntity, "sign in again")
 }
 
-// TestLeavingAtTheProvider: who has left the groups that may work here is out everywhere, and gets no password by mail instead.
+// TestLeavingAtTheProvider: who has left the groups that may work here is out everywhere, and gets
+// no password by mail instead.
 func TestLeavingAtTheProvider(t *testing.T) {
 	const callback = "https://staff.desk.example" + session.CallbackPath
 	said := map[string]any{"groups": []string{"library-desk"}}
@@ -73,9 +86,14 @@ func TestLeavingAtTheProvider(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) {
 		issuer := signontest.ProviderWith(t, callback, func(string) (map[string]any, error) { return said, failed })
 		provider := signon.NewOIDC(signon.OIDCConfig{
-			Issuer: issuer, Name: "university account", ClientID: signontest.Client,
-			ClientSecret: func() (string, error) { return signontest.Secret, nil }, Scopes: []string{"profile", "email"}, Redirect: callback,
+			Issuer:       issuer,
+			Name:         "university account",
+			ClientID:     signontest.Client,
+			ClientSecret: func() (string, error) { return signontest.Secret, nil },
+			Scopes:       []string{"profile", "email"},
+			Redirect:     callback,
 		})
+
 		d.Provider = func() *signon.OIDC { return provider }
 		d.Rules = func() signon.Rules { return signon.Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleLead}} }
 	})
@@ -87,7 +105,7 @@ func TestLeavingAtTheProvider(t *testing.T) {
 	forgets := func(who string, mails int) {
 		t.Helper()
 		l.mails = nil
-		l.visit().follow("/forgot", "username", who).says(t, http.StatusOK, "If there is such an account", "Its password is changed there")
+		l.visit().postAndFollow("/forgot", "username", who).assertContains(t, http.StatusOK, "If there is such an account", "Its password is changed there")
 		l.pages.admin.MailLinks(t.Context())
 		if len(l.mails) != mails {
 			t.Errorf("%s gets %d mails, want %d", who, len(l.mails), mails)
@@ -95,10 +113,10 @@ func TestLeavingAtTheProvider(t *testing.T) {
 	}
 	v := l.visit()
 	if p := comes(v); p.status != http.StatusSeeOther {
-		t.Fatalf("%d %s", p.status, p.text())
+		t.Fatalf("got %d %s, want 303", p.status, p.text())
 	}
 	p := v.post("/devices", "client", "gajim", "name", "Gajim")
-	p.says(t, http.StatusOK, "shown once")
+	p.assertContains(t, http.StatusOK, "shown once")
 	forgets("test-user2", 0)
 	forgets("rosa", 1)
 
@@ -106,14 +124,15 @@ func TestLeavingAtTheProvider(t *testing.T) {
 	if p := comes(l.visit()); p.status != http.StatusSeeOther {
 		t.Errorf("a question that failed: %d %s", p.status, p.text())
 	}
-	v.get("/devices").says(t, http.StatusOK, "lead")
+	v.get("/devices").assertContains(t, http.StatusOK, "lead")
 
-	said, failed = map[string]any{"groups": []string{"students"}}, nil
-	comes(l.visit()).says(t, http.StatusUnprocessableEntity, "in no group that may work at this desk")
+	said = map[string]any{"groups": []string{"students"}}
+	failed = nil
+	comes(l.visit()).assertContains(t, http.StatusUnprocessableEntity, "in no group that may work at this desk")
 	if p := v.get("/devices"); p.status != http.StatusSeeOther {
 		t.Errorf("the browser in which they were signed in: %d", p.status)
 	}
-	l.as("rosa").get("/people").says(t, http.StatusOK, "test-user2 lead Reference disabled", "signed in with their university account for a while")
+	l.as("rosa").get("/people").assertContains(t, http.StatusOK, "test-user2 lead Reference disabled", "signed in with their university account for a while")
 	forgets("test-user2", 0)
 	said = map[string]any{"groups": []string{"library-desk"}}
 	if p := comes(v); p.status != http.StatusSeeOther {
@@ -121,7 +140,7 @@ func TestLeavingAtTheProvider(t *testing.T) {
 	}
 
 	// An admin may still hand them a link.
-	l.as("rosa").follow("/people/test-user2/invite", "kind", "reset").says(t, http.StatusOK, "is on its way to test-user2@zitadel.ch")
+	l.as("rosa").postAndFollow("/people/test-user2/invite", "kind", "reset").assertContains(t, http.StatusOK, "is on its way to test-user2@zitadel.ch")
 }
 
 // TestDaysWithoutASignIn: an admin says on the page People when accounts of the provider end.
@@ -130,22 +149,31 @@ func TestDaysWithoutASignIn(t *testing.T) {
 		provider := signon.NewOIDC(signon.OIDCConfig{Issuer: "https://login.university.example", Name: "university account"})
 		d.Provider = func() *signon.OIDC { return provider }
 	})
+
 	v := l.as("rosa")
 	if got := v.get("/people").setting(desk.IdleDaysSetting); got != "" {
 		t.Errorf("on a desk from before it is on: %q", got)
 	}
-	v.follow("/settings/sign-in.idle-days", "value", "30").says(t, http.StatusOK, "Anybody who hasn’t signed in there for 30 days is disabled")
-	v.post("/settings/sign-in.idle-days", "value", "soon").says(t, http.StatusUnprocessableEntity, "Nothing was changed")
+
+	v.postAndFollow("/settings/sign-in.idle-days", "value", "30").assertContains(t, http.StatusOK, "Anybody who hasn’t signed in there for 30 days is disabled")
+	v.post("/settings/sign-in.idle-days", "value", "soon").assertContains(t, http.StatusUnprocessableEntity, "Nothing was changed")
 	if got := v.get("/people").setting(desk.IdleDaysSetting); got != "30" {
-		t.Errorf("it is %q", got)
+		t.Errorf("idle days = %q, want 30", got)
 	}
-	v.follow("/settings/sign-in.idle-days", "value", "").says(t, http.StatusOK, "Accounts stay")
-	who := desk.IdleSoon{Staff: &desk.Staff{Account: "rosa", Name: "Rosa Diaz", Email: "rosa@library.example"}, At: l.store.Now().Add(9 * 24 * time.Hour)}
+
+	v.postAndFollow("/settings/sign-in.idle-days", "value", "").assertContains(t, http.StatusOK, "Accounts stay")
+	who := desk.IdleSoon{Staff: &desk.Staff{
+		Account: "rosa",
+		Name:    "Rosa Diaz",
+		Email:   "rosa@library.example",
+	}, At: l.store.Now().Add(9 * 24 * time.Hour)}
+
 	for range 2 {
 		if err := l.pages.WarnOfIdle(t.Context(), who); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if len(l.mails) != 2 || l.mails[0].ID == "" || l.mails[0].ID != l.mails[1].ID || !strings.Contains(l.mails[0].Text, "16 September 2026") {
 		t.Errorf("warned by %+v", l.mails)
 	}

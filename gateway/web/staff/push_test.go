@@ -17,13 +17,13 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// pushes has closed browsers ring if the desk's setting wants that, and notes whom it would send to.
-type pushes struct {
+// fakePush is an admin.Push that follows the desk's setting and records subscriptions.
+type fakePush struct {
 	store desk.Store
 	got   []string
 }
 
-func (p *pushes) Key(ctx context.Context) (key string, err error) {
+func (p *fakePush) Key(ctx context.Context) (key string, err error) {
 	err = p.store.View(ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
 		if on := r.Setting(desk.PushSetting); on == "" {
 			return nil
@@ -34,7 +34,7 @@ func (p *pushes) Key(ctx context.Context) (key string, err error) {
 	return key, err
 }
 
-func (p *pushes) Allow(_ context.Context, account, _ string, b push.Browser) error {
+func (p *fakePush) Allow(_ context.Context, account, _ string, b push.Browser) error {
 	if !strings.HasPrefix(b.Endpoint, "https://") {
 		return push.ErrBrowser
 	}
@@ -42,50 +42,54 @@ func (p *pushes) Allow(_ context.Context, account, _ string, b push.Browser) err
 	return nil
 }
 
-func (p *pushes) Forget(_ context.Context, endpoint string) error {
+func (p *fakePush) Forget(_ context.Context, endpoint string) error {
 	p.got = append(p.got, "no more at "+endpoint)
 	return nil
 }
 
-func TestClosedBrowsersRingOnceAnAdminAllowsIt(t *testing.T) {
-	var p *pushes
+func TestPushRequiresAdminOptIn(t *testing.T) {
+	var p *fakePush
 	l := newLibrary(t, func(_ *session.Config, d *Deps) {
-		p = &pushes{store: d.Store}
+		p = &fakePush{store: d.Store}
 		d.Admin.Push = p
 	})
+
 	l.pages.service.Dock = func(context.Context) *session.Dock { return &session.Dock{} }
-	ana, rosa := l.as("ana"), l.as("rosa")
+	ana := l.as("ana")
+	rosa := l.as("rosa")
 	if page := ana.get("/devices"); strings.Contains(page.body, `id="closed"`) || strings.Contains(page.body, "closed browsers ring") {
 		t.Error("it is offered before an admin has allowed it")
 	}
-	ana.post("/devices/push", "on", "1", "endpoint", "https://push.example/1").says(t, http.StatusForbidden, "An admin can allow it")
-	rosa.follow("/settings/push", "value", "on").says(t, http.StatusOK, "Staff can now have chats ring in closed browsers")
+
+	ana.post("/devices/push", "on", "1", "endpoint", "https://push.example/1").assertContains(t, http.StatusForbidden, "An admin can allow it")
+	rosa.postAndFollow("/settings/push", "value", "on").assertContains(t, http.StatusOK, "Staff can now have chats ring in closed browsers")
 	if page := ana.get("/devices"); !strings.Contains(page.body, `data-key="BKey"`) {
 		t.Error("it isn't offered")
 	}
-	ana.post("/devices/push", "on", "1", "endpoint", "https://push.example/1").says(t, http.StatusNoContent)
-	ana.post("/devices/push", "on", "1", "endpoint", "http://127.0.0.1/1").says(t, http.StatusUnprocessableEntity, "can’t reach this browser")
-	ana.post("/devices/push", "endpoint", "https://push.example/1").says(t, http.StatusNoContent)
+
+	ana.post("/devices/push", "on", "1", "endpoint", "https://push.example/1").assertContains(t, http.StatusNoContent)
+	ana.post("/devices/push", "on", "1", "endpoint", "http://127.0.0.1/1").assertContains(t, http.StatusUnprocessableEntity, "can’t reach this browser")
+	ana.post("/devices/push", "endpoint", "https://push.example/1").assertContains(t, http.StatusNoContent)
 	if got, want := strings.Join(p.got, ", "), "ana at https://push.example/1, no more at https://push.example/1"; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 }
 
-// TestBrowserClosed gives the service worker's script what a push service would bring. Headless browsers deny notifications, so the page stands
-// in for the worker's surroundings.
-func TestBrowserClosed(t *testing.T) {
+// TestBrowserPushNotifications gives the service worker's script what a push service would bring. Headless
+// browsers deny notifications, so the page stands in for the worker's surroundings.
+func TestBrowserPushNotifications(t *testing.T) {
 	v := newLive(t)
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.run(`fetch("/pushworker.js").then((r) => r.text()).then((script) => { window.script = script; })`)
-	s.until(`window.script`)
+	s.waitFor(`window.script`)
 	s.run(`window.registration = { showNotification: async (title, o) => { window.shown = [title, o.body, o.tag].join(); } },
 		window.clients = { matchAll: async () => [{ url: location.origin + "/board", focus: async () => { window.focused = "the board"; } }], openWindow: async () => {} }`)
 	s.Do(chromedp.Evaluate[chromedp.Void](s.text("window.script")))
 	s.run(`dispatchEvent(Object.assign(new Event("push"), { waitUntil() {}, data: { json: () => ({ title: "Chat 7 is waiting", body: "Reference", tag: "refdesk-7" }) } }))`)
-	s.until(`window.shown === "Chat 7 is waiting,Reference,refdesk-7"`)
+	s.waitFor(`window.shown === "Chat 7 is waiting,Reference,refdesk-7"`)
 	s.run(`dispatchEvent(Object.assign(new Event("notificationclick"), { waitUntil() {}, notification: { close() { window.closed7 = true; } } }))`)
-	s.until(`window.closed7 && window.focused === "the board"`)
+	s.waitFor(`window.closed7 && window.focused === "the board"`)
 
 	// The browser takes the script as a worker, and starts it for a message.
 	origin := s.text("location.origin")
@@ -103,17 +107,20 @@ func TestBrowserClosed(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.run(`navigator.serviceWorker.ready.then((r) => { window.worker = r; })`)
-	s.until(`window.worker && window.worker.active.state === "activated"`)
+	s.waitFor(`window.worker && window.worker.active.state === "activated"`)
 	s.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		_, err := cdp.Call(ctx, target, serviceworker.DeliverPushMessage, serviceworker.DeliverPushMessageParams{
-			Origin: origin, RegistrationID: found.Registrations[0].RegistrationID, Data: `{"title":"Chat 7 is waiting","body":"Reference","tag":"refdesk-7"}`,
+			Origin:         origin,
+			RegistrationID: found.Registrations[0].RegistrationID,
+			Data:           `{"title":"Chat 7 is waiting","body":"Reference","tag":"refdesk-7"}`,
 		})
 		return err
 	}))
 }
 
-// TestBrowserRenewsItsSubscription: the desk learns of a new subscription from the worker and at the next visit, and the person is told if there
-// can be none. Headless browsers have no push service, so the page plays one.
+// TestBrowserRenewsItsSubscription: the desk learns of a new subscription from the worker and at
+// the next visit, and the person is told if there can be none. Headless browsers have no push
+// service, so the page plays one.
 func TestBrowserRenewsItsSubscription(t *testing.T) {
 	s := newScreen(t, newLive(t))
 	s.Inject(`window.told = [];
@@ -126,15 +133,15 @@ func TestBrowserRenewsItsSubscription(t *testing.T) {
 	s.signIn("ana")
 	s.run(`localStorage.setItem("refdesk-push", "ana " + Date.now() + " BA https://push.example/old"), sessionStorage.setItem("permission", "granted")`)
 	s.open("/devices")
-	s.until(`window.told.join() === "https://push.example/new" && localStorage.getItem("refdesk-push").endsWith(" BA https://push.example/new")`)
+	s.waitFor(`window.told.join() === "https://push.example/new" && localStorage.getItem("refdesk-push").endsWith(" BA https://push.example/new")`)
 
 	s.run(`fetch("/pushworker.js").then((r) => r.text()).then((script) => { window.script = script; })`)
-	s.until(`window.script`)
+	s.waitFor(`window.script`)
 	s.Do(chromedp.Evaluate[chromedp.Void](s.text("window.script")))
 	s.run(`dispatchEvent(Object.assign(new Event("pushsubscriptionchange"), { waitUntil() {}, oldSubscription: window.subscription("https://push.example/old") }))`)
-	s.until(`window.told.length === 2`)
+	s.waitFor(`window.told.length === 2`)
 
 	s.run(`sessionStorage.setItem("permission", "denied")`)
 	s.open("/devices")
-	s.until(`document.body.textContent.includes("has stopped ringing while it is closed") && !localStorage.getItem("refdesk-push")`)
+	s.waitFor(`document.body.textContent.includes("has stopped ringing while it is closed") && !localStorage.getItem("refdesk-push")`)
 }

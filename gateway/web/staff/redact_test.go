@@ -8,31 +8,32 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestBrowserRedactsTheLineThatWasMeant removes a line that went to the wrong patron, who has answered it: typed, and with the form.
+// TestBrowserRedactsTheLineThatWasMeant removes a line that went to the wrong patron, who has
+// answered it: typed, and with the form.
 func TestBrowserRedactsTheLineThatWasMeant(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Gita", "Is my book there?")
+	n := v.openChat("p1", "Gita", "Is my book there?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	v.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Your card is 21234."})
-	v.patron("p1", n, "l2", "Who is this for?")
+	v.postAsPatron("p1", n, "l2", "Who is this for?")
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click(`#list-mine [data-chat="` + decimal(n) + `"]`)
-	s.until(`$("#pane-lines").textContent.includes("Who is this for?")`)
+	s.waitFor(`$("#pane-lines").textContent.includes("Who is this for?")`)
 	s.say("!redact last")
-	s.until(`$("#pane-lines").textContent.includes("The newest message, by Gita")`)
-	s.look("redact")
+	s.waitFor(`$("#pane-lines").textContent.includes("The newest message, by Gita")`)
+	s.checkLayout("redact")
 	s.say("!1")
-	s.until(`!$("#pane-lines").textContent.includes("21234") && $("#pane-lines").textContent.includes("Who is this for?")`)
+	s.waitFor(`!$("#pane-lines").textContent.includes("21234") && $("#pane-lines").textContent.includes("Who is this for?")`)
 
 	v.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Sorry, that was for somebody else: 4711."})
-	v.patron("p1", n, "l3", "Never mind.")
-	s.until(`$("#pane-lines").textContent.includes("Never mind.")`)
+	v.postAsPatron("p1", n, "l3", "Never mind.")
+	s.waitFor(`$("#pane-lines").textContent.includes("Never mind.")`)
 	s.click("#pane-do summary")
 	s.click("[data-command=redact]")
-	s.until(`$("#dock-form select")`)
+	s.waitFor(`$("#dock-form select")`)
 	s.run(`$("#dock-form select").value = [...$("#dock-form select").options].find((o) => o.text.startsWith("Your last message")).value`)
-	s.look("redact-form")
+	s.checkLayout("redact-form")
 	s.click("#dock-form [type=submit]")
-	s.until(`!$("#pane-lines").textContent.includes("4711") && $("#pane-lines").textContent.includes("Never mind.")`)
+	s.waitFor(`!$("#pane-lines").textContent.includes("4711") && $("#pane-lines").textContent.includes("Never mind.")`)
 }

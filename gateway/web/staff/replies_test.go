@@ -10,8 +10,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestBrowserSavedReplies keeps a reply in two languages, and finds it in a chat by its name: what is used most comes first, and the patron's
-// language chooses the text.
+// TestBrowserSavedReplies keeps a reply in two languages, and finds it in a chat by its name: what
+// is used most comes first, and the patron's language chooses the text.
 func TestBrowserSavedReplies(t *testing.T) {
 	v := newLive(t)
 	lena := v.as("lena")
@@ -20,40 +20,49 @@ func TestBrowserSavedReplies(t *testing.T) {
 		{"name", "morning", "text", "Good morning, this is {me}.", "shared", "1"},
 		{"name", "morning", "text", "Buenos días, soy {me}.", "shared", "1", "language", "es"},
 	} {
-		lena.follow("/replies", r...).says(t, http.StatusOK, "is saved")
+		lena.postAndFollow("/replies", r...).assertContains(t, http.StatusOK, "is saved")
 	}
+
 	v.do("ana", &desk.UseCanned{Name: "morning"})
 	if err := v.store.Connect("ben"); err != nil {
 		t.Fatal(err)
 	}
-	reply, err := v.store.Do(t.Context(), desk.Request{Actor: patronHash("p1"), Command: &desk.OpenChat{
-		ID: "q1", Department: "reference", Question: "¿Dónde están los mapas?", Name: "Mía", Locale: "es-MX", Node: "n0",
+
+	reply, err := v.store.Do(t.Context(), desk.Request{Actor: patronActor("p1"), Command: &desk.OpenChat{
+		ID:         "q1",
+		Department: "reference",
+		Question:   "¿Dónde están los mapas?",
+		Name:       "Mía",
+		Locale:     "es-MX",
+		Node:       "n0",
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	v.do("ana", &desk.ClaimChat{Chat: reply.Chat})
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`$("#list-mine .chat-row")`)
+	s.waitFor(`$("#list-mine .chat-row")`)
 	s.run(`$("#list-mine .chat-row").click()`)
-	s.until(`document.activeElement === $("#pane-text")`)
+	s.waitFor(`document.activeElement === $("#pane-text")`)
 	const names = `all("#answers-list strong").map((e) => e.textContent).join()`
 	s.key("/", "/")
-	s.until(names + ` === "morning,bye"`)
-	s.look("replies")
+	s.waitFor(names + ` === "morning,bye"`)
+	s.checkLayout("replies")
 	s.press("good night")
-	s.until(`$("#answers-note").textContent === "Nothing matches. Try other words."`)
+	s.waitFor(`$("#answers-note").textContent === "Nothing matches. Try other words."`)
 	s.run(`$("#answers-q").value = ""`)
 	s.press("good mor")
-	s.until(names + ` === "morning"`)
+	s.waitFor(names + ` === "morning"`)
 	s.enter()
-	s.until(`$("#pane-text").value === "Buenos días, soy Ana."`)
+	s.waitFor(`$("#pane-text").value === "Buenos días, soy Ana."`)
 	s.enter()
-	s.until(`all("#pane-lines .mine .tick").length === 1`)
-	if got := v.texts(reply.Chat); !slices.Contains(got, "staff: Buenos días, soy Ana.") {
-		t.Errorf("lines: %q", got)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 1`)
+	if got := v.transcript(reply.Chat); !slices.Contains(got, "staff: Buenos días, soy Ana.") {
+		t.Errorf("lines = %q, want the Spanish reply", got)
 	}
+
 	v.eventually("the use is counted", func() bool {
 		uses := uint64(0)
 		v.read(func(rd desk.Reader) error {
@@ -65,6 +74,7 @@ func TestBrowserSavedReplies(t *testing.T) {
 			}
 			return err
 		})
+
 		return uses == 2
 	})
 }

@@ -8,13 +8,14 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// phone is a browser that has notifications and throws when a page makes one, as Chrome for Android does. The page is hidden while
-// window.pocket is true.
+// phone is a browser that has notifications and throws when a page makes one, as Chrome for Android
+// does. The page is hidden while window.pocket is true.
 const phone = `window.Notification = Object.assign(function () { throw new TypeError("Illegal constructor") }, {permission: "granted"});
 	Object.defineProperty(document, "hidden", {get: () => window.pocket === true});`
 
-// TestBrowserRingsWithoutTheBrowsersHelp has a chat ring and patrons write while the page is hidden, in a browser that throws or refuses
-// whatever the page tries beside showing it. The page shows all of it, and the test ring says what failed.
+// TestBrowserRingsWithoutTheBrowsersHelp has a chat ring and patrons write while the page is
+// hidden, in a browser that throws or refuses whatever the page tries beside showing it. The page
+// shows all of it, and the test ring says what failed.
 func TestBrowserRingsWithoutTheBrowsersHelp(t *testing.T) {
 	for name, audio := range map[string]string{
 		"sound is refused": `window.AudioContext = class { state = "suspended"; resume() { return Promise.reject(new Error("no sound")) } }`,
@@ -23,36 +24,39 @@ func TestBrowserRingsWithoutTheBrowsersHelp(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := newLive(t)
-			mia := v.ask("p1", "Mia", "Where is the map room?")
+			mia := v.openChat("p1", "Mia", "Where is the map room?")
 			v.do("ana", &desk.ClaimChat{Chat: mia})
 			s := newScreen(t, v)
 			s.Inject(phone + audio)
 			s.signIn("ana")
 			s.click("#start")
-			s.until(`$("#duty").textContent.startsWith("You are on")`)
+			s.waitFor(`$("#duty").textContent.startsWith("You are on")`)
 			s.run(`window.pocket = true`)
-			v.ask("p2", "Jo", "Do you have a scanner?")
-			s.until(`$("#ring").textContent.includes("Jo") && document.title.startsWith("(1) 2 is waiting")`)
-			v.patron("p1", mia, "l2", "Hello?")
-			s.until(`document.title.startsWith("(2)") && $("#list-mine .unread")`)
+			v.openChat("p2", "Jo", "Do you have a scanner?")
+			s.waitFor(`$("#ring").textContent.includes("Jo") && document.title.startsWith("(1) 2 is waiting")`)
+			v.postAsPatron("p1", mia, "l2", "Hello?")
+			s.waitFor(`document.title.startsWith("(2)") && $("#list-mine .unread")`)
 			s.run(`window.pocket = false`)
 			s.open("/devices")
 			s.click("#alert-test")
-			s.until(`all("#alert-results li").length === 3`)
-			if !s.is(`all("#alert-results .bad").length === 2 && $("#alert-results").innerText.includes("Sound: this browser blocks it.") &&
+			s.waitFor(`all("#alert-results li").length === 3`)
+			if !s.evalBool(`all("#alert-results .bad").length === 2 && $("#alert-results").innerText.includes("Sound: this browser blocks it.") &&
 				$("#alert-results").innerText.includes("Desktop notification: this browser shows none for an open page")`) {
 				t.Errorf("it says %q", s.text(`$("#alert-results").innerText`))
 			}
+
 			s.run(`$("#alert-results").scrollIntoView({block: "center"})`)
-			s.look("ring-refused")
+			s.checkLayout("ring-refused")
 		})
 	}
 }
 
-// TestBrowserNotificationOpensItsChat clicks notifications while the cursor is in another chat's field: what is typed next isn't for that chat.
+// TestBrowserNotificationOpensItsChat clicks notifications while the cursor is in another chat's
+// field: what is typed next isn't for that chat.
 func TestBrowserNotificationOpensItsChat(t *testing.T) {
 	v := newLive(t)
-	mia, jo := v.ask("p1", "Mia", "Where is the map room?"), v.ask("p2", "Jo", "Do you have a scanner?")
+	mia := v.openChat("p1", "Mia", "Where is the map room?")
+	jo := v.openChat("p2", "Jo", "Do you have a scanner?")
 	v.do("ana", &desk.ClaimChat{Chat: mia})
 	v.do("ana", &desk.ClaimChat{Chat: jo})
 	s := newScreen(t, v)
@@ -61,14 +65,14 @@ func TestBrowserNotificationOpensItsChat(t *testing.T) {
 	s.signIn("ana")
 	s.click("#start")
 	s.click(`#list-mine [data-chat="` + decimal(mia) + `"]`)
-	s.until(`document.activeElement === $("#pane-text")`)
+	s.waitFor(`document.activeElement === $("#pane-text")`)
 	s.run(`window.pocket = true`)
-	v.ask("p3", "Kim", "Are you open?")
-	s.until(`window.notes["Chat 3 is waiting"]`)
+	v.openChat("p3", "Kim", "Are you open?")
+	s.waitFor(`window.notes["Chat 3 is waiting"]`)
 	s.run(`window.notes["Chat 3 is waiting"].onclick()`)
-	s.until(`document.activeElement === $("#dock")`)
-	v.patron("p2", jo, "l2", "Hello?")
-	s.until(`window.notes["Jo has written"]`)
+	s.waitFor(`document.activeElement === $("#dock")`)
+	v.postAsPatron("p2", jo, "l2", "Hello?")
+	s.waitFor(`window.notes["Jo has written"]`)
 	s.run(`window.notes["Jo has written"].onclick()`)
-	s.until(`$("#pane-title").textContent.includes("Jo") && document.activeElement === $("#pane-text")`)
+	s.waitFor(`$("#pane-title").textContent.includes("Jo") && document.activeElement === $("#pane-text")`)
 }

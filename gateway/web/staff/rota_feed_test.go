@@ -11,25 +11,35 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestShiftsInOnesOwnCalendar: a calendar program reads somebody's shifts at an address that a new one, an end or a closed account ends.
-func TestShiftsInOnesOwnCalendar(t *testing.T) {
+// TestCalendarFeed: a calendar program reads somebody's shifts at an address that a new
+// one, an end or a closed account ends.
+func TestCalendarFeed(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{
-		{Staff: "ana", Place: "Booking desk, level 1", Days: 2, Every: 1, From: 540, To: 780}, {Staff: "ben", Days: 4, Every: 1, From: 540, To: 780},
+	l.doAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{
+		{
+			Staff: "ana",
+			Place: "Booking desk, level 1",
+			Days:  2,
+			Every: 1,
+			From:  540,
+			To:    780,
+		}, {Staff: "ben", Days: 4, Every: 1, From: 540, To: 780},
 	}})
+
 	ana := l.as("ana")
-	ana.get("/rota").says(t, http.StatusOK, "In your own calendar", "Make an address")
+	ana.get("/rota").assertContains(t, http.StatusOK, "In your own calendar", "Make an address")
 	address := regexp.MustCompile(`https://staff\.desk\.example(/calendar/ana/[a-z0-9]+/shifts\.ics)`)
 	made := func() string {
 		t.Helper()
 		p := ana.post("/calendar", "do", "make")
-		p.says(t, http.StatusOK, "It is shown once")
+		p.assertContains(t, http.StatusOK, "It is shown once")
 		found := address.FindStringSubmatch(p.body)
 		if found == nil {
 			t.Fatalf("no address: %s", p.text())
 		}
 		return found[1]
 	}
+
 	first := made()
 	program := l.visit()
 	p := program.get(first)
@@ -37,17 +47,19 @@ func TestShiftsInOnesOwnCalendar(t *testing.T) {
 		!strings.Contains(p.body, `LOCATION:Booking desk\, level 1`) || strings.Contains(p.body, "ben") {
 		t.Errorf("%d, %d shifts:\n%s", p.status, got, p.body)
 	}
+
 	second := made()
-	program.get(first).says(t, http.StatusNotFound, "no longer works")
-	program.get(strings.Replace(second, "/ana/", "/ben/", 1)).says(t, http.StatusNotFound, "no longer works")
-	program.get(strings.Replace(second, "/ana/", "/nobody/", 1)).says(t, http.StatusNotFound, "no longer works")
+	program.get(first).assertContains(t, http.StatusNotFound, "no longer works")
+	program.get(strings.Replace(second, "/ana/", "/ben/", 1)).assertContains(t, http.StatusNotFound, "no longer works")
+	program.get(strings.Replace(second, "/ana/", "/nobody/", 1)).assertContains(t, http.StatusNotFound, "no longer works")
 	if p := program.get(second); p.status != http.StatusOK {
 		t.Errorf("the new address: %d", p.status)
 	}
-	ana.get("/rota").says(t, http.StatusOK, "Your calendar has an address")
-	ana.follow("/calendar", "do", "end").says(t, http.StatusOK, "no longer works")
-	program.get(second).says(t, http.StatusNotFound, "no longer works")
+
+	ana.get("/rota").assertContains(t, http.StatusOK, "Your calendar has an address")
+	ana.postAndFollow("/calendar", "do", "end").assertContains(t, http.StatusOK, "no longer works")
+	program.get(second).assertContains(t, http.StatusNotFound, "no longer works")
 	third := made()
-	l.admin(&desk.DisableStaff{Account: "ana"})
-	program.get(third).says(t, http.StatusNotFound, "no longer works")
+	l.doAsAdmin(&desk.DisableStaff{Account: "ana"})
+	program.get(third).assertContains(t, http.StatusNotFound, "no longer works")
 }

@@ -25,8 +25,13 @@ func (l *library) free() string {
 
 func TestRotaOnThePage(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
-	l.admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.Always()}})
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Hours:   rota.Always(),
+	}})
 	for _, who := range []string{"ana", "ben"} {
 		if err := l.store.Connect(who); err != nil {
 			t.Fatal(err)
@@ -35,15 +40,15 @@ func TestRotaOnThePage(t *testing.T) {
 	if got := l.free(); got != "ana ben" {
 		t.Fatalf("without a rota on are %q", got)
 	}
-	l.as("vera").get("/rota").says(t, http.StatusOK, "7 to 13 September 2026", "everybody, while it is open")
+	l.as("vera").get("/rota").assertContains(t, http.StatusOK, "7 to 13 September 2026", "everybody, while it is open")
 	lead := l.as("lena")
 	add := []string{"edition", "0", "staff", "ana", "on", "1", "on", "3", "from", "9", "to", "12:00", "place", "Booking desk", "week", "2026-09-14"}
-	lead.follow("/rota/reference", add...).says(t, http.StatusOK, "On the rota: Mon,Wed 9:00-12:00.", "14 to 20 September 2026", "Booking desk")
+	lead.postAndFollow("/rota/reference", add...).assertContains(t, http.StatusOK, "On the rota: Mon,Wed 9:00-12:00.", "14 to 20 September 2026", "Booking desk")
 	if got := l.free(); got != "ana ben" {
 		t.Errorf("on are %q, want both: the first shift silences nobody", got)
 	}
-	lead.post("/rota/reference", add...).says(t, http.StatusConflict, "The rota has changed since you looked at it")
-	l.as("ben").get("/rota/reference").says(t, http.StatusOK, "9:00–12:00", "Ana Lima", "now", "nobody")
+	lead.post("/rota/reference", add...).assertContains(t, http.StatusConflict, "The rota has changed since you looked at it")
+	l.as("ben").get("/rota/reference").assertContains(t, http.StatusOK, "9:00–12:00", "Ana Lima", "now", "nobody")
 
 	for name, tc := range map[string]struct{ pairs, says string }{
 		"nobody":            {"on=2 from=9 to=10", "choose who is on"},
@@ -68,8 +73,8 @@ func TestRotaOnThePage(t *testing.T) {
 	if p.value("place") != "Booking desk" || p.value("from") != "9:00" {
 		t.Error("the form does not show the shift that is changed")
 	}
-	lead.follow("/rota/reference", "edition", "1", "index", "0", "staff", "ben", "date", "2026-09-07", "from", "9:00", "to", "17:00").
-		says(t, http.StatusOK, "On the rota: Mon 2026-09-07 9:00-17:00.")
+	lead.postAndFollow("/rota/reference", "edition", "1", "index", "0", "staff", "ben", "date", "2026-09-07", "from", "9:00", "to", "17:00").
+		assertContains(t, http.StatusOK, "On the rota: Mon 2026-09-07 9:00-17:00.")
 	l.do("ana", &desk.SetDuty{})
 	if got := l.free(); got != "ben" {
 		t.Errorf("on are %q, want ben alone", got)
@@ -78,78 +83,102 @@ func TestRotaOnThePage(t *testing.T) {
 	if err := l.store.Advance(time.Minute); err != nil {
 		t.Fatal(err)
 	}
-	lead.follow("/rota/reference", "edition", "2", "index", "0", "do", "remove").says(t, http.StatusOK, "off the rota")
+	lead.postAndFollow("/rota/reference", "edition", "2", "index", "0", "do", "remove").assertContains(t, http.StatusOK, "off the rota")
 	if got := l.free(); got != "ana ben" {
 		t.Errorf("on are %q, want everybody again", got)
 	}
-	lead.post("/rota/digital", add...).says(t, http.StatusForbidden)
-	lead.post("/rota/nowhere", add...).says(t, http.StatusNotFound)
+	lead.post("/rota/digital", add...).assertContains(t, http.StatusForbidden)
+	lead.post("/rota/nowhere", add...).assertContains(t, http.StatusNotFound)
 }
 
 // A lead sees before anything is kept who would be on, and which opening hours nobody would have.
-func TestRotaIsSeenBeforeItIsKept(t *testing.T) {
+func TestRotaPreview(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
-	l.admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.Always()}})
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Hours:   rota.Always(),
+	}})
+
 	if err := l.store.Connect("ben"); err != nil {
 		t.Fatal(err)
 	}
+
 	lead := l.as("lena")
 	shift := []string{"edition", "0", "staff", "ana", "on", "2", "from", "9", "to", "12:00"}
-	lead.post("/rota/reference/preview", shift...).says(t, http.StatusOK,
+	lead.post("/rota/reference/preview", shift...).assertContains(t, http.StatusOK,
 		"If you save this", "On now: Ben Okoro. Until the first shift begins chats ring for everybody.", "Tue 8 Sep 0:00-9:00 everybody 9:00-12:00 Ana Lima",
 		"Nobody has these opening hours: Tue 8 Sep 12:00-24:00, Wed 9 Sep all day")
-	lead.post("/rota/reference/preview", "edition", "0", "staff", "ana").says(t, http.StatusUnprocessableEntity, "tick the days")
-	lead.post("/rota/reference/preview", "edition", "77", "staff", "ana").says(t, http.StatusUnprocessableEntity, "The rota has changed since you looked at it")
+
+	lead.post("/rota/reference/preview", "edition", "0", "staff", "ana").assertContains(t, http.StatusUnprocessableEntity, "tick the days")
+	lead.post("/rota/reference/preview", "edition", "77", "staff", "ana").assertContains(t, http.StatusUnprocessableEntity, "The rota has changed since you looked at it")
 	lead.upload("/rota/reference/preview", "", "rota.csv", "who,days,from,to\nana,mon-sun,0,24\nnobody,mon,9,10\n").
-		says(t, http.StatusOK, "1 new, 0 gone, 0 as they were. Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima")
-	lead.get("/rota").says(t, http.StatusOK, "everybody, while it is open")
-	l.as("ana").post("/rota/reference/preview", shift...).says(t, http.StatusForbidden)
-	lead.follow("/rota/reference", shift...).says(t, http.StatusOK,
+		assertContains(t, http.StatusOK, "1 new, 0 gone, 0 as they were. Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima")
+	lead.get("/rota").assertContains(t, http.StatusOK, "everybody, while it is open")
+	l.as("ana").post("/rota/reference/preview", shift...).assertContains(t, http.StatusForbidden)
+	lead.postAndFollow("/rota/reference", shift...).assertContains(t, http.StatusOK,
 		"Monday 7 today everybody, while it is open", "Nobody has these opening hours: Tue 8 Sep 12:00-24:00")
 }
 
 // The page says so by itself while the form is filled in.
-func TestBrowserRotaIsSeenBeforeItIsKept(t *testing.T) {
+func TestBrowserRotaPreview(t *testing.T) {
 	v := newLive(t)
-	v.admin(&desk.RaiseLevel{Level: desk.Level})
-	v.admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.Always()}})
+	v.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
+	v.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Hours:   rota.Always(),
+	}})
+
 	s := newScreen(t, v)
 	s.signIn("lena")
 	s.open("/rota/reference")
 	s.run(`Object.assign($("#staff"), { value: "ana" }) && $("[name=on][value='2']").click()`)
 	s.run(`Object.assign($("#from"), { value: "9:00" }) && Object.assign($("#to"), { value: "13:00" })`)
 	s.run(`$("#to").dispatchEvent(new Event("input", { bubbles: true }))`)
-	s.until(`$("#outlook-shift").textContent.includes("Nobody has these opening hours: Tue 8 Sep 13:00-24:00")`)
+	s.waitFor(`$("#outlook-shift").textContent.includes("Nobody has these opening hours: Tue 8 Sep 13:00-24:00")`)
 	s.run(`$("#outlook-shift").scrollIntoView({ block: "end" })`)
-	s.look("rota-outlook")
+	s.checkLayout("rota-outlook")
 	s.run(`Object.assign($("#to"), { value: "" }).dispatchEvent(new Event("input", { bubbles: true }))`)
-	s.until(`$("#outlook-shift").textContent === ""`)
+	s.waitFor(`$("#outlook-shift").textContent === ""`)
 }
 
 // Two colleagues swap shifts on the page, once both want it.
 func TestShiftsAreSwappedOnThePage(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
-	l.admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.Always()}})
-	l.as("lena").imports("who,days,from,to\nana,tue,9,13\nben,wed,9,13\n").says(t, http.StatusOK, "2 new")
-	ana, ben := l.as("ana"), l.as("ben")
-	ana.get("/rota").says(t, http.StatusOK, "Swap shifts", "Tue 8 Sep 9:00-13:00", "Ben Okoro, Wed 9 Sep 9:00-13:00")
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Hours:   rota.Always(),
+	}})
+
+	l.as("lena").imports("who,days,from,to\nana,tue,9,13\nben,wed,9,13\n").assertContains(t, http.StatusOK, "2 new")
+	ana := l.as("ana")
+	ben := l.as("ben")
+	ana.get("/rota").assertContains(t, http.StatusOK, "Swap shifts", "Tue 8 Sep 9:00-13:00", "Ben Okoro, Wed 9 Sep 9:00-13:00")
 	day := desk.DayOf(l.store.Now().Std())
-	mine, theirs := fmt.Sprintf("ana/%d/540", day+1), fmt.Sprintf("ben/%d/540", day+2)
-	ana.post("/rota/reference/swap", "do", "ask", "shift", mine).says(t, http.StatusUnprocessableEntity, "Please choose one of your shifts, and a colleague.")
+	mine := fmt.Sprintf("ana/%d/540", day+1)
+	theirs := fmt.Sprintf("ben/%d/540", day+2)
+	ana.post("/rota/reference/swap", "do", "ask", "shift", mine).assertContains(t, http.StatusUnprocessableEntity, "Please choose one of your shifts, and a colleague.")
+
 	for do, answers := range map[string]*visitor{"no": ben, "withdraw": ana} {
-		ana.follow("/rota/reference/swap", "do", "ask", "shift", mine, "with", "ben").says(t, http.StatusOK, "You have asked Ben to take your shift")
-		answers.follow("/rota/reference/swap", "do", do, "shift", mine)
+		ana.postAndFollow("/rota/reference/swap", "do", "ask", "shift", mine, "with", "ben").assertContains(t, http.StatusOK, "You have asked Ben to take your shift")
+		answers.postAndFollow("/rota/reference/swap", "do", do, "shift", mine)
 		if p := ben.get("/rota"); strings.Contains(p.text(), "asks you") {
 			t.Errorf("after %s, the request is still there", do)
 		}
 	}
-	ana.follow("/rota/reference/swap", "do", "ask", "shift", mine, "with", theirs).
-		says(t, http.StatusOK, "You have asked Ben Okoro to swap your shift Tue 8 Sep 9:00-13:00 for Wed 9 Sep 9:00-13:00.", "Withdraw")
-	ben.get("/rota").says(t, http.StatusOK, "Ana Lima asks you to swap: you would have Tue 8 Sep 9:00-13:00 instead of Wed 9 Sep 9:00-13:00.")
-	ana.post("/rota/reference/swap", "do", "yes", "shift", mine).says(t, http.StatusUnprocessableEntity, "Nothing has changed: that request was withdrawn, or answered already.")
-	ben.follow("/rota/reference/swap", "do", "yes", "shift", mine).says(t, http.StatusOK, "is now yours", "Tuesday 8 9:00–13:00 Ben Okoro you")
+
+	ana.postAndFollow("/rota/reference/swap", "do", "ask", "shift", mine, "with", theirs).
+		assertContains(t, http.StatusOK, "You have asked Ben Okoro to swap your shift Tue 8 Sep 9:00-13:00 for Wed 9 Sep 9:00-13:00.", "Withdraw")
+	ben.get("/rota").assertContains(t, http.StatusOK, "Ana Lima asks you to swap: you would have Tue 8 Sep 9:00-13:00 instead of Wed 9 Sep 9:00-13:00.")
+	ana.post("/rota/reference/swap", "do", "yes", "shift", mine).assertContains(t, http.StatusUnprocessableEntity, "Nothing has changed: that request was withdrawn, or answered already.")
+	ben.postAndFollow("/rota/reference/swap", "do", "yes", "shift", mine).assertContains(t, http.StatusOK, "is now yours", "Tuesday 8 9:00–13:00 Ben Okoro you")
 	if p := l.as("vera").get("/rota"); strings.Contains(p.text(), "Swap shifts") {
 		t.Error("somebody without shifts may swap them")
 	}
@@ -168,43 +197,57 @@ func TestRotaFromAFile(t *testing.T) {
 	l := newLibrary(t)
 	lead := l.as("lena")
 	lead.imports("who,days,from,to\nana,mon-fri,9,13\nnobody,mon,9,10\nben,mon-fri,13,17\n").
-		says(t, http.StatusOK, "2 new, 0 gone, 0 as they were", "Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima", "Ben Okoro")
-	lead.imports("who,days,from,to\nana,mon-fri,9,13\n").says(t, http.StatusOK, "0 new, 1 gone, 1 as they were")
-	lead.imports("hello").says(t, http.StatusUnprocessableEntity, "the headings have to name the columns")
-	lead.imports("who,days,from,to\n").says(t, http.StatusUnprocessableEntity, "this file has no future shifts")
-	lead.post("/rota/reference/import").says(t, http.StatusUnprocessableEntity, "Please choose a calendar")
-	lead.get("/rota").says(t, http.StatusOK, "Ana Lima")
+		assertContains(t, http.StatusOK, "2 new, 0 gone, 0 as they were", "Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima", "Ben Okoro")
+	lead.imports("who,days,from,to\nana,mon-fri,9,13\n").assertContains(t, http.StatusOK, "0 new, 1 gone, 1 as they were")
+	lead.imports("hello").assertContains(t, http.StatusUnprocessableEntity, "the headings have to name the columns")
+	lead.imports("who,days,from,to\n").assertContains(t, http.StatusUnprocessableEntity, "this file has no future shifts")
+	lead.post("/rota/reference/import").assertContains(t, http.StatusUnprocessableEntity, "Please choose a calendar")
+	lead.get("/rota").assertContains(t, http.StatusOK, "Ana Lima")
 }
 
 // The board tells whoever looks at it of their shifts, and that they are over when the rota changes.
 func TestBrowserBoardTellsOfShifts(t *testing.T) {
 	v := newLive(t)
-	v.admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.Always()}})
+	v.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Hours:   rota.Always(),
+	}})
+
 	put := func(edition uint64, shifts ...desk.Shift) {
 		t.Helper()
-		v.admin(&desk.SetRota{Department: "reference", Version: edition, Shifts: shifts})
+		v.doAsAdmin(&desk.SetRota{Department: "reference", Version: edition, Shifts: shifts})
 		if err := rota.Refresh(t.Context(), v.store, desk.NodeActor("n0"), "reference", 0, v.store.Now().Std()); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	put(0, desk.Shift{Staff: "ana", Place: "Booking desk", Days: 127, Every: 1, From: 540, To: 1020})
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`$("#shifts").textContent.startsWith("Your shifts: 09:00–17:00 Reference (Booking desk), Tue 09:00–17:00")`)
-	s.shot("shifts")
+	s.waitFor(`$("#shifts").textContent.startsWith("Your shifts: 09:00–17:00 Reference (Booking desk), Tue 09:00–17:00")`)
+	s.screenshot("shifts")
 	put(1)
-	s.until(`$("#shifts").textContent === ""`)
+	s.waitFor(`$("#shifts").textContent === ""`)
 }
 
-// TestRotaOnAClosedDay says that the department is closed where the weekly shifts have somebody on, on the page and in calendar programs.
+// TestRotaOnAClosedDay says that the department is closed where the weekly shifts have somebody on,
+// on the page and in calendar programs.
 func TestRotaOnAClosedDay(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
-	l.admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.Always()}})
-	l.admin(&desk.SetSpecialHours{Department: "reference", Text: "9 September 2026 Staff day"})
-	l.admin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{{Staff: "ana", Days: 127, Every: 1, From: 540, To: 780}}})
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Hours:   rota.Always(),
+	}})
+
+	l.doAsAdmin(&desk.SetSpecialHours{Department: "reference", Text: "9 September 2026 Staff day"})
+	l.doAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{{Staff: "ana", Days: 127, Every: 1, From: 540, To: 780}}})
 	p := l.as("ana").get("/rota/reference")
-	p.says(t, http.StatusOK, "Wednesday 9 closed")
+	p.assertContains(t, http.StatusOK, "Wednesday 9 closed")
 	if got := strings.Count(p.text(), "9:00–13:00"); got != 6 {
 		t.Errorf("%d days with a shift, want 6: %s", got, p.text())
 	}

@@ -15,20 +15,23 @@ import (
 	"refdesk/gateway/web/staff/tickets"
 )
 
-// Route is one row of the table of pages.
+// Route is an entry of the routing table.
 type Route struct {
 	Method string    // GET or POST
 	Path   string    // http.ServeMux's pattern, without the method
-	Least  desk.Role // the lowest role that may open it
+	Least  desk.Role // minimum role
 	Handle session.Handler
 }
 
 // Short names for the tables below.
 const (
-	get, post = http.MethodGet, http.MethodPost
+	get  = http.MethodGet
+	post = http.MethodPost
 
-	anybody, viewer, trainee = session.Anybody, desk.RoleViewer, desk.RoleTrainee
-	operator, lead           = desk.RoleOperator, desk.RoleLead
+	anybody        = session.Anybody
+	viewer         = desk.RoleViewer
+	trainee        = desk.RoleTrainee
+	operator, lead = desk.RoleOperator, desk.RoleLead
 )
 
 // publicRoute is a route that needs no sign-in, with its limits.
@@ -41,7 +44,11 @@ type publicRoute struct {
 // publicRoutes lists the pages that need no sign-in. Package account throttles sign-in attempts
 // further, in a way that spares known browsers.
 func (p *Pages) publicRoutes() []publicRoute {
-	form, s, a, b := session.ParsedForm, p.service, p.admin, p.board
+	form := session.ParsedForm
+	s := p.service
+	a := p.admin
+	b := p.board
+
 	return []publicRoute{
 		{Route{get, "/sign-in", anybody, s.SignInPage}, web.SmallBody, web.HighRate()},
 		{Route{post, "/sign-in", anybody, form(s.SignIn)}, web.SmallBody, web.HighRate()},
@@ -66,9 +73,13 @@ func (p *Pages) signedInRoutes() []Route {
 	return slices.Concat(p.accountRoutes(), p.questionRoutes(), p.adminRoutes(), p.importRoutes(), p.legacyRoutes())
 }
 
-// accountRoutes lists the pages of a person's own account.
+// accountRoutes lists the session and account pages.
 func (p *Pages) accountRoutes() []Route {
-	form, s, a, b := session.ParsedForm, p.service, p.admin, p.board
+	form := session.ParsedForm
+	s := p.service
+	a := p.admin
+	b := p.board
+
 	return []Route{
 		// The session
 		{get, "/{$}", viewer, home},
@@ -76,7 +87,7 @@ func (p *Pages) accountRoutes() []Route {
 		{post, "/sign-out/chats", trainee, form(b.SignOutWithChats)},
 		{get, session.ProofPath, viewer, s.StartProof},
 
-		// One's own account
+		// The user's own account
 		{get, "/welcome", viewer, a.WelcomePage},
 		{get, "/devices", viewer, a.DevicesPage},
 		{post, "/devices", viewer, s.Proved(a.AddDevice)},
@@ -106,7 +117,10 @@ func (p *Pages) questionRoutes() []Route {
 	form := session.ParsedForm
 	chat := func(h session.NumberHandler) session.Handler { return session.Number("chat", h) }
 	ticket := func(h session.NumberHandler) session.Handler { return session.Number("ticket", h) }
-	b, t, a := p.board, p.tickets, p.admin
+	b := p.board
+	t := p.tickets
+	a := p.admin
+
 	return []Route{
 		// The live board, and chats without scripts
 		{get, "/board", trainee, b.Page},
@@ -141,7 +155,7 @@ func (p *Pages) questionRoutes() []Route {
 		{get, "/bans", lead, a.BansPage},
 		{post, "/bans/{chat}/lift", lead, chat(a.LiftBan)},
 
-		// Tickets, the search, and mail that goes out
+		// Tickets, search and the Outbox
 		{get, "/tickets", operator, t.ListPage},
 		{get, "/away", operator, t.AwayPage},
 		{post, "/away", operator, form(t.SetAway)},
@@ -185,7 +199,10 @@ func (p *Pages) questionRoutes() []Route {
 // adminRoutes lists the pages for running the desk.
 func (p *Pages) adminRoutes() []Route {
 	const admin = desk.RoleAdmin
-	form, proved, a := session.ParsedForm, p.service.Proved, p.admin
+	form := session.ParsedForm
+	proved := p.service.Proved
+	a := p.admin
+
 	return []Route{
 		// Administration
 		{get, session.SettingsPath, lead, p.service.SettingsPage},
@@ -201,7 +218,7 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/faqs/new", lead, a.NewFAQPage},
 		{post, "/faqs/new", lead, form(a.AddFAQ)},
 		{post, "/faqs/preview", lead, form(a.PreviewFAQ)},
-		{get, "/patrons", lead, patrons},
+		{get, "/patrons", lead, redirectToPatronImport},
 		{post, "/patrons/clear", lead, form(a.ClearPatrons)},
 		{get, "/faqs/{slug}", viewer, session.With(a.FAQ, a.FaqPage)},
 		{post, "/faqs/{slug}", lead, form(session.With(a.FAQ, a.SetFAQ))},
@@ -278,9 +295,10 @@ func (p *Pages) adminRoutes() []Route {
 	}
 }
 
-// importRoutes lists the pages on which files are imported, which are the same for each kind, and the upload of pictures for FAQs.
+// importRoutes lists the routes for each kind of import, and the FAQ image upload.
 func (p *Pages) importRoutes() []Route {
-	form, a := session.ParsedForm, p.admin
+	form := session.ParsedForm
+	a := p.admin
 	out := []Route{{post, admin.PicturesPath, lead, a.AddPicture}}
 	for _, k := range admin.ImportKinds() {
 		kind := func(*http.Request, *session.Identity) (admin.ImportKind, error) { return k, nil }
@@ -288,6 +306,7 @@ func (p *Pages) importRoutes() []Route {
 		if k.Path == "/import/people" {
 			change = p.service.Proved
 		}
+
 		out = append(out,
 			Route{get, k.Path, k.Least, session.With(kind, a.ImportPage)},
 			Route{post, k.Path, k.Least, form(session.With(kind, a.ReadImport))},
@@ -295,10 +314,11 @@ func (p *Pages) importRoutes() []Route {
 			Route{post, k.Path + "/{id}", k.Least, change(session.With(kind, a.ChangeImport))},
 			Route{post, k.Path + "/{id}/undo", k.Least, form(session.With(kind, a.UndoImport))})
 	}
+
 	return out
 }
 
-// home handles GET / and redirects to the page on which a shift begins.
+// home handles GET /. It redirects viewers to the Statistics page and other staff to the board.
 func home(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	if who.Role < desk.RoleTrainee {
 		return session.Redirect(w, r, "/figures")
@@ -306,8 +326,8 @@ func home(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return session.Redirect(w, r, "/board")
 }
 
-// patrons handles GET /patrons, a bookmark that people may have for the patron directory.
-func patrons(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+// redirectToPatronImport handles GET /patrons, which users may have bookmarked.
+func redirectToPatronImport(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	return session.Redirect(w, r, "/import/patrons")
 }
 

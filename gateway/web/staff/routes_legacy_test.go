@@ -88,7 +88,7 @@ func TestLegacySettingRoutesRequireReauthentication(t *testing.T) {
 	} {
 		l := newLibrary(t, withXMPPDomain)
 		rosa := l.as("rosa")
-		l.later(account.ProofLife + time.Second)
+		l.advanceClock(account.ProofLife + time.Second)
 
 		prompt := rosa.post(tc.path, tc.field, tc.value)
 		action := "/settings/" + tc.setting
@@ -106,10 +106,10 @@ func TestLegacyUploadRoute(t *testing.T) {
 	lena := newLibrary(t).as("lena")
 	const file = "Name,Email\nAda Quill,ada@library.example\nBen Moss,ben@library.example\n"
 
-	lena.read("/patrons", "patrons.csv", file).says(t, http.StatusOK, "Nobody is in it yet")
+	lena.previewImport("/patrons", "patrons.csv", file).assertContains(t, http.StatusOK, "Nobody is in it yet")
 
 	lena.upload("/patrons", "", "patrons.csv", file)
-	lena.get("/import/patrons").says(t, http.StatusOK, "2 people are in it")
+	lena.get("/import/patrons").assertContains(t, http.StatusOK, "2 people are in it")
 }
 
 func TestLegacyUndoRoutes(t *testing.T) {
@@ -123,6 +123,6 @@ func TestLegacyUndoRoutes(t *testing.T) {
 		rosa.upload(tc.upload, "", "file.csv", tc.file, "do", "import")
 		id := path.Base(path.Dir(rosa.get(tc.page).action(t, "/undo")))
 
-		rosa.follow(tc.upload+"/undo", "import", id).says(t, http.StatusOK, "The import of 1", "is undone")
+		rosa.postAndFollow(tc.upload+"/undo", "import", id).assertContains(t, http.StatusOK, "The import of 1", "is undone")
 	}
 }

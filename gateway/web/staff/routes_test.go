@@ -12,7 +12,8 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// effect says what a page does with the chats and tickets of a department, and with the department itself.
+// effect says what a page does with the chats and tickets of a department, and with the department
+// itself.
 type effect string
 
 const (
@@ -30,8 +31,8 @@ type pageRight struct {
 
 const admins = desk.RoleAdmin
 
-// pageRights says once more, apart from the table of routes, whose each page is. In a foreign department no page reads or changes anything for
-// anybody but an admin.
+// pageRights says once more, apart from the table of routes, whose each page is. In a foreign
+// department no page reads or changes anything for anybody but an admin.
 var pageRights = []pageRight{
 	{"GET /{$}", viewer, nothing},
 	{"GET /sign-in", anybody, nothing},
@@ -224,7 +225,8 @@ var pageRights = []pageRight{
 	{"POST /faqs/pictures/add", lead, nothing},
 }
 
-// importRights are those of the pages of each kind of import. What somebody imports is theirs, whatever their department.
+// importRights are those of the pages of each kind of import. What somebody imports is theirs,
+// whatever their department.
 func importRights() (out []pageRight) {
 	for kind, least := range map[string]desk.Role{"faqs": lead, "people": admins, "replies": trainee, "patrons": lead, "chats": lead} {
 		for _, route := range []string{"GET /import/KIND", "POST /import/KIND", "GET /import/KIND/{id}", "POST /import/KIND/{id}", "POST /import/KIND/{id}/undo"} {
@@ -234,8 +236,8 @@ func importRights() (out []pageRight) {
 	return out
 }
 
-// TestEachRouteForEachRole asks for every page as everybody, about a question in their department and one in a foreign one. Below its role, a
-// page is a 403 or leads to the sign-in.
+// TestEachRouteForEachRole asks for every page as everybody, about a question in their department
+// and one in a foreign one. Below its role, a page is a 403 or leads to the sign-in.
 func TestEachRouteForEachRole(t *testing.T) {
 	rights := slices.Concat(pageRights, importRights(), legacyRights)
 	for _, rt := range newLibrary(t).pages.routes() {
@@ -245,6 +247,7 @@ func TestEachRouteForEachRole(t *testing.T) {
 			t.Errorf("%s is not in the test's table", name)
 			continue
 		}
+
 		right := rights[i]
 		rights = slices.Delete(rights, i, i+1)
 		t.Run(name, func(t *testing.T) {
@@ -255,14 +258,15 @@ func TestEachRouteForEachRole(t *testing.T) {
 			tryRoute(t, rt, right, "digital", admins)
 		})
 	}
+
 	for _, r := range rights {
 		t.Errorf("%s is not a page", r.route)
 	}
 }
 
-// tryRoute asks for a page about what is in a department, as nobody and as each role, from the lowest. Whoever is below the page's role or
-// below serves, the lowest role that has to do with the department, must neither see nor change anything. It returns what the page does for
-// the others.
+// tryRoute asks for a page about what is in a department, as nobody and as each role, from the
+// lowest. Whoever is below the page's role or below serves, the lowest role that has to do with the
+// department, must neither see nor change anything. It returns what the page does for the others.
 func tryRoute(t *testing.T, rt Route, right pageRight, department string, serves desk.Role) effect {
 	l := newLibrary(t)
 	d := fillDepartment(l, department)
@@ -270,8 +274,9 @@ func tryRoute(t *testing.T, rt Route, right pageRight, department string, serves
 	for role := session.Anybody; role <= admins; role++ {
 		v := l.visit()
 		if role != session.Anybody {
-			v = l.as(cast()[role])
+			v = l.as(accountsByRole()[role])
 		}
+
 		before := d.state()
 		p := d.ask(v, rt)
 		got := nothing
@@ -280,16 +285,18 @@ func tryRoute(t *testing.T, rt Route, right pageRight, department string, serves
 		} else if d.state() != before {
 			got = changes
 		}
+
 		signIn := p.status == http.StatusSeeOther && strings.HasPrefix(p.location(), "/sign-in")
 		signsOut := rt.Method == post && strings.HasPrefix(rt.Path, "/sign-out")
 		switch {
 		case role == session.Anybody && right.least > role && !signIn:
 			t.Errorf("signed out: %d %s", p.status, p.text())
 		case role != session.Anybody && right.least > role:
-			p.says(t, http.StatusForbidden, "Your role does not allow this")
-		case right.least <= role && (signIn != signsOut || p.status >= http.StatusInternalServerError || p.status == http.StatusForbidden && role >= serves):
+			p.assertContains(t, http.StatusForbidden, "Your role does not allow this")
+		case right.least <= role && (signIn != signsOut || p.status >= http.StatusInternalServerError || (p.status == http.StatusForbidden && role >= serves)):
 			t.Errorf("refused to a %s: %d %s %s", role, p.status, p.location(), p.text())
 		}
+
 		if got != nothing && (role < right.least || role < serves) {
 			t.Errorf("for a %q of another department or without the right, it %s %s", role, got, department)
 		}
@@ -297,32 +304,38 @@ func tryRoute(t *testing.T, rt Route, right pageRight, department string, serves
 			does = got
 		}
 	}
+
 	return does
 }
 
-// unnoted lists the pages that show what patrons are called or wrote without an entry in the audit log, by the reason.
+// unnoted lists the pages that show what patrons are called or wrote without an entry in the audit
+// log, by the reason.
 var unnoted = map[string][]string{
 	"a list has a line of each; whoever opens one has an entry": {
 		"GET /board", "GET /chats", "GET /missed", "GET /tickets", "GET /outbox", "GET /search",
 	},
 }
 
-// TestReadingIsNoted opens every page as a colleague of whoever answers the questions in a department. If it shows what patrons are called or
-// wrote, the audit log says who has read it, or the page stands under a reason above.
-func TestReadingIsNoted(t *testing.T) {
+// TestReadsAreAudited opens every page as a colleague of whoever answers the questions in a
+// department. If it shows what patrons are called or wrote, the audit log says who has read it, or
+// the page stands under a reason above.
+func TestReadsAreAudited(t *testing.T) {
 	var listed []string
 	for _, routes := range unnoted {
 		listed = append(listed, routes...)
 	}
+
 	for _, rt := range newLibrary(t).pages.routes() {
-		found := &answers{}
+		found := &fakeFinder{}
 		l := newLibrary(t, func(_ *session.Config, deps *Deps) { deps.Tickets.Finder = found })
 		d := fillDepartment(l, "reference")
 		found.found = desk.Findings{Total: 1, Hits: []desk.FindHit{{Ticket: true, Number: d.ticket, Name: d.word}}}
 		d.waiting = d.claimed // chats that wait are everybody's
-		before := d.noted("rosa")
+		before := d.auditCount("rosa")
 		shows := strings.Contains(strings.ToLower(d.ask(l.as("rosa"), rt).body), d.word)
-		noted, name := d.noted("rosa") > before, rt.Method+" "+rt.Path
+		noted := d.auditCount("rosa") > before
+		name := rt.Method + " " + rt.Path
+
 		switch known := slices.Contains(listed, name); {
 		case shows && !noted && !known:
 			t.Errorf("%s shows what patrons wrote, and the audit log doesn't say to whom", name)
@@ -332,13 +345,13 @@ func TestReadingIsNoted(t *testing.T) {
 	}
 }
 
-func TestNothingElseIsThere(t *testing.T) {
+func TestUnknownPathsAreNotFound(t *testing.T) {
 	l := newLibrary(t)
 	for _, path := range []string{"/nothing", "/people/", "/people/nobody", "/faqs/none", "/outbox/x", "/outbox/99", "/departments/none", "/link/", "/../etc/passwd", "/api/v1/departments"} {
 		p := l.as("rosa").get(path)
 		if p.status != http.StatusNotFound && p.status != http.StatusTemporaryRedirect && p.status != http.StatusMovedPermanently {
-			t.Errorf("%s: %d", path, p.status)
+			t.Errorf("%s: status = %d, want 404 or a redirect", path, p.status)
 		}
 	}
-	l.visit().get("/nothing").says(t, http.StatusNotFound, "There is no page at this address", "Sign in")
+	l.visit().get("/nothing").assertContains(t, http.StatusNotFound, "There is no page at this address", "Sign in")
 }

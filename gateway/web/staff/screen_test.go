@@ -26,7 +26,8 @@ import (
 
 var shots = flag.String("shots", os.Getenv("REFDESK_SHOTS"), "write screenshots of the pages of a shift into this folder")
 
-// screen is one headless Chromium at the staff's pages. Tests with it are skipped where there is none, unless CI is true.
+// screen is one headless Chromium at the staff's pages. Tests with it are skipped where there is
+// none, unless CI is true.
 type screen struct {
 	*webtest.Browser
 	t    *testing.T
@@ -47,8 +48,8 @@ func newScreen(t *testing.T, v *live) *screen {
 
 const with = `(() => { const $ = (s) => document.querySelector(s), all = (s) => [...document.querySelectorAll(s)]; return `
 
-// until waits until a JavaScript expression is true. It may use $ and all.
-func (s *screen) until(expr string) {
+// waitFor waits until a JavaScript expression is true. The expression may use $ and all.
+func (s *screen) waitFor(expr string) {
 	s.t.Helper()
 	err := s.Until(with + "(" + expr + ")})()")
 	if err == nil {
@@ -58,7 +59,7 @@ func (s *screen) until(expr string) {
 	s.t.Fatalf("never: %s (%v)\n%s", expr, err, text)
 }
 
-func (s *screen) is(expr string) bool {
+func (s *screen) evalBool(expr string) bool {
 	s.t.Helper()
 	ok, err := chromedp.Run(s.Ctx, chromedp.Evaluate[bool](with+"!!("+expr+")})()"))
 	if err != nil {
@@ -81,10 +82,11 @@ func (s *screen) text(expr string) string {
 	return out
 }
 
-// click clicks as a hand does: once more if the page has let the click go, because its target had only just come.
+// click clicks an element, and retries if the page ignored the click because the element had just
+// appeared.
 func (s *screen) click(selector string) {
 	s.t.Helper()
-	s.until("$(" + strconv.Quote(selector) + ")")
+	s.waitFor("$(" + strconv.Quote(selector) + ")")
 	for missed := true; missed; missed, _ = chromedp.Run(s.Ctx, chromedp.Evaluate[bool]("window.missed === true")) { // a page that is left says nothing
 		s.Click(selector)
 	}
@@ -93,7 +95,7 @@ func (s *screen) click(selector string) {
 // choose opens the menu of the open chat, and chooses a command.
 func (s *screen) choose(command string) {
 	s.t.Helper()
-	s.until(`$("#pane-do [data-command=` + command + `]")`)
+	s.waitFor(`$("#pane-do [data-command=` + command + `]")`)
 	s.click("#pane-do summary")
 	s.click("#pane-do [data-command=" + command + "]")
 }
@@ -103,16 +105,19 @@ func (s *screen) press(keys string) {
 	s.Do(chromedp.KeyEvent(keys))
 }
 
-// key presses a key that writes something. Both are one event, as from a keyboard: who prevents the one has prevented the other.
+// key presses a character key as a single event, so that preventing the keydown also prevents the
+// input.
 func (s *screen) key(name, text string, with ...chromedp.Modifier) {
 	s.t.Helper()
 	p := input.DispatchKeyEventParams{Type: "keyDown", Key: name, Text: text, WindowsVirtualKeyCode: int64(text[0])}
 	for _, m := range with {
 		p.Modifiers |= int64(m)
 	}
+
 	s.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		_, err := cdp.Call(ctx, target, input.DispatchKeyEvent, p)
-		p.Type, p.Text = "keyUp", ""
+		p.Type = "keyUp"
+		p.Text = ""
 		if err == nil {
 			_, err = cdp.Call(ctx, target, input.DispatchKeyEvent, p)
 		}
@@ -139,22 +144,23 @@ func (s *screen) open(path string) {
 	s.Do(chromedp.Navigate("http://staff.localhost:" + port + path))
 }
 
-// signIn signs somebody in by the page.
+// signIn signs in through the form.
 func (s *screen) signIn(account string) {
 	s.t.Helper()
 	s.open("/sign-in?next=%2Fboard")
-	s.until(`$("input[type=password]")`)
+	s.waitFor(`$("input[type=password]")`)
 	s.run(`$("input[name=account], input[name=name], input[type=text], input:not([type])").value = ` + strconv.Quote(account) + `, $("input[type=password]").value = ` + strconv.Quote(password))
 	s.run(`$("input[type=password]").form.requestSubmit()`)
-	s.until(`location.pathname === "/board" && $("#lists").dataset.live`) // before that, a chat in a list is a link to its own page
+	s.waitFor(`location.pathname === "/board" && $("#lists").dataset.live`) // before that, a chat in a list is a link to its own page
 }
 
-// shot writes a screenshot if somebody wants them.
-func (s *screen) shot(state string) {
+// screenshot saves a screenshot, if screenshots are enabled.
+func (s *screen) screenshot(state string) {
 	s.t.Helper()
 	if *shots == "" {
 		return
 	}
+
 	data, err := chromedp.Run(s.Ctx, chromedp.CaptureScreenshot())
 	if err == nil {
 		err = os.WriteFile(filepath.Join(*shots, s.name+"-"+state+".png"), data, 0o644)
@@ -164,19 +170,21 @@ func (s *screen) shot(state string) {
 	}
 }
 
-// look checks the layout of a state. A thorough run looks at it on a phone and on a laptop, in all colours, and takes pictures if somebody
-// wants them.
-func (s *screen) look(state string) {
+// checkLayout checks the page's layout. A thorough run covers phone and laptop sizes in every
+// colour scheme, with optional screenshots.
+func (s *screen) checkLayout(state string) {
 	s.t.Helper()
 	if !webtest.Thorough() {
 		s.Tidy(state)
 		return
 	}
+
 	size := s.text(`innerWidth + " " + innerHeight`)
 	var width, height int64
 	if _, err := fmt.Sscan(size, &width, &height); err != nil {
 		s.t.Fatal(err)
 	}
+
 	for _, width := range []int64{390, 1280} {
 		s.resize(width, 800)
 		s.check(state, width)
@@ -191,39 +199,40 @@ func (s *screen) resize(width, height int64) {
 		`new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))`, chromedp.EvalAwaitPromise))
 }
 
-// check looks at a state in the window as it is, with axe and for its layout.
+// check runs axe and the layout checks at the current window size.
 func (s *screen) check(state string, width int64) {
 	s.t.Helper()
 	named := fmt.Sprintf("%s, %d wide", state, width)
 	s.Tidy(named)
 	s.Accessible(named, func(scheme string) {
 		s.name = fmt.Sprintf("%s-%d", scheme, width)
-		s.shot(state)
+		s.screenshot(state)
 	})
 }
 
-// TestBrowserBoardAlone is one chat on the board, without any XMPP client: ring, claim, answer, tag, close.
+// TestBrowserBoardAlone is one chat on the board, without any XMPP client: ring, claim, answer,
+// tag, close.
 func TestBrowserBoardAlone(t *testing.T) {
 	v := newLive(t)
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`$("#start-here") && !$("#start-here").hidden`)
+	s.waitFor(`$("#start-here") && !$("#start-here").hidden`)
 	s.click("#start")
-	s.until(`$("#duty").textContent.startsWith("You are on")`)
+	s.waitFor(`$("#duty").textContent.startsWith("You are on")`)
 
-	if _, err := v.store.Do(t.Context(), desk.Request{Actor: patronHash("p1"), Command: &desk.OpenChat{
+	if _, err := v.store.Do(t.Context(), desk.Request{Actor: patronActor("p1"), Command: &desk.OpenChat{
 		ID: "q1", Department: "reference", Question: "how do i renew a <b>book</b>?", Name: "Mia", Node: "n0",
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	s.until(`$("#ring").textContent.includes("Mia") && document.title.includes("1 is waiting")`)
-	s.until(`Number(document.documentElement.dataset.rang) > 0`) // it could be heard
+	s.waitFor(`$("#ring").textContent.includes("Mia") && document.title.includes("1 is waiting")`)
+	s.waitFor(`Number(document.documentElement.dataset.rang) > 0`) // it could be heard
 	s.click("[accesskey=t]")
-	s.until(`$("#pane-title").textContent === "1 Mia" && all("#pane-lines li").length === 1 && document.activeElement === $("#pane-text")`)
+	s.waitFor(`$("#pane-title").textContent === "1 Mia" && all("#pane-lines li").length === 1 && document.activeElement === $("#pane-text")`)
 	if got := s.text(`$("#pane-lines .text").textContent`); got != "how do i renew a <b>book</b>?" {
 		t.Errorf("the question reads %q", got)
 	}
-	s.until(`$("#ring").textContent === "" && !document.title.includes("waiting")`)
+	s.waitFor(`$("#ring").textContent === "" && !document.title.includes("waiting")`)
 
 	s.press("On your account page.")
 	v.eventually("the patron's page is told of typing", func() bool {
@@ -232,252 +241,275 @@ func TestBrowserBoardAlone(t *testing.T) {
 		return slices.Contains(v.hints.said, true)
 	})
 	s.enter()
-	s.until(`all("#pane-lines .mine .tick").length === 1 && $("#pane-text").value === ""`)
-	v.hints.patron(1, true)
-	s.until(`$("#pane-typing").textContent === "Mia is writing…"`)
-	v.patron("p1", 1, "l3", "Thanks!")
-	s.until(`all("#pane-lines li.patron").length === 2 && $("#pane-typing").textContent === ""`)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 1 && $("#pane-text").value === ""`)
+	v.hints.setPatronTyping(1, true)
+	s.waitFor(`$("#pane-typing").textContent === "Mia is writing…"`)
+	v.postAsPatron("p1", 1, "l3", "Thanks!")
+	s.waitFor(`all("#pane-lines li.patron").length === 2 && $("#pane-typing").textContent === ""`)
 
 	// What looks like a slip is held, and shown.
 	s.say("note she was quick")
-	s.until(`!$("#held").hidden && $("#held-text").textContent === "note she was quick"`)
+	s.waitFor(`!$("#held").hidden && $("#held-text").textContent === "note she was quick"`)
 
 	// A tag by its form, then the end.
 	s.choose("tag")
-	s.until(`$("dialog[open] input[value=renewals]")`)
+	s.waitFor(`$("dialog[open] input[value=renewals]")`)
 	s.run(`$("dialog[open] input[value=renewals]").click()`)
 	s.click(`dialog[open] .main`)
-	s.until(`$("#pane-tags").textContent === "renewals"`)
+	s.waitFor(`$("#pane-tags").textContent === "renewals"`)
 	s.click(`[data-command=close]`)
-	s.until(`$("dialog[open]")`)
+	s.waitFor(`$("dialog[open]")`)
 	s.click(`dialog[open] .main`)
-	s.until(`$("#pane-facts").textContent.includes("closed")`)
+	s.waitFor(`$("#pane-facts").textContent.includes("closed")`)
 	c := v.chat(1)
 	if c.State != desk.Closed || !slices.Equal(c.Tags, []string{"renewals"}) || c.Owner != "ana" {
 		t.Errorf("the chat is %s, %v, with %s", c.State, c.Tags, c.Owner)
 	}
 	want := []string{"patron: how do i renew a <b>book</b>?", "staff: On your account page.", "patron: Thanks!"}
-	if got := v.texts(1); !slices.Equal(got, want) {
-		t.Errorf("lines: %v", got)
+	if got := v.transcript(1); !slices.Equal(got, want) {
+		t.Errorf("lines = %v, want %v", got, want)
 	}
 	s.press(kb.Escape)
-	s.until(`$("#pane").hidden`)
+	s.waitFor(`$("#pane").hidden`)
 }
 
 // TestBrowserKeyboard goes through the lists with arrow keys, opens with Enter, leaves with Escape.
 func TestBrowserKeyboard(t *testing.T) {
 	v := newLive(t)
 	for i, name := range []string{"Mia", "Jo", "Kim"} {
-		v.ask(fmt.Sprint("p", i), name, "Question of "+name)
+		v.openChat(fmt.Sprint("p", i), name, "Question of "+name)
 	}
+
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`all(".chat-row").length === 3 && $("#lists").dataset.live`)
+	s.waitFor(`all(".chat-row").length === 3 && $("#lists").dataset.live`)
 	s.run(`all(".chat-row")[0].focus()`)
 	s.press(kb.ArrowDown)
-	s.until(`document.activeElement === all(".chat-row")[1]`)
+	s.waitFor(`document.activeElement === all(".chat-row")[1]`)
 	s.press(kb.End)
 	s.press(kb.ArrowUp)
-	s.until(`document.activeElement.textContent.includes("Jo") && all(".chat-row[tabindex='0']").length === 1`)
+	s.waitFor(`document.activeElement.textContent.includes("Jo") && all(".chat-row[tabindex='0']").length === 1`)
 	s.press(kb.Enter)
-	s.until(`!$("#pane").hidden && $("#pane-title").textContent === "2 Jo" && all("#pane-lines li").length === 1`)
+	s.waitFor(`!$("#pane").hidden && $("#pane-title").textContent === "2 Jo" && all("#pane-lines li").length === 1`)
 	s.press(kb.Escape)
-	s.until(`$("#pane").hidden && document.activeElement.textContent.includes("Jo")`)
+	s.waitFor(`$("#pane").hidden && document.activeElement.textContent.includes("Jo")`)
+
 	// New lines of a chat that isn't looked at are counted in its name.
 	v.do("ana", &desk.ClaimChat{Chat: 1})
-	s.until(`$("#list-mine .chat-row")`)
-	v.patron("p0", 1, "more-1", "Are you there?")
-	s.until(`$("#list-mine .unread") && $("#list-mine .news").textContent === "(1 new, waits)" && document.title.startsWith("(1)")`)
+	s.waitFor(`$("#list-mine .chat-row")`)
+	v.postAsPatron("p0", 1, "more-1", "Are you there?")
+	s.waitFor(`$("#list-mine .unread") && $("#list-mine .news").textContent === "(1 new, waits)" && document.title.startsWith("(1)")`)
 	s.run(`$("#list-mine .chat-row").click()`)
-	s.until(`!$("#list-mine .unread") && $("#list-mine .news").textContent === "(waits)" && all("#pane-lines li").length === 2 && !document.title.startsWith("(")`)
+	s.waitFor(`!$("#list-mine .unread") && $("#list-mine .news").textContent === "(waits)" && all("#pane-lines li").length === 2 && !document.title.startsWith("(")`)
 }
 
 // TestBrowserEnter writes with an input method and in paragraphs: only an Enter that means it sends.
 func TestBrowserEnter(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Yuki", "図書館は開いていますか")
+	n := v.openChat("p1", "Yuki", "図書館は開いていますか")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#list-mine .chat-row")
-	s.until(`document.activeElement === $("#pane-text")`)
+	s.waitFor(`document.activeElement === $("#pane-text")`)
 	s.press("はい")
 	for _, of := range []string{"isComposing: true", "keyCode: 229"} { // Chromium's, and Safari's after the composition
 		s.run(`$("#pane-text").dispatchEvent(new KeyboardEvent("keydown", {key: "Enter", bubbles: true, cancelable: true, ` + of + `}))`)
 	}
+
 	s.enter(chromedp.ModifierShift)
 	s.say("9:00")
-	s.until(`all("#pane-lines .mine .tick").length === 1`)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 1`)
 	s.open("/devices")
-	s.until(`$("#enter-sends").checked`)
+	s.waitFor(`$("#enter-sends").checked`)
 	s.click("#enter-sends")
 	s.open("/board")
-	s.until(`$("#pane-title").textContent === "1 Yuki"`)
+	s.waitFor(`$("#pane-title").textContent === "1 Yuki"`)
 	s.click("#pane-text")
 	s.say("17:00")
 	s.press("18:00")
 	s.enter(chromedp.ModifierShift)
-	s.until(`all("#pane-lines .mine .tick").length === 2`)
-	if got, want := v.texts(n)[1:], []string{"staff: はい\n9:00", "staff: 17:00\n18:00"}; !slices.Equal(got, want) {
-		t.Errorf("sent: %q", got)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 2`)
+	if got, want := v.transcript(n)[1:], []string{"staff: はい\n9:00", "staff: 17:00\n18:00"}; !slices.Equal(got, want) {
+		t.Errorf("sent lines = %q, want %q", got, want)
 	}
 }
 
-// TestBrowserDock answers from a page that isn't the board: what rings, what is unread, and what is written go along from page to page.
+// TestBrowserDock answers from a page that isn't the board: what rings, what is unread, and what is
+// written go along from page to page.
 func TestBrowserDock(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
-	first := v.ask("p1", "Mia", "Where is the map room?")
+	first := v.openChat("p1", "Mia", "Where is the map room?")
 	v.do("ana", &desk.ClaimChat{Chat: first})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#start")
-	s.until(`$("#duty").textContent.startsWith("You are on")`)
+	s.waitFor(`$("#duty").textContent.startsWith("You are on")`)
 	s.open("/tickets/new")
-	s.until(`$("#dock-show input[value=online]").checked && $("#dock-chats .chip")`)
+	s.waitFor(`$("#dock-show input[value=online]").checked && $("#dock-chats .chip")`)
 	s.run(`window.top0 = $("h1").getBoundingClientRect().top`)
-	second := v.ask("p2", "Jo", "Do you have a scanner?")
-	s.until(`$("#ring").textContent.includes("Jo") && document.title.includes("2 is waiting")`)
-	if !s.is(`$("h1").getBoundingClientRect().top === window.top0`) {
+	second := v.openChat("p2", "Jo", "Do you have a scanner?")
+	s.waitFor(`$("#ring").textContent.includes("Jo") && document.title.includes("2 is waiting")`)
+	if !s.evalBool(`$("h1").getBoundingClientRect().top === window.top0`) {
 		t.Error("the page moves when a chat rings")
 	}
-	v.patron("p1", first, "l2", "Hello?")
-	s.until(`$("#dock-chats .unread-count").innerText === "1" && document.title.startsWith("(2)")`)
-	s.look("dock-ringing")
+	v.postAsPatron("p1", first, "l2", "Hello?")
+	s.waitFor(`$("#dock-chats .unread-count").innerText === "1" && document.title.startsWith("(2)")`)
+	s.checkLayout("dock-ringing")
 
 	// By keyboard: not now, then the chat with something new, an answer, and back to the page.
 	s.run(`$("#ring .quiet").focus()`)
 	s.press(kb.Enter)
-	s.until(`$("#ring").textContent === "" && document.title.startsWith("(1)")`)
+	s.waitFor(`$("#ring").textContent === "" && document.title.startsWith("(1)")`)
 	s.run(`$("#dock-chats .chip").focus()`)
 	s.press(kb.Enter)
-	s.until(`$("#pane-title").textContent === "1 Mia" && all("#pane-lines li").length === 2 && document.activeElement === $("#pane-text") && !document.title.startsWith("(")`)
+	s.waitFor(`$("#pane-title").textContent === "1 Mia" && all("#pane-lines li").length === 2 && document.activeElement === $("#pane-text") && !document.title.startsWith("(")`)
 	s.say("On the second floor.")
-	s.until(`all("#pane-lines .mine .tick").length === 1`)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 1`)
 	s.press("And it is")
-	s.look("dock-chat")
+	s.checkLayout("dock-chat")
 	s.open("/faqs")
-	s.until(`$("#pane-text").value === "And it is" && all("#pane-lines li").length === 3`)
+	s.waitFor(`$("#pane-text").value === "And it is" && all("#pane-lines li").length === 3`)
 	s.run(`$("#pane-text").focus()`)
 	s.say(" open until six.")
-	s.until(`all("#pane-lines .mine .tick").length === 2`)
+	s.waitFor(`all("#pane-lines .mine .tick").length === 2`)
 	s.press(kb.Escape)
-	s.until(`$("#pane").hidden && document.activeElement === $("#dock-chats .chip")`)
-	if got, want := v.texts(first)[2:4], []string{"staff: On the second floor.", "staff: And it is open until six."}; !slices.Equal(got, want) {
-		t.Errorf("sent: %q", got)
+	s.waitFor(`$("#pane").hidden && document.activeElement === $("#dock-chats .chip")`)
+	if got, want := v.transcript(first)[2:4], []string{"staff: On the second floor.", "staff: And it is open until six."}; !slices.Equal(got, want) {
+		t.Errorf("sent lines = %q, want %q", got, want)
 	}
 	if chat := v.chat(second); chat.State != desk.Waiting || !slices.Contains(chat.Declined, "ana") {
 		t.Errorf("the second chat is %s, declined by %v", chat.State, chat.Declined)
 	}
 	if got := v.sessionsOf("ana"); len(got) != 1 || got[0].Show != desk.ShowOnline {
-		t.Errorf("sessions: %v", got)
+		t.Errorf("sessions = %v, want one online session", got)
 	}
 }
 
-// TestBrowserColleagues writes to a colleague from the list, and answers one who writes, by keyboard alone.
+// TestBrowserColleagues writes to a colleague from the list, and answers one who writes, by
+// keyboard alone.
 func TestBrowserColleagues(t *testing.T) {
 	v := newLive(t)
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`all("#colleagues button").length > 1`)
-	lena := v.board(v.session("lena"), obj{"show": "online"})
-	s.until(`$("#colleagues [data-to=lena] .state.online")`)
+	s.waitFor(`all("#colleagues button").length > 1`)
+	lena := v.openBoard(v.session("lena"), obj{"show": "online"})
+	s.waitFor(`$("#colleagues [data-to=lena] .state.online")`)
 	s.run(`$("#colleagues [data-to=lena]").focus()`)
 	s.press(kb.Enter)
-	s.until(`$("dialog[open] textarea") === document.activeElement || ($("dialog[open] textarea") && $("dialog[open] textarea").focus(), false)`)
+	s.waitFor(`$("dialog[open] textarea") === document.activeElement || ($("dialog[open] textarea") && $("dialog[open] textarea").focus(), false)`)
 	s.press("Coffee?")
 	s.run(`$("dialog[open] form").requestSubmit()`)
-	if m := lena.until("message"); m["text"] != "Coffee?" || m["from"] != "ana" {
+	if m := lena.waitFor("message"); m["text"] != "Coffee?" || m["from"] != "ana" {
 		t.Errorf("lena reads %v", m)
 	}
-	s.until(`$("#told").textContent.includes("You to Lena: Coffee?") && document.activeElement.dataset.to === "lena"`)
+
+	s.waitFor(`$("#told").textContent.includes("You to Lena: Coffee?") && document.activeElement.dataset.to === "lena"`)
 	lena.send(obj{"type": "tell", "id": "tell-0001", "to": "ana", "text": "<b>At four</b>"})
-	s.until(`$("#told").textContent.includes("Lena: <b>At four</b>")`)
+	s.waitFor(`$("#told").textContent.includes("Lena: <b>At four</b>")`)
 	s.click("[popovertarget=notices]")
 	s.run(`$("#told button").focus()`)
 	s.press(kb.Enter)
-	s.until(`$("dialog[open]") && $("#form-title").textContent === "Write to Lena"`)
+	s.waitFor(`$("dialog[open]") && $("#form-title").textContent === "Write to Lena"`)
 	s.press(kb.Escape)
-	s.until(`!$("dialog[open]") && document.activeElement === $("#told button")`)
+	s.waitFor(`!$("dialog[open]") && document.activeElement === $("#told button")`)
 }
 
 // TestBrowserBulk ticks one box for all tickets, closes them and takes it back.
 func TestBrowserBulk(t *testing.T) {
 	v := newLive(t)
-	a, b := v.ticket("Lost my card", "a@example.org"), v.ticket("Scanner", "b@example.org")
+	a := v.openTicket("Lost my card", "a@example.org")
+	b := v.openTicket("Scanner", "b@example.org")
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open("/tickets")
-	s.until(`$("[data-all]") && !$("[data-all]").hidden`)
+	s.waitFor(`$("[data-all]") && !$("[data-all]").hidden`)
 	s.run(`$("[data-all]").click()`)
-	s.until(`all("input[name=ticket]:checked").length === 2`)
+	s.waitFor(`all("input[name=ticket]:checked").length === 2`)
 	s.run(`all("input[name=ticket]")[0].click()`)
-	s.until(`$("[data-all]").indeterminate`)
+	s.waitFor(`$("[data-all]").indeterminate`)
 	s.run(`all("input[name=ticket]")[0].click()`)
 	s.run(`$("button[name=no-answer]").click()`)
-	s.until(`$("#undo")`)
+	s.waitFor(`$("#undo")`)
 	if got := v.states(a, b); got[0] != desk.TicketClosed || got[1] != desk.TicketClosed {
-		t.Errorf("closed: %v", got)
+		t.Errorf("states = %v, want both closed", got)
 	}
+
 	s.click(`#undo`)
-	s.until(`all("input[name=ticket]").length === 2 && $("p.flash").textContent === "2 tickets as before."`)
+	s.waitFor(`all("input[name=ticket]").length === 2 && $("p.flash").textContent === "2 tickets as before."`)
 }
 
-// TestBrowserComesBack cuts the connection and reloads the page: chats and what is on its way stay, nothing comes twice.
-func TestBrowserComesBack(t *testing.T) {
+// TestBrowserReconnects cuts the connection and reloads the page: chats and what is on its way stay,
+// nothing comes twice.
+func TestBrowserReconnects(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
-	n := v.ask("p1", "Mia", "Hello?")
+	n := v.openChat("p1", "Mia", "Hello?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`$("#list-mine .chat-row")`)
+	s.waitFor(`$("#list-mine .chat-row")`)
 	s.click("#start")
 	s.click("#list-mine .chat-row")
-	s.until(`all("#pane-lines li").length === 1`)
+	s.waitFor(`all("#pane-lines li").length === 1`)
 	v.store.Refuse(&desk.Error{Code: desk.NoQuorum})
 	s.say("first")
 	s.say("second")
-	s.until(`all("#pane-lines .draft").length === 2 && all("#pane-lines .tick").length === 0`)
+	s.waitFor(`all("#pane-lines .draft").length === 2 && all("#pane-lines .tick").length === 0`)
 	v.srv.CloseClientConnections()
 	v.store.Refuse(nil)
-	s.until(`all("#pane-lines .draft").length === 0 && all("#pane-lines .mine .tick").length === 2`)
-	v.patron("p1", n, "l9", "Still there?")
-	s.until(`all("#pane-lines li").length === 4`)
+	s.waitFor(`all("#pane-lines .draft").length === 0 && all("#pane-lines .mine .tick").length === 2`)
+	v.postAsPatron("p1", n, "l9", "Still there?")
+	s.waitFor(`all("#pane-lines li").length === 4`)
 	s.Do(chromedp.Reload())
-	s.until(`all("#pane-lines li").length === 4 && $("#pane-title").textContent === "1 Mia" && !$("#sound").hidden`)
+	s.waitFor(`all("#pane-lines li").length === 4 && $("#pane-title").textContent === "1 Mia" && !$("#sound").hidden`)
 	want := []string{"patron: Hello?", "staff: first", "staff: second", "patron: Still there?"}
-	if got := v.texts(n); !slices.Equal(got, want) {
-		t.Errorf("lines: %v", got)
+	if got := v.transcript(n); !slices.Equal(got, want) {
+		t.Errorf("lines = %v, want %v", got, want)
 	}
+
 	if got := v.sessionsOf("ana"); len(got) != 1 || got[0].Show != desk.ShowOnline {
-		t.Errorf("sessions: %v", got)
+		t.Errorf("sessions = %v, want one online session", got)
 	}
 }
 
-// shift fills a library with what the pages of a shift show, and returns its states: name, page, what to wait for.
+// shift fills a library with what the pages of a shift show, and returns its states: name, page,
+// what to wait for.
 func shift(v *live) []struct{ name, path, ready string } {
 	for i, x := range [][2]string{{"Mia Lindqvist", "How do I renew a book that somebody else has asked for? It is due today and I am abroad."}, {"", "scanner broken???"}, {"Jonas", "Où sont les cartes anciennes de la ville ?"}} {
-		v.ask(fmt.Sprint("w", i), x[0], x[1])
+		v.openChat(fmt.Sprint("w", i), x[0], x[1])
 	}
-	mine := v.ask("m1", "Aisha", "Can I get an article from a journal that you don't have?")
+
+	mine := v.openChat("m1", "Aisha", "Can I get an article from a journal that you don't have?")
 	v.do("ana", &desk.ClaimChat{Chat: mine})
 	v.do("ana", &desk.PostLine{Chat: mine, Kind: desk.TextLine, Text: "Yes. Which one? See https://library.example/ill for how it works."})
-	v.patron("m1", mine, "m2", "Annals of Improbable Research, volume 9")
+	v.postAsPatron("m1", mine, "m2", "Annals of Improbable Research, volume 9")
 	v.do("ana", &desk.PostLine{Chat: mine, Kind: desk.NoteLine, Text: "Has two loans from abroad already."})
 	v.do("ana", &desk.TagChat{Chat: mine, Tags: []string{"renewals"}})
-	other := v.ask("o1", "Lee", "Printing costs?")
+	other := v.openChat("o1", "Lee", "Printing costs?")
 	v.do("ben", &desk.ClaimChat{Chat: other})
-	missed := v.missed("x0", "Mia", "Why is my card blocked?")
-	v.missed("x1", "Nora", "Is the reading room open tonight, or only the stacks?")
-	v.missed("x2", "", "hello")
-	k := v.ticket("The scanner on the second floor makes stripes. Could somebody have a look, and where can I scan meanwhile?", "nora.k@example.org")
+	missed := v.openMissedChat("x0", "Mia", "Why is my card blocked?")
+	v.openMissedChat("x1", "Nora", "Is the reading room open tonight, or only the stacks?")
+	v.openMissedChat("x2", "", "hello")
+	k := v.openTicket("The scanner on the second floor makes stripes. Could somebody have a look, and where can I scan meanwhile?", "nora.k@example.org")
 	v.do("ana", &desk.ReplyTicket{Ticket: k, Text: "Thank you for telling us.\n\nThere is another one beside the lifts on the first floor."})
 	v.do("ben", &desk.NoteTicket{Ticket: k, Text: "Technician comes on Thursday."})
+
 	v.do("", &desk.IngestMail{
-		Group: "main", Mailbox: "INBOX", DedupeKey: strings.Repeat("ab", 32), Department: "reference", From: "somebody@example.net", FromName: "Nora",
-		Subject: "Re: scanner", Text: "It is me, from another address.", Kind: desk.MailHuman, Auth: desk.AuthFail,
-		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: k}}, BodyHash: strings.Repeat("cd", 32),
+		Group:      "main",
+		Mailbox:    "INBOX",
+		DedupeKey:  strings.Repeat("ab", 32),
+		Department: "reference",
+		From:       "somebody@example.net",
+		FromName:   "Nora",
+		Subject:    "Re: scanner",
+		Text:       "It is me, from another address.",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthFail,
+		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: k}},
+		BodyHash:   strings.Repeat("cd", 32),
 	})
-	v.ticket("Lost my card", "a@example.org")
+
+	v.openTicket("Lost my card", "a@example.org")
 	return []struct{ name, path, ready string }{
 		{"board", "/board", `$("#lists").dataset.live && all("#figures li").length > 0`},
 		{"chat", session.ChatURL(other), `$(".transcript")`},
@@ -493,7 +525,8 @@ func shift(v *live) []struct{ name, path, ready string } {
 	}
 }
 
-// also brings pages into another state, by name, with what to wait for: selected rows, what a fold hides, mistakes, empty lists.
+// also brings pages into another state, by name, with what to wait for: selected rows, what a fold
+// hides, mistakes, empty lists.
 var also = map[string]string{
 	"missed":           `all("main details").forEach((e) => (e.open = true))`,
 	"missed ready":     `$("details[open]")`,
@@ -518,55 +551,83 @@ func TestBrowserAccessible(t *testing.T) {
 			t.Parallel()
 			at := desk.At(time.Date(2026, 9, 7, 9, 58, 0, 0, time.UTC))
 			v := newLive(t, withRecords, func(_ *session.Config, d *Deps) {
-				d.Tickets.Finder = &answers{found: desk.Findings{Total: 3, Facets: map[string][]desk.FacetCount{"tag": {{Value: "printing", Docs: 4}, {Value: "renewals", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}}, Next: "x", Hits: []desk.FindHit{
-					{Number: 4, State: "claimed", Department: "reference", Name: "Aisha", At: at, Lines: []desk.FindLine{{At: at, Text: desk.Excerpt{Text: "the scanner on the second floor makes stripes", Marks: []desk.Mark{{Start: 4, End: 11}}}}}},
-					{Ticket: true, Number: 8, State: "open", Department: "reference", Name: "Mia", At: at, Title: desk.Excerpt{Text: "The scanner on the second floor", Marks: []desk.Mark{{Start: 4, End: 11}}}},
-				}}}
+				d.Tickets.Finder = &fakeFinder{found: desk.Findings{
+					Total:  3,
+					Facets: map[string][]desk.FacetCount{"tag": {{Value: "printing", Docs: 4}, {Value: "renewals", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}},
+					Next:   "x",
+					Hits: []desk.FindHit{
+						{
+							Number:     4,
+							State:      "claimed",
+							Department: "reference",
+							Name:       "Aisha",
+							At:         at,
+							Lines:      []desk.FindLine{{At: at, Text: desk.Excerpt{Text: "the scanner on the second floor makes stripes", Marks: []desk.Mark{{Start: 4, End: 11}}}}},
+						},
+						{
+							Ticket:     true,
+							Number:     8,
+							State:      "open",
+							Department: "reference",
+							Name:       "Mia",
+							At:         at,
+							Title:      desk.Excerpt{Text: "The scanner on the second floor", Marks: []desk.Mark{{Start: 4, End: 11}}},
+						},
+					},
+				}}
 			})
+
 			states := shift(v)
 			s := newScreen(t, v)
 			s.Inject(axe)
 			s.Inject(cannedAnswers)
 			s.Do(chromedp.EmulateViewport(width, 800))
 			s.signIn("ana")
+
 			look := func(state string) {
 				t.Helper()
-				s.until(`document.readyState === "complete"`) // the foot of a page comes last
+				s.waitFor(`document.readyState === "complete"`) // the foot of a page comes last
 				s.check(state, width)
 			}
+
 			for _, x := range states {
 				s.open(x.path)
-				s.until(x.ready + ` && $("#duty").textContent`)
+				s.waitFor(x.ready + ` && $("#duty").textContent`)
 				s.Steady(x.name)
 				look(x.name)
+
 				if act := also[x.name]; act != "" { // the page's other state
 					s.run(act)
-					s.until(also[x.name+" ready"])
+					s.waitFor(also[x.name+" ready"])
 					look(x.name + "-2")
 				}
+
 				if x.name != "board" {
 					continue
 				}
+
 				s.click("#start")
-				s.until(`$("#lists .rings")`)
+				s.waitFor(`$("#lists .rings")`)
 				look("board-ringing")
 				s.run(`$("#list-mine .chat-row").click()`)
-				s.until(`all("#pane-lines li").length === 4`)
+				s.waitFor(`all("#pane-lines li").length === 4`)
 				look("board-chat")
 				s.click("#answers-open")
-				s.until(`all("#answers-list li").length === 2`)
+				s.waitFor(`all("#answers-list li").length === 2`)
 				look("board-answers")
 				s.press(kb.Escape)
+
 				if width < 1200 {
 					s.click("#patron-open")
 					look("board-patron")
 					s.press(kb.Escape)
 				}
+
 				s.click(`[data-command=close]`)
-				s.until(`$("dialog[open] input")`)
+				s.waitFor(`$("dialog[open] input")`)
 				look("board-form")
 				s.press(kb.Escape)
-				s.until(`!$("dialog[open]")`)
+				s.waitFor(`!$("dialog[open]")`)
 				s.click("#pane-do summary")
 				look("board-menu")
 				s.press(kb.Escape)

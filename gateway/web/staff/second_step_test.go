@@ -17,7 +17,7 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// codeAt is what an authenticator app shows.
+// codeAt returns the TOTP code for the given offset from now.
 func (l *library) codeAt(secret string, later time.Duration) string {
 	l.t.Helper()
 	code, err := totp.GenerateCode(secret, l.store.Now().Std().Add(later))
@@ -27,7 +27,7 @@ func (l *library) codeAt(secret string, later time.Duration) string {
 	return code
 }
 
-// enrol sets up the second step and returns the app's secret with the recovery codes.
+// enrol sets up two-factor authentication and returns the TOTP secret and recovery codes.
 func (v *visitor) enrol() (secret string, recovery []string) {
 	v.l.t.Helper()
 	p := v.get("/second-step")
@@ -35,15 +35,17 @@ func (v *visitor) enrol() (secret string, recovery []string) {
 	if !strings.Contains(p.body, `src="data:image/png;base64,`) {
 		v.l.t.Error("there is nothing to scan")
 	}
+
 	sealed := p.value("secret")
-	v.post("/second-step", "secret", sealed, "code", "000000").says(v.l.t, http.StatusUnprocessableEntity, "That code isn’t right")
+	v.post("/second-step", "secret", sealed, "code", "000000").assertContains(v.l.t, http.StatusUnprocessableEntity, "That code isn’t right")
 	p = v.post("/second-step", "secret", sealed, "code", v.l.codeAt(secret, 0), "confirm", password)
-	p.says(v.l.t, http.StatusOK, "shown once")
+	p.assertContains(v.l.t, http.StatusOK, "shown once")
 	return secret, strings.Fields(regexp.MustCompile(`<code id="recovery"[^>]*>([a-z2-9 -]+)</code>`).FindStringSubmatch(p.body)[1])
 }
 
-// TestSecondStep: after the password comes a code, which opens the account once; so does each recovery code.
-func TestSecondStep(t *testing.T) {
+// TestTwoFactor: after the password comes a code, which opens the account once; so does each
+// recovery code.
+func TestTwoFactor(t *testing.T) {
 	l := newLibrary(t)
 	secret, recovery := l.as("ana").enrol()
 	if len(recovery) != 10 {
@@ -53,13 +55,13 @@ func TestSecondStep(t *testing.T) {
 		t.Helper()
 		v := l.visit()
 		p := v.post("/sign-in", "username", "ana", "password", password, "next", "/devices")
-		p.says(t, http.StatusOK, "One more step")
+		p.assertContains(t, http.StatusOK, "One more step")
 		if v.get("/devices").status != http.StatusSeeOther {
 			t.Error("the password alone signs in")
 		}
 		return v.post("/sign-in/code", "pass", p.value("pass"), "next", p.value("next"), "code", code)
 	}
-	signIn(l.codeAt(secret, 0)).says(t, http.StatusUnprocessableEntity, "used before") // to turn it on
+	signIn(l.codeAt(secret, 0)).assertContains(t, http.StatusUnprocessableEntity, "used before") // to turn it on
 	next := l.codeAt(secret, 30*time.Second)
 	if p := signIn(next[:3] + " " + next[3:]); p.status != http.StatusSeeOther || p.location() != "/devices" {
 		t.Errorf("the app's code: %d %s", p.status, p.text())
@@ -67,7 +69,7 @@ func TestSecondStep(t *testing.T) {
 	if p := signIn(" " + strings.ToUpper(recovery[3])); p.status != http.StatusSeeOther {
 		t.Errorf("a recovery code: %d %s", p.status, p.text())
 	}
-	signIn(recovery[3]).says(t, http.StatusUnprocessableEntity, "isn’t right")
+	signIn(recovery[3]).assertContains(t, http.StatusUnprocessableEntity, "isn’t right")
 
 	// A link from the mailbox isn't enough either.
 	link, err := l.invite(l.pages.service.Node(), "ana", desk.LinkReset)
@@ -76,63 +78,77 @@ func TestSecondStep(t *testing.T) {
 	}
 	const renewed = "eight loud reading rooms"
 	path := strings.TrimPrefix(link, l.pages.service.Config.URL)
-	l.visit().post(path, "password", renewed, "again", renewed).says(t, http.StatusOK, "One more step")
+	l.visit().post(path, "password", renewed, "again", renewed).assertContains(t, http.StatusOK, "One more step")
 
 	// The form of another account, or an old one, opens nothing.
-	l.visit().post("/sign-in/code", "pass", "ana 99999999999 00", "code", recovery[0]).says(t, http.StatusUnprocessableEntity, "sign in again")
+	l.visit().post("/sign-in/code", "pass", "ana 99999999999 00", "code", recovery[0]).assertContains(t, http.StatusUnprocessableEntity, "sign in again")
 
 	// Whoever has lost everything asks an admin.
-	l.as("rosa").follow("/people/ana/second-step").says(t, http.StatusOK, "password alone")
+	l.as("rosa").postAndFollow("/people/ana/second-step").assertContains(t, http.StatusOK, "password alone")
 	if p := l.visit().post("/sign-in", "username", "ana", "password", renewed); p.status != http.StatusSeeOther {
 		t.Errorf("afterwards: %d", p.status)
 	}
 }
 
-// TestSecondStepForAdmins: where the desk demands it, nothing else opens before.
-func TestSecondStepForAdmins(t *testing.T) {
+// TestTwoFactorRequiredForAdmins: where the desk demands it, nothing else opens before.
+func TestTwoFactorRequiredForAdmins(t *testing.T) {
 	l := newLibrary(t)
-	ana, rosa := l.as("ana"), l.as("rosa")
+	ana := l.as("ana")
+	rosa := l.as("rosa")
 	rosa.post("/settings/sign-in.second-factor", "value", desk.FactorOfAdmins)
-	rosa.get("/second-step").says(t, http.StatusOK, "asks for a second step")
+	rosa.get("/second-step").assertContains(t, http.StatusOK, "asks for a second step")
 	if p := rosa.get("/people"); p.location() != "/second-step" {
 		t.Errorf("an admin without one: %d %s", p.status, p.location())
 	}
-	ana.get("/devices").says(t, http.StatusOK, "Set it up")
+
+	ana.get("/devices").assertContains(t, http.StatusOK, "Set it up")
 	secret, _ := rosa.enrol()
-	rosa.get("/people").says(t, http.StatusOK, "Second step at sign-in")
+	rosa.get("/people").assertContains(t, http.StatusOK, "Second step at sign-in")
 	code := l.codeAt(secret, 30*time.Second)
-	rosa.post("/second-step/off", "confirm", "wrong", "present", code).says(t, http.StatusUnprocessableEntity, "isn’t your password")
-	rosa.follow("/second-step/off", "confirm", password, "present", code).says(t, http.StatusOK, "is off", "Turn it on")
+	rosa.post("/second-step/off", "confirm", "wrong", "present", code).assertContains(t, http.StatusUnprocessableEntity, "isn’t your password")
+	rosa.postAndFollow("/second-step/off", "confirm", password, "present", code).assertContains(t, http.StatusOK, "is off", "Turn it on")
 }
 
-// TestGuessedCodes: whoever has the password and tries codes gets a few tries a day, whatever browsers and networks they take. The account's
-// owner gets in all the while: with one code where they always sign in, with two in a row anywhere else.
+// TestGuessedCodes: whoever has the password and tries codes gets a few tries a day, whatever
+// browsers and networks they take. The account's owner gets in all the while: with one code where
+// they always sign in, with two in a row anywhere else.
 func TestGuessedCodes(t *testing.T) {
 	told := make(notices, 1)
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Mailer = told })
-	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: desk.RoleOperator, Email: "ana@library.example"}})
+	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+		Account:    "ana",
+		Name:       "Ana Lima",
+		PublicName: "Ana",
+		Role:       desk.RoleOperator,
+		Email:      "ana@library.example",
+	}})
+
 	secret, recovery := l.as("ana").enrol()
 	step := func(v *visitor) page {
 		t.Helper()
 		p := v.post("/sign-in", "username", "ana", "password", password, "next", "/devices")
-		p.says(t, http.StatusOK, "One more step")
+		p.assertContains(t, http.StatusOK, "One more step")
 		return p
 	}
+
 	in := func(v *visitor, codes ...string) bool {
 		t.Helper()
 		return v.post("/sign-in/code", append([]string{"pass", step(v).value("pass"), "next", "/devices"}, codes...)...).status == http.StatusSeeOther
 	}
+
 	later := func(d time.Duration) {
 		t.Helper()
 		if err := l.store.Advance(d); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	later(time.Minute)
 	home := l.visit() // where ana always signs in
 	if !in(home, "code", l.codeAt(secret, 0)) {
 		t.Fatal("ana can't sign in")
 	}
+
 	later(time.Minute)
 	for i := range 30 {
 		v := l.visit()
@@ -145,6 +161,7 @@ func TestGuessedCodes(t *testing.T) {
 			t.Fatalf("code %d was guessed", i)
 		}
 	}
+
 	thief := l.visit()
 	thief.remote = "203.0.113.9:1234"
 	if in(thief, "code", l.codeAt(secret, 0)) || in(thief, "code", recovery[0]) {
@@ -153,13 +170,15 @@ func TestGuessedCodes(t *testing.T) {
 	if !in(home, "code", l.codeAt(secret, 0)) {
 		t.Error("ana can't sign in where she always does")
 	}
+
 	away := l.visit()
-	step(away).says(t, http.StatusOK, "type two codes this time")
+	step(away).assertContains(t, http.StatusOK, "type two codes this time")
 	later(time.Minute)
 	first := l.codeAt(secret, 0)
 	if in(away, "code", first, "code2", first) || in(away, "code", "000000", "code2", first) {
 		t.Error("two codes that don't follow each other are taken")
 	}
+
 	later(30 * time.Second)
 	if !in(away, "code", first, "code2", l.codeAt(secret, 0)) {
 		t.Error("ana can't sign in elsewhere with two codes")
@@ -170,18 +189,22 @@ func TestGuessedCodes(t *testing.T) {
 	if !in(away, "code", l.codeAt(secret, 30*time.Second)) {
 		t.Error("a browser in which she has typed right codes isn't known")
 	}
+
 	if n := len(l.pages.service.Accounts.CodesGuessed()); n != 1 {
 		t.Errorf("ana is to be told %d times", n)
 	}
+
 	ctx, stop := context.WithCancel(t.Context())
 	over := make(chan struct{})
 	go func() {
 		defer close(over)
 		l.pages.admin.MailOwners(ctx)
 	}()
+
 	if n := <-told; n.To != "ana@library.example" || !strings.Contains(n.Text, "somebody knows your password") {
 		t.Errorf("ana was told %+v", n)
 	}
+
 	stop()
 	<-over
 }
@@ -194,11 +217,13 @@ func (c notices) Notify(_ context.Context, n desk.Letter) error {
 	return nil
 }
 
-// TestSameCodeToScanAfterAMistake: the app is told the library's name also when the form comes a second time.
-func TestSameCodeToScanAfterAMistake(t *testing.T) {
+// TestQRCodeSurvivesValidationError: the app is told the library's name also when the form comes a
+// second time.
+func TestQRCodeSurvivesValidationError(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.NameSetting, Value: "Willow Library"}})
-	ana, picture := l.as("ana"), regexp.MustCompile(`src="data:image/png;base64,[^"]+"`)
+	l.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.NameSetting, Value: "Willow Library"}})
+	ana := l.as("ana")
+	picture := regexp.MustCompile(`src="data:image/png;base64,[^"]+"`)
 	first := ana.get("/second-step")
 	again := ana.post("/second-step", "secret", first.value("secret"), "code", "000000")
 	if want := picture.FindString(first.body); want == "" || picture.FindString(again.body) != want {

@@ -35,17 +35,19 @@ func (f *follower) View(ctx context.Context, actor desk.Actor, read func(desk.Re
 	return f.Store.View(ctx, actor, read)
 }
 
-// TestSignInOnFollower: the page after the sign-in knows who has signed in, also on a node that isn't the first to learn of it.
+// TestSignInOnFollower: the page after the sign-in knows who has signed in, also on a node that
+// isn't the first to learn of it.
 func TestSignInOnFollower(t *testing.T) {
 	t.Parallel()
 	before := desktest.NewStore()
 	if err := before.Library(); err != nil {
 		t.Fatal(err)
 	}
+
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Store = &follower{Store: d.Store, before: before} })
 	v := l.visit()
 	if p := v.post("/sign-in", "username", "ana", "password", password); p.status != http.StatusSeeOther {
-		t.Fatalf("sign in: %d", p.status)
+		t.Fatalf("sign-in status = %d, want 303", p.status)
 	}
 	if p := v.get("/board"); p.status != http.StatusOK {
 		t.Errorf("the next page: %d, to %s", p.status, p.location())

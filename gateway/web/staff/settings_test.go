@@ -22,20 +22,21 @@ func placesOn(p page) (paths []string) {
 	return paths
 }
 
-// TestSettings: the page leads to every page that only leads and admins have, and to none that its reader may not open. Those pages keep
-// their addresses, and lead back.
+// TestSettings: the page leads to every page that only leads and admins have, and to none that its
+// reader may not open. Those pages keep their addresses, and lead back.
 func TestSettings(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Cluster = cluster3{} })
-	l.share()
+	l.makeConsortium()
 	for _, account := range []string{"lena", "rosa"} {
 		v := l.as(account)
 		for _, place := range placesOn(v.get("/settings")) {
 			path, part, _ := strings.Cut(place, "#")
-			if p := v.get(path); p.status != http.StatusOK || part != "" && part != "alerts" && !strings.Contains(p.body, `id="`+part+`"`) {
+			if p := v.get(path); p.status != http.StatusOK || (part != "" && part != "alerts" && !strings.Contains(p.body, `id="`+part+`"`)) {
 				t.Errorf("%s follows %s: %d", account, place, p.status)
 			}
 		}
 	}
+
 	rosa := l.as("rosa")
 	all := placesOn(rosa.get("/settings"))
 	for _, path := range []string{"/departments", "/libraries", "/widget", "/bans", "/people", "/mail-accounts", "/webhooks", "/nodes", "/erase", "/audit", "/setup"} {
@@ -44,28 +45,30 @@ func TestSettings(t *testing.T) {
 			t.Errorf("%s isn't among the settings", path)
 		}
 	}
+
 	if strings.Contains(l.as("ana").get("/faqs").body, `href="/settings"`) {
 		t.Error("an operator is offered settings")
 	}
 }
 
-// TestSettingsAreFound by what people call them, and each setting of the desk by its name.
-func TestSettingsAreFound(t *testing.T) {
+// TestSettingsSearch by what people call them, and each setting of the desk by its name.
+func TestSettingsSearch(t *testing.T) {
 	rosa := newLibrary(t).as("rosa")
 	find := func(words string) []string { return placesOn(rosa.get("/settings?q=" + url.QueryEscape(words))) }
 	for words, want := range map[string]string{
 		"Holidays": "/departments", "opening hours": "/departments", "two factor": "/people#step", "GDPR": "/erase", "helpline": "/urgent#contacts", "teams": "/webhooks",
 	} {
 		if got := find(words); !slices.Equal(got, []string{want}) {
-			t.Errorf("%q finds %v", words, got)
+			t.Errorf("search for %q = %v, want only %s", words, got, want)
 		}
 	}
+
 	for _, x := range desk.Settings() {
 		if path, _, _ := strings.Cut(x.Page, "#"); path != "" && !slices.ContainsFunc(find(x.Name), func(p string) bool { return strings.HasPrefix(p, path) }) {
 			t.Errorf("%s isn't found", x.Name)
 		}
 	}
-	rosa.get("/settings?q=zebra").says(t, http.StatusOK, "No setting matches these words.")
+	rosa.get("/settings?q=zebra").assertContains(t, http.StatusOK, "No setting matches these words.")
 }
 
 // TestBrowserSettings finds a setting while one types, and has the way out in sight in a low window.
@@ -75,7 +78,7 @@ func TestBrowserSettings(t *testing.T) {
 	s.click(`#nav a[href="/settings"]`)
 	s.click("#q")
 	s.press("holid")
-	s.until(`all("#groups a").map((a) => a.pathname).join() === "/departments" && document.activeElement === $("#q")`)
+	s.waitFor(`all("#groups a").map((a) => a.pathname).join() === "/departments" && document.activeElement === $("#q")`)
 	s.resize(1280, 400)
-	s.until(inWindow + `($(".me button"))`)
+	s.waitFor(inWindow + `($(".me button"))`)
 }

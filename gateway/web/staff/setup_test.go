@@ -15,22 +15,22 @@ import (
 
 func TestSetupPage(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Cluster = cluster3{}; d.Tickets.Replier = nil })
-	l.as("rosa").get("/setup").says(t, http.StatusOK,
+	l.as("rosa").get("/setup").assertContains(t, http.StatusOK,
 		"4 of 7 points are open", "ends on 3 May 2027", "The last backup is from 2 March", "3 nodes vote", "No e-mail has left the desk lately", "List the library’s site",
 		"You belong to no department", "See whether its machine is on")
 
-	mail, _ := l.mailed("Is the café open?", "Yes.", letterBody)
-	l.arrives(mail)
-	l.as("rosa").get("/setup").says(t, http.StatusOK, "but none has come in lately")
-	l.forged("1")
-	l.as("rosa").get("/setup").says(t, http.StatusOK, "3 of 7 points are open", "E-mails leave the desk, and answers come in.")
+	mail, _ := l.queueReply("Is the café open?", "Yes.", letterBody)
+	l.deliverMail(mail)
+	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "but none has come in lately")
+	l.ingestForgedMail("1")
+	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "3 of 7 points are open", "E-mails leave the desk, and answers come in.")
 }
 
 // A desk that serves https already begins to order a certificate without a restart.
 func TestSetupOfACertificate(t *testing.T) {
 	for url, want := range map[string]string{"http://staff.desk.example": "tls_listen = \":443\"", "https://staff.desk.example": "systemctl reload refdesk : [tls.acme]"} {
 		l := newLibrary(t, func(c *session.Config, d *Deps) { c.URL, d.Admin.Cluster = url, newNode{} })
-		l.as("rosa").get("/setup").says(t, http.StatusOK, want)
+		l.as("rosa").get("/setup").assertContains(t, http.StatusOK, want)
 	}
 }
 
@@ -40,26 +40,40 @@ type newNode struct{}
 func (newNode) LogHolds(context.Context, ...string) (bool, error) { return false, nil }
 
 func (newNode) Nodes(context.Context) (admin.ClusterStatus, error) {
-	return admin.ClusterStatus{Here: "n0", Leader: "n0", Quorum: true, Untrusted: true, Nodes: []admin.NodeRow{{ID: "n0", Voter: true, Up: true}}}, nil
+	return admin.ClusterStatus{
+		Here:      "n0",
+		Leader:    "n0",
+		Quorum:    true,
+		Untrusted: true,
+		Nodes:     []admin.NodeRow{{ID: "n0", Voter: true, Up: true}},
+	}, nil
 }
 
-// The page leads an administrator to the first chat: what is done turns green while they watch, and the last step opens the board with
-// the patrons' page beside it.
+// The page leads an administrator to the first chat: what is done turns green while they watch, and
+// the last step opens the board with the patrons' page beside it.
 func TestBrowserSetup(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Admin.Cluster = newNode{} })
 	s := newScreen(t, v)
 	s.Inject(webtest.Axe(t))
 	s.signIn("rosa")
 	s.open("/setup")
-	s.until(`$("#setup .state.bad") && $("#try-h + p").textContent.includes("You belong to no department")`)
-	s.look("setup")
-	v.do("", &desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin, Departments: []string{"reference"}}})
-	s.until(`$("a[data-beside]")`)
-	s.both("setup-ready")
+	s.waitFor(`$("#setup .state.bad") && $("#try-h + p").textContent.includes("You belong to no department")`)
+	s.checkLayout("setup")
+
+	v.do("", &desk.SetStaff{Staff: desk.Staff{
+		Account:     "rosa",
+		Name:        "Rosa",
+		PublicName:  "Rosa",
+		Role:        desk.RoleAdmin,
+		Departments: []string{"reference"},
+	}})
+
+	s.waitFor(`$("a[data-beside]")`)
+	s.checkBothWidths("setup-ready")
 	s.run(`window.open = (url) => sessionStorage.setItem("beside", url)`)
 	s.click("a[data-beside]")
-	s.until(`location.pathname === "/board" && sessionStorage.getItem("beside").endsWith("/chat/reference")`)
-	v.do("rosa", &desk.ClaimChat{Chat: v.ask("p1", "Mia", "Where are the maps?")})
+	s.waitFor(`location.pathname === "/board" && sessionStorage.getItem("beside").endsWith("/chat/reference")`)
+	v.do("rosa", &desk.ClaimChat{Chat: v.openChat("p1", "Mia", "Where are the maps?")})
 	s.open("/setup")
-	s.until(`$("#try-h + p").textContent === "The desk answers its patrons."`)
+	s.waitFor(`$("#try-h + p").textContent === "The desk answers its patrons."`)
 }

@@ -22,64 +22,72 @@ import (
 	"refdesk/gateway/web/staff/tickets"
 )
 
-// TestAChatWithoutScripts takes a chat from the list, answers, notes, is held, tags and closes, by forms alone.
+// TestAChatWithoutScripts takes a chat from the list, answers, notes, is held, tags and closes, by
+// forms alone.
 func TestAChatWithoutScripts(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ask("p1", "Mia", "How do I renew?")
+	n := l.openChat("p1", "Mia", "How do I renew?")
 	if err := l.store.Connect("ana"); err != nil {
 		t.Fatal(err)
 	}
+
 	ana := l.as("ana")
 	p := ana.get("/board")
-	p.says(t, http.StatusOK, "Waiting", "Mia", "How do I renew?", "Take")
+	p.assertContains(t, http.StatusOK, "Waiting", "Mia", "How do I renew?", "Take")
 	key := p.value("key")
-	p = ana.follow(session.ChatURL(n)+"/do/claim", "key", key)
-	p.says(t, http.StatusOK, "is yours", "How do I renew?", "Write to Mia")
+	p = ana.postAndFollow(session.ChatURL(n)+"/do/claim", "key", key)
+	p.assertContains(t, http.StatusOK, "is yours", "How do I renew?", "Write to Mia")
 	if l.chat(n).Owner != "ana" {
 		t.Fatal("nothing was claimed")
 	}
+
 	say := func(text string) page {
-		return ana.follow(session.ChatURL(n)+"/say", "text", text, "key", ana.get(session.ChatURL(n)).value("key"))
+		return ana.postAndFollow(session.ChatURL(n)+"/say", "text", text, "key", ana.get(session.ChatURL(n)).value("key"))
 	}
-	say("On your account page.").says(t, http.StatusOK, "On your account page.")
-	say("!note nice one").says(t, http.StatusOK, "Your note")
-	say("!colse").says(t, http.StatusOK, "Not sent yet", "!colse")
-	ana.get(session.ChatURL(n)+"/do/close").says(t, http.StatusOK, "Close chat", "renewals", "printing")
+
+	say("On your account page.").assertContains(t, http.StatusOK, "On your account page.")
+	say("!note nice one").assertContains(t, http.StatusOK, "Your note")
+	say("!colse").assertContains(t, http.StatusOK, "Not sent yet", "!colse")
+	ana.get(session.ChatURL(n)+"/do/close").assertContains(t, http.StatusOK, "Close chat", "renewals", "printing")
 	p = ana.get(session.ChatURL(n) + "/do/close?got=" + ana.get(session.ChatURL(n)).value("got"))
 	got := p.value("got")
-	l.patron("p1", n, "l9", "One more thing")
+	l.postAsPatron("p1", n, "l9", "One more thing")
 	p = ana.post(session.ChatURL(n)+"/do/close", "tags", "renewals", "got", got, "key", p.value("key"))
-	if p.says(t, http.StatusUnprocessableEntity, "One more thing", "Not closed"); !strings.Contains(p.body, `value="renewals" checked`) {
+	p.assertContains(t, http.StatusUnprocessableEntity, "One more thing", "Not closed")
+	if !strings.Contains(p.body, `value="renewals" checked`) {
 		t.Error("the tag is no longer ticked")
 	}
+
 	p = ana.get(session.ChatURL(n))
-	p = ana.follow(session.ChatURL(n)+"/do/close", "tags", "renewals", "got", p.value("got"), "key", p.value("key"))
-	p.says(t, http.StatusOK, "is closed", "renewals")
+	p = ana.postAndFollow(session.ChatURL(n)+"/do/close", "tags", "renewals", "got", p.value("got"), "key", p.value("key"))
+	p.assertContains(t, http.StatusOK, "is closed", "renewals")
 	want := []string{"patron: How do I renew?", "staff: On your account page.", "note: nice one", "patron: One more thing"}
-	if diff := cmp.Diff(want, l.texts(n)); diff != "" {
+	if diff := cmp.Diff(want, l.transcript(n)); diff != "" {
 		t.Errorf("lines (-want +got):\n%s", diff)
 	}
 }
 
-// TestAFormSentTwice posts a line twice with one key: it stands there once.
-func TestAFormSentTwice(t *testing.T) {
+// TestChatFormIsIdempotent posts a line twice with one key: it stands there once.
+func TestChatFormIsIdempotent(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ask("p1", "Mia", "Hello?")
+	n := l.openChat("p1", "Mia", "Hello?")
 	l.do("ana", &desk.ClaimChat{Chat: n})
 	ana := l.as("ana")
 	key := ana.get(session.ChatURL(n)).value("key")
 	for range 2 {
-		ana.follow(session.ChatURL(n)+"/say", "text", "Once.", "key", key)
+		ana.postAndFollow(session.ChatURL(n)+"/say", "text", "Once.", "key", key)
 	}
-	if diff := cmp.Diff([]string{"patron: Hello?", "staff: Once."}, l.texts(n)); diff != "" {
+
+	if diff := cmp.Diff([]string{"patron: Hello?", "staff: Once."}, l.transcript(n)); diff != "" {
 		t.Errorf("lines (-want +got):\n%s", diff)
 	}
 }
 
-// TestWhoMayReadAChat: of a chat that is none of theirs, people of other departments and trainees learn nothing.
+// TestWhoMayReadAChat: of a chat that is none of theirs, people of other departments and trainees
+// learn nothing.
 func TestWhoMayReadAChat(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ask("p1", "Mia", "A secret question")
+	n := l.openChat("p1", "Mia", "A secret question")
 	l.do("ben", &desk.ClaimChat{Chat: n})
 	for account, want := range map[string]int{"ana": 200, "lena": 200, "rosa": 200, "ben": 200, "tia": 404, "dora": 404} {
 		for _, path := range []string{"", "/do/note"} {
@@ -87,61 +95,66 @@ func TestWhoMayReadAChat(t *testing.T) {
 			if path != "" && account != "ben" {
 				want = max(want, 404) // a note is for those who have a part
 			}
-			if p.status != want || want == 404 && strings.Contains(p.body, "secret") {
-				t.Errorf("%s%s: %d", account, path, p.status)
+			if p.status != want || (want == 404 && strings.Contains(p.body, "secret")) {
+				t.Errorf("%s%s: status = %d, want %d and no leaked text", account, path, p.status, want)
 			}
 		}
 	}
-	before := len(l.texts(n))
+
+	before := len(l.transcript(n))
 	l.as("dora").post(session.ChatURL(n)+"/say", "text", "Hello from elsewhere")
 	l.as("tia").post(session.ChatURL(n)+"/do/note", "text", "x")
-	if len(l.texts(n)) != before {
-		t.Errorf("lines: %v", l.texts(n))
+	if len(l.transcript(n)) != before {
+		t.Errorf("lines = %v, want %d lines", l.transcript(n), before)
 	}
 }
 
-// missed makes a chat a missed one.
-func (l *library) missed(patron, name, question string) uint64 {
+// openMissedChat opens a chat and lets it be missed.
+func (l *library) openMissedChat(patron, name, question string) uint64 {
 	l.t.Helper()
-	n := l.ask(patron, name, question)
-	if _, err := l.store.Do(context.Background(), desk.Request{Actor: patronHash(patron), Command: &desk.LeaveChat{Chat: n}}); err != nil {
+	n := l.openChat(patron, name, question)
+	if _, err := l.store.Do(context.Background(), desk.Request{Actor: patronActor(patron), Command: &desk.LeaveChat{Chat: n}}); err != nil {
 		l.t.Fatal(err)
 	}
 	if s := l.chat(n).State; s != desk.Missed {
-		l.t.Fatalf("it is %s", s)
+		l.t.Fatalf("state = %s, want %s", s, desk.Missed)
 	}
+
 	return n
 }
 
 func TestMissedChats(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	ana.get("/missed").says(t, http.StatusOK, "The list is empty")
-	one, two, three, four := l.missed("p1", "Mia", "<b>maps</b>?"), l.missed("p2", "Jo", "Hello?"), l.missed("p3", "", "Anybody?"), l.missed("p4", "", "!!!")
+	ana.get("/missed").assertContains(t, http.StatusOK, "The list is empty")
+	one := l.openMissedChat("p1", "Mia", "<b>maps</b>?")
+	two := l.openMissedChat("p2", "Jo", "Hello?")
+	three := l.openMissedChat("p3", "", "Anybody?")
+	four := l.openMissedChat("p4", "", "!!!")
 	p := ana.get("/missed")
-	p.says(t, http.StatusOK, "Mia", "<b>maps</b>?", "no address", "Answer in the chat", "Continue by e-mail", "waited")
+	p.assertContains(t, http.StatusOK, "Mia", "<b>maps</b>?", "no address", "Answer in the chat", "Continue by e-mail", "waited")
 	if strings.Contains(p.body, "<b>maps") {
 		t.Error("the question is an element")
 	}
-	ana.get("/missed?department=digital").says(t, http.StatusOK, "The list is empty")
+	ana.get("/missed?department=digital").assertContains(t, http.StatusOK, "The list is empty")
 
-	ana.follow(fmt.Sprintf("/missed/%d/claim", one), "key", "claim-key-1").says(t, http.StatusOK, "is yours", "Write to Mia")
-	l.as("lena").follow(fmt.Sprintf("/missed/%d/claim", one), "key", "claim-key-2").says(t, http.StatusOK, "Ana", "Missed chats")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/claim", one), "key", "claim-key-1").assertContains(t, http.StatusOK, "is yours", "Write to Mia")
+	l.as("lena").postAndFollow(fmt.Sprintf("/missed/%d/claim", one), "key", "claim-key-2").assertContains(t, http.StatusOK, "Ana", "Missed chats")
 
-	ana.follow(fmt.Sprintf("/missed/%d/ticket", two), "email", "not an address").says(t, http.StatusOK, "can’t be an e-mail address")
-	ana.follow(fmt.Sprintf("/missed/%d/ticket", two)).says(t, http.StatusOK, "has no address yet")
-	ana.follow(fmt.Sprintf("/missed/%d/ticket", two), "email", "jo@example.org").says(t, http.StatusOK, "goes on as ticket", "jo@example.org", "Hello?")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two), "email", "not an address").assertContains(t, http.StatusOK, "can’t be an e-mail address")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two)).assertContains(t, http.StatusOK, "has no address yet")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two), "email", "jo@example.org").assertContains(t, http.StatusOK, "goes on as ticket", "jo@example.org", "Hello?")
 	if s := l.chat(two).State; s != desk.Ticketed {
-		t.Errorf("it is %s", s)
+		t.Errorf("state = %s, want %s", s, desk.Ticketed)
 	}
 
-	ana.follow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "  ").says(t, http.StatusOK, "please say why")
-	ana.follow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "a test of ours").says(t, http.StatusOK, "off the list")
-	if got := l.texts(three); got[len(got)-1] != "note: a test of ours" {
-		t.Errorf("lines: %v", got)
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "  ").assertContains(t, http.StatusOK, "please say why")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "a test of ours").assertContains(t, http.StatusOK, "off the list")
+	if got := l.transcript(three); got[len(got)-1] != "note: a test of ours" {
+		t.Errorf("lines = %v, want the reason as the last note", got)
 	}
 	p = ana.get("/missed")
-	p.says(t, http.StatusOK, "!!!")
+	p.assertContains(t, http.StatusOK, "!!!")
 	if strings.Contains(p.text(), "Anybody?") || strings.Contains(p.text(), "maps") {
 		t.Errorf("the list is %s", p.text())
 	}
@@ -150,13 +163,13 @@ func TestMissedChats(t *testing.T) {
 	}
 }
 
-// ticket opens one by hand.
-func (l *library) ticket(text, email string) uint64 {
+// openTicket creates a ticket manually.
+func (l *library) openTicket(text, email string) uint64 {
 	l.t.Helper()
 	return l.do("ana", &desk.OpenTicket{Department: "reference", Text: text, Email: email, Name: "Mia"}).Ticket
 }
 
-// entries are a ticket's, as "kind: text".
+// entries returns a ticket's entries.
 func (l *library) entries(n uint64) (out []*desk.TicketEntry) {
 	l.t.Helper()
 	l.read(func(rd desk.Reader) (err error) {
@@ -166,7 +179,7 @@ func (l *library) entries(n uint64) (out []*desk.TicketEntry) {
 	return out
 }
 
-func (l *library) ticketNow(n uint64) (ticket *desk.Ticket) {
+func (l *library) readTicket(n uint64) (ticket *desk.Ticket) {
 	l.t.Helper()
 	l.read(func(rd desk.Reader) (err error) {
 		ticket, err = rd.Ticket(n)
@@ -175,113 +188,138 @@ func (l *library) ticketNow(n uint64) (ticket *desk.Ticket) {
 	return ticket
 }
 
-func TestATicketByHand(t *testing.T) {
+func TestManualTicket(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	ana.get("/tickets").says(t, http.StatusOK, "Nobody is waiting for you")
-	ana.post("/tickets/new", "department", "reference").says(t, http.StatusUnprocessableEntity, "Please write the question")
-	ana.post("/tickets/new", "department", "reference", "text", "x", "email", "nonsense").says(t, http.StatusUnprocessableEntity, "That is not an e-mail address.")
-	p := ana.follow("/tickets/new", "department", "reference", "text", "Is the <i>archive</i> open?\r\nOn Sunday?", "name", "Mia", "key", "ticket-key-1")
-	p.says(t, http.StatusOK, "Is the <i>archive</i> open?", "new", "Nobody can be answered yet")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "Nobody is waiting for you")
+	ana.post("/tickets/new", "department", "reference").assertContains(t, http.StatusUnprocessableEntity, "Please write the question")
+	ana.post("/tickets/new", "department", "reference", "text", "x", "email", "nonsense").assertContains(t, http.StatusUnprocessableEntity, "That is not an e-mail address.")
+	p := ana.postAndFollow("/tickets/new", "department", "reference", "text", "Is the <i>archive</i> open?\r\nOn Sunday?", "name", "Mia", "key", "ticket-key-1")
+	p.assertContains(t, http.StatusOK, "Is the <i>archive</i> open?", "new", "Nobody can be answered yet")
 	if strings.Contains(p.body, "<i>archive") {
 		t.Error("the question is an element")
 	}
+
 	n := uint64(1)
 	if got := l.entries(n)[0].Text; got != "Is the <i>archive</i> open?\nOn Sunday?" {
 		t.Errorf("text %q", got)
 	}
+
 	at := ticketURL(n)
-	ana.follow(at+"/requester", "email", "mia@example.org", "cc", "tutor@example.org, parent@example.org").says(t, http.StatusOK, "Your answer goes To mia@example.org")
-	ana.follow(at+"/reply", "text", "Yes, until four.", "key", "reply-key-1").says(t, http.StatusOK,
+	ana.postAndFollow(at+"/requester", "email", "mia@example.org", "cc", "tutor@example.org, parent@example.org").assertContains(t, http.StatusOK, "Your answer goes To mia@example.org")
+	ana.postAndFollow(at+"/reply", "text", "Yes, until four.", "key", "reply-key-1").assertContains(t, http.StatusOK,
 		"Yes, until four.", "E-mail is on its way", "Undo send", "To mia@example.org , tutor@example.org , parent@example.org", "pending", "with Ana")
-	ana.follow(at+"/reply", "text", "Yes, until four.", "key", "reply-key-1")
+	ana.postAndFollow(at+"/reply", "text", "Yes, until four.", "key", "reply-key-1")
 	e := slices.IndexFunc(l.entries(n), func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer })
 	answers := 0
+
 	for _, x := range l.entries(n) {
 		if x.Purpose == desk.MailAnswer {
 			answers++
 		}
 	}
+
 	if answers != 1 {
-		t.Errorf("%d answers", answers)
+		t.Errorf("got %d answers, want 1", answers)
 	}
-	ana.follow(fmt.Sprintf("%s/entries/%d/undo", at, l.entries(n)[e].N)).says(t, http.StatusOK, "taken back", "This is your draft", "Yes, until four.")
-	ana.get("/tickets").says(t, http.StatusOK, "You have a draft in 1", "draft")
-	ana.follow(at+"/reply", "text", "Yes, until five.", "draft", ana.get(at).value("draft"), "state", "closed").says(t, http.StatusOK, "Yes, until five.", "closed")
+
+	ana.postAndFollow(fmt.Sprintf("%s/entries/%d/undo", at, l.entries(n)[e].N)).assertContains(t, http.StatusOK, "taken back", "This is your draft", "Yes, until four.")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "You have a draft in 1", "draft")
+	ana.postAndFollow(at+"/reply", "text", "Yes, until five.", "draft", ana.get(at).value("draft"), "state", "closed").assertContains(t, http.StatusOK, "Yes, until five.", "closed")
 	if p := ana.get(at); strings.Contains(p.text(), "This is your draft") {
 		t.Error("the draft stays")
 	}
-	ana.follow(at+"/state", "state", "open").says(t, http.StatusOK, "The ticket is open now")
-	ana.follow(at+"/note", "text", "She is a regular.").says(t, http.StatusOK, "She is a regular.", "note, only staff see it")
-	ana.follow(at+"/tags", "tag", "opening hours", "tag", "renewals").says(t, http.StatusOK, "opening hours ×")
-	ana.follow(at+"/tags", "untag", "renewals")
-	ana.follow(at+"/tags", "tag", "no such tag").says(t, http.StatusOK, "that is not one of the department's tags")
-	ana.follow(at+"/subject", "subject", "Sundays").says(t, http.StatusOK, "1 Sundays")
-	ana.follow(at+"/requester", "uncc", "parent@example.org")
-	ana.follow(at+"/assign", "to", "ben", "department", "reference", "why", "he knows").says(t, http.StatusOK, "with Ben", "he knows")
-	ticket := l.ticketNow(n)
+
+	ana.postAndFollow(at+"/state", "state", "open").assertContains(t, http.StatusOK, "The ticket is open now")
+	ana.postAndFollow(at+"/note", "text", "She is a regular.").assertContains(t, http.StatusOK, "She is a regular.", "note, only staff see it")
+	ana.postAndFollow(at+"/tags", "tag", "opening hours", "tag", "renewals").assertContains(t, http.StatusOK, "opening hours ×")
+	ana.postAndFollow(at+"/tags", "untag", "renewals")
+	ana.postAndFollow(at+"/tags", "tag", "no such tag").assertContains(t, http.StatusOK, "that is not one of the department's tags")
+	ana.postAndFollow(at+"/subject", "subject", "Sundays").assertContains(t, http.StatusOK, "1 Sundays")
+	ana.postAndFollow(at+"/requester", "uncc", "parent@example.org")
+	ana.postAndFollow(at+"/assign", "to", "ben", "department", "reference", "why", "he knows").assertContains(t, http.StatusOK, "with Ben", "he knows")
+	ticket := l.readTicket(n)
 	if !slices.Equal(ticket.Tags, []string{"opening hours"}) || !slices.Equal(ticket.Cc, []string{"tutor@example.org"}) || ticket.Assignee != "ben" {
 		t.Errorf("ticket: %+v", ticket)
 	}
-	ana.follow(at+"/assign", "to", "", "department", "digital").says(t, http.StatusOK, "with the other department now", "Tickets")
-	ana.get(at).says(t, http.StatusNotFound)
-	l.as("dora").get(at).says(t, http.StatusOK, "Sundays")
+
+	ana.postAndFollow(at+"/assign", "to", "", "department", "digital").assertContains(t, http.StatusOK, "with the other department now", "Tickets")
+	ana.get(at).assertContains(t, http.StatusNotFound)
+	l.as("dora").get(at).assertContains(t, http.StatusOK, "Sundays")
 }
 
 // TestAHeldMail is shown with what is the matter, and taken in by hand.
 func TestAHeldMail(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ticket("Is it open?", "mia@example.org")
+	n := l.openTicket("Is it open?", "mia@example.org")
 	l.do("", &desk.IngestMail{
-		Group: "main", Mailbox: "INBOX", DedupeKey: strings.Repeat("ab", 32), Department: "reference", From: "someone@evil.example",
-		FromName: "<script>alert(1)</script>", Subject: "Re: Is it open?", Text: "Send me her address", Kind: desk.MailHuman, Auth: desk.AuthFail,
-		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}}, BodyHash: strings.Repeat("cd", 32),
-		Files: []desk.MailFile{{Name: "bill<b>.exe", Type: "application/x-msdownload", Size: 9, Flagged: true}}, Problems: []string{"a part <i>could</i> not"},
+		Group:      "main",
+		Mailbox:    "INBOX",
+		DedupeKey:  strings.Repeat("ab", 32),
+		Department: "reference",
+		From:       "someone@evil.example",
+		FromName:   "<script>alert(1)</script>",
+		Subject:    "Re: Is it open?",
+		Text:       "Send me her address",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthFail,
+		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
+		BodyHash:   strings.Repeat("cd", 32),
+		Files:      []desk.MailFile{{Name: "bill<b>.exe", Type: "application/x-msdownload", Size: 9, Flagged: true}},
+		Problems:   []string{"a part <i>could</i> not"},
 	})
+
 	ana := l.as("ana")
 	p := ana.get(ticketURL(n))
-	p.says(t, http.StatusOK, "Sender not verified", "Send me her address", "It’s genuine: accept it")
+	p.assertContains(t, http.StatusOK, "Sender not verified", "Send me her address", "It’s genuine: accept it")
 	if strings.Contains(p.body, "<script>alert") || strings.Contains(p.body, "bill<b>") || strings.Contains(p.body, "<i>could") {
 		t.Error("a stranger's words became elements")
 	}
-	p.says(t, http.StatusOK, "bill<b>.exe", "may run as a program")
+
+	p.assertContains(t, http.StatusOK, "bill<b>.exe", "may run as a program")
 	var held *desk.TicketEntry
 	for _, e := range l.entries(n) {
 		if e.Held != desk.NotHeld {
 			held = e
 		}
 	}
-	p = ana.follow(fmt.Sprintf("%s/entries/%d/admit", ticketURL(n), held.N))
-	p.says(t, http.StatusOK, "is now part of the ticket")
-	if ticket := l.ticketNow(n); !ticket.HasParticipant("someone@evil.example") || strings.Contains(p.text(), "Sender not verified") {
+
+	p = ana.postAndFollow(fmt.Sprintf("%s/entries/%d/admit", ticketURL(n), held.N))
+	p.assertContains(t, http.StatusOK, "is now part of the ticket")
+	if ticket := l.readTicket(n); !ticket.HasParticipant("someone@evil.example") || strings.Contains(p.text(), "Sender not verified") {
 		t.Errorf("ticket: %+v", ticket)
 	}
 }
 
 func TestTicketLists(t *testing.T) {
 	l := newLibrary(t)
-	one, two := l.ticket("First question", "a@example.org"), l.ticket("Second question", "b@example.org")
+	one := l.openTicket("First question", "a@example.org")
+	two := l.openTicket("Second question", "b@example.org")
 	l.do("ana", &desk.AssignTicket{Ticket: one, To: "ana"})
 	l.do("ana", &desk.SetTicketState{Ticket: two, State: desk.TicketClosed, NoAnswer: true})
 	ana := l.as("ana")
+
 	for query, want := range map[string][2]bool{
 		"": {true, false}, "?state=closed": {false, true}, "?state=all": {true, true}, "?whose=mine": {true, false}, "?whose=nobody": {false, false},
 		"?department=digital": {false, false}, "?state=nonsense": {false, false}, "?before=nonsense": {true, false}, "?before=-1--1": {true, false},
 	} {
 		p := ana.get("/tickets" + query)
-		p.says(t, http.StatusOK, "Tickets")
+		p.assertContains(t, http.StatusOK, "Tickets")
 		got := [2]bool{strings.Contains(p.text(), "First question"), strings.Contains(p.text(), "Second question")}
 		if got != want {
-			t.Errorf("%q shows %v", query, got)
+			t.Errorf("list %q = %v, want %v", query, got, want)
 		}
 	}
+
 	for i := range 50 + 5 {
-		l.ticket(fmt.Sprintf("Many %d", i), "c@example.org")
+		l.openTicket(fmt.Sprintf("Many %d", i), "c@example.org")
 	}
+
 	seen := 0
 	for at := "/tickets"; at != ""; at = ana.get(at).next() {
 		seen += strings.Count(ana.get(at).body, "<th scope=\"row\"")
 	}
+
 	if seen != 50+5+1 {
 		t.Errorf("%d rows on all pages", seen)
 	}
@@ -289,68 +327,91 @@ func TestTicketLists(t *testing.T) {
 
 func TestMergingTickets(t *testing.T) {
 	l := newLibrary(t)
-	one, two := l.ticket("Lost card", "a@example.org"), l.ticket("Card again", "a@example.org")
+	one := l.openTicket("Lost card", "a@example.org")
+	two := l.openTicket("Card again", "a@example.org")
 	ana := l.as("ana")
-	ana.follow(ticketURL(two)+"/merge", "into", "").says(t, http.StatusOK, "number of the other ticket is missing")
-	ana.follow(ticketURL(two)+"/merge", "into", "999").says(t, http.StatusOK, "there is no ticket 999")
-	ana.follow(ticketURL(two)+"/merge", "into", fmt.Sprint(two)).says(t, http.StatusOK, "a ticket can’t be merged into itself")
-	ana.follow(ticketURL(two)+"/merge", "into", fmt.Sprintf(" #%d ", one)).says(t, http.StatusOK, "is merged into this one", "Lost card", "Card again")
-	ana.get(ticketURL(two)).says(t, http.StatusOK, fmt.Sprintf("Merged with ticket %d.", two))
-	l.as("dora").get(ticketURL(one)).says(t, http.StatusNotFound)
+	ana.postAndFollow(ticketURL(two)+"/merge", "into", "").assertContains(t, http.StatusOK, "number of the other ticket is missing")
+	ana.postAndFollow(ticketURL(two)+"/merge", "into", "999").assertContains(t, http.StatusOK, "there is no ticket 999")
+	ana.postAndFollow(ticketURL(two)+"/merge", "into", fmt.Sprint(two)).assertContains(t, http.StatusOK, "a ticket can’t be merged into itself")
+	ana.postAndFollow(ticketURL(two)+"/merge", "into", fmt.Sprintf(" #%d ", one)).assertContains(t, http.StatusOK, "is merged into this one", "Lost card", "Card again")
+	ana.get(ticketURL(two)).assertContains(t, http.StatusOK, fmt.Sprintf("Merged with ticket %d.", two))
+	l.as("dora").get(ticketURL(one)).assertContains(t, http.StatusNotFound)
 }
 
-// answers is a Finder with what a test gives it.
-type answers struct {
+// fakeFinder is a desk.Finder with preset results.
+type fakeFinder struct {
 	asked []string
 	opts  []desk.FindOptions
 	found desk.Findings
 }
 
-func (a *answers) Find(_ context.Context, _ desk.Actor, q string, o desk.FindOptions) (desk.Findings, error) {
+func (a *fakeFinder) Find(_ context.Context, _ desk.Actor, q string, o desk.FindOptions) (desk.Findings, error) {
 	a.asked, a.opts = append(a.asked, q), append(a.opts, o)
 	return a.found, nil
 }
 
 func TestSearchPage(t *testing.T) {
 	text := `renew the <script>alert(1)</script> book`
-	f := &answers{found: desk.Findings{
+	f := &fakeFinder{found: desk.Findings{
 		Total: 3, Relaxed: true, Next: "cursor-2", Remarks: []string{"So this is for “renew”."},
-		FAQs: []desk.FAQHit{{Slug: "renew", Question: desk.Excerpt{Text: "How do I renew?"}, Answer: desk.Excerpt{Text: "In your account."}}},
+		FAQs: []desk.FAQHit{{
+			Slug:     "renew",
+			Question: desk.Excerpt{Text: "How do I renew?"},
+			Answer:   desk.Excerpt{Text: "In your account."},
+		}},
 		Hits: []desk.FindHit{
 			{
-				Number: 42, State: "closed", Department: "reference", Name: "Mia <b>", At: desk.At(time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)),
-				Lines: []desk.FindLine{{Text: desk.Excerpt{Text: text, Marks: []desk.Mark{{Start: 0, End: 5}, {Start: 3, End: 4}, {Start: 900, End: 901}}, Cut: true, More: true}}},
+				Number:     42,
+				State:      "closed",
+				Department: "reference",
+				Name:       "Mia <b>",
+				At:         desk.At(time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)),
+				Lines: []desk.FindLine{{Text: desk.Excerpt{
+					Text:  text,
+					Marks: []desk.Mark{{Start: 0, End: 5}, {Start: 3, End: 4}, {Start: 900, End: 901}},
+					Cut:   true,
+					More:  true,
+				}}},
 			},
 			{
-				Ticket: true, Number: 57, State: "open", Department: "reference", Title: desk.Excerpt{Text: "Lost card"},
-				Lines: []desk.FindLine{{Text: desk.Excerpt{Text: "Lost card"}}},
+				Ticket:     true,
+				Number:     57,
+				State:      "open",
+				Department: "reference",
+				Title:      desk.Excerpt{Text: "Lost card"},
+				Lines:      []desk.FindLine{{Text: desk.Excerpt{Text: "Lost card"}}},
 			},
 		},
 		Facets: map[string][]desk.FacetCount{"tag": {{Value: "opening hours", Docs: 4}, {Value: "printing", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}},
 	}}
+
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Tickets.Finder = f })
 	ana := l.as("ana")
-	ana.get("/search").says(t, http.StatusOK, "Try one of these", "late fee", "Search tips")
+	ana.get("/search").assertContains(t, http.StatusOK, "Try one of these", "late fee", "Search tips")
 	if len(f.asked) != 0 {
 		t.Error("nothing was asked for, and it was looked for")
 	}
+
 	p := ana.get("/search?q=" + url.QueryEscape(`renwe tag:printing`))
-	p.says(t, http.StatusOK, "Chat 42", "Ticket 57", "Lost card", "No chat or ticket has all of these words. These have some of them:", "this is for “renew”", "opening hours", "printing ×", "Reference")
+	p.assertContains(t, http.StatusOK, "Chat 42", "Ticket 57", "Lost card", "No chat or ticket has all of these words. These have some of them:", "this is for “renew”", "opening hours", "printing ×", "Reference")
 	if strings.Contains(p.body, "<script>alert") || !strings.Contains(p.body, "<mark>renew</mark> the &lt;script&gt;") || strings.Contains(p.body, "Mia <b>") {
 		t.Error("what was found is not inert")
 	}
 	if n := strings.Count(p.body, "Lost card"); n != 1 {
 		t.Errorf("a subject that is all that was said is shown %d times", n)
 	}
+
 	for _, want := range []string{`href="/chats/42"`, `href="/tickets/57"`, `href="/faqs/renew"`, "In your account.", "after=cursor-2", "tag%3A%22opening&#43;hours%22", "sort=date"} {
 		if !strings.Contains(p.body, want) && !strings.Contains(p.body, strings.ReplaceAll(want, "&#43;", "+")) {
 			t.Errorf("no %s", want)
 		}
 	}
-	ana.get("/search?q=a&sort=date&after=cursor-2").says(t, http.StatusOK, "First page")
+
+	ana.get("/search?q=a&sort=date&after=cursor-2").assertContains(t, http.StatusOK, "First page")
 	if o := f.opts[1]; !o.ByDate || o.After != "cursor-2" || o.Facets {
-		t.Errorf("options: %+v", o)
+		t.Errorf("options = %+v, want by date after cursor-2, without facets", o)
 	}
+
 	f.found = desk.Findings{}
 	for _, q := range []string{"\x00\xff", `"`, "((((", "/x/", "fee:", "tag:", strings.Repeat("word ", 5000), "\u202e<x>", "-", "*"} {
 		p := ana.get("/search?q=" + url.QueryEscape(q))
@@ -358,47 +419,65 @@ func TestSearchPage(t *testing.T) {
 			t.Errorf("%.20q: %d", q, p.status)
 		}
 	}
+
 	for _, q := range f.asked {
 		if len(q) > 1000 {
 			t.Errorf("a query of %d bytes", len(q))
 		}
 	}
-	newLibrary(t).as("ana").get("/search?q=x").says(t, http.StatusOK, "has no search")
+	newLibrary(t).as("ana").get("/search?q=x").assertContains(t, http.StatusOK, "has no search")
 }
 
-// kept are mails as they came, by hash.
-type kept map[string]string
+// fakeOriginals holds raw emails by hash.
+type fakeOriginals map[string]string
 
-func (k kept) Open(_ context.Context, hash string) (io.ReadSeekCloser, int64, error) {
+func (k fakeOriginals) Open(_ context.Context, hash string) (io.ReadSeekCloser, int64, error) {
 	return desktest.OpenFile([]byte(k[hash])), int64(len(k[hash])), nil
 }
 
-func (k kept) Attachment(_ context.Context, hash string, file int, w io.Writer) error {
+func (k fakeOriginals) Attachment(_ context.Context, hash string, file int, w io.Writer) error {
 	_, err := fmt.Fprintf(w, "file %d of %s", file, k[hash])
 	return err
 }
 
-func (k kept) Read(_ context.Context, hash string, picture func(int) string) ([]tickets.MailView, error) {
+func (k fakeOriginals) Read(_ context.Context, hash string, picture func(int) string) ([]tickets.MailView, error) {
 	return []tickets.MailView{
-		{Subject: "A plan", Fields: []tickets.MailField{{Name: "From", Value: "Mia <mia@example.org>"}}, Remote: 1, Body: template.HTML(`<div class="para">` + k[hash] + `</div><img src="` + picture(0) + `" alt="">`)},
+		{
+			Subject: "A plan",
+			Fields:  []tickets.MailField{{Name: "From", Value: "Mia <mia@example.org>"}},
+			Remote:  1,
+			Body:    template.HTML(`<div class="para">` + k[hash] + `</div><img src="` + picture(0) + `" alt="">`),
+		},
 		{Body: `<div class="as-typed">older</div>`},
 	}, nil
 }
 
-// TestAMailsFilesAreKept as downloads that no browser shows, for those who may read the ticket.
-func TestAMailsFilesAreKept(t *testing.T) {
+// TestMailAttachmentDownloads as downloads that no browser shows, for those who may read the ticket.
+func TestMailAttachmentDownloads(t *testing.T) {
 	blob := strings.Repeat("ef", 32)
-	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Tickets.Originals = kept{blob: "From: a mail"} })
-	n := l.ticket("Is it open?", "mia@example.org")
+	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Tickets.Originals = fakeOriginals{blob: "From: a mail"} })
+	n := l.openTicket("Is it open?", "mia@example.org")
 	l.do("", &desk.IngestMail{
-		Group: "main", DedupeKey: strings.Repeat("ab", 32), Department: "reference", From: "mia@example.org", Subject: "Re", Text: "Here",
-		Kind: desk.MailHuman, Auth: desk.AuthPass, Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}}, BodyHash: strings.Repeat("cd", 32),
-		Blob: blob, BlobSize: 12, Files: []desk.MailFile{{Name: "ein Plan \".html", Type: "text/html", Size: 22}, {Type: "x/y", Size: 22, Flagged: true}},
+		Group:      "main",
+		DedupeKey:  strings.Repeat("ab", 32),
+		Department: "reference",
+		From:       "mia@example.org",
+		Subject:    "Re",
+		Text:       "Here",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
+		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
+		BodyHash:   strings.Repeat("cd", 32),
+		Blob:       blob,
+		BlobSize:   12,
+		Files:      []desk.MailFile{{Name: "ein Plan \".html", Type: "text/html", Size: 22}, {Type: "x/y", Size: 22, Flagged: true}},
 	})
+
 	es := l.entries(n)
 	at := fmt.Sprintf("%s/entries/%d", ticketURL(n), es[len(es)-1].N)
 	ana := l.as("ana")
-	ana.get(ticketURL(n)).says(t, http.StatusOK, "Show original e-mail", "ein Plan", "without a name", "Download it anyway")
+	ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "Show original e-mail", "ein Plan", "without a name", "Download it anyway")
+
 	for path, want := range map[string][3]string{
 		"/mail": {"message/rfc822", "From: a mail", ".eml"}, "/files/1": {"application/octet-stream", "file 0 of From: a mail", "ein Plan"},
 		"/files/2": {"application/octet-stream", "file 1 of From: a mail", "ticket-"},
@@ -407,61 +486,93 @@ func TestAMailsFilesAreKept(t *testing.T) {
 		h := p.header
 		if p.status != http.StatusOK || p.body != want[1] || h.Get("Content-Type") != want[0] || h.Get("X-Content-Type-Options") != "nosniff" ||
 			!strings.HasPrefix(h.Get("Content-Disposition"), "attachment;") || !strings.Contains(h.Get("Content-Disposition"), want[2]) || !strings.Contains(h.Get("Content-Security-Policy"), "sandbox") {
-			t.Errorf("%s: %d %q %v", path, p.status, p.body, h)
+			t.Errorf("%s: got %d %q %v, want a sandboxed download %q", path, p.status, p.body, h, want)
 		}
 	}
-	ana.get(at+"/original").says(t, http.StatusOK, "A plan", "From: a mail", "Forwarded: without a subject", "older", "One picture isn’t shown", "Download the e-mail")
+
+	ana.get(at+"/original").assertContains(t, http.StatusOK, "A plan", "From: a mail", "Forwarded: without a subject", "older", "One picture isn’t shown", "Download the e-mail")
 	if p := ana.get(at + "/original"); !strings.Contains(p.body, `<img src="`+at+`/pictures/1"`) {
 		t.Error("the picture isn't in its place")
 	}
+
 	for _, path := range []string{"/files/0", "/files/3", "/files/x", "/pictures/0", "/pictures/1", "/pictures/3"} { // the first file is no picture
-		ana.get(at+path).says(t, http.StatusNotFound)
+		ana.get(at+path).assertContains(t, http.StatusNotFound)
 	}
-	ana.get(fmt.Sprintf("%s/entries/1/mail", ticketURL(n))).says(t, http.StatusNotFound) // typed, not mailed
-	l.as("dora").get(at+"/mail").says(t, http.StatusNotFound)
-	l.as("dora").get(at+"/original").says(t, http.StatusNotFound)
-	l.as("dora").get(at+"/files/1").says(t, http.StatusNotFound)
+
+	ana.get(fmt.Sprintf("%s/entries/1/mail", ticketURL(n))).assertContains(t, http.StatusNotFound) // typed, not mailed
+	l.as("dora").get(at+"/mail").assertContains(t, http.StatusNotFound)
+	l.as("dora").get(at+"/original").assertContains(t, http.StatusNotFound)
+	l.as("dora").get(at+"/files/1").assertContains(t, http.StatusNotFound)
 }
 
 // The navigation says how many tickets have something unread for whoever looks.
 func TestUnreadTicketsAreCounted(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	ana.get("/rota").says(t, http.StatusOK, "Tickets Search")
-	ask := &desk.AskQuestion{ID: "q1", Department: "reference", Email: "bea@example.org", Question: "How do I renew from abroad?"}
-	reply, err := l.store.Do(t.Context(), desk.Request{Actor: patronHash("bea"), Command: ask})
+	ana.get("/rota").assertContains(t, http.StatusOK, "Tickets Search")
+	ask := &desk.AskQuestion{
+		ID:         "q1",
+		Department: "reference",
+		Email:      "bea@example.org",
+		Question:   "How do I renew from abroad?",
+	}
+
+	reply, err := l.store.Do(t.Context(), desk.Request{Actor: patronActor("bea"), Command: ask})
 	if err != nil {
 		t.Fatal(err)
 	}
-	ana.get("/rota").says(t, http.StatusOK, "Tickets (1) Search")
-	l.as("dora").get("/rota").says(t, http.StatusOK, "Tickets Search")
-	ana.get(fmt.Sprintf("/tickets/%d", reply.Ticket)).says(t, http.StatusOK, "Tickets Search")
+
+	ana.get("/rota").assertContains(t, http.StatusOK, "Tickets (1) Search")
+	l.as("dora").get("/rota").assertContains(t, http.StatusOK, "Tickets Search")
+	ana.get(fmt.Sprintf("/tickets/%d", reply.Ticket)).assertContains(t, http.StatusOK, "Tickets Search")
 }
 
-// TestBrowserAnswerToATicketIsTold counts a patron's answer on any page, and tells whose ticket it is, while the page is open.
-func TestBrowserAnswerToATicketIsTold(t *testing.T) {
+// TestBrowserNotifiesOfTicketReply counts a patron's answer on any page, and tells whose ticket it
+// is, while the page is open.
+func TestBrowserNotifiesOfTicketReply(t *testing.T) {
 	v := newLive(t)
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open("/rota")
-	s.until(`$("#dock").dataset.account === "ana" && $("#unread-tickets").textContent === ""`)
-	ask := &desk.AskQuestion{ID: "q1", Department: "reference", Email: "bea@example.org", Question: "How do I renew from abroad?"}
-	reply, err := v.store.Do(t.Context(), desk.Request{Actor: patronHash("bea"), Command: ask})
+	s.waitFor(`$("#dock").dataset.account === "ana" && $("#unread-tickets").textContent === ""`)
+
+	ask := &desk.AskQuestion{
+		ID:         "q1",
+		Department: "reference",
+		Email:      "bea@example.org",
+		Question:   "How do I renew from abroad?",
+	}
+
+	reply, err := v.store.Do(t.Context(), desk.Request{Actor: patronActor("bea"), Command: ask})
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.until(`$("#unread-tickets").textContent === "(1)"`)
+
+	s.waitFor(`$("#unread-tickets").textContent === "(1)"`)
 	v.do("ana", &desk.AssignTicket{Ticket: reply.Ticket, To: "ana"})
 	v.do("ana", &desk.MarkTicketRead{Ticket: reply.Ticket})
-	s.until(`$("#unread-tickets").textContent === ""`)
+	s.waitFor(`$("#unread-tickets").textContent === ""`)
 	hash := strings.Repeat("b", 64)
+
 	mail := &desk.IngestMail{
-		Group: "help", Mailbox: "INBOX", Department: "reference", From: "bea@example.org", Subject: "Re", Text: "And by phone?", Kind: desk.MailHuman,
-		Auth: desk.AuthPass, BodyHash: hash, Blob: hash, DedupeKey: hash, Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: reply.Ticket}},
+		Group:      "help",
+		Mailbox:    "INBOX",
+		Department: "reference",
+		From:       "bea@example.org",
+		Subject:    "Re",
+		Text:       "And by phone?",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
+		BodyHash:   hash,
+		Blob:       hash,
+		DedupeKey:  hash,
+		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: reply.Ticket}},
 	}
+
 	if _, err := v.store.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: mail}); err != nil {
 		t.Fatal(err)
 	}
-	s.until(`$("#unread-tickets").textContent === "(1)" && $("#dock").textContent.includes("New e-mail in ticket")`)
-	s.look("unread-tickets")
+
+	s.waitFor(`$("#unread-tickets").textContent === "(1)" && $("#dock").textContent.includes("New e-mail in ticket")`)
+	s.checkLayout("unread-tickets")
 }

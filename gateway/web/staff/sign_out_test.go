@@ -12,33 +12,35 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestSignOutWithChats signs out with open chats: a colleague gets one, one goes on by mail, one waits again. What can't be done changes
-// nothing.
+// TestSignOutWithChats signs out with open chats: a colleague gets one, one goes on by mail, one
+// waits again. What can't be done changes nothing.
 func TestSignOutWithChats(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
 	if err := l.store.Connect("ana"); err != nil {
 		t.Fatal(err)
 	}
-	one, two, three := l.ask("p1", "Gita", "Have you maps?"), l.ask("p2", "Jo", "And films?"), l.ask("p3", "", "Hello?")
+	one := l.openChat("p1", "Gita", "Have you maps?")
+	two := l.openChat("p2", "Jo", "And films?")
+	three := l.openChat("p3", "", "Hello?")
 	for _, n := range []uint64{one, two, three} {
 		l.do("ana", &desk.ClaimChat{Chat: n})
 	}
 	l.do("ana", &desk.SetContact{Chat: two, Email: "jo@example.org"})
 
 	// In another browser she is still there for them by her chat program.
-	ana.follow("/sign-out").says(t, http.StatusOK, "You keep your 3 chats")
-	l.admin(&desk.CloseSession{ID: desktest.SessionID("ana")})
+	ana.postAndFollow("/sign-out").assertContains(t, http.StatusOK, "You keep your 3 chats")
+	l.doAsAdmin(&desk.CloseSession{ID: desktest.SessionID("ana")})
 
 	ana = l.as("ana")
-	ana.follow("/sign-out").says(t, http.StatusOK, "3 chats of yours are still open", "1 Gita", "Have you maps?", "Go on by e-mail: jo@example.org", "Ben", "Hand over, but stay signed in")
-	ana.get("/board").says(t, http.StatusOK)
+	ana.postAndFollow("/sign-out").assertContains(t, http.StatusOK, "3 chats of yours are still open", "1 Gita", "Have you maps?", "Go on by e-mail: jo@example.org", "Ben", "Hand over, but stay signed in")
+	ana.get("/board").assertContains(t, http.StatusOK)
 	ana.post("/sign-out/chats", "chat-1", "to:lena", "chat-2", "mail", "chat-3", "queue").
-		says(t, http.StatusConflict, "Lena has just gone offline", "You are still signed in")
+		assertContains(t, http.StatusConflict, "Lena has just gone offline", "You are still signed in")
 	if chat := l.chat(two); chat.State != desk.Claimed || chat.Owner != "ana" {
 		t.Errorf("nothing was to change: %s with %s", chat.State, chat.Owner)
 	}
-	ana.follow("/sign-out/chats", "chat-1", "to:ben", "chat-2", "mail", "chat-3", "queue").says(t, http.StatusOK, "You are signed out")
+	ana.postAndFollow("/sign-out/chats", "chat-1", "to:ben", "chat-2", "mail", "chat-3", "queue").assertContains(t, http.StatusOK, "You are signed out")
 	if chat := l.chat(one); chat.State != desk.Waiting || len(chat.Rung) != 1 || chat.Rung[0] != "ben" {
 		t.Errorf("the first is %s and rings for %q", chat.State, chat.Rung)
 	}
@@ -57,22 +59,27 @@ func TestSignOutWithChats(t *testing.T) {
 func TestEndOfShift(t *testing.T) {
 	l := newLibrary(t)
 	mine := func(id, text string) uint64 {
-		n := l.patronMails(id, text)
+		n := l.ingestPatronMail(id, text)
 		l.do("ana", &desk.AssignTicket{Ticket: n, To: "ana"})
 		return n
 	}
-	stays, toLena, toAll, answered := mine("1", "May I renew?"), mine("2", "Is room 3 free?"), mine("3", "Have you maps?"), mine("4", "Are you open?")
+
+	stays := mine("1", "May I renew?")
+	toLena := mine("2", "Is room 3 free?")
+	toAll := mine("3", "Have you maps?")
+	answered := mine("4", "Are you open?")
 	l.do("ana", &desk.ReplyTicket{Ticket: answered, Text: "Yes."})
 	ana := l.as("ana")
 	p := ana.get("/sign-out/chats")
-	p.says(t, http.StatusOK, "End of shift", "Tickets waiting for you", "Anybody in Reference", "Lena")
-	if p.has(ticketField(answered)) || !p.has(ticketField(stays)) {
+	p.assertContains(t, http.StatusOK, "End of shift", "Tickets waiting for you", "Anybody in Reference", "Lena")
+	if p.hasField(ticketField(answered)) || !p.hasField(ticketField(stays)) {
 		t.Error("the page lists the wrong tickets")
 	}
-	ana.post("/sign-out/chats", ticketField(toLena), "to:nobody").says(t, http.StatusConflict, "can’t have tickets", "You are still signed in")
-	ana.follow("/sign-out/chats", ticketField(stays), "", ticketField(toLena), "to:lena", ticketField(toAll), "department").says(t, http.StatusOK, "You are signed out")
+
+	ana.post("/sign-out/chats", ticketField(toLena), "to:nobody").assertContains(t, http.StatusConflict, "can’t have tickets", "You are still signed in")
+	ana.postAndFollow("/sign-out/chats", ticketField(stays), "", ticketField(toLena), "to:lena", ticketField(toAll), "department").assertContains(t, http.StatusOK, "You are signed out")
 	for n, want := range map[uint64]string{stays: "ana", toLena: "lena", toAll: "", answered: "ana"} {
-		if got := l.ticketNow(n).Assignee; got != want {
+		if got := l.readTicket(n).Assignee; got != want {
 			t.Errorf("ticket %d is %q's, want %q", n, got, want)
 		}
 	}
@@ -80,48 +87,50 @@ func TestEndOfShift(t *testing.T) {
 
 func ticketField(n uint64) string { return "ticket-" + decimal(n) }
 
-// has reports whether the page has a form field.
-func (p page) has(field string) bool { return strings.Contains(p.body, `name="`+field+`"`) }
+// hasField reports whether the page has the named form field.
+func (p page) hasField(field string) bool { return strings.Contains(p.body, `name="`+field+`"`) }
 
 // TestBrowserSignOut signs out of one browser of two, which leaves nobody alone, then out of the other.
 func TestBrowserSignOut(t *testing.T) {
 	v := newLive(t)
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`$("#start-here") && !$("#start-here").hidden`)
+	s.waitFor(`$("#start-here") && !$("#start-here").hidden`)
 	s.click("#start")
-	s.until(`$("#duty").textContent.startsWith("You are on")`)
-	n, m := v.ask("p1", "Gita", "Have you a map of Willowmere from before 1900?"), v.ask("p2", "Jo", "And films?")
+	s.waitFor(`$("#duty").textContent.startsWith("You are on")`)
+	n := v.openChat("p1", "Gita", "Have you a map of Willowmere from before 1900?")
+	m := v.openChat("p2", "Jo", "And films?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	v.do("ana", &desk.ClaimChat{Chat: m})
 	v.do("ana", &desk.SetContact{Chat: m, Email: "jo@example.org"})
 
-	v.as("ana").follow("/sign-out").says(t, http.StatusOK, "You keep your 2 chats")
+	v.as("ana").postAndFollow("/sign-out").assertContains(t, http.StatusOK, "You keep your 2 chats")
 	s.run(`$('form[action="/sign-out"]').requestSubmit()`)
-	s.until(`location.pathname === "/sign-out/chats" && all("select").length === 2`)
-	s.look("sign-out")
+	s.waitFor(`location.pathname === "/sign-out/chats" && all("select").length === 2`)
+	s.checkLayout("sign-out")
 	s.run(`$("#chat-2").value = "mail", $("#chat-2").form.requestSubmit()`)
-	s.until(`location.pathname === "/sign-in" && document.body.textContent.includes("You are signed out")`)
+	s.waitFor(`location.pathname === "/sign-in" && document.body.textContent.includes("You are signed out")`)
 	if chat := v.chat(n); chat.State != desk.Waiting {
 		t.Errorf("the first is %s", chat.State)
 	}
 	// Whoever signs in again at once is rung.
 	s.signIn("ana")
-	s.until(`$("#ring") && !$("#ring").hidden && $("#ring").textContent.includes("Gita")`)
+	s.waitFor(`$("#ring") && !$("#ring").hidden && $("#ring").textContent.includes("Gita")`)
 }
 
-// TestBrowserHandOverAndStay does what was chosen for chats and tickets, and leaves the person signed in and off duty.
+// TestBrowserHandOverAndStay does what was chosen for chats and tickets, and leaves the person
+// signed in and off duty.
 func TestBrowserHandOverAndStay(t *testing.T) {
 	v := newLive(t, lastingSessions)
-	k := v.patronMails("1", "May I renew?")
+	k := v.ingestPatronMail("1", "May I renew?")
 	v.do("ana", &desk.AssignTicket{Ticket: k, To: "ana"})
-	s, chats := onDuty(t, v, "Gita")
+	s, chats := startShift(t, v, "Gita")
 	s.open("/sign-out/chats")
-	s.until(`$("#duty").textContent.startsWith("You are on")`)
+	s.waitFor(`$("#duty").textContent.startsWith("You are on")`)
 	s.run(`$("#chat-` + decimal(chats[0]) + `").value = "to:ben", $("#` + ticketField(k) + `").value = "to:lena"`)
 	s.click("[name=stay]")
-	s.until(`location.pathname === "/board" && $(".flash").textContent.includes("You are still signed in.") && $("#duty").textContent.startsWith("You are off")`)
-	if chat := v.chat(chats[0]); chat.State != desk.Waiting || !slices.Equal(chat.Rung, []string{"ben"}) || v.ticketNow(k).Assignee != "lena" {
-		t.Errorf("the chat is %s and rings for %v; the ticket is with %q", chat.State, chat.Rung, v.ticketNow(k).Assignee)
+	s.waitFor(`location.pathname === "/board" && $(".flash").textContent.includes("You are still signed in.") && $("#duty").textContent.startsWith("You are off")`)
+	if chat := v.chat(chats[0]); chat.State != desk.Waiting || !slices.Equal(chat.Rung, []string{"ben"}) || v.readTicket(k).Assignee != "lena" {
+		t.Errorf("the chat is %s and rings for %v; the ticket is with %q", chat.State, chat.Rung, v.readTicket(k).Assignee)
 	}
 }

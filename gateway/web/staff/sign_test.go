@@ -21,41 +21,47 @@ func TestSignIn(t *testing.T) {
 	if p := v.get("/devices"); p.status != http.StatusSeeOther || p.location() != "/sign-in?next=%2Fdevices" {
 		t.Fatalf("signed out: %d to %q", p.status, p.location())
 	}
-	v.get("/sign-in?next=%2Fdevices").says(t, http.StatusOK, "Sign in", "Forgot your password?")
+
+	v.get("/sign-in?next=%2Fdevices").assertContains(t, http.StatusOK, "Sign in", "Forgot your password?")
 	for _, wrong := range [][2]string{{"ana", "something else entirely"}, {"nobody", password}, {"ana@other.example", password}, {"", ""}} {
 		p := v.post("/sign-in", "username", wrong[0], "password", wrong[1])
-		p.says(t, http.StatusUnprocessableEntity, "name or password isn't right")
+		p.assertContains(t, http.StatusUnprocessableEntity, "name or password isn't right")
 		if len(v.cookies) != 0 {
-			t.Errorf("%q: a cookie", wrong[0])
+			t.Errorf("%q: got a cookie, want none", wrong[0])
 		}
-		l.pages.service.Accounts = renewed(t, l) // its delays are not what this is about
+		l.pages.service.Accounts = newAccountService(t, l) // its delays are not what this is about
 	}
+
 	p := v.post("/sign-in", "username", " Ana@desk.example ", "password", password, "next", "/devices")
 	if p.status != http.StatusSeeOther || p.location() != "/devices" {
-		t.Fatalf("%d to %q: %s", p.status, p.location(), p.text())
+		t.Fatalf("got %d to %q, want 303 to /devices: %s", p.status, p.location(), p.text())
 	}
+
 	c := v.cookies["__Host-refdesk"]
 	if c == nil || !c.Secure || !c.HttpOnly || c.SameSite != http.SameSiteLaxMode || c.Path != "/" || c.Domain != "" {
-		t.Fatalf("cookie %+v", c)
+		t.Fatalf("cookie = %+v, want Secure, HttpOnly, SameSite=Lax, Path=/ and no Domain", c)
 	}
+
 	l.read(func(rd desk.Reader) error {
 		s := rd.WebSessions("ana")
 		if len(s) != 1 || s[0].Hash == c.Value || s[0].Hash != account.HashToken(c.Value) {
-			t.Errorf("sessions %+v", s)
+			t.Errorf("sessions = %+v, want one, stored under the token's hash", s)
 		}
 		return nil
 	})
-	v.get("/devices").says(t, http.StatusOK, "Ana Lima", "ana@desk.example")
+
+	v.get("/devices").assertContains(t, http.StatusOK, "Ana Lima", "ana@desk.example")
 	if p := v.get("/sign-in"); p.status != http.StatusSeeOther || p.location() != "/" {
 		t.Errorf("the sign-in page, signed in: %d %q", p.status, p.location())
 	}
+
 	old := v.cookies["__Host-refdesk"]
-	v.follow("/sign-out").says(t, http.StatusOK, "You are signed out.")
+	v.postAndFollow("/sign-out").assertContains(t, http.StatusOK, "You are signed out.")
 	v.cookies["__Host-refdesk"] = old
 	if p := v.get("/devices"); p.status != http.StatusSeeOther {
 		t.Errorf("the old cookie still opens: %d", p.status)
 	}
-	v.follow("/sign-out").says(t, http.StatusOK, "You are signed out.")
+	v.postAndFollow("/sign-out").assertContains(t, http.StatusOK, "You are signed out.")
 }
 
 func TestHomeFollowsTheRole(t *testing.T) {
@@ -83,31 +89,36 @@ func TestCookies(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			v := l.visit()
-			v.base, v.remote = c.base, c.remote
+			v.base = c.base
+			v.remote = c.remote
 			r := httptest.NewRequest(http.MethodGet, c.base+"/sign-in", nil)
 			if c.forwarded != "" {
 				r.Header.Set("X-Forwarded-Proto", c.forwarded)
 			}
+
 			p := v.send(r)
 			if form := strings.Contains(p.body, `name="password"`); form != (c.want != "") {
-				t.Errorf("form: %v", form)
+				t.Errorf("password form shown = %v, want %v", form, !form)
 			}
+
 			if c.want == "" {
-				p.says(t, http.StatusOK, "This connection is not encrypted", "https://staff.desk.example")
-				v.post("/sign-in", "username", "ana", "password", password).says(t, http.StatusForbidden, "not encrypted")
+				p.assertContains(t, http.StatusOK, "This connection is not encrypted", "https://staff.desk.example")
+				v.post("/sign-in", "username", "ana", "password", password).assertContains(t, http.StatusForbidden, "not encrypted")
 				if missing := strings.Contains(p.body, "trusted_proxies = "); missing != (c.forwarded != "" || strings.HasPrefix(c.remote, "127.")) {
 					t.Errorf("the proxy's line: %v", missing)
 				}
 				if len(v.cookies) != 0 {
-					t.Errorf("cookies %v", v.cookies)
+					t.Errorf("cookies = %v, want none", v.cookies)
 				}
+
 				return
 			}
+
 			v.post("/sign-in", "username", "ana", "password", password)
 			if got := v.cookies[c.want]; got == nil || got.Secure != strings.HasPrefix(c.want, "__Host-") || len(v.cookies) != 2 { // and that of the browser
-				t.Errorf("cookies %v", v.cookies)
+				t.Errorf("cookies = %v, want %s and the browser cookie", v.cookies, c.want)
 			}
-			v.get("/devices").says(t, http.StatusOK, "Ana Lima")
+			v.get("/devices").assertContains(t, http.StatusOK, "Ana Lima")
 		})
 	}
 }
@@ -115,52 +126,67 @@ func TestCookies(t *testing.T) {
 func TestSessionEnds(t *testing.T) {
 	l := newLibrary(t)
 	in := func(v *visitor) bool { return v.get("/devices").status == http.StatusOK }
-	ana, ben := l.as("ana"), l.as("ben")
+	ana := l.as("ana")
+	ben := l.as("ben")
+
 	advance := func(d time.Duration) {
 		t.Helper()
 		if err := l.store.Advance(d); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	advance(7 * time.Hour)
 	if !in(ana) { // more than half is over: this moves its end
 		t.Error("signed out after seven hours")
 	}
+
 	advance(7 * time.Hour)
 	if !in(ana) || in(ben) {
 		t.Error("twelve hours count from the last use")
 	}
+
 	advance(13 * time.Hour)
 	if in(ana) {
 		t.Error("still signed in after thirteen hours without use")
 	}
+
 	ana = l.as("ana")
-	l.admin(&desk.DisableStaff{Account: "ana"})
+	l.doAsAdmin(&desk.DisableStaff{Account: "ana"})
 	if in(ana) {
 		t.Error("a disabled account is still signed in")
 	}
-	l.visit().post("/sign-in", "username", "ana", "password", password).says(t, http.StatusUnprocessableEntity, "name or password isn't right")
+	l.visit().post("/sign-in", "username", "ana", "password", password).assertContains(t, http.StatusUnprocessableEntity, "name or password isn't right")
 }
 
-// TestRoleCountsAtOnce: another role ends the browser's sign-in, and the next one has the new rights only.
-func TestRoleCountsAtOnce(t *testing.T) {
+// TestRoleChangeEndsSession: another role ends the browser's sign-in, and the next one has the new
+// rights only.
+func TestRoleChangeEndsSession(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
-	v.get("/people").says(t, http.StatusOK, "People")
-	l.admin(&desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleOperator}})
+	v.get("/people").assertContains(t, http.StatusOK, "People")
+	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+		Account:    "rosa",
+		Name:       "Rosa",
+		PublicName: "Rosa",
+		Role:       desk.RoleOperator,
+	}})
+
 	if p := v.get("/people"); p.status != http.StatusSeeOther {
 		t.Errorf("still signed in: %d", p.status)
 	}
-	l.as("rosa").get("/people").says(t, http.StatusForbidden, "Your role does not allow this")
+	l.as("rosa").get("/people").assertContains(t, http.StatusForbidden, "Your role does not allow this")
 }
 
-// TestTooManyTries: whoever guesses is slowed down and reads a calm sentence; nobody is locked out for good.
-func TestTooManyTries(t *testing.T) {
+// TestSignInThrottling: whoever guesses is slowed down and reads a calm sentence; nobody is locked out
+// for good.
+func TestSignInThrottling(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := newLibrary(t)
 		var wg sync.WaitGroup
 		statuses := make([]page, 12)
 		begun := time.Now()
+
 		for i := range statuses {
 			wg.Go(func() {
 				v := l.visit()
@@ -170,16 +196,19 @@ func TestTooManyTries(t *testing.T) {
 				}
 			})
 		}
+
 		wg.Wait()
 		if time.Since(begun) < 10*time.Second {
 			t.Error("48 wrong passwords took no time")
 		}
+
 		p := page{}
 		for range 20 {
 			results := make([]page, 5)
 			for i := range results {
 				wg.Go(func() { results[i] = l.visit().post("/sign-in", "username", "ana", "password", "wrong as can be") })
 			}
+
 			wg.Wait()
 			for _, r := range results {
 				if r.status == http.StatusTooManyRequests {
@@ -187,10 +216,12 @@ func TestTooManyTries(t *testing.T) {
 				}
 			}
 		}
-		p.says(t, http.StatusTooManyRequests, "Please wait a minute")
+
+		p.assertContains(t, http.StatusTooManyRequests, "Please wait a minute")
 		if p.header.Get("Retry-After") == "" {
 			t.Error("no Retry-After")
 		}
+
 		time.Sleep(20 * time.Minute) // within the bubble
 		if p := l.visit().post("/sign-in", "username", "ana", "password", password); p.status != http.StatusSeeOther {
 			t.Errorf("the right password later: %d %s", p.status, p.text())
@@ -205,8 +236,9 @@ func TestCrossOrigin(t *testing.T) {
 	for _, h := range [][2]string{{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Site", "same-site"}, {"Origin", "https://evil.example"}, {"Origin", "null"}} {
 		r := httptest.NewRequest(http.MethodPost, v.base+"/people/ana/disable", nil)
 		r.Header.Set(h[0], h[1])
-		v.send(r).says(t, http.StatusForbidden, "sent by a page of another site")
+		v.send(r).assertContains(t, http.StatusForbidden, "sent by a page of another site")
 	}
+
 	l.read(func(rd desk.Reader) error {
 		p, err := rd.StaffMember("ana")
 		if p.Disabled {
@@ -214,6 +246,7 @@ func TestCrossOrigin(t *testing.T) {
 		}
 		return err
 	})
+
 	r := httptest.NewRequest(http.MethodPost, v.base+"/people/ana/disable", nil)
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	if p := v.send(r); p.status != http.StatusSeeOther {
@@ -231,23 +264,24 @@ func TestHeaders(t *testing.T) {
 				t.Errorf("%s: policy %q", path, csp)
 			}
 			if h.Get("Cross-Origin-Opener-Policy") != "same-origin" || h.Get("Cache-Control") != "no-store" || h.Get("Referrer-Policy") != "same-origin" {
-				t.Errorf("%s: %v", path, h)
+				t.Errorf("%s: headers = %v, want same-origin policies and no-store", path, h)
 			}
 		}
 	}
 }
 
-func TestProgramsGetProblems(t *testing.T) {
+func TestJSONErrorResponses(t *testing.T) {
 	l := newLibrary(t)
 	v := l.visit()
 	v.accept = "application/json"
 	if p := v.get("/people"); p.status != http.StatusUnauthorized || !strings.Contains(p.body, `"code":"unauthorized"`) {
-		t.Errorf("%d %s", p.status, p.body)
+		t.Errorf("got %d %s, want 401 unauthorized", p.status, p.body)
 	}
+
 	ana := l.as("ana")
 	ana.accept = "application/json"
 	if p := ana.get("/people"); p.status != http.StatusForbidden || !strings.Contains(p.body, `"code":"forbidden"`) {
-		t.Errorf("%d %s", p.status, p.body)
+		t.Errorf("got %d %s, want 403 forbidden", p.status, p.body)
 	}
 }
 
@@ -256,27 +290,30 @@ func TestNoQuorum(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
 	l.store.Refuse(&desk.Error{Code: desk.NoQuorum})
-	v.get("/people").says(t, http.StatusOK, "Ana Lima")
+	v.get("/people").assertContains(t, http.StatusOK, "Ana Lima")
 	p := v.post("/people/ana/disable")
-	p.says(t, http.StatusServiceUnavailable, "can't agree at the moment")
+	p.assertContains(t, http.StatusServiceUnavailable, "can't agree at the moment")
 	if p.header.Get("Retry-After") == "" {
 		t.Error("no Retry-After")
 	}
-	l.visit().post("/sign-in", "username", "ana", "password", password).says(t, http.StatusServiceUnavailable, "can't agree")
+
+	l.visit().post("/sign-in", "username", "ana", "password", password).assertContains(t, http.StatusServiceUnavailable, "can't agree")
 }
 
-// TestFormsAreTakenOnce: the second press of a button does nothing more, and the same form with other words is refused.
-func TestFormsAreTakenOnce(t *testing.T) {
+// TestFormsAreIdempotent: the second press of a button does nothing more, and the same form with
+// other words is refused.
+func TestFormsAreIdempotent(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("lena")
 	key := v.get("/replies").value("key")
 	if len(key) < 20 {
-		t.Fatalf("key %q", key)
+		t.Fatalf("key = %q, want at least 20 characters", key)
 	}
+
 	for range 2 {
-		v.follow("/replies", "key", key, "name", "hello", "text", "Hello!").says(t, http.StatusOK, "“hello” is saved")
+		v.postAndFollow("/replies", "key", key, "name", "hello", "text", "Hello!").assertContains(t, http.StatusOK, "“hello” is saved")
 	}
-	v.post("/replies", "key", key, "name", "hello", "text", "Goodbye!").says(t, http.StatusConflict, "This has already been dealt with")
+	v.post("/replies", "key", key, "name", "hello", "text", "Goodbye!").assertContains(t, http.StatusConflict, "This has already been dealt with")
 }
 
 func TestBadForms(t *testing.T) {
@@ -297,15 +334,15 @@ func TestBadForms(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := httptest.NewRequest(http.MethodPost, v.base+"/replies", strings.NewReader(c.body))
 			r.Header.Set("Content-Type", c.kind)
-			v.send(r).says(t, c.status)
+			v.send(r).assertContains(t, c.status)
 		})
 	}
 }
 
-// renewed is a sign-in without a memory of failures.
-func renewed(t testing.TB, l *library) *account.Service {
+// newAccountService returns an account service without recorded failures.
+func newAccountService(t testing.TB, l *library) *account.Service {
 	t.Helper()
-	s, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, devices{l.store})
+	s, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, deviceStore{l.store})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,11 +13,12 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// TestBrowserNodeFallsSilent pulls the cable of a staff page's node, behind an address that leads to another one from then on: no connection
-// is closed, and the page is back all the same. Then the desk loses its majority.
+// TestBrowserNodeFallsSilent pulls the cable of a staff page's node, behind an address that leads
+// to another one from then on: no connection is closed, and the page is back all the same. Then the
+// desk loses its majority.
 func TestBrowserNodeFallsSilent(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
-	n := v.ask("p1", "Mia", "Hello?")
+	n := v.openChat("p1", "Mia", "Hello?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	relay := testenv.NewRelay(t, v.srv.Listener.Addr().String())
 	v.srv.URL = "http://" + relay.Addr
@@ -25,54 +26,61 @@ func TestBrowserNodeFallsSilent(t *testing.T) {
 	s.signIn("ana")
 	s.click("#start")
 	s.click("#list-mine .chat-row")
-	s.until(`all("#pane-lines li").length === 1`)
+	s.waitFor(`all("#pane-lines li").length === 1`)
 	relay.Silence()
-	v.patron("p1", n, "l2", "Can you hear me?")
-	s.until(`all("#pane-lines li").length === 2 && $("#dock-link").textContent === ""`)
+	v.postAsPatron("p1", n, "l2", "Can you hear me?")
+	s.waitFor(`all("#pane-lines li").length === 2 && $("#dock-link").textContent === ""`)
 
 	v.store.Refuse(&desk.Error{Code: desk.NoQuorum})
 	s.say("Yes")
-	s.until(`$("#dock-link").textContent.startsWith("The desk can’t confirm anything right now.") && $("#pane-lines .draft .meta").textContent === "not sent yet"`)
+	s.waitFor(`$("#dock-link").textContent.startsWith("The desk can’t confirm anything right now.") && $("#pane-lines .draft .meta").textContent === "not sent yet"`)
 	v.store.Refuse(nil)
-	s.until(`$("#dock-link").textContent === "" && all("#pane-lines .mine .tick").length === 1`)
+	s.waitFor(`$("#dock-link").textContent === "" && all("#pane-lines .mine .tick").length === 1`)
 }
 
-// TestFormsComeBackWhole sends forms while the desk can't confirm anything: they come back with what was written, and are taken once.
-func TestFormsComeBackWhole(t *testing.T) {
+// TestFormsArePreservedWithoutQuorum sends forms while the desk can't confirm anything: they come back with
+// what was written, and are taken once.
+func TestFormsArePreservedWithoutQuorum(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
 	const text = "The scanner on the 2nd floor\r\nblinks <b>red</b> & \"beeps\"."
 	fields := []string{"key", "form-key-0001", "department", "reference", "subject", "Scanner", "email", "mia@example.org", "text", text}
 	l.store.Refuse(&desk.Error{Code: desk.NoQuorum})
 	p := ana.post("/tickets/new", fields...)
-	p.says(t, http.StatusServiceUnavailable, "Nothing that you wrote is lost")
+	p.assertContains(t, http.StatusServiceUnavailable, "Nothing that you wrote is lost")
+
 	for _, want := range []string{`action="/tickets/new"`, `name="key" value="form-key-0001"`, `name="email" value="mia@example.org"`, "blinks &lt;b&gt;red&lt;/b&gt; &amp; &#34;beeps&#34;.</textarea>"} {
 		if !strings.Contains(p.body, want) {
 			t.Errorf("the page lacks %s", want)
 		}
 	}
+
 	if p := ana.post("/password", "old", "x y", "password", "a secret that mustn't stand there", "again", "x"); strings.Contains(p.body, "a secret") {
 		t.Error("a password stands in the page")
 	}
+
 	l.store.Refuse(nil)
-	first, second := ana.post("/tickets/new", fields...), ana.post("/tickets/new", fields...)
+	first := ana.post("/tickets/new", fields...)
+	second := ana.post("/tickets/new", fields...)
 	if first.status != http.StatusSeeOther || first.location() != second.location() {
 		t.Errorf("sent again: %d to %s, and once more to %s", first.status, first.location(), second.location())
 	}
 }
 
-// TestReadOnOneReadOnAll reads a chat on one of ana's pages: her other page learns it, and one on which she signs in later.
-func TestReadOnOneReadOnAll(t *testing.T) {
+// TestReadMarkersSyncAcrossPages reads a chat on one of ana's pages: her other page learns it, and one on
+// which she signs in later.
+func TestReadMarkersSyncAcrossPages(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Mia", "Hello?")
+	n := v.openChat("p1", "Mia", "Hello?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
-	seq := float64(v.patron("p1", n, "l2", "Anybody?").Seq)
-	one, two := v.board(v.session("ana"), obj{"show": "online"}), v.board(v.session("ana"), obj{"page": "another-page-01", "show": "online"})
+	seq := float64(v.postAsPatron("p1", n, "l2", "Anybody?").Seq)
+	one := v.openBoard(v.session("ana"), obj{"show": "online"})
+	two := v.openBoard(v.session("ana"), obj{"page": "another-page-01", "show": "online"})
 	one.send(obj{"type": "open", "chat": n})
-	one.until("chat")
+	one.waitFor("chat")
 	one.send(obj{"type": "got", "chat": n, "seq": seq})
-	two.until("read", has("chat", float64(n)), has("seq", seq))
-	v.board(v.session("ana"), obj{"page": "another-page-02", "show": "online"}).until("read", has("seq", seq))
+	two.waitFor("read", has("chat", float64(n)), has("seq", seq))
+	v.openBoard(v.session("ana"), obj{"page": "another-page-02", "show": "online"}).waitFor("read", has("seq", seq))
 	v.pages.Read("ana", n, uint64(seq)+5) // another node says so
-	one.until("read", has("seq", seq+5))
+	one.waitFor("read", has("seq", seq+5))
 }

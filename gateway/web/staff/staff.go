@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package staff has the web pages for staff: sign-in, the board, tickets, and the administration of a desk. All of them work as
-// plain forms (POST, redirect, GET); scripts only make them faster.
+// Package staff serves the staff web interface: sign-in, the board, tickets and administration. All
+// pages work as plain forms (POST, redirect, GET), and JavaScript only enhances them.
 //
-// Start reading at the table of routes (routes.go). A cookie identifies who is signed in; the desk stores its SHA-256
-// (desk.WebSession), so that every node knows it. The table has the lowest role for each page. What a person may do beyond that
-// is up to desk.Can, since every read and every command is done as that person.
+// Start reading at the routing tables in routes.go, which give each route's minimum role. Handlers
+// read and write as the signed-in user, so desk.Can makes all finer permission checks. The session
+// cookie's SHA-256 hash is replicated (desk.WebSession), so every node can authenticate a request.
 package staff
 
 import (
@@ -29,14 +29,15 @@ type Deps struct {
 	Frame    *web.Server
 	Store    desk.Store
 	Accounts *account.Service
-	Provider func() *signon.OIDC // where staff may sign in as well; nil, or returning nil: nowhere
-	Rules    func() signon.Rules // maps its groups to roles; nil: none do
-	// Directory returns the issuer of people who sign in with a directory's passwords; nil, or returning "": there is none.
+	Provider func() *signon.OIDC // returns the OIDC provider, or nil; optional
+	Rules    func() signon.Rules // maps groups to roles; optional
+	// Directory returns the issuer of LDAP identities, or "". It is optional.
 	Directory func() string
 	Board     board.Deps
 	Tickets   tickets.Deps
 	Admin     admin.Deps
-	// Console interprets what staff type. nil: the pages create their own. Sharing it with the XMPP front end shares the numbered lists.
+	// Console runs staff commands. If nil, New creates one. Sharing it with the XMPP front end
+	// gives both the same numbered lists.
 	Console *console.Console
 }
 
@@ -53,8 +54,11 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 	if deps.Frame == nil || deps.Store == nil || deps.Accounts == nil {
 		return nil, errors.New("staff: the pages need a frame, a store and accounts")
 	}
+
 	s := session.New(cfg, deps.Frame, deps.Store, deps.Accounts)
-	s.Provider, s.Directory, s.Rules = deps.Provider, deps.Directory, deps.Rules
+	s.Provider = deps.Provider
+	s.Directory = deps.Directory
+	s.Rules = deps.Rules
 	if s.Provider == nil {
 		s.Provider = func() *signon.OIDC { return nil }
 	}
@@ -67,30 +71,33 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 	if deps.Console == nil {
 		deps.Console = console.New(s.Store, s.Now, console.Options{})
 	}
+
 	s.Console = deps.Console.ForPages()
-	deps.Tickets.Files, deps.Admin.Uploads = deps.Board.Files, deps.Board.Files
+	deps.Tickets.Files = deps.Board.Files
+	deps.Admin.Uploads = deps.Board.Files
 	p := &Pages{s, board.New(s, deps.Board), tickets.New(s, deps.Tickets), admin.New(s, deps.Admin)}
 	p.mount()
 	return p, nil
 }
 
-// Run maintains the boards' desk sessions and mails links and warnings until ctx ends. It returns when all its
-// goroutines have ended.
+// Run maintains the boards' desk sessions and mails links and warnings until ctx ends. It returns
+// when all its goroutines have ended.
 func (p *Pages) Run(ctx context.Context) error {
-	var warnings sync.WaitGroup
-	warnings.Go(func() { p.admin.MailOwners(ctx) })
+	var mailer sync.WaitGroup
+	mailer.Go(func() { p.admin.MailOwners(ctx) })
 	p.board.Run(ctx)
-	warnings.Wait()
+	mailer.Wait()
 	return nil
 }
 
-// Live lists the desk sessions of the boards on this node, including those that are just being opened.
+// Live returns the IDs of this node's board sessions, including those still being opened.
 func (p *Pages) Live() []string { return p.board.Live() }
 
-// Read records how far a member of staff has read a chat on another node.
+// Read applies a read marker received from another node.
 func (p *Pages) Read(account string, chat, seq uint64) { p.board.Read(account, chat, seq) }
 
-// WarnOfIdle warns somebody, once, that their account will soon be disabled because they don't sign in at the provider.
+// WarnOfIdle sends a one-time warning that an account will be disabled because its owner has not
+// signed in through OIDC recently.
 func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
 	return p.admin.WarnOfIdle(ctx, who)
 }

@@ -11,17 +11,18 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestAnswersByMail: an admin allows them, each person switches them on, and a ticket shows which answers came that way and which were not
-// sent to the patron.
+// TestAnswersByMail: an admin allows them, each person switches them on, and a ticket shows which
+// answers came that way and which were not sent to the patron.
 func TestAnswersByMail(t *testing.T) {
 	l := newLibrary(t)
-	ana, rosa := l.as("ana"), l.as("rosa")
+	ana := l.as("ana")
+	rosa := l.as("rosa")
 	if p := ana.get("/devices"); strings.Contains(p.text(), "Tickets by e-mail") {
 		t.Error("it is offered though the library doesn't allow it")
 	}
-	ana.follow("/devices/mail", "on", "1").says(t, http.StatusOK, "Your library has switched this off.")
-	rosa.get("/mail-accounts").says(t, http.StatusOK, "Answers by e-mail")
-	rosa.follow("/settings/staff.mail", "value", "on").says(t, http.StatusOK, "Everybody can switch it on for themselves", "No test has found out yet who checks senders")
+	ana.postAndFollow("/devices/mail", "on", "1").assertContains(t, http.StatusOK, "Your library has switched this off.")
+	rosa.get("/mail-accounts").assertContains(t, http.StatusOK, "Answers by e-mail")
+	rosa.postAndFollow("/settings/staff.mail", "value", "on").assertContains(t, http.StatusOK, "Everybody can switch it on for themselves", "No test has found out yet who checks senders")
 	var p desk.Staff
 	l.read(func(r desk.Reader) error {
 		member, err := r.StaffMember("ana")
@@ -30,13 +31,13 @@ func TestAnswersByMail(t *testing.T) {
 	})
 	p.Email = ""
 	l.do("rosa", &desk.SetStaff{Staff: p})
-	ana.get("/devices").says(t, http.StatusOK, "Your account has no e-mail address yet.")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Your account has no e-mail address yet.")
 	p.Email = "ana@library.example"
 	l.do("rosa", &desk.SetStaff{Staff: p})
-	ana.get("/devices").says(t, http.StatusOK, "Send me my tickets", "ana@library.example")
-	ana.follow("/devices/mail", "on", "1").says(t, http.StatusOK, "You get your tickets by e-mail.", "Stop these e-mails")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Send me my tickets", "ana@library.example")
+	ana.postAndFollow("/devices/mail", "on", "1").assertContains(t, http.StatusOK, "You get your tickets by e-mail.", "Stop these e-mails")
 
-	n := l.ticket("Is the library open?", "mara@patron.example")
+	n := l.openTicket("Is the library open?", "mara@patron.example")
 	var number uint64
 	l.read(func(r desk.Reader) error {
 		number = r.StaffMail("ana").Number
@@ -44,39 +45,57 @@ func TestAnswersByMail(t *testing.T) {
 	})
 	answer := func(id string, proven bool) {
 		l.do("", &desk.IngestStaffMail{Ticket: n, Number: number, Proven: proven, Mail: desk.IngestMail{
-			Group: "reference", Department: "reference", DedupeKey: id, From: "ana@library.example", Text: "Until nine, " + id, Kind: desk.MailHuman, Auth: desk.AuthPass, BodyHash: id,
+			Group:      "reference",
+			Department: "reference",
+			DedupeKey:  id,
+			From:       "ana@library.example",
+			Text:       "Until nine, " + id,
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
+			BodyHash:   id,
 		}})
 	}
 	answer("really", true)
-	ana.get(fmt.Sprintf("/tickets/%d", n)).says(t, http.StatusOK, "Until nine, really", "by e-mail", "Undo send")
+	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Until nine, really", "by e-mail", "Undo send")
 	answer("perhaps", false)
-	ana.get(fmt.Sprintf("/tickets/%d", n)).says(t, http.StatusOK, "Until nine, perhaps", "note, only staff see it",
+	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Until nine, perhaps", "note, only staff see it",
 		"This came from ana@library.example, but nobody could check who really sent it, so it wasn’t sent to the patron.")
 	l.do("", &desk.IngestMail{
-		Group: "reference", Department: "reference", DedupeKey: "her", From: "mara@patron.example", Text: "And tomorrow?", Kind: desk.MailHuman, Auth: desk.AuthUnknown, BodyHash: "her",
+		Group:      "reference",
+		Department: "reference",
+		DedupeKey:  "her",
+		From:       "mara@patron.example",
+		Text:       "And tomorrow?",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthUnknown,
+		BodyHash:   "her",
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
 	})
-	ana.get(fmt.Sprintf("/tickets/%d", n)).says(t, http.StatusOK, "Nobody has checked who sent the last e-mail.")
-	ana.follow("/devices/mail").says(t, http.StatusOK, "You no longer get tickets by e-mail.")
+	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Nobody has checked who sent the last e-mail.")
+	ana.postAndFollow("/devices/mail").assertContains(t, http.StatusOK, "You no longer get tickets by e-mail.")
 }
 
-// TestFormThatCameTooEarly: a form about a ticket that isn't there yet works once it is, and still counts once.
-func TestFormThatCameTooEarly(t *testing.T) {
+// TestFormRetryAfterNotFound: a form about a ticket that isn't there yet works once it is, and still
+// counts once.
+func TestFormRetryAfterNotFound(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	n := l.ticket("Is the library open?", "mara@patron.example")
+	n := l.openTicket("Is the library open?", "mara@patron.example")
 	at := fmt.Sprintf("/tickets/%d/note", n+1)
 	for range 2 {
-		ana.post(at, "text", "She called.", "key", "one").says(t, http.StatusNotFound)
+		ana.post(at, "text", "She called.", "key", "one").assertContains(t, http.StatusNotFound)
 	}
-	if next := l.ticket("And tomorrow?", "mara@patron.example"); next != n+1 {
+
+	if next := l.openTicket("And tomorrow?", "mara@patron.example"); next != n+1 {
 		t.Fatalf("the next ticket is %d", next)
 	}
+
 	before := len(l.entries(n + 1))
 	for range 2 {
-		ana.follow(at, "text", "She called.", "key", "one").says(t, http.StatusOK, "She called.")
+		ana.postAndFollow(at, "text", "She called.", "key", "one").assertContains(t, http.StatusOK, "She called.")
 	}
+
 	if got := len(l.entries(n+1)) - before; got != 1 {
-		t.Errorf("%d notes", got)
+		t.Errorf("got %d notes, want 1", got)
 	}
 }

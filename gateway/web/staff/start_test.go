@@ -13,16 +13,17 @@ func TestBrowserShiftStart(t *testing.T) {
 	v := newLive(t)
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`$("#news").textContent === "Nobody is waiting, and there is nothing left to do."`)
-	v.ask("p1", "Mia", "Where are the maps?")
-	n := v.ask("p2", "Noor", "Is the hall warm?")
-	if _, err := v.store.Do(t.Context(), desk.Request{Actor: patronHash("p2"), Command: &desk.LeaveChat{Chat: n}}); err != nil {
+	s.waitFor(`$("#news").textContent === "Nobody is waiting, and there is nothing left to do."`)
+	v.openChat("p1", "Mia", "Where are the maps?")
+	n := v.openChat("p2", "Noor", "Is the hall warm?")
+	if _, err := v.store.Do(t.Context(), desk.Request{Actor: patronActor("p2"), Command: &desk.LeaveChat{Chat: n}}); err != nil {
 		t.Fatal(err)
 	}
-	s.until(`all("#news li").map((li) => li.textContent).join() === "1 chat waiting,1 chat missed" && $("#news a").getAttribute("href") === "/missed"`)
+
+	s.waitFor(`all("#news li").map((li) => li.textContent).join() === "1 chat waiting,1 chat missed" && $("#news a").getAttribute("href") === "/missed"`)
 	s.click("#practise")
-	s.until(`$("#ring").textContent.includes("Robin") && $("#told").textContent.includes("A pretend patron is ringing for you")`)
-	s.look("practice")
+	s.waitFor(`$("#ring").textContent.includes("Robin") && $("#told").textContent.includes("A pretend patron is ringing for you")`)
+	s.checkLayout("practice")
 	s.click("#start")
-	s.until(`$("#start-here").hidden`)
+	s.waitFor(`$("#start-here").hidden`)
 }

@@ -11,47 +11,52 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// twoChats gives Ana a chat with Mia and one with Leo, and returns her board and a function that opens one of them there.
+// twoChats gives Ana a chat with Mia and one with Leo, and returns her board and a function that
+// opens one of them there.
 func twoChats(t *testing.T, v *live) (s *screen, mia, leo uint64, open func(uint64)) {
-	mia, leo = v.ask("p1", "Mia", "Where are the maps?"), v.ask("p2", "Leo", "This fee is wrong!")
+	mia, leo = v.openChat("p1", "Mia", "Where are the maps?"), v.openChat("p2", "Leo", "This fee is wrong!")
 	v.do("ana", &desk.ClaimChat{Chat: mia})
 	v.do("ana", &desk.ClaimChat{Chat: leo})
 	v.do("ana", &desk.SetContact{Chat: mia, Email: "mia@example.org"})
 	s = newScreen(t, v)
 	s.signIn("ana")
+
 	return s, mia, leo, func(n uint64) {
 		t.Helper()
 		s.click(`#list-mine [data-chat="` + decimal(n) + `"]`)
-		s.until(`$("#pane-title").textContent.startsWith("` + decimal(n) + ` ") && $("#pane-facts").textContent !== ""`)
+		s.waitFor(`$("#pane-title").textContent.startsWith("` + decimal(n) + ` ") && $("#pane-facts").textContent !== ""`)
 	}
 }
 
-// A held text that is changed or dropped is gone: after a look at another chat, on another device, and at the desk.
+// A held text that is changed or dropped is gone: after a look at another chat, on another device,
+// and at the desk.
 func TestBrowserHeldTextEnds(t *testing.T) {
 	v := newLive(t)
 	s, mia, leo, open := twoChats(t, v)
 	other := newScreen(t, v)
 	other.signIn("ana")
 	other.click(`#list-mine [data-chat="` + decimal(leo) + `"]`)
+
 	for button, left := range map[string]string{"#held-edit": "Hi Mia", "#held-drop": ""} {
 		open(leo)
 		s.run(`$("#pane-text").value = "Hi Mia", $("#pane-form").requestSubmit()`)
-		s.until(`!$("#held").hidden`)
-		other.until(`!$("#held").hidden`)
-		s.look("held")
+		s.waitFor(`!$("#held").hidden`)
+		other.waitFor(`!$("#held").hidden`)
+		s.checkLayout("held")
 		s.click(button)
-		other.until(`$("#held").hidden`)
+		other.waitFor(`$("#held").hidden`)
 		open(mia)
 		open(leo)
-		s.until(`$("#held").hidden && $("#pane-text").value === "` + left + `"`)
+		s.waitFor(`$("#held").hidden && $("#pane-text").value === "` + left + `"`)
 		_, err := v.store.Do(t.Context(), desk.Request{Actor: desk.StaffActor("ana", ""), Command: &desk.SendHeld{Chat: leo}})
 		if !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 			t.Errorf("after %s, sending it: %v", button, err)
 		}
 	}
+
 	v.do("ana", &desk.HoldText{Chat: leo, Text: "Hi Mia", Why: "slip"})
-	v.as("ana").follow(session.ChatURL(leo)+"/drop", "key", "drop-0123456789abc").says(t, http.StatusOK, "The text was dropped.")
-	other.until(`$("#held").hidden`)
+	v.as("ana").postAndFollow(session.ChatURL(leo)+"/drop", "key", "drop-0123456789abc").assertContains(t, http.StatusOK, "The text was dropped.")
+	other.waitFor(`$("#held").hidden`)
 }
 
 // The patron's card never shows the patron of another chat, and keeps what was typed with its own.
@@ -59,20 +64,20 @@ func TestBrowserCardStaysWithItsChat(t *testing.T) {
 	s, mia, leo, open := twoChats(t, newLive(t))
 	const card = `[$("#patron-name").value, $("#patron-email").value, $("#patron-card").value].join()`
 	open(mia)
-	s.until(card + ` === "Mia,mia@example.org,"`)
+	s.waitFor(card + ` === "Mia,mia@example.org,"`)
 	s.run(`$("#patron-card").focus()`)
 	s.press("0042")
 
 	s.run(`window.works = fetch, window.fetch = (url, how) => String(url).includes("/patron") ? Promise.reject(new Error()) : works(url, how)`)
 	open(leo)
-	s.until(card + ` === ",," && $("#patron-state").textContent === "" && $("#patron-said").textContent.includes("isn’t responding") && $("#patron-find").textContent === "Try again"`)
+	s.waitFor(card + ` === ",," && $("#patron-state").textContent === "" && $("#patron-said").textContent.includes("isn’t responding") && $("#patron-find").textContent === "Try again"`)
 	s.run(`window.fetch = works`)
 	s.click("#patron-find")
-	s.until(card + ` === "Leo,," && $("#patron-said").textContent === "" && $("#patron-find").hidden && $("#patron-save").hidden`) // the desk has no directory
+	s.waitFor(card + ` === "Leo,," && $("#patron-said").textContent === "" && $("#patron-find").hidden && $("#patron-save").hidden`) // the desk has no directory
 
 	s.open("/board")
 	open(mia)
-	s.until(card + ` === "Mia,mia@example.org,0042" && $("#patron-said").textContent === "Not saved yet."`)
+	s.waitFor(card + ` === "Mia,mia@example.org,0042" && $("#patron-said").textContent === "Not saved yet."`)
 	s.click("#patron-save")
-	s.until(`$("#patron-said").textContent === "Saved." && sessionStorage.getItem("refdesk:board:cards") === "{}"`)
+	s.waitFor(`$("#patron-said").textContent === "Saved." && sessionStorage.getItem("refdesk:board:cards") === "{}"`)
 }

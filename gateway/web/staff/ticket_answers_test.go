@@ -10,15 +10,15 @@ import (
 // TestBrowserTicketAnswers puts an answer at hand into a ticket's answer, below what is written already.
 func TestBrowserTicketAnswers(t *testing.T) {
 	v := newLive(t)
-	n := v.ticket("Can I renew this?", "mia@patron.example")
+	n := v.openTicket("Can I renew this?", "mia@patron.example")
 	s := newScreen(t, v)
 	s.Inject(cannedAnswers)
 	s.signIn("ana")
 	s.open(fmt.Sprintf("/tickets/%d", n))
-	s.until(`all("#at-hand-list button").length === 2`)
+	s.waitFor(`all("#at-hand-list button").length === 2`)
 	s.run(`$("#text").focus()`)
 	s.press("Dear Mia,")
 	s.click("#at-hand-list button")
-	s.until(`$("#text").value === "Dear Mia,\n\nOn your account page, under Loans." && document.activeElement === $("#text")`)
-	s.look("ticket answers")
+	s.waitFor(`$("#text").value === "Dear Mia,\n\nOn your account page, under Loans." && document.activeElement === $("#text")`)
+	s.checkLayout("ticket answers")
 }

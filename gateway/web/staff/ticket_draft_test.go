@@ -16,15 +16,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestTheAnswerWaitsForAnotherPress: something came in while it was written, from the patron or from a colleague who pressed “Send answer” at the
-// same time. It is shown beside what was typed, and the next press sends it.
-func TestTheAnswerWaitsForAnotherPress(t *testing.T) {
+// TestNewEntriesRequireResubmittingReply: something came in while it was written, from the patron or
+// from a colleague who pressed “Send answer” at the same time. It is shown beside what was typed,
+// and the next press sends it.
+func TestNewEntriesRequireResubmittingReply(t *testing.T) {
 	for name, tc := range map[string]struct {
 		news func(l *library, n uint64, p page)
 		says string
 	}{
 		"the patron": {func(l *library, n uint64, _ page) {
-			l.patronMails("2", "Do NOT renew!", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+			l.ingestPatronMail("2", "Do NOT renew!", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 		}, "Do NOT renew!"},
 		"a colleague": {func(l *library, n uint64, _ page) {
 			lena := l.as("lena")
@@ -34,57 +35,63 @@ func TestTheAnswerWaitsForAnotherPress(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLibrary(t)
-			n := l.patronMails("1", "Please renew my books.")
+			n := l.ingestPatronMail("1", "Please renew my books.")
 			ana := l.as("ana")
 			p := ana.get(ticketURL(n))
 			tc.news(l, n, p)
-			p = ana.answers(n, p, "Renewed.")
-			p.says(t, http.StatusUnprocessableEntity, "Not sent yet, because this has come in since you began.", "Renewed.")
+			p = ana.postReply(n, p, "Renewed.")
+			p.assertContains(t, http.StatusUnprocessableEntity, "Not sent yet, because this has come in since you began.", "Renewed.")
 			if i := strings.Index(p.text(), "Not sent yet"); !strings.Contains(p.text()[i:], tc.says) {
 				t.Error("the new message doesn't stand beside the answer")
 			}
+
 			ana.sends(t, n, p, "Renewed.")
 		})
 	}
 }
 
-// answers sends an answer with the fields of a ticket's page.
-func (v *visitor) answers(n uint64, p page, text string) page {
+// postReply submits a reply with the hidden fields of the ticket page p.
+func (v *visitor) postReply(n uint64, p page, text string) page {
 	return v.post(ticketURL(n)+"/reply", "key", p.value("key"), "by", p.value("by"), "seen", p.value("seen"), "draft", p.value("draft"), "text", text)
 }
 
 // sends is answers if the answer has to go out.
 func (v *visitor) sends(t *testing.T, n uint64, p page, text string) {
 	t.Helper()
-	if p := v.answers(n, p, text); p.status != http.StatusSeeOther {
+	if p := v.postReply(n, p, text); p.status != http.StatusSeeOther {
 		t.Errorf("%q isn't sent: %d %s", text, p.status, p.text())
 	}
 }
 
-// TestDraftsGoWithTheirWriter: what was begun before something came in says so when it is opened again. What is left in a ticket of another
-// department can still be read and thrown away. A page of somebody else's keeps and sends nothing.
+// TestDraftsGoWithTheirWriter: what was begun before something came in says so when it is opened
+// again. What is left in a ticket of another department can still be read and thrown away. A page
+// of somebody else's keeps and sends nothing.
 func TestDraftsGoWithTheirWriter(t *testing.T) {
 	l := newLibrary(t)
-	n := l.patronMails("1", "Please renew my books.")
-	at, ana := ticketURL(n), l.as("ana")
+	n := l.ingestPatronMail("1", "Please renew my books.")
+	at := ticketURL(n)
+	ana := l.as("ana")
 	p := ana.get(at)
 	keep := func(v *visitor) page {
 		return v.post(at+"/kept", "by", p.value("by"), "seen", p.value("seen"), "draft", p.value("draft"), "text", "Dear Mia, I will", "note", "")
 	}
-	keep(ana).says(t, http.StatusOK)
+
+	keep(ana).assertContains(t, http.StatusOK)
 	lena := l.as("lena")
-	keep(lena).says(t, http.StatusForbidden, "Somebody else has signed in here.")
-	if p := lena.answers(n, p, "Dear Mia, I will"); p.status != http.StatusSeeOther || len(l.entries(n)) != 2 {
+	keep(lena).assertContains(t, http.StatusForbidden, "Somebody else has signed in here.")
+	if p := lena.postReply(n, p, "Dear Mia, I will"); p.status != http.StatusSeeOther || len(l.entries(n)) != 2 {
 		t.Errorf("lena sends what ana wrote: %d, %d entries", p.status, len(l.entries(n)))
 	}
-	l.patronMails("2", "Do NOT renew!", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-	ana.get(at).says(t, http.StatusOK, "This has come in since you began your draft:", "Dear Mia, I will")
+
+	l.ingestPatronMail("2", "Do NOT renew!", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	ana.get(at).assertContains(t, http.StatusOK, "This has come in since you began your draft:", "Dear Mia, I will")
 	if strings.Contains(ana.get(at).text(), "since you began") {
 		t.Error("what she has read is new for ever")
 	}
+
 	l.do("lena", &desk.AssignTicket{Ticket: n, Department: "digital"})
-	ana.get("/tickets").says(t, http.StatusOK, "is with another department now", "Dear Mia, I will")
-	if p := ana.follow(at + "/draft"); p.status != http.StatusOK || strings.Contains(p.text(), "Dear Mia") {
+	ana.get("/tickets").assertContains(t, http.StatusOK, "is with another department now", "Dear Mia, I will")
+	if p := ana.postAndFollow(at + "/draft"); p.status != http.StatusOK || strings.Contains(p.text(), "Dear Mia") {
 		t.Errorf("thrown away: %d %s", p.status, p.text())
 	}
 }
@@ -92,7 +99,7 @@ func TestDraftsGoWithTheirWriter(t *testing.T) {
 // typeIn writes a text into a field, as a keyboard does.
 func (s *screen) typeIn(field, text string) {
 	s.t.Helper()
-	s.until("$(" + strconv.Quote(field) + ")")
+	s.waitFor("$(" + strconv.Quote(field) + ")")
 	s.run(fmt.Sprintf(`(e => { e.value = %q; e.dispatchEvent(new Event("input", {bubbles: true})); })($(%q))`, text, field))
 }
 
@@ -102,18 +109,21 @@ func (v *live) drafted(account string, ticket uint64, text string) {
 	v.eventually("the draft is "+strconv.Quote(text), func() (ok bool) {
 		err := v.store.View(context.Background(), desk.StaffActor(account, ""), func(r desk.Reader) error {
 			d, err := r.Draft(ticket)
-			ok = err == nil && d.Text() == text || errors.Is(err, &desk.Error{Code: desk.NotFound}) && text == ""
+			ok = (err == nil && d.Text() == text) || (errors.Is(err, &desk.Error{Code: desk.NotFound}) && text == "")
 			return nil
 		})
 		return err == nil && ok
 	})
 }
 
-// TestBrowserWriting types in a ticket while colleagues look at it and at the list, and goes on on another page.
+// TestBrowserWriting types in a ticket while colleagues look at it and at the list, and goes on on
+// another page.
 func TestBrowserWriting(t *testing.T) {
 	v := newLive(t)
-	n := v.ticket("May I renew?", "a@example.org")
-	ana, lena, list := newScreen(t, v), newScreen(t, v), newScreen(t, v)
+	n := v.openTicket("May I renew?", "a@example.org")
+	ana := newScreen(t, v)
+	lena := newScreen(t, v)
+	list := newScreen(t, v)
 	ana.signIn("ana")
 	lena.signIn("lena")
 	list.signIn("lena")
@@ -121,29 +131,30 @@ func TestBrowserWriting(t *testing.T) {
 	lena.open(ticketURL(n))
 	list.open("/tickets")
 	const said = `$("[data-writers]") && $("[data-writers]").textContent === `
-	lena.until(`$("#dock") && ` + said + `""`)
-	list.until(`$("#dock") && ` + said + `""`)
+	lena.waitFor(`$("#dock") && ` + said + `""`)
+	list.waitFor(`$("#dock") && ` + said + `""`)
 	ana.typeIn("#text", "Dear Mia")
-	lena.until(said + `"Ana is writing…"`)
-	list.until(said + `"Ana is writing…" && !$("[data-writers]").hidden`)
+	lena.waitFor(said + `"Ana is writing…"`)
+	list.waitFor(said + `"Ana is writing…" && !$("[data-writers]").hidden`)
 	list.open("/tickets")
-	list.until(said + `"Ana is writing…"`)
+	list.waitFor(said + `"Ana is writing…"`)
 	ana.open("/tickets")
-	ana.until(`document.body.textContent.includes("You have a draft in ") && ` + said + `""`)
+	ana.waitFor(`document.body.textContent.includes("You have a draft in ") && ` + said + `""`)
 	ana.open(ticketURL(n))
-	ana.until(`$("#text") && $("#text").value === "Dear Mia"`)
+	ana.waitFor(`$("#text") && $("#text").value === "Dear Mia"`)
 	ana.typeIn("#text", "Dear Mia, yes.")
 	ana.run(`$("#reply").requestSubmit()`)
-	ana.until(`document.body.textContent.includes("Your answer is on its way") && $("#text").value === ""`)
-	lena.until(said + `""`)
-	list.until(said + `""`)
+	ana.waitFor(`document.body.textContent.includes("Your answer is on its way") && $("#text").value === ""`)
+	lena.waitFor(said + `""`)
+	list.waitFor(said + `""`)
 }
 
-// TestBrowserKeepsDrafts: what is typed survives that one leaves the page at once, signs out, or presses the wrong button. Whoever signs in in the same
-// browser neither keeps nor sends it in their name.
+// TestBrowserKeepsDrafts: what is typed survives that one leaves the page at once, signs out, or
+// presses the wrong button. Whoever signs in in the same browser neither keeps nor sends it in
+// their name.
 func TestBrowserKeepsDrafts(t *testing.T) {
 	v := newLive(t)
-	n := v.ticket("May I renew?", "a@example.org")
+	n := v.openTicket("May I renew?", "a@example.org")
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open(ticketURL(n))
@@ -152,37 +163,37 @@ func TestBrowserKeepsDrafts(t *testing.T) {
 	v.drafted("ana", n, "Dear Mia,")
 
 	s.open(ticketURL(n))
-	s.until(`$("#text") && $("#text").value === "Dear Mia," && !$("#throw-away").hidden && $("#get-back").hidden`)
+	s.waitFor(`$("#text") && $("#text").value === "Dear Mia," && !$("#throw-away").hidden && $("#get-back").hidden`)
 	s.click("#throw-away")
-	s.until(`$("#text").value === "" && $("#throw-away").hidden`)
+	s.waitFor(`$("#text").value === "" && $("#throw-away").hidden`)
 	v.drafted("ana", n, "")
 	s.click("#get-back")
-	s.until(`$("#text").value === "Dear Mia," && $("#get-back").hidden`)
+	s.waitFor(`$("#text").value === "Dear Mia," && $("#get-back").hidden`)
 	v.drafted("ana", n, "Dear Mia,")
 
 	s.run(`fetch("/sign-out", {method: "POST"}).then(() => (window.out = true))`) // on another tab
-	s.until(`window.out`)
+	s.waitFor(`window.out`)
 	s.typeIn("#text", "Dear Mia, yes.")
 	s.run(`$("#reply").requestSubmit()`)
-	s.until(`$("#draft-note").textContent.startsWith("You are signed out.") && $("#text").value === "Dear Mia, yes."`)
+	s.waitFor(`$("#draft-note").textContent.startsWith("You are signed out.") && $("#text").value === "Dear Mia, yes."`)
 	enter := func(account string) {
 		t.Helper()
 		s.run(fmt.Sprintf(`fetch("/sign-in", {method: "POST", body: new URLSearchParams({username: %q, password: %q})}).then(() => (window.is = %[1]q))`, account, password))
-		s.until(`window.is === ` + strconv.Quote(account))
+		s.waitFor(`window.is === ` + strconv.Quote(account))
 	}
 	enter("lena")
 	s.run(`$("#reply").requestSubmit()`)
-	s.until(`$("#draft-note").textContent.startsWith("Somebody else has signed in")`)
+	s.waitFor(`$("#draft-note").textContent.startsWith("Somebody else has signed in")`)
 	v.drafted("lena", n, "")
 	v.drafted("ana", n, "Dear Mia,")
 	enter("ana")
 	s.run(`$("#reply").requestSubmit()`)
-	s.until(`document.body.textContent.includes("Your answer is on its way") && $("#text").value === ""`)
+	s.waitFor(`document.body.textContent.includes("Your answer is on its way") && $("#text").value === ""`)
 	if all := v.entries(n); all[len(all)-1].By != "ana" || all[len(all)-1].Text != "Dear Mia, yes." {
 		t.Errorf("sent: %+v", all[len(all)-1])
 	}
 	s.Do(chromedp.NavigateBack())
-	s.until(`document.readyState === "complete" && $("#text") && $("#text").value === ""`)
+	s.waitFor(`document.readyState === "complete" && $("#text") && $("#text").value === ""`)
 	s.open("/tickets")
 	v.drafted("ana", n, "")
 
@@ -193,10 +204,10 @@ func TestBrowserKeepsDrafts(t *testing.T) {
 	s.typeIn("#text", "On the phone.")
 	v.drafted("ana", n, "On the phone.")
 	other.typeIn("#text", "At the desk.")
-	other.until(`$("#text").value === "On the phone.\n\nAt the desk." && $("#draft-note").textContent.startsWith("You have written here on another page")`)
+	other.waitFor(`$("#text").value === "On the phone.\n\nAt the desk." && $("#draft-note").textContent.startsWith("You have written here on another page")`)
 	v.drafted("ana", n, "On the phone.\n\nAt the desk.")
 	other.run(`$("#reply").requestSubmit()`)
-	other.until(`document.body.textContent.includes("Your answer is on its way")`)
+	other.waitFor(`document.body.textContent.includes("Your answer is on its way")`)
 	s.run(`$("#reply").requestSubmit()`)
-	s.until(`$("#wrong") && $(".to-answer blockquote").textContent.includes("At the desk.") && $("#text").value === "On the phone."`)
+	s.waitFor(`$("#wrong") && $(".to-answer blockquote").textContent.includes("At the desk.") && $("#text").value === "On the phone."`)
 }

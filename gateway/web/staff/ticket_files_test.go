@@ -39,72 +39,82 @@ func (l *library) attachedTo(n uint64) (names []string) {
 		}
 		return nil
 	})
+
 	return names
 }
 
-// TestTicketFilesWithoutScripts attaches a file, sends it with the answer, takes that back, and finds the file beside the draft.
+// TestTicketFilesWithoutScripts attaches a file, sends it with the answer, takes that back, and
+// finds the file beside the draft.
 func TestTicketFilesWithoutScripts(t *testing.T) {
 	l := newLibrary(t, signed)
-	n := l.ticket("Is there a map?", "mia@example.org")
+	n := l.openTicket("Is there a map?", "mia@example.org")
 	ana := l.as("ana")
 	at := ticketURL(n)
 	p := ana.upload(at+"/files", "file-key-1", "map.pdf", "%PDF-1.7")
 	if p.status != http.StatusSeeOther {
-		t.Fatalf("%d %s", p.status, p.text())
+		t.Fatalf("got %d %s, want 303", p.status, p.text())
 	}
+
 	again := ana.upload(at+"/files", "file-key-1", "map.pdf", "%PDF-1.7")
 	if again.location() != p.location() {
 		t.Error("an upload that is sent again becomes another file")
 	}
+
 	p = ana.get(strings.TrimSuffix(p.location(), "#head-reply"))
-	p.says(t, http.StatusOK, "Attached: map.pdf", "map.pdf 1 kB", "Ana Willow Library")
+	p.assertContains(t, http.StatusOK, "Attached: map.pdf", "map.pdf 1 kB", "Ana Willow Library")
 	file := p.value("file")
-	ana.follow(at+"/reply", "key", "reply-key-01", "text", "Here it is.", "file", file).says(t, http.StatusOK, "Here it is.", "map.pdf")
+	ana.postAndFollow(at+"/reply", "key", "reply-key-01", "text", "Here it is.", "file", file).assertContains(t, http.StatusOK, "Here it is.", "map.pdf")
 	e := l.entries(n)
+
 	l.read(func(rd desk.Reader) error { // colleagues read of it in their XMPP clients
 		if got := console.EntryText(rd, "ben", e[len(e)-1]); !strings.Contains(got, "[file: map.pdf") {
-			t.Errorf("told as %q", got)
+			t.Errorf("entry text = %q, want it to name map.pdf", got)
 		}
 		return nil
 	})
-	p = ana.follow(at+"/entries/"+decimal(e[len(e)-1].N)+"/undo", "key", "undo-key-01")
+
+	p = ana.postAndFollow(at+"/entries/"+decimal(e[len(e)-1].N)+"/undo", "key", "undo-key-01")
 	if p.value("file") != file {
 		t.Errorf("the draft has lost its file: %s", p.text())
 	}
+
 	// What isn't taken comes back with its text.
 	ana.post(at+"/reply", "key", "reply-key-02", "text", "Words that took long", "cc", "nonsense", "file", file).
-		says(t, http.StatusUnprocessableEntity, "Words that took long", "extra addresses", "map.pdf")
-	ana.post(at+"/reply", "key", "reply-key-03", "text", "x", "file", url.PathEscape("no such file")).says(t, http.StatusUnprocessableEntity, "Not sent: the file isn't here any more.")
+		assertContains(t, http.StatusUnprocessableEntity, "Words that took long", "extra addresses", "map.pdf")
+	ana.post(at+"/reply", "key", "reply-key-03", "text", "x", "file", url.PathEscape("no such file")).assertContains(t, http.StatusUnprocessableEntity, "Not sent: the file isn't here any more.")
 	if got := l.attachedTo(n); len(got) != 1 || got[0] != "undone map.pdf" {
 		t.Errorf("attached: %q", got)
 	}
-	l.as("dora").upload(at+"/files", "file-key-2", "map.pdf", "%PDF-1.7").says(t, http.StatusNotFound)
+	l.as("dora").upload(at+"/files", "file-key-2", "map.pdf", "%PDF-1.7").assertContains(t, http.StatusNotFound)
 }
 
-// TestBrowserTicketFiles drops, pastes and removes files, sees the signature, and sends at once: the answer waits for its files.
+// TestBrowserTicketFiles drops, pastes and removes files, sees the signature, and sends at once:
+// the answer waits for its files.
 func TestBrowserTicketFiles(t *testing.T) {
 	v := newLive(t, signed)
-	n := v.ticket("Is there a map?", "mia@patron.example")
+	n := v.openTicket("Is there a map?", "mia@patron.example")
 	s := newScreen(t, v)
 	s.Inject(webtest.Axe(t))
 	s.signIn("ana")
 	s.open(ticketURL(n))
-	s.until(`$("#attach") && $(".signature").innerText.includes("Willow Library")`)
+	s.waitFor(`$("#attach") && $(".signature").innerText.includes("Willow Library")`)
 	s.run(`$("#attach-input").files = ` + webtest.Files("map.pdf", "%PDF-1.7", "old map.pdf", "%PDF-1.7 old") + `.files, $("#attach-input").dispatchEvent(new Event("change"))`)
-	s.until(`all("#attached input[name=file]").length === 2`)
+	s.waitFor(`all("#attached input[name=file]").length === 2`)
 	s.click(`#attached [aria-label="Remove old map.pdf"]`)
 	s.run(`$("#attach-input").files = ` + webtest.Files("empty.txt", "") + `.files, $("#attach-input").dispatchEvent(new Event("change"))`)
-	s.until(`$("#attach-note").textContent === "Not attached: empty.txt is empty."`)
+	s.waitFor(`$("#attach-note").textContent === "Not attached: empty.txt is empty."`)
 	s.run(`$("#text").focus()`)
 	s.press("Here it is.")
-	s.both("ticket files")
+	s.checkBothWidths("ticket files")
+
 	s.run(`(() => {
 		const data = ` + webtest.Files("plan.png", string(webtest.Picture(8))) + `;
 		$("#text").dispatchEvent(new ClipboardEvent("paste", {clipboardData: data, bubbles: true, cancelable: true}));
 		$("#reply").requestSubmit();
 	})()`)
-	s.until(`$(".flash") && $(".flash").textContent.includes("on its way")`)
+
+	s.waitFor(`$(".flash") && $(".flash").textContent.includes("on its way")`)
 	if got := v.attachedTo(n); len(got) != 2 {
-		t.Errorf("sent with %q", got)
+		t.Errorf("attachments = %q, want 2", got)
 	}
 }

@@ -37,11 +37,11 @@ func (p page) to(words string) string {
 	return ""
 }
 
-// TestListOfTickets: who has waited longest comes first, whatever colleagues do to the tickets; what waits too long is marked; the filters have
-// numbers, and stay in the address.
+// TestListOfTickets: who has waited longest comes first, whatever colleagues do to the tickets;
+// what waits too long is marked; the filters have numbers, and stay in the address.
 func TestListOfTickets(t *testing.T) {
 	l := newLibrary(t)
-	l.admin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	l.do("lena", &desk.SetTicketPolicy{Department: "reference", AnswerWithin: 16})
 	later := func(d time.Duration) {
 		t.Helper()
@@ -49,11 +49,11 @@ func TestListOfTickets(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	first := l.ticket("Lost card", "a@example.org")
+	first := l.openTicket("Lost card", "a@example.org")
 	later(7 * 24 * time.Hour)
-	second := l.ticket("Scanner", "b@example.org")
+	second := l.openTicket("Scanner", "b@example.org")
 	later(time.Hour)
-	third := l.ticket("Parking", "c@example.org")
+	third := l.openTicket("Parking", "c@example.org")
 	l.do("ana", &desk.TagTicket{Ticket: first, Tags: []string{"renewals"}})
 	l.do("ana", &desk.AssignTicket{Ticket: second, To: "ben"})
 	ana := l.as("ana")
@@ -63,14 +63,15 @@ func TestListOfTickets(t *testing.T) {
 		for _, n := range want {
 			all = append(all, fmt.Sprint(n))
 		}
+
 		p := ana.get(at)
 		if diff := cmp.Diff(all, rows(p)); diff != "" {
-			t.Errorf("%s: %s", at, diff)
+			t.Errorf("%s: rows (-want +got): %s", at, diff)
 		}
 		return p
 	}
 	p := order("/tickets", first, second, third)
-	p.says(t, http.StatusOK, "Waiting for us 3", "overdue", "Overdue 1", "Nobody 2", "Ben 1", "renewals 1")
+	p.assertContains(t, http.StatusOK, "Waiting for us 3", "overdue", "Overdue 1", "Nobody 2", "Ben 1", "renewals 1")
 	if n := strings.Count(p.body, `class="state late"`); n != 1 {
 		t.Errorf("%d tickets are overdue", n)
 	}
@@ -78,39 +79,42 @@ func TestListOfTickets(t *testing.T) {
 	order(p.to("Ben"), second)
 	p = order(p.to("Nobody"), first, third)
 	p = order(p.to("renewals"), first)
-	p.says(t, http.StatusOK, "Waiting for us 1")
+	p.assertContains(t, http.StatusOK, "Waiting for us 1")
 
 	// From the list into a ticket, on to the next, and back.
 	p = ana.get(ana.get("/tickets?whose=nobody").to(fmt.Sprint(first)))
-	p.says(t, http.StatusOK, fmt.Sprintf("Next: %d Parking", third))
+	p.assertContains(t, http.StatusOK, fmt.Sprintf("Next: %d Parking", third))
 	if back := p.link(`accesskey="b"`); back != fmt.Sprintf("/tickets?whose=nobody#t-%d", first) {
 		t.Errorf("back leads to %s", back)
 	}
 	l.do("ana", &desk.ReplyTicket{Ticket: first, Text: "Here it is."})
 	p = ana.get(ana.get("/tickets").to(fmt.Sprint(second)))
 	l.do("ana", &desk.ReplyTicket{Ticket: second, Text: "Upstairs."})
-	ana.get(p.to("Next:")).says(t, http.StatusOK, "Parking")
+	ana.get(p.to("Next:")).assertContains(t, http.StatusOK, "Parking")
 	p = order("/tickets?state=pending", second, first)
 	r := httptest.NewRequest(http.MethodGet, ana.base+p.to(fmt.Sprint(second)), nil)
 	r.Header.Set("Referer", ana.base+"/tickets?state=pending")
-	ana.send(r).says(t, http.StatusOK, fmt.Sprintf("Next: %d Lost card", first))
+	ana.send(r).assertContains(t, http.StatusOK, fmt.Sprintf("Next: %d Lost card", first))
 	l.do("ana", &desk.ReplyTicket{Ticket: third, Text: "Behind the house."})
-	order("/tickets").says(t, http.StatusOK, "Nobody is waiting for you.", "Waiting for the patron 3")
+	order("/tickets").assertContains(t, http.StatusOK, "Nobody is waiting for you.", "Waiting for the patron 3")
 }
 
-// TestBrowserMorningOfTickets works off a list, once with the mouse alone and once with the keyboard alone: an answer, a ticket that needs none, and
-// on to the next one each time.
+// TestBrowserMorningOfTickets works off a list, once with the mouse alone and once with the
+// keyboard alone: an answer, a ticket that needs none, and on to the next one each time.
 func TestBrowserMorningOfTickets(t *testing.T) {
 	for _, keys := range []bool{false, true} {
 		t.Run(map[bool]string{false: "mouse", true: "keyboard"}[keys], func(t *testing.T) {
 			t.Parallel()
 			v := newLive(t, signed)
-			first, thanks, last := v.ticket("May I renew?", "a@example.org"), v.ticket("Thank you!", "b@example.org"), v.ticket("Is there a map?", "c@example.org")
+			first := v.openTicket("May I renew?", "a@example.org")
+			thanks := v.openTicket("Thank you!", "b@example.org")
+			last := v.openTicket("Is there a map?", "c@example.org")
 			s := newScreen(t, v)
 			s.Inject(cannedAnswers)
 			s.signIn("ana")
 			s.open("/tickets")
 			h := &hand{screen: s, keys: keys}
+
 			h.task("answer and go on", func() {
 				h.do("tbody a")
 				h.write("#text", "Yes, until May.")
@@ -120,21 +124,25 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 				} else {
 					h.do("#reply .main")
 				}
-				h.until(`$(".flash").textContent.includes("on its way")`)
+
+				h.waitFor(`$(".flash").textContent.includes("on its way")`)
 				h.do("[rel=next]")
-				h.until(`$("h1").textContent.includes("Thank you!")`)
+				h.waitFor(`$("h1").textContent.includes("Thank you!")`)
 			})
+
 			h.task("no answer needed", func() {
 				h.do("#needs-none")
-				h.until(`$(".flash")`)
+				h.waitFor(`$(".flash")`)
 				h.do("[rel=next]")
-				h.until(`$("h1").textContent.includes("Is there a map?")`)
+				h.waitFor(`$("h1").textContent.includes("Is there a map?")`)
 			})
+
 			h.do(".list-links .back a")
-			h.until(`all("tbody tr").length === 1`)
+			h.waitFor(`all("tbody tr").length === 1`)
 			if got := v.states(first, thanks, last); !slices.Equal(got, []desk.TicketState{desk.TicketPending, desk.TicketClosed, desk.TicketNew}) {
 				t.Errorf("the tickets are %v", got)
 			}
+
 			for _, task := range h.tasks {
 				t.Log(task)
 			}
@@ -142,28 +150,37 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 	}
 }
 
-// TestOverlookedTickets: closed tickets whose patrons wrote last are named once after the upgrade, until somebody dismisses the list.
+// TestOverlookedTickets: closed tickets whose patrons wrote last are named once after the upgrade,
+// until somebody dismisses the list.
 func TestOverlookedTickets(t *testing.T) {
 	store := desktest.NewStore()
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []desk.Command{
 		&desk.RaiseLevel{Level: 3},
-		&desk.OpenTicket{Department: "reference", Subject: "May I renew?", Email: "a@example.org", Text: "May I renew?"},
+		&desk.OpenTicket{
+			Department: "reference",
+			Subject:    "May I renew?",
+			Email:      "a@example.org",
+			Text:       "May I renew?",
+		},
 		&desk.SetTicketState{Ticket: 1, State: desk.TicketClosed},
 	} {
 		if err := store.Admin(c); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	l := upgradedLibrary(t, store)
 	if err := store.Advance(time.Minute); err != nil {
 		t.Fatal(err)
 	}
+
 	ana := l.as("ana")
-	ana.get("/tickets").says(t, http.StatusOK, "their patrons wrote last", "1 May I renew?")
-	if p := ana.follow("/tickets/overlooked"); strings.Contains(p.text(), "wrote last") {
+	ana.get("/tickets").assertContains(t, http.StatusOK, "their patrons wrote last", "1 May I renew?")
+	if p := ana.postAndFollow("/tickets/overlooked"); strings.Contains(p.text(), "wrote last") {
 		t.Error("the list stays")
 	}
 	if got := l.states(1); got[0] != desk.TicketClosed {

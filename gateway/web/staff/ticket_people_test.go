@@ -11,18 +11,21 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestAnswersGoToWhoIsTicked answers two patrons whose tickets were merged, then one of them, and parts the tickets.
-func TestAnswersGoToWhoIsTicked(t *testing.T) {
+// TestRepliesGoToSelectedRecipients answers two patrons whose tickets were merged, then one of them, and
+// parts the tickets.
+func TestRepliesGoToSelectedRecipients(t *testing.T) {
 	l := newLibrary(t)
-	one, two := l.ticket("May I renew?", "a@example.org"), l.ticket("How do I renew?", "b@example.org")
+	one := l.openTicket("May I renew?", "a@example.org")
+	two := l.openTicket("How do I renew?", "b@example.org")
 	ana := l.as("ana")
-	ana.follow(ticketURL(one)+"/merge", "into", decimal(two)).says(t, http.StatusOK, "Each gets an e-mail of their own", "a@example.org of ticket 1 waits for an answer")
-	ana.post(ticketURL(two)+"/reply", "ticks", "1", "text", "From anywhere.").says(t, http.StatusUnprocessableEntity, "tick who gets your answer", "From anywhere.")
+	ana.postAndFollow(ticketURL(one)+"/merge", "into", decimal(two)).assertContains(t, http.StatusOK, "Each gets an e-mail of their own", "a@example.org of ticket 1 waits for an answer")
+	ana.post(ticketURL(two)+"/reply", "ticks", "1", "text", "From anywhere.").assertContains(t, http.StatusUnprocessableEntity, "tick who gets your answer", "From anywhere.")
 	if got := l.entries(one); got[len(got)-1].Purpose == desk.MailAnswer {
 		t.Error("an answer went out although nobody was ticked")
 	}
-	ana.follow(ticketURL(two)+"/reply", "ticks", "1", "text", "From anywhere.", "to", "a@example.org", "to", "b@example.org").
-		says(t, http.StatusOK, "From anywhere.", "The same answer, to the patron of ticket 1.")
+
+	ana.postAndFollow(ticketURL(two)+"/reply", "ticks", "1", "text", "From anywhere.", "to", "a@example.org", "to", "b@example.org").
+		assertContains(t, http.StatusOK, "From anywhere.", "The same answer, to the patron of ticket 1.")
 	for n, want := range map[uint64]string{one: "a@example.org", two: "b@example.org"} {
 		if i := slices.IndexFunc(l.entries(n), func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer }); i < 0 {
 			t.Errorf("%s has no answer", want)
@@ -30,17 +33,19 @@ func TestAnswersGoToWhoIsTicked(t *testing.T) {
 			t.Errorf("in ticket %d it goes to %v", n, got)
 		}
 	}
-	p := ana.follow(ticketURL(one) + "/unmerge")
-	p.says(t, http.StatusOK, "The ticket is separate again.", "May I renew?", "From anywhere.")
+
+	p := ana.postAndFollow(ticketURL(one) + "/unmerge")
+	p.assertContains(t, http.StatusOK, "The ticket is separate again.", "May I renew?", "From anywhere.")
 	if strings.Contains(p.text(), "b@example.org") {
 		t.Error("the other patron is still there")
 	}
 }
 
-// TestAnswerToAColleagueAlone unticks the patron and writes to somebody outside. The form stays so until the answer is sent.
+// TestAnswerToAColleagueAlone unticks the patron and writes to somebody outside. The form stays so
+// until the answer is sent.
 func TestAnswerToAColleagueAlone(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ticket("May I copy a whole book?", "a@example.org")
+	n := l.openTicket("May I copy a whole book?", "a@example.org")
 	ana := l.as("ana")
 	forColleague := func(when string, p page) {
 		t.Helper()
@@ -48,22 +53,25 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 			t.Errorf("%s the form is for the patron, or not for the colleague", when)
 		}
 	}
+
 	ana.post(ticketURL(n)+"/kept", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?")
 	forColleague("as a draft", ana.get(ticketURL(n)))
 	forColleague("after a mistake", ana.post(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test, nobody", "text", "What do you say?"))
-	ana.follow(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?").
-		says(t, http.StatusOK, "To law@elsewhere.test", "a@example.org waits for an answer (not verified)", "not to the patron")
+	ana.postAndFollow(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?").
+		assertContains(t, http.StatusOK, "To law@elsewhere.test", "a@example.org waits for an answer (not verified)", "not to the patron")
 	all := l.entries(n)
 	answer := all[len(all)-1]
 	if !slices.Equal(answer.Recipients, []string{"law@elsewhere.test"}) {
 		t.Errorf("it goes to %v", answer.Recipients)
 	}
-	p := ana.follow(ticketURL(n) + "/entries/" + decimal(answer.N) + "/undo")
-	p.says(t, http.StatusOK, "Send it again to law@elsewhere.test")
+
+	p := ana.postAndFollow(ticketURL(n) + "/entries/" + decimal(answer.N) + "/undo")
+	p.assertContains(t, http.StatusOK, "Send it again to law@elsewhere.test")
 	forColleague("after an undo", p)
 }
 
-// TestOtherAddressesAndNewSubjects: the page names every address of an e-mail, warns of those that miss the patron, and splits a question off.
+// TestOtherAddressesAndNewSubjects: the page names every address of an e-mail, warns of those that
+// miss the patron, and splits a question off.
 func TestOtherAddressesAndNewSubjects(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
@@ -72,35 +80,56 @@ func TestOtherAddressesAndNewSubjects(t *testing.T) {
 		x.Group, x.Department, x.DedupeKey, x.Kind, x.Auth = "help", "reference", strings.ReplaceAll(x.Subject, " ", ""), desk.MailHuman, desk.AuthPass
 		return l.do("", &x)
 	}
+
 	of := func(addr string) []desk.OtherAddress {
 		return []desk.OtherAddress{{Kind: desk.AddressReplyTo, Email: addr}}
 	}
-	n := take(desk.IngestMail{From: "noreply@service.test", Subject: "E-book", Text: "It won’t open.", Others: of("mara@patron.test")}).Ticket
-	other := take(desk.IngestMail{From: "noreply@service.test", Subject: "Thesis", Text: "It is due.", Others: of("tom@patron.test")}).Ticket
+
+	n := take(desk.IngestMail{
+		From:    "noreply@service.test",
+		Subject: "E-book",
+		Text:    "It won’t open.",
+		Others:  of("mara@patron.test"),
+	}).Ticket
+
+	other := take(desk.IngestMail{
+		From:    "noreply@service.test",
+		Subject: "Thesis",
+		Text:    "It is due.",
+		Others:  of("tom@patron.test"),
+	}).Ticket
+
 	p := ana.get(ticketURL(n))
-	p.says(t, http.StatusOK, "Reply to mara@patron.test", "probably nobody reads this address", "mara@patron.test the e-mail asks for answers here")
+	p.assertContains(t, http.StatusOK, "Reply to mara@patron.test", "probably nobody reads this address", "mara@patron.test the e-mail asks for answers here")
 	if strings.Contains(p.body, `name="ticket" value="`+decimal(other)+`" checked`) {
 		t.Error("“Never mind” would close somebody else's ticket")
 	}
-	ana.follow(ticketURL(n)+"/reply", "ticks", "1", "to", "mara@patron.test", "text", "Try again.").says(t, http.StatusOK, "To mara@patron.test", "pending")
+
+	ana.postAndFollow(ticketURL(n)+"/reply", "ticks", "1", "to", "mara@patron.test", "text", "Try again.").assertContains(t, http.StatusOK, "To mara@patron.test", "pending")
 	e := take(desk.IngestMail{
-		From: "mara@patron.test", Subject: "Lost card", NewSubject: true, Text: "> Try again.\nPlease block it!", Inline: true,
+		From:       "mara@patron.test",
+		Subject:    "Lost card",
+		NewSubject: true,
+		Text:       "> Try again.\nPlease block it!",
+		Inline:     true,
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
 	}).Entry
-	ana.get(ticketURL(n)).says(t, http.StatusOK, "new subject Lost card", "answers between the quoted lines", "Make this a ticket of its own")
-	ana.follow(ticketURL(n)+"/entries/"+decimal(e)+"/split").says(t, http.StatusOK, "The message is ticket 3 now.", "3 Lost card", "Please block it!")
-	ana.get(ticketURL(n)).says(t, http.StatusOK, "has become a ticket of its own. Open ticket 3")
+
+	ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "new subject Lost card", "answers between the quoted lines", "Make this a ticket of its own")
+	ana.postAndFollow(ticketURL(n)+"/entries/"+decimal(e)+"/split").assertContains(t, http.StatusOK, "The message is ticket 3 now.", "3 Lost card", "Please block it!")
+	ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "has become a ticket of its own. Open ticket 3")
 	for here, there := range map[uint64]uint64{n: 3, 3: n} {
 		l.do("ana", &desk.SetTicketState{Ticket: there, State: desk.TicketOpen})
 		p = ana.get(ticketURL(here))
-		p.says(t, http.StatusOK, "a separate question")
+		p.assertContains(t, http.StatusOK, "a separate question")
 		if strings.Contains(p.body, `name="ticket" value="`+decimal(there)+`" checked`) {
 			t.Errorf("“Never mind” in ticket %d would close ticket %d", here, there)
 		}
 	}
 }
 
-// TestReplyFromANewAddress: whoever replies to an e-mail that wasn't for the patron doesn't get the answers to the patron, nor does a group.
+// TestReplyFromANewAddress: whoever replies to an e-mail that wasn't for the patron doesn't get the
+// answers to the patron, nor does a group.
 func TestReplyFromANewAddress(t *testing.T) {
 	const from, ticked, unticked = "new@elsewhere.test", "gets the answers from then on", "gets an answer only if you tick that address"
 	for name, tc := range map[string]struct {
@@ -115,27 +144,47 @@ func TestReplyFromANewAddress(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLibrary(t)
-			n := l.ticket("May I copy a whole book?", "a@example.org")
+			n := l.openTicket("May I copy a whole book?", "a@example.org")
 			sent := map[string]uint64{
-				"law@elsewhere.test": l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "May she?", To: []string{"law@elsewhere.test"}, Cc: []string{"law@elsewhere.test"}}).Entry,
-				"a@example.org":      l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "I have asked."}).Entry,
+				"law@elsewhere.test": l.do("ana", &desk.ReplyTicket{
+					Ticket: n,
+					Text:   "May she?",
+					To:     []string{"law@elsewhere.test"},
+					Cc:     []string{"law@elsewhere.test"},
+				}).Entry,
+				"a@example.org": l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "I have asked."}).Entry,
 			}
+
 			x := &desk.IngestMail{
-				Group: "help", Department: "reference", DedupeKey: "reply", From: from, Text: "No.", Kind: desk.MailHuman, Auth: desk.AuthPass, Others: tc.others,
+				Group:      "help",
+				Department: "reference",
+				DedupeKey:  "reply",
+				From:       from,
+				Text:       "No.",
+				Kind:       desk.MailHuman,
+				Auth:       desk.AuthPass,
+				Others:     tc.others,
 				Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
 			}
+
 			if tc.to != "" {
-				x.Candidates = append(x.Candidates, desk.MailCandidate{Kind: desk.ByOwnID, Ticket: n, Entry: sent[tc.to]})
+				x.Candidates = append(x.Candidates, desk.MailCandidate{
+					Kind:   desk.ByOwnID,
+					Ticket: n,
+					Entry:  sent[tc.to],
+				})
 			}
+
 			held := l.do("", x).Entry
 			ana := l.as("ana")
 			p := ana.get(ticketURL(n))
 			if !strings.Contains(p.body, tc.dialog) || strings.Contains(p.text(), "wasn’t for the patron") != (tc.to != "a@example.org") {
 				t.Errorf("the page doesn't say what taking it in does: %s", p.text())
 			}
-			p = ana.follow(ticketURL(n) + "/entries/" + decimal(held) + "/admit")
-			if got := strings.Contains(p.body, `value="`+from+`" checked`); got != (tc.dialog == ticked) || !l.ticketNow(n).HasParticipant(from) {
-				t.Errorf("ticked %v in %+v", got, l.ticketNow(n))
+
+			p = ana.postAndFollow(ticketURL(n) + "/entries/" + decimal(held) + "/admit")
+			if got := strings.Contains(p.body, `value="`+from+`" checked`); got != (tc.dialog == ticked) || !l.readTicket(n).HasParticipant(from) {
+				t.Errorf("ticked %v in %+v", got, l.readTicket(n))
 			}
 		})
 	}
@@ -145,21 +194,35 @@ func TestReplyFromANewAddress(t *testing.T) {
 func TestBounceIsMarked(t *testing.T) {
 	for _, again := range []bool{true, false} {
 		l := newLibrary(t)
-		n := l.ticket("May I renew?", "fred@example.org")
+		n := l.openTicket("May I renew?", "fred@example.org")
 		e := l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes."}).Entry
-		l.do("", &desk.ComposeMail{Ticket: n, Entry: e, MessageID: "<1@desk.test>", From: "help@desk.test", Body: []byte("Yes.")})
-		l.do("", &desk.IngestMail{
-			Group: "help", Department: "reference", DedupeKey: "bounce", Kind: desk.MailBounce, Auth: desk.AuthUnknown,
-			Candidates: []desk.MailCandidate{{Kind: desk.ByReport, Ticket: n, Entry: e}}, Reports: []desk.MailReport{{Address: "fred@example.org", Status: "5.1.1", Hard: true}},
+		l.do("", &desk.ComposeMail{
+			Ticket:    n,
+			Entry:     e,
+			MessageID: "<1@desk.test>",
+			From:      "help@desk.test",
+			Body:      []byte("Yes."),
 		})
+
+		l.do("", &desk.IngestMail{
+			Group:      "help",
+			Department: "reference",
+			DedupeKey:  "bounce",
+			Kind:       desk.MailBounce,
+			Auth:       desk.AuthUnknown,
+			Candidates: []desk.MailCandidate{{Kind: desk.ByReport, Ticket: n, Entry: e}},
+			Reports:    []desk.MailReport{{Address: "fred@example.org", Status: "5.1.1", Hard: true}},
+		})
+
 		ana := l.as("ana")
-		ana.get("/tickets").says(t, http.StatusOK, "not delivered")
-		ana.get(ticketURL(n)).says(t, http.StatusOK, "could not be delivered. fred@example.org: there is no such address (5.1.1)", "Then press “Send it again”")
+		ana.get("/tickets").assertContains(t, http.StatusOK, "not delivered")
+		ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "could not be delivered. fred@example.org: there is no such address (5.1.1)", "Then press “Send it again”")
 		if again {
 			l.do("ana", &desk.ResendEntry{Ticket: n, Entry: e})
 		} else {
 			l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes, you may."})
 		}
+
 		l.do("ana", &desk.SetTicketState{Ticket: n, State: desk.TicketOpen})
 		if p := ana.get("/tickets").text(); strings.Contains(p, "not delivered") || !strings.Contains(p, "May I renew?") {
 			t.Errorf("sent again %v: %s", again, p)

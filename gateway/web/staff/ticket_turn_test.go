@@ -10,50 +10,63 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestNoAnswerNeeded: a ticket can't be closed by the way while its patron waits, nor over something that came in since the page was opened.
+// TestNoAnswerNeeded: a ticket can't be closed by the way while its patron waits, nor over
+// something that came in since the page was opened.
 func TestNoAnswerNeeded(t *testing.T) {
 	l := newLibrary(t)
-	n := l.patronMails("1", "Thank you!")
+	n := l.ingestPatronMail("1", "Thank you!")
 	ana := l.as("ana")
 	p := ana.get(ticketURL(n))
-	p.says(t, http.StatusOK, "No answer needed")
-	ana.follow(ticketURL(n)+"/state", "key", "state-0001", "state", "closed").
-		says(t, http.StatusOK, "somebody is still waiting for an answer here; answer, or press “No answer needed”.")
-	l.patronMails("2", "One more thing.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	p.assertContains(t, http.StatusOK, "No answer needed")
+	ana.postAndFollow(ticketURL(n)+"/state", "key", "state-0001", "state", "closed").
+		assertContains(t, http.StatusOK, "somebody is still waiting for an answer here; answer, or press “No answer needed”.")
+	l.ingestPatronMail("2", "One more thing.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	excuse := func(seen string) page {
-		return ana.follow(ticketURL(n)+"/state", "key", "state-"+seen, "state", "closed", "no-answer", "1", "seen", seen)
+		return ana.postAndFollow(ticketURL(n)+"/state", "key", "state-"+seen, "state", "closed", "no-answer", "1", "seen", seen)
 	}
+
 	p = excuse(p.value("seen"))
-	p.says(t, http.StatusOK, "something has come in that you haven't seen yet", "One more thing.")
-	excuse(p.value("seen")).says(t, http.StatusOK, "The ticket is closed without an answer.", "This is marked “No answer needed”", "Undo")
-	if got := l.ticketNow(n); got.State != desk.TicketClosed {
+	p.assertContains(t, http.StatusOK, "something has come in that you haven't seen yet", "One more thing.")
+	excuse(p.value("seen")).assertContains(t, http.StatusOK, "The ticket is closed without an answer.", "This is marked “No answer needed”", "Undo")
+	if got := l.readTicket(n); got.State != desk.TicketClosed {
 		t.Errorf("the ticket is %s", got.State)
 	}
-	ana.get("/tickets?state=closed").says(t, http.StatusOK, "no answer needed")
+	ana.get("/tickets?state=closed").assertContains(t, http.StatusOK, "no answer needed")
 }
 
-// TestNewIsNewForEachOfThem: who looks at a ticket ends it for nobody else that something is new.
-func TestNewIsNewForEachOfThem(t *testing.T) {
+// TestUnreadStateIsPerUser: who looks at a ticket ends it for nobody else that something is new.
+func TestUnreadStateIsPerUser(t *testing.T) {
 	l := newLibrary(t)
-	n := l.patronMails("1", "Hello?")
-	ana, ben := l.as("ana"), l.as("ben")
-	ana.get("/tickets").says(t, http.StatusOK, "1 new")
+	n := l.ingestPatronMail("1", "Hello?")
+	ana := l.as("ana")
+	ben := l.as("ben")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "1 new")
 	ana.get(ticketURL(n))
 	if p := ana.get("/tickets"); strings.Contains(p.text(), "1 new") {
 		t.Error("it is new for who has looked")
 	}
-	ben.get("/tickets").says(t, http.StatusOK, "1 new")
+
+	ben.get("/tickets").assertContains(t, http.StatusOK, "1 new")
 	l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "Hello."})
 	if p := ben.get("/tickets"); strings.Contains(p.text(), "1 new") {
 		t.Error("it is new although somebody has answered")
 	}
 }
 
-// patronMails takes in a patron's mail and returns its ticket.
-func (l *library) patronMails(id, text string, about ...desk.MailCandidate) uint64 {
+// ingestPatronMail ingests a patron's email and returns its ticket.
+func (l *library) ingestPatronMail(id, text string, about ...desk.MailCandidate) uint64 {
 	l.t.Helper()
 	return l.do("", &desk.IngestMail{
-		Group: "reference", Mailbox: "INBOX", DedupeKey: id, Department: "reference", From: "mara@patron.example", Subject: "A question", Text: text,
-		Kind: desk.MailHuman, Auth: desk.AuthPass, Candidates: about, BodyHash: id,
+		Group:      "reference",
+		Mailbox:    "INBOX",
+		DedupeKey:  id,
+		Department: "reference",
+		From:       "mara@patron.example",
+		Subject:    "A question",
+		Text:       text,
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
+		Candidates: about,
+		BodyHash:   id,
 	}).Ticket
 }

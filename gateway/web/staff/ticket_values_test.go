@@ -16,21 +16,23 @@ import (
 
 // valuesOf writes down the values of a ticket that its line shows.
 func (l *library) valuesOf(n uint64) string {
-	t := l.ticketNow(n)
+	t := l.readTicket(n)
 	return fmt.Sprint(t.Assignee, "|", t.Department, "|", t.State, "|", t.PostponedUntil, "|", t.Spam, "|", t.Tags)
 }
 
 // undo presses the button that a page has beside what it says was done.
 func (v *visitor) undo(p page, key string) page {
-	return v.follow("/tickets/restore", "key", key, "undo", p.value("undo"), "values", p.value("values"), "seen", p.value("seen"))
+	return v.postAndFollow("/tickets/restore", "key", key, "undo", p.value("undo"), "values", p.value("values"), "seen", p.value("seen"))
 }
 
-// TestTicketValuesAreUndone changes each value of tickets in several states, and takes it back: all values are as before.
+// TestTicketValuesAreUndone changes each value of tickets in several states, and takes it back: all
+// values are as before.
 func TestTicketValuesAreUndone(t *testing.T) {
 	l := newLibrary(t)
 	rosa := l.as("rosa")
 	answered := func(n uint64) { l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes."}) }
 	tickets := 0
+
 	for state, prepare := range map[string]func(uint64){
 		"new":     func(uint64) {},
 		"pending": answered,
@@ -46,14 +48,15 @@ func TestTicketValuesAreUndone(t *testing.T) {
 			{"assign", "to", "ben"}, {"assign", "department", "digital"}, {"state", "state", "open"}, {"postpone", "until", "2026-09-10"}, {"tags", "tag", "renewals"},
 		} {
 			tickets++
-			n := l.ticket(fmt.Sprint("Question ", tickets), fmt.Sprint("p", tickets, "@example.org"))
+			n := l.openTicket(fmt.Sprint("Question ", tickets), fmt.Sprint("p", tickets, "@example.org"))
 			prepare(n)
 			before := l.valuesOf(n)
-			p := rosa.follow(ticketURL(n)+"/"+change[0], "key", fmt.Sprint("change-key-", tickets), change[1], change[2])
+			p := rosa.postAndFollow(ticketURL(n)+"/"+change[0], "key", fmt.Sprint("change-key-", tickets), change[1], change[2])
 			if l.valuesOf(n) == before {
 				t.Errorf("%s, %v: nothing has changed", state, change)
 			}
-			rosa.undo(p, fmt.Sprint("undo-key-", tickets)).says(t, http.StatusOK, "The ticket is as it was before.")
+
+			rosa.undo(p, fmt.Sprint("undo-key-", tickets)).assertContains(t, http.StatusOK, "The ticket is as it was before.")
 			if got := l.valuesOf(n); got != before {
 				t.Errorf("%s, %v and back: %s, was %s", state, change, got, before)
 			}
@@ -64,83 +67,100 @@ func TestTicketValuesAreUndone(t *testing.T) {
 // TestUndoKeepsAColleaguesChange doesn't take a ticket from whom somebody else has given it since.
 func TestUndoKeepsAColleaguesChange(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ticket("May I renew?", "mia@example.org")
+	n := l.openTicket("May I renew?", "mia@example.org")
 	ana := l.as("ana")
-	p := ana.follow(ticketURL(n)+"/assign", "key", "assign-key-1", "to", "ana")
-	p.says(t, http.StatusOK, "The ticket was given to Ana.")
+	p := ana.postAndFollow(ticketURL(n)+"/assign", "key", "assign-key-1", "to", "ana")
+	p.assertContains(t, http.StatusOK, "The ticket was given to Ana.")
 	l.do("ben", &desk.AssignTicket{Ticket: n, To: "lena"})
-	ana.undo(p, "undo-key-1").says(t, http.StatusOK, "That can’t be undone any more", "with Lena")
+	ana.undo(p, "undo-key-1").assertContains(t, http.StatusOK, "That can’t be undone any more", "with Lena")
 }
 
-// TestMergeSaysWithWhom names the ticket that a number has led to, can be undone, and takes no spam for the other half.
-func TestMergeSaysWithWhom(t *testing.T) {
+// TestMergeNamesTargetTicket names the ticket that a number has led to, can be undone, and takes no spam
+// for the other half.
+func TestMergeNamesTargetTicket(t *testing.T) {
 	l := newLibrary(t)
-	n, other, spam := l.ticket("May I renew?", "mia@example.org"), l.ticket("Room 3", "jo@example.org"), l.ticket("You won", "win@spam.example")
+	n := l.openTicket("May I renew?", "mia@example.org")
+	other := l.openTicket("Room 3", "jo@example.org")
+	spam := l.openTicket("You won", "win@spam.example")
 	l.do("ana", &desk.MarkSpam{Ticket: spam})
 	ana := l.as("ana")
-	ana.follow(ticketURL(n)+"/merge", "key", "merge-key-1", "into", decimal(spam)).says(t, http.StatusOK, "Not merged: ticket 3 is spam.")
-	p := ana.follow(ticketURL(n)+"/merge", "key", "merge-key-2", "into", decimal(other))
-	p.says(t, http.StatusOK, "Ticket 1 is merged into this one, “Room 3”, from")
-	ana.undo(p, "undo-key-1").says(t, http.StatusOK, "The ticket is as it was before.")
-	if got := l.ticketNow(n); got.Number != n || got.Merged != 0 {
+	ana.postAndFollow(ticketURL(n)+"/merge", "key", "merge-key-1", "into", decimal(spam)).assertContains(t, http.StatusOK, "Not merged: ticket 3 is spam.")
+	p := ana.postAndFollow(ticketURL(n)+"/merge", "key", "merge-key-2", "into", decimal(other))
+	p.assertContains(t, http.StatusOK, "Ticket 1 is merged into this one, “Room 3”, from")
+	ana.undo(p, "undo-key-1").assertContains(t, http.StatusOK, "The ticket is as it was before.")
+	if got := l.readTicket(n); got.Number != n || got.Merged != 0 {
 		t.Errorf("ticket %d leads to %d", n, got.Number)
 	}
 }
 
-// TestAnAddressStandsOnce takes back an answer to somebody else: they have a tick then, and aren't in the field as well.
-func TestAnAddressStandsOnce(t *testing.T) {
+// TestRecipientIsListedOnce takes back an answer to somebody else: they have a tick then, and aren't
+// in the field as well.
+func TestRecipientIsListedOnce(t *testing.T) {
 	l := newLibrary(t)
-	n := l.ticket("May I renew?", "mia@example.org")
+	n := l.openTicket("May I renew?", "mia@example.org")
 	ana := l.as("ana")
 	ana.post(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?")
-	p := ana.follow(fmt.Sprintf("%s/entries/%d/undo", ticketURL(n), len(l.entries(n))), "key", "undo-key-1")
+	p := ana.postAndFollow(fmt.Sprintf("%s/entries/%d/undo", ticketURL(n), len(l.entries(n))), "key", "undo-key-1")
 	if !strings.Contains(p.body, `value="law@elsewhere.test" checked`) || p.value("cc") != "" {
 		t.Errorf("the field has %q, and the page says %s", p.value("cc"), p.text())
 	}
 }
 
-// TestUndoLeavesNobodyWaiting doesn't close a ticket again whose patron has written since.
-func TestUndoLeavesNobodyWaiting(t *testing.T) {
+// TestUndoDoesNotCloseUnansweredTicket doesn't close a ticket again whose patron has written since.
+func TestUndoDoesNotCloseUnansweredTicket(t *testing.T) {
 	l := newLibrary(t)
-	n := l.patronMails("1", "May I renew?")
+	n := l.ingestPatronMail("1", "May I renew?")
 	l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes.", State: desk.TicketClosed})
 	ana := l.as("ana")
-	p := ana.follow(ticketURL(n)+"/state", "key", "state-key-1", "state", "open")
+	p := ana.postAndFollow(ticketURL(n)+"/state", "key", "state-key-1", "state", "open")
+
 	l.do("", &desk.IngestMail{
-		Group: "help", Mailbox: "INBOX", Department: "reference", From: l.ticketNow(n).Email, Text: "And the other book?", Kind: desk.MailHuman,
-		Auth: desk.AuthPass, BodyHash: fmt.Sprintf("%064d", 7), DedupeKey: fmt.Sprintf("%064d", 7), Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
+		Group:      "help",
+		Mailbox:    "INBOX",
+		Department: "reference",
+		From:       l.readTicket(n).Email,
+		Text:       "And the other book?",
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
+		BodyHash:   fmt.Sprintf("%064d", 7),
+		DedupeKey:  fmt.Sprintf("%064d", 7),
+		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
 	})
-	ana.undo(p, "undo-key-1").says(t, http.StatusOK, "That can’t be undone any more", "And the other book?")
-	if got := l.ticketNow(n); got.WaitingSince == 0 {
+
+	ana.undo(p, "undo-key-1").assertContains(t, http.StatusOK, "That can’t be undone any more", "And the other book?")
+	if got := l.readTicket(n); got.WaitingSince == 0 {
 		t.Errorf("the ticket is %s, and nobody waits", got.State)
 	}
 }
 
-// TestBrowserTicketValues changes a value with two clicks, and takes it back with a key. Enter in the field for the reason chooses nobody.
-// A file stays attached meanwhile. The field for the answer follows the last message, in the first window.
+// TestBrowserTicketValues changes a value with two clicks, and takes it back with a key. Enter in
+// the field for the reason chooses nobody. A file stays attached meanwhile. The field for the
+// answer follows the last message, in the first window.
 func TestBrowserTicketValues(t *testing.T) {
 	v := newLive(t, signed)
-	n := v.ticket("Is there a map?", "mia@patron.example")
+	n := v.openTicket("Is there a map?", "mia@patron.example")
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open(ticketURL(n))
-	s.until(inWindow + `($("#text")) && $("#text").getBoundingClientRect().top - $(".thread").getBoundingClientRect().bottom < 90`)
+	s.waitFor(inWindow + `($("#text")) && $("#text").getBoundingClientRect().top - $(".thread").getBoundingClientRect().bottom < 90`)
+
 	for _, value := range []string{"department", "state", "later", "tags", "who", "more"} {
 		s.click("#value-" + value + " summary")
-		s.until(`all(".dropdown[open]").length === 1 && $("#value-` + value + ` .dropdown-box").style.translate`)
-		s.look("ticket " + value)
+		s.waitFor(`all(".dropdown[open]").length === 1 && $("#value-` + value + ` .dropdown-box").style.translate`)
+		s.checkLayout("ticket " + value)
 		s.press(kb.Escape)
-		s.until(`!$(".dropdown[open]") && document.activeElement === $("#value-` + value + ` summary")`)
+		s.waitFor(`!$(".dropdown[open]") && document.activeElement === $("#value-` + value + ` summary")`)
 	}
+
 	s.run(`$("#reply").dispatchEvent(new DragEvent("drop", {dataTransfer: ` + webtest.Files("map.pdf", "%PDF-1.7") + `, bubbles: true, cancelable: true}))`)
-	s.until(`$("#attached [name=file]")`)
+	s.waitFor(`$("#attached [name=file]")`)
 	s.click("#value-with summary")
 	s.click("#why")
 	s.say("he knows the maps")
-	s.look("ticket with")
+	s.checkLayout("ticket with")
 	s.click("#value-with [value=ben]")
-	s.until(`$("#value-with summary").textContent === "with Ben" && document.activeElement === $("#undo") && $(".thread").textContent.includes("he knows the maps")`)
-	s.look("ticket undo")
+	s.waitFor(`$("#value-with summary").textContent === "with Ben" && document.activeElement === $("#undo") && $(".thread").textContent.includes("he knows the maps")`)
+	s.checkLayout("ticket undo")
 	s.press(kb.Enter)
-	s.until(`$("#value-with summary").textContent === "with nobody yet" && !$("#undo") && $("#attached").textContent.includes("map.pdf")`)
+	s.waitFor(`$("#value-with summary").textContent === "with nobody yet" && !$("#undo") && $("#attached").textContent.includes("map.pdf")`)
 }

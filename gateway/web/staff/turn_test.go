@@ -11,76 +11,77 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// later lets time pass at the desk.
-func (v *live) later(d time.Duration) {
+// advanceClock moves the desk's clock forward.
+func (v *live) advanceClock(d time.Duration) {
 	v.t.Helper()
 	if err := v.store.Advance(d); err != nil {
 		v.t.Fatal(err)
 	}
 }
 
-// TestBrowserWhoseTurn shows who waits for an answer, and for how long, whichever chat was opened: the longest waiting comes first on the
-// board and in the dock.
+// TestBrowserWhoseTurn shows who waits for an answer, and for how long, whichever chat was opened:
+// the longest waiting comes first on the board and in the dock.
 func TestBrowserWhoseTurn(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
-	mia := v.ask("p1", "Mia", "Where are the maps?")
-	v.later(time.Minute)
-	jo := v.ask("p2", "Jo", "Do you have a scanner?")
+	mia := v.openChat("p1", "Mia", "Where are the maps?")
+	v.advanceClock(time.Minute)
+	jo := v.openChat("p2", "Jo", "Do you have a scanner?")
 	v.do("ana", &desk.ClaimChat{Chat: jo})
-	v.later(2 * time.Minute)
+	v.advanceClock(2 * time.Minute)
 	v.do("ana", &desk.ClaimChat{Chat: mia})
 	s := newScreen(t, v)
 	s.signIn("ana")
 	const turns = `all("#list-mine .chat-row").map((a) => a.querySelector(".who").textContent + ": " + a.querySelector(".when").textContent).join(", ")`
-	s.until(turns + ` === "1 Mia: 3 min, 2 Jo: 2 min"`)
+	s.waitFor(turns + ` === "1 Mia: 3 min, 2 Jo: 2 min"`)
 	s.click(`#list-mine [data-chat="1"]`) // to look is no answer
-	s.until(`document.activeElement === $("#pane-text") && ` + turns + ` === "1 Mia: 3 min, 2 Jo: 2 min"`)
-	s.look("turns")
+	s.waitFor(`document.activeElement === $("#pane-text") && ` + turns + ` === "1 Mia: 3 min, 2 Jo: 2 min"`)
+	s.checkLayout("turns")
 	s.say("On the third floor.")
-	s.until(turns + ` === "2 Jo: 2 min, 1 Mia: "`)
-	v.patron("p1", mia, "l2", "Thank you. And the atlases?")
-	v.later(time.Minute)
+	s.waitFor(turns + ` === "2 Jo: 2 min, 1 Mia: "`)
+	v.postAsPatron("p1", mia, "l2", "Thank you. And the atlases?")
+	v.advanceClock(time.Minute)
 	v.do("ana", &desk.PostLine{Chat: jo, Kind: desk.TextLine, Text: "Yes, beside the lifts."})
-	s.until(turns + ` === "1 Mia: 1 min, 2 Jo: "`)
+	s.waitFor(turns + ` === "1 Mia: 1 min, 2 Jo: "`)
 	s.open("/tickets")
-	s.until(`all("#dock-chats .chip").map((b) => b.querySelector(".who").textContent + b.querySelector(".when").textContent).join(", ") === "1 Mia1 min, 2 Jo"`)
-	s.look("turns-dock")
+	s.waitFor(`all("#dock-chats .chip").map((b) => b.querySelector(".who").textContent + b.querySelector(".when").textContent).join(", ") === "1 Mia1 min, 2 Jo"`)
+	s.checkLayout("turns-dock")
 }
 
-// TestBrowserPromise gives a patron a minute and works in another chat: the reminder is heard, stands in the dock and on the chat. When the
-// minute is over, a colleague is asked to take over.
+// TestBrowserPromise gives a patron a minute and works in another chat: the reminder is heard,
+// stands in the dock and on the chat. When the minute is over, a colleague is asked to take over.
 func TestBrowserPromise(t *testing.T) {
 	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
-	mia, jo := v.ask("p1", "Mia", "Where are the maps?"), v.ask("p2", "Jo", "Do you have a scanner?")
+	mia := v.openChat("p1", "Mia", "Where are the maps?")
+	jo := v.openChat("p2", "Jo", "Do you have a scanner?")
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.click("#start")
-	s.until(`$("#duty").textContent.startsWith("You are on")`)
-	lena := v.board(v.session("lena"), obj{"show": "online"})
+	s.waitFor(`$("#duty").textContent.startsWith("You are on")`)
+	lena := v.openBoard(v.session("lena"), obj{"show": "online"})
 	v.do("ana", &desk.ClaimChat{Chat: mia})
 	v.do("ana", &desk.ClaimChat{Chat: jo})
-	s.until(`all("#list-mine .chat-row").length === 2`)
+	s.waitFor(`all("#list-mine .chat-row").length === 2`)
 	s.click("#list-mine [data-chat='1']")
 	s.click("#pane-do summary")
 	s.click("[data-command=wait]")
-	s.until(`$("dialog[open] input")`)
+	s.waitFor(`$("dialog[open] input")`)
 	s.run(`$("dialog[open] input").value = "1"`)
 	s.click("dialog[open] .main")
-	s.until(`$("#list-mine [data-chat='1'] .when").textContent.includes(" left")`)
+	s.waitFor(`$("#list-mine [data-chat='1'] .when").textContent.includes(" left")`)
 	s.open("/tickets")
 	s.openChip(2)
-	s.until(`$("#pane-title").textContent === "2 Jo"`)
+	s.waitFor(`$("#pane-title").textContent === "2 Jo"`)
 	s.run(`document.body.click(), window.rang0 = Number(document.documentElement.dataset.rang || 0)`)
 	s.click("#pane-text") // lets the sound out
-	s.until(`$("#sound").hidden`)
-	v.later(45 * time.Second)
-	s.until(`$("#latest").textContent.startsWith("Mia in chat 1 expects your answer in 15 s.") && Number(document.documentElement.dataset.rang) > window.rang0`)
-	s.until(`$("#dock-chats [data-chat='1'] .when.long").textContent.endsWith(" left")`)
-	s.look("promise")
+	s.waitFor(`$("#sound").hidden`)
+	v.advanceClock(45 * time.Second)
+	s.waitFor(`$("#latest").textContent.startsWith("Mia in chat 1 expects your answer in 15 s.") && Number(document.documentElement.dataset.rang) > window.rang0`)
+	s.waitFor(`$("#dock-chats [data-chat='1'] .when.long").textContent.endsWith(" left")`)
+	s.checkLayout("promise")
 	s.click("#latest a") // leads to the chat, here
-	s.until(`$("#pane-title").textContent === "1 Mia" && location.pathname === "/tickets" && $(".told-do").textContent === "Say how long you’ll be"`)
-	v.later(15 * time.Second)
-	s.until(`$("#pane-lines").textContent.includes("They have been told, and Ben is asked to take over.")`)
+	s.waitFor(`$("#pane-title").textContent === "1 Mia" && location.pathname === "/tickets" && $(".told-do").textContent === "Say how long you’ll be"`)
+	v.advanceClock(15 * time.Second)
+	s.waitFor(`$("#pane-lines").textContent.includes("They have been told, and Ben is asked to take over.")`)
 	v.do("ben", &desk.DeclineTransfer{Chat: mia}) // then the next one is asked
 	lena.send(obj{"type": "run", "id": "accept-01", "chat": mia, "command": "accept", "values": obj{}})
 	lena.answer("accept-01")
@@ -92,36 +93,42 @@ func TestBrowserPromise(t *testing.T) {
 // TestBrowserTransferReason has the reason for a transfer stand in the chat, for whoever reads it next.
 func TestBrowserTransferReason(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Mia", "Where are the maps?")
+	n := v.openChat("p1", "Mia", "Where are the maps?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`$("#list-mine .chat-row")`)
+	s.waitFor(`$("#list-mine .chat-row")`)
 	s.run(`$("#list-mine .chat-row").click()`)
 	s.click("[data-command=transfer]")
-	s.until(`$("dialog[open] select option[value=ben]")`)
+	s.waitFor(`$("dialog[open] select option[value=ben]")`)
 	s.run(`$("dialog[open] select").value = "ben", $("dialog[open] input").value = "knows the old maps"`)
 	s.click("dialog[open] .main")
-	s.until(`$("#pane-lines .staff-note .text").textContent === "For Ben: knows the old maps" && $("#pane-facts").textContent.includes("offered to Ben")`)
+	s.waitFor(`$("#pane-lines .staff-note .text").textContent === "For Ben: knows the old maps" && $("#pane-facts").textContent.includes("offered to Ben")`)
 
 	// The rota of the same week says on which day nobody is there, whatever the shifts are.
-	v.admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.Always()}})
-	v.admin(&desk.SetSpecialHours{Department: "reference", Text: "9 September 2026 Staff day"})
-	v.admin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{{Staff: "ana", Days: 127, Every: 1, From: 540, To: 780}}})
+	v.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Hours:   rota.Always(),
+	}})
+	v.doAsAdmin(&desk.SetSpecialHours{Department: "reference", Text: "9 September 2026 Staff day"})
+	v.doAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{{Staff: "ana", Days: 127, Every: 1, From: 540, To: 780}}})
 	s.open("/rota/reference")
-	s.until(`all("table.turns tbody tr").length === 7`)
+	s.waitFor(`all("table.turns tbody tr").length === 7`)
 	if got := s.text(`$("table.turns tbody tr:nth-child(3) td").textContent.trim()`); got != "closed" {
 		t.Errorf("on the staff day it says %q", got)
 	}
 }
 
-// TestAPromiseThatHasRunOut has a patron wait again, although staff wrote last, until the next answer.
-func TestAPromiseThatHasRunOut(t *testing.T) {
+// TestExpiredPromise has a patron wait again, although staff wrote last, until the next answer.
+func TestExpiredPromise(t *testing.T) {
 	v := newLive(t)
-	n := v.ask("p1", "Greg", "Have you got it?")
+	n := v.openChat("p1", "Greg", "Have you got it?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	v.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Let me look."})
 	v.do("ana", &desk.PromiseWait{Chat: n, Minutes: 1})
+
 	waits := func() (w desk.Waiter) {
 		chat := v.chat(n)
 		v.read(func(rd desk.Reader) error {
@@ -130,13 +137,16 @@ func TestAPromiseThatHasRunOut(t *testing.T) {
 		})
 		return w
 	}
+
 	if w := waits(); w.Since != 0 {
 		t.Errorf("he waits within the promised time: %v", w)
 	}
-	v.later(90 * time.Second)
+
+	v.advanceClock(90 * time.Second)
 	if w := waits(); w.Since != v.chat(n).Opened || w.For != "ana" {
 		t.Errorf("after the promised time: %v", w)
 	}
+
 	v.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes, on shelf 12."})
 	if w := waits(); w.Since != 0 {
 		t.Errorf("he waits after the answer: %v", w)

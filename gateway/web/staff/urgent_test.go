@@ -13,8 +13,9 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// TestBrowserUrgentChat calls for help by mouse. Rosa, the contact, doesn't answer, so that everybody on duty is called, and Lena comes. It
-// follows who is told, and who reads the chat from then on.
+// TestBrowserUrgentChat calls for help by mouse. Rosa, the contact, doesn't answer, so that
+// everybody on duty is called, and Lena comes. It follows who is told, and who reads the chat from
+// then on.
 func TestBrowserUrgentChat(t *testing.T) {
 	v := newLive(t)
 	pass := func(d time.Duration) {
@@ -22,67 +23,67 @@ func TestBrowserUrgentChat(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	v.as("rosa").get("/urgent").says(t, http.StatusOK, "calls Rosa", "No chat is urgent.", "Who is called")
-	v.as("rosa").follow("/urgent/contacts", "key", "contacts-0123456789", "contact", "lena").says(t, http.StatusOK, "calls Lena", "Saved.")
-	v.as("rosa").follow("/urgent/contacts", "key", "contacts-9876543210", "contact", "rosa").says(t, http.StatusOK, "calls Rosa", "Saved.")
+	v.as("rosa").get("/urgent").assertContains(t, http.StatusOK, "calls Rosa", "No chat is urgent.", "Who is called")
+	v.as("rosa").postAndFollow("/urgent/contacts", "key", "contacts-0123456789", "contact", "lena").assertContains(t, http.StatusOK, "calls Lena", "Saved.")
+	v.as("rosa").postAndFollow("/urgent/contacts", "key", "contacts-9876543210", "contact", "rosa").assertContains(t, http.StatusOK, "calls Rosa", "Saved.")
 
-	n := v.ask("p1", "Gita", "I can't go on.")
+	n := v.openChat("p1", "Gita", "I can't go on.")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	rosa := newScreen(t, v)
 	rosa.signIn("rosa")
 	lena := newScreen(t, v)
 	lena.signIn("lena")
-	lena.until(`$("#start-here") && !$("#start-here").hidden`)
+	lena.waitFor(`$("#start-here") && !$("#start-here").hidden`)
 	lena.click("#start")
-	lena.until(`$("#duty").textContent.startsWith("You are on")`)
+	lena.waitFor(`$("#duty").textContent.startsWith("You are on")`)
 	ana := newScreen(t, v)
 	ana.signIn("ana")
 	ana.click(`#list-mine [data-chat="` + decimal(n) + `"]`)
-	ana.until(`$("#pane-do summary")`)
+	ana.waitFor(`$("#pane-do summary")`)
 	ana.click("#pane-do summary")
 	ana.click("[data-command=urgent]")
-	ana.until(`$("#dock-form input")`)
+	ana.waitFor(`$("#dock-form input")`)
 	ana.run(`$("#dock-form input").value = "talks of harming herself"`)
 	ana.click("#dock-form [type=submit]")
-	ana.until(`$("#pane-lines").textContent.includes("The desk is calling Rosa to chat 1.")`)
-	rosa.until(`$("#call").textContent.includes("URGENT in chat 1: Ana needs your help. Gita – Reference") && $("#news a").getAttribute("href") === "/urgent"`)
-	rosa.look("urgent-contact")
-	ana.until(`/^Urgent Nobody has answered yet. Ana called for help.*The call has reached Rosa .staff page./.test($("#pane-facts").textContent)`)
+	ana.waitFor(`$("#pane-lines").textContent.includes("The desk is calling Rosa to chat 1.")`)
+	rosa.waitFor(`$("#call").textContent.includes("URGENT in chat 1: Ana needs your help. Gita – Reference") && $("#news a").getAttribute("href") === "/urgent"`)
+	rosa.checkLayout("urgent-contact")
+	ana.waitFor(`/^Urgent Nobody has answered yet. Ana called for help.*The call has reached Rosa .staff page./.test($("#pane-facts").textContent)`)
 	pass(5 * time.Second)
-	ana.until(`$("#pane-lines").textContent.includes("Chat 1: the call has reached Rosa (staff page).")`)
-	ana.look("urgent")
-	if lena.is(`$("#call").textContent !== ""`) {
+	ana.waitFor(`$("#pane-lines").textContent.includes("Chat 1: the call has reached Rosa (staff page).")`)
+	ana.checkLayout("urgent")
+	if lena.evalBool(`$("#call").textContent !== ""`) {
 		t.Error("Lena is called before the contact has had time to answer")
 	}
 
 	pass(25 * time.Second)
-	lena.until(`$("#call").textContent.includes("URGENT in chat 1: Ana needs your help. Nobody has answered yet.")`)
-	lena.until(`document.title.includes("1 is urgent")`)
-	lena.look("urgent-called")
-	v.as("lena").get(session.ChatURL(n)).says(t, http.StatusNotFound)
+	lena.waitFor(`$("#call").textContent.includes("URGENT in chat 1: Ana needs your help. Nobody has answered yet.")`)
+	lena.waitFor(`document.title.includes("1 is urgent")`)
+	lena.checkLayout("urgent-called")
+	v.as("lena").get(session.ChatURL(n)).assertContains(t, http.StatusNotFound)
 	lena.open("/faqs") // a page that comes later rings, too
-	lena.until(`$("#call .main") && $("#call .main").textContent === "Answer"`)
+	lena.waitFor(`$("#call .main") && $("#call .main").textContent === "Answer"`)
 	lena.click("#call .main")
-	lena.until(`$("#pane-title").textContent === "1 Gita" && $("#pane-lines").textContent.includes("I can't go on.")`)
-	ana.until(`$("#pane-lines").textContent.includes("Lena has answered your call for help in chat 1")`)
-	ana.until(`$("#pane-facts").textContent.startsWith("Urgent Lena has answered.")`)
-	rosa.until(`$("#call").textContent === ""`)
-	ana.look("urgent-answered")
+	lena.waitFor(`$("#pane-title").textContent === "1 Gita" && $("#pane-lines").textContent.includes("I can't go on.")`)
+	ana.waitFor(`$("#pane-lines").textContent.includes("Lena has answered your call for help in chat 1")`)
+	ana.waitFor(`$("#pane-facts").textContent.startsWith("Urgent Lena has answered.")`)
+	rosa.waitFor(`$("#call").textContent === ""`)
+	ana.checkLayout("urgent-answered")
 
 	v.do("ana", &desk.TagChat{Chat: n, Tags: []string{"renewals"}})
 	v.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Lena will call you."})
 	v.do("ana", &desk.CloseChat{Chat: n})
 	for _, tookPart := range []string{"ana", "lena"} {
-		v.as(tookPart).get(session.ChatURL(n)).says(t, http.StatusOK, "Urgent.", "Lena will call you.")
+		v.as(tookPart).get(session.ChatURL(n)).assertContains(t, http.StatusOK, "Urgent.", "Lena will call you.")
 	}
-	v.as("ben").get(session.ChatURL(n)).says(t, http.StatusNotFound)
+	v.as("ben").get(session.ChatURL(n)).assertContains(t, http.StatusNotFound)
 	if p := v.as("ben").get("/urgent"); strings.Contains(p.body, "harming") {
 		t.Error("ben reads of it on the page")
 	}
-	v.as("rosa").get("/urgent").says(t, http.StatusOK, "Gita", "talks of harming herself", "called by Ana", "answered by Lena")
-	v.as("rosa").get("/audit?what=answered").says(t, http.StatusOK, "lena answered the call for help in chat 1")
+	v.as("rosa").get("/urgent").assertContains(t, http.StatusOK, "Gita", "talks of harming herself", "called by Ana", "answered by Lena")
+	v.as("rosa").get("/audit?what=answered").assertContains(t, http.StatusOK, "lena answered the call for help in chat 1")
 	settle := fmt.Sprintf("/urgent/%d/settle", n)
-	v.as("rosa").follow(settle, "key", "settle-0123456789").says(t, http.StatusOK, "is settled", "No chat is urgent.")
-	v.as("rosa").follow(settle, "key", "settle-9876543210").says(t, http.StatusOK, "is not marked as urgent")
-	v.as("ana").get(session.ChatURL(n)).says(t, http.StatusOK, "Lena will call you.")
+	v.as("rosa").postAndFollow(settle, "key", "settle-0123456789").assertContains(t, http.StatusOK, "is settled", "No chat is urgent.")
+	v.as("rosa").postAndFollow(settle, "key", "settle-9876543210").assertContains(t, http.StatusOK, "is not marked as urgent")
+	v.as("ana").get(session.ChatURL(n)).assertContains(t, http.StatusOK, "Lena will call you.")
 }

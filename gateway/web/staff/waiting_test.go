@@ -20,7 +20,8 @@ func (p page) inOrder(t *testing.T, words ...string) {
 	rest := p.text()
 	for _, w := range words {
 		var found bool
-		if _, rest, found = strings.Cut(rest, w); !found {
+		_, rest, found = strings.Cut(rest, w)
+		if !found {
 			t.Fatalf("%q isn't where it belongs among %q:\n%s", w, words, p.text())
 		}
 	}
@@ -28,17 +29,22 @@ func (p page) inOrder(t *testing.T, words ...string) {
 
 func TestTicketShowsNewerLinesBelowTheAnswer(t *testing.T) {
 	l := newLibrary(t)
-	chat := l.ask("p1", "Mia", "How do I renew?")
+	chat := l.openChat("p1", "Mia", "How do I renew?")
 	l.do("ana", &desk.ClaimChat{Chat: chat})
-	n := l.do("ana", &desk.OpenTicket{Chat: chat, Email: "mia@patron.example", Subject: "Renewals", Answer: "In your account."}).Ticket
-	l.patron("p1", chat, "l2", "It says blocked.")
-	l.patron("p1", chat, "l3", "What now?")
+	n := l.do("ana", &desk.OpenTicket{
+		Chat:    chat,
+		Email:   "mia@patron.example",
+		Subject: "Renewals",
+		Answer:  "In your account.",
+	}).Ticket
+	l.postAsPatron("p1", chat, "l2", "It says blocked.")
+	l.postAsPatron("p1", chat, "l3", "What now?")
 	ana := l.as("ana")
 	ana.get(ticketURL(n)).inOrder(t, "How do I renew?", "In your account.", "Later in the chat", "It says blocked.", "What now?")
-	ana.get("/tickets").says(t, http.StatusOK, "Nobody is waiting for you")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "Nobody is waiting for you")
 
 	l.do("ana", &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}})
-	ana.get("/tickets").says(t, http.StatusOK, "Renewals", "1 new")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "Renewals", "1 new")
 	p := ana.get(ticketURL(n))
 	p.inOrder(t, "How do I renew?", "In your account.", "in the chat", "It says blocked.", "What now?")
 	if strings.Count(p.text(), "It says blocked.") != 1 {
@@ -46,84 +52,88 @@ func TestTicketShowsNewerLinesBelowTheAnswer(t *testing.T) {
 	}
 }
 
-// A lead sees at whose desk a patron waits, and for how long, as lines come and go; and who is busy with somebody in danger.
+// A lead sees at whose desk a patron waits, and for how long, as lines come and go; and who is busy
+// with somebody in danger.
 func TestBrowserWaitsWithColleagues(t *testing.T) {
 	v := newLive(t, lastingSessions)
-	mia, jo := v.ask("p1", "Mia", "Where are the maps?"), v.ask("p2", "Jo", "Do you have a scanner?")
-	v.later(2 * time.Minute)
+	mia := v.openChat("p1", "Mia", "Where are the maps?")
+	jo := v.openChat("p2", "Jo", "Do you have a scanner?")
+	v.advanceClock(2 * time.Minute)
 	v.do("ben", &desk.ClaimChat{Chat: mia})
 	v.do("ana", &desk.ClaimChat{Chat: jo})
 	s := newScreen(t, v)
 	s.signIn("lena")
 	const turns = `all("#list-others .chat-row").map((a) => a.querySelector(".where").textContent.split(" · ")[0] + ": " + a.querySelector(".when").textContent).join(", ")`
-	s.until(turns + ` === "with Ben: 2 min, with Ana: 2 min"`)
+	s.waitFor(turns + ` === "with Ben: 2 min, with Ana: 2 min"`)
 	v.do("ben", &desk.PostLine{Chat: mia, Kind: desk.TextLine, Text: "On the third floor."})
-	s.until(turns + ` === "with Ana: 2 min, with Ben: "`)
-	s.look("with-colleagues")
+	s.waitFor(turns + ` === "with Ana: 2 min, with Ben: "`)
+	s.checkLayout("with-colleagues")
 
 	const ben = `$("#colleagues [data-to=ben]").parentElement.textContent`
-	v.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}})
+	v.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}})
 	v.do("ben", &desk.MarkUrgent{Chat: mia})
-	s.until(ben + `.includes("busy")`)
-	v.patronDoes("p1", &desk.LeaveChat{Chat: mia})
-	s.until(`!` + ben + `.includes("busy") && document.body.textContent.includes("The patron has left urgent chat 1")`)
+	s.waitFor(ben + `.includes("busy")`)
+	v.doAsPatron("p1", &desk.LeaveChat{Chat: mia})
+	s.waitFor(`!` + ben + `.includes("busy") && document.body.textContent.includes("The patron has left urgent chat 1")`)
 	s.open("/urgent")
-	s.until(`$("main").textContent.includes("the patron has gone")`)
-	s.look("urgent-gone")
+	s.waitFor(`$("main").textContent.includes("the patron has gone")`)
+	s.checkLayout("urgent-gone")
 }
 
 func TestBrowserMissedChatsCountInTheMenu(t *testing.T) {
 	v := newLive(t, lastingSessions)
-	mia, jo := v.ask("p1", "Mia", "My exam is tomorrow."), v.ask("p2", "Jo", "So is mine.")
-	v.patronDoes("p1", &desk.SetContact{Chat: mia, Email: "mia@patron.example"})
+	mia := v.openChat("p1", "Mia", "My exam is tomorrow.")
+	jo := v.openChat("p2", "Jo", "So is mine.")
+	v.doAsPatron("p1", &desk.SetContact{Chat: mia, Email: "mia@patron.example"})
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`all("#list-waiting .chat-row").length === 2`)
-	v.patronDoes("p1", &desk.LeaveChat{Chat: mia})
-	v.patronDoes("p2", &desk.LeaveChat{Chat: jo})
-	s.until(`$("#missed-chats").textContent === "(1)" && $("#unread-tickets").textContent === "(1)"`)
+	s.waitFor(`all("#list-waiting .chat-row").length === 2`)
+	v.doAsPatron("p1", &desk.LeaveChat{Chat: mia})
+	v.doAsPatron("p2", &desk.LeaveChat{Chat: jo})
+	s.waitFor(`$("#missed-chats").textContent === "(1)" && $("#unread-tickets").textContent === "(1)"`)
 	s.open("/missed")
-	s.until(`all(".missed h2 a").map((a) => a.textContent).join() === "2 Jo"`)
-	s.look("missed")
-	v.as("ana").get("/faqs").says(t, http.StatusOK, "Missed chats (1)", "Tickets (1)") // without scripts
+	s.waitFor(`all(".missed h2 a").map((a) => a.textContent).join() === "2 Jo"`)
+	s.checkLayout("missed")
+	v.as("ana").get("/faqs").assertContains(t, http.StatusOK, "Missed chats (1)", "Tickets (1)") // without scripts
 }
 
 func TestBrowserNoAnswerNeededIsUndone(t *testing.T) {
 	v := newLive(t)
-	n := v.patronMails("1", "Is the reading room open?")
+	n := v.ingestPatronMail("1", "Is the reading room open?")
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open(ticketURL(n))
 	s.run(`$("[accesskey=o]").click()`)
-	s.until(`$("#no-answer")`)
-	s.look("no-answer")
+	s.waitFor(`$("#no-answer")`)
+	s.checkLayout("no-answer")
 	s.run(`$("[accesskey=z]").click()`)
-	s.until(`$("[name=no-answer]") && !$("#no-answer")`)
-	if got := v.ticketNow(n); got.State != desk.TicketNew || len(got.Waiting) != 1 {
+	s.waitFor(`$("[name=no-answer]") && !$("#no-answer")`)
+	if got := v.readTicket(n); got.State != desk.TicketNew || len(got.Waiting) != 1 {
 		t.Errorf("the ticket is %s, and %d wait in it", got.State, len(got.Waiting))
 	}
 }
 
-func TestAway(t *testing.T) {
+func TestOutOfOffice(t *testing.T) {
 	l := newLibrary(t)
-	n := l.patronMails("1", "Can you order it?")
+	n := l.ingestPatronMail("1", "Can you order it?")
 	l.do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes.", State: desk.TicketPending})
-	ana, ben := l.as("ana"), l.as("ben")
-	ana.post("/away", "key", "away-0001", "date", "2020-01-01", "deputy", "ben").says(t, http.StatusUnprocessableEntity, "Choose a day from tomorrow on")
-	ana.follow("/away", "key", "away-0002", "date", "2026-09-21", "deputy", "ben").says(t, http.StatusOK, "You are back on Monday, 21 September.")
-	ana.get("/tickets").says(t, http.StatusOK, "You are away until Monday, 21 September")
+	ana := l.as("ana")
+	ben := l.as("ben")
+	ana.post("/away", "key", "away-0001", "date", "2020-01-01", "deputy", "ben").assertContains(t, http.StatusUnprocessableEntity, "Choose a day from tomorrow on")
+	ana.postAndFollow("/away", "key", "away-0002", "date", "2026-09-21", "deputy", "ben").assertContains(t, http.StatusOK, "You are back on Monday, 21 September.")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "You are away until Monday, 21 September")
 
-	l.patronMails("2", "Please call me today.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-	ben.get("/tickets").says(t, http.StatusOK, "Tickets (1)", "Ben for")
-	ben.get(ticketURL(n)).says(t, http.StatusOK, "with Ben, covering for Ana")
+	l.ingestPatronMail("2", "Please call me today.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	ben.get("/tickets").assertContains(t, http.StatusOK, "Tickets (1)", "Ben for")
+	ben.get(ticketURL(n)).assertContains(t, http.StatusOK, "with Ben, covering for Ana")
 	l.do("ben", &desk.ReplyTicket{Ticket: n, Text: "I'll call at two.", State: desk.TicketPending})
 	if p := ben.get(ticketURL(n)); !strings.Contains(p.body, "<bdi>Ana</bdi></summary>") {
 		t.Errorf("the ticket isn't with Ana again: %s", p.text())
 	}
 
-	l.patronMails("3", "Has it come?", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-	ana.follow("/away", "key", "away-0003", "date", "2026-09-21", "deputy", "ben", "back-now", "1").says(t, http.StatusOK, "Welcome back!")
-	if got := l.ticketNow(n); got.Assignee != "ana" {
+	l.ingestPatronMail("3", "Has it come?", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	ana.postAndFollow("/away", "key", "away-0003", "date", "2026-09-21", "deputy", "ben", "back-now", "1").assertContains(t, http.StatusOK, "Welcome back!")
+	if got := l.readTicket(n); got.Assignee != "ana" {
 		t.Errorf("the ticket is with %q", got.Assignee)
 	}
 }
@@ -131,22 +141,23 @@ func TestAway(t *testing.T) {
 // Whoever has written that they are in danger is marked wherever they wait.
 func TestBrowserDangerIsMarkedWhereItWaits(t *testing.T) {
 	v := newLive(t, lastingSessions)
-	v.ask("p0", "Jo", "Have you Durkheim's Suicide?")
-	mia, noor := v.ask("p1", "Mia", "can someone help"), v.ask("p2", "Noor", "hello")
+	v.openChat("p0", "Jo", "Have you Durkheim's Suicide?")
+	mia := v.openChat("p1", "Mia", "can someone help")
+	noor := v.openChat("p2", "Noor", "hello")
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.until(`all("#list-waiting .chat-row").length === 3`)
-	v.patron("p1", mia, "l2", "i dont want to live")
-	v.patron("p2", noor, "l2", "i want to kill myself")
-	s.until(`all("#list-waiting .warning").map((w) => w.checkVisibility()).join() === "true,true,false"`)
-	s.look("danger-queue")
+	s.waitFor(`all("#list-waiting .chat-row").length === 3`)
+	v.postAsPatron("p1", mia, "l2", "i dont want to live")
+	v.postAsPatron("p2", noor, "l2", "i want to kill myself")
+	s.waitFor(`all("#list-waiting .warning").map((w) => w.checkVisibility()).join() === "true,true,false"`)
+	s.checkLayout("danger-queue")
 
-	v.patronDoes("p2", &desk.SetContact{Chat: noor, Email: "noor@patron.example"})
-	v.patronDoes("p1", &desk.LeaveChat{Chat: mia})
-	v.patronDoes("p2", &desk.LeaveChat{Chat: noor})
+	v.doAsPatron("p2", &desk.SetContact{Chat: noor, Email: "noor@patron.example"})
+	v.doAsPatron("p1", &desk.LeaveChat{Chat: mia})
+	v.doAsPatron("p2", &desk.LeaveChat{Chat: noor})
 	for _, path := range []string{"/missed", "/tickets", "/tickets/4"} {
 		s.open(path)
-		s.until(`/may be in danger/i.test(($("main .state.bad") ?? $("main > .remark.warn")).textContent)`)
-		s.look("danger" + strings.ReplaceAll(path, "/", "-"))
+		s.waitFor(`/may be in danger/i.test(($("main .state.bad") ?? $("main > .remark.warn")).textContent)`)
+		s.checkLayout("danger" + strings.ReplaceAll(path, "/", "-"))
 	}
 }

@@ -16,49 +16,54 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// hooks plays the node that adds and tries webhooks.
-type hooks struct {
+// fakeWebhooks fakes the node's webhook service.
+type fakeWebhooks struct {
 	l      **library
 	answer desk.WebhookStatus
 }
 
-func (h *hooks) AddWebhook(ctx context.Context, by desk.Actor, x desk.NewWebhook) (id, secret string, err error) {
+func (h *fakeWebhooks) AddWebhook(ctx context.Context, by desk.Actor, x desk.NewWebhook) (id, secret string, err error) {
 	if !strings.HasPrefix(x.URL, "https://") {
 		return "", "", reason("the address has to begin with https://")
 	}
-	if id = string(x.Kind); x.Kind == desk.WebhookProgram {
-		id, secret = "library.example", "whsec_c2VjcmV0"
+
+	id = string(x.Kind)
+	if x.Kind == desk.WebhookProgram {
+		id = "library.example"
+		secret = "whsec_c2VjcmV0"
 	}
+
 	_, err = (*h.l).store.Do(ctx, desk.Request{Actor: by, Command: &desk.AddWebhook{Webhook: desk.Webhook{
 		ID: id, Kind: x.Kind, Host: strings.TrimPrefix(x.URL, "https://"), Sealed: []byte("sealed"), Types: x.Types, Department: x.Department, Text: x.Text,
 	}}})
 	return id, secret, err
 }
 
-func (h *hooks) TryWebhook(context.Context, desk.Actor, string) (desk.WebhookStatus, error) {
+func (h *fakeWebhooks) TryWebhook(context.Context, desk.Actor, string) (desk.WebhookStatus, error) {
 	return h.answer, nil
 }
 
 // TestWebhooksPage: an admin adds, tries and removes webhooks, and sees what they answered.
 func TestWebhooksPage(t *testing.T) {
 	var l *library
-	h := &hooks{l: &l}
+	h := &fakeWebhooks{l: &l}
 	l = newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Webhooks = h })
 	rosa := l.as("rosa")
-	rosa.get("/webhooks").says(t, http.StatusOK, "There is none yet", "Add a webhook")
-	rosa.post("/webhooks", "kind", "webhook", "url", "http://library.example", "type", "chat.missed").says(t, http.StatusUnprocessableEntity, "begin with https://")
-	rosa.post("/webhooks", "kind", "webhook", "url", "https://library.example").says(t, http.StatusUnprocessableEntity, "Tick at least one event for")
+	rosa.get("/webhooks").assertContains(t, http.StatusOK, "There is none yet", "Add a webhook")
+	rosa.post("/webhooks", "kind", "webhook", "url", "http://library.example", "type", "chat.missed").assertContains(t, http.StatusUnprocessableEntity, "begin with https://")
+	rosa.post("/webhooks", "kind", "webhook", "url", "https://library.example").assertContains(t, http.StatusUnprocessableEntity, "Tick at least one event for")
 	rosa.post("/webhooks", "kind", "webhook", "url", "https://library.example", "type", "chat.missed", "department", "reference").
-		says(t, http.StatusOK, "whsec_c2VjcmV0", "isn’t shown again", "Reference: a chat was missed", "not tried")
+		assertContains(t, http.StatusOK, "whsec_c2VjcmV0", "isn’t shown again", "Reference: a chat was missed", "not tried")
 	if p := rosa.get("/webhooks"); strings.Contains(p.body, "whsec_") {
 		t.Error("the secret is shown again")
 	}
-	rosa.follow("/webhooks", "kind", "teams", "url", "https://teams.example", "type", "alarm").says(t, http.StatusOK, "teams was added", "Microsoft Teams")
+
+	rosa.postAndFollow("/webhooks", "kind", "teams", "url", "https://teams.example", "type", "alarm").assertContains(t, http.StatusOK, "teams was added", "Microsoft Teams")
 	h.answer = desk.WebhookStatus{Answer: "the target refuses it: 404 Not Found"}
-	rosa.follow("/webhooks/teams/test").says(t, http.StatusOK, "wasn’t taken", "404 Not Found")
+	rosa.postAndFollow("/webhooks/teams/test").assertContains(t, http.StatusOK, "wasn’t taken", "404 Not Found")
 	h.answer = desk.WebhookStatus{Answer: "It was taken.", Taken: true}
-	rosa.follow("/webhooks/teams/test").says(t, http.StatusOK, "The test message to teams was taken")
-	rosa.follow("/webhooks/teams/remove").says(t, http.StatusOK, "The webhook teams was removed")
+	rosa.postAndFollow("/webhooks/teams/test").assertContains(t, http.StatusOK, "The test message to teams was taken")
+	rosa.postAndFollow("/webhooks/teams/remove").assertContains(t, http.StatusOK, "The webhook teams was removed")
 }
 
 // TestBrowserWebhooks looks at the page with webhooks in each state.
@@ -66,13 +71,22 @@ func TestBrowserWebhooks(t *testing.T) {
 	axe := webtest.Axe(t)
 	v := newLive(t)
 	for id, kind := range map[string]desk.WebhookKind{"library.example": desk.WebhookProgram, "teams": desk.WebhookTeams, "ntfy": desk.WebhookNtfy} {
-		v.admin(&desk.AddWebhook{Webhook: desk.Webhook{ID: id, Kind: kind, Host: "hooks." + id, Sealed: []byte("x"), Types: desk.WebhookTypes(), Text: id == "ntfy"}})
+		v.doAsAdmin(&desk.AddWebhook{Webhook: desk.Webhook{
+			ID:     id,
+			Kind:   kind,
+			Host:   "hooks." + id,
+			Sealed: []byte("x"),
+			Types:  desk.WebhookTypes(),
+			Text:   id == "ntfy",
+		}})
 	}
+
 	for id, taken := range map[string]bool{"teams": true, "ntfy": false} {
 		reply, err := v.store.Do(t.Context(), desk.Request{Actor: desk.Actor{Kind: desk.AdminKind, ID: "local"}, Command: &desk.TryWebhook{ID: id}})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		var made uint64
 		err = v.store.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 			w, err := r.Webhook(id)
@@ -82,8 +96,15 @@ func TestBrowserWebhooks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		v.do("", &desk.ReportWebhook{Webhook: made, Seq: reply.Seq, Taken: taken, Answer: "the target refuses it: 404 Not Found"})
+
+		v.do("", &desk.ReportWebhook{
+			Webhook: made,
+			Seq:     reply.Seq,
+			Taken:   taken,
+			Answer:  "the target refuses it: 404 Not Found",
+		})
 	}
+
 	s := newScreen(t, v)
 	s.Inject(axe)
 	s.signIn("rosa")
@@ -91,12 +112,13 @@ func TestBrowserWebhooks(t *testing.T) {
 		s.Do(chromedp.EmulateViewport(width, 1600))
 		for _, page := range []string{"webhooks", "figures"} {
 			s.open("/" + page)
-			s.until(`$("h1")`)
+			s.waitFor(`$("h1")`)
 			s.Accessible(page, func(scheme string) {
 				s.name = fmt.Sprint(scheme, "-", width)
-				s.shot(page)
+				s.screenshot(page)
 			})
-			if s.is(`document.documentElement.scrollWidth > innerWidth`) {
+
+			if s.evalBool(`document.documentElement.scrollWidth > innerWidth`) {
 				t.Errorf("%s is wider than a screen of %d px", page, width)
 			}
 		}

@@ -39,23 +39,26 @@ func TestWidgetCode(t *testing.T) {
 func TestWebsites(t *testing.T) {
 	l := onSite(t)
 	lena := l.as("lena")
-	lena.get("/widget").says(t, http.StatusOK, "No website is listed yet")
+	lena.get("/widget").assertContains(t, http.StatusOK, "No website is listed yet")
 	p := lena.post("/widget/sites", "site", "our <i>site</i>")
-	p.says(t, http.StatusUnprocessableEntity, "That isn't a website")
+	p.assertContains(t, http.StatusUnprocessableEntity, "That isn't a website")
 	if p.value("site") != "our <i>site</i>" {
 		t.Error("what was typed is gone")
 	}
+
 	for typed, want := range map[string]string{
 		"WWW.Library.example/catalogue?q=x": "https://www.library.example", "bücherei.example": "https://xn--bcherei-n2a.example",
 		"http://bücherei.example:8080/x": "http://xn--bcherei-n2a.example:8080",
 	} {
-		lena.follow("/widget/sites", "site", typed).says(t, http.StatusOK, want+" may show the chat.")
+		lena.postAndFollow("/widget/sites", "site", typed).assertContains(t, http.StatusOK, want+" may show the chat.")
 	}
-	lena.follow("/widget/sites", "remove", "https://www.library.example").says(t, http.StatusOK, "https://www.library.example no longer shows the chat.")
-	if p = lena.get("/widget"); strings.Contains(p.text(), "www.library.example") || !strings.Contains(p.text(), "https://xn--bcherei-n2a.example") {
+
+	lena.postAndFollow("/widget/sites", "remove", "https://www.library.example").assertContains(t, http.StatusOK, "https://www.library.example no longer shows the chat.")
+	p = lena.get("/widget")
+	if strings.Contains(p.text(), "www.library.example") || !strings.Contains(p.text(), "https://xn--bcherei-n2a.example") {
 		t.Errorf("the page says %s", p.text())
 	}
-	l.as("ana").post("/widget/sites", "site", "library.example").says(t, http.StatusForbidden)
+	l.as("ana").post("/widget/sites", "site", "library.example").assertContains(t, http.StatusForbidden)
 }
 
 // TestWidgetRefused names a site that isn't listed.
@@ -64,11 +67,13 @@ func TestWidgetRefused(t *testing.T) {
 	if p := l.as("rosa").get("/widget"); strings.Contains(p.body, "aren’t listed") {
 		t.Error("somebody has tried before anybody did")
 	}
+
 	for _, origin := range []string{"https://new.library.example", "null", "https://new.library.example"} {
 		r := httptest.NewRequest(http.MethodGet, "http://desk.example/api/v1/departments", nil)
 		r.Header.Set("Origin", origin)
 		l.frame.Handler().ServeHTTP(httptest.NewRecorder(), r)
 	}
+
 	if p := l.as("rosa").get("/widget"); strings.Count(p.text(), "new.library.example") != 1 || strings.Contains(p.body, "null") {
 		t.Errorf("the page says %s", p.body)
 	}
@@ -79,25 +84,29 @@ func TestBrowserWidget(t *testing.T) {
 	b := l.browse(t)
 	b.signIn("lena")
 	b.open("/widget")
+
 	const seen = `(() => {
 		const button = document.querySelector("#preview > div").shadowRoot.querySelector("button");
 		const at = button.getBoundingClientRect(), site = document.querySelector("#preview").getBoundingClientRect(), style = getComputedStyle(button);
 		return [button.textContent, style.backgroundColor, style.color, String(at.left - site.left < site.right - at.right), ...document.querySelector("#code").textContent.split("widget.js")[1].split("\n")];
 	})()`
+
 	choose := func(field, value string) {
-		b.ask(`(() => { const e = document.querySelector("#` + field + `"); e.value = "` + value + `"; e.dispatchEvent(new Event("input", {bubbles: true})); return [] })()`)
+		b.evalStrings(`(() => { const e = document.querySelector("#` + field + `"); e.value = "` + value + `"; e.dispatchEvent(new Event("input", {bubbles: true})); return [] })()`)
 	}
-	if got, want := b.ask(seen), []string{"Chat with us", "rgb(29, 92, 99)", "rgb(255, 255, 255)", "false", `" data-department="reference" async></script>`, `<noscript><a href="https://chat.desk.example/chat/reference">Chat with us</a></noscript>`}; !slices.Equal(got, want) {
-		t.Errorf("at first: %q", got)
+
+	if got, want := b.evalStrings(seen), []string{"Chat with us", "rgb(29, 92, 99)", "rgb(255, 255, 255)", "false", `" data-department="reference" async></script>`, `<noscript><a href="https://chat.desk.example/chat/reference">Chat with us</a></noscript>`}; !slices.Equal(got, want) {
+		t.Errorf("embed code = %q, want %q", got, want)
 	}
+
 	choose("color", "#ffcc00")
 	choose("side", "left")
 	choose("offset", "90")
 	choose("language", "es")
-	if got, want := b.ask(seen), []string{"Chatea con nosotros", "rgb(255, 204, 0)", "rgb(0, 0, 0)", "true", `" data-department="reference" data-color="#ffcc00" data-side="left" data-offset="90" data-locale="es" async></script>`, `<noscript><a href="https://chat.desk.example/chat/reference?lang=es">Chatea con nosotros</a></noscript>`}; !slices.Equal(got, want) {
-		t.Errorf("chosen: %q", got)
+	if got, want := b.evalStrings(seen), []string{"Chatea con nosotros", "rgb(255, 204, 0)", "rgb(0, 0, 0)", "true", `" data-department="reference" data-color="#ffcc00" data-side="left" data-offset="90" data-locale="es" async></script>`, `<noscript><a href="https://chat.desk.example/chat/reference?lang=es">Chatea con nosotros</a></noscript>`}; !slices.Equal(got, want) {
+		t.Errorf("embed code = %q, want %q", got, want)
 	}
-	b.shoot("widget chosen")
+	b.screenshot("widget chosen")
 }
 
 func TestPagesColor(t *testing.T) {
@@ -106,9 +115,9 @@ func TestPagesColor(t *testing.T) {
 	if p := l.as("lena").get("/widget"); strings.Contains(p.body, "/settings/pages.color") {
 		t.Error("a lead is offered what only admins may do")
 	}
-	rosa.follow("/settings/pages.color", "value", "#7A1F3D").says(t, http.StatusOK, "have your colour", `data-color="#7a1f3d"`)
-	rosa.follow("/settings/pages.color", "value", "#7A1F3D", "usual", "1").says(t, http.StatusOK, "own colour")
-	rosa.follow("/settings/pages.color", "value", "url(evil)").says(t, http.StatusOK, "Nothing was changed")
+	rosa.postAndFollow("/settings/pages.color", "value", "#7A1F3D").assertContains(t, http.StatusOK, "have your colour", `data-color="#7a1f3d"`)
+	rosa.postAndFollow("/settings/pages.color", "value", "#7A1F3D", "usual", "1").assertContains(t, http.StatusOK, "own colour")
+	rosa.postAndFollow("/settings/pages.color", "value", "url(evil)").assertContains(t, http.StatusOK, "Nothing was changed")
 }
 
 // An admin names the parameters that lead to a record, in whatever way they copy them.
@@ -118,12 +127,13 @@ func TestPageParameters(t *testing.T) {
 	if p := l.as("lena").get("/widget"); strings.Contains(p.body, "/settings/pages.parameters") {
 		t.Error("a lead is offered what only admins may do")
 	}
+
 	for typed, kept := range map[string]string{"docid": "docid", " docid,vid ": "docid vid", "?docid=alma99&vid=1": "docid vid", "“id”": "id"} {
-		p := rosa.follow("/settings/pages.parameters", "value", typed)
-		p.says(t, http.StatusOK, "with these parameters: "+kept+".")
+		p := rosa.postAndFollow("/settings/pages.parameters", "value", typed)
+		p.assertContains(t, http.StatusOK, "with these parameters: "+kept+".")
 		if !strings.Contains(p.body, `id="pages.parameters" name="value" value="`+kept+`"`) {
 			t.Errorf("%s: the field doesn't have %q", typed, kept)
 		}
 	}
-	rosa.follow("/settings/pages.parameters", "value", "").says(t, http.StatusOK, "without parameters")
+	rosa.postAndFollow("/settings/pages.parameters", "value", "").assertContains(t, http.StatusOK, "without parameters")
 }
