@@ -95,7 +95,7 @@ func staffStyles(t *testing.T) (sheets map[string]string, parts []string) {
 	for _, m := range cssImport.FindAllStringSubmatch(read(t, "src/staff/staff.css"), -1) {
 		file := filepath.Join("src/staff", m[1])
 		switch m[2] {
-		case "devices": // it is there to overrule the others
+		case "base", "devices": // these are meant to be overridden, and to override
 			continue
 		case "parts":
 			parts = append(parts, file)
