@@ -153,7 +153,7 @@ func normalizeDate(words []string) string {
 	var out []string
 	for _, w := range words {
 		w = strings.TrimRight(w, ",:")
-		if _, err := parseDay(strings.ToLower(strings.TrimSuffix(w, "."))); err == nil {
+		if _, err := parseDay(strings.ToLower(strings.TrimSuffix(w, "."))); err == nil && !isMarch(w, words) {
 			continue
 		}
 
@@ -168,24 +168,31 @@ func normalizeDate(words []string) string {
 	return strings.Join(out, " ")
 }
 
+// isMarch reports whether word is "Mar" for March rather than for mardi or martes, which it is
+// unless the date has its month elsewhere.
+func isMarch(word string, date []string) bool {
+	hasMonth := func(w string) bool {
+		_, errShort := time.Parse("Jan", w)
+		_, errLong := time.Parse("January", w)
+		named := (errShort == nil || errLong == nil) && w != word
+		return named || strings.ContainsAny(strings.TrimSuffix(w, "."), "-./")
+	}
+	return strings.EqualFold(word, "mar") && !slices.ContainsFunc(date, hasMonth)
+}
+
 // On reports whether s applies to date.
 func (s *Special) On(date time.Time) bool {
 	if s.First.Year() != 0 {
 		return !date.Before(s.First) && !date.After(s.Last)
 	}
 
-	for _, year := range []int{date.Year() - 1, date.Year()} {
-		first := time.Date(year, s.First.Month(), s.First.Day(), 0, 0, 0, 0, time.UTC)
-		last := time.Date(year, s.Last.Month(), s.Last.Day(), 0, 0, 0, 0, time.UTC)
-		if last.Before(first) {
-			last = last.AddDate(1, 0, 0)
-		}
-		if !date.Before(first) && !date.After(last) {
-			return true
-		}
+	// Yearly dates are stored in year 0, which is a leap year.
+	day := time.Date(0, date.Month(), date.Day(), 0, 0, 0, 0, time.UTC)
+	last := time.Date(0, s.Last.Month(), s.Last.Day(), 0, 0, 0, 0, time.UTC)
+	if spansNewYear := last.Before(s.First); spansNewYear {
+		return !day.Before(s.First) || !day.After(last)
 	}
-
-	return false
+	return !day.Before(s.First) && !day.After(last)
 }
 
 // String formats the hours and name, such as "closed (Christmas)".

@@ -71,8 +71,8 @@ func unindent(text string) string {
 func cutNoteSuffix(name string) (author string, note bool) {
 	name = sheet.Clean(name)
 	for _, suffix := range []string{"(note)", "(internal note)", "(internal)"} {
-		if bare, ok := strings.CutSuffix(strings.ToLower(name), suffix); ok {
-			return strings.TrimSpace(name[:len(bare)]), true
+		if start := len(name) - len(suffix); start >= 0 && strings.EqualFold(name[start:], suffix) {
+			return strings.TrimSpace(name[:start]), true
 		}
 	}
 	return name, false
