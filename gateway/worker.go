@@ -3,7 +3,6 @@
 package gateway
 
 import (
-	"runtime"
 	"sync"
 )
 
@@ -41,14 +40,7 @@ func (w *Worker) Wake() {
 	}
 }
 
-// growStack grows a new goroutine's stack to the 16 KB that a store read needs. Otherwise the runtime
-// doubles it several times deep in the call chain, which costs 5% of the CPU time per message.
-//
-//go:noinline
-func growStack() { runtime.KeepAlive(new([10 << 10]byte)) }
-
 func (w *Worker) run() {
-	growStack()
 	for w.takePending() {
 		w.work()
 	}
