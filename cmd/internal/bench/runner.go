@@ -33,8 +33,8 @@ func parseParts(list string) (parts, error) {
 
 // A server is terminated if one step takes this long, which unblocks its clients.
 const (
-	serverTimeout = 2 * time.Minute
-	crowdTimeout  = 5 * time.Minute // for the crowd and shift parts
+	roundTimeout = 2 * time.Minute
+	longTimeout  = 5 * time.Minute // for setup and the crowd and shift parts
 )
 
 // runner measures the servers of a table one at a time. A failed step leaves a gap in the table,
@@ -53,13 +53,13 @@ func (r *runner) run(ctx context.Context) {
 	sc := r.table.sc
 	var servers []server
 	for _, s := range r.table.servers {
-		if r.step(ctx, s, "setup", serverTimeout, s.prepare) {
+		if r.step(ctx, s, "setup", longTimeout, s.prepare) {
 			servers = append(servers, s)
 		}
 	}
 
 	for _, s := range servers {
-		r.measure(ctx, s, "round 1", serverTimeout, func(ctx context.Context, f results) error {
+		r.measure(ctx, s, "round 1", roundTimeout, func(ctx context.Context, f results) error {
 			return measureRound(ctx, s, sc, s.placements(), r.parts, f)
 		})
 	}
@@ -68,7 +68,7 @@ func (r *runner) run(ctx context.Context) {
 	for round := 2; r.parts["messages"] && round <= sc.maxRounds && time.Since(r.table.began) < sc.budget; round++ {
 		slices.Reverse(servers) // so that no server always follows the same one
 		for _, s := range servers {
-			r.measure(ctx, s, fmt.Sprint("round ", round), serverTimeout, func(ctx context.Context, f results) error {
+			r.measure(ctx, s, fmt.Sprint("round ", round), roundTimeout, func(ctx context.Context, f results) error {
 				return measureRound(ctx, s, sc, s.placements()[:1], parts{"messages": true}, f)
 			})
 		}
@@ -76,10 +76,10 @@ func (r *runner) run(ctx context.Context) {
 
 	for _, s := range servers {
 		if r.parts["crowd"] {
-			r.measure(ctx, s, "crowd", crowdTimeout, func(_ context.Context, f results) error { return measureIdle(s, sc, f) })
+			r.measure(ctx, s, "crowd", longTimeout, func(_ context.Context, f results) error { return measureIdle(s, sc, f) })
 		}
 		if d, ok := s.(*desk); ok && r.parts["shift"] {
-			r.measure(ctx, s, "shift", crowdTimeout, func(_ context.Context, f results) error { return d.measureShift(sc, f) })
+			r.measure(ctx, s, "shift", longTimeout, func(_ context.Context, f results) error { return d.measureShift(sc, f) })
 		}
 	}
 }
