@@ -14,7 +14,6 @@ import (
 	"golang.org/x/crypto/argon2"
 	"golang.org/x/text/secure/precis"
 
-	"refdesk/cluster/processors"
 	"refdesk/gateway/internal/kdf"
 )
 
@@ -106,7 +105,6 @@ func verifyPassword(password, hash string) bool {
 
 // deriveArgon2 computes a password's Argon2id key. It is CPU-intensive.
 func deriveArgon2(password string, salt []byte) []byte {
-	defer processors.LongWork()()
 	return kdf.Argon2id([]byte(password), salt, argonTime, argonMemory, argonLanes, argonKey)
 }
 
