@@ -73,8 +73,10 @@ func ticketHandovers(r *http.Request) (out []desk.TicketHandover) {
 		}
 
 		choice := r.PostFormValue(name)
-		if to, isColleague := strings.CutPrefix(choice, toColleague); isColleague || choice == toDepartment {
-			out = append(out, desk.TicketHandover{Ticket: ticket, To: strings.TrimPrefix(to, toDepartment)})
+		if to, isColleague := strings.CutPrefix(choice, toColleague); isColleague {
+			out = append(out, desk.TicketHandover{Ticket: ticket, To: to})
+		} else if choice == toDepartment {
+			out = append(out, desk.TicketHandover{Ticket: ticket})
 		}
 	}
 	return out
